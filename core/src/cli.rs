@@ -28,7 +28,7 @@ mod sweep;
 #[cfg(unix)]
 mod test;
 mod verify;
-mod wall;
+mod wall_clock;
 mod watch;
 
 use anyhow::Result;
@@ -40,12 +40,12 @@ use switchyard::import::Format;
 use switchyard::scenario::TEXT_LIMIT;
 
 /// The exit codes of the answers no and unknown. A script can tell them from 1, invalid input, and 2, a usage error.
-const NO: u8 = 3;
-const UNKNOWN: u8 = 4;
+const EXIT_NO: u8 = 3;
+const EXIT_UNKNOWN: u8 = 4;
 
 #[derive(Parser)]
 #[command(name = "switchyard", version, about = "A deterministic simulator of a distributed scheduler")]
-#[command(after_help = manual::EXAMPLES, mut_subcommands = json::in_both_spellings)]
+#[command(after_help = manual::EXAMPLES, mut_subcommands = json::add_json_alias)]
 struct Cli {
     #[command(subcommand)]
     command: Command,
@@ -166,7 +166,7 @@ pub fn main() -> ExitCode {
     // Reading `--script` compiles its file.
     switchyard::script::install();
     let Cli { command, max_memory } = Cli::try_parse().unwrap_or_else(|error| end_early(&error));
-    memory::limit_to(max_memory);
+    memory::set_limit(max_memory);
     if command.has_own_bounds() && max_memory == memory::DEFAULT {
         memory::allow(u64::MAX);
     }
@@ -252,7 +252,7 @@ impl Import {
 
 fn solve(file: &str) -> Result<ExitCode> {
     let (answers, notes) = switchyard::solve::solve_with_notes(&input::text(file)?);
-    notes.iter().for_each(|note| output::note(output::harmless(&note.to_string())));
+    notes.iter().for_each(|note| output::note(output::escape_controls(&note.to_string())));
     let mut out = output::open(None)?;
     out.write_all(answers.text.as_bytes())?;
     out.flush()?;

@@ -30,13 +30,13 @@ fn lesson(site: &str) -> Result<String> {
     let wanted = EmbedOptions::read(value).map_err(|error| anyhow::anyhow!(error))?;
     let snippet = Snippet {
         form: Form::Element,
-        wanted: &wanted,
+        options: &wanted,
         height: None,
         site,
         title: "\"Five\" nodes & a <crash>",
         picture: &format!("{site}embed/stills/leader-crash.svg"),
-        open: &format!("{site}play/"),
-        start: "Start it in a frame",
+        playground_url: &format!("{site}play/"),
+        start_label: "Start it in a frame",
     };
     Ok(format!("# A lesson\n\nSome *words* before.\n\n{}\nSome words after.\n", snippet.markup()))
 }

@@ -70,7 +70,7 @@ async fn practice_tells_the_first_wrong_slot_and_accepts_the_right_chart() -> Re
         let method = Method::Of(Discipline::Srtf);
         let (reading, io) = read_with_io(&table(1, true, method));
         let jobs = reading.jobs.into_iter().map(|(_, job)| job).collect();
-        let solution = JobSet { jobs, io, settings: Settings::of_word("") }.solve(method)?;
+        let solution = JobSet { jobs, io, settings: Settings::from_link_word("") }.solve(method)?;
         let slots = solution.as_ref().and_then(Slots::of).map(|slots| slots.jobs).unwrap_or_default();
         page.click("fill-job-3").await?;
         page.click("practice-check").await?;

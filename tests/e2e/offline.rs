@@ -52,7 +52,7 @@ impl Host {
         let text = fs::read_to_string(site.join(name))?;
         ensure!(text.contains(from), "{name} has no {from:?}");
         fs::write(site.join(name), text.replace(from, to))?;
-        offline::list(&root()?, &site)
+        offline::write_worker(&root()?, &site)
     }
 }
 

@@ -51,7 +51,7 @@ async fn each_knob_runs_the_same_seed_again() -> Result<()> {
             let knob = Picture::of(&scenario).and_then(|it| (it.knob)(&scenario, Lang::En)).context("it has a knob")?;
             let mut ends = Vec::new();
             for (index, press) in [(0, Key::Home), (knob.choices.len() - 1, Key::End)] {
-                ends.push((index, press, description(knob.choices[index].applied(&scenario)?, at)?));
+                ends.push((index, press, description(knob.choices[index].apply_to(&scenario)?, at)?));
             }
             let (index, press, after) = ends
                 .into_iter()

@@ -142,7 +142,8 @@ fn try_picture(scenario: Scenario) {
         }
     };
     let choices = (picture.knob)(&scenario, Lang::En).map(|knob| knob.choices).unwrap_or_default();
-    for turned in choices.iter().step_by(choices.len() / 10 * 2 + 1).filter_map(|choice| choice.applied(&scenario).ok())
+    for turned in
+        choices.iter().step_by(choices.len() / 10 * 2 + 1).filter_map(|choice| choice.apply_to(&scenario).ok())
     {
         let mut player = Player::new(turned).expect("it was checked");
         player.seek(Time(700_000));

@@ -19,7 +19,7 @@ use switchyard::link::{self, Link};
 use switchyard::scenario::{Input, Policies, Scenario, Step};
 use switchyard::session::Session;
 use switchyard_picture::embed::EmbedOptions;
-use switchyard_picture::embed::host_messages::{self, Order};
+use switchyard_picture::embed::host_messages::{self, HostCommand};
 use switchyard_picture::player::Player;
 
 const CASES: u32 = 10_000;
@@ -233,36 +233,42 @@ fn message() -> impl Strategy<Value = (String, String)> {
 fn orders_are_good_before_they_are_changed() {
     for text in orders() {
         assert!(
-            matches!(host_messages::order("act", &text), Ok(Order::Act(_))),
+            matches!(host_messages::parse_command("act", &text), Ok(HostCommand::Act(_))),
             "{text}: {:?}",
-            host_messages::order("act", &text)
+            host_messages::parse_command("act", &text)
         );
     }
 }
 
 /// Obeys one after the other, as the page does; the last one counts.
 fn obeyed(messages: Vec<(String, String)>) -> Result<Outcome, TestCaseError> {
-    let mut player = Player::with(session());
+    let mut player = Player::from_session(session());
     let mut outcome = Outcome::Valid;
     for (verb, with) in messages {
         let now = player.session().borrow().now();
-        outcome = match host_messages::order(&verb, &with) {
-            Ok(Order::Act(input)) => match player.act(*input) {
+        outcome = match host_messages::parse_command(&verb, &with) {
+            Ok(HostCommand::Act(input)) => match player.act(*input) {
                 Ok(_) => {
                     player.seek(Time(now.0 + 5_000));
                     Outcome::Valid
                 }
                 Err(rejected) => refused(&rejected.0)?,
             },
-            Ok(Order::Seek(to)) => {
+            Ok(HostCommand::Seek(to)) => {
                 player.seek(to.min(Time(500_000)));
                 Outcome::Valid
             }
-            Ok(Order::Vary(link)) => match link::RunLink::decode(&link) {
+            Ok(HostCommand::LoadVariant(link)) => match link::RunLink::decode(&link) {
                 Ok(_) => Outcome::Valid,
                 Err(error) => refused(&error.to_string())?,
             },
-            Ok(Order::Play | Order::Pause | Order::Reset | Order::State | Order::Theme(_)) => Outcome::Valid,
+            Ok(
+                HostCommand::Play
+                | HostCommand::Pause
+                | HostCommand::Reset
+                | HostCommand::State
+                | HostCommand::Theme(_),
+            ) => Outcome::Valid,
             Err(error) => refused(&error)?,
         };
     }

@@ -34,7 +34,7 @@ pub fn is_on_slide() -> bool {
 
 /// The id that completion codes carry: that of the address, or the typed one if the address asks for it; else empty.
 pub fn student() -> String {
-    if asks_for_student() { browser::stored(STUDENT) } else { parameter("student") }.unwrap_or_default()
+    if asks_for_student() { browser::load(STUDENT) } else { parameter("student") }.unwrap_or_default()
 }
 
 /// Keeps the id that the student has typed.
@@ -134,7 +134,7 @@ fn location() -> Option<Location> {
 /// Fetches the interpreter if what the address asks for has a script, so that opening it blocks nothing.
 pub async fn prepare() {
     switchyard_interpreter::ready_for(|| match is_embedded() {
-        true => drop(wanted().map(|wanted| wanted.has_script())),
+        true => drop(embed_options().map(|wanted| wanted.has_script())),
         false => [Some(fragment()), exercise()].iter().flatten().for_each(|text| library::probe_for_script(text)),
     })
     .await;
@@ -149,7 +149,7 @@ pub fn is_embedded() -> bool {
 ///
 /// # Errors
 /// The first parameter that is not as it should be.
-pub fn wanted() -> Result<EmbedOptions, String> {
+pub fn embed_options() -> Result<EmbedOptions, String> {
     let location = browser::window().map(|window| window.location());
     let text = |part: Option<String>| part.unwrap_or_default();
     let params = |text: &str| UrlSearchParams::new_with_str(text.trim_start_matches(['?', '#'])).ok();

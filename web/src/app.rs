@@ -1,6 +1,6 @@
 //! The page's root: owns the player and the person's choices, turns commands into changes, and changes into one frame.
 
-mod known;
+mod builtin;
 mod change;
 mod breadcrumb;
 mod cluster;
@@ -11,14 +11,14 @@ mod files;
 mod jobs;
 mod autosave;
 mod knob;
-mod past;
+mod time_travel;
 mod present;
 mod racing;
 mod protocols;
 mod script;
 
 use crate::background::{Background, WorkerMessage};
-use crate::browser::Resizing;
+use crate::browser::ResizeWatcher;
 use crate::dialogs::branches::Branches;
 use crate::dialogs::columns::columns;
 use crate::dialogs::database::database;
@@ -32,7 +32,7 @@ use crate::dialogs::palette::Palette;
 use crate::dialogs::saved::Saved;
 use crate::dialogs::stops::Stops;
 use crate::inspector::inspector;
-use crate::modes::cluster::{cluster, leaves_key_to};
+use crate::modes::cluster::{allows_shortcut, cluster};
 use crate::modes::compare::compare;
 use crate::modes::exercise;
 use crate::modes::jobs::jobs;
@@ -42,7 +42,7 @@ use crate::modes::race::race;
 use crate::modes::script::editor;
 use crate::panels::panels;
 use crate::shell::announcer::Announcer;
-use crate::shell::files::{carries, open_dropped};
+use crate::shell::files::{has_files, open_dropped};
 use crate::shell::headline::headline;
 use crate::shell::keyboard;
 use crate::shell::offer::offer;
@@ -56,10 +56,10 @@ use crate::state::action::ActionContext;
 use crate::state::columns::{Mapping, Request as ColumnsRequest};
 use crate::state::tiles::Tiles;
 use crate::state::{Banner, Command, Dialog, Layout, Mode, Pane, Scene, Selected, Ui};
+use crate::widgets::animation_frame::AnimationFrame;
 use crate::widgets::field::field_link;
 use crate::widgets::notes;
-use crate::widgets::pulse::Pulse;
-use crate::widgets::script::halt;
+use crate::widgets::script::halt_notice;
 use crate::widgets::stylesheet::Stylesheet;
 use crate::{address, browser, crash_box};
 use autosave::Autosave;
@@ -68,13 +68,13 @@ use gloo_events::{EventListener, EventListenerOptions};
 use gloo_timers::callback::Timeout;
 use std::rc::Rc;
 use switchyard::clock::Duration;
-use switchyard_picture::embed::host_messages::Order;
+use switchyard_picture::actions::Action;
+use switchyard_picture::embed::host_messages::HostCommand;
 use switchyard_picture::frame::{Frame, Side};
-use switchyard_picture::library::Opened;
+use switchyard_picture::library::OpenResult;
 use switchyard_picture::player::Player;
 use switchyard_picture::text::{Lang, Text, pseudo};
 use switchyard_picture::theme::Theme;
-use switchyard_picture::verbs::Action;
 use wasm_bindgen::JsCast;
 use web_sys::KeyboardEvent;
 use yew::{Callback, Component, Context, DragEvent, Html, classes, html};
@@ -88,7 +88,7 @@ const PANELS_SLOWEST_MS: f64 = 500.0;
 /// Simulating may use this much of a frame, in milliseconds; the rest is for drawing.
 const SIMULATING_MS: f64 = 8.0;
 /// ... and computing ahead this much, where its result is waited for.
-const AWAITED_MS: f64 = 32.0;
+const COMPUTE_AHEAD_MS: f64 = 32.0;
 
 /// What reaches the root.
 pub enum Msg {
@@ -101,23 +101,23 @@ pub enum Msg {
     /// The stage has another size.
     Resized,
     /// Workers stand elsewhere on the map.
-    Moved,
+    WorkersMoved,
     /// The tab was hidden or shown.
     Hidden(bool),
     /// The user changed the fragment of the address.
-    Readdressed,
+    HashChanged,
     /// The page is about to be loaded again, for a new version.
     Reloading,
     /// The file of this name was read; with the table whose columns can be chosen, if it is one.
-    Opened(String, Box<Opened>, Option<Mapping>),
+    Opened(String, Box<OpenResult>, Option<Mapping>),
     /// The address bar should say where we are.
-    Address,
+    WriteAddress,
     /// The browser should keep where we are.
-    Keep,
+    AutosaveDue,
     /// The background worker told something.
     FromWorker(WorkerMessage),
     /// The page around this one wants something: the number of the order, and what.
-    Order(f64, Order),
+    Order(f64, HostCommand),
 }
 
 /// What there is to paint.
@@ -165,14 +165,14 @@ pub struct App {
     emit: Callback<Command>,
     painter: Painter,
     /// Paints the stage of the branch that is compared.
-    painter_there: Painter,
+    branch_painter: Painter,
     /// Paint the rings of the protocols that are compared.
     lane_painters: Vec<Painter>,
     picture: PicturePainter,
     /// When the picture may be drawn again, in milliseconds.
     picture_ms: f64,
-    pulse: Pulse,
-    resizing: Option<Resizing>,
+    pulse: AnimationFrame,
+    resizing: Option<ResizeWatcher>,
     drawn: Drawn,
     _listeners: Vec<EventListener>,
     /// The time of the last animation frame in microseconds; `None` while time stands still.
@@ -184,24 +184,24 @@ pub struct App {
     /// Where many workers stand on the stage.
     tiles: Tiles,
     /// What the stage was last measured for; `None` when it must be measured again.
-    measured: Option<StageGeometry>,
+    geometry: Option<StageGeometry>,
     /// True when time was stopped because the tab was hidden.
-    resume: bool,
-    address: Option<Timeout>,
+    should_resume: bool,
+    address_timer: Option<Timeout>,
     /// What the page last knew to stand in the address bar.
-    written: String,
-    forget: Option<Timeout>,
+    last_fragment: String,
+    note_timer: Option<Timeout>,
     /// The worker that sweeps, while one does.
     background: Option<Background>,
     /// The name of the file that is being read. Whatever begins meanwhile goes before it.
-    reading: Option<String>,
+    loading_file: Option<String>,
     announcer: Announcer,
     embedding: Embedding,
     /// True when something was done to the run from the inspector: what had the focus there may be gone.
     refocus: bool,
     autosave: Autosave,
     /// Hears when the whole screen is taken back, while the run is presented.
-    screen: Option<EventListener>,
+    fullscreen_listener: Option<EventListener>,
 }
 
 impl Component for App {
@@ -209,16 +209,16 @@ impl Component for App {
     type Properties = ();
 
     fn create(cx: &Context<Self>) -> Self {
-        let lang = browser::stored("lang").unwrap_or_else(browser::preferred_language);
-        pseudo::begin(&lang);
-        let theme = Theme::of_key(&browser::stored("theme").unwrap_or_default());
-        let mut ui = Ui { lang: Lang::of_tag(&lang), theme, layout: Layout::remembered(), ..Ui::default() };
+        let lang = browser::load("lang").unwrap_or_else(browser::preferred_language);
+        pseudo::init(&lang);
+        let theme = Theme::of_key(&browser::load("theme").unwrap_or_default());
+        let mut ui = Ui { lang: Lang::of_tag(&lang), theme, layout: Layout::load(), ..Ui::default() };
         let (mut player, embedding) =
-            embedding::first(&mut ui).unwrap_or_else(|| (change::first_run(&mut ui), Embedding::default()));
+            embedding::initial_player(&mut ui).unwrap_or_else(|| (change::first_run(&mut ui), Embedding::default()));
         if ui.embed.is_none() && browser::prefers_reduced_motion() {
             player.set_playing(false);
         }
-        player.set_easing(ui.eased(), ui.has_growing_timeline(), ui.present.is_some());
+        player.set_easing(ui.has_auto_slowdown(), ui.has_growing_timeline(), ui.present.is_some());
         player.look_ahead(ui.looks_ahead());
         let frame = player.frame();
         let embedded = ui.embed.is_some();
@@ -228,12 +228,12 @@ impl Component for App {
             player,
             ui: Rc::new(ui),
             emit: cx.link().callback(|command| Msg::Command(Box::new(command))),
-            painter: Painter::new(Side::Here),
-            painter_there: Painter::new(Side::There),
+            painter: Painter::new(Side::Shown),
+            branch_painter: Painter::new(Side::Compared),
             lane_painters: Vec::new(),
             picture: PicturePainter::default(),
             picture_ms: 0.0,
-            pulse: Pulse::new(cx.link().callback(Msg::Tick)),
+            pulse: AnimationFrame::new(cx.link().callback(Msg::Tick)),
             resizing: None,
             drawn: Drawn { stages: Stages::None, is_presented: false, has_editor: false },
             _listeners: listeners(cx, embedded),
@@ -241,32 +241,32 @@ impl Component for App {
             panels_ms: 0.0,
             drawing_ms: 0.0,
             resting_ms: PANELS_EVERY_MS,
-            tiles: Tiles::new(cx.link().callback(|()| Msg::Moved)),
-            measured: None,
-            resume: false,
-            address: None,
-            written: address::fragment(),
-            forget: None,
+            tiles: Tiles::new(cx.link().callback(|()| Msg::WorkersMoved)),
+            geometry: None,
+            should_resume: false,
+            address_timer: None,
+            last_fragment: address::fragment(),
+            note_timer: None,
             background: None,
-            reading: None,
+            loading_file: None,
             announcer: Announcer::default(),
             embedding,
             refocus: false,
             autosave: Autosave::default(),
-            screen: None,
+            fullscreen_listener: None,
         };
         app.apply_theme();
         app
     }
 
     fn update(&mut self, cx: &Context<Self>, msg: Msg) -> bool {
-        if crash_box::is_broken() {
+        if crash_box::has_panicked() {
             return false;
         }
         match msg {
             Msg::Tick(ms) => return self.tick(cx, ms),
             Msg::Resized => {
-                self.measured = None;
+                self.geometry = None;
                 if self.drawn.stages == Stages::Picture {
                     // Pictures read the world too, which has run on since the last frame.
                     self.frame = self.player.frame();
@@ -280,14 +280,14 @@ impl Component for App {
                 self.ui_mut().layout.wide = wide;
                 return true;
             }
-            Msg::Moved => {
+            Msg::WorkersMoved => {
                 self.paint();
                 return false;
             }
-            Msg::Address => {
+            Msg::WriteAddress => {
                 // Not while time passes: the next stop writes it. A knob is kept over a reload at once.
                 // Nor over what the user wrote there since: that is about to be followed.
-                if (!self.player.playing() || self.ui.turned.is_some()) && address::fragment() == self.written {
+                if (!self.player.playing() || self.ui.knob.is_some()) && address::fragment() == self.last_fragment {
                     // A run too long for a link leaves the bar empty.
                     let _ = self.write_address();
                 }
@@ -296,46 +296,46 @@ impl Component for App {
             Msg::Reloading => {
                 // A run too long for a link is kept, and offered afterwards.
                 let _ = self.write_address();
-                self.keep(cx);
+                self.run_autosave(cx);
                 return false;
             }
             Msg::Opened(name, opened, mapping) => {
                 self.begin_file(cx, &name, *opened, mapping);
-                self.address_later(cx);
+                self.schedule_address(cx);
             }
-            Msg::Keep => {
-                self.keep(cx);
+            Msg::AutosaveDue => {
+                self.run_autosave(cx);
                 return false;
             }
             Msg::Command(command) => {
                 self.refocus = matches!(*command, Command::ApplyInput(_))
                     && browser::focused()
                         .is_some_and(|focused| focused.matches(".side :focus-visible").unwrap_or(false));
-                self.change(cx, *command);
+                self.on_command(cx, *command);
             }
             Msg::Do(action) => {
                 let situation = ActionContext::of(&self.frame, &self.ui);
                 match situation.command(action) {
-                    Ok(command) => self.change(cx, command),
+                    Ok(command) => self.on_command(cx, command),
                     Err(reason) => self.show_note(cx, reason),
                 }
             }
             Msg::Hidden(hidden) => {
-                self.resume = hidden && self.player.playing() || !hidden && self.resume;
-                self.player.set_playing(!hidden && self.resume);
+                self.should_resume = hidden && self.player.playing() || !hidden && self.should_resume;
+                self.player.set_playing(!hidden && self.should_resume);
                 if hidden {
                     // It may not come back.
-                    self.keep(cx);
+                    self.run_autosave(cx);
                 }
             }
-            Msg::Readdressed if self.ui.embed.is_some() => return false,
-            Msg::Readdressed => self.follow_address(cx),
+            Msg::HashChanged if self.ui.embed.is_some() => return false,
+            Msg::HashChanged => self.follow_address(cx),
             Msg::Order(id, order) => self.execute(cx, id, order),
             Msg::FromWorker(message) => self.on_worker_message(message),
         }
         self.drawing_ms = browser::now_ms();
         let branch = self.frame.branch;
-        self.player.set_easing(self.ui.eased(), self.ui.has_growing_timeline(), self.ui.present.is_some());
+        self.player.set_easing(self.ui.has_auto_slowdown(), self.ui.has_growing_timeline(), self.ui.present.is_some());
         self.player.look_ahead(self.ui.looks_ahead());
         self.frame = self.player.frame();
         if self.frame.branch != branch {
@@ -345,13 +345,13 @@ impl Component for App {
         self.announcer.follow(&self.frame, self.ui.lang, self.drawing_ms);
         self.grade();
         self.post_events(false);
-        self.beat();
+        self.request_frame();
         true
     }
 
     fn view(&self, _cx: &Context<Self>) -> Html {
         let (frame, ui, emit, tiles) = (self.frame.clone(), Rc::clone(&self.ui), self.emit.clone(), self.tiles.clone());
-        self.experiment.borrow_mut().follow(&frame, ui.turned.as_ref(), ui.lang);
+        self.experiment.borrow_mut().follow(&frame, ui.knob.as_ref(), ui.lang);
         let scene = Scene { frame, ui, experiment: self.experiment.borrow().clone(), emit, tiles };
         let dialog = match self.ui.dialog {
             // The view of a cluster lays its own.
@@ -370,13 +370,13 @@ impl Component for App {
             Dialog::Columns => columns(&scene),
             Dialog::Saved => html! { <Saved ..scene.clone() /> },
         };
-        let is_covered = self.ui.race.is_some() || self.frame.beside.is_some() || self.ui.writing.is_some();
+        let is_covered = self.ui.race.is_some() || self.frame.compared.is_some() || self.ui.editor.is_some();
         let (embed, task) = (self.ui.embed, self.ui.task.as_ref().filter(|_| !is_covered));
         if let Some(room) = self.ui.present {
             return html! {
                 <div class="page" data-closer="true" data-playing={self.frame.playing.to_string()}>
                     <Stylesheet text={self.ui.selection().style()} />
-                    { notice(&scene) }{ halt(&scene) }
+                    { notice(&scene) }{ halt_notice(&scene) }
                     { present(&scene, room) }
                     { dialog }
                     { banner(&scene) }
@@ -410,7 +410,7 @@ impl Component for App {
                 <>
                     if embed.is_none() && task.is_none() { { headline(&scene) } }
                     if embed.is_none_or(|embed| embed.stage) { { stage(&scene) } }
-                    if let Some(task) = task { { exercise::beside(&scene, task) } }
+                    if let Some(task) = task { { exercise::sidebar(&scene, task) } }
                     if embed.is_none() && (shows_details || task.is_none() && self.ui.subject != Selected::System) { { inspector(&scene) } }
                     if embed.map_or(shows_details, |embed| embed.panel.is_some()) { { panels(&scene) } }
                 </>
@@ -418,17 +418,17 @@ impl Component for App {
         };
         html! {
             <div class="page" data-closer={dense.to_string()} data-embed={embed.map(|embed| embed.parts())} data-task={task.map(|_| "")} ~style={self.ui.layout.style()} data-pane={self.ui.pane.key()} data-wide={self.ui.has_wide_panel.then_some("")} data-playing={self.frame.playing.to_string()}
-                ondragover={hover(&scene, true)} ondragleave={hover(&scene, false)} ondrop={drop_file(&scene)}>
+                ondragover={on_drag(&scene, true)} ondragleave={on_drag(&scene, false)} ondrop={drop_file(&scene)}>
                 <Stylesheet text={self.ui.selection().style()} />
-                { notice(&scene) }{ halt(&scene) }{ notes::bar(&scene) }
+                { notice(&scene) }{ halt_notice(&scene) }{ notes::bar(&scene) }
                 if embed.is_none() { { top_bar(&scene) } }
                 <main class="parts">
                     if embed.is_some() { { embedding::heading(&scene) } }
                     { shown }
                 </main>
                 if mode.has_transport() && embed.is_none_or(|embed| embed.controls) { { transport(&scene) } }
-                if embed.is_some() { { embedding::foot(&scene) } }
-                <p class="unseen" role="status" data-testid="aloud">{ &self.announcer.said }</p>
+                if embed.is_some() { { embedding::footer(&scene) } }
+                <p class="unseen" role="status" data-testid="aloud">{ &self.announcer.message }</p>
                 <Tooltip ..scene.clone() />
                 { dialog }
                 { banner(&scene) }
@@ -445,7 +445,7 @@ impl Component for App {
         if first {
             self.offer_closed_tab();
             self.post_events(true);
-            self.beat();
+            self.request_frame();
         }
         // The stage goes when a race comes, and is another one when it is back, or when another stands beside it.
         let presents = self.ui.present.is_some();
@@ -458,12 +458,12 @@ impl Component for App {
             Mode::Protocols => Stages::Protocols,
             Mode::Script(_) | Mode::Run => one,
         };
-        let shown = Drawn { stages, is_presented: presents, has_editor: self.ui.writing.is_some() };
+        let shown = Drawn { stages, is_presented: presents, has_editor: self.ui.editor.is_some() };
         if shown != self.drawn {
             self.drawn = shown;
             let resized = || cx.link().callback(|()| Msg::Resized);
             self.resizing = (stages != Stages::None).then(|| browser::watch_size("yard", resized())).flatten();
-            self.measured = None;
+            self.geometry = None;
         }
         if let Some(document) = browser::document() {
             // The lanes of protocols stand in the yard, and have painters of their own.
@@ -473,7 +473,7 @@ impl Component for App {
                 self.painter.collect(&document)
             }
             if stages == Stages::Two {
-                self.painter_there.collect(&document);
+                self.branch_painter.collect(&document);
             }
         }
         self.paint();
@@ -493,33 +493,33 @@ impl App {
         if !self.player.playing() {
             self.last_us = None;
             // Lanes that come nearer are shown when they are there.
-            let arrived = self.player.lags() && self.player.catch_up(enough);
-            let is_foreseen = self.work_ahead();
+            let arrived = self.player.is_lagging() && self.player.catch_up(enough);
+            let is_foreseen = self.compute_ahead();
             if arrived || is_foreseen {
                 self.frame = self.player.frame();
-                if let Some(departed) = self.player.take_departure() {
+                if let Some(departed) = self.player.take_divergence() {
                     self.ui_mut().banner = Some(crate::state::share::departure_banner(self.ui.lang, &departed));
                 }
             }
-            self.beat();
+            self.request_frame();
             return arrived || is_foreseen;
         }
         let now_us = (ms * 1_000.0) as u64;
         let elapsed = now_us.saturating_sub(self.last_us.unwrap_or(now_us));
         self.last_us = Some(now_us);
-        self.player.pass(Duration(elapsed), enough);
+        self.player.advance(Duration(elapsed), enough);
         if let Some(document) = browser::document() {
             let session = self.player.session().borrow();
-            self.painter.paint(&document, session.world(), self.frame.reach, &self.tiles);
+            self.painter.paint(&document, session.world(), self.frame.timeline_end, &self.tiles);
             if let Some(world) = session.beside_world() {
-                self.painter_there.paint(&document, world, self.frame.reach, &self.tiles);
+                self.branch_painter.paint(&document, world, self.frame.timeline_end, &self.tiles);
             }
             drop(session);
-            if self.drawn.stages == Stages::Protocols && !self.player.lags() {
+            if self.drawn.stages == Stages::Protocols && !self.player.is_lagging() {
                 self.paint_lanes(&document, false);
             }
         }
-        let due = self.work_ahead() || ms - self.panels_ms >= self.resting_ms || !self.player.playing();
+        let due = self.compute_ahead() || ms - self.panels_ms >= self.resting_ms || !self.player.playing();
         if due {
             self.panels_ms = ms;
             self.drawing_ms = browser::now_ms();
@@ -527,30 +527,30 @@ impl App {
             self.announcer.follow(&self.frame, self.ui.lang, self.drawing_ms);
         }
         if !due && self.drawn.stages == Stages::Picture && began >= self.picture_ms {
-            self.move_picture();
+            self.animate_picture();
         }
         if !self.player.playing() {
             self.show_hit(cx);
             // A run that was only watched to its end keeps the address with its name.
-            if !self.frame.at_end() || switchyard::link::is_link(&self.written) || self.written.is_empty() {
-                self.address_later(cx);
+            if !self.frame.at_end() || switchyard::link::is_link(&self.last_fragment) || self.last_fragment.is_empty() {
+                self.schedule_address(cx);
             }
         }
-        self.beat();
+        self.request_frame();
         due
     }
 
     /// Computes ahead for a part of a frame; true when the end has just become known.
-    fn work_ahead(&mut self) -> bool {
+    fn compute_ahead(&mut self) -> bool {
         let began = browser::now_ms();
         // A paused run draws nothing meanwhile, and a turned knob waits for its result.
-        let is_awaited = !self.player.playing() || self.ui.turned.is_some();
-        let budget_ms = if is_awaited { AWAITED_MS } else { SIMULATING_MS };
+        let is_awaited = !self.player.playing() || self.ui.knob.is_some();
+        let budget_ms = if is_awaited { COMPUTE_AHEAD_MS } else { SIMULATING_MS };
         self.player.work_ahead(|| browser::now_ms() - began > budget_ms)
     }
 
     /// Draws the picture between two drawings of the page, in at most half of the time.
-    fn move_picture(&mut self) {
+    fn animate_picture(&mut self) {
         let began = browser::now_ms();
         if let Some(document) = browser::document().filter(|_| !browser::prefers_reduced_motion()) {
             self.picture.paint(&document, &self.player.frame(), &self.ui, false);
@@ -559,13 +559,13 @@ impl App {
     }
 
     /// Asks for the next animation frame while time passes, while lanes catch up, and while the run is computed ahead.
-    fn beat(&mut self) {
+    fn request_frame(&mut self) {
         if self.player.playing() {
             self.pulse.request();
             return;
         }
         self.last_us = None;
-        if self.player.lags() || self.player.is_looking_ahead() {
+        if self.player.is_lagging() || self.player.is_looking_ahead() {
             self.pulse.request();
         }
     }
@@ -585,7 +585,7 @@ impl App {
             shows_details: self.ui.shows_details(),
             has_selection: self.ui.subject != Selected::System,
         });
-        let is_new = geometry != self.measured;
+        let is_new = geometry != self.geometry;
         if self.drawn.stages == Stages::Protocols {
             self.paint_lanes(&document, is_new);
         }
@@ -593,14 +593,14 @@ impl App {
             self.picture.paint(&document, &self.frame, &self.ui, is_new);
         }
         if is_new {
-            self.measured = geometry;
+            self.geometry = geometry;
             self.painter.measure(&document);
-            self.painter_there.measure(&document);
+            self.branch_painter.measure(&document);
         }
         let session = self.frame.session();
-        self.painter.paint(&document, session.world(), self.frame.reach, &self.tiles);
+        self.painter.paint(&document, session.world(), self.frame.timeline_end, &self.tiles);
         if let Some(world) = session.beside_world() {
-            self.painter_there.paint(&document, world, self.frame.reach, &self.tiles);
+            self.branch_painter.paint(&document, world, self.frame.timeline_end, &self.tiles);
         }
     }
 
@@ -626,7 +626,7 @@ fn listeners(cx: &Context<App>, embedded: bool) -> Vec<EventListener> {
         EventListenerOptions::enable_prevent_default(),
         move |event| {
             let Some(event) = event.dyn_ref::<KeyboardEvent>() else { return };
-            if let Some(action) = keyboard::action_for(event).filter(|action| leaves_key_to(action)) {
+            if let Some(action) = keyboard::action_for(event).filter(|action| allows_shortcut(action)) {
                 event.prevent_default();
                 link.send_message(Msg::Do(action));
             }
@@ -641,23 +641,23 @@ fn listeners(cx: &Context<App>, embedded: bool) -> Vec<EventListener> {
     let address = EventListener::new(&window, "hashchange", move |_| {
         link.send_future(async {
             address::prepare().await;
-            Msg::Readdressed
+            Msg::HashChanged
         });
     });
     let link = cx.link().clone();
     let leaving = EventListener::new(&window, "switchyard-reload", move |_| link.send_message(Msg::Reloading));
     let mut all = vec![keys, hiding, address, leaving];
     all.extend(embedded.then(|| embedding::listener(cx)).flatten());
-    all.extend(address::is_on_slide().then(|| keyboard::pass_to_slide(&document)));
+    all.extend(address::is_on_slide().then(|| keyboard::remote_action(&document)));
     all
 }
 
-fn hover(scene: &Scene, over: bool) -> Callback<DragEvent> {
+fn on_drag(scene: &Scene, over: bool) -> Callback<DragEvent> {
     let (emit, dropping) = (scene.emit.clone(), scene.ui.dropping);
     Callback::from(move |event: DragEvent| {
         event.prevent_default();
         // Leaving a part of the page for another part of it is not leaving.
-        let over = over && carries(&event) || !over && event.related_target().is_some() && dropping;
+        let over = over && has_files(&event) || !over && event.related_target().is_some() && dropping;
         if over != dropping {
             emit.emit(Command::DragFile(over));
         }
@@ -679,12 +679,12 @@ fn note(scene: &Scene) -> Html {
 }
 
 fn banner(scene: &Scene) -> Html {
-    scene.ui.banner.as_ref().map(|banner| across(scene, banner)).unwrap_or_default()
+    scene.ui.banner.as_ref().map(|banner| banner_view(scene, banner)).unwrap_or_default()
 }
 
-fn across(scene: &Scene, banner: &Banner) -> Html {
+fn banner_view(scene: &Scene, banner: &Banner) -> Html {
     html! {
-        <div class={classes!("banner", banner.calm.then_some("calm"))} role={if banner.calm { "status" } else { "alert" }} data-testid="banner">
+        <div class={classes!("banner", banner.is_notice.then_some("calm"))} role={if banner.is_notice { "status" } else { "alert" }} data-testid="banner">
             <p><strong>{ &banner.title }</strong><span>{ &banner.detail }</span>
                 if !banner.field.is_empty() { { field_link(scene, &banner.field, "error-field") } }
                 if banner.offers_columns {

@@ -13,8 +13,8 @@ use switchyard::import::table::ColumnMap;
 use switchyard::race::{self, Curves};
 use switchyard::scenario::{RunConfig, from_text};
 use switchyard_browser::Worker;
-use switchyard_picture::library::{self, OpenError, Opened};
-use switchyard_picture::race::{Choice, settings};
+use switchyard_picture::library::{self, OpenError, OpenResult};
+use switchyard_picture::race::{LaneChoice, settings};
 use switchyard_picture::worker::{NAME, Request, file};
 use wasm_bindgen::{JsCast, JsValue};
 use wasm_bindgen_futures::JsFuture;
@@ -53,7 +53,7 @@ impl Plan {
     ///
     /// # Errors
     /// What is wrong with the plan, in words.
-    pub fn job(&self, config: RunConfig, choices: &[Choice]) -> Result<Job, String> {
+    pub fn job(&self, config: RunConfig, choices: &[LaneChoice]) -> Result<Job, String> {
         Ok(Job::Sweep {
             scenario: Box::new(config.scenario),
             additions: config.additions,
@@ -117,7 +117,7 @@ impl Background {
     ///
     /// # Errors
     /// Why there is no worker, or why it does not take it, in the browser's words.
-    pub fn ask_in(place: &mut Option<Self>, job: &Job, tell: &Callback<WorkerMessage>) -> Result<(), String> {
+    pub fn start_or_ask(place: &mut Option<Self>, job: &Job, tell: &Callback<WorkerMessage>) -> Result<(), String> {
         match place {
             Some(there) => there.ask(job),
             None => Self::start(job, tell).map(|started| *place = Some(started)),
@@ -159,7 +159,7 @@ impl Background {
 ///
 /// # Errors
 /// What is wrong with the file, or with the worker.
-pub async fn open(name: &str, bytes: &[u8], columns: Option<&ColumnMap>) -> Opened {
+pub async fn open(name: &str, bytes: &[u8], columns: Option<&ColumnMap>) -> OpenResult {
     if let Some(opened) = library::open_light(name, bytes, columns) {
         return opened;
     }
@@ -184,7 +184,7 @@ mod tests {
     #[test]
     fn a_job_and_its_curves_survive_the_line() {
         let scenario = library::builtin(0).unwrap();
-        let own = Choice::of(&scenario);
+        let own = LaneChoice::of(&scenario);
         let plan = Plan { low: 0.2, high: 0.4, points: 2, seeds: 1 };
         let job = plan.job(scenario.clone().into(), &[own.clone(), own]).unwrap();
         let Job::Sweep { settings: asked, .. } = &job else { panic!("no sweep") };

@@ -3,7 +3,7 @@
 pub mod save;
 
 pub use switchyard_browser::{
-    Resizing, copy, document, focus_first, forget, is_dark, prefers_reduced_motion, read, root, store, stored,
+    ResizeWatcher, copy, document, focus_first, is_dark, load, prefers_reduced_motion, read, remove, root, store,
     try_store, window,
 };
 
@@ -18,8 +18,9 @@ use web_sys::{Element, Event, HtmlElement, HtmlSelectElement, Response};
 pub const WIDE: f64 = 1_200.0;
 
 /// Asks the browser for the whole screen, or gives it back. It may refuse: then the page fills its window.
-pub fn fill_screen(fill: bool) {
-    let owner = if fill { root().map(JsValue::from) } else { document().filter(|_| fills_screen()).map(JsValue::from) };
+pub fn set_fullscreen(fill: bool) {
+    let owner =
+        if fill { root().map(JsValue::from) } else { document().filter(|_| is_fullscreen()).map(JsValue::from) };
     let name = if fill { "requestFullscreen" } else { "exitFullscreen" };
     let Some(owner) = owner else { return };
     let asked = Reflect::get(&owner, &name.into()).ok().and_then(|ask| ask.dyn_into::<js_sys::Function>().ok());
@@ -34,12 +35,12 @@ pub fn fill_screen(fill: bool) {
 }
 
 /// True while a run is presented.
-pub fn presents() -> bool {
+pub fn is_presenting() -> bool {
     root().is_some_and(|root| root.has_attribute("data-present"))
 }
 
 /// True while the page has the whole screen.
-pub fn fills_screen() -> bool {
+pub fn is_fullscreen() -> bool {
     document().is_some_and(|document| document.fullscreen_element().is_some())
 }
 
@@ -73,7 +74,7 @@ pub fn focus_is_in(selector: &str) -> bool {
 }
 
 /// True when an element with this id is in the document.
-pub fn is_drawn(id: &str) -> bool {
+pub fn element_exists(id: &str) -> bool {
     document().is_some_and(|document| document.get_element_by_id(id).is_some())
 }
 
@@ -99,7 +100,7 @@ pub fn click(id: &str) {
 
 /// What was chosen in a chooser. After a choice by pointer the keys are the page's again; after a choice by keyboard
 /// the focus stays.
-pub fn choice(event: &Event) -> Option<String> {
+pub fn selected_value(event: &Event) -> Option<String> {
     let chooser: HtmlSelectElement = event.target()?.dyn_into().ok()?;
     // A browser that cannot tell leaves the focus where it is.
     if !chooser.matches(":focus-visible").unwrap_or(true) {
@@ -115,7 +116,7 @@ pub fn is_narrow() -> bool {
 }
 
 /// True where fingers point.
-pub fn is_touched() -> bool {
+pub fn is_touch_device() -> bool {
     matches_media("(pointer: coarse)")
 }
 
@@ -152,7 +153,7 @@ pub fn has_drawer() -> bool {
 ///
 /// # Errors
 /// Why it does not come.
-pub async fn text_of(address: &str) -> Result<String, String> {
+pub async fn fetch_text(address: &str) -> Result<String, String> {
     let said = |error: JsValue| format!("{address}: {}", js_sys::Error::from(error).message());
     let window = window().ok_or("there is no window")?;
     let answer = JsFuture::from(window.fetch_with_str(address)).await.map_err(said)?.unchecked_into::<Response>();
@@ -192,6 +193,6 @@ pub fn preferred_language() -> String {
 }
 
 /// Calls `changed` whenever the element with this id has another size.
-pub fn watch_size(id: &str, changed: yew::Callback<()>) -> Option<Resizing> {
-    Resizing::of(&document()?.get_element_by_id(id)?, move || changed.emit(()))
+pub fn watch_size(id: &str, changed: yew::Callback<()>) -> Option<ResizeWatcher> {
+    ResizeWatcher::of(&document()?.get_element_by_id(id)?, move || changed.emit(()))
 }

@@ -13,7 +13,7 @@ use wasm_bindgen::{JsCast, JsValue};
 use web_sys::{Document, Element, HtmlTextAreaElement};
 
 /// How many of the last actions are told.
-const REMEMBERED: usize = 20;
+const ACTIONS_MAX: usize = 20;
 
 thread_local! {
     static SEED: Cell<u64> = const { Cell::new(0) };
@@ -29,7 +29,7 @@ pub fn remember_seed(seed: u64) {
 /// Remembers something that was done.
 pub fn remember(action: String) {
     ACTIONS.with_borrow_mut(|actions| {
-        if actions.len() == REMEMBERED {
+        if actions.len() == ACTIONS_MAX {
             actions.pop_front();
         }
         actions.push_back(action);
@@ -37,7 +37,7 @@ pub fn remember(action: String) {
 }
 
 /// True once the program has broken: from then on nothing may touch its state.
-pub fn is_broken() -> bool {
+pub fn has_panicked() -> bool {
     SHOWN.get()
 }
 

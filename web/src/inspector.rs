@@ -38,7 +38,7 @@ pub fn inspector(scene: &Scene) -> Html {
         <section class="side" data-testid="inspector" aria-label={scene.translate(Text::Inspector)}>
             <button class={classes!("round", "aside-close", whole.then_some("narrow"))} aria-label={scene.translate(Text::Close)}
                 title={scene.translate(Text::Deselect)} onclick={scene.on(Command::Select(Selected::System))}>{ icon("close") }</button>
-            if let Some(asked) = scene.ui.why { <chain::Question scene={scene.clone()} {asked} /> }
+            if let Some(asked) = scene.ui.explained_event { <chain::Question scene={scene.clone()} {asked} /> }
             { body }
         </section>
     }

@@ -25,7 +25,7 @@ use yew::{Html, KeyboardEvent, classes, html};
 /// The panels.
 pub fn panels(scene: &Scene) -> Html {
     let ui = &scene.ui;
-    let beside = beside(scene);
+    let beside = pinned_tab(scene);
     let turn = |pane: Pane, label: Text| {
         let current = ui.pane == pane;
         html! {
@@ -35,7 +35,7 @@ pub fn panels(scene: &Scene) -> Html {
     };
     html! {
         <section class="panels" aria-label={scene.translate(Text::Panels)}>
-            { splitter::upper(scene) }
+            { splitter::height_splitter(scene) }
             <div class="strip">
                 { turn(Pane::Stage, Text::Stage) }
                 { turn(Pane::Details, Text::Details) }
@@ -49,8 +49,8 @@ pub fn panels(scene: &Scene) -> Html {
             <div class={classes!("pair", beside.map(|_| "two"))}>
                 <div class="panel" role="tabpanel" id="panel" aria-labelledby={format!("tab-{}", ui.tab.key())}>{ body(scene, ui.tab) }</div>
                 if let Some(tab) = beside {
-                    { splitter::between(scene) }
-                    <section class="panel" id="panel-beside" data-testid="panel-beside" aria-label={scene.words().translate(tab.label())}>{ body(scene, tab) }</section>
+                    { splitter::width_splitter(scene) }
+                    <section class="panel" id="panel-beside" data-testid="panel-beside" aria-label={scene.vocabulary().translate(tab.label())}>{ body(scene, tab) }</section>
                 }
             </div>
         </section>
@@ -69,19 +69,19 @@ macro_rules! bodies {
 switchyard_picture::panels!(bodies);
 
 /// The panel that stands beside the chosen one.
-fn beside(scene: &Scene) -> Option<Tab> {
-    scene.ui.layout.beside(scene.ui.tab).filter(|tab| all(scene).contains(tab))
+fn pinned_tab(scene: &Scene) -> Option<Tab> {
+    scene.ui.layout.pinned_beside(scene.ui.tab).filter(|tab| available_tabs(scene).contains(tab))
 }
 
 /// What puts a panel beside another: the chosen one goes to the right, and the next takes its place.
 fn pin(scene: &Scene) -> Html {
-    if let Some(tab) = beside(scene) {
-        let others = all(scene).into_iter().filter(|other| *other != scene.ui.tab);
+    if let Some(tab) = pinned_tab(scene) {
+        let others = available_tabs(scene).into_iter().filter(|other| *other != scene.ui.tab);
         let onchange = {
             let emit = scene.emit.clone();
             move |event| {
-                let key = browser::choice(&event);
-                let chosen = key.and_then(|key| Tab::of_key(&key));
+                let key = browser::selected_value(&event);
+                let chosen = key.and_then(|key| Tab::from_key(&key));
                 emit.emit(Command::PinPanel(chosen));
             }
         };
@@ -89,7 +89,7 @@ fn pin(scene: &Scene) -> Html {
             <span class="pin">
                 <select aria-label={scene.translate(Text::PinnedPanel)} data-testid="pinned" {onchange}>
                     { for others.map(|other| html! {
-                        <option key={other.key()} value={other.key()} selected={other == tab}>{ scene.words().translate(other.label()) }</option>
+                        <option key={other.key()} value={other.key()} selected={other == tab}>{ scene.vocabulary().translate(other.label()) }</option>
                     }) }
                 </select>
                 <button class="plain boxed" data-testid="unpin" title={scene.translate(Text::Unpin)} aria-label={scene.translate(Text::Unpin)}
@@ -98,7 +98,7 @@ fn pin(scene: &Scene) -> Html {
         };
     }
     let (emit, chosen) = (scene.emit.clone(), scene.ui.tab);
-    let next = all(scene).into_iter().find(|tab| *tab != chosen);
+    let next = available_tabs(scene).into_iter().find(|tab| *tab != chosen);
     let onclick = move |_| {
         emit.emit(Command::PinPanel(Some(chosen)));
         if let Some(next) = next {
@@ -114,12 +114,12 @@ fn pin(scene: &Scene) -> Html {
 
 /// The tabs of the strip: all but the one that stands beside.
 fn tabs(scene: &Scene) -> Vec<Tab> {
-    let beside = beside(scene);
-    all(scene).into_iter().filter(|tab| Some(*tab) != beside).collect()
+    let beside = pinned_tab(scene);
+    available_tabs(scene).into_iter().filter(|tab| Some(*tab) != beside).collect()
 }
 
 /// The panels that this run has something to show in.
-pub fn all(scene: &Scene) -> Vec<Tab> {
+pub fn available_tabs(scene: &Scene) -> Vec<Tab> {
     // The panel of resilience stays while it is open, and says that there is nothing to show.
     let has = |tab: &Tab| tab.applies(&scene.frame) || (*tab == Tab::Resilience && scene.ui.tab == *tab);
     Tab::ALL.into_iter().filter(has).collect()
@@ -146,7 +146,7 @@ fn tab_button(scene: &Scene, tab: Tab) -> Html {
         <button key={tab.key()} class={classes!("tab", current.then_some("current"))} role="tab" id={format!("tab-{}", tab.key())}
             data-testid={format!("tab-{}", tab.key())} aria-selected={current.to_string()} aria-controls="panel"
             tabindex={if current { "0" } else { "-1" }} onclick={scene.on(Command::ShowPanel(tab))} {onkeydown}>
-            { scene.words().translate(tab.label()) }
+            { scene.vocabulary().translate(tab.label()) }
         </button>
     }
 }

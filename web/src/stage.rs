@@ -9,7 +9,7 @@ mod style;
 mod dot;
 mod batch;
 mod swarm;
-pub mod field;
+pub mod tile_map;
 pub mod paint;
 pub mod picture;
 pub mod ring;
@@ -26,10 +26,12 @@ use switchyard::clock::SECOND;
 use switchyard::scenario::Binding;
 use switchyard::trace::{Event, EventKind, Site};
 use switchyard::view::{ContainerStatus, Health, QueueView};
-use switchyard_picture::layout::card::{CardSpace, Chip, WorkerModel, crate_class};
-use switchyard_picture::layout::ring::recorded;
-use switchyard_picture::layout::stage::{self, CENTRAL, FEW, MANY, policies_label, side_by_side};
-use switchyard_picture::layout::{cuts, message};
+use switchyard_picture::layout::card::{CardSpace, Chip, WorkerModel, container_class};
+use switchyard_picture::layout::ring::ledger_count;
+use switchyard_picture::layout::stage::{
+    self, CENTRAL_TASKS_MAX, FEW_WORKERS, MANY_WORKERS, column_counts, policies_label,
+};
+use switchyard_picture::layout::{message, partitions};
 use switchyard_picture::text::Text;
 use switchyard_picture::{numbers, wording};
 use worker_card::WorkerCard;
@@ -56,17 +58,17 @@ pub fn scene_view(scene: &Scene) -> Html {
     let view = &scene.frame.view;
     let side = scene.frame.side;
     let shown = view.workers.iter().filter(|worker| worker.health != Health::Removed);
-    let mapped = shown.clone().count() > stage::CARDS;
+    let mapped = shown.clone().count() > stage::CARDS_MAX;
     let (size, mut room) = match shown.clone().count() {
-        0..FEW => (Some("few"), CardSpace::LARGE),
-        FEW..=MANY => (None, CardSpace::SMALL),
+        0..FEW_WORKERS => (Some("few"), CardSpace::LARGE),
+        FEW_WORKERS..=MANY_WORKERS => (None, CardSpace::SMALL),
         _ => (Some("many"), CardSpace::SMALL),
     };
     if view.binding == Binding::Late {
         // No task waits at a worker: the queue stands in the middle.
         room.slots = 0;
     }
-    let unreachable = cuts::unreachable(view);
+    let unreachable = partitions::unreachable(view);
     let cut_from = |site: Site| {
         let names =
             unreachable.get(&site)?.iter().map(|id| scene.frame.replica_name(*id)).collect::<Vec<_>>().join(" ");
@@ -75,9 +77,9 @@ pub fn scene_view(scene: &Scene) -> Html {
     // A lesson on consensus alone: no workload and no workers.
     let bare = !view.control.is_empty() && view.workers.is_empty() && view.classes.is_empty();
     let hosting = !view.services.is_empty();
-    let stop = roving_focus::stop(&scene.ui, shown.clone().map(|worker| Selected::Worker(worker.id)), None);
+    let stop = roving_focus::tab_stop(&scene.ui, shown.clone().map(|worker| Selected::Worker(worker.id)), None);
     html! {
-        <div ~style={mapped.then(|| format!("--weight:{}px", numbers::decimal(weight(scene), 1)))} class={classes!("yard", size, (!view.control.is_empty()).then_some("ringed"), bare.then_some("bare"), hosting.then_some("hosting"), (hosting && view.classes.is_empty()).then_some("taskless"))} id={side.id("yard")}>
+        <div ~style={mapped.then(|| format!("--weight:{}px", numbers::format_decimal(weight(scene), 1)))} class={classes!("yard", size, (!view.control.is_empty()).then_some("ringed"), bare.then_some("bare"), hosting.then_some("hosting"), (hosting && view.classes.is_empty()).then_some("taskless"))} id={side.id("yard")}>
                 <svg class="layer" aria-hidden="true"><path class="rails" id={side.id("rails")} /><path class="edge" id={side.id("edge")} /></svg>
                 <section class="sources">
                     <h2>{ scene.translate(Text::Arrivals) }</h2>
@@ -94,18 +96,18 @@ pub fn scene_view(scene: &Scene) -> Html {
                 <section class="plane">
                     <h2>{ scene.translate(Text::ControlPlane) }</h2>
                     if view.control.is_empty() { { control(scene) } } else { { ring::ring(scene) } }
-                    if view.binding == Binding::Late { { central(scene, &view.central) } }
+                    if view.binding == Binding::Late { { central_queue(scene, &view.central) } }
                 </section>
                 <section class="workers">
                     <h2>{ scene.translate(Text::Workers) }</h2>
                     if mapped {
-                        <field::Field ..scene.clone() />
+                        <tile_map::TileMap ..scene.clone() />
                     } else {
                         <div class="grid" data-site="grid" data-group="" onkeydown={roving_focus::keys} ~style={columns(shown.clone().count())}>
                             { for shown.map(|worker| html! {
-                                <WorkerCard key={worker.id.0} face={WorkerModel::of(worker, view, room, cut_from(Site::Worker(worker.id)))} lang={scene.ui.lang}
+                                <WorkerCard key={worker.id.0} model={WorkerModel::of(worker, view, room, cut_from(Site::Worker(worker.id)))} lang={scene.ui.lang}
                                     differs={scene.frame.contrast.workers.contains(&worker.id)} {side}
-                                    chosen={scene.ui.subject == Selected::Worker(worker.id)} stop={stop == Some(Selected::Worker(worker.id))} emit={scene.emit.clone()} />
+                                    chosen={scene.ui.subject == Selected::Worker(worker.id)} is_tab_stop={stop == Some(Selected::Worker(worker.id))} emit={scene.emit.clone()} />
                             }) }
                         </div>
                     }
@@ -131,7 +133,7 @@ fn weight(scene: &Scene) -> f64 {
 }
 
 fn columns(workers: usize) -> String {
-    let (wide, narrow) = side_by_side(workers);
+    let (wide, narrow) = column_counts(workers);
     format!("--columns:{wide};--fewer:{narrow}")
 }
 
@@ -145,7 +147,7 @@ fn gateway(scene: &Scene, cut: Option<String>) -> Html {
             <strong>{ scene.translate(Text::Gateway) }{ cut_mark(cut.as_deref()) }</strong>
             <span>{ balancer }</span>
             <span>{ queue }</span>
-            <span class="rate">{ scene.fill(Text::RateDone, &[&numbers::rate(view.metrics.throughput)]) }</span>
+            <span class="rate">{ scene.fill(Text::RateDone, &[&numbers::format_rate(view.metrics.throughput)]) }</span>
         </button>
     }
 }
@@ -154,7 +156,7 @@ fn gateway(scene: &Scene, cut: Option<String>) -> Html {
 fn control(scene: &Scene) -> Html {
     let view = &scene.frame.view;
     let chosen = scene.ui.subject == Selected::Control;
-    let (big, small) = recorded(view);
+    let (big, small) = ledger_count(view);
     html! {
         <button class={classes!("disc", chosen.then_some("chosen"))} id={scene.frame.side.id("at-ledger")} data-site="hub" data-about="ledger" data-testid="control"
             aria-pressed={chosen.to_string()} onclick={inspect(&scene.emit, Selected::Control)}>
@@ -166,7 +168,7 @@ fn control(scene: &Scene) -> Html {
 }
 
 /// The central queue of late binding: tasks that wait for a worker, and containers that wait for a node.
-fn central(scene: &Scene, queue: &QueueView) -> Html {
+fn central_queue(scene: &Scene, queue: &QueueView) -> Html {
     let now = scene.frame.view.now;
     let containers = &scene.frame.view.containers;
     let pending = || containers.iter().filter(|container| container.status == ContainerStatus::Pending);
@@ -177,12 +179,12 @@ fn central(scene: &Scene, queue: &QueueView) -> Html {
     html! {
         <div class="central">
             <div class="slots">
-                { for queue.tasks.iter().take(CENTRAL).map(|task| Chip::of(task, now).marked(&scene.frame.view)).map(|chip| html! {
+                { for queue.tasks.iter().take(CENTRAL_TASKS_MAX).map(|task| Chip::of(task, now).mark_abandoned(&scene.frame.view)).map(|chip| html! {
                     <button key={chip.id.0} class={format!("chip c-{} age-{}", chip.class, chip.age)} tabindex="-1"
                         data-about={about(Selected::Task(chip.id))} aria-label={chip.name.clone()}
                         onclick={scene.on(Command::Select(Selected::Task(chip.id)))} />
                 }) }
-                { for pending().take(CENTRAL).map(|container| html! {
+                { for pending().take(CENTRAL_TASKS_MAX).map(|container| html! {
                     <button key={format!("c{}", container.id.0)} class={format!("crate c-{} coming", container.service.0 % 8)} tabindex="-1"
                         data-about={about(Selected::Container(container.id))} aria-label={container.name.clone()}
                         onclick={scene.on(Command::Select(Selected::Container(container.id)))} />
@@ -194,12 +196,12 @@ fn central(scene: &Scene, queue: &QueueView) -> Html {
 }
 
 /// What the boxes on the cards mean.
-fn crates(scene: &Scene) -> Html {
+fn container_legend(scene: &Scene) -> Html {
     let shown =
         [ContainerStatus::Pulling, ContainerStatus::Started, ContainerStatus::Ready, ContainerStatus::BackingOff];
     let item = |status: ContainerStatus| {
         html! {
-            <li><span class={format!("crate c-0 {}", crate_class(status))}></span>{ scene.translate(wording::container::status_text(status)) }</li>
+            <li><span class={format!("crate c-0 {}", container_class(status))}></span>{ scene.translate(wording::container::status_text(status)) }</li>
         }
     };
     html! { <>{ for shown.into_iter().map(item) }</> }
@@ -227,7 +229,7 @@ fn legend(scene: &Scene) -> Html {
     };
     html! {
         <ul class="legend" tabindex="0" aria-label={scene.translate(Text::Legend)}>
-            if !view.services.is_empty() { { crates(scene) } }
+            if !view.services.is_empty() { { container_legend(scene) } }
             { mark("request", "5", Text::Request) }
             { mark("reply", "4.5", Text::Reply) }
             { mark("heartbeat", "2.5", Text::Heartbeat) }
@@ -243,7 +245,7 @@ fn legend(scene: &Scene) -> Html {
                 <li class="rare"><span class="chip c-0 age-2"></span>{ scene.translate(Text::WaitsLong) }</li>
             }
             if view.metrics.clients().is_some() { <li><span class="chip c-0 age-3"></span>{ scene.translate(Text::Abandoned) }</li> }
-            if view.workers.len() > stage::CARDS { { field::legend(scene) } }
+            if view.workers.len() > stage::CARDS_MAX { { tile_map::legend(scene) } }
             { health("crashed", Text::Crashed) }
             { health("paused", Text::Paused) }
             { health("slow", Text::Slow) }

@@ -28,6 +28,6 @@ pub use command::Command;
 pub use direction::Direction;
 pub use layout::Layout;
 pub use mode::Mode;
-pub use scene::{Scene, when};
+pub use scene::{Scene, filter_callback};
 pub use selection::{Selected, Selection, about, about_entry, about_event, subject_of};
 pub use ui::{Banner, Dialog, Pane, Ui};

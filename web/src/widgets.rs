@@ -17,4 +17,4 @@ pub mod script;
 pub mod mirror;
 pub mod drawing;
 pub mod plot;
-pub mod pulse;
+pub mod animation_frame;

@@ -99,7 +99,7 @@ impl Invalid {
     }
 
     /// The same, of a part of something larger.
-    fn under(self, parent: &str) -> Self {
+    fn with_parent(self, parent: &str) -> Self {
         Self { path: format!("{parent}.{}", self.path), ..self }
     }
 }

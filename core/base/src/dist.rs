@@ -126,18 +126,18 @@ impl Distribution {
     /// Names the first parameter that does not, and says what was expected.
     pub fn check(&self) -> Result<(), Fault> {
         match *self {
-            Self::Fixed(length) => within_bounds("", length),
-            Self::Exponential { mean } => positive("mean", mean),
-            Self::Uniform { low, high } => ordered(low, high),
+            Self::Fixed(length) => check_bounds("", length),
+            Self::Exponential { mean } => check_positive("mean", mean),
+            Self::Uniform { low, high } => check_ordered(low, high),
             Self::Lognormal { mean, sigma } => {
-                positive("mean", mean)?;
+                check_positive("mean", mean)?;
                 match (0.0..=SIGMA_MAX).contains(&sigma) {
                     true => Ok(()),
                     false => fault("sigma", format!("sigma is {sigma}: expected a number from 0 to {SIGMA_MAX}")),
                 }
             }
             Self::Pareto { scale, shape } => {
-                positive("scale", scale)?;
+                check_positive("scale", scale)?;
                 match shape.is_finite() && shape >= SHAPE_MIN {
                     true => Ok(()),
                     false => fault("shape", format!("shape is {shape}: expected a number from {SHAPE_MIN} up")),
@@ -147,8 +147,8 @@ impl Distribution {
                 if !(0.0..=1.0).contains(&p) {
                     return fault("p", format!("p is {p}: expected a probability from 0 to 1"));
                 }
-                positive("mean1", mean1)?;
-                positive("mean2", mean2)
+                check_positive("mean1", mean1)?;
+                check_positive("mean2", mean2)
             }
         }
     }
@@ -181,21 +181,21 @@ fn fault(param: &'static str, message: String) -> Result<(), Fault> {
     Err((param, message))
 }
 
-fn positive(what: &'static str, length: Duration) -> Result<(), Fault> {
+fn check_positive(what: &'static str, length: Duration) -> Result<(), Fault> {
     match length.is_zero() {
         true => fault(what, format!("{what} is 0: expected a length of time above 0")),
-        false => within_bounds(what, length),
+        false => check_bounds(what, length),
     }
 }
 
-fn ordered(low: Duration, high: Duration) -> Result<(), Fault> {
+fn check_ordered(low: Duration, high: Duration) -> Result<(), Fault> {
     match low <= high {
-        true => within_bounds("high", high),
+        true => check_bounds("high", high),
         false => fault("low", format!("low is {low} and high is {high}: expected low to be at most high")),
     }
 }
 
-fn within_bounds(what: &'static str, length: Duration) -> Result<(), Fault> {
+fn check_bounds(what: &'static str, length: Duration) -> Result<(), Fault> {
     match length.0 <= LONGEST {
         true => Ok(()),
         false => fault(what, format!("{length} is too long: expected at most {}", Time(LONGEST))),

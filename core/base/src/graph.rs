@@ -21,8 +21,8 @@ pub struct Fault {
 /// Who comes before and after whom. Both tables hold vertices in the order in which they are named.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Graph {
-    before: Table,
-    after: Table,
+    predecessors: Table,
+    successors: Table,
     /// Every vertex after all those that come before it; among several the lowest number first.
     order: Vec<u32>,
 }
@@ -91,14 +91,14 @@ impl Graph {
         for (vertex, list) in before.iter().enumerate() {
             list.iter().for_each(|other| after[*other as usize].push(vertex as u32));
         }
-        let order = sorted(&before, &after);
+        let order = topological_order(&before, &after);
         if order.len() < vertices.len() {
-            let cycle = cycle(&before, &order);
+            let cycle = find_cycle(&before, &order);
             let name = |vertex: &u32| vertices[*vertex as usize].0.unwrap_or_default().to_owned();
             let names: Vec<_> = cycle.iter().chain(cycle.first()).map(name).collect();
             return fault(cycle[0] as usize, format!("tasks wait for each other: {}", names.join(" after ")));
         }
-        Ok(Self { before: Table::of(&before), after: Table::of(&after), order })
+        Ok(Self { predecessors: Table::of(&before), successors: Table::of(&after), order })
     }
 
     /// How many vertices there are.
@@ -113,12 +113,12 @@ impl Graph {
 
     /// Those that a vertex waits for.
     pub fn before(&self, vertex: usize) -> &[u32] {
-        self.before.get(vertex)
+        self.predecessors.get(vertex)
     }
 
     /// Those that wait for a vertex.
     pub fn after(&self, vertex: usize) -> &[u32] {
-        self.after.get(vertex)
+        self.successors.get(vertex)
     }
 
     /// Every vertex after all those that come before it; among several the lowest number first.
@@ -163,7 +163,7 @@ impl Graph {
 }
 
 /// Kahn's topological order, lowest ready vertex first. Vertices on a cycle, or after one, are left out.
-fn sorted(before: &[Vec<u32>], after: &[Vec<u32>]) -> Vec<u32> {
+fn topological_order(before: &[Vec<u32>], after: &[Vec<u32>]) -> Vec<u32> {
     let mut open: Vec<usize> = before.iter().map(Vec::len).collect();
     let free = (0..before.len() as u32).filter(|vertex| open[*vertex as usize] == 0);
     let mut ready: std::collections::BTreeSet<u32> = free.collect();
@@ -181,7 +181,7 @@ fn sorted(before: &[Vec<u32>], after: &[Vec<u32>]) -> Vec<u32> {
 }
 
 /// A cycle among the vertices that are not in `order`, each before the one that it waits for.
-fn cycle(before: &[Vec<u32>], order: &[u32]) -> Vec<u32> {
+fn find_cycle(before: &[Vec<u32>], order: &[u32]) -> Vec<u32> {
     let mut stuck = vec![true; before.len()];
     order.iter().for_each(|vertex| stuck[*vertex as usize] = false);
     // Every stuck vertex has a stuck predecessor.

@@ -50,13 +50,13 @@ pub trait Sort<T> {
 
 impl<T> Sort<T> for [T] {
     fn order_by(&mut self, compare: impl Fn(&T, &T) -> Ordering) {
-        let sources = places(self.len(), &|a, b| compare(&self[a], &self[b]));
-        arrange(self, sources);
+        let sources = sorted_indices(self.len(), &|a, b| compare(&self[a], &self[b]));
+        permute(self, sources);
     }
 }
 
 #[inline(never)]
-fn places(count: usize, compare: &dyn Fn(usize, usize) -> Ordering) -> Vec<u32> {
+fn sorted_indices(count: usize, compare: &dyn Fn(usize, usize) -> Ordering) -> Vec<u32> {
     let mut places: Vec<u32> = (0..count as u32).collect();
     places.sort_by(|a, b| compare(*a as usize, *b as usize));
     places
@@ -67,11 +67,11 @@ pub fn sort_by_key<T>(items: &mut [T], key: impl Fn(&T) -> (u64, u32)) {
     let keys = items.iter().map(key).zip(0_u32..);
     let keys =
         keys.map(|((first, second), place)| u128::from(first) << 64 | u128::from(second) << 32 | u128::from(place));
-    arrange(items, sorted(keys.collect()));
+    permute(items, permutation(keys.collect()));
 }
 
 /// Moves to each place what stands at its source.
-fn arrange<T>(items: &mut [T], mut sources: Vec<u32>) {
+fn permute<T>(items: &mut [T], mut sources: Vec<u32>) {
     // Each cycle of the permutation is walked once; a place that is done is its own source.
     for start in 0..items.len() {
         let mut place = start;
@@ -87,7 +87,7 @@ fn arrange<T>(items: &mut [T], mut sources: Vec<u32>) {
 }
 
 /// Where what belongs at each place stands now.
-fn sorted(mut keys: Vec<u128>) -> Vec<u32> {
+fn permutation(mut keys: Vec<u128>) -> Vec<u32> {
     sort(&mut keys);
     keys.into_iter().map(|key| key as u32).collect()
 }

@@ -79,7 +79,7 @@ const SLOT_MASK: u64 = (1 << PUSH_SHIFT) - 1;
 const NO_SLOT: u64 = SLOT_MASK;
 
 /// An entry that belongs before so many others of its lane costs less in the heap.
-const REACH: usize = 32;
+const LANE_SCAN_MAX: usize = 32;
 
 /// The timer that holds a slot.
 #[derive(Clone, Copy, Debug, Default)]
@@ -89,7 +89,7 @@ struct SlotOwner {
     order: u64,
     /// The same of its entry in the heap. Invariant: that is not later, and it is the same unless the timer was reset.
     queued_at: u64,
-    queued: u64,
+    queued_order: u64,
 }
 
 #[inline]
@@ -105,7 +105,7 @@ pub struct EventQueue<T> {
     /// By [`Lane`]. Invariant: each ascends.
     lanes: [SliceQueue<Entry<T>>; 2],
     /// The lane of the entry that [`EventQueue::peek`] showed last; `None` for the heap.
-    seen: Option<Lane>,
+    peeked_lane: Option<Lane>,
     /// How many entries are alive.
     len: usize,
     /// How many there were, at their place in an order.
@@ -113,13 +113,22 @@ pub struct EventQueue<T> {
     /// By slot. Invariant: an entry with a slot is alive if and only if its holder has queued it.
     owners: Vec<SlotOwner>,
     free: Vec<u32>,
-    dead: usize,
+    cancelled_count: usize,
 }
 
 impl<T: Copy> Default for EventQueue<T> {
     fn default() -> Self {
         let (heap, lanes) = (Heap::EMPTY, [SliceQueue::EMPTY; 2]);
-        Self { heap, lanes, seen: None, len: 0, pushes: 0, owners: Vec::new(), free: Vec::new(), dead: 0 }
+        Self {
+            heap,
+            lanes,
+            peeked_lane: None,
+            len: 0,
+            pushes: 0,
+            owners: Vec::new(),
+            free: Vec::new(),
+            cancelled_count: 0,
+        }
     }
 }
 
@@ -139,7 +148,7 @@ impl<T: Copy> EventQueue<T> {
         // It has the rank of the others and is newer, so times alone decide.
         let is_later = |other: &Entry<T>| other.at > at.0;
         let lane = &mut self.lanes[lane as usize];
-        if lane.len() > REACH && lane.get(lane.len() - REACH).is_some_and(is_later) {
+        if lane.len() > LANE_SCAN_MAX && lane.get(lane.len() - LANE_SCAN_MAX).is_some_and(is_later) {
             return self.heap.insert(entry);
         }
         lane.push(entry);
@@ -173,7 +182,7 @@ impl<T: Copy> EventQueue<T> {
         });
         assert!(u64::from(slot) < NO_SLOT, "too many timers are pending");
         let order = self.next_order(rank) | u64::from(slot);
-        self.owners[slot as usize] = SlotOwner { at: at.0, order, queued_at: at.0, queued: order };
+        self.owners[slot as usize] = SlotOwner { at: at.0, order, queued_at: at.0, queued_order: order };
         self.heap.insert(Entry { at: at.0, order, item });
         TimerId(order)
     }
@@ -183,7 +192,8 @@ impl<T: Copy> EventQueue<T> {
     #[doc(hidden)]
     #[cfg_attr(any(not(target_arch = "wasm32"), fast_wasm), inline(always))]
     pub fn reset(&mut self, id: TimerId, at: Time, rank: Rank, item: T) -> TimerId {
-        let Some(queued) = self.holder(id).filter(|holder| holder.queued_at <= at.0).map(|holder| holder.queued) else {
+        let Some(queued) = self.owner(id).filter(|holder| holder.queued_at <= at.0).map(|holder| holder.queued_order)
+        else {
             self.cancel(id);
             return self.set(at, rank, item);
         };
@@ -200,11 +210,11 @@ impl<T: Copy> EventQueue<T> {
     /// Takes something back; true when it was still pending.
     #[cfg_attr(any(not(target_arch = "wasm32"), fast_wasm), inline(always))]
     pub fn cancel(&mut self, id: TimerId) -> bool {
-        let Some(queued) = self.holder(id).map(|holder| holder.queued) else { return false };
-        self.retire(id.0);
+        let Some(queued) = self.owner(id).map(|holder| holder.queued_order) else { return false };
+        self.free_slot(id.0);
         self.len -= 1;
-        self.dead += 1;
-        if self.dead > 8 && self.dead * 2 > self.heap.len() {
+        self.cancelled_count += 1;
+        if self.cancelled_count > 8 && self.cancelled_count * 2 > self.heap.len() {
             self.sweep();
         } else if self.heap.top().is_some_and(|top| top.order == queued) {
             self.settle_top();
@@ -216,12 +226,12 @@ impl<T: Copy> EventQueue<T> {
     #[inline]
     pub fn peek(&mut self) -> Option<Time> {
         let mut earliest = self.heap.top();
-        self.seen = None;
+        self.peeked_lane = None;
         for lane in [Lane::Transit, Lane::Retransmission] {
             if let Some(first) = self.lanes[lane as usize].first()
                 && earliest.is_none_or(|earliest| first.before(earliest))
             {
-                (earliest, self.seen) = (Some(first), Some(lane));
+                (earliest, self.peeked_lane) = (Some(first), Some(lane));
             }
         }
         earliest.map(|entry| Time(entry.at))
@@ -238,12 +248,12 @@ impl<T: Copy> EventQueue<T> {
     #[inline]
     pub fn pop_seen(&mut self) -> (Time, T) {
         self.len -= 1;
-        if let Some(first) = self.seen.and_then(|lane| self.lanes[lane as usize].advance()) {
+        if let Some(first) = self.peeked_lane.and_then(|lane| self.lanes[lane as usize].advance()) {
             return (Time(first.at), first.item);
         }
         let top = self.heap.remove_top();
         if top.order & SLOT_MASK != NO_SLOT {
-            self.retire(top.order);
+            self.free_slot(top.order);
         }
         self.settle_top();
         (Time(top.at), top.item)
@@ -269,13 +279,13 @@ impl<T: Copy> EventQueue<T> {
     }
 
     #[inline]
-    fn holder(&self, id: TimerId) -> Option<&SlotOwner> {
+    fn owner(&self, id: TimerId) -> Option<&SlotOwner> {
         self.owners.get(slot_of(id.0)).filter(|holder| holder.order == id.0)
     }
 
     /// Frees the slot that this order holds.
     #[inline]
-    fn retire(&mut self, order: u64) {
+    fn free_slot(&mut self, order: u64) {
         self.owners[slot_of(order)] = SlotOwner::default();
         self.free.push(slot_of(order) as u32);
     }
@@ -286,12 +296,12 @@ impl<T: Copy> EventQueue<T> {
         while let Some(&top) = self.heap.top()
             && let Some(holder) = self.owners.get_mut(slot_of(top.order)).filter(|holder| holder.order != top.order)
         {
-            if holder.queued == top.order {
+            if holder.queued_order == top.order {
                 let SlotOwner { at, order, .. } = *holder;
-                (holder.queued_at, holder.queued) = (at, order);
+                (holder.queued_at, holder.queued_order) = (at, order);
                 self.heap.replace_top(Entry { at, order, ..top });
             } else {
-                self.dead -= 1;
+                self.cancelled_count -= 1;
                 self.heap.remove_top();
             }
         }
@@ -301,8 +311,9 @@ impl<T: Copy> EventQueue<T> {
     #[inline(never)]
     fn sweep(&mut self) {
         let owners = &self.owners;
-        self.heap.retain(|entry| owners.get(slot_of(entry.order)).is_none_or(|holder| holder.queued == entry.order));
-        self.dead = 0;
+        self.heap
+            .retain(|entry| owners.get(slot_of(entry.order)).is_none_or(|holder| holder.queued_order == entry.order));
+        self.cancelled_count = 0;
         self.settle_top();
     }
 }

@@ -142,12 +142,12 @@ impl<F: Family> Policy<F> {
     /// The script that it is or carries. The released types of a scenario can gain no field, so a script for which they have
     /// none rides in a policy of a family that takes no scripts.
     #[doc(hidden)]
-    pub fn slot(&self) -> Option<&Script> {
+    pub fn script_slot(&self) -> Option<&Script> {
         self.script.as_ref()
     }
 
     #[doc(hidden)]
-    pub fn slot_mut(&mut self) -> &mut Option<Script> {
+    pub fn script_slot_mut(&mut self) -> &mut Option<Script> {
         &mut self.script
     }
 

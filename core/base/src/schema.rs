@@ -68,7 +68,7 @@ impl<F: Family> JsonSchema for Policy<F> {
                 "title": name,
                 "description": summary,
                 "type": "object",
-                "properties": {*key: generator.subschema_for::<policy::script::Written>()},
+                "properties": {*key: generator.subschema_for::<policy::script::ScriptSpec>()},
                 "required": [key],
                 "additionalProperties": false,
             }));

@@ -112,20 +112,20 @@ impl Serialize for Node<'_> {
 }
 
 /// The deepest nesting that is read.
-const DEPTH: u32 = 64;
+const DEPTH_MAX: u32 = 64;
 /// The most values in one text, those that aliases repeat counted each time.
-const VALUES: u32 = 6_000_000;
+const VALUES_MAX: u32 = 6_000_000;
 /// The most entries of one map: keys are compared with each other.
-const KEYS: usize = 512;
+const KEYS_MAX: usize = 512;
 
 /// Reads the one document of `text`.
 pub fn parse(text: &str) -> Result<Node<'_>, ReadError> {
-    Builder::new(text, VALUES, Dialect::Own).document()
+    Builder::new(text, VALUES_MAX, Dialect::Own).document()
 }
 
 /// The same with a bound that grows with the text: a value takes 2 bytes or more, unless an alias repeats it.
 pub fn parse_long(text: &str) -> Result<Node<'_>, ReadError> {
-    Builder::new(text, u32::try_from(text.len() / 2).unwrap_or(u32::MAX).max(VALUES), Dialect::Own).document()
+    Builder::new(text, u32::try_from(text.len() / 2).unwrap_or(u32::MAX).max(VALUES_MAX), Dialect::Own).document()
 }
 
 /// Reads what this program wrote itself, however much it is.
@@ -136,7 +136,7 @@ pub fn parse_own(json: &str) -> Node<'_> {
 /// Reads every document of a text that another program wrote: merge keys are followed, and tags are not looked at but
 /// for the one that makes a text of anything. Empty documents are left out.
 pub fn documents(text: &str) -> Result<Vec<Node<'_>>, ReadError> {
-    Builder::new(text, VALUES, Dialect::Foreign).documents()
+    Builder::new(text, VALUES_MAX, Dialect::Foreign).documents()
 }
 
 /// The keys of the first document that has any, as far as the text can be read: enough to see what it is.
@@ -250,7 +250,7 @@ impl<'a> Builder<'a> {
                     None => ReadError::at(place, format!("this is not YAML: {info}")),
                 })
             }
-            None => Err(ReadError::nowhere("the text ends here")),
+            None => Err(ReadError::unlocated("the text ends here")),
         }
     }
 
@@ -266,8 +266,8 @@ impl<'a> Builder<'a> {
 
     fn node(&mut self, event: Event<'a>, span: &Span, depth: u32) -> Result<Node<'a>, ReadError> {
         let mark = mark(span);
-        if depth > DEPTH {
-            return Err(ReadError::at(mark, format!("nested more than {DEPTH} deep")));
+        if depth > DEPTH_MAX {
+            return Err(ReadError::at(mark, format!("nested more than {DEPTH_MAX} deep")));
         }
         self.count(1, mark)?;
         let (anchor, tag, value) = match event {
@@ -287,7 +287,7 @@ impl<'a> Builder<'a> {
                     format!("tags such as {}{} are not used here", tag.handle(), tag.suffix()),
                 ));
             }
-            Some(tag) if MERGING.contains(&tag.suffix()) => {
+            Some(tag) if MERGE_TAGS.contains(&tag.suffix()) => {
                 let key = Cow::Owned(format!("!{}", tag.suffix()));
                 Value::Map(vec![Pair { key, key_mark: mark, node: Node { mark, value } }])
             }
@@ -307,8 +307,8 @@ impl<'a> Builder<'a> {
             return Err(ReadError::at(mark, "this alias is inside its own anchor"));
         };
         let Anchored { values, depth: inner, .. } = self.anchors[place];
-        if depth + inner > DEPTH {
-            return Err(ReadError::at(mark, format!("nested more than {DEPTH} deep, by way of aliases")));
+        if depth + inner > DEPTH_MAX {
+            return Err(ReadError::at(mark, format!("nested more than {DEPTH_MAX} deep, by way of aliases")));
         }
         self.count(values, mark)?;
         Ok(self.anchors[place].node.clone())
@@ -341,9 +341,9 @@ impl<'a> Builder<'a> {
                 Event::Scalar { value, .. } => value,
                 _ => return Err(ReadError::at(key_mark, "a key must be one word")),
             };
-            if self.dialect == Dialect::Foreign && key == MERGE {
+            if self.dialect == Dialect::Foreign && key == MERGE_KEY {
                 let (event, span) = self.next()?;
-                let merged = self.node(event, &span, depth + 1).map_err(|error| error.within(MERGE))?;
+                let merged = self.node(event, &span, depth + 1).map_err(|error| error.within(MERGE_KEY))?;
                 defaults.push(merged);
                 continue;
             }
@@ -354,8 +354,8 @@ impl<'a> Builder<'a> {
                     format!("{:?} is a duplicate key, first in line {line}", short(&key)),
                 ));
             }
-            if pairs.len() == KEYS {
-                return Err(ReadError::at(key_mark, format!("more than {KEYS} entries in one map")));
+            if pairs.len() == KEYS_MAX {
+                return Err(ReadError::at(key_mark, format!("more than {KEYS_MAX} entries in one map")));
             }
             let (event, span) = self.next()?;
             let node = self.node(event, &span, depth + 1).map_err(|error| error.within(&key))?;
@@ -373,9 +373,9 @@ impl<'a> Builder<'a> {
 }
 
 /// The tags by which Compose files say how a value is merged: `!reset x` is read as the map `{"!reset": x}`.
-const MERGING: [&str; 2] = ["reset", "override"];
+const MERGE_TAGS: [&str; 2] = ["reset", "override"];
 /// The key whose value is a map, or several, that say what this one does not.
-const MERGE: &str = "<<";
+const MERGE_KEY: &str = "<<";
 
 fn merge<'a>(pairs: &mut Vec<Pair<'a>>, defaults: Node<'a>) -> Result<(), ReadError> {
     match defaults.value {
@@ -385,13 +385,13 @@ fn merge<'a>(pairs: &mut Vec<Pair<'a>>, defaults: Node<'a>) -> Result<(), ReadEr
                     pairs.push(pair);
                 }
             }
-            match pairs.len() > KEYS {
-                true => Err(ReadError::at(defaults.mark, format!("more than {KEYS} entries in one map"))),
+            match pairs.len() > KEYS_MAX {
+                true => Err(ReadError::at(defaults.mark, format!("more than {KEYS_MAX} entries in one map"))),
                 false => Ok(()),
             }
         }
         Value::List(all) => all.into_iter().try_for_each(|node| merge(pairs, node)),
-        _ => Err(ReadError::at(defaults.mark, "a map was expected here, or a list of maps").within(MERGE)),
+        _ => Err(ReadError::at(defaults.mark, "a map was expected here, or a list of maps").within(MERGE_KEY)),
     }
 }
 
@@ -433,7 +433,7 @@ fn plain_scalar(text: Cow<'_, str>) -> Value<'_> {
 }
 
 /// The number that a text is where one was expected: in quotes, with zeros before it, or with `_` between its digits.
-pub fn number_in<'a>(text: &str) -> Option<Value<'a>> {
+pub fn lenient_number<'a>(text: &str) -> Option<Value<'a>> {
     let text = text.trim().replace('_', "");
     let unpadded = text.trim_start_matches('0');
     number(if unpadded.starts_with(|first: char| first.is_ascii_digit()) { unpadded } else { &text })

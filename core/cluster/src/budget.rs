@@ -14,14 +14,14 @@ pub(super) enum Count {
 
 impl Count {
     pub fn up(self, of: usize) -> usize {
-        self.of(of, 99)
+        self.resolve(of, 99)
     }
 
     pub fn down(self, of: usize) -> usize {
-        self.of(of, 0)
+        self.resolve(of, 0)
     }
 
-    fn of(self, all: usize, rounding: u64) -> usize {
+    fn resolve(self, all: usize, rounding: u64) -> usize {
         let pods = match self {
             Self::Pods(pods) => u64::from(pods),
             Self::Percent(percent) => (u64::from(percent) * all as u64 + rounding) / 100,
@@ -44,7 +44,7 @@ pub(super) struct Budget {
     pub selector: Option<Selector>,
     pub rule: Rule,
     /// `unhealthyPodEvictionPolicy: AlwaysAllow`.
-    pub frees_unready: bool,
+    pub allows_unready: bool,
     /// The replicas of the workloads whose pods it selects. Pods without a controller do not count.
     pub expected: usize,
     /// A workload that it selects and that has no scale subresource: a Job or a DaemonSet.
@@ -90,12 +90,12 @@ impl Budget {
     fn refusal(&self, pod: &Pod) -> Sentence {
         let said = Phrase::BudgetBlocks.with(&[&self.name, &self.desired(), &self.healthy]);
         match (self.rule, &self.reported) {
-            (Rule::Neither, _) => said.and(Detail::NoRule, &[&self.name]),
+            (Rule::Neither, _) => said.with_detail(Detail::NoRule, &[&self.name]),
             _ if !self.is_counted() => {
-                said.and(Detail::NoScale, &[&self.name, self.unscaled.as_ref().unwrap_or(&pod.name)])
+                said.with_detail(Detail::NoScale, &[&self.name, self.unscaled.as_ref().unwrap_or(&pod.name)])
             }
             (_, Some((_, words))) if self.withheld > 0 && self.healthy > self.desired() => {
-                said.and(Detail::ClusterSays, &[words])
+                said.with_detail(Detail::ClusterSays, &[words])
             }
             _ => said,
         }
@@ -108,13 +108,13 @@ impl Budget {
 }
 
 /// Whether the eviction API lets a pod go.
-pub(super) fn allow(budgets: &[Budget], pod: &Pod) -> bool {
+pub(super) fn allow_eviction(budgets: &[Budget], pod: &Pod) -> bool {
     match (pod.phase, &pod.budgets[..]) {
         (Phase::Pending | Phase::Terminating, _) | (_, []) => true,
         (phase, [one]) => {
             let budget = &budgets[*one];
             let is_met = budget.desired() > 0 && budget.healthy >= budget.desired();
-            budget.allowed() > 0 || phase == Phase::Unready && (budget.frees_unready || is_met)
+            budget.allowed() > 0 || phase == Phase::Unready && (budget.allows_unready || is_met)
         }
         _ => false,
     }

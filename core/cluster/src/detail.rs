@@ -102,7 +102,7 @@ impl Detail {
         Self::ALL.iter().copied().find(|detail| value.starts_with('+') && detail.key() == value)
     }
 
-    fn after(said: String, template: &str, values: &[String]) -> String {
+    fn append_to(said: String, template: &str, values: &[String]) -> String {
         fill(template, &[&[said], values].concat())
     }
 }
@@ -116,7 +116,7 @@ impl Sentence {
 
     /// The sentence in another language, from what its phrase says there and the templates of details.
     pub fn detailed(&self, phrase: String, template: fn(Detail) -> &'static str) -> String {
-        self.details().fold(phrase, |said, (detail, values)| Detail::after(said, template(detail), values))
+        self.details().fold(phrase, |said, (detail, values)| Detail::append_to(said, template(detail), values))
     }
 
     /// True when it depends on something that the files lack or that is not simulated, which it names.
@@ -124,19 +124,19 @@ impl Sentence {
         self.details().any(|(detail, _)| detail == Detail::Unchecked)
     }
 
-    pub(super) fn and(mut self, detail: Detail, values: &[&dyn fmt::Display]) -> Self {
+    pub(super) fn with_detail(mut self, detail: Detail, values: &[&dyn fmt::Display]) -> Self {
         let values: Vec<String> = values.iter().map(ToString::to_string).collect();
-        self.text = Detail::after(self.text, detail.english(), &values);
+        self.text = Detail::append_to(self.text, detail.english(), &values);
         self.values.push(detail.key());
         self.values.extend(values);
         self
     }
 
     /// The sentence with what was not checked for it, if there is any.
-    pub(super) fn unless(self, unchecked: &[&str]) -> Self {
+    pub(super) fn with_unchecked(self, unchecked: &[&str]) -> Self {
         if unchecked.is_empty() {
             return self;
         }
-        self.and(Detail::Unchecked, &[&super::gate::distinct(unchecked.iter().copied())])
+        self.with_detail(Detail::Unchecked, &[&super::gate::distinct(unchecked.iter().copied())])
     }
 }

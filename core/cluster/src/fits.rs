@@ -7,7 +7,7 @@ use super::overview::Group;
 use super::pod::{Pod, Workload};
 use super::quota;
 use super::read::File;
-use super::resource::{CPU, MEMORY, is_real, named};
+use super::resource::{CPU, MEMORY, is_physical, named};
 use super::sentence::{Phrase, Sentence};
 use super::snapshot::{Refusal, Snapshot};
 use serde::{Deserialize, Serialize};
@@ -92,11 +92,12 @@ impl Snapshot {
         order::sort_by_key(&mut nodes, |node| (!(node.count as u64), 0));
         let room: usize = nodes.iter().map(|node| node.count).sum();
         let (count, summary, limit) = self.limit(cluster, pod, &verdicts, (room, nodes.len()));
-        let summary = summary
-            .unless(&pod.unchecked(count + self.replicas(pod).count()).filter(|_| count > 0).collect::<Vec<_>>());
+        let summary = summary.with_unchecked(
+            &pod.unchecked(count + self.replicas(pod).count()).filter(|_| count > 0).collect::<Vec<_>>(),
+        );
         let requests = cluster
             .requests(pod.template)
-            .filter(|(name, _)| is_real(name))
+            .filter(|(name, _)| is_physical(name))
             .map(|(name, asked)| named(name, asked))
             .collect();
         Fits {
@@ -119,7 +120,8 @@ impl Snapshot {
         verdicts: &[Verdict],
         (room, nodes): (usize, usize),
     ) -> (usize, Sentence, Option<Sentence>) {
-        if let Some((quota, left)) = quota::tightest(&self.quotas, &pod.charge).filter(|(_, left)| *left < room as i64)
+        if let Some((quota, left)) =
+            quota::tightest_quota(&self.quotas, &pod.charge).filter(|(_, left)| *left < room as i64)
         {
             let mut spent = [quota.clone()];
             quota::charge(&mut spent, &pod.charge, left);
@@ -148,7 +150,7 @@ fn place_all(scheduler: &mut Scheduler, template: TemplateId) {
     let cluster = scheduler.cluster();
     let open = scheduler.filter(template).filter(|(_, rejections)| rejections.is_empty());
     let places: Vec<NodeId> = open
-        .flat_map(|(id, _)| std::iter::repeat_n(id, node::room(cluster, id, template)))
+        .flat_map(|(id, _)| std::iter::repeat_n(id, node::pod_capacity(cluster, id, template)))
         .take(INDEPENDENT_MAX)
         .collect();
     for node in places {
@@ -159,7 +161,10 @@ fn place_all(scheduler: &mut Scheduler, template: TemplateId) {
 fn stranded(cluster: &Cluster, template: TemplateId, verdicts: &[Verdict]) -> Vec<Stranded> {
     let mut resources: Vec<&str> = vec![CPU, MEMORY];
     resources.extend(
-        cluster.requests(template).map(|(name, _)| name).filter(|name| is_real(name) && ![CPU, MEMORY].contains(name)),
+        cluster
+            .requests(template)
+            .map(|(name, _)| name)
+            .filter(|name| is_physical(name) && ![CPU, MEMORY].contains(name)),
     );
     let full: Vec<&Verdict> =
         verdicts.iter().filter(|it| it.fails_only(|gate| gate == Gate::Pods || gate.resource().is_some())).collect();

@@ -1,7 +1,7 @@
 //! The scheduler's filters in their order, here called gates, and the sentence about the nodes that pass the most.
 
 use super::node::{self, HOSTNAME, UNSCHEDULABLE, short_key};
-use super::resource::{CPU, MEMORY, PORT, VOLUME, amount, named};
+use super::resource::{CPU, MEMORY, PORT_PREFIX, VOLUME, amount, named};
 use super::sentence::{Phrase, Sentence, listed};
 use std::collections::BTreeSet;
 use switchyard_algorithms::kube::{Cluster, Filter, NodeId, Reason, Rejection, Scheduler, TemplateId};
@@ -43,7 +43,7 @@ impl<'a> Gate<'a> {
         match resource {
             CPU => Self::Cpu,
             MEMORY => Self::Memory,
-            _ if resource.starts_with(PORT) => Self::Ports,
+            _ if resource.starts_with(PORT_PREFIX) => Self::Ports,
             _ if resource.starts_with(VOLUME) => Self::Volume,
             _ => Self::Other(resource),
         }
@@ -105,10 +105,12 @@ pub(super) fn sentence(cluster: &Cluster, verdicts: &[Verdict]) -> Sentence {
                 .filter_map(|(_, it)| if let Reason::Untolerated { key, .. } = it { Some(key.as_str()) } else { None });
             Phrase::AllTainted.with(&[&distinct(keys)])
         }
-        Reason::OtherLabel { .. } | Reason::NoTermMet | Reason::OtherNode { .. } => confined(verdicts, gate),
-        _ if gate == Gate::Volume => confined(verdicts, gate),
+        Reason::OtherLabel { .. } | Reason::NoTermMet | Reason::OtherNode { .. } => {
+            confinement_sentence(verdicts, gate)
+        }
+        _ if gate == Gate::Volume => confinement_sentence(verdicts, gate),
         Reason::Insufficient { resource, .. } if gate == Gate::Ports => {
-            Phrase::PortTaken.with(&[&count, &&resource[PORT.len()..]])
+            Phrase::PortTaken.with(&[&count, &&resource[PORT_PREFIX.len()..]])
         }
         Reason::TooManyPods { .. } => Phrase::NodesFull.with(&[&count]),
         Reason::Insufficient { resource, asked, .. } => {
@@ -127,7 +129,7 @@ pub(super) fn sentence(cluster: &Cluster, verdicts: &[Verdict]) -> Sentence {
             ])
         }
         Reason::NoTopology { key } => Phrase::NoTopology.with(&[&count, key]),
-        Reason::Skew { key, max_skew, .. } => skewed(cluster, verdicts, &last, (key, *max_skew)),
+        Reason::Skew { key, max_skew, .. } => skew_sentence(cluster, verdicts, &last, (key, *max_skew)),
         Reason::NotMet { key, .. } => Phrase::NoCompanion.with(&[&count, &topology(key)]),
         Reason::Refused { key, .. } => Phrase::AvoidsOthers.with(&[&count, &topology(key)]),
         Reason::RefusedByOthers { key, .. } => Phrase::AvoidedByOthers.with(&[&count, &topology(key)]),
@@ -135,7 +137,7 @@ pub(super) fn sentence(cluster: &Cluster, verdicts: &[Verdict]) -> Sentence {
 }
 
 /// Labels or a volume leave no node: either none matches, or those that match were ruled out before.
-fn confined(verdicts: &[Verdict], gate: Gate) -> Sentence {
+fn confinement_sentence(verdicts: &[Verdict], gate: Gate) -> Sentence {
     let matching: Vec<_> =
         verdicts.iter().filter(|verdict| verdict.rejections.iter().all(|it| Gate::of(it) != gate)).collect();
     let is_cordoned = |verdict: &&Verdict| verdict.stop().is_some_and(|(gate, _)| gate == Gate::Cordon);
@@ -153,7 +155,7 @@ fn confined(verdicts: &[Verdict], gate: Gate) -> Sentence {
     }
 }
 
-fn skewed(
+fn skew_sentence(
     cluster: &Cluster,
     verdicts: &[Verdict],
     last: &[(NodeId, &Reason)],

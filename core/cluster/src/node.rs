@@ -60,7 +60,7 @@ pub(super) fn taint_text(Taint { key, value, effect }: &Taint) -> String {
 }
 
 /// Terms in the syntax of selectors, with `|` between those of which one has to be met.
-pub(super) fn terms(terms: &[NodeTerm]) -> String {
+pub(super) fn format_terms(terms: &[NodeTerm]) -> String {
     let one = |term: &NodeTerm| format!("{},{}", term.labels, term.fields).trim_matches(',').to_owned();
     terms.iter().map(one).collect::<Vec<_>>().join(" | ")
 }
@@ -78,7 +78,7 @@ pub(super) fn free(cluster: &Cluster, id: NodeId, resource: &str) -> i64 {
 }
 
 /// For how many pods of a template a node has room.
-pub(super) fn room(cluster: &Cluster, id: NodeId, template: TemplateId) -> usize {
+pub(super) fn pod_capacity(cluster: &Cluster, id: NodeId, template: TemplateId) -> usize {
     let slots = (get(cluster, id).pods_max.unwrap_or(u32::MAX) as usize).saturating_sub(cluster.pods_on(id).len());
     cluster.requests(template).map(|(name, asked)| free(cluster, id, name) / asked).fold(slots as i64, i64::min)
         as usize

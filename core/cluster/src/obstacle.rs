@@ -3,8 +3,8 @@
 use super::detail::Detail;
 use super::gate::{self, Gate, Verdict, distinct, topology};
 use super::node::{self, UNSCHEDULABLE, short_key};
-use super::pod::{Mount, Pod, Tie};
-use super::resource::{PORT, VOLUME, named};
+use super::pod::{ClaimBinding, Mount, Pod};
+use super::resource::{PORT_PREFIX, VOLUME, named};
 use super::sentence::{Phrase, Sentence};
 use switchyard_algorithms::kube::{Cluster, NodeId, PodId, PodTemplate, PodTerm, Reason, Rejection};
 
@@ -26,7 +26,7 @@ impl Obstacles<'_> {
         };
         let passing = || verdicts.iter().filter(|verdict| verdict.rejections.iter().all(|it| Gate::of(it) != gate));
         if let Some(mount) = self.mount(reason).filter(|_| said.phrase == Phrase::VolumeConfines) {
-            said = said.and(Detail::ClaimTies, &[&mount.claim, &passing().count()]);
+            said = said.with_detail(Detail::ClaimTies, &[&mount.claim, &passing().count()]);
             said = self.describe(said, last.node, reason);
         }
         let is_confined = matches!(gate, Gate::Labels | Gate::Volume);
@@ -46,7 +46,7 @@ impl Obstacles<'_> {
             (is_out_of_reach, it.rejections.len(), it.stop().is_some_and(|(gate, _)| gate <= Gate::Volume))
         };
         let Some(nearest) = verdicts.iter().min_by_key(distance) else { return said };
-        let said = said.and(Detail::Nearest, &[&node::get(self.cluster, nearest.node).name]);
+        let said = said.with_detail(Detail::Nearest, &[&node::get(self.cluster, nearest.node).name]);
         self.describe_all(said, nearest, &|_| true)
     }
 
@@ -69,14 +69,14 @@ impl Obstacles<'_> {
                 (Detail::Unlabelled, missing.map(|(key, value)| format!("{key}={value}")).collect::<Vec<_>>().join(","))
             }
             Reason::NoTermMet => {
-                (Detail::Unlabelled, node::terms(pod.node_affinity.required.as_deref().unwrap_or(&[])))
+                (Detail::Unlabelled, node::format_terms(pod.node_affinity.required.as_deref().unwrap_or(&[])))
             }
             Reason::NoTopology { key } => (Detail::Unlabelled, key.clone()),
             Reason::TooManyPods { .. } => (Detail::Full, String::new()),
-            Reason::Insufficient { resource, .. } if resource.starts_with(PORT) => {
+            Reason::Insufficient { resource, .. } if resource.starts_with(PORT_PREFIX) => {
                 let holds = |other: &PodTemplate| other.overhead.contains_key(resource);
                 let holders = self.names(&|other, on| on == id && holds(other));
-                return said.and(Detail::PortHeld, &[&node.name, &&resource[PORT.len()..], &holders]);
+                return said.with_detail(Detail::PortHeld, &[&node.name, &&resource[PORT_PREFIX.len()..], &holders]);
             }
             Reason::Insufficient { resource, asked, .. } if !resource.starts_with(VOLUME) => {
                 (Detail::Short, named(resource, asked - gate::free(reason)))
@@ -93,15 +93,19 @@ impl Obstacles<'_> {
                 return self.describe_conflicting_pods(said, id, key);
             }
         };
-        if what.is_empty() { said.and(detail, &[&node.name]) } else { said.and(detail, &[&node.name, &what]) }
+        if what.is_empty() {
+            said.with_detail(detail, &[&node.name])
+        } else {
+            said.with_detail(detail, &[&node.name, &what])
+        }
     }
 
     fn describe_claim(&self, said: Sentence, node: &str, reason: &Reason) -> Sentence {
         let Some(Mount { claim, tie, .. }) = self.mount(reason) else { return said };
         match tie {
-            Tie::Volume { name, terms } => said.and(Detail::OutOfReach, &[&node, claim, name, terms]),
-            Tie::Class(class) => said.and(Detail::NoVolume, &[&node, claim, class]),
-            Tie::Node(selected) => said.and(Detail::NodeSelected, &[claim, selected]),
+            ClaimBinding::Volume { name, terms } => said.with_detail(Detail::OutOfReach, &[&node, claim, name, terms]),
+            ClaimBinding::Class(class) => said.with_detail(Detail::NoVolume, &[&node, claim, class]),
+            ClaimBinding::Node(selected) => said.with_detail(Detail::NodeSelected, &[claim, selected]),
         }
     }
 
@@ -114,9 +118,12 @@ impl Obstacles<'_> {
         };
         let rivals = self.names(&|other, on| domain(on) == domain(id) && (avoids(pod, other) || avoids(other, pod)));
         if key != VOLUME {
-            return said.and(Detail::Collides, &[&node::get(cluster, id).name, &rivals]);
+            return said.with_detail(Detail::Collides, &[&node::get(cluster, id).name, &rivals]);
         }
-        said.and(Detail::ClaimInUse, &[&distinct(pod.labels.keys().filter_map(|it| it.strip_prefix(VOLUME))), &rivals])
+        said.with_detail(
+            Detail::ClaimInUse,
+            &[&distinct(pod.labels.keys().filter_map(|it| it.strip_prefix(VOLUME))), &rivals],
+        )
     }
 
     fn template(&self) -> &PodTemplate {

@@ -2,7 +2,7 @@
 
 use super::node;
 use super::pod::Controller;
-use super::resource::is_real;
+use super::resource::is_physical;
 use super::sentence::Sentence;
 use super::snapshot::Snapshot;
 use serde::{Deserialize, Serialize};
@@ -101,7 +101,8 @@ impl Snapshot {
 
     fn usage(&self) -> Vec<Usage> {
         let (cluster, mut totals) = (self.cluster(), Quantities::new());
-        for (name, amount) in cluster.nodes().flat_map(|(_, node)| &node.allocatable).filter(|(name, _)| is_real(name))
+        for (name, amount) in
+            cluster.nodes().flat_map(|(_, node)| &node.allocatable).filter(|(name, _)| is_physical(name))
         {
             totals.entry(name.clone()).and_modify(|total| *total = total.saturating_add(*amount)).or_insert(*amount);
         }

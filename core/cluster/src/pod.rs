@@ -49,13 +49,13 @@ pub(super) struct Pod {
     /// From being deleted to being gone, in seconds.
     pub grace: u32,
     /// For how many seconds it tolerates an unreachable node; `None` for ever.
-    pub tolerates_loss: Option<u32>,
+    pub toleration_seconds: Option<u32>,
     /// Whether it has an `emptyDir` on disk or a `hostPath`.
     pub has_local_data: bool,
     /// What its annotations tell node autoscalers.
     pub safe_to_evict: Option<bool>,
     pub charge: Arc<Charge>,
-    pub traits: Arc<Traits>,
+    pub traits: Arc<PodFacts>,
     /// The disruption budgets that select it.
     pub budgets: Vec<usize>,
     /// What keeps it from the scheduler's filters.
@@ -68,7 +68,7 @@ pub(super) struct Pod {
 
 /// What answers name of a pod.
 #[derive(Clone, Debug, Default)]
-pub(super) struct Traits {
+pub(super) struct PodFacts {
     /// The names of its template's containers, and then of its init containers.
     pub containers: Vec<String>,
     pub mounts: Vec<Mount>,
@@ -82,13 +82,13 @@ pub(super) struct Traits {
 #[derive(Clone, Debug)]
 pub(super) struct Mount {
     pub claim: String,
-    pub tie: Tie,
+    pub tie: ClaimBinding,
     /// The resource that stands for it; `None` when the template's node name does.
     pub resource: Option<String>,
 }
 
 #[derive(Clone, Debug)]
-pub(super) enum Tie {
+pub(super) enum ClaimBinding {
     /// Its volume, and the nodes that reach it, in words.
     Volume { name: String, terms: String },
     /// The class of which it has yet to get a volume.
@@ -156,12 +156,12 @@ pub(super) struct Workload {
 
 impl Workload {
     /// The pods that it creates one after the other, without end.
-    pub fn coming(&self) -> impl Iterator<Item = &Pod> {
+    pub fn future_pods(&self) -> impl Iterator<Item = &Pod> {
         [&self.next].into_iter().chain(&self.later).chain(std::iter::repeat(self.later.last().unwrap_or(&self.next)))
     }
 
     /// With how many pods one of its pods shares its claims, itself included.
-    pub fn sharers(&self) -> usize {
+    pub fn sharer_count(&self) -> usize {
         if self.next.controller == Controller::Stateful { 1 } else { self.replicas as usize }
     }
 }

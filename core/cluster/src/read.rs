@@ -13,7 +13,7 @@ mod status;
 mod storage;
 
 pub(super) use admission::Admission;
-pub(super) use draft::SECURITY;
+pub(super) use draft::POD_SECURITY_LABEL;
 
 use super::pod::Pod;
 use super::sentence::Phrase;
@@ -25,12 +25,12 @@ use switchyard_base::yaml::{self, Node, ReadError};
 use switchyard_import::kubernetes::object::{self, Object};
 use switchyard_import::kubernetes::source;
 use switchyard_import::{self as import, Incoming};
-use switchyard_scenario::{ScenarioError, mended};
+use switchyard_scenario::{ScenarioError, repair_yaml};
 
 /// The most bytes of all files together, unpacked.
 pub const DUMP_LIMIT: usize = 1_000_000_000;
 /// Texts from this length on are pruned before they are parsed.
-const LARGE: usize = 200_000;
+const PRUNE_BYTES_MIN: usize = 200_000;
 /// An ordinal that has no claims yet, for the pods of a StatefulSet in a manifest.
 const NEW_ORDINAL: u32 = 1_000_000;
 
@@ -133,8 +133,9 @@ impl Snapshot {
 
 /// Calls `then` with the objects of the known kinds, each once. They borrow from texts that live only here.
 pub(super) fn with_items<T>(files: &[File], then: &mut dyn FnMut(&[Item]) -> Result<T, Refusal>) -> Result<T, Refusal> {
-    let texts = texts(files)?;
-    let pruned: Vec<_> = texts.iter().map(|text| (text.len() >= LARGE).then(|| prune::yaml(text)).flatten()).collect();
+    let texts = decode_files(files)?;
+    let pruned: Vec<_> =
+        texts.iter().map(|text| (text.len() >= PRUNE_BYTES_MIN).then(|| prune::yaml(text)).flatten()).collect();
     let mut trees = Vec::new();
     for ((file, text), pruned) in files.iter().zip(&texts).zip(&pruned) {
         trees.push(parse(text, pruned.as_deref()).map_err(|error| refusal(&file.name, &error))?);
@@ -142,7 +143,7 @@ pub(super) fn with_items<T>(files: &[File], then: &mut dyn FnMut(&[Item]) -> Res
     then(&items(files, &trees)?)
 }
 
-fn texts(files: &[File]) -> Result<Vec<Cow<'_, str>>, Refusal> {
+fn decode_files(files: &[File]) -> Result<Vec<Cow<'_, str>>, Refusal> {
     let (mut texts, mut left) = (Vec::new(), DUMP_LIMIT);
     for File { name, bytes } in files {
         let too_large = || Phrase::TooLarge.with(&[&(DUMP_LIMIT / 1_000_000)]);
@@ -150,13 +151,13 @@ fn texts(files: &[File]) -> Result<Vec<Cow<'_, str>>, Refusal> {
             let bytes = Incoming::new(&bytes[..]).and_then(|file| file.bytes(left + 1));
             let bytes = bytes.map_err(|error| refusal(name, &ScenarioError::whole(error.to_string())))?;
             left = left.checked_sub(bytes.len()).ok_or_else(too_large)?;
-            import::decoded(&bytes).map(|text| Cow::Owned(text.into_owned()))
+            import::decode_text(&bytes).map(|text| Cow::Owned(text.into_owned()))
         } else {
             left = left.checked_sub(bytes.len()).ok_or_else(too_large)?;
-            import::decoded(bytes)
+            import::decode_text(bytes)
         };
         let text = text.map_err(|error| refusal(name, &error))?;
-        texts.push(if text.len() < LARGE { Cow::Owned(mended(&text).into_owned()) } else { text });
+        texts.push(if text.len() < PRUNE_BYTES_MIN { Cow::Owned(repair_yaml(&text).into_owned()) } else { text });
     }
     Ok(texts)
 }
@@ -166,7 +167,7 @@ fn parse<'a>(text: &'a str, pruned: Option<&'a str>) -> Result<Vec<Node<'a>>, Sc
     let whole = || yaml::documents(text).map_err(|error| source::explain(text, error.into()));
     match pruned {
         Some(pruned) => yaml::block_documents(pruned).or_else(|| yaml::documents(pruned).ok()).map_or_else(whole, Ok),
-        None if text.len() >= LARGE => prune::json(text).map_or_else(whole, Ok),
+        None if text.len() >= PRUNE_BYTES_MIN => prune::json(text).map_or_else(whole, Ok),
         // Only the parser of YAML knows lines, and only that of JSON takes documents without `---` between them.
         None => whole().or_else(|error| prune::json(text).ok_or(error)),
     }

@@ -9,7 +9,7 @@ use super::gate::{self, Gate, Verdict, distinct, topology};
 use super::node;
 use super::pod::{Controller, Pod};
 use super::quota::{self, Quota};
-use super::resource::{MEBIBYTE, VOLUME, amount, is_bytes, is_real, named};
+use super::resource::{MEBIBYTE, VOLUME, amount, is_bytes, is_physical, named};
 use super::rollout::Rollout;
 use super::sentence::{Phrase, Sentence};
 use super::snapshot::Snapshot;
@@ -50,7 +50,7 @@ pub(super) fn all(snapshot: &Snapshot, pod: &Pod, verdicts: &[Verdict]) -> Vec<R
 pub(super) fn raise_quota(quotas: &[Quota], quota: &Quota, pod: &Pod, node: &str) -> Option<Remedy> {
     let needed = quota.used.saturating_add(quota.asked(&pod.charge)?);
     let others: Vec<Quota> = quotas.iter().filter(|other| !std::ptr::eq(*other, quota)).cloned().collect();
-    quota::refusing(&others, &pod.charge).is_none().then(|| Remedy {
+    quota::refusing_quota(&others, &pod.charge).is_none().then(|| Remedy {
         change: Phrase::RaiseQuota.with(&[&quota.resource, &quota.name, &at_least(&quota.resource, needed)]),
         effect: Phrase::OneMorePod.with(&[]),
         node: Some(node.to_owned()),
@@ -67,7 +67,7 @@ pub(super) fn await_victims(snapshot: &Snapshot, pod: &Pod) -> Option<Remedy> {
     let highest = victims.iter().map(|it| snapshot.cluster().pod_template(it.template).priority).max()?;
     let names = distinct(victims.iter().map(|it| node::short_key(&it.name)));
     Some(Remedy {
-        change: Phrase::Preempt.with(&[&names, &highest]).and(Detail::ByItself, &[&names]),
+        change: Phrase::Preempt.with(&[&names, &highest]).with_detail(Detail::ByItself, &[&names]),
         effect: Phrase::StopsPods.with(&[&victims.len()]),
         node: Some(snapshot.node(node).name.clone()),
     })
@@ -112,7 +112,7 @@ impl<'a> Trial<'a> {
         let best = near.max_by_key(|verdict| permille(verdict)).filter(|verdict| permille(verdict) >= 100)?;
         // A manifest states requests without the overhead.
         let overhead = |name: &str| self.template.overhead.get(name).copied().unwrap_or(0);
-        let requests = self.snapshot.cluster().requests(self.pod.template).filter(|(name, _)| is_real(name));
+        let requests = self.snapshot.cluster().requests(self.pod.template).filter(|(name, _)| is_physical(name));
         let mut requests: Quantities = requests.map(|(name, asked)| (name.to_owned(), asked - overhead(name))).gather();
         let (mut new, mut old) = (Vec::new(), Vec::new());
         for (name, asked, free) in lacking(best) {
@@ -140,10 +140,10 @@ impl<'a> Trial<'a> {
         };
         let shares: Vec<String> = containers.zip(&self.pod.traits.containers).filter_map(share).collect();
         if shares.len() > 1 {
-            said = said.and(Detail::Shares, &[&shares.join(", ").trim()]);
+            said = said.with_detail(Detail::Shares, &[&shares.join(", ").trim()]);
         }
         match self.template.overhead.get(resource) {
-            Some(overhead) => said.and(Detail::BesidesOverhead, &[&named(resource, *overhead)]),
+            Some(overhead) => said.with_detail(Detail::BesidesOverhead, &[&named(resource, *overhead)]),
             None => said,
         }
     }
@@ -245,8 +245,8 @@ impl<'a> Trial<'a> {
             return Some(Remedy { node, ..remedy });
         }
         let change = match Phrase::Preempt.with(&[&names, &highest]) {
-            change if self.template.never_preempts => change.and(Detail::MayNotPreempt, &[]),
-            change => change.and(Detail::ByItself, &[&names]),
+            change if self.template.never_preempts => change.with_detail(Detail::MayNotPreempt, &[]),
+            change => change.with_detail(Detail::ByItself, &[&names]),
         };
         Some(Remedy { change, effect, node })
     }

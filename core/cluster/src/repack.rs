@@ -59,8 +59,8 @@ impl Snapshot {
         let mut scheduler = self.scheduler.with_profile(profile).expect("the weight is in its range");
         let mut nodes: Vec<NodeId> = self.cluster().nodes().map(|(id, _)| id).collect();
         order::sort_by_key(&mut nodes, |id| {
-            let used = self.share(*id, |resource| self.cluster().requested(*id, resource));
-            (self.movers(*id).next().map_or(0, |_| used + 1), 0)
+            let used = self.dominant_share(*id, |resource| self.cluster().requested(*id, resource));
+            (self.movable_pods(*id).next().map_or(0, |_| used + 1), 0)
         });
         let (mut freed, mut kept, mut has_received) = (Vec::new(), Vec::new(), vec![false; nodes.len()]);
         let (mut now, mut sizes) = (0, [0_i64; 2]);
@@ -69,7 +69,7 @@ impl Snapshot {
                 continue;
             }
             let node = self.node(id);
-            match self.may_empty(id).and_then(|()| self.empty(&mut scheduler, id)) {
+            match self.check_drainable(id).and_then(|()| self.drain(&mut scheduler, id)) {
                 Err((pod, cause)) => {
                     kept.push(Kept { node: node.name.clone(), pod: pod.map(|pod| pod.name.clone()), cause })
                 }
@@ -102,37 +102,38 @@ impl Snapshot {
             &span(now),
         ]);
         let emptied = freed.iter().filter_map(|freed| self.cluster().node_named(&freed.node));
-        let moved =
-            emptied.flat_map(|id| self.movers(id)).filter_map(|pod| Some((pod.replacement.as_ref()?, pod.workload?)));
+        let moved = emptied
+            .flat_map(|id| self.movable_pods(id))
+            .filter_map(|pod| Some((pod.replacement.as_ref()?, pod.workload?)));
         let unchecked: Vec<&str> =
-            moved.flat_map(|(next, place)| next.unchecked(self.workloads[place].sharers())).collect();
-        Repack { summary: summary.unless(&unchecked), freed, kept }
+            moved.flat_map(|(next, place)| next.unchecked(self.workloads[place].sharer_count())).collect();
+        Repack { summary: summary.with_unchecked(&unchecked), freed, kept }
     }
 
     /// The larger of the shares of a node's cpu and memory, in millionths.
-    fn share(&self, id: NodeId, of: impl Fn(&str) -> i64) -> u64 {
+    fn dominant_share(&self, id: NodeId, of: impl Fn(&str) -> i64) -> u64 {
         let share = |resource| of(resource) as f64 / node::allocatable(self.node(id), resource).max(1) as f64;
         (share(CPU).max(share(MEMORY)).min(1e6) * 1e6) as u64
     }
 
-    fn movers(&self, id: NodeId) -> impl Iterator<Item = &Pod> {
+    fn movable_pods(&self, id: NodeId) -> impl Iterator<Item = &Pod> {
         self.pods_on(id).filter(|pod| pod.controller != Controller::Daemon && pod.phase != Phase::Terminating)
     }
 
     /// What holds a node for the cluster autoscaler holds it here.
-    fn may_empty(&self, id: NodeId) -> Result<(), Blocker<'_>> {
+    fn check_drainable(&self, id: NodeId) -> Result<(), Blocker<'_>> {
         if node::is_control_plane(self.node(id)) {
             return Err((None, Phrase::ControlPlane.with(&[])));
         }
         if self.protected.contains(&id) {
             return Err((None, Phrase::Annotated.with(&[])));
         }
-        self.movers(id).try_for_each(|pod| {
+        self.movable_pods(id).try_for_each(|pod| {
             let cause = match pod.safe_to_evict {
                 Some(false) => Phrase::Annotated.with(&[]),
                 _ if pod.controller == Controller::None => Phrase::NoController.with(&[]),
                 None if pod.has_local_data => Phrase::HasLocalData.with(&[]),
-                _ if !budget::allow(&self.budgets, pod) => budget::refusal(&self.budgets, pod),
+                _ if !budget::allow_eviction(&self.budgets, pod) => budget::refusal(&self.budgets, pod),
                 _ => return self.refusal_of_replacement(pod).map_or(Ok(()), |cause| Err((Some(pod), cause))),
             };
             Err((Some(pod), cause))
@@ -144,17 +145,17 @@ impl Snapshot {
         let next = pod.replica();
         let mut quotas: Vec<_> = self.quotas.iter().filter(|it| it.namespace == pod.namespace()).cloned().collect();
         quota::charge(&mut quotas, &pod.charge, -1);
-        quota::hold(&quotas, &next).or(next.hold)
+        quota::first_refusal(&quotas, &next).or(next.hold)
     }
 
     /// Moves all pods of a node and leaves it cordoned, or changes nothing.
-    fn empty(&self, scheduler: &mut Scheduler, id: NodeId) -> Result<Vec<(&Pod, NodeId)>, Blocker<'_>> {
-        let mut movers: Vec<&Pod> = self.movers(id).collect();
+    fn drain(&self, scheduler: &mut Scheduler, id: NodeId) -> Result<Vec<(&Pod, NodeId)>, Blocker<'_>> {
+        let mut movers: Vec<&Pod> = self.movable_pods(id).collect();
         order::sort_by_key(&mut movers, |pod| {
             let asked = |resource: &str| {
                 self.cluster().requests(pod.template).find(|(name, _)| *name == resource).map_or(0, |it| it.1)
             };
-            (!self.share(id, asked), 0)
+            (!self.dominant_share(id, asked), 0)
         });
         node::edit(scheduler, id, node::cordon);
         let (mut placed, mut ids) = (Vec::new(), Vec::new());

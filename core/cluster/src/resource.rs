@@ -5,7 +5,7 @@
 
 pub use switchyard_import::kubernetes::resource::amount;
 pub(super) use switchyard_import::kubernetes::resource::{is_bytes, named};
-pub(super) use switchyard_import::kubernetes::spec::PORT;
+pub(super) use switchyard_import::kubernetes::spec::PORT_PREFIX;
 
 pub(super) const CPU: &str = "cpu";
 pub(super) const MEMORY: &str = "memory";
@@ -16,6 +16,6 @@ pub(super) const UNLIMITED: i64 = 1 << 40;
 pub(super) const MEBIBYTE: i64 = 1 << 20;
 
 /// False for ports and volumes.
-pub(super) fn is_real(resource: &str) -> bool {
+pub(super) fn is_physical(resource: &str) -> bool {
     !resource.contains(' ')
 }

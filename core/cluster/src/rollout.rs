@@ -51,29 +51,31 @@ impl<'a> Rollout<'a> {
     pub fn describe(&self, change: Sentence, effect: Sentence) -> Option<(Sentence, Sentence, NodeId)> {
         let update = self.pod.workload.map_or(Update::None, |place| self.snapshot.workloads[place].update);
         let (state, change) = match update {
-            _ if self.replicas > REPLICAS_MAX => (self.alone()?, change.and(Detail::Untried, &[])),
+            _ if self.replicas > REPLICAS_MAX => (self.alone()?, change.with_detail(Detail::Untried, &[])),
             Update::Rolling { surge, unavailable } => {
                 self.deployment(change, surge.up(self.replicas), unavailable.down(self.replicas))?
             }
             Update::ByOrdinal => match self.by_ordinal() {
                 // The controller waits for a pod that is not ready, even for one of an old revision.
-                Some(state) if !self.snapshot.is_uncreated(self.pod) => (state, change.and(Detail::DeletePending, &[])),
+                Some(state) if !self.snapshot.is_uncreated(self.pod) => {
+                    (state, change.with_detail(Detail::DeletePending, &[]))
+                }
                 Some(state) => (state, change),
-                None => (self.all_at_once()?, change.and(Detail::DeleteAll, &[])),
+                None => (self.all_at_once()?, change.with_detail(Detail::DeleteAll, &[])),
             },
-            Update::ByNode => (self.alone()?, change.and(Detail::Untried, &[])),
+            Update::ByNode => (self.alone()?, change.with_detail(Detail::Untried, &[])),
             Update::None => match self.alone() {
                 Some(state) => (state, change),
-                None => (self.all_at_once()?, change.and(Detail::DeleteAll, &[])),
+                None => (self.all_at_once()?, change.with_detail(Detail::DeleteAll, &[])),
             },
         };
         let mut effect = match effect.phrase {
             _ if self.before == 0 || update == Update::None && state.new.len() == 1 => effect,
-            Phrase::TouchesNothing => effect.and(Detail::OnlyRolls, &[&self.replicas]),
-            _ => effect.and(Detail::Rolls, &[&self.replicas]),
+            Phrase::TouchesNothing => effect.with_detail(Detail::OnlyRolls, &[&self.replicas]),
+            _ => effect.with_detail(Detail::Rolls, &[&self.replicas]),
         };
         if state.victims > 1 && state.new.len() > 1 {
-            effect = effect.and(Detail::RolloutPreempts, &[&state.victims]);
+            effect = effect.with_detail(Detail::RolloutPreempts, &[&state.victims]);
         }
         Some((change, effect, *state.new.first()?))
     }
@@ -90,14 +92,14 @@ impl<'a> Rollout<'a> {
             let bounds = std::iter::successors(Some(unavailable + 1), |it| Some(it + 1 + it / 4));
             let mut tried = bounds.take_while(|it| *it < all).map(|it| (self.rolling(surge, it), it));
             let (state, bound) = tried.find(|(state, _)| state.new.len() == all).unwrap_or((boldest, all));
-            return Some((state, change.and(Detail::WithUnavailable, &[&bound])));
+            return Some((state, change.with_detail(Detail::WithUnavailable, &[&bound])));
         }
         let (state, change) = match own.running() > self.before {
             true => (own, change),
-            false => (boldest, change.and(Detail::WithUnavailable, &[&all])),
+            false => (boldest, change.with_detail(Detail::WithUnavailable, &[&all])),
         };
         let running = state.running();
-        (running > self.before).then(|| (state, change.and(Detail::Partly, &[&running, &all])))
+        (running > self.before).then(|| (state, change.with_detail(Detail::Partly, &[&running, &all])))
     }
 
     /// The Deployment controller's two rules, until neither changes anything: at most `surge` pods too many, and no old pod
@@ -169,7 +171,7 @@ impl<'a> State<'a> {
         (self.rollout.change)(&mut pod);
         pod.labels.entry(REVISION.to_owned()).and_modify(|revision| revision.push('+'));
         let is_raised = pod.priority > priority;
-        let is_refused = quota::refusing(&self.quotas, &like.charge).is_some();
+        let is_refused = quota::refusing_quota(&self.quotas, &like.charge).is_some();
         let Some(template) = self.scheduler.template(pod).ok().filter(|_| !is_refused) else { return false };
         let free = self.scheduler.schedule(template).node;
         let Some(node) = free.or_else(|| is_raised.then(|| self.preempt(template))?) else { return false };

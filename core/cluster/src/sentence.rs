@@ -29,7 +29,7 @@ impl Phrase {
 
 /// A template with values: `{0}` is the first value, and `{0|node|nodes}` the word that goes with it as a count.
 pub fn fill(template: &str, values: &[String]) -> String {
-    switchyard_text::filled(template, &values.iter().map(String::as_str).collect::<Vec<_>>())
+    switchyard_text::fill_template(template, &values.iter().map(String::as_str).collect::<Vec<_>>())
 }
 
 /// The first three of some names, and how many follow.

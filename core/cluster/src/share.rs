@@ -6,7 +6,7 @@
 use super::node::{CONTROL_PLANE, POOLS, REGIONS, ZONES};
 use super::pod::OWN_LABELS;
 use super::read::shape::{NO_PROVISIONER, OBJECT, Shape};
-use super::read::{File, Item, KINDS, SECURITY, with_items};
+use super::read::{File, Item, KINDS, POD_SECURITY_LABEL, with_items};
 use super::sentence::Phrase;
 use super::snapshot::Refusal;
 use base64::Engine as _;
@@ -19,7 +19,7 @@ use switchyard_algorithms::kube::image::with_tag;
 use switchyard_base::limit::LINK_LIMIT;
 use switchyard_base::order::Gather as _;
 use switchyard_base::yaml::{Node, Value};
-use switchyard_import::kubernetes::value::{at, list, word};
+use switchyard_import::kubernetes::value::{at, list, text_at};
 use switchyard_import::tree::{entries, text};
 
 /// What the fragment of a cluster's link begins with. Base64url of the list, packed by zlib, follows.
@@ -28,7 +28,7 @@ pub const LINK_PREFIX: &str = "k1.";
 const UNPACKED_LIMIT: usize = 64_000_000;
 
 /// Words that have a meaning to Kubernetes, besides kinds and the labels of zones and pools.
-const KNOWN: &[&str] = &[
+const KNOWN_WORDS: &[&str] = &[
     "true",
     "false",
     "default",
@@ -44,7 +44,7 @@ const KNOWN: &[&str] = &[
     "FailedDelete",
     "DisruptionAllowed",
     "0.0.0.0",
-    SECURITY,
+    POD_SECURITY_LABEL,
     "privileged",
     NO_PROVISIONER,
     "storage",
@@ -79,7 +79,7 @@ const KNOWN: &[&str] = &[
     "node.kubernetes.io/out-of-service",
 ];
 /// Numbers of up to so many digits stay, for `Gt` and `Lt`. Longer ones are accounts and projects.
-const DIGITS: usize = 7;
+const DIGITS_MAX: usize = 7;
 
 /// What becomes of names in what is shared.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
@@ -129,7 +129,7 @@ pub fn from_link(link: &str) -> Result<File, Refusal> {
 }
 
 struct Aliases {
-    of: BTreeMap<String, String>,
+    by_name: BTreeMap<String, String>,
     /// How many names each stem has.
     counts: BTreeMap<String, i64>,
 }
@@ -137,11 +137,16 @@ struct Aliases {
 impl Aliases {
     /// Names what answers mention after what it is: `node-3`, `zone-1`, `deployment-12`.
     fn of(items: &[Item]) -> Self {
-        let known =
-            KNOWN.iter().copied().chain(KINDS.map(|(kind, _)| kind)).chain(ZONES).chain(POOLS).chain(CONTROL_PLANE);
+        let known = KNOWN_WORDS
+            .iter()
+            .copied()
+            .chain(KINDS.map(|(kind, _)| kind))
+            .chain(ZONES)
+            .chain(POOLS)
+            .chain(CONTROL_PLANE);
         let known = known.chain(REGIONS).chain(OWN_LABELS);
         let mut aliases =
-            Self { of: known.map(|word| (word.to_owned(), word.to_owned())).gather(), counts: BTreeMap::new() };
+            Self { by_name: known.map(|word| (word.to_owned(), word.to_owned())).gather(), counts: BTreeMap::new() };
         let label = |item: &Item, key: &str| text(at(item.object.node, &["metadata", "labels", key])?).ok();
         for item in items {
             // A Deployment is found by the name of its ReplicaSet.
@@ -149,7 +154,7 @@ impl Aliases {
                 && let Some(stem) = owner.name.strip_suffix(&format!("-{hash}"))
             {
                 let alias = format!("{}-{}", aliases.name(stem, "deployment"), aliases.name(&hash, "hash"));
-                aliases.of.entry(owner.name).or_insert(alias);
+                aliases.by_name.entry(owner.name).or_insert(alias);
             }
         }
         aliases.keep_derived_names(items);
@@ -173,7 +178,7 @@ impl Aliases {
         for set in names("StatefulSet") {
             let name = set.name().unwrap_or_default();
             let templates = list(set.node, &["spec", "volumeClaimTemplates"]);
-            for claim in templates.iter().filter_map(|it| word(it, &["metadata", "name"])) {
+            for claim in templates.iter().filter_map(|it| text_at(it, &["metadata", "name"])) {
                 let alias = format!("{}-{}", self.name(claim, "claim"), self.name(&name, "statefulset"));
                 stems.push((format!("{claim}-{name}"), alias));
             }
@@ -184,13 +189,13 @@ impl Aliases {
             if let Some((stem, ordinal)) = name.rsplit_once('-').filter(|(_, it)| it.parse::<u32>().is_ok()) {
                 let claim = || stems.iter().find(|(known, _)| known == stem).map(|(_, alias)| alias.clone());
                 if let Some(alias) = set.map(|set| self.name(&set.name, "statefulset")).or_else(claim) {
-                    self.of.entry(name.clone()).or_insert(format!("{alias}-{ordinal}"));
+                    self.by_name.entry(name.clone()).or_insert(format!("{alias}-{ordinal}"));
                 }
             }
             let ephemeral = list(object.node, &["spec", "volumes"]).iter().filter(|it| it.get("ephemeral").is_some());
-            for volume in ephemeral.filter_map(|it| word(it, &["name"])) {
+            for volume in ephemeral.filter_map(|it| text_at(it, &["name"])) {
                 let alias = format!("{}-{}", self.name(&name, "pod"), self.name(volume, "name"));
-                self.of.entry(format!("{name}-{volume}")).or_insert(alias);
+                self.by_name.entry(format!("{name}-{volume}")).or_insert(alias);
             }
         }
     }
@@ -200,10 +205,10 @@ impl Aliases {
         if word.contains("__") {
             return word.split("__").map(|part| self.name(part, stem)).collect::<Vec<_>>().join("__");
         }
-        if word.len() <= DIGITS && word.bytes().all(|byte| byte.is_ascii_digit()) {
+        if word.len() <= DIGITS_MAX && word.bytes().all(|byte| byte.is_ascii_digit()) {
             return word.to_owned();
         }
-        let alias = self.of.entry(word.to_owned()).or_insert_with(|| {
+        let alias = self.by_name.entry(word.to_owned()).or_insert_with(|| {
             let count = self.counts.entry(stem.to_owned()).or_default();
             *count += 1;
             format!("{stem}-{count}")

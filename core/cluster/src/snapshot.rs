@@ -161,7 +161,7 @@ impl Snapshot {
         };
         let (targets, nodes) = (|| targets.split(',').map(str::trim), || self.cluster().nodes());
         if let Some(unknown) = targets().find(|target| !nodes().any(|(_, node)| means(target, node))) {
-            return Err(missing(
+            return Err(not_found(
                 &nodes().map(|(_, node)| node.name.as_str()).collect::<Vec<_>>(),
                 unknown,
                 Phrase::NoNode,
@@ -181,7 +181,7 @@ fn find(names: &[&str], asked: &str, none: Phrase) -> Result<usize, Sentence> {
         own.next() == asked.next() && asked.all(|part| own.any(|own| own == part))
     };
     match &(0..names.len()).filter(|place| is_match(names[*place])).collect::<Vec<_>>()[..] {
-        [] => Err(missing(names, asked, none)),
+        [] => Err(not_found(names, asked, none)),
         [one] => Ok(*one),
         many => {
             Err(Phrase::Ambiguous.with(&[&asked, &listed(&many.iter().map(|place| names[*place]).collect::<Vec<_>>())]))
@@ -189,7 +189,7 @@ fn find(names: &[&str], asked: &str, none: Phrase) -> Result<usize, Sentence> {
     }
 }
 
-fn missing(names: &[&str], asked: &str, none: Phrase) -> Sentence {
+fn not_found(names: &[&str], asked: &str, none: Phrase) -> Sentence {
     let names: Vec<&str> = names.iter().map(|name| node::short_key(name)).collect();
     none.with(&[&cut(asked, 100), &hint(asked, &names)])
 }

@@ -138,22 +138,22 @@ fn summary(result: &WhatIf, caveats: &Caveats) -> Vec<Sentence> {
         said.push(Phrase::NothingMoves.with(&[]));
     }
     if result.setbacks.is_empty() && result.seconds > 0 {
-        said.push(ending(result, caveats));
+        said.push(conclusion(result, caveats));
     }
     said
 }
 
 /// All is well only if no workload was down, no pod came back to a drained node, and nothing was left unchecked.
-fn ending(result: &WhatIf, Caveats { unchecked, returned }: &Caveats) -> Sentence {
+fn conclusion(result: &WhatIf, Caveats { unchecked, returned }: &Caveats) -> Sentence {
     let mut said = Phrase::WellAfter.with(&[&span(result.seconds)]);
     if !(result.outages.is_empty() && unchecked.is_empty() && returned.is_empty()) {
-        said = said.and(Detail::Settled, &[&span(result.seconds)]);
+        said = said.with_detail(Detail::Settled, &[&span(result.seconds)]);
     }
     if !result.outages.is_empty() {
-        said = said.and(Detail::Outages, &[&result.outages.len()]);
+        said = said.with_detail(Detail::Outages, &[&result.outages.len()]);
     }
     if !returned.is_empty() {
-        said = said.and(Detail::Returns, &[&listed(returned)]);
+        said = said.with_detail(Detail::Returns, &[&listed(returned)]);
     }
-    said.unless(&unchecked.iter().map(String::as_str).collect::<Vec<_>>())
+    said.with_unchecked(&unchecked.iter().map(String::as_str).collect::<Vec<_>>())
 }

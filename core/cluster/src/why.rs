@@ -7,7 +7,7 @@ use super::obstacle::Obstacles;
 use super::pod::{Phase, Pod, not_created};
 use super::quota::{self, Quota};
 use super::remedy::{self, Remedy};
-use super::resource::{PORT, amount};
+use super::resource::{PORT_PREFIX, amount};
 use super::sentence::{Phrase, Sentence, span};
 use super::snapshot::{Refusal, Snapshot};
 use serde::{Deserialize, Serialize};
@@ -15,7 +15,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use switchyard_algorithms::kube::{NodeId, Reason, WhenUnsatisfiable};
 
 /// Up to so many nodes have a bar each.
-const SINGLE_MAX: usize = 12;
+const SINGLE_BARS_MAX: usize = 12;
 /// With more zones than these, bars are not told apart by zone.
 const ZONES_MAX: usize = 4;
 
@@ -88,7 +88,7 @@ impl Snapshot {
             pod: pod.name.clone(),
             schedulable: true,
             node: None,
-            about: self.about(pod),
+            about: self.pod_facts(pod),
             cause: Phrase::FitsNow.with(&[]),
             nodes: self.cluster().nodes().count(),
             rows: Vec::new(),
@@ -116,7 +116,7 @@ impl Snapshot {
         why.zones = self.zones(pod, &verdicts, &gates);
 
         let node = self.scheduler.clone().schedule(pod.template).node.map(|id| self.node(id).name.clone());
-        let (hold, quota) = self.hold(pod);
+        let (hold, quota) = self.hold_reason(pod);
         why.remedies = match (&node, quota) {
             (Some(node), Some(quota)) => remedy::raise_quota(&self.quotas, quota, pod, node).into_iter().collect(),
             (None, _) if hold.is_none() => remedy::all(self, pod, &verdicts),
@@ -131,25 +131,25 @@ impl Snapshot {
             (Some(hold), _) => hold,
             (None, Some(node)) => {
                 let said = if self.is_uncreated(pod) { Phrase::WouldRun.with(&[node]) } else { all() };
-                let sharers = pod.workload.map_or(1, |place| self.workloads[place].sharers().max(1));
-                said.unless(&pod.unchecked(sharers + usize::from(self.is_uncreated(pod))).collect::<Vec<_>>())
+                let sharers = pod.workload.map_or(1, |place| self.workloads[place].sharer_count().max(1));
+                said.with_unchecked(&pod.unchecked(sharers + usize::from(self.is_uncreated(pod))).collect::<Vec<_>>())
             }
-            (None, None) if why.remedies.is_empty() => self.promised(obstacles.nearest(all(), &verdicts)),
-            (None, None) => self.promised(obstacles.cause(&verdicts)),
+            (None, None) if why.remedies.is_empty() => self.with_nominated(obstacles.nearest(all(), &verdicts)),
+            (None, None) => self.with_nominated(obstacles.cause(&verdicts)),
         };
         why
     }
 
     /// What keeps a pod from getting any node now, and the quota if that is one.
-    fn hold(&self, pod: &Pod) -> (Option<Sentence>, Option<&Quota>) {
+    fn hold_reason(&self, pod: &Pod) -> (Option<Sentence>, Option<&Quota>) {
         let Some(workload) = pod.workload.map(|place| &self.workloads[place]).filter(|_| self.is_uncreated(pod)) else {
             return (pod.hold.clone().or_else(|| self.awaits_victims(pod)), None);
         };
         let admission = workload.next.hold.as_ref().filter(|hold| hold.phrase == Phrase::Gated);
-        let quota = quota::refusing(&self.quotas, &pod.charge).filter(|_| admission.is_none());
+        let quota = quota::refusing_quota(&self.quotas, &pod.charge).filter(|_| admission.is_none());
         let is_ahead = |other: &&Pod| workload.is_ordered && other.ordinal < pod.ordinal && other.phase != Phase::Ready;
         let ahead = self.replicas(pod).filter(is_ahead).min_by_key(|other| other.ordinal);
-        let order = ahead.map(|other| not_created().and(Detail::AwaitsOrdinal, &[&short_key(&other.name)]));
+        let order = ahead.map(|other| not_created().with_detail(Detail::AwaitsOrdinal, &[&short_key(&other.name)]));
         (quota.map(|quota| quota::refusal(quota, pod)).or_else(|| pod.hold.clone()).or(order), quota)
     }
 
@@ -165,19 +165,20 @@ impl Snapshot {
         let (node, victims) = self.victims(pod)?;
         let victims = distinct(victims.iter().map(|it| short_key(&it.name)));
         let said = gate::sentence(self.cluster(), &Verdict::all(&self.scheduler, pod.template));
-        (said.phrase != Phrase::FitsNow).then(|| said.and(Detail::AwaitsVictims, &[&self.node(node).name, &victims]))
+        (said.phrase != Phrase::FitsNow)
+            .then(|| said.with_detail(Detail::AwaitsVictims, &[&self.node(node).name, &victims]))
     }
 
     /// Adds the nominated pods that count as bound here.
-    fn promised(&self, said: Sentence) -> Sentence {
+    fn with_nominated(&self, said: Sentence) -> Sentence {
         let nominees = self.pods.iter().filter(|pod| pod.nominated.is_some() && pod.bound.is_some());
         match distinct(nominees.map(|pod| short_key(&pod.name))) {
             names if names.is_empty() => said,
-            names => said.and(Detail::Promised, &[&names]),
+            names => said.with_detail(Detail::Promised, &[&names]),
         }
     }
 
-    fn about(&self, pod: &Pod) -> Vec<Sentence> {
+    fn pod_facts(&self, pod: &Pod) -> Vec<Sentence> {
         let waited = pod.created.filter(|created| pod.is_unscheduled() && *created < self.now);
         let waited = waited.map(|created| Phrase::PendingFor.with(&[&span(self.now.abs_diff(created))]));
         let replicas = pod.workload.map(|place| {
@@ -202,15 +203,16 @@ impl Snapshot {
             Gate::Labels => {
                 let labels: Vec<_> =
                     template.node_selector.iter().map(|(key, value)| format!("{}={value}", short_key(key))).collect();
-                let terms = template.node_affinity.required.as_deref().map(node::terms);
+                let terms = template.node_affinity.required.as_deref().map(node::format_terms);
                 (Phrase::RowLabels.with(&[]), asks(labels.into_iter().chain(terms).collect::<Vec<_>>().join(", ")))
             }
             Gate::Volume => {
                 (Phrase::RowVolume.with(&[]), asks(distinct(pod.traits.mounts.iter().map(|it| &*it.claim))))
             }
-            Gate::Ports => {
-                (Phrase::RowPorts.with(&[]), asks(distinct(requests.filter_map(|(name, _)| name.strip_prefix(PORT)))))
-            }
+            Gate::Ports => (
+                Phrase::RowPorts.with(&[]),
+                asks(distinct(requests.filter_map(|(name, _)| name.strip_prefix(PORT_PREFIX)))),
+            ),
             Gate::Pods => (Phrase::RowPods.with(&[]), None),
             Gate::Cpu | Gate::Memory | Gate::Other(_) => {
                 let (name, asked) = requests.find(|(name, _)| Some(*name) == gate.resource()).unwrap_or_default();
@@ -238,7 +240,7 @@ impl Snapshot {
         };
         let mut alike: BTreeMap<(&str, usize), Vec<&Verdict>> = BTreeMap::new();
         for (place, verdict) in verdicts.iter().enumerate() {
-            let rank = if verdicts.len() <= SINGLE_MAX { place } else { gates.len() - passed(verdict) };
+            let rank = if verdicts.len() <= SINGLE_BARS_MAX { place } else { gates.len() - passed(verdict) };
             alike.entry((zone(verdict.node), rank)).or_default().push(verdict);
         }
         let mut siblings = vec![0; verdicts.len()];
@@ -247,7 +249,7 @@ impl Snapshot {
         for ((name, _), members) in alike {
             let nodes = members.iter().map(|verdict| self.node(verdict.node).name.clone()).collect();
             let replicas = members.iter().map(|verdict| siblings[verdict.node.0 as usize]).sum();
-            let bar = Bar { nodes, replicas, passed: passed(members[0]), found: found(&members) };
+            let bar = Bar { nodes, replicas, passed: passed(members[0]), found: format_found(&members) };
             match zones.last_mut().filter(|last| last.name == name) {
                 Some(last) => last.bars.push(bar),
                 None => zones.push(Zone { name: name.to_owned(), bars: vec![bar] }),
@@ -257,7 +259,7 @@ impl Snapshot {
     }
 }
 
-fn found(members: &[&Verdict]) -> String {
+fn format_found(members: &[&Verdict]) -> String {
     let stops = || members.iter().filter_map(|verdict| verdict.stop());
     if let Some(resource) = stops().next().and_then(|(gate, _)| gate.resource()) {
         let most = stops().map(|(_, reason)| gate::free(reason)).max().unwrap_or(0);

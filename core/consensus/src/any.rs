@@ -130,7 +130,7 @@ macro_rules! protocols {
             fn hash<H: std::hash::Hasher>(&self, state: &mut H) {
                 std::mem::discriminant(self).hash(state);
                 match self {
-                    $(Self::$Name(why) => host::apart(|| why.hash(state))),+
+                    $(Self::$Name(why) => host::out_of_line(|| why.hash(state))),+
                 }
             }
         }
@@ -138,7 +138,7 @@ macro_rules! protocols {
         impl<C: Value, S: Value> Clone for AnyMessage<C, S> {
             fn clone(&self) -> Self {
                 match self {
-                    $(Self::$Name(message) => host::apart(|| Self::$Name(message.clone()))),+
+                    $(Self::$Name(message) => host::out_of_line(|| Self::$Name(message.clone()))),+
                 }
             }
         }
@@ -147,7 +147,7 @@ macro_rules! protocols {
             fn clone(&self) -> Self {
                 match self {
                     Self::Blank => Self::Blank,
-                    $(Self::$Name(storage) => host::apart(|| Self::$Name(storage.clone()))),+
+                    $(Self::$Name(storage) => host::out_of_line(|| Self::$Name(storage.clone()))),+
                 }
             }
         }
@@ -339,7 +339,7 @@ macro_rules! protocols {
             fn start(boot: Boot<Self>, out: &mut Outbox<Self>) -> Self {
                 let Boot { id, params, membership, storage } = boot;
                 match params {
-                    $(AnyParams::$Name(params) => host::apart(|| {
+                    $(AnyParams::$Name(params) => host::out_of_line(|| {
                         let storage = match storage {
                             AnyStorage::$Name(storage) => storage,
                             _ => Default::default(),
@@ -407,7 +407,7 @@ macro_rules! protocols {
 
             fn broken(&self) -> Option<Invariant> {
                 match self {
-                    $(Self::$Name(hosted) => host::apart(|| hosted.replica.broken())),+
+                    $(Self::$Name(hosted) => host::out_of_line(|| hosted.replica.broken())),+
                 }
             }
 
@@ -425,13 +425,13 @@ macro_rules! protocols {
 
             fn details(&self) -> Option<Details> {
                 match self {
-                    $(Self::$Name(hosted) => host::apart(|| hosted.replica.details())),+
+                    $(Self::$Name(hosted) => host::out_of_line(|| hosted.replica.details())),+
                 }
             }
 
             fn view(&self) -> ReplicaView {
                 match self {
-                    $(Self::$Name(hosted) => host::apart(|| hosted.replica.view())),+
+                    $(Self::$Name(hosted) => host::out_of_line(|| hosted.replica.view())),+
                 }
             }
 
@@ -440,10 +440,10 @@ macro_rules! protocols {
                 match write {
                     $(AnyWrite::$Name(write) => {
                         if !matches!(storage, AnyStorage::$Name(_)) {
-                            host::apart(|| *storage = AnyStorage::$Name(Default::default()));
+                            host::out_of_line(|| *storage = AnyStorage::$Name(Default::default()));
                         }
                         if let AnyStorage::$Name(storage) = storage {
-                            host::apart(|| <$module::$Name<C, S> as Protocol>::write(storage, write));
+                            host::out_of_line(|| <$module::$Name<C, S> as Protocol>::write(storage, write));
                         }
                     }),+
                 }

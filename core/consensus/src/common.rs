@@ -25,9 +25,9 @@ pub(super) const fn reads(default: Reads) -> Param {
 
 /// The values of a protocol's parameters, by their keys.
 #[derive(Clone, Copy)]
-pub(super) struct Keyed<'a>(pub &'static [Param], pub &'a Values);
+pub(super) struct KeyedValues<'a>(pub &'static [Param], pub &'a Values);
 
-impl Keyed<'_> {
+impl KeyedValues<'_> {
     pub fn get<T>(self, key: &str, read: fn(&Values, usize) -> T) -> T {
         read(self.1, self.0.iter().position(|param| param.key == key).expect("a protocol reads its own parameters"))
     }
@@ -60,7 +60,7 @@ impl Default for Common {
 }
 
 impl Common {
-    pub(super) fn of(values: Keyed<'_>) -> Self {
+    pub(super) fn of(values: KeyedValues<'_>) -> Self {
         Self {
             timeout: [TIMEOUT_MIN.key, TIMEOUT_MAX.key].map(|key| values.get(key, Values::duration)),
             heartbeat: values.get(HEARTBEAT.key, Values::duration),

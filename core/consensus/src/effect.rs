@@ -82,49 +82,49 @@ impl<P: Protocol> fmt::Debug for Effect<P> {
 pub struct Outbox<P: Protocol> {
     effects: Vec<Effect<P>>,
     /// False when the host does not read notes.
-    notes: bool,
+    keeps_notes: bool,
     /// False where messages and answers are all that is wanted.
-    whole: bool,
+    keeps_all: bool,
 }
 
 impl<P: Protocol> Default for Outbox<P> {
     fn default() -> Self {
-        Self { effects: Vec::new(), notes: true, whole: true }
+        Self { effects: Vec::new(), keeps_notes: true, keeps_all: true }
     }
 }
 
 impl<P: Protocol> Outbox<P> {
     /// An outbox that drops notes: for runs that are not traced.
     pub fn without_notes() -> Self {
-        Self { notes: false, ..Self::default() }
+        Self { keeps_notes: false, ..Self::default() }
     }
 
     /// An outbox that keeps messages and answers and drops all else: for replicas that live in memory only, in a host that
     /// has no clock and looks at their logs itself.
     pub fn of_messages() -> Self {
-        Self { notes: false, whole: false, ..Self::default() }
+        Self { keeps_notes: false, keeps_all: false, ..Self::default() }
     }
 
     /// Says whether notes are kept from here on.
     #[doc(hidden)]
     pub fn keep_notes(&mut self, notes: bool) {
-        self.notes = notes;
+        self.keeps_notes = notes;
     }
 
     /// An empty outbox that keeps what another one does.
-    pub(super) fn like<Q: Protocol>(other: &Outbox<Q>) -> Self {
-        Self { effects: Vec::new(), notes: other.notes, whole: other.whole }
+    pub(super) fn with_options_of<Q: Protocol>(other: &Outbox<Q>) -> Self {
+        Self { effects: Vec::new(), keeps_notes: other.keeps_notes, keeps_all: other.keeps_all }
     }
 
     /// Keeps from here on what another one does.
-    pub(super) fn be_like<Q: Protocol>(&mut self, other: &Outbox<Q>) {
-        (self.notes, self.whole) = (other.notes, other.whole);
+    pub(super) fn copy_options<Q: Protocol>(&mut self, other: &Outbox<Q>) {
+        (self.keeps_notes, self.keeps_all) = (other.keeps_notes, other.keeps_all);
     }
 
     /// False when only messages and answers are kept, so that nothing else need be made.
     #[inline]
     pub fn is_whole(&self) -> bool {
-        self.whole
+        self.keeps_all
     }
 
     /// Takes everything out, in the order in which it was put in.
@@ -157,7 +157,7 @@ impl<P: Protocol> Outbox<P> {
     /// The same for a write that is made in its place in the outbox, and only if it is kept.
     #[cfg_attr(any(not(target_arch = "wasm32"), fast_wasm), inline(always))]
     pub(super) fn persist_with(&mut self, write: impl FnOnce() -> P::Write) {
-        if self.whole {
+        if self.keeps_all {
             self.put(|| Effect::Persist(write()));
         }
     }
@@ -177,14 +177,14 @@ impl<P: Protocol> Outbox<P> {
     /// Sets a timer to something between `min` and `max`.
     #[inline]
     pub fn set_timer(&mut self, timer: P::Timer, min: Duration, max: Duration) {
-        if self.whole {
+        if self.keeps_all {
             self.put(|| Effect::SetTimer { timer, min, max });
         }
     }
 
     /// Cancels a timer.
     pub fn cancel_timer(&mut self, timer: P::Timer) {
-        if self.whole {
+        if self.keeps_all {
             self.put(|| Effect::CancelTimer(timer));
         }
     }
@@ -192,28 +192,28 @@ impl<P: Protocol> Outbox<P> {
     /// Applies committed entries.
     #[inline]
     pub fn apply(&mut self, first: Index, entries: Entries<P::Command>) {
-        if self.whole {
+        if self.keeps_all {
             self.put(|| Effect::Apply { first, entries });
         }
     }
 
     /// Says that this replica decides from here on.
     pub fn lead(&mut self, term: Term) {
-        if self.whole {
+        if self.keeps_all {
             self.put(|| Effect::Lead { term });
         }
     }
 
     /// Replaces the state machine's state.
     pub fn restore(&mut self, index: Index, state: P::Snapshot) {
-        if self.whole {
+        if self.keeps_all {
             self.put(|| Effect::Restore { index, state });
         }
     }
 
     /// Asks for a snapshot.
     pub fn take_snapshot(&mut self, index: Index) {
-        if self.whole {
+        if self.keeps_all {
             self.put(|| Effect::TakeSnapshot { index });
         }
     }
@@ -227,7 +227,7 @@ impl<P: Protocol> Outbox<P> {
     /// Notes the reason of a decision.
     #[inline]
     pub fn note(&mut self, note: P::Note) {
-        if self.notes {
+        if self.keeps_notes {
             self.put(|| Effect::Note(note));
         }
     }

@@ -66,7 +66,7 @@ enum Run<C> {
         from: u32,
         to: u32,
         /// The term of all of them, where they are known to be commands of one term.
-        commands_of: Option<Term>,
+        commands_term: Option<Term>,
     },
 }
 
@@ -101,10 +101,10 @@ impl<C> Entries<C> {
         Self(Run::One(entry))
     }
 
-    fn shared(shared: Arc<[Entry<C>]>, commands_of: Option<Term>) -> Self {
+    fn shared(shared: Arc<[Entry<C>]>, commands_term: Option<Term>) -> Self {
         match u32::try_from(shared.len()).expect("logs are shorter than four billion entries") {
             0 => Self::empty(),
-            to => Self(Run::Many { shared, from: 0, to, commands_of }),
+            to => Self(Run::Many { shared, from: 0, to, commands_term }),
         }
     }
 
@@ -112,7 +112,7 @@ impl<C> Entries<C> {
     #[inline]
     pub fn commands_of(&self) -> Option<Term> {
         match &self.0 {
-            Run::Many { commands_of, .. } => *commands_of,
+            Run::Many { commands_term, .. } => *commands_term,
             Run::Empty | Run::One(_) => None,
         }
     }

@@ -50,7 +50,7 @@ impl Acks {
     }
 
     /// How far a majority has a log that ends at `last` on the leader.
-    pub fn of_majority(&self, group: Group, last: Index) -> Index {
+    pub fn majority_index(&self, group: Group, last: Index) -> Index {
         let reached = |id| if id == group.id { last } else { self.of(id) };
         quorum::reached_by(group.all, reached).unwrap_or(last).min(last)
     }

@@ -15,7 +15,7 @@ pub trait IntoAny: Protocol {
     fn any_note(note: Self::Note) -> <Self::Any as Protocol>::Note;
 
     /// Moves all effects into an outbox of the sum.
-    fn pass_on(own: &mut Outbox<Self>, out: &mut Outbox<Self::Any>) {
+    fn forward_effects(own: &mut Outbox<Self>, out: &mut Outbox<Self::Any>) {
         for effect in own.drain() {
             match effect {
                 Effect::Persist(write) => out.persist(Self::any_write(write)),
@@ -59,7 +59,7 @@ pub struct Hosted<P: Protocol> {
 
 impl<P: Protocol> Clone for Hosted<P> {
     fn clone(&self) -> Self {
-        apart(|| Self { replica: self.replica.clone(), out: None })
+        out_of_line(|| Self { replica: self.replica.clone(), out: None })
     }
 }
 
@@ -71,25 +71,25 @@ impl<P: Protocol + Hash> Hash for Hosted<P> {
 
 /// Does `work` out of line: a run has one protocol, and the code of the others stays out of its way.
 #[inline(never)]
-pub(super) fn apart<T>(work: impl FnOnce() -> T) -> T {
+pub(super) fn out_of_line<T>(work: impl FnOnce() -> T) -> T {
     work()
 }
 
 impl<P: Member> Hosted<P> {
     #[inline(never)]
     pub(super) fn start(start: impl FnOnce(&mut Outbox<P>) -> P, out: &mut Outbox<P::Any>) -> Self {
-        let mut own = Outbox::like(out);
+        let mut own = Outbox::with_options_of(out);
         let replica = start(&mut own);
-        P::pass_on(&mut own, out);
+        P::forward_effects(&mut own, out);
         Self { replica, out: None }
     }
 
-    /// Calls a handler. Out of line, like [`apart`].
+    /// Calls a handler. Out of line, like [`out_of_line`].
     #[inline(never)]
     pub(super) fn call(&mut self, out: &mut Outbox<P::Any>, handler: impl FnOnce(&mut P, &mut Outbox<P>)) {
         let own = self.out.get_or_insert_default();
-        own.be_like(out);
+        own.copy_options(out);
         handler(&mut self.replica, own);
-        P::pass_on(own, out);
+        P::forward_effects(own, out);
     }
 }

@@ -8,23 +8,23 @@ use crate::{Entries, Entry, Index, Membership, Payload, Term};
 use std::hash::{Hash, Hasher};
 
 /// So many of the last runs are looked at one by one.
-const NEAR: usize = 16;
+const LINEAR_SCAN_MAX: usize = 16;
 
 /// The most single entries that are gathered in one run. Room is taken for all of them at once, so that a log that grows
 /// copies nothing.
-const GATHERED: usize = 128;
-/// A batch of fewer entries is copied, since many short runs are slow to search. So are other entries below [`GATHERED`]: each of them
+const OWN_RUN_MAX: usize = 128;
+/// A batch of fewer entries is copied, since many short runs are slow to search. So are other entries below [`OWN_RUN_MAX`]: each of them
 /// has to be looked at anyway.
-const SHARED: usize = 8;
+const SHARED_RUN_MIN: usize = 8;
 
 /// The room that is taken instead after a shared run: single entries between batches are few.
-const BETWEEN: usize = 4;
+const SHORT_RUN_CAPACITY: usize = 4;
 
 /// Adjacent entries.
 #[derive(Clone, Debug)]
 enum Run<C> {
     Shared(Entries<C>),
-    /// Invariant: at most [`GATHERED`].
+    /// Invariant: at most [`OWN_RUN_MAX`].
     Own(Vec<Entry<C>>),
 }
 
@@ -55,7 +55,7 @@ impl<C> Run<C> {
 impl<C: Clone> Run<C> {
     /// Those from place `from` on, `count` at most; several of the log's own are copied.
     #[inline]
-    fn cut(&self, from: usize, count: usize) -> Entries<C> {
+    fn slice(&self, from: usize, count: usize) -> Entries<C> {
         match self {
             Self::Shared(entries) => entries.cut(from, count),
             Self::Own(entries) => Entries::copied(&entries[from..entries.len().min(from.saturating_add(count))]),
@@ -221,7 +221,7 @@ impl<C> Log<C> {
     }
 
     fn search(&self, index: Index) -> usize {
-        let far = self.runs.len().saturating_sub(NEAR);
+        let far = self.runs.len().saturating_sub(LINEAR_SCAN_MAX);
         let near = self.runs[far..].iter().rposition(|(first, _)| *first <= index);
         near.map_or_else(|| self.runs.partition_point(|(first, _)| *first <= index) - 1, |near| far + near)
     }
@@ -237,7 +237,7 @@ impl<C: Clone> Log<C> {
             && let Some(Entry { term, payload: Payload::Command { .. } }) = entries.as_single()
             && self.terms.last().is_some_and(|(_, last)| last == term)
             && let Some((_, Run::Own(run))) = self.runs.last_mut()
-            && run.len() < GATHERED
+            && run.len() < OWN_RUN_MAX
         {
             if let Ok(entry) = entries.into_single() {
                 run.push(entry);
@@ -255,11 +255,11 @@ impl<C: Clone> Log<C> {
         // Looking at each entry costs less than noting it.
         let continues = |term: &Term| all.iter().all(|entry| entry.term == *term && entry.command().is_some());
         members |= match commands_of.or_else(|| self.terms.last().map(|(_, term)| *term).filter(continues)) {
-            Some(term) => self.note_commands(term, all.len()),
-            None => all.iter().fold(false, |members, entry| self.note(entry) | members),
+            Some(term) => self.track_commands(term, all.len()),
+            None => all.iter().fold(false, |members, entry| self.track_entry(entry) | members),
         };
-        match all.len() < commands_of.map_or(GATHERED, |_| SHARED) {
-            true => self.gather(first, all),
+        match all.len() < commands_of.map_or(OWN_RUN_MAX, |_| SHARED_RUN_MIN) {
+            true => self.copy_entries(first, all),
             false => self.runs.push((first, Run::Shared(entries))),
         }
         members
@@ -267,12 +267,12 @@ impl<C: Clone> Log<C> {
 
     /// Copies entries, the first of which has the index `first`, to a run of the log's own.
     #[inline]
-    fn gather(&mut self, first: Index, entries: &[Entry<C>]) {
+    fn copy_entries(&mut self, first: Index, entries: &[Entry<C>]) {
         match self.runs.last_mut() {
             _ if entries.is_empty() => {}
-            Some((_, Run::Own(run))) if run.len() + entries.len() <= GATHERED => run.extend_from_slice(entries),
+            Some((_, Run::Own(run))) if run.len() + entries.len() <= OWN_RUN_MAX => run.extend_from_slice(entries),
             last => {
-                let room = if matches!(last, Some((_, Run::Shared(_)))) { BETWEEN } else { GATHERED };
+                let room = if matches!(last, Some((_, Run::Shared(_)))) { SHORT_RUN_CAPACITY } else { OWN_RUN_MAX };
                 let mut run = Vec::with_capacity(room);
                 run.extend_from_slice(entries);
                 self.runs.push((first, Run::Own(run)));
@@ -282,8 +282,8 @@ impl<C: Clone> Log<C> {
 
     /// Keeps beside the log what the entry that comes next is asked for often; true when it changes the members.
     #[inline]
-    fn note(&mut self, entry: &Entry<C>) -> bool {
-        self.note_commands(entry.term, 1);
+    fn track_entry(&mut self, entry: &Entry<C>) -> bool {
+        self.track_commands(entry.term, 1);
         if let Payload::Membership(membership) = &entry.payload {
             self.memberships.push((self.last_index, *membership));
             return true;
@@ -293,7 +293,7 @@ impl<C: Clone> Log<C> {
 
     /// The same of entries of one term that do not change the members.
     #[inline]
-    fn note_commands(&mut self, term: Term, count: usize) -> bool {
+    fn track_commands(&mut self, term: Term, count: usize) -> bool {
         if self.terms.last().is_none_or(|(_, last)| *last != term) {
             self.terms.push((self.last_index.next(), term));
         }
@@ -307,7 +307,7 @@ impl<C: Clone> Log<C> {
         let (first, run) = &self.runs[place];
         let from = index.since(*first) as usize;
         if run.entries().len() - from >= count || place + 1 == self.runs.len() {
-            return run.cut(from, count);
+            return run.slice(from, count);
         }
         let count = count.min(self.last_index.next().since(index) as usize);
         let mut entries = self.runs[place..].iter().flat_map(|(_, run)| run.entries()).skip(from);
@@ -319,7 +319,7 @@ impl<C: Clone> Log<C> {
     pub fn shared_entries(&self, index: Index, last: Index) -> Entries<C> {
         let Some(place) = self.run_of(index) else { return Entries::empty() };
         let (first, run) = &self.runs[place];
-        run.cut(index.since(*first) as usize, last.next().since(index) as usize)
+        run.slice(index.since(*first) as usize, last.next().since(index) as usize)
     }
 }
 

@@ -129,7 +129,7 @@ impl<C: Value, S: Value> Protocol for Paxos<C, S> {
     fn on_timer(&mut self, timer: Timer, out: &mut Outbox<Self>) {
         match (timer, self.role) {
             (Timer::Failure, Role::Follower | Role::Candidate) => self.campaign(out),
-            (Timer::Retry, Role::Leader) => self.in_decree(self.open(), out, Decree::retry),
+            (Timer::Retry, Role::Leader) => self.in_decree(self.first_unchosen(), out, Decree::retry),
             (Timer::Heartbeat, Role::Leader | Role::Candidate) => self.on_heartbeat(out),
             _ => {}
         }
@@ -162,18 +162,23 @@ impl<C: Value, S: Value> Protocol for Paxos<C, S> {
     }
 
     fn broken(&self) -> Option<Invariant> {
-        let Acceptor { promised, accepted } = &self.decrees.get(&self.open())?.acceptor;
+        let Acceptor { promised, accepted } = &self.decrees.get(&self.first_unchosen())?.acceptor;
         // This mistake causes that state on purpose. The run goes on, to show the two chosen values that can follow.
         let on_purpose = self.params.mistake == Some(Mistake::AcceptWithoutPromise);
         (accepted.as_ref()?.0 > *promised && !on_purpose).then_some(Invariant::PeriodOrder)
     }
 
     fn view(&self) -> ReplicaView {
-        ReplicaView::of(self, self.group, self.decrees.get(&self.open()).map_or(ReplicaSet::EMPTY, Decree::answers))
+        ReplicaView::of(
+            self,
+            self.group,
+            self.decrees.get(&self.first_unchosen()).map_or(ReplicaSet::EMPTY, Decree::answers),
+        )
     }
 
     fn details(&self) -> Option<Details> {
-        let acceptor = self.decrees.get(&self.open()).map(|decree| decree.acceptor.clone()).unwrap_or_default();
+        let acceptor =
+            self.decrees.get(&self.first_unchosen()).map(|decree| decree.acceptor.clone()).unwrap_or_default();
         let accepted = acceptor.accepted.map_or(Ballot::NONE, |(ballot, _)| ballot);
         Some(Details {
             part: match self.role {
@@ -182,7 +187,7 @@ impl<C: Value, S: Value> Protocol for Paxos<C, S> {
                 _ => "proposer",
             },
             durable: vec![("promised", acceptor.promised.into()), ("accepted", accepted.into())],
-            volatile: vec![("decree", self.open().into()), ("lock", self.lock().into())],
+            volatile: vec![("decree", self.first_unchosen().into()), ("lock", self.lock().into())],
             chosen: Vec::new(),
         })
     }

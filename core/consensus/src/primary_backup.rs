@@ -127,7 +127,7 @@ impl<C: Value, S: Value> Protocol for PrimaryBackup<C, S> {
             Message::View { view, lease, ping } if view.number >= own => self.on_view(view, lease, ping, out),
             Message::Sync { view, log, commit } => self.on_sync(view, log, commit, out),
             Message::Synced { view } if view == own && self.is_primary() => self.on_synced(from, out),
-            Message::Replicate { view, first, entries, commit } if view == own && self.is_complete() => {
+            Message::Replicate { view, first, entries, commit } if view == own && self.is_view_acked() => {
                 self.on_replicate(from, first, entries, commit, out);
             }
             Message::Replicated { view, index } if view == own && self.is_primary() => {
@@ -203,7 +203,7 @@ impl<C: Value, S: Value> Protocol for PrimaryBackup<C, S> {
         let mut durable = vec![("view", number.into()), ("primary", primary.into()), ("backups", backups.into())];
         let mut volatile = vec![("lease", self.lease().is_some().into())];
         if self.is_service() {
-            durable.push(("acked", self.is_complete().into()));
+            durable.push(("acked", self.is_view_acked().into()));
             volatile.push(("alive", self.service.alive.into()));
         } else {
             durable.push(("lastIndex", self.log.last().into()));
@@ -213,7 +213,7 @@ impl<C: Value, S: Value> Protocol for PrimaryBackup<C, S> {
             () if self.is_service() => "view service",
             () if self.serving => "primary",
             () if !self.durable.view.members().contains(self.group.id) => "spare",
-            () if !self.is_complete() => "syncing",
+            () if !self.is_view_acked() => "syncing",
             () if self.is_primary() => "no lease",
             () => "backup",
         };
@@ -252,7 +252,7 @@ impl<C: Value, S: Value> PrimaryBackup<C, S> {
         self.durable.view.primary == Some(self.group.id)
     }
 
-    fn is_complete(&self) -> bool {
+    fn is_view_acked(&self) -> bool {
         self.durable.complete == self.durable.view.number
     }
 }

@@ -180,7 +180,7 @@ macro_rules! mistakes {
                 kind: switchyard_base::policy::ParamKind::Choice { options: &["none", $($key,)+ $($($later,)+)?], default: 0 },
             };
 
-            pub(super) fn of(values: $crate::common::Keyed<'_>) -> Option<Self> {
+            pub(super) fn of(values: $crate::common::KeyedValues<'_>) -> Option<Self> {
                 let place = values.get(Self::PARAM.key, switchyard_base::policy::Values::choice);
                 [$(Self::$Name),+].get(place.checked_sub(1)?).copied()
             }

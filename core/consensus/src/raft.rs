@@ -36,7 +36,7 @@ mod read;
 mod transfer;
 mod why;
 mod view;
-mod setting;
+mod preset;
 mod table;
 mod profile;
 
@@ -46,8 +46,8 @@ mod tests;
 pub use crate::{Log, Reads};
 pub use message::{Appended, Campaign, Message, Timer};
 pub use params::{Params, Rules};
+pub use preset::{Setting, SettingRole};
 pub use profile::{Mistake, PROFILE};
-pub use setting::{Setting, SettingRole};
 pub use storage::{Snapshot, Storage, Write};
 pub use table::ENTRY;
 pub use why::{AppendRule, FollowReason, LastEntry, ReadRule, TransferStep, VoteRule, Why};
@@ -56,7 +56,7 @@ use super::{
     Boot, Entries, Entry, Index, Membership, Outbox, Protocol, ReplicaSet, ReplicaView, Request, RequestId, Role,
     Status, Stored, Term, Value,
 };
-use read::Reading;
+use read::ReadQueue;
 use replication::Peer;
 use snapshot::IncomingSnapshot;
 use switchyard_base::ids::ReplicaId;
@@ -86,10 +86,10 @@ pub struct Raft<C, S> {
     /// True while a leader was heard within the shortest election timeout; only with stickiness.
     leader_heard: bool,
     /// The snapshot that is arriving.
-    arriving: Option<IncomingSnapshot>,
+    incoming_snapshot: Option<IncomingSnapshot>,
     /// Reads that a leader confirmed and that wait until everything up to the index is applied here.
     waiting_reads: Vec<(RequestId, Index)>,
-    lead: Leadership,
+    leadership: Leadership,
 }
 
 /// What only a leader keeps; without meaning while the role is another. `round` grows all the same, so that a timer of
@@ -97,7 +97,7 @@ pub struct Raft<C, S> {
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
 struct Leadership {
     /// True once this term's first entry is applied, and with it everything that earlier leaders may have committed.
-    decides: bool,
+    is_ready: bool,
     /// The others, ascending.
     peers: Vec<Peer>,
     /// The latest round of heartbeats.
@@ -106,7 +106,7 @@ struct Leadership {
     confirmed_round: u64,
     /// The latest round whose time is over; a lease is held while a later one is confirmed.
     lapsed_round: u64,
-    reading: Reading,
+    reads: ReadQueue,
     transfer: Option<Transfer>,
     /// True once this term's leader has told a follower to campaign: stickiness protects it no longer.
     gave_up_lease: bool,
@@ -143,9 +143,9 @@ impl<C: Value, S: Value> Protocol for Raft<C, S> {
             granted: ReplicaSet::EMPTY,
             refused: ReplicaSet::EMPTY,
             leader_heard: false,
-            arriving: None,
+            incoming_snapshot: None,
             waiting_reads: Vec::new(),
-            lead: Leadership::default(),
+            leadership: Leadership::default(),
         };
         if let Some(snapshot) = &raft.storage.snapshot {
             out.restore(snapshot.last_included_index, snapshot.state.clone());
@@ -153,13 +153,13 @@ impl<C: Value, S: Value> Protocol for Raft<C, S> {
         raft.become_follower(raft.storage.current_term, None, FollowReason::Started, out);
         // A replica that granted a lease may have forgotten it in the crash, so it waits before it votes.
         if raft.params.reads == Reads::Lease && raft.storage.current_term > Term(0) {
-            raft.leader_was_heard(out);
+            raft.on_leader_heard(out);
         }
         raft
     }
 
     fn on_message(&mut self, from: ReplicaId, message: Self::Message, out: &mut Outbox<Self>) {
-        if message.term() != self.storage.current_term && !self.meet_term(from, &message, out) {
+        if message.term() != self.storage.current_term && !self.check_term(from, &message, out) {
             return self.on_stale_message(from, message, out);
         }
         match message {
@@ -318,7 +318,7 @@ impl<C: Value, S: Value> Raft<C, S> {
     }
 
     /// Whose majorities decide.
-    fn deciding(&self) -> Membership {
+    fn quorum_membership(&self) -> Membership {
         match self.params.rules.joint_majorities {
             true => self.membership,
             false => self.membership.settled(),
@@ -328,7 +328,7 @@ impl<C: Value, S: Value> Raft<C, S> {
     /// A message of another term: in a later one this replica follows; false when the message is of a term that is over. What
     /// is said of votes is judged by itself, whatever its term.
     #[cold]
-    fn meet_term(&mut self, from: ReplicaId, message: &Message<C, S>, out: &mut RaftOutbox<C, S>) -> bool {
+    fn check_term(&mut self, from: ReplicaId, message: &Message<C, S>, out: &mut RaftOutbox<C, S>) -> bool {
         let term = message.term();
         match message {
             Message::RequestVote { .. } | Message::RequestVoteReply { granted: true, pre_vote: true, .. } => true,

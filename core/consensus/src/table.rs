@@ -82,7 +82,7 @@ impl Protocols for Consensus {
         }
     }
 
-    fn set_like(mut policy: ControlPolicy, other: &ControlPolicy) -> ControlPolicy {
+    fn with_settings_of(mut policy: ControlPolicy, other: &ControlPolicy) -> ControlPolicy {
         let values = other.entry().params.iter().map(|param| param.key).zip(other.values().0.iter().cloned());
         let is_shared = |key| ["nodes", "heartbeat", "snapshot_entries", "sync", "sessions"].contains(&key);
         let mut shared: Vec<_> =

@@ -72,7 +72,7 @@ pub struct Vr<C, S> {
     #[doc(hidden)]
     pub log: Executor<C, S>,
     acks: Acks,
-    gathered: Responses<C, S>,
+    responses: Responses<C, S>,
     waiting: Waiting,
 }
 
@@ -95,8 +95,8 @@ impl<C: Value, S: Value> Protocol for Vr<C, S> {
         let (group, params) = (Group::of(&boot), boot.params);
         let (numbers, journal) = boot.storage;
         let log = Executor::start(journal, params.common.snapshot_entries, out);
-        let (acks, gathered, waiting) = (Acks::default(), Responses::default(), Waiting::default());
-        let mut replica = Self { group, params, numbers, mode: Mode::Normal, log, acks, gathered, waiting };
+        let (acks, responses, waiting) = (Acks::default(), Responses::default(), Waiting::default());
+        let mut replica = Self { group, params, numbers, mode: Mode::Normal, log, acks, responses, waiting };
         replica.resume(out);
         replica
     }
@@ -162,7 +162,7 @@ impl<C: Value, S: Value> Protocol for Vr<C, S> {
     }
 
     fn view(&self) -> ReplicaView {
-        let support = if self.is_primary() { self.gathered.answered } else { self.gathered.asking };
+        let support = if self.is_primary() { self.responses.answered } else { self.responses.asking };
         let mut view = ReplicaView::of(self, self.group, support);
         if view.role == Role::Leader {
             view.peers = self.acks.views(self.group.others(), self.log.last());

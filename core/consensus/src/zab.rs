@@ -154,7 +154,7 @@ impl<C: Value, S: Value> Protocol for Zab<C, S> {
             (Timer::Settle, Role::PreCandidate) => self.on_settled(out),
             (Timer::Heartbeat, Role::PreCandidate) => self.broadcast_vote(out),
             (Timer::Heartbeat, Role::Leader) => self.ping(out),
-            (Timer::Quorum, Role::Leader | Role::Candidate) => self.count_followers(out),
+            (Timer::Quorum, Role::Leader | Role::Candidate) => self.check_quorum(out),
             _ => {}
         }
     }

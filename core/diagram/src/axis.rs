@@ -12,7 +12,7 @@ pub(crate) struct Axis {
     /// Invariant: rising, and at least one.
     knots: Vec<i64>,
     /// By knot, its pixel.
-    places: Vec<f64>,
+    pixels: Vec<f64>,
     pub left: f64,
     pub right: f64,
 }
@@ -34,7 +34,7 @@ impl Axis {
             places.push(places[places.len() - 1] + if is_busy { 1.0 } else { PAUSE_WIDTH });
         }
         let length = places[places.len() - 1].max(PAUSE_WIDTH);
-        Self { knots, places: places.iter().map(|place| left + (right - left) * place / length).collect(), left, right }
+        Self { knots, pixels: places.iter().map(|place| left + (right - left) * place / length).collect(), left, right }
     }
 
     pub fn is_to_scale(&self) -> bool {
@@ -48,7 +48,7 @@ impl Axis {
             return if after == 0 { self.left } else { self.right };
         };
         let part = time.abs_diff(self.knots[before]) as f64 / next.abs_diff(self.knots[before]) as f64;
-        self.places[before] + (self.places[after] - self.places[before]) * part
+        self.pixels[before] + (self.pixels[after] - self.pixels[before]) * part
     }
 
     /// Labels below the height `y`, where there is room.
@@ -56,7 +56,7 @@ impl Axis {
         let font = Font::plain(11.5);
         let (first, last) = (self.knots[0], self.knots[self.knots.len() - 1]);
         let most = (((self.right - self.left) / 56.0) as usize).max(2);
-        let ticks = if self.is_to_scale() { round_times(first, last, most) } else { self.knots.clone() };
+        let ticks = if self.is_to_scale() { tick_times(first, last, most) } else { self.knots.clone() };
         let (mut free, mut before) = (f64::MIN, String::new());
         for tick in ticks {
             let (x, label) = (self.x(tick), clock.rough_tick(tick, (first, last)));
@@ -71,7 +71,7 @@ impl Axis {
 }
 
 /// The multiples of 1, 2 or 5 times a power of ten that part the range into at most `most` pieces.
-fn round_times(first: i64, last: i64, most: usize) -> Vec<i64> {
+fn tick_times(first: i64, last: i64, most: usize) -> Vec<i64> {
     let (first, last) = (i128::from(first), i128::from(last));
     let mut steps = (0..20).flat_map(|power| [1, 2, 5].map(|digit| digit * 10_i128.pow(power)));
     let step = steps.find(|step| step * most as i128 >= last - first).unwrap_or(i128::from(i64::MAX));

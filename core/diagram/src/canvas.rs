@@ -24,9 +24,9 @@ impl Colour {
 pub(crate) struct Canvas {
     pen: SvgBuilder,
     /// What is behind the picture.
-    paper: Colour,
+    background: Colour,
     pub width: f64,
-    taken: Vec<Area>,
+    occupied: Vec<Area>,
 }
 
 impl Canvas {
@@ -41,8 +41,8 @@ impl Canvas {
                 _ => colour.hex(ColourScheme::Light),
             },
         };
-        let paper = if theme == Theme::Page { Colour::Panel } else { Colour::Ground };
-        Self { pen: SvgBuilder::painting(paint), paper, width, taken: Vec::new() }
+        let background = if theme == Theme::Page { Colour::Panel } else { Colour::Ground };
+        Self { pen: SvgBuilder::painting(paint), background, width, occupied: Vec::new() }
     }
 
     /// What was drawn, as XML.
@@ -70,15 +70,15 @@ impl Canvas {
 
     /// A text at the first of `places` that is free, moved sideways into the picture. It is left out if none is.
     pub fn label(&mut self, places: &[(f64, f64)], font: Font, colour: Colour, text: &str) -> bool {
-        let Some(area) = self.place(places, font, text) else { return false };
+        let Some(area) = self.find_free_area(places, font, text) else { return false };
         self.centred(area.middle(), font, colour, text);
         true
     }
 
     /// The same over lines, which it hides.
     pub fn tag(&mut self, places: &[(f64, f64)], font: Font, colour: Colour, text: &str) -> bool {
-        let Some(area) = self.place(places, font, text) else { return false };
-        self.pen.rect(area, 3.0, Style::fill(self.paper).opacity(0.9));
+        let Some(area) = self.find_free_area(places, font, text) else { return false };
+        self.pen.rect(area, 3.0, Style::fill(self.background).opacity(0.9));
         self.centred(area.middle(), font, colour, text);
         self.take(area);
         true
@@ -86,20 +86,20 @@ impl Canvas {
 
     /// The same among lines, which it hides only close to its letters.
     pub fn haloed(&mut self, places: &[(f64, f64)], font: Font, colour: Colour, text: &str) -> bool {
-        let Some(area) = self.place(places, font, text) else { return false };
+        let Some(area) = self.find_free_area(places, font, text) else { return false };
         let (x, y) = area.middle();
-        self.pen.haloed((x, baseline(y, font)), kind(font, colour).middle(), self.paper, text);
+        self.pen.haloed((x, baseline(y, font)), kind(font, colour).middle(), self.background, text);
         self.take(area);
         true
     }
 
     /// Keeps labels off an area.
     pub fn take(&mut self, area: Area) {
-        self.taken.push(area);
+        self.occupied.push(area);
     }
 
     pub fn is_free(&self, area: Area) -> bool {
-        !self.taken.iter().any(|taken| taken.meets(area))
+        !self.occupied.iter().any(|taken| taken.meets(area))
     }
 
     /// What `draw` draws, as the element of a stop.
@@ -116,7 +116,7 @@ impl Canvas {
         self.gather(first, Element::new("g").with("data-part", name));
     }
 
-    fn place(&self, places: &[(f64, f64)], font: Font, text: &str) -> Option<Area> {
+    fn find_free_area(&self, places: &[(f64, f64)], font: Font, text: &str) -> Option<Area> {
         let width = font.width(text) + 4.0;
         let inside = |&(x, y): &(f64, f64)| {
             Area::around((x.min(self.width - width / 2.0).max(width / 2.0), y), width, font.size * 1.2)

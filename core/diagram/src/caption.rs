@@ -3,7 +3,7 @@
 mod mismatch;
 mod findings;
 
-pub(crate) use mismatch::likeliest;
+pub(crate) use mismatch::likeliest_source;
 
 use crate::clock::Clock;
 use crate::words::Labels;
@@ -37,8 +37,10 @@ pub(crate) fn of_recording(recording: &Recording, judged: Option<Caption>, langu
             let (reasons, facts) = judged.map_or_else(Default::default, |story| {
                 (story.reasons, [story.headline].into_iter().chain(story.facts).collect::<Vec<_>>())
             });
-            let facts =
-                facts.into_iter().chain((!recording.lanes.is_empty()).then(|| traffic(recording, language))).collect();
+            let facts = facts
+                .into_iter()
+                .chain((!recording.lanes.is_empty()).then(|| message_summary(recording, language)))
+                .collect();
             Caption { holds: Some(false), headline: broken.text.of(language).to_owned(), summary, reasons, facts }
         }
         (None, Some(story)) => story,
@@ -55,7 +57,7 @@ pub(crate) fn of_recording(recording: &Recording, judged: Option<Caption>, langu
                     "未做任何检查：追踪记录本身不含待检查的性质。"
                 ),
             };
-            Caption { headline: traffic(recording, language), summary, ..Caption::default() }
+            Caption { headline: message_summary(recording, language), summary, ..Caption::default() }
         }
     };
     story.facts.splice(0..0, recording.facts.iter().map(|fact| fact.of(language).to_owned()));
@@ -124,10 +126,10 @@ fn facts(words: &Labels, consistency: Consistency, verdict: &Verdict) -> Vec<Str
         )
     });
     let caveat = verdict.caveat.map(|it| caveat(it, language));
-    [census(words)].into_iter().chain(caveat).chain(timeless).chain(uncompared).collect()
+    [operation_summary(words)].into_iter().chain(caveat).chain(timeless).chain(uncompared).collect()
 }
 
-fn traffic(recording: &Recording, language: Language) -> String {
+fn message_summary(recording: &Recording, language: Language) -> String {
     let (messages, lanes) = (recording.messages.len(), recording.lanes.len());
 
     let (sent, nodes) = (count(messages, "message"), count(lanes, "node"));
@@ -141,7 +143,7 @@ fn traffic(recording: &Recording, language: Language) -> String {
     }
 }
 
-fn census(words: &Labels) -> String {
+fn operation_summary(words: &Labels) -> String {
     let (history, language) = (words.history, words.language);
     let (operations, clients) = (history.operations.len(), history.clients.len());
     let (all, of) = (count(operations, "operation"), count(clients, "client"));

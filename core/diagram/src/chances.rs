@@ -21,7 +21,7 @@ pub fn point_of_no_return(curve: &[Chance]) -> Option<usize> {
     if certain > 0 {
         return Some(curve.len() - certain);
     }
-    let rise = |place: usize| share(&curve[place]) - share(&curve[place - 1]);
+    let rise = |place: usize| hit_rate(&curve[place]) - hit_rate(&curve[place - 1]);
     (1..curve.len()).rev().filter(|&place| rise(place) > 0.0).max_by(|&one, &other| rise(one).total_cmp(&rise(other)))
 }
 
@@ -31,13 +31,13 @@ pub fn chances(curve: &[Chance], scale: Scale, options: &Options) -> Drawing {
     let mut curve: Vec<_> = curve.iter().filter(|chance| chance.samples > 0).cloned().collect();
     curve.sort_by_key(|chance| chance.at);
     let turn = point_of_no_return(&curve);
-    let story = story(&curve, turn, clock);
+    let story = caption(&curve, turn, clock);
     let (Some(first), Some(last)) = (curve.first(), curve.last()) else {
         return frame::finish(Picture::empty(options, &story.headline), &story, options);
     };
     let (mut pen, whole) = (frame::pen(options), (first.at, last.at));
     let axis = Axis::to_scale(whole, (44.0, pen.width - 10.0));
-    let point = |chance: &Chance| (axis.x(chance.at), BOTTOM - (BOTTOM - TOP) * share(chance));
+    let point = |chance: &Chance| (axis.x(chance.at), BOTTOM - (BOTTOM - TOP) * hit_rate(chance));
     for (y, label) in [(TOP, "100%"), (f64::midpoint(TOP, BOTTOM), "50%"), (BOTTOM, "0%")] {
         let font = Font::plain(11.5);
         pen.polyline(&[(axis.left, y), (axis.right, y)], Style::line(Colour::Line, 1.0));
@@ -50,15 +50,16 @@ pub fn chances(curve: &[Chance], scale: Scale, options: &Options) -> Drawing {
     let outline = [&points[..], &[(axis.right, BOTTOM), (points[0].0, BOTTOM)]].concat();
     pen.polyline(&outline, Style::fill(Colour::Accent).opacity(0.12));
     if let Some(turn) = turn {
-        pen.part("line", |pen| draw_turn(pen, &curve[turn], &axis, clock));
+        pen.part("line", |pen| draw_turning_point(pen, &curve[turn], &axis, clock));
     }
     pen.polyline(&points, Style::line(Colour::Accent, 2.0));
     let radius = ((axis.right - axis.left) / shown.len() as f64 / 3.0).clamp(1.5, 4.0);
     let stop = |(id, &place): (usize, &usize)| {
         let chance = &curve[place];
-        let note = (Some(place) == turn).then(|| turn_name(chance, language));
+        let note = (Some(place) == turn).then(|| turning_point_name(chance, language));
         let note = note.map(|name| translate!(language, "This is the {name}.", "这里是{name}。"));
-        let sentence = language.paragraph([odds(chance, clock), since(chance, language), note.unwrap_or_default()]);
+        let sentence =
+            language.paragraph([odds(chance, clock), causes_sentence(chance, language), note.unwrap_or_default()]);
         let stop = Stop { id, row: 0, at: chance.at, sentence };
         let (colour, radius) = if Some(place) == turn { (Colour::Bad, 5.0) } else { (Colour::Accent, radius) };
         let fill = if chance.causes.is_empty() { Colour::Panel } else { colour };
@@ -75,9 +76,9 @@ pub fn chances(curve: &[Chance], scale: Scale, options: &Options) -> Drawing {
     frame::finish(Picture { pen, height: BOTTOM + 28.0, stops, window: whole, whole, legend }, &story, options)
 }
 
-fn draw_turn(pen: &mut Canvas, chance: &Chance, axis: &Axis, clock: Clock) {
+fn draw_turning_point(pen: &mut Canvas, chance: &Chance, axis: &Axis, clock: Clock) {
     let x = axis.x(chance.at);
-    let words = turn_name(chance, clock.language);
+    let words = turning_point_name(chance, clock.language);
     if is_certain(chance) {
         pen.rect(Area::new(x, TOP, axis.right - x, BOTTOM - TOP), 0.0, Style::fill(Colour::BadWash));
     }
@@ -86,14 +87,14 @@ fn draw_turn(pen: &mut Canvas, chance: &Chance, axis: &Axis, clock: Clock) {
     pen.label(&[(x, BOTTOM + 17.0)], Font::bold(11.5), Colour::Bad, &clock.tick(chance.at));
 }
 
-fn turn_name(chance: &Chance, language: Language) -> String {
+fn turning_point_name(chance: &Chance, language: Language) -> String {
     match is_certain(chance) {
         true => translate!(language, "point of no return", "不可挽回点"),
         false => translate!(language, "steepest rise", "升幅最大处"),
     }
 }
 
-fn story(curve: &[Chance], turn: Option<usize>, clock: Clock) -> Caption {
+fn caption(curve: &[Chance], turn: Option<usize>, clock: Clock) -> Caption {
     let language = clock.language;
     let Some(turn) = turn else {
         let headline = match curve.is_empty() {
@@ -133,7 +134,7 @@ fn odds(chance: &Chance, clock: Clock) -> String {
     )
 }
 
-fn since(chance: &Chance, language: Language) -> String {
+fn causes_sentence(chance: &Chance, language: Language) -> String {
     let causes = causes(chance, language);
     if chance.causes.is_empty() {
         String::new()
@@ -158,6 +159,6 @@ fn is_certain(chance: &Chance) -> bool {
     chance.samples > 0 && chance.hits >= chance.samples
 }
 
-fn share(chance: &Chance) -> f64 {
+fn hit_rate(chance: &Chance) -> f64 {
     f64::from(chance.hits.min(chance.samples)) / f64::from(chance.samples.max(1))
 }

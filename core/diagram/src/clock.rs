@@ -21,7 +21,7 @@ impl Clock {
     /// For an axis: `83 ms`, or a bare number.
     pub fn tick(self, time: i64) -> String {
         let nanoseconds = match self.scale {
-            Scale::Plain => return decimal(time.into(), self.decimals),
+            Scale::Plain => return format_decimal(time.into(), self.decimals),
             Scale::Steps => return time.to_string(),
             Scale::Microseconds => i128::from(time) * 1000,
             Scale::Nanoseconds => i128::from(time),
@@ -33,7 +33,7 @@ impl Clock {
             1_000_000..1_000_000_000 => (6, "ms"),
             _ => (9, "s"),
         };
-        format!("{} {unit}", decimal(nanoseconds, decimals))
+        format!("{} {unit}", format_decimal(nanoseconds, decimals))
     }
 
     /// For an axis whose ticks are not round: to about a hundredth of the window, or finer.
@@ -75,7 +75,7 @@ impl Clock {
     }
 }
 
-fn decimal(number: i128, decimals: u32) -> String {
+fn format_decimal(number: i128, decimals: u32) -> String {
     let decimals = decimals.min(18) as usize;
     let digits = format!("{:0width$}", number.abs(), width = decimals + 1);
     let (whole, fraction) = digits.split_at(digits.len() - decimals);

@@ -47,7 +47,7 @@ pub fn definition(consistency: Consistency) -> (Text, Text) {
                 "每个客户端各有一个先因后果的顺序，能同时解释它的所有读。"
             ),
         ),
-        Consistency::Session(guarantees) => session(guarantees),
+        Consistency::Session(guarantees) => session_definition(guarantees),
         Consistency::BoundedStaleness => (
             text!("Bounded staleness", "有界陈旧性"),
             text!(
@@ -107,7 +107,7 @@ pub fn definition_of(criterion: Criterion) -> (Text, Text) {
     }
 }
 
-fn session(guarantees: &[Guarantee]) -> (Text, Text) {
+fn session_definition(guarantees: &[Guarantee]) -> (Text, Text) {
     match guarantees {
         [] => (
             text!("Eventual consistency", "最终一致性"),

@@ -53,7 +53,7 @@ impl Judged {
         let verdict = criterion.judge(history, &Question { work, ..question })?;
         let index = Index::new(history, consistency, &verdict);
         let explained =
-            (consistency == Consistency::Linearizable).then(|| operations::up_to_the_line(history, &verdict));
+            (consistency == Consistency::Linearizable).then(|| operations::up_to_mismatch(history, &verdict));
         let explained = explained.or_else(|| Some(verdict.clone()));
         Ok(Self {
             recording,
@@ -129,7 +129,7 @@ impl Judged {
                 let key = self.case(options.language).and_then(|case| case.key(options));
                 let all = history.iter().flat_map(|history| &history.operations);
                 let shown = all.filter(|operation| key.is_none_or(|key| operation.key == *key));
-                (shown.map(|operation| operation.called).collect(), operations::page(f64::from(options.width)))
+                (shown.map(|operation| operation.called).collect(), operations::page_size(f64::from(options.width)))
             }
             View::Messages => {
                 let starts = messages.iter().map(|it| it.sent).chain(marks.iter().map(|it| it.at));

@@ -53,7 +53,7 @@ pub use read::{Selection, read, read_with};
 pub use recording::{Chance, Mark, Message, Recording, Scale, Severity, Span, ViolatedProperty};
 pub use svg::escaped;
 #[doc(hidden)]
-pub use switchyard_text::filled;
+pub use switchyard_text::fill_template;
 pub use switchyard_text::{Language, Template, Text, text};
 
 // The released names.

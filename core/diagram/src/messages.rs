@@ -22,7 +22,7 @@ pub(crate) const PAGE: usize = 80;
 const NAME_FONT: Font = Font::bold(12.5);
 const TIME_FONT: Font = Font::plain(10.5);
 /// A taller picture has the names of the lanes at its foot too.
-const SCREEN: f64 = 600.0;
+const SCREEN_HEIGHT: f64 = 600.0;
 
 struct Diagram<'r> {
     recording: &'r Recording,
@@ -58,7 +58,7 @@ pub(crate) fn draw(recording: &Recording, cited: &[Mark], focus: Vec<i64>, optio
     diagram.draw_grid(&mut pen, top);
     let stops = diagram.draw_stops(&mut pen);
     diagram.draw_labels(&mut pen);
-    let height = if bottom > SCREEN { draw_names(&mut pen, columns, &names, bottom) } else { bottom };
+    let height = if bottom > SCREEN_HEIGHT { draw_names(&mut pen, columns, &names, bottom) } else { bottom };
     let (window, whole) = (diagram.scene.window, diagram.scene.whole);
     Picture { pen, height, stops, window, whole, legend: diagram.legend() }
 }

@@ -13,7 +13,7 @@ mod faults;
 mod legend;
 
 pub(crate) use index::Index;
-pub(crate) use order::up_to_the_line;
+pub(crate) use order::up_to_mismatch;
 
 use crate::canvas::Canvas;
 use crate::frame::{self, Picture};
@@ -38,7 +38,7 @@ pub(crate) struct Case<'h> {
 }
 
 /// How many operations of a long history a picture of this width shows.
-pub(crate) fn page(width: f64) -> usize {
+pub(crate) fn page_size(width: f64) -> usize {
     ((width / 24.0) as usize).clamp(16, 60)
 }
 
@@ -66,7 +66,7 @@ impl<'h> Case<'h> {
         let mark = |&operation: &usize| {
             let client = words.row(words.operation(operation).client);
             let tone = if self.index.culprits.contains(&operation) { Severity::Bad } else { Severity::Plain };
-            let (at, text) = (scene::end(words.operation(operation)), Text::same(words.label(operation)));
+            let (at, text) = (scene::end(words.operation(operation)), Text::untranslated(words.label(operation)));
             Some(Mark { lane: lanes.iter().position(|lane| *lane == client)?, at, text, tone })
         };
         let named: BTreeSet<_> = self.index.witnesses.iter().chain(&self.index.culprits).collect();
@@ -161,7 +161,7 @@ fn draw_bars(pen: &mut Canvas, case: &Case, scene: &Scene, plan: &Plan, colours:
 fn draw_guide_lines(pen: &mut Canvas, case: &Case, scene: &Scene, plan: &Plan) {
     for point in &plan.points {
         let bar = &scene.bars[point.bar];
-        if plan.points.len() <= 24 || bars::changes(case.words.operation(bar.operation)) {
+        if plan.points.len() <= 24 || bars::changes_state(case.words.operation(bar.operation)) {
             let look =
                 Style::line(Colour::Strong, 1.0).dash("2 3").opacity(if plan.points.len() <= 24 { 1.0 } else { 0.5 });
             pen.polyline(&[(point.x, bar.area.bottom()), (point.x, plan.bottom + 2.0)], look);

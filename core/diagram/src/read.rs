@@ -58,7 +58,7 @@ pub fn read_with(text: &str, selection: &Selection) -> Result<Recording, Error> 
         &|text| shiviz::read(text, selection)
     } else {
         let reading = switchyard_history::read_all(text)?;
-        let facts = left_out(&reading.left_out).into_iter().collect();
+        let facts = skipped_lines_note(&reading.left_out).into_iter().collect();
         return Ok(Recording { history: Some(reading.history), facts, ..Recording::default() });
     };
     if text.len() > BYTES_MAX {
@@ -68,7 +68,7 @@ pub fn read_with(text: &str, selection: &Selection) -> Result<Recording, Error> 
 }
 
 /// A fact about the lines of a file that are no part of what is shown.
-fn left_out(lines: &[usize]) -> Option<Text> {
+fn skipped_lines_note(lines: &[usize]) -> Option<Text> {
     let (count, first) = (lines.len(), lines.first()?);
     Some(text!(
         "Lines of the file that are left out: {count}, of which line {first} is the first.",

@@ -10,20 +10,20 @@ use std::hash::{Hash, Hasher};
 ///
 /// The exception is a slice of `usize` or `isize`, which `std` hands over as raw bytes.
 pub fn fingerprint(value: &impl Hash) -> u64 {
-    let mut hasher = Folded(0x243f_6a88_85a3_08d3);
+    let mut hasher = FoldHasher(0x243f_6a88_85a3_08d3);
     value.hash(&mut hasher);
     hasher.finish()
 }
 
 /// Spreads numbers evenly and maps no two to one: the finalizer of SplitMix64.
 #[inline]
-pub(crate) fn spread(word: u64) -> u64 {
+pub(crate) fn mix(word: u64) -> u64 {
     let word = (word ^ (word >> 30)).wrapping_mul(0xbf58_476d_1ce4_e5b9);
     let word = (word ^ (word >> 27)).wrapping_mul(0x94d0_49bb_1331_11eb);
     word ^ (word >> 31)
 }
 
-struct Folded(u64);
+struct FoldHasher(u64);
 
 /// The signed integers reach these methods through the defaults of `Hasher`.
 macro_rules! widened {
@@ -35,7 +35,7 @@ macro_rules! widened {
     )*};
 }
 
-impl Hasher for Folded {
+impl Hasher for FoldHasher {
     widened!(write_u8: u8, write_u16: u16, write_u32: u32, write_usize: usize, write_isize: isize);
 
     #[inline]
@@ -54,6 +54,6 @@ impl Hasher for Folded {
 
     #[inline]
     fn finish(&self) -> u64 {
-        spread(self.0)
+        mix(self.0)
     }
 }

@@ -10,7 +10,7 @@ mod worker;
 mod tree;
 mod seen;
 
-use crate::{Expect, Finding, Limits, Model, PROPERTIES_MAX, Progress, Report, ones};
+use crate::{Expect, Finding, Limits, Model, PROPERTIES_MAX, Progress, Report, set_bits};
 use seen::Seen;
 use std::ops::Range;
 use tree::{Level, Node, Place, Tree};
@@ -30,7 +30,7 @@ pub fn explore<M: Model>(model: &M, limits: &Limits, progress: &mut dyn FnMut(Pr
     let properties = model.properties();
     assert!(properties.len() <= PROPERTIES_MAX, "a model has at most {PROPERTIES_MAX} properties");
     let those = |expect| (0..properties.len()).filter(|at| properties[*at].expect == expect).map(|at| 1 << at).sum();
-    let open = Open { always: those(Expect::Always), sometimes: those(Expect::Sometimes) };
+    let open = OpenProperties { always: those(Expect::Always), sometimes: those(Expect::Sometimes) };
     let start = Node::new(model, model.start(), those(Expect::Eventually));
     let mut search = Search {
         model,
@@ -54,15 +54,15 @@ pub fn explore<M: Model>(model: &M, limits: &Limits, progress: &mut dyn FnMut(Pr
 
 /// The properties that one state can settle and none has settled yet, a bit for each.
 #[derive(Clone, Copy)]
-struct Open {
+struct OpenProperties {
     always: u64,
     sometimes: u64,
 }
 
-impl Open {
+impl OpenProperties {
     fn settled_by<M: Model>(self, model: &M, state: &M::State) -> u64 {
         let settles = |at: &usize| model.holds(*at, state) == (self.sometimes >> at & 1 == 1);
-        ones(self.always | self.sometimes).filter(settles).map(|at| 1 << at).sum()
+        set_bits(self.always | self.sometimes).filter(settles).map(|at| 1 << at).sum()
     }
 }
 
@@ -72,7 +72,7 @@ struct Stopped;
 struct Search<'a, M: Model> {
     model: &'a M,
     limits: &'a Limits,
-    open: Open,
+    open: OpenProperties,
     /// The keys of the tree's nodes.
     seen: Seen,
     /// The fingerprints of their states, where `Eventually` properties can make several nodes of one state.
@@ -168,7 +168,7 @@ impl<M: Model> Search<'_, M> {
     }
 
     fn settle(&mut self, properties: u64, place: Place) {
-        for at in ones(properties) {
+        for at in set_bits(properties) {
             if self.found[at].is_none() {
                 self.found[at] = Some(place);
                 self.refuted |= self.open.sometimes >> at & 1 == 0;

@@ -88,7 +88,7 @@ impl Model for TwoPhaseCommit {
 
     #[inline]
     fn steps(&self, state: &State, steps: &mut Vec<Step>) {
-        let members = |set: u16| crate::ones(u64::from(set & self.all())).map(|manager| manager as u8);
+        let members = |set: u16| crate::set_bits(u64::from(set & self.all())).map(|manager| manager as u8);
         let working = !(state.voted | state.committed | state.aborted);
         steps.extend(members(working).map(Step::Prepare));
         steps.extend(members(working).map(Step::Refuse));

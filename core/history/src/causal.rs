@@ -38,7 +38,7 @@ pub fn check(history: &History, meaning: Causal, mut work: Work) -> Result<Verdi
         Err(Stop::Found(finding)) => Ok(Some(finding)),
         Err(Stop::Exhausted) => Err(Exhausted),
     };
-    Ok(Verdict::of(found))
+    Ok(Verdict::from_findings(found))
 }
 
 enum Stop {
@@ -92,12 +92,14 @@ impl<'t> Checker<'t> {
         self.order_competing_writes(0..clocks.len(), &clocks, &mut arbitration, work)?;
         match meaning {
             Causal::Weak => Ok(()),
-            Causal::Convergent => has_no_cycle(&arbitration, work),
-            Causal::Memory => self.traced.sessions.iter().try_for_each(|session| self.memory(session, &clocks, work)),
+            Causal::Convergent => check_acyclic(&arbitration, work),
+            Causal::Memory => {
+                self.traced.sessions.iter().try_for_each(|session| self.check_memory(session, &clocks, work))
+            }
         }
     }
 
-    fn memory(&self, session: &[usize], causal: &Clocks, work: &mut Work) -> Result<(), Stop> {
+    fn check_memory(&self, session: &[usize], causal: &Clocks, work: &mut Work) -> Result<(), Stop> {
         work.spend(16 * causal.len())?;
         let (mut seen, mut widened) = (self.causal_order.clone(), None);
         while self.order_competing_writes(
@@ -140,11 +142,11 @@ impl<'t> Checker<'t> {
     }
 
     fn clocks(&self, graph: &Graph, work: &mut Work) -> Result<Clocks, Stop> {
-        has_no_cycle(graph, work)?;
+        check_acyclic(graph, work)?;
         let (count, width) = (self.session_of.len(), self.traced.sessions.len().max(1));
         work.spend(count.saturating_mul(width + 8))?;
         let mut clocks = vec![vec![0; width]; count];
-        for operation in graph.sorted() {
+        for operation in graph.reverse_postorder() {
             let mut clock = std::mem::take(&mut clocks[operation]);
             clock[self.session_of[operation]] = operation as u32 + 1;
             for next in graph.successors(operation) {
@@ -157,6 +159,6 @@ impl<'t> Checker<'t> {
     }
 }
 
-fn has_no_cycle(graph: &Graph, work: &mut Work) -> Result<(), Stop> {
+fn check_acyclic(graph: &Graph, work: &mut Work) -> Result<(), Stop> {
     graph.cycle(work)?.map_or(Ok(()), |operations| Err(Stop::Found(Finding::Circle { operations })))
 }

@@ -38,7 +38,7 @@ pub fn describe_as(history: &History, consistency: Consistency, called: &str, ve
     lines.extend(verdict.caveat.map(|caveat| self::caveat(history, caveat).to_owned()));
     let mut paragraph = |more: Vec<String>| lines.extend((!more.is_empty()).then(String::new).into_iter().chain(more));
     paragraph(describer.order(verdict));
-    paragraph(verdict.misfit.iter().flat_map(|misfit| describer.misfit(misfit)).collect());
+    paragraph(verdict.misfit.iter().flat_map(|misfit| describer.mismatch(misfit)).collect());
     verdict.findings.iter().for_each(|finding| paragraph(describer.finding(finding)));
     lines
 }
@@ -56,7 +56,7 @@ fn caveat(history: &History, caveat: Caveat) -> &'static str {
     }
 }
 
-fn count(number: usize, what: &str) -> String {
+fn pluralise(number: usize, what: &str) -> String {
     format!("{number} {what}{}", if number == 1 { "" } else { "s" })
 }
 
@@ -69,7 +69,8 @@ struct Describer<'h> {
 impl Describer<'_> {
     fn summary(&self) -> String {
         let History { operations, clients, model, initial, .. } = self.history;
-        let mut text = format!("{} of {}", count(operations.len(), "operation"), count(clients.len(), "client"));
+        let mut text =
+            format!("{} of {}", pluralise(operations.len(), "operation"), pluralise(clients.len(), "client"));
         for (outcome, word) in [(Outcome::Failed, "failed"), (Outcome::Unknown, "without an answer")] {
             match operations.iter().filter(|operation| operation.outcome == outcome).count() {
                 0 => {}
@@ -81,7 +82,7 @@ impl Describer<'_> {
     }
 
     fn order(&self, verdict: &Verdict) -> Vec<String> {
-        let (length, fit) = (verdict.order.len(), count(verdict.order.len(), "operation"));
+        let (length, fit) = (verdict.order.len(), pluralise(verdict.order.len(), "operation"));
         let (hidden, head) = match verdict.holds {
             _ if length == 0 => return Vec::new(),
             Holds::Yes if length > ORDER_MAX => return vec![format!("One order of {fit} explains every answer.")],
@@ -106,7 +107,7 @@ impl Describer<'_> {
         [head].into_iter().chain(rows).collect()
     }
 
-    fn misfit(&self, misfit: &Mismatch) -> Vec<String> {
+    fn mismatch(&self, misfit: &Mismatch) -> Vec<String> {
         let key = &self.history.operations[misfit.operation].key;
         let states: Vec<_> = misfit.states.iter().map(|state| self.state(key, state)).collect();
         let ends =
@@ -170,10 +171,10 @@ impl Describer<'_> {
             text += &format!(" → {answer}");
         }
         let open = if operation.answered.is_none() { ", no answer" } else { "" };
-        format!("{text} ({}{open})", self.place(index))
+        format!("{text} ({}{open})", self.location(index))
     }
 
-    fn place(&self, index: usize) -> String {
+    fn location(&self, index: usize) -> String {
         let Place { line, column } = self.history.operations[index].place;
         if self.shares_lines { format!("line {line}, column {column}") } else { format!("line {line}") }
     }

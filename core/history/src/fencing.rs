@@ -33,22 +33,22 @@ pub fn check(history: &History) -> Result<Verdict, Error> {
             _ => {}
         }
     }
-    let grant = grants.values().find_map(|grants| repeated(grants).or_else(|| falling(history, grants)));
-    let write = writes.values().find_map(|writes| falling(history, writes));
+    let grant = grants.values().find_map(|grants| find_duplicate(grants).or_else(|| find_decrease(history, grants)));
+    let write = writes.values().find_map(|writes| find_decrease(history, writes));
     let findings = [
         grant.map(|[(earlier, _), (later, _)]| Finding::TokenNotHigher { earlier, later }),
         write.map(|[(newer, highest), (write, token)]| Finding::NotFenced { write, token, newer, highest }),
     ];
-    Ok(Verdict::of(Ok(findings.into_iter().flatten())))
+    Ok(Verdict::from_findings(Ok(findings.into_iter().flatten())))
 }
 
-fn repeated(grants: &[(usize, i64)]) -> Option<[(usize, i64); 2]> {
+fn find_duplicate(grants: &[(usize, i64)]) -> Option<[(usize, i64); 2]> {
     let mut seen = BTreeMap::new();
     grants.iter().find_map(|&grant| Some([seen.insert(grant.1, grant)?, grant]))
 }
 
 /// An operation, and one with a lower token that was called after its answer.
-fn falling(history: &History, tokens: &[(usize, i64)]) -> Option<[(usize, i64); 2]> {
+fn find_decrease(history: &History, tokens: &[(usize, i64)]) -> Option<[(usize, i64); 2]> {
     let operations = &history.operations;
     let mut by_answer = tokens.to_vec();
     by_answer.sort_by_key(|(index, _)| operations[*index].answered);

@@ -24,7 +24,7 @@ impl Graph {
     }
 
     /// The nodes by falling time of finishing, depth first: without a cycle, every edge points forward.
-    pub(crate) fn sorted(&self) -> Vec<usize> {
+    pub(crate) fn reverse_postorder(&self) -> Vec<usize> {
         let (mut seen, mut finished) = (vec![false; self.out.len()], Vec::with_capacity(self.out.len()));
         let mut stack = Vec::new();
         for root in (0..self.out.len()).rev() {
@@ -56,7 +56,7 @@ impl Graph {
         }
         let mut components = vec![usize::MAX; self.out.len()];
         let mut stack = Vec::new();
-        for (component, root) in self.sorted().into_iter().enumerate() {
+        for (component, root) in self.reverse_postorder().into_iter().enumerate() {
             stack.push(root);
             while let Some(node) = stack.pop() {
                 if components[node] == usize::MAX {

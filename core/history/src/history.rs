@@ -204,7 +204,7 @@ pub(crate) struct Names {
 }
 
 impl Names {
-    pub(crate) fn number(&mut self, name: &Value) -> usize {
+    pub(crate) fn intern(&mut self, name: &Value) -> usize {
         self.numbers.get(name).copied().unwrap_or_else(|| {
             self.numbers.insert(name.clone(), self.all.len());
             self.all.push(name.clone());

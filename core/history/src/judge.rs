@@ -108,7 +108,9 @@ pub fn judge(history: &History, question: &Question) -> Result<Verdict, Error> {
     let work = question.work;
     let verdict = match question.consistency {
         Consistency::Linearizable if history.model == Model::Transactions => return strict(history, work),
-        Consistency::Session([]) => return Ok(Verdict::plain(if work.0 > 0 { Holds::Yes } else { Holds::Unknown })),
+        Consistency::Session([]) => {
+            return Ok(Verdict::from_holds(if work.0 > 0 { Holds::Yes } else { Holds::Unknown }));
+        }
         Consistency::Linearizable => return order::linearizable(history, work),
         Consistency::Sequential => return order::sequential(history, work),
         Consistency::BoundedStaleness => return staleness::check(history, question.bound, work),
@@ -130,7 +132,7 @@ pub fn judge(history: &History, question: &Question) -> Result<Verdict, Error> {
     if let Consistency::Isolation(level) = question.consistency
         && is_open
         && history.operations.len() <= SEARCHED_MAX
-        && let Ok(serial) = in_any_order(history, work)
+        && let Ok(serial) = search_serializable(history, work)
         && (serial.holds == Holds::Yes || (serial.holds == Holds::No && level == Isolation::Serializable))
     {
         return Ok(serial);
@@ -175,7 +177,7 @@ fn shows_initial_versions(history: &History) -> bool {
 }
 
 /// Serializability by search: sequential consistency where each transaction has a client of its own.
-fn in_any_order(history: &History, work: Work) -> Result<Verdict, Error> {
+fn search_serializable(history: &History, work: Work) -> Result<Verdict, Error> {
     let mut apart = history.clone();
     apart.clients = vec![Value::Nil; apart.operations.len()];
     apart.operations.iter_mut().enumerate().for_each(|(client, operation)| operation.client = client);

@@ -80,13 +80,13 @@ impl Model {
         let reports = |changed: bool| answer != Some(&Value::Flag(!changed));
         let succeeds = |possible: bool| answer.is_none() || possible != operation.was_refused();
         match (&operation.action, state) {
-            (Action::Read, state) => answer.is_none_or(|answer| self.shows(state, answer)),
+            (Action::Read, state) => answer.is_none_or(|answer| self.matches_answer(state, answer)),
             (Action::Write(value), state) => {
                 *state = self.state_of(value);
                 true
             }
             (Action::Cas(from, to), state) => {
-                let equal = self.shows(state, from);
+                let equal = self.matches_answer(state, from);
                 if equal {
                     *state = self.state_of(to);
                 }
@@ -139,7 +139,7 @@ impl Model {
         }
     }
 
-    fn shows(self, state: &Value, answer: &Value) -> bool {
+    fn matches_answer(self, state: &Value, answer: &Value) -> bool {
         let is_list = matches!(answer, Value::Nil | Value::List(_));
         (is_list || !matches!(state, Value::List(_))) && *state == self.state_of(answer)
     }

@@ -8,7 +8,7 @@
 
 mod prefixes;
 mod automaton;
-mod memory;
+mod visited;
 mod items;
 mod search;
 mod registers;
@@ -17,7 +17,7 @@ mod key;
 
 use crate::verdict::{Caveat, Point};
 use crate::{Error, History, Holds, Outcome, Value, Verdict, Work};
-use key::Key;
+use key::KeySearch;
 use search::{DeadEnd, End, Search};
 use std::collections::BTreeMap;
 
@@ -41,18 +41,19 @@ enum OrderConstraints {
 /// At an operation that the model does not know.
 pub fn linearizable(history: &History, mut work: Work) -> Result<Verdict, Error> {
     let mut keys: BTreeMap<(u64, &Value), Vec<usize>> = BTreeMap::new();
-    for index in relevant(history)? {
+    for index in relevant_operations(history)? {
         let key = &history.operations[index].key;
         keys.entry((key.abbreviation(), key)).or_insert_with(|| Vec::with_capacity(16)).push(index);
     }
-    let mut open: Vec<_> = keys.values().map(|chosen| (&chosen[..], None::<Key>)).collect();
+    let mut open: Vec<_> = keys.values().map(|chosen| (&chosen[..], None::<KeySearch>)).collect();
     let (mut order, mut share) = (Vec::with_capacity(history.operations.len()), FIRST_ROUND);
     let answered = |end: &DeadEnd| history.operations[end.operation].answered;
     while !open.is_empty() {
         let mut first: Option<DeadEnd> = None;
         for (chosen, key) in std::mem::take(&mut open) {
-            let mut key =
-                key.unwrap_or_else(|| Key::new(history, called_by(history, chosen, first.as_ref().and_then(answered))));
+            let mut key = key.unwrap_or_else(|| {
+                KeySearch::new(history, called_by(history, chosen, first.as_ref().and_then(answered)))
+            });
             match key.take_turn(&mut work, share) {
                 Some(End::Found(found)) => order.extend(points(history, &found)),
                 Some(End::Stuck(end)) => first = first.into_iter().chain([end]).min_by_key(answered),
@@ -61,12 +62,12 @@ pub fn linearizable(history: &History, mut work: Work) -> Result<Verdict, Error>
         }
         if let Some(first) = first {
             let misfit = Some(mismatch::explain(history, &first, OrderConstraints::RealTime));
-            return Ok(Verdict { order: points(history, &first.prefix), misfit, ..Verdict::plain(Holds::No) });
+            return Ok(Verdict { order: points(history, &first.prefix), misfit, ..Verdict::from_holds(Holds::No) });
         }
         if work.0 == 0 && !open.is_empty() {
             let wall = open
                 .iter()
-                .filter_map(|(_, key)| key.as_ref()?.wall)
+                .filter_map(|(_, key)| key.as_ref()?.blocker)
                 .min_by_key(|&wall| history.operations[wall].answered);
             let holds = if wall.is_some() { Holds::No } else { Holds::Unknown };
             let misfit = wall.map(|wall| mismatch::explain_unreached(history, wall));
@@ -75,7 +76,7 @@ pub fn linearizable(history: &History, mut work: Work) -> Result<Verdict, Error>
         share = share.saturating_mul(2);
     }
     order.sort_by_cached_key(|point| point.at.unwrap_or_default());
-    Ok(Verdict { order, ..Verdict::plain(Holds::Yes) })
+    Ok(Verdict { order, ..Verdict::from_holds(Holds::Yes) })
 }
 
 /// Judges sequential consistency.
@@ -89,18 +90,22 @@ pub fn sequential(history: &History, mut work: Work) -> Result<Verdict, Error> {
         return Ok(linear);
     }
     let timeless = |order: &[usize]| order.iter().map(|&operation| Point { operation, at: None }).collect();
-    Ok(match Search::new(history, &relevant(history)?, OrderConstraints::ClientOrder).run(&mut work, Work(0)) {
-        Some(End::Found(order)) => Verdict { order: timeless(&order), ..Verdict::plain(Holds::Yes) },
-        Some(End::Stuck(end)) => {
-            let misfit = Some(mismatch::explain(history, &end, OrderConstraints::ClientOrder));
-            Verdict { order: timeless(&end.prefix), misfit, ..Verdict::plain(Holds::No) }
-        }
-        None => Verdict::unknown(Caveat::OutOfWork),
-    })
+    Ok(
+        match Search::new(history, &relevant_operations(history)?, OrderConstraints::ClientOrder)
+            .run(&mut work, Work(0))
+        {
+            Some(End::Found(order)) => Verdict { order: timeless(&order), ..Verdict::from_holds(Holds::Yes) },
+            Some(End::Stuck(end)) => {
+                let misfit = Some(mismatch::explain(history, &end, OrderConstraints::ClientOrder));
+                Verdict { order: timeless(&end.prefix), misfit, ..Verdict::from_holds(Holds::No) }
+            }
+            None => Verdict::unknown(Caveat::OutOfWork),
+        },
+    )
 }
 
 /// The operations that an order must have, and those without an answer that could make a difference.
-fn relevant(history: &History) -> Result<Vec<usize>, Error> {
+fn relevant_operations(history: &History) -> Result<Vec<usize>, Error> {
     let mut relevant = Vec::with_capacity(history.operations.len());
     for (index, operation) in history.operations.iter().enumerate() {
         if !history.model.knows(&operation.action) {

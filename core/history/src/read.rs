@@ -63,24 +63,24 @@ pub fn read_all(text: &str) -> Result<Reading, Error> {
     let text = if text.contains('\n') { text } else { &text.replace('\r', "\n") };
     let mut left_out = Vec::new();
     let mut history = if edn::has_maps(text) {
-        jepsen::maps(text, &mut left_out)?
+        jepsen::read_maps(text, &mut left_out)?
     } else if jepsen::is_log(text) {
-        with_operations(jepsen::log(text, &mut left_out)?)?
+        with_operations(jepsen::read_log(text, &mut left_out)?)?
     } else {
         let history = with_operations(table::read(text)?)?;
-        left_out = other_rows(text, &history);
+        left_out = skipped_lines(text, &history);
         history
     };
     drain::expand(&mut history)?;
-    history.model = model_of(&history.operations);
-    history.initial = initial_of(&history);
+    history.model = infer_model(&history.operations);
+    history.initial = infer_initial(&history);
     left_out.sort_unstable();
     left_out.dedup();
     Ok(Reading { history, left_out })
 }
 
 /// The lines of a table that have words and no operation, but for comments and the last above the operations, its header.
-fn other_rows(text: &str, history: &History) -> Vec<usize> {
+fn skipped_lines(text: &str, history: &History) -> Vec<usize> {
     let mut rows: Vec<_> = history.operations.iter().map(|operation| operation.place.line).collect();
     rows.sort_unstable();
     let has_words = |line: &str| line.contains(char::is_alphanumeric) && !line.starts_with('#');
@@ -99,7 +99,7 @@ impl Value {
     /// # Errors
     /// When the text is not exactly one.
     pub fn read(text: &str) -> Result<Self, Error> {
-        edn::only(text, START)
+        edn::parse_single(text, START)
     }
 }
 
@@ -110,7 +110,7 @@ fn with_operations(history: History) -> Result<History, Error> {
     Ok(history)
 }
 
-fn model_of(operations: &[Operation]) -> Model {
+fn infer_model(operations: &[Operation]) -> Model {
     let has = |test: &dyn Fn(&Operation) -> bool| operations.iter().any(test);
     let reads_a_number = |it: &Operation| it.action == Action::Read && matches!(it.answer(), Some(Value::Int(_)));
     let implied = operations.iter().find_map(|operation| match (&operation.action, operation.name) {
@@ -130,7 +130,7 @@ fn model_of(operations: &[Operation]) -> Model {
 
 /// Files do not say how a register starts. Those of Jepsen start empty, those of textbooks and of Knossos at 0: it is 0
 /// when something finds a 0 and nothing finds the register empty.
-fn initial_of(history: &History) -> Value {
+fn infer_initial(history: &History) -> Value {
     let found = || {
         history.operations.iter().filter(|operation| operation.answer().is_some()).flat_map(|operation| {
             let single = match &operation.action {

@@ -50,9 +50,9 @@ pub fn check(history: &History, order: &[usize], guarantees: &[Guarantee], mut w
         session.iter().enumerate().for_each(|(place, &operation)| positions[operation] = (number, place));
     }
     let checker = Checker { traced: &traced, guarantees, rank, positions };
-    Ok(Verdict::of(match traced.thin_air.clone().or_else(|| checker.reordered()) {
+    Ok(Verdict::from_findings(match traced.thin_air.clone().or_else(|| checker.find_reordered()) {
         Some(finding) => Ok(Some(finding)),
-        None => checker.missed(&mut work),
+        None => checker.find_missed(&mut work),
     }))
 }
 
@@ -66,7 +66,7 @@ struct Checker<'a> {
 }
 
 /// A set of writes, as far as a read can tell.
-struct Set {
+struct WriteSet {
     /// The last write of each key.
     latest: Vec<Option<usize>>,
     /// For each session, how many of its first operations have brought what they bring.
@@ -81,7 +81,7 @@ impl Checker<'_> {
         own.into_iter().chain(reads.iter().filter_map(|(_, write)| *write))
     }
 
-    fn reordered(&self) -> Option<Finding> {
+    fn find_reordered(&self) -> Option<Finding> {
         for session in &self.traced.sessions {
             let mut last: Option<usize> = None;
             for &later in session {
@@ -98,14 +98,15 @@ impl Checker<'_> {
         None
     }
 
-    fn missed(&self, work: &mut Work) -> Result<Option<Finding>, Exhausted> {
+    fn find_missed(&self, work: &mut Work) -> Result<Option<Finding>, Exhausted> {
         for session in &self.traced.sessions {
             // What the session's past forces only grows; what a read adds to it stays with that read.
-            let mut past = Set { latest: vec![None; self.traced.keys], followed: vec![0; self.traced.sessions.len()] };
+            let mut past =
+                WriteSet { latest: vec![None; self.traced.keys], followed: vec![0; self.traced.sessions.len()] };
             for &read in session {
                 let returned = &self.traced.reads[read];
                 work.spend(4 + (past.latest.len() + past.followed.len()) / 4)?;
-                let mut set = Set { latest: past.latest.clone(), followed: past.followed.clone() };
+                let mut set = WriteSet { latest: past.latest.clone(), followed: past.followed.clone() };
                 self.add(&mut set, returned.iter().filter_map(|(_, write)| *write).collect(), work)?;
                 let newer = |&(key, write): &(usize, _)| set.latest[key].filter(|&latest| Some(latest) != write);
                 if let Some(missed) = returned.iter().find_map(newer) {
@@ -117,7 +118,7 @@ impl Checker<'_> {
         Ok(None)
     }
 
-    fn add(&self, set: &mut Set, mut writes: Vec<usize>, work: &mut Work) -> Result<(), Exhausted> {
+    fn add(&self, set: &mut WriteSet, mut writes: Vec<usize>, work: &mut Work) -> Result<(), Exhausted> {
         let follows = self.guarantees.contains(&MonotonicWrites) || self.guarantees.contains(&WritesFollowReads);
         while let Some(write) = writes.pop() {
             work.spend(2)?;

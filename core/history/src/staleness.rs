@@ -57,12 +57,12 @@ pub fn check(history: &History, bound: Bound, mut work: Work) -> Result<Verdict,
     };
     let early = (0..operations.len()).find(is_early).map(|read| Finding::ThinAir { read });
     if let Some(finding) = traced.thin_air.clone().or(early) {
-        return Ok(Verdict::of(Ok([finding])));
+        return Ok(Verdict::from_findings(Ok([finding])));
     }
     let is_beyond = |lag: &Lag| {
         bound.versions.is_some_and(|most| lag.versions > most) || bound.behind.is_some_and(|most| lag.behind > most)
     };
-    Ok(Verdict::of(measure(history, &traced, &mut work).map(|lags| {
+    Ok(Verdict::from_findings(measure(history, &traced, &mut work).map(|lags| {
         let Lag { read, missed, versions, behind } =
             lags.into_iter().filter(is_beyond).max_by_key(|lag| (lag.versions, lag.behind))?;
         Some(Finding::Stale { read, missed: missed?, versions, behind })

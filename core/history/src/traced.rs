@@ -40,14 +40,14 @@ impl Traced {
                     None if is_initial(history, key, value) => {}
                     None => thin_air = thin_air.or(Some(Finding::ThinAir { read })),
                 }
-                reads[read].push((keys.number(key), source));
+                reads[read].push((keys.intern(key), source));
             }
         }
         let mut writes = vec![None; count];
         let mut sessions = vec![Vec::new(); history.clients.len()];
         let mut goes_on = vec![false; history.clients.len()];
         for (index, operation) in history.operations.iter().enumerate().rev().filter(|(index, _)| happened[*index]) {
-            writes[index] = matches!(operation.action, Action::Write(_)).then(|| keys.number(&operation.key));
+            writes[index] = matches!(operation.action, Action::Write(_)).then(|| keys.intern(&operation.key));
             match std::mem::replace(&mut goes_on[operation.client], true) && operation.answered.is_none() {
                 true => sessions.push(vec![index]),
                 false => sessions[operation.client].push(index),

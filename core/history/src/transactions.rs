@@ -55,7 +55,7 @@ impl Anomaly {
 pub fn check(history: &History, order: Option<&VersionOrder>, level: Isolation, work: Work) -> Result<Verdict, Error> {
     let versions = Versions::new(history, order)?;
     let (found, searched) = search(history, &versions, level, work);
-    Ok(verdict(found.findings(|anomaly| anomaly.forbidden_from() <= level), searched, versions.is_open))
+    Ok(verdict(found.findings(|anomaly| anomaly.forbidden_from() <= level), searched, versions.is_order_partial))
 }
 
 /// Judges read uncommitted, Adya's PL-1: writes do not interleave (G0), and reads show only what was written, once.
@@ -66,7 +66,7 @@ pub fn read_uncommitted(history: &History, work: Work) -> Result<Verdict, Error>
     let versions = Versions::new(history, None)?;
     let (found, searched) = search(history, &versions, Isolation::ReadCommitted, work);
     // Reads of a list that disagree are allowed here, and hide the order of its versions.
-    let is_open = versions.is_open || found.anomalies.contains_key(&Anomaly::IncompatibleOrder);
+    let is_open = versions.is_order_partial || found.anomalies.contains_key(&Anomaly::IncompatibleOrder);
     Ok(verdict(found.findings(|anomaly| matches!(anomaly, Anomaly::G0 | Anomaly::Duplicate)), searched, is_open))
 }
 
@@ -76,22 +76,22 @@ fn search(
     level: Isolation,
     work: Work,
 ) -> (Dependencies, Result<(), Exhausted>) {
-    let (mut found, mut work) = (Dependencies::default(), with_passes(history, work));
+    let (mut found, mut work) = (Dependencies::default(), with_pass_budget(history, work));
     let searched =
         found.collect(history, versions, &mut work).and_then(|()| cycles(history, &mut found, level, &mut work));
     (found, searched)
 }
 
 /// The bound is on searching. What takes a fixed number of passes over the history comes on top of it.
-fn with_passes(history: &History, work: Work) -> Work {
+fn with_pass_budget(history: &History, work: Work) -> Work {
     /// What an access costs at most in the graphs, where it has few edges.
-    const ACCESS: u64 = 256;
+    const ACCESS_COST: u64 = 256;
     let accesses: usize = history.operations.iter().map(|operation| operation.accesses().len()).sum();
-    Work(work.0.saturating_add(ACCESS * accesses as u64))
+    Work(work.0.saturating_add(ACCESS_COST * accesses as u64))
 }
 
 fn verdict(findings: Vec<Finding>, searched: Result<(), Exhausted>, is_open: bool) -> Verdict {
-    let mut verdict = Verdict::of(Ok(findings));
+    let mut verdict = Verdict::from_findings(Ok(findings));
     verdict.caveat = match searched {
         Err(Exhausted) => Some(Caveat::OutOfWork),
         Ok(()) => (is_open && verdict.holds == Holds::Yes).then_some(Caveat::VersionsOpen),
@@ -129,15 +129,20 @@ fn cycles(history: &History, found: &mut Dependencies, level: Isolation, work: &
     let in_cycle = |edge: &Edge| edge.dependency == Rw && components[edge.from] == components[edge.to];
     let suspects: Vec<_> = (0..edges.len()).filter(|&number| in_cycle(&edges[number])).collect();
     note(Anomaly::WriteSkew, write_skew(edges, &suspects));
-    note(Anomaly::G2, closed(&all, edges, &suspects, work)?);
-    if !note(Anomaly::GSingle, closed(&flow, edges, &suspects, work)?) && !is_circular {
-        note(Anomaly::GNonadjacent, without_two_in_a_row(count, edges).cycle(work)?);
+    note(Anomaly::G2, close_cycle(&all, edges, &suspects, work)?);
+    if !note(Anomaly::GSingle, close_cycle(&flow, edges, &suspects, work)?) && !is_circular {
+        note(Anomaly::GNonadjacent, doubled_graph(count, edges).cycle(work)?);
     }
     Ok(())
 }
 
 /// A cycle of one of `suspects` and a way back through `graph`.
-fn closed(graph: &Graph, edges: &[Edge], suspects: &[usize], work: &mut Work) -> Result<Option<Vec<usize>>, Exhausted> {
+fn close_cycle(
+    graph: &Graph,
+    edges: &[Edge],
+    suspects: &[usize],
+    work: &mut Work,
+) -> Result<Option<Vec<usize>>, Exhausted> {
     let components = graph.components();
     for &number in suspects {
         if let Some(back) = graph.path((edges[number].to, edges[number].from), &components, work)? {
@@ -162,7 +167,7 @@ fn write_skew(edges: &[Edge], suspects: &[usize]) -> Option<Vec<usize>> {
 }
 
 /// Each transaction twice: an anti-dependency leads to the second copy, and none leaves it.
-fn without_two_in_a_row(count: usize, edges: &[Edge]) -> Graph {
+fn doubled_graph(count: usize, edges: &[Edge]) -> Graph {
     let mut graph = Graph::new(2 * count);
     for (number, edge) in edges.iter().enumerate() {
         if edge.dependency == Dependency::Rw {

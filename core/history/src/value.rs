@@ -76,11 +76,11 @@ impl Value {
     }
 
     /// The [`Work`](crate::Work) of a copy: a unit for every four bytes.
-    pub(crate) fn weight(&self) -> usize {
+    pub(crate) fn copy_cost(&self) -> usize {
         8 + match self {
             Self::Text(text) => text.len() / 4,
-            Self::List(items) => items.iter().map(Self::weight).sum(),
-            Self::Map(fields) => fields.iter().map(|(key, value)| key.weight() + value.weight()).sum(),
+            Self::List(items) => items.iter().map(Self::copy_cost).sum(),
+            Self::Map(fields) => fields.iter().map(|(key, value)| key.copy_cost() + value.copy_cost()).sum(),
             _ => 0,
         }
     }

@@ -205,18 +205,18 @@ impl Finding {
 }
 
 impl Verdict {
-    pub(crate) fn plain(holds: Holds) -> Self {
+    pub(crate) fn from_holds(holds: Holds) -> Self {
         Self { holds, order: Vec::new(), misfit: None, findings: Vec::new(), caveat: None }
     }
 
     pub(crate) fn unknown(caveat: Caveat) -> Self {
-        Self { caveat: Some(caveat), ..Self::plain(Holds::Unknown) }
+        Self { caveat: Some(caveat), ..Self::from_holds(Holds::Unknown) }
     }
 
-    pub(crate) fn of(findings: Result<impl IntoIterator<Item = Finding>, Exhausted>) -> Self {
+    pub(crate) fn from_findings(findings: Result<impl IntoIterator<Item = Finding>, Exhausted>) -> Self {
         let Ok(findings) = findings else { return Self::unknown(Caveat::OutOfWork) };
         let findings: Vec<_> = findings.into_iter().collect();
         let holds = if findings.is_empty() { Holds::Yes } else { Holds::No };
-        Self { findings, ..Self::plain(holds) }
+        Self { findings, ..Self::from_holds(holds) }
     }
 }

@@ -14,21 +14,21 @@ use switchyard_base::hint::short;
 use switchyard_scenario::{Detect, Network, NodeSpec, Policies, Scenario, ServiceKind, ServiceSpec, VERSION};
 
 /// The machines: so many, alike.
-pub(super) const NODES: u16 = 3;
+pub(super) const NODE_COUNT: u16 = 3;
 /// What one machine has: processors, mebibytes of memory and of disk.
 pub(super) const HOST: [f64; 3] = [4.0, 16_384.0, 102_400.0];
 /// The size of an image, in megabytes, and how many of them a node fetches in a second.
-pub(super) const IMAGE: f64 = 100.0;
+pub(super) const IMAGE_MB: f64 = 100.0;
 const BANDWIDTH: f64 = 100.0;
 /// How long a container takes from its start until it serves.
-pub(super) const START: Duration = Duration::SECOND;
+pub(super) const START_DELAY: Duration = Duration::SECOND;
 /// The work of a job.
-pub(super) const WORK: Duration = Duration::from_secs(5);
+pub(super) const JOB_DURATION: Duration = Duration::from_secs(5);
 /// How long a run is, at least.
-const LENGTH: Duration = Duration::from_secs(180);
+const RUN_LENGTH_MIN: Duration = Duration::from_secs(180);
 
 /// These in words.
-pub(super) const WORDS: &str = "an image is taken to be 100 MB and to be fetched in a second, a container to serve a \
+pub(super) const ASSUMPTIONS_NOTE: &str = "an image is taken to be 100 MB and to be fetched in a second, a container to serve a \
                                 second after its start, a job to be 5 s of work, and machines to have 4 processors \
                                 and 16 GiB where nothing else is said";
 
@@ -106,8 +106,8 @@ fn amounts(service: &ServiceSpec) -> Amounts {
 
 /// What these machines are made up with, beside their number and size: a sentence, when there is anything. What every
 /// kubelet says is not worth one, and names are those of nodes that the file speaks of.
-pub(super) fn made_up(nodes: &[NodeSpec]) -> Option<String> {
-    const SHOWN: usize = 8;
+pub(super) fn assumptions_note(nodes: &[NodeSpec]) -> Option<String> {
+    const SHOWN_MAX: usize = 8;
     let mut labels: BTreeMap<&str, BTreeSet<&str>> = BTreeMap::new();
     for (key, value) in nodes.iter().flat_map(|node| &node.labels).filter(|(key, value)| !is_common(key, value)) {
         labels.entry(key).or_default().insert(value);
@@ -116,8 +116,8 @@ pub(super) fn made_up(nodes: &[NodeSpec]) -> Option<String> {
         labels.entry(name).or_default();
     }
     let shorten = |mut words: Vec<String>, between: &str| {
-        if words.len() > SHOWN {
-            words.truncate(SHOWN);
+        if words.len() > SHOWN_MAX {
+            words.truncate(SHOWN_MAX);
             words.push("...".to_owned());
         }
         words.join(between)
@@ -143,7 +143,7 @@ pub(super) fn scenario(services: Vec<ServiceSpec>) -> Scenario {
     Scenario {
         version: VERSION,
         seed: 1,
-        until: Some(Time((LENGTH + slowest).0)),
+        until: Some(Time((RUN_LENGTH_MIN + slowest).0)),
         network: Network { bandwidth: Some(BANDWIDTH), ..Network::default() },
         policies: Policies {
             detect: Some(Detect { heartbeat: Duration::SECOND, timeout: Duration::from_secs(5) }),

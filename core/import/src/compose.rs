@@ -26,8 +26,8 @@ mod text;
 mod variables;
 
 use super::assumed;
-use super::quantity::bytes;
-use super::tree::{each, entries, field, labels, need, note_others, read, text as word, unexpected};
+use super::quantity::parse_memory;
+use super::tree::{each, entries, field, labels, note_unused_keys, read, required, text as word, unexpected};
 use super::{FileLoader, Imported};
 use files::Files;
 use project::Project;
@@ -39,9 +39,9 @@ use switchyard_scenario::{
 };
 
 /// Keys of a file that have no meaning here and are not worth a word.
-const SILENT: [&str; 4] = ["version", "name", "services", "include"];
+const SILENT_KEYS: [&str; 4] = ["version", "name", "services", "include"];
 /// Keys of a service that are read, or only say what happens inside of its containers.
-const USED: [&str; 29] = [
+const USED_KEYS: [&str; 29] = [
     "image",
     "build",
     "provider",
@@ -83,41 +83,45 @@ struct Service {
 
 pub(super) fn read_file(name: &str, text: &str, beside: FileLoader) -> Result<Imported, ScenarioError> {
     let mut files = Files::new(beside);
-    read_all(name, text, &mut files).map_err(|error| files.placed(error))
+    read_all(name, text, &mut files).map_err(|error| files.locate_error(error))
 }
 
 fn read_all(name: &str, text: &str, files: &mut Files) -> Result<Imported, ScenarioError> {
     let mut project = Project::first(name, files)?;
     let mut root = project.read_first(name, text, files)?;
-    merge::settle(&mut root);
+    merge::strip_merge_tags(&mut root);
     let mut services = match field(&root, "services") {
         None if root.get("services").is_some() || files.incomplete => Vec::new(),
-        _ => need(&root, "services", |node| services(node, files))?,
+        _ => required(&root, "services", |node| services(node, files))?,
     };
     if services.is_empty() {
         let missing = if files.incomplete { ", and those that it includes are not beside it" } else { "" };
         return Err(ScenarioError::whole(format!("there are no services in this file{missing}")));
     }
-    profiles::choose(&mut services, project.variables.get("COMPOSE_PROFILES").unwrap_or_default(), &mut files.ignored);
+    profiles::apply_profiles(
+        &mut services,
+        project.variables.get("COMPOSE_PROFILES").unwrap_or_default(),
+        &mut files.ignored,
+    );
     project.variables.note_unset(&mut files.ignored);
-    note_others(&root, &SILENT, "the file", &mut files.ignored)?;
+    note_unused_keys(&root, &SILENT_KEYS, "the file", &mut files.ignored)?;
     let mut services: Vec<_> = services.into_iter().map(|service| service.spec).collect();
     let nodes = assumed::nodes(&services, assumed::HOST);
-    assumed::made_up(&nodes).into_iter().for_each(|note| files.ignored.add(note));
+    assumed::assumptions_note(&nodes).into_iter().for_each(|note| files.ignored.add(note));
     let count = nodes.iter().map(|node| node.count).sum();
-    services.iter_mut().for_each(|service| deploy::bound(service, count));
+    services.iter_mut().for_each(|service| deploy::cap_replicas_per_node(service, count));
     let title = read(&root, "name", word)?.unwrap_or_else(|| name.to_owned());
     let count = switchyard_text::count(services.len(), "service");
     let summary = format!(
         "{count} of a Compose file. It says nothing of machines, sizes of images and times to start: {}.",
-        assumed::WORDS
+        assumed::ASSUMPTIONS_NOTE
     );
     let scenario = Scenario { title, summary, nodes, ..assumed::scenario(services) };
     Ok(Imported { scenario, ignored: std::mem::take(&mut files.ignored).sentences() })
 }
 
 /// Whether a text in YAML that is no scenario is a Compose file, by the keys at its top.
-pub(super) fn is_one(keys: &[String], text: &str) -> bool {
+pub(super) fn is_compose(keys: &[String], text: &str) -> bool {
     let has = |key: &str| keys.iter().any(|known| known == key);
     match () {
         () if has("nodes") => false,
@@ -145,18 +149,18 @@ fn services(node: &Node, files: &mut Files) -> Result<Vec<Service>, ReadError> {
     for Service { spec, .. } in &mut services {
         if jobs.contains(&spec.name) || spec.kind == ServiceKind::Job {
             spec.kind = ServiceKind::Job;
-            spec.work = Some(assumed::WORK);
+            spec.work = Some(assumed::JOB_DURATION);
             if spec.restart.policy == Some(RestartPolicy::Always) {
                 spec.restart.policy = Some(RestartPolicy::OnFailure);
             }
         }
     }
-    watched(&mut services, &pairs, files)?;
+    add_health_checks(&mut services, &pairs, files)?;
     Ok(services)
 }
 
 /// What others wait for to become healthy is watched: by the check of its image, if the file has none for it.
-fn watched(services: &mut [Service], pairs: &[&Pair], files: &mut Files) -> Result<(), ReadError> {
+fn add_health_checks(services: &mut [Service], pairs: &[&Pair], files: &mut Files) -> Result<(), ReadError> {
     let mut assumed = BTreeSet::new();
     for (place, pair) in pairs.iter().enumerate() {
         let awaited = services[place].spec.depends_on.iter().filter(|it| *it.1 == Condition::Healthy);
@@ -181,7 +185,7 @@ fn watched(services: &mut [Service], pairs: &[&Pair], files: &mut Files) -> Resu
     for place in assumed {
         let spec = &mut services[place].spec;
         files.ignored.add(format!("{} has no healthcheck, so that of its image is assumed", spec.name));
-        spec.health = Some(health::usual());
+        spec.health = Some(health::default_health());
     }
     Ok(())
 }
@@ -191,24 +195,24 @@ fn service(pair: &Pair, names: &BTreeSet<&str>, files: &mut Files) -> Result<Ser
     let mut spec = ServiceSpec {
         name: name.to_owned(),
         replicas: 1,
-        start: assumed::START,
+        start: assumed::START_DELAY,
         image: image(name, node, files)?,
         update: deploy::one_by_one(),
-        restart: restart::docker(),
+        restart: restart::docker_default(),
         ..ServiceSpec::default()
     };
     if field(node, "provider").is_some() {
         spec.start = Duration::ZERO;
     }
     read(node, "restart", |policy| restart::restart(policy, &mut spec.restart))?;
-    let needs = depends::needs(pair, names, files)?;
+    let needs = depends::read_dependencies(pair, names, files)?;
     spec.depends_on = needs.conditions;
     let ignored = &mut files.ignored;
     spec.health = read(node, "healthcheck", |it| health::health(it, ignored))?.flatten();
     spec.labels = read(node, "labels", labels)?.unwrap_or_default();
     spec.limits.cpu = read(node, "cpus", deploy::cpus)?;
-    spec.limits.memory = read(node, "mem_limit", bytes)?;
-    spec.requests.memory = read(node, "mem_reservation", bytes)?;
+    spec.limits.memory = read(node, "mem_limit", parse_memory)?;
+    spec.requests.memory = read(node, "mem_reservation", parse_memory)?;
     spec.replicas = read(node, "scale", deploy::count)?.unwrap_or(1);
     read(node, "deploy", |part| deploy::deploy(part, &mut spec, ignored))?;
     if field(node, "gpus").is_some() {
@@ -217,14 +221,14 @@ fn service(pair: &Pair, names: &BTreeSet<&str>, files: &mut Files) -> Result<Ser
             Expression { key: "gpu".to_owned(), operator: Operator::Exists, values: Vec::new() },
         );
     }
-    deploy::reserve(&mut spec);
-    note_others(node, &USED, "a service", ignored)?;
+    deploy::clamp_requests(&mut spec);
+    note_unused_keys(node, &USED_KEYS, "a service", ignored)?;
     let profiles = read(node, "profiles", |list| each(list, word))?.unwrap_or_default();
     Ok(Service { spec, profiles, optional: needs.optional })
 }
 
 fn image(name: &str, node: &Node, files: &mut Files) -> Result<Image, ReadError> {
-    let named = |name: String| Image { name, size: assumed::IMAGE };
+    let named = |name: String| Image { name, size: assumed::IMAGE_MB };
     if let Some(provider) = field(node, "provider") {
         let kind = read(provider, "type", word).map_err(|error| error.within("provider"))?.unwrap_or_default();
         files.ignored.add(format!("{name} comes from a provider ({kind}) and is taken to be there at once"));

@@ -12,7 +12,7 @@
 mod periodic;
 
 use super::Contents;
-use super::table::{self, ColumnMap, Kind, Reading, Table, TableError};
+use super::table::{self, ColumnMap, Kind, ParsedTable, Table, TableError};
 use std::collections::BTreeSet;
 use switchyard_base::policy::Policy;
 use switchyard_scenario::{
@@ -20,10 +20,11 @@ use switchyard_scenario::{
 };
 
 /// The most classes: each has a colour, and a line in every list.
-const CLASSES: usize = 100;
+const CLASSES_MAX: usize = 100;
 
 pub(super) fn read(name: &str, text: &str, map: &ColumnMap) -> Result<Contents, TableError> {
-    let Reading { table: Table { tasks, mut notes }, mut additions, kind, last_note } = table::reading(text, map)?;
+    let ParsedTable { table: Table { tasks, mut notes }, mut additions, kind, last_note } =
+        table::parse_table(text, map)?;
     let count = tasks.len();
     let nodes = nodes(&tasks);
     if kind == Kind::Log {
@@ -33,7 +34,7 @@ pub(super) fn read(name: &str, text: &str, map: &ColumnMap) -> Result<Contents, 
         ));
     }
     if kind == Kind::Periodic {
-        notes.extend(periodic::overload(&tasks, &nodes));
+        notes.extend(periodic::overload_note(&tasks, &nodes));
         notes.extend((std::mem::take(&mut additions) != Additions::default()).then(|| table::NO_BURSTS.to_owned()));
     }
     let policies = policies(&tasks, &mut notes);
@@ -88,8 +89,8 @@ fn sources(mut tasks: Vec<TaskSpec>, keeps_indices: bool) -> Result<Vec<Source>,
             classes.push(class);
             classes.len() - 1
         });
-        if place == CLASSES {
-            let message = format!("more than {CLASSES} classes: expected a few kinds of tasks");
+        if place == CLASSES_MAX {
+            let message = format!("more than {CLASSES_MAX} classes: expected a few kinds of tasks");
             return Err(ScenarioError { path: "class".to_owned(), ..ScenarioError::whole(message) });
         }
         arrivals.push((task.arrival, place as u8));

@@ -25,9 +25,9 @@ use switchyard_base::yaml::{Mark, ReadError};
 use switchyard_scenario::{Binding, NodeSpec, Policies, Scenario, ScenarioError, Source, TaskSpec, VERSION};
 
 /// Attributes that say how much work a vertex is.
-const WORK: [&str; 6] = ["work", "runtime", "duration", "time", "weight", "cost"];
+const WORK_ATTRIBUTES: [&str; 6] = ["work", "runtime", "duration", "time", "weight", "cost"];
 /// Attributes that only say how a graph is drawn.
-const DRAWN: [&str; 24] = [
+const STYLE_ATTRIBUTES: [&str; 24] = [
     "label",
     "shape",
     "color",
@@ -66,7 +66,7 @@ pub(super) fn read_file(name: &str, text: &str, arrows: Option<Arrows>) -> Resul
         None => arrows::of(&graph)?,
     };
     if arrows == Arrows::DependsOn {
-        turn(&mut graph);
+        reverse_edges(&mut graph);
     }
     let names = label::names(&graph);
     // Bazel draws one where a source file has the name of its target.
@@ -118,7 +118,7 @@ pub(super) fn read_file(name: &str, text: &str, arrows: Option<Arrows>) -> Resul
 }
 
 /// Every arrow leads the other way.
-fn turn(graph: &mut Graph) {
+fn reverse_edges(graph: &mut Graph) {
     let mut turned = vec![BTreeSet::new(); graph.vertices.len()];
     for (to, vertex) in graph.vertices.iter().enumerate() {
         for from in &vertex.before {
@@ -132,7 +132,7 @@ fn turn(graph: &mut Graph) {
 
 fn task(vertex: &Vertex, name: &str, names: &[String], ignored: &mut Ignored) -> Result<(String, TaskSpec), ReadError> {
     let at = |key: &str| vertex.attributes.get(key);
-    let work = WORK.iter().find_map(|key| at(key));
+    let work = WORK_ATTRIBUTES.iter().find_map(|key| at(key));
     let work = match work {
         None => Duration::SECOND,
         Some((value, mark)) => value.parse().map_err(|error| ReadError::at(*mark, format!("{error}")))?,
@@ -141,8 +141,9 @@ fn task(vertex: &Vertex, name: &str, names: &[String], ignored: &mut Ignored) ->
         at(key).map(|(value, mark)| number(value, *mark)).transpose().map_err(|error: ReadError| error.within(key))
     };
     for key in vertex.attributes.keys() {
-        let used = WORK.contains(&key.as_str()) || ["cpu", "memory", "output", "class"].contains(&key.as_str());
-        if !used && !DRAWN.contains(&key.as_str()) {
+        let used =
+            WORK_ATTRIBUTES.contains(&key.as_str()) || ["cpu", "memory", "output", "class"].contains(&key.as_str());
+        if !used && !STYLE_ATTRIBUTES.contains(&key.as_str()) {
             ignored.add(format!("not used: the attribute {} of a vertex", short(key)));
         }
     }

@@ -12,13 +12,13 @@ pub(super) fn decode(bytes: &[u8]) -> Option<Cow<'_, str>> {
     let text = match bytes {
         [0xff, 0xfe, rest @ ..] => Cow::Owned(utf16(rest, u16::from_le_bytes)),
         [0xfe, 0xff, rest @ ..] => Cow::Owned(utf16(rest, u16::from_be_bytes)),
-        _ => match half_of_zeros(bytes) {
+        _ => match zero_byte_parity(bytes) {
             Some(0) => Cow::Owned(utf16(bytes, u16::from_be_bytes)),
             Some(_) => Cow::Owned(utf16(bytes, u16::from_le_bytes)),
-            None => eight_bits(bytes.strip_prefix(b"\xef\xbb\xbf").unwrap_or(bytes))?,
+            None => decode_8_bit(bytes.strip_prefix(b"\xef\xbb\xbf").unwrap_or(bytes))?,
         },
     };
-    Some(one_line_end(text))
+    Some(normalise_newlines(text))
 }
 
 fn utf16(bytes: &[u8], unit: fn([u8; 2]) -> u16) -> String {
@@ -27,14 +27,14 @@ fn utf16(bytes: &[u8], unit: fn([u8; 2]) -> u16) -> String {
 }
 
 /// Which byte of each two is zero in most of them, when the other never is: 0 or 1.
-fn half_of_zeros(bytes: &[u8]) -> Option<usize> {
+fn zero_byte_parity(bytes: &[u8]) -> Option<usize> {
     let pairs = bytes.len().min(4_000) / 2;
     let zeros = |half: usize| (0..pairs).filter(|pair| bytes[2 * pair + half] == 0).count();
     (0..2).find(|half| zeros(*half) > pairs / 2 && zeros(1 - half) == 0)
 }
 
 /// UTF-8, and Windows-1252 where it is not.
-fn eight_bits(bytes: &[u8]) -> Option<Cow<'_, str>> {
+fn decode_8_bit(bytes: &[u8]) -> Option<Cow<'_, str>> {
     if let Ok(text) = std::str::from_utf8(bytes) {
         return Some(Cow::Borrowed(text));
     }
@@ -65,7 +65,7 @@ fn windows_1252(byte: u8) -> char {
     }
 }
 
-fn one_line_end(text: Cow<'_, str>) -> Cow<'_, str> {
+fn normalise_newlines(text: Cow<'_, str>) -> Cow<'_, str> {
     let is_lone = |(at, _): (usize, &str)| text.as_bytes().get(at + 1) != Some(&b'\n');
     match text.match_indices('\r').any(is_lone) {
         true => Cow::Owned(text.replace("\r\n", "\n").replace('\r', "\n")),

@@ -18,7 +18,7 @@ impl<R: BufRead> Unpacked<R> {
 impl<R: BufRead> Read for Unpacked<R> {
     fn read(&mut self, out: &mut [u8]) -> io::Result<usize> {
         while let Some(member) = self.0.as_mut().filter(|_| !out.is_empty()) {
-            if let length @ 1.. = member.read(out).map_err(|error| reworded(error, member.header().is_some()))? {
+            if let length @ 1.. = member.read(out).map_err(|error| reword_error(error, member.header().is_some()))? {
                 return Ok(length);
             }
             let goes_on = member.get_mut().fill_buf()?.starts_with(&MAGIC[..1]);
@@ -28,7 +28,7 @@ impl<R: BufRead> Read for Unpacked<R> {
     }
 }
 
-fn reworded(error: io::Error, has_header: bool) -> io::Error {
+fn reword_error(error: io::Error, has_header: bool) -> io::Error {
     let message = match error.kind() {
         ErrorKind::UnexpectedEof => "the gzip file is truncated",
         ErrorKind::InvalidInput if !has_header => "the gzip file has an unknown compression method",

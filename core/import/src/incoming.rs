@@ -3,7 +3,7 @@
 //! Logs of workloads are long, and what is kept of a line is little. So they need not be in memory as a whole: a
 //! [`Lines`] holds one block of text, in UTF-8 whatever the file is written in.
 
-use super::{Format, decoded, encoding, format_of, gzip};
+use super::{Format, decode_text, encoding, format_of, gzip};
 use std::io::{self, BufRead, BufReader, Cursor, Read};
 use switchyard_scenario::{RunConfig, Scenario, ScenarioError, TEXT_LIMIT, VERSION};
 
@@ -49,7 +49,7 @@ impl<'a> Incoming<'a> {
     ///
     /// # Errors
     /// The first of `check`, what the file says, or what is wrong with its packing.
-    pub fn loaded(mut self, mut check: impl FnMut(&[u8]) -> io::Result<()>) -> io::Result<Self> {
+    pub fn load(mut self, mut check: impl FnMut(&[u8]) -> io::Result<()>) -> io::Result<Self> {
         let mut checked = 0;
         while checked < self.head.len() {
             check(&self.head[checked..])?;
@@ -71,7 +71,12 @@ impl<'a> Incoming<'a> {
 
     /// Its text, line by line.
     pub(super) fn lines(self) -> Lines<'a> {
-        Lines { input: Box::new(Cursor::new(self.head).chain(self.rest)), block: String::new(), read: 0, before: 0 }
+        Lines {
+            input: Box::new(Cursor::new(self.head).chain(self.rest)),
+            block: String::new(),
+            read: 0,
+            lines_before: 0,
+        }
     }
 }
 
@@ -83,8 +88,8 @@ pub(super) fn check_unpacked(bytes: &[u8]) -> Result<(), ScenarioError> {
     if !bytes.starts_with(&gzip::MAGIC) {
         return Ok(());
     }
-    let Incoming { head, rest } = Incoming::new(bytes).map_err(fault)?;
-    let length = head.len() as u64 + io::copy(&mut rest.take(UNPACKED_MAX), &mut io::sink()).map_err(fault)?;
+    let Incoming { head, rest } = Incoming::new(bytes).map_err(scenario_error)?;
+    let length = head.len() as u64 + io::copy(&mut rest.take(UNPACKED_MAX), &mut io::sink()).map_err(scenario_error)?;
     match length > UNPACKED_MAX {
         true => Err(ScenarioError::whole(format!("the file unpacks to more than {} MB", UNPACKED_MAX / 1_000_000))),
         false => Ok(()),
@@ -97,13 +102,13 @@ pub(super) fn check_unpacked(bytes: &[u8]) -> Result<(), ScenarioError> {
 /// # Errors
 /// Whatever is wrong with it, at its place.
 pub fn open_long_scenario(bytes: &[u8], sets: &[(&str, &str)]) -> Result<Scenario, ScenarioError> {
-    Scenario::parse_long(&decoded(bytes)?, sets)
+    Scenario::parse_long(&decode_text(bytes)?, sets)
 }
 
 /// The same for all that a scenario file can say.
 #[doc(hidden)]
 pub fn open_long_config(bytes: &[u8], sets: &[(&str, &str)]) -> Result<RunConfig, ScenarioError> {
-    RunConfig::parse_long(&decoded(bytes)?, sets)
+    RunConfig::parse_long(&decode_text(bytes)?, sets)
 }
 
 /// A text in UTF-8, a block of whole lines at a time.
@@ -113,15 +118,15 @@ pub(super) struct Lines<'a> {
     /// How much of the block was read.
     read: usize,
     /// Lines before the block.
-    before: u32,
+    lines_before: u32,
 }
 
 impl Lines<'_> {
     fn next_block(&mut self) -> io::Result<()> {
-        self.before += self.block.matches('\n').count() as u32;
+        self.lines_before += self.block.matches('\n').count() as u32;
         let mut bytes = Vec::with_capacity(BLOCK + 256);
         self.input.by_ref().take(BLOCK as u64).read_to_end(&mut bytes)?;
-        if self.before == 0 && bytes.contains(&0) {
+        if self.lines_before == 0 && bytes.contains(&0) {
             // In UTF-16 a byte of a line's end may be half of a letter: seldom enough to be read at once.
             self.input.read_to_end(&mut bytes)?;
         } else if !bytes.is_empty() && !bytes.ends_with(b"\n") {
@@ -131,8 +136,8 @@ impl Lines<'_> {
                 return Err(io::Error::other(ScenarioError::whole(message)));
             }
         }
-        let text = decoded(&bytes).map_err(|mut error| {
-            error.line += if error.line > 0 { self.before } else { 0 };
+        let text = decode_text(&bytes).map_err(|mut error| {
+            error.line += if error.line > 0 { self.lines_before } else { 0 };
             io::Error::other(error)
         })?;
         (self.block, self.read) = (text.into_owned(), 0);
@@ -162,6 +167,6 @@ impl BufRead for Lines<'_> {
 }
 
 /// What went wrong in reading, as errors of files are told.
-pub(super) fn fault(error: io::Error) -> ScenarioError {
+pub(super) fn scenario_error(error: io::Error) -> ScenarioError {
     error.downcast::<ScenarioError>().unwrap_or_else(|error| ScenarioError::whole(error.to_string()))
 }

@@ -30,7 +30,7 @@ mod limits;
 pub mod admission;
 pub mod quota;
 pub mod node;
-mod brief;
+mod prune;
 mod parameters;
 mod probe;
 mod constraints;
@@ -47,7 +47,7 @@ use admission::Admission;
 use object::{Key, Object};
 use pod::Converted;
 use rules::Rules;
-pub(super) use source::{begins, claims};
+pub(super) use source::{claims, starts_as_manifest};
 use std::collections::{BTreeMap, BTreeSet};
 use switchyard_algorithms::kube::{self, HOSTNAME, Labels};
 use switchyard_base::clock::{Duration, Time};
@@ -57,13 +57,13 @@ use switchyard_base::yaml::{self, Node, ReadError, Value};
 use switchyard_scenario::{Detect, NodeSpec, Policies, Scenario, ScenarioError, ServiceSpec};
 
 /// The label of a namespace with its own name. Pods get it when a file has several, so that selectors tell them apart.
-const NAMESPACE: &str = "kubernetes.io/metadata.name";
+const NAMESPACE_LABEL: &str = "kubernetes.io/metadata.name";
 /// How many pods a node takes that does not say it.
-const PODS: u32 = 110;
+const DEFAULT_POD_CAPACITY: u32 = 110;
 /// The most entries that a scenario takes in a list of labels, values or images.
-const ENTRIES: usize = 200;
+const ENTRIES_MAX: usize = 200;
 /// How long a run is, at least: a node that is lost early on has its pods replaced in it.
-const LENGTH: Duration = Duration::from_secs(600);
+const RUN_LENGTH_MIN: Duration = Duration::from_secs(600);
 
 /// What readers of objects know of the file, and what they leave out of it.
 #[derive(Default)]
@@ -91,14 +91,14 @@ impl Context {
 }
 
 /// A service with its namespace.
-struct Placed {
-    made: Converted,
+struct Namespaced {
+    converted: Converted,
     key: Key,
 }
 
 pub(super) fn read_file(name: &str, text: &str) -> Result<Imported, ScenarioError> {
     // Errors are told of the whole text.
-    if let Some(brief) = brief::brief(text)
+    if let Some(brief) = prune::prune(text)
         && let Ok(documents) = yaml::documents(&brief)
         && let Ok(imported) = read_documents(name, documents)
     {
@@ -110,7 +110,7 @@ pub(super) fn read_file(name: &str, text: &str) -> Result<Imported, ScenarioErro
 
 fn read_documents(name: &str, mut documents: Vec<Node>) -> Result<Imported, ReadError> {
     if documents.is_empty() {
-        return Err(ReadError::nowhere("there is nothing in this file but comments"));
+        return Err(ReadError::unlocated("there is nothing in this file but comments"));
     }
     documents.iter_mut().try_for_each(parameters::fill)?;
     let objects = object::objects(&documents)?;
@@ -127,13 +127,13 @@ fn read_documents(name: &str, mut documents: Vec<Node>) -> Result<Imported, Read
     cx.admission.is_partial = nodes.is_empty();
     let mut services = read_workloads(&rest, &mut cx)?;
     if services.is_empty() {
-        return Err(nothing(&rest));
+        return Err(no_workload_error(&rest));
     }
     rules.apply(&mut services, &mut cx);
     let (mut all, mut names) = (Vec::new(), BTreeSet::new());
-    for Placed { mut made, key } in services {
-        let rest = creation::split(&mut made, &mut cx);
-        for service in [made.service].into_iter().chain(rest) {
+    for Namespaced { mut converted, key } in services {
+        let rest = creation::split(&mut converted, &mut cx);
+        for service in [converted.service].into_iter().chain(rest) {
             all.push(ServiceSpec { name: unique_name(&service.name, &key, &mut names), ..service });
         }
     }
@@ -141,8 +141,8 @@ fn read_documents(name: &str, mut documents: Vec<Node>) -> Result<Imported, Read
 }
 
 /// What is there to run.
-fn read_workloads(objects: &[Object], cx: &mut Context) -> Result<Vec<Placed>, ReadError> {
-    let cluster = live::sort(objects)?;
+fn read_workloads(objects: &[Object], cx: &mut Context) -> Result<Vec<Namespaced>, ReadError> {
+    let cluster = live::group_by_owner(objects)?;
     let mut namespaces = BTreeSet::new();
     for (object, _) in cluster.roots.iter().filter(|(object, _)| live::makes_pods(object)) {
         namespaces.insert(object.namespace().map_err(|error| object.locate(error))?);
@@ -163,10 +163,10 @@ fn read_workloads(objects: &[Object], cx: &mut Context) -> Result<Vec<Placed>, R
             if object.kind == "Pod" {
                 bare.push(object.name()?);
             }
-            for mut made in all {
-                source::check(&made.service, object.node.mark)?;
-                live::settle(&mut made, object, pods, cx)?;
-                services.push(Placed { made, key: object.key()? });
+            for mut converted in all {
+                source::check(&converted.service, object.node.mark)?;
+                live::settle(&mut converted, object, pods, cx)?;
+                services.push(Namespaced { converted, key: object.key()? });
             }
             Ok(())
         };
@@ -175,8 +175,8 @@ fn read_workloads(objects: &[Object], cx: &mut Context) -> Result<Vec<Placed>, R
     note_unused_and_bare(others, &bare, &mut cx.ignored);
     for (maker, pods) in cluster.orphans {
         cx.namespace.clone_from(&maker.namespace);
-        for made in live::adopt(&maker, pods, cx)? {
-            services.push(Placed { made, key: maker.clone() });
+        for converted in live::adopt(&maker, pods, cx)? {
+            services.push(Namespaced { converted, key: maker.clone() });
         }
     }
     Ok(services)
@@ -188,7 +188,7 @@ fn label_namespaces(names: BTreeSet<String>, objects: &[Object]) -> BTreeMap<Str
     let mut stated: BTreeMap<_, _> = objects.iter().filter(|it| it.kind == "Namespace").filter_map(labelled).gather();
     let with_labels = |name: String| {
         let mut labels = stated.remove(&name).unwrap_or_default();
-        labels.insert(NAMESPACE.to_owned(), name.clone());
+        labels.insert(NAMESPACE_LABEL.to_owned(), name.clone());
         (name, labels)
     };
     names.into_iter().map(with_labels).gather()
@@ -196,23 +196,23 @@ fn label_namespaces(names: BTreeSet<String>, objects: &[Object]) -> BTreeMap<Str
 
 /// Kinds that make no pods, and pods without a controller.
 fn note_unused_and_bare(others: BTreeSet<String>, bare: &[String], ignored: &mut Ignored) {
-    const SHOWN: usize = 8;
+    const SHOWN_MAX: usize = 8;
     if !others.is_empty() {
         let kinds = if others.len() == 1 { "kind" } else { "kinds" };
         ignored.add(format!("not used: the {kinds} {}", others.into_iter().collect::<Vec<_>>().join(", ")));
     }
     if !bare.is_empty() {
-        let names: Vec<_> = bare.iter().take(SHOWN).map(|name| short(name)).collect();
-        let more = if bare.len() > SHOWN { ", ..." } else { "" };
+        let names: Vec<_> = bare.iter().take(SHOWN_MAX).map(|name| short(name)).collect();
+        let more = if bare.len() > SHOWN_MAX { ", ..." } else { "" };
         let names = names.join(", ");
         ignored.add(format!("bare pods, which are not replaced when their nodes are lost: {names}{more}"));
     }
 }
 
 /// Why there is nothing to run.
-fn nothing(objects: &[Object]) -> ReadError {
-    if let Some(object) = objects.iter().find(|object| source::of_object(object).is_some()) {
-        return ReadError::at(object.node.mark, source::of_object(object).unwrap_or_default());
+fn no_workload_error(objects: &[Object]) -> ReadError {
+    if let Some(object) = objects.iter().find(|object| source::explain_object(object).is_some()) {
+        return ReadError::at(object.node.mark, source::explain_object(object).unwrap_or_default());
     }
     let kinds: BTreeSet<_> = objects.iter().map(|object| short(&object.kind)).collect();
     let kinds: Vec<_> = kinds.into_iter().take(8).collect();
@@ -221,7 +221,7 @@ fn nothing(objects: &[Object]) -> ReadError {
         false if kinds.is_empty() => String::new(),
         false => format!(", found {}", kinds.join(", ")),
     };
-    ReadError::nowhere(format!(
+    ReadError::unlocated(format!(
         "there is nothing to run in this file: expected a Pod, Deployment, StatefulSet or Job{found}"
     ))
 }
@@ -235,11 +235,11 @@ fn unique_name(name: &str, key: &Key, taken: &mut BTreeSet<String>) -> String {
 }
 
 fn finish(name: &str, mut services: Vec<ServiceSpec>, mut nodes: Vec<NodeSpec>, mut ignored: Ignored) -> Imported {
-    let mut words = assumed::WORDS.to_owned();
+    let mut words = assumed::ASSUMPTIONS_NOTE.to_owned();
     if nodes.is_empty() {
         let are_known = services.iter().any(|service| !service.placed_on.is_empty());
         if !are_known {
-            forget_absent(&mut services, &mut ignored);
+            drop_absent_affinity(&mut services, &mut ignored);
         }
         nodes = assumed::nodes(&services, assumed::HOST);
         let count: u32 = nodes.iter().map(|node| u32::from(node.count)).sum();
@@ -247,10 +247,10 @@ fn finish(name: &str, mut services: Vec<ServiceSpec>, mut nodes: Vec<NodeSpec>, 
             true => format!("; the file has no nodes, so they are the {count} on which its pods are"),
             false => format!("; the file has no nodes, so there are {count}"),
         });
-        assumed::made_up(&nodes).into_iter().for_each(|word| ignored.add(word));
+        assumed::assumptions_note(&nodes).into_iter().for_each(|word| ignored.add(word));
         for node in &mut nodes {
             assumed::label_as_kubelet(&mut node.labels);
-            node.containers = Some(PODS);
+            node.containers = Some(DEFAULT_POD_CAPACITY);
         }
     }
     let count = switchyard_text::count(services.len(), "workload");
@@ -260,7 +260,7 @@ fn finish(name: &str, mut services: Vec<ServiceSpec>, mut nodes: Vec<NodeSpec>, 
         title: name.to_owned(),
         summary,
         nodes,
-        until: assumed.until.max(Some(Time(LENGTH.0))),
+        until: assumed.until.max(Some(Time(RUN_LENGTH_MIN.0))),
         policies: Policies {
             // A kubelet reports every 10 s, and its node is given up after 50 s.
             detect: Some(Detect { heartbeat: Duration::from_secs(10), timeout: Duration::from_secs(50) }),
@@ -272,7 +272,7 @@ fn finish(name: &str, mut services: Vec<ServiceSpec>, mut nodes: Vec<NodeSpec>, 
 }
 
 /// Pods that have to be near others which are not in the file would wait for ever: they may be anywhere.
-fn forget_absent(services: &mut [ServiceSpec], ignored: &mut Ignored) {
+fn drop_absent_affinity(services: &mut [ServiceSpec], ignored: &mut Ignored) {
     let labels: Vec<_> = services.iter().map(|service| service.labels.clone()).collect();
     for service in services {
         let required = &mut service.affinity.pod.required;

@@ -16,10 +16,10 @@ mod gzip;
 mod incoming;
 #[doc(hidden)]
 pub mod kubernetes;
-mod placed;
+mod locate;
 #[doc(hidden)]
 pub mod quantity;
-mod several;
+mod multi_file;
 mod swf;
 pub mod table;
 #[doc(hidden)]
@@ -28,11 +28,11 @@ mod wfcommons;
 
 use std::borrow::Cow;
 use switchyard_base::yaml;
-use switchyard_scenario::{RunConfig, Scenario, ScenarioError, TEXT_LIMIT, mended, unfenced};
+use switchyard_scenario::{RunConfig, Scenario, ScenarioError, TEXT_LIMIT, repair_yaml, strip_fence};
 use table::{ColumnMap, TableError};
 
 pub use incoming::{Incoming, open_long_config, open_long_scenario};
-pub use several::open_several;
+pub use multi_file::open_several;
 
 // The released name.
 pub use self::FileLoader as Beside;
@@ -124,12 +124,12 @@ pub fn open_beside(
     bytes: &[u8],
     beside: FileLoader,
 ) -> Result<Imported, ScenarioError> {
-    let incoming = Incoming::new(bytes).map_err(incoming::fault)?;
+    let incoming = Incoming::new(bytes).map_err(incoming::scenario_error)?;
     if let Some(format) = incoming.log(format, name) {
         incoming::check_unpacked(bytes)?;
         return open_log(format, name, incoming);
     }
-    let bytes = incoming.bytes(bytes.len().max(TEXT_LIMIT + 1)).map_err(incoming::fault)?;
+    let bytes = incoming.bytes(bytes.len().max(TEXT_LIMIT + 1)).map_err(incoming::scenario_error)?;
     let text = text(&bytes)?;
     let format = format.or_else(|| format_of(name, &text)).ok_or_else(|| {
         ScenarioError::whole(
@@ -155,9 +155,9 @@ pub fn open_rows(format: Format, name: &str, incoming: Incoming, map: &ColumnMap
         return Ok(finish(format, "", swf::read(title(name), &mut incoming.lines())?)?.into());
     }
     // How its numbers are written is told by the whole table.
-    let bytes = incoming.bytes(usize::MAX).map_err(incoming::fault)?;
+    let bytes = incoming.bytes(usize::MAX).map_err(incoming::scenario_error)?;
     let Contents { config: RunConfig { scenario, additions, .. }, ignored } =
-        csv::read(title(name), &decoded(&bytes)?, map)?;
+        csv::read(title(name), &decode_text(&bytes)?, map)?;
     drop(bytes);
     let Imported { scenario, ignored } = finish(Format::Csv, "", Imported { scenario, ignored })?;
     Ok(Contents { config: RunConfig::new(scenario, additions), ignored })
@@ -167,20 +167,20 @@ pub fn open_rows(format: Format, name: &str, incoming: Incoming, map: &ColumnMap
 #[doc(hidden)]
 pub fn open_mapped(name: &str, bytes: &[u8], map: &ColumnMap) -> Result<Contents, ScenarioError> {
     incoming::check_unpacked(bytes)?;
-    Ok(open_rows(Format::Csv, name, Incoming::new(bytes).map_err(incoming::fault)?, map)?)
+    Ok(open_rows(Format::Csv, name, Incoming::new(bytes).map_err(incoming::scenario_error)?, map)?)
 }
 
 /// The format of a file: by the ending of its name, or else by what stands in it.
 pub fn format_of(name: &str, text: &str) -> Option<Format> {
-    match by_ending(name).or_else(|| by_content(text)) {
-        Some(Format::Scenario) => Some(by_keys(text)),
+    match format_by_extension(name).or_else(|| format_by_content(text)) {
+        Some(Format::Scenario) => Some(format_by_keys(text)),
         format => format,
     }
 }
 
 /// Which of the formats in YAML or JSON a text is of, by the keys that it begins with.
-fn by_keys(text: &str) -> Format {
-    if kubernetes::begins(text) {
+fn format_by_keys(text: &str) -> Format {
+    if kubernetes::starts_as_manifest(text) {
         return Format::Kubernetes;
     }
     let keys = yaml::top_keys(text);
@@ -188,7 +188,7 @@ fn by_keys(text: &str) -> Format {
     match () {
         () if has("kind") || has("apiVersion") => Format::Kubernetes,
         () if has("workflow") => Format::Wfcommons,
-        () if compose::is_one(&keys, text) => Format::Compose,
+        () if compose::is_compose(&keys, text) => Format::Compose,
         () if kubernetes::claims(text, &keys) => Format::Kubernetes,
         () => Format::Scenario,
     }
@@ -205,7 +205,7 @@ pub fn open_as(format: Format, name: &str, bytes: &[u8]) -> Result<Imported, Sce
 fn read(format: Format, name: &str, text: &str, beside: FileLoader) -> Result<Imported, ScenarioError> {
     let title = title(name);
     let in_yaml = matches!(format, Format::Compose | Format::Kubernetes | Format::Wfcommons);
-    let text = &*if in_yaml { mended(text) } else { Cow::Borrowed(text) };
+    let text = &*if in_yaml { repair_yaml(text) } else { Cow::Borrowed(text) };
     let imported = match format {
         Format::Scenario => return Scenario::parse(text).map(|scenario| Imported { scenario, ignored: Vec::new() }),
         Format::Swf => swf::read(title, &mut text.as_bytes())?,
@@ -226,7 +226,7 @@ fn title(name: &str) -> &str {
 fn finish(format: Format, text: &str, imported: Imported) -> Result<Imported, ScenarioError> {
     let Imported { mut scenario, ignored } = imported;
     scenario.notes.extend(ignored.iter().cloned());
-    scenario.check().map_err(|problem| placed::placed(format, text, &scenario, problem))?;
+    scenario.check().map_err(|problem| locate::locate(format, text, &scenario, problem))?;
     Ok(Imported { scenario, ignored })
 }
 
@@ -240,13 +240,13 @@ pub fn text(bytes: &[u8]) -> Result<Cow<'_, str>, ScenarioError> {
         let (has, takes) = (bytes.len().div_ceil(1_000_000), TEXT_LIMIT / 1_000_000);
         return Err(ScenarioError::whole(format!("the file has {has} MB: expected at most {takes} MB")));
     }
-    decoded(bytes)
+    decode_text(bytes)
 }
 
 /// The text of a file, or of some whole lines of it.
 #[doc(hidden)]
-pub fn decoded(bytes: &[u8]) -> Result<Cow<'_, str>, ScenarioError> {
-    if let Some(what) = no_text(bytes) {
+pub fn decode_text(bytes: &[u8]) -> Result<Cow<'_, str>, ScenarioError> {
+    if let Some(what) = binary_file_hint(bytes) {
         return Err(ScenarioError::whole(format!("the file is {what}")));
     }
     // DOS ended its texts with this character.
@@ -265,16 +265,16 @@ pub fn decoded(bytes: &[u8]) -> Result<Cow<'_, str>, ScenarioError> {
             let (line, column) = line_and_column(&text[..place]);
             Err(ScenarioError { line, column, ..ScenarioError::whole(message) })
         }
-        None if text.trim_start().starts_with("```") => Ok(Cow::Owned(unfenced(&text).into_owned())),
+        None if text.trim_start().starts_with("```") => Ok(Cow::Owned(strip_fence(&text).into_owned())),
         None => Ok(text),
     }
 }
 
 /// What a file is that people take for a text, and what to do with it.
-fn no_text(bytes: &[u8]) -> Option<&'static str> {
+fn binary_file_hint(bytes: &[u8]) -> Option<&'static str> {
     let head = &bytes[..bytes.len().min(4_000)];
     let has = |name: &[u8]| head.windows(name.len()).any(|part| part == name);
-    const KNOWN: [(&[u8], &str); 4] = [
+    const SIGNATURES: [(&[u8], &str); 4] = [
         (b"\x1f\x8b", "packed by gzip: unpack it first"),
         (b"\xd0\xcf\x11\xe0", "an office document: save it as CSV"),
         (b"%PDF", "a PDF: copy its table into a text"),
@@ -283,7 +283,7 @@ fn no_text(bytes: &[u8]) -> Option<&'static str> {
     if head.starts_with(b"PK") && (has(b"xl/") || has(b"opendocument.spreadsheet")) {
         return Some("a spreadsheet: save it as CSV");
     }
-    KNOWN.iter().find(|(magic, _)| head.starts_with(magic)).map(|(_, what)| *what)
+    SIGNATURES.iter().find(|(magic, _)| head.starts_with(magic)).map(|(_, what)| *what)
 }
 
 /// The line and the column of what follows `before`.
@@ -292,14 +292,14 @@ fn line_and_column(before: &str) -> (u32, u32) {
     (before.matches('\n').count() as u32 + 1, line.chars().count() as u32 + 1)
 }
 
-fn by_ending(name: &str) -> Option<Format> {
+fn format_by_extension(name: &str) -> Option<Format> {
     let name = name.to_ascii_lowercase();
     let name = name.strip_suffix(".gz").unwrap_or(&name);
     let ends = |ending: &&str| name.strip_suffix(*ending).is_some_and(|rest| rest.ends_with('.'));
     FORMATS.iter().find(|(.., endings)| endings.iter().any(ends)).map(|(_, format, _)| *format)
 }
 
-fn by_content(text: &str) -> Option<Format> {
+fn format_by_content(text: &str) -> Option<Format> {
     let first = text.lines().map(str::trim).find(|line| !line.is_empty() && !line.starts_with('#'))?;
     if first.starts_with(';') || (first.split_whitespace().count() == 18 && first.split_whitespace().all(is_number)) {
         return Some(Format::Swf);

@@ -76,7 +76,7 @@ fn parse(text: &str) -> Result<f64, String> {
 }
 
 /// An amount of memory of Compose in mebibytes: a number of bytes, or one with b, k, kb, m, mb, g, gb, t, tb.
-pub(super) fn bytes(node: &Node) -> Result<f64, ReadError> {
+pub(super) fn parse_memory(node: &Node) -> Result<f64, ReadError> {
     const EXPECTED: &str = "an amount of memory such as 512m or 1gb";
     let text = match &node.value {
         Value::Unsigned(value) => return Ok(*value as f64 / MEBIBYTE),
@@ -153,7 +153,7 @@ mod tests {
 
     #[test]
     fn bytes_are_read_as_compose_writes_them() {
-        let read = |text: &str| bytes(&switchyard_base::yaml::parse(text).expect("it is YAML"));
+        let read = |text: &str| parse_memory(&switchyard_base::yaml::parse(text).expect("it is YAML"));
         for (text, mebibytes) in
             [("512m", 512.0), ("1gb", 1_024.0), ("50M", 50.0), ("1048576", 1.0), ("2.5 GB", 2_560.0), ("2Gi", 2_048.0)]
         {

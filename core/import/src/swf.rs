@@ -26,16 +26,16 @@ use switchyard_base::policy::Policy;
 use switchyard_scenario::{Binding, NodeSpec, Policies, Scenario, ScenarioError, Source, TaskSpec, VERSION};
 
 /// The most lines of comments that are kept.
-const HEADER: usize = 1_000;
+const HEADER_LINES_MAX: usize = 1_000;
 
 pub(super) fn read(name: &str, lines: &mut dyn BufRead) -> Result<Imported, ScenarioError> {
     let (mut header, mut jobs) = (Vec::new(), Vec::new());
     let (mut line, mut number) = (String::new(), 0);
-    while lines.read_line(&mut line).map_err(incoming::fault)? > 0 {
+    while lines.read_line(&mut line).map_err(incoming::scenario_error)? > 0 {
         number += 1;
         let trimmed = line.trim();
         if let Some(comment) = trimmed.strip_prefix([';', '#']) {
-            if header.len() < HEADER {
+            if header.len() < HEADER_LINES_MAX {
                 header.push(comment.trim().to_owned());
             }
         } else if !trimmed.is_empty() {
@@ -71,32 +71,32 @@ fn usable(mut jobs: Vec<Job>, ignored: &mut Vec<String>) -> Vec<Job> {
     };
     if jobs.iter().any(Job::is_part) {
         let whole: BTreeSet<i64> = jobs.iter().filter(|job| !job.is_part()).map(|job| job.number).collect();
-        let covered = without(&mut jobs, |job| job.is_part() && whole.contains(&job.number));
+        let covered = remove_where(&mut jobs, |job| job.is_part() && whole.contains(&job.number));
         note(covered, "left out: partial executions (status 2 to 4) of jobs that have a summary line");
         let parts = jobs.len();
-        jobs = joined(jobs);
+        jobs = merge_parts(jobs);
         note(parts - jobs.len(), "added to an earlier partial execution, as the job has no summary line");
     }
-    let unstarted = without(&mut jobs, Job::never_started);
+    let unstarted = remove_where(&mut jobs, Job::never_started);
     note(unstarted, "left out: cancelled or failed before starting");
-    let unknown = without(&mut jobs, |job| job.submit.is_none() || job.run.is_none());
+    let unknown = remove_where(&mut jobs, |job| job.submit.is_none() || job.run.is_none());
     note(unknown, "left out: unknown submit time or run time");
     let sizeless = jobs.iter().filter(|job| job.processors.is_none()).count();
     note(sizeless, "had no processor count: 1 is assumed");
-    let follow = jobs.iter().filter(|job| job.follows).count();
+    let follow = jobs.iter().filter(|job| job.has_predecessor).count();
     note(follow, "named a preceding job, which is ignored: the submit time is used");
     jobs
 }
 
 /// Takes jobs out; how many.
-fn without(jobs: &mut Vec<Job>, is: impl Fn(&Job) -> bool) -> usize {
+fn remove_where(jobs: &mut Vec<Job>, is: impl Fn(&Job) -> bool) -> usize {
     let before = jobs.len();
     jobs.retain(|job| !is(job));
     before - jobs.len()
 }
 
 /// The parts of a job stand for the job.
-fn joined(jobs: Vec<Job>) -> Vec<Job> {
+fn merge_parts(jobs: Vec<Job>) -> Vec<Job> {
     let mut firsts = BTreeMap::new();
     let mut joined: Vec<Job> = Vec::with_capacity(jobs.len());
     for job in jobs {
@@ -114,7 +114,7 @@ fn joined(jobs: Vec<Job>) -> Vec<Job> {
 
 fn scenario(name: &str, header: Vec<String>, mut jobs: Vec<Job>, ignored: &mut Vec<String>) -> Scenario {
     let most = jobs.iter().filter_map(|job| job.processors).max().unwrap_or(1);
-    let processors = match (number(&header, "MaxProcs"), number(&header, "MaxNodes")) {
+    let processors = match (header_number(&header, "MaxProcs"), header_number(&header, "MaxNodes")) {
         (Some(processors), _) => processors,
         // Nodes may have several processors each.
         (None, nodes) => nodes.unwrap_or(1).max(most),
@@ -176,7 +176,7 @@ fn header_value<'h>(header: &'h [String], key: &str) -> Option<&'h str> {
 }
 
 /// A number that the header says. Its parts may follow it, and other words: `128 (112, 16)`, `1,024 nodes`.
-fn number(header: &[String], key: &str) -> Option<u32> {
+fn header_number(header: &[String], key: &str) -> Option<u32> {
     let mut groups = header_value(header, key)?.split(',');
     let digits = |group: &str| group.find(|letter: char| !letter.is_ascii_digit()).unwrap_or(group.len());
     let first = groups.next()?;
@@ -191,14 +191,14 @@ fn number(header: &[String], key: &str) -> Option<u32> {
 /// only within a source do those keep their order.
 fn sources(header: &[String], jobs: &[Job], with_memory: bool) -> Vec<Source> {
     let classes = Classes::of(header, jobs);
-    let mut submits: Vec<_> = jobs.iter().map(|job| (job.submit, classes.place(job))).collect();
+    let mut submits: Vec<_> = jobs.iter().map(|job| (job.submit, classes.class_index(job))).collect();
     submits.sort_unstable();
     let meet = submits.windows(2).any(|pair| pair[0].0 == pair[1].0 && pair[0].1 != pair[1].1);
     let mut counts = BTreeMap::<_, usize>::new();
     submits.iter().for_each(|(_, place)| *counts.entry(*place).or_default() += 1);
     if meet && let Some(&first) = counts.keys().next() {
         let task = |job: &Job| {
-            let place = classes.place(job);
+            let place = classes.class_index(job);
             TaskSpec { class: (place != first).then(|| classes.name(place)), ..task(job, with_memory) }
         };
         return vec![Source::written(classes.name(first), jobs.iter().map(task).collect())];
@@ -206,7 +206,7 @@ fn sources(header: &[String], jobs: &[Job], with_memory: bool) -> Vec<Source> {
     let source = |(place, count)| (place, Source::written(classes.name(place), Vec::with_capacity(count)));
     let mut sources: BTreeMap<i64, Source> = counts.into_iter().map(source).gather();
     for job in jobs {
-        if let Some(source) = sources.get_mut(&classes.place(job)) {
+        if let Some(source) = sources.get_mut(&classes.class_index(job)) {
             source.tasks.push(task(job, with_memory));
         }
     }
@@ -256,7 +256,7 @@ impl Classes {
     }
 
     /// The place of a job's class among the classes.
-    fn place(&self, job: &Job) -> i64 {
+    fn class_index(&self, job: &Job) -> i64 {
         match self {
             Self::Queues(_) => job.queue.unwrap_or(i64::MAX),
             Self::Sizes => match job.processors.unwrap_or(1) {

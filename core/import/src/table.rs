@@ -26,10 +26,10 @@ mod sheet;
 mod slurm;
 mod survey;
 
-use columns::Head;
+use columns::Heading;
 use csv::StringRecord;
 use remarks::{Notes, Remark};
-use row::{AMOUNT, Row};
+use row::{AMOUNT_MAX, Row};
 use sheet::{Sheet, is_rule};
 use slurm::Entry;
 use std::collections::BTreeMap;
@@ -76,13 +76,13 @@ pub(super) const NO_BURSTS: &str = "the I/O bursts are left out: each task's CPU
 /// The same where the user says which heading is which column, with the I/O bursts of the tasks as those of source 0.
 #[doc(hidden)]
 pub fn read_mapped(text: &str, map: &ColumnMap) -> Result<(Table, Additions), TableError> {
-    let Reading { mut table, last_note, additions, .. } = reading(text, map)?;
+    let ParsedTable { mut table, last_note, additions, .. } = parse_table(text, map)?;
     table.notes.extend(last_note);
     Ok((table, additions))
 }
 
 /// A table, and what making a scenario of it takes besides.
-pub(super) struct Reading {
+pub(super) struct ParsedTable {
     pub table: Table,
     pub additions: Additions,
     pub kind: Kind,
@@ -101,13 +101,13 @@ pub(super) enum Kind {
     Periodic,
 }
 
-pub(super) fn reading(text: &str, map: &ColumnMap) -> Result<Reading, TableError> {
+pub(super) fn parse_table(text: &str, map: &ColumnMap) -> Result<ParsedTable, TableError> {
     let mut sheet = Sheet::find(text, map)?;
     name_from_first_column(&mut sheet);
     let survey = Survey::of(&mut sheet);
     let mut notes = Notes::default();
-    sheet.rows().0.iter().filter(|row| !is_excel_mark(row)).for_each(|row| notes.skipped(row));
-    notes.of_header(&sheet, &survey);
+    sheet.rows().0.iter().filter(|row| !is_excel_mark(row)).for_each(|row| notes.note_skipped(row));
+    notes.note_header(&sheet, &survey);
     if !sheet.columns.has("arrival") {
         notes.add("no column says when tasks arrive: all do at 0 s");
     }
@@ -124,7 +124,7 @@ pub(super) fn reading(text: &str, map: &ColumnMap) -> Result<Reading, TableError
         let first = tasks.iter().map(|task| task.arrival.0).min().unwrap_or_default();
         tasks.iter_mut().for_each(|task| task.arrival.0 -= first);
     }
-    if tasks.iter().any(|task| task.memory > Some(AMOUNT)) {
+    if tasks.iter().any(|task| task.memory > Some(AMOUNT_MAX)) {
         tasks.iter_mut().for_each(|task| task.memory = None);
         notes.add("memory is left out: the jobs used more than can be counted");
     }
@@ -139,7 +139,7 @@ pub(super) fn reading(text: &str, map: &ColumnMap) -> Result<Reading, TableError
     }
     let last_note = notes.last.take();
     let notes = notes.sentences(&tasks, &sheet, survey.epoch);
-    Ok(Reading { table: Table { tasks, notes }, additions, kind, last_note })
+    Ok(ParsedTable { table: Table { tasks, notes }, additions, kind, last_note })
 }
 
 /// The tasks of the rows below the header.
@@ -148,23 +148,23 @@ fn tasks(sheet: &Sheet, survey: &Survey, notes: &mut Notes) -> Result<(Vec<TaskS
     let (mut tasks, mut priorities, mut ids, mut job) = (Vec::new(), Vec::new(), BTreeMap::new(), String::new());
     let mut rows = sheet.rows().1.peekable();
     while let Some(record) = rows.next() {
-        let record = record.map_err(fault)?;
+        let record = record.map_err(scenario_error)?;
         let row = Row { record: &record, columns: &sheet.columns, survey };
         let is_last = || !matches!(rows.peek(), Some(Ok(next)) if next.iter().any(|cell| !cell.is_empty()));
         if is_rule(&record) || record == sheet.header || record.position().map(csv::Position::line) == survey.units {
             continue;
         }
-        if row.is_logged() && !is_run(&row, &mut job, notes) {
+        if row.is_logged() && !is_runnable(&row, &mut job, notes) {
             continue;
         }
         if row.is_no_task(is_last) {
-            notes.skipped(&record);
+            notes.note_skipped(&record);
             continue;
         }
         let bursts = row.bursts()?;
         let task = row.task(bursts.as_ref().map(|bursts| bursts.work))?;
         additions.set_io_bursts(0, tasks.len(), bursts.unwrap_or_default().io);
-        notes.of_row(&row, &sheet.header);
+        notes.note_row(&row, &sheet.header);
         if tasks.len() == TASKS {
             return Err(ScenarioError::whole(format!("more than {TASKS} tasks")));
         }
@@ -182,7 +182,7 @@ fn tasks(sheet: &Sheet, survey: &Survey, notes: &mut Notes) -> Result<(Vec<TaskS
 }
 
 /// Whether a row of a log is a job that can be run. `job` is the id of the last row that was no step.
-fn is_run(row: &Row, job: &mut String, notes: &mut Notes) -> bool {
+fn is_runnable(row: &Row, job: &mut String, notes: &mut Notes) -> bool {
     let (id, slurm) = (row.text("id"), row.survey.slurm.as_ref());
     let entry = slurm.map_or(Entry::Job, |slurm| slurm.entry(id, row.text("name"), job));
     if entry == Entry::Step {
@@ -211,7 +211,7 @@ fn is_run(row: &Row, job: &mut String, notes: &mut Notes) -> bool {
 fn has_phases(sheet: &Sheet, tasks: &[TaskSpec]) -> bool {
     let Some((place, _)) = sheet.columns.get("arrival") else { return true };
     let is_first = |task: &TaskSpec| task.period.is_none_or(|period| task.arrival.0 < period.0);
-    let is_release = Head::of(&sheet.header[place]).word.starts_with("release");
+    let is_release = Heading::of(&sheet.header[place]).word.starts_with("release");
     sheet.columns.has("phase")
         || is_release && tasks.iter().all(is_first)
         || tasks.iter().all(|task| task.arrival.0 == 0)
@@ -251,7 +251,7 @@ fn name_predecessors(tasks: &mut [TaskSpec], ids: &BTreeMap<String, String>) {
     }
 }
 
-fn fault(error: csv::Error) -> ScenarioError {
+fn scenario_error(error: csv::Error) -> ScenarioError {
     let line = error.position().map_or(0, |position| position.line() as u32);
     ScenarioError { line, column: u32::from(line > 0), path: String::new(), message: error.to_string() }
 }

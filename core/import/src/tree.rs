@@ -112,7 +112,7 @@ pub fn read<'a, T>(
 }
 
 /// Reads the value of `key`, which has to be there.
-pub fn need<'a, T>(
+pub fn required<'a, T>(
     node: &Node<'a>,
     key: &str,
     reader: impl FnOnce(&Node<'a>) -> Result<T, ReadError>,
@@ -155,7 +155,12 @@ pub fn labels(node: &Node) -> Result<BTreeMap<String, String>, ReadError> {
 }
 
 /// Notes every key of a map that is not among `used`.
-pub(super) fn note_others(node: &Node, used: &[&str], whose: &str, ignored: &mut Ignored) -> Result<(), ReadError> {
+pub(super) fn note_unused_keys(
+    node: &Node,
+    used: &[&str],
+    whose: &str,
+    ignored: &mut Ignored,
+) -> Result<(), ReadError> {
     for pair in entries(node)? {
         if !used.contains(&pair.key.as_ref()) && !pair.key.starts_with("x-") {
             ignored.add(format!("not used: {} of {whose}", short(&pair.key)));

@@ -7,7 +7,7 @@
 //! memory, which is recorded in several units, commands, and energy.
 
 use super::Imported;
-use super::tree::{Ignored, each, field, need, note_others, read, text, unexpected};
+use super::tree::{Ignored, each, field, note_unused_keys, read, required, text, unexpected};
 use std::collections::{BTreeMap, BTreeSet};
 use switchyard_base::clock::Duration;
 use switchyard_base::hint::short;
@@ -25,7 +25,7 @@ pub(super) fn read_file(name: &str, text_: &str) -> Result<Imported, ScenarioErr
     }
     let root = documents.remove(0);
     let mut ignored = Ignored::default();
-    let workflow = need(&root, "workflow", |workflow| Workflow::read(workflow, &mut ignored))?;
+    let workflow = required(&root, "workflow", |workflow| Workflow::read(workflow, &mut ignored))?;
     let title = read(&root, "name", text)?.unwrap_or_else(|| name.to_owned());
     let mut notes = Vec::new();
     for key in ["description", "schemaVersion", "createdAt"] {
@@ -46,7 +46,7 @@ pub(super) fn read_file(name: &str, text_: &str) -> Result<Imported, ScenarioErr
         "runtimeSystem",
         "provenance",
     ];
-    note_others(&root, &known, "the file", &mut ignored)?;
+    note_unused_keys(&root, &known, "the file", &mut ignored)?;
     let (tasks, edges) = (workflow.tasks.len(), workflow.tasks.iter().map(|task| task.after.len()).sum::<usize>());
     let scenario = Scenario {
         version: VERSION,
@@ -79,13 +79,13 @@ struct Workflow {
 }
 
 /// A task as its description has it.
-struct Described {
+struct TaskDescription {
     id: String,
     /// What older versions call it by where they name it.
     name: Option<String>,
     parents: Vec<String>,
     children: Vec<String>,
-    written: Vec<String>,
+    output_files: Vec<String>,
     /// What older versions say here and newer ones elsewhere.
     output: f64,
     run: Run,
@@ -103,12 +103,11 @@ impl Workflow {
         let specification = field(node, "specification");
         let execution = field(node, "execution").unwrap_or(node);
         let described = match specification {
-            Some(part) => {
-                need(part, "tasks", |tasks| each(tasks, described)).map_err(|error| error.within("specification"))?
-            }
+            Some(part) => required(part, "tasks", |tasks| each(tasks, task_description))
+                .map_err(|error| error.within("specification"))?,
             None => {
                 let key = if field(node, "tasks").is_some() { "tasks" } else { "jobs" };
-                need(node, key, |tasks| each(tasks, described))?
+                required(node, key, |tasks| each(tasks, task_description))?
             }
         };
         if described.is_empty() {
@@ -138,7 +137,7 @@ impl Workflow {
 
     fn tasks(
         node: &Node,
-        described: Vec<Described>,
+        described: Vec<TaskDescription>,
         runs: &BTreeMap<String, Run>,
         sizes: &BTreeMap<String, f64>,
         ignored: &mut Ignored,
@@ -157,7 +156,7 @@ impl Workflow {
             }
         }
         let mut before: Vec<BTreeSet<usize>> = vec![BTreeSet::new(); described.len()];
-        let find = |task: &Described, other: &str| {
+        let find = |task: &TaskDescription, other: &str| {
             let message = || format!("{:?} names {:?}, which is not a task", short(&task.id), short(other));
             let place = places.get(other).copied().or_else(|| names.get(other).copied().flatten());
             place.ok_or_else(|| ReadError::at(node.mark, message()))
@@ -170,13 +169,13 @@ impl Workflow {
                 before[find(task, child)?].insert(place);
             }
         }
-        let task = |(task, before): (&Described, &BTreeSet<usize>)| {
+        let task = |(task, before): (&TaskDescription, &BTreeSet<usize>)| {
             let Run { seconds, cores } = runs.get(&task.id).copied().unwrap_or(task.run);
             if seconds.is_none() {
                 ignored.add("a task without a run time takes 0 s");
             }
             let work = Duration::from_secs_f64(seconds.unwrap_or(0.0));
-            let written: f64 = task.written.iter().filter_map(|file| sizes.get(file)).sum();
+            let written: f64 = task.output_files.iter().filter_map(|file| sizes.get(file)).sum();
             Ok(TaskSpec {
                 name: Some(task.id.clone()),
                 work: work
@@ -191,7 +190,7 @@ impl Workflow {
     }
 }
 
-fn described(node: &Node) -> Result<Described, ReadError> {
+fn task_description(node: &Node) -> Result<TaskDescription, ReadError> {
     let names = |key: &str| Ok::<_, ReadError>(read(node, key, |list| each(list, text))?.unwrap_or_default());
     let name = read(node, "name", text)?;
     let id = match read(node, "id", text)? {
@@ -208,12 +207,12 @@ fn described(node: &Node) -> Result<Described, ReadError> {
         Ok(if writes { size.unwrap_or(0.0) } else { 0.0 })
     };
     let output = read(node, "files", |files| each(files, output))?.unwrap_or_default();
-    Ok(Described {
+    Ok(TaskDescription {
         id,
         name,
         parents: names("parents")?,
         children: names("children")?,
-        written: names("outputFiles")?,
+        output_files: names("outputFiles")?,
         output: output.iter().sum(),
         run: run(node)?,
     })
@@ -228,14 +227,14 @@ fn run(node: &Node) -> Result<Run, ReadError> {
 }
 
 fn runs(node: &Node) -> Result<BTreeMap<String, Run>, ReadError> {
-    let all = each(node, |task| Ok((need(task, "id", text)?, run(task)?)))?;
+    let all = each(node, |task| Ok((required(task, "id", text)?, run(task)?)))?;
     Ok(all.into_iter().collect())
 }
 
 fn sizes(node: &Node) -> Result<BTreeMap<String, f64>, ReadError> {
     let all = each(node, |file| {
         let size = read(file, "sizeInBytes", number)?;
-        Ok((need(file, "id", text)?, size.unwrap_or(0.0)))
+        Ok((required(file, "id", text)?, size.unwrap_or(0.0)))
     })?;
     Ok(all.into_iter().collect())
 }

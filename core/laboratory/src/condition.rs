@@ -9,7 +9,7 @@ use switchyard_trace::predicate::{Names, Predicate};
 pub(super) enum Condition {
     AnyViolation,
     /// Any violation but of this property, which the protocol does not claim.
-    AnyBut(Guarantee),
+    AnyExcept(Guarantee),
     Violation(Guarantee),
     Sentence(Predicate),
 }
@@ -28,7 +28,8 @@ impl Condition {
         if text.is_empty() || is(any_violation()) || is(text!("a promise is broken", "有承诺被打破")) {
             return Ok(Self::AnyViolation);
         }
-        if let Some(promise) = Guarantee::all().find(|it| is(it.breach()) || is(it.name()) || text == it.key()) {
+        if let Some(promise) = Guarantee::all().find(|it| is(it.violation_text()) || is(it.name()) || text == it.key())
+        {
             return Ok(Self::Violation(promise));
         }
         let whole =
@@ -37,7 +38,7 @@ impl Condition {
         let read = Predicate::parse(&sentence).and_then(|read| read.check(names).map(|()| read));
         read.map(Self::Sentence).map_err(|mistake| {
             let known: Vec<_> =
-                Guarantee::all().map(Guarantee::breach).chain([any_violation()]).map(|it| it.en).collect();
+                Guarantee::all().map(Guarantee::violation_text).chain([any_violation()]).map(|it| it.en).collect();
             format!("{mistake}{}", hint(text, &known.iter().map(String::as_str).collect::<Vec<_>>()))
         })
     }
@@ -45,7 +46,7 @@ impl Condition {
     pub fn holds(&self, broken: Option<Guarantee>, sentence: impl FnOnce(&Predicate) -> bool) -> bool {
         match self {
             Self::AnyViolation => broken.is_some(),
-            Self::AnyBut(promise) => broken.is_some_and(|broken| broken != *promise),
+            Self::AnyExcept(promise) => broken.is_some_and(|broken| broken != *promise),
             Self::Violation(promise) => broken == Some(*promise),
             Self::Sentence(predicate) => sentence(predicate),
         }
@@ -54,7 +55,7 @@ impl Condition {
     /// The last line of a storyboard, for a run that ends with `broken`.
     pub fn met(&self, broken: Option<Guarantee>) -> Text {
         let Text { en, zh } = match (self, broken) {
-            (Self::Sentence(predicate), _) => Text::same(predicate.text()),
+            (Self::Sentence(predicate), _) => Text::untranslated(predicate.text()),
             (_, Some(promise)) => return promise.headline(None),
             (_, None) => any_violation(),
         };

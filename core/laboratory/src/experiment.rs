@@ -9,14 +9,14 @@ use super::store::Store;
 use super::threat::Threat;
 use serde::{Deserialize, Serialize};
 use switchyard_scenario::is_default;
-use switchyard_scenario::{Problem, ScenarioError, checked, to_yaml};
+use switchyard_scenario::{Problem, ScenarioError, read_checked, to_yaml};
 use switchyard_session::link::{LINK_LIMIT, pack, unpack};
 
 /// The keys that distinguish an experiment from a scenario of the scheduler. A file has one of them.
 pub(super) const SYSTEMS: [&str; 4] = ["store", "schedule", "model", "threat"];
 const LINK_PREFIX: &str = "x1.";
 /// The longest text that gets a link: browsers take addresses of about 2 MB.
-const LINKED_MAX: usize = 1_000_000;
+const LINK_TEXT_MAX: usize = 1_000_000;
 
 /// A scenario of the laboratory.
 #[derive(Clone, Debug, Default, PartialEq, Serialize, Deserialize)]
@@ -62,7 +62,7 @@ impl Experiment {
     /// # Errors
     /// The first thing that is wrong, with its place.
     pub fn parse_with(text: &str, sets: &[(&str, &str)]) -> Result<Self, ScenarioError> {
-        checked(text, sets, Self::check)
+        read_checked(text, sets, Self::check)
     }
 
     fn check(&self) -> Result<(), Problem> {
@@ -99,17 +99,17 @@ impl Experiment {
 
     /// The same schedule with other steps.
     pub(super) fn with_steps(&self, steps: Vec<Step>) -> Self {
-        Self { schedule: self.schedule.clone().map(|schedule| Schedule { steps, ..schedule }), ..self.another() }
+        Self { schedule: self.schedule.clone().map(|schedule| Schedule { steps, ..schedule }), ..self.empty_copy() }
     }
 
     /// The frame for another run of the same system. The summary is about this run, and stays behind.
-    pub(super) fn another(&self) -> Self {
+    pub(super) fn empty_copy(&self) -> Self {
         Self { version: self.version, title: self.title.clone(), ..Self::default() }
     }
 }
 
 pub(super) fn to_link(text: &str) -> Option<String> {
-    (text.len() <= LINKED_MAX).then(|| format!("{LINK_PREFIX}{}", pack(text.as_bytes())))
+    (text.len() <= LINK_TEXT_MAX).then(|| format!("{LINK_PREFIX}{}", pack(text.as_bytes())))
 }
 
 /// The text in a link of the laboratory, or in an address that ends in one; `None` for anything else.

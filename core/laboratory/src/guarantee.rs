@@ -33,14 +33,14 @@ impl Guarantee {
     }
 
     /// The condition that it is violated.
-    pub fn breach(self) -> Text {
+    pub fn violation_text(self) -> Text {
         let [_, _, en, zh] = self.words();
         Text { en: en.to_owned(), zh: zh.to_owned() }
     }
 
     /// The verdict on a run that violates it, at a node where that is known.
     pub fn headline(self, node: Option<&str>) -> Text {
-        let (Text { en: name, zh: zh_name }, Text { en, zh }) = (self.name(), self.breach());
+        let (Text { en: name, zh: zh_name }, Text { en, zh }) = (self.name(), self.violation_text());
         match (self, node) {
             (Self::Progress, _) => text!("Liveness violated: {en}.", "活性被违反：{zh}。"),
             (_, None) => text!("Safety violated: {name} ({en}).", "安全性被违反：{zh_name}（{zh}）。"),

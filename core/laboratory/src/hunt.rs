@@ -34,7 +34,7 @@ pub(super) struct Hunt<'a> {
     target: Target<'a>,
     condition: Condition,
     /// YAML whose keys are not to be varied; `None` where nothing is.
-    named: Option<&'a str>,
+    fixed_yaml: Option<&'a str>,
 }
 
 impl<'a> Hunt<'a> {
@@ -44,7 +44,7 @@ impl<'a> Hunt<'a> {
             Target::World(scenario) => Condition::parse(condition, &scenario.names())?,
         };
         let is_about_safety = !matches!(condition, Condition::Sentence(_) | Condition::Violation(Guarantee::Progress));
-        Ok(Self { target, condition, named: named.filter(|_| is_about_safety) })
+        Ok(Self { target, condition, fixed_yaml: named.filter(|_| is_about_safety) })
     }
 
     pub fn run(
@@ -62,42 +62,51 @@ impl<'a> Hunt<'a> {
             Target::World(it) => (it.control.as_ref().filter(|_| it.is_replicated()), UNVARIED_WORLDS),
         };
         let mut rng = Rng::stream(seed, "parameters");
-        match (self.target, given.filter(|_| seed >= as_given && self.named.is_some())) {
+        match (self.target, given.filter(|_| seed >= as_given && self.fixed_yaml.is_some())) {
             (Target::Schedule(_, schedule), None) => Ok(self.walk(schedule, schedule.clone(), seed)),
             (Target::World(it), None) => {
-                script::counterexample(it, None, script::storm(it, seed), &self.condition, seed)
+                script::counterexample(it, None, script::random_faults(it, seed), &self.condition, seed)
             }
-            (_, Some(given)) if given.mistake().is_some() && seed % 4 == 3 => self.alone(given, seed, &mut rng),
+            (_, Some(given)) if given.mistake().is_some() && seed % 4 == 3 => {
+                self.run_control_plane(given, seed, &mut rng)
+            }
             (Target::World(it), Some(given)) if given.mistake().is_none() || seed.is_multiple_of(16) => {
                 // The script names the nodes.
-                let control = setting::varied(given, |key| key != "nodes" && self.is_free(key), &mut rng);
+                let control = setting::vary(given, |key| key != "nodes" && self.can_vary(key), &mut rng);
                 let varied = Scenario { control: Some(control), ..it.clone() };
-                script::counterexample(&varied, Some(given), script::storm(&varied, seed), &self.of_safety(), seed)
+                script::counterexample(
+                    &varied,
+                    Some(given),
+                    script::random_faults(&varied, seed),
+                    &self.safety_condition(),
+                    seed,
+                )
             }
             (Target::World(_), Some(given)) => Ok(self.varied_walk(&Schedule::of(given.clone()), seed, &mut rng)),
             (Target::Schedule(_, schedule), Some(_)) => Ok(self.varied_walk(schedule, seed, &mut rng)),
         }
     }
 
-    fn is_free(&self, key: &str) -> bool {
+    fn can_vary(&self, key: &str) -> bool {
         let is_key = |named: &str, at: usize| named[at + key.len()..].trim_start_matches(['"', ' ']).starts_with(':');
         // A scenario has `nodes` for its workers, too.
         let others = usize::from(key == "nodes" && matches!(self.target, Target::World(_)));
-        self.named.is_some_and(|named| named.match_indices(key).filter(|(at, _)| is_key(named, *at)).count() <= others)
+        self.fixed_yaml
+            .is_some_and(|named| named.match_indices(key).filter(|(at, _)| is_key(named, *at)).count() <= others)
     }
 
     /// Progress does rest on the parameters.
-    fn of_safety(&self) -> Condition {
+    fn safety_condition(&self) -> Condition {
         match &self.condition {
-            Condition::AnyViolation => Condition::AnyBut(Guarantee::Progress),
+            Condition::AnyViolation => Condition::AnyExcept(Guarantee::Progress),
             other => other.clone(),
         }
     }
 
     fn varied_walk(&self, given: &Schedule, seed: u64, rng: &mut Rng) -> Option<Counterexample> {
-        let control = setting::varied(&given.control, |key| self.is_free(key), rng);
+        let control = setting::vary(&given.control, |key| self.can_vary(key), rng);
         let learns =
-            rng.below(8) == 0 && self.is_free("learners") && control.abilities().is_some_and(|it| it.membership);
+            rng.below(8) == 0 && self.can_vary("learners") && control.abilities().is_some_and(|it| it.membership);
         let varied = Schedule { control, learners: given.learners.max(learns.into()), ..given.clone() };
         let fits = varied.control.build().nodes() + usize::from(varied.learners) <= CONTROL_NODES as usize;
         self.walk(given, if fits { varied } else { given.clone() }, seed)
@@ -106,7 +115,7 @@ impl<'a> Hunt<'a> {
     fn walk(&self, given: &Schedule, varied: Schedule, seed: u64) -> Option<Counterexample> {
         let walked = varied.counterexample(given, &self.condition, seed)?;
         let frame = match self.target {
-            Target::Schedule(experiment, _) => experiment.another(),
+            Target::Schedule(experiment, _) => experiment.empty_copy(),
             Target::World(_) => Experiment { version: VERSION, ..Experiment::default() },
         };
         let (steps_before, steps) = (walked.steps_before, walked.schedule.steps.len());
@@ -124,16 +133,21 @@ impl<'a> Hunt<'a> {
     }
 
     /// The control plane alone, in time.
-    fn alone(&self, given: &ControlPolicy, seed: u64, rng: &mut Rng) -> Result<Option<Counterexample>, String> {
+    fn run_control_plane(
+        &self,
+        given: &ControlPolicy,
+        seed: u64,
+        rng: &mut Rng,
+    ) -> Result<Option<Counterexample>, String> {
         let stalls = given.mistake() == Some(STALLING.0) && matches!(self.condition, Condition::AnyViolation);
-        let control = setting::varied(given, |key| self.is_free(key) && (!stalls || key == "pre_vote"), rng);
+        let control = setting::vary(given, |key| self.can_vary(key) && (!stalls || key == "pre_vote"), rng);
         let Some(builtin) = builtins().find(|builtin| stalls && builtin.name == STALLING.1) else {
-            let (scenario, faults) = script::alone(control, seed)?;
-            return script::counterexample(&scenario, Some(given), faults, &self.of_safety(), seed);
+            let (scenario, faults) = script::control_plane_scenario(control, seed)?;
+            return script::counterexample(&scenario, Some(given), faults, &self.safety_condition(), seed);
         };
         let scenario = Scenario::parse(builtin.text).map_err(|error| error.to_string())?;
         let scenario = Scenario { control: Some(control), ..scenario };
         let condition = Condition::parse(&builtin.condition().unwrap_or_default().en, &scenario.names())?;
-        script::counterexample(&scenario, Some(given), script::storm(&scenario, seed), &condition, seed)
+        script::counterexample(&scenario, Some(given), script::random_faults(&scenario, seed), &condition, seed)
     }
 }

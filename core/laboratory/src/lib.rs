@@ -68,7 +68,7 @@ pub use switchyard_explore::{Limits, Progress};
 pub use self::LabInput as Subject;
 
 /// Why there are no futures to sample.
-fn never(condition: &str) -> String {
+fn never_happens_error(condition: &str) -> String {
     format!("{:?} does not happen in this run: hunt for one in which it does", switchyard_base::hint::short(condition))
 }
 

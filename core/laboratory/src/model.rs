@@ -94,7 +94,7 @@ impl Textbook {
         with_model!(self, |model, _steps| {
             let report = explore(model, limits, progress);
             let names = report.findings.iter().map(|finding| name(finding.property.name)).collect();
-            exploration(report, names, |path| with_steps(words(model, &path)))
+            exploration(report, names, |path| with_steps(step_labels(model, &path)))
         })
     }
 }
@@ -106,11 +106,11 @@ fn name(property: &str) -> Text {
         "all_abort" => text!("all managers abort", "所有参与者都中止"),
         "linearizable" => text!("the answers are linearizable", "答复满足线性一致性"),
         "value_chosen" => text!("a value is chosen and read", "有值被选定并读出"),
-        other => Text::same(other.replace('_', " ")),
+        other => Text::untranslated(other.replace('_', " ")),
     }
 }
 
-fn words<M: Describe>(model: &M, path: &[M::Step]) -> Vec<String> {
+fn step_labels<M: Describe>(model: &M, path: &[M::Step]) -> Vec<String> {
     let mut state = model.start();
     let word = |step| {
         let words = model.tell(&state, step).words;

@@ -18,7 +18,7 @@ use node::{Node, Register};
 use record::Event;
 use std::hash::{Hash, Hasher};
 use std::sync::Arc;
-use step::Pick;
+use step::MessageRef;
 use switchyard_base::ids::ReplicaId;
 use switchyard_consensus::{
     Alarm, AnyMessage, AnyParams, AnyTimer, ControlPolicy, Index, Membership, Named as _, Proposal, Protocol as _,
@@ -61,19 +61,19 @@ pub(super) struct Replicas {
     /// The last entry that any replica but a follower has committed.
     decided: Index,
     /// The place of the latest write that a client has heard of.
-    floor: Index,
+    read_floor: Index,
     /// How many steps of each kind were taken.
-    pub taken: [u8; Step::KINDS],
+    pub step_counts: [u8; Step::KINDS],
     pub broken: Option<(Guarantee, ReplicaId)>,
     /// What the last step did.
-    pub happened: EventCategories,
+    pub last_events: EventCategories,
     /// Kept only for a picture.
     events: Option<Vec<Event>>,
 }
 
 impl Hash for Replicas {
     fn hash<H: Hasher>(&self, state: &mut H) {
-        (&self.nodes, &self.network, &self.checker, self.decided, self.floor, self.broken).hash(state);
+        (&self.nodes, &self.network, &self.checker, self.decided, self.read_floor, self.broken).hash(state);
     }
 }
 
@@ -91,10 +91,10 @@ impl Replicas {
             sent: 0,
             checker: LogChecker::default(),
             decided: Index::ZERO,
-            floor: Index::ZERO,
-            taken: [0; Step::KINDS],
+            read_floor: Index::ZERO,
+            step_counts: [0; Step::KINDS],
             broken: None,
-            happened: EventCategories::default(),
+            last_events: EventCategories::default(),
             events: recorded.then(Vec::new),
         };
         all.iter().for_each(|id| replicas.start(id));
@@ -106,7 +106,7 @@ impl Replicas {
     }
 
     pub fn has_answered_a_write(&self) -> bool {
-        self.floor > Index::ZERO
+        self.read_floor > Index::ZERO
     }
 
     /// Adds every step that can be taken, but for those that stand for several: `exchange`, `drop` and `talk`.
@@ -122,35 +122,35 @@ impl Replicas {
             steps.extend(node.timers(Alarm::Heartbeat).next().map(|_| Step::Heartbeat(id)));
             steps.extend((0..).zip(node.timers(Alarm::Other)).map(|(place, _)| Step::Timer(id, place)));
         }
-        for (_, pick) in self.picks() {
+        for (_, pick) in self.deliverable() {
             steps.extend((!self.is_ordered()).then(|| Step::Duplicate(pick.clone())));
             steps.push(Step::Deliver(pick));
         }
     }
 
     /// The messages that can arrive next, each with its serial number.
-    pub fn picks(&self) -> impl Iterator<Item = (usize, Pick)> {
+    pub fn deliverable(&self) -> impl Iterator<Item = (usize, MessageRef)> {
         let links = self.network.chunk_by(|one, other| (one.from, one.to) == (other.from, other.to));
         links.flat_map(|link| {
             let open = if self.is_ordered() { &link[..1] } else { link };
             open.iter().enumerate().map(|(place, Envelope { from, to, message, serial })| {
-                let older = link[..place].iter().filter(|it| it.message.name() == message.name()).count() as u8;
-                (*serial, Pick { kind: message.name().name().into(), from: *from, to: *to, older })
+                let ordinal = link[..place].iter().filter(|it| it.message.name() == message.name()).count() as u8;
+                (*serial, MessageRef { kind: message.name().name().into(), from: *from, to: *to, ordinal })
             })
         })
     }
 
     /// False, with nothing changed, for a step that cannot be taken.
     pub fn take(&mut self, step: &Step) -> bool {
-        self.happened = EventCategories::default();
+        self.last_events = EventCategories::default();
         let taken = self.broken.is_none() && self.try_to_take(step).is_some();
-        self.taken[step.verb()] = self.taken[step.verb()].saturating_add(taken.into());
+        self.step_counts[step.verb_index()] = self.step_counts[step.verb_index()].saturating_add(taken.into());
         taken
     }
 
     fn try_to_take(&mut self, step: &Step) -> Option<()> {
         let node = |id: &ReplicaId| self.nodes.get(id.index());
-        let number = self.taken[step.verb()].checked_add(1);
+        let number = self.step_counts[step.verb_index()].checked_add(1);
         match step {
             Step::Campaign(id) => {
                 node(id).filter(|node| node.replica.status().role != Role::Leader)?;
@@ -169,7 +169,7 @@ impl Replicas {
             }
             Step::Read(id) => {
                 let request = node(id).and(number).map(|number| RequestId(number.into()))?;
-                Arc::make_mut(&mut self.nodes[id.index()]).reads.push((request, self.floor));
+                Arc::make_mut(&mut self.nodes[id.index()]).reads.push((request, self.read_floor));
                 self.note(Event::ReadCalled(*id, request));
                 self.call(*id, |replica, out| replica.on_request(Request::Read(request), out));
             }
@@ -180,7 +180,7 @@ impl Replicas {
                 }
                 self.checker.crashed(*id);
                 self.note(Event::Restarted(*id));
-                self.happened = EventCategory::Crash.into();
+                self.last_events = EventCategory::Crash.into();
                 self.start(*id);
             }
             Step::Deliver(pick) => self.deliver(self.index_of(pick)?),
@@ -213,10 +213,10 @@ impl Replicas {
         self.params.abilities().ordered_links
     }
 
-    fn index_of(&self, pick: &Pick) -> Option<usize> {
+    fn index_of(&self, pick: &MessageRef) -> Option<usize> {
         let link = self.network.iter().enumerate().filter(|(_, it)| (it.from, it.to) == (pick.from, pick.to));
         let open = link.take(if self.is_ordered() { 1 } else { NETWORK_MAX });
-        open.filter(|(_, it)| it.message.name().name() == pick.kind).nth(pick.older.into()).map(|(place, _)| place)
+        open.filter(|(_, it)| it.message.name().name() == pick.kind).nth(pick.ordinal.into()).map(|(place, _)| place)
     }
 
     fn send(&mut self, from: ReplicaId, to: ReplicaId, message: Arc<AnyMessage<u8, Register>>) {

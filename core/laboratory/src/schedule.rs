@@ -17,9 +17,9 @@ use switchyard_scenario::is_default;
 const STEPS_MAX: usize = 200;
 const PROPERTIES_MAX: usize = 16;
 /// The steps of one walk of a hunt.
-const WALK: usize = 40;
+const WALK_STEPS: usize = 40;
 /// The steps that a future has beyond the length of the run.
-const SLACK: usize = 5;
+const EXTRA_STEPS: usize = 5;
 
 /// Replicas without a clock, and what happens to them in which order.
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
@@ -68,7 +68,7 @@ impl Default for Budget {
 }
 
 impl Budget {
-    /// In the order of [`Step::verb`]; none for the kinds that move messages.
+    /// In the order of [`Step::verb_index`]; none for the kinds that move messages.
     fn by_verb(self) -> [Option<u8>; Step::KINDS] {
         let Self { campaigns, timeouts, heartbeats, timers, writes, reads, restarts, duplicates } = self;
         let mut all = [None; Step::KINDS];
@@ -151,7 +151,7 @@ impl Schedule {
         Replicas::new(&self.control, self.learners.into(), recorded)
     }
 
-    fn promises(&self) -> impl Iterator<Item = Guarantee> {
+    fn guarantees(&self) -> impl Iterator<Item = Guarantee> {
         let own = profile(self.control.key()).map_or(&[][..], |profile| profile.promises);
         let of_tasks = [Invariant::ExactlyOnce, Invariant::Fencing];
         let common = Invariant::COMMON.into_iter().filter(move |it| !of_tasks.contains(it));
@@ -162,7 +162,7 @@ impl Schedule {
     }
 
     pub(super) fn conditions(&self) -> Vec<Text> {
-        let breaches = self.promises().map(Guarantee::breach);
+        let breaches = self.guarantees().map(Guarantee::violation_text);
         [any_violation()].into_iter().chain(breaches).chain([text!("two leaders", "同时有两个领导者")]).collect()
     }
 
@@ -180,24 +180,24 @@ impl Schedule {
 
     /// The walk of a seed, if it meets `condition`: shortened, and with the parameters of `given` wherever those do.
     pub(super) fn counterexample(mut self, given: &Self, condition: &Condition, seed: u64) -> Option<ShrunkWalk> {
-        let promised = Condition::AnyBut(Guarantee::Linearizability);
+        let promised = Condition::AnyExcept(Guarantee::Linearizability);
         let is_lax = matches!(condition, Condition::AnyViolation) && setting::reads_locally(&self.control);
         let condition = if is_lax { &promised } else { condition };
-        let steps = walk(self.start(false), condition, WALK, &mut Rng::stream(seed, "walk"))?;
+        let steps = walk(self.start(false), condition, WALK_STEPS, &mut Rng::stream(seed, "walk"))?;
         let (steps_before, steps) = (steps.len(), shorten(&self.start(false), steps, condition));
         let end = |schedule: &Self| replay(&schedule.start(false), &steps, condition);
         if end(&Self { learners: given.learners, ..self.clone() }).is_some() {
             self.learners = given.learners;
         }
         let mut holds = |control: &ControlPolicy| end(&Self { control: control.clone(), ..self.clone() }).is_some();
-        self.control = setting::needed(&given.control, self.control.clone(), &mut holds);
+        self.control = setting::revert_unneeded(&given.control, self.control.clone(), &mut holds);
         self.steps = shorten(&self.start(false), steps, condition);
         let broken = replay(&self.start(false), &self.steps, condition)?.0.broken.map(|(promise, _)| promise);
         let learners = (self.learners != given.learners).then(|| format!("learners: {}", self.learners));
-        let changes = setting::changes(&given.control, &self.control, learners);
+        let changes = setting::describe_changes(&given.control, &self.control, learners);
         let verdict = [condition.met(broken)].into_iter().chain(setting::causes(&self.control, broken)).chain(changes);
         let mut storyboard = storyboard(self.start(false), &self.control, &self.steps);
-        storyboard.push(setting::joined(verdict));
+        storyboard.push(setting::join_sentences(verdict));
         Some(ShrunkWalk { schedule: self, steps_before, storyboard })
     }
 
@@ -205,10 +205,10 @@ impl Schedule {
     pub(super) fn futures(&self, condition: &str, samples: u32) -> Result<Vec<Chance>, String> {
         let mut past = self.start(false);
         let parsed = Condition::parse(condition, &past.names())?;
-        let (_, length) = replay(&past, &self.steps, &parsed).ok_or_else(|| super::never(condition))?;
+        let (_, length) = replay(&past, &self.steps, &parsed).ok_or_else(|| super::never_happens_error(condition))?;
         let chance = |taken: usize| {
             let last = taken.checked_sub(1).map(|last| &self.steps[last]).filter(|step| past.take(step));
-            let left = (length - taken + SLACK).min(WALK);
+            let left = (length - taken + EXTRA_STEPS).min(WALK_STEPS);
             let goes_wrong = |sample: &u32| {
                 walk(past.clone(), &parsed, left, &mut Rng::stream((*sample).into(), "future")).is_some()
             };
@@ -218,12 +218,12 @@ impl Schedule {
         Ok((0..=length).map(chance).collect())
     }
 
-    pub(super) fn space(&self) -> Result<Space, String> {
+    pub(super) fn state_space(&self) -> Result<StateSpace, String> {
         let start = self.start(false);
-        let mut properties: Vec<_> = self.promises().map(|it| (it.name(), Expect::Always, Test::Kept(it))).collect();
+        let mut properties: Vec<_> = self.guarantees().map(|it| (it.name(), Expect::Always, Test::Kept(it))).collect();
         let mut own = vec![(text!("a leader is elected", "选出了领导者"), Expect::Sometimes, "1 leader")];
         for (_, expect, sentences) in self.sentences() {
-            own.extend(sentences.iter().map(|sentence| (Text::same(sentence), expect, sentence.as_str())));
+            own.extend(sentences.iter().map(|sentence| (Text::untranslated(sentence), expect, sentence.as_str())));
         }
         for (name, expect, sentence) in own {
             properties.push((name, expect, Test::Meets(Condition::parse(sentence, &start.names())?)));
@@ -231,7 +231,7 @@ impl Schedule {
         if self.at_most.writes > 0 {
             properties.push((text!("a write is answered", "写入得到答复"), Expect::Sometimes, Test::Written));
         }
-        Ok(Space { start, budget: self.at_most.by_verb(), properties })
+        Ok(StateSpace { start, budget: self.at_most.by_verb(), properties })
     }
 }
 
@@ -242,19 +242,19 @@ enum Test {
 }
 
 /// All orders of a schedule's replicas within its budget.
-pub(super) struct Space {
+pub(super) struct StateSpace {
     start: Replicas,
     budget: [Option<u8>; Step::KINDS],
     properties: Vec<(Text, Expect, Test)>,
 }
 
-impl Space {
+impl StateSpace {
     pub fn names(&self) -> Vec<Text> {
         self.properties.iter().map(|(name, ..)| name.clone()).collect()
     }
 }
 
-impl Model for Space {
+impl Model for StateSpace {
     type State = Replicas;
     type Step = Step;
 
@@ -264,7 +264,9 @@ impl Model for Space {
 
     fn steps(&self, state: &Replicas, steps: &mut Vec<Step>) {
         state.steps(steps);
-        steps.retain(|step| self.budget[step.verb()].is_none_or(|most| state.taken[step.verb()] < most));
+        steps.retain(|step| {
+            self.budget[step.verb_index()].is_none_or(|most| state.step_counts[step.verb_index()] < most)
+        });
     }
 
     fn next(&self, state: &Replicas, step: &Step) -> Option<Replicas> {
@@ -274,7 +276,8 @@ impl Model for Space {
 
     /// What is left of the budget decides what can follow, and what just happened whether a sentence holds.
     fn fingerprint(&self, state: &Replicas) -> u64 {
-        let used: [u8; Step::KINDS] = std::array::from_fn(|verb| self.budget[verb].map_or(0, |_| state.taken[verb]));
+        let used: [u8; Step::KINDS] =
+            std::array::from_fn(|verb| self.budget[verb].map_or(0, |_| state.step_counts[verb]));
         let met = self.properties.iter().fold(0_u64, |bits, (.., test)| match test {
             Test::Meets(condition) => bits << 1 | u64::from(state.meets(condition)),
             Test::Kept(_) | Test::Written => bits,

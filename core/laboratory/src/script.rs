@@ -5,11 +5,11 @@ mod storyboard;
 use super::condition::{Condition, any_violation};
 use super::guarantee::Guarantee;
 use super::report::Counterexample;
-use super::setting::{self, joined};
+use super::setting::{self, join_sentences};
 use super::shrink::shrink;
 use super::storm::{AGAINST_CLIENTS, AGAINST_MEMBERS, AGAINST_SAFETY, AGAINST_WORKERS, Storm};
 use std::collections::{BTreeMap, BTreeSet};
-use storyboard::{describe, storyboard, timed};
+use storyboard::{describe, storyboard, with_time};
 use switchyard_base::clock::{Duration, Time};
 use switchyard_base::order::sort_by_key;
 use switchyard_base::rng::Rng;
@@ -32,15 +32,15 @@ const PROGRESS_EVERY: u64 = 4_096;
 /// Where storms end in a run that has no `until`.
 const STORMS_END: Time = Time(10_000_000);
 /// Moments of a curve, besides those of the script.
-const MOMENTS: u64 = 20;
+const MOMENT_COUNT: u64 = 20;
 
 pub(super) fn conditions(scenario: &Scenario) -> Vec<Text> {
     let of_tasks = [text!("p99 above 2 s", "p99 超过 2 秒"), text!("on deadline miss", "有任务错过截止时间")];
-    let of_tasks = of_tasks.into_iter().chain([Guarantee::Progress.breach()]);
+    let of_tasks = of_tasks.into_iter().chain([Guarantee::Progress.violation_text()]);
     let breaches = [Guarantee::Log(Invariant::ElectionSafety), Guarantee::Linearizability];
     let of_replicas = [any_violation(), text!("two leaders", "同时有两个领导者")];
     let of_replicas =
-        of_replicas.into_iter().chain(breaches.map(Guarantee::breach)).filter(|_| scenario.is_replicated());
+        of_replicas.into_iter().chain(breaches.map(Guarantee::violation_text)).filter(|_| scenario.is_replicated());
     of_replicas.chain(of_tasks.filter(|_| !scenario.nodes.is_empty())).collect()
 }
 
@@ -54,7 +54,7 @@ pub(super) fn counterexample(
 ) -> Result<Option<Counterexample>, String> {
     let under = |faults: &[Step]| Scenario { seed, script: [&scenario.script, faults].concat(), ..scenario.clone() };
     let run = under(&faults);
-    if is_cleared(&run, condition) {
+    if is_ruled_out(&run, condition) {
         return Ok(None);
     }
     let Some(mut last) = first_hit(&run, condition)? else { return Ok(None) };
@@ -69,28 +69,31 @@ pub(super) fn counterexample(
             let run = Scenario { control: Some(control.clone()), ..found.clone() };
             (!drifts_too_far(&run) || drifts_too_far(&found)) && holds(&run)
         };
-        found.control = Some(setting::needed(given, varied, &mut holds));
+        found.control = Some(setting::revert_unneeded(given, varied, &mut holds));
     }
-    let causes = found.control.iter().flat_map(|control| setting::causes(control, last.broken));
-    let changes = given.zip(found.control.as_ref()).and_then(|(given, found)| setting::changes(given, found, None));
-    let drift = (last.broken.is_some() && drifts_too_far(&found)).then(|| {
+    let causes = found.control.iter().flat_map(|control| setting::causes(control, last.violation));
+    let changes =
+        given.zip(found.control.as_ref()).and_then(|(given, found)| setting::describe_changes(given, found, None));
+    let drift = (last.violation.is_some() && drifts_too_far(&found)).then(|| {
         text!(
             "The run leaves the protocol's assumptions: a clock drifts further than the lease allows for.",
             "这次运行超出了协议的假设：时钟的漂移大于租约所容许的范围。"
         )
     });
-    let verdict = [timed(last.at, &condition.met(last.broken))].into_iter().chain(causes).chain(changes).chain(drift);
+    let verdict =
+        [with_time(last.at, &condition.met(last.violation))].into_iter().chain(causes).chain(changes).chain(drift);
     let storyboard =
-        storyboard(&found, faults.iter().map(|it| (it.at, describe(it))).chain([(last.at, joined(verdict))]))?;
+        storyboard(&found, faults.iter().map(|it| (it.at, describe(it))).chain([(last.at, join_sentences(verdict))]))?;
     let (text, link) = (found.to_yaml(), link::encode(&found, &[], last.at, None));
     Ok(Some(Counterexample { seed, steps_before, steps: faults.len(), text, link, on_playground: true, storyboard }))
 }
 
 /// The control plane alone, with the faults of a seed. They come as often as messages from the start.
-pub(super) fn alone(control: ControlPolicy, seed: u64) -> Result<(Scenario, Vec<Step>), String> {
-    const BARE: &str = "{version: 1, until: 1s, control: raft, nodes: [], network: {latency: {fixed: 5ms}}}";
+pub(super) fn control_plane_scenario(control: ControlPolicy, seed: u64) -> Result<(Scenario, Vec<Step>), String> {
+    const BARE_SCENARIO: &str = "{version: 1, until: 1s, control: raft, nodes: [], network: {latency: {fixed: 5ms}}}";
     let abilities = control.abilities().unwrap_or_default();
-    let scenario = Scenario { control: Some(control), ..Scenario::parse(BARE).map_err(|error| error.to_string())? };
+    let scenario =
+        Scenario { control: Some(control), ..Scenario::parse(BARE_SCENARIO).map_err(|error| error.to_string())? };
     let mut rng = Rng::stream(seed, "storm");
     let kinds = if abilities.membership && rng.below(4) == 0 { &AGAINST_MEMBERS[..] } else { &AGAINST_SAFETY };
     let storm = Storm::new(rng, scenario.names().control, Time::ZERO, Duration::from_millis(5));
@@ -115,7 +118,7 @@ fn keep_clocks_within_allowance(scenario: &Scenario, steps: &mut [Step]) {
 }
 
 /// The faults of a seed. They lie in the first half of the run, so that what still goes wrong later is the system's doing.
-pub(super) fn storm(scenario: &Scenario, seed: u64) -> Vec<Step> {
+pub(super) fn random_faults(scenario: &Scenario, seed: u64) -> Vec<Step> {
     let mut rng = Rng::stream(seed, "hunt");
     let mut names = scenario.names();
     // A fault of a worker that has yet to join, or has left, is an error.
@@ -151,27 +154,27 @@ pub(super) fn storm(scenario: &Scenario, seed: u64) -> Vec<Step> {
 #[derive(Clone, Copy)]
 struct Hit {
     at: Time,
-    broken: Option<Guarantee>,
+    violation: Option<Guarantee>,
 }
 
 /// What the events of one step were.
 #[derive(Default)]
 struct StepEvents {
     happened: EventCategories,
-    read: bool,
+    has_read: bool,
 }
 
 impl Sink for StepEvents {
     fn emit(&mut self, event: Event, _: &[Candidate]) {
         self.happened = self.happened.and(EventCategories::of(&event));
-        self.read |= matches!(event.kind, EventKind::ReadAnswered { .. });
+        self.has_read |= matches!(event.kind, EventKind::ReadAnswered { .. });
     }
 }
 
 /// True when a run without a trace, and without a look at every step, shows that the condition never holds. A violation of the
 /// log stays once it is there, and progress is checked at the same steps as in [`run_to_hit`]. The steps differ only once
 /// a link is dead for good, and progress is not promised then.
-fn is_cleared(scenario: &Scenario, condition: &Condition) -> bool {
+fn is_ruled_out(scenario: &Scenario, condition: &Condition) -> bool {
     let names_event = |step: &Step| matches!(step.input, Input::Drop(_) | Input::Hold(_) | Input::Deliver(_));
     let needs_trace = matches!(condition, Condition::Sentence(_) | Condition::Violation(Guarantee::Linearizability));
     if needs_trace || scenario.script.iter().any(names_event) || !scenario.alarms.is_empty() || scenario.has_script() {
@@ -209,14 +212,14 @@ fn run_to_hit(world: &mut World, condition: &Condition, until: Time) -> Option<H
     for step in 1..=STEPS_MAX {
         let mut seen = StepEvents::default();
         let ended = world.run_some(until, 1, &mut seen);
-        let is_stale = wants_reads && seen.read && world.figure("control.stale_reads") > Some(0.0);
-        let broken = world.broken().map(|it| Guarantee::Log(it.invariant));
+        let is_stale = wants_reads && seen.has_read && world.metric("control.stale_reads") > Some(0.0);
+        let violation = world.broken().map(|it| Guarantee::Log(it.invariant));
         let is_stalled = (ended || step % PROGRESS_EVERY == 0) && is_stalled(world, condition);
-        let broken =
-            is_stale.then_some(Guarantee::Linearizability).or(broken).or(is_stalled.then_some(Guarantee::Progress));
+        let violation =
+            is_stale.then_some(Guarantee::Linearizability).or(violation).or(is_stalled.then_some(Guarantee::Progress));
         let is_due = !is_costly || ended || step % METRIC_INTERVAL == 0;
-        if condition.holds(broken, |sentence: &Predicate| is_due && sentence.holds(world, seen.happened)) {
-            return Some(Hit { at: world.now(), broken });
+        if condition.holds(violation, |sentence: &Predicate| is_due && sentence.holds(world, seen.happened)) {
+            return Some(Hit { at: world.now(), violation });
         }
         if ended {
             break;
@@ -235,10 +238,11 @@ pub(super) fn futures(scenario: &Scenario, condition: &str, samples: u32) -> Res
         let script = script.iter().filter(|step| step.at <= at).cloned().collect();
         Scenario { script, faults: None, ..scenario.clone() }
     };
-    let hit = first_hit(&up_to(Time::NEVER), &parsed)?.ok_or_else(|| super::never(condition))?;
+    let hit = first_hit(&up_to(Time::NEVER), &parsed)?.ok_or_else(|| super::never_happens_error(condition))?;
     let horizon = hit.at + Duration(hit.at.0 / 4);
-    let scripted = script.iter().map(|step| step.at).filter(|at| *at < hit.at).rev().take(MOMENTS as usize);
-    let even = (0..=MOMENTS).map(|part| Time((u128::from(hit.at.0) * u128::from(part) / u128::from(MOMENTS)) as u64));
+    let scripted = script.iter().map(|step| step.at).filter(|at| *at < hit.at).rev().take(MOMENT_COUNT as usize);
+    let even = (0..=MOMENT_COUNT)
+        .map(|part| Time((u128::from(hit.at.0) * u128::from(part) / u128::from(MOMENT_COUNT)) as u64));
     let moments: BTreeSet<_> = even.chain(scripted).collect();
     let mut before = None;
     let chance = |at: Time| {
@@ -270,7 +274,7 @@ mod tests {
         let scenario = builtin::scenario("growing").unwrap();
         assert_eq!(scenario.names().control, ["n1", "n2", "n3", "n4", "n5"]);
         for seed in 0..200 {
-            let script = [scenario.script.clone(), storm(&scenario, seed)].concat();
+            let script = [scenario.script.clone(), random_faults(&scenario, seed)].concat();
             assert_eq!(Scenario { script, ..scenario.clone() }.check(), Ok(()), "seed {seed}");
         }
     }
@@ -281,7 +285,7 @@ mod tests {
         for key in ["leader-crash", "partition", "rolling-update", "crash-and-recovery"] {
             let scenario = builtin::scenario(key).unwrap();
             for seed in 0..24 {
-                let script = [scenario.script.clone(), storm(&scenario, seed)].concat();
+                let script = [scenario.script.clone(), random_faults(&scenario, seed)].concat();
                 let mut whole = World::new(&Scenario { seed, script, ..scenario.clone() }).unwrap();
                 let mut short = whole.clone();
                 short.skip_futile_retransmissions();

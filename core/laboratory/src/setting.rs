@@ -28,7 +28,7 @@ const VARIED: [(&str, Value, u64); 13] = [
 ];
 
 /// `given` with other values for some of the parameters that are free.
-pub(super) fn varied(given: &ControlPolicy, is_free: impl Fn(&str) -> bool, rng: &mut Rng) -> ControlPolicy {
+pub(super) fn vary(given: &ControlPolicy, is_free: impl Fn(&str) -> bool, rng: &mut Rng) -> ControlPolicy {
     let mut control = given.clone();
     for (key, value, eighths) in VARIED {
         if rng.below(8) < eighths && given.entry().params.iter().any(|param| param.key == key) && is_free(key) {
@@ -39,7 +39,7 @@ pub(super) fn varied(given: &ControlPolicy, is_free: impl Fn(&str) -> bool, rng:
 }
 
 /// `found` with every parameter as in `given` whose other value `holds` does without.
-pub(super) fn needed(
+pub(super) fn revert_unneeded(
     given: &ControlPolicy,
     mut found: ControlPolicy,
     holds: &mut dyn FnMut(&ControlPolicy) -> bool,
@@ -80,7 +80,7 @@ pub(super) fn causes(control: &ControlPolicy, broken: Option<Guarantee>) -> Vec<
 }
 
 /// A sentence with the parameters in which `found` differs from `given`, and with `more`.
-pub(super) fn changes(given: &ControlPolicy, found: &ControlPolicy, more: Option<String>) -> Option<Text> {
+pub(super) fn describe_changes(given: &ControlPolicy, found: &ControlPolicy, more: Option<String>) -> Option<Text> {
     let values = given.entry().params.iter().zip(given.values().0.iter().zip(&found.values().0));
     let changed = values.filter(|(_, (given, found))| given != found).map(|(param, (_, value))| {
         format!("{}: {}", param.key, serde_json::to_string(value).unwrap_or_default().trim_matches('"'))
@@ -90,7 +90,7 @@ pub(super) fn changes(given: &ControlPolicy, found: &ControlPolicy, more: Option
 }
 
 /// Sentences in a row.
-pub(super) fn joined(sentences: impl IntoIterator<Item = Text>) -> Text {
+pub(super) fn join_sentences(sentences: impl IntoIterator<Item = Text>) -> Text {
     let (en, zh): (Vec<_>, Vec<_>) = sentences.into_iter().map(|Text { en, zh }| (en, zh)).unzip();
     Text { en: en.join(" "), zh: zh.concat() }
 }

@@ -27,8 +27,8 @@ pub(super) fn shrink<T: Clone>(mut items: Vec<T>, holds: &mut dyn FnMut(&[T]) ->
 /// A fault and its end are needed together or not at all, however far apart they are.
 fn without_a_pair<T: Clone>(items: &[T], holds: &mut dyn FnMut(&[T]) -> bool) -> Option<Vec<T>> {
     /// Pairs grow with the square.
-    const LONGEST: usize = 30;
-    let count = if items.len() > LONGEST { 0 } else { items.len() };
+    const ITEMS_MAX: usize = 30;
+    let count = if items.len() > ITEMS_MAX { 0 } else { items.len() };
     let pairs = (0..count).flat_map(|first| (first + 2..count).map(move |second| (first, second)));
     let mut shorter = pairs.map(|(one, other)| [&items[..one], &items[one + 1..other], &items[other + 1..]].concat());
     shorter.find(|shorter| holds(shorter))

@@ -19,7 +19,7 @@ mod host;
 mod serve;
 mod call;
 mod recipe;
-mod line;
+mod wait_queue;
 mod journal;
 mod report;
 mod condition;
@@ -100,7 +100,7 @@ impl Store {
     /// Runs to the end. A store that fails [`Self::check`] gives an empty recording with the error as its only fact.
     pub fn run(&self, seed: u64) -> Recording {
         if let Err(error) = self.check() {
-            return Recording { facts: vec![Text::same(error)], ..Recording::default() };
+            return Recording { facts: vec![Text::untranslated(error)], ..Recording::default() };
         }
         let mut sim = sim::Sim::recorded(self, seed);
         sim.run_to(Time::NEVER);
@@ -116,14 +116,14 @@ impl Store {
         self.control.as_ref().map_or(Plan::None, |control| *control.build())
     }
 
-    fn nodes(&self) -> usize {
-        self.quorum.as_ref().map_or_else(|| self.plan().nodes().max(1), Quorum::ring)
+    fn node_count(&self) -> usize {
+        self.quorum.as_ref().map_or_else(|| self.plan().nodes().max(1), Quorum::ring_size)
     }
 
     /// The names of the clients, then of the nodes, then of the resource that a lock protects.
     fn lanes(&self) -> Vec<String> {
         let clients = ('A'..='Z').take(self.clients.count as usize).map(String::from);
-        let nodes = (1..=self.nodes()).map(|number| format!("n{number}"));
+        let nodes = (1..=self.node_count()).map(|number| format!("n{number}"));
         clients.chain(nodes).chain(self.runs(Kind::Lock).then(|| "resource".to_owned())).collect()
     }
 

@@ -12,21 +12,21 @@ pub type Kind = fn(&mut Storm);
 /// Turns that try the safety of a replicated log.
 pub const AGAINST_SAFETY: [Kind; 11] = [
     |storm| _ = storm.split(),
-    |storm| storm.on_node(Input::Timeout),
+    |storm| storm.on_random_node(Input::Timeout),
     Storm::lead_a_majority,
     Storm::lead_shifting_majorities,
     Storm::write,
-    Storm::write_unheard,
+    Storm::write_while_isolated,
     Storm::reboot,
     Storm::delay,
     |storm| storm.add(Input::Heal(All::All)),
     |storm| {
         let rate = storm.one_of(&[0.8, 1.25]);
-        storm.on_node(|node| Input::Drift { node, rate });
+        storm.on_random_node(|node| Input::Drift { node, rate });
     },
     |storm| {
         let count = storm.one_of(&[1, 2, 3]).min(storm.nodes.len());
-        let voters = storm.shuffled()[..count].to_vec();
+        let voters = storm.shuffled_nodes()[..count].to_vec();
         storm.add(Input::SetReplicas { voters, way: ChangeWay::Joint });
     },
 ];
@@ -36,25 +36,27 @@ pub const AGAINST_CLIENTS: [Kind; 7] = [
     Storm::cut_link,
     |storm| {
         let deaf = |to| Impair { from: "all".to_owned(), to, loss: 1.0, duplicate: 0.0, delay: Duration::ZERO };
-        storm.on_node(|node| Input::Impair(deaf(node)));
+        storm.on_random_node(|node| Input::Impair(deaf(node)));
     },
     Storm::read_after_timeout,
-    |storm| storm.on_node(Input::Read),
-    |storm| storm.on_node(Input::Isolate),
-    |storm| storm.spell(Input::Pause, Input::Resume),
-    |storm| storm.spell(Input::Crash, Input::Restart),
+    |storm| storm.on_random_node(Input::Read),
+    |storm| storm.on_random_node(Input::Isolate),
+    |storm| storm.temporary_fault(Input::Pause, Input::Resume),
+    |storm| storm.temporary_fault(Input::Crash, Input::Restart),
 ];
 
 /// Turns that change the members one at a time.
 pub(super) const AGAINST_MEMBERS: [Kind; 3] =
-    [Storm::remove_under_two_leaders, |storm| storm.on_node(Input::RemoveMember), Storm::lead_a_majority];
+    [Storm::remove_under_two_leaders, |storm| storm.on_random_node(Input::RemoveMember), Storm::lead_a_majority];
 
 /// Turns for workers.
 pub const AGAINST_WORKERS: [Kind; 4] = [
-    |storm| storm.spell(Input::Crash, Input::Restart),
-    |storm| storm.spell(Input::Pause, Input::Resume),
-    |storm| storm.spell(Input::Isolate, |_| Input::Heal(All::All)),
-    |storm| storm.spell(|node| Input::Slow(Slow::worker(node, 0.25)), |node| Input::Slow(Slow::worker(node, 1.0))),
+    |storm| storm.temporary_fault(Input::Crash, Input::Restart),
+    |storm| storm.temporary_fault(Input::Pause, Input::Resume),
+    |storm| storm.temporary_fault(Input::Isolate, |_| Input::Heal(All::All)),
+    |storm| {
+        storm.temporary_fault(|node| Input::Slow(Slow::worker(node, 0.25)), |node| Input::Slow(Slow::worker(node, 1.0)))
+    },
 ];
 
 /// A script that is being drawn.
@@ -63,7 +65,7 @@ pub struct Storm {
     /// Invariant: not empty.
     nodes: Vec<String>,
     now: Time,
-    hop: Duration,
+    hop_delay: Duration,
     script: Vec<Step>,
     writes: u8,
 }
@@ -71,7 +73,7 @@ pub struct Storm {
 impl Storm {
     /// A storm over these nodes that begins at `now`. `hop` is how long a message takes.
     pub fn new(rng: Rng, nodes: Vec<String>, now: Time, hop: Duration) -> Self {
-        Self { rng, nodes, now, hop: hop.max(Duration::from_millis(1)), script: Vec::new(), writes: 0 }
+        Self { rng, nodes, now, hop_delay: hop.max(Duration::from_millis(1)), script: Vec::new(), writes: 0 }
     }
 
     /// The steps of up to `turns` turns, with six of `kinds` and `staple`; and when the last one ends.
@@ -89,7 +91,7 @@ impl Storm {
         choices[self.rng.below(choices.len() as u64) as usize].clone()
     }
 
-    fn shuffled(&mut self) -> Vec<String> {
+    fn shuffled_nodes(&mut self) -> Vec<String> {
         let mut nodes = self.nodes.clone();
         nodes.sort_by_cached_key(|_| self.rng.bits());
         nodes
@@ -97,21 +99,21 @@ impl Storm {
 
     /// Lets up to so many message delays pass, in whole milliseconds.
     fn wait(&mut self, hops: u64) {
-        self.now = self.now + Duration::from_millis(1 + self.rng.below(hops * self.hop.0 / 1_000));
+        self.now = self.now + Duration::from_millis(1 + self.rng.below(hops * self.hop_delay.0 / 1_000));
     }
 
     fn add(&mut self, input: Input) {
         self.script.push(Step { at: self.now, input });
     }
 
-    fn on_node(&mut self, input: impl FnOnce(String) -> Input) {
-        let node = self.shuffled().remove(0);
+    fn on_random_node(&mut self, input: impl FnOnce(String) -> Input) {
+        let node = self.shuffled_nodes().remove(0);
         self.add(input(node));
     }
 
     /// Parts a bare majority from the rest, and returns one of its nodes.
     fn split(&mut self) -> String {
-        let mut majority = self.shuffled();
+        let mut majority = self.shuffled_nodes();
         let (rest, one) = (majority.split_off(self.nodes.len() / 2 + 1), majority[0].clone());
         self.add(Input::Heal(All::All));
         self.add(Input::Partition(vec![majority, rest]));
@@ -130,10 +132,10 @@ impl Storm {
         self.add(Input::Timeout(node.clone()));
         self.now = self.now + Duration::from_millis(1);
         for company in [self.one_of(&[0, self.nodes.len() / 2]), 0] {
-            self.now = self.now + self.hop;
+            self.now = self.now + self.hop_delay;
             self.add(Input::Heal(All::All));
-            self.now = self.now + self.hop;
-            let mut rest: Vec<_> = self.shuffled().into_iter().filter(|other| *other != node).collect();
+            self.now = self.now + self.hop_delay;
+            let mut rest: Vec<_> = self.shuffled_nodes().into_iter().filter(|other| *other != node).collect();
             let reached = rest.drain(..company).chain([node.clone()]).collect();
             self.add(Input::Partition(vec![reached, rest]));
         }
@@ -142,17 +144,17 @@ impl Storm {
     /// A leader is cut off as it removes a voter, and its successor removes another as soon as it is elected. Then the first
     /// meets the voter that the second has given up.
     fn remove_under_two_leaders(&mut self) {
-        let nodes = self.shuffled();
+        let nodes = self.shuffled_nodes();
         let [first, second, removed, rest @ ..] = &nodes[..] else { return };
         self.add(Input::Heal(All::All));
         self.add(Input::Timeout(first.clone()));
-        self.now = self.now + Duration(5 * self.hop.0);
+        self.now = self.now + Duration(5 * self.hop_delay.0);
         self.add(Input::Partition(vec![vec![first.clone()], nodes[1..].to_vec()]));
-        self.on_node(Input::RemoveMember);
+        self.on_random_node(Input::RemoveMember);
         self.add(Input::Timeout(second.clone()));
-        self.now = self.now + self.hop + Duration::from_millis(1);
+        self.now = self.now + self.hop_delay + Duration::from_millis(1);
         self.add(Input::Cut(DirectedLink { from: second.clone(), to: removed.clone() }));
-        self.now = self.now + self.hop;
+        self.now = self.now + self.hop_delay;
         self.add(Input::RemoveMember(removed.clone()));
         self.wait(8);
         self.add(Input::Heal(All::All));
@@ -169,21 +171,21 @@ impl Storm {
         self.writes = self.writes.wrapping_add(1);
     }
 
-    fn write_unheard(&mut self) {
+    fn write_while_isolated(&mut self) {
         self.add(Input::Partition(vec![vec!["leader".to_owned()], vec!["others".to_owned()]]));
         self.write();
     }
 
     /// A node crashes and restarts at once.
     pub fn reboot(&mut self) {
-        let node = self.shuffled().remove(0);
+        let node = self.shuffled_nodes().remove(0);
         self.add(Input::Crash(node.clone()));
         self.add(Input::Restart(node));
     }
 
     /// What a node sends or gets is late for a while, and overtaken.
     fn delay(&mut self) {
-        let nodes = self.shuffled();
+        let nodes = self.shuffled_nodes();
         let (one, other) = (nodes[0].as_str(), nodes.get(1).map_or("all", String::as_str));
         let [from, to] = self.one_of(&[[one, "all"], ["all", one], [one, other]]).map(str::to_owned);
         let delay = Duration::from_millis(self.one_of(&[20, 80, 300]));
@@ -192,7 +194,7 @@ impl Storm {
 
     /// Two nodes do not hear each other, and both hear the rest.
     fn cut_link(&mut self) {
-        if let [one, other, ..] = &self.shuffled()[..] {
+        if let [one, other, ..] = &self.shuffled_nodes()[..] {
             self.add(Input::Cut(DirectedLink { from: one.clone(), to: other.clone() }));
             self.add(Input::Cut(DirectedLink { from: other.clone(), to: one.clone() }));
         }
@@ -200,17 +202,17 @@ impl Storm {
 
     /// A node is read from in each of the next round trips: a change of leader leaves a short gap.
     fn read_after_timeout(&mut self) {
-        let node = self.shuffled().remove(0);
+        let node = self.shuffled_nodes().remove(0);
         self.add(Input::Timeout(node.clone()));
         for _ in 0..4 {
-            self.now = self.now + self.hop + Duration::from_millis(1);
+            self.now = self.now + self.hop_delay + Duration::from_millis(1);
             self.add(Input::Read(node.clone()));
         }
     }
 
     /// A fault of one node that ends after up to 200 message delays, during later turns.
-    fn spell(&mut self, begin: fn(String) -> Input, end: fn(String) -> Input) {
-        let (node, now) = (self.shuffled().remove(0), self.now);
+    fn temporary_fault(&mut self, begin: fn(String) -> Input, end: fn(String) -> Input) {
+        let (node, now) = (self.shuffled_nodes().remove(0), self.now);
         self.add(begin(node.clone()));
         self.wait(200);
         self.add(end(node));

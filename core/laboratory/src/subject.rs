@@ -95,7 +95,9 @@ impl LabInput {
     pub fn about(&self) -> About {
         let head = |title: &str, summary: &str| match self.builtin {
             Some(builtin) => About { title: builtin.title(), summary: builtin.summary(), ..About::default() },
-            None => About { title: Text::same(title), summary: Text::same(summary), ..About::default() },
+            None => {
+                About { title: Text::untranslated(title), summary: Text::untranslated(summary), ..About::default() }
+            }
         };
         let (text, link) = (self.text.clone(), || to_link(&self.text));
         match &self.kind {
@@ -160,7 +162,7 @@ impl LabInput {
             (_, Some((it, System::Store(store)))) => {
                 return Ok(store.hunt(condition, seeds, progress)?.map(|found| {
                     let store::Counterexample { found_at, seed, store, steps_before, steps, storyboard } = found;
-                    let text = Experiment { seed, store: Some(store), ..it.another() }.to_yaml();
+                    let text = Experiment { seed, store: Some(store), ..it.empty_copy() }.to_yaml();
                     let link = to_link(&text).unwrap_or_default();
                     Counterexample { seed: found_at, steps_before, steps, text, link, on_playground: false, storyboard }
                 }));
@@ -203,10 +205,11 @@ impl LabInput {
     pub fn explore(&self, limits: &Limits, progress: &mut dyn FnMut(Progress) -> bool) -> Result<Exploration, String> {
         match self.system() {
             Some((it, System::Model(model))) => {
-                Ok(model.explore(limits, progress, |model| Experiment { model: Some(model), ..it.another() }.to_yaml()))
+                Ok(model
+                    .explore(limits, progress, |model| Experiment { model: Some(model), ..it.empty_copy() }.to_yaml()))
             }
             Some((it, System::Schedule(schedule))) => {
-                let (space, states) = (schedule.space()?, limits.states.min(REPLICA_STATES_MAX));
+                let (space, states) = (schedule.state_space()?, limits.states.min(REPLICA_STATES_MAX));
                 let report = explore(&space, &Limits { states, ..*limits }, progress);
                 Ok(exploration(report, space.names(), |steps| it.with_steps(steps).to_yaml()))
             }

@@ -8,7 +8,7 @@ mod script;
 mod check;
 mod term;
 mod knowledge;
-mod letter;
+mod envelope;
 mod sim;
 mod channel;
 mod control;

@@ -6,22 +6,22 @@ use switchyard_base::clock::{Duration, Time};
 use switchyard_base::rng::Rng;
 
 /// The time, the rank within that instant, and the event's number. Links to counterexamples depend on this order of ties.
-type Due = (Time, u8, u64);
+type EventKey = (Time, u8, u64);
 
 /// The rank of messages and timers within an instant.
-pub(super) const USUAL: u8 = 1;
+pub(super) const DEFAULT_RANK: u8 = 1;
 
 /// Pending events `E`, each on a lane; `T` names a replica's timers.
 #[derive(Clone)]
 pub(super) struct EventQueue<E, T> {
-    events: BTreeMap<Due, (usize, E)>,
-    timers: BTreeMap<(usize, T), Due>,
-    numbers: u64,
+    events: BTreeMap<EventKey, (usize, E)>,
+    timers: BTreeMap<(usize, T), EventKey>,
+    last_number: u64,
 }
 
 impl<E, T: Copy + Ord> EventQueue<E, T> {
     pub fn new() -> Self {
-        Self { events: BTreeMap::new(), timers: BTreeMap::new(), numbers: 0 }
+        Self { events: BTreeMap::new(), timers: BTreeMap::new(), last_number: 0 }
     }
 
     pub fn len(&self) -> usize {
@@ -29,13 +29,13 @@ impl<E, T: Copy + Ord> EventQueue<E, T> {
     }
 
     /// A number that was not used before.
-    pub fn fresh(&mut self) -> u64 {
-        self.numbers += 1;
-        self.numbers
+    pub fn next_number(&mut self) -> u64 {
+        self.last_number += 1;
+        self.last_number
     }
 
     pub fn push(&mut self, at: Time, rank: u8, lane: usize, event: E) {
-        let due = (at, rank, self.fresh());
+        let due = (at, rank, self.next_number());
         self.events.insert(due, (lane, event));
     }
 
@@ -64,7 +64,8 @@ impl<E, T: Copy + Ord> EventQueue<E, T> {
         event: fn(T, u64) -> E,
     ) {
         self.cancel_timer(lane, timer);
-        let due = (now + Duration(min.0 + rng.below(max.0.saturating_sub(min.0) + 1)), USUAL, self.fresh());
+        let due =
+            (now + Duration(min.0 + rng.below(max.0.saturating_sub(min.0) + 1)), DEFAULT_RANK, self.next_number());
         self.events.insert(due, (lane, event(timer, due.2)));
         self.timers.insert((lane, timer), due);
     }

@@ -6,7 +6,7 @@ use super::shrink::shrink;
 use switchyard_base::rng::Rng;
 use switchyard_consensus::ReplicaSet;
 
-/// The weights that a walk can give to each kind of step, in the order of [`Step::verb`]. Each walk has its own, so that some
+/// The weights that a walk can give to each kind of step, in the order of [`Step::verb_index`]. Each walk has its own, so that some
 /// leave out what would undo the others' work (Groce and others, "Swarm Testing", 2012).
 const WEIGHTS: [[u64; 4]; Step::KINDS] = [
     [2, 4, 4, 8],
@@ -34,7 +34,7 @@ pub(super) fn walk(mut replicas: Replicas, condition: &Condition, length: usize,
         }
         open.clear();
         replicas.steps(&mut open);
-        let mut picks: Vec<_> = replicas.picks().collect();
+        let mut picks: Vec<_> = replicas.deliverable().collect();
         // Most mistakes need a conversation to go on: the latest messages are preferred.
         if rng.below(10) < freshness {
             let latest = picks.iter().map(|(serial, _)| *serial).max().unwrap_or_default();
@@ -56,11 +56,11 @@ pub(super) fn walk(mut replicas: Replicas, condition: &Condition, length: usize,
 /// First a kind by its weight, then one of its steps.
 fn choose<'a>(open: &'a [Step], weights: &[u64; Step::KINDS], rng: &mut Rng) -> Option<&'a Step> {
     let mut counts = [0; Step::KINDS];
-    open.iter().for_each(|step| counts[step.verb()] += 1);
+    open.iter().for_each(|step| counts[step.verb_index()] += 1);
     let weight = |verb: usize| if counts[verb] > 0 { weights[verb] } else { 0 };
     let mut ticket = rng.below((0..Step::KINDS).map(weight).sum::<u64>().max(1));
     let verb = (0..Step::KINDS).find(|verb| ticket.checked_sub(weight(*verb)).map(|rest| ticket = rest).is_none())?;
-    open.iter().filter(|step| step.verb() == verb).nth(rng.below(counts[verb]) as usize)
+    open.iter().filter(|step| step.verb_index() == verb).nth(rng.below(counts[verb]) as usize)
 }
 
 /// The replicas after as many of `steps` as it takes for `condition` to hold, and how many that are.

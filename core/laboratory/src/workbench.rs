@@ -56,6 +56,6 @@ use switchyard_base::clock::Time;
 use switchyard_text::count;
 
 /// A moment in a sentence, to the millisecond.
-fn seconds(time: Time) -> String {
+fn format_seconds(time: Time) -> String {
     format!("{} s", (time.0 / 1_000) as f64 / 1_000.0)
 }

@@ -1,6 +1,6 @@
 //! Zip archives, unpacked into memory within a budget.
 
-use super::{File, gbk};
+use super::{File, decode_gbk};
 use anyhow::{Context as _, Result, ensure};
 use std::io::{Cursor, Read as _};
 use zip::ZipArchive;
@@ -9,7 +9,7 @@ const FILES_MAX: usize = 20_000;
 /// The most bytes of an archive, packed and unpacked.
 pub const ARCHIVE_MAX: usize = 500_000_000;
 /// What programs leave beside a student's files.
-const LITTER: [&str; 5] = ["__MACOSX", "__pycache__", "node_modules", "Thumbs.db", "desktop.ini"];
+const IGNORED_NAMES: [&str; 5] = ["__MACOSX", "__pycache__", "node_modules", "Thumbs.db", "desktop.ini"];
 
 /// What a folder or an archive has taken so far, with the archives in it.
 #[derive(Default)]
@@ -30,8 +30,8 @@ impl Budget {
     }
 
     /// True for a file or folder that is not read: a hidden one, or what a program left.
-    pub fn skips(name: &str) -> bool {
-        name.starts_with('.') || LITTER.contains(&name)
+    pub fn is_ignored(name: &str) -> bool {
+        name.starts_with('.') || IGNORED_NAMES.contains(&name)
     }
 
     /// The file itself, or the files in it if it is an archive. An archive that is refused is a file that cannot be read.
@@ -70,11 +70,11 @@ pub(crate) fn entries(path: &str, bytes: &[u8], budget: &mut Budget) -> Result<V
     // The directory is checked whole before anything is unpacked.
     for index in 0..archive.len().min(FILES_MAX + 1) {
         let entry = archive.by_index_raw(index).context("the archive is damaged")?;
-        let name = gbk(entry.name_raw()).unwrap_or_else(|| String::from_utf8_lossy(entry.name_raw()).into());
+        let name = decode_gbk(entry.name_raw()).unwrap_or_else(|| String::from_utf8_lossy(entry.name_raw()).into());
         let parts: Vec<_> = name.split(['/', '\\']).filter(|part| *part != ".").collect();
         let is_outside = parts.contains(&"..") || parts.first().is_some_and(|it| it.is_empty() || it.ends_with(':'));
         ensure!(!is_outside, "the archive is refused: {name:.80} lies outside its folder");
-        if !entry.is_dir() && !entry.is_symlink() && !parts.iter().copied().any(Budget::skips) {
+        if !entry.is_dir() && !entry.is_symlink() && !parts.iter().copied().any(Budget::is_ignored) {
             total = total.saturating_add(entry.size());
             listed.push((index, parts.join("/"), entry.size()));
         }

@@ -9,7 +9,7 @@ use std::collections::BTreeMap;
 use std::path::Path;
 
 /// What one student handed in.
-pub struct Handin<'a> {
+pub struct StudentFiles<'a> {
     /// The folder or file that is the student's.
     pub path: String,
     /// The student, as far as the path tells.
@@ -20,7 +20,7 @@ pub struct Handin<'a> {
     pub files: Vec<&'a File>,
 }
 
-impl<'a> Handin<'a> {
+impl<'a> StudentFiles<'a> {
     /// A file, folder or archive that is one student's as a whole.
     pub fn whole(path: &str, files: Vec<&'a File>) -> Self {
         let name = Path::new(path).file_stem().unwrap_or_default().to_string_lossy().into_owned();
@@ -34,7 +34,7 @@ impl<'a> Handin<'a> {
 }
 
 /// The students in the order of their paths.
-pub fn by_student<'a>(files: &[&'a File]) -> Vec<Handin<'a>> {
+pub fn by_student<'a>(files: &[&'a File]) -> Vec<StudentFiles<'a>> {
     let paths: Vec<Vec<_>> = files.iter().map(|file| file.path.split('/').collect()).collect();
     let is_shared = |depth: &usize| paths.iter().all(|path| path.len() > depth + 1 && path[*depth] == paths[0][*depth]);
     let shared = (0..paths.first().map_or(0, Vec::len)).take_while(is_shared).count();
@@ -42,8 +42,8 @@ pub fn by_student<'a>(files: &[&'a File]) -> Vec<Handin<'a>> {
     for (file, path) in files.iter().zip(&paths) {
         // A folder above the download may happen to have a name like one of Canvas.
         let named = |(depth, part): (usize, &&str)| {
-            let in_canvas = || canvas(part).filter(|_| depth + 1 == path.len() || part.ends_with(".zip"));
-            Some((depth, moodle(part).or_else(in_canvas)?))
+            let in_canvas = || parse_canvas(part).filter(|_| depth + 1 == path.len() || part.ends_with(".zip"));
+            Some((depth, parse_moodle(part).or_else(in_canvas)?))
         };
         let plain = || {
             let part = path[shared];
@@ -52,20 +52,21 @@ pub fn by_student<'a>(files: &[&'a File]) -> Vec<Handin<'a>> {
             (shared, (stem.to_owned(), String::new()))
         };
         let (depth, (name, id)) = path.iter().enumerate().find_map(named).unwrap_or_else(plain);
-        let new = || Handin { path: path[..=depth].join("/"), name: name.clone(), id: id.clone(), files: Vec::new() };
+        let new =
+            || StudentFiles { path: path[..=depth].join("/"), name: name.clone(), id: id.clone(), files: Vec::new() };
         students.entry((name.clone(), id.clone())).or_insert_with(new).files.push(*file);
     }
     students.into_values().collect()
 }
 
 /// `NAME_NUMBER_assignsubmission_…`.
-fn moodle(part: &str) -> Option<(String, String)> {
+fn parse_moodle(part: &str) -> Option<(String, String)> {
     let (name, number) = part.split_once("_assignsubmission_")?.0.rsplit_once('_')?;
     Some((name.to_owned(), number.to_owned()))
 }
 
 /// `NAME_[LATE_]USER_FILE_…`, or for a text or a link `NAME_[LATE_]USER_text.html`.
-fn canvas(part: &str) -> Option<(String, String)> {
+fn parse_canvas(part: &str) -> Option<(String, String)> {
     let is_number = |word: &str| !word.is_empty() && word.bytes().all(|byte| byte.is_ascii_digit());
     let words: Vec<_> = part.split('_').filter(|word| !word.eq_ignore_ascii_case("late")).collect();
     let is_canvas = match words[..] {
@@ -84,10 +85,10 @@ fn canvas(part: &str) -> Option<(String, String)> {
 pub fn table(files: &[File]) -> Result<String> {
     let mut writer = csv::Writer::from_writer(Vec::new());
     writer.write_record(["Name", "ID", "Answer", "Not read"])?;
-    for Handin { name, id, files, .. } in by_student(&files.iter().collect::<Vec<_>>()) {
+    for StudentFiles { name, id, files, .. } in by_student(&files.iter().collect::<Vec<_>>()) {
         for file in files {
             let (text, error) =
-                file.text().map_or_else(|it| (String::new(), format!("{it:#}")), |it| (it, String::new()));
+                file.decode_text().map_or_else(|it| (String::new(), format!("{it:#}")), |it| (it, String::new()));
             writer.write_record([&name, &id, &text, &error])?;
             ensure!(writer.get_ref().len() <= TEXT_MAX, "the files have more than {} MB of text", TEXT_MAX / 1_000_000);
         }

@@ -8,10 +8,10 @@ mod download;
 mod workbook;
 
 use anyhow::{Result, ensure};
-use switchyard_import::decoded;
+use switchyard_import::decode_text;
 
 pub use archive::{ARCHIVE_MAX, Budget, is_archive, unpack};
-pub use download::{Handin, by_student, table};
+pub use download::{StudentFiles, by_student, table};
 pub use switchyard_import::table::EXPORT_MAX as TEXT_MAX;
 
 /// A file in memory.
@@ -30,13 +30,13 @@ impl File {
     }
 
     /// True when its name has one of these endings, in any case.
-    pub fn has_ending(&self, endings: &[&str]) -> bool {
+    pub fn has_extension(&self, endings: &[&str]) -> bool {
         self.name().rsplit_once('.').is_some_and(|(_, own)| endings.iter().any(|it| it.eq_ignore_ascii_case(own)))
     }
 
     /// # Errors
     /// Why it is no text.
-    pub fn text(&self) -> Result<String> {
+    pub fn decode_text(&self) -> Result<String> {
         text(self.bytes.as_ref().map_err(|error| anyhow::anyhow!("{error}"))?)
     }
 }
@@ -52,15 +52,15 @@ pub fn class_text(bytes: &[u8]) -> Result<String> {
 fn text(bytes: &[u8]) -> Result<String> {
     ensure!(bytes.len() <= TEXT_MAX, "the file has more than {} MB", TEXT_MAX / 1_000_000);
     match archive::office_part(bytes) {
-        Some("xl/workbook.xml") => return workbook::csv(bytes),
+        Some("xl/workbook.xml") => return workbook::to_csv(bytes),
         Some(_) => anyhow::bail!("the file is an office document: expected plain text, CSV or xlsx"),
         None => {}
     }
-    let in_gbk = || Some(decoded(gbk(bytes)?.as_bytes()).ok()?.into_owned());
-    Ok(decoded(bytes).map(Into::into).or_else(|error| in_gbk().ok_or(error))?)
+    let in_gbk = || Some(decode_text(decode_gbk(bytes)?.as_bytes()).ok()?.into_owned());
+    Ok(decode_text(bytes).map(Into::into).or_else(|error| in_gbk().ok_or(error))?)
 }
 
-fn gbk(bytes: &[u8]) -> Option<String> {
+fn decode_gbk(bytes: &[u8]) -> Option<String> {
     let is_utf8 = std::str::from_utf8(bytes).is_ok();
     Some(encoding_rs::GB18030.decode_without_bom_handling_and_without_replacement(bytes).filter(|_| !is_utf8)?.into())
 }

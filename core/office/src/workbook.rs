@@ -5,7 +5,7 @@ use anyhow::{Context as _, Result, anyhow, ensure};
 use calamine::{Data, Reader as _, SheetVisible, Xlsx};
 use std::io::Cursor;
 
-pub(crate) fn csv(bytes: &[u8]) -> Result<String> {
+pub(crate) fn to_csv(bytes: &[u8]) -> Result<String> {
     // The reader of workbooks has no bound of its own.
     for part in archive::entries("", bytes, &mut Budget::default())? {
         part.bytes.map_err(|error| anyhow!("the workbook is damaged: {error}"))?;

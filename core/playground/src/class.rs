@@ -19,7 +19,7 @@ use switchyard_session::exercise::{self, Assignment, Refused, Replayed, name_in,
 
 pub(crate) use export::is_header;
 #[doc(hidden)]
-pub use {export::Attempt, export::attempts, pasted::INVISIBLE, pasted::codes, student::Roll, student::Student};
+pub use {export::Attempt, export::attempts, pasted::INVISIBLE, pasted::codes, student::Roster, student::Student};
 
 /// The most entries of a text.
 const ENTRIES_MAX: usize = 10_000;
@@ -107,8 +107,8 @@ impl Class {
         if text.len() > EXPORT_MAX {
             return Err(too_long());
         }
-        let mut roll = Roll::default();
-        let found = found(text, &mut roll, lang);
+        let mut roll = Roster::default();
+        let found = find_codes(text, &mut roll, lang);
         if found.len() > ENTRIES_MAX {
             return Err(too_long());
         }
@@ -117,12 +117,14 @@ impl Class {
                 .pick("the text holds no completion code: one begins with SY1.", "没有找到完成码，完成码以 SY1. 开头");
             return Err(none.to_owned());
         }
-        let has_more = |found: &&Found| !found.code.is_empty() || found.is_unread;
+        let has_more = |found: &&FoundCode| !found.code.is_empty() || found.is_unreadable;
         let with_more: BTreeSet<_> = found.iter().filter(has_more).map(|found| found.student).collect();
         let (mut entries, mut seen, mut verdicts) = (Vec::new(), BTreeSet::new(), BTreeMap::new());
-        for Found { line, student, code, is_unread } in found {
+        for FoundCode { line, student, code, is_unreadable } in found {
             // A reply quotes the code that it answers, and an empty attempt takes nothing from another.
-            if code.is_empty() && !is_unread && with_more.contains(&student) || !seen.insert((student, code.clone())) {
+            if code.is_empty() && !is_unreadable && with_more.contains(&student)
+                || !seen.insert((student, code.clone()))
+            {
                 continue;
             }
             let exercise = name_in(&code).unwrap_or_default();
@@ -130,8 +132,8 @@ impl Class {
             let title = own.map_or("", |own| own.file().title.say(lang.code())).to_owned();
             let given_to = exercise::student_in(&code).unwrap_or_default();
             let verdict = match () {
-                () if is_unread => CodeVerdict::NotRead,
-                () if roll.is_anothers(student, &given_to) => CodeVerdict::OtherStudent,
+                () if is_unreadable => CodeVerdict::NotRead,
+                () if roll.belongs_to_other(student, &given_to) => CodeVerdict::OtherStudent,
                 () => *verdicts.entry(code.clone()).or_insert_with(|| verdict(&code, own)),
             };
             let who = &roll.students()[student];
@@ -152,7 +154,7 @@ impl Class {
             });
         }
         // A puzzle has a handful of solutions, so its codes are equal in any class.
-        let codes: Vec<_> = entries.iter().map(|it| if is_of_a_puzzle(&it.code) { "" } else { &it.code }).collect();
+        let codes: Vec<_> = entries.iter().map(|it| if is_puzzle_code(&it.code) { "" } else { &it.code }).collect();
         for (group, entry) in identical_groups(&codes).into_iter().zip(&mut entries) {
             entry.identical = group;
         }
@@ -166,14 +168,14 @@ impl Class {
 }
 
 /// A code, or a student without one.
-struct Found {
+struct FoundCode {
     line: usize,
     student: usize,
     code: String,
-    is_unread: bool,
+    is_unreadable: bool,
 }
 
-fn found(text: &str, roll: &mut Roll, lang: Lang) -> Vec<Found> {
+fn find_codes(text: &str, roll: &mut Roster, lang: Lang) -> Vec<FoundCode> {
     let of_line =
         |pasted::PastedCode { line, name, code }| (line, Student { name, ..Student::default() }, vec![code], false);
     let of_row = |Attempt { line, student, answers, unread }| {
@@ -185,12 +187,12 @@ fn found(text: &str, roll: &mut Roll, lang: Lang) -> Vec<Found> {
         None => pasted::read(text).into_iter().map(of_line).collect(),
     };
     let mut found = Vec::new();
-    for (line, mut student, codes, is_unread) in rows.into_iter().take(ENTRIES_MAX + 1) {
+    for (line, mut student, codes, is_unreadable) in rows.into_iter().take(ENTRIES_MAX + 1) {
         if student.label().is_empty() {
             student.name = lang.pick(format!("line {line}"), format!("第 {line} 行"));
         }
         let student = roll.add(student);
-        found.extend(codes.into_iter().map(|code| Found { line, student, code, is_unread }));
+        found.extend(codes.into_iter().map(|code| FoundCode { line, student, code, is_unreadable }));
     }
     found
 }
@@ -204,7 +206,7 @@ fn verdict(code: &str, own: Option<&Assignment>) -> CodeVerdict {
     }
     let replayed = match own {
         Some(own) => own.verify(code).map(|solved| solved.replayed),
-        None if is_of_a_puzzle(code) => puzzle::verify(code).map(|_| Replayed::Same),
+        None if is_puzzle_code(code) => puzzle::verify(code).map(|_| Replayed::Same),
         None => exercise::verify(code).map(|solved| solved.replayed),
     };
     match replayed {
@@ -216,7 +218,7 @@ fn verdict(code: &str, own: Option<&Assignment>) -> CodeVerdict {
     }
 }
 
-fn is_of_a_puzzle(code: &str) -> bool {
+fn is_puzzle_code(code: &str) -> bool {
     name_in(code).and_then(puzzle::solutions).is_some()
 }
 

@@ -203,14 +203,14 @@ fn answer_json(method: Method, jobs: &[Job], schedule: &Schedule) -> Value {
     let of_job = |(job, times): (&Job, &Times)| {
         json!({
             "completion": times.end.as_secs_f64(), "turnaround": times.turnaround.as_secs_f64(),
-            "weighted_turnaround": weighted(job, times), "wait": times.waiting.as_secs_f64(),
+            "weighted_turnaround": weighted_turnaround(job, times), "wait": times.waiting.as_secs_f64(),
         })
     };
     let bars = schedule.bars.iter();
     let gantt: Value =
         bars.map(|bar| json!([bar.start.as_secs_f64(), bar.end.as_secs_f64(), jobs[bar.job].name])).collect();
     let mean = json!({
-        "turnaround": schedule.mean(|times| times.turnaround), "weighted_turnaround": mean_weighted(jobs, schedule),
+        "turnaround": schedule.mean(|times| times.turnaround), "weighted_turnaround": mean_weighted_turnaround(jobs, schedule),
         "wait": schedule.mean(|times| times.waiting),
     });
     let per_job: Value = jobs.iter().zip(&schedule.times).map(of_job).collect();
@@ -218,12 +218,13 @@ fn answer_json(method: Method, jobs: &[Job], schedule: &Schedule) -> Value {
 }
 
 /// Weighted turnaround: turnaround ÷ burst.
-fn weighted(job: &Job, times: &Times) -> f64 {
+fn weighted_turnaround(job: &Job, times: &Times) -> f64 {
     times.turnaround.0 as f64 / job.burst.0 as f64
 }
 
-fn mean_weighted(jobs: &[Job], schedule: &Schedule) -> f64 {
-    jobs.iter().zip(&schedule.times).map(|(job, times)| weighted(job, times)).sum::<f64>() / jobs.len() as f64
+fn mean_weighted_turnaround(jobs: &[Job], schedule: &Schedule) -> f64 {
+    jobs.iter().zip(&schedule.times).map(|(job, times)| weighted_turnaround(job, times)).sum::<f64>()
+        / jobs.len() as f64
 }
 
 impl HomeworkOptions {

@@ -29,10 +29,10 @@ pub const JOBS_MAX: usize = 200;
 pub const STEPS_MAX: u64 = 50_000;
 
 /// The longest name of a job, in characters.
-const LONGEST_NAME: usize = 40;
+const NAME_MAX: usize = 40;
 
 /// The priority of a job that has none: every job with one goes first.
-const LAST: i32 = 1_000_000;
+const LOWEST_PRIORITY: i32 = 1_000_000;
 
 /// A job.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]

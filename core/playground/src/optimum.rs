@@ -39,7 +39,7 @@ pub fn least_wait(jobs: &[Job]) -> Option<Vec<Time>> {
             for (index, job) in jobs.iter().enumerate().filter(|(index, _)| subset & 1 << index == 0) {
                 let start = partial.end.max(job.release);
                 let (waited, order) = (partial.waited + start.since(job.release), partial.order << 4 | index as u64);
-                admit(&mut fronts[subset | 1 << index], Partial { end: start + job.length, waited, order });
+                add_to_front(&mut fronts[subset | 1 << index], Partial { end: start + job.length, waited, order });
             }
         }
     }
@@ -52,7 +52,7 @@ pub fn least_wait(jobs: &[Job]) -> Option<Vec<Time>> {
     Some(starts)
 }
 
-fn admit(front: &mut Vec<Partial>, new: Partial) {
+fn add_to_front(front: &mut Vec<Partial>, new: Partial) {
     let dominates = |one: &Partial, other: &Partial| one.end <= other.end && one.waited <= other.waited;
     if !front.iter().any(|old| dominates(old, &new)) {
         front.retain(|old| !dominates(&new, old));

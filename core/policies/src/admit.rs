@@ -96,7 +96,7 @@ fn reject_if(refused: bool, reason: Failure) -> Result<f64, Failure> {
 /// `+` or `-` for each arrival: its millisecond, the queue that it finds, its priority. Every draw is a half.
 #[cfg(test)]
 fn admitted(policy: &str, arrivals: &[(u64, u32, i32)]) -> String {
-    let mut rule = crate::testing::built::<Admit>(policy);
+    let mut rule = crate::testing::build_policy::<Admit>(policy);
     let arrivals =
         arrivals.iter().map(|&(ms, queue, priority)| Arrival { now: Time(ms * 1_000), queue, priority, draw: 0.5 });
     arrivals.map(|arrival| if rule.admit(&arrival).is_ok() { '+' } else { '-' }).collect()

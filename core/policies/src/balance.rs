@@ -45,7 +45,7 @@ mod tiers;
 #[doc(hidden)]
 pub mod locality;
 #[cfg(test)]
-mod drive;
+mod test_driver;
 #[cfg(all(test, not(target_arch = "wasm32")))]
 mod growth;
 

@@ -100,7 +100,7 @@ pub struct Context<'a> {
 
 impl Context<'_> {
     /// Another member, each equally likely.
-    fn other(&mut self) -> usize {
+    fn random_peer(&mut self) -> usize {
         (self.me + 1 + self.rng.below(self.members as u64 - 1) as usize) % self.members
     }
 }
@@ -111,7 +111,7 @@ pub trait Membership: DynClone + Send {
     fn on_period(&mut self, cx: &mut Context);
 
     /// Half of the period is over.
-    fn on_half(&mut self, _cx: &mut Context) {}
+    fn on_half_period(&mut self, _cx: &mut Context) {}
 
     /// A message arrives.
     fn on_message(&mut self, cx: &mut Context, from: usize, message: &Message);
@@ -137,7 +137,7 @@ pub trait Membership: DynClone + Send {
 #[non_exhaustive]
 pub struct Opinion {
     changes: Vec<(Time, Status)>,
-    doubt: f64,
+    timeout_fraction: f64,
     counter: Option<u64>,
 }
 
@@ -153,8 +153,8 @@ impl Opinion {
     }
 
     /// The share of the patience that is spent, from 0 to 1.
-    pub fn doubt(&self) -> f64 {
-        self.doubt.min(1.0)
+    pub fn timeout_fraction(&self) -> f64 {
+        self.timeout_fraction.min(1.0)
     }
 
     /// The other's heartbeat counter, in a protocol that has one.
@@ -177,7 +177,7 @@ impl StatusLog {
         self.0.push_back((member, at, status));
     }
 
-    fn about(&self, member: usize) -> Vec<(Time, Status)> {
+    fn changes_of(&self, member: usize) -> Vec<(Time, Status)> {
         self.0.iter().filter(|note| note.0 == member).map(|&(_, at, status)| (at, status)).collect()
     }
 }

@@ -145,7 +145,7 @@ pub fn replay(
 fn healed(policy: &str, signals: &[(u64, Signal)]) -> String {
     let signals: Vec<_> = signals.iter().map(|&(second, signal)| (Time(second * 1_000_000), signal)).collect();
     let loads = [0, 1, 2, 3, 4].map(|node| (NodeId(node), 3 * u32::from(node)));
-    let done = replay(&mut *crate::testing::built::<Heal>(policy), &loads, &signals, Time(100_000_000));
+    let done = replay(&mut *crate::testing::build_policy::<Heal>(policy), &loads, &signals, Time(100_000_000));
     let told = |(at, remedy): &(Time, Remedy)| {
         format!("{} {}", at.0 / 1_000_000, format!("{remedy:?}").split(' ').next().unwrap())
     };

@@ -14,7 +14,7 @@
 
 pub mod moved;
 
-use crate::balance::circle::turn;
+use crate::balance::circle::turn_fraction;
 use crate::balance::jump_hash::jump;
 use crate::balance::ring::{Point, Ring};
 use serde::{Deserialize, Serialize};
@@ -76,12 +76,12 @@ impl Layout {
 
     /// The points of the ring, clockwise, in fractions of a turn; none with another partitioner.
     pub fn points(&self) -> impl Iterator<Item = (f64, NodeId)> {
-        self.ring.points().iter().map(|point| (turn(point.at), point.node))
+        self.ring.points().iter().map(|point| (turn_fraction(point.at), point.node))
     }
 
     /// The place of a shard on the ring, in fractions of a turn.
     pub fn place(&self, shard: u32) -> f64 {
-        turn(self.hash(0, shard))
+        turn_fraction(self.hash(0, shard))
     }
 
     /// Says in which zone a node is. Nodes of which nothing is said are in one zone.
@@ -92,9 +92,9 @@ impl Layout {
 
     /// Takes in a node that is no member.
     pub fn join(&mut self, node: NodeId) {
-        let widest = (0..self.members.len()).max_by_key(|place| self.width(*place));
+        let widest = (0..self.members.len()).max_by_key(|place| self.range_width(*place));
         let (place, start) = match widest.filter(|_| self.partitioner == Partitioner::Ranges) {
-            Some(widest) => (widest + 1, self.starts[widest] + self.width(widest).div_ceil(2)),
+            Some(widest) => (widest + 1, self.starts[widest] + self.range_width(widest).div_ceil(2)),
             None => (self.members.len(), self.starts.last().copied().unwrap_or(0)),
         };
         self.members.insert(place, node);
@@ -107,7 +107,7 @@ impl Layout {
         let Some(place) = self.members.iter().position(|member| *member == node) else { return };
         if self.partitioner == Partitioner::Ranges {
             let has_next = place + 1 < self.members.len();
-            let goes_to_next = has_next && (place == 0 || self.width(place + 1) < self.width(place - 1));
+            let goes_to_next = has_next && (place == 0 || self.range_width(place + 1) < self.range_width(place - 1));
             self.starts.remove(place + usize::from(goes_to_next));
             self.members.remove(place);
         } else {
@@ -148,7 +148,7 @@ impl Layout {
         holders
     }
 
-    fn width(&self, place: usize) -> u32 {
+    fn range_width(&self, place: usize) -> u32 {
         self.starts.get(place + 1).unwrap_or(&self.shards) - self.starts[place]
     }
 

@@ -26,8 +26,8 @@ mod mapping;
 mod plan;
 mod size;
 mod batch;
-mod running;
-mod opening;
+mod assignment_problem;
+mod node_selection;
 
 #[cfg(test)]
 mod pack;

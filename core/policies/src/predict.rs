@@ -13,7 +13,7 @@ mod percentile;
 #[doc(hidden)]
 pub mod least_squares;
 
-mod each;
+mod per_scope;
 #[cfg(all(test, not(target_arch = "wasm32")))]
 mod growth;
 
@@ -62,7 +62,7 @@ impl Family for Predict {
 }
 
 /// The nearest length of time that a task may have: at least a microsecond.
-fn length(micros: f64) -> Duration {
+fn to_duration(micros: f64) -> Duration {
     // A cast of what is no number gives 0.
     Duration((micros + 0.5) as u64).clamp(Duration(1), Duration(LONGEST))
 }

@@ -101,7 +101,7 @@ impl Default for Schedule {
 /// Milliseconds before each retry, when every draw is a half.
 #[cfg(test)]
 fn delays(policy: &str) -> Vec<f64> {
-    let schedule = crate::testing::built::<Retry>(policy);
+    let schedule = crate::testing::build_policy::<Retry>(policy);
     let mut previous = None;
     let next = |retry| {
         previous = schedule.delay(Turn { retry, previous, draw: 0.5 }, f64::MAX);

@@ -40,12 +40,12 @@ pub const SERVICES: usize = 500;
 /// The most containers of all services together.
 pub const CONTAINERS: usize = 5_000;
 /// The most entries of a log at the start.
-const LOG: usize = 1_000;
+const LOG_MAX: usize = 1_000;
 /// The most characters of a name.
-const NAME: usize = 4_000;
+const NAME_MAX: usize = 4_000;
 
 /// The most characters of a message.
-const MESSAGE: usize = 600;
+const MESSAGE_MAX: usize = 600;
 
 /// What is wrong with a scenario.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -59,7 +59,7 @@ pub struct Problem {
 impl Problem {
     fn new(path: impl Into<String>, message: impl Into<String>) -> Self {
         // It may quote a scenario from anywhere, whose names may be of any length.
-        Self { path: path.into(), message: hint::cut(&message.into(), MESSAGE) }
+        Self { path: path.into(), message: hint::cut(&message.into(), MESSAGE_MAX) }
     }
 
     /// The same, seen from the thing that holds `outer`.
@@ -145,7 +145,9 @@ impl Scenario {
                     let known: Vec<_> = controls.iter().map(String::as_str).collect();
                     return fault(format!("there is no control node {name:?}{}", hint(name, &known)));
                 }
-                () if terms.len() > LOG => return fault(format!("{} entries: expected at most {LOG}", terms.len())),
+                () if terms.len() > LOG_MAX => {
+                    return fault(format!("{} entries: expected at most {LOG_MAX}", terms.len()));
+                }
                 () if !terms.iter().all(|term| (1..=1_000_000).contains(term)) || !terms.is_sorted() => {
                     return fault("expected terms from 1 on, none smaller than the one before".to_owned());
                 }
@@ -222,8 +224,8 @@ impl Scenario {
             parts::check_distribution("network.latency", latency)?;
         }
         // Lost messages are sent again until one arrives: at 1 none ever would.
-        parts::range("loss", network.loss, 0.0, 0.9).map_err(fault)?;
-        parts::range("bandwidth", network.bandwidth.unwrap_or(1.0), 0.001, 1e12).map_err(fault)?;
+        parts::check_range("loss", network.loss, 0.0, 0.9).map_err(fault)?;
+        parts::check_range("bandwidth", network.bandwidth.unwrap_or(1.0), 0.001, 1e12).map_err(fault)?;
         for (from, row) in &network.regions {
             regions.check_used(from).map_err(|problem| problem.within(from).within("network.regions"))?;
             for (to, latency) in row {
@@ -238,8 +240,8 @@ impl Scenario {
         for (region, place) in &network.places {
             let fault = |problem: Problem| problem.within(region).within("network.places");
             regions.check_used(region).map_err(fault)?;
-            parts::range("latitude", place.latitude, -90.0, 90.0).map_err(fault)?;
-            parts::range("longitude", place.longitude, -180.0, 180.0).map_err(fault)?;
+            parts::check_range("latitude", place.latitude, -90.0, 90.0).map_err(fault)?;
+            parts::check_range("longitude", place.longitude, -180.0, 180.0).map_err(fault)?;
         }
         regions.check("region", network.region.as_deref(), Region::Used).map_err(fault)
     }
@@ -281,7 +283,7 @@ impl Scenario {
                 return fault("timeout", "expected more than one heartbeat, or every node is declared dead");
             }
         }
-        self.policies.takes(&self.policies.place).map_err(|problem| fault(problem.within("place")))
+        self.policies.check_place_policy(&self.policies.place).map_err(|problem| fault(problem.within("place")))
     }
 
     fn check_expectations(&self) -> Checked {
@@ -313,7 +315,7 @@ impl Scenario {
 impl Policies {
     /// Whether a placement rule can be in force beside these.
     #[doc(hidden)]
-    pub fn takes(&self, place: &PlacePolicy) -> Checked {
+    pub fn check_place_policy(&self, place: &PlacePolicy) -> Checked {
         if place.index() == 0 || self.binding == Binding::Late {
             return Ok(());
         }

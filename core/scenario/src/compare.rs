@@ -33,7 +33,7 @@ impl super::Scenario {
     pub fn compared(&self) -> Vec<ControlPolicy> {
         let others = self.compare.as_ref().map_or(&[][..], |compare| &compare.with);
         let Some(own) = self.control.as_ref().filter(|_| !others.is_empty()) else { return Vec::new() };
-        std::iter::once(own.clone()).chain(others.iter().map(|other| other.clone().set_like(own))).collect()
+        std::iter::once(own.clone()).chain(others.iter().map(|other| other.clone().with_settings_of(own))).collect()
     }
 
     /// The same load and faults under other protocols: one alone, or several side by side, in which n1 leads first. Its
@@ -42,7 +42,7 @@ impl super::Scenario {
     pub fn under(&self, protocols: &[ControlPolicy]) -> Self {
         let Some((first, others)) = protocols.split_first() else { return self.clone() };
         let control = match self.control.as_ref().filter(|own| own.key() != first.key()) {
-            Some(own) => first.clone().set_like(own),
+            Some(own) => first.clone().with_settings_of(own),
             None => first.clone(),
         };
         let compare = self.compare.clone().or((!others.is_empty()).then(Compare::default));

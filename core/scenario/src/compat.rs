@@ -9,11 +9,11 @@ use switchyard_policies::script::Script;
 
 impl Policies {
     pub(crate) fn autoscaler(&self) -> Option<&Script> {
-        self.predict.slot()
+        self.predict.script_slot()
     }
 
     pub(crate) fn replace_autoscaler(&mut self, script: Option<Script>) -> Option<Script> {
-        std::mem::replace(self.predict.slot_mut(), script)
+        std::mem::replace(self.predict.script_slot_mut(), script)
     }
 
     /// Sets the predictor and keeps the autoscaler, which an assignment to `predict` would drop.

@@ -6,7 +6,7 @@
 
 pub(crate) mod tree;
 
-use crate::mend::escaped;
+use crate::repair::escape_json;
 use crate::{Problem, Scenario, is_default, to_yaml};
 use serde::{Deserialize, Serialize, Serializer};
 use switchyard_base::clock::Duration;
@@ -173,7 +173,7 @@ impl Serialize for Document<'_> {
             return self.0.serialize(serializer);
         }
         let texts = [serde_json::to_string(self.0), serde_json::to_string(self.1)];
-        let [scenario, additions] = texts.map(|json| escaped(&json.expect("both have text keys")).into_owned());
+        let [scenario, additions] = texts.map(|json| escape_json(&json.expect("both have text keys")).into_owned());
         let mut root = parse_own(&scenario);
         tree::merge(&mut root, parse_own(&additions));
         root.serialize(serializer)

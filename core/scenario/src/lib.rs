@@ -22,8 +22,8 @@ pub mod constraints;
 mod disks;
 mod elastic;
 mod faults;
-mod figure;
-mod mend;
+mod metric;
+mod repair;
 mod input;
 mod label;
 mod names;
@@ -54,20 +54,20 @@ pub use elastic::{
     Spot,
 };
 pub use faults::{FaultRates, Faults};
-pub use figure::{BATCH_FIGURES, DISK_FIGURES, ELASTIC_FIGURES, FIGURES, RESILIENCE_FIGURES};
 pub use input::{
     ALL, All, CLIENT, CONTROL, ChangeWay, DirectedLink, FOLLOWER, GATEWAY, Impair, Input, LEADER, OTHERS, ReadWay,
     Rollout, Slow, Step,
 };
 #[doc(hidden)]
 pub use label::Label;
-#[doc(hidden)]
-pub use mend::{mended, unfenced};
+pub use metric::{BATCH_FIGURES, DISK_FIGURES, ELASTIC_FIGURES, FIGURES, RESILIENCE_FIGURES};
 pub use notes::Note;
 pub use policies::Policies;
 #[doc(hidden)]
-pub use read::checked;
+pub use read::read_checked;
 pub use read::{ScenarioError, TEXT_LIMIT, from_text};
+#[doc(hidden)]
+pub use repair::{repair_yaml, strip_fence};
 pub use resilience::{AlarmMetric, AlarmRule, Client, Errors, Redundancy, TimedCondition};
 #[cfg(feature = "schema")]
 pub use schema::schema;
@@ -634,7 +634,7 @@ fn one_u32() -> u32 {
     1
 }
 
-fn yes() -> bool {
+fn default_true() -> bool {
     true
 }
 

@@ -5,7 +5,7 @@
 //! every path into a line and a column.
 
 use super::config::tree::{ROOT, merge};
-use super::mend::{escaped, mended};
+use super::repair::{escape_json, repair_yaml};
 use super::{Additions, Problem, RunConfig, Scenario, Source, VERSION};
 use serde::Deserialize;
 use std::borrow::Cow;
@@ -77,7 +77,7 @@ impl Scenario {
     /// # Errors
     /// As for [`Scenario::parse`], as far as the types can tell.
     pub fn read(text: &str) -> Result<Self, ScenarioError> {
-        read_with(&mut tree(&mended(text))?, &[], Keys::Released).map(|config| config.scenario)
+        read_with(&mut parse_tree(&repair_yaml(text))?, &[], Keys::Released).map(|config| config.scenario)
     }
 
     /// The same as `parse` with some values replaced: pairs of a path such as `nodes.0.count` and a value in YAML.
@@ -85,13 +85,13 @@ impl Scenario {
     /// # Errors
     /// As for [`Scenario::parse`]; errors in an override have a path and no line.
     pub fn parse_with(text: &str, sets: &[(&str, &str)]) -> Result<Self, ScenarioError> {
-        finish(tree(&mended(text))?, sets, Keys::Released).map(|config| config.scenario)
+        finish(parse_tree(&repair_yaml(text))?, sets, Keys::Released).map(|config| config.scenario)
     }
 
     /// The same for a text that may be longer than [`TEXT_LIMIT`].
     #[doc(hidden)]
     pub fn parse_long(text: &str, sets: &[(&str, &str)]) -> Result<Self, ScenarioError> {
-        finish(yaml::parse_long(&mended(text))?, sets, Keys::Released).map(|config| config.scenario)
+        finish(yaml::parse_long(&repair_yaml(text))?, sets, Keys::Released).map(|config| config.scenario)
     }
 
     /// This scenario with some values replaced, as in [`Scenario::parse_with`].
@@ -126,19 +126,19 @@ impl RunConfig {
     /// # Errors
     /// As for [`Scenario::parse_with`].
     pub fn parse_with(text: &str, sets: &[(&str, &str)]) -> Result<Self, ScenarioError> {
-        finish(tree(&mended(text))?, sets, Keys::All)
+        finish(parse_tree(&repair_yaml(text))?, sets, Keys::All)
     }
 
     /// The same for a text that may be longer than [`TEXT_LIMIT`].
     #[doc(hidden)]
     pub fn parse_long(text: &str, sets: &[(&str, &str)]) -> Result<Self, ScenarioError> {
-        finish(yaml::parse_long(&mended(text))?, sets, Keys::All)
+        finish(yaml::parse_long(&repair_yaml(text))?, sets, Keys::All)
     }
 
     /// Whether the text has the shape of a scenario file, whatever the checks would say.
     #[doc(hidden)]
     pub fn is_readable(text: &str) -> bool {
-        tree(&mended(text)).and_then(|mut root| read_with(&mut root, &[], Keys::All)).is_ok()
+        parse_tree(&repair_yaml(text)).and_then(|mut root| read_with(&mut root, &[], Keys::All)).is_ok()
     }
 
     /// It with some values replaced.
@@ -165,7 +165,7 @@ fn change(mut config: RunConfig, sets: &[(&str, &str)], keys: Keys) -> Result<Ru
         (tasks, std::mem::take(&mut config.additions.workload))
     });
     let json = serde_json::to_string(&config).expect("scenarios have text keys");
-    let json = escaped(&json);
+    let json = escape_json(&json);
     let changed = read_with(&mut yaml::parse_own(&json), sets, keys).and_then(|mut config| {
         if let Some((tasks, additions)) = kept {
             config.scenario.workload.iter_mut().zip(tasks).for_each(|(source, tasks)| source.tasks = tasks);
@@ -180,11 +180,11 @@ fn change(mut config: RunConfig, sets: &[(&str, &str)], keys: Keys) -> Result<Ru
 /// From the tree of a text to a configuration that was checked.
 fn finish<'a>(mut root: Node<'a>, sets: &[(&str, &'a str)], keys: Keys) -> Result<RunConfig, ScenarioError> {
     let config = read_with(&mut root, sets, keys)?;
-    config.check().map_err(|problem| placed(problem, &root, sets))?;
+    config.check().map_err(|problem| locate_problem(problem, &root, sets))?;
     Ok(config)
 }
 
-fn placed(Problem { path, message }: Problem, root: &Node, sets: &[(&str, &str)]) -> ScenarioError {
+fn locate_problem(Problem { path, message }: Problem, root: &Node, sets: &[(&str, &str)]) -> ScenarioError {
     let replaced = sets.iter().any(|(set, _)| covers(set, &path));
     let Mark { line, column } = if replaced { Mark::default() } else { root.place(&path) };
     ScenarioError { line, column, path, message }
@@ -218,29 +218,29 @@ fn read_with<'a>(root: &mut Node<'a>, sets: &[(&str, &'a str)], keys: Keys) -> R
 /// # Errors
 /// The first thing that is not as the types have it.
 pub fn from_text<T: serde::de::DeserializeOwned>(text: &str) -> Result<T, ScenarioError> {
-    Ok(T::deserialize(Reader(&tree(&mended(text))?))?)
+    Ok(T::deserialize(Reader(&parse_tree(&repair_yaml(text))?))?)
 }
 
 /// The same with some values replaced, and with `check`'s problem at its place.
 #[doc(hidden)]
-pub fn checked<T: serde::de::DeserializeOwned>(
+pub fn read_checked<T: serde::de::DeserializeOwned>(
     text: &str,
     sets: &[(&str, &str)],
     check: impl FnOnce(&T) -> Result<(), Problem>,
 ) -> Result<T, ScenarioError> {
-    let text = mended(text);
-    let mut root = tree(&text)?;
+    let text = repair_yaml(text);
+    let mut root = parse_tree(&text)?;
     for (path, value) in sets {
         set(&mut root, path, value)?;
     }
     migrate(&root)?;
     let read = T::deserialize(Reader(&root))?;
-    check(&read).map_err(|problem| placed(problem, &root, sets))?;
+    check(&read).map_err(|problem| locate_problem(problem, &root, sets))?;
     Ok(read)
 }
 
 /// Reads a text that is not too long.
-fn tree(text: &str) -> Result<Node<'_>, ScenarioError> {
+fn parse_tree(text: &str) -> Result<Node<'_>, ScenarioError> {
     if text.len() > TEXT_LIMIT {
         let (has, takes) = (text.len() / 1_000_000, TEXT_LIMIT / 1_000_000);
         return Err(ScenarioError::whole(format!("the text has {has} MB: expected at most {takes} MB")));
@@ -267,21 +267,21 @@ fn migrate(root: &Node) -> Result<(), ReadError> {
 }
 
 /// `nodes.0.count` for `nodes[0].count` too.
-fn dotted(path: &str) -> String {
+fn normalise_path(path: &str) -> String {
     path.replace('[', ".").replace(']', "")
 }
 
 /// True when what `path` names is inside of what `set` replaced.
 fn covers(set: &str, path: &str) -> bool {
-    path.strip_prefix(&dotted(set)).is_some_and(|rest| rest.is_empty() || rest.starts_with('.'))
+    path.strip_prefix(&normalise_path(set)).is_some_and(|rest| rest.is_empty() || rest.starts_with('.'))
 }
 
 /// Writes `value` to the place that `path` names, making the maps on the way that are not there.
 fn set<'a>(root: &mut Node<'a>, path: &str, value: &'a str) -> Result<(), ScenarioError> {
     let wrong = |message: String| ScenarioError { path: short(path), ..ScenarioError::whole(message) };
     let mut value = yaml::parse(value).map_err(|error| wrong(format!("{:?}: {error}", short(value))))?;
-    unplace(&mut value);
-    let dotted = dotted(path);
+    clear_positions(&mut value);
+    let dotted = normalise_path(path);
     let mut rest = dotted.as_str();
     if rest.split('.').any(str::is_empty) {
         return Err(wrong("an override needs a path, such as policies.queue=sjf".to_owned()));
@@ -325,14 +325,14 @@ fn set<'a>(root: &mut Node<'a>, path: &str, value: &'a str) -> Result<(), Scenar
 }
 
 /// Takes away the places of an override's value: they would be lines of another text.
-fn unplace(node: &mut Node) {
+fn clear_positions(node: &mut Node) {
     node.mark = Mark::default();
     match &mut node.value {
-        Value::List(items) => items.iter_mut().for_each(|item| unplace(item)),
+        Value::List(items) => items.iter_mut().for_each(|item| clear_positions(item)),
         Value::Map(pairs) => {
             for pair in pairs {
                 pair.key_mark = Mark::default();
-                unplace(&mut pair.node);
+                clear_positions(&mut pair.node);
             }
         }
         _ => {}

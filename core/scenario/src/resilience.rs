@@ -132,7 +132,7 @@ pub struct Redundancy {
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub region_mttf: Option<Duration>,
     /// Whether units keep failing while the service is down. Default true.
-    #[serde(default = "super::yes")]
+    #[serde(default = "super::default_true")]
     pub fails_while_down: bool,
 }
 

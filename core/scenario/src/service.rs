@@ -21,7 +21,7 @@ pub use placement::{
 };
 pub use update::{Budget, Portion, UpdateStrategy};
 
-use super::{is_one, one_u16, yes};
+use super::{default_true, is_one, one_u16};
 use std::collections::BTreeMap;
 use switchyard_base::clock::Duration;
 
@@ -121,7 +121,7 @@ pub struct ServiceSpec {
     #[serde(default, skip_serializing_if = "is_default")]
     pub priority: i32,
     /// Preemption: whether the containers evict those of lower priority instead of waiting for capacity. Default true.
-    #[serde(default = "yes", skip_serializing_if = "is_yes")]
+    #[serde(default = "default_true", skip_serializing_if = "is_yes")]
     pub preempts: bool,
     /// Eviction delay: the time for which containers stay bound to a node that was declared dead before they are
     /// replaced, or `never`. Default 0 s.

@@ -3,13 +3,13 @@
 //! What is written reads back to an equal scenario.
 
 use super::Scenario;
-use super::mend::escaped;
+use super::repair::escape_json;
 use serde::Serialize;
 use std::fmt::Write;
 use switchyard_base::yaml::{Node, Value, parse, parse_own};
 
 /// A map or list that fits into so many columns, indentation included, stands in one line.
-const WIDTH: usize = 110;
+const WIDTH_MAX: usize = 110;
 
 impl Scenario {
     /// Writes it so that [`Scenario::parse`] reads an equal one.
@@ -22,7 +22,7 @@ impl Scenario {
 #[doc(hidden)]
 pub fn to_yaml(data: &impl Serialize) -> String {
     let json = serde_json::to_string(data).expect("scenarios have text keys and finite numbers");
-    let json = escaped(&json);
+    let json = escape_json(&json);
     let root = parse_own(&json);
     let mut out = String::new();
     match &root.value {
@@ -39,7 +39,7 @@ pub fn to_yaml(data: &impl Serialize) -> String {
 /// The same on one line.
 #[doc(hidden)]
 pub fn to_inline_yaml(data: &impl Serialize) -> String {
-    flow(&parse_own(&escaped(&serde_json::to_string(data).expect("plain data has text keys"))))
+    flow(&parse_own(&escape_json(&serde_json::to_string(data).expect("plain data has text keys"))))
 }
 
 #[derive(Clone, Copy, PartialEq)]
@@ -52,7 +52,7 @@ enum Layout {
 
 /// Writes `key: value` from the current column on, and ends the line.
 fn entry(out: &mut String, indent: usize, key: &str, node: &Node, layout: Layout) {
-    let key = text(key);
+    let key = format_string(key);
     if (layout == Layout::Tight || is_leaf(node))
         && let Some(line) = in_one_line(node, indent + key.len() + 2)
     {
@@ -107,7 +107,7 @@ fn in_one_line(node: &Node, column: usize) -> Option<String> {
         return None;
     }
     let line = flow(node);
-    (column + line.chars().count() <= WIDTH).then_some(line)
+    (column + line.chars().count() <= WIDTH_MAX).then_some(line)
 }
 
 fn is_leaf(node: &Node) -> bool {
@@ -134,18 +134,18 @@ fn flow(node: &Node) -> String {
         Value::Bool(value) => value.to_string(),
         Value::Unsigned(value) => value.to_string(),
         Value::Negative(value) => value.to_string(),
-        Value::Real(value) => real(*value),
-        Value::Text(value) => text(value),
+        Value::Real(value) => format_float(*value),
+        Value::Text(value) => format_string(value),
         Value::List(items) => format!("[{}]", items.iter().map(flow).collect::<Vec<_>>().join(", ")),
         Value::Map(pairs) => {
-            let pairs = pairs.iter().map(|pair| format!("{}: {}", text(&pair.key), flow(&pair.node)));
+            let pairs = pairs.iter().map(|pair| format!("{}: {}", format_string(&pair.key), flow(&pair.node)));
             format!("{{{}}}", pairs.collect::<Vec<_>>().join(", "))
         }
     }
 }
 
 /// The shortest form that reads back to the same bits; whole numbers without a point.
-fn real(value: f64) -> String {
+fn format_float(value: f64) -> String {
     let shown = format!("{value:?}");
     match shown.strip_suffix(".0") {
         Some(whole) => whole.to_owned(),
@@ -154,7 +154,7 @@ fn real(value: f64) -> String {
 }
 
 /// Plain when nothing else could be read there, else in double quotes as JSON writes it.
-fn text(value: &str) -> String {
+fn format_string(value: &str) -> String {
     let ordinary = |c: char| c.is_alphanumeric() || "_-./()+' ".contains(c);
     let plain = value.starts_with(|c: char| c.is_ascii_alphanumeric())
         && value.chars().all(|c| ordinary(c) || "°µσ×–→".contains(c))
@@ -162,6 +162,6 @@ fn text(value: &str) -> String {
         && matches!(parse(value), Ok(Node { value: Value::Text(_), .. }));
     match plain {
         true => value.to_owned(),
-        false => escaped(&serde_json::to_string(value).expect("text is JSON")).into_owned(),
+        false => escape_json(&serde_json::to_string(value).expect("text is JSON")).into_owned(),
     }
 }

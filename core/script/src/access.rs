@@ -92,14 +92,14 @@ fn classify(variable: &Expr, name: &str, parents: &[ASTNode], own: &[&str]) -> O
         }
         (None, Some(ASTNode::Stmt(Stmt::Assignment(assignment)))) if std::ptr::eq(&assignment.1.lhs, operand) => {
             let is_add = assignment.0.get_op_assignment_info().is_some_and(|(_, _, _, syntax, ..)| syntax == "+=");
-            if is_add && (depth > 0 || is_apart(&assignment.1.rhs, name)) { Action::Add } else { Action::Assign }
+            if is_add && (depth > 0 || is_independent(&assignment.1.rhs, name)) { Action::Add } else { Action::Assign }
         }
         // `key in map` is `contains(map, key)`.
         (None, Some(ASTNode::Expr(Expr::FnCall(call, _)) | ASTNode::Stmt(Stmt::FnCall(call, _))))
             if ["contains", "len"].contains(&&*call.name)
                 && std::ptr::eq(&call.args[0], operand)
                 && is_implemented(&call.name, call.args.len() - 1)
-                && call.args[1..].iter().all(|argument| is_apart(argument, name)) =>
+                && call.args[1..].iter().all(|argument| is_independent(argument, name)) =>
         {
             Action::Method
         }
@@ -135,7 +135,7 @@ fn follow(mut chain: &Expr) -> (usize, Option<&FnCallExpr>) {
 }
 
 /// True when an operand can run in the middle of an access: it neither reaches the variable nor leaves a loop.
-fn is_apart(operand: &Expr, name: &str) -> bool {
+fn is_independent(operand: &Expr, name: &str) -> bool {
     operand.walk(&mut Vec::new(), &mut |path: &[ASTNode]| match path.last() {
         Some(ASTNode::Expr(Expr::Variable(named, ..))) => named.1 != name,
         Some(ASTNode::Expr(Expr::FnCall(call, _)) | ASTNode::Stmt(Stmt::FnCall(call, _))) => !call.capture_parent_scope,

@@ -25,7 +25,7 @@ pub struct Context {
     /// The name of the function's last argument, until that is read.
     pub unread: Option<ImmutableString>,
     /// `Some` while the top level runs.
-    pub top: Option<Top>,
+    pub top_level: Option<TopLevel>,
     pub store: Store,
     /// At most 1 more than a run keeps, which tells it that some are left out.
     pub printed: Vec<String>,
@@ -61,7 +61,7 @@ pub struct Tables {
 
 /// What the top level declares.
 #[derive(Default)]
-pub struct Top {
+pub struct TopLevel {
     /// The constant whose value is being computed.
     pub constant: Option<String>,
     pub params: Vec<(String, f64)>,

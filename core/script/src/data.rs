@@ -5,19 +5,19 @@ use std::rc::Rc;
 use switchyard_base::interpreter::{Datum, Fault, Record};
 
 /// The most nested calls.
-pub const CALLS: usize = 24;
+pub const CALL_DEPTH_MAX: usize = 24;
 /// The most entries of a list or map, and the most bytes of text in a value.
-pub const ENTRIES: usize = 20_000;
+pub const ENTRIES_MAX: usize = 20_000;
 /// The deepest that lists and maps may nest: copying and dropping them recurse.
-const DEPTH: usize = 16;
+const DEPTH_MAX: usize = 16;
 /// So many entries of a list are copied in the time of one operation.
 pub const ENTRIES_PER_OPERATION: u64 = 16;
 
 /// A task, a node or metrics. It cannot be changed, so a copy is a pointer.
 #[derive(Clone)]
-pub struct Shown(Rc<(Record, Vec<Datum>)>);
+pub struct SharedRecord(Rc<(Record, Vec<Datum>)>);
 
-impl Shown {
+impl SharedRecord {
     pub fn record(&self) -> Record {
         self.0.0
     }
@@ -43,7 +43,7 @@ pub fn dynamic(datum: Datum) -> Dynamic {
         Datum::Map(map) => {
             Dynamic::from_map(map.into_iter().map(|(key, value)| (key.into(), dynamic(value))).collect())
         }
-        Datum::Record(record, fields) => Dynamic::from(Shown(Rc::new((record, fields)))),
+        Datum::Record(record, fields) => Dynamic::from(SharedRecord(Rc::new((record, fields)))),
     }
 }
 
@@ -63,7 +63,7 @@ fn datum(value: &Dynamic) -> Option<Datum> {
         list.iter().map(datum).collect::<Option<_>>().map(Datum::List)
     } else if let Some(map) = value.read_lock::<Map>() {
         map.iter().map(|(key, value)| Some((key.to_string(), datum(value)?))).collect::<Option<_>>().map(Datum::Map)
-    } else if let Some(shown) = value.read_lock::<Shown>() {
+    } else if let Some(shown) = value.read_lock::<SharedRecord>() {
         Some(Datum::Record(shown.0.0, shown.0.1.clone()))
     } else {
         (value.is_string() || value.is_char()).then(|| Datum::Text(value.to_string()))
@@ -73,29 +73,29 @@ fn datum(value: &Dynamic) -> Option<Datum> {
 /// The operations that a use of a value counts as, beyond 1; `None` when it nests too deeply. Rhai counts the copy of a long list
 /// as 1 operation, which would bound neither time nor memory.
 pub fn weight(value: &Dynamic) -> Option<u64> {
-    entries(value, DEPTH).map(|entries| entries / ENTRIES_PER_OPERATION)
+    entry_count(value, DEPTH_MAX).map(|entries| entries / ENTRIES_PER_OPERATION)
 }
 
 /// True when a value cannot be stored inside so many lists and maps.
 pub fn is_too_deep(value: &Dynamic, parents: usize) -> bool {
-    DEPTH.checked_sub(parents).and_then(|depth| entries(value, depth)).is_none()
+    DEPTH_MAX.checked_sub(parents).and_then(|depth| entry_count(value, depth)).is_none()
 }
 
 /// The [`Datum::size`] that a value would have.
 pub fn size(value: &Dynamic) -> u64 {
-    entries(value, DEPTH + 1).unwrap_or(u32::MAX.into())
+    entry_count(value, DEPTH_MAX + 1).unwrap_or(u32::MAX.into())
 }
 
-fn entries(value: &Dynamic, depth: usize) -> Option<u64> {
+fn entry_count(value: &Dynamic, depth: usize) -> Option<u64> {
     if value.is_array() {
         let depth = depth.checked_sub(1)?;
-        value.read_lock::<Array>()?.iter().map(|entry| Some(1 + entries(entry, depth)?)).sum()
+        value.read_lock::<Array>()?.iter().map(|entry| Some(1 + entry_count(entry, depth)?)).sum()
     } else if value.is_map() {
         let depth = depth.checked_sub(1)?;
         value
             .read_lock::<Map>()?
             .iter()
-            .map(|(key, entry)| Some(2 + key.len() as u64 / 8 + entries(entry, depth)?))
+            .map(|(key, entry)| Some(2 + key.len() as u64 / 8 + entry_count(entry, depth)?))
             .sum()
     } else if value.is_string() {
         Some(value.read_lock::<ImmutableString>()?.len() as u64 / 8)

@@ -1,6 +1,6 @@
 //! Rhai with its bounds, and without what would escape them or differ between hosts.
 
-use crate::data::{CALLS, ENTRIES};
+use crate::data::{CALL_DEPTH_MAX, ENTRIES_MAX};
 use crate::faults::{NESTED, refusal};
 use crate::place::{self, Place};
 use crate::{access, context, data, library};
@@ -21,8 +21,12 @@ pub fn new() -> Engine {
     for symbol in DISABLED {
         engine.disable_symbol(symbol);
     }
-    engine.set_max_call_levels(CALLS).set_max_expr_depths(48, 48).set_max_variables(256).set_max_functions(256);
-    engine.set_max_string_size(ENTRIES).set_max_array_size(ENTRIES).set_max_map_size(ENTRIES);
+    engine
+        .set_max_call_levels(CALL_DEPTH_MAX)
+        .set_max_expr_depths(48, 48)
+        .set_max_variables(256)
+        .set_max_functions(256);
+    engine.set_max_string_size(ENTRIES_MAX).set_max_array_size(ENTRIES_MAX).set_max_map_size(ENTRIES_MAX);
     engine.on_progress(|_| context::with(|context| context.spend(1)).is_err().then_some(Dynamic::UNIT));
     engine.register_debugger(
         |_, debugger| debugger,
@@ -41,7 +45,7 @@ pub fn new() -> Engine {
     );
     engine.on_def_var(|is_running, variable, _| {
         context::with(|context| {
-            if let Some(top) = context.top.as_mut().filter(|_| is_running) {
+            if let Some(top) = context.top_level.as_mut().filter(|_| is_running) {
                 let is_constant = variable.is_const() && variable.nesting_level() == 0;
                 top.constant = is_constant.then(|| variable.name().to_owned());
             }

@@ -1,7 +1,7 @@
 //! Rhai's errors as sentences with a line, and with what was probably meant. Most readers know Python, so its syntax gets a hint.
 
 use crate::context::Context;
-use crate::data::{CALLS, ENTRIES};
+use crate::data::{CALL_DEPTH_MAX, ENTRIES_MAX};
 use rhai::{Dynamic, EvalAltResult, LexError, ParseError, ParseErrorType, Position};
 use switchyard_base::hint::{cut, nearest, short};
 use switchyard_base::interpreter::{Fault, Record};
@@ -39,14 +39,14 @@ pub struct Source<'a> {
     pub state: &'a [String],
 }
 
-fn code(line: &str) -> &str {
+fn strip_comment(line: &str) -> &str {
     line.split("//").next().unwrap_or(line).trim()
 }
 
 /// The names and numbers of a text, without its comments.
 pub fn words(text: &str) -> impl Iterator<Item = &str> {
     text.lines()
-        .flat_map(|line| code(line).split(|c: char| !c.is_alphanumeric() && c != '_'))
+        .flat_map(|line| strip_comment(line).split(|c: char| !c.is_alphanumeric() && c != '_'))
         .filter(|it| !it.is_empty())
 }
 
@@ -57,10 +57,10 @@ fn at(position: Position, mut fault: Fault) -> Fault {
 
 impl Source<'_> {
     fn line(&self, position: Position) -> &str {
-        position.line().and_then(|line| self.text.lines().nth(line - 1)).map_or("", code)
+        position.line().and_then(|line| self.text.lines().nth(line - 1)).map_or("", strip_comment)
     }
 
-    pub fn syntax(&self, ParseError(kind, position): ParseError) -> Fault {
+    pub fn syntax_fault(&self, ParseError(kind, position): ParseError) -> Fault {
         let line = self.line(position);
         let whole = position.line().and_then(|line| self.text.lines().nth(line - 1)).unwrap_or_default();
         let is_at_colon = matches!(&*kind, ParseErrorType::MissingToken(token, _) if token == "{")
@@ -80,12 +80,12 @@ impl Source<'_> {
                 said("this is Rhai, not Python: a block stands in { } and not after a colon")
             }
             _ if line.contains("**") => said("a power is written pow(x, y)"),
-            (ParseErrorType::VariableUndefined(name), _) => self.unknown(&name, line),
+            (ParseErrorType::VariableUndefined(name), _) => self.unknown_variable(&name, line),
             (ParseErrorType::MissingToken(token, _), _) if token == ";" => return self.missing_semicolon(position),
             (ParseErrorType::MissingToken(token, _), _) => said(&format!("{token:?} is missing here")),
             (ParseErrorType::UnexpectedEOF, _) => said("the script ends in the middle of a statement"),
             (ParseErrorType::ExprTooDeep, _) => said("this expression is nested too deeply: name its parts with let"),
-            (ParseErrorType::AssignmentToConstant(name), _) => self.constant(&name),
+            (ParseErrorType::AssignmentToConstant(name), _) => self.constant_fault(&name),
             (ParseErrorType::Reserved(word) | ParseErrorType::BadInput(LexError::UnexpectedInput(word)), _) => {
                 said(&format!("{:?} cannot stand here", short(&word)))
             }
@@ -102,14 +102,14 @@ impl Source<'_> {
         let lines: Vec<_> = self.text.lines().take(fault.line as usize).collect();
         if let Some((last, before)) = lines.split_last()
             && last.chars().take((fault.column as usize).saturating_sub(1)).all(char::is_whitespace)
-            && let Some(place) = before.iter().rposition(|line| !code(line).is_empty())
+            && let Some(place) = before.iter().rposition(|line| !strip_comment(line).is_empty())
         {
             (fault.line, fault.column) = (place as u32 + 1, 0);
         }
         fault
     }
 
-    fn unknown(&self, name: &str, line: &str) -> Fault {
+    fn unknown_variable(&self, name: &str, line: &str) -> Fault {
         if self.state.iter().any(|known| known == name) {
             return Fault::new(0, format!("{name:?} is not visible in this function: pass it as an argument"));
         }
@@ -126,7 +126,7 @@ impl Source<'_> {
         Fault::new(0, format!("there is no name {:?}", short(name))).fixing(name, meant.as_deref())
     }
 
-    fn constant(&self, name: &str) -> Fault {
+    fn constant_fault(&self, name: &str) -> Fault {
         match self.state.iter().any(|known| known == name) {
             true => Fault::new(0, STATE_IS_READ_ONLY),
             false => Fault::new(0, "a constant cannot be changed: declare it with let"),
@@ -145,14 +145,14 @@ impl Source<'_> {
                 said(format!("more than {allowed} operations in one call: does a loop never end?"))
             }
             Error::ErrorStackOverflow(_) => {
-                said(format!("more than {CALLS} nested calls: does a recursion never end?"))
+                said(format!("more than {CALL_DEPTH_MAX} nested calls: does a recursion never end?"))
             }
-            Error::ErrorDataTooLarge(..) => said(format!("a text, list or map is longer than {ENTRIES}")),
-            Error::ErrorVariableNotFound(name, position) => self.unknown(name, self.line(*position)),
-            Error::ErrorAssignmentToConstant(name, _) => self.constant(name),
+            Error::ErrorDataTooLarge(..) => said(format!("a text, list or map is longer than {ENTRIES_MAX}")),
+            Error::ErrorVariableNotFound(name, position) => self.unknown_variable(name, self.line(*position)),
+            Error::ErrorAssignmentToConstant(name, _) => self.constant_fault(name),
             Error::ErrorNonPureMethodCallOnConstant(_, position) => {
                 let is_state = |word: &&str| self.state.iter().any(|known| known == word);
-                self.constant(words(self.line(*position)).find(is_state).unwrap_or_default())
+                self.constant_fault(words(self.line(*position)).find(is_state).unwrap_or_default())
             }
             Error::ErrorFunctionNotFound(signature, _) => self.no_function(signature),
             Error::ErrorArithmetic(..) => said("a whole number overflows, or is divided by 0".to_owned()),

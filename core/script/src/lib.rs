@@ -33,7 +33,7 @@ use switchyard_base::interpreter::remote::{Answer, Message};
 use switchyard_base::interpreter::{self, Reply, Request, State};
 
 /// How many compiled scripts a thread keeps: those of all lanes of a race.
-const KEPT: usize = 32;
+const PROGRAMS_MAX: usize = 32;
 
 thread_local! {
     static ENGINE: RefCell<rhai::Engine> = RefCell::new(engine::new());
@@ -77,7 +77,7 @@ fn answer(Request { source, params, call }: Request<'_>, is_first: bool) -> Repl
             Some(place) => kept[..=place].rotate_right(1),
             None => {
                 kept.insert(0, Program::compile(engine, source, &params)?);
-                kept.truncate(KEPT);
+                kept.truncate(PROGRAMS_MAX);
             }
         }
         let Some(mut call) = call else { return Ok(Reply::Outline(kept[0].outline.clone())) };

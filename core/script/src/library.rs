@@ -2,7 +2,7 @@
 //! between hosts (mathematics, sorting by a comparison) or allocate before they check a bound (strings).
 
 use crate::context;
-use crate::data::{ENTRIES, Shown, weight};
+use crate::data::{ENTRIES_MAX, SharedRecord, weight};
 use crate::faults::refusal;
 use rhai::packages::{
     ArithmeticPackage, BasicArrayPackage, BasicIteratorPackage, BasicMapPackage, BasicStringPackage, LogicPackage,
@@ -21,11 +21,11 @@ pub fn register(engine: &mut Engine) {
     BasicStringPackage::new().register_into_engine(engine);
     BasicArrayPackage::new().register_into_engine(engine);
     BasicMapPackage::new().register_into_engine(engine);
-    mathematics(engine);
-    records(engine);
+    register_maths(engine);
+    register_records(engine);
     engine.register_fn("param", param);
     engine.register_fn("random", || draw(|rng| rng.unit()));
-    engine.register_fn("random", |below: Dynamic| match whole(number(&below)?)? {
+    engine.register_fn("random", |below: Dynamic| match to_integer(number(&below)?)? {
         below @ 1.. => draw(|rng| rng.below(below.cast_unsigned()).cast_signed()),
         _ => Err(refusal(Fault::new(0, "random(n) needs an n of at least 1"))),
     });
@@ -47,14 +47,14 @@ fn number(value: &Dynamic) -> Answer<f64> {
     number.map_err(|_| refusal(Fault::new(0, "this function takes numbers")))
 }
 
-fn whole(number: f64) -> Answer<i64> {
+fn to_integer(number: f64) -> Answer<i64> {
     match number.abs() < 9e18 {
         true => Ok(number as i64),
         false => Err(refusal(Fault::new(0, format!("{number} is no whole number")))),
     }
 }
 
-fn mathematics(engine: &mut Engine) {
+fn register_maths(engine: &mut Engine) {
     type Function = (&'static str, fn(f64) -> f64);
     let real: [Function; 8] = [
         ("sqrt", libm::sqrt),
@@ -72,23 +72,23 @@ fn mathematics(engine: &mut Engine) {
     let rounding: [Function; 4] =
         [("floor", libm::floor), ("ceil", libm::ceil), ("round", libm::round), ("to_int", libm::trunc)];
     for (name, function) in rounding {
-        engine.register_fn(name, move |x: Dynamic| whole(function(number(&x)?)));
+        engine.register_fn(name, move |x: Dynamic| to_integer(function(number(&x)?)));
     }
     engine.register_fn("pow", |x: Dynamic, y: Dynamic| -> Answer<f64> { Ok(libm::pow(number(&x)?, number(&y)?)) });
 }
 
-fn records(engine: &mut Engine) {
-    engine.register_type_with_name::<Shown>("record");
+fn register_records(engine: &mut Engine) {
+    engine.register_type_with_name::<SharedRecord>("record");
     for name in Record::ALL.iter().flat_map(|record| record.fields()) {
-        engine.register_get(name, move |shown: &mut Shown| field(shown, name));
+        engine.register_get(name, move |shown: &mut SharedRecord| field(shown, name));
     }
     // Rhai tries the indexer for a property without a getter.
-    engine.register_indexer_get(|shown: &mut Shown, name: &str| field(shown, name));
-    engine.register_fn("==", |a: Shown, b: Shown| a.is(&b));
-    engine.register_fn("!=", |a: Shown, b: Shown| !a.is(&b));
+    engine.register_indexer_get(|shown: &mut SharedRecord, name: &str| field(shown, name));
+    engine.register_fn("==", |a: SharedRecord, b: SharedRecord| a.is(&b));
+    engine.register_fn("!=", |a: SharedRecord, b: SharedRecord| !a.is(&b));
 }
 
-fn field(shown: &Shown, name: &str) -> Answer<Dynamic> {
+fn field(shown: &SharedRecord, name: &str) -> Answer<Dynamic> {
     shown.field(name).ok_or_else(|| {
         let (record, name) = (shown.record(), switchyard_base::hint::short(name));
         let fault = Fault::new(0, format!("{} has no field {name:?}", record.name()));
@@ -107,7 +107,7 @@ fn param(default: Dynamic, min: Dynamic, max: Dynamic) -> Answer<f64> {
     let is_whole = default.is_int() && min.is_int() && max.is_int();
     let (default, min, max) = (number(&default)?, number(&min)?, number(&max)?);
     let declared = context::with(|context| {
-        let top = context.top.as_mut().filter(|_| (min..=max).contains(&default) && (max - min).is_finite())?;
+        let top = context.top_level.as_mut().filter(|_| (min..=max).contains(&default) && (max - min).is_finite())?;
         let name = top.constant.take()?;
         let value = top.params.iter().find(|(given, _)| *given == name).map_or(default, |(_, value)| *value);
         top.sliders.push(Slider::new(name.clone(), [value, min, max], is_whole));
@@ -123,7 +123,7 @@ fn param(default: Dynamic, min: Dynamic, max: Dynamic) -> Answer<f64> {
 
 /// Rhai's fills a whole list in 1 operation.
 fn pad(list: &mut Array, length: i64, entry: Dynamic) -> Answer<()> {
-    let added = length.clamp(0, ENTRIES as i64 + 1).cast_unsigned().saturating_sub(list.len() as u64);
+    let added = length.clamp(0, ENTRIES_MAX as i64 + 1).cast_unsigned().saturating_sub(list.len() as u64);
     context::with(|context| context.spend(added * (1 + weight(&entry).unwrap_or(0))))?;
     list.resize(list.len() + added as usize, entry);
     Ok(())

@@ -6,7 +6,7 @@
 
 use crate::access::{Access, Action, METHODS};
 use crate::context::{self, Context};
-use crate::data::{ENTRIES, ENTRIES_PER_OPERATION, dynamic};
+use crate::data::{ENTRIES_MAX, ENTRIES_PER_OPERATION, dynamic};
 use crate::faults::refusal;
 use crate::library::Answer;
 use rhai::{Dynamic, Engine, EvalAltResult, NativeCallContext, Position};
@@ -211,23 +211,23 @@ fn on_list(
 }
 
 fn insert(context: &mut Context, place: &Place, len: usize, index: usize, value: &Dynamic) -> Answer<()> {
-    if len >= ENTRIES {
+    if len >= ENTRIES_MAX {
         return Err(EvalAltResult::ErrorDataTooLarge(String::new(), Position::NONE).into());
     }
-    context.spend(moves(len, index))?;
+    context.spend(shift_cost(len, index))?;
     let change = if index == len { Change::Set } else { Change::Insert };
     context.store.put(place.entry(Key::Index(index)), value, change).map_err(refusal)
 }
 
 fn remove(context: &mut Context, place: &Place, len: usize, index: i64) -> Answer<Dynamic> {
     let Some(index) = offset(len, index) else { return Ok(Dynamic::UNIT) };
-    context.spend(moves(len, index))?;
+    context.spend(shift_cost(len, index))?;
     let change = if index + 1 == len { Change::Unset } else { Change::Remove };
     Ok(context.store.edit(place.entry(Key::Index(index)), change).map_or(Dynamic::UNIT, dynamic))
 }
 
 /// The operations of making or closing a gap in a list, whose shorter end moves.
-fn moves(len: usize, index: usize) -> u64 {
+fn shift_cost(len: usize, index: usize) -> u64 {
     index.min(len - index) as u64 / ENTRIES_PER_OPERATION
 }
 

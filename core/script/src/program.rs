@@ -1,7 +1,7 @@
 //! A compiled script. Its top level runs once: its `const` are constants and parameters, and its `let` the first state.
 
 use crate::access;
-use crate::context::{self, Context, Tables, Top};
+use crate::context::{self, Context, Tables, TopLevel};
 use crate::data::{dynamic, kept, size};
 use crate::faults::{Source, too_large, words};
 use crate::place::Place;
@@ -15,7 +15,7 @@ use switchyard_base::rng::Rng;
 /// The most bytes of a script.
 const SOURCE_MAX: usize = 20_000;
 /// The most operations of the top level.
-const TOP_OPERATIONS: u64 = 10_000;
+const TOP_OPERATIONS_MAX: u64 = 10_000;
 /// The most entries of the state at first.
 const FIRST_STATE_MAX: u64 = 1_000;
 /// A call takes about as long as so many operations.
@@ -46,18 +46,18 @@ impl Program {
         }
         let source = Source { text, state: &[] };
         let code = text.trim_start_matches('\u{feff}');
-        let ast = engine.set_strict_variables(false).compile(code).map_err(|error| source.syntax(error))?;
+        let ast = engine.set_strict_variables(false).compile(code).map_err(|error| source.syntax_fault(error))?;
         let mut scope = Scope::new();
         scope.push_constant("NEVER", NEVER);
-        let top = Some(Top { params: params.to_vec(), ..Top::default() });
-        let context = Context { allowed: TOP_OPERATIONS, top, ..Context::default() };
+        let top_level = Some(TopLevel { params: params.to_vec(), ..TopLevel::default() });
+        let context = Context { allowed: TOP_OPERATIONS_MAX, top_level, ..Context::default() };
         let (ran, context) = context::within(context, || engine.run_ast_with_scope(&mut scope, &ast));
         ran.map_err(|error| source.failure(&error, &context))?;
         let variables = scope.iter_raw().filter(|(_, is_constant, _)| !is_constant);
         if variables.map(|(.., value)| size(value)).sum::<u64>() > FIRST_STATE_MAX {
             return Err(too_large(FIRST_STATE_MAX));
         }
-        let sliders = context.top.unwrap_or_default().sliders;
+        let sliders = context.top_level.unwrap_or_default().sliders;
         let declared: Vec<_> = sliders.iter().map(|slider| slider.name.as_str()).collect();
         if let Some((name, _)) = params.iter().find(|(name, _)| !declared.contains(&name.as_str())) {
             let fault = Fault::new(0, format!("the script declares no parameter {:?}", short(name)));
@@ -86,7 +86,10 @@ impl Program {
         // Rhai lists them in the order of their hashes, which differ between hosts.
         functions.sort_by(|a, b| (a.line, &a.name, a.arguments).cmp(&(b.line, &b.name, b.arguments)));
         // Now that the top-level names are known, a misspelt one is found even on a line that never runs.
-        engine.set_strict_variables(true).compile_with_scope(&scope, code).map_err(|error| source.syntax(error))?;
+        engine
+            .set_strict_variables(true)
+            .compile_with_scope(&scope, code)
+            .map_err(|error| source.syntax_fault(error))?;
         let (first, unused) = (State::new(state.clone()), unused(&ast, &functions));
         let outline = Outline { functions, sliders, state, printed: context.printed, unused };
         let tables = Rc::new(Tables { constants, accesses: access::find(&ast, &names) });
@@ -137,7 +140,7 @@ impl Program {
 
 fn unused(ast: &AST, functions: &[Function]) -> Vec<Unused> {
     let mut used = Vec::new();
-    ast.walk(&mut |path: &[ASTNode]| mention(path, &mut used));
+    ast.walk(&mut |path: &[ASTNode]| record_use(path, &mut used));
     // A closure is a function whose name no script can write.
     let named = functions.iter().filter(|function| !function.name.contains('$'));
     let functions =
@@ -156,7 +159,7 @@ fn unused(ast: &AST, functions: &[Function]) -> Vec<Unused> {
 }
 
 /// Adds the name that the last node of a path reads or calls.
-fn mention(path: &[ASTNode], used: &mut Vec<ImmutableString>) -> bool {
+fn record_use(path: &[ASTNode], used: &mut Vec<ImmutableString>) -> bool {
     match path.last() {
         Some(ASTNode::Expr(Expr::Variable(named, ..))) => used.push(named.1.clone()),
         Some(
@@ -166,7 +169,7 @@ fn mention(path: &[ASTNode], used: &mut Vec<ImmutableString>) -> bool {
         }
         // Rhai's walk leaves the value of a `break` out.
         Some(ASTNode::Stmt(Stmt::BreakLoop(Some(value), ..))) => {
-            value.walk(&mut Vec::new(), &mut |path: &[ASTNode]| mention(path, used));
+            value.walk(&mut Vec::new(), &mut |path: &[ASTNode]| record_use(path, used));
         }
         _ => {}
     }

@@ -1,6 +1,6 @@
 //! The state during one call, with what the call has read and edited.
 
-use crate::data::{ENTRIES, is_too_deep, kept, size};
+use crate::data::{ENTRIES_MAX, is_too_deep, kept, size};
 use crate::faults::{NESTED, STATE_IS_READ_ONLY, too_large};
 use rhai::Dynamic;
 use switchyard_base::interpreter::{Cell, Change, Datum, Edit, Fault, Key, State, cells_read};
@@ -43,7 +43,7 @@ impl Store {
 
     /// True once the edits are as long as a list may be. Variables are then loaded whole, which bounds the log and the state.
     pub fn is_log_full(&self) -> bool {
-        self.logged > ENTRIES as u64
+        self.logged > ENTRIES_MAX as u64
     }
 
     pub fn check_writable(&self) -> Result<(), Fault> {

@@ -15,7 +15,7 @@ macro_rules! table {
         /// when this is compiled: who shows titles needs none of the texts.
         pub const TITLES: &[(&str, &str)] = &[$(($key, {
             const TEXT: &str = switchyard_base::static_text!("scenarios/", $key, ".yaml");
-            const BYTES: [u8; title(TEXT).len()] = copied(title(TEXT));
+            const BYTES: [u8; title(TEXT).len()] = to_array(title(TEXT));
             match str::from_utf8(&BYTES) {
                 Ok(title) => title,
                 Err(_) => panic!("a title is a whole line"),
@@ -222,7 +222,7 @@ const fn title(text: &str) -> &[u8] {
 }
 
 /// Bytes on their own, without the text around them.
-const fn copied<const N: usize>(bytes: &[u8]) -> [u8; N] {
+const fn to_array<const N: usize>(bytes: &[u8]) -> [u8; N] {
     let mut copy = [0; N];
     copy.copy_from_slice(bytes);
     copy

@@ -74,7 +74,7 @@ pub fn worker_count(scenario: &Scenario) -> u32 {
 pub fn measure(scenario: &Scenario, workers: u16, from: Time, over: Duration) -> Result<MessageCost, Problem> {
     let mut world = World::new(&scaled(scenario, workers))?;
     world.run(from, &mut ());
-    let mut count = Count::default();
+    let mut count = MessageCounter::default();
     world.run(from + over, &mut count);
     let each = |count: u64| count as f64 * SECOND as f64 / over.0.max(1) as f64;
     Ok(MessageCost {
@@ -98,13 +98,13 @@ fn faster(arrivals: &Arrivals, factor: f64) -> Arrivals {
 
 /// Counts messages as they are sent.
 #[derive(Default)]
-struct Count {
+struct MessageCounter {
     heartbeats: u64,
     tasks: u64,
     consensus: u64,
 }
 
-impl Sink for Count {
+impl Sink for MessageCounter {
     fn emit(&mut self, event: Event, _candidates: &[Candidate]) {
         let EventKind::MessageSent { to, what, .. } = event.kind else { return };
         match (event.site, to, what) {

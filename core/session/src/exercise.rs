@@ -160,7 +160,7 @@ pub fn exercise(key: &str) -> Option<Exercise> {
 
 /// The exercise that this scenario belongs to, in its latest version that has it.
 pub fn of_scenario(scenario: &Scenario) -> Option<Exercise> {
-    released::present().chain(released::all()).find_map(|(exercise, seeds)| for_run(exercise, &seeds, scenario))
+    released::current().chain(released::all()).find_map(|(exercise, seeds)| for_run(exercise, &seeds, scenario))
 }
 
 /// The rules for a run of `scenario`, if that is the exercise's with its own seed or a student's.
@@ -181,12 +181,12 @@ pub fn read(key: &'static str, text: &str) -> Result<Exercise, String> {
 
 /// The kinds of what happened in one step, and the hash of all of them.
 #[derive(Default)]
-struct Watch {
+struct StepSink {
     fingerprint: Fingerprint,
     happened: EventCategories,
 }
 
-impl Sink for Watch {
+impl Sink for StepSink {
     fn emit(&mut self, event: Event, candidates: &[Candidate]) {
         self.happened = self.happened.and(EventCategories::of(&event));
         self.fingerprint.emit(event, candidates);
@@ -208,12 +208,12 @@ impl Exercise {
         inputs: &[Step],
         world: impl FnOnce(&Scenario) -> Result<World, Problem>,
     ) -> Result<Grade, RuleViolation> {
-        self.allows(inputs)?;
+        self.check_inputs(inputs)?;
         let mut played = self.scenario.clone();
         played.script.extend_from_slice(inputs);
         let mut world = world(&played).map_err(RuleViolation::Wrong)?;
         let mut grade = Grade { reached: Vec::new(), broken: None, end: Vec::new(), fingerprint: 0 };
-        let mut watch = Watch::default();
+        let mut watch = StepSink::default();
         loop {
             let before = world.next_seq();
             watch.happened = EventCategories::default();
@@ -233,7 +233,7 @@ impl Exercise {
     }
 
     /// Whether these are inputs that may be given, as often.
-    fn allows(&self, inputs: &[Step]) -> Result<(), RuleViolation> {
+    fn check_inputs(&self, inputs: &[Step]) -> Result<(), RuleViolation> {
         if inputs.len() > self.inputs_max {
             return Err(RuleViolation::TooMany(self.inputs_max));
         }

@@ -145,7 +145,7 @@ impl RunLink {
 
     /// The configuration, with the inputs of the present branch at the end of its script.
     pub fn to_config(&self) -> RunConfig {
-        played(&self.link.scenario, &self.additions, self.link.inputs())
+        config_with_inputs(&self.link.scenario, &self.additions, self.link.inputs())
     }
 
     /// As [`Link::open`].
@@ -288,7 +288,7 @@ impl Packed {
                 ..self
             }),
             _ if self.inputs.is_empty() => Ok(self),
-            _ => Err(wrong("inputs: expected in branches")),
+            _ => Err(invalid_content("inputs: expected in branches")),
         }
     }
 
@@ -299,10 +299,12 @@ impl Packed {
             let path = format!("branches.{place}");
             let long = packed.name.as_ref().is_some_and(|name| name.chars().count() > NAME_MAX);
             if long {
-                return Err(wrong(format!("{path}.name: a branch's name has at most {NAME_MAX} characters")));
+                return Err(invalid_content(format!("{path}.name: a branch's name has at most {NAME_MAX} characters")));
             }
             if packed.parent.is_some() != (place > 0) || packed.parent.is_some_and(|parent| parent >= place) {
-                return Err(wrong(format!("{path}.parent: every branch but the first hangs on an earlier one")));
+                return Err(invalid_content(format!(
+                    "{path}.parent: every branch but the first hangs on an earlier one"
+                )));
             }
             let parent = packed.parent.map(|parent| (parent, packed.from));
             branches.push(SharedBranch { name: packed.name, parent, known_until: packed.known, inputs: packed.inputs });
@@ -312,17 +314,19 @@ impl Packed {
         }
         let count = branches.len();
         if count > BRANCHES_MAX {
-            return Err(wrong(format!("branches: there are {count}, and at most {BRANCHES_MAX}")));
+            return Err(invalid_content(format!("branches: there are {count}, and at most {BRANCHES_MAX}")));
         }
         let beside = self.beside;
         if self.branch >= count || beside.is_some_and(|beside| beside >= count || beside == self.branch) {
-            return Err(wrong(format!("branch, beside: two of {count} branches were expected, counted from 0")));
+            return Err(invalid_content(format!(
+                "branch, beside: two of {count} branches were expected, counted from 0"
+            )));
         }
         Ok(Tree { branches, present: self.branch, beside })
     }
 }
 
-fn wrong(problem: impl fmt::Display) -> LinkError {
+fn invalid_content(problem: impl fmt::Display) -> LinkError {
     LinkError(format!("the link's content is wrong: {problem}"))
 }
 
@@ -375,7 +379,7 @@ fn read(text: &str) -> Result<RunLink, LinkError> {
         }
         Err(_) => return fail("characters of the link were changed: its checksum does not match".to_owned()),
     };
-    let mut packed = from_text::<Packed>(&json).map_err(wrong)?.migrated(format)?;
+    let mut packed = from_text::<Packed>(&json).map_err(invalid_content)?.migrated(format)?;
     let tree = packed.tree()?;
     let scenario = match (packed.scenario, packed.builtin) {
         (Some(scenario), _) => scenario,
@@ -389,10 +393,10 @@ fn read(text: &str) -> Result<RunLink, LinkError> {
         (None, None) => return fail("there is no scenario in the link".to_owned()),
     };
     let config = RunConfig::new(scenario, packed.additions);
-    config.check().map_err(wrong)?;
+    config.check().map_err(invalid_content)?;
     let RunConfig { scenario, additions, .. } = config;
     for branch in tree.branches.iter().filter(|branch| !branch.inputs.is_empty()) {
-        played(&scenario, &additions, &branch.inputs).check().map_err(wrong)?;
+        config_with_inputs(&scenario, &additions, &branch.inputs).check().map_err(invalid_content)?;
     }
     let fingerprint = match packed.fingerprint.map(|hex| u64::from_str_radix(&hex, 16)) {
         None => None,
@@ -400,15 +404,15 @@ fn read(text: &str) -> Result<RunLink, LinkError> {
         Some(Err(_)) => return fail("the link's fingerprint is not a number".to_owned()),
     };
     if packed.marks.len() > MARKS_MAX {
-        return Err(wrong(format!("marks: there are at most {MARKS_MAX}")));
+        return Err(invalid_content(format!("marks: there are at most {MARKS_MAX}")));
     }
     if packed.lane_sets.iter().any(|sets| sets.len() > SETS_MAX) {
-        return Err(wrong(format!("lane_sets: there are at most {SETS_MAX}")));
+        return Err(invalid_content(format!("lane_sets: there are at most {SETS_MAX}")));
     }
     let (words, length) = VIEW_MAX;
     let long = packed.view.iter().any(|(key, word)| key.len() > length || word.len() > length);
     if packed.view.len() > words || long {
-        return Err(wrong(format!("view: there are at most {words} words of {length} bytes")));
+        return Err(invalid_content(format!("view: there are at most {words} words of {length} bytes")));
     }
     let link = Link {
         scenario,
@@ -468,7 +472,7 @@ pub fn unpack(payload: &str) -> Result<String, TINFLStatus> {
     String::from_utf8(json).map_err(|_| TINFLStatus::Failed)
 }
 
-fn played(scenario: &Scenario, additions: &Additions, inputs: &[Step]) -> RunConfig {
+fn config_with_inputs(scenario: &Scenario, additions: &Additions, inputs: &[Step]) -> RunConfig {
     let mut played = scenario.clone();
     played.script.extend_from_slice(inputs);
     RunConfig::new(played, additions.clone())

@@ -11,7 +11,7 @@
 //! A lane that leaves work undone does not win by it: see [`shortfalls`].
 
 mod setting;
-mod figure;
+mod metric;
 mod estimate;
 mod work;
 mod divergence;
@@ -26,10 +26,10 @@ mod parallel;
 
 pub use divergence::{Difference, Divergence, Move, WorkerAction};
 pub use estimate::Estimate;
-pub(crate) use figure::WORK;
-pub use figure::{Better, FIGURES, Figure, Unit, best};
 pub use frontier::{frontier, frontier_without};
 pub use load::{at_load, load};
+pub(crate) use metric::WORK_START;
+pub use metric::{Better, FIGURES, Figure, Unit, best};
 pub use setting::{
     Axis, LANES, Lane, LaneConfig, Refused, SEEDS, Setting, axis, full_path, lane_configs, lanes, of_link, of_policies,
     of_protocols, product, setting,
@@ -48,7 +48,7 @@ pub use self::WorkerAction as Doing;
 
 /// Steps of a run between two words about how far it is.
 #[cfg(not(target_arch = "wasm32"))]
-const STEPS: u64 = 20_000;
+const PROGRESS_STEPS: u64 = 20_000;
 
 /// A race that goes on when it is told to.
 ///
@@ -126,12 +126,12 @@ impl Race {
         let (lanes, first) = (&self.lanes, self.lanes[0].config.scenario.seed);
         let heat = |place: usize, tell: &dyn Fn(f64)| {
             let mut heat = Heat::new(lanes, first.wrapping_add(place as u64))?;
-            while !heat.advance(lanes, STEPS)? {
+            while !heat.advance(lanes, PROGRESS_STEPS)? {
                 tell(heat.progress(lanes));
             }
             Ok(heat.outcome(lanes))
         };
-        Ok(Table::new(lanes, &parallel::all(self.seeds as usize, heat, tell)?))
+        Ok(Table::new(lanes, &parallel::run_all(self.seeds as usize, heat, tell)?))
     }
 
     /// How much of the race is over, 0 to 1.

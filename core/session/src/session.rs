@@ -12,14 +12,14 @@ mod branch;
 mod spans;
 mod tree;
 mod history;
-mod beside;
+mod comparison;
 mod search;
 mod contrast;
 mod motion;
 mod watch;
 mod shared;
 
-pub use beside::BranchPoint;
+pub use comparison::BranchPoint;
 pub use contrast::{Contrast, Differs, contrast};
 
 // The released names.
@@ -31,8 +31,8 @@ pub use shared::{Departure, MARKS_MAX, Mark, SharedBranch, Tree};
 pub use tree::{BRANCHES_MAX, BranchId, BranchView, NAME_MAX};
 pub use watch::{Advanced, Hit, Watch};
 
-use beside::Beside;
-use branch::{Branch, Moment};
+use branch::{Branch, Snapshot};
+use comparison::Comparison;
 use history::History;
 use std::rc::Rc;
 use switchyard_base::clock::Time;
@@ -51,27 +51,27 @@ pub struct Session {
     run: u32,
     branches: Vec<Branch>,
     /// The numbers of the next branch, the next edition and the next run.
-    next: Numbers,
+    next: NextIds,
     /// The place of the present branch among `branches`.
     current: usize,
     /// The present moment of the present branch.
-    moment: Moment,
+    snapshot: Snapshot,
     history: History,
     /// The branch that the present one is compared with.
-    beside: Option<Beside>,
+    comparison: Option<Comparison>,
     /// How many events each branch keeps.
-    events: usize,
+    events_max: usize,
 }
 
 /// Numbers that were not yet given.
 #[derive(Clone, Copy, Debug, Default)]
-struct Numbers {
+struct NextIds {
     branch: u32,
     edition: u64,
     run: u32,
 }
 
-impl Numbers {
+impl NextIds {
     fn edition(&mut self) -> u64 {
         self.edition += 1;
         self.edition
@@ -111,94 +111,94 @@ impl Session {
     ///
     /// # Errors
     /// As for [`Session::new`].
-    pub fn from_config_keeping(config: RunConfig, events: usize) -> Result<Self, Problem> {
-        let moment = Moment::start(&config)?;
-        let first = Branch::new(BranchId(0), 0, moment.clone(), events);
+    pub fn from_config_keeping(config: RunConfig, events_max: usize) -> Result<Self, Problem> {
+        let snapshot = Snapshot::start(&config)?;
+        let first = Branch::new(BranchId(0), 0, snapshot.clone(), events_max);
         Ok(Self {
             config: Rc::new(config),
             run: 0,
             branches: vec![first],
-            next: Numbers { branch: 1, edition: 0, run: 1 },
+            next: NextIds { branch: 1, edition: 0, run: 1 },
             current: 0,
-            moment,
+            snapshot,
             history: History::default(),
-            beside: None,
-            events,
+            comparison: None,
+            events_max,
         })
     }
 
     /// The present moment.
     pub fn now(&self) -> Time {
-        self.moment.world.now()
+        self.snapshot.world.now()
     }
 
     /// Why the kube-scheduler's rules placed something where they did, or could not, by the event that told so; see
     /// [`switchyard_world::world::World::funnel`].
     pub fn funnel(&self, seq: Seq) -> Option<FunnelView> {
-        self.moment.world.funnel(seq)
+        self.snapshot.world.funnel(seq)
     }
 
     /// True when [`Session::funnel`] knows the reasons of this event.
     pub fn has_funnel(&self, seq: Seq) -> bool {
-        self.moment.world.has_funnel(seq)
+        self.snapshot.world.has_funnel(seq)
     }
 
     /// The events that [`Session::funnel`] knows the reasons of, oldest first.
     pub fn funnels(&self) -> impl DoubleEndedIterator<Item = Seq> {
-        self.moment.world.funnels()
+        self.snapshot.world.funnels()
     }
 
     /// What the kube-scheduler's rules would make of a waiting task now; see [`World::prospect`].
     pub fn prospect(&self, task: TaskId) -> Option<FunnelView> {
-        self.moment.world.prospect(task)
+        self.snapshot.world.prospect(task)
     }
 
     /// The tasks that wait for others, or others for them; see [`World::graph`].
     pub fn graph(&self) -> Vec<VertexView> {
-        self.moment.world.graph()
+        self.snapshot.world.graph()
     }
 
     /// True when some task waits for another.
     pub fn has_graph(&self) -> bool {
-        self.moment.world.has_graph()
+        self.snapshot.world.has_graph()
     }
 
     /// How far each of them is, in the same order; see [`World::graph_progress`].
     pub fn graph_progress(&self) -> Vec<VertexProgress> {
-        self.moment.world.graph_progress()
+        self.snapshot.world.graph_progress()
     }
 
     /// When the run ends; [`Time::NEVER`] when the scenario sets no end.
     pub fn until(&self) -> Time {
-        self.moment.world.until()
+        self.snapshot.world.until()
     }
 
     /// True when nothing is left to happen, by itself or by hand.
     pub fn is_over(&self) -> bool {
-        self.branches[self.current].is_over(&self.moment)
+        self.branches[self.current].is_over(&self.snapshot)
     }
 
     /// Goes on to the next event; `None` when nothing is left.
     pub fn step(&mut self) -> Option<Seq> {
-        let before = self.moment.world.next_seq();
-        while self.moment.world.next_seq() == before {
-            if !self.branches[self.current].step(&mut self.moment) {
+        let before = self.snapshot.world.next_seq();
+        while self.snapshot.world.next_seq() == before {
+            if !self.branches[self.current].step(&mut self.snapshot) {
                 return None;
             }
         }
-        self.follow();
+        self.sync_playhead();
         Some(before)
     }
 
     /// Goes back to just before the last event that happened; `None` at the start.
     pub fn step_back(&mut self) -> Option<Seq> {
-        let here = self.moment.world.next_seq();
+        let here = self.snapshot.world.next_seq();
         let branch = &mut self.branches[self.current];
         let target = branch.steps_before(here)?;
-        self.moment = branch.restore(|moment| moment.world.steps() <= target);
-        while self.moment.world.steps() < target && branch.step(&mut self.moment) {}
-        self.follow();
-        Some(self.moment.world.next_seq())
+        self.snapshot = branch.restore(|moment| moment.world.steps() <= target);
+        while self.snapshot.world.steps() < target && branch.step(&mut self.snapshot) {}
+        self.sync_playhead();
+        Some(self.snapshot.world.next_seq())
     }
 
     /// Goes to a moment, forward or back: afterwards everything due until and at `to` has happened.
@@ -209,14 +209,14 @@ impl Session {
     /// Like [`Session::seek`], but takes at most `steps` steps; true when it arrived.
     pub fn advance(&mut self, to: Time, steps: u64) -> bool {
         let branch = &mut self.branches[self.current];
-        let to = if to == Time::NEVER { self.moment.world.until() } else { to };
-        if to < self.moment.world.now() {
-            self.moment = branch.restore(|moment| moment.world.now() <= to);
-        } else if let Some(nearer) = branch.nearer(&self.moment, to) {
-            self.moment = nearer;
+        let to = if to == Time::NEVER { self.snapshot.world.until() } else { to };
+        if to < self.snapshot.world.now() {
+            self.snapshot = branch.restore(|moment| moment.world.now() <= to);
+        } else if let Some(nearer) = branch.nearer_snapshot(&self.snapshot, to) {
+            self.snapshot = nearer;
         }
-        let arrived = branch.advance(&mut self.moment, to, steps);
-        self.follow();
+        let arrived = branch.advance(&mut self.snapshot, to, steps);
+        self.sync_playhead();
         arrived
     }
 
@@ -225,7 +225,7 @@ impl Session {
     /// # Errors
     /// Why not.
     pub fn allows(&self, input: &Input) -> Result<(), Rejected> {
-        self.moment.world.allows(input).map_err(Rejected)
+        self.snapshot.world.allows(input).map_err(Rejected)
     }
 
     /// How far this branch has been simulated: the end of the scrubber. Never before [`Session::now`].
@@ -235,7 +235,7 @@ impl Session {
 
     /// The present moment as a reader sees it.
     pub fn view(&self) -> View {
-        self.branches[self.current].view(&self.moment)
+        self.branches[self.current].view(&self.snapshot)
     }
 
     /// Everything known of this branch, its known future included: compare `event.seq` with `view().next`.
@@ -255,44 +255,44 @@ impl Session {
 
     /// Everything known of a task; `None` when it ended long ago.
     pub fn task(&self, task: TaskId) -> Option<TaskDetail> {
-        self.moment.world.task_detail(task)
+        self.snapshot.world.task_detail(task)
     }
 
     /// A task's name.
     pub fn task_name(&self, task: TaskId) -> String {
-        self.moment.world.task_name(task)
+        self.snapshot.world.task_name(task)
     }
 
     /// A container's name, also of one that is made later in this branch.
     pub fn container_name(&self, container: ContainerId) -> String {
         let made = |event: &Event| match event.kind {
             EventKind::ContainerCreated { container: made, service, replica, .. } if made == container => {
-                Some(self.moment.world.replica_name(service, replica))
+                Some(self.snapshot.world.replica_name(service, replica))
             }
             _ => None,
         };
-        let known = self.moment.world.container_name(container);
+        let known = self.snapshot.world.container_name(container);
         known.or_else(|| self.trace().iter().find_map(made)).unwrap_or_else(|| container.to_string())
     }
 
     /// A service's name.
     pub fn service_name(&self, service: ServiceId) -> String {
-        self.moment.world.service_name(service)
+        self.snapshot.world.service_name(service)
     }
 
     /// A node's name.
     pub fn node_name(&self, node: NodeId) -> String {
-        self.moment.world.node_name(node)
+        self.snapshot.world.node_name(node)
     }
 
     /// A class's name.
     pub fn class_name(&self, class: ClassId) -> String {
-        self.moment.world.class_name(class)
+        self.snapshot.world.class_name(class)
     }
 
     /// The hash of all events before `view().next`.
     pub fn fingerprint(&self) -> Fingerprint {
-        self.moment.fingerprint
+        self.snapshot.fingerprint
     }
 
     /// What was done by hand in this branch, in order.

@@ -7,7 +7,7 @@ use switchyard_world::world::World;
 std::thread_local! {
     /// Above 0 every run of this thread is another one than the program makes, as after a change of the simulation: for the
     /// test that what was given out before goes on working.
-    pub(crate) static OTHER_CHANCE: std::cell::Cell<u64> = const { std::cell::Cell::new(0) };
+    pub(crate) static SEED_PERTURBATION: std::cell::Cell<u64> = const { std::cell::Cell::new(0) };
 }
 
 /// [`World::from_config`], unless a test has chosen another chance.
@@ -18,7 +18,7 @@ pub(crate) fn world_of_config(config: &RunConfig) -> Result<World, Problem> {
 /// The same for the scenario of an exercise.
 pub(crate) fn world(scenario: &Scenario) -> Result<World, Problem> {
     #[cfg(test)]
-    if let chance @ 1.. = OTHER_CHANCE.get() {
+    if let chance @ 1.. = SEED_PERTURBATION.get() {
         return World::by_chance(scenario, chance);
     }
     World::new(scenario)

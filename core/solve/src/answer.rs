@@ -19,7 +19,7 @@ pub(super) enum Answer {
     /// By names that the case gives.
     Map(Vec<(String, Answer)>),
     /// `null`: there is none.
-    Nothing,
+    Null,
 }
 
 impl Answer {
@@ -27,7 +27,7 @@ impl Answer {
     pub(super) fn is_finite(&self) -> bool {
         match self {
             Self::Number(number) | Self::Exact(number) => number.is_finite(),
-            Self::Flag(_) | Self::Text(_) | Self::Given(_) | Self::Nothing => true,
+            Self::Flag(_) | Self::Text(_) | Self::Given(_) | Self::Null => true,
             Self::List(list) => list.iter().all(Self::is_finite),
             Self::Record(fields) => fields.iter().all(|(_, value)| value.is_finite()),
             Self::Map(fields) => fields.iter().all(|(_, value)| value.is_finite()),
@@ -68,16 +68,16 @@ pub(super) fn labelled(label: Option<(&'static str, Value)>, answer: Result<Answ
             return Answer::Map(label.chain(fields).collect());
         }
         Ok(other) => label.into_iter().chain([("answer", other)]).collect(),
-        Err(error) => [("error", place_and_message(&error))].into_iter().chain(label).collect(),
+        Err(error) => [("error", path_and_message(&error))].into_iter().chain(label).collect(),
     })
 }
 
 /// The answer to something that has no label.
 pub(super) fn problem(problem: &Problem) -> Answer {
-    Answer::Record(vec![("error", place_and_message(problem))])
+    Answer::Record(vec![("error", path_and_message(problem))])
 }
 
-fn place_and_message(problem: &Problem) -> Answer {
+fn path_and_message(problem: &Problem) -> Answer {
     Answer::Record(vec![
         ("path", Answer::Text(problem.path.clone())),
         ("message", Answer::Text(problem.message.clone())),
@@ -100,7 +100,7 @@ impl Serialize for Answer {
             Self::List(list) => list.serialize(serializer),
             Self::Record(fields) => serialize_fields(fields, serializer),
             Self::Map(fields) => serialize_fields(fields, serializer),
-            Self::Nothing => serializer.serialize_unit(),
+            Self::Null => serializer.serialize_unit(),
         }
     }
 }

@@ -1,8 +1,8 @@
 //! Load balancing: who gets each request. The picks are those of the leaves that a scenario names. Here are the kinds
-//! that go by turns and load; `hashing` has those that go by keys, `places` those that go by region.
+//! that go by turns and load; `hashing` has those that go by keys, `regions` those that go by region.
 
 pub(super) mod hashing;
-pub(super) mod places;
+pub(super) mod regions;
 
 use super::Problem;
 use super::answer::Answer;
@@ -14,7 +14,7 @@ use switchyard_base::rng::Rng;
 use switchyard_policies::balance::{BalancePolicy, Balancer, Context, Key, NodeState, Request};
 
 /// Backends are letters, so there are at most so many.
-const LETTERS: usize = 26;
+const BACKENDS_MAX: usize = 26;
 
 /// The largest weight.
 const WEIGHT_MAX: i64 = 1_000_000;
@@ -33,7 +33,7 @@ pub(super) fn lvs_weighted_round_robin(case: &JsonInput) -> Result<Answer, Probl
 }
 
 fn cycle(case: &JsonInput, policy: &str, answer: &'static str) -> Result<Answer, Problem> {
-    let nodes = lettered(case)?;
+    let nodes = read_nodes(case)?;
     let sum: u64 = nodes.iter().map(|node| u64::from(node.weight)).sum();
     let picks = sum / nodes.iter().map(|node| u64::from(node.weight)).fold(0, greatest_common_divisor);
     if picks > PICKS_MAX {
@@ -47,7 +47,7 @@ fn cycle(case: &JsonInput, policy: &str, answer: &'static str) -> Result<Answer,
 /// `weights`, `ops` → `nginx`: the backend of each request, in order. `["req", k]` is a request that stays until
 /// `["done", k]`.
 pub(super) fn least_connections(case: &JsonInput) -> Result<Answer, Problem> {
-    let mut nodes = lettered(case)?;
+    let mut nodes = read_nodes(case)?;
     let mut bench = Bench::new("least_connections");
     let mut held: BTreeMap<i64, NodeId> = BTreeMap::new();
     let mut sequence = String::new();
@@ -72,10 +72,10 @@ pub(super) fn least_connections(case: &JsonInput) -> Result<Answer, Problem> {
 
 fn read_op<'a>(op: &JsonInput<'a>) -> Result<(&'a str, i64), Problem> {
     let parts = op.items()?;
-    let [what, request] = &parts[..] else { return Err(op.not(r#"["req", k] or ["done", k]"#)) };
+    let [what, request] = &parts[..] else { return Err(op.mismatch(r#"["req", k] or ["done", k]"#)) };
     match what.as_text()? {
-        word @ ("req" | "done") => Ok((word, request.as_whole(0, i64::MAX)?)),
-        _ => Err(what.not(r#""req" or "done""#)),
+        word @ ("req" | "done") => Ok((word, request.as_integer(0, i64::MAX)?)),
+        _ => Err(what.mismatch(r#""req" or "done""#)),
     }
 }
 
@@ -127,10 +127,10 @@ impl Bench {
 }
 
 /// Nodes with the weights of the case. Those of weight 0 take no part.
-fn lettered(case: &JsonInput) -> Result<Vec<NodeState>, Problem> {
+fn read_nodes(case: &JsonInput) -> Result<Vec<NodeState>, Problem> {
     let weights = case.list("weights")?;
-    if weights.is_empty() || weights.len() > LETTERS {
-        return Err(case.problem_at("weights", format!("expected 1 to {LETTERS} weights, not {}", weights.len())));
+    if weights.is_empty() || weights.len() > BACKENDS_MAX {
+        return Err(case.problem_at("weights", format!("expected 1 to {BACKENDS_MAX} weights, not {}", weights.len())));
     }
     let mut nodes = Bench::nodes(&read_weights(case, &weights)?);
     nodes.iter_mut().for_each(|node| node.eligible = node.weight > 0);
@@ -139,7 +139,7 @@ fn lettered(case: &JsonInput) -> Result<Vec<NodeState>, Problem> {
 
 /// Weights from 0 on, not all of them 0.
 fn read_weights(case: &JsonInput, weights: &[JsonInput]) -> Result<Vec<u32>, Problem> {
-    let weights = weights.iter().map(|weight| Ok(weight.as_whole(0, WEIGHT_MAX)? as u32));
+    let weights = weights.iter().map(|weight| Ok(weight.as_integer(0, WEIGHT_MAX)? as u32));
     let weights = weights.collect::<Result<Vec<_>, _>>()?;
     match weights.iter().any(|weight| *weight > 0) {
         true => Ok(weights),

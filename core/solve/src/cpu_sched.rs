@@ -9,8 +9,8 @@ mod weights;
 
 use super::Problem;
 use super::answer::Answer;
-use super::json_input::{JsonInput, short};
-use super::setting;
+use super::json_input::{JsonInput, quote_truncated};
+use super::scenarios;
 use bounds::check_bounds;
 use chart::{Chart, Kind};
 use metrics::{AnswerFormat, answer};
@@ -87,7 +87,7 @@ pub(super) fn solve(case: &JsonInput) -> Result<Answer, Problem> {
     if case.optional("jobs")?.is_none() && case.optional("tasks")?.is_some() {
         return periodic::solve(case, &policy, context_switch);
     }
-    let servers = params.optional("servers")?.map_or(Ok(1), |servers| servers.as_whole(1, 1_000))?;
+    let servers = params.optional("servers")?.map_or(Ok(1), |servers| servers.as_integer(1, 1_000))?;
     let jobs = read_jobs(case, &policy)?;
     check_bounds(case, &policy, &jobs, context_switch)?;
     let scale = timeshare::scale(&policy, &jobs);
@@ -100,14 +100,14 @@ pub(super) fn solve(case: &JsonInput) -> Result<Answer, Problem> {
     let task = |&place: &usize| {
         let Job { arrival, length, priority, deadline, period, weight, io, .. } = jobs[place];
         let deadline = deadline.map(|deadline| (deadline + ahead).since(arrival));
-        let (arrival, length) = (Time(arrival.0 * scale), Duration(timeshare::taken(&policy, length).0 * scale));
-        TaskSpec { deadline, period, weight: Some(weight.whole), io, ..setting::task(arrival, length, priority) }
+        let (arrival, length) = (Time(arrival.0 * scale), Duration(timeshare::held_time(&policy, length).0 * scale));
+        TaskSpec { deadline, period, weight: Some(weight.whole), io, ..scenarios::task(arrival, length, priority) }
     };
-    let tasks = Source { tasks: order.iter().map(task).collect(), ..setting::source("jobs") };
+    let tasks = Source { tasks: order.iter().map(task).collect(), ..scenarios::source("jobs") };
     let scenario = match policy.key() {
         // Sharing is among the processors of one machine.
-        "processor_sharing" => setting::machine(servers as u16, policy.clone(), vec![tasks]),
-        _ => setting::scenario(servers as u16, policy.clone(), vec![tasks]),
+        "processor_sharing" => scenarios::machine(servers as u16, policy.clone(), vec![tasks]),
+        _ => scenarios::scenario(servers as u16, policy.clone(), vec![tasks]),
     };
     // A central queue does not tell why it gave a task out.
     let levels = (policy.key() == "mlfq" && servers == 1).then(|| policy.values().integer(0));
@@ -142,7 +142,8 @@ fn read_policy(case: &JsonInput) -> Result<QueuePolicy, Problem> {
     let name = case.text("policy")?;
     let Some((_, key)) = POLICIES.iter().find(|(known, _)| *known == name) else {
         let known: Vec<_> = POLICIES.iter().map(|(known, _)| *known).collect();
-        let message = format!("there is no policy {} here: expected one of {}", short(name), known.join(", "));
+        let message =
+            format!("there is no policy {} here: expected one of {}", quote_truncated(name), known.join(", "));
         return Err(case.problem_at("policy", message));
     };
     let mut policy = QueuePolicy::new(key).expect("the table has the leaf of every policy here");
@@ -184,20 +185,20 @@ fn with_params(mut policy: QueuePolicy, known: Vec<(&str, Value)>, params: &Json
 fn read_param(given: &JsonInput, kind: &ParamKind) -> Result<Value, Problem> {
     Ok(match kind {
         ParamKind::Duration { .. } => Value::Duration(ticks(given)?),
-        ParamKind::Integer { min, max, .. } => Value::Integer(given.as_whole(*min, *max)?),
+        ParamKind::Integer { min, max, .. } => Value::Integer(given.as_integer(*min, *max)?),
         ParamKind::Real { .. } => Value::Real(given.as_number()?),
         ParamKind::Flag { .. } => Value::Flag(given.as_flag()?),
         ParamKind::Choice { options, .. } => {
             let text = given.as_text()?;
             let place = options.iter().position(|option| *option == text);
-            Value::Choice(place.ok_or_else(|| given.not(&kind.to_string()))?)
+            Value::Choice(place.ok_or_else(|| given.mismatch(&kind.to_string()))?)
         }
         ParamKind::Durations { .. } => {
             Value::Durations(one_or_many(given)?.iter().map(ticks).collect::<Result<_, _>>()?)
         }
         ParamKind::Integers { min, max, .. } => {
             let list = one_or_many(given)?;
-            Value::Integers(list.iter().map(|entry| entry.as_whole(*min, *max)).collect::<Result<_, _>>()?)
+            Value::Integers(list.iter().map(|entry| entry.as_integer(*min, *max)).collect::<Result<_, _>>()?)
         }
     })
 }
@@ -258,7 +259,7 @@ fn read_jobs(case: &JsonInput, policy: &QueuePolicy) -> Result<Vec<Job>, Problem
 fn read_job(job: &JsonInput, policy: &QueuePolicy) -> Result<Job, Problem> {
     let id = job.field("id", "a number or a text")?;
     if !id.value().is_number() && !id.value().is_string() {
-        return Err(id.not("a number or a text"));
+        return Err(id.mismatch("a number or a text"));
     }
     job.allow(&["priority", "deadline", "period", "weight", "tickets"]);
     let Bursts { work: length, io: bursts } = match job.optional("bursts")? {
@@ -266,13 +267,13 @@ fn read_job(job: &JsonInput, policy: &QueuePolicy) -> Result<Job, Problem> {
             return Err(given.problem(format!("{} takes a length here, and no bursts", policy.key())));
         }
         Some(given) => read_bursts(&given)?,
-        None => Bursts { work: above_zero(&job.field("length", "a number of ticks above 0")?)?, io: Vec::new() },
+        None => Bursts { work: positive_ticks(&job.field("length", "a number of ticks above 0")?)?, io: Vec::new() },
     };
     let time = |key: &str| ticks(&job.field(key, "a number of ticks from 0 up")?);
     let by_deadline = policy.key() == "rate_monotonic" && policy.values().choice(0) == 1;
     let (mut priority, mut deadline, mut period) = (None, None, None);
     match policy.key() {
-        "priority" => priority = Some(job.whole("priority", -PRIORITY_MAX, PRIORITY_MAX)? as i32),
+        "priority" => priority = Some(job.integer("priority", -PRIORITY_MAX, PRIORITY_MAX)? as i32),
         "rate_monotonic" if !by_deadline => period = Some(time("period")?),
         "edf" | "least_laxity" | "rate_monotonic" => deadline = Some(Time(time("deadline")?.0)),
         _ => {}
@@ -292,7 +293,7 @@ fn read_bursts(given: &JsonInput) -> Result<Bursts, Problem> {
     for burst in given.items()? {
         let is_io = burst.value().is_object() || was_io == Some(false);
         if was_io.replace(is_io) == Some(is_io) {
-            return Err(burst.not("a CPU burst between two of I/O"));
+            return Err(burst.mismatch("a CPU burst between two of I/O"));
         }
         if burst.value().is_object() {
             let device = burst.optional("device")?.map_or(Ok(""), |device| device.as_text())?;
@@ -300,21 +301,21 @@ fn read_bursts(given: &JsonInput) -> Result<Bursts, Problem> {
         } else if is_io {
             bursts.push_io(ticks(&burst)?, "");
         } else {
-            bursts.push_cpu(above_zero(&burst)?);
+            bursts.push_cpu(positive_ticks(&burst)?);
         }
     }
-    if bursts.work.is_zero() { Err(given.not("a list with a CPU burst")) } else { Ok(bursts) }
+    if bursts.work.is_zero() { Err(given.mismatch("a list with a CPU burst")) } else { Ok(bursts) }
 }
 
 fn ticks(given: &JsonInput) -> Result<Duration, Problem> {
     let ticks = given.as_number()?;
     let max = LONGEST / Duration::SECOND.0;
-    Duration::from_secs_f64(ticks).ok_or_else(|| given.not(&format!("a number of ticks from 0 to {max}")))
+    Duration::from_secs_f64(ticks).ok_or_else(|| given.mismatch(&format!("a number of ticks from 0 to {max}")))
 }
 
-fn above_zero(given: &JsonInput) -> Result<Duration, Problem> {
+fn positive_ticks(given: &JsonInput) -> Result<Duration, Problem> {
     match ticks(given)? {
-        Duration::ZERO => Err(given.not("a number of ticks from 0.000001 up")),
+        Duration::ZERO => Err(given.mismatch("a number of ticks from 0.000001 up")),
         ticks => Ok(ticks),
     }
 }

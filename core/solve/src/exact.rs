@@ -15,7 +15,7 @@ pub(super) fn fraction(given: &JsonInput) -> Result<Fraction, Problem> {
     const EXPECTED: &str = "a number from 0 up with at most 15 digits, 6 of them decimals";
     let number = given.as_number()?;
     if !(0.0..=DIGITS_MAX as f64).contains(&number) {
-        return Err(given.not(EXPECTED));
+        return Err(given.mismatch(EXPECTED));
     }
     // The shortest decimals that are this number, which are those that were written.
     let text = format!("{number}");
@@ -25,14 +25,14 @@ pub(super) fn fraction(given: &JsonInput) -> Result<Fraction, Problem> {
         Ok(digits) if digits <= DIGITS_MAX && decimals.len() <= DECIMALS_MAX => {
             Ok(Fraction::new(digits, 10_i128.pow(decimals.len() as u32)))
         }
-        _ => Err(given.not(EXPECTED)),
+        _ => Err(given.mismatch(EXPECTED)),
     }
 }
 
 /// The same, above 0.
 pub(super) fn positive(given: &JsonInput) -> Result<Fraction, Problem> {
     let fraction = fraction(given)?;
-    if *fraction.numer() > 0 { Ok(fraction) } else { Err(given.not("a number above 0")) }
+    if *fraction.numer() > 0 { Ok(fraction) } else { Err(given.mismatch("a number above 0")) }
 }
 
 /// The nearest double.

@@ -75,7 +75,7 @@ pub(super) fn jain(case: &JsonInput) -> Result<Answer, Problem> {
     }
     let amounts = given.iter().map(|amount| match amount.as_number()? {
         amount if amount >= 0.0 => Ok(amount),
-        _ => Err(amount.not("a number from 0 up")),
+        _ => Err(amount.mismatch("a number from 0 up")),
     });
     let amounts = amounts.collect::<Result<Vec<_>, _>>()?;
     // The index is the same for any multiple, and small numbers square without harm.

@@ -61,11 +61,11 @@ impl<'a> JsonInput<'a> {
     }
 
     fn object(&self) -> Result<&'a Map<String, Value>, Problem> {
-        self.value.as_object().ok_or_else(|| self.not("an object"))
+        self.value.as_object().ok_or_else(|| self.mismatch("an object"))
     }
 
     pub(super) fn items(&self) -> Result<Vec<Self>, Problem> {
-        let items = self.value.as_array().ok_or_else(|| self.not("a list"))?;
+        let items = self.value.as_array().ok_or_else(|| self.mismatch("a list"))?;
         let item = |(place, value)| Self { value, path: format!("{}[{place}]", self.path), ..*self };
         Ok(items.iter().enumerate().map(item).collect())
     }
@@ -84,7 +84,7 @@ impl<'a> JsonInput<'a> {
     }
 
     pub(super) fn as_text(&self) -> Result<&'a str, Problem> {
-        self.value.as_str().ok_or_else(|| self.not("a text"))
+        self.value.as_str().ok_or_else(|| self.mismatch("a text"))
     }
 
     pub(super) fn text(&self, key: &str) -> Result<&'a str, Problem> {
@@ -92,16 +92,16 @@ impl<'a> JsonInput<'a> {
     }
 
     pub(super) fn as_flag(&self) -> Result<bool, Problem> {
-        self.value.as_bool().ok_or_else(|| self.not("true or false"))
+        self.value.as_bool().ok_or_else(|| self.mismatch("true or false"))
     }
 
     pub(super) fn as_number(&self) -> Result<f64, Problem> {
-        self.value.as_f64().ok_or_else(|| self.not("a number"))
+        self.value.as_f64().ok_or_else(|| self.mismatch("a number"))
     }
 
     pub(super) fn as_positive(&self) -> Result<f64, Problem> {
         let number = self.as_number()?;
-        if number > 0.0 { Ok(number) } else { Err(self.not("a number above 0")) }
+        if number > 0.0 { Ok(number) } else { Err(self.mismatch("a number above 0")) }
     }
 
     pub(super) fn positive(&self, key: &str) -> Result<f64, Problem> {
@@ -109,14 +109,14 @@ impl<'a> JsonInput<'a> {
     }
 
     /// A whole number from `min` to `max`; `3.0` is one too.
-    pub(super) fn as_whole(&self, min: i64, max: i64) -> Result<i64, Problem> {
+    pub(super) fn as_integer(&self, min: i64, max: i64) -> Result<i64, Problem> {
         let number = self.value.as_i64().or_else(|| {
             let number = self.value.as_f64()?;
             (number == number.trunc() && number.abs() < 9e15).then_some(number as i64)
         });
         number
             .filter(|number| (min..=max).contains(number))
-            .ok_or_else(|| self.not(&format!("a whole number from {min} to {max}")))
+            .ok_or_else(|| self.mismatch(&format!("a whole number from {min} to {max}")))
     }
 
     /// A whole number of 64 bits, which may be written as a text: JSON's numbers are not exact above 2⁵³.
@@ -124,19 +124,19 @@ impl<'a> JsonInput<'a> {
         let digits = |text: &&str| !text.is_empty() && text.bytes().all(|byte| byte.is_ascii_digit());
         let written = self.value.as_str().filter(digits).and_then(|text| text.parse().ok());
         let number = self.value.as_u64().or(written);
-        number.ok_or_else(|| self.not(&format!("a whole number from 0 to {}, as a text or a number", u64::MAX)))
+        number.ok_or_else(|| self.mismatch(&format!("a whole number from 0 to {}, as a text or a number", u64::MAX)))
     }
 
-    pub(super) fn whole(&self, key: &str, min: i64, max: i64) -> Result<i64, Problem> {
-        self.field(key, &format!("a whole number from {min} to {max}"))?.as_whole(min, max)
+    pub(super) fn integer(&self, key: &str, min: i64, max: i64) -> Result<i64, Problem> {
+        self.field(key, &format!("a whole number from {min} to {max}"))?.as_integer(min, max)
     }
 
     /// This is something else than what was expected.
-    pub(super) fn not(&self, expected: &str) -> Problem {
+    pub(super) fn mismatch(&self, expected: &str) -> Problem {
         let found = match self.value {
             Value::Array(_) => "a list".to_owned(),
             Value::Object(_) => "an object".to_owned(),
-            Value::String(text) => short(text),
+            Value::String(text) => quote_truncated(text),
             other => other.to_string(),
         };
         self.problem(format!("expected {expected}, not {found}"))
@@ -159,7 +159,7 @@ impl<'a> JsonInput<'a> {
 }
 
 /// A text in quotes, cut when it is long.
-pub(super) fn short(text: &str) -> String {
+pub(super) fn quote_truncated(text: &str) -> String {
     let mut shown: String = text.chars().take(40).collect();
     if shown.len() < text.len() {
         shown.push('…');

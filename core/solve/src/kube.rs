@@ -37,7 +37,7 @@ pub(super) fn node_affinity(case: &JsonInput) -> Result<Answer, Problem> {
     match plugin.as_text()? {
         "NodeAffinity score" => Ok(bench.scores(pod, Plugin::NodeAffinity, &bench.all())),
         "NodeAffinity filter" => Ok(bench.statuses(pod, Filter::NodeAffinity)),
-        _ => Err(plugin.not(r#""NodeAffinity score" or "NodeAffinity filter""#)),
+        _ => Err(plugin.mismatch(r#""NodeAffinity score" or "NodeAffinity filter""#)),
     }
 }
 
@@ -48,7 +48,7 @@ pub(super) fn taints(case: &JsonInput) -> Result<Answer, Problem> {
     let is_score = match plugin.as_text()? {
         "TaintToleration score" => true,
         "TaintToleration filter" => false,
-        _ => return Err(plugin.not(r#""TaintToleration score" or "TaintToleration filter""#)),
+        _ => return Err(plugin.mismatch(r#""TaintToleration score" or "TaintToleration filter""#)),
     };
     let tolerations = read::tolerations(&case.field("tolerations", "a list")?)?;
     let mut bench = Bench::new(case, Profile::default())?;
@@ -61,10 +61,10 @@ pub(super) fn taints(case: &JsonInput) -> Result<Answer, Problem> {
     }
     let taints = case.field("taints", "a list")?;
     let node = bench.add(&taints, Node { taints: read::taints(&taints)?, ..Node::default() })?;
-    Ok(expect(Answer::Text(bench.status(pod, node, Filter::TaintToleration).name().into())))
+    Ok(expect_record(Answer::Text(bench.status(pod, node, Filter::TaintToleration).name().into())))
 }
 
-fn expect(answer: Answer) -> Answer {
+fn expect_record(answer: Answer) -> Answer {
     Answer::Record(vec![("expect", answer)])
 }
 
@@ -76,25 +76,25 @@ struct Bench<'a> {
 
 impl<'a> Bench<'a> {
     fn new(case: &'a JsonInput<'a>, profile: Profile) -> Result<Self, Problem> {
-        let scheduler = Scheduler::new(profile).map_err(|invalid| found(case, &invalid))?;
+        let scheduler = Scheduler::new(profile).map_err(|invalid| to_problem(case, &invalid))?;
         Ok(Self { case, scheduler })
     }
 
     fn add(&mut self, given: &JsonInput, node: Node) -> Result<NodeId, Problem> {
-        self.scheduler.add_node(node).map_err(|invalid| found(given, &invalid))
+        self.scheduler.add_node(node).map_err(|invalid| to_problem(given, &invalid))
     }
 
     fn template(&mut self, pod: PodTemplate) -> Result<TemplateId, Problem> {
-        self.scheduler.template(pod).map_err(|invalid| found(self.case, &invalid))
+        self.scheduler.template(pod).map_err(|invalid| to_problem(self.case, &invalid))
     }
 
     /// Binds a pod to the node that `given.node` names.
     fn bind(&mut self, given: &JsonInput, pod: PodTemplate) -> Result<(), Problem> {
         let name = given.field("node", "the name of a node")?;
         let node = self.scheduler.cluster().node_named(name.as_text()?);
-        let node = node.ok_or_else(|| name.not("the name of a node"))?;
-        let template = self.scheduler.template(pod).map_err(|invalid| found(given, &invalid))?;
-        self.scheduler.bind(template, node, 0).map_err(|invalid| found(given, &invalid))?;
+        let node = node.ok_or_else(|| name.mismatch("the name of a node"))?;
+        let template = self.scheduler.template(pod).map_err(|invalid| to_problem(given, &invalid))?;
+        self.scheduler.bind(template, node, 0).map_err(|invalid| to_problem(given, &invalid))?;
         Ok(())
     }
 
@@ -123,12 +123,12 @@ impl<'a> Bench<'a> {
     fn by_name(&self, nodes: &[NodeId], answers: impl Iterator<Item = Answer>) -> Answer {
         let name =
             |node: &NodeId| self.scheduler.cluster().node(*node).map_or_else(String::new, |node| node.name.clone());
-        expect(Answer::Map(nodes.iter().map(name).zip(answers).collect()))
+        expect_record(Answer::Map(nodes.iter().map(name).zip(answers).collect()))
     }
 }
 
 /// What the engine finds wrong, at its place in the case.
-fn found(given: &JsonInput, invalid: &Invalid) -> Problem {
+fn to_problem(given: &JsonInput, invalid: &Invalid) -> Problem {
     given.problem_at(&invalid.path, &*invalid.message)
 }
 

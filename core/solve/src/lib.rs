@@ -27,11 +27,11 @@ mod queueing;
 mod quorum;
 mod raft;
 mod resilience;
-mod setting;
+mod scenarios;
 mod unread;
 
 use answer::Answer;
-use balance::{hashing, places};
+use balance::{hashing, regions};
 use json_input::JsonInput;
 use serde_json::Value;
 use switchyard_scenario::Note;
@@ -89,9 +89,9 @@ const KINDS: &[(&str, Solver)] = &[
     ("balance/maglev", hashing::maglev),
     ("balance/jump_hash", hashing::jump_hash),
     ("balance/rendezvous", hashing::rendezvous),
-    ("balance/priority_failover", places::priority_failover),
-    ("balance/locality_weighted", places::locality_weighted),
-    ("balance/geo", places::geo),
+    ("balance/priority_failover", regions::priority_failover),
+    ("balance/locality_weighted", regions::locality_weighted),
+    ("balance/geo", regions::geo),
     ("kube/noderesources", kube::noderesources),
     ("kube/node_affinity", kube::node_affinity),
     ("kube/taints", kube::taints),
@@ -111,16 +111,16 @@ const KINDS: &[(&str, Solver)] = &[
     ("prediction/ucb1", prediction::ucb1),
     ("prediction/percentiles", prediction::percentiles),
     ("fairness/stride", fairness::stride),
-    ("raft/vectors", raft::vector),
+    ("raft/vectors", raft::solve_vector),
     ("raft/pairs", raft::pair),
     ("quorum/commit", quorum::commit),
     ("quorum/vote", quorum::vote),
-    ("paxos/vectors", protocols::paxos::vector),
-    ("multi_paxos/vectors", protocols::multi_paxos::vector),
-    ("zab/vectors", protocols::zab::vector),
+    ("paxos/vectors", protocols::paxos::solve_vector),
+    ("multi_paxos/vectors", protocols::multi_paxos::solve_vector),
+    ("zab/vectors", protocols::zab::solve_vector),
     ("zab/election", protocols::zab::election),
-    ("vr/vectors", protocols::vr::vector),
-    ("primary_backup/vectors", protocols::primary_backup::vector),
+    ("vr/vectors", protocols::vr::solve_vector),
+    ("primary_backup/vectors", protocols::primary_backup::solve_vector),
     ("primary_backup/lease", protocols::primary_backup::lease),
     ("consensus/scripts", protocols::script::solve),
     ("retry/schedule", resilience::retry::schedule),
@@ -259,7 +259,7 @@ fn solver(document: &JsonInput) -> Result<Solver, Problem> {
         let known: Vec<_> = kinds().chain(OPTIONAL_KINDS.iter().map(|(kind, _)| *kind)).collect();
         document.problem_at(
             "kind",
-            format!("there is no kind {}: expected one of {}", json_input::short(kind), known.join(", ")),
+            format!("there is no kind {}: expected one of {}", json_input::quote_truncated(kind), known.join(", ")),
         )
     })
 }

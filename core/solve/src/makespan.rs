@@ -16,7 +16,7 @@ const JOBS_MAX: usize = 1_000;
 
 /// `machines`, `lengths` → `lpt_makespan`, `list_scheduling_in_given_order`, `optimal`.
 pub(super) fn solve(case: &JsonInput) -> Result<Answer, Problem> {
-    let machines = case.whole("machines", 1, MACHINES_MAX)? as usize;
+    let machines = case.integer("machines", 1, MACHINES_MAX)? as usize;
     let given = case.list("lengths")?;
     if given.is_empty() || given.len() > JOBS_MAX {
         return Err(case.problem_at("lengths", format!("expected 1 to {JOBS_MAX} lengths, not {}", given.len())));
@@ -41,7 +41,9 @@ pub(super) fn solve(case: &JsonInput) -> Result<Answer, Problem> {
 fn length(given: &JsonInput) -> Result<u64, Problem> {
     let max = LONGEST / JOBS_MAX as u64;
     let length = Duration::from_secs_f64(given.as_number()?).filter(|length| (1..=max).contains(&length.0));
-    length.map(|length| length.0).ok_or_else(|| given.not(&format!("a length above 0 and at most {}", Duration(max))))
+    length
+        .map(|length| length.0)
+        .ok_or_else(|| given.mismatch(&format!("a length above 0 and at most {}", Duration(max))))
 }
 
 fn greedy(machines: usize, lengths: &[u64]) -> u64 {

@@ -26,7 +26,7 @@ use super::json_input::JsonInput;
 const ITEMS_MAX: usize = 1_000;
 
 /// The most resources, agents, machines or nodes of a case.
-const PLACES_MAX: usize = 1_000;
+const DIMENSION_MAX: usize = 1_000;
 
 /// The list `key`, not longer than `max`.
 fn list<'a>(case: &JsonInput<'a>, key: &str, max: usize) -> Result<Vec<JsonInput<'a>>, Problem> {
@@ -67,13 +67,13 @@ fn rows<'a>(case: &JsonInput<'a>, key: &str, rows: usize, columns: usize) -> Res
     found.iter().map(row).collect()
 }
 
-fn whole(number: usize) -> Answer {
+fn integer(number: usize) -> Answer {
     Answer::Number(number as f64)
 }
 
 /// Places in a list, as numbers.
-fn places(places: &[usize]) -> Answer {
-    Answer::List(places.iter().map(|&place| whole(place)).collect())
+fn indices(places: &[usize]) -> Answer {
+    Answer::List(places.iter().map(|&place| integer(place)).collect())
 }
 
 /// The search for the optimum of this case gave up.

@@ -16,7 +16,7 @@ pub(super) fn exponential_average(case: &JsonInput) -> Result<Answer, Problem> {
     let alpha = case.field("alpha", "a number from 0 to 1")?;
     let weight = alpha.as_number()?;
     if !(0.0..=1.0).contains(&weight) {
-        return Err(alpha.not("a number from 0 to 1"));
+        return Err(alpha.mismatch("a number from 0 to 1"));
     }
     let mut average = case.field("initial", "a number")?.as_number()?;
     let mut predictions = vec![Answer::Number(average)];
@@ -32,14 +32,14 @@ pub(super) fn exponential_average(case: &JsonInput) -> Result<Answer, Problem> {
 pub(super) fn rfc6298(case: &JsonInput) -> Result<Answer, Problem> {
     let place = column(case, "R")?.unwrap_or(0);
     let (mut rows, mut before) = (Vec::new(), None);
-    for row in bounded(case, "rows")? {
+    for row in bounded_list(case, "rows")? {
         let given = match row.value().is_array() {
             true => row.items()?.get(place).cloned().ok_or_else(|| row.problem("expected a round trip time R here"))?,
             false => row.clone(),
         };
         let time = given.as_number()?;
         if time < 0.0 {
-            return Err(given.not("a time from 0 up"));
+            return Err(given.mismatch("a time from 0 up"));
         }
         let (mean, spread) = match before {
             None => (time, time / 2.0),
@@ -66,7 +66,7 @@ pub(super) fn linear_regression(case: &JsonInput) -> Result<Answer, Problem> {
         _ => (0, 1),
     };
     let mut points = Vec::new();
-    for row in bounded(case, "data")? {
+    for row in bounded_list(case, "data")? {
         let cells = row.items()?;
         let cell = |at: usize| cells.get(at).ok_or_else(|| row.problem("expected an x and a y"))?.as_number();
         points.push((cell(x_at)?, cell(y_at)?));
@@ -88,7 +88,7 @@ pub(super) fn linear_regression(case: &JsonInput) -> Result<Answer, Problem> {
     let square = |number: f64| number * number;
     let errors: f64 = points.iter().map(|(x, y)| square(y - y_mean - middle - slope * (x - x_mean))).sum();
     let spread: f64 = points.iter().map(|(_, y)| square(y - y_mean)).sum();
-    let exact = |is_known: bool, number: f64| if is_known { Answer::Exact(number) } else { Answer::Nothing };
+    let exact = |is_known: bool, number: f64| if is_known { Answer::Exact(number) } else { Answer::Null };
     Ok(Answer::Record(vec![
         ("intercept", Answer::Exact(intercept)),
         ("slope", Answer::Exact(slope)),
@@ -131,7 +131,7 @@ pub(super) fn percentiles(case: &JsonInput) -> Result<Answer, Problem> {
     let words = method.as_text()?.to_lowercase();
     let nearest = words.contains("nearest");
     if !nearest && !words.contains("linear") && !words.contains("type 7") {
-        return Err(method.not("\"nearest rank\" or \"linear interpolation\""));
+        return Err(method.mismatch("\"nearest rank\" or \"linear interpolation\""));
     }
     let mut data = numbers(case, "data")?;
     data.sort_by(f64::total_cmp);
@@ -139,13 +139,15 @@ pub(super) fn percentiles(case: &JsonInput) -> Result<Answer, Problem> {
         return Err(case.problem_at("data", "expected at least one number"));
     }
     let mut values = Vec::new();
-    for value in bounded(case, "values")? {
+    for value in bounded_list(case, "values")? {
         let percent = match value.value().is_array() {
             true => value.items()?.first().cloned().ok_or_else(|| value.problem("expected a percent here"))?,
             false => value.clone(),
         };
         let exactly = fraction(&percent).ok().filter(|exactly| *exactly <= 100.into());
-        let Some(exactly) = exactly else { return Err(percent.not("a percent from 0 to 100 with at most 6 decimals")) };
+        let Some(exactly) = exactly else {
+            return Err(percent.mismatch("a percent from 0 to 100 with at most 6 decimals"));
+        };
         let found = match nearest {
             true => {
                 let rank = (exactly * data.len() as i128 / 100).ceil().to_integer().max(1);
@@ -164,7 +166,7 @@ pub(super) fn percentiles(case: &JsonInput) -> Result<Answer, Problem> {
     Ok(Answer::Record(vec![("values", Answer::List(values))]))
 }
 
-fn bounded<'a>(case: &JsonInput<'a>, key: &str) -> Result<Vec<JsonInput<'a>>, Problem> {
+fn bounded_list<'a>(case: &JsonInput<'a>, key: &str) -> Result<Vec<JsonInput<'a>>, Problem> {
     let items = case.list(key)?;
     match items.len() > NUMBERS_MAX {
         true => Err(case.problem_at(key, format!("expected at most {NUMBERS_MAX} entries, not {}", items.len()))),
@@ -173,7 +175,7 @@ fn bounded<'a>(case: &JsonInput<'a>, key: &str) -> Result<Vec<JsonInput<'a>>, Pr
 }
 
 fn numbers(case: &JsonInput, key: &str) -> Result<Vec<f64>, Problem> {
-    bounded(case, key)?.iter().map(JsonInput::as_number).collect()
+    bounded_list(case, key)?.iter().map(JsonInput::as_number).collect()
 }
 
 /// Where the column of this name stands, if the case names its columns.

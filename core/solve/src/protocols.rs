@@ -28,11 +28,11 @@ type Read<T> = Result<T, Problem>;
 
 impl JsonInput<'_> {
     fn as_count(&self) -> Read<u64> {
-        Ok(self.as_whole(0, NUMBER_MAX)? as u64)
+        Ok(self.as_integer(0, NUMBER_MAX)? as u64)
     }
 
     fn count(&self, key: &str) -> Read<u64> {
-        Ok(self.whole(key, 0, NUMBER_MAX)? as u64)
+        Ok(self.integer(key, 0, NUMBER_MAX)? as u64)
     }
 
     fn index(&self, key: &str) -> Read<Index> {
@@ -40,25 +40,25 @@ impl JsonInput<'_> {
     }
 
     /// The field `key` as `read` takes it, or `default` where it is missing.
-    fn or<T>(&self, key: &str, default: T, read: impl FnOnce(&Self) -> Read<T>) -> Read<T> {
+    fn field_or<T>(&self, key: &str, default: T, read: impl FnOnce(&Self) -> Read<T>) -> Read<T> {
         self.optional(key)?.map_or(Ok(default), |value| read(&value))
     }
 
     fn count_or(&self, key: &str, default: u64) -> Read<u64> {
-        self.or(key, default, Self::as_count)
+        self.field_or(key, default, Self::as_count)
     }
 
     /// What the word under `key` stands for; the first where it is missing.
-    fn word<T: Copy>(&self, key: &str, words: &[(&str, T)]) -> Read<T> {
-        self.or(key, words[0].1, |given| {
+    fn choice<T: Copy>(&self, key: &str, words: &[(&str, T)]) -> Read<T> {
+        self.field_or(key, words[0].1, |given| {
             let found = words.iter().find(|(word, _)| given.value() == word);
             let known: Vec<_> = words.iter().map(|(word, _)| *word).collect();
-            found.map(|(_, value)| *value).ok_or_else(|| given.not(&format!("one of {}", known.join(", "))))
+            found.map(|(_, value)| *value).ok_or_else(|| given.mismatch(&format!("one of {}", known.join(", "))))
         })
     }
 
     fn as_pair(&self, expected: &str) -> Read<[Self; 2]> {
-        self.items()?.try_into().map_err(|_| self.not(expected))
+        self.items()?.try_into().map_err(|_| self.mismatch(expected))
     }
 
     fn events(&self, key: &str) -> Read<Vec<Self>> {
@@ -68,11 +68,11 @@ impl JsonInput<'_> {
 
     /// The list of commands under `key`; empty where it is missing.
     fn commands(&self, key: &str) -> Read<Entries<String>> {
-        self.or(key, Vec::new(), Self::items)?.iter().map(|command| command.as_text().map(entry)).collect()
+        self.field_or(key, Vec::new(), Self::items)?.iter().map(|command| command.as_text().map(entry)).collect()
     }
 
     fn unknown_event<T>(&self) -> Read<T> {
-        Err(self.field("type", "a text")?.not("a message, a timer or a request of this protocol"))
+        Err(self.field("type", "a text")?.mismatch("a message, a timer or a request of this protocol"))
     }
 }
 
@@ -103,7 +103,7 @@ impl Servers {
     }
 
     fn id(&self, number: &JsonInput) -> Read<ReplicaId> {
-        self.find(number.as_count()?).ok_or_else(|| number.not("one of the servers"))
+        self.find(number.as_count()?).ok_or_else(|| number.mismatch("one of the servers"))
     }
 
     fn at(&self, given: &JsonInput, key: &str) -> Read<ReplicaId> {
@@ -111,7 +111,7 @@ impl Servers {
     }
 
     fn set(&self, given: &JsonInput, key: &str) -> Read<ReplicaSet> {
-        given.or(key, Vec::new(), JsonInput::items)?.iter().map(|number| self.id(number)).collect()
+        given.field_or(key, Vec::new(), JsonInput::items)?.iter().map(|number| self.id(number)).collect()
     }
 
     fn number(&self, id: ReplicaId) -> u64 {
@@ -120,19 +120,19 @@ impl Servers {
 
     fn as_ballot(&self, ballot: &JsonInput) -> Read<Ballot> {
         let [round, server] = ballot.as_pair("a round and a server")?;
-        Ok(Ballot::new(round.as_whole(1, NUMBER_MAX)? as u64, self.id(&server)?))
+        Ok(Ballot::new(round.as_integer(1, NUMBER_MAX)? as u64, self.id(&server)?))
     }
 
     fn ballot(&self, given: &JsonInput, key: &str) -> Read<Ballot> {
         self.as_ballot(&given.field(key, "a ballot")?)
     }
 
-    fn shown(&self, ballot: Ballot) -> Value {
+    fn ballot_json(&self, ballot: Ballot) -> Value {
         json!((ballot != Ballot::NONE).then(|| [ballot.round(), self.number(ballot.owner())]))
     }
 
     /// A message with its receiver.
-    fn addressed(&self, to: ReplicaId, mut message: Value) -> Value {
+    fn with_receiver(&self, to: ReplicaId, mut message: Value) -> Value {
         message["to"] = self.number(to).into();
         message
     }
@@ -153,7 +153,7 @@ impl<P: Protocol<Command = String>> Server<P> {
     fn start(boot: Boot<P>) -> Self {
         let mut out = Outbox::without_notes();
         let mut server = Self { replica: P::start(boot.clone(), &mut out), boot, effects: Vec::new() };
-        server.keep(out);
+        server.apply_effects(out);
         server
     }
 
@@ -164,10 +164,10 @@ impl<P: Protocol<Command = String>> Server<P> {
     fn step(&mut self, handler: impl FnOnce(&mut P, &mut Outbox<P>)) {
         let mut out = Outbox::without_notes();
         handler(&mut self.replica, &mut out);
-        self.keep(out);
+        self.apply_effects(out);
     }
 
-    fn keep(&mut self, out: Outbox<P>) {
+    fn apply_effects(&mut self, out: Outbox<P>) {
         self.effects = out.into_effects();
         for effect in &self.effects {
             if let Effect::Persist(write) = effect {
@@ -184,12 +184,12 @@ impl<P: Protocol<Command = String>> Server<P> {
         self.step(|replica, out| replica.on_timer(timer, out));
     }
 
-    fn ask(&mut self, request: Request<String, P::Snapshot>) {
+    fn submit(&mut self, request: Request<String, P::Snapshot>) {
         self.step(|replica, out| replica.on_request(request, out));
     }
 
     fn propose(&mut self, command: &str, stamp: Stamp) {
-        self.ask(Request::Propose(Proposal { id: RequestId(0), stamp, command: command.to_owned() }));
+        self.submit(Request::Propose(Proposal { id: RequestId(0), stamp, command: command.to_owned() }));
     }
 
     fn sent(&self) -> impl Iterator<Item = (ReplicaId, &P::Message)> {
@@ -200,9 +200,9 @@ impl<P: Protocol<Command = String>> Server<P> {
     }
 
     /// The messages of the last step. Cases have a message for each entry, where a replica may send several in one.
-    fn sends(&self, servers: &Servers, show: impl Fn(&P::Message) -> Vec<Value>) -> Vec<Value> {
+    fn sent_json(&self, servers: &Servers, show: impl Fn(&P::Message) -> Vec<Value>) -> Vec<Value> {
         self.sent()
-            .flat_map(|(to, message)| show(message).into_iter().map(move |one| servers.addressed(to, one)))
+            .flat_map(|(to, message)| show(message).into_iter().map(move |one| servers.with_receiver(to, one)))
             .collect()
     }
 

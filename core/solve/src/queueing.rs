@@ -9,7 +9,7 @@ mod simulate;
 
 use super::Problem;
 use super::answer::Answer;
-use super::json_input::{JsonInput, short};
+use super::json_input::{JsonInput, quote_truncated};
 use service::Service;
 
 /// The most servers of one station.
@@ -88,7 +88,7 @@ fn read_station(case: &JsonInput) -> Result<Station, Problem> {
         () if has("m/g/1") || has("m/d/1") => general(Order::FirstCome),
         () if has("m/m/1/k") => {
             let (arrival_rate, service_rate) = markov()?;
-            Ok(Station::Bounded { arrival_rate, service_rate, places: params.whole("K", 1, 1_000_000)? })
+            Ok(Station::Bounded { arrival_rate, service_rate, places: params.integer("K", 1, 1_000_000)? })
         }
         () if has("m/m/inf") || has("m/m/∞") => {
             let (arrival_rate, service_rate) = markov()?;
@@ -100,10 +100,13 @@ fn read_station(case: &JsonInput) -> Result<Station, Problem> {
         }
         () if has("m/m/") => {
             let (arrival_rate, service_rate) = markov()?;
-            let servers = params.whole("servers", 1, SERVERS_MAX)?;
+            let servers = params.integer("servers", 1, SERVERS_MAX)?;
             Ok(Station::Markov { arrival_rate, service_rate, servers, single: false })
         }
-        () => Err(case.problem_at("model", format!("there is no model {}: expected one of {MODELS}", short(model)))),
+        () => {
+            Err(case
+                .problem_at("model", format!("there is no model {}: expected one of {MODELS}", quote_truncated(model))))
+        }
     }
 }
 

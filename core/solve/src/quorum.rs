@@ -12,7 +12,7 @@ pub(super) fn commit(case: &JsonInput) -> Result<Answer, Problem> {
     let (membership, names) = membership(case)?;
     let mut acks = [Index::ZERO; REPLICAS_MAX];
     for (name, ack) in case.field("acks", "an object of indexes")?.fields()? {
-        let index = ack.as_whole(0, i64::MAX)? as u64;
+        let index = ack.as_integer(0, i64::MAX)? as u64;
         if let Some(place) = names.iter().position(|known| *known == name) {
             acks[place] = Index(index);
         }
@@ -30,7 +30,7 @@ pub(super) fn vote(case: &JsonInput) -> Result<Answer, Problem> {
         let votes = match vote.as_text()? {
             "y" => &mut granted,
             "n" => &mut refused,
-            _ => return Err(vote.not(r#""y" or "n""#)),
+            _ => return Err(vote.mismatch(r#""y" or "n""#)),
         };
         if let Some(place) = names.iter().position(|known| *known == name) {
             *votes = votes.with(ReplicaId(place as u8));
@@ -55,7 +55,7 @@ fn membership(case: &JsonInput) -> Result<(Membership, Vec<String>), Problem> {
 fn voters(cfg: &JsonInput, names: &mut Vec<String>) -> Result<ReplicaSet, Problem> {
     let mut voters = ReplicaSet::EMPTY;
     for item in cfg.items()? {
-        let name = item.as_whole(0, i64::MAX)?.to_string();
+        let name = item.as_integer(0, i64::MAX)?.to_string();
         let place = names.iter().position(|known| *known == name).unwrap_or(names.len());
         if place == REPLICAS_MAX {
             return Err(item.problem(format!("expected at most {REPLICAS_MAX} different members")));

@@ -3,7 +3,7 @@
 //! The server is the leaf that worlds run, with nothing switched on but what the case's `options` ask for.
 
 mod event;
-mod shown;
+mod render;
 
 use super::Problem;
 use super::answer::Answer;
@@ -26,12 +26,12 @@ const NUMBER_MAX: i64 = 1_000_000_000_000;
 
 /// `self`, `voters`, `learners`, `options`, `given`, `when` → the server afterwards, its reply, what it sent with the
 /// last event, and the reads that it answered.
-pub(super) fn vector(case: &JsonInput) -> Result<Answer, Problem> {
+pub(super) fn solve_vector(case: &JsonInput) -> Result<Answer, Problem> {
     let mut bench = Bench::new(case)?;
     for event in case.list("when")? {
         bench.on_event(&event)?;
     }
-    Ok(shown::server(&bench))
+    Ok(render::server(&bench))
 }
 
 /// A server with what is around it.
@@ -43,9 +43,9 @@ struct Bench {
     /// What the last event made it send.
     sent: Vec<(ReplicaId, Message)>,
     /// Who sent the last event, if it was a message.
-    asked_by: Option<ReplicaId>,
+    last_sender: Option<ReplicaId>,
     /// The contexts of the reads that were asked, by request id.
-    asked: Vec<Value>,
+    read_contexts: Vec<Value>,
     /// The reads that were answered: which, and the index.
     reads: Vec<(usize, Index)>,
     /// The last round of heartbeats sent to each.
@@ -75,17 +75,17 @@ impl Bench {
             out,
             timers: BTreeSet::new(),
             sent: Vec::new(),
-            asked_by: None,
-            asked: Vec::new(),
+            last_sender: None,
+            read_contexts: Vec::new(),
             reads: Vec::new(),
             rounds: [0; REPLICAS_MAX],
         };
-        bench.carry_out();
+        bench.apply_effects();
         Ok(bench)
     }
 
     /// Does what the last handler wants done, as far as it can be seen from outside.
-    fn carry_out(&mut self) {
+    fn apply_effects(&mut self) {
         for effect in self.out.drain() {
             match effect {
                 Effect::Send { to, message } => {
@@ -107,20 +107,20 @@ impl Bench {
     }
 
     fn on_message(&mut self, from: ReplicaId, message: Message) {
-        self.asked_by = Some(from);
+        self.last_sender = Some(from);
         self.server.on_message(from, message, &mut self.out);
-        self.carry_out();
+        self.apply_effects();
     }
 
     fn on_timer(&mut self, timer: Timer) {
         self.timers.remove(&timer);
         self.server.on_timer(timer, &mut self.out);
-        self.carry_out();
+        self.apply_effects();
     }
 
     fn on_request(&mut self, request: Request<(), ()>) {
         self.server.on_request(request, &mut self.out);
-        self.carry_out();
+        self.apply_effects();
     }
 
     /// All that was not stored is gone.
@@ -128,12 +128,12 @@ impl Bench {
         self.timers.clear();
         let boot = Boot { storage: self.server.storage().clone(), ..self.boot.clone() };
         self.server = Raft::start(boot, &mut self.out);
-        self.carry_out();
+        self.apply_effects();
     }
 }
 
 fn replica(given: &JsonInput) -> Result<ReplicaId, Problem> {
-    Ok(ReplicaId(given.as_whole(0, REPLICAS_MAX as i64 - 1)? as u8))
+    Ok(ReplicaId(given.as_integer(0, REPLICAS_MAX as i64 - 1)? as u8))
 }
 
 fn replicas(given: &JsonInput) -> Result<ReplicaSet, Problem> {
@@ -141,11 +141,11 @@ fn replicas(given: &JsonInput) -> Result<ReplicaSet, Problem> {
 }
 
 fn index(given: &JsonInput) -> Result<Index, Problem> {
-    Ok(Index(given.as_whole(0, NUMBER_MAX)? as u64))
+    Ok(Index(given.as_integer(0, NUMBER_MAX)? as u64))
 }
 
 fn term(given: &JsonInput) -> Result<Term, Problem> {
-    Ok(Term(given.as_whole(0, NUMBER_MAX)? as u64))
+    Ok(Term(given.as_integer(0, NUMBER_MAX)? as u64))
 }
 
 /// Entries that say nothing, of these terms.
@@ -214,7 +214,7 @@ fn role(given: &JsonInput) -> Result<SettingRole, Problem> {
         "precandidate" => SettingRole::PreCandidate,
         "candidate" => SettingRole::Candidate,
         "leader" => SettingRole::Leader { matched: marks("match")?, next: marks("next")? },
-        _ => return Err(role.not(r#""follower", "precandidate", "candidate" or "leader""#)),
+        _ => return Err(role.mismatch(r#""follower", "precandidate", "candidate" or "leader""#)),
     })
 }
 
@@ -231,9 +231,9 @@ pub(super) fn pair(case: &JsonInput) -> Result<Answer, Problem> {
         }
     }
     let mut servers = [
-        started(0, Term(leader_term.0 - 1), leader_log),
-        started(1, latest(&follower_log), follower_log),
-        started(2, Term(0), Entries::empty()),
+        start_server(0, Term(leader_term.0 - 1), leader_log),
+        start_server(1, latest(&follower_log), follower_log),
+        start_server(2, Term(0), Entries::empty()),
     ];
     let mut out = Outbox::without_notes();
     servers[0].on_request(Request::Campaign, &mut out);
@@ -247,12 +247,12 @@ pub(super) fn pair(case: &JsonInput) -> Result<Answer, Problem> {
     servers[0].on_request(Request::Propose(proposal), &mut out);
     settle(&mut servers[..2], &mut out, |_| true);
     Ok(Answer::Record(vec![
-        ("leaderLog", shown::log(&servers[0].storage().log)),
-        ("followerLog", shown::log(&servers[1].storage().log)),
+        ("leaderLog", render::log(&servers[0].storage().log)),
+        ("followerLog", render::log(&servers[1].storage().log)),
     ]))
 }
 
-fn started(id: u8, current_term: Term, log: Entries<()>) -> Server {
+fn start_server(id: u8, current_term: Term, log: Entries<()>) -> Server {
     let mut storage = Storage { current_term, ..Storage::default() };
     storage.write(Write::Append { previous: Index::ZERO, entries: log });
     let params = Params { fast_backtracking: true, ..Params::paper() };

@@ -18,7 +18,7 @@ use switchyard_base::policy::{Family, ParamKind, Policy, Value};
 type Solved = Result<Answer, Problem>;
 
 /// The largest count of anything in a case.
-const MOST: u32 = 1_000_000;
+const COUNT_MAX: u32 = 1_000_000;
 
 /// The policy `key` with parameters from fields. `names` has `field:parameter` for each, with `!` before one that must be there.
 fn policy<F: Family>(key: &str, given: Option<&JsonInput>, names: &str) -> Result<Policy<F>, Problem> {
@@ -31,11 +31,11 @@ fn policy<F: Family>(key: &str, given: Option<&JsonInput>, names: &str) -> Resul
         let Some(field) = field? else { continue };
         let value = match param.kind {
             ParamKind::Duration { .. } => Value::Duration(field.as_millis()?),
-            ParamKind::Integer { min, max, .. } => Value::Integer(field.as_whole(min, max)?),
+            ParamKind::Integer { min, max, .. } => Value::Integer(field.as_integer(min, max)?),
             ParamKind::Choice { options, .. } => Value::Choice(field.as_one_of(options)?),
             _ => Value::Real(field.as_number()?),
         };
-        policy.set(key, value).map_err(|_| field.not(&param.kind.to_string()))?;
+        policy.set(key, value).map_err(|_| field.mismatch(&param.kind.to_string()))?;
     }
     Ok(policy)
 }
@@ -44,7 +44,7 @@ impl JsonInput<'_> {
     fn as_within(&self, min: f64, max: f64) -> Result<f64, Problem> {
         Some(self.as_number()?)
             .filter(|it| (min..=max).contains(it))
-            .ok_or_else(|| self.not(&format!("a number from {min} to {max}")))
+            .ok_or_else(|| self.mismatch(&format!("a number from {min} to {max}")))
     }
 
     fn as_amount(&self) -> Result<f64, Problem> {
@@ -56,7 +56,7 @@ impl JsonInput<'_> {
     }
 
     fn as_quantity(&self) -> Result<u32, Problem> {
-        Ok(self.as_whole(0, MOST.into())? as u32)
+        Ok(self.as_integer(0, COUNT_MAX.into())? as u32)
     }
 
     fn as_millis(&self) -> Result<Duration, Problem> {
@@ -64,9 +64,9 @@ impl JsonInput<'_> {
     }
 
     /// Moves a clock on to this millisecond.
-    fn as_next(&self, clock: &mut Time) -> Result<Time, Problem> {
+    fn advance_clock(&self, clock: &mut Time) -> Result<Time, Problem> {
         let now = Time::ZERO + self.as_millis()?;
-        if now < std::mem::replace(clock, now) { Err(self.not("a time not before the last one")) } else { Ok(now) }
+        if now < std::mem::replace(clock, now) { Err(self.mismatch("a time not before the last one")) } else { Ok(now) }
     }
 
     fn as_one_of(&self, options: &[&str]) -> Result<usize, Problem> {
@@ -74,7 +74,7 @@ impl JsonInput<'_> {
         options
             .iter()
             .position(|option| *option == text)
-            .ok_or_else(|| self.not(&format!("one of {}", options.join(", "))))
+            .ok_or_else(|| self.mismatch(&format!("one of {}", options.join(", "))))
     }
 
     /// A list of at least so many entries.
@@ -109,7 +109,7 @@ fn millis(micros: f64) -> Answer {
     number(micros / 1e3)
 }
 
-fn moment(at: Time) -> Answer {
+fn time(at: Time) -> Answer {
     millis(at.0 as f64)
 }
 

@@ -7,7 +7,7 @@ use switchyard::scenario::{Input, Scenario};
 use switchyard::world::World;
 
 /// Bytes of the limit for a task that waits. It takes about half as many.
-const WAITING_TASK: u64 = 1_000;
+const WAITING_TASK_BYTES: u64 = 1_000;
 /// An offered load at which nearly every task waits, whatever the policies are.
 const OVERLOAD: f64 = 100.0;
 
@@ -40,7 +40,7 @@ pub fn check_offered(scenario: &Scenario) -> anyhow::Result<()> {
 }
 
 fn waiting_max() -> u64 {
-    memory::limit().0 / WAITING_TASK + memory::listed_tasks()
+    memory::limit().0 / WAITING_TASK_BYTES + memory::listed_tasks()
 }
 
 /// Refuses a run whose tasks pile up: in half the time that the allocator would need, at the same moment on every host, and with the

@@ -1,6 +1,6 @@
 //! `switchyard check`: checks a recorded history against a consistency model.
 
-use super::{NO, UNKNOWN, input, lab, output};
+use super::{EXIT_NO, EXIT_UNKNOWN, input, lab, output};
 use anyhow::{Context as _, Result};
 use clap::{Args, ValueEnum};
 use serde::Serialize;
@@ -37,13 +37,13 @@ pub struct Options {
     file: String,
     /// The data type of each key: register, key-value, queue, stack, set, counter, lock or transactions
     /// [default: inferred from the operations]
-    #[arg(long, value_parser = model)]
+    #[arg(long, value_parser = parse_model)]
     model: Option<Model>,
     /// The consistency model: linearizable, sequential, causal, causal-convergence, causal-memory, read-your-writes,
     /// monotonic-reads, monotonic-writes, writes-follow-reads, session, bounded-staleness, fencing, read-uncommitted,
     /// read-committed, snapshot-isolation, serializable or strict-serializable [default: linearizable; serializable for Elle's
     /// lists; fencing for writes under a lock]
-    #[arg(long, value_parser = criterion)]
+    #[arg(long, value_parser = parse_criterion)]
     consistency: Option<Criterion>,
     /// The initial value of each key, such as nil, 0 or '{:x 1 :y 2}' [default: 0 if that is read and nil is not, else
     /// nil]
@@ -53,7 +53,7 @@ pub struct Options {
     #[arg(long, value_name = "COUNT")]
     max_versions: Option<usize>,
     /// For bounded-staleness: how long a read may miss a write, in the file's unit of time (Jepsen: milliseconds)
-    #[arg(long, value_name = "TIME", value_parser = duration)]
+    #[arg(long, value_name = "TIME", value_parser = parse_duration)]
     max_behind: Option<f64>,
     /// The search budget, 1 to 100: each unit is about 1 s and up to 400 MB
     #[arg(long, default_value = "1", value_parser = clap::value_parser!(u64).range(1..=100))]
@@ -89,7 +89,7 @@ struct Report<'a> {
 pub fn check(options: &Options) -> Result<ExitCode> {
     let name = || input::name(&options.file);
     let mut reading =
-        read_all(&import::decoded(&lab::long_bytes(&options.file)?).with_context(name)?).with_context(name)?;
+        read_all(&import::decode_text(&lab::long_bytes(&options.file)?).with_context(name)?).with_context(name)?;
     reading.history.model = options.model.unwrap_or(reading.history.model);
     reading.history.initial = options.initial.clone().unwrap_or(reading.history.initial);
     let (history, question) = (&reading.history, options.question(&reading.history));
@@ -98,7 +98,10 @@ pub fn check(options: &Options) -> Result<ExitCode> {
     let mut sentences = describe_as(history, question.consistency, called, &verdict);
     let is_timeless = verdict.holds == Holds::Yes && matches!(question.consistency, Consistency::Isolation(_));
     // They follow the verdict and the count of operations.
-    sentences.splice(2..2, reading.note().into_iter().chain(is_timeless.then(|| options.real_time(history, question))));
+    sentences.splice(
+        2..2,
+        reading.note().into_iter().chain(is_timeless.then(|| options.stale_read_note(history, question))),
+    );
     let text = match options.format {
         Format::Text => sentences.join("\n"),
         Format::Json => output::json(&Report {
@@ -114,8 +117,8 @@ pub fn check(options: &Options) -> Result<ExitCode> {
     output::write(None, &(text + "\n"))?;
     Ok(match verdict.holds {
         Holds::Yes => ExitCode::SUCCESS,
-        Holds::No => ExitCode::from(NO),
-        Holds::Unknown => ExitCode::from(UNKNOWN),
+        Holds::No => ExitCode::from(EXIT_NO),
+        Holds::Unknown => ExitCode::from(EXIT_UNKNOWN),
     })
 }
 
@@ -133,7 +136,7 @@ impl Options {
     }
 
     /// Isolation allows stale reads. Without `--consistency`, a note reports whether there is one.
-    fn real_time(&self, history: &History, question: Question) -> String {
+    fn stale_read_note(&self, history: &History, question: Question) -> String {
         let strict =
             self.consistency.is_none().then(|| transactions::strictly_serializable(history, question.work).ok());
         match strict.flatten().map(|verdict| (verdict.holds, verdict.findings.first().and_then(Finding::elle_name))) {
@@ -146,12 +149,12 @@ impl Options {
     }
 }
 
-fn model(name: &str) -> Result<Model, String> {
+fn parse_model(name: &str) -> Result<Model, String> {
     Model::named(name).ok_or_else(|| expected(name, &Model::ALL.map(|(name, _)| name)))
 }
 
 /// Eventual consistency is left out: it takes a run that compares the replicas, and cannot be read from a history.
-pub fn criterion(name: &str) -> Result<Criterion, String> {
+pub fn parse_criterion(name: &str) -> Result<Criterion, String> {
     let is_checkable = |it: &Criterion| *it != Criterion::Plain(Consistency::EVENTUAL);
     let names: Vec<_> = Criterion::all().filter(is_checkable).map(|it| it.words().0).collect();
     Criterion::named(name).filter(is_checkable).ok_or_else(|| expected(name, &names))
@@ -161,7 +164,7 @@ fn expected(name: &str, known: &[&str]) -> String {
     format!("expected one of {}{}", known.join(", "), hint(name, known))
 }
 
-fn duration(text: &str) -> Result<f64, String> {
+fn parse_duration(text: &str) -> Result<f64, String> {
     let time = text.parse().ok().filter(|time: &f64| time.is_finite() && *time >= 0.0);
     time.ok_or_else(|| "expected a number from 0, without a unit".to_owned())
 }

@@ -2,7 +2,7 @@
 
 mod tables;
 
-use super::{NO, input, memory, output};
+use super::{EXIT_NO, input, memory, output};
 use anyhow::{Context as _, Result, ensure};
 use clap::{Args, Subcommand, ValueEnum};
 use serde::Serialize;
@@ -102,7 +102,7 @@ pub fn cluster(options: &Options) -> Result<ExitCode> {
     let (text, is_yes) = match &options.question {
         None => (format.write(&snapshot.overview(), tables::overview), true),
         Some(Question::Why { pod: Some(pod) }) => {
-            snapshot.why(pod).map(|it| (format.write(&it, tables::why), runs(&it)))?
+            snapshot.why(pod).map(|it| (format.write(&it, tables::explanation), is_schedulable(&it)))?
         }
         Some(Question::Why { pod: None }) => {
             let all = snapshot
@@ -111,7 +111,7 @@ pub fn cluster(options: &Options) -> Result<ExitCode> {
                 .iter()
                 .map(|group| snapshot.why(&group.pod))
                 .collect::<Result<Vec<_>, _>>()?;
-            (format.write(&all[..], tables::all_explanations), all.iter().all(runs))
+            (format.write(&all[..], tables::all_explanations), all.iter().all(is_schedulable))
         }
         Some(Question::Drain(Nodes { nodes })) => what_if(Change::Drain(nodes.join(",")))?,
         Some(Question::Lose(Nodes { nodes })) => what_if(Change::Lose(nodes.join(",")))?,
@@ -130,10 +130,10 @@ pub fn cluster(options: &Options) -> Result<ExitCode> {
         Some(Question::Anonymize) => (cluster::shared(&files, Names::Anonymous)?, true),
     };
     output::write(None, &text)?;
-    Ok(if is_yes { ExitCode::SUCCESS } else { ExitCode::from(NO) })
+    Ok(if is_yes { ExitCode::SUCCESS } else { ExitCode::from(EXIT_NO) })
 }
 
-fn runs(why: &Explanation) -> bool {
+fn is_schedulable(why: &Explanation) -> bool {
     why.schedulable && !why.cause.is_unchecked()
 }
 

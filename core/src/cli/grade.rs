@@ -17,7 +17,7 @@ mod report;
 mod scripts;
 mod submissions;
 
-use super::{NO, output, verify};
+use super::{EXIT_NO, output, verify};
 use anyhow::{Result, ensure};
 use clap::{Args, ValueEnum};
 use report::{Graded, Mark, Report, Work};
@@ -26,7 +26,7 @@ use std::path::PathBuf;
 use std::process::ExitCode;
 use std::thread;
 use submissions::Submission;
-use switchyard::class::Roll;
+use switchyard::class::Roster;
 use switchyard::exercise::puzzle;
 use switchyard_office::File;
 
@@ -90,9 +90,9 @@ trait Grader: Sync {
 struct Attempt<'a> {
     file: &'a File,
     /// All of the student's files.
-    beside: &'a [File],
+    all_files: &'a [File],
     /// Whether an id is that of another student of the class.
-    is_anothers: &'a dyn Fn(&str) -> bool,
+    is_other_student: &'a dyn Fn(&str) -> bool,
 }
 
 pub fn grade(options: &Options) -> Result<ExitCode> {
@@ -101,19 +101,19 @@ pub fn grade(options: &Options) -> Result<ExitCode> {
     let report = report(options)?;
     let text = match options.format {
         Format::Text => report.table(),
-        Format::Csv => options.mark.before(report.csv()?),
+        Format::Csv => options.mark.prepend_to(report.csv()?),
         Format::Junit => junit::xml(&report),
         Format::Gradescope => report.gradescope()?,
     };
-    output::write(options.output.as_deref(), &output::harmless(&text))?;
-    if report.unread() > 0 {
+    output::write(options.output.as_deref(), &output::escape_controls(&text))?;
+    if report.unread_count() > 0 {
         output::note(format_args!(
             "not read: {} of {} submissions; they have no score",
-            report.unread(),
+            report.unread_count(),
             report.graded.len()
         ));
     }
-    Ok(if report.graded.iter().all(Graded::has_passed) { ExitCode::SUCCESS } else { ExitCode::from(NO) })
+    Ok(if report.graded.iter().all(Graded::has_passed) { ExitCode::SUCCESS } else { ExitCode::from(EXIT_NO) })
 }
 
 fn report(options: &Options) -> Result<Report> {
@@ -135,7 +135,7 @@ fn report(options: &Options) -> Result<Report> {
     if let Some(challenge) = switchyard::lab::workbench::CHALLENGES.iter().find(|it| it.name == options.exercise) {
         return Ok(report(challenge.name, Some(seed), &programs::Programs { challenge: *challenge, seed }));
     }
-    let assignment = verify::assignment(&options.exercise)?;
+    let assignment = verify::read_assignment(&options.exercise)?;
     Ok(match assignment.coding() {
         Some(coding) => {
             let tests = &assignment.file().tests;
@@ -151,7 +151,7 @@ fn unseen_seed() -> u32 {
 }
 
 /// Grades on all cores, and keeps the order.
-fn grade_all(grader: &dyn Grader, submissions: &[Submission], roll: &Roll) -> Vec<Graded> {
+fn grade_all(grader: &dyn Grader, submissions: &[Submission], roll: &Roster) -> Vec<Graded> {
     let grade = |submission: &Submission| Graded {
         name: submission.name.clone(),
         student: roll.students()[submission.student].clone(),
@@ -165,13 +165,17 @@ fn grade_all(grader: &dyn Grader, submissions: &[Submission], roll: &Roll) -> Ve
 }
 
 /// The best of a student's attempts. One that could not be read might have been better than none at all.
-fn best(grader: &dyn Grader, Submission { student, files, .. }: &Submission, roll: &Roll) -> Result<Work> {
+fn best(grader: &dyn Grader, Submission { student, files, .. }: &Submission, roll: &Roster) -> Result<Work> {
     let (submitted, others): (Vec<_>, _) =
         files.iter().partition(|file| files.len() == 1 || grader.is_submission(file));
     let attempts = if submitted.is_empty() { others } else { submitted };
     let (mut best, mut unread) = (None::<Work>, None);
     for file in attempts.into_iter().rev().take(ATTEMPTS_MAX) {
-        match grader.grade(&Attempt { file, beside: files, is_anothers: &|id| roll.is_anothers(*student, id) }) {
+        match grader.grade(&Attempt {
+            file,
+            all_files: files,
+            is_other_student: &|id| roll.belongs_to_other(*student, id),
+        }) {
             Ok(work) if work.has_passed() => return Ok(work),
             Ok(work) => best = best.filter(|best| best.score() >= work.score()).or(Some(work)),
             Err(error) => unread = unread.or(Some(error)),

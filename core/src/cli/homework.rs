@@ -100,7 +100,7 @@ impl From<LanguageFlag> for Lang {
 pub fn homework(options: &Options) -> Result<ExitCode> {
     let mut asked = HomeworkOptions::default();
     asked.table = options.columns.jobs(&options.file)?;
-    asked.students = options.students.as_deref().map(input::saved_text).transpose()?.unwrap_or_default();
+    asked.students = options.students.as_deref().map(input::decoded_text).transpose()?.unwrap_or_default();
     asked.policies.clone_from(&options.policy);
     asked.title = options.title.clone().unwrap_or_default();
     (asked.quantum, asked.preempted_first) = (options.quantum, options.preempted_first);
@@ -115,6 +115,6 @@ pub fn homework(options: &Options) -> Result<ExitCode> {
         (Format::Html, Some(Pages::Answers)) => homework.html(&homework.answers()),
         (Format::Html, None) => homework.html(&[homework.sheets(), homework.answers()].concat()),
     };
-    output::write(options.output.as_deref(), &output::harmless(&text))?;
+    output::write(options.output.as_deref(), &output::escape_controls(&text))?;
     Ok(ExitCode::SUCCESS)
 }

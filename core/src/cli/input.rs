@@ -3,11 +3,11 @@
 mod bounds;
 mod columns;
 mod download;
-mod several;
+mod multi_file;
 
 pub use columns::Columns;
 pub use download::download;
-pub use several::files;
+pub use multi_file::files;
 
 use super::memory;
 use super::scripts::ScriptFile;
@@ -30,7 +30,7 @@ pub fn name(file: &str) -> String {
 }
 
 /// The start of standard input where that was looked at, and whether it is all of it.
-static AHEAD: OnceLock<(Vec<u8>, bool)> = OnceLock::new();
+static STDIN_PEEK: OnceLock<(Vec<u8>, bool)> = OnceLock::new();
 
 /// True when standard input has at most `most` bytes. It can then be read any number of times, and else once.
 pub fn is_stdin_within(most: u64) -> bool {
@@ -39,13 +39,13 @@ pub fn is_stdin_within(most: u64) -> bool {
         let length = io::stdin().take(most + 1).read_to_end(&mut start);
         (start, length.is_ok_and(|length| length as u64 <= most))
     };
-    AHEAD.get_or_init(read).1
+    STDIN_PEEK.get_or_init(read).1
 }
 
 /// A file or standard input, as it comes.
 pub fn open(file: &str) -> Result<Incoming<'static>> {
     if file == "-" {
-        let (start, is_all) = AHEAD.get().map_or((&[][..], false), |(start, is_all)| (start, *is_all));
+        let (start, is_all) = STDIN_PEEK.get().map_or((&[][..], false), |(start, is_all)| (start, *is_all));
         let rest = io::stdin().lock().take(if is_all { 0 } else { u64::MAX });
         return Incoming::new(start.chain(rest)).context("standard input");
     }
@@ -57,7 +57,7 @@ pub fn open(file: &str) -> Result<Incoming<'static>> {
 }
 
 /// All bytes of a text, which is not too long.
-fn whole(file: &str, incoming: Incoming) -> Result<Vec<u8>> {
+fn read_all(file: &str, incoming: Incoming) -> Result<Vec<u8>> {
     // One byte more than is taken: enough to see that it is too much.
     let bytes = incoming.bytes(TEXT_LIMIT + 1).with_context(|| format!("{} cannot be read", name(file)))?;
     if bytes.len() > TEXT_LIMIT {
@@ -72,7 +72,7 @@ fn whole(file: &str, incoming: Incoming) -> Result<Vec<u8>> {
 
 /// All bytes of a file or of standard input, as far as anything here would take them.
 pub fn bytes(file: &str) -> Result<Vec<u8>> {
-    whole(file, open(file)?)
+    read_all(file, open(file)?)
 }
 
 /// What a file of another format becomes.
@@ -80,7 +80,7 @@ fn import(format: Format, file: &str) -> Result<Contents> {
     let incoming = open(file)?;
     let imported = match incoming.log(Some(format), file) {
         Some(format) => return log(format, file, incoming),
-        None => import::open_beside(Some(format), file, &whole(file, incoming)?, &|path| beside(file, path)),
+        None => import::open_beside(Some(format), file, &read_all(file, incoming)?, &|path| read_relative(file, path)),
     };
     imported.map(Contents::from).with_context(|| name(file))
 }
@@ -94,7 +94,7 @@ fn log(format: Format, file: &str, incoming: Incoming) -> Result<Contents> {
 }
 
 /// A file that `file` names, by its path from there; nothing for standard input.
-pub fn beside(file: &str, path: &str) -> Option<Vec<u8>> {
+pub fn read_relative(file: &str, path: &str) -> Option<Vec<u8>> {
     let folder = Path::new(file).parent().filter(|_| file != "-")?;
     bytes(folder.join(path).to_str()?).ok()
 }
@@ -105,7 +105,7 @@ pub fn text(file: &str) -> Result<String> {
 }
 
 /// The same in any encoding that spreadsheets save text in.
-pub fn saved_text(file: &str) -> Result<String> {
+pub fn decoded_text(file: &str) -> Result<String> {
     Ok(import::text(&bytes(file)?).with_context(|| name(file))?.into_owned())
 }
 
@@ -119,7 +119,7 @@ pub struct Overrides {
     #[arg(long, value_name = "TIME")]
     until: Option<String>,
     /// Override a field of the scenario, such as nodes.0.count=4 or queue=sjf (short for policies.queue=sjf). Repeatable
-    #[arg(long = "set", value_name = "PATH=VALUE", value_parser = assignment)]
+    #[arg(long = "set", value_name = "PATH=VALUE", value_parser = parse_assignment)]
     sets: Vec<Assignment>,
     /// Use a Rhai script as a policy, such as queue=mine.rhai; the families are queue, balance, place, retry and autoscaler.
     /// Repeatable
@@ -135,10 +135,10 @@ struct Assignment {
     file: Option<ScriptFile>,
 }
 
-fn assignment(text: &str) -> Result<Assignment, String> {
+fn parse_assignment(text: &str) -> Result<Assignment, String> {
     let (path, value) = text.split_once('=').ok_or("expected path=value, such as policies.queue=sjf")?;
     let path = race::full_path(path.trim());
-    let file = ScriptFile::named(&path, value, saved_text).map_err(|error| format!("{error:#}"))?;
+    let file = ScriptFile::from_override(&path, value, decoded_text).map_err(|error| format!("{error:#}"))?;
     Ok(Assignment { path, value: value.to_owned(), file })
 }
 
@@ -193,7 +193,7 @@ impl LoadedScenario {
 
     fn imported(imported: impl Into<Contents>, sets: &[(&str, &str)]) -> Result<Self> {
         let Contents { config, ignored } = imported.into();
-        Ok(Self { notes: ignored, ..Self::of(with_sets(config, sets)?) })
+        Ok(Self { notes: ignored, ..Self::of(with_overrides(config, sets)?) })
     }
 }
 
@@ -201,11 +201,11 @@ impl LoadedScenario {
 /// built in.
 fn scenario(source: &str, sets: &[(&str, &str)]) -> Result<LoadedScenario> {
     if link::is_link(source) || source.starts_with('#') {
-        return shared(source, sets);
+        return load_link(source, sets);
     }
     let builtin = builtin::SCENARIOS.iter().find(|(key, _)| *key == source);
     // Keys such as `playground` are common names of folders, which are still reached as `./playground`.
-    if let Some((_, text)) = builtin.filter(|_| !Path::new(source).exists() || several::is_folder(source)) {
+    if let Some((_, text)) = builtin.filter(|_| !Path::new(source).exists() || multi_file::is_folder(source)) {
         return Ok(LoadedScenario::of(RunConfig::parse_with(text, sets).with_context(|| source.to_owned())?));
     }
     if source != "-" && !Path::new(source).exists() {
@@ -213,7 +213,7 @@ fn scenario(source: &str, sets: &[(&str, &str)]) -> Result<LoadedScenario> {
         let hint = switchyard::hint::hint(source, &keys);
         bail!("there is no file {source:?}, and no built-in scenario of that name{hint}: see switchyard list scenario");
     }
-    if several::is_folder(source) {
+    if multi_file::is_folder(source) {
         return folder(source, sets);
     }
     file(source, sets)
@@ -227,7 +227,7 @@ fn file(source: &str, sets: &[(&str, &str)]) -> Result<LoadedScenario> {
     let bytes = match incoming.log(None, called) {
         Some(format) => return LoadedScenario::imported(log(format, source, incoming)?, sets),
         None if is_written => bounds::scenario(incoming).with_context(|| name(source))?,
-        None => whole(source, incoming)?,
+        None => read_all(source, incoming)?,
     };
     if bytes.len() > TEXT_LIMIT {
         return Ok(LoadedScenario::parsed(import::open_long_config(&bytes, sets).with_context(|| name(source))?));
@@ -235,20 +235,20 @@ fn file(source: &str, sets: &[(&str, &str)]) -> Result<LoadedScenario> {
     let text = import::text(&bytes).with_context(|| name(source))?;
     if link::is_link(text.trim()) {
         // A run that was saved as a file.
-        return shared(text.trim(), sets).with_context(|| name(source));
+        return load_link(text.trim(), sets).with_context(|| name(source));
     }
     if import::format_of(called, &text) == Some(Format::Scenario) {
         // Read with the overrides, so that errors in it keep their lines.
         return Ok(LoadedScenario::parsed(RunConfig::parse_with(&text, sets).with_context(|| name(source))?));
     }
     let imported =
-        import::open_beside(None, source, &bytes, &|path| beside(source, path)).with_context(|| name(source))?;
+        import::open_beside(None, source, &bytes, &|path| read_relative(source, path)).with_context(|| name(source))?;
     LoadedScenario::imported(imported, sets)
 }
 
 fn folder(source: &str, sets: &[(&str, &str)]) -> Result<LoadedScenario> {
-    let Some(file) = several::main_file(source)? else {
-        return LoadedScenario::imported(several::import(&[source.to_owned()])?, sets);
+    let Some(file) = multi_file::main_file(source)? else {
+        return LoadedScenario::imported(multi_file::import(&[source.to_owned()])?, sets);
     };
     let mut found = scenario(&file, sets)?;
     found.notes.insert(0, format!("running {file} from the folder"));
@@ -256,7 +256,7 @@ fn folder(source: &str, sets: &[(&str, &str)]) -> Result<LoadedScenario> {
 }
 
 /// The run of a link, its inputs written into the script.
-fn shared(source: &str, sets: &[(&str, &str)]) -> Result<LoadedScenario> {
+fn load_link(source: &str, sets: &[(&str, &str)]) -> Result<LoadedScenario> {
     let whole = RunLink::decode(source)?;
     let link = &whole.link;
     let shared =
@@ -269,14 +269,14 @@ fn shared(source: &str, sets: &[(&str, &str)]) -> Result<LoadedScenario> {
         }
     };
     Ok(LoadedScenario {
-        config: with_sets(whole.to_config(), sets)?,
+        config: with_overrides(whole.to_config(), sets)?,
         notes,
         shared,
         lanes: race::of_link(&link.lanes, &link.lane_sets),
     })
 }
 
-fn with_sets(config: RunConfig, sets: &[(&str, &str)]) -> Result<RunConfig> {
+fn with_overrides(config: RunConfig, sets: &[(&str, &str)]) -> Result<RunConfig> {
     match sets.is_empty() {
         true => Ok(config),
         false => Ok(config.changed(sets)?),

@@ -2,7 +2,7 @@
 
 use clap::{Arg, ArgAction, Command};
 
-pub fn in_both_spellings(command: Command) -> Command {
+pub fn add_json_alias(command: Command) -> Command {
     let find = |id: &str| command.get_arguments().find(|arg| arg.get_id() == id);
     let has_json = |format: &&Arg| format.get_possible_values().iter().any(|value| value.get_name() == "json");
     match (find("format").filter(has_json).map(Arg::is_global_set), find("json").is_some()) {

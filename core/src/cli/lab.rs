@@ -44,10 +44,10 @@ fn is_file(source: &str) -> bool {
 
 /// All bytes of a history or a trace.
 pub fn long_bytes(source: &str) -> Result<Vec<u8>> {
-    const LONGEST: usize = 256_000_000;
+    const BYTES_MAX: usize = 256_000_000;
     let name = || input::name(source);
-    let bytes = input::open(source)?.bytes(LONGEST + 1).with_context(|| format!("{} cannot be read", name()))?;
-    ensure!(bytes.len() <= LONGEST, "{} is too long: expected at most {} MB", name(), LONGEST / 1_000_000);
+    let bytes = input::open(source)?.bytes(BYTES_MAX + 1).with_context(|| format!("{} cannot be read", name()))?;
+    ensure!(bytes.len() <= BYTES_MAX, "{} is too long: expected at most {} MB", name(), BYTES_MAX / 1_000_000);
     Ok(bytes)
 }
 
@@ -57,7 +57,8 @@ pub fn open(source: &str, sets: &[(&str, &str)]) -> Result<LabInput> {
         let bytes = long_bytes(source)?;
         // The text of an event may have any character. An escape is a terminal's colour, and would pass for part of a value.
         let raw = || str::from_utf8(&bytes).ok().filter(|text| !text.contains(['\0', '\x1b'])).map(Cow::Borrowed);
-        let text = import::decoded(&bytes).or_else(|error| raw().ok_or(error)).with_context(|| input::name(source))?;
+        let text =
+            import::decode_text(&bytes).or_else(|error| raw().ok_or(error)).with_context(|| input::name(source))?;
         return LabInput::open_with(&text, sets).map_err(Error::msg).with_context(|| input::name(source));
     }
     let names: Vec<_> = builtins().map(|it| it.name).chain(builtin::SCENARIOS.iter().map(|(key, _)| *key)).collect();
@@ -71,13 +72,13 @@ pub fn open(source: &str, sets: &[(&str, &str)]) -> Result<LabInput> {
 /// True for what `run` leaves to the laboratory.
 pub fn is_experiment(source: &str) -> bool {
     /// Longer files are logs.
-    const LONGEST: u64 = 1_000_000;
+    const BYTES_MAX: u64 = 1_000_000;
     if !is_file(source) {
         return LabInput::is_experiment(source);
     }
     let is_short = match source {
-        "-" => input::is_stdin_within(LONGEST),
-        _ => std::fs::metadata(source).is_ok_and(|file| file.is_file() && file.len() <= LONGEST),
+        "-" => input::is_stdin_within(BYTES_MAX),
+        _ => std::fs::metadata(source).is_ok_and(|file| file.is_file() && file.len() <= BYTES_MAX),
     };
     let bytes = is_short.then(|| input::bytes(source).ok()).flatten().unwrap_or_default();
     import::text(&bytes).is_ok_and(|text| LabInput::is_experiment(&text))

@@ -64,8 +64,8 @@ pub enum Listing {
 /// One line of a list, with lines below it.
 struct Item {
     key: String,
-    about: String,
-    below: Vec<String>,
+    description: String,
+    detail_lines: Vec<String>,
     json: Value,
 }
 
@@ -95,9 +95,9 @@ pub fn list(what: Listing, as_json: bool) -> Result<ExitCode> {
         writeln!(out)?;
     } else {
         let width = items.iter().map(|item| item.key.len()).max().unwrap_or_default();
-        for Item { key, about, below, .. } in items {
-            writeln!(out, "{}", format!("{key:<width$}  {about}").trim_end())?;
-            for line in below {
+        for Item { key, description, detail_lines, .. } in items {
+            writeln!(out, "{}", format!("{key:<width$}  {description}").trim_end())?;
+            for line in detail_lines {
                 writeln!(out, "{:width$}    {line}", "")?;
             }
         }
@@ -109,8 +109,8 @@ pub fn list(what: Listing, as_json: bool) -> Result<ExitCode> {
 fn plain(key: &str, about: &str) -> Item {
     Item {
         key: key.to_owned(),
-        about: about.to_owned(),
-        below: Vec::new(),
+        description: about.to_owned(),
+        detail_lines: Vec::new(),
         json: json!({"key": key, "summary": about}),
     }
 }
@@ -118,8 +118,8 @@ fn plain(key: &str, about: &str) -> Item {
 fn policies<F: Family>() -> Vec<Item> {
     let item = |entry: &switchyard::policy::Entry<F::Object>| Item {
         key: entry.key.to_owned(),
-        about: format!("{}. {}", entry.name, entry.summary),
-        below: entry.params.iter().map(describe).collect(),
+        description: format!("{}. {}", entry.name, entry.summary),
+        detail_lines: entry.params.iter().map(describe).collect(),
         json: json!({
             "key": entry.key,
             "name": entry.name,
@@ -144,7 +144,7 @@ fn scenarios() -> Vec<Item> {
         let scenario = builtin::scenario(key).unwrap_or_default();
         let subject = switchyard::subject::PictureKind::of(&scenario).key();
         Item {
-            below: vec![scenario.summary.clone()],
+            detail_lines: vec![scenario.summary.clone()],
             json: json!({"key": key, "title": scenario.title, "summary": scenario.summary, "subject": subject}),
             ..plain(key, &scenario.title)
         }

@@ -38,14 +38,14 @@ impl<'a> MadeBy<'a> {
     }
 
     /// The same table of CSV with one more column, `made_by`, which has JSON in its first row. Readers of CSV know no comments.
-    pub fn in_csv<W: Write>(&self, out: W) -> anyhow::Result<Tails<W>> {
+    pub fn in_csv<W: Write>(&self, out: W) -> anyhow::Result<CsvColumnWriter<W>> {
         let cell = format!(",\"{}\"", output::json(self)?.replace('"', "\"\""));
-        Ok(Tails { out, tails: vec![cell, ",made_by".to_owned()], is_quoted: false })
+        Ok(CsvColumnWriter { out, tails: vec![cell, ",made_by".to_owned()], is_quoted: false })
     }
 
     /// The same trace with one more field, `made_by`, in its first line. Readers take every line for an event.
-    pub fn in_ndjson<W: Write>(&self, out: W) -> anyhow::Result<FirstField<W>> {
-        Ok(FirstField { out, field: Some(format!("{{\"made_by\":{},", output::json(self)?)) })
+    pub fn in_ndjson<W: Write>(&self, out: W) -> anyhow::Result<JsonFieldWriter<W>> {
+        Ok(JsonFieldWriter { out, field: Some(format!("{{\"made_by\":{},", output::json(self)?)) })
     }
 }
 
@@ -53,12 +53,12 @@ impl<'a> MadeBy<'a> {
 impl fmt::Display for MadeBy<'_> {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         let line = self.1.line(&super::input::name(self.0.source));
-        f.write_str(&output::harmless(&line).replace('\n', " "))
+        f.write_str(&output::escape_controls(&line).replace('\n', " "))
     }
 }
 
 /// Adds a cell to each record of CSV.
-pub struct Tails<W> {
+pub struct CsvColumnWriter<W> {
     out: W,
     /// What the next records get, the next one last. Later records get an empty cell.
     tails: Vec<String>,
@@ -66,7 +66,7 @@ pub struct Tails<W> {
     is_quoted: bool,
 }
 
-impl<W: Write> Write for Tails<W> {
+impl<W: Write> Write for CsvColumnWriter<W> {
     fn write(&mut self, bytes: &[u8]) -> io::Result<usize> {
         let mut rest = bytes;
         let mut ends_record = |byte: &u8| {
@@ -88,13 +88,13 @@ impl<W: Write> Write for Tails<W> {
 }
 
 /// Adds a field to the first object of JSON.
-pub struct FirstField<W> {
+pub struct JsonFieldWriter<W> {
     out: W,
     /// The opening brace with the field, until it is written.
     field: Option<String>,
 }
 
-impl<W: Write> Write for FirstField<W> {
+impl<W: Write> Write for JsonFieldWriter<W> {
     fn write(&mut self, bytes: &[u8]) -> io::Result<usize> {
         match self.field.take_if(|_| bytes.starts_with(b"{")) {
             Some(field) => self.out.write_all(field.as_bytes()).map(|()| 1),
@@ -113,7 +113,8 @@ mod tests {
 
     #[test]
     fn a_line_that_ends_between_quotes_ends_no_record() -> io::Result<()> {
-        let mut table = Tails { out: Vec::new(), tails: vec![",b".to_owned(), ",a".to_owned()], is_quoted: false };
+        let mut table =
+            CsvColumnWriter { out: Vec::new(), tails: vec![",b".to_owned(), ",a".to_owned()], is_quoted: false };
         for part in ["head\n\"two", "\nlines\"\"\"\n", "last\n"] {
             table.write_all(part.as_bytes())?;
         }

@@ -21,7 +21,7 @@ const GB: u64 = 1_000 * MB;
 pub const DEFAULT: Size = Size(2 * GB);
 
 /// The allowance for a task that an input lists, in bytes: enough for its copies in a race of 6 lanes.
-const LISTED_TASK: u64 = 8_000;
+const LISTED_TASK_BYTES: u64 = 8_000;
 /// A thread adds to the shared count only so many bytes at a time, so that threads do not contend for it.
 const BATCH: i64 = 1 << 16;
 
@@ -74,7 +74,7 @@ pub fn limit() -> Size {
     Size(LIMIT.load(Relaxed))
 }
 
-pub fn limit_to(size: Size) {
+pub fn set_limit(size: Size) {
     LIMIT.store(size.0, Relaxed);
 }
 
@@ -103,7 +103,7 @@ pub fn allow_threads(threads: usize) {
 pub fn allow_tasks(scenario: &Scenario) {
     let tasks: usize = scenario.workload.iter().map(|source| source.tasks.len()).sum();
     LISTED.store(tasks as u64, Relaxed);
-    allow((tasks as u64 * LISTED_TASK).saturating_mul(THREADS.load(Relaxed)));
+    allow((tasks as u64 * LISTED_TASK_BYTES).saturating_mul(THREADS.load(Relaxed)));
 }
 
 /// How many tasks the input lists.
@@ -111,29 +111,29 @@ pub fn listed_tasks() -> u64 {
     LISTED.load(Relaxed)
 }
 
-struct Bounded;
+struct BoundedAllocator;
 
 #[global_allocator]
-static ALLOCATOR: Bounded = Bounded;
+static ALLOCATOR: BoundedAllocator = BoundedAllocator;
 
 // SAFETY: every call goes to the system's allocator as it came, and nothing here unwinds.
-unsafe impl GlobalAlloc for Bounded {
+unsafe impl GlobalAlloc for BoundedAllocator {
     unsafe fn alloc(&self, layout: Layout) -> *mut u8 {
         count(layout.size() as i64);
         // SAFETY: the caller keeps the same contract.
-        granted(unsafe { System.alloc(layout) })
+        check_allocation(unsafe { System.alloc(layout) })
     }
 
     unsafe fn alloc_zeroed(&self, layout: Layout) -> *mut u8 {
         count(layout.size() as i64);
         // SAFETY: the caller keeps the same contract.
-        granted(unsafe { System.alloc_zeroed(layout) })
+        check_allocation(unsafe { System.alloc_zeroed(layout) })
     }
 
     unsafe fn realloc(&self, block: *mut u8, layout: Layout, size: usize) -> *mut u8 {
         count(size as i64 - layout.size() as i64);
         // SAFETY: the caller keeps the same contract.
-        granted(unsafe { System.realloc(block, layout, size) })
+        check_allocation(unsafe { System.realloc(block, layout, size) })
     }
 
     unsafe fn dealloc(&self, block: *mut u8, layout: Layout) {
@@ -157,22 +157,22 @@ fn publish() {
     let bytes = UNCOUNTED.take();
     let allocated = ALLOCATED.fetch_add(bytes, Relaxed).saturating_add(bytes).max(0) as u64;
     if bytes > 0 && allocated > limit().0.saturating_add(ALLOWANCE.load(Relaxed)) {
-        end(format_args!("this needs more memory than the limit of {}{CAUSE}: {}", limit(), remedy()));
+        exit_with(format_args!("this needs more memory than the limit of {}{CAUSE}: {}", limit(), remedy()));
     }
 }
 
 #[inline]
-fn granted(block: *mut u8) -> *mut u8 {
+fn check_allocation(block: *mut u8) -> *mut u8 {
     if block.is_null() {
-        refused();
+        out_of_memory();
     }
     block
 }
 
 #[cold]
-fn refused() {
+fn out_of_memory() {
     let megabytes = ALLOCATED.load(Relaxed) / MB as i64;
-    end(format_args!(
+    exit_with(format_args!(
         "this needs {megabytes}MB of memory or more{CAUSE}: the system has no more, whatever --max-memory allows"
     ));
     // Another thread is ending the program, and a null pointer would abort it before the message is out.
@@ -182,7 +182,7 @@ fn refused() {
 const CAUSE: &str = " (as when tasks arrive faster than they end)";
 
 /// Returns only when the program is ending already.
-fn end(message: fmt::Arguments) {
+fn exit_with(message: fmt::Arguments) {
     if IS_ENDING.swap(true, Relaxed) {
         return;
     }

@@ -40,7 +40,7 @@ pub fn of_lanes<'a>(input: &[String], lanes: impl Iterator<Item = (&'a String, &
     }
     for LaneNote { lane, note } in &all {
         match lane {
-            Some(lane) => output::note(output::harmless(&format!("under {lane}, {note}"))),
+            Some(lane) => output::note(output::escape_controls(&format!("under {lane}, {note}"))),
             None => output::note(note),
         }
     }

@@ -27,7 +27,7 @@ pub fn open(file: Option<&Path>) -> Result<Box<dyn Write>> {
         Some(replacement) => Box::new(replacement),
         None => Box::new(Pipe(File::create(file).context(failure.clone())?)),
     };
-    Ok(Box::new(BufWriter::new(Named { out, failure })))
+    Ok(Box::new(BufWriter::new(NamedWriter { out, failure })))
 }
 
 /// True once a result was dropped because its reader is gone.
@@ -54,30 +54,30 @@ pub struct ByteOrderMark {
 }
 
 impl ByteOrderMark {
-    pub fn before(&self, csv: String) -> String {
+    pub fn prepend_to(&self, csv: String) -> String {
         if self.bom { format!("\u{feff}{csv}") } else { csv }
     }
 }
 
 /// A file whose errors name it.
-struct Named {
+struct NamedWriter {
     out: Box<dyn Write>,
     failure: String,
 }
 
-impl Named {
-    fn named(&self, error: &io::Error) -> io::Error {
+impl NamedWriter {
+    fn name_error(&self, error: &io::Error) -> io::Error {
         io::Error::new(error.kind(), format!("{}: {error}", self.failure))
     }
 }
 
-impl Write for Named {
+impl Write for NamedWriter {
     fn write(&mut self, bytes: &[u8]) -> io::Result<usize> {
-        self.out.write(bytes).map_err(|error| self.named(&error))
+        self.out.write(bytes).map_err(|error| self.name_error(&error))
     }
 
     fn flush(&mut self) -> io::Result<()> {
-        self.out.flush().map_err(|error| self.named(&error))
+        self.out.flush().map_err(|error| self.name_error(&error))
     }
 }
 
@@ -108,8 +108,8 @@ fn unless_closed<T>(result: io::Result<T>, dropped: T) -> io::Result<T> {
 struct Replacement {
     file: File,
     /// Where it is, until it is renamed.
-    beside: Option<PathBuf>,
-    place: PathBuf,
+    temp_path: Option<PathBuf>,
+    target: PathBuf,
     /// True after a write that failed: such a file replaces nothing.
     is_damaged: bool,
 }
@@ -130,7 +130,7 @@ impl Replacement {
         if let Ok(mut unfinished) = UNFINISHED.lock() {
             *unfinished = Some(beside.clone().into());
         }
-        let replacement = Self { file, beside: Some(beside.into()), place: place.to_owned(), is_damaged: false };
+        let replacement = Self { file, temp_path: Some(beside.into()), target: place.to_owned(), is_damaged: false };
         old.map_or(Ok(()), |old| replacement.file.set_permissions(old.permissions())).ok()?;
         Some(replacement)
     }
@@ -145,13 +145,13 @@ impl Write for Replacement {
         if self.is_damaged {
             return Err(io::Error::other("an earlier write failed"));
         }
-        if let Some(beside) = &self.beside {
+        if let Some(beside) = &self.temp_path {
             // A file that is a mount point, as in a container, cannot be renamed over.
-            if fs::rename(beside, &self.place).is_err() {
-                fs::copy(beside, &self.place)?;
+            if fs::rename(beside, &self.target).is_err() {
+                fs::copy(beside, &self.target)?;
                 return Ok(());
             }
-            self.beside = None;
+            self.temp_path = None;
         }
         Ok(())
     }
@@ -159,7 +159,7 @@ impl Write for Replacement {
 
 impl Drop for Replacement {
     fn drop(&mut self) {
-        if let Some(beside) = &self.beside {
+        if let Some(beside) = &self.temp_path {
             // The error that led here is the one to tell.
             let _ = fs::remove_file(beside);
         }
@@ -178,12 +178,12 @@ pub fn remove_unfinished() {
 /// Prints a text that comes from a file.
 pub fn print(text: &str) -> Result<()> {
     let mut out = open(None)?;
-    out.write_all(harmless(text).as_bytes())?;
+    out.write_all(escape_controls(text).as_bytes())?;
     Ok(out.flush()?)
 }
 
 /// A text with the control characters that a terminal would obey as escapes.
-pub fn harmless(text: &str) -> String {
+pub fn escape_controls(text: &str) -> String {
     let mut shown = String::new();
     for letter in text.chars() {
         match letter.is_control() && letter != '\n' {
@@ -195,7 +195,7 @@ pub fn harmless(text: &str) -> String {
 }
 
 /// Whether two paths name one file, which need not exist.
-pub fn is_same(a: &Path, b: &Path) -> bool {
+pub fn is_same_file(a: &Path, b: &Path) -> bool {
     let whole = |path: &Path| fs::canonicalize(path).or_else(|_| std::path::absolute(path)).ok();
     whole(a) == whole(b)
 }
@@ -219,7 +219,7 @@ pub fn columns(rows: &[Vec<String>], gap: &str, widest: usize) -> String {
 
 /// JSON allows the control characters from U+007F on as they are, and a terminal obeys them.
 pub fn json(data: &impl Serialize) -> Result<String> {
-    Ok(harmless(&serde_json::to_string(data)?))
+    Ok(escape_controls(&serde_json::to_string(data)?))
 }
 
 /// Writes a whole text to a file or to standard output.

@@ -25,7 +25,7 @@ pub struct Options {
     #[arg(long = "lane", value_name = "PATH=VALUE,...", value_parser = race::setting)]
     lanes: Vec<Setting>,
     /// Repeat the race at rising offered load: rho=0.1..0.95, rho=0.1..0.95/10 for 10 loads, rho=0.5,0.8. Needs random arrivals
-    #[arg(long, value_name = "rho=LOADS", value_parser = loads)]
+    #[arg(long, value_name = "rho=LOADS", value_parser = parse_loads)]
     sweep: Option<Loads>,
     /// The number of seeds, 1 to 1000, starting at the scenario's. Metrics are means over them [default: 1; 5 with --sweep]
     #[arg(long, value_parser = clap::value_parser!(u32).range(1..=1_000))]
@@ -55,7 +55,7 @@ enum Format {
     Json,
 }
 
-fn loads(text: &str) -> Result<Loads, String> {
+fn parse_loads(text: &str) -> Result<Loads, String> {
     match text.split_once('=') {
         Some((name, values)) if name.trim() == "rho" => race::loads(values).map(Loads),
         _ => Err("expected rho and its loads, such as rho=0.1..0.95".to_owned()),
@@ -73,7 +73,7 @@ pub fn race(options: &Options) -> Result<ExitCode> {
     let name = || input::name(&options.scenario);
     let mut settings = options.settings().map_err(anyhow::Error::msg)?;
     // Only the user's own flags name files: the lanes of a link or a scenario may come from anyone.
-    settings.iter_mut().try_for_each(|setting| scripts::inline(setting, input::saved_text))?;
+    settings.iter_mut().try_for_each(|setting| scripts::inline(setting, input::decoded_text))?;
     if settings.is_empty() {
         settings = found.lanes;
     }
@@ -93,8 +93,8 @@ pub fn race(options: &Options) -> Result<ExitCode> {
     let made_by = MadeBy::new(&options.scenario, &options.overrides, Some(scenario)).with_columns(&options.columns);
     let lanes = race::lane_configs(config, &settings).with_context(name)?;
     let scenarios = lanes.iter().map(|lane| &lane.config.scenario);
-    found.notes.extend(scripts::replaced(&options.overrides.scripts, scenarios.clone()));
-    found.notes.extend(scripts::silenced(scenarios).filter(|_| options.sweep.is_some()));
+    found.notes.extend(scripts::unused_notes(&options.overrides.scripts, scenarios.clone()));
+    found.notes.extend(scripts::silenced_note(scenarios).filter(|_| options.sweep.is_some()));
     let notes = notes::of_lanes(&found.notes, lanes.iter().map(|lane| (&lane.setting.name, &lane.config)));
     let mut out;
     match &options.sweep {
@@ -106,7 +106,7 @@ pub fn race(options: &Options) -> Result<ExitCode> {
             scripts::show_output_of_lanes(&lanes).with_context(name)?;
             drop(lanes); // each has a copy of the tasks
             let race = Race::from_config(config, &settings, options.seeds.unwrap_or(1)).with_context(name)?;
-            let table = watched(|tell| race.finish(tell)).with_context(name)?;
+            let table = with_progress(|tell| race.finish(tell)).with_context(name)?;
             out = output::open(options.output.as_deref())?;
             match options.format {
                 Format::Text => writeln!(out, "{}\n{made_by}", export::race::text(scenario, &table))?,
@@ -118,7 +118,7 @@ pub fn race(options: &Options) -> Result<ExitCode> {
             drop(lanes);
             let sweep = Sweep::from_config(config, &settings, rhos.clone(), options.seeds.unwrap_or(5));
             let sweep = sweep.with_context(name)?;
-            let curves = watched(|tell| sweep.finish(tell)).with_context(name)?;
+            let curves = with_progress(|tell| sweep.finish(tell)).with_context(name)?;
             out = output::open(options.output.as_deref())?;
             match options.format {
                 Format::Text => writeln!(out, "{}\n{made_by}", export::sweep::text(scenario, &curves))?,
@@ -132,7 +132,7 @@ pub fn race(options: &Options) -> Result<ExitCode> {
 }
 
 /// Does something, and shows how much of it is over.
-fn watched<T>(work: impl FnOnce(&(dyn Fn(f64) + Sync)) -> Result<T, Refused>) -> Result<T, Refused> {
+fn with_progress<T>(work: impl FnOnce(&(dyn Fn(f64) + Sync)) -> Result<T, Refused>) -> Result<T, Refused> {
     let bar = progress::bar(PARTS);
     let done = work(&|share| progress::show(&bar, (share * PARTS as f64) as u64, String::new));
     bar.finish_and_clear();

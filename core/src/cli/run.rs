@@ -115,7 +115,7 @@ pub fn run(options: &Options) -> Result<ExitCode> {
         return experiment(options, source);
     }
     let mut found = options.columns.scenario_of_all(&options.sources, &options.overrides.pairs())?;
-    found.notes.extend(scripts::replaced(&options.overrides.scripts, std::iter::once(&found.config.scenario)));
+    found.notes.extend(scripts::unused_notes(&options.overrides.scripts, std::iter::once(&found.config.scenario)));
     let notes = notes::of_run(&found.notes, found.config.notes());
     let world = World::from_config(&found.config).with_context(|| input::name(source))?;
     if options.stop_when.is_none() {
@@ -125,7 +125,7 @@ pub fn run(options: &Options) -> Result<ExitCode> {
         Time::NEVER => progress::spinner(),
         until => progress::bar(until.0),
     };
-    let stop = options.stop_when.as_deref().map(|text| sentence(text, &found.config.scenario)).transpose()?;
+    let stop = options.stop_when.as_deref().map(|text| parse_condition(text, &found.config.scenario)).transpose()?;
     let mut out = output::open(options.output.as_deref())?;
     let watch = Watch::new(&options.watching, &found.config.scenario, source, &world)?;
     let store_writer = options.store_writer(source, &found.config)?;
@@ -197,7 +197,7 @@ pub fn run(options: &Options) -> Result<ExitCode> {
         }
     }
     if run.is_abandoned() {
-        return Ok(if run.world.broken().is_some() { ExitCode::from(super::NO) } else { ExitCode::SUCCESS });
+        return Ok(if run.world.broken().is_some() { ExitCode::from(super::EXIT_NO) } else { ExitCode::SUCCESS });
     }
     run.world.skipped_steps().iter().for_each(output::note);
     let notes = run.world.notes_after(notes);
@@ -242,7 +242,7 @@ pub fn run(options: &Options) -> Result<ExitCode> {
         // Claims are about the end of a run.
         return Ok(ExitCode::SUCCESS);
     }
-    Ok(verdict(options, &report, undone.unfinished.as_ref().is_some_and(|unfinished| unfinished.broken)))
+    Ok(exit_code(options, &report, undone.unfinished.as_ref().is_some_and(|unfinished| unfinished.broken)))
 }
 
 impl Options {
@@ -253,7 +253,7 @@ impl Options {
     fn store_writer(&self, source: &str, config: &RunConfig) -> Result<Option<StoreWriter>> {
         let Some(file) = &self.store else { return Ok(None) };
         ensure!(self.format != Format::AlertRules, "--format alert-rules runs nothing that --store could save");
-        let is_same = |other: &PathBuf| output::is_same(other, file);
+        let is_same = |other: &PathBuf| output::is_same_file(other, file);
         ensure!(!self.output.as_ref().is_some_and(is_same), "--output would replace the database of --store");
         let overrides = &self.overrides.pairs();
         let origin = Origin { source, overrides, scenario: &config.scenario, all_events: self.all_events };
@@ -262,7 +262,7 @@ impl Options {
 }
 
 /// The parsed condition, or an error that points into it.
-fn sentence(text: &str, scenario: &Scenario) -> Result<Predicate> {
+fn parse_condition(text: &str, scenario: &Scenario) -> Result<Predicate> {
     let read = Predicate::parse(text).and_then(|sentence| sentence.check(&scenario.names()).map(|()| sentence));
     read.map_err(|mistake| {
         // Only the 120 characters around the place are quoted.
@@ -275,7 +275,7 @@ fn sentence(text: &str, scenario: &Scenario) -> Result<Predicate> {
 
 /// The exit code: whether every expectation was met and no property violated, unless a violation is expected. Failures go to
 /// standard error when the summary is not on standard output.
-fn verdict(options: &Options, report: &Report, is_stalled: bool) -> ExitCode {
+fn exit_code(options: &Options, report: &Report, is_stalled: bool) -> ExitCode {
     let mut violations = report.claims.iter().filter(|claim| released_name(&claim.name) == "control.broken");
     let is_expected = violations.any(|claim| claim.bounds.min > Some(0.0));
     let is_broken = (report.broken.is_some() || is_stalled) && !is_expected;
@@ -293,7 +293,7 @@ fn verdict(options: &Options, report: &Report, is_stalled: bool) -> ExitCode {
     }
     match (report.is_met(), is_broken) {
         (false, _) => ExitCode::FAILURE,
-        (true, true) => ExitCode::from(super::NO),
+        (true, true) => ExitCode::from(super::EXIT_NO),
         (true, false) => ExitCode::SUCCESS,
     }
 }

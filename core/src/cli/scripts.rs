@@ -36,11 +36,13 @@ impl ScriptFile {
         let (family, name) = text.split_once('=').unwrap_or_default();
         let role = Role::of_key(family.trim())
             .ok_or("expected queue, balance, place, retry or autoscaler, then = and a file")?;
-        input::saved_text(name).and_then(|source| Self::new(role, name, &source)).map_err(|error| format!("{error:#}"))
+        input::decoded_text(name)
+            .and_then(|source| Self::new(role, name, &source))
+            .map_err(|error| format!("{error:#}"))
     }
 
     /// The file that an override such as `policies.queue=mine.rhai` names, with the text that `read` gives for its name.
-    pub fn named(path: &str, value: &str, read: impl FnOnce(&str) -> Result<String>) -> Result<Option<Self>> {
+    pub fn from_override(path: &str, value: &str, read: impl FnOnce(&str) -> Result<String>) -> Result<Option<Self>> {
         let name = serde_json::from_str(value).unwrap_or_else(|_| value.trim().trim_matches('\'').to_owned());
         let role = path.strip_prefix("policies.").and_then(Role::of_key).filter(|_| name.ends_with(".rhai"));
         role.map(|role| Self::new(role, &name, &read(&name)?)).transpose()
@@ -60,7 +62,7 @@ impl ScriptFile {
 /// Replaces the names of script files in a setting by their scripts. The setting keeps its name.
 pub fn inline(setting: &mut Setting, mut read: impl FnMut(&str) -> Result<String>) -> Result<()> {
     for (path, value) in &mut setting.sets {
-        if let Some(file) = ScriptFile::named(path, value, &mut read)? {
+        if let Some(file) = ScriptFile::from_override(path, value, &mut read)? {
             *value = file.policy;
         }
     }
@@ -68,14 +70,14 @@ pub fn inline(setting: &mut Setting, mut read: impl FnMut(&str) -> Result<String
 }
 
 /// A note for each file of `--script` that none of the scenarios runs.
-pub fn replaced<'a>(files: &[ScriptFile], scenarios: impl Iterator<Item = &'a Scenario> + Clone) -> Vec<String> {
+pub fn unused_notes<'a>(files: &[ScriptFile], scenarios: impl Iterator<Item = &'a Scenario> + Clone) -> Vec<String> {
     let is_replaced = |file: &&ScriptFile| {
         let mut in_force = scenarios.clone().filter_map(|scenario| scenario.policies.script(file.role));
         in_force.all(|script| script.source() != file.script.source())
     };
     let note = |file: &ScriptFile| {
         let (family, name) = (file.role.key(), &file.name);
-        output::harmless(&format!(
+        output::escape_controls(&format!(
             "--script {family}={name} has no effect, because {} is replaced in every run; to compare it, \
              name the file among the values of {family}",
             file.path
@@ -88,7 +90,9 @@ pub fn replaced<'a>(files: &[ScriptFile], scenarios: impl Iterator<Item = &'a Sc
 pub fn show_output(world: &World, lane: Option<&str>) {
     let lane = lane.map(|name| format!("{name}, ")).unwrap_or_default();
     for Printed { role, text, at, .. } in world.script_output() {
-        output::eprint_line(output::harmless(&format!("[{lane}{} at {at}] {text}", role.key())).replace('\n', "\\n"));
+        output::eprint_line(
+            output::escape_controls(&format!("[{lane}{} at {at}] {text}", role.key())).replace('\n', "\\n"),
+        );
     }
     if world.is_script_output_cut() {
         output::note(format_args!("only the first {} lines of print and debug are shown", world.script_output().len()));
@@ -106,7 +110,7 @@ pub fn show_output_of_lanes(lanes: &[LaneConfig]) -> Result<()> {
 }
 
 /// The note of a command that has too many runs to show what they print.
-pub fn silenced<'a>(mut scenarios: impl Iterator<Item = &'a Scenario>) -> Option<String> {
+pub fn silenced_note<'a>(mut scenarios: impl Iterator<Item = &'a Scenario>) -> Option<String> {
     scenarios.any(may_print).then(|| "print and debug show nothing in a sweep: use switchyard run".to_owned())
 }
 

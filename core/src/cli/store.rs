@@ -25,7 +25,7 @@ pub fn create(file: &Path) -> Result<Connection> {
         let mut db = connect(file, OpenFlags::SQLITE_OPEN_CREATE)?;
         // First, so that a file of another program stays as it is.
         version(&db, &MIGRATIONS)?;
-        use_log(&db)?;
+        enable_wal(&db)?;
         migrate(&mut db, &MIGRATIONS)?;
         if db.pragma_query_value(None, "application_id", |row| row.get::<_, i32>(0))? == 0 {
             // It was restored from a dump.
@@ -41,7 +41,7 @@ pub fn open(file: &Path) -> Result<Connection> {
     let opened = || -> Result<Connection> {
         ensure!(file.is_file(), "there is no such file");
         let mut db = match connect(file, OpenFlags::empty()) {
-            Err(error) if lacks_log(&error) => immutable(file)?,
+            Err(error) if is_wal_missing(&error) => open_immutable(file)?,
             connected => connected?,
         };
         if version(&db, &MIGRATIONS)? == 0 {
@@ -65,13 +65,13 @@ fn connect(file: &Path, flags: OpenFlags) -> Result<Connection> {
 }
 
 /// Even a reader makes the files of the write-ahead log.
-fn lacks_log(error: &anyhow::Error) -> bool {
+fn is_wal_missing(error: &anyhow::Error) -> bool {
     let code = error.downcast_ref().and_then(rusqlite::Error::sqlite_error_code);
     matches!(code, Some(ErrorCode::ReadOnly | ErrorCode::CannotOpen))
 }
 
 /// Reads the file alone, without log and locks. No program writes it: that one would have made the log.
-fn immutable(file: &Path) -> Result<Connection> {
+fn open_immutable(file: &Path) -> Result<Connection> {
     let file = fs::canonicalize(file)?;
     let mut log = file.clone().into_os_string();
     log.push("-wal");
@@ -86,7 +86,7 @@ fn immutable(file: &Path) -> Result<Connection> {
 }
 
 /// SQLite does not wait for the lock that this takes, and runs that start together all ask for it.
-fn use_log(db: &Connection) -> Result<()> {
+fn enable_wal(db: &Connection) -> Result<()> {
     const PAUSE: Duration = Duration::from_millis(20);
     for _ in 0..BUSY_TIMEOUT.as_millis() / PAUSE.as_millis() {
         match db.pragma_update(None, "journal_mode", "WAL") {

@@ -50,7 +50,7 @@ pub struct Options {
     #[arg(long, visible_alias = "no-expect")]
     no_claims: bool,
     /// Run only part K of N of the seeds, such as 3/40, and print no result. 0/40 is the same as 40/40
-    #[arg(long, value_name = "K/N", value_parser = part, conflicts_with_all = ["on", "output", "chart", "format"])]
+    #[arg(long, value_name = "K/N", value_parser = parse_part, conflicts_with_all = ["on", "output", "chart", "format"])]
     part: Option<Part>,
     /// Run the sweep in parts on a cluster [default: on this machine]
     #[arg(long, value_enum, conflicts_with = "threads")]
@@ -103,20 +103,20 @@ enum Format {
 struct Part {
     /// From 1 to `of`.
     number: u32,
-    of: u32,
+    part_count: u32,
 }
 
 impl Part {
     fn has(self, replication: usize) -> bool {
-        replication % self.of as usize + 1 == self.number as usize
+        replication % self.part_count as usize + 1 == self.number as usize
     }
 }
 
-fn part(text: &str) -> Result<Part, String> {
-    match text.split_once('/').map(|(number, of)| (number.parse(), of.parse())) {
+fn parse_part(text: &str) -> Result<Part, String> {
+    match text.split_once('/').map(|(number, part_count)| (number.parse(), part_count.parse())) {
         // Kubernetes counts from 0, and an image without a shell cannot add 1.
-        Some((Ok(0), Ok(of @ 1..))) => Ok(Part { number: of, of }),
-        Some((Ok(number @ 1..), Ok(of))) if number <= of => Ok(Part { number, of }),
+        Some((Ok(0), Ok(part_count @ 1..))) => Ok(Part { number: part_count, part_count }),
+        Some((Ok(number @ 1..), Ok(part_count))) if number <= part_count => Ok(Part { number, part_count }),
         _ => Err("expected a part and the number of parts, such as 3/40".to_owned()),
     }
 }
@@ -131,7 +131,7 @@ pub fn sweep(options: &Options) -> Result<ExitCode> {
     }
     let file = options.database();
     for other in options.output.iter().chain(&options.chart) {
-        ensure!(!output::is_same(other, &file), "{} is the database: expected another file", other.display());
+        ensure!(!output::is_same_file(other, &file), "{} is the database: expected another file", other.display());
     }
     let named = || file.display().to_string();
     let mut db = store::create(&file)?;
@@ -147,7 +147,7 @@ pub fn sweep(options: &Options) -> Result<ExitCode> {
         return Ok(ExitCode::SUCCESS);
     }
     let conclusion = conclusion::of(&sweep.design, &trials).context("trials are missing")?;
-    conclusion.keep(&mut db, trials.sweep).with_context(named)?;
+    conclusion.save(&mut db, trials.sweep).with_context(named)?;
     let plan = options.plan.to_string_lossy();
     let made_by = MadeBy::of_plan(&plan).with_columns(&options.columns);
     let signed = |table: String| -> Result<String> {
@@ -156,7 +156,7 @@ pub fn sweep(options: &Options) -> Result<ExitCode> {
         Ok(String::from_utf8(signed)?)
     };
     let text = match options.format {
-        Format::Text => output::harmless(&report::text(&conclusion)),
+        Format::Text => output::escape_controls(&report::text(&conclusion)),
         Format::Csv => signed(report::csv(&conclusion)?)?,
         Format::Json => output::json(&WithNotes { result: &conclusion, notes: &sweep.notes })? + "\n",
         Format::TrialsCsv => signed(report::trials_csv(&conclusion, &trials)?)?,
@@ -167,7 +167,7 @@ pub fn sweep(options: &Options) -> Result<ExitCode> {
     }
     match conclusion.first_unmet.filter(|_| !options.no_claims) {
         Some(first) => {
-            let (count, first) = (conclusion.unmet, output::harmless(&first));
+            let (count, first) = (conclusion.unmet, output::escape_controls(&first));
             output::eprint_line(format_args!(
                 "expectations unmet in {count} trials, first in {first}\nuse --no-expect to ignore them"
             ));
@@ -179,7 +179,9 @@ pub fn sweep(options: &Options) -> Result<ExitCode> {
 
 impl Options {
     fn database(&self) -> PathBuf {
-        let ending = self.part.map_or_else(|| "db".to_owned(), |Part { number, of }| format!("{number}-of-{of}.db"));
+        let ending = self
+            .part
+            .map_or_else(|| "db".to_owned(), |Part { number, part_count }| format!("{number}-of-{part_count}.db"));
         self.store.clone().unwrap_or_else(|| self.plan.with_extension(ending))
     }
 }

@@ -17,7 +17,7 @@ mod grade;
 pub use grade::{Grade, grade};
 pub use options::Options;
 
-use super::wall::Stopwatch;
+use super::wall_clock::Stopwatch;
 use super::{input, output};
 use anyhow::{Context as _, Error, Result};
 use bench::{Bench, ProcessRun};
@@ -44,7 +44,7 @@ pub fn test(options: &Options) -> ExitCode {
         Err(error) => Err((USAGE, error)),
     };
     ExitCode::from(code.unwrap_or_else(|(code, error)| {
-        output::eprint_line(output::harmless(&format!("error: {error:#}")));
+        output::eprint_line(output::escape_controls(&format!("error: {error:#}")));
         code
     }))
 }
@@ -66,12 +66,12 @@ fn run(options: &Options, tests: &[Test], script: Option<&Script>) -> Result<u8>
         Bench { program, clock: options.clock, copies_logs: options.log_stderr, progress: Some(Progress::start()) };
     let rules = if options.strict { Rules::Strict } else { Rules::Maelstrom };
     let (mut session, mut first) = (Session { options, bench, rules, console: String::new() }, Some(folder));
-    options.misplaced_flag().into_iter().for_each(|note| session.say(&format!("note: {note}")));
+    options.misplaced_flag().into_iter().for_each(|note| session.eprint(&format!("note: {note}")));
     for (test, offset) in (0..options.test_count.get()).flat_map(|offset| tests.iter().map(move |it| (it, offset))) {
         let folder = first.take().map_or_else(create, Ok)?;
         let seed = options.seed.wrapping_add(offset);
         let code = match (options.hunt, script) {
-            (Some(count), _) => session.hunt(test, count.get(), &folder)?,
+            (Some(count), _) => session.search_seeds(test, count.get(), &folder)?,
             (None, Some(script)) => session.single(test, script, &folder)?,
             (None, None) => session.single(test, &Script::draw(test, seed), &folder)?,
         };
@@ -126,7 +126,7 @@ impl Session<'_> {
     }
 
     /// Without a catch, the last seed is the run that is kept.
-    fn hunt(&mut self, test: &Test, count: u64, folder: &Folder) -> Result<u8> {
+    fn search_seeds(&mut self, test: &Test, count: u64, folder: &Folder) -> Result<u8> {
         let (began, mut tried) = (Stopwatch::start(), 0);
         let (played, verdict) = loop {
             let script = Script::draw(test, self.options.seed.wrapping_add(tried));
@@ -146,7 +146,7 @@ impl Session<'_> {
         };
         let (seed, size) = (played.run.script.seed, played.run.script.size());
         self.print(&format!("Found with seed {seed}, which has {size}."))?;
-        if self.bench.clock == Clock::Real || played.parting.is_some() {
+        if self.bench.clock == Clock::Real || played.divergence.is_some() {
             self.print("It is not shrunk, since its runs cannot be repeated.")?;
             return self.conclude(&played, &began, folder);
         }
@@ -160,7 +160,7 @@ impl Session<'_> {
 
     fn play(&mut self, run: (&Test, &Script), folder: &Folder, twice: bool) -> Result<ProcessRun> {
         self.bench.play(run, Some(&folder.logs()), twice, &mut |why| {
-            let note = output::harmless(&format!("note: falling back to real time, because {why}"));
+            let note = output::escape_controls(&format!("note: falling back to real time, because {why}"));
             output::eprint_line(&note);
             self.console += &(note + "\n");
         })
@@ -170,13 +170,13 @@ impl Session<'_> {
     fn conclude(&mut self, played: &ProcessRun, began: &Stopwatch, folder: &Folder) -> Result<u8> {
         let ProcessRun { run, crash, notes, .. } = played;
         if self.options.log_net_send {
-            run.messages().for_each(|line| output::eprint_line(output::harmless(&line)));
+            run.messages().for_each(|line| output::eprint_line(output::escape_controls(&line)));
         }
-        notes.iter().for_each(|note| self.say(&format!("note: {note}")));
-        let (clock, path) = (self.clock(played, began), folder.path());
+        notes.iter().for_each(|note| self.eprint(&format!("note: {note}")));
+        let (clock, path) = (self.clock_summary(played, began), folder.path());
         if let Some(crash) = crash {
-            self.say(&format!("error: {crash}\n{clock}\nLogs and history: {}", path.display()));
-            return folder.keep(run, None, &self.console).map(|()| CRASH);
+            self.eprint(&format!("error: {crash}\n{clock}\nLogs and history: {}", path.display()));
+            return folder.save(run, None, &self.console).map(|()| CRASH);
         }
         let judging = Stopwatch::start();
         let verdict = run.judge();
@@ -191,7 +191,7 @@ impl Session<'_> {
         };
         self.print(&[lines, verdict.hints.clone(), verdict.facts.clone(), vec![clock, judged]].concat().join("\n"))?;
         let reason = verdict.reason(if differ { Rules::Strict } else { self.rules });
-        folder.keep(run, Some((&verdict, reason)), &std::mem::take(&mut self.console))?;
+        folder.save(run, Some((&verdict, reason)), &std::mem::take(&mut self.console))?;
         Ok(match holds(self.rules) {
             Holds::Yes => VALID,
             Holds::No => INVALID,
@@ -199,11 +199,11 @@ impl Session<'_> {
         })
     }
 
-    fn clock(&self, played: &ProcessRun, began: &Stopwatch) -> String {
+    fn clock_summary(&self, played: &ProcessRun, began: &Stopwatch) -> String {
         let (seed, simulated, real) =
             (played.run.script.seed, played.run.ended.as_secs_f64(), began.elapsed().as_secs_f64());
         let virtual_time = format!("Virtual time, seed {seed}: {simulated:.1} s, after {real:.1} s of real time.");
-        match &played.parting {
+        match &played.divergence {
             _ if self.bench.clock == Clock::Real => {
                 format!("Real time, seed {seed}: the run cannot be repeated exactly.")
             }
@@ -213,13 +213,13 @@ impl Session<'_> {
     }
 
     fn print(&mut self, lines: &str) -> Result<()> {
-        let text = output::harmless(lines) + "\n";
+        let text = output::escape_controls(lines) + "\n";
         self.console += &text;
         output::print(&text)
     }
 
-    fn say(&mut self, lines: &str) {
-        let text = output::harmless(lines);
+    fn eprint(&mut self, lines: &str) {
+        let text = output::escape_controls(lines);
         output::eprint_line(&text);
         self.console += &(text + "\n");
     }

@@ -22,12 +22,12 @@ pub struct Options {
 pub fn verify(options: &Options) -> Result<ExitCode> {
     let text = options.code.trim();
     let mut out = output::open(None)?;
-    let own = options.exercise.as_deref().map(assignment).transpose()?;
+    let own = options.exercise.as_deref().map(read_assignment).transpose()?;
     if own.as_ref().is_some_and(|own| own.coding().is_some()) {
         bail!("a code exercise gives no completion code: use switchyard grade");
     }
     if link::is_link(text) || text.starts_with('#') {
-        return graded(text, own, &mut out);
+        return grade_link(text, own, &mut out);
     }
     if own.is_none() && exercise::name_in(text).and_then(exercise::puzzle::solutions).is_some() {
         writeln!(out, "{}: solved", exercise::puzzle::verify(text)?)?;
@@ -43,7 +43,7 @@ pub fn verify(options: &Options) -> Result<ExitCode> {
     };
     writeln!(out, "{}: solved", own.as_ref().map_or(exercise.key, Assignment::name))?;
     if let Some(student) = exercise::student_in(text) {
-        writeln!(out, "  for    {}", output::harmless(&student))?;
+        writeln!(out, "  for    {}", output::escape_controls(&student))?;
     }
     write_grade(&exercise, &grade, &mut out)?;
     for step in &inputs {
@@ -67,7 +67,7 @@ pub fn verify(options: &Options) -> Result<ExitCode> {
 }
 
 /// Reads an exercise from a file, or else from its link or key.
-pub fn assignment(source: &str) -> Result<Assignment> {
+pub fn read_assignment(source: &str) -> Result<Assignment> {
     let text = match Path::new(source).is_file() {
         true => fs::read_to_string(source).with_context(|| format!("{source} cannot be read"))?,
         false => source.to_owned(),
@@ -81,7 +81,7 @@ pub fn assignment(source: &str) -> Result<Assignment> {
 }
 
 /// Grades the run of a link, and prints the completion code if it solves the exercise.
-fn graded(text: &str, own: Option<Assignment>, out: &mut dyn Write) -> Result<ExitCode> {
+fn grade_link(text: &str, own: Option<Assignment>, out: &mut dyn Write) -> Result<ExitCode> {
     let link = link::decode(text)?;
     let found = own.or_else(|| Assignment::released(exercise::of_scenario(&link.scenario)?));
     let Some((exercise, assignment)) = found.and_then(|found| Some((found.exercise_in(&link.scenario)?, found))) else {

@@ -6,7 +6,7 @@ mod history;
 mod live;
 pub mod otlp;
 
-use super::wall;
+use super::wall_clock;
 use anyhow::Result;
 use clap::Args;
 use history::History;
@@ -31,13 +31,13 @@ pub struct Options {
     #[arg(long, value_name = "ADDRESS")]
     pub metrics: Option<SocketAddr>,
     /// With --metrics: simulated seconds per real second
-    #[arg(long, default_value_t = 1.0, requires = "metrics", value_parser = speed)]
+    #[arg(long, default_value_t = 1.0, requires = "metrics", value_parser = parse_speed)]
     speed: f64,
     /// With --metrics: how long to serve the final values after the run, in real time, such as 30s
     #[arg(long, value_name = "TIME", default_value = "0s", requires = "metrics")]
     linger: Duration,
     /// For openmetrics: simulated time between samples. It doubles whenever a run has too many
-    #[arg(long, value_name = "TIME", default_value = "1s", value_parser = interval)]
+    #[arg(long, value_name = "TIME", default_value = "1s", value_parser = parse_interval)]
     every: Duration,
     /// For openmetrics and otlp: when the run begins, as Unix time in seconds. By default, traces end now, and
     /// metrics 4 hours ago: newer ones would make Prometheus drop its own recent samples
@@ -45,13 +45,13 @@ pub struct Options {
     start: Option<u64>,
 }
 
-fn speed(text: &str) -> Result<f64, String> {
+fn parse_speed(text: &str) -> Result<f64, String> {
     let speed = text.parse().ok().filter(|speed| (1e-3..=1e9).contains(speed));
     speed.ok_or_else(|| "expected a number from 0.001 to 1e9, such as 60".to_owned())
 }
 
 /// Prometheus keeps milliseconds.
-fn interval(text: &str) -> Result<Duration, String> {
+fn parse_interval(text: &str) -> Result<Duration, String> {
     let every = text.parse().ok().filter(|every: &Duration| every.0 > 0 && every.0.is_multiple_of(1_000));
     every.ok_or_else(|| "expected whole milliseconds, such as 100ms or 15s".to_owned())
 }
@@ -59,12 +59,12 @@ fn interval(text: &str) -> Result<Duration, String> {
 impl Options {
     /// Microseconds since 1970 at the start of the traces of a run that ends at `end`.
     pub fn epoch(&self, end: Time) -> u64 {
-        self.epoch_before(wall::seconds_since_1970(), end)
+        self.epoch_before(wall_clock::seconds_since_1970(), end)
     }
 
     /// The same for its metrics.
     pub fn backfill_epoch(&self, end: Time) -> u64 {
-        self.epoch_before(wall::seconds_since_1970().saturating_sub(BACKFILL_AGE_SECONDS), end)
+        self.epoch_before(wall_clock::seconds_since_1970().saturating_sub(BACKFILL_AGE_SECONDS), end)
     }
 
     fn epoch_before(&self, seconds_since_1970: u64, end: Time) -> u64 {
@@ -92,7 +92,7 @@ impl Watch {
     }
 
     /// Waits until the run may go to the next moment at which it is looked at, and tells that moment.
-    pub fn next_look(&self) -> Option<Time> {
+    pub fn next_sample(&self) -> Option<Time> {
         let due = self.history.iter().map(History::next_sample).chain(self.live.iter().map(Live::next_sample)).min()?;
         self.live.iter().for_each(|live| live.wait_for(due));
         Some(due)

@@ -29,7 +29,7 @@ pub struct Text {
 
 impl Text {
     /// A name, or a user's words: they are not translated.
-    pub fn same(words: impl Into<String>) -> Self {
+    pub fn untranslated(words: impl Into<String>) -> Self {
         let en = words.into();
         Self { zh: en.clone(), en }
     }
@@ -46,7 +46,7 @@ macro_rules! translate {
     ($language:expr, $en:literal, $zh:literal $(,)?) => {
         match $language {
             $crate::Language::En => ::std::fmt::format(format_args!($en)),
-            $crate::Language::Zh => $crate::closed_up(&::std::fmt::format(format_args!($zh))),
+            $crate::Language::Zh => $crate::remove_cjk_spaces(&::std::fmt::format(format_args!($zh))),
         }
     };
 }
@@ -96,7 +96,7 @@ impl Language {
 
     /// The words of `text` with `values` where its placeholders stand.
     pub fn fill(self, text: impl Template, values: &[&str]) -> String {
-        filled(self.translate(text), values)
+        fill_template(self.translate(text), values)
     }
 
     /// `one` for a count of 1, else `many`, with the count as `{0}`. Chinese has one form and writes both alike.
@@ -122,7 +122,7 @@ impl Language {
 }
 
 /// A template with values: `{0}` is the first value, and `{0|node|nodes}` the word that goes with it as a count.
-pub fn filled(template: &str, values: &[&str]) -> String {
+pub fn fill_template(template: &str, values: &[&str]) -> String {
     let (mut out, mut rest) = (String::new(), template);
     while let Some((before, (hole, after))) = rest.split_once('{').and_then(|(a, b)| Some((a, b.split_once('}')?))) {
         let mut parts = hole.split('|');
@@ -136,7 +136,7 @@ pub fn filled(template: &str, values: &[&str]) -> String {
 }
 
 /// Chinese has a space beside a Latin name or a number, and none where what is filled in is Chinese too.
-pub fn closed_up(text: &str) -> String {
+pub fn remove_cjk_spaces(text: &str) -> String {
     let mut closed = String::with_capacity(text.len());
     for (place, word) in text.split(' ').enumerate() {
         if place > 0 && !(closed.ends_with(is_wide) && word.starts_with(is_wide)) {
@@ -189,8 +189,8 @@ mod tests {
 
     #[test]
     fn a_template_takes_values_in_any_order_and_chooses_plurals() {
-        assert_eq!(filled("{1} has {0} {0|node|nodes}{7}", &["1", "{0}"]), "{0} has 1 node");
-        assert_eq!(filled("{0|node|nodes} {", &["2"]), "nodes {");
+        assert_eq!(fill_template("{1} has {0} {0|node|nodes}{7}", &["1", "{0}"]), "{0} has 1 node");
+        assert_eq!(fill_template("{0|node|nodes} {", &["2"]), "nodes {");
     }
 
     #[test]

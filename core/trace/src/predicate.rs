@@ -207,7 +207,7 @@ impl Quantity {
             Self::Queue => facts.queue() as f64,
             Self::Count(who, state) => facts.count(*who, *state) as f64,
             Self::Gauge(gauge, name) => return facts.gauge(*gauge, &name.text),
-            Self::Figure(name) => return facts.figure(&name.text),
+            Self::Figure(name) => return facts.metric(&name.text),
         })
     }
 }

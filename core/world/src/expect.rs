@@ -63,13 +63,13 @@ impl fmt::Display for Claim {
 
 /// Checks every expectation of `scenario` at the moment of `view` and `facts`, usually the end of the run.
 pub fn claims(scenario: &Scenario, view: &View, facts: &dyn Facts) -> Vec<Claim> {
-    let value = |name: &str| value(view, facts, name).filter(|_| !is_over_nothing(view, &released_name(name)));
+    let value = |name: &str| value(view, facts, name).filter(|_| !has_no_samples(view, &released_name(name)));
     let claim = |(name, bounds): (&String, &Bounds)| Claim { name: name.clone(), bounds: *bounds, value: value(name) };
     scenario.expect.iter().map(claim).collect()
 }
 
 /// True for a statistic whose population is empty. Views have 0 there, which would meet any upper bound.
-fn is_over_nothing(view: &View, key: &str) -> bool {
+fn has_no_samples(view: &View, key: &str) -> bool {
     let beside = |count: &str| Some(format!("{}.{count}", key.rsplit_once('.')?.0));
     let is_statistic = ["mean", "p50", "p90", "p95", "p99", "max"].iter().any(|it| key.ends_with(&format!(".{it}")));
     let population = match key {
@@ -105,20 +105,23 @@ pub fn figure(view: &View, name: &str) -> Option<f64> {
         "tally" => walk(&view.tally, rest),
         "control" => walk(&view.control_tally, rest),
         "containers" => walk(&view.container_tally, rest),
-        "services" => named(rest, view.services.iter().map(|service| (service.name.as_str(), service))),
-        "classes" => named(rest, view.classes.iter().map(|class| (class.name.as_str(), &class.metrics))),
-        "workers" => named(rest, view.workers.iter().map(|worker| (worker.name.as_str(), worker))),
+        "services" => metric_by_name(rest, view.services.iter().map(|service| (service.name.as_str(), service))),
+        "classes" => metric_by_name(rest, view.classes.iter().map(|class| (class.name.as_str(), &class.metrics))),
+        "workers" => metric_by_name(rest, view.workers.iter().map(|worker| (worker.name.as_str(), worker))),
         "clients" | "detector" | "healing" | "availability" => walk(&view.metrics.resilience, name),
         "bill" | "pools" | "data" => walk(&view.metrics.elastic, name),
         "batch" => walk(&view.metrics.batch, rest),
-        "jobs" => named(rest, view.metrics.batch.as_ref()?.jobs.iter().map(|job| (job.name.as_str(), job))),
-        "queues" => named(rest, view.metrics.batch.as_ref()?.queues.iter().map(|queue| (queue.name.as_str(), queue))),
+        "jobs" => metric_by_name(rest, view.metrics.batch.as_ref()?.jobs.iter().map(|job| (job.name.as_str(), job))),
+        "queues" => {
+            metric_by_name(rest, view.metrics.batch.as_ref()?.queues.iter().map(|queue| (queue.name.as_str(), queue)))
+        }
         "autoscalers" => {
-            named(rest, view.metrics.elastic.as_ref()?.autoscalers.iter().map(|it| (it.name.as_str(), it)))
+            metric_by_name(rest, view.metrics.elastic.as_ref()?.autoscalers.iter().map(|it| (it.name.as_str(), it)))
         }
-        "alarms" => {
-            named(rest, view.metrics.resilience.as_ref()?.alarms.iter().map(|alarm| (alarm.name.as_str(), alarm)))
-        }
+        "alarms" => metric_by_name(
+            rest,
+            view.metrics.resilience.as_ref()?.alarms.iter().map(|alarm| (alarm.name.as_str(), alarm)),
+        ),
         "layers" => {
             let (name, metric) = rest.rsplit_once('.')?;
             let sources =
@@ -141,7 +144,10 @@ pub fn figure(view: &View, name: &str) -> Option<f64> {
 }
 
 /// The metric of the item whose name `path` begins with. Names may have dots in them.
-fn named<'a, T: Serialize + 'a>(path: &str, mut things: impl Iterator<Item = (&'a str, &'a T)>) -> Option<f64> {
+fn metric_by_name<'a, T: Serialize + 'a>(
+    path: &str,
+    mut things: impl Iterator<Item = (&'a str, &'a T)>,
+) -> Option<f64> {
     things.find_map(|(name, thing)| walk(thing, path.strip_prefix(name)?.strip_prefix('.')?))
 }
 

@@ -51,7 +51,7 @@ pub struct Ledger {
     /// By node.
     nodes: Vec<NodeRecord>,
     /// What nodes were running when they were last declared dead: node, task, attempt. They may be running it still.
-    strays: Vec<(NodeId, TaskId, u32)>,
+    orphans: Vec<(NodeId, TaskId, u32)>,
     /// Of clients, with the place in the log of what they asked for.
     sessions: Sessions<Index>,
     containers: Containers,
@@ -103,7 +103,7 @@ impl Ledger {
 
     /// What a node was running when it was last declared dead, with the attempt numbers.
     pub fn strays(&self, node: NodeId) -> impl Iterator<Item = (TaskId, u32)> {
-        self.strays.iter().filter(move |stray| stray.0 == node).map(|stray| (stray.1, stray.2))
+        self.orphans.iter().filter(move |stray| stray.0 == node).map(|stray| (stray.1, stray.2))
     }
 
     /// Applies one command.
@@ -121,17 +121,19 @@ impl Ledger {
                 Outcome::Applied { attempt: record.attempt }
             }
             Command::Assign { task, node } => self.assign(task, node),
-            Command::Finish { task, node, attempt } => self.current(task, Some(node), attempt, |record| {
+            Command::Finish { task, node, attempt } => self.update_if_current(task, Some(node), attempt, |record| {
                 record.status = Some(TaskStatus::Completed);
                 record.remaining = Duration::ZERO;
             }),
-            Command::Return { task, node, attempt, remaining } => self.current(task, Some(node), attempt, |record| {
-                record.status = Some(TaskStatus::Waiting);
-                record.remaining = remaining;
-            }),
+            Command::Return { task, node, attempt, remaining } => {
+                self.update_if_current(task, Some(node), attempt, |record| {
+                    record.status = Some(TaskStatus::Waiting);
+                    record.remaining = remaining;
+                })
+            }
             Command::Requeue { task, attempt, reason } => self.requeue(task, attempt, reason),
             Command::Join { node, boot } => {
-                let outcome = self.node_change(node, |record| {
+                let outcome = self.update_node(node, |record| {
                     let new = !record.removed && record.boot < boot;
                     record.boot = record.boot.max(boot);
                     new
@@ -145,30 +147,30 @@ impl Ledger {
                 self.forget_orphans(node, outcome)
             }
             Command::NodeDown { node, .. } => {
-                let outcome = self.node_change(node, |record| {
+                let outcome = self.update_node(node, |record| {
                     let changes = record.serves();
                     record.down |= changes;
                     changes
                 });
                 if let Outcome::Applied { .. } = outcome {
-                    self.containers.lose(node, true);
+                    self.containers.set_lost(node, true);
                 }
                 self.forget_orphans(node, outcome)
             }
             Command::NodeUp { node } => {
-                let outcome = self.node_change(node, |record| {
+                let outcome = self.update_node(node, |record| {
                     let changes = record.down && !record.removed;
                     record.down &= !changes;
                     changes
                 });
                 if let Outcome::Applied { .. } = outcome {
-                    self.containers.lose(node, false);
+                    self.containers.set_lost(node, false);
                 }
                 outcome
             }
             Command::RemoveNode { node } => {
                 self.shards.vacate(node);
-                self.node_change(node, |record| !std::mem::replace(&mut record.removed, true))
+                self.update_node(node, |record| !std::mem::replace(&mut record.removed, true))
             }
             Command::Register { session } if self.sessions.is_open(session) => Outcome::Ignored,
             Command::Register { session } => {
@@ -243,7 +245,7 @@ impl Ledger {
     /// How many bytes it takes to send a copy.
     pub fn bytes(&self) -> u64 {
         let sessions = self.sessions.len() * 16 + self.sessions.replies() * 12;
-        let tasks = self.records.len() * 32 + self.strays.len() * 12;
+        let tasks = self.records.len() * 32 + self.orphans.len() * 12;
         (tasks + self.nodes.len() * 8 + sessions + 64) as u64 + self.containers.bytes() + self.shards.bytes()
     }
 
@@ -264,7 +266,7 @@ impl Ledger {
         (self.forgotten..).map(TaskId).zip(self.records.iter()).filter(move |(_, record)| open(record))
     }
 
-    fn node_change(&mut self, node: NodeId, change: impl FnOnce(&mut NodeRecord) -> bool) -> Outcome {
+    fn update_node(&mut self, node: NodeId, change: impl FnOnce(&mut NodeRecord) -> bool) -> Outcome {
         if self.nodes.len() <= node.index() {
             self.nodes.resize(node.index() + 1, NodeRecord::default());
         }
@@ -308,7 +310,7 @@ impl Ledger {
     /// A task is taken away from a node, which may go on with it when it is only believed to be lost.
     fn requeue(&mut self, task: TaskId, attempt: u32, reason: RequeueReason) -> Outcome {
         let mut held_by = None;
-        let outcome = self.current(task, None, attempt, |record| {
+        let outcome = self.update_if_current(task, None, attempt, |record| {
             record.status = Some(TaskStatus::Waiting);
             record.remaining = record.work;
             held_by = record.node;
@@ -316,7 +318,7 @@ impl Ledger {
         if reason == RequeueReason::NodeLost
             && let Some(node) = held_by
         {
-            self.strays.push((node, task, attempt));
+            self.orphans.push((node, task, attempt));
         }
         outcome
     }
@@ -324,7 +326,7 @@ impl Ledger {
     /// A node begins anew: it came back empty, or it is declared dead again.
     fn forget_orphans(&mut self, node: NodeId, outcome: Outcome) -> Outcome {
         if let Outcome::Applied { .. } = outcome {
-            self.strays.retain(|stray| stray.0 != node);
+            self.orphans.retain(|stray| stray.0 != node);
         }
         outcome
     }
@@ -346,7 +348,7 @@ impl Ledger {
 
     /// Changes a task that is given out, if the attempt number (and the node, where one is named) is the current one.
     #[inline]
-    fn current(
+    fn update_if_current(
         &mut self,
         task: TaskId,
         node: Option<NodeId>,

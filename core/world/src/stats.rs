@@ -67,28 +67,28 @@ impl Sample {
 
 /// What became of deadlines.
 #[derive(Clone, Copy, Debug, Default)]
-struct Due {
+struct DeadlineStats {
     /// Tasks that had one.
-    due: u64,
+    count: u64,
     late: u64,
     /// The largest lateness, microseconds.
-    most: Option<i64>,
+    lateness_max: Option<i64>,
     /// The sum of all that is above 0.
     tardiness: u128,
 }
 
-impl Due {
+impl DeadlineStats {
     fn record(&mut self, lateness: i64) {
-        self.due += 1;
+        self.count += 1;
         self.late += u64::from(lateness > 0);
-        self.most = self.most.max(Some(lateness));
+        self.lateness_max = self.lateness_max.max(Some(lateness));
         self.tardiness += lateness.max(0) as u128;
     }
 
     fn merge(&mut self, other: &Self) {
-        self.due += other.due;
+        self.count += other.count;
         self.late += other.late;
-        self.most = self.most.max(other.most);
+        self.lateness_max = self.lateness_max.max(other.lateness_max);
         self.tardiness += other.tardiness;
     }
 }
@@ -122,7 +122,7 @@ impl Mean {
 #[derive(Clone, Debug, Default)]
 pub struct ClassStats {
     tasks: u64,
-    due: Due,
+    deadlines: DeadlineStats,
     /// Turnarounds, each as often as its task's weight says, and the sum of the weights.
     weighted: (u128, u64),
     sums: [u128; 4],
@@ -141,7 +141,7 @@ impl ClassStats {
         self.weighted.0 += u128::from(sample.turnaround) * u128::from(weight);
         self.weighted.1 += u64::from(weight);
         if let Some(lateness) = lateness {
-            self.due.record(lateness);
+            self.deadlines.record(lateness);
         }
         if self.recent.len() == EXACT {
             self.flush();
@@ -177,7 +177,7 @@ impl ClassStats {
     /// Adds the figures of another class.
     pub fn merge(&mut self, other: &Self) {
         self.tasks += other.tasks;
-        self.due.merge(&other.due);
+        self.deadlines.merge(&other.deadlines);
         self.weighted = (self.weighted.0 + other.weighted.0, self.weighted.1 + other.weighted.1);
         self.slowdown_squares += other.slowdown_squares;
         for place in 0..4 {
@@ -200,7 +200,7 @@ impl ClassStats {
 
     /// How many of them were done after their deadline.
     pub fn late(&self) -> u64 {
-        self.due.late
+        self.deadlines.late
     }
 
     /// The figures as people read them.
@@ -210,12 +210,12 @@ impl ClassStats {
 
     /// The same, where lateness and tardiness also cover open tasks that are so long past their deadlines.
     pub(crate) fn summary_with(&self, overdue: impl Iterator<Item = Duration>) -> Summary {
-        let mut with_open = self.due;
+        let mut with_open = self.deadlines;
         overdue.for_each(|lateness| with_open.record(lateness.0 as i64));
         self.summarise(with_open)
     }
 
-    fn summarise(&self, with_open: Due) -> Summary {
+    fn summarise(&self, with_open: DeadlineStats) -> Summary {
         let mut sums = self.clone();
         sums.recent = Vec::new();
         for sample in &self.recent {
@@ -225,7 +225,7 @@ impl ClassStats {
         let total = sums.sums[3] as f64;
         let fairness =
             if sums.slowdown_squares > 0.0 { total * total / (self.tasks as f64 * sums.slowdown_squares) } else { 0.0 };
-        let Due { due, late, .. } = self.due;
+        let DeadlineStats { count, late, .. } = self.deadlines;
         Summary {
             tasks: self.tasks,
             response,
@@ -233,10 +233,10 @@ impl ClassStats {
             turnaround,
             slowdown,
             fairness,
-            due,
+            due: count,
             late,
-            max_lateness: with_open.most.unwrap_or(0) as f64 / 1e6,
-            mean_tardiness: with_open.tardiness as f64 / with_open.due.max(1) as f64 / 1e6,
+            max_lateness: with_open.lateness_max.unwrap_or(0) as f64 / 1e6,
+            mean_tardiness: with_open.tardiness as f64 / with_open.count.max(1) as f64 / 1e6,
             weighted_turnaround: self.weighted.0 as f64 / self.weighted.1.max(1) as f64 / 1e6,
         }
     }
@@ -256,7 +256,7 @@ impl ClassStats {
         let percentile = |percent: u64| {
             let rank = nearest_rank(self.tasks, percent);
             let exact = recent.get(rank as usize - 1).map(|value| *value as u64);
-            exact.unwrap_or_else(|| histogram.ranked(rank).min(sums.max[place])) as f64 / unit
+            exact.unwrap_or_else(|| histogram.value_at_rank(rank).min(sums.max[place])) as f64 / unit
         };
         Stat {
             mean: sums.sums[place] as f64 / self.tasks as f64 / unit,

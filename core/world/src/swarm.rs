@@ -13,12 +13,12 @@ const FAULTS_MAX: usize = 2_000;
 
 /// The faults of a scenario, in the order of their moments; none when it asks for none.
 pub fn steps(scenario: &Scenario, controls: &[String], workers: &[String]) -> Vec<Step> {
-    scenario.faults.as_ref().map_or_else(Vec::new, |faults| drawn(faults, scenario.seed, controls, workers))
+    scenario.faults.as_ref().map_or_else(Vec::new, |faults| draw_faults(faults, scenario.seed, controls, workers))
 }
 
 /// Out of line: most scenarios ask for no faults.
 #[inline(never)]
-fn drawn(faults: &Faults, seed: u64, controls: &[String], workers: &[String]) -> Vec<Step> {
+fn draw_faults(faults: &Faults, seed: u64, controls: &[String], workers: &[String]) -> Vec<Step> {
     let mut swarm = Swarm { faults, seed, steps: Vec::new() };
     let rates = &faults.random;
     let names = |names: &[String], rng: &mut Rng| names[rng.below(names.len() as u64) as usize].clone();
@@ -68,7 +68,7 @@ fn drawn(faults: &Faults, seed: u64, controls: &[String], workers: &[String]) ->
             (Input::Partition(halves(controls, rng)), Some(Input::Heal(All::All)))
         });
         swarm.draw("impair", rates.impair, |rng| {
-            let (from, to) = two(controls, rng);
+            let (from, to) = pick_two(controls, rng);
             let impair = Impair { from, to, loss: 0.2, duplicate: 0.3, delay: Duration::from_millis(80) };
             (Input::Impair(impair), Some(Input::Heal(All::All)))
         });
@@ -81,7 +81,7 @@ fn drawn(faults: &Faults, seed: u64, controls: &[String], workers: &[String]) ->
             (Input::SetReplicas { voters, way }, Some(back))
         });
         swarm.draw("cut", rates.cut, |rng| {
-            let (from, to) = two(controls, rng);
+            let (from, to) = pick_two(controls, rng);
             let way = DirectedLink { from, to };
             (Input::Cut(way), Some(Input::Heal(All::All)))
         });
@@ -96,11 +96,11 @@ fn drawn(faults: &Faults, seed: u64, controls: &[String], workers: &[String]) ->
             (Input::Crash(name.clone()), Some(Input::Restart(name)))
         });
     }
-    swarm.mend(controls, workers)
+    swarm.heal_all(controls, workers)
 }
 
 /// Two different names.
-fn two(names: &[String], rng: &mut Rng) -> (String, String) {
+fn pick_two(names: &[String], rng: &mut Rng) -> (String, String) {
     let from = rng.below(names.len() as u64) as usize;
     let to = (from + 1 + rng.below(names.len() as u64 - 1) as usize) % names.len();
     (names[from].clone(), names[to].clone())
@@ -146,7 +146,7 @@ impl Swarm<'_> {
     }
 
     /// Ends with everything mended; what is well already takes no notice.
-    fn mend(mut self, controls: &[String], workers: &[String]) -> Vec<Step> {
+    fn heal_all(mut self, controls: &[String], workers: &[String]) -> Vec<Step> {
         let at = self.faults.until;
         self.steps.push(Step { at, input: Input::Heal(All::All) });
         for name in controls.iter().chain(workers) {

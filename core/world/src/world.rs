@@ -64,7 +64,7 @@ use control::host::Plane;
 use control::node::ControlNode;
 use network::link::Network;
 use scheduler::dispatch::Dispatcher;
-use scheduler::explain::{Attempt, Funnels};
+use scheduler::explain::{Decision, Funnels};
 use scheduler::policies::{ActivePolicies, Choice};
 use scheduler::route::{CandidateSet, Streams};
 use setup::Setup;
@@ -91,18 +91,18 @@ struct Counts {
     preempted: u64,
     slices_ended: u64,
     fenced: u64,
-    moved: u64,
-    offices: u64,
+    keys_moved: u64,
+    leaderships: u64,
     /// The last leader with its term, and how often a leader resumed serving in the same term.
     leadership: Option<(ReplicaId, Term)>,
     renewals: u64,
     refused: u64,
     stale_reads: u64,
-    missed: u64,
-    broken: u64,
+    deadlines_missed: u64,
+    violations: u64,
     cancelled: u64,
     /// The time with a leader that is not paused, and the part of it in which that leader could commit.
-    led: Stopwatch,
+    has_leader: Stopwatch,
     available: Stopwatch,
     /// When the last input happened, or the last change of workers or containers.
     last_change_at: Time,
@@ -130,7 +130,7 @@ pub struct World {
     sources: Vec<SourceState>,
     tasks: Tasks,
     /// How far the tasks are that others wait for; empty when none does.
-    depend: Vec<Vertex>,
+    dependencies: Vec<Vertex>,
     keys: KeyTable,
     active_policies: ActivePolicies,
     /// Until when each I/O device is taken.
@@ -170,13 +170,13 @@ pub struct World {
     first_arrival: Option<Time>,
     last_completion: Time,
     /// The first safety violation.
-    broken: Option<Violation>,
+    violation: Option<Violation>,
     /// The event that told of it.
-    broken_at: Option<Seq>,
+    violation_seq: Option<Seq>,
     /// What the decision being made weighs; empty between steps.
-    why: Vec<Candidate>,
+    candidates: Vec<Candidate>,
     /// What it takes to explain that decision in full, when it was made by the kube-scheduler's rules; empty likewise.
-    attempt: Option<Attempt>,
+    decision: Option<Decision>,
     funnels: Funnels,
 }
 
@@ -218,7 +218,7 @@ impl World {
     pub fn unfence(&mut self) {
         self.controls.iter_mut().for_each(|control| control.ledger.unfence());
         if let Some(plane) = &mut self.plane {
-            plane.ledgers.unfence();
+            plane.ledger.unfence();
             Arc::make_mut(&mut plane.initial).unfence();
         }
     }
@@ -238,7 +238,7 @@ impl World {
             skipped: faults::skipped::Skipped::new(scenario.script.len()),
             sources: SourceState::all(&setup, seed)?,
             tasks: Tasks::default(),
-            depend: vec![Vertex::default(); setup.graph.as_ref().map_or(0, Graph::len)],
+            dependencies: vec![Vertex::default(); setup.graph.as_ref().map_or(0, Graph::len)],
             keys: KeyTable::new(&setup.keys),
             devices: Default::default(),
             active_policies: ActivePolicies::new(&setup.policies, additions.context_switch),
@@ -269,10 +269,10 @@ impl World {
             counts: Counts::default(),
             first_arrival: None,
             last_completion: Time::ZERO,
-            broken: None,
-            broken_at: None,
-            why: Vec::new(),
-            attempt: None,
+            violation: None,
+            violation_seq: None,
+            candidates: Vec::new(),
+            decision: None,
             funnels: Funnels::default(),
             setup: Arc::new(setup),
         };
@@ -298,12 +298,12 @@ impl World {
         for step in &scenario.script {
             world.schedule(step.clone());
         }
-        world.release_swarm(scenario);
+        world.schedule_random_faults(scenario);
         Ok(world)
     }
 
     /// Schedules the random faults. They count as scripted, not as the user's inputs.
-    fn release_swarm(&mut self, scenario: &Scenario) {
+    fn schedule_random_faults(&mut self, scenario: &Scenario) {
         let controls: Vec<_> =
             self.controls.iter().filter_map(|node| Some(node.replica.as_ref()?.name.to_string())).collect();
         let workers: Vec<_> = self.workers.iter().map(|worker| worker.name.to_string()).collect();
@@ -318,7 +318,7 @@ impl World {
 
     /// The first safety violation, if there was one.
     pub fn broken(&self) -> Option<Violation> {
-        self.broken
+        self.violation
     }
 
     /// The present moment.
@@ -421,12 +421,12 @@ impl World {
 
     /// How many steps it took, at most `most`.
     fn take_steps<S: Sink>(&mut self, until: Time, most: u64, sink: &mut S) -> u64 {
-        self.go(until, most, &mut sink.as_any_sink())
+        self.run_steps(until, most, &mut sink.as_any_sink())
     }
 
-    fn go(&mut self, until: Time, most: u64, sink: &mut AnySink<'_>) -> u64 {
+    fn run_steps(&mut self, until: Time, most: u64, sink: &mut AnySink<'_>) -> u64 {
         if self.scripts.is_some() {
-            return self.go_metered(until, most, sink);
+            return self.run_metered(until, most, sink);
         }
         let (start, end) = (self.steps, self.steps.saturating_add(most));
         while self.steps < end && self.step_until(until, sink) {}
@@ -480,7 +480,7 @@ impl World {
                 self.flush(control, sink);
             }
         } else if let Some(node) = self.undecided.pop() {
-            self.workers[node.index()].undecided = false;
+            self.workers[node.index()].needs_scheduling = false;
             self.schedule_worker(node, sink);
         }
     }

@@ -39,12 +39,12 @@ pub fn error_message(error: &JsValue) -> String {
 }
 
 /// A resize observer of one element, until it is dropped.
-pub struct Resizing {
+pub struct ResizeWatcher {
     observer: ResizeObserver,
     _closure: Closure<dyn FnMut()>,
 }
 
-impl Resizing {
+impl ResizeWatcher {
     /// Calls `changed` for the size that the element has, and for every later one.
     pub fn of(element: &Element, changed: impl FnMut() + 'static) -> Option<Self> {
         let closure = Closure::<dyn FnMut()>::new(changed);
@@ -54,7 +54,7 @@ impl Resizing {
     }
 }
 
-impl Drop for Resizing {
+impl Drop for ResizeWatcher {
     fn drop(&mut self) {
         self.observer.disconnect();
     }

@@ -11,9 +11,9 @@ mod save;
 mod site;
 mod worker;
 
-pub use document::{Resizing, document, element, error_message, focus_first, root, window};
+pub use document::{ResizeWatcher, document, element, error_message, focus_first, root, window};
 pub use save::{copy, download};
 pub use site::{encode_clip, hand_over, search};
-pub use storage::{forget, store, stored, try_store};
+pub use storage::{load, remove, store, try_store};
 pub use theme::{is_dark, matches_media, prefers_reduced_motion};
 pub use worker::Worker;

@@ -4,7 +4,7 @@ use crate::window;
 use web_sys::Storage;
 
 /// What was stored under `key`.
-pub fn stored(key: &str) -> Option<String> {
+pub fn load(key: &str) -> Option<String> {
     storage()?.get_item(&format!("switchyard.{key}")).ok()?
 }
 
@@ -19,7 +19,7 @@ pub fn try_store(key: &str, value: &str) -> bool {
 }
 
 /// Forgets what was stored under `key`.
-pub fn forget(key: &str) {
+pub fn remove(key: &str) {
     if let Some(storage) = storage() {
         let _ = storage.remove_item(&format!("switchyard.{key}"));
     }

@@ -10,11 +10,11 @@ use xtask::{
     programs::{Profile, Program, SCRIPT},
 };
 
-use crate::optimise::{optimised, wasm_opt};
+use crate::optimise::{optimise, wasm_opt};
 
 /// A program as the site has it.
 #[derive(Default)]
-pub struct Bound {
+pub struct BoundProgram {
     /// The script around it.
     pub script: String,
     /// The script's types; only the module has them.
@@ -25,7 +25,7 @@ pub struct Bound {
     pub interpreter: Option<Vec<u8>>,
 }
 
-impl Bound {
+impl BoundProgram {
     /// A hash of its files and of the script that starts it.
     pub fn hash(&self, start: &str) -> String {
         hash(&[self.script.as_bytes(), &self.wasm, self.interpreter.as_deref().unwrap_or_default(), start.as_bytes()])
@@ -52,7 +52,7 @@ impl Bound {
 ///
 /// # Errors
 /// When there is no such program, or it is not what the library expects.
-pub fn bind(root: &Path, profile: Profile, program: Program) -> Result<Bound> {
+pub fn bind(root: &Path, profile: Profile, program: Program) -> Result<BoundProgram> {
     let name = match program {
         Program::Module => "switchyard",
         Program::Codecs => "codecs",
@@ -82,9 +82,9 @@ pub fn bind(root: &Path, profile: Profile, program: Program) -> Result<Bound> {
         };
         bindgen.generate(&folder).with_context(|| format!("wasm-bindgen and {name}"))?;
     }
-    let read = |file: &Path| optimised(root, profile, file);
+    let read = |file: &Path| optimise(root, profile, file);
     let has_interpreter = matches!(program, Program::Engine | Program::Module);
-    Ok(Bound {
+    Ok(BoundProgram {
         script: fs::read_to_string(file(".js"))?,
         declarations: if program == Program::Module { fs::read_to_string(file(".d.ts"))? } else { String::new() },
         wasm: read(&file("_bg.wasm"))?,

@@ -6,7 +6,7 @@ use anyhow::{Context, Result};
 
 use xtask::files::hash;
 
-use crate::{bind::Bound, minify::stripped, playground::Written};
+use crate::{bind::BoundProgram, minify::minify_css, playground::WrittenProgram};
 
 /// The folder below the site.
 pub const FOLDER: &str = "lab/";
@@ -25,7 +25,7 @@ await init({ module_or_path: new URL('./NAME_bg.wasm', import.meta.url) });
 ///
 /// # Errors
 /// When a source is missing.
-pub fn write(root: &Path, site: &Path, page: &Bound, engine: &Written) -> Result<()> {
+pub fn write(root: &Path, site: &Path, page: &BoundProgram, engine: &WrittenProgram) -> Result<()> {
     let folder = site.join(FOLDER);
     fs::create_dir_all(&folder)?;
     let read =
@@ -40,7 +40,7 @@ pub fn write(root: &Path, site: &Path, page: &Bound, engine: &Written) -> Result
     fs::write(folder.join(format!("{name}_start.js")), START.replace("NAME", &name))?;
     let styles: String = STYLES.into_iter().map(read).collect::<Result<_>>()?;
     let html = read(ENTRY_PAGE)?
-        .replace("[[styles]]", &put("lab", "css", &stripped(&styles))?)
+        .replace("[[styles]]", &put("lab", "css", &minify_css(&styles))?)
         .replace("[[boot]]", &put("boot", "js", &read("lab/boot.js")?)?)
         .replace("[[page]]", &name)
         .replace("[[worker]]", &engine.name)
@@ -56,7 +56,7 @@ mod tests {
     fn every_file_that_the_page_names_is_there() -> Result<()> {
         let site = std::env::temp_dir().join(format!("switchyard-lab-{}", std::process::id()));
         let root = Path::new(env!("CARGO_MANIFEST_DIR")).ancestors().nth(2).context("the workspace")?;
-        write(root, &site, &Bound::default(), &Written { name: "engine".to_owned(), bytes: 7 })?;
+        write(root, &site, &BoundProgram::default(), &WrittenProgram { name: "engine".to_owned(), bytes: 7 })?;
         let page = fs::read_to_string(site.join(ENTRY_PAGE))?;
         assert!(page.contains("\"../engine_loader.js\""));
         let named: Vec<_> = page.split("=\"./").skip(1).filter_map(|rest| rest.split('"').next()).collect();

@@ -51,7 +51,7 @@ fn main() -> Result<()> {
         Part::Sizes => {
             let sizes = Sizes::measure(&site)?;
             println!("\n{}", sizes.table());
-            let excess = sizes.excess();
+            let excess = sizes.budget_violations();
             ensure!(excess.is_empty(), "the site is over its budget:\n{}", excess.join("\n"));
             Ok(())
         }

@@ -16,9 +16,9 @@ use xtask::{
 
 use crate::{
     lab,
-    minify::trimmed,
+    minify::minify_script,
     packed,
-    pages::{HEADERS, PLAIN},
+    pages::{HEADERS, PLAIN_SCRIPT},
     single::TEMPLATE,
     sizes,
 };
@@ -35,7 +35,7 @@ const LISTS: &str = "files.txt";
 /// The pages that start the program.
 const ENTRY_PAGES: [&str; 2] = ["play/index.html", "embed/index.html"];
 /// What the files of the program are called first of all.
-const PROGRAM: &str = "switchyard-";
+const PROGRAM_PREFIX: &str = "switchyard-";
 /// Where the books are.
 const BOOKS: [&str; 4] = ["learn/", "reference/", "manual/", "embed/guide/"];
 /// How a page that brings its icon along begins to.
@@ -43,17 +43,17 @@ const ICON: &str = "<link rel=\"icon\" href=\"data:";
 /// The folders of what there is to read.
 const LANGUAGES: [&str; 2] = ["en", "zh"];
 /// The folders that few visits need. They are kept when the line is idle.
-const RARE: [&str; 4] = ["embed/stills/", "manual/nodes/", "clip/", "scorm/"];
+const IDLE_CACHED: [&str; 4] = ["embed/stills/", "manual/nodes/", "clip/", "scorm/"];
 /// Files that no page loads, and encoders that few readers ever need.
-const APART: [&str; 8] = ["module/", "codecs/", "learn/scenarios/", SHOTS, WORKER, LISTS, PLAIN, HEADERS];
+const UNCACHED: [&str; 8] = ["module/", "codecs/", "learn/scenarios/", SHOTS, WORKER, LISTS, PLAIN_SCRIPT, HEADERS];
 
-fn is_apart(name: &str) -> bool {
+fn is_uncached(name: &str) -> bool {
     // Stills of subjects are for snippets in other people's pages, and the gallery can be read without its thumbnails.
     let is_still = name.ends_with(".subject.svg") || name.starts_with("scenarios/") && name.ends_with(".svg");
     // The teacher's tools load the ES module.
     // What is kept of a program is its unpacked content.
     let is_spare = is_still || packed::is_own(name);
-    is_spare || APART.iter().any(|apart| name.starts_with(apart)) && !sizes::MODULE_FILES.contains(&name)
+    is_spare || UNCACHED.iter().any(|apart| name.starts_with(apart)) && !sizes::MODULE_FILES.contains(&name)
 }
 
 /// Adds what is needed to the finished site.
@@ -67,40 +67,40 @@ pub fn write(root: &Path, dist: &Path) -> Result<()> {
     }
     for script in SCRIPTS {
         let name = script.rsplit('/').next().unwrap_or(script);
-        fs::write(dist.join(name), trimmed(&fs::read_to_string(root.join("static").join(script))?))?;
+        fs::write(dist.join(name), minify_script(&fs::read_to_string(root.join("static").join(script))?))?;
     }
     for file in files(dist)?.iter().filter(|file| file.extension().is_some_and(|ending| ending == "html")) {
         let name = file.strip_prefix(dist)?.to_string_lossy().replace('\\', "/");
-        if is_apart(&name) {
+        if is_uncached(&name) {
             continue;
         }
         let page = fs::read_to_string(file).with_context(|| name.clone())?;
-        fs::write(file, installable(&name, &page).with_context(|| name.clone())?)?;
+        fs::write(file, make_installable(&name, &page).with_context(|| name.clone())?)?;
     }
-    list(root, dist)
+    write_worker(root, dist)
 }
 
 /// Writes the worker, which lists the files of the site as they are now.
 ///
 /// # Errors
 /// When there is no playground among them.
-pub fn list(root: &Path, dist: &Path) -> Result<()> {
+pub fn write_worker(root: &Path, dist: &Path) -> Result<()> {
     let mut listed = Vec::new();
     for file in files(dist)? {
         let name = file.strip_prefix(dist)?.to_string_lossy().replace('\\', "/");
-        if !is_apart(&name) {
+        if !is_uncached(&name) {
             listed.push((name, fs::read(&file)?));
         }
     }
     let worker = fs::read_to_string(root.join(SOURCES).join(WORKER))?;
-    let lists = lists(&listed)?;
+    let lists = cache_lists(&listed)?;
     fs::write(dist.join(LISTS), &lists)?;
     Ok(fs::write(dist.join(WORKER), lists + &worker)?)
 }
 
 /// The page with the lines that lead to the manifest and the script; an embedded figure, and a page that only
 /// leads on, stay as they are.
-fn installable(name: &str, page: &str) -> Result<String> {
+fn make_installable(name: &str, page: &str) -> Result<String> {
     // Style sheets name the attribute, too.
     let root = page.split_once("<html").and_then(|(_, rest)| rest.split_once('>')).map_or("", |(root, _)| root);
     if root.contains("data-embed") || !page.contains("connect-src 'self'") {
@@ -135,7 +135,7 @@ fn installable(name: &str, page: &str) -> Result<String> {
 }
 
 /// The lists that the worker begins with.
-fn lists(files: &[(String, Vec<u8>)]) -> Result<String> {
+fn cache_lists(files: &[(String, Vec<u8>)]) -> Result<String> {
     let door = files.iter().find(|(name, _)| name == ENTRY_PAGES[0]).context("there is a playground")?;
     let door = String::from_utf8_lossy(&door.1);
     // What the playground names at the top of the site and no other page does.
@@ -150,11 +150,11 @@ fn lists(files: &[(String, Vec<u8>)]) -> Result<String> {
         _ if name.ends_with(SCRIPT) => "script",
         _ if name.starts_with(Program::Engine.package()) => "engine",
         TEMPLATE => "single",
-        _ if RARE.iter().any(|folder| name.starts_with(folder)) => "rare",
+        _ if IDLE_CACHED.iter().any(|folder| name.starts_with(folder)) => "rare",
         lab::ENTRY_PAGE => "labDoor",
         _ if sizes::MODULE_FILES.contains(&name) => "module",
         _ if name.starts_with(lab::FOLDER) => "lab",
-        _ if name.starts_with(PROGRAM) || named(name) => "program",
+        _ if name.starts_with(PROGRAM_PREFIX) || named(name) => "program",
         _ => LANGUAGES.iter().find(|folder| format!("/{name}").contains(&format!("/{folder}/"))).unwrap_or(&"shared"),
     };
     let mut groups: BTreeMap<_, String> =
@@ -183,16 +183,16 @@ mod tests {
 
     #[test]
     fn each_page_leads_to_the_manifest_from_where_it_is() -> Result<()> {
-        let page = installable("learn/en/queues.html", HEAD)?;
+        let page = make_installable("learn/en/queues.html", HEAD)?;
         assert!(page.contains("href=\"../../manifest.webmanifest\"") && page.contains("src=\"../../offline.js\""));
         assert!(page.contains("connect-src 'self'; manifest-src 'self'; base-uri 'none'"));
-        let page = installable("zh/index.html", &format!("<link rel=\"icon\" href=\"data:,x\">{HEAD}"))?;
+        let page = make_installable("zh/index.html", &format!("<link rel=\"icon\" href=\"data:,x\">{HEAD}"))?;
         assert!(page.starts_with("<link rel=\"icon\" href=\"../logo.svg\"><meta"), "{page}");
         assert!(page.contains("theme-color") && page.contains("href=\"../manifest.webmanifest\""));
         for other in ["<html data-embed>", "<html>"] {
-            assert_eq!(installable("embed/index.html", other)?, other);
+            assert_eq!(make_installable("embed/index.html", other)?, other);
         }
-        assert!(installable("index.html", "connect-src 'self'; base-uri 'none'").is_err());
+        assert!(make_installable("index.html", "connect-src 'self'; base-uri 'none'").is_err());
         Ok(())
     }
 
@@ -216,7 +216,7 @@ mod tests {
             file("switchyard-engine.wasm", ""),
             file("switchyard-engine_script.wasm", ""),
         ];
-        let text = lists(&files)?;
+        let text = cache_lists(&files)?;
         let names: Vec<_> = text.split(['"', ' ', '\n']).filter(|part| part.contains(['.', ':'])).collect();
         let expected =
             "doors: embed/index.html play/index.html en: learn/en/a.html engine: switchyard-engine.wasm lab: lab/page.wasm
@@ -227,7 +227,7 @@ mod tests {
         // The digest of nothing.
         assert!(text.contains("[\"boot.js\", \"sha256-47DEQpj8HBSa+/TImW+5JCeuQeRkm5NMpJWZG3hSuFU=\"]"), "{text}");
         files[2].1.push(b'x');
-        assert_ne!(lists(&files)?.lines().next(), text.lines().next(), "another file is another version");
+        assert_ne!(cache_lists(&files)?.lines().next(), text.lines().next(), "another file is another version");
         Ok(())
     }
 }

@@ -38,7 +38,7 @@ const PASSES: [&str; 5] = [
     "--strip-debug",
 ];
 /// How many results are kept: those of a few builds.
-const KEPT: usize = 20;
+const CACHED_MAX: usize = 20;
 
 /// The program, for a build that uses it. The site works without.
 pub fn wasm_opt(profile: Profile) -> Option<&'static Path> {
@@ -50,7 +50,7 @@ pub fn wasm_opt(profile: Profile) -> Option<&'static Path> {
 ///
 /// # Errors
 /// When `wasm-opt` fails, or files cannot be read or written.
-pub fn optimised(root: &Path, profile: Profile, file: &Path) -> Result<Vec<u8>> {
+pub fn optimise(root: &Path, profile: Profile, file: &Path) -> Result<Vec<u8>> {
     let content = fs::read(file).with_context(|| format!("cannot read {}", file.display()))?;
     let Some(wasm_opt) = wasm_opt(profile) else { return Ok(content) };
     let version = output_of(wasm_opt, &["--version"]).context("wasm-opt does not run")?;
@@ -65,14 +65,14 @@ pub fn optimised(root: &Path, profile: Profile, file: &Path) -> Result<Vec<u8>> 
         fs::rename(partial, &result)?;
     }
     fs::File::options().write(true).open(&result)?.set_modified(SystemTime::now())?;
-    forget(&kept)?;
+    prune_cache(&kept)?;
     Ok(fs::read(result)?)
 }
 
 /// Removes all but the results that were used last.
-fn forget(kept: &Path) -> Result<()> {
+fn prune_cache(kept: &Path) -> Result<()> {
     let used = |file: PathBuf| Ok((fs::metadata(&file)?.modified()?, file));
     let mut files = files(kept)?.into_iter().map(used).collect::<Result<Vec<_>>>()?;
     files.sort();
-    files.iter().rev().skip(KEPT).try_for_each(|(_, file)| Ok(fs::remove_file(file)?))
+    files.iter().rev().skip(CACHED_MAX).try_for_each(|(_, file)| Ok(fs::remove_file(file)?))
 }

@@ -9,12 +9,12 @@ use xtask::{
     programs::{Profile, Program},
 };
 
-use crate::optimise::optimised;
+use crate::optimise::optimise;
 
 /// What follows the name of a program in the name of its copy.
-pub const ENDING: &str = ".lzma2";
+pub const EXTENSION: &str = ".lzma2";
 /// What the name of the decoder begins with.
-pub const UNPACKER: &str = "unpack-";
+pub const UNPACKER_PREFIX: &str = "unpack-";
 
 /// Writes the decoder, and returns its name; `None` for a build that packs nothing.
 ///
@@ -24,8 +24,8 @@ pub fn write_unpacker(root: &Path, site: &Path, profile: Profile) -> Result<Opti
     if profile == Profile::Dev {
         return Ok(None);
     }
-    let decoder = optimised(root, profile, &Program::Unpacker.linked(root, profile))?;
-    let name = format!("{UNPACKER}{}.wasm", hash(&[&decoder]));
+    let decoder = optimise(root, profile, &Program::Unpacker.linked(root, profile))?;
+    let name = format!("{UNPACKER_PREFIX}{}.wasm", hash(&[&decoder]));
     fs::write(site.join(&name), decoder)?;
     Ok(Some(name))
 }
@@ -35,10 +35,10 @@ pub fn write_unpacker(root: &Path, site: &Path, profile: Profile) -> Result<Opti
 /// # Errors
 /// When it cannot be written.
 pub fn write(site: &Path, name: &str, program: &[u8]) -> Result<()> {
-    Ok(fs::write(site.join(format!("{name}_bg.wasm{ENDING}")), switchyard_unpack::pack(program)?)?)
+    Ok(fs::write(site.join(format!("{name}_bg.wasm{EXTENSION}")), switchyard_unpack::pack(program)?)?)
 }
 
 /// True for the files that this module writes.
 pub fn is_own(name: &str) -> bool {
-    name.ends_with(ENDING) || name.starts_with(UNPACKER)
+    name.ends_with(EXTENSION) || name.starts_with(UNPACKER_PREFIX)
 }

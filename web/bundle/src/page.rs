@@ -8,8 +8,8 @@ use anyhow::{Context, Result, bail, ensure};
 
 use xtask::files::hash;
 
-use crate::minify::{stripped, trimmed, without};
-use crate::playground::Written;
+use crate::minify::{minify_css, minify_script, strip_comments};
+use crate::playground::WrittenProgram;
 
 /// Where the page and its files are.
 const SOURCES: &str = "static";
@@ -29,8 +29,14 @@ const WORKER: &str = "\"./switchyard-engine_loader.js\"";
 ///
 /// # Errors
 /// When a file is missing, or the page has something for trunk that is not known here.
-pub fn write(root: &Path, site: &Path, program: &Written, worker: &str, unpacker: Option<&str>) -> Result<String> {
-    let Written { name: program, bytes } = program;
+pub fn write(
+    root: &Path,
+    site: &Path,
+    program: &WrittenProgram,
+    worker: &str,
+    unpacker: Option<&str>,
+) -> Result<String> {
+    let WrittenProgram { name: program, bytes } = program;
     let sources = root.join(SOURCES);
     let read = |file: &str| fs::read_to_string(sources.join(file)).with_context(|| format!("cannot read {file}"));
     let put_as = |file: &str, content: String| -> Result<String> {
@@ -42,11 +48,11 @@ pub fn write(root: &Path, site: &Path, program: &Written, worker: &str, unpacker
     let put = |file: &str| put_as(file, read(file)?);
     let start = put_as("start.js", loader(root, &["unpack.js", "download.js", "waiting.js", "start.js"], unpacker)?)?;
     let mut styles = String::new();
-    let page = replaced(&read("index.html")?, |tag| {
+    let page = replace_marked(&read("index.html")?, |tag| {
         let file = || attribute(tag, "href").with_context(|| format!("{tag} names no file"));
         Ok(match (attribute(tag, "rel"), attribute(tag, "src")) {
             (Some("css"), _) => {
-                styles += &stripped(&read(file()?)?);
+                styles += &minify_css(&read(file()?)?);
                 String::new()
             }
             (Some("icon"), _) => format!("<link rel=\"icon\" href=\"./{}\"/>", put(file()?)?),
@@ -59,7 +65,9 @@ pub fn write(root: &Path, site: &Path, program: &Written, worker: &str, unpacker
                 "<script type=\"module\" src=\"./{start}\" data-script=\"./{program}.js\" data-wasm=\"./{program}_bg.wasm\" \
                  data-bytes=\"{bytes}\" data-gallery></script>"
             ),
-            (None, Some(script)) => format!("<script src=\"./{}\"></script>", put_as(script, trimmed(&read(script)?))?),
+            (None, Some(script)) => {
+                format!("<script src=\"./{}\"></script>", put_as(script, minify_script(&read(script)?))?)
+            }
             _ => bail!("static/index.html has something for trunk that `cargo xtask` does not know: {tag}"),
         })
     })?;
@@ -71,7 +79,7 @@ pub fn write(root: &Path, site: &Path, program: &Written, worker: &str, unpacker
     let early = format!(
         "<link rel=\"preload\" href=\"./{styles}\" as=\"style\"><link rel=\"modulepreload\" href=\"./{start}\"><script"
     );
-    let page = trimmed(&without(&page, "<!--", "-->"))
+    let page = minify_script(&strip_comments(&page, "<!--", "-->"))
         .replace(NONCE, "")
         .replace(WORKER, &format!("\"./{worker}_loader.js\""));
     Ok(page
@@ -87,7 +95,9 @@ pub fn loader(root: &Path, modules: &[&str], unpacker: Option<&str>) -> Result<S
     let mut script = String::new();
     for name in modules {
         let module = fs::read_to_string(root.join(SOURCES).join(LOADER).join(name)).context(name.to_string())?;
-        for line in trimmed(&without(&module, "/**", "*/")).lines().filter(|line| !line.starts_with("import ")) {
+        for line in
+            minify_script(&strip_comments(&module, "/**", "*/")).lines().filter(|line| !line.starts_with("import "))
+        {
             script.extend([line.trim_start_matches("export "), "\n"]);
         }
     }
@@ -100,7 +110,7 @@ fn base_name(path: &str) -> &str {
 }
 
 /// The page with something else in the place of each marked element.
-fn replaced(page: &str, mut by: impl FnMut(&str) -> Result<String>) -> Result<String> {
+fn replace_marked(page: &str, mut by: impl FnMut(&str) -> Result<String>) -> Result<String> {
     let (mut out, mut rest) = (String::new(), page);
     while let Some(mark) = rest.find(MARK) {
         let start = rest[..mark].rfind('<').context("an element begins before its attributes")?;
@@ -129,7 +139,7 @@ mod tests {
     fn marked_elements_are_replaced_with_all_that_they_are() -> Result<()> {
         let page = "<a>\n<link\n  data-trunk\n  rel=\"css\" data-href=\"x\"\n  href=\"a.css\" /><script data-trunk src=\"b.js\"></script><p>";
         let mut seen = Vec::new();
-        let made = replaced(page, |tag| {
+        let made = replace_marked(page, |tag| {
             seen.push(
                 [attribute(tag, "rel"), attribute(tag, "href"), attribute(tag, "src")].map(|it| it.map(str::to_owned)),
             );
@@ -146,13 +156,13 @@ mod tests {
         let site = std::env::temp_dir().join(format!("switchyard-page-{}", std::process::id()));
         fs::create_dir_all(&site)?;
         let root = Path::new(env!("CARGO_MANIFEST_DIR")).ancestors().nth(2).context("the workspace")?;
-        let page = write(root, &site, &Written { name: "program-0a".to_owned(), bytes: 7 }, "worker-0b", None)?;
+        let page = write(root, &site, &WrittenProgram { name: "program-0a".to_owned(), bytes: 7 }, "worker-0b", None)?;
         for there in ["data-bytes=\"7\"", "\"./worker-0b_loader.js\"", "data-wasm=\"./program-0a_bg.wasm\""] {
             assert!(page.contains(there), "{there}");
         }
         assert!(!page.contains(MARK) && !page.contains("nonce") && !page.contains("{{"));
         assert!(page.find("start-") < page.find("<script"));
-        let named = crate::sizes::painted_with(&page);
+        let named = crate::sizes::blocking_files(&page);
         assert!(named.len() == 3 && named.iter().all(|file| site.join(file).is_file()), "{named:?}");
         Ok(fs::remove_dir_all(site)?)
     }

@@ -11,45 +11,45 @@ use xtask::server::SENT;
 /// # Errors
 /// When the page is another than before, or the figure's script is.
 pub fn write(dist: &Path, page: &str) -> Result<()> {
-    for (name, page) in [("play", below(page)?), ("embed", embedded(page)?)] {
+    for (name, page) in [("play", subfolder_page(page)?), ("embed", embed_page(page)?)] {
         let folder = dist.join(name);
         fs::create_dir_all(&folder)?;
         fs::write(folder.join("index.html"), page)?;
     }
     fs::write(dist.join(HEADERS), format!("/*\n  {}\n", SENT.join("\n  ")))?;
-    Ok(fs::write(dist.join(PLAIN), plain(&fs::read_to_string(dist.join("figure.js"))?)?)?)
+    Ok(fs::write(dist.join(PLAIN_SCRIPT), to_plain_script(&fs::read_to_string(dist.join("figure.js"))?)?)?)
 }
 
 /// The file that asks some hosts, Netlify among them, to send [`SENT`]. They do not serve it.
 pub const HEADERS: &str = "_headers";
 /// The figure's script for pages of others, as a plain script.
-pub const PLAIN: &str = "embed.js";
+pub const PLAIN_SCRIPT: &str = "embed.js";
 
 /// A module as a plain script, which browsers take from any host, whatever headers that host sends.
-fn plain(module: &str) -> Result<String> {
-    const OWN: &str = "import.meta.url";
+fn to_plain_script(module: &str) -> Result<String> {
+    const META_URL: &str = "import.meta.url";
     let code: String =
         module.lines().skip_while(|line| line.starts_with("//")).map(|line| format!("{line}\n")).collect();
     ensure!(
-        code.matches(OWN).count() == 1 && !code.contains("\nexport "),
+        code.matches(META_URL).count() == 1 && !code.contains("\nexport "),
         "the figure's script is another than before"
     );
-    let code = code.replace(OWN, "document.currentScript.src");
+    let code = code.replace(META_URL, "document.currentScript.src");
     Ok(format!(
         "// A figure of Switchyard; figure.js beside this is the same as a module, and says more.\n(() => {{\n\"use strict\";\n{code}}})();\n"
     ))
 }
 
 /// The page as it is one folder below.
-fn below(page: &str) -> Result<String> {
+fn subfolder_page(page: &str) -> Result<String> {
     ensure!(!page.contains("=\"/"), "the page names files from the root of its host");
     Ok(page.replace("=\"./", "=\"../"))
 }
 
 /// The same, as a figure.
-fn embedded(page: &str) -> Result<String> {
+fn embed_page(page: &str) -> Result<String> {
     ensure!(page.contains("<html lang=\"en\">"), "the page does not begin as it did");
-    let page = below(page)?.replace("<html lang=\"en\">", "<html lang=\"en\" data-embed>");
+    let page = subfolder_page(page)?.replace("<html lang=\"en\">", "<html lang=\"en\" data-embed>");
     // It is for other pages to show, not for searchers to find.
     Ok(page.replace(
         "<meta charset=\"utf-8\" />",
@@ -65,20 +65,20 @@ mod tests {
     fn the_page_below_names_the_same_files() -> Result<()> {
         let page =
             "<html lang=\"en\"><meta charset=\"utf-8\" /><script src=\"./a.js\"></script><meta content=\"./w.js\">";
-        let embedded = embedded(page)?;
+        let embedded = embed_page(page)?;
         assert!(embedded.starts_with("<html lang=\"en\" data-embed>") && embedded.contains("noindex"));
         assert!(embedded.contains("src=\"../a.js\"") && embedded.contains("content=\"../w.js\""));
-        assert!(self::embedded("<html>").is_err() && below("<a href=\"/a\">").is_err());
+        assert!(embed_page("<html>").is_err() && subfolder_page("<a href=\"/a\">").is_err());
         Ok(())
     }
 
     #[test]
     fn a_module_becomes_a_plain_script() -> Result<()> {
-        let script = plain("// What it is.\nconst base = new URL(\"./\", import.meta.url);\n")?;
+        let script = to_plain_script("// What it is.\nconst base = new URL(\"./\", import.meta.url);\n")?;
         assert!(script.ends_with(
             "(() => {\n\"use strict\";\nconst base = new URL(\"./\", document.currentScript.src);\n})();\n"
         ));
-        assert!(plain("export default 1;").is_err());
+        assert!(to_plain_script("export default 1;").is_err());
         Ok(())
     }
 }

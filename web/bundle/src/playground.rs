@@ -6,7 +6,7 @@ use std::{fs, path::Path};
 use anyhow::Result;
 use xtask::programs::{Profile, Program};
 
-use crate::{bind::bind, minify::trimmed, packed, page, pages};
+use crate::{bind::bind, minify::minify_script, packed, page, pages};
 
 /// What follows the loader's `download.js` in a worker. A promise that fails there tells the page nothing; a reported error does.
 const START_ENGINE: &str = "importScripts('./NAME.js');
@@ -16,7 +16,7 @@ compiled(new URL('./NAME_bg.wasm', location.href).href)
 ";
 
 /// A program that is written into the site.
-pub struct Written {
+pub struct WrittenProgram {
     /// What the names of its files begin with.
     pub name: String,
     /// The length of its wasm.
@@ -27,9 +27,9 @@ pub struct Written {
 ///
 /// # Errors
 /// When it is not compiled.
-pub fn write_engine(root: &Path, site: &Path, profile: Profile) -> Result<Written> {
+pub fn write_engine(root: &Path, site: &Path, profile: Profile) -> Result<WrittenProgram> {
     let mut engine = bind(root, profile, Program::Engine)?;
-    engine.script = trimmed(&engine.script);
+    engine.script = minify_script(&engine.script);
     let unpacker = packed::write_unpacker(root, site, profile)?;
     let loader = page::loader(root, &["unpack.js", "download.js"], unpacker.as_deref())? + START_ENGINE;
     let name = format!("{}-{}", Program::Engine.package(), engine.hash(&loader));
@@ -38,7 +38,7 @@ pub fn write_engine(root: &Path, site: &Path, profile: Profile) -> Result<Writte
         packed::write(site, &name, &engine.wasm)?;
     }
     fs::write(site.join(format!("{name}_loader.js")), loader.replace("./NAME", &format!("./{name}")))?;
-    Ok(Written { name, bytes: engine.wasm.len() })
+    Ok(WrittenProgram { name, bytes: engine.wasm.len() })
 }
 
 /// Writes the pages that run the playground's program into `site`, with all that they load but the `engine`.
@@ -47,13 +47,13 @@ pub fn write_engine(root: &Path, site: &Path, profile: Profile) -> Result<Writte
 /// When it is not compiled.
 pub fn write_page(root: &Path, site: &Path, profile: Profile, engine: &str) -> Result<()> {
     let mut program = bind(root, profile, Program::Page)?;
-    program.script = trimmed(&program.script);
+    program.script = minify_script(&program.script);
     let name = format!("{}-{}", Program::Page.package(), program.hash(""));
     program.write(site, &name)?;
     let unpacker = packed::write_unpacker(root, site, profile)?;
     if unpacker.is_some() {
         packed::write(site, &name, &program.wasm)?;
     }
-    let written = Written { name, bytes: program.wasm.len() };
+    let written = WrittenProgram { name, bytes: program.wasm.len() };
     pages::write(site, &page::write(root, site, &written, engine, unpacker.as_deref())?)
 }

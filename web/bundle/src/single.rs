@@ -14,7 +14,7 @@ use flate2::Compression;
 use xtask::programs::{Profile, SCRIPT};
 
 use crate::{
-    packed::{ENDING, write_unpacker},
+    packed::{EXTENSION, write_unpacker},
     page::attribute,
     pages, sizes,
 };
@@ -30,8 +30,8 @@ const START: &str = concat!(include_str!("../../../static/loader/unpack.js"), in
 /// When `embed/` is another page than before, or a file of it is missing.
 pub fn write(root: &Path, dist: &Path, profile: Profile) -> Result<()> {
     let page = text(dist, "embed/index.html")?;
-    let within = |file: &str| sizes::within("embed", file);
-    let files: Vec<String> = sizes::painted_with(&page).iter().map(|file| within(file)).collect();
+    let within = |file: &str| sizes::resolve_path("embed", file);
+    let files: Vec<String> = sizes::blocking_files(&page).iter().map(|file| within(file)).collect();
     let loader = page.split('<').find(|tag| attribute(tag, "data-wasm").is_some()).context("the page has a loader")?;
     let named = |name| attribute(loader, name).map(within).context("the loader names the program");
     let (start, script) = (named("src")?, named("data-script")?);
@@ -42,7 +42,7 @@ pub fn write(root: &Path, dist: &Path, profile: Profile) -> Result<()> {
     let (program, interpreter) = (packed(&named("data-wasm")?)?, packed(&(within(engine) + SCRIPT))?);
     let mut parts = match write_unpacker(root, dist, profile)? {
         Some(decoder) => {
-            let smaller = fs::read(dist.join(named("data-wasm")? + ENDING))?;
+            let smaller = fs::read(dist.join(named("data-wasm")? + EXTENSION))?;
             vec![("decoder", packed(&decoder)?), ("program", smaller)]
         }
         None => vec![("program", program.clone())],
@@ -51,8 +51,8 @@ pub fn write(root: &Path, dist: &Path, profile: Profile) -> Result<()> {
     let template = template(dist, &files, &script, &parts)?;
     let loaded = files.iter().chain([&start, &script]).map(|file| Ok(packed(file)?.len())).sum::<Result<usize>>()?;
     let told = serde_json::json!({
-        "element": packed(pages::PLAIN)?.len(),
-        "figure": sizes::gzip(page.as_bytes())? + loaded + program.len(),
+        "element": packed(pages::PLAIN_SCRIPT)?.len(),
+        "figure": sizes::gzip_size(page.as_bytes())? + loaded + program.len(),
         "offline": template.split_inclusive('\n').filter(|line| !line.contains("data-interpreter>")).map(str::len).sum::<usize>(),
     });
     fs::write(dist.join("embed/sizes.json"), told.to_string())?;
@@ -72,10 +72,10 @@ fn template(dist: &Path, files: &[String], script: &str, packed: &[(&str, Vec<u8
     let element = |(kind, bytes): &(&str, Vec<u8>)| {
         format!("<script type=\"text/plain\" data-{kind}>{}</script>\n", STANDARD.encode(bytes))
     };
-    assembled(&styles, &scripts, &packed.iter().map(element).collect::<String>(), &(text(dist, script)? + START))
+    assemble_page(&styles, &scripts, &packed.iter().map(element).collect::<String>(), &(text(dist, script)? + START))
 }
 
-fn assembled(styles: &str, scripts: &[String], parts: &str, program: &str) -> Result<String> {
+fn assemble_page(styles: &str, scripts: &[String], parts: &str, program: &str) -> Result<String> {
     for script in scripts.iter().map(String::as_str).chain([program]) {
         let stays = ["</script", "<!--", "\r"].iter().all(|end| !script.contains(end));
         ensure!(stays, "a script would not survive within a page");
@@ -124,14 +124,14 @@ mod tests {
 
     #[test]
     fn the_page_has_its_gaps_in_order_and_names_its_scripts_by_their_hashes() -> Result<()> {
-        let page = assembled("p { color: red }", &["let a;".to_owned()], "", "let b;")?;
+        let page = assemble_page("p { color: red }", &["let a;".to_owned()], "", "let b;")?;
         let gaps: Vec<_> = page.split("{{").skip(1).filter_map(|rest| Some(rest.split_once("}}")?.0)).collect();
         assert_eq!(gaps, ["LANG", "QUERY", "SITE", "TITLE", "NAME", "PICTURE", "ALT", "WORDS"]);
         // As `printf 'let a;' | openssl dgst -sha256 -binary | base64` has it.
         assert!(page.contains("'sha256-81WALLbUROF1pWdYjuQYKuIcGgY/+TqVJr8UsV6Tkvo='"), "{page}");
         assert!(page.contains("<script>let a;</script>") && page.contains("<script type=\"module\">let b;</script>"));
         assert!(page.contains(&format!("style-src{};", hash("p { color: red }"))) && !page.contains("unsafe-inline"));
-        assert!(assembled("", &[], "", "'</script>'").is_err());
+        assert!(assemble_page("", &[], "", "'</script>'").is_err());
         Ok(())
     }
 }

@@ -13,30 +13,30 @@ use xtask::{
     site::SHOTS,
 };
 
-use crate::{lab, packed, page::attribute, pages::PLAIN, single};
+use crate::{lab, packed, page::attribute, pages::PLAIN_SCRIPT, single};
 
 /// The most that the playground's program may weigh as it is sent: packed, with its decoder and its script in gzip.
-const PLAYGROUND: usize = 2_020_000;
+const PLAYGROUND_MAX: usize = 2_020_000;
 /// The same for the engine: the simulation, the importers, the checkers, the explorer and the pictures.
-const ENGINE: usize = 2_210_000;
+const ENGINE_MAX: usize = 2_210_000;
 /// The most that the wasm and script of the ES module may weigh together, in gzip: all of the simulation and the exercises, as
 /// in the background worker, and what makes objects of them. A page fetches it when it wants a simulation, not before.
-const MODULE: usize = 2_000_000;
+const MODULE_MAX: usize = 2_000_000;
 /// The most that the program of the laboratory's page may weigh, in gzip. It holds nothing of the simulation.
-const LAB_PAGE: usize = 185_000;
+const LAB_PAGE_MAX: usize = 185_000;
 /// The same for the interpreter of scripted policies, which is fetched only for a script.
-const INTERPRETER: usize = 360_000;
+const INTERPRETER_MAX: usize = 360_000;
 /// The most that a page may weigh that is painted before any program is there, in gzip: itself, its styles, and the scripts
 /// that it waits for.
-const FIRST_PAINT: usize = 60_000;
+const FIRST_PAINT_MAX: usize = 60_000;
 /// The same for a lesson, which has 2 stills for each value of a knob.
-const LESSON: usize = 100_000;
+const LESSON_MAX: usize = 100_000;
 /// The same for all lessons on one page, which is opened to be printed.
-const PRINTED: usize = 420_000;
+const PRINT_PAGE_MAX: usize = 420_000;
 /// The most that the script of the figure element may weigh, in gzip.
-const ELEMENT: usize = 6_000;
+const ELEMENT_MAX: usize = 6_000;
 /// The most that a figure in one file may weigh before its run is filled in, in gzip, with the interpreter.
-const SINGLE_FILE: usize = 2_600_000;
+const SINGLE_FILE_MAX: usize = 2_600_000;
 /// What a page fetches of the ES module.
 pub const MODULE_FILES: [&str; 2] = ["module/switchyard.js", "module/switchyard_bg.wasm"];
 /// A folder with more pages than this is one line of the table, and the heaviest of its pages stands for all.
@@ -70,20 +70,20 @@ impl Sizes {
             }
             let content = fs::read(&file).with_context(|| format!("cannot read {}", file.display()))?;
             if file.extension().is_some_and(|ending| ending == "html") {
-                pages.push((rows.len(), painted_with(&String::from_utf8_lossy(&content))));
+                pages.push((rows.len(), blocking_files(&String::from_utf8_lossy(&content))));
             }
             let packed = file.extension().is_some_and(|ending| PACKED.iter().any(|packed| ending == *packed));
             rows.push(Row {
                 name: file.strip_prefix(folder)?.to_string_lossy().replace('\\', "/"),
                 raw: content.len(),
-                gzip: if packed { content.len() } else { gzip(&content)? },
-                brotli: if packed { content.len() } else { brotli(&content)? },
+                gzip: if packed { content.len() } else { gzip_size(&content)? },
+                brotli: if packed { content.len() } else { brotli_size(&content)? },
             });
         }
         let paints = pages.into_iter().map(|(page, needs)| {
             let page: &Row = &rows[page];
             let folder = page.name.rsplit_once('/').map_or("", |(folder, _)| folder);
-            let needs: Vec<_> = needs.iter().map(|need| within(folder, need)).collect();
+            let needs: Vec<_> = needs.iter().map(|need| resolve_path(folder, need)).collect();
             let name = format!("{PAINT}{}", page.name);
             sum(&rows, name, |row| row.name == page.name || needs.contains(&row.name))
         });
@@ -101,20 +101,25 @@ impl Sizes {
             let [raw, gzip, brotli] = [row.raw, row.gzip, row.brotli].map(kilobytes);
             table += &format!("\n{:width$}  {raw:>9}  {gzip:>9}  {brotli:>9}", row.name);
         };
-        self.rows.iter().filter(|row| self.crowd(&row.name).is_none()).for_each(&mut line);
-        let crowds: BTreeSet<_> = self.rows.iter().filter_map(|row| self.crowd(&row.name)).collect();
+        self.rows.iter().filter(|row| self.collapsed_folder(&row.name).is_none()).for_each(&mut line);
+        let crowds: BTreeSet<_> = self.rows.iter().filter_map(|row| self.collapsed_folder(&row.name)).collect();
         for folder in crowds {
-            let pages = |row: &Row| self.crowd(&row.name) == Some(folder);
+            let pages = |row: &Row| self.collapsed_folder(&row.name) == Some(folder);
             let count = self.rows.iter().filter(|row| pages(row)).count();
             line(&sum(&self.rows, format!("{folder}/, {count} pages"), pages));
         }
         line(&sum(&self.rows, "all files".to_owned(), |_| true));
         let mut budgets = self.budgets();
         let heaviest = |folder: &str| {
-            let gzip = self.paints.iter().filter(|row| self.crowd(page_of(row)) == Some(folder)).map(|row| row.gzip);
+            let gzip = self
+                .paints
+                .iter()
+                .filter(|row| self.collapsed_folder(page_of(row)) == Some(folder))
+                .map(|row| row.gzip);
             gzip.max().unwrap_or_default()
         };
-        budgets.retain(|(row, _)| self.crowd(page_of(row)).is_none_or(|folder| row.gzip == heaviest(folder)));
+        budgets
+            .retain(|(row, _)| self.collapsed_folder(page_of(row)).is_none_or(|folder| row.gzip == heaviest(folder)));
         for (row, budget) in budgets {
             let [raw, gzip, brotli, budget] = [row.raw, row.gzip, row.brotli, budget].map(kilobytes);
             table += &format!("\n{:width$}  {raw:>9}  {gzip:>9}  {brotli:>9}  of {budget}", row.name);
@@ -123,7 +128,7 @@ impl Sizes {
     }
 
     /// The folder of a page, when it has too many of them to list.
-    fn crowd<'a>(&self, name: &'a str) -> Option<&'a str> {
+    fn collapsed_folder<'a>(&self, name: &'a str) -> Option<&'a str> {
         let folder_of =
             |name: &'a str| name.strip_suffix(".html").and_then(|name| name.rsplit_once('/')).map(|(folder, _)| folder);
         let folder = folder_of(name)?;
@@ -134,7 +139,7 @@ impl Sizes {
     }
 
     /// What is over its budget, in sentences.
-    pub fn excess(&self) -> Vec<String> {
+    pub fn budget_violations(&self) -> Vec<String> {
         let over = self.budgets().into_iter().filter(|(row, budget)| row.gzip > *budget);
         let told = |(row, budget): (Row, usize)| {
             format!("{}: {} kB in gzip, where {} are allowed", row.name, kilobytes(row.gzip), kilobytes(budget))
@@ -147,30 +152,31 @@ impl Sizes {
         let has = |name: String| self.rows.iter().any(|row| row.name == name);
         let program = |name: &str, stem: &str| {
             let is_packed = self.rows.iter().any(|row| row.name.starts_with(stem) && packed::is_own(&row.name));
-            let is_sent = |name: &str| !name.ends_with(SCRIPT) && !has(format!("{name}{}", packed::ENDING));
+            let is_sent = |name: &str| !name.ends_with(SCRIPT) && !has(format!("{name}{}", packed::EXTENSION));
             sum(&self.rows, name.to_owned(), |row| {
-                row.name.starts_with(stem) && is_sent(&row.name) || is_packed && row.name.starts_with(packed::UNPACKER)
+                row.name.starts_with(stem) && is_sent(&row.name)
+                    || is_packed && row.name.starts_with(packed::UNPACKER_PREFIX)
             })
         };
         let module = sum(&self.rows, "module wasm and js".to_owned(), |row| MODULE_FILES.contains(&&*row.name));
         let budget = |row: &Row| match &row.name {
-            name if name.ends_with("print.html") => PRINTED,
-            name if name.contains("learn/") => LESSON,
-            _ => FIRST_PAINT,
+            name if name.ends_with("print.html") => PRINT_PAGE_MAX,
+            name if name.contains("learn/") => LESSON_MAX,
+            _ => FIRST_PAINT_MAX,
         };
         let paints = self.paints.iter().map(|row| (row.clone(), budget(row)));
-        let element = sum(&self.rows, "embed script".to_owned(), |row| row.name == PLAIN);
+        let element = sum(&self.rows, "embed script".to_owned(), |row| row.name == PLAIN_SCRIPT);
         let is_interpreter = |row: &Row| row.name.ends_with(SCRIPT) && !row.name.contains('/');
         let interpreter = sum(&self.rows, "interpreter of scripts".to_owned(), is_interpreter);
         let single = sum(&self.rows, "figure in one file".to_owned(), |row| row.name == single::TEMPLATE);
         [
-            (program("playground", Program::Page.package()), PLAYGROUND),
-            (program("laboratory", &[lab::FOLDER, lab::PAGE].concat()), LAB_PAGE),
-            (program("engine", Program::Engine.package()), ENGINE),
-            (module, MODULE),
-            (interpreter, INTERPRETER),
-            (element, ELEMENT),
-            (single, SINGLE_FILE),
+            (program("playground", Program::Page.package()), PLAYGROUND_MAX),
+            (program("laboratory", &[lab::FOLDER, lab::PAGE].concat()), LAB_PAGE_MAX),
+            (program("engine", Program::Engine.package()), ENGINE_MAX),
+            (module, MODULE_MAX),
+            (interpreter, INTERPRETER_MAX),
+            (element, ELEMENT_MAX),
+            (single, SINGLE_FILE_MAX),
         ]
         .into_iter()
         .chain(paints)
@@ -197,12 +203,12 @@ fn sum(rows: &[Row], name: String, counts: impl Fn(&Row) -> bool) -> Row {
 }
 
 /// The files that a page waits for before it is painted, as it names them: styles, and scripts that are no modules.
-pub fn painted_with(page: &str) -> Vec<String> {
+pub fn blocking_files(page: &str) -> Vec<String> {
     let tags = page.split('<').filter_map(|rest| rest.split_once('>')).map(|(tag, _)| tag);
-    tags.filter_map(waited_for).map(str::to_owned).collect()
+    tags.filter_map(blocking_url).map(str::to_owned).collect()
 }
 
-fn waited_for(tag: &str) -> Option<&str> {
+fn blocking_url(tag: &str) -> Option<&str> {
     match tag.split_whitespace().next()? {
         "link" if attribute(tag, "rel") == Some("stylesheet") => attribute(tag, "href"),
         "script" if attribute(tag, "type") != Some("module") => attribute(tag, "src"),
@@ -211,7 +217,7 @@ fn waited_for(tag: &str) -> Option<&str> {
 }
 
 /// The file that a page in `folder` calls `path`.
-pub fn within(folder: &str, path: &str) -> String {
+pub fn resolve_path(folder: &str, path: &str) -> String {
     let mut parts: Vec<_> = folder.split('/').filter(|part| !part.is_empty()).collect();
     for part in path.split('/') {
         match part {
@@ -224,7 +230,7 @@ pub fn within(folder: &str, path: &str) -> String {
 }
 
 /// How many bytes a static host sends.
-pub fn gzip(content: &[u8]) -> Result<usize> {
+pub fn gzip_size(content: &[u8]) -> Result<usize> {
     Ok(gzipped(content, Compression::best())?.len())
 }
 
@@ -235,7 +241,7 @@ pub fn gzipped(content: &[u8], level: Compression) -> Result<Vec<u8>> {
     Ok(encoder.finish()?)
 }
 
-fn brotli(content: &[u8]) -> Result<usize> {
+fn brotli_size(content: &[u8]) -> Result<usize> {
     let parameters = brotli::enc::BrotliEncoderParams { quality: 9, ..Default::default() };
     let mut packed = Vec::new();
     brotli::BrotliCompress(&mut &*content, &mut packed, &parameters)?;
@@ -272,20 +278,20 @@ mod tests {
             "size in kB raw gzip brotli".to_owned(),
             "switchyard-web-0a1b.js 40.0 10.0 9.0".to_owned(),
             "all files 2102.0 890.9 788.8".to_owned(),
-            format!("playground 300.0 260.0 258.0 of {}", kilobytes(PLAYGROUND)),
-            format!("engine 900.0 300.0 250.0 of {}", kilobytes(ENGINE)),
-            format!("laboratory 0.0 0.0 0.0 of {}", kilobytes(LAB_PAGE)),
+            format!("playground 300.0 260.0 258.0 of {}", kilobytes(PLAYGROUND_MAX)),
+            format!("engine 900.0 300.0 250.0 of {}", kilobytes(ENGINE_MAX)),
+            format!("laboratory 0.0 0.0 0.0 of {}", kilobytes(LAB_PAGE_MAX)),
             "first paint of index.html 2.0 0.9 0.8 of 60.0".to_owned(),
         ];
         assert!(expected.iter().all(|line| lines.contains(line)) && lines.len() == 16, "{table}");
-        assert!(sizes.excess().is_empty());
-        sizes.rows.push(row("switchyard-web-0a1b_more.js", 1, PLAYGROUND - 259_999, 1));
+        assert!(sizes.budget_violations().is_empty());
+        sizes.rows.push(row("switchyard-web-0a1b_more.js", 1, PLAYGROUND_MAX - 259_999, 1));
         sizes.paints[0].gzip = 60_001;
-        assert_eq!(sizes.excess().len(), 2, "{:?}", sizes.excess());
+        assert_eq!(sizes.budget_violations().len(), 2, "{:?}", sizes.budget_violations());
         assert!(
-            sizes.excess()[0].starts_with(&format!("playground: {} kB in gzip", kilobytes(PLAYGROUND))),
+            sizes.budget_violations()[0].starts_with(&format!("playground: {} kB in gzip", kilobytes(PLAYGROUND_MAX))),
             "{:?}",
-            sizes.excess()
+            sizes.budget_violations()
         );
     }
 
@@ -304,23 +310,23 @@ mod tests {
         assert_eq!(told[..4], expected);
         assert_eq!(told[told.len() - 2..], ["first paint of book/en/p19.html", "first paint of book/index.html"]);
         sizes.paints[3].gzip = 60_001;
-        assert_eq!(sizes.excess().len(), 1, "each page has its budget all the same");
+        assert_eq!(sizes.budget_violations().len(), 1, "each page has its budget all the same");
     }
 
     #[test]
     fn a_page_waits_for_its_styles_and_for_scripts_that_are_no_modules() {
         let page = r#"<head><script src="./boot.js"></script><link rel="stylesheet" href="../base.css"/>
             <link rel="preload" href="./big.wasm"><script type="module" src="./start.js"></script><script>let a;</script>"#;
-        assert_eq!(painted_with(page), ["./boot.js", "../base.css"]);
-        assert_eq!(within("learn/en", "../base.css"), "learn/base.css");
-        assert_eq!(within("", "./boot.js"), "boot.js");
+        assert_eq!(blocking_files(page), ["./boot.js", "../base.css"]);
+        assert_eq!(resolve_path("learn/en", "../base.css"), "learn/base.css");
+        assert_eq!(resolve_path("", "./boot.js"), "boot.js");
     }
 
     #[test]
     fn compressed_text_is_smaller() -> Result<()> {
         let text = "switchyard ".repeat(100);
-        assert!(gzip(text.as_bytes())? < 60);
-        assert!(brotli(text.as_bytes())? < 60);
+        assert!(gzip_size(text.as_bytes())? < 60);
+        assert!(brotli_size(text.as_bytes())? < 60);
         Ok(())
     }
 }

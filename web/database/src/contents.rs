@@ -181,7 +181,7 @@ fn runs(reader: &Reader, unlisted: &mut usize) -> Result<BTreeMap<i64, Run>, Dam
 fn sweeps(reader: &Reader, unlisted: &mut usize) -> Result<BTreeMap<i64, Sweep>, Damaged> {
     /// A sweep whose rows are in the order of the table: by figure, then by setting.
     #[derive(Default)]
-    struct Stored {
+    struct StoredSweep {
         design: String,
         scenario: String,
         trials: usize,
@@ -190,7 +190,11 @@ fn sweeps(reader: &Reader, unlisted: &mut usize) -> Result<BTreeMap<i64, Sweep>,
         shortfalls: BTreeMap<String, f64>,
     }
     let design = |row: &[Value]| {
-        Ok(Stored { design: text(row, 2)?.to_owned(), scenario: text(row, 3)?.to_owned(), ..Stored::default() })
+        Ok(StoredSweep {
+            design: text(row, 2)?.to_owned(),
+            scenario: text(row, 3)?.to_owned(),
+            ..StoredSweep::default()
+        })
     };
     let mut sweeps = latest(reader, "sweeps", unlisted, design)?;
     for_each_row_of(reader, "trial_rows", &mut sweeps, |sweep, row| {
@@ -211,7 +215,7 @@ fn sweeps(reader: &Reader, unlisted: &mut usize) -> Result<BTreeMap<i64, Sweep>,
             Ok(())
         })?;
     }
-    let sweep = |(number, Stored { design, scenario, trials, unmet, mut estimates, shortfalls })| {
+    let sweep = |(number, StoredSweep { design, scenario, trials, unmet, mut estimates, shortfalls })| {
         let design: Design = from_text(&design).map_err(|_| Damaged)?;
         design.check().map_err(|_| Damaged)?;
         let comparison = |figure: &String| {

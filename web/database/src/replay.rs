@@ -29,10 +29,10 @@ impl Run {
         let world = (self.events <= EVENTS_MAX).then(|| World::from_config(config).ok()).flatten();
         let Some(mut world) = world else { return Replay::Untried };
         // A finished run must also have no event after its last.
-        let left = self.events + u64::from(self.state == State::Finished);
-        let mut first = First { left, fingerprint: Fingerprint::default() };
+        let remaining = self.events + u64::from(self.state == State::Finished);
+        let mut first = PrefixFingerprint { remaining, fingerprint: Fingerprint::default() };
         let has_ended =
-            (0..STEPS_MAX / STEPS).any(|_| world.run_some(Time::NEVER, STEPS, &mut first) || first.left == 0);
+            (0..STEPS_MAX / STEPS).any(|_| world.run_some(Time::NEVER, STEPS, &mut first) || first.remaining == 0);
         match first.fingerprint {
             _ if !has_ended => Replay::Untried,
             fingerprint if fingerprint.to_string() == self.fingerprint => Replay::Same,
@@ -42,15 +42,15 @@ impl Run {
 }
 
 /// The fingerprint of the first events.
-struct First {
-    left: u64,
+struct PrefixFingerprint {
+    remaining: u64,
     fingerprint: Fingerprint,
 }
 
-impl Sink for First {
+impl Sink for PrefixFingerprint {
     fn emit(&mut self, event: Event, candidates: &[Candidate]) {
-        if self.left > 0 {
-            self.left -= 1;
+        if self.remaining > 0 {
+            self.remaining -= 1;
             self.fingerprint.emit(event, candidates);
         }
     }

@@ -4,14 +4,14 @@
 //! project's build does not ask for. The small crates in Rust (`sqlite_wasm_reader`, `sqlite-btree`) only read, and an engine
 //! such as Turso is far more than a page should fetch for two buttons.
 
-mod log;
+mod wal;
 mod read;
 mod record;
 mod write;
 
-pub use log::is_log;
 pub use read::{Reader, is_database};
 pub use record::Value;
+pub use wal::is_log;
 pub use write::Writer;
 
 /// The bytes are not what the format says: a file that is cut short, or whose pages do not fit together.
@@ -23,14 +23,14 @@ const MAGIC: &[u8; 16] = b"SQLite format 3\0";
 const HEADER: usize = 100;
 
 /// Places in the file's header.
-const PAGE_SIZE: usize = 16;
-const RESERVED: usize = 20;
-const CHANGES: usize = 24;
-const PAGE_COUNT: usize = 28;
-const TEXT_ENCODING: usize = 56;
-const USER_VERSION: usize = 60;
-const APPLICATION_ID: usize = 68;
-const VALID_FOR: usize = 92;
+const PAGE_SIZE_OFFSET: usize = 16;
+const RESERVED_OFFSET: usize = 20;
+const CHANGES_OFFSET: usize = 24;
+const PAGE_COUNT_OFFSET: usize = 28;
+const TEXT_ENCODING_OFFSET: usize = 56;
+const USER_VERSION_OFFSET: usize = 60;
+const APPLICATION_ID_OFFSET: usize = 68;
+const VALID_FOR_OFFSET: usize = 92;
 
 /// What orders a b-tree.
 #[derive(Clone, Copy, PartialEq, Eq)]
@@ -48,7 +48,7 @@ impl Tree {
     }
 
     /// How many bytes of a record stand in its cell. The others are in a chain of overflow pages.
-    fn local(self, length: usize, usable: usize) -> usize {
+    fn local_size(self, length: usize, usable: usize) -> usize {
         let max = if self == Self::Table { usable - 35 } else { (usable - 12) * 64 / 255 - 23 };
         if length <= max {
             return length;

@@ -10,7 +10,7 @@ use switchyard_lab::protocol::Reply;
 use wasm_bindgen::{JsCast, JsValue};
 
 /// The least time between two reports of progress, in milliseconds: the page renders for each.
-const PAUSE_MS: f64 = 100.0;
+const PROGRESS_INTERVAL_MS: f64 = 100.0;
 
 /// Takes requests and answers them.
 pub fn serve() {
@@ -24,7 +24,7 @@ pub fn serve() {
             open.get_or_insert_with(|| (source.clone(), Handler::open(&source.as_string().unwrap_or_default())));
         let mut reported = Date::now();
         let mut report = |progress: Reply| {
-            if Date::now() - reported >= PAUSE_MS {
+            if Date::now() - reported >= PROGRESS_INTERVAL_MS {
                 reported = Date::now();
                 post(&progress);
             }

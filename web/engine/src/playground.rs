@@ -59,7 +59,7 @@ fn work(job: Job) -> Result<WorkerMessage, String> {
         Job::Sweep { scenario, additions, settings, rhos, seeds } => {
             sweep(&RunConfig::new(*scenario, additions), &settings, rhos, seeds).map(WorkerMessage::Done)
         }
-        Job::Write(order) => order.fill().map(WorkerMessage::Written),
+        Job::Write(order) => order.render().map(WorkerMessage::Written),
         Job::Frames { order, moments } => {
             order.frames(moments.into_iter().map(Time))?.for_each(|frame| reply(Ok(WorkerMessage::Written(frame))));
             Ok(WorkerMessage::Ready)

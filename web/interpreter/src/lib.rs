@@ -13,7 +13,7 @@ use wasm_bindgen_futures::JsFuture;
 thread_local! {
     static SOURCE: Cell<fn() -> JsValue> = const { Cell::new(JsValue::undefined) };
     /// While [`ready_for`] reads: whether a script was met.
-    static WAS_ASKED: Cell<Option<bool>> = const { Cell::new(None) };
+    static SAW_SCRIPT: Cell<Option<bool>> = const { Cell::new(None) };
     static LOADED: RefCell<Option<Loaded>> = const { RefCell::new(None) };
 }
 
@@ -53,9 +53,9 @@ pub async fn ready() {
 /// The same, but only if `read` meets a script. Within `read`, every script is an error.
 pub async fn ready_for(read: impl FnOnce()) {
     if LOADED.with_borrow(Option::is_none) {
-        WAS_ASKED.set(Some(false));
+        SAW_SCRIPT.set(Some(false));
         read();
-        if WAS_ASKED.take() == Some(true) {
+        if SAW_SCRIPT.take() == Some(true) {
             ready().await;
         }
     }
@@ -63,7 +63,7 @@ pub async fn ready_for(read: impl FnOnce()) {
 
 fn serve(request: Request<'_>) -> Reply {
     let failed = |message: &str| Reply::Failed(Fault::new(0, message));
-    let is_trial = WAS_ASKED.replace(WAS_ASKED.get().and(Some(true))).is_some();
+    let is_trial = SAW_SCRIPT.replace(SAW_SCRIPT.get().and(Some(true))).is_some();
     let load = || if is_trial { None } else { Loaded::new(&read().ok()?).ok() };
     let Some(loaded) = LOADED.take().or_else(load) else {
         return failed("the interpreter of scripts could not be loaded");

@@ -9,14 +9,14 @@ mod figure;
 mod frame;
 
 use crate::address::Query;
-use crate::browser::{self, Resizing};
+use crate::browser::{self, ResizeWatcher};
 use crate::connection::{Connection, Source};
-use crate::controls::lost;
+use crate::controls::worker_lost_message;
 use crate::host;
 use crate::protocol::{About, Catalogue, DrawOptions, Reply, Request, Shown};
-use files::{dragged, open};
+use files::{dropped_file, open};
 use gloo_events::{EventListener, EventListenerOptions};
-use location::addressed;
+use location::settings_from_address;
 use std::rc::Rc;
 use switchyard_diagram::{Drawing, Language, Theme};
 use wasm_bindgen::JsCast;
@@ -48,7 +48,7 @@ struct ViewSettings {
 }
 
 /// What is on the screen.
-struct Seen {
+struct Displayed {
     view_settings: ViewSettings,
     /// Without its drawing.
     shown: Shown,
@@ -56,13 +56,13 @@ struct Seen {
 }
 
 /// What the searches are about.
-struct Searched {
+struct SearchTarget {
     source: Source,
     about: About,
     condition: String,
     typed: bool,
     /// Counts subjects: the searches of another one begin anew.
-    number: usize,
+    generation: usize,
 }
 
 /// What happens to the page.
@@ -75,12 +75,12 @@ pub enum Message {
     Window(Option<(i64, i64)>),
     Condition((String, bool)),
     Resized,
-    SwitchLanguage,
-    SwitchEditor,
+    ToggleLanguage,
+    ToggleEditor,
     SaveFigure,
     SaveText,
-    Heard(Reply),
-    Ordered(MessageEvent),
+    Replied(Reply),
+    FromHost(MessageEvent),
 }
 
 /// The page.
@@ -92,16 +92,16 @@ pub struct Lab {
     requested: ViewSettings,
     /// The request for a picture that is on its way.
     pending: Option<(ViewSettings, DrawOptions)>,
-    seen: Option<Seen>,
-    searched: Option<Searched>,
+    displayed: Option<Displayed>,
+    search_target: Option<SearchTarget>,
     error: Option<(Origin, String)>,
     connection: Option<Connection>,
     /// The element whose width the picture has.
-    sheet: NodeRef,
+    picture_ref: NodeRef,
     width: u32,
     /// What gets the focus after the next render.
     focus: Option<&'static str>,
-    _resizes: Option<Resizing>,
+    _resizes: Option<ResizeWatcher>,
     _listeners: [EventListener; 4],
 }
 
@@ -118,22 +118,22 @@ impl Component for Lab {
         };
         let listeners = [
             on("popstate", |_| Some(Message::Navigated)),
-            on("message", |event| Some(Message::Ordered(event.clone().unchecked_into()))),
-            on("dragover", |event| dragged(event).and(None)),
-            on("drop", |event| dragged(event).map(Message::OpenFile)),
+            on("message", |event| Some(Message::FromHost(event.clone().unchecked_into()))),
+            on("dragover", |event| dropped_file(event).and(None)),
+            on("drop", |event| dropped_file(event).map(Message::OpenFile)),
         ];
         Self {
             language: browser::language(),
             embedded: browser::is_embedded(),
             editing: false,
             catalogue: Catalogue::default(),
-            requested: addressed(),
+            requested: settings_from_address(),
             pending: None,
-            seen: None,
-            searched: None,
+            displayed: None,
+            search_target: None,
             error: None,
             connection: None,
-            sheet: NodeRef::default(),
+            picture_ref: NodeRef::default(),
             width: 0,
             focus: None,
             _resizes: None,
@@ -152,32 +152,32 @@ impl Component for Lab {
             }
             Message::OpenFile(file) => cx.link().send_future_batch(open(file, self.language, self.embedded)),
             Message::Unreadable(error) => self.error = Some((Origin::Chooser, error)),
-            Message::Navigated => self.request_view(cx, addressed()),
+            Message::Navigated => self.request_view(cx, settings_from_address()),
             Message::Choose(query) => {
                 self.request_view(cx, ViewSettings { query, window: None, ..self.requested.clone() })
             }
             Message::Window(window) => self.request_view(cx, ViewSettings { window, ..self.requested.clone() }),
             Message::Condition((condition, typed)) => {
-                if let Some(searched) = &mut self.searched {
+                if let Some(searched) = &mut self.search_target {
                     (searched.condition, searched.typed) = (condition, typed);
                 }
             }
             Message::Resized => return self.on_resize(cx),
-            Message::SwitchLanguage => {
+            Message::ToggleLanguage => {
                 self.language = self.language.other();
                 browser::set_language(self.language);
-                self.ask(cx);
+                self.send_request(cx);
             }
-            Message::SwitchEditor => {
+            Message::ToggleEditor => {
                 self.editing = !self.editing;
                 self.focus = self.editing.then_some("#editor");
             }
-            Message::SaveFigure => self.ask_for_figure(cx),
+            Message::SaveFigure => self.request_figure(cx),
             Message::SaveText => self.save_text(),
-            Message::Heard(reply) => self.on_reply(cx, reply),
-            Message::Ordered(event) => {
+            Message::Replied(reply) => self.on_reply(cx, reply),
+            Message::FromHost(event) => {
                 if self.embedded {
-                    host::answer(&event, self.seen.as_ref().and_then(|seen| seen.shown.story.as_ref()));
+                    host::answer(&event, self.displayed.as_ref().and_then(|seen| seen.shown.story.as_ref()));
                 }
                 return false;
             }
@@ -190,9 +190,9 @@ impl Component for Lab {
     }
 
     fn rendered(&mut self, cx: &Context<Self>, first: bool) {
-        if first && let Some(sheet) = self.sheet.cast::<Element>() {
+        if first && let Some(sheet) = self.picture_ref.cast::<Element>() {
             let link = cx.link().clone();
-            self._resizes = Resizing::of(&sheet, move || link.send_message(Message::Resized));
+            self._resizes = ResizeWatcher::of(&sheet, move || link.send_message(Message::Resized));
             // A browser reports no sizes in a frame that is hidden or out of sight.
             cx.link().send_message(Message::Resized);
         }
@@ -209,7 +209,7 @@ impl Lab {
     fn request_view(&mut self, cx: &Context<Self>, view_settings: ViewSettings) {
         self.requested = view_settings;
         self.error = None;
-        self.ask(cx);
+        self.send_request(cx);
     }
 
     fn draw_options(&self, view_settings: &ViewSettings) -> DrawOptions {
@@ -219,13 +219,13 @@ impl Lab {
     }
 
     fn connection(&mut self, cx: &Context<Self>) -> &Connection {
-        self.connection.get_or_insert_with(|| Connection::open(cx.link().callback(Message::Heard)))
+        self.connection.get_or_insert_with(|| Connection::open(cx.link().callback(Message::Replied)))
     }
 
-    fn ask(&mut self, cx: &Context<Self>) {
+    fn send_request(&mut self, cx: &Context<Self>) {
         if self.pending.is_none() {
             let (view_settings, options) = (self.requested.clone(), self.draw_options(&self.requested));
-            self.connection(cx).ask(&Request::Show(options.clone()), &view_settings.source);
+            self.connection(cx).send(&Request::Show(options.clone()), &view_settings.source);
             self.pending = Some((view_settings, options));
         }
     }
@@ -234,10 +234,10 @@ impl Lab {
         if self.embedded {
             host::report_height();
         }
-        let width = self.sheet.cast::<Element>().map_or(0, |sheet| sheet.client_width()).max(240).unsigned_abs();
+        let width = self.picture_ref.cast::<Element>().map_or(0, |sheet| sheet.client_width()).max(240).unsigned_abs();
         let changed = std::mem::replace(&mut self.width, width) != width;
-        if changed && (self.seen.is_some() || self.error.is_none()) {
-            self.ask(cx);
+        if changed && (self.displayed.is_some() || self.error.is_none()) {
+            self.send_request(cx);
         }
         changed
     }
@@ -250,7 +250,7 @@ impl Lab {
             Reply::Refused(error) => Err(error),
             Reply::Lost(reason) => {
                 self.connection = None;
-                Err(lost(self.language, &reason))
+                Err(worker_lost_message(self.language, &reason))
             }
             _ => return,
         };
@@ -261,34 +261,34 @@ impl Lab {
         match outcome {
             _ if outdated => {}
             Ok(shown) => self.show(view_settings, shown),
-            Err(error) => self.refuse(view_settings.origin, error),
+            Err(error) => self.show_error(view_settings.origin, error),
         }
         if outdated || redraw {
-            self.ask(cx);
+            self.send_request(cx);
         }
     }
 
     fn show(&mut self, view_settings: ViewSettings, mut shown: Shown) {
-        let is_new = self.seen.as_ref().is_none_or(|seen| seen.view_settings.source != view_settings.source);
+        let is_new = self.displayed.as_ref().is_none_or(|seen| seen.view_settings.source != view_settings.source);
         if is_new && view_settings.origin == Origin::Search {
             self.focus = Some("#headline");
-        } else if is_new && self.searched.as_ref().is_none_or(|searched| searched.source != view_settings.source) {
+        } else if is_new && self.search_target.as_ref().is_none_or(|searched| searched.source != view_settings.source) {
             let condition = shown.about.conditions.first().map(|it| it.en.clone()).unwrap_or_default();
-            let number = self.searched.as_ref().map_or(0, |searched| searched.number + 1);
-            self.searched = Some(Searched {
+            let generation = self.search_target.as_ref().map_or(0, |searched| searched.generation + 1);
+            self.search_target = Some(SearchTarget {
                 source: view_settings.source.clone(),
                 about: shown.about.clone(),
                 condition,
                 typed: false,
-                number,
+                generation,
             });
         }
-        if self.embedded && self.seen.is_none() {
+        if self.embedded && self.displayed.is_none() {
             host::report_ready(shown.story.as_ref());
         }
         let entry = is_new && view_settings.origin != Origin::Address;
         let drawing = shown.drawing.take().map(Rc::new);
-        self.seen = Some(Seen { view_settings, shown, drawing });
+        self.displayed = Some(Displayed { view_settings, shown, drawing });
         if let Some(document) = browser::document() {
             document.set_title(&format!("{} · Switchyard", self.title()));
         }
@@ -297,9 +297,9 @@ impl Lab {
         }
     }
 
-    fn refuse(&mut self, origin: Origin, error: String) {
+    fn show_error(&mut self, origin: Origin, error: String) {
         let error = if let Origin::File(name) = &origin { format!("{name}: {error}") } else { error };
-        match &self.seen {
+        match &self.displayed {
             Some(seen) => self.requested = seen.view_settings.clone(),
             None if self.embedded => host::report_failure(&error),
             None => {}
@@ -308,8 +308,8 @@ impl Lab {
     }
 
     fn title(&self) -> &str {
-        match &self.seen {
-            Some(Seen { view_settings: ViewSettings { origin: Origin::File(name), .. }, .. }) => name,
+        match &self.displayed {
+            Some(Displayed { view_settings: ViewSettings { origin: Origin::File(name), .. }, .. }) => name,
             Some(seen) if !seen.shown.about.title.en.is_empty() => seen.shown.about.title.of(self.language),
             Some(_) if self.language == Language::Zh => "未命名",
             Some(_) => "Untitled",

@@ -1,6 +1,6 @@
 //! The browser's interfaces: those of [`switchyard_browser`], and those that only the laboratory needs.
 
-pub use switchyard_browser::{Resizing, copy, document, element, error_message, focus_first};
+pub use switchyard_browser::{ResizeWatcher, copy, document, element, error_message, focus_first};
 
 use js_sys::{Array, JsString};
 use switchyard_browser::{download, root, store};
@@ -14,7 +14,7 @@ pub fn window() -> Window {
 }
 
 /// Scrolls an element into sight, and no farther.
-pub fn reveal(element: &Element) {
+pub fn scroll_into_view(element: &Element) {
     let options = ScrollIntoViewOptions::new();
     options.set_block(ScrollLogicalPosition::Nearest);
     element.scroll_into_view_with_scroll_into_view_options(&options);
@@ -29,12 +29,12 @@ pub fn press(selector: &str) {
 }
 
 /// An attribute of `<html>`, where `boot.js` leaves what was chosen.
-fn chosen(name: &str) -> Option<String> {
+fn preference(name: &str) -> Option<String> {
     root()?.get_attribute(name)
 }
 
 /// Sets an attribute of `<html>`, and keeps it under the key that all pages of the site read.
-fn choose(attribute: &str, key: &str, value: &str) {
+fn set_preference(attribute: &str, key: &str, value: &str) {
     if let Some(root) = root() {
         let _ = root.set_attribute(attribute, value);
     }
@@ -43,31 +43,31 @@ fn choose(attribute: &str, key: &str, value: &str) {
 
 /// Whether the page is a figure in another.
 pub fn is_embedded() -> bool {
-    chosen("data-embed").is_some()
+    preference("data-embed").is_some()
 }
 
 /// The language of the page.
 pub fn language() -> Language {
-    Language::of_tag(&chosen("lang").unwrap_or_default())
+    Language::of_tag(&preference("lang").unwrap_or_default())
 }
 
 /// Changes the language, for all pages of the site.
 pub fn set_language(language: Language) {
-    choose("lang", "lang", language.tag());
+    set_preference("lang", "lang", language.tag());
 }
 
 /// Whether the dark theme is seen.
 pub fn is_dark() -> bool {
-    chosen("data-theme").map_or_else(switchyard_browser::is_dark, |theme| theme == "dark")
+    preference("data-theme").map_or_else(switchyard_browser::is_dark, |theme| theme == "dark")
 }
 
 /// Changes to the other theme than is seen, for all pages of the site.
-pub fn switch_theme() {
-    choose("data-theme", "theme", if is_dark() { "light" } else { "dark" });
+pub fn toggle_theme() {
+    set_preference("data-theme", "theme", if is_dark() { "light" } else { "dark" });
 }
 
 /// The page's address without query and fragment.
-pub fn page() -> String {
+pub fn page_url() -> String {
     let address = window().location().href().unwrap_or_default();
     address.split(['?', '#']).next().unwrap_or_default().to_owned()
 }

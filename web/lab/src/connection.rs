@@ -26,7 +26,7 @@ impl Connection {
     }
 
     /// Asks about a source.
-    pub fn ask(&self, request: &Request, source: &Source) {
+    pub fn send(&self, request: &Request, source: &Source) {
         let request = serde_json::to_string(request).expect("a request has no map");
         if let Some(worker) = &self.0 {
             // Only what cannot be cloned is refused, and an array of strings can.

@@ -45,7 +45,7 @@ pub struct NumberProps {
     /// Its label.
     pub label: String,
     /// What an empty field stands for, as it is shown.
-    pub usual: String,
+    pub placeholder: String,
     /// The highest value.
     pub max: u64,
 }
@@ -55,7 +55,7 @@ pub struct NumberProps {
 pub fn Number(props: &NumberProps) -> Html {
     html! {
         <label>{ &props.label }
-            <input ref={&props.node} type="number" min="1" max={props.max.to_string()} placeholder={props.usual.clone()} data-testid={&props.id} />
+            <input ref={&props.node} type="number" min="1" max={props.max.to_string()} placeholder={props.placeholder.clone()} data-testid={&props.id} />
         </label>
     }
 }
@@ -67,8 +67,8 @@ pub fn number(node: &NodeRef) -> Option<u64> {
 }
 
 /// A count with commas between its thousands.
-pub fn count(number: u64) -> String {
-    if number < 1000 { number.to_string() } else { format!("{},{:03}", count(number / 1000), number % 1000) }
+pub fn format_count(number: u64) -> String {
+    if number < 1000 { number.to_string() } else { format!("{},{:03}", format_count(number / 1000), number % 1000) }
 }
 
 /// A sign of one stroke, beside words or a label.
@@ -95,12 +95,12 @@ pub fn verdict_sign(holds: Option<bool>) -> Html {
 }
 
 /// What went wrong.
-pub fn problem(id: &'static str, words: &str) -> Html {
+pub fn error_alert(id: &'static str, words: &str) -> Html {
     html! { <p class="problem" role="alert" data-testid={id}>{ words }</p> }
 }
 
 /// The sentence for a worker that did not load or has crashed.
-pub fn lost(language: Language, reason: &str) -> String {
+pub fn worker_lost_message(language: Language, reason: &str) -> String {
     translate!(
         language,
         "The program in the background stopped, or did not load. Try again. {reason}",
@@ -114,6 +114,6 @@ mod tests {
 
     #[test]
     fn thousands_are_set_apart() {
-        assert_eq!([0, 999, 1000, 296_448, 1_000_005].map(count), ["0", "999", "1,000", "296,448", "1,000,005"]);
+        assert_eq!([0, 999, 1000, 296_448, 1_000_005].map(format_count), ["0", "999", "1,000", "296,448", "1,000,005"]);
     }
 }

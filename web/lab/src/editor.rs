@@ -1,6 +1,6 @@
 //! The editor of the subject's text.
 
-use crate::controls::problem;
+use crate::controls::error_alert;
 use switchyard_diagram::Language;
 use switchyard_text::translate;
 use web_sys::HtmlTextAreaElement;
@@ -72,7 +72,7 @@ pub fn Editor(Props { text, error, language, run }: &Props) -> Html {
                     rows={(lines + 1).max(6).to_string()} placeholder={translate!(language, "A text of more than 100 kB is not shown here.", "超过 100 kB 的文本不在这里显示。")}
                     wrap="off" spellcheck="false" autocapitalize="off" value={(*draft).clone()} {oninput} {onkeydown} />
             </div>
-            if let Some(error) = error { { problem("editor-error", error) } }
+            if let Some(error) = error { { error_alert("editor-error", error) } }
             <p class="row">
                 <button class="main" data-testid="run" {onclick}>{ translate!(language, "Run", "运行") }</button>
                 <span class="soft keys"><kbd>{ "Ctrl" }</kbd>{ " + " }<kbd>{ "Enter" }</kbd></span>

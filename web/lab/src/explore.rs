@@ -1,14 +1,14 @@
 //! The model checker: a web worker of its own visits every interleaving of a small system.
 
 use crate::connection::{Connection, Source};
-use crate::controls::{Number, count, lost, number, problem, verdict_sign};
+use crate::controls::{Number, error_alert, format_count, number, verdict_sign, worker_lost_message};
 use crate::protocol::{Exploration, Outcome, Reply, Request};
 use switchyard_diagram::Language;
 use switchyard_text::translate;
 use yew::{Callback, Component, Context, Html, NodeRef, Properties, SubmitEvent, html};
 
 /// How many states are visited unless the reader says otherwise, and at most: a worker has 4 GB or less.
-const STATES: u64 = 1_000_000;
+const STATES_DEFAULT: u64 = 1_000_000;
 const STATES_MAX: u64 = 20_000_000;
 const DEPTH_MAX: u64 = 10_000;
 
@@ -28,7 +28,7 @@ pub enum Message {
     /// The button: it starts an exploration, or cancels the one that runs.
     Pressed,
     /// The worker's reply.
-    Heard(Reply),
+    Replied(Reply),
 }
 
 /// The form, and the exploration that it started last.
@@ -45,10 +45,10 @@ enum State {
     Idle,
     Running {
         _connection: Connection,
-        seen: Exploration,
+        exploration: Exploration,
     },
     Cancelled(u64),
-    Over(Exploration),
+    Finished(Exploration),
     Failed(String),
 }
 
@@ -62,15 +62,17 @@ impl Component for Explore {
 
     fn update(&mut self, cx: &Context<Self>, message: Message) -> bool {
         self.state = match (std::mem::take(&mut self.state), message) {
-            (State::Running { seen, .. }, Message::Pressed) => State::Cancelled(seen.states),
+            (State::Running { exploration: seen, .. }, Message::Pressed) => State::Cancelled(seen.states),
             (_, Message::Pressed) => self.start(cx),
-            (State::Running { _connection, .. }, Message::Heard(Reply::Exploring(seen))) => {
-                State::Running { _connection, seen }
+            (State::Running { _connection, .. }, Message::Replied(Reply::Exploring(seen))) => {
+                State::Running { _connection, exploration: seen }
             }
-            (_, Message::Heard(Reply::Explored(exploration))) => State::Over(exploration),
-            (_, Message::Heard(Reply::Refused(error))) => State::Failed(error),
-            (_, Message::Heard(Reply::Lost(reason))) => State::Failed(lost(cx.props().language, &reason)),
-            (state, Message::Heard(_)) => state,
+            (_, Message::Replied(Reply::Explored(exploration))) => State::Finished(exploration),
+            (_, Message::Replied(Reply::Refused(error))) => State::Failed(error),
+            (_, Message::Replied(Reply::Lost(reason))) => {
+                State::Failed(worker_lost_message(cx.props().language, &reason))
+            }
+            (state, Message::Replied(_)) => state,
         };
         true
     }
@@ -83,9 +85,9 @@ impl Component for Explore {
         });
         let running = matches!(self.state, State::Running { .. });
         let result = match &self.state {
-            State::Over(exploration) => explored(cx.props(), exploration),
+            State::Finished(exploration) => exploration_result(cx.props(), exploration),
             State::Cancelled(states) => {
-                let states = count(*states);
+                let states = format_count(*states);
                 html! { <p class="result">{ translate!(language, "Cancelled. States visited: {states}.", "已取消。已访问 {states} 个状态。") }</p> }
             }
             _ => Html::default(),
@@ -99,15 +101,15 @@ impl Component for Explore {
                     "模型检验：按广度优先访问所有可达的状态，因此找到的反例一定最短。"
                 ) }</p>
                 <form class="fields" {onsubmit} novalidate={running}>
-                    <Number node={&self.states} id="states" label={translate!(language, "States", "状态数")} usual={count(STATES)} max={STATES_MAX} />
-                    <Number node={&self.depth} id="depth" label={translate!(language, "Depth", "深度")} usual={translate!(language, "any", "不限")} max={DEPTH_MAX} />
+                    <Number node={&self.states} id="states" label={translate!(language, "States", "状态数")} placeholder={format_count(STATES_DEFAULT)} max={STATES_MAX} />
+                    <Number node={&self.depth} id="depth" label={translate!(language, "Depth", "深度")} placeholder={translate!(language, "any", "不限")} max={DEPTH_MAX} />
                     <button class={(!running).then_some("main")} id="explore" data-testid="explore">
                         { if running { translate!(language, "Cancel", "取消") } else { translate!(language, "Explore", "遍历") } }
                     </button>
                 </form>
-                if let State::Running { seen, .. } = &self.state { { progress(seen, language) } }
+                if let State::Running { exploration: seen, .. } = &self.state { { progress(seen, language) } }
                 <div role="status" data-testid="explore-result">{ result }</div>
-                if let State::Failed(error) = &self.state { { problem("explore-error", error) } }
+                if let State::Failed(error) = &self.state { { error_alert("explore-error", error) } }
             </section>
         }
     }
@@ -116,15 +118,15 @@ impl Component for Explore {
 impl Explore {
     fn start(&self, cx: &Context<Self>) -> State {
         let depth = number(&self.depth).map(|depth| depth.min(DEPTH_MAX) as u32);
-        let states = number(&self.states).unwrap_or(STATES).min(STATES_MAX);
-        let connection = Connection::open(cx.link().callback(Message::Heard));
-        connection.ask(&Request::Explore { depth, states }, &cx.props().source);
-        State::Running { _connection: connection, seen: Exploration::default() }
+        let states = number(&self.states).unwrap_or(STATES_DEFAULT).min(STATES_MAX);
+        let connection = Connection::open(cx.link().callback(Message::Replied));
+        connection.send(&Request::Explore { depth, states }, &cx.props().source);
+        State::Running { _connection: connection, exploration: Exploration::default() }
     }
 }
 
 fn progress(seen: &Exploration, language: Language) -> Html {
-    let (states, depth) = (count(seen.states), seen.depth);
+    let (states, depth) = (format_count(seen.states), seen.depth);
     html! {
         <label class="progress" data-testid="explore-progress">
             <progress />{ translate!(language, "{states} states, depth {depth}", "{states} 个状态，深度 {depth}") }
@@ -132,7 +134,7 @@ fn progress(seen: &Exploration, language: Language) -> Html {
     }
 }
 
-fn explored(props: &Props, exploration: &Exploration) -> Html {
+fn exploration_result(props: &Props, exploration: &Exploration) -> Html {
     let language = props.language;
     let refuted = exploration.properties.iter().any(|it| it.holds == Some(false) && it.text.is_some());
     let title = match (refuted, exploration.complete) {
@@ -144,8 +146,8 @@ fn explored(props: &Props, exploration: &Exploration) -> Html {
         <div class="result">
             <h3>{ title }</h3>
             <dl class="measured">
-                <div><dt>{ translate!(language, "states", "状态") }</dt><dd>{ count(exploration.states) }</dd></div>
-                <div><dt>{ translate!(language, "transitions", "转移") }</dt><dd>{ count(exploration.transitions) }</dd></div>
+                <div><dt>{ translate!(language, "states", "状态") }</dt><dd>{ format_count(exploration.states) }</dd></div>
+                <div><dt>{ translate!(language, "transitions", "转移") }</dt><dd>{ format_count(exploration.transitions) }</dd></div>
                 <div><dt>{ translate!(language, "depth", "深度") }</dt><dd>{ exploration.depth }</dd></div>
             </dl>
             <ul class="properties">{ for exploration.properties.iter().map(|outcome| property(props, outcome)) }</ul>

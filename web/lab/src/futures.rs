@@ -1,7 +1,7 @@
 //! Sampled futures: the probability of a condition, when the run is continued from earlier moments with other seeds.
 
 use crate::connection::{Connection, Source};
-use crate::controls::{lost, problem};
+use crate::controls::{error_alert, worker_lost_message};
 use crate::picture::Picture;
 use crate::protocol::{DrawOptions, Reply, Request};
 use std::rc::Rc;
@@ -17,7 +17,7 @@ pub struct Props {
     /// The condition, in English.
     pub condition: String,
     /// The same in the reader's language, where that is known.
-    pub worded: String,
+    pub condition_label: String,
     /// How the curve is drawn.
     pub options: DrawOptions,
 }
@@ -27,7 +27,7 @@ pub enum Message {
     /// The button: it starts the sampling, or cancels it.
     Pressed,
     /// The worker's reply.
-    Heard(Reply),
+    Replied(Reply),
 }
 
 /// The button, and the curve.
@@ -39,9 +39,9 @@ pub struct Futures {
 }
 
 impl Futures {
-    fn ask(&self, Props { source, condition, options, .. }: &Props) {
+    fn send_request(&self, Props { source, condition, options, .. }: &Props) {
         if let Some(connection) = &self.connection {
-            connection.ask(&Request::Futures { condition: condition.clone(), options: options.clone() }, source);
+            connection.send(&Request::Futures { condition: condition.clone(), options: options.clone() }, source);
         }
     }
 }
@@ -59,7 +59,7 @@ impl Component for Futures {
         if new.source != old.source || new.condition != old.condition {
             *self = Self::default();
         } else if (new.options.width, new.options.language) != (old.options.width, old.options.language) {
-            self.ask(new);
+            self.send_request(new);
         }
         true
     }
@@ -69,19 +69,21 @@ impl Component for Futures {
         match message {
             Message::Pressed if self.connection.is_some() => *self = Self::default(),
             Message::Pressed => {
-                *self = Self { connection: Some(Connection::open(cx.link().callback(Message::Heard))), curve: None };
-                self.ask(cx.props());
+                *self = Self { connection: Some(Connection::open(cx.link().callback(Message::Replied))), curve: None };
+                self.send_request(cx.props());
             }
-            Message::Heard(Reply::Futures(drawing)) => self.curve = Some(Ok(Rc::new(drawing))),
-            Message::Heard(Reply::Refused(error)) => *self = failed(error),
-            Message::Heard(Reply::Lost(reason)) => *self = failed(lost(cx.props().options.language, &reason)),
-            Message::Heard(_) => return false,
+            Message::Replied(Reply::Futures(drawing)) => self.curve = Some(Ok(Rc::new(drawing))),
+            Message::Replied(Reply::Refused(error)) => *self = failed(error),
+            Message::Replied(Reply::Lost(reason)) => {
+                *self = failed(worker_lost_message(cx.props().options.language, &reason))
+            }
+            Message::Replied(_) => return false,
         }
         true
     }
 
     fn view(&self, cx: &Context<Self>) -> Html {
-        let (language, worded) = (cx.props().options.language, &cx.props().worded);
+        let (language, worded) = (cx.props().options.language, &cx.props().condition_label);
         let title = translate!(language, "Since when was it bound to happen?", "从何时起已无法避免？");
         let button = match (&self.connection, &self.curve) {
             (None, _) => translate!(language, "Sample futures", "模拟其他可能"),
@@ -105,7 +107,7 @@ impl Component for Futures {
                     Some(Ok(drawing)) => html! {
                         <Picture id="curve" label={title.clone()} drawing={Rc::clone(drawing)} {language} />
                     },
-                    Some(Err(error)) => problem("futures-error", error),
+                    Some(Err(error)) => error_alert("futures-error", error),
                     None if self.connection.is_some() => html! { <progress aria-labelledby="futures-title" /> },
                     None => Html::default(),
                 } }

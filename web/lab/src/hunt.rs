@@ -4,7 +4,7 @@ mod ranges;
 
 use crate::browser;
 use crate::connection::{Connection, Source};
-use crate::controls::{Number, Select, count, lost, number, problem};
+use crate::controls::{Number, Select, error_alert, format_count, number, worker_lost_message};
 use crate::protocol::{Counterexample, Reply, Request};
 use js_sys::Date;
 use ranges::Ranges;
@@ -14,7 +14,7 @@ use web_sys::HtmlInputElement;
 use yew::{Callback, Component, Context, Html, InputEvent, NodeRef, Properties, SubmitEvent, TargetCast, html};
 
 /// How many seeds are tried unless the reader says otherwise, and at most.
-const SEEDS: u64 = 100_000;
+const SEEDS_DEFAULT: u64 = 100_000;
 const SEEDS_MAX: u64 = 1_000_000_000;
 /// Each thread has a copy of the core in memory.
 const THREADS_MAX: usize = 8;
@@ -43,7 +43,7 @@ pub enum Message {
     /// The button: it starts a hunt, or cancels the one that runs.
     Pressed,
     /// A thread's reply.
-    Heard(usize, Reply),
+    Replied(usize, Reply),
 }
 
 /// The form, and the hunt that it started last.
@@ -64,7 +64,7 @@ enum State {
         condition: String,
         began: f64,
     },
-    Over {
+    Finished {
         ranges: Ranges,
         seconds: f64,
     },
@@ -76,7 +76,7 @@ fn cores() -> usize {
 }
 
 /// One core is left to the page.
-fn usual_threads() -> usize {
+fn default_threads() -> usize {
     (cores() - 1).max(1)
 }
 
@@ -92,7 +92,7 @@ impl Component for Hunt {
         match message {
             Message::Pressed if matches!(self.state, State::Running { .. }) => self.end(),
             Message::Pressed => self.start(cx),
-            Message::Heard(thread, reply) => self.on_reply(cx, thread, reply),
+            Message::Replied(thread, reply) => self.on_reply(cx, thread, reply),
         }
         true
     }
@@ -115,8 +115,8 @@ impl Component for Hunt {
                 <form {onsubmit} novalidate={running}>
                     { conditions(cx.props(), running) }
                     <div class="fields">
-                        <Number node={&self.seeds} id="seeds" label={translate!(language, "Seeds", "种子数")} usual={count(SEEDS)} max={SEEDS_MAX} />
-                        <Number node={&self.threads} id="threads" label={translate!(language, "Threads", "线程数")} usual={usual_threads().to_string()} max={cores() as u64} />
+                        <Number node={&self.seeds} id="seeds" label={translate!(language, "Seeds", "种子数")} placeholder={format_count(SEEDS_DEFAULT)} max={SEEDS_MAX} />
+                        <Number node={&self.threads} id="threads" label={translate!(language, "Threads", "线程数")} placeholder={default_threads().to_string()} max={cores() as u64} />
                         <button class={(!running).then_some("main")} id="hunt" data-testid="hunt">
                             { if running { translate!(language, "Cancel", "取消") } else { translate!(language, "Hunt", "搜寻") } }
                         </button>
@@ -124,7 +124,7 @@ impl Component for Hunt {
                 </form>
                 if let State::Running { ranges, .. } = &self.state { { progress(ranges, language) } }
                 <div role="status" data-testid="hunt-result">{ self.result(cx.props()) }</div>
-                if let State::Failed(error) = &self.state { { problem("hunt-error", error) } }
+                if let State::Failed(error) = &self.state { { error_alert("hunt-error", error) } }
             </section>
         }
     }
@@ -132,11 +132,12 @@ impl Component for Hunt {
 
 impl Hunt {
     fn start(&mut self, cx: &Context<Self>) {
-        let threads = number(&self.threads).map_or_else(usual_threads, |threads| (threads as usize).clamp(1, cores()));
-        let connect = |thread| Connection::open(cx.link().callback(move |reply| Message::Heard(thread, reply)));
+        let threads =
+            number(&self.threads).map_or_else(default_threads, |threads| (threads as usize).clamp(1, cores()));
+        let connect = |thread| Connection::open(cx.link().callback(move |reply| Message::Replied(thread, reply)));
         self.state = State::Running {
             connections: (0..threads).map(connect).collect(),
-            ranges: Ranges::new(number(&self.seeds).unwrap_or(SEEDS).min(SEEDS_MAX), threads),
+            ranges: Ranges::new(number(&self.seeds).unwrap_or(SEEDS_DEFAULT).min(SEEDS_MAX), threads),
             condition: cx.props().condition.clone(),
             began: Date::now(),
         };
@@ -149,11 +150,13 @@ impl Hunt {
             Reply::Hunted(counterexample) => ranges.finish(thread, counterexample),
             Reply::Tried(tried) => return ranges.advance(thread, tried),
             Reply::Refused(error) => return self.state = State::Failed(error),
-            Reply::Lost(reason) => return self.state = State::Failed(lost(cx.props().language, &reason)),
+            Reply::Lost(reason) => {
+                return self.state = State::Failed(worker_lost_message(cx.props().language, &reason));
+            }
             _ => return,
         }
         if let Some(seeds) = ranges.assign(thread) {
-            connections[thread].ask(&Request::Hunt { condition: condition.clone(), seeds }, &cx.props().source);
+            connections[thread].send(&Request::Hunt { condition: condition.clone(), seeds }, &cx.props().source);
         } else if ranges.is_over() {
             if let Some(counterexample) = ranges.best() {
                 cx.props().show.emit(counterexample.text.clone());
@@ -165,15 +168,15 @@ impl Hunt {
     /// Ends the threads.
     fn end(&mut self) {
         if let State::Running { ranges, began, .. } = std::mem::take(&mut self.state) {
-            self.state = State::Over { ranges, seconds: (Date::now() - began) / 1000.0 };
+            self.state = State::Finished { ranges, seconds: (Date::now() - began) / 1000.0 };
         }
     }
 
     fn result(&self, props: &Props) -> Html {
-        let State::Over { ranges, seconds } = &self.state else { return Html::default() };
-        let (language, tried) = (props.language, count(ranges.tried()));
+        let State::Finished { ranges, seconds } = &self.state else { return Html::default() };
+        let (language, tried) = (props.language, format_count(ranges.tried()));
         let words = match (ranges.is_over(), ranges.best()) {
-            (true, Some(counterexample)) => return found(props, counterexample, *seconds),
+            (true, Some(counterexample)) => return counterexample_result(props, counterexample, *seconds),
             (true, None) => translate!(
                 language,
                 "Not found. Seeds tried: {tried}, in {seconds:.1} s. This is evidence, not proof.",
@@ -208,7 +211,7 @@ fn conditions(props: &Props, running: bool) -> Html {
 }
 
 fn progress(ranges: &Ranges, language: Language) -> Html {
-    let (tried, all) = (count(ranges.tried()), count(ranges.end()));
+    let (tried, all) = (format_count(ranges.tried()), format_count(ranges.end()));
     html! {
         <label class="progress" data-testid="hunt-progress">
             <progress max={ranges.end().to_string()} value={ranges.tried().to_string()} />
@@ -217,14 +220,14 @@ fn progress(ranges: &Ranges, language: Language) -> Html {
     }
 }
 
-fn found(props: &Props, counterexample: &Counterexample, seconds: f64) -> Html {
+fn counterexample_result(props: &Props, counterexample: &Counterexample, seconds: f64) -> Html {
     let Counterexample { seed, steps_before, steps, .. } = counterexample;
     let (language, text) = (props.language, counterexample.text.clone());
     html! {
         <div class="result">
             <h3>{ translate!(language, "Found with seed {seed}", "用种子 {seed} 找到了") }</h3>
             <dl class="measured">
-                <div><dt>{ translate!(language, "seeds", "种子数") }</dt><dd>{ count(seed + 1) }</dd></div>
+                <div><dt>{ translate!(language, "seeds", "种子数") }</dt><dd>{ format_count(seed + 1) }</dd></div>
                 <div><dt>{ translate!(language, "seconds", "秒") }</dt><dd>{ format!("{seconds:.1}") }</dd></div>
                 <div><dt>{ translate!(language, "steps after shrinking", "步数（收缩前后）") }</dt><dd>{ format!("{steps_before} → {steps}") }</dd></div>
             </dl>

@@ -1,6 +1,6 @@
 //! The pager of a long history or trace. A page is a time window; the worker chooses them so that each fills a picture.
 
-use crate::controls::{count, icon_button};
+use crate::controls::{format_count, icon_button};
 use switchyard_diagram::Language;
 use switchyard_text::translate;
 use web_sys::HtmlInputElement;
@@ -45,7 +45,7 @@ impl<'p> Pager<'p> {
 
     /// The position, for a screen reader.
     fn describe(self, language: Language) -> String {
-        let ((first, last), all) = (self.numbers(), count(self.pages.len() as u64));
+        let ((first, last), all) = (self.numbers(), format_count(self.pages.len() as u64));
         if self.is_on_a_page() {
             translate!(language, "Page {first} of {all}", "第 {first} 页，共 {all} 页")
         } else if first == last {
@@ -57,12 +57,14 @@ impl<'p> Pager<'p> {
 
     /// A field for the page number, and the two buttons. They come last, one Shift+Tab from the picture.
     pub fn view(self, language: Language, show: &Callback<Window>) -> Html {
-        let ((first, last), all) = (self.numbers(), count(self.pages.len() as u64));
+        let ((first, last), all) = (self.numbers(), format_count(self.pages.len() as u64));
         let value = if self.is_on_a_page() { first.to_string() } else { String::new() };
         let placeholder = if first == last { first.to_string() } else { format!("{first}–{last}") };
         let (pages, go) = (self.pages.to_vec(), show.clone());
         let onchange = move |event: Event| {
-            if let Some(page) = numbered(&pages, event.target_unchecked_into::<HtmlInputElement>().value_as_number()) {
+            if let Some(page) =
+                nearest_page(&pages, event.target_unchecked_into::<HtmlInputElement>().value_as_number())
+            {
                 go.emit(page);
             }
         };
@@ -87,7 +89,7 @@ impl<'p> Pager<'p> {
 }
 
 /// The page nearest to a typed number; `None` for an empty field.
-fn numbered(pages: &[Window], number: f64) -> Option<Window> {
+fn nearest_page(pages: &[Window], number: f64) -> Option<Window> {
     (!number.is_nan()).then(|| pages[(number as usize).clamp(1, pages.len()) - 1])
 }
 
@@ -122,7 +124,7 @@ mod tests {
 
     #[test]
     fn a_typed_number_leads_to_the_nearest_page() {
-        let pages = [-4.0, 2.0, 1e30, f64::NAN].map(|number| numbered(&PAGES, number));
+        let pages = [-4.0, 2.0, 1e30, f64::NAN].map(|number| nearest_page(&PAGES, number));
         assert_eq!(pages, [Some((0, 10)), Some((10, 20)), Some((20, 30)), None]);
     }
 }

@@ -41,7 +41,9 @@ pub fn Picture(Props { id, label, drawing, language, children }: &Props) -> Html
     });
     let point = {
         let (place, drawing) = (place.setter(), Rc::clone(drawing));
-        move |event: &Event| place.set(pointed_at(event).and_then(|id| drawing.stops.iter().position(|it| it.id == id)))
+        move |event: &Event| {
+            place.set(target_stop(event).and_then(|id| drawing.stops.iter().position(|it| it.id == id)))
+        }
     };
     let onclick = {
         let point = point.clone();
@@ -62,10 +64,10 @@ pub fn Picture(Props { id, label, drawing, language, children }: &Props) -> Html
             let plain = !(event.alt_key() || event.ctrl_key() || event.meta_key());
             if event.key() == "Escape" {
                 place.set(None);
-            } else if let Some(next) = walked(&drawing.stops, *place, &event.key()).filter(|_| plain) {
+            } else if let Some(next) = stop_after_key(&drawing.stops, *place, &event.key()).filter(|_| plain) {
                 event.prevent_default();
                 place.set(Some(next));
-                element_of(&node, drawing.stops[next].id).inspect(browser::reveal);
+                element_of(&node, drawing.stops[next].id).inspect(browser::scroll_into_view);
             }
         }
     };
@@ -110,12 +112,12 @@ fn element_of(picture: &NodeRef, id: usize) -> Option<Element> {
 }
 
 /// The id of the stop in which an event began.
-fn pointed_at(event: &Event) -> Option<usize> {
+fn target_stop(event: &Event) -> Option<usize> {
     event.target_dyn_into::<Element>()?.closest("[data-stop]").ok()??.get_attribute("data-stop")?.parse().ok()
 }
 
 /// Where a key leads: left and right through the story, up and down to the nearest stop of the next row that has one.
-fn walked(stops: &[Stop], from: Option<usize>, key: &str) -> Option<usize> {
+fn stop_after_key(stops: &[Stop], from: Option<usize>, key: &str) -> Option<usize> {
     let last = stops.len().checked_sub(1)?;
     let across = |from: usize, beyond: fn(&usize, &usize) -> bool| {
         let here = &stops[from];
@@ -153,8 +155,8 @@ mod tests {
             (Some(1), "Tab", None),
         ];
         for (from, key, expected) in cases {
-            assert_eq!(walked(&stops, from, key), expected, "{key} from {from:?}");
+            assert_eq!(stop_after_key(&stops, from, key), expected, "{key} from {from:?}");
         }
-        assert_eq!(walked(&[], None, "End"), None);
+        assert_eq!(stop_after_key(&[], None, "End"), None);
     }
 }

@@ -8,22 +8,22 @@ pub enum Move {
     /// Half a window on.
     Later,
     /// Half as long, around its middle.
-    Closer,
+    ZoomIn,
     /// Twice as long.
-    Wider,
+    ZoomOut,
 }
 
 impl Move {
     /// The window after the move, within `whole`; `None` where the move changes nothing.
-    pub fn of(self, window: (i64, i64), whole: (i64, i64)) -> Option<(i64, i64)> {
+    pub fn apply(self, window: (i64, i64), whole: (i64, i64)) -> Option<(i64, i64)> {
         // Times come from files, and their differences need not fit 64 bits.
         let [from, to, first, last] = [window.0, window.1, whole.0, whole.1].map(i128::from);
         let (length, half) = (to - from, (to - from + 1) / 2);
         let (start, length) = match self {
             Self::Earlier if from > first => (from - half, length),
             Self::Later if to < last => (from + half, length),
-            Self::Closer if length >= 4 => (from + length / 4, half),
-            Self::Wider if from > first || to < last => (from - half, (2 * length).max(2)),
+            Self::ZoomIn if length >= 4 => (from + length / 4, half),
+            Self::ZoomOut if from > first || to < last => (from - half, (2 * length).max(2)),
             _ => return None,
         };
         let length = length.min(last - first);
@@ -43,19 +43,19 @@ mod tests {
             (Move::Earlier, (0, 40), None),
             (Move::Later, (10, 50), Some((30, 70))),
             (Move::Later, (60, 100), None),
-            (Move::Closer, (20, 60), Some((30, 50))),
-            (Move::Closer, (20, 22), None),
-            (Move::Wider, (70, 100), Some((40, 100))),
-            (Move::Wider, (10, 90), Some((0, 100))),
-            (Move::Wider, (0, 100), None),
+            (Move::ZoomIn, (20, 60), Some((30, 50))),
+            (Move::ZoomIn, (20, 22), None),
+            (Move::ZoomOut, (70, 100), Some((40, 100))),
+            (Move::ZoomOut, (10, 90), Some((0, 100))),
+            (Move::ZoomOut, (0, 100), None),
         ];
         for (change, window, expected) in cases {
-            assert_eq!(change.of(window, (0, 100)), expected, "{change:?} of {window:?}");
+            assert_eq!(change.apply(window, (0, 100)), expected, "{change:?} of {window:?}");
         }
     }
 
     #[test]
     fn the_longest_times_do_not_overflow() {
-        assert_eq!(Move::Wider.of((i64::MIN, 0), (i64::MIN, i64::MAX)), Some((i64::MIN, i64::MAX)));
+        assert_eq!(Move::ZoomOut.apply((i64::MIN, 0), (i64::MIN, i64::MAX)), Some((i64::MIN, i64::MAX)));
     }
 }

@@ -45,13 +45,13 @@ pub struct Limits {
 }
 
 /// The default limit on events.
-const EVENTS: u64 = 10_000_000;
+const EVENTS_DEFAULT: u64 = 10_000_000;
 
 impl Limits {
     /// Goes on until `advance`, which is asked for so many steps and tells the number of events so far, has arrived; false
     /// when a limit was met first.
     pub fn go(self, before: u64, mut advance: impl FnMut(u64) -> (bool, u64)) -> bool {
-        let most = self.max_events.unwrap_or(EVENTS);
+        let most = self.max_events.unwrap_or(EVENTS_DEFAULT);
         let (mut left, mut happened) = (most.saturating_mul(8), 0_u64);
         while left > 0 && happened < most {
             // Close to the end single steps, so that it is not passed by far.
@@ -86,7 +86,7 @@ pub fn options<T: DeserializeOwned + Default>(given: &JsValue) -> Result<T, Thro
         return Ok(T::default());
     }
     let (text, written) = text(given, "options")?;
-    from_text(&text).map_err(|error| placed(error, written).into())
+    from_text(&text).map_err(|error| locate_if_text(error, written).into())
 }
 
 /// A time: a number of seconds, or a text such as `12.5s` or `250ms`.
@@ -116,7 +116,7 @@ fn text(given: &JsValue, what: &str) -> Result<(String, bool), Thrown> {
 }
 
 /// An object has no lines.
-fn placed(error: ScenarioError, written: bool) -> ScenarioError {
+fn locate_if_text(error: ScenarioError, written: bool) -> ScenarioError {
     if written { error } else { ScenarioError { line: 0, column: 0, ..error } }
 }
 
@@ -126,7 +126,7 @@ fn placed(error: ScenarioError, written: bool) -> ScenarioError {
 /// Where it is not as inputs are.
 pub fn input(given: &JsValue) -> Result<Input, Thrown> {
     let (text, written) = text(given, "an input such as \"crash: w1\"")?;
-    from_text(&text).map_err(|error| placed(error, written).into())
+    from_text(&text).map_err(|error| locate_if_text(error, written).into())
 }
 
 /// A scenario: the key of a built-in one, the text of one in YAML or JSON, an object, or a link.
@@ -144,7 +144,7 @@ pub fn scenario(given: &JsValue, options: &Options) -> Result<RunConfig, Thrown>
         if sets.is_empty() { config } else { config.changed(&sets)? }
     } else {
         let text = if written { builtin_text(&text)?.unwrap_or(&text) } else { &text };
-        RunConfig::parse_with(text, &sets).map_err(|error| placed(error, written))?
+        RunConfig::parse_with(text, &sets).map_err(|error| locate_if_text(error, written))?
     };
     note_seed(config.scenario.seed)?;
     Ok(config)

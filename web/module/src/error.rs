@@ -11,13 +11,13 @@ use switchyard::session::Rejected;
 use wasm_bindgen::JsValue;
 
 /// How many of the last calls are told when the program breaks.
-const REMEMBERED: usize = 20;
+const CALLS_MAX: usize = 20;
 
 thread_local! {
     static SEED: Cell<u64> = const { Cell::new(0) };
     static CALLS: RefCell<VecDeque<String>> = const { RefCell::new(VecDeque::new()) };
-    static BROKEN: Cell<bool> = const { Cell::new(false) };
-    static WATCHED: Cell<bool> = const { Cell::new(false) };
+    static POISONED: Cell<bool> = const { Cell::new(false) };
+    static HOOKS_INSTALLED: Cell<bool> = const { Cell::new(false) };
 }
 
 #[wasm_bindgen::prelude::wasm_bindgen]
@@ -90,15 +90,15 @@ impl From<Rejected> for Thrown {
 /// # Errors
 /// The program broke before.
 pub fn enter(call: String) -> Result<(), Thrown> {
-    if BROKEN.get() {
+    if POISONED.get() {
         return Err(Thrown::new("BrokenError", "the simulation broke before: load the module anew"));
     }
-    if !WATCHED.replace(true) {
+    if !HOOKS_INSTALLED.replace(true) {
         throw_panics();
         switchyard_interpreter::install(source);
     }
     CALLS.with_borrow_mut(|calls| {
-        if calls.len() == REMEMBERED {
+        if calls.len() == CALLS_MAX {
             calls.pop_front();
         }
         calls.push_back(call);
@@ -114,7 +114,7 @@ pub fn remember_seed(seed: u64) {
 /// Throws every panic from here on, with what is needed to see it again.
 fn throw_panics() {
     std::panic::set_hook(Box::new(|info| {
-        BROKEN.set(true);
+        POISONED.set(true);
         let calls = CALLS.try_with(|calls| calls.try_borrow().map(|calls| calls.iter().cloned().collect::<Vec<_>>()));
         let calls = calls.ok().and_then(Result::ok).unwrap_or_default();
         let version = env!("CARGO_PKG_VERSION");

@@ -124,7 +124,7 @@ impl Session {
         enter("step".to_owned())?;
         let before = self.next();
         self.inner.step();
-        self.told(before, self.next())
+        self.events_between(before, self.next())
     }
 
     /// Goes back to just before the last event that happened, and those that happened together with it.
@@ -135,7 +135,7 @@ impl Session {
         enter("stepBack".to_owned())?;
         let before = self.next();
         self.inner.step_back();
-        self.told(self.next(), before)
+        self.events_between(self.next(), before)
     }
 
     /// Goes to a moment, forward or back: afterwards everything due until and at that moment has happened.
@@ -149,7 +149,7 @@ impl Session {
     ) -> Result<bool, Thrown> {
         let (to, limits) = (time(&to)?, options::<Limits>(&limits)?);
         enter(format!("seek {to}"))?;
-        Ok(self.go(to, limits))
+        Ok(self.advance_within(to, limits))
     }
 
     /// Goes to the end of the run. A run without an end stops at the limit.
@@ -163,7 +163,7 @@ impl Session {
     ) -> Result<JsValue, Thrown> {
         let limits = options::<Limits>(&limits)?;
         enter("run".to_owned())?;
-        self.go(Time::NEVER, limits);
+        self.advance_within(Time::NEVER, limits);
         self.report()
     }
 
@@ -182,7 +182,7 @@ impl Session {
         let input = input(&what)?;
         enter(format!("act {input:?} at {}", self.inner.now()))?;
         let first = self.inner.act(input)?;
-        self.told(first.0, self.next())
+        self.events_between(first.0, self.next())
     }
 
     /// The present moment as a reader sees it: who leads, what runs and waits where, messages on their way, figures.
@@ -204,7 +204,7 @@ impl Session {
     ) -> Result<Array, Thrown> {
         enter("trace".to_owned())?;
         // Negative numbers and NaN become 0.
-        self.told(since.unwrap_or_default() as u64, self.next())
+        self.events_between(since.unwrap_or_default() as u64, self.next())
     }
 
     /// The bars of the Gantt chart of this branch, in the order of their start, its known future included.
@@ -321,13 +321,13 @@ impl Session {
         self.inner.world().next_seq().0
     }
 
-    fn go(&mut self, to: Time, limits: Limits) -> bool {
+    fn advance_within(&mut self, to: Time, limits: Limits) -> bool {
         let before = self.next();
         limits.go(before, |steps| (self.inner.advance(to, steps), self.next()))
     }
 
     /// These events, as far as they are kept.
-    fn told(&self, since: u64, until: u64) -> Result<Array, Thrown> {
+    fn events_between(&self, since: u64, until: u64) -> Result<Array, Thrown> {
         let trace = self.inner.trace();
         let told = Array::new();
         for event in trace.since(Seq(since)).take_while(|event| event.seq.0 < until) {

@@ -20,7 +20,7 @@ use switchyard::view::{FunnelView, LATENCY_BUCKETS, SERIES_BUCKETS, SHOWN, Span,
 const HEAD: &str = include_str!("typescript/head.d.ts");
 
 /// Types that are another thing on the way out than on the way in, by the names that they get there.
-const OUT: [(&str, &str); 3] = [("Time", "Seconds"), ("Duration", "Seconds"), ("Bounds", "ClaimBounds")];
+const OUTPUT_NAMES: [(&str, &str); 3] = [("Time", "Seconds"), ("Duration", "Seconds"), ("Bounds", "ClaimBounds")];
 
 /// Types that are written by hand, in [`HEAD`].
 const BY_HAND: [&str; 3] = ["Seconds", "Time", "Duration"];
@@ -58,11 +58,11 @@ impl Declarations {
     fn text(mut self) -> String {
         let mut all = BTreeMap::new();
         for (name, schema) in self.into.take_definitions(true) {
-            all.insert(title(&name, false), declared(&name, &schema, false));
+            all.insert(type_name(&name, false), declaration(&name, &schema, false));
         }
         for (name, schema) in self.out.take_definitions(true) {
-            let title = title(&name, true);
-            let declared = declared(&name, &schema, true);
+            let title = type_name(&name, true);
+            let declared = declaration(&name, &schema, true);
             let known = all.insert(title.clone(), declared.clone());
             let by_hand = BY_HAND.contains(&&*title);
             assert!(by_hand || known.is_none_or(|known| known == declared), "{title} is another thing out than in");
@@ -78,17 +78,17 @@ impl Declarations {
 }
 
 /// The name of a type: `queue_policy` becomes `QueuePolicy`.
-fn title(name: &str, out: bool) -> String {
-    if let Some((_, other)) = OUT.iter().find(|(known, _)| out && *known == name) {
+fn type_name(name: &str, out: bool) -> String {
+    if let Some((_, other)) = OUTPUT_NAMES.iter().find(|(known, _)| out && *known == name) {
         return (*other).to_owned();
     }
     let words = name.split('_').map(|word| word.chars().enumerate());
     words.flat_map(|word| word.map(|(place, c)| if place == 0 { c.to_ascii_uppercase() } else { c })).collect()
 }
 
-fn declared(name: &str, schema: &Value, out: bool) -> String {
-    let writer = Writer { out };
-    let name = title(name, out);
+fn declaration(name: &str, schema: &Value, is_output: bool) -> String {
+    let writer = Writer { is_output };
+    let name = type_name(name, is_output);
     let doc = doc(schema, "");
     match schema.as_object() {
         Some(object) if is_interface(object) => format!("{doc}export interface {name} {}\n", writer.fields(object, "")),
@@ -103,19 +103,19 @@ fn is_interface(schema: &Map<String, Value>) -> bool {
 /// A description as a comment; nothing without one.
 fn doc(schema: &Value, indent: &str) -> String {
     let Some(text) = schema.get("description").and_then(Value::as_str) else { return String::new() };
-    let text = plain(text);
+    let text = strip_doc_links(text);
     match text.contains('\n') || text.len() + indent.len() > WIDTH {
         false => format!("{indent}/** {text} */\n"),
         true => {
             let paragraphs = text.split("\n\n").map(|paragraph| paragraph.replace('\n', " "));
-            let lines = paragraphs.flat_map(|paragraph| wrapped(&paragraph, WIDTH - indent.len()));
+            let lines = paragraphs.flat_map(|paragraph| wrap(&paragraph, WIDTH - indent.len()));
             let lines: String = lines.map(|line| format!("{indent} * {line}").trim_end().to_owned() + "\n").collect();
             format!("{indent}/**\n{lines}{indent} */\n")
         }
     }
 }
 
-fn wrapped(line: &str, width: usize) -> Vec<String> {
+fn wrap(line: &str, width: usize) -> Vec<String> {
     let mut lines = vec![String::new()];
     for word in line.split(' ') {
         let last = lines.last_mut().expect("there is one at least");
@@ -130,7 +130,7 @@ fn wrapped(line: &str, width: usize) -> Vec<String> {
 }
 
 /// Links to other items become their names, and those to constants their values.
-fn plain(text: &str) -> String {
+fn strip_doc_links(text: &str) -> String {
     let mut parts = text.split("[`");
     let mut plain = parts.next().unwrap_or_default().to_owned();
     for part in parts {
@@ -145,7 +145,7 @@ fn plain(text: &str) -> String {
 }
 
 struct Writer {
-    out: bool,
+    is_output: bool,
 }
 
 impl Writer {
@@ -164,7 +164,7 @@ impl Writer {
         let Some(object) = schema.as_object() else { return "unknown".to_owned() };
         let mut parts = Vec::new();
         if let Some(name) = object.get("$ref").and_then(Value::as_str) {
-            parts.push(title(name.rsplit('/').next().unwrap_or(name), self.out));
+            parts.push(type_name(name.rsplit('/').next().unwrap_or(name), self.is_output));
         }
         if let Some(value) = object.get("const") {
             parts.push(value.to_string());
@@ -185,7 +185,7 @@ impl Writer {
         match &*parts {
             [] => "unknown".to_owned(),
             [one] => one.clone(),
-            parts => parts.iter().map(|part| grouped(part)).collect::<Vec<_>>().join(" & "),
+            parts => parts.iter().map(|part| parenthesise(part)).collect::<Vec<_>>().join(" & "),
         }
     }
 
@@ -212,7 +212,7 @@ impl Writer {
         let length = schema.get("maxItems").filter(|most| schema.get("minItems") == Some(most)).and_then(Value::as_u64);
         match length {
             Some(length) => format!("[{}]", vec![item; length as usize].join(", ")),
-            None => format!("{}[]", grouped(&item)),
+            None => format!("{}[]", parenthesise(&item)),
         }
     }
 
@@ -248,7 +248,7 @@ fn union(ways: impl Iterator<Item = String>) -> String {
     seen.join(" | ")
 }
 
-fn grouped(ty: &str) -> String {
+fn parenthesise(ty: &str) -> String {
     if ty.contains(" | ") && !ty.starts_with('{') { format!("({ty})") } else { ty.to_owned() }
 }
 

@@ -31,7 +31,7 @@ fn main() -> Result<(), Box<dyn Error>> {
             }
             let frame = player.frame();
             let caption = (picture.caption)(&frame, lang);
-            println!("{key} at {} µs: {} | {}", frame.view.now.0, caption.text, caption.more);
+            println!("{key} at {} µs: {} | {}", frame.view.now.0, caption.text, caption.detail);
             for size in sizes.split(',') {
                 let (width, height) = size.split_once('x').ok_or("a size is WIDTHxHEIGHT")?;
                 let (canvas, mut pen) = (

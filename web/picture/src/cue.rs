@@ -12,7 +12,7 @@ use switchyard::scenario::Scenario;
 use switchyard::trace::{Event, EventKind, Site, Trace};
 
 /// The most cues that are kept; later ones are left out.
-const CUES: usize = 400;
+const CUES_MAX: usize = 400;
 
 /// A moment worth stopping at.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -20,12 +20,12 @@ pub struct Cue {
     /// When. Everything that is due until then has happened.
     pub at: Time,
     /// What is asked there, or what was decided.
-    pub about: About,
+    pub topic: CueTopic,
 }
 
 /// What a cue is about.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub enum About {
+pub enum CueTopic {
     /// Asked: who leads after this event.
     Leader(Seq),
     /// Asked: whether the node that stands for election here wins.
@@ -33,13 +33,13 @@ pub enum About {
     /// Asked: what becomes of the tasks on the worker that was lost here.
     Tasks(Seq),
     /// Asked: whether the protocol keeps its promises.
-    Promises,
+    Invariants,
     /// Asked: whether this sentence becomes true.
     Stop(Rc<str>),
     /// Asked: which of the tasks that wait runs next. The event decides it.
     Next(Seq),
     /// Decided: the sentence became true, by this event.
-    Came(Rc<str>, Seq),
+    StopHit(Rc<str>, Seq),
     /// Decided: the event tells it.
     Event(Seq),
 }
@@ -54,36 +54,37 @@ pub struct Cues {
     cues: Vec<Cue>,
     leader: Option<ReplicaId>,
     /// True while it is open who leads.
-    open: bool,
+    is_leader_unknown: bool,
     /// Workers that were lost and not yet missed.
     lost: Vec<NodeId>,
     /// True when each choice of a task is worth a question.
-    chooses: bool,
+    asks_each_choice: bool,
 }
 
 /// The most tasks of a run of which each choice is worth a question.
-const TASKS: usize = 24;
+const EXERCISE_TASKS_MAX: usize = 24;
 
 /// True for an exercise in scheduling: a few tasks that are listed one by one, and a few processors.
 pub(crate) fn is_exercise(scenario: &Scenario) -> bool {
     let tasks = scenario.workload.iter().map(|source| source.tasks.len());
     let listed = scenario.workload.iter().all(|source| !source.tasks.is_empty());
-    listed && (2..=TASKS).contains(&tasks.sum())
+    listed && (2..=EXERCISE_TASKS_MAX).contains(&tasks.sum())
 }
 
 impl Cues {
     /// Nothing is known yet.
     pub fn new(scenario: &Scenario) -> Self {
-        Self { edition: u64::MAX, chooses: is_exercise(scenario), ..Self::default() }
+        Self { edition: u64::MAX, asks_each_choice: is_exercise(scenario), ..Self::default() }
     }
 
     /// Takes in what `trace` knows beyond what was seen; begins anew where another one is told.
-    pub fn follow(&mut self, edition: u64, trace: &Trace) {
+    pub fn update(&mut self, edition: u64, trace: &Trace) {
         if edition != self.edition {
-            *self = Self { edition, open: true, chooses: self.chooses, ..Self::default() };
+            *self =
+                Self { edition, is_leader_unknown: true, asks_each_choice: self.asks_each_choice, ..Self::default() };
         }
         for event in trace.since(self.next) {
-            self.take(event);
+            self.on_event(event);
             self.next = Seq(event.seq.0 + 1);
         }
     }
@@ -109,56 +110,56 @@ impl Cues {
     }
 
     /// A sentence that was waited for became true.
-    pub fn stop(&mut self, sentence: &str, at: Time, seq: Seq) {
-        let came = About::Came(sentence.into(), seq);
-        if !self.until(at).iter().any(|cue| cue.about == came) {
-            self.ask(About::Stop(sentence.into()), at);
+    pub fn add_stop(&mut self, sentence: &str, at: Time, seq: Seq) {
+        let came = CueTopic::StopHit(sentence.into(), seq);
+        if !self.until(at).iter().any(|cue| cue.topic == came) {
+            self.add_question(CueTopic::Stop(sentence.into()), at);
             self.insert(at, came);
         }
     }
 
     /// A question about what happens at `at`, right before it.
-    fn ask(&mut self, about: About, at: Time) {
+    fn add_question(&mut self, about: CueTopic, at: Time) {
         self.insert(Time(at.0.saturating_sub(1)), about);
     }
 
-    fn insert(&mut self, at: Time, about: About) {
-        if self.cues.len() < CUES {
+    fn insert(&mut self, at: Time, topic: CueTopic) {
+        if self.cues.len() < CUES_MAX {
             let place = self.until(at).len();
-            self.cues.insert(place, Cue { at, about });
+            self.cues.insert(place, Cue { at, topic });
         }
     }
 
-    fn take(&mut self, event: &Event) {
+    fn on_event(&mut self, event: &Event) {
         let Event { seq, at, site, .. } = *event;
         let about = match (&event.kind, site) {
             (EventKind::Consensus { .. } | EventKind::Protocol { .. }, Site::Control(id)) => {
                 match event.kind.milestone() {
                     Some(Milestone::Became(Role::Leader, _)) => {
-                        (self.leader, self.open) = (Some(id), false);
-                        About::Event(seq)
+                        (self.leader, self.is_leader_unknown) = (Some(id), false);
+                        CueTopic::Event(seq)
                     }
-                    Some(Milestone::Became(Role::Candidate, _)) if !self.open => {
-                        self.open = true;
-                        About::Vote(seq)
+                    Some(Milestone::Became(Role::Candidate, _)) if !self.is_leader_unknown => {
+                        self.is_leader_unknown = true;
+                        CueTopic::Vote(seq)
                     }
                     _ => return,
                 }
             }
             (EventKind::ReplicaCrashed { .. } | EventKind::ReplicaPaused, Site::Control(id)) => {
                 if self.leader != Some(id) {
-                    return self.insert(at, About::Event(seq));
+                    return self.insert(at, CueTopic::Event(seq));
                 }
-                (self.leader, self.open) = (None, true);
-                About::Leader(seq)
+                (self.leader, self.is_leader_unknown) = (None, true);
+                CueTopic::Leader(seq)
             }
             (EventKind::NetworkCut { .. }, _) if self.leader.is_some() => {
-                self.open = true;
-                About::Leader(seq)
+                self.is_leader_unknown = true;
+                CueTopic::Leader(seq)
             }
             (EventKind::NodeCrashed { node, lost: 1.. } | EventKind::NodePaused { node }, _) => {
                 self.lost.push(*node);
-                About::Tasks(seq)
+                CueTopic::Tasks(seq)
             }
             (EventKind::NodeRestarted { node } | EventKind::NodeResumed { node }, _) => {
                 return self.lost.retain(|lost| lost != node);
@@ -166,15 +167,15 @@ impl Cues {
             // Only what happens to tasks is worth waiting for.
             (EventKind::NodeDown { node, .. }, _) if !self.lost.contains(node) => return,
             (EventKind::Broken { .. }, _) => {
-                self.ask(About::Promises, at);
-                About::Event(seq)
+                self.add_question(CueTopic::Invariants, at);
+                CueTopic::Event(seq)
             }
-            (EventKind::TaskStarted { why, .. }, _) if self.chooses && why.among > 1 => {
-                self.ask(About::Next(seq), at);
-                About::Event(seq)
+            (EventKind::TaskStarted { why, .. }, _) if self.asks_each_choice && why.among > 1 => {
+                self.add_question(CueTopic::Next(seq), at);
+                CueTopic::Event(seq)
             }
-            (EventKind::NetworkHealed, _) => About::Event(seq),
-            (kind, _) if matches!(mark_of(kind), Some(Mark::Crash | Mark::Down | Mark::Change)) => About::Event(seq),
+            (EventKind::NetworkHealed, _) => CueTopic::Event(seq),
+            (kind, _) if matches!(mark_of(kind), Some(Mark::Crash | Mark::Down | Mark::Change)) => CueTopic::Event(seq),
             _ => return,
         };
         self.insert(at, about);
@@ -182,8 +183,8 @@ impl Cues {
 }
 
 /// How long a way to a cue is watched, in simulated time: of a longer one, the end.
-pub fn run_up(from: Time, to: Time, second: Duration) -> Time {
-    const WATCHED: u64 = 8;
+pub fn playback_start(from: Time, to: Time, second: Duration) -> Time {
+    const WATCHED_SECONDS_MAX: u64 = 8;
     const RUN_UP: u64 = 3;
-    if to.since(from).0 <= WATCHED * second.0 { from } else { Time(to.0 - RUN_UP * second.0) }
+    if to.since(from).0 <= WATCHED_SECONDS_MAX * second.0 { from } else { Time(to.0 - RUN_UP * second.0) }
 }

@@ -14,7 +14,7 @@ use crate::share::{self, ViewRequest};
 use crate::subject::Picture;
 use crate::text::Lang;
 use crate::theme::Theme;
-use crate::views::{Embed, FOOT};
+use crate::views::{Embed, FOOTER_HEIGHT};
 use switchyard::clock::{Duration, Time};
 use switchyard::exercise::Assignment;
 use switchyard::link::{self, RunLink};
@@ -22,7 +22,7 @@ use switchyard::scenario::RunConfig;
 use switchyard::{builtin, hint};
 
 /// The longest value of a parameter, in bytes.
-pub const LONGEST: usize = 200_000;
+pub const VALUE_BYTES_MAX: usize = 200_000;
 
 /// From this width on an exercise is one screen of this height, in CSS pixels.
 const SCREEN: (f64, u32) = (640.0, 600);
@@ -55,7 +55,7 @@ impl EmbedOptions {
     /// The first that is not as it should be.
     pub fn read(value: impl Fn(&str) -> Option<String>) -> Result<Self, String> {
         let value = |key: &str| match value(key) {
-            Some(text) if text.len() > LONGEST => Err(format!("{key} has more than {LONGEST} bytes")),
+            Some(text) if text.len() > VALUE_BYTES_MAX => Err(format!("{key} has more than {VALUE_BYTES_MAX} bytes")),
             other => Ok(other),
         };
         let is = |key: &str, usual: bool| match value(key)?.as_deref() {
@@ -74,7 +74,7 @@ impl EmbedOptions {
         let knob = value("controls")?.as_deref() != Some("transport");
         let mut embed = Embed { stage: false, controls: !knob || is("controls", true)?, knob, ..Embed::STAGE };
         for view in value("views")?.as_deref().unwrap_or("stage").split([',', ' ']).filter(|view| !view.is_empty()) {
-            let tab = Tab::of_key(view);
+            let tab = Tab::from_key(view);
             match tab {
                 Some(tab) if embed.panel.is_none() => embed.panel = Some(tab),
                 Some(_) => return Err(format!("views has more than one panel: {}", hint::short(view))),
@@ -113,7 +113,7 @@ impl EmbedOptions {
     }
 
     /// The parameters that ask for this, without those that say what is usual anyway: [`EmbedOptions::read`] gives the same.
-    pub fn asked(&self) -> Vec<(&'static str, String)> {
+    pub fn params(&self) -> Vec<(&'static str, String)> {
         let stage = match self.embed {
             Embed { main_only: true, .. } => "main",
             Embed { subject: true, .. } => "subject",
@@ -148,13 +148,15 @@ impl EmbedOptions {
         match self.exercise {
             None => self.embed.height(width, picture),
             Some(_) if width < SCREEN.0 => self.embed.height(width, picture) + drawn.unwrap_or(420),
-            Some(_) => SCREEN.1 + Embed { stage: false, controls: false, ..self.embed }.height(width, picture) - FOOT,
+            Some(_) => {
+                SCREEN.1 + Embed { stage: false, controls: false, ..self.embed }.height(width, picture) - FOOTER_HEIGHT
+            }
         }
     }
 
     /// The same as the query of an address.
     pub fn query(&self) -> String {
-        form_urlencoded::Serializer::new(String::new()).extend_pairs(self.asked()).finish()
+        form_urlencoded::Serializer::new(String::new()).extend_pairs(self.params()).finish()
     }
 
     /// What is asked for, running or paused, and what is shown of it.
@@ -164,7 +166,7 @@ impl EmbedOptions {
     pub fn open(&self) -> Result<(Player, ViewRequest), String> {
         let (mut player, shown) = if link::is_link(&self.scenario) {
             let followed = share::read(&self.scenario)?;
-            (followed.player, followed.shown)
+            (followed.player, followed.view_request)
         } else {
             let found = self.exercise.as_deref().map(Assignment::parse).transpose()?;
             let (config, at) = match found.map(|found| found.for_student(self.student.as_deref().unwrap_or_default())) {

@@ -24,9 +24,9 @@ use switchyard::view::{ClassView, ContainerView, ControlView, Health, ServiceVie
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Side {
     /// The branch that is shown.
-    Here,
+    Shown,
     /// The one that it is compared with.
-    There,
+    Compared,
     /// One of the protocols that are compared.
     Lane(u8),
 }
@@ -35,21 +35,21 @@ impl Side {
     /// The id of an element of which each stage has its own.
     pub fn id(self, name: &str) -> String {
         match self {
-            Self::Here => name.to_owned(),
-            Self::There => format!("{name}-there"),
+            Self::Shown => name.to_owned(),
+            Self::Compared => format!("{name}-there"),
             Self::Lane(place) => format!("{name}-lane-{place}"),
         }
     }
 }
 
 /// What a frame holds.
-pub struct Moment {
+pub struct FrameData {
     /// Which stage it is for.
     pub side: Side,
     /// Which run this is: a number that changes whenever another scenario is loaded.
     pub run: u32,
     /// What its scenario is about.
-    pub subject: PictureKind,
+    pub picture_kind: PictureKind,
     /// The settings that have no effect under the policies in force.
     pub notes: Rc<[Note]>,
     /// The moment as the core shows it.
@@ -65,15 +65,15 @@ pub struct Moment {
     /// How far the present branch was simulated.
     pub known_until: Time,
     /// How far the timeline reaches.
-    pub reach: Time,
+    pub timeline_end: Time,
     /// The number of what is known of the present branch: another one whenever that does not only grow.
     pub edition: u64,
     /// What would be undone, and done again.
-    pub deeds: [Option<Deed>; 2],
+    pub undo_redo: [Option<Deed>; 2],
     /// What stops the run, as it was written.
-    pub stops: Vec<String>,
+    pub stop_conditions: Vec<String>,
     /// The branch that is compared, at the same moment.
-    pub beside: Option<ComparedBranch>,
+    pub compared: Option<ComparedBranch>,
     /// What is different in the two branches that are compared; nothing when none are.
     pub contrast: Rc<Contrast>,
     /// The branch that is shown.
@@ -91,29 +91,29 @@ pub struct Moment {
     /// True while the run, or the one before it, is computed ahead.
     pub is_looking_ahead: bool,
     /// The end of this run, once it was computed ahead.
-    pub ending: Option<Frame>,
+    pub final_frame: Option<Frame>,
     /// The end of the run before its knob was turned, while nothing else sets the two apart.
     pub baseline: Option<Frame>,
     pub(crate) session: Rc<RefCell<Session>>,
 }
 
-impl Moment {
+impl FrameData {
     /// The same moment on another stage, which has no controls of its own.
-    pub(crate) fn beside(&self, side: Side, view: View, timeline: Timeline) -> Self {
+    pub(crate) fn for_side(&self, side: Side, view: View, timeline: Timeline) -> Self {
         Self {
             side,
             view,
             timeline,
             notes: Rc::clone(&self.notes),
-            deeds: [None, None],
-            stops: Vec::new(),
-            beside: None,
+            undo_redo: [None, None],
+            stop_conditions: Vec::new(),
+            compared: None,
             contrast: Rc::clone(&self.contrast),
             branches: Vec::new(),
             lanes: None,
             protocols: Vec::new(),
             cues: None,
-            ending: None,
+            final_frame: None,
             baseline: None,
             session: Rc::clone(&self.session),
             ..*self
@@ -128,12 +128,12 @@ pub struct ComparedBranch {
     /// The first input that both do not have in common, here and there.
     pub inputs: [Option<Step>; 2],
     /// Where both part, as far as is known.
-    pub parting: Option<BranchPoint>,
+    pub branch_point: Option<BranchPoint>,
 }
 
-/// A shared, unchanging [`Moment`].
+/// A shared, unchanging [`FrameData`].
 #[derive(Clone)]
-pub struct Frame(pub(crate) Rc<Moment>);
+pub struct Frame(pub(crate) Rc<FrameData>);
 
 impl PartialEq for Frame {
     fn eq(&self, other: &Self) -> bool {
@@ -142,8 +142,8 @@ impl PartialEq for Frame {
 }
 
 impl Deref for Frame {
-    type Target = Moment;
-    fn deref(&self) -> &Moment {
+    type Target = FrameData;
+    fn deref(&self) -> &FrameData {
         &self.0
     }
 }
@@ -188,11 +188,11 @@ impl Frame {
     /// The task's name.
     pub fn task_name(&self, id: TaskId) -> String {
         let comes = u64::from(id.0) >= self.view.tally.arrived;
-        comes.then(|| self.coming(id)).flatten().unwrap_or_else(|| self.session().task_name(id))
+        comes.then(|| self.future_task_name(id)).flatten().unwrap_or_else(|| self.session().task_name(id))
     }
 
     /// The name that the scenario gives to a task which arrives later, in the known future.
-    fn coming(&self, id: TaskId) -> Option<String> {
+    fn future_task_name(&self, id: TaskId) -> Option<String> {
         let (class, at, before) = self.timeline.arrival(id)?;
         let (session, class) = (self.session(), &self.view.classes.get(class.index())?.name);
         let sources = session.scenario().workload.iter();

@@ -10,7 +10,7 @@ pub mod log;
 pub mod space_time;
 pub mod geometry;
 pub mod tracks;
-pub mod cuts;
+pub mod partitions;
 pub mod map;
 pub mod layers;
 pub mod protocols;

@@ -10,7 +10,7 @@
 //! | modules | what they are |
 //! | --- | --- |
 //! | [`numbers`], [`text`], [`ticks`] | number formats; strings in both languages; the ticks of axes |
-//! | [`theme`], [`verbs`], [`library`], [`caret`] | colour themes; the table of verbs with their keys; the sources of scenarios |
+//! | [`theme`], [`actions`], [`library`], [`caret`] | colour themes; the table of verbs with their keys; the sources of scenarios |
 //! | [`quorum`], [`speed`], [`term_history`], [`timeline`], [`cue`], [`causes`], [`race`] | quorum checks; playback speed; roles, event density and cues, read incrementally from the trace; the causes of a violation; the runs of a race |
 //! | [`frame`], [`scan`], [`player`] | one immutable moment; searches in its trace; the owner of the session, which hands frames out |
 //! | [`wording`] | events and states as sentences |
@@ -29,7 +29,7 @@ pub mod numbers;
 pub mod text;
 pub mod ticks;
 pub mod theme;
-pub mod verbs;
+pub mod actions;
 pub mod library;
 pub mod caret;
 pub mod quorum;

@@ -67,7 +67,7 @@ pub fn workers_of(scenario: &Scenario) -> Option<u16> {
 }
 
 /// How many workers this scenario has, when it is the default one with that many.
-pub fn scale_of(scenario: &Scenario) -> Option<u16> {
+pub fn default_worker_count(scenario: &Scenario) -> Option<u16> {
     let workers = workers_of(scenario)?;
     let default = builtin(0)?;
     (default.title == scenario.title && (default == *scenario || cost::scaled(&default, workers) == *scenario))
@@ -85,14 +85,14 @@ pub fn parse(text: &str) -> Result<RunConfig, OpenError> {
 pub use switchyard::import::Contents;
 
 /// What came of reading a file.
-pub type Opened = Result<Contents, OpenError>;
+pub type OpenResult = Result<Contents, OpenError>;
 
 /// Reads a file in any format that the core knows; with `columns`, as a table. Only the worker calls it, so that the page is
 /// without the importers.
 ///
 /// # Errors
 /// The first thing that is wrong.
-pub fn open(name: &str, bytes: &[u8], columns: Option<&ColumnMap>) -> Opened {
+pub fn open(name: &str, bytes: &[u8], columns: Option<&ColumnMap>) -> OpenResult {
     let is_table = || import::Incoming::new(bytes).is_ok_and(|file| file.log(None, name) == Some(Format::Csv));
     Ok(match columns.is_some() || is_table() {
         true => import::open_mapped(name, bytes, columns.unwrap_or(&ColumnMap::default()))?,
@@ -101,7 +101,7 @@ pub fn open(name: &str, bytes: &[u8], columns: Option<&ColumnMap>) -> Opened {
 }
 
 /// The same for the files whose readers the page has anyway: a scenario, and a short table, as it may be pasted.
-pub fn open_light(name: &str, bytes: &[u8], columns: Option<&ColumnMap>) -> Option<Opened> {
+pub fn open_light(name: &str, bytes: &[u8], columns: Option<&ColumnMap>) -> Option<OpenResult> {
     /// It is read in a few frames.
     const TABLE_MAX: usize = 100_000;
     let text = import::text(bytes).ok()?;

@@ -3,7 +3,7 @@
 use switchyard::clock::{Duration, SECOND, Time};
 
 /// A point in time as on a stopwatch: `0:12.413`, `1:02:03.400`.
-pub fn stamp(at: Time) -> String {
+pub fn format_time(at: Time) -> String {
     let millis = at.0 / 1_000;
     let (seconds, millis) = (millis / 1_000, millis % 1_000);
     let (minutes, seconds) = (seconds / 60, seconds % 60);
@@ -15,7 +15,7 @@ pub fn stamp(at: Time) -> String {
 }
 
 /// A length of time with three digits that matter and its unit: `213 ms`, `1.24 s`, `3 min 20 s`.
-pub fn length(span: Duration) -> String {
+pub fn format_duration(span: Duration) -> String {
     let micros = span.0;
     match micros {
         0 => "0 s".to_owned(),
@@ -28,32 +28,32 @@ pub fn length(span: Duration) -> String {
 }
 
 /// The same for seconds as the core's figures give them.
-pub fn seconds(value: f64) -> String {
-    length(Duration::from_secs_f64(value).unwrap_or_default())
+pub fn format_seconds(value: f64) -> String {
+    format_duration(Duration::from_secs_f64(value).unwrap_or_default())
 }
 
 /// A size as it is told of files: `812 B`, `3.1 kB`, `1.31 MB`.
-pub fn bytes(count: usize) -> String {
+pub fn format_bytes(count: usize) -> String {
     match count {
         0..1_000 => format!("{count} B"),
-        1_000..1_000_000 => format!("{} kB", decimal(count as f64 / 1e3, 1)),
-        _ => format!("{} MB", decimal(count as f64 / 1e6, 2)),
+        1_000..1_000_000 => format!("{} kB", format_decimal(count as f64 / 1e3, 1)),
+        _ => format!("{} MB", format_decimal(count as f64 / 1e6, 2)),
     }
 }
 
 /// How often something happens, in the unit that gives the number a digit before the point: `3.8 /s`, `9.5 /h`.
-pub fn rate(per_second: f64) -> String {
+pub fn format_rate(per_second: f64) -> String {
     let (value, unit) = match per_second {
         0.0 => (0.0, "/s"),
         seldom if seldom * 60.0 < 1.0 => (seldom * 3_600.0, "/h"),
         seldom if seldom < 1.0 => (seldom * 60.0, "/min"),
         often => (often, "/s"),
     };
-    format!("{} {unit}", decimal(value, 1))
+    format!("{} {unit}", format_decimal(value, 1))
 }
 
 /// `value` with `digits` after the point, trailing zeros kept.
-pub fn decimal(value: f64, digits: u32) -> String {
+pub fn format_decimal(value: f64, digits: u32) -> String {
     if !value.is_finite() {
         return "–".to_owned();
     }
@@ -68,8 +68,8 @@ pub fn decimal(value: f64, digits: u32) -> String {
 }
 
 /// `value` with at most `digits` after the point, trailing zeros left out.
-pub fn short(value: f64, digits: u32) -> String {
-    let text = decimal(value, digits);
+pub fn format_trimmed(value: f64, digits: u32) -> String {
+    let text = format_decimal(value, digits);
     match text.contains('.') {
         true => text.trim_end_matches('0').trim_end_matches('.').to_owned(),
         false => text,
@@ -77,16 +77,16 @@ pub fn short(value: f64, digits: u32) -> String {
 }
 
 /// The number of a script, from a score or a key: with 3 decimals, or with all 6 below 1.
-pub fn script_number(score: i64) -> String {
+pub fn format_script_score(score: i64) -> String {
     match switchyard::script::number(score) {
-        number if number.abs() < 1e12 => short(number, if number.abs() < 1.0 { 6 } else { 3 }),
+        number if number.abs() < 1e12 => format_trimmed(number, if number.abs() < 1.0 { 6 } else { 3 }),
         number => if number < 0.0 { "−∞" } else { "∞" }.to_owned(),
     }
 }
 
 /// A share of one, in whole percent.
-pub fn percent(share: f64) -> String {
-    decimal(share * 100.0, 0)
+pub fn format_percent(share: f64) -> String {
+    format_decimal(share * 100.0, 0)
 }
 
 fn three_digits(value: u64, unit: u64) -> String {
@@ -95,7 +95,7 @@ fn three_digits(value: u64, unit: u64) -> String {
         10..100 => 1,
         _ => 0,
     };
-    short(value as f64 / unit as f64, digits)
+    format_trimmed(value as f64 / unit as f64, digits)
 }
 
 #[cfg(test)]
@@ -107,7 +107,7 @@ mod tests {
         for (micros, shown) in
             [(0, "0:00.000"), (12_413_900, "0:12.413"), (61_000_000, "1:01.000"), (3_723_400_000, "1:02:03.400")]
         {
-            assert_eq!(stamp(Time(micros)), shown);
+            assert_eq!(format_time(Time(micros)), shown);
         }
     }
 
@@ -122,25 +122,25 @@ mod tests {
             (200_000_000, "3 min 20 s"),
             (5_400_000_000, "1 h 30 min"),
         ] {
-            assert_eq!(length(Duration(micros)), shown);
+            assert_eq!(format_duration(Duration(micros)), shown);
         }
     }
 
     #[test]
     fn rates_have_a_unit_that_suits_them() {
         for (per_second, shown) in [(0.0, "0.0 /s"), (3.84, "3.8 /s"), (0.5, "30.0 /min"), (0.0026, "9.4 /h")] {
-            assert_eq!(rate(per_second), shown);
+            assert_eq!(format_rate(per_second), shown);
         }
     }
 
     #[test]
     fn decimals_round_and_shorten() {
-        assert_eq!(decimal(0.996, 2), "1.00");
-        assert_eq!(decimal(-0.04, 1), "0.0");
-        assert_eq!(decimal(f64::NAN, 1), "–");
-        assert_eq!(short(2.50, 2), "2.5");
-        assert_eq!(short(100.0, 0), "100");
-        assert_eq!(percent(0.7349), "73");
-        assert_eq!([812, 3_140, 1_314_000].map(bytes), ["812 B", "3.1 kB", "1.31 MB"]);
+        assert_eq!(format_decimal(0.996, 2), "1.00");
+        assert_eq!(format_decimal(-0.04, 1), "0.0");
+        assert_eq!(format_decimal(f64::NAN, 1), "–");
+        assert_eq!(format_trimmed(2.50, 2), "2.5");
+        assert_eq!(format_trimmed(100.0, 0), "100");
+        assert_eq!(format_percent(0.7349), "73");
+        assert_eq!([812, 3_140, 1_314_000].map(format_bytes), ["812 B", "3.1 kB", "1.31 MB"]);
     }
 }

@@ -69,7 +69,7 @@ panels!(tabs);
 
 impl Tab {
     /// The panel with this key.
-    pub fn of_key(key: &str) -> Option<Self> {
+    pub fn from_key(key: &str) -> Option<Self> {
         Self::ALL.into_iter().find(|tab| tab.key() == key)
     }
 }
@@ -82,7 +82,7 @@ impl Default for Tab {
 }
 
 /// The tab to open a run with: the one that is open, unless it has nothing to show or the run is about something else.
-pub fn fitting(open: Tab, session: &Session) -> Tab {
+pub fn initial_tab(open: Tab, session: &Session) -> Tab {
     let view = session.view();
     // A lesson on consensus alone has nothing to show in a chart of tasks, and a run without a replicated control plane
     // nothing in a log.

@@ -23,7 +23,7 @@ pub fn name() -> TextStyle {
 }
 
 /// The outline of what is not there yet.
-pub fn not_yet() -> Style {
+pub fn pending_style() -> Style {
     Style::line(Colour::Strong, 1.0).dash("4 3")
 }
 
@@ -34,29 +34,29 @@ pub fn width(kind: TextStyle, text: &str) -> f64 {
 
 /// A text in its room. One that is too wide is set smaller, then loses its explanation in parentheses, and only then its end.
 pub fn label(pen: &mut SvgBuilder, (x, y): (f64, f64), kind: TextStyle, room: f64, text: &str) {
-    match fitted(kind, room, text) {
+    match fit_label(kind, room, text) {
         Some((text, size)) => pen.text(x, y, TextStyle { size, ..kind }, text),
         None => pen.text(x, y, kind, &Font { size: kind.size, bold: kind.bold }.cut(text, room)),
     }
 }
 
 /// The form and the size in which [`label`] writes a text without cutting it.
-pub fn fitted(kind: TextStyle, room: f64, text: &str) -> Option<(&str, f64)> {
+pub fn fit_label(kind: TextStyle, room: f64, text: &str) -> Option<(&str, f64)> {
     let smaller =
         [kind.size, kind.size - 1.0, kind.size - 2.0].into_iter().filter(|size| *size >= kind.size.min(SIZE_MIN));
     let mut forms =
-        [text, without_aside(text)].into_iter().flat_map(|text| smaller.clone().map(move |size| (text, size)));
+        [text, strip_parenthetical(text)].into_iter().flat_map(|text| smaller.clone().map(move |size| (text, size)));
     forms.find(|(text, size)| width(TextStyle { size: *size, ..kind }, text) <= room)
 }
 
 /// A name without the explanation in parentheses that it ends with.
-pub fn without_aside(name: &str) -> &str {
+pub fn strip_parenthetical(name: &str) -> &str {
     let start = name.strip_suffix([')', '）']).and_then(|rest| rest.rfind(['(', '（'])).filter(|start| *start > 0);
     start.map_or(name, |start| name[..start].trim_end())
 }
 
 /// The first of the texts that fits into the middle of an area, if one does.
-pub fn inside(pen: &mut SvgBuilder, area: Area, kind: TextStyle, texts: &[&str]) {
+pub fn centred_label(pen: &mut SvgBuilder, area: Area, kind: TextStyle, texts: &[&str]) {
     let fits = |text: &&&str| width(kind, text) + 4.0 <= area.width && kind.size <= area.height;
     if let Some(text) = texts.iter().find(fits) {
         let (x, y) = area.middle();
@@ -81,12 +81,12 @@ pub fn pill(pen: &mut SvgBuilder, middle: (f64, f64), colour: Colour, text: &str
     let kind = TextStyle::new(12.0, Colour::OnClass).bold();
     let area = Area::around(middle, width(kind, text) + 16.0, 22.0);
     pen.rect(area, 11.0, Style::fill(colour));
-    inside(pen, area, kind, &[text]);
+    centred_label(pen, area, kind, &[text]);
     area
 }
 
 /// The number that a picture is about, under its name and above a note: 76 pixels high, or 54 without a note.
-pub fn figure(pen: &mut SvgBuilder, area: Area, colour: Colour, [name, value, note]: [&str; 3]) {
+pub fn headline_metric(pen: &mut SvgBuilder, area: Area, colour: Colour, [name, value, note]: [&str; 3]) {
     label(pen, (area.x, area.y + 13.0), heading(), area.width, name);
     let size = (34.0 * area.width / (Font::bold(34.0).width(value) + 1.0)).clamp(14.0, 34.0);
     label(pen, (area.x, area.y + 49.0), TextStyle::new(size, colour).bold(), area.width, value);

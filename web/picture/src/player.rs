@@ -1,20 +1,20 @@
 //! The player, which owns the session: turns real time into simulated time, and hands out frames.
 //!
-//! It knows no browser. Real time comes in through [`Player::pass`], together with a clock that says when enough of the
+//! It knows no browser. Real time comes in through [`Player::advance`], together with a clock that says when enough of the
 //! frame was spent, so that a run too fast for this computer becomes slower instead of freezing the page.
 
 mod ahead;
 mod cues;
 mod easing;
-mod hurry;
+mod fast_forward;
 mod notes;
-mod past;
+mod history;
 mod protocols;
 mod seeking;
 
 use crate::cue::Cues;
-use crate::frame::{ComparedBranch, Frame, Moment, Side};
-use crate::race::{Choice, Lanes};
+use crate::frame::{ComparedBranch, Frame, FrameData, Side};
+use crate::race::{LaneChoice, Lanes};
 use crate::speed::{Speed, TimeRemainder};
 use crate::ticks;
 use crate::timeline::Timeline;
@@ -37,14 +37,14 @@ const BATCH: u64 = 2_000;
 /// The most sentences that are waited for.
 pub const STOPS_MAX: usize = 12;
 /// The longest stretch of real time that one frame stands for: after a hiccup the run goes on from where it was.
-const LONGEST_FRAME: Duration = Duration::from_millis(100);
+const FRAME_TIME_MAX: Duration = Duration::from_millis(100);
 
 /// Runs a session.
 pub struct Player {
     session: Rc<RefCell<Session>>,
     run: u32,
     /// Found once for each run: its rules read every task.
-    subject: PictureKind,
+    picture_kind: PictureKind,
     notes: Notes,
     playing: bool,
     speed: Speed,
@@ -52,7 +52,7 @@ pub struct Player {
     is_speed_chosen: bool,
     easing: Easing,
     /// True when the timeline grows with what has happened.
-    grows: bool,
+    timeline_grows: bool,
     carry: TimeRemainder,
     behind: bool,
     timeline: Timeline,
@@ -65,14 +65,14 @@ pub struct Player {
     watch: Watch,
     hit: Option<(String, Seq)>,
     /// Density and marks of the branch that is compared.
-    beside: Timeline,
+    compared_timeline: Timeline,
     /// The cues of the run, while it is presented; and the one to which time passes.
     cues: Option<Cues>,
-    goal: Option<Time>,
+    target_cue: Option<Time>,
     /// The moment of a seek that has not arrived yet.
     seek_target: Option<Time>,
     /// What the link that it was opened from says of its moment, until that is compared.
-    claim: Option<seeking::Claim>,
+    link_fingerprints: Option<seeking::LinkFingerprints>,
     /// This run, and the one before its knob was turned, computed ahead.
     ahead: Option<Lookahead>,
     baseline: Option<Lookahead>,
@@ -84,25 +84,25 @@ impl Player {
     /// # Errors
     /// The scenario's first problem, in words.
     pub fn new(scenario: impl Into<RunConfig>) -> Result<Self, String> {
-        Session::from_config(scenario.into()).map(Self::with).map_err(|problem| problem.to_string())
+        Session::from_config(scenario.into()).map(Self::from_session).map_err(|problem| problem.to_string())
     }
 
     /// A player of a session, playing.
-    pub fn with(session: Session) -> Self {
+    pub fn from_session(session: Session) -> Self {
         let speed = speed_for(session.scenario());
         let timeline = Timeline::new(session.edition());
-        let subject = PictureKind::of(session.scenario());
+        let picture_kind = PictureKind::of(session.scenario());
         let session = Rc::new(RefCell::new(session));
         Self {
             session,
             run: 0,
-            subject,
+            picture_kind,
             notes: Notes::default(),
             playing: true,
             speed,
             is_speed_chosen: false,
             easing: Easing::default(),
-            grows: false,
+            timeline_grows: false,
             carry: TimeRemainder::default(),
             behind: false,
             timeline,
@@ -111,11 +111,11 @@ impl Player {
             protocols: None,
             watch: Watch::default(),
             hit: None,
-            beside: Timeline::new(u64::MAX),
+            compared_timeline: Timeline::new(u64::MAX),
             cues: None,
-            goal: None,
+            target_cue: None,
             seek_target: None,
-            claim: None,
+            link_fingerprints: None,
             ahead: None,
             baseline: None,
         }
@@ -129,7 +129,7 @@ impl Player {
         let config = scenario.into();
         let speed = speed_for(&config.scenario);
         self.session.borrow_mut().replace_config(config).map_err(|problem| problem.to_string())?;
-        self.begin_again();
+        self.reset_after_load();
         self.speed = speed;
         self.playing = true;
         Ok(())
@@ -144,9 +144,9 @@ impl Player {
 
     /// Plays fast enough for an exercise, which is worked through to its end: a protocol alone would play a message a second.
     pub(crate) fn pace_for_exercise(&mut self) {
-        const LONGEST_US: u64 = 80_000_000;
+        const PLAYBACK_MAX_US: u64 = 80_000_000;
         let length = self.session.borrow().until().since(Time::ZERO);
-        self.speed = self.speed.max(Speed::taking(length, LONGEST_US));
+        self.speed = self.speed.max(Speed::for_playback_time(length, PLAYBACK_MAX_US));
     }
 
     /// Goes on with what another player plays.
@@ -158,10 +158,10 @@ impl Player {
     ///
     /// # Errors
     /// Why there is no such race; the lanes are as before then.
-    pub fn race(&mut self, choices: &[Choice]) -> Result<(), Refused> {
+    pub fn race(&mut self, choices: &[LaneChoice]) -> Result<(), Refused> {
         let lanes = Lanes::new(&self.session.borrow().to_config(), choices)?;
         self.lanes = Some(match &self.lanes {
-            Some(others) => lanes.after(others),
+            Some(others) => lanes.inherit_shown(others),
             None => lanes,
         });
         Ok(())
@@ -173,7 +173,7 @@ impl Player {
     }
 
     /// True while the run is not yet at the moment that is sought, or lanes are not at that of the run.
-    pub fn lags(&self) -> bool {
+    pub fn is_lagging(&self) -> bool {
         self.seek_target.is_some() || self.all_lanes().any(|lanes| !lanes.are_at(self.session.borrow().now()))
     }
 
@@ -183,20 +183,20 @@ impl Player {
 
     /// Lets the run and its lanes come nearer to their moment, as far as `enough` allows; true when they are there.
     pub fn catch_up(&mut self, mut enough: impl FnMut() -> bool) -> bool {
-        if self.seek_target.is_some_and(|to| !self.seek_on(to, &mut enough)) {
+        if self.seek_target.is_some_and(|to| !self.continue_seek(to, &mut enough)) {
             return false;
         }
         let now = self.session.borrow().now();
         let mut all = self.lanes.iter_mut().chain(self.protocols.as_mut().map(|protocols| &mut protocols.lanes));
-        all.all(|lanes| lanes.are_at(now) || lanes.follow(now, &mut enough))
+        all.all(|lanes| lanes.are_at(now) || lanes.seek(now, &mut enough))
     }
 
     /// Lets `elapsed` real time pass. `enough` says when this frame's share of the computer is used up. When the run is
     /// over, time stops.
-    pub fn pass(&mut self, elapsed: Duration, mut enough: impl FnMut() -> bool) {
-        let elapsed = elapsed.min(LONGEST_FRAME);
+    pub fn advance(&mut self, elapsed: Duration, mut enough: impl FnMut() -> bool) {
+        let elapsed = elapsed.min(FRAME_TIME_MAX);
         let (speed, limit) = self.pace();
-        self.easing.spend(elapsed, self.speed);
+        self.easing.advance(elapsed, self.speed);
         let due = speed.advance(elapsed, &mut self.carry);
         // The run waits for its lanes, so that they are never shown at different times.
         if !self.catch_up(&mut enough) {
@@ -205,7 +205,7 @@ impl Player {
             return;
         }
         let mut session = self.session.borrow_mut();
-        let to = (session.now() + due).min(limit).min(self.goal.unwrap_or(Time::NEVER));
+        let to = (session.now() + due).min(limit).min(self.target_cue.unwrap_or(Time::NEVER));
         self.behind = false;
         loop {
             let advanced = match self.watch.is_empty() {
@@ -228,14 +228,14 @@ impl Player {
             }
         }
         let broken = session.world().broken().is_some();
-        let arrived = self.goal.is_some_and(|goal| session.now() >= goal);
+        let arrived = self.target_cue.is_some_and(|goal| session.now() >= goal);
         drop(session);
         if arrived {
             self.set_playing(false);
         }
         self.behind |= !self.catch_up(&mut enough);
         self.playing &= !self.is_over();
-        if (broken || self.protocols.as_ref().is_some_and(Protocols::is_broken)) && !self.stopped_at_violation {
+        if (broken || self.protocols.as_ref().is_some_and(Protocols::has_violation)) && !self.stopped_at_violation {
             self.playing = false;
             self.stopped_at_violation = true;
         }
@@ -245,7 +245,7 @@ impl Player {
     pub fn set_playing(&mut self, playing: bool) {
         self.playing = playing && !self.is_over();
         self.behind = false;
-        self.goal = None;
+        self.target_cue = None;
     }
 
     /// True when nothing is left to happen, in the lanes of a race neither. They cannot pass a run that a script has stopped.
@@ -262,7 +262,7 @@ impl Player {
     /// Changes the speed.
     pub fn set_speed(&mut self, speed: Speed) {
         (self.speed, self.is_speed_chosen) = (speed, true);
-        self.easing.overrule();
+        self.easing.override_speed();
         self.carry = TimeRemainder::default();
         self.behind = false;
     }
@@ -275,11 +275,11 @@ impl Player {
     /// Lets time slow down by itself around elections, or not; lets the timeline grow with what has happened, or show the
     /// whole run from the start; and looks for cues, or no longer.
     pub fn set_easing(&mut self, eased: bool, grows: bool, presents: bool) {
-        self.easing.wanted = eased;
-        self.grows = grows;
+        self.easing.enabled = eased;
+        self.timeline_grows = grows;
         if presents != self.cues.is_some() {
             self.cues = presents.then(|| Cues::new(self.session.borrow().scenario()));
-            self.goal = None;
+            self.target_cue = None;
         }
     }
 
@@ -304,8 +304,8 @@ impl Player {
             self.check_in_lanes(&input)?;
         }
         // What comes next is another thing from here on.
-        (self.goal, self.seek_target, self.claim) = (None, None, None);
-        self.easing.renew();
+        (self.target_cue, self.seek_target, self.link_fingerprints) = (None, None, None);
+        self.easing.reset();
         self.session.borrow_mut().act(input)
     }
 
@@ -321,7 +321,7 @@ impl Player {
 
     /// The frame after all lanes have caught up, however long that takes.
     pub fn settled_frame(&mut self) -> Frame {
-        self.follow_protocols();
+        self.sync_protocols();
         self.catch_up(|| false);
         self.frame()
     }
@@ -329,49 +329,51 @@ impl Player {
     /// The moment as all panels see it.
     pub fn frame(&mut self) -> Frame {
         if self.protocols.is_some() || self.session.borrow().scenario().compare.is_some() {
-            self.follow_protocols();
+            self.sync_protocols();
         }
         let session = self.session.borrow();
-        self.timeline.follow(session.edition(), session.trace());
+        self.timeline.catch_up(session.edition(), session.trace());
         if let Some(cues) = &mut self.cues {
-            cues.follow(session.edition(), session.trace());
+            cues.update(session.edition(), session.trace());
         }
         let view = session.view();
         match &self.protocols {
-            Some(protocols) => self.easing.follow_lanes(&protocols.lanes.shown()),
-            None => self.easing.follow(&view, &self.timeline),
+            Some(protocols) => self.easing.observe_lanes(&protocols.lanes.shown()),
+            None => self.easing.observe(&view, &self.timeline),
         }
         let there = session.beside().and_then(|branch| {
             let edition = session.edition_of(branch)?;
-            self.beside.follow(edition, session.trace_of(branch)?);
+            self.compared_timeline.catch_up(edition, session.trace_of(branch)?);
             Some((branch, edition, session.beside_view()?))
         });
         let contrast = Rc::new(there.as_ref().map_or_else(Default::default, |(_, _, there)| contrast(&view, there)));
         let known_until = session.known_until();
-        let ending = self.ahead.as_ref().and_then(Lookahead::frame);
+        let final_frame = self.ahead.as_ref().and_then(Lookahead::frame);
         let is_comparable = self.ahead.is_some() && session.inputs().is_empty();
         let baseline = self.baseline.as_ref().filter(|_| is_comparable).and_then(Lookahead::frame);
-        let reach = match view.until {
+        let timeline_end = match view.until {
             Time::NEVER if view.over => known_until.max(Time(1)),
-            Time::NEVER => ending.as_ref().map_or_else(|| ticks::reach(known_until), |end| end.view.now.max(Time(1))),
-            until if self.grows => until.min(ticks::reach(known_until)),
+            Time::NEVER => {
+                final_frame.as_ref().map_or_else(|| ticks::timeline_end(known_until), |end| end.view.now.max(Time(1)))
+            }
+            until if self.timeline_grows => until.min(ticks::timeline_end(known_until)),
             until => until,
         };
-        let moment = Moment {
-            side: Side::Here,
+        let moment = FrameData {
+            side: Side::Shown,
             run: self.run,
-            subject: self.subject,
+            picture_kind: self.picture_kind,
             notes: self.notes.of(self.run, &session),
             playing: self.playing,
             speed: self.pace().0,
             chosen_speed: self.speed,
             behind: self.behind,
             known_until,
-            reach,
+            timeline_end,
             edition: session.edition(),
-            deeds: [session.undoable().cloned(), session.redoable().cloned()],
-            stops: self.watch.predicates().map(|predicate| predicate.text().to_owned()).collect(),
-            beside: None,
+            undo_redo: [session.undoable().cloned(), session.redoable().cloned()],
+            stop_conditions: self.watch.predicates().map(|predicate| predicate.text().to_owned()).collect(),
+            compared: None,
             contrast,
             branch: session.branch(),
             branches: session.branches(),
@@ -381,17 +383,21 @@ impl Player {
             protocols: Vec::new(),
             cues: self.cues.clone(),
             is_looking_ahead: self.is_looking_ahead(),
-            ending,
+            final_frame,
             baseline,
             session: Rc::clone(&self.session),
         };
-        let beside = there.map(|(branch, edition, view)| ComparedBranch {
-            frame: Frame(Rc::new(Moment { edition, branch, ..moment.beside(Side::There, view, self.beside.clone()) })),
+        let compared = there.map(|(branch, edition, view)| ComparedBranch {
+            frame: Frame(Rc::new(FrameData {
+                edition,
+                branch,
+                ..moment.for_side(Side::Compared, view, self.compared_timeline.clone())
+            })),
             inputs: session.parting_inputs().cloned().unwrap_or_default(),
-            parting: session.parting().cloned(),
+            branch_point: session.parting().cloned(),
         });
         let protocols = self.protocols.as_ref().map_or_else(Vec::new, |protocols| protocols.frames(&moment));
-        Frame(Rc::new(Moment { beside, protocols, ..moment }))
+        Frame(Rc::new(FrameData { compared, protocols, ..moment }))
     }
 }
 
@@ -399,17 +405,19 @@ impl Player {
 fn speed_for(scenario: &Scenario) -> Speed {
     let is_study = scenario.compare.is_some() || scenario.control.as_ref().is_some_and(|it| it.mistake().is_some());
     if is_study && scenario.workload.is_empty() {
-        return Speed::taking(Duration::SECOND, 10_000_000);
+        return Speed::for_playback_time(Duration::SECOND, 10_000_000);
     }
     if scenario.workload.is_empty() && scenario.services.is_empty() && scenario.is_replicated() {
         // A message of 10 ms can be read in a second, and followed in half of that.
         match PictureKind::of(scenario) {
-            PictureKind::Paxos => return Speed::taking(Duration::from_millis(10), 1_000_000),
-            PictureKind::Logs if !scenario.logs.is_empty() => return Speed::taking(Duration::from_millis(10), 500_000),
+            PictureKind::Paxos => return Speed::for_playback_time(Duration::from_millis(10), 1_000_000),
+            PictureKind::Logs if !scenario.logs.is_empty() => {
+                return Speed::for_playback_time(Duration::from_millis(10), 500_000);
+            }
             _ => {}
         }
     }
     let tasks = scenario.workload.iter().flat_map(|source| &source.tasks);
     let last = tasks.map(|task| task.arrival).max().unwrap_or_default();
-    Speed::fitting(last.max(scenario.until.unwrap_or_default()).since(Time::ZERO))
+    Speed::for_run_length(last.max(scenario.until.unwrap_or_default()).since(Time::ZERO))
 }

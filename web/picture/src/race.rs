@@ -14,29 +14,29 @@ use switchyard::session::Session;
 use switchyard::view::View;
 
 /// How many lanes there may be.
-pub const MOST: usize = 6;
+pub const LANES_MAX: usize = 6;
 /// ... and must be.
-pub const LEAST: usize = 2;
+pub const LANES_MIN: usize = 2;
 /// Steps taken between two looks at the clock.
 const BATCH: u64 = 2_000;
 /// Events that a lane keeps: more than a batch makes, so that none is missed.
-const EVENTS: usize = 60_000;
+const EVENTS_MAX: usize = 60_000;
 
 /// The parts of a scenario beside its policies in which the page's lanes may differ. The page has no forms for them.
 const OTHER_PARTS: [&str; 4] = ["autoscale", "data", "batch", "disks"];
 
 /// What one lane runs under.
 #[derive(Clone, Debug, PartialEq)]
-pub struct Choice {
+pub struct LaneChoice {
     /// All its policies.
     pub policies: Policies,
     /// Paths into [`OTHER_PARTS`], with their values.
-    pub sets: Vec<(String, String)>,
+    pub overrides: Vec<(String, String)>,
 }
 
-impl Choice {
+impl LaneChoice {
     /// The lanes that a scenario names, as far as they fit it.
-    pub fn named(scenario: &Scenario) -> Vec<Self> {
+    pub fn declared_in(scenario: &Scenario) -> Vec<Self> {
         let lane = |text: &String| {
             let setting = race::setting(text).ok()?;
             let sets: Vec<_> = setting.sets.iter().map(|(path, value)| (path.as_str(), value.as_str())).collect();
@@ -46,9 +46,9 @@ impl Choice {
     }
 
     /// A lane with these policies, and those of `sets` that the page takes.
-    pub fn new(policies: Policies, mut sets: Vec<(String, String)>) -> Self {
-        sets.retain(|(path, _)| path.split('.').next().is_some_and(|part| OTHER_PARTS.contains(&part)));
-        Self { policies, sets }
+    pub fn new(policies: Policies, mut overrides: Vec<(String, String)>) -> Self {
+        overrides.retain(|(path, _)| path.split('.').next().is_some_and(|part| OTHER_PARTS.contains(&part)));
+        Self { policies, overrides }
     }
 
     /// The policies of a scenario.
@@ -61,7 +61,7 @@ impl Choice {
         let policies = serde_json::to_string(&self.policies).ok().map(|json| ("policies".to_owned(), json));
         Setting {
             name: letter(place).to_string(),
-            sets: policies.into_iter().chain(self.sets.iter().cloned()).collect(),
+            sets: policies.into_iter().chain(self.overrides.iter().cloned()).collect(),
         }
     }
 }
@@ -72,7 +72,7 @@ pub fn letter(place: usize) -> char {
 }
 
 /// The settings of several lanes.
-pub fn settings(choices: &[Choice]) -> Vec<Setting> {
+pub fn settings(choices: &[LaneChoice]) -> Vec<Setting> {
     choices.iter().enumerate().map(|(place, choice)| choice.setting(place)).collect()
 }
 
@@ -98,7 +98,7 @@ pub struct LaneState {
     /// The moment as the core shows it.
     pub view: View,
     /// Where the lane parts from the first one, as far as is known.
-    pub parted: Option<Difference>,
+    pub first_difference: Option<Difference>,
     /// Its settings that have no effect.
     pub notes: Rc<[Note]>,
     pub(crate) session: Rc<RefCell<Session>>,
@@ -116,7 +116,7 @@ impl Lanes {
     ///
     /// # Errors
     /// Why there is no such race.
-    pub fn new(config: &RunConfig, choices: &[Choice]) -> Result<Self, Refused> {
+    pub fn new(config: &RunConfig, choices: &[LaneChoice]) -> Result<Self, Refused> {
         Self::of(config, &settings(choices))
     }
 
@@ -124,18 +124,18 @@ impl Lanes {
     pub(crate) fn of(config: &RunConfig, settings: &[Setting]) -> Result<Self, Refused> {
         let lane = |lane: race::LaneConfig| {
             let (name, notes) = (lane.setting.name, lane.config.notes().into());
-            let session =
-                Session::from_config_keeping(lane.config, EVENTS).map_err(|problem| Refused { lane: name, problem })?;
+            let session = Session::from_config_keeping(lane.config, EVENTS_MAX)
+                .map_err(|problem| Refused { lane: name, problem })?;
             Ok(Lane { session: Rc::new(RefCell::new(session)), next: Seq(0), divergence: Divergence::default(), notes })
         };
         let lanes = race::lane_configs(config, settings)?.into_iter().map(lane).collect::<Result<_, _>>()?;
         let mut lanes = Self { lanes, shown: Rc::new([]) };
-        lanes.show();
+        lanes.update_shown();
         Ok(lanes)
     }
 
     /// Goes to `to`, forward or back, as far as `enough` allows; true when all lanes arrived.
-    pub fn follow(&mut self, to: Time, enough: &mut impl FnMut() -> bool) -> bool {
+    pub fn seek(&mut self, to: Time, enough: &mut impl FnMut() -> bool) -> bool {
         for place in 0..self.lanes.len() {
             loop {
                 let arrived = self.lanes[place].session.borrow_mut().advance(to, BATCH);
@@ -151,13 +151,13 @@ impl Lanes {
         for lane in &mut self.lanes {
             lane.divergence.settle(to);
         }
-        self.show();
+        self.update_shown();
         true
     }
 
     /// The same lanes, which show what `others` last showed until they have caught up.
     #[must_use]
-    pub fn after(self, others: &Self) -> Self {
+    pub fn inherit_shown(self, others: &Self) -> Self {
         match others.lanes.len() == self.lanes.len() {
             true => Self { shown: others.shown(), ..self },
             false => self,
@@ -194,10 +194,10 @@ impl Lanes {
         }
     }
 
-    fn show(&mut self) {
+    fn update_shown(&mut self) {
         let moment = |lane: &Lane| LaneState {
             view: lane.session.borrow().view(),
-            parted: lane.divergence.found(),
+            first_difference: lane.divergence.found(),
             notes: Rc::clone(&lane.notes),
             session: Rc::clone(&lane.session),
         };
@@ -215,9 +215,9 @@ mod tests {
 
     fn convoy(queues: &[&str]) -> Lanes {
         let scenario = builtin::scenario("convoy-fcfs").unwrap();
-        let own = Choice::of(&scenario);
+        let own = LaneChoice::of(&scenario);
         let choice = |key: &&str| {
-            Choice::new(Policies { queue: QueuePolicy::new(key).unwrap(), ..own.policies.clone() }, Vec::new())
+            LaneChoice::new(Policies { queue: QueuePolicy::new(key).unwrap(), ..own.policies.clone() }, Vec::new())
         };
         Lanes::new(&scenario.clone().into(), &queues.iter().map(choice).collect::<Vec<_>>()).unwrap()
     }
@@ -228,11 +228,11 @@ mod tests {
         assert!(lanes.are_at(Time::ZERO));
         let done = |lanes: &Lanes| lanes.shown().iter().map(|lane| lane.view.tally.completed).collect::<Vec<_>>();
         for (at, expected) in [(10_000_000, [0, 2]), (26_000_000, [1, 2]), (5_000_000, [0, 1])] {
-            assert!(lanes.follow(Time(at), &mut || false));
+            assert!(lanes.seek(Time(at), &mut || false));
             assert!(lanes.are_at(Time(at)));
             assert_eq!(done(&lanes), expected);
         }
-        let parted: Vec<_> = lanes.shown().iter().map(|lane| lane.parted.map(|parted| parted.at)).collect();
+        let parted: Vec<_> = lanes.shown().iter().map(|lane| lane.first_difference.map(|parted| parted.at)).collect();
         assert_eq!(parted, [None, Some(Time::ZERO)]);
     }
 
@@ -241,25 +241,25 @@ mod tests {
         switchyard_script::install();
         let scenario = builtin::scenario("convoy-fcfs").unwrap();
         let endless = switchyard::script::Script::new("fn key(task, now) { loop {} }");
-        let choices = [&scenario, &scenario.scripted(switchyard::script::Role::Queue, endless)].map(Choice::of);
+        let choices = [&scenario, &scenario.scripted(switchyard::script::Role::Queue, endless)].map(LaneChoice::of);
         let mut lanes = Lanes::new(&scenario.clone().into(), &choices).unwrap();
-        assert!(lanes.follow(Time(26_000_000), &mut || false) && lanes.are_at(Time(26_000_000)));
+        assert!(lanes.seek(Time(26_000_000), &mut || false) && lanes.are_at(Time(26_000_000)));
         assert!(lanes.shown()[1].session().world().script_fault().is_some());
     }
 
     #[test]
     fn while_lanes_catch_up_the_last_moment_stays() {
         let mut lanes = convoy(&["fcfs", "sjf"]);
-        lanes.follow(Time(4_000_000), &mut || false);
+        lanes.seek(Time(4_000_000), &mut || false);
         let scenario = library::builtin(0).unwrap();
-        let own = Choice::of(&scenario);
-        let mut lanes = Lanes::new(&scenario.clone().into(), &[own.clone(), own]).unwrap().after(&lanes);
-        assert!(!lanes.follow(Time(200_000_000), &mut || true));
+        let own = LaneChoice::of(&scenario);
+        let mut lanes = Lanes::new(&scenario.clone().into(), &[own.clone(), own]).unwrap().inherit_shown(&lanes);
+        assert!(!lanes.seek(Time(200_000_000), &mut || true));
         assert!(!lanes.are_at(Time(200_000_000)));
         assert_eq!(lanes.shown()[0].view.now, Time(4_000_000));
-        assert!(lanes.follow(Time(200_000_000), &mut || false));
+        assert!(lanes.seek(Time(200_000_000), &mut || false));
         assert_eq!(lanes.shown()[1].view, lanes.shown()[0].view);
-        assert_eq!(lanes.shown()[1].parted, None);
+        assert_eq!(lanes.shown()[1].first_difference, None);
     }
 
     #[test]
@@ -271,9 +271,9 @@ mod tests {
         session.seek(Time(6_000_000));
         let played = session.to_config();
         assert!(played.scenario.script.iter().any(|Step { at, .. }| *at == Time(3_000_001)));
-        let own = Choice::of(&played.scenario);
+        let own = LaneChoice::of(&played.scenario);
         let mut lanes = Lanes::new(&played, &[own.clone(), own]).unwrap();
-        lanes.follow(Time(6_000_000), &mut || false);
+        lanes.seek(Time(6_000_000), &mut || false);
         for lane in lanes.shown().iter() {
             assert_eq!(lane.view.workers, session.view().workers);
         }

@@ -8,7 +8,7 @@ use switchyard::trace::Event;
 /// The events of one branch that match a question.
 #[derive(Default)]
 pub struct Scan {
-    of: Option<(u32, u64)>,
+    cache_key: Option<(u32, u64)>,
     next: Seq,
     found: VecDeque<Seq>,
 }
@@ -20,10 +20,10 @@ impl Scan {
     }
 
     /// Reads what the trace knows beyond what was read, and keeps what `matches`.
-    pub fn follow(&mut self, frame: &Frame, matches: impl Fn(&Event) -> bool) {
-        let of = Some((frame.run, frame.edition));
-        if self.of != of {
-            *self = Self { of, ..Self::default() };
+    pub fn update(&mut self, frame: &Frame, matches: impl Fn(&Event) -> bool) {
+        let cache_key = Some((frame.run, frame.edition));
+        if self.cache_key != cache_key {
+            *self = Self { cache_key, ..Self::default() };
         }
         let session = frame.session();
         let trace = session.trace();
@@ -49,7 +49,7 @@ impl Scan {
     }
 
     /// How many of the found ones come before `next`.
-    pub fn before(&self, next: Seq) -> usize {
+    pub fn count_before(&self, next: Seq) -> usize {
         self.found.partition_point(|seq| *seq < next)
     }
 

@@ -7,7 +7,7 @@ pub mod edit;
 pub mod rivals;
 pub mod verdict;
 
-use crate::numbers::stamp;
+use crate::numbers::format_time;
 use crate::text::{Lang, Text, TranslateError as _};
 use switchyard::builtin;
 use switchyard::clock::Time;
@@ -69,7 +69,7 @@ pub fn role_in(source: &str) -> Option<Role> {
 }
 
 /// What a role is called, and its rule in a sentence.
-pub fn words(role: Role) -> [Text; 2] {
+pub fn role_texts(role: Role) -> [Text; 2] {
     match role {
         Role::Queue => [Text::QueueDiscipline, Text::ScriptLeadQueue],
         Role::Balance => [Text::Balancer, Text::ScriptLeadBalance],
@@ -83,7 +83,7 @@ pub fn words(role: Role) -> [Text; 2] {
 ///
 /// # Errors
 /// Why it does not compile.
-pub fn compiled(role: Role, source: &str, old: Option<&Script>) -> Result<Script, Fault> {
+pub fn compile(role: Role, source: &str, old: Option<&Script>) -> Result<Script, Fault> {
     let plain = Script::new(source);
     let sliders = script::sliders(role, &plain)?;
     let Some(old) = old else { return Ok(plain) };
@@ -111,7 +111,7 @@ pub fn fault_sentence(lang: Lang, fault: &Fault) -> String {
 /// Why a run has stopped for good, if a script has stopped it.
 pub fn halt_sentence(lang: Lang, session: &Session) -> Option<String> {
     let halt = session.world().script_fault()?;
-    Some(lang.fill(Text::ScriptHalted, &[&stamp(halt.at), &fault_sentence(lang, &halt.fault)]))
+    Some(lang.fill(Text::ScriptHalted, &[&format_time(halt.at), &fault_sentence(lang, &halt.fault)]))
 }
 
 #[cfg(test)]
@@ -125,7 +125,7 @@ mod tests {
             let (scenario, _) = sample(role);
             assert!(scenario.suits(role), "{role:?}");
             for example in role.examples() {
-                let scripted = scenario.scripted(role, compiled(role, example.source, None).unwrap());
+                let scripted = scenario.scripted(role, compile(role, example.source, None).unwrap());
                 assert!(Session::new(scripted.clone()).is_ok(), "{}", example.key);
                 assert_eq!(trial(&scripted.clone().into()), None, "{}", example.key);
                 let roles = [role_in(example.source), scripted_role(&scripted), role_of(PictureKind::of(&scripted))];
@@ -141,7 +141,7 @@ mod tests {
         let source = |constant: &str| format!("const {constant};\nfn key(task, now) {{ task.work }}");
         let old = Script::new(&source("patience = param(10, 0, 60)")).with("patience", 30.0);
         let values = |constant: &str| {
-            let script = compiled(Role::Queue, &source(constant), Some(&old)).unwrap();
+            let script = compile(Role::Queue, &source(constant), Some(&old)).unwrap();
             script::sliders(Role::Queue, &script).unwrap().iter().map(|it| it.value).collect::<Vec<_>>()
         };
         assert_eq!(values("patience  = param(10, 0, 60)"), [30.0]);

@@ -72,14 +72,14 @@ impl Speed {
     }
 
     /// The slowest speed from 1× up at which a run of `length` is over within a few minutes.
-    pub fn fitting(length: Duration) -> Self {
+    pub fn for_run_length(length: Duration) -> Self {
         const PLAYBACK_MAX: u64 = 240_000_000;
         let fits = |&index: &usize| length.0 / SPEEDS[index].0 <= PLAYBACK_MAX;
         Self((Self::default().0..=Self::FASTEST).find(fits).unwrap_or(Self::FASTEST))
     }
 
     /// The fastest speed at which `length` takes so many microseconds to watch, or the slowest.
-    pub fn taking(length: Duration, micros: u64) -> Self {
+    pub fn for_playback_time(length: Duration, micros: u64) -> Self {
         let takes = |&index: &usize| length.0 * SPEEDS[index].1 / SPEEDS[index].0 >= micros;
         Self((0..SPEEDS.len()).rev().find(takes).unwrap_or(0))
     }
@@ -93,7 +93,7 @@ impl Speed {
     }
 
     /// The speed that is written so.
-    pub fn named(label: &str) -> Option<Self> {
+    pub fn from_label(label: &str) -> Option<Self> {
         (0..SPEEDS.len()).map(Self).find(|speed| speed.label() == label)
     }
 
@@ -142,14 +142,14 @@ mod tests {
         assert_eq!(Speed::at(3).label(), "1/100×");
         assert_eq!(Speed::default().label(), "1×");
         assert_eq!(Speed::at(999).label(), "200000×");
-        assert_eq!([Speed::named("1/100×"), Speed::named("3×")], [Some(Speed::at(3)), None]);
+        assert_eq!([Speed::from_label("1/100×"), Speed::from_label("3×")], [Some(Speed::at(3)), None]);
     }
 
     #[test]
     fn long_runs_begin_fast() {
-        assert_eq!(Speed::fitting(Duration::from_secs(60)), Speed::default());
-        assert_eq!(Speed::fitting(Duration::from_secs(86_400)).label(), "500×");
-        assert_eq!(Speed::taking(Duration::from_millis(150), 2_000_000).label(), "1/20×");
-        assert_eq!(Speed::taking(Duration(1), 2_000_000).label(), "1/1000×");
+        assert_eq!(Speed::for_run_length(Duration::from_secs(60)), Speed::default());
+        assert_eq!(Speed::for_run_length(Duration::from_secs(86_400)).label(), "500×");
+        assert_eq!(Speed::for_playback_time(Duration::from_millis(150), 2_000_000).label(), "1/20×");
+        assert_eq!(Speed::for_playback_time(Duration(1), 2_000_000).label(), "1/1000×");
     }
 }

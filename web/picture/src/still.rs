@@ -4,8 +4,8 @@
 //! page draws, with the page's own places, tracks, faces and words; only the pen is another. A figure has its title and a
 //! transcript in words inside, no script, and nothing that it would load.
 
-mod words;
-mod sample;
+mod text_fit;
+mod legend;
 mod ring;
 mod card;
 mod stage;
@@ -14,18 +14,18 @@ mod lanes;
 mod gantt;
 mod log;
 mod charts;
-mod story;
+mod storyboard;
 mod transcript;
-mod order;
+mod export;
 
-pub use order::{Data, Order};
+pub use export::{Data, Order};
 pub use switchyard_diagram::svg::ColourScheme;
-pub use words::width_of;
+pub use text_fit::width_of;
 
 use crate::frame::Frame;
 use crate::layout::protocols::{headline, names};
 use crate::layout::ring::centre_label;
-use crate::numbers::stamp;
+use crate::numbers::format_time;
 use crate::player::Player;
 use crate::subject::{Canvas, Picture};
 use crate::text::{Lang, Text, scenario_title};
@@ -33,7 +33,7 @@ use crate::wording;
 use switchyard::builtin;
 use switchyard::clock::Time;
 use switchyard_diagram::svg::{Colour, Element, Style, SvgBuilder, TextStyle};
-use words::{fitted, wrapped};
+use text_fit::{truncate, wrap};
 
 /// What a figure shows.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
@@ -136,7 +136,7 @@ impl Default for Request {
 pub fn draw(player: &mut Player, at: Time, request: &Request) -> String {
     player.seek(at);
     let frame = player.settled_frame();
-    let picture = Picture::of_subject(frame.subject).filter(|_| request.kind == Kind::Subject);
+    let picture = Picture::of_kind(frame.picture_kind).filter(|_| request.kind == Kind::Subject);
     if request.kind == Kind::Subject && picture.is_none() {
         return draw(player, at, &Request { kind: Kind::Stage, ..request.clone() });
     }
@@ -146,26 +146,26 @@ pub fn draw(player: &mut Player, at: Time, request: &Request) -> String {
     let events = match request.kind {
         Kind::Storyboard => {
             let frames = request.frames.clamp(1, FRAMES_MAX);
-            story::key_events(frame.session().trace(), frame.view.next, frames)
+            storyboard::key_events(frame.session().trace(), frame.view.next, frames)
         }
         _ => Vec::new(),
     };
     let title =
-        format!("{} · {} · {}", title(&frame, lang), lang.translate(request.kind.label()), stamp(frame.view.now));
+        format!("{} · {} · {}", title(&frame, lang), lang.translate(request.kind.label()), format_time(frame.view.now));
     let sentence = picture.map_or_else(|| sentence(&frame, lang), |picture| (picture.caption)(&frame, lang).text);
     let told = transcript::transcript(player, &frame, request, &events, sentence.clone());
     player.seek(at);
     let mut bottom = match request.kind {
         Kind::Stage if !frame.protocols.is_empty() => protocols::protocols(&mut pen, &frame, lang, width),
         Kind::Stage => stage::stage(&mut pen, &frame, lang, width, true),
-        Kind::Subject => picture.map_or(0.0, |picture| subject(&mut pen, picture, &frame, request, width)),
+        Kind::Subject => picture.map_or(0.0, |picture| draw_picture(&mut pen, picture, &frame, request, width)),
         Kind::Lanes => lanes::lanes(&mut pen, &frame, lang, width),
         Kind::Gantt => gantt::gantt(&mut pen, &frame, lang, width),
         Kind::Log => log::log(&mut pen, &frame, lang, width),
         Kind::Charts => charts::charts(&mut pen, &frame, lang, width),
-        Kind::Storyboard => story::story(&mut pen, player, lang, width, &events),
+        Kind::Storyboard => storyboard::storyboard(&mut pen, player, lang, width, &events),
     };
-    for line in mistakes(&frame, lang).iter().flat_map(|said| wrapped(said, 13.0, width - 48.0, 3)) {
+    for line in broken_rules(&frame, lang).iter().flat_map(|said| wrap(said, 13.0, width - 48.0, 3)) {
         bottom += 20.0;
         pen.text(24.0, bottom, TextStyle::new(13.0, Colour::Bad), &line);
     }
@@ -179,22 +179,24 @@ pub fn draw(player: &mut Player, at: Time, request: &Request) -> String {
 }
 
 /// Draws a picture within margins; returns where it ends.
-fn subject(pen: &mut SvgBuilder, picture: Picture, frame: &Frame, request: &Request, width: f64) -> f64 {
+fn draw_picture(pen: &mut SvgBuilder, picture: Picture, frame: &Frame, request: &Request, width: f64) -> f64 {
     const MARGIN: f64 = 20.0;
     let room = if request.main_only { MAIN_HEIGHT } else { (width * 0.42).max(460.0) };
     let canvas = Canvas::new(frame, request.lang, [width - 2.0 * MARGIN, room]);
     let mut height = if request.main_only { 0.0 } else { room };
-    pen.moved(MARGIN, MARGIN, 1.0, |pen| height = height.max((picture.limited(request.main_only).draw)(pen, &canvas)));
+    pen.moved(MARGIN, MARGIN, 1.0, |pen| {
+        height = height.max((picture.main_only_if(request.main_only).draw)(pen, &canvas))
+    });
     for element in pen.take() {
-        pen.gather(pen.count(), untouchable(element));
+        pen.gather(pen.count(), strip_interactivity(element));
     }
     MARGIN + height
 }
 
 /// The element without what makes its parts controls on the page. In an image such labels are not allowed.
-fn untouchable(mut element: Element) -> Element {
+fn strip_interactivity(mut element: Element) -> Element {
     element.attributes.retain(|(name, _)| !["data-touch", "aria-label"].contains(name));
-    element.children = element.children.into_iter().map(untouchable).collect();
+    element.children = element.children.into_iter().map(strip_interactivity).collect();
     element
 }
 
@@ -211,7 +213,7 @@ pub fn title(frame: &Frame, lang: Lang) -> String {
 }
 
 /// The rules that are broken on purpose. Every figure names them, with a caption or without.
-fn mistakes(frame: &Frame, lang: Lang) -> Vec<String> {
+fn broken_rules(frame: &Frame, lang: Lang) -> Vec<String> {
     let lanes = if frame.protocols.is_empty() { std::slice::from_ref(frame) } else { &frame.protocols };
     let said = |(lane, name): (&Frame, String)| {
         Some(format!(
@@ -232,7 +234,7 @@ fn sentence(frame: &Frame, lang: Lang) -> String {
     let told = wording::narrate(frame, lang);
     // Without a workload, task counts mean nothing.
     match centre_label(frame, lang) {
-        Some([term, said, committed]) if !told.news && frame.view.classes.is_empty() => {
+        Some([term, said, committed]) if !told.is_news && frame.view.classes.is_empty() => {
             format!("{term} · {said} · {committed}{}", lang.translate(Text::FullStop))
         }
         _ => told.text,
@@ -253,11 +255,11 @@ fn caption(
     let room = width - 2.0 * MARGIN;
     pen.line([MARGIN, top, width - MARGIN, top], Style::line(Colour::Line, 1.0));
     let mut y = top + 24.0;
-    for line in wrapped(title, 14.0, room, 2) {
+    for line in wrap(title, 14.0, room, 2) {
         pen.text(MARGIN, y, TextStyle::new(14.0, Colour::Text).bold(), &line);
         y += 20.0;
     }
-    for line in wrapped(sentence, 13.0, room, 3) {
+    for line in wrap(sentence, 13.0, room, 3) {
         pen.text(MARGIN, y, TextStyle::new(13.0, Colour::Soft), &line);
         y += 18.0;
     }
@@ -266,7 +268,7 @@ fn caption(
         let shown = link.split(['#', '?']).next().unwrap_or_default();
         let shown = shown.split_once("://").map_or(shown, |(_, rest)| rest).trim_end_matches('/');
         let said = lang.fill(Text::FigureOpenIn, &[shown]);
-        pen.linked(link, |pen| pen.text(MARGIN, y, TextStyle::new(12.0, Colour::Accent), &fitted(&said, 12.0, room)));
+        pen.linked(link, |pen| pen.text(MARGIN, y, TextStyle::new(12.0, Colour::Accent), &truncate(&said, 12.0, room)));
         y += 18.0;
     }
     y - 18.0

@@ -2,7 +2,7 @@
 //!
 //! A picture is a pure function of one [`Frame`]: it keeps nothing, so it rewinds with the run, and the page, the lecture, an embed
 //! and a still draw the same. The page draws it for every animation frame, so it looks at a bounded part of the run, and
-//! summarises what is too much to draw. A picture is a leaf here, a file of texts, and a line in [`Picture::of_subject`].
+//! summarises what is too much to draw. A picture is a leaf here, a file of texts, and a line in [`Picture::of_kind`].
 
 mod canvas;
 #[cfg(test)]
@@ -31,7 +31,7 @@ pub use outcome::{Change, Outcome};
 
 use crate::frame::Frame;
 use crate::text::Lang;
-use crate::wording::story::StageCaption;
+use crate::wording::caption::StageCaption;
 use switchyard::scenario::Scenario;
 use switchyard::subject::PictureKind;
 use switchyard_diagram::svg::SvgBuilder;
@@ -60,17 +60,17 @@ pub struct Picture {
 impl Picture {
     /// The picture of a scenario; none where the whole cluster is its subject.
     pub fn of(scenario: &Scenario) -> Option<Self> {
-        Self::of_subject(PictureKind::of(scenario))
+        Self::of_kind(PictureKind::of(scenario))
     }
 
     /// Itself, or with `is_main_only` its main part.
     #[must_use]
-    pub fn limited(self, is_main_only: bool) -> Self {
+    pub fn main_only_if(self, is_main_only: bool) -> Self {
         if is_main_only { Self { draw: self.main, ..self } } else { self }
     }
 
     /// The same where the subject is known, as in a frame.
-    pub fn of_subject(subject: PictureKind) -> Option<Self> {
+    pub fn of_kind(subject: PictureKind) -> Option<Self> {
         Some(match subject {
             PictureKind::Queue => queue::PICTURE,
             PictureKind::Balance => balance::PICTURE,

@@ -35,7 +35,7 @@ pub struct TermHistory(Vec<RoleSpan>);
 
 impl TermHistory {
     /// Takes in one event.
-    pub fn follow(&mut self, event: &Event) {
+    pub fn record(&mut self, event: &Event) {
         let Site::Control(node) = event.site else { return };
         if self.0.len() >= SPANS_MAX {
             return;

@@ -28,7 +28,7 @@ mod errors;
 pub mod pseudo;
 
 use switchyard_diagram::Template;
-pub(crate) use switchyard_diagram::filled;
+pub(crate) use switchyard_diagram::fill_template;
 
 pub use class::class_name;
 pub use errors::TranslateError;
@@ -45,7 +45,7 @@ pub use switchyard_diagram::Language as Lang;
 impl Template for Text {
     fn words(self, lang: Lang) -> &'static str {
         match lang {
-            Lang::En => pseudo::shown(self.english()),
+            Lang::En => pseudo::apply(self.english()),
             Lang::Zh => self.chinese(),
         }
     }

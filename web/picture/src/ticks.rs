@@ -4,7 +4,7 @@ use crate::numbers;
 use switchyard::clock::{Duration, SECOND, Time};
 
 /// Steps of time that people count in, in microseconds: 1, 2, 5 and their tens up to a second, then clock steps.
-const CLOCK: [u64; 18] = [
+const TIME_STEPS: [u64; 18] = [
     SECOND,
     2 * SECOND,
     5 * SECOND,
@@ -31,7 +31,7 @@ pub fn time_step(span: Duration, most: u64) -> Duration {
     if least < SECOND {
         return Duration(round_up(least));
     }
-    let clock = CLOCK.iter().copied().find(|step| *step >= least);
+    let clock = TIME_STEPS.iter().copied().find(|step| *step >= least);
     Duration(clock.unwrap_or_else(|| least.div_ceil(86_400 * SECOND) * 86_400 * SECOND))
 }
 
@@ -44,7 +44,7 @@ pub fn times(from: Time, to: Time, most: u64) -> Vec<(Time, String)> {
 
 /// How far a timeline reaches that has to show `known`: a round time beyond it, so that it grows in rare steps and not
 /// all the time.
-pub fn reach(known: Time) -> Time {
+pub fn timeline_end(known: Time) -> Time {
     let known = known.0.max(10 * SECOND);
     let unit = 1 << (63 - known.leading_zeros()).saturating_sub(1);
     let step = time_step(Duration(unit), 1).0;
@@ -52,7 +52,7 @@ pub fn reach(known: Time) -> Time {
 }
 
 /// A round number from `most` up for the top of a value axis.
-pub fn top(most: f64) -> f64 {
+pub fn axis_max(most: f64) -> f64 {
     let scale = 1_000.0;
     let scaled = (most.max(0.001) * scale + 0.999) as u64;
     round_up(scaled) as f64 / scale
@@ -60,7 +60,7 @@ pub fn top(most: f64) -> f64 {
 
 fn time_label(at: Time, step: Duration) -> String {
     if step.0 < SECOND {
-        return numbers::short(at.as_secs_f64(), if step.0 < 1_000 { 6 } else { 3 });
+        return numbers::format_trimmed(at.as_secs_f64(), if step.0 < 1_000 { 6 } else { 3 });
     }
     let seconds = at.0 / SECOND;
     match seconds {
@@ -101,15 +101,15 @@ mod tests {
 
     #[test]
     fn a_timeline_grows_in_rare_steps() {
-        let steps: std::collections::BTreeSet<_> = (0..600).map(|s| reach(Time(s * SECOND))).collect();
+        let steps: std::collections::BTreeSet<_> = (0..600).map(|s| timeline_end(Time(s * SECOND))).collect();
         assert!(steps.len() < 14, "{steps:?}");
-        assert!((0..6_000).all(|s| reach(Time(s * SECOND)) >= Time(s * SECOND)));
+        assert!((0..6_000).all(|s| timeline_end(Time(s * SECOND)) >= Time(s * SECOND)));
     }
 
     #[test]
     fn value_axes_end_on_round_numbers() {
         for (most, shown) in [(0.0, 0.001), (0.93, 1.0), (3.0, 5.0), (12.0, 20.0), (100.0, 100.0)] {
-            assert_eq!(top(most), shown, "{most}");
+            assert_eq!(axis_max(most), shown, "{most}");
         }
     }
 }

@@ -1,6 +1,6 @@
 //! The timeline's data: event density over time, and marks for faults.
 //!
-//! It follows the trace: each call of [`Timeline::follow`] reads only the events that are new. Counts stand in buckets of
+//! It follows the trace: each call of [`Timeline::catch_up`] reads only the events that are new. Counts stand in buckets of
 //! equal width that double when the run outgrows them, so the memory is bounded whatever the run's length.
 
 mod marks;
@@ -12,11 +12,11 @@ use switchyard::ids::{ClassId, NodeId, Seq, TaskId};
 use switchyard::trace::{Event, EventKind, Site, Trace};
 
 /// The most buckets, twice what is drawn.
-const BUCKETS: usize = 512;
+const BUCKETS_MAX: usize = 512;
 /// The most marks that are kept; later ones are left out.
-const MARKS: usize = 200;
+const MARKS_MAX: usize = 200;
 /// The first tasks, whose arrivals are kept: one has its name before it arrives.
-const ARRIVALS: usize = 256;
+const ARRIVALS_MAX: usize = 256;
 
 /// What a mark on the timeline stands for.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -26,9 +26,9 @@ pub enum Mark {
     /// The detector believes a node down.
     Down,
     /// A node came back.
-    Back,
+    Recovered,
     /// A new leader took office.
-    Office,
+    Elected,
     /// A policy was changed, a node joined or left.
     Change,
 }
@@ -40,7 +40,7 @@ pub struct Timeline {
     edition: u64,
     next: Seq,
     /// The width of a bucket in microseconds. Invariant: a power of two.
-    width: u64,
+    bucket_width: u64,
     counts: Vec<u32>,
     notable: Vec<TimelineMark>,
     term_history: TermHistory,
@@ -71,7 +71,7 @@ impl Timeline {
         Self {
             edition,
             next: Seq(0),
-            width: 1 << 15,
+            bucket_width: 1 << 15,
             counts: Vec::new(),
             notable: Vec::new(),
             term_history: TermHistory::default(),
@@ -80,13 +80,13 @@ impl Timeline {
     }
 
     /// Takes in what `trace` knows beyond what was seen; begins anew where another one is told.
-    pub fn follow(&mut self, edition: u64, trace: &Trace) {
+    pub fn catch_up(&mut self, edition: u64, trace: &Trace) {
         if edition != self.edition {
             *self = Self::new(edition);
         }
         for event in trace.since(self.next) {
             self.count(event);
-            self.term_history.follow(event);
+            self.term_history.record(event);
             self.next = Seq(event.seq.0 + 1);
         }
     }
@@ -114,12 +114,12 @@ impl Timeline {
     }
 
     /// The stretches of time in which `node` was down, the last one open when it has not come back.
-    pub fn downs(&self, node: NodeId) -> Vec<(Time, Option<Time>)> {
+    pub fn down_intervals(&self, node: NodeId) -> Vec<(Time, Option<Time>)> {
         let mut downs: Vec<(Time, Option<Time>)> = Vec::new();
         for notable in self.notable.iter().filter(|notable| notable.node == Some(node)) {
             match (notable.mark, downs.last_mut()) {
                 (Mark::Crash, _) => downs.push((notable.at, None)),
-                (Mark::Back, Some(last)) => last.1 = last.1.or(Some(notable.at)),
+                (Mark::Recovered, Some(last)) => last.1 = last.1.or(Some(notable.at)),
                 _ => {}
             }
         }
@@ -130,7 +130,7 @@ impl Timeline {
     pub fn heights(&self, reach: Time, columns: usize) -> Vec<f64> {
         let mut sums = vec![0_u64; columns];
         for (place, count) in self.counts.iter().enumerate() {
-            let middle = (place as u64 * self.width + self.width / 2).min(reach.0.saturating_sub(1));
+            let middle = (place as u64 * self.bucket_width + self.bucket_width / 2).min(reach.0.saturating_sub(1));
             let column = u128::from(middle) * columns as u128 / u128::from(reach.0.max(1));
             if let Some(sum) = sums.get_mut(column as usize) {
                 *sum += u64::from(*count);
@@ -141,22 +141,22 @@ impl Timeline {
     }
 
     fn count(&mut self, event: &Event) {
-        while event.at.0 / self.width >= BUCKETS as u64 {
-            self.width *= 2;
+        while event.at.0 / self.bucket_width >= BUCKETS_MAX as u64 {
+            self.bucket_width *= 2;
             self.counts = self.counts.chunks(2).map(|pair| pair.iter().sum()).collect();
         }
-        let place = (event.at.0 / self.width) as usize;
+        let place = (event.at.0 / self.bucket_width) as usize;
         if self.counts.len() <= place {
             self.counts.resize(place + 1, 0);
         }
         self.counts[place] += 1;
         if let EventKind::TaskArrived { task, class, .. } = event.kind
             && task.index() == self.arrivals.len()
-            && task.index() < ARRIVALS
+            && task.index() < ARRIVALS_MAX
         {
             self.arrivals.push((class, event.at));
         }
-        if let Some((mark, name)) = marks::of_event(&event.kind).filter(|_| self.notable.len() < MARKS)
+        if let Some((mark, name)) = marks::of_event(&event.kind).filter(|_| self.notable.len() < MARKS_MAX)
             // One violation brings many more.
             && (name != Text::MarkViolation || self.notable.iter().all(|earlier| earlier.name != name))
         {
@@ -222,9 +222,9 @@ mod tests {
     #[test]
     fn buckets_double_and_keep_the_sum() {
         let mut timeline = Timeline::new(0);
-        timeline.follow(0, &trace(&[0, 1, 40_000, 1 << 30]));
+        timeline.catch_up(0, &trace(&[0, 1, 40_000, 1 << 30]));
         assert_eq!(timeline.counts.iter().sum::<u32>(), 4);
-        assert!(timeline.counts.len() <= BUCKETS);
+        assert!(timeline.counts.len() <= BUCKETS_MAX);
         let heights = timeline.heights(Time(1 << 31), 4);
         assert_eq!(heights[0], 1.0);
         assert!(heights[2] > 0.3 && heights[3] == 0.0, "{heights:?}");
@@ -233,11 +233,11 @@ mod tests {
     #[test]
     fn only_new_events_are_counted() {
         let mut timeline = Timeline::new(0);
-        timeline.follow(0, &trace(&[5, 6]));
-        timeline.follow(0, &trace(&[5, 6, 7]));
+        timeline.catch_up(0, &trace(&[5, 6]));
+        timeline.catch_up(0, &trace(&[5, 6, 7]));
         assert_eq!(timeline.notable().len(), 3);
-        assert_eq!(timeline.downs(NodeId(0)).last(), Some(&(Time(7), None)));
-        timeline.follow(1, &trace(&[5]));
+        assert_eq!(timeline.down_intervals(NodeId(0)).last(), Some(&(Time(7), None)));
+        timeline.catch_up(1, &trace(&[5]));
         assert_eq!(timeline.notable().len(), 1);
     }
 }

@@ -5,7 +5,7 @@ use crate::still::Kind;
 use crate::subject::{MAIN_TALL, Picture};
 
 /// The height of the line of links below a figure, in CSS pixels.
-pub const FOOT: u32 = 44;
+pub const FOOTER_HEIGHT: u32 = 44;
 
 /// What a figure shows.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -71,6 +71,6 @@ impl Embed {
             ..640.0 => 108,
             _ => 76,
         };
-        stage + panel + controls + FOOT
+        stage + panel + controls + FOOTER_HEIGHT
     }
 }

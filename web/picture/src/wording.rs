@@ -6,21 +6,21 @@ mod job;
 mod ending;
 pub mod container;
 pub mod incident;
-mod promise;
+mod invariant;
 pub mod raft;
-pub mod story;
-pub mod standing;
+pub mod caption;
+pub mod status;
 pub mod vocabulary;
 pub mod funnel;
 pub mod policy;
-pub mod measures;
+pub mod metrics;
 pub mod exercise;
 pub mod decision;
 
-pub use promise::{breach, excuses, promise_text};
+pub use invariant::{broken_assumptions, describe_violation, invariant_text};
 
 use crate::frame::Frame;
-use crate::numbers::{decimal, length, stamp};
+use crate::numbers::{format_decimal, format_duration, format_time};
 use crate::text::{Lang, Text, policy_name};
 use switchyard::balance::Balance;
 use switchyard::clock::Duration;
@@ -41,7 +41,7 @@ pub fn sentence(frame: &Frame, lang: Lang, event: &Event) -> String {
     let node = |id: NodeId| frame.node_name(id);
     let fill = |text: Text, values: &[&str]| lang.fill(text, values);
     match event.kind {
-        EventKind::TaskArrived { task: t, work, .. } => fill(Text::EvArrived, &[&task(t), &length(work)]),
+        EventKind::TaskArrived { task: t, work, .. } => fill(Text::EvArrived, &[&task(t), &format_duration(work)]),
         EventKind::TaskSubmitted { task: t } => fill(Text::EvSubmitted, &[&task(t)]),
         EventKind::TaskAssigned { task: t, node: n, attempt, .. } => {
             fill(Text::EvAssigned, &[&task(t), &node(n), &attempt.to_string()])
@@ -51,25 +51,25 @@ pub fn sentence(frame: &Frame, lang: Lang, event: &Event) -> String {
         EventKind::TaskReleased { task: t } => fill(Text::EvReleased, &[&task(t)]),
         EventKind::TaskQueued { task: t, length } => fill(Text::EvQueued, &[&task(t), &length.to_string()]),
         EventKind::TaskStarted { task: t, node: n, remaining, .. } => {
-            fill(Text::EvStarted, &[&task(t), &node(n), &length(remaining)])
+            fill(Text::EvStarted, &[&task(t), &node(n), &format_duration(remaining)])
         }
         EventKind::TaskPreempted { task: t, node: n, remaining, by: Some(by), .. } => {
-            fill(Text::EvPreemptedBy, &[&task(t), &node(n), &task(by), &length(remaining)])
+            fill(Text::EvPreemptedBy, &[&task(t), &node(n), &task(by), &format_duration(remaining)])
         }
         EventKind::TaskPreempted { task: t, node: n, remaining, by: None, .. } => {
-            fill(Text::EvPreempted, &[&task(t), &node(n), &length(remaining)])
+            fill(Text::EvPreempted, &[&task(t), &node(n), &format_duration(remaining)])
         }
         EventKind::TaskBlocked { task: t, node: n, remaining, until, .. } => {
-            fill(Text::EvBlocked, &[&task(t), &node(n), &stamp(until), &length(remaining)])
+            fill(Text::EvBlocked, &[&task(t), &node(n), &format_time(until), &format_duration(remaining)])
         }
         EventKind::TaskUnblocked { task: t } => fill(Text::EvUnblocked, &[&task(t)]),
         EventKind::Resilience(ref what) => incident::sentence(frame, lang, event.site, **what),
-        EventKind::Disk(what) => disk::sentence(frame, lang, &site(frame, lang, event.site), what),
-        EventKind::QueueBoosted => fill(Text::EvBoosted, &[&site(frame, lang, event.site)]),
+        EventKind::Disk(what) => disk::sentence(frame, lang, &site_name(frame, lang, event.site), what),
+        EventKind::QueueBoosted => fill(Text::EvBoosted, &[&site_name(frame, lang, event.site)]),
         EventKind::TaskFinished { task: t, node: n, .. } => fill(Text::EvFinished, &[&task(t), &node(n)]),
         EventKind::TaskCompleted { task: t, turnaround, late, .. } => {
             let text = if late { Text::EvCompletedLate } else { Text::EvCompleted };
-            fill(text, &[&task(t), &length(turnaround)])
+            fill(text, &[&task(t), &format_duration(turnaround)])
         }
         EventKind::TaskRequeued { task: t, attempt, reason } => {
             fill(Text::EvRequeued, &[&task(t), &attempt.to_string(), lang.translate(requeue_text(reason))])
@@ -81,14 +81,15 @@ pub fn sentence(frame: &Frame, lang: Lang, event: &Event) -> String {
             fill(Text::EvFenced, &[message_name(lang, what), &node(n), &attempt.to_string(), &current.to_string()])
         }
         EventKind::MessageSent { to, what, task: about, .. } => {
-            let (what, from, to) = (message_name(lang, what), site(frame, lang, event.site), site(frame, lang, to));
+            let (what, from, to) =
+                (message_name(lang, what), site_name(frame, lang, event.site), site_name(frame, lang, to));
             match about {
                 Some(about) => fill(Text::EvSentFor, &[what, &from, &to, &task(about)]),
                 None => fill(Text::EvSent, &[what, &from, &to]),
             }
         }
         EventKind::MessageDelivered { what, .. } => {
-            fill(Text::EvDelivered, &[message_name(lang, what), &site(frame, lang, event.site)])
+            fill(Text::EvDelivered, &[message_name(lang, what), &site_name(frame, lang, event.site)])
         }
         EventKind::MessageDropped { what, reason, .. } => {
             let reason = match reason {
@@ -106,7 +107,7 @@ pub fn sentence(frame: &Frame, lang: Lang, event: &Event) -> String {
         EventKind::NetworkCut { ways } => fill(Text::EvNetworkCut, &[&ways.to_string()]),
         EventKind::NetworkHealed => lang.translate(Text::EvNetworkHealed).to_owned(),
         EventKind::LinkImpaired { to } => {
-            fill(Text::EvImpaired, &[&site(frame, lang, event.site), &site(frame, lang, to)])
+            fill(Text::EvImpaired, &[&site_name(frame, lang, event.site), &site_name(frame, lang, to)])
         }
         EventKind::OrderRefused { task: t, node: n, term, current, what, .. } => {
             order_refused(frame, lang, n, what, &task(t), [term, current])
@@ -143,7 +144,7 @@ fn replica_sentence(frame: &Frame, lang: Lang, id: ReplicaId, kind: &EventKind) 
         EventKind::ReplicaPaused => lang.fill(Text::EvPaused, &[&name]),
         EventKind::ReplicaResumed => lang.fill(Text::EvResumed, &[&name]),
         EventKind::ClockChanged { rate } => {
-            let rate = format!("{}×", decimal(f64::from(rate) / 1_000.0, 2));
+            let rate = format!("{}×", format_decimal(f64::from(rate) / 1_000.0, 2));
             lang.fill(Text::EvClock, &[&name, &rate])
         }
         EventKind::DiskChanged { full: true } => lang.fill(Text::EvDiskFull, &[&name]),
@@ -151,9 +152,9 @@ fn replica_sentence(frame: &Frame, lang: Lang, id: ReplicaId, kind: &EventKind) 
         EventKind::DiskLies { writes: 0 } => lang.fill(Text::EvDiskHonest, &[&name]),
         EventKind::DiskLies { writes } => lang.fill(Text::EvDiskLies, &[&name, &writes.to_string()]),
         EventKind::DiskForgot { writes } => lang.fill(Text::EvDiskForgot, &[&name, &writes.to_string()]),
-        EventKind::DiskSlowed { sync } => lang.fill(Text::EvDiskSlowed, &[&name, &length(sync)]),
+        EventKind::DiskSlowed { sync } => lang.fill(Text::EvDiskSlowed, &[&name, &format_duration(sync)]),
         EventKind::ReplicaSlowed { delay } if delay.is_zero() => lang.fill(Text::EvReplicaFast, &[&name]),
-        EventKind::ReplicaSlowed { delay } => lang.fill(Text::EvReplicaSlowed, &[&name, &length(delay)]),
+        EventKind::ReplicaSlowed { delay } => lang.fill(Text::EvReplicaSlowed, &[&name, &format_duration(delay)]),
         EventKind::SessionOpened { session } => lang.fill(Text::EvSessionOpened, &[&name, &session.to_string()]),
         EventKind::SubmitRepeated { task, session, serial, index } => lang.fill(
             Text::EvSubmitRepeated,
@@ -166,8 +167,8 @@ fn replica_sentence(frame: &Frame, lang: Lang, id: ReplicaId, kind: &EventKind) 
         EventKind::ReadAnswered { index, .. } => lang.fill(Text::EvRead, &[&name, &index.to_string()]),
         EventKind::ReadRefused { .. } => lang.fill(Text::EvReadRefused, &[&name]),
         EventKind::Broken { violation } => {
-            let promise = lang.translate(promise_text(violation.invariant));
-            lang.fill(Text::EvBroken, &[promise, &breach(frame, lang, &violation)])
+            let promise = lang.translate(invariant_text(violation.invariant));
+            lang.fill(Text::EvBroken, &[promise, &describe_violation(frame, lang, &violation)])
         }
         ref other => node_sentence(frame, lang, other),
     }
@@ -186,13 +187,13 @@ fn node_sentence(frame: &Frame, lang: Lang, kind: &EventKind) -> String {
         EventKind::NodePaused { node } => about(Text::EvPaused, node),
         EventKind::NodeResumed { node } => about(Text::EvResumed, node),
         EventKind::NodeSlowed { node, speed } => {
-            let speed = format!("{}×", decimal(f64::from(speed) / 1_000.0, 2));
+            let speed = format!("{}×", format_decimal(f64::from(speed) / 1_000.0, 2));
             lang.fill(Text::EvSlowed, &[&frame.node_name(node), &speed])
         }
         EventKind::NodeAdded { node } => about(Text::EvAdded, node),
         EventKind::NodeRemoved { node } => about(Text::EvRemoved, node),
         EventKind::NodeDown { node, silence, timeout } => {
-            lang.fill(Text::EvDown, &[&frame.node_name(node), &length(silence), &length(timeout)])
+            lang.fill(Text::EvDown, &[&frame.node_name(node), &format_duration(silence), &format_duration(timeout)])
         }
         EventKind::NodeUp { node } => about(Text::EvUp, node),
         _ => String::new(),
@@ -204,7 +205,7 @@ pub struct Narration {
     /// The sentence.
     pub text: String,
     /// True when something happened, so that it is worth being read aloud.
-    pub news: bool,
+    pub is_news: bool,
 }
 
 /// What is told below the stage: what happened, and what that means or how things are since.
@@ -213,7 +214,7 @@ pub struct StageCaption {
     /// What happened.
     pub text: String,
     /// What stands below it, in smaller type.
-    pub more: String,
+    pub detail: String,
 }
 
 /// Simulated time for which news stays: at least this long, and longer when time runs fast.
@@ -228,9 +229,9 @@ fn caption_duration(frame: &Frame) -> Duration {
 pub fn narrate(frame: &Frame, lang: Lang) -> Narration {
     let view = &frame.view;
     let tally = &view.tally;
-    let calm = |text: String| Narration { text, news: false };
+    let calm = |text: String| Narration { text, is_news: false };
     if view.over {
-        return calm(ending::ending(frame, lang).text);
+        return calm(ending::end_caption(frame, lang).text);
     }
     if frame.behind {
         return calm(lang.fill(Text::NarrateBehind, &[&frame.speed.label()]));
@@ -239,7 +240,7 @@ pub fn narrate(frame: &Frame, lang: Lang) -> Narration {
     let seen = frame.timeline.last_before(view.next);
     let fresh = caption_duration(frame);
     if let Some(event) = seen.filter(|seen| view.now.since(seen.at) <= fresh).and_then(|seen| trace.get(seen.seq)) {
-        return Narration { text: headline(frame, lang, event), news: true };
+        return Narration { text: headline(frame, lang, event), is_news: true };
     }
     if view.next == Seq(0) {
         // A caption stays until it can have been read, so this one is still true when things have begun to happen.
@@ -261,7 +262,7 @@ pub fn narrate(frame: &Frame, lang: Lang) -> Narration {
 }
 
 /// Where the tasks stand, in a sentence; nothing where there are none.
-pub fn counts(frame: &Frame, lang: Lang) -> String {
+pub fn task_summary(frame: &Frame, lang: Lang) -> String {
     let tally = &frame.view.tally;
     if frame.view.classes.is_empty() || tally.arrived == 0 {
         return String::new();
@@ -277,16 +278,16 @@ pub(crate) fn format_replicas(lang: Lang, count: u64) -> String {
 
 /// The event as a sentence of its own. What a scenario calls something keeps its letters.
 pub fn headline(frame: &Frame, lang: Lang, event: &Event) -> String {
-    const COMMON: [&str; 4] = ["the ", "all ", "safety ", "services "];
-    let mut text = news(frame, lang, event);
-    if COMMON.iter().any(|word| text.starts_with(word)) {
+    const CAPITALISED_WORDS: [&str; 4] = ["the ", "all ", "safety ", "services "];
+    let mut text = news_sentence(frame, lang, event);
+    if CAPITALISED_WORDS.iter().any(|word| text.starts_with(word)) {
         text[..1].make_ascii_uppercase();
     }
     text + lang.translate(Text::FullStop)
 }
 
 /// The event as news: for a lost node, how many tasks went back because of it; else the event's own sentence.
-pub fn news(frame: &Frame, lang: Lang, event: &Event) -> String {
+pub fn news_sentence(frame: &Frame, lang: Lang, event: &Event) -> String {
     let EventKind::NodeDown { node, .. } = event.kind else { return sentence(frame, lang, event) };
     let trace = frame.trace();
     let after = trace.since(event.seq).take_while(|later| later.at == event.at && later.seq < frame.view.next);
@@ -300,7 +301,7 @@ pub fn news(frame: &Frame, lang: Lang, event: &Event) -> String {
 }
 
 /// What a place is called.
-pub fn site(frame: &Frame, lang: Lang, site: Site) -> String {
+pub fn site_name(frame: &Frame, lang: Lang, site: Site) -> String {
     match site {
         Site::Client(class) => lang.fill(Text::SiteClient, &[&frame.class_name(lang, class)]),
         Site::Gateway => lang.translate(Text::SiteGateway).to_owned(),
@@ -375,7 +376,7 @@ fn reject_text(reason: RejectReason) -> Text {
     }
 }
 
-pub(super) fn filled(lang: Lang, text: Text, values: &[&dyn ToString]) -> String {
+pub(super) fn fill_text(lang: Lang, text: Text, values: &[&dyn ToString]) -> String {
     let values: Vec<_> = values.iter().map(|value| value.to_string()).collect();
     lang.fill(text, &values.iter().map(String::as_str).collect::<Vec<_>>())
 }

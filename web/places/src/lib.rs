@@ -43,7 +43,7 @@ impl Place {
     ];
 
     /// Its folder, and its name in English and in Chinese.
-    const fn line(self) -> [&'static str; 3] {
+    const fn folder_and_names(self) -> [&'static str; 3] {
         match self {
             Self::Playground => ["play", "Playground", "演练场"],
             Self::Scenarios => ["scenarios", "Scenarios", "场景库"],
@@ -57,12 +57,12 @@ impl Place {
 
     /// Its folder in the site.
     pub const fn folder(self) -> &'static str {
-        self.line()[0]
+        self.folder_and_names()[0]
     }
 
     /// What it is called.
     pub fn name(self, language: Language) -> &'static str {
-        let [_, english, chinese] = self.line();
+        let [_, english, chinese] = self.folder_and_names();
         language.pick(english, chinese)
     }
 

@@ -18,7 +18,7 @@ const WORKLOAD: [&str; 2] = ["\"apiVersion\":", "\"workflow\":"];
 
 impl Place {
     /// The only program that reads a file of this name and beginning; `None` where both do, or neither is known to.
-    pub fn reading(name: &str, head: &[u8]) -> Option<Self> {
+    pub fn for_file(name: &str, head: &[u8]) -> Option<Self> {
         if head.starts_with(b"\x1f\x8b") || head.starts_with(b"SQLite format 3") {
             return Some(Self::Playground);
         }
@@ -61,7 +61,7 @@ mod tests {
     use super::*;
 
     fn reader(text: &str) -> Option<Place> {
-        Place::reading("file", text.as_bytes())
+        Place::for_file("file", text.as_bytes())
     }
 
     #[test]
@@ -91,7 +91,7 @@ mod tests {
         ] {
             assert_eq!(reader(text), Some(Place::Playground), "{text}");
         }
-        assert_eq!(Place::reading("jobs.SWF", b"1 0 0 10 1"), Some(Place::Playground));
+        assert_eq!(Place::for_file("jobs.SWF", b"1 0 0 10 1"), Some(Place::Playground));
     }
 
     #[test]

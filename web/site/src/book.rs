@@ -5,10 +5,10 @@
 //! ([`search`]): mdBook's finds nothing in Chinese, which has no spaces between words.
 
 pub mod contents;
-pub mod paper;
+pub mod print;
 pub mod search;
 
-use crate::learn::chapter::filled;
+use crate::learn::chapter::expand;
 use crate::learn::runs::Runs;
 use crate::{LANGUAGES, csp, frame, guide, learn, manual, reference, sources};
 use anyhow::{Context as _, Result, ensure};
@@ -36,7 +36,7 @@ pub struct Book {
     /// Its chapters in a language, with places for what runs fill in.
     pub chapters: fn(Lang, &Runs) -> Result<Chapters>,
     /// Whether it is also made as one page, for printing.
-    pub printed: bool,
+    pub is_printable: bool,
     /// What the template says of it.
     pub words: &'static [Word],
 }
@@ -60,7 +60,7 @@ impl Book {
     }
 
     /// The way from its pages to the root of the site.
-    pub fn root(&self) -> String {
+    pub fn root_path(&self) -> String {
         "../".repeat(self.place.folder().split('/').count() + 1)
     }
 }
@@ -86,13 +86,13 @@ pub fn folder_of(lang: Lang) -> &'static str {
 /// # Errors
 /// The first thing that cannot be read, run or written, with its chapter.
 pub fn build(out: &Path) -> Result<()> {
-    let shared = shared(&replaced(&out.join("book"))?)?;
-    write_redirect(&replaced(&out.join(Place::Scenarios.folder()))?, Place::Scenarios, &shared)?;
+    let shared = write_assets(&recreate_folder(&out.join("book"))?)?;
+    write_redirect(&recreate_folder(&out.join(Place::Scenarios.folder()))?, Place::Scenarios, &shared)?;
     guide::copy_tools(out)?;
     for book in &BOOKS {
-        let out = replaced(&out.join(book.place.folder()))?;
+        let out = recreate_folder(&out.join(book.place.folder()))?;
         write_redirect(&out, book.place, &shared)?;
-        in_both_languages(book, &out, &shared, book.chapters)?;
+        write_both_languages(book, &out, &shared, book.chapters)?;
     }
     manual::copy_nodes(out)
 }
@@ -102,20 +102,20 @@ pub fn build(out: &Path) -> Result<()> {
 /// # Errors
 /// As for [`build`].
 pub fn preview(out: &Path, keys: &[String]) -> Result<()> {
-    let shared = shared(&replaced(&out.join("book"))?)?;
-    let out = replaced(&out.join(learn::BOOK.place.folder()))?;
-    in_both_languages(&learn::BOOK, &out, &shared, |lang, _| {
+    let shared = write_assets(&recreate_folder(&out.join("book"))?)?;
+    let out = recreate_folder(&out.join(learn::BOOK.place.folder()))?;
+    write_both_languages(&learn::BOOK, &out, &shared, |lang, _| {
         let mut chapters = Chapters::new();
         for key in keys {
-            let text = learn::standard::markdown(folder_of(lang), key)?;
+            let text = learn::lint::markdown(folder_of(lang), key)?;
             chapters.push_item(Chapter::new(key, text, format!("{key}.md"), Vec::new()));
         }
-        learn::formula::in_all(chapters)
+        learn::formula::typeset_book(chapters)
     })
 }
 
 /// Writes the chapters of a book, each language on a thread of its own.
-fn in_both_languages(
+fn write_both_languages(
     book: &Book,
     out: &Path,
     shared: &[(&str, String)],
@@ -137,13 +137,13 @@ fn in_both_languages(
 /// Writes the way into a place for those who name no language.
 fn write_redirect(out: &Path, place: Place, shared: &[(&str, String)]) -> Result<()> {
     let root = "../".repeat(place.folder().split('/').count());
-    let page = named(&source("book/choose.html")?, shared).replace("[[root]]", &root);
+    let page = link_assets(&source("book/choose.html")?, shared).replace("[[root]]", &root);
     let page = page.replace("[[english]]", place.name(Lang::En)).replace("[[chinese]]", place.name(Lang::Zh));
     Ok(fs::write(out.join("index.html"), page)?)
 }
 
 /// An empty folder where another may have been.
-fn replaced(folder: &Path) -> Result<PathBuf> {
+fn recreate_folder(folder: &Path) -> Result<PathBuf> {
     if folder.exists() {
         fs::remove_dir_all(folder).with_context(|| format!("cannot replace {}", folder.display()))?;
     }
@@ -153,14 +153,14 @@ fn replaced(folder: &Path) -> Result<PathBuf> {
 
 /// The style sheet and the scripts of all pages, by the names that the template has for them and their own, which hold a
 /// hash of the content.
-fn shared(out: &Path) -> Result<Vec<(&'static str, String)>> {
+fn write_assets(out: &Path) -> Result<Vec<(&'static str, String)>> {
     let files = [
         ("book.css", style("book/book.css")? + &source("book/lesson.css")? + &source("book/laboratory.css")?),
         ("early.js", source("book/early.js")?),
         ("book.js", source("book/book.js")? + &source("book/knob.js")? + &source("book/laboratory.js")?),
         ("choose.js", source("book/choose.js")?),
     ];
-    put_all(out, &files)
+    write_all_hashed(out, &files)
 }
 
 /// The style sheet of pages: the tokens, what all have in common, and `own`.
@@ -183,11 +183,11 @@ pub fn source(file: &str) -> Result<String> {
 ///
 /// # Errors
 /// One cannot be written.
-pub fn put_all(out: &Path, files: &[(&'static str, String)]) -> Result<Vec<(&'static str, String)>> {
-    files.iter().map(|(name, content)| Ok((*name, put(out, name, content)?))).collect()
+pub fn write_all_hashed(out: &Path, files: &[(&'static str, String)]) -> Result<Vec<(&'static str, String)>> {
+    files.iter().map(|(name, content)| Ok((*name, write_hashed(out, name, content)?))).collect()
 }
 
-fn put(out: &Path, name: &str, content: &str) -> Result<String> {
+fn write_hashed(out: &Path, name: &str, content: &str) -> Result<String> {
     let mut hasher = DefaultHasher::new();
     hasher.write(content.as_bytes());
     let (stem, ending) = name.split_once('.').unwrap_or_default();
@@ -197,7 +197,7 @@ fn put(out: &Path, name: &str, content: &str) -> Result<String> {
 }
 
 /// The page with the shared files by their own names.
-pub fn named(page: &str, shared: &[(&str, String)]) -> String {
+pub fn link_assets(page: &str, shared: &[(&str, String)]) -> String {
     let put = |page: String, (name, hashed): &(&str, String)| {
         page.replace(&format!("]]book/{name}\""), &format!("]]book/{hashed}\""))
     };
@@ -221,14 +221,14 @@ fn render(book: &Book, out: &Path, chapters: Chapters, runs: &Runs, lang: Lang) 
     config.set("output.html.input-404", "")?;
     config.set("output.html.no-section-label", true)?;
     config.set("output.html.smart-punctuation", false)?;
-    config.set("output.html.print.enable", book.printed)?;
+    config.set("output.html.print.enable", book.is_printable)?;
     // Chapters come from wherever the book has them from, not from a folder.
     let mut made = MDBook::load_with_config_and_summary(sources(), config, Default::default())?;
     made.book = chapters;
     let mut outcome = Ok(());
     made.book.for_each_chapter_mut(|chapter| {
         let key = stem(chapter);
-        match filled(&key, &chapter.content, runs, lang) {
+        match expand(&key, &chapter.content, runs, lang) {
             Ok(text) => chapter.content = text,
             Err(error) if outcome.is_ok() => outcome = Err(error.context(format!("{key}.md"))),
             Err(_) => {}
@@ -269,10 +269,10 @@ fn finish(book: &Book, out: &Path, made: &Chapters, shared: &[(&str, String)], l
     files.sort();
     for path in files {
         let file = path.file_name().unwrap_or_default().to_string_lossy().into_owned();
-        let mut page = named(&fs::read_to_string(&path)?, shared);
+        let mut page = link_assets(&fs::read_to_string(&path)?, shared);
         page = page.replace("[[toc]]", &contents::list(&made.items, &file));
         page = page.replace("[[header]]", &frame::header(Some(book.place), lang, "../[[other-folder]]/[[file]]"));
-        let print = if book.printed { contents::PRINT } else { "" };
+        let print = if book.is_printable { contents::PRINT } else { "" };
         page = page.replace("[[print-link]]", print);
         if let Some(list) = &old_anchors {
             page = learn::anchors::with_old(list, &format!("{}/{file}", folder_of(lang)), page);
@@ -287,21 +287,24 @@ fn finish(book: &Book, out: &Path, made: &Chapters, shared: &[(&str, String)], l
         page = page.replace("<pre>", "<pre tabindex=\"0\">");
         page = page.replace("<div class=\"table-wrapper\">", "<div class=\"table-wrapper\" tabindex=\"0\">");
         page = match file == "print.html" {
-            true => paper::page(&page).replace(ELEMENT, ""),
-            false => paper::runs_once(&page),
+            true => print::page(&page).replace(ELEMENT, ""),
+            false => print::dedup_run_links(&page),
         };
         for (name, english, chinese) in book.words.iter().chain(&WORDS) {
             page = page.replace(&format!("[[{name}]]"), lang.pick(english, chinese));
         }
         page = page.replace("[[other-lang]]", lang.other().tag()).replace("[[other-folder]]", folder_of(lang.other()));
-        page = page.replace("[[root]]", &book.root()).replace("[[file]]", &file).replace("[[folder]]", folder_of(lang));
+        page = page
+            .replace("[[root]]", &book.root_path())
+            .replace("[[file]]", &file)
+            .replace("[[folder]]", folder_of(lang));
         let left = page.split("[[").skip(1).filter_map(|part| part.split_once("]]")).map(|(word, _)| word);
         let unknown = left.into_iter().find(|word| word.bytes().all(|byte| byte.is_ascii_lowercase() || byte == b'-'));
         ensure!(unknown.is_none(), "{file}: the template has an unknown word: {unknown:?}");
         if file != "print.html" {
             found.extend(sections(&file, &page));
         }
-        fs::write(&path, csp::sealed(&page).with_context(|| file.clone())?)?;
+        fs::write(&path, csp::add_style_hashes(&page).with_context(|| file.clone())?)?;
     }
     Ok(fs::write(out.join("search.json"), serde_json::to_vec(&found)?)?)
 }

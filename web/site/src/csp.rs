@@ -12,7 +12,7 @@ const STYLES: &str = "style-src 'self'";
 ///
 /// # Errors
 /// The page has no policy for styles, or something inline that no hash allows.
-pub fn sealed(page: &str) -> Result<String> {
+pub fn add_style_hashes(page: &str) -> Result<String> {
     ensure!(page.contains(STYLES), "the page has no policy for styles");
     ensure!(!page.contains(" style=\""), "no hash allows a style attribute");
     let styles = page.split("<style>").skip(1).filter_map(|rest| rest.split_once("</style>"));
@@ -31,12 +31,12 @@ mod tests {
         let page = "<meta content=\"style-src 'self'; img-src 'self'\"><style>a{}</style><style>a{}</style>";
         let hash = "sha256-X1RutGBrXCt9KkSaXMK7tHftWiRscFHOhxsS8tv8hBk=";
         let expected = page.replace("style-src 'self'", &format!("style-src 'self' '{hash}'"));
-        assert_eq!(sealed(page).unwrap(), expected);
+        assert_eq!(add_style_hashes(page).unwrap(), expected);
     }
 
     #[test]
     fn what_no_hash_allows_stops_the_build() {
-        assert!(sealed("<p>no policy</p>").is_err());
-        assert!(sealed("<meta content=\"style-src 'self'\"><p style=\"color: red\">").is_err());
+        assert!(add_style_hashes("<p>no policy</p>").is_err());
+        assert!(add_style_hashes("<meta content=\"style-src 'self'\"><p style=\"color: red\">").is_err());
     }
 }

@@ -32,19 +32,19 @@ pub struct Options {
     #[arg(long, default_value = "en", value_parser = PossibleValuesParser::new(["en", "zh"]))]
     language: String,
     /// For which ground
-    #[arg(long, default_value = "light", value_parser = PossibleValuesParser::new(ColourScheme::ALL.map(ColourScheme::key)))]
+    #[arg(long, default_value = "light", value_parser = PossibleValuesParser::new(ColourScheme::ALL.map(ColourScheme::class_name)))]
     theme: String,
     /// Its width in CSS pixels
-    #[arg(long, default_value_t = 960, value_parser = width)]
+    #[arg(long, default_value_t = 960, value_parser = parse_width)]
     width: u32,
     /// How many frames a storyboard has
-    #[arg(long, default_value_t = 6, value_parser = frames)]
+    #[arg(long, default_value_t = 6, value_parser = parse_frames)]
     frames: usize,
     /// Leave out the title, the moment and the sentence below it
     #[arg(long)]
     no_caption: bool,
     /// The address of a playground, where the caption's link opens this run at this moment
-    #[arg(long, value_name = "ADDRESS", value_parser = address)]
+    #[arg(long, value_name = "ADDRESS", value_parser = parse_url)]
     page: Option<String>,
     /// Where it goes; standard output without it. A name that ends with .png gets the picture in pixels, two for each of
     /// CSS; one that ends with .html the figure itself with its program, as one file
@@ -55,20 +55,20 @@ pub struct Options {
     site: PathBuf,
 }
 
-fn width(text: &str) -> Result<u32, String> {
-    within(text, *WIDTHS.start(), *WIDTHS.end())
+fn parse_width(text: &str) -> Result<u32, String> {
+    parse_in_range(text, *WIDTHS.start(), *WIDTHS.end())
 }
 
-fn frames(text: &str) -> Result<usize, String> {
-    Ok(within(text, 1, FRAMES_MAX as u32)? as usize)
+fn parse_frames(text: &str) -> Result<usize, String> {
+    Ok(parse_in_range(text, 1, FRAMES_MAX as u32)? as usize)
 }
 
-fn within(text: &str, least: u32, most: u32) -> Result<u32, String> {
+fn parse_in_range(text: &str, least: u32, most: u32) -> Result<u32, String> {
     let number = text.parse().ok().filter(|number| (least..=most).contains(number));
     number.ok_or_else(|| format!("expected a number from {least} to {most}"))
 }
 
-fn address(text: &str) -> Result<String, String> {
+fn parse_url(text: &str) -> Result<String, String> {
     match text.starts_with("https://") || text.starts_with("http://") {
         true => Ok(text.to_owned()),
         false => Err("expected an address that begins with https:// or http://".to_owned()),
@@ -88,9 +88,9 @@ pub fn figure(options: &Options) -> Result<()> {
         None => bail!("{} does not say when it ends: give a moment with --at", options.source),
     };
     let view = Kind::ALL.into_iter().find(|kind| kind.key() == options.view);
-    let theme = ColourScheme::ALL.into_iter().find(|colour_scheme| colour_scheme.key() == options.theme);
+    let theme = ColourScheme::ALL.into_iter().find(|colour_scheme| colour_scheme.class_name() == options.theme);
     let (Some(kind), Some(colour_scheme)) = (view, theme) else { return Err(anyhow!("no such view or theme")) };
-    let mut player = Player::with(session);
+    let mut player = Player::from_session(session);
     let link = options.page.as_deref().map(|page| {
         player.seek(at);
         let session = player.session().borrow();
@@ -111,7 +111,7 @@ pub fn figure(options: &Options) -> Result<()> {
     let svg = still::draw(&mut player, at, &request);
     let Some(file) = &options.output else { return Ok(io::stdout().write_all(svg.as_bytes())?) };
     let content = match file.extension().and_then(|ending| ending.to_str()) {
-        Some("html") => alone(options, &mut player, at, &request, &svg)?.into_bytes(),
+        Some("html") => standalone_page(options, &mut player, at, &request, &svg)?.into_bytes(),
         Some("png") => raster::png(&svg)?,
         _ => svg.into_bytes(),
     };
@@ -119,7 +119,7 @@ pub fn figure(options: &Options) -> Result<()> {
 }
 
 /// The run itself, paused at the moment, with everything that it needs.
-fn alone(options: &Options, player: &mut Player, at: Time, request: &Request, svg: &str) -> Result<String> {
+fn standalone_page(options: &Options, player: &mut Player, at: Time, request: &Request, svg: &str) -> Result<String> {
     let file = options.site.join(offline::TEMPLATE);
     let template = fs::read_to_string(&file)
         .with_context(|| format!("{} cannot be read: `cargo xtask build` makes it", file.display()))?;
@@ -144,6 +144,6 @@ fn alone(options: &Options, player: &mut Player, at: Time, request: &Request, sv
     };
     let page = options.page.as_deref().unwrap_or_default();
     let site = page.split('#').next().and_then(|page| page.strip_suffix("play/")).unwrap_or_default();
-    let offline = Offline { wanted: &wanted, lang: request.lang, title: &title, svg, site };
+    let offline = Offline { options: &wanted, lang: request.lang, title: &title, svg, site };
     offline.fill(&template).map_err(|why| anyhow!(why))
 }

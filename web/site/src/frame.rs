@@ -59,7 +59,7 @@ impl Page<'_> {
         let (lang, here) = (self.lang, folder(self.lang));
         let root = if here.is_empty() { "./".to_owned() } else { "../".repeat(here.matches('/').count()) };
         let other = format!("{root}{}", folder(lang.other()));
-        let mut page = book::named(&book::source("landing/frame.html")?, &shared(&out.join("book"))?);
+        let mut page = book::link_assets(&book::source("landing/frame.html")?, &write_assets(&out.join("book"))?);
         let header = header(self.place, lang, &other);
         let parts = [
             ("header", header.as_str()),
@@ -78,12 +78,12 @@ impl Page<'_> {
         let left = page.split("[[").nth(1).and_then(|part| part.split_once("]]"));
         ensure!(left.is_none(), "the page has an unknown name: {:?}", left.map(|(word, _)| word));
         fs::create_dir_all(out.join(&here))?;
-        Ok(fs::write(out.join(here).join("index.html"), csp::sealed(&page)?)?)
+        Ok(fs::write(out.join(here).join("index.html"), csp::add_style_hashes(&page)?)?)
     }
 }
 
 /// Writes the frame's style sheet and scripts, and tells their names.
-fn shared(out: &Path) -> Result<Vec<(&'static str, String)>> {
+fn write_assets(out: &Path) -> Result<Vec<(&'static str, String)>> {
     fs::create_dir_all(out)?;
     let files = [
         ("landing.css", book::style("landing/landing.css")? + &book::source("landing/gallery.css")?),
@@ -96,5 +96,5 @@ fn shared(out: &Path) -> Result<Vec<(&'static str, String)>> {
         ),
         ("early.js", book::source("book/early.js")?),
     ];
-    book::put_all(out, &files)
+    book::write_all_hashed(out, &files)
 }

@@ -74,7 +74,7 @@ pub fn build(out: &Path) -> Result<()> {
 
         let cards: BTreeMap<_, _> =
             topics.iter().flat_map(|topic| &topic.cards).map(|card| (card.address(), card)).collect();
-        let found: Vec<_> = cards.values().map(|card| card.searched(lang)).chain(tools(lang)).collect();
+        let found: Vec<_> = cards.values().map(|card| card.search_entry(lang)).chain(tools(lang)).collect();
         let related: BTreeMap<_, _> = cards.iter().map(|(address, card)| (address, &card.related)).collect();
         let out = out.join(Place::Scenarios.folder()).join(folder);
         fs::write(out.join("search.json"), serde_json::to_vec(&found)?)?;

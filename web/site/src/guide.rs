@@ -5,16 +5,16 @@ mod scorm;
 
 use crate::book::{Book, folder_of, read, source};
 use crate::learn::element::escaped;
-use crate::learn::{self, exercise::Written};
+use crate::learn::{self, exercise::ExerciseSpec};
 use crate::sources;
 use anyhow::{Context as _, Result};
 use mdbook_driver::book::Book as Chapters;
 use std::fs;
 use std::path::Path;
 use switchyard::exercise::{EXERCISES, exercise};
+use switchyard_picture::actions::key_label;
+use switchyard_picture::actions::{ACTIONS, Group};
 use switchyard_picture::text::{Lang, Text};
-use switchyard_picture::verbs::shown;
-use switchyard_picture::verbs::{ACTIONS, Group};
 use switchyard_places::Place;
 
 /// The guide's book.
@@ -22,7 +22,7 @@ pub const BOOK: Book = Book {
     place: Place::Guide,
     source: "guide",
     chapters,
-    printed: true,
+    is_printable: true,
     words: &[
         (
             "tagline",
@@ -63,7 +63,7 @@ pub fn copy_tools(out: &Path) -> Result<()> {
 fn chapters(lang: Lang, _: &learn::runs::Runs) -> Result<Chapters> {
     let mut book = read(BOOK.source, lang)?;
     let mut outcome = Ok(());
-    book.for_each_chapter_mut(|chapter| match filled(&chapter.content, lang) {
+    book.for_each_chapter_mut(|chapter| match expand_markers(&chapter.content, lang) {
         Ok(text) => chapter.content = text,
         Err(error) if outcome.is_ok() => outcome = Err(error.context(chapter.name.clone())),
         Err(_) => {}
@@ -72,15 +72,15 @@ fn chapters(lang: Lang, _: &learn::runs::Runs) -> Result<Chapters> {
 }
 
 /// `text` with each line such as `{{keys}}` replaced by what it stands for.
-fn filled(text: &str, lang: Lang) -> Result<String> {
+fn expand_markers(text: &str, lang: Lang) -> Result<String> {
     let line = |line: &str| match line.strip_prefix("{{").and_then(|line| line.strip_suffix("}}")) {
-        Some(marker) => made(marker, lang).with_context(|| line.to_owned()),
+        Some(marker) => expand_marker(marker, lang).with_context(|| line.to_owned()),
         None => Ok(line.to_owned()),
     };
     Ok(text.lines().map(line).collect::<Result<Vec<_>>>()?.join("\n"))
 }
 
-fn made(marker: &str, lang: Lang) -> Result<String> {
+fn expand_marker(marker: &str, lang: Lang) -> Result<String> {
     if let Some(name) = marker.strip_prefix("scenario ") {
         let file = sources().join("guide/scenarios").join(format!("{name}.yaml"));
         return Ok(format!("```yaml\n{}```", fs::read_to_string(file)?));
@@ -89,9 +89,9 @@ fn made(marker: &str, lang: Lang) -> Result<String> {
         "keys" => Ok(keys(lang)),
         "exercises" => exercises(lang),
         "scorm" => scorm::form(lang),
-        "policy of the books" => Ok(format!("```text\n{}\n```", policy("book/index.hbs")?)),
+        "policy of the books" => Ok(format!("```text\n{}\n```", page_csp("book/index.hbs")?)),
         "policy of the playground" => {
-            Ok(format!("```text\n{}\n```", policy("index.html")?.replace(" 'nonce-{{NONCE}}'", "")))
+            Ok(format!("```text\n{}\n```", page_csp("index.html")?.replace(" 'nonce-{{NONCE}}'", "")))
         }
         // Measured numbers and comparisons, which every chapter may have.
         _ => Ok(format!("{{{{{marker}}}}}")),
@@ -99,7 +99,7 @@ fn made(marker: &str, lang: Lang) -> Result<String> {
 }
 
 /// The content security policy of a page.
-fn policy(file: &str) -> Result<String> {
+fn page_csp(file: &str) -> Result<String> {
     let page = fs::read_to_string(sources().join(file))?;
     let (_, rest) = page.split_once("http-equiv=\"Content-Security-Policy\"").context("the page has a policy")?;
     let (_, rest) = rest.split_once("content=\"").context("a policy has content")?;
@@ -114,7 +114,8 @@ fn keys(lang: Lang) -> String {
     for (group, name) in groups {
         out += &format!("| **{}** | |\n", lang.translate(name));
         for action in ACTIONS.iter().filter(|action| action.group == group && !action.keys.is_empty()) {
-            let keys: Vec<_> = action.keys.iter().map(|key| format!("<kbd>{}</kbd>", escaped(&shown(key)))).collect();
+            let keys: Vec<_> =
+                action.keys.iter().map(|key| format!("<kbd>{}</kbd>", escaped(&key_label(key)))).collect();
             out += &format!("| {} | {} |\n", keys.join(" "), lang.translate(action.label));
         }
     }
@@ -135,7 +136,7 @@ fn exercises(lang: Lang) -> Result<String> {
         let found = exercise(key).context("every exercise of the table can be read")?;
         let has = |text: &str| {
             let block = text.split_once("```exercise\n").and_then(|(_, rest)| rest.split_once("\n```"));
-            block.and_then(|(block, _)| Written::parse(block).ok()).is_some_and(|written| written.exercise == *key)
+            block.and_then(|(block, _)| ExerciseSpec::parse(block).ok()).is_some_and(|written| written.exercise == *key)
         };
         let lesson =
             lessons.chapters().find(|chapter| has(&chapter.content)).with_context(|| format!("{key}: no lesson"))?;

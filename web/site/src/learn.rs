@@ -18,7 +18,7 @@ pub mod question;
 pub mod exercise;
 pub mod chapter;
 pub mod anchors;
-pub mod standard;
+pub mod lint;
 pub mod words;
 
 use crate::book::{Book, read};
@@ -29,8 +29,8 @@ use switchyard_places::Place;
 pub const BOOK: Book = Book {
     place: Place::Lessons,
     source: "learn",
-    chapters: |lang, _| formula::in_all(read("learn", lang)?),
-    printed: true,
+    chapters: |lang, _| formula::typeset_book(read("learn", lang)?),
+    is_printable: true,
     words: &[
         (
             "tagline",

@@ -9,7 +9,7 @@ use clap::{Parser, Subcommand};
 use std::io::{self, Write};
 use std::path::{Path, PathBuf};
 use std::process::ExitCode;
-use switchyard_site::learn::{exercise, standard};
+use switchyard_site::learn::{exercise, lint};
 use switchyard_site::{book, gallery, landing, stills};
 
 #[derive(Parser)]
@@ -44,7 +44,7 @@ enum Command {
 fn lessons(keys: &[String], out: &Path) -> Result<()> {
     let mut faults = Vec::new();
     for key in keys {
-        faults.extend(standard::faults(key)?);
+        faults.extend(lint::problems(key)?);
         faults.extend(exercise::check(key).err().map(|error| format!("the exercise {key}: {error:#}")));
     }
     faults.extend(book::preview(out, keys).err().map(|error| format!("{error:#}")));

@@ -25,7 +25,7 @@ pub const BOOK: Book = Book {
     place: Place::Manual,
     source: "manual",
     chapters,
-    printed: false,
+    is_printable: false,
     words: &[
         (
             "tagline",
@@ -100,7 +100,7 @@ fn chapter(name: &str, file: &str, lang: Lang, runs: &Runs) -> Result<Chapter> {
     let text = source(&format!("manual/{}/{file}", folder_of(lang))).or_else(|_| {
         source(&format!("manual/en/{file}")).map(|text| text.replacen('\n', &format!("\n\n{ENGLISH_ONLY}\n"), 1))
     })?;
-    let mut text = captioned(&text, lang);
+    let mut text = add_captions(&text, lang);
     let mut below = Vec::new();
     if text.contains("\n{{commands}}") {
         text = text.replace("{{commands}}", &source("manual/commands.md")?);
@@ -118,7 +118,7 @@ fn chapter(name: &str, file: &str, lang: Lang, runs: &Runs) -> Result<Chapter> {
 }
 
 /// Turns the options of a code block, which its test reads, into a caption: the name of a file, or "Output".
-fn captioned(text: &str, lang: Lang) -> String {
+fn add_captions(text: &str, lang: Lang) -> String {
     let line = |line: &str| {
         let Some((fence, option)) = line.split_once(',').filter(|_| line.starts_with("```")) else {
             return format!("{line}\n");
@@ -139,6 +139,9 @@ mod tests {
     #[test]
     fn a_block_shows_the_name_of_its_file_and_no_other_option() {
         let text = "```yaml,file=a.yaml\na, b\n```\n```sh,exit=3\nb\n```\n";
-        assert_eq!(captioned(text, Lang::En), "<p class=\"caption\">a.yaml</p>\n\n```yaml\na, b\n```\n```sh\nb\n```\n");
+        assert_eq!(
+            add_captions(text, Lang::En),
+            "<p class=\"caption\">a.yaml</p>\n\n```yaml\na, b\n```\n```sh\nb\n```\n"
+        );
     }
 }

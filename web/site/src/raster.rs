@@ -7,7 +7,7 @@ use resvg::usvg::{Options, Tree};
 /// How many pixels there are in one of CSS, either way: enough for print and for sharp screens.
 const SCALE: u32 = 2;
 /// The most pixels that a picture has.
-const PIXELS: u64 = 200_000_000;
+const PIXELS_MAX: u64 = 200_000_000;
 /// Faces without serifs that are likely to be there, the first choice first.
 const FONT_FAMILIES: [&str; 8] =
     ["Inter", "Noto Sans", "DejaVu Sans", "Liberation Sans", "Roboto", "Arial", "Helvetica", "Segoe UI"];
@@ -25,11 +25,11 @@ pub fn png(svg: &str) -> Result<Vec<u8>> {
     let any = || Some(fonts.faces().next()?.families.first()?.0.clone());
     let Some(face) = known.or_else(any) else { bail!("there is no font on this machine: write the figure as .svg") };
     fonts.set_sans_serif_family(face);
-    let tree = Tree::from_str(&plain(svg), &options).context("the picture cannot be read back")?;
+    let tree = Tree::from_str(&resolve_css_vars(svg), &options).context("the picture cannot be read back")?;
     let size = tree.size().to_int_size();
     let (width, height) = (size.width() * SCALE, size.height() * SCALE);
     ensure!(
-        u64::from(width) * u64::from(height) <= PIXELS,
+        u64::from(width) * u64::from(height) <= PIXELS_MAX,
         "{width} by {height} pixels are too many: write it as .svg"
     );
     let mut picture = Pixmap::new(width, height).context("a picture has a size")?;
@@ -38,7 +38,7 @@ pub fn png(svg: &str) -> Result<Vec<u8>> {
 }
 
 /// The picture with what variables of a style sheet are by default: `var(--ink, #123456)` is `#123456`.
-fn plain(svg: &str) -> String {
+fn resolve_css_vars(svg: &str) -> String {
     let mut out = String::with_capacity(svg.len());
     let mut parts = svg.split("var(--");
     out.push_str(parts.next().unwrap_or_default());
@@ -57,7 +57,7 @@ mod tests {
     #[test]
     fn variables_become_what_they_are_by_default() {
         let style = ".a{fill:var(--ink, #123456);stroke:var(--line,#fff)} .b{fill:#000}";
-        assert_eq!(plain(style), ".a{fill:#123456;stroke:#fff} .b{fill:#000}");
+        assert_eq!(resolve_css_vars(style), ".a{fill:#123456;stroke:#fff} .b{fill:#000}");
     }
 
     #[test]

@@ -5,7 +5,7 @@
 
 pub mod policy;
 pub mod moment;
-pub mod figures;
+pub mod metrics;
 pub mod lessons;
 pub mod protocol;
 pub mod page;
@@ -25,7 +25,7 @@ pub const BOOK: Book = Book {
     place: Place::Reference,
     source: "reference",
     chapters,
-    printed: false,
+    is_printable: false,
     words: &[
         (
             "tagline",
@@ -69,7 +69,7 @@ fn fill(chapter: &mut Chapter, lang: Lang, runs: &Runs, lessons: &Lessons) -> Re
     ensure!(chapter.content.contains(ENTRIES), "{}: {ENTRIES} is missing", file.display());
     chapter.content = chapter.content.replace(ENTRIES, &page::table(&policies, lang));
     for policy in &policies {
-        let above = page::Above { family: &chapter.name, policies: &policies };
+        let above = page::FamilyInfo { family: &chapter.name, policies: &policies };
         let text = page::markdown(policy, &above, lang, runs, lessons).with_context(|| policy.file())?;
         let names = vec![chapter.name.clone()];
         let below = Chapter::new(&policy.name, text, format!("{}.md", policy.stem()), names);

@@ -9,7 +9,7 @@ use switchyard::scenario::{Scenario, Step, TEXT_LIMIT};
 use switchyard::{builtin, hint, import, link};
 
 /// A run, and the moment that a link is about.
-pub struct Found {
+pub struct RunSource {
     pub scenario: Scenario,
     pub inputs: Vec<Step>,
     pub at: Option<Time>,
@@ -18,11 +18,11 @@ pub struct Found {
 }
 
 /// Finds a run by what a person calls it.
-pub fn find(source: &str) -> Result<Found> {
-    let found = |scenario| Found { scenario, inputs: Vec::new(), at: None, notes: Vec::new() };
+pub fn find(source: &str) -> Result<RunSource> {
+    let found = |scenario| RunSource { scenario, inputs: Vec::new(), at: None, notes: Vec::new() };
     if link::is_link(source) {
         let link = link::decode(source)?;
-        return Ok(Found { inputs: link.inputs().to_vec(), at: Some(link.at), ..found(link.scenario) });
+        return Ok(RunSource { inputs: link.inputs().to_vec(), at: Some(link.at), ..found(link.scenario) });
     }
     let file = Path::new(source);
     if !file.exists() {
@@ -41,5 +41,5 @@ pub fn find(source: &str) -> Result<Found> {
     let opened = File::open(file).with_context(|| format!("{source} cannot be opened"))?;
     opened.take(TEXT_LIMIT as u64).read_to_end(&mut bytes).with_context(|| format!("{source} cannot be read"))?;
     let imported = import::open(source, &bytes).with_context(|| source.to_owned())?;
-    Ok(Found { notes: imported.ignored, ..found(imported.scenario) })
+    Ok(RunSource { notes: imported.ignored, ..found(imported.scenario) })
 }

@@ -6,7 +6,7 @@ use crate::browser;
 use crate::browser::save;
 use crate::state::offer::{Offer, SaveCommand};
 use crate::state::race::LaneRequest;
-use crate::state::saved::{ClosedTab, Entry, Found, alive, file, import, is_worth_keeping, left_behind, store};
+use crate::state::saved::{ClosedTab, Entry, Recovery, alive, file, find_closed_tabs, import, is_worth_keeping, store};
 use crate::state::{Banner, Command, Dialog, share};
 use gloo_timers::callback::Timeout;
 use std::cell::Cell;
@@ -20,10 +20,10 @@ use yew::Context;
 /// How long after a change the state is kept, in milliseconds.
 const DEBOUNCE_MS: u32 = 500;
 /// How often it is kept while time passes, in milliseconds; and the least share of the time that goes into it.
-const AGAIN_MS: f64 = 5_000.0;
+const INTERVAL_MS: f64 = 5_000.0;
 const SHARE: f64 = 100.0;
 /// Under this the browser remembers that there may be something to offer: most visits ask no more than that.
-const FLAG: &str = "left";
+const RECOVERY_FLAG: &str = "left";
 
 /// What the page knows of its own state's being kept.
 #[derive(Default)]
@@ -31,20 +31,20 @@ pub struct Autosave {
     /// The number under which it is kept, once it is.
     id: Option<String>,
     /// True when something was done by hand that is saved nowhere.
-    touched: bool,
+    is_dirty: bool,
     /// True once anything was done: then nothing is offered any more.
-    acted: bool,
+    has_acted: bool,
     /// What was kept last.
-    kept: String,
+    last_saved: String,
     /// What a person called the run that this one comes from.
     name: Option<String>,
-    due: Option<Timeout>,
+    timer: Option<Timeout>,
     /// True when the browser does not keep it: then it is not asked again. A person who saves hears why.
-    refused: Rc<Cell<bool>>,
+    storage_failed: Rc<Cell<bool>>,
 }
 
 /// True for a command that does something to the run that is to be had nowhere else.
-fn touches(command: &Command) -> bool {
+fn is_edit(command: &Command) -> bool {
     matches!(
         command,
         Command::ApplyInput(_)
@@ -58,7 +58,7 @@ fn touches(command: &Command) -> bool {
 }
 
 /// True for what the reader asks for; notes that go by themselves and the like are none of it.
-fn is_an_act(command: &Command) -> bool {
+fn is_user_action(command: &Command) -> bool {
     !matches!(
         command,
         Command::Saved(_)
@@ -73,110 +73,113 @@ fn is_an_act(command: &Command) -> bool {
 
 impl App {
     /// Sees what a command means for the state that is kept.
-    pub(super) fn notice(&mut self, command: &Command) {
+    pub(super) fn track_command(&mut self, command: &Command) {
         if self.ui.embed.is_some() {
             return;
         }
-        if is_an_act(command) {
-            self.autosave.acted = true;
+        if is_user_action(command) {
+            self.autosave.has_acted = true;
             if self.ui.offer.is_some() {
-                self.decline();
+                self.decline_offer();
             }
         }
-        if touches(command) {
-            self.touch();
+        if is_edit(command) {
+            self.mark_dirty();
         }
     }
 
     /// Something was done that is to be had nowhere else.
-    pub(super) fn touch(&mut self) {
-        self.autosave.touched = self.ui.embed.is_none();
+    pub(super) fn mark_dirty(&mut self) {
+        self.autosave.is_dirty = self.ui.embed.is_none();
     }
 
     /// Lets the state be kept once things are calm, if there is something to keep.
-    pub(super) fn keep_later(&mut self, cx: &Context<Self>) {
-        if self.autosave.touched && self.autosave.due.is_none() {
-            self.keep_in(cx, DEBOUNCE_MS);
+    pub(super) fn schedule_autosave(&mut self, cx: &Context<Self>) {
+        if self.autosave.is_dirty && self.autosave.timer.is_none() {
+            self.autosave_after(cx, DEBOUNCE_MS);
         }
     }
 
-    fn keep_in(&mut self, cx: &Context<Self>, ms: u32) {
+    fn autosave_after(&mut self, cx: &Context<Self>, ms: u32) {
         let link = cx.link().clone();
-        self.autosave.due = Some(Timeout::new(ms, move || link.send_message(Msg::Keep)));
+        self.autosave.timer = Some(Timeout::new(ms, move || link.send_message(Msg::AutosaveDue)));
     }
 
     /// Keeps the state, and again while time passes.
-    pub(super) fn keep(&mut self, cx: &Context<Self>) {
-        self.autosave.due = None;
-        if self.autosave.touched && !self.autosave.refused.get() {
-            self.keep_now(cx);
+    pub(super) fn run_autosave(&mut self, cx: &Context<Self>) {
+        self.autosave.timer = None;
+        if self.autosave.is_dirty && !self.autosave.storage_failed.get() {
+            self.autosave_now(cx);
         }
     }
 
-    fn keep_now(&mut self, cx: &Context<Self>) {
+    fn autosave_now(&mut self, cx: &Context<Self>) {
         let began = browser::now_ms();
         let link = share::link_of(&self.player.session().borrow(), &self.ui);
         let text = if is_worth_keeping(&link) { link.encode() } else { String::new() };
-        if !text.is_empty() && text.len() <= LINK_LIMIT && text != self.autosave.kept {
+        if !text.is_empty() && text.len() <= LINK_LIMIT && text != self.autosave.last_saved {
             let id = self.autosave.id.get_or_insert_with(|| {
                 let id = store::new_id();
                 alive::hold(&id);
                 id
             });
             let name = self.autosave.name.clone().unwrap_or_default();
-            let left = ClosedTab { address: self.written.clone(), whole: self.written == text, declined: false };
+            let left =
+                ClosedTab { address: self.last_fragment.clone(), whole: self.last_fragment == text, declined: false };
             let entry = Entry { left: Some(left), ..Entry::of(&link, id.clone(), &name, store::now_ms()) };
-            self.autosave.kept.clone_from(&text);
-            browser::store(FLAG, "1");
-            let refused = Rc::clone(&self.autosave.refused);
+            self.autosave.last_saved.clone_from(&text);
+            browser::store(RECOVERY_FLAG, "1");
+            let refused = Rc::clone(&self.autosave.storage_failed);
             spawn_local(async move {
                 refused.set(store::put(&[(entry, Some(&text))]).await.is_err());
             });
         }
         if self.player.playing() {
-            let pause = ((browser::now_ms() - began) * SHARE).max(AGAIN_MS);
-            self.keep_in(cx, pause as u32);
+            let pause = ((browser::now_ms() - began) * SHARE).max(INTERVAL_MS);
+            self.autosave_after(cx, pause as u32);
         }
     }
 
     /// The state is to be had elsewhere, or is not wanted: nothing of it stays behind.
-    pub(super) fn let_go(&mut self) {
-        let Autosave { id, acted, refused, .. } = std::mem::take(&mut self.autosave);
-        self.autosave = Autosave { acted, refused, ..Autosave::default() };
+    pub(super) fn discard_autosave(&mut self) {
+        let Autosave { id, has_acted, storage_failed, .. } = std::mem::take(&mut self.autosave);
+        self.autosave = Autosave { has_acted, storage_failed, ..Autosave::default() };
         if let Some(id) = id {
-            forget(id);
+            delete_autosave(id);
         }
     }
 
     /// Looks for what a tab that is gone left, if the browser remembers that one may have.
     pub(super) fn offer_closed_tab(&self) {
-        if self.ui.embed.is_none() && browser::stored(FLAG).is_some() {
-            self.find_left();
+        if self.ui.embed.is_none() && browser::load(RECOVERY_FLAG).is_some() {
+            self.find_abandoned();
         }
     }
 
-    fn find_left(&self) {
-        let (emit, address) = (self.emit.clone(), self.written.clone());
+    fn find_abandoned(&self) {
+        let (emit, address) = (self.emit.clone(), self.last_fragment.clone());
         spawn_local(async move {
             let Ok(listing) = store::entries().await else { return };
             let alive = alive::ids().await;
-            let (found, old) = left_behind(&listing.entries, &alive, &address, store::now_ms());
+            let (found, old) = find_closed_tabs(&listing.entries, &alive, &address, store::now_ms());
             // What cannot be deleted now is old the next time, too.
             let _ = store::delete(&old).await;
             let some = listing.entries.iter().any(|entry| entry.left.is_some() && !old.contains(&entry.id));
             if !some {
-                browser::forget(FLAG);
+                browser::remove(RECOVERY_FLAG);
             }
             match found {
-                Found::Offer(entry) => emit.emit(Command::Saved(SaveCommand::Offer(Offer::Continue(Box::new(entry))))),
-                Found::Same(id) => emit.emit(Command::Saved(SaveCommand::Adopt(id))),
-                Found::Nothing => {}
+                Recovery::Offer(entry) => {
+                    emit.emit(Command::Saved(SaveCommand::Offer(Offer::Continue(Box::new(entry)))))
+                }
+                Recovery::Same(id) => emit.emit(Command::Saved(SaveCommand::Adopt(id))),
+                Recovery::Nothing => {}
             }
         });
     }
 
     /// Takes the offer away; what was left behind is not offered a second time.
-    fn decline(&mut self) {
+    fn decline_offer(&mut self) {
         let Some(Offer::Continue(entry)) = self.ui_mut().offer.take() else { return };
         let left = entry.left.clone().map(|left| ClosedTab { declined: true, ..left });
         // Offered again, if need be.
@@ -189,7 +192,7 @@ impl App {
         match request {
             SaveCommand::Save => self.save_run(),
             SaveCommand::Saved(Ok(name)) => {
-                self.let_go();
+                self.discard_autosave();
                 // The sheet has said so itself.
                 if self.ui.dialog != Dialog::Saved {
                     self.show_note(cx, lang.fill(Text::SavedAs, &[&name]));
@@ -201,9 +204,9 @@ impl App {
             }
             SaveCommand::File => self.save_file(cx),
             // Who has begun already is not held up.
-            SaveCommand::Offer(Offer::Continue(_)) if self.autosave.acted => {}
+            SaveCommand::Offer(Offer::Continue(_)) if self.autosave.has_acted => {}
             SaveCommand::Offer(offer) => self.ui_mut().offer = Some(offer),
-            SaveCommand::Decline => self.decline(),
+            SaveCommand::Decline => self.decline_offer(),
             SaveCommand::Fetch(entry) => self.fetch(entry),
             SaveCommand::Open(entry, text) => self.open_stored(cx, *entry, &text),
             SaveCommand::Adopt(id) => self.adopt(id),
@@ -231,7 +234,7 @@ impl App {
     fn run_and_name(&self) -> (RunLink, String) {
         let link = share::link_of(&self.player.session().borrow(), &self.ui);
         let name = self.autosave.name.clone();
-        let name = name.unwrap_or_else(|| Entry::of(&link, String::new(), "", 0).titled(self.ui.lang));
+        let name = name.unwrap_or_else(|| Entry::of(&link, String::new(), "", 0).localised_title(self.ui.lang));
         (link, name)
     }
 
@@ -251,7 +254,7 @@ impl App {
         self.ui_mut().offer = None;
         match save::text(&link.encode(), &name) {
             Ok(()) => {
-                self.let_go();
+                self.discard_autosave();
                 self.show_note(cx, lang.fill(Text::FileSaved, &[&name]));
             }
             Err(why) => {
@@ -283,11 +286,11 @@ impl App {
         if !self.follow_link(text) {
             return;
         }
-        self.autosave.acted = true;
+        self.autosave.has_acted = true;
         self.autosave.name = Some(entry.name).filter(|name| !name.is_empty());
         if entry.left.is_some() {
             self.adopt(entry.id);
-            self.keep_later(cx);
+            self.schedule_autosave(cx);
         }
     }
 
@@ -295,13 +298,13 @@ impl App {
         if self.autosave.id.is_none() {
             alive::hold(&id);
             self.autosave.id = Some(id);
-            self.touch();
+            self.mark_dirty();
         }
     }
 }
 
 /// Forgets the state that is kept under this number.
-fn forget(id: String) {
+fn delete_autosave(id: String) {
     // What stays is offered once too often.
     spawn_local(async move { drop(store::delete(&[id]).await) });
 }

@@ -1,7 +1,7 @@
 //! Command handling: each command changes the run through the player, or the user's choices.
 
 use super::breadcrumb::describe;
-use super::known::known;
+use super::builtin::identify_builtin;
 use super::{App, Msg, script};
 use crate::state::cluster::Dump;
 use crate::state::exercise::Task;
@@ -20,7 +20,7 @@ use switchyard::{cost, link};
 use switchyard_picture::library::{self, OpenError, describe_error};
 use switchyard_picture::panel::{self, Tab};
 use switchyard_picture::player::Player;
-use switchyard_picture::share::LONGEST;
+use switchyard_picture::share::FRAGMENT_MAX;
 use switchyard_picture::text::{Text, TranslateError as _};
 use switchyard_picture::theme::Theme;
 use wasm_bindgen_futures::spawn_local;
@@ -49,7 +49,7 @@ pub fn first_run(ui: &mut Ui) -> Player {
     let named = address::scenario().and_then(|key| index_of(&key));
     if let Some(key) = address::role()
         && !link::is_link(&fragment)
-        && let Some(player) = script::first(ui, &key, named.and_then(library::builtin))
+        && let Some(player) = script::initial_player(ui, &key, named.and_then(library::builtin))
     {
         return player;
     }
@@ -58,8 +58,8 @@ pub fn first_run(ui: &mut Ui) -> Player {
         ui.cluster = Dump::of_link(&fragment);
     }
     if !fragment.is_empty() && ui.cluster.is_none() {
-        match share::follow(&fragment) {
-            Ok(shared) => return taken(ui, shared),
+        match share::open_fragment(&fragment) {
+            Ok(shared) => return load_shared(ui, shared),
             Err(detail) => {
                 let detail = ui.lang.translate_error(&detail);
                 ui.banner = Some(Banner::error(ui.lang.translate(Text::LinkFailed).to_owned(), detail));
@@ -69,12 +69,12 @@ pub fn first_run(ui: &mut Ui) -> Player {
     let player = library::builtin(named.unwrap_or(0)).and_then(|scenario| Player::new(scenario).ok());
     let mut player = player.expect("a test begins every built-in scenario");
     if named.is_some() {
-        ui.tab = panel::fitting(ui.tab, &player.session().borrow());
+        ui.tab = panel::initial_tab(ui.tab, &player.session().borrow());
     }
     if ui.cluster.is_some() {
         player.set_playing(false);
     }
-    (ui.builtin, ui.scale) = known(&player);
+    (ui.builtin, ui.scale) = identify_builtin(&player);
     crash_box::remember_seed(player.session().borrow().scenario().seed);
     player
 }
@@ -92,26 +92,26 @@ fn exercise(ui: &mut Ui, key: &str) -> Option<Player> {
     let task = opened.map_err(|banner| ui.banner = Some(banner)).ok()?;
     let mut player = Player::new(task.scenario().clone()).ok()?;
     player.open_exercise_at(task.assignment.file().at);
-    ui.tab = panel::fitting(ui.tab, &player.session().borrow());
-    ui.writing = EditorState::of(task.scenario(), Some(&task));
+    ui.tab = panel::initial_tab(ui.tab, &player.session().borrow());
+    ui.editor = EditorState::of(task.scenario(), Some(&task));
     ui.task = Some(Rc::new(task));
     crash_box::remember_seed(player.session().borrow().scenario().seed);
     Some(player)
 }
 
 /// Shows what was shared; language, theme and layout stay the reader's own.
-fn taken(ui: &mut Ui, mut shared: Shared) -> Player {
-    if let Some(turned) = &shared.shown.turned
+fn load_shared(ui: &mut Ui, mut shared: Shared) -> Player {
+    if let Some(turned) = &shared.shown.knob
         && !turned.origin.runs_like(shared.player.session().borrow().scenario())
     {
         shared.player.set_baseline((*turned.origin).clone().into());
     }
     let banner = shared.banner(ui.lang);
-    let (builtin, scale) = known(&shared.player);
+    let (builtin, scale) = identify_builtin(&shared.player);
     let task = Task::of_config(shared.player.session().borrow().config(), ui.task.as_deref()).map(Rc::new);
-    let writing = EditorState::of(shared.player.session().borrow().scenario(), task.as_deref());
+    let editor = EditorState::of(shared.player.session().borrow().scenario(), task.as_deref());
     let Ui { lang, theme, layout, .. } = *ui;
-    *ui = Ui { builtin, scale, lang, theme, layout, banner, task, writing, ..shared.shown };
+    *ui = Ui { builtin, scale, lang, theme, layout, banner, task, editor, ..shared.shown };
     crash_box::remember_seed(shared.player.session().borrow().scenario().seed);
     shared.player
 }
@@ -119,9 +119,9 @@ fn taken(ui: &mut Ui, mut shared: Shared) -> Player {
 impl App {
     /// Does what `command` asks for. The match has no wildcard, so a command that does nothing does not compile.
     #[deny(clippy::wildcard_enum_match_arm)]
-    pub(super) fn change(&mut self, cx: &Context<Self>, command: Command) {
+    pub(super) fn on_command(&mut self, cx: &Context<Self>, command: Command) {
         crash_box::remember(describe(&command));
-        self.notice(&command);
+        self.track_command(&command);
         if self.ui.cluster.is_some() {
             self.leave_cluster_for(&command);
         }
@@ -135,30 +135,30 @@ impl App {
             Command::ExplainEvent(seq) => self.ask_why(seq),
             Command::VisitCause(seq) => self.visit(seq),
             Command::SetSpeed(speed) => self.player.set_speed(speed),
-            Command::ApplyInput(input) => self.act(cx, input),
+            Command::ApplyInput(input) => self.apply_input(cx, input),
 
             Command::SwitchBranch(branch) => self.switch(branch),
-            Command::Undo => self.turn_back(cx, false),
-            Command::Redo => self.turn_back(cx, true),
+            Command::Undo => self.undo_or_redo(cx, false),
+            Command::Redo => self.undo_or_redo(cx, true),
             Command::Fork => self.fork(),
             Command::RenameBranch(branch, name) => self.rename(branch, &name),
             Command::DeleteBranch(branch) => self.delete(branch),
             Command::Compare(branch) => self.compare(branch),
             Command::Jump(kind, direction) => self.jump(cx, kind, direction),
-            Command::SetJumpTarget(kind) => self.ui_mut().aim = kind,
+            Command::SetJumpTarget(kind) => self.ui_mut().jump_target = kind,
             Command::StopWhen(sentence) => self.stop_when(sentence),
-            Command::RemoveStop(place) => self.player.forget_stop(place),
+            Command::RemoveStop(place) => self.player.remove_stop(place),
 
-            Command::OpenBuiltin(place) => self.choose(place),
+            Command::OpenBuiltin(place) => self.begin_builtin(place),
             Command::OpenScaled(workers) => self.begin_scaled(workers),
             Command::Begin(config, at) => self.begin_at(*config, at),
-            Command::OpenText(text) => self.apply(&text),
+            Command::OpenText(text) => self.apply_scenario_text(&text),
             Command::BrowseFiles => browser::click("open-file"),
             Command::OpenFile(name, bytes) => self.open(cx, name, bytes),
             Command::Columns(request) => self.change_columns(cx, request),
             Command::ReadFailed(name, detail) => self.refuse_file(&name, &detail),
             Command::TryPolicy(input) => self.try_policy(cx, input),
-            Command::Reset => self.begin_again(),
+            Command::Reset => self.restart(),
             Command::SetStudent(id) => self.set_student(&id),
             Command::Saved(request) => self.on_save_command(cx, request),
             Command::Database(request) => self.change_database(cx, request),
@@ -168,7 +168,7 @@ impl App {
             Command::LinkCopied(true) => self.show_note(cx, self.ui.lang.translate(Text::Copied).to_owned()),
             Command::LinkCopied(false) => self.show_note(cx, self.ui.lang.translate(Text::CopyFailed).to_owned()),
             // A well-formed name, which is all that the browser objects to.
-            Command::LinkToPlayground(link) => _ = link.set_attribute("href", &self.outside()),
+            Command::LinkToPlayground(link) => _ = link.set_attribute("href", &self.playground_url()),
 
             Command::Cluster(dump) => self.change_cluster(cx, dump),
             Command::Jobs(request) => self.change_jobs(request),
@@ -183,11 +183,11 @@ impl App {
             Command::Select(subject) => select(self.ui_mut(), subject),
             Command::ShowPicture(shown) => self.ui_mut().picture = Some(shown),
             Command::SetKnob(place) => self.turn_knob(place),
-            Command::Focus(subject) => self.ui_mut().hold(subject),
+            Command::Focus(subject) => self.ui_mut().remember_focus(subject),
             Command::ShowPanel(tab) => self.ui_mut().show(tab),
-            Command::PinPanel(pinned) => self.divide(Layout { pinned, ..self.ui.layout }),
+            Command::PinPanel(pinned) => self.set_layout(Layout { pinned, ..self.ui.layout }),
             Command::WidenPanel(is_wide) => self.ui_mut().has_wide_panel = is_wide,
-            Command::SetLayout(layout) => self.divide(layout),
+            Command::SetLayout(layout) => self.set_layout(layout),
             Command::ShowPane(pane) => self.ui_mut().pane = pane,
             Command::ToggleDialog(dialog) => {
                 self.ui_mut().dialog = if self.ui.dialog == dialog { Dialog::None } else { dialog }
@@ -199,33 +199,33 @@ impl App {
             Command::ShowNote(said) => self.show_note(cx, said.to_owned()),
             Command::HideNote => self.ui_mut().note = None,
             Command::DragFile(dropping) => self.ui_mut().dropping = dropping,
-            Command::FocusFilter => find(self.ui_mut()),
-            Command::Back => self.back(cx),
+            Command::FocusFilter => focus_event_filter(self.ui_mut()),
+            Command::Back => self.close_topmost(cx),
         }
-        self.address_later(cx);
-        self.keep_later(cx);
+        self.schedule_address(cx);
+        self.schedule_autosave(cx);
     }
 
-    pub(super) fn act(&mut self, cx: &Context<Self>, input: Input) {
+    pub(super) fn apply_input(&mut self, cx: &Context<Self>, input: Input) {
         // Where nothing is left to happen, another policy would change nothing: the run begins again under it.
         if self.frame.at_end() && input.sets_policy() && self.ui.task.is_none() {
             self.player.replay();
             self.show_note(cx, self.ui.lang.translate(Text::RunAgain).to_owned());
         }
         match self.player.act(input) {
-            Ok(_) => _ = self.race_again(),
+            Ok(_) => _ = self.restart_race(),
             Err(rejected) => self.report_rejection(Err(rejected)),
         }
     }
 
     /// Begins a built-in scenario under its own address, to which the back button leads again.
-    fn choose(&mut self, place: usize) {
+    fn begin_builtin(&mut self, place: usize) {
         let (Some((key, _)), Some(scenario)) = (library::builtins().nth(place), library::builtin(place)) else {
             return;
         };
         if self.begin(Ok(scenario), "") && self.ui.embed.is_none() {
             address::push(key);
-            self.written = address::fragment();
+            self.last_fragment = address::fragment();
         }
     }
 
@@ -245,14 +245,14 @@ impl App {
         }
     }
 
-    fn apply(&mut self, text: &str) {
+    fn apply_scenario_text(&mut self, text: &str) {
         if self.begin(library::parse(text), "") {
-            self.touch();
+            self.mark_dirty();
             self.ui_mut().dialog = Dialog::None;
         }
     }
 
-    fn divide(&mut self, layout: Layout) {
+    fn set_layout(&mut self, layout: Layout) {
         let ui = self.ui_mut();
         if ui.layout.shows_details && !layout.shows_details {
             // Either would keep the details open.
@@ -260,7 +260,7 @@ impl App {
             ui.forget_event();
         }
         ui.layout = layout;
-        layout.remember();
+        layout.save();
     }
 
     fn switch_language(&mut self) {
@@ -276,12 +276,12 @@ impl App {
     }
 
     /// Closes what lies on top; at last, looks at the whole system.
-    fn back(&mut self, cx: &Context<Self>) {
+    fn close_topmost(&mut self, cx: &Context<Self>) {
         match () {
             () if self.ui.dialog != Dialog::None => self.ui_mut().dialog = Dialog::None,
             () if self.ui.banner.is_some() => self.ui_mut().banner = None,
             () if self.ui.present.is_some() => self.change_present(cx, PresentRequest::End),
-            () if self.frame.beside.is_some() => self.player.compare(None),
+            () if self.frame.compared.is_some() => self.player.compare(None),
             () if self.ui.race.is_some() => self.open_race(false),
             () if self.ui.jobs.is_some() => self.change_jobs(JobsRequest::Close),
             () => {
@@ -301,7 +301,8 @@ impl App {
     pub(super) fn show_note(&mut self, cx: &Context<Self>, note: String) {
         self.ui_mut().note = Some(note);
         let link = cx.link().clone();
-        self.forget = Some(Timeout::new(NOTE_MS, move || link.send_message(Msg::Command(Box::new(Command::HideNote)))));
+        self.note_timer =
+            Some(Timeout::new(NOTE_MS, move || link.send_message(Msg::Command(Box::new(Command::HideNote)))));
     }
 
     /// Begins another scenario, or says why not. True when it began.
@@ -309,8 +310,8 @@ impl App {
         let begun = scenario.and_then(|scenario| self.player.load(scenario).map_err(OpenError::from));
         match begun {
             Ok(()) => {
-                self.let_go();
-                self.settle();
+                self.discard_autosave();
+                self.on_scenario_loaded();
                 true
             }
             Err(refusal) => {
@@ -329,18 +330,18 @@ impl App {
     }
 
     /// After another scenario has taken the place of the one that ran: shows what there is to see in it.
-    pub(super) fn settle(&mut self) {
+    pub(super) fn on_scenario_loaded(&mut self) {
         self.stop_reading();
-        let (builtin, scale) = known(&self.player);
-        let tab = panel::fitting(self.ui.tab, &self.player.session().borrow());
+        let (builtin, scale) = identify_builtin(&self.player);
+        let tab = panel::initial_tab(self.ui.tab, &self.player.session().borrow());
         let task = Task::of_config(self.player.session().borrow().config(), self.ui.task.as_deref()).map(Rc::new);
         let writing = EditorState::of(self.player.session().borrow().scenario(), task.as_deref());
         let ui = self.ui_mut();
-        (ui.task, ui.writing) = (task, writing);
+        (ui.task, ui.editor) = (task, writing);
         ui.tab = tab;
         (ui.builtin, ui.scale) = (builtin, scale);
         ui.forget_selection();
-        (ui.picture, ui.turned) = (None, None);
+        (ui.picture, ui.knob) = (None, None);
         (ui.jobs, ui.cluster) = (None, None);
         ui.banner = None;
         crash_box::remember_seed(self.player.session().borrow().scenario().seed);
@@ -351,7 +352,7 @@ impl App {
         let fragment = match self.write_address() {
             Ok(fragment) => fragment,
             Err(length) => {
-                let why = self.ui.lang.fill(Text::LinkTooLong, &[&length.to_string(), &LONGEST.to_string()]);
+                let why = self.ui.lang.fill(Text::LinkTooLong, &[&length.to_string(), &FRAGMENT_MAX.to_string()]);
                 self.ui_mut().offer = Some(Offer::File(why));
                 return;
             }
@@ -361,9 +362,9 @@ impl App {
     }
 
     /// Lets the address follow once things are calm.
-    pub(super) fn address_later(&mut self, cx: &Context<Self>) {
+    pub(super) fn schedule_address(&mut self, cx: &Context<Self>) {
         let link = cx.link().clone();
-        self.address = Some(Timeout::new(ADDRESS_MS, move || link.send_message(Msg::Address)));
+        self.address_timer = Some(Timeout::new(ADDRESS_MS, move || link.send_message(Msg::WriteAddress)));
     }
 
     /// Writes where we are into the address bar, and gives it back; a run too long for a link leaves the bar empty, and
@@ -371,13 +372,13 @@ impl App {
     pub(super) fn write_address(&mut self) -> Result<String, usize> {
         let fragment =
             self.ui.cluster.as_ref().map_or_else(|| share::fragment_of(&self.player, &self.ui), Dump::fragment);
-        let fragment = if fragment.len() > LONGEST { Err(fragment.len()) } else { Ok(fragment) };
+        let fragment = if fragment.len() > FRAGMENT_MAX { Err(fragment.len()) } else { Ok(fragment) };
         // The address of a figure is its author's.
         if self.ui.embed.is_none() {
             address::write(fragment.as_deref().unwrap_or_default());
         }
         // Read back: a browser may refuse to write, and spells some characters its own way.
-        self.written = address::fragment();
+        self.last_fragment = address::fragment();
         fragment
     }
 
@@ -385,8 +386,8 @@ impl App {
     pub(super) fn follow_address(&mut self, cx: &Context<Self>) {
         let fragment = address::fragment();
         // What was about to be written is older than this.
-        self.address = None;
-        let was_named = index_of(&std::mem::replace(&mut self.written, fragment.clone())).is_some();
+        self.address_timer = None;
+        let was_named = index_of(&std::mem::replace(&mut self.last_fragment, fragment.clone())).is_some();
         // The back button leads from the first scenario that was chosen to the default one.
         let named =
             address::scenario().and_then(|key| index_of(&key)).or((fragment.is_empty() && was_named).then_some(0));
@@ -398,11 +399,11 @@ impl App {
             return;
         }
         if let Some(jobs) = Jobs::of_fragment(&fragment) {
-            if jobs.practice.is_some() { self.lay_out(jobs) } else { self.change_jobs(JobsRequest::Open) }
+            if jobs.practice.is_some() { self.apply_jobs(jobs) } else { self.change_jobs(JobsRequest::Open) }
         } else if let Some(Ok(task)) = fragment.strip_prefix("exercise=").map(Task::parse) {
             self.begin_task(task);
         } else if !(fragment.starts_with("write") && self.follow_write() || self.follow_link(&fragment)) {
-            self.address_later(cx);
+            self.schedule_address(cx);
         }
     }
 
@@ -412,12 +413,12 @@ impl App {
             self.emit.emit(Command::Cluster(Some(dump)));
             return true;
         }
-        match share::follow(fragment) {
+        match share::open_fragment(fragment) {
             Ok(shared) => {
-                let player = taken(self.ui_mut(), shared);
+                let player = load_shared(self.ui_mut(), shared);
                 self.player.replace(player);
-                (self.background, self.reading) = (None, None);
-                self.let_go();
+                (self.background, self.loading_file) = (None, None);
+                self.discard_autosave();
                 true
             }
             Err(detail) => {
@@ -432,7 +433,7 @@ impl App {
 
 fn select(ui: &mut Ui, subject: Selected) {
     if subject == Selected::System {
-        leave(ui.subject);
+        return_focus(ui.subject);
     }
     ui.subject = subject;
     ui.forget_event();
@@ -442,16 +443,16 @@ fn select(ui: &mut Ui, subject: Selected) {
     }
 }
 
-fn find(ui: &mut Ui) {
-    ui.show(if ui.layout.beside(ui.tab) == Some(Tab::Events) { ui.tab } else { Tab::Events });
+fn focus_event_filter(ui: &mut Ui) {
+    ui.show(if ui.layout.pinned_beside(ui.tab) == Some(Tab::Events) { ui.tab } else { Tab::Events });
     // The filter is there after the next drawing.
     browser::focus_soon("event-filter".to_owned());
 }
 
 /// Keys that were at work in the inspector go back to where its subject stands on the stage.
-fn leave(subject: Selected) {
+fn return_focus(subject: Selected) {
     if let Some(word) = about(subject).filter(|_| browser::focus_is_in(".side")) {
-        let place = if browser::is_drawn("field") && word.starts_with("worker") {
+        let place = if browser::element_exists("field") && word.starts_with("worker") {
             "field".to_owned()
         } else {
             format!("at-{word}")

@@ -62,7 +62,7 @@ impl App {
                 let answered = Mapping { is_answered: true, ..Mapping::clone(&mapping) };
                 self.import(cx, name.clone(), Rc::clone(bytes), Some(map.clone()), Some(answered));
             }
-            Origin::Paste(row, text) => match jobs::table::mapped(text, map) {
+            Origin::Paste(row, text) => match jobs::table::apply_column_map(text, map) {
                 Ok(rows) => self.edit_jobs(JobsRequest::Paste(*row, rows)),
                 Err(error) => {
                     let detail = describe_error(lang, &OpenError::from(error.error));

@@ -1,7 +1,7 @@
 //! Handling of requests about a database.
 
 use super::App;
-use crate::dialogs::database::clipped;
+use crate::dialogs::database::truncate;
 use crate::state::database::Request;
 use crate::state::{Banner, Dialog};
 use switchyard_database::Replay;
@@ -34,7 +34,7 @@ impl App {
         if !self.begin(scenario, &name) {
             return;
         }
-        let (version, kept) = (clipped(&run.version), clipped(&run.fingerprint));
+        let (version, kept) = (truncate(&run.version), truncate(&run.fingerprint));
         self.ui_mut().banner = Some(match replay {
             Replay::Same => return self.show_note(cx, lang.fill(Text::DatabaseSame, &[&name])),
             Replay::Other(here) => Banner::error(

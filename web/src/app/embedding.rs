@@ -1,6 +1,6 @@
 //! Embedded mode: starts from the URL's parameters, executes the host page's commands, and reports events to it.
 
-use super::known::known;
+use super::builtin::identify_builtin;
 use super::{App, Msg};
 use crate::shell::host_messages;
 use crate::shell::topbar::title;
@@ -16,7 +16,7 @@ use switchyard::ids::Seq;
 use switchyard::link::RunLink;
 use switchyard::scenario::Input;
 use switchyard_picture::embed::EmbedOptions;
-use switchyard_picture::embed::host_messages::{Order, events};
+use switchyard_picture::embed::host_messages::{HostCommand, events};
 use switchyard_picture::player::Player;
 use switchyard_picture::share::ViewRequest;
 use switchyard_picture::subject::Picture;
@@ -31,18 +31,18 @@ pub struct Embedding {
     /// What the address asked for.
     wanted: Option<EmbedOptions>,
     /// The first event that was not told yet, and the edition of the run that it is of.
-    told: (u64, Seq),
+    next_to_post: (u64, Seq),
     /// The height that was asked for last.
     height: u32,
 }
 
 /// What an embedded page opens on; `None` when it is not embedded.
-pub fn first(ui: &mut Ui) -> Option<(Player, Embedding)> {
-    address::is_embedded().then(|| begun(ui))
+pub fn initial_player(ui: &mut Ui) -> Option<(Player, Embedding)> {
+    address::is_embedded().then(|| start_player(ui))
 }
 
-fn begun(ui: &mut Ui) -> (Player, Embedding) {
-    let wanted = address::wanted().map(|wanted| EmbedOptions { student: Some(address::student()), ..wanted });
+fn start_player(ui: &mut Ui) -> (Player, Embedding) {
+    let wanted = address::embed_options().map(|wanted| EmbedOptions { student: Some(address::student()), ..wanted });
     let opened = wanted.and_then(|wanted| wanted.open().map(|opened| (opened, wanted)));
     let ((player, shown), wanted) = match opened {
         Ok(opened) => opened,
@@ -54,14 +54,14 @@ fn begun(ui: &mut Ui) -> (Player, Embedding) {
             (plain.open().expect("a test begins every built-in scenario"), plain)
         }
     };
-    take(ui, shown, &player, &wanted);
+    apply_view(ui, shown, &player, &wanted);
     (player, Embedding { wanted: Some(wanted), ..Embedding::default() })
 }
 
 /// Shows what was asked for, in the language and theme that were asked for.
-fn take(ui: &mut Ui, shown: ViewRequest, player: &Player, wanted: &EmbedOptions) {
-    let shown = share::showing(shown, player);
-    let (builtin, scale) = known(player);
+fn apply_view(ui: &mut Ui, shown: ViewRequest, player: &Player, wanted: &EmbedOptions) {
+    let shown = share::ui_for(shown, player);
+    let (builtin, scale) = identify_builtin(player);
     *ui = Ui {
         builtin,
         scale,
@@ -72,16 +72,20 @@ fn take(ui: &mut Ui, shown: ViewRequest, player: &Player, wanted: &EmbedOptions)
         ..shown
     };
     // A figure shows a script's run; only an exercise brings the editor.
-    ui.writing = ui.task.as_deref().and_then(|task| EditorState::of(player.session().borrow().scenario(), Some(task)));
+    ui.editor = ui.task.as_deref().and_then(|task| EditorState::of(player.session().borrow().scenario(), Some(task)));
     crash_box::remember_seed(player.session().borrow().scenario().seed);
 }
 
 /// How high a code exercise wants to be, in CSS pixels. In 1 column, that is as high as its parts are drawn.
 fn editor_height(width: f64) -> u32 {
-    const BESIDE: u32 = 760;
+    const SIDE_BY_SIDE_MIN: u32 = 760;
     const GAP: u32 = 16;
     let parts = [".desk-head", ".desk-editor", ".desk-result", ".stage", ".desk-names", ".transport", ".embed-foot"];
-    if width >= 1024.0 { BESIDE } else { parts.into_iter().filter_map(browser::height_of).map(|it| it + GAP).sum() }
+    if width >= 1024.0 {
+        SIDE_BY_SIDE_MIN
+    } else {
+        parts.into_iter().filter_map(browser::height_of).map(|it| it + GAP).sum()
+    }
 }
 
 /// Hears the page around this one.
@@ -90,7 +94,7 @@ pub fn listener(cx: &Context<App>) -> Option<EventListener> {
     let window = browser::window()?;
     Some(EventListener::new(&window, "message", move |event| {
         let Some(event) = event.dyn_ref::<MessageEvent>() else { return };
-        match host_messages::heard(event) {
+        match host_messages::parse_order(event) {
             Some((id, Ok(order))) => link.send_message(Msg::Order(id, order)),
             Some((id, Err(error))) => host_messages::answer(id, Err(error)),
             None => {}
@@ -100,25 +104,25 @@ pub fn listener(cx: &Context<App>) -> Option<EventListener> {
 
 impl App {
     /// Does what the page around this one orders, and answers.
-    pub(super) fn execute(&mut self, cx: &Context<Self>, id: f64, order: Order) {
+    pub(super) fn execute(&mut self, cx: &Context<Self>, id: f64, order: HostCommand) {
         let mut done = Ok(());
         match order {
-            Order::Play => self.change(cx, Command::Play(true)),
-            Order::Pause => self.change(cx, Command::Play(false)),
-            Order::Seek(to) => {
+            HostCommand::Play => self.on_command(cx, Command::Play(true)),
+            HostCommand::Pause => self.on_command(cx, Command::Play(false)),
+            HostCommand::Seek(to) => {
                 // The answer has the state at that moment.
                 self.player.set_playing(false);
                 self.player.seek(to);
             }
-            Order::Reset => self.begin_again(),
-            Order::State => {}
-            Order::Vary(link) => done = self.vary(link),
-            Order::Theme(theme) => {
+            HostCommand::Reset => self.restart(),
+            HostCommand::State => {}
+            HostCommand::LoadVariant(link) => done = self.replace_run(link),
+            HostCommand::Theme(theme) => {
                 self.embedding.wanted.iter_mut().for_each(|wanted| wanted.theme = Some(theme));
                 self.ui_mut().theme = theme;
                 self.apply_theme();
             }
-            Order::Act(input) => done = self.player.act(*input).map(drop).map_err(|rejected| rejected.0),
+            HostCommand::Act(input) => done = self.player.act(*input).map(drop).map_err(|rejected| rejected.0),
         }
         let state =
             switchyard_picture::embed::host_messages::state(&self.player.session().borrow(), self.player.playing());
@@ -126,7 +130,7 @@ impl App {
     }
 
     /// Takes the run of a link in place of the present one, and goes on from the same moment. Of the same run, a link gives the moment.
-    fn vary(&mut self, link: String) -> Result<(), String> {
+    fn replace_run(&mut self, link: String) -> Result<(), String> {
         let (config, at) =
             RunLink::decode(&link).map(|it| (it.to_config(), it.link.at)).map_err(|it| it.to_string())?;
         if self.ui.task.is_some() {
@@ -148,7 +152,7 @@ impl App {
     }
 
     /// Goes back to what the address asked for; on the playground, to the start of the exercise.
-    pub(super) fn begin_again(&mut self) {
+    pub(super) fn restart(&mut self) {
         let Some(wanted) = self.embedding.wanted.clone() else {
             if let Some(task) = self.ui.task.as_deref().cloned() {
                 self.begin_task(task);
@@ -156,7 +160,7 @@ impl App {
             return;
         };
         if let Ok((player, shown)) = wanted.open() {
-            take(self.ui_mut(), shown, &player, &wanted);
+            apply_view(self.ui_mut(), shown, &player, &wanted);
             self.player.replace(player);
         }
     }
@@ -164,9 +168,9 @@ impl App {
     /// Puts a policy in force in an exercise, and plays.
     pub(super) fn try_policy(&mut self, cx: &Context<Self>, input: Input) {
         if self.ui.task.as_ref().is_some_and(|task| task.starts_over_for_policy(self.frame.at_end())) {
-            self.begin_again();
+            self.restart();
         }
-        self.act(cx, input);
+        self.apply_input(cx, input);
         self.player.set_playing(true);
     }
 
@@ -177,7 +181,7 @@ impl App {
             wanted.student = Some(id.to_owned());
         }
         self.ui_mut().task = self.ui.task.as_ref().map(|task| Rc::new(Task::for_student((*task.assignment).clone())));
-        self.begin_again();
+        self.restart();
     }
 
     /// Begins an exercise, paused at its moment.
@@ -185,7 +189,7 @@ impl App {
         if self.player.load(task.scenario().clone()).is_ok() {
             self.player.open_exercise_at(task.assignment.file().at);
             self.ui_mut().task = Some(Rc::new(task));
-            self.settle();
+            self.on_scenario_loaded();
         }
     }
 
@@ -198,10 +202,10 @@ impl App {
 
     fn post_all(&mut self, first: bool) {
         let (Some(_), Some(wanted)) = (self.ui.embed, &self.embedding.wanted) else { return };
-        let height = match &self.ui.writing {
+        let height = match &self.ui.editor {
             Some(_) => editor_height(browser::width()),
             None => {
-                wanted.height(browser::width(), browser::height_of(".task"), Picture::of_subject(self.frame.subject))
+                wanted.height(browser::width(), browser::height_of(".task"), Picture::of_kind(self.frame.picture_kind))
             }
         };
         if height != self.embedding.height {
@@ -215,10 +219,10 @@ impl App {
                 ("state", switchyard_picture::embed::host_messages::state(&session, self.player.playing()).into()),
             ]);
         }
-        let (edition, next) = self.embedding.told;
+        let (edition, next) = self.embedding.next_to_post;
         let from = if edition == session.edition() { next } else { next.min(session.world().next_seq()) };
         let (lines, next) = events(&session, from);
-        self.embedding.told = (session.edition(), next.max(from));
+        self.embedding.next_to_post = (session.edition(), next.max(from));
         if !lines.is_empty() {
             host_messages::post(&[("event", "event".into()), ("lines", lines.into())]);
         }
@@ -234,23 +238,23 @@ impl App {
     fn grade_task(&mut self) {
         let Some(task) = self.ui.task.clone().filter(|task| task.assignment.coding().is_none()) else { return };
         let session = self.player.session().borrow();
-        let graded = (!task.knows(session.inputs())).then(|| task.graded(session.inputs()));
+        let graded = (!task.is_graded_for(session.inputs())).then(|| task.graded(session.inputs()));
         drop(session);
-        let seen = graded.as_ref().unwrap_or(&task).seen(self.frame.view.now, self.frame.at_end());
+        let seen = graded.as_ref().unwrap_or(&task).reveal_solved(self.frame.view.now, self.frame.at_end());
         let Some(graded) = seen.or(graded) else { return };
         if let Some(code) = graded.code() {
             graded.remember(code);
             if self.ui.embed.is_some() {
                 host_messages::post(&[("event", "solved".into()), ("code", JsValue::from(code))]);
             } else {
-                graded.keep(code);
+                graded.store_for_lessons(code);
             }
         }
         self.ui_mut().task = Some(Rc::new(graded));
     }
 
     /// Where the run can be looked at in full.
-    pub(super) fn outside(&self) -> String {
+    pub(super) fn playground_url(&self) -> String {
         let run = share::fragment_of(&self.player, &self.ui);
         // The playground knows a built-in exercise by its scenario; any other, and the student, by the address alone.
         let is_addressed = |it: &&Assignment| it.is_own() || it.coding().is_some() || it.student().is_some();
@@ -267,7 +271,7 @@ impl App {
 }
 
 /// What stands below a figure: back to the start, and out to the playground.
-pub fn foot(scene: &Scene) -> Html {
+pub fn footer(scene: &Scene) -> Html {
     let follow = scene.emit.clone();
     let onclick = move |event: MouseEvent| {
         if let Some(link) = event.target_dyn_into::<Element>() {
@@ -278,7 +282,7 @@ pub fn foot(scene: &Scene) -> Html {
     html! {
         <nav class="embed-foot" aria-label="Switchyard">
             <button class="plain" data-testid="reset" onclick={scene.on(Command::Reset)}>{ lang.translate(Text::Reset) }</button>
-            if scene.ui.embed.is_some_and(|embed| embed.controls && embed.knob && !embed.main_only) && scene.ui.writing.is_none() && scene.ui.task.is_none() { { knob(scene) } }
+            if scene.ui.embed.is_some_and(|embed| embed.controls && embed.knob && !embed.main_only) && scene.ui.editor.is_none() && scene.ui.task.is_none() { { knob(scene) } }
             if !address::site().is_empty() {
                 <a href={address::playground("")} target="_blank" rel="noopener" data-testid="outside" {onclick}>{ lang.translate(Text::OpenOutside) }</a>
             }

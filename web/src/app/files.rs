@@ -10,7 +10,7 @@ use crate::state::saved::file;
 use std::rc::Rc;
 use switchyard::exercise::Assignment;
 use switchyard::import::table::{Chooser, ColumnMap};
-use switchyard_picture::library::{self, Opened};
+use switchyard_picture::library::{self, OpenResult};
 use switchyard_picture::text::{Lang, Text, TranslateError as _};
 use yew::Context;
 
@@ -49,7 +49,7 @@ impl App {
         mapping: Option<Mapping>,
     ) {
         self.ui_mut().note = Some(self.ui.lang.fill(Text::Opening, &[&name]));
-        (self.reading, self.forget) = (Some(name.clone()), None);
+        (self.loading_file, self.note_timer) = (Some(name.clone()), None);
         cx.link().send_future(async move {
             let opened = background::open(&name, &bytes, columns.as_ref()).await;
             Msg::Opened(name, Box::new(opened), mapping)
@@ -58,14 +58,14 @@ impl App {
 
     /// No file is waited for any more.
     pub(super) fn stop_reading(&mut self) {
-        if self.reading.take().is_some() {
+        if self.loading_file.take().is_some() {
             self.ui_mut().note = None;
         }
     }
 
     /// Begins the scenario of a file and tells what of the file is not used, or tells why it cannot begin.
-    pub(super) fn begin_file(&mut self, cx: &Context<Self>, name: &str, opened: Opened, mapping: Option<Mapping>) {
-        if self.reading.as_deref() != Some(name) {
+    pub(super) fn begin_file(&mut self, cx: &Context<Self>, name: &str, opened: OpenResult, mapping: Option<Mapping>) {
+        if self.loading_file.as_deref() != Some(name) {
             return;
         }
         self.stop_reading();
@@ -77,7 +77,7 @@ impl App {
             true if ignored.is_empty() => self.show_note(cx, self.ui.lang.fill(Text::Opened, &[name])),
             true => {
                 let title = self.ui.lang.fill(Text::OpenedWithout, &[name]);
-                self.ui_mut().banner = Some(Banner::notice(title, shortened(self.ui.lang, &ignored)));
+                self.ui_mut().banner = Some(Banner::notice(title, summarise(self.ui.lang, &ignored)));
             }
             false => {}
         }
@@ -91,10 +91,14 @@ impl App {
 }
 
 /// The first few of some sentences.
-fn shortened(lang: Lang, sentences: &[String]) -> String {
-    const SHOWN: usize = 6;
-    let more = sentences.len().saturating_sub(SHOWN);
-    let shown =
-        sentences.iter().take(SHOWN).map(|sentence| lang.translate_error(sentence)).collect::<Vec<_>>().join("; ");
+fn summarise(lang: Lang, sentences: &[String]) -> String {
+    const SENTENCES_MAX: usize = 6;
+    let more = sentences.len().saturating_sub(SENTENCES_MAX);
+    let shown = sentences
+        .iter()
+        .take(SENTENCES_MAX)
+        .map(|sentence| lang.translate_error(sentence))
+        .collect::<Vec<_>>()
+        .join("; ");
     if more > 0 { format!("{shown}; … +{more}") } else { shown }
 }

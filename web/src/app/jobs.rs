@@ -1,8 +1,8 @@
 //! Handling of requests about the table of jobs. The page always runs what the table contains.
 
-use super::{App, known};
+use super::{App, builtin};
 use crate::browser;
-use crate::modes::jobs::copied;
+use crate::modes::jobs::results_tsv;
 use crate::state::jobs::{Jobs, JobsRequest};
 use crate::state::{Command, Selected};
 use switchyard_picture::player::Player;
@@ -14,7 +14,7 @@ impl App {
         match request {
             JobsRequest::Open => {
                 let own = Jobs::of_config(self.player.session().borrow().config(), "", None);
-                self.lay_out(own.unwrap_or_else(Jobs::example));
+                self.apply_jobs(own.unwrap_or_else(Jobs::example));
                 browser::focus_soon("stage".to_owned());
             }
             JobsRequest::Close => {
@@ -22,7 +22,7 @@ impl App {
                 self.player.replay();
             }
             JobsRequest::Copy => {
-                let text = self.ui.jobs.as_ref().and_then(|jobs| copied(self.ui.lang, jobs));
+                let text = self.ui.jobs.as_ref().and_then(|jobs| results_tsv(self.ui.lang, jobs));
                 let (is_copied, emit, lang) = (text.map(|it| browser::copy(&it)), self.emit.clone(), self.ui.lang);
                 spawn_local(async move {
                     let is_copied = if let Some(is_copied) = is_copied { is_copied.await } else { false };
@@ -43,12 +43,12 @@ impl App {
         if (&jobs.rows, &jobs.settings, jobs.method) == (&before.rows, &before.settings, before.method) {
             self.ui_mut().jobs = Some(jobs)
         } else {
-            self.lay_out(jobs)
+            self.apply_jobs(jobs)
         }
     }
 
     /// Shows this table and lets its jobs be the run; a table without jobs leaves the run as it is.
-    pub(super) fn lay_out(&mut self, jobs: Jobs) {
+    pub(super) fn apply_jobs(&mut self, jobs: Jobs) {
         let (set, _) = jobs.job_set();
         if !set.jobs.is_empty()
             && let Ok(player) = Player::new(set.config(jobs.method))
@@ -58,12 +58,12 @@ impl App {
             self.player.seek(switchyard::clock::Time::NEVER);
         }
         self.open_race(false);
-        let known = known::known(&self.player);
+        let known = builtin::identify_builtin(&self.player);
         let ui = self.ui_mut();
         (ui.builtin, ui.scale) = known;
         ui.subject = Selected::System;
         ui.forget_event();
         ui.banner = None;
-        (ui.jobs, ui.cluster, ui.writing) = (Some(jobs), None, None);
+        (ui.jobs, ui.cluster, ui.editor) = (Some(jobs), None, None);
     }
 }

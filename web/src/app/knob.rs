@@ -1,7 +1,7 @@
 //! Turning the knob of a picture: the same seed runs again with another value.
 
 use super::App;
-use super::known::known;
+use super::builtin::identify_builtin;
 use crate::state::knob::KnobState;
 use switchyard::scenario::RunConfig;
 use switchyard_picture::library::OpenError;
@@ -11,7 +11,7 @@ impl App {
     pub(super) fn turn_knob(&mut self, index: usize) {
         let (frame, experiment) = (self.frame.clone(), self.experiment.borrow().clone());
         let unturned = || KnobState::new(frame.session().scenario().clone(), self.ui.builtin, 0);
-        let mut turned = self.ui.turned.clone().unwrap_or_else(unturned);
+        let mut turned = self.ui.knob.clone().unwrap_or_else(unturned);
         let Some((knob, chosen)) = experiment.knob() else { return };
         if let [Some(outcome), Some(_)] = &experiment.outcomes {
             turned.tried.insert(chosen, outcome.clone());
@@ -49,11 +49,11 @@ impl App {
     ) -> Result<(), String> {
         let speed = self.player.speed_override();
         self.player.load_variant(config, origin)?;
-        self.let_go();
+        self.discard_autosave();
         self.stop_reading();
-        let known = known(&self.player);
+        let known = identify_builtin(&self.player);
         let ui = self.ui_mut();
-        ((ui.builtin, ui.scale), ui.turned, ui.banner) = (known, turned, None);
+        ((ui.builtin, ui.scale), ui.knob, ui.banner) = (known, turned, None);
         ui.forget_selection();
         if let Some(speed) = speed {
             self.player.set_speed(speed);

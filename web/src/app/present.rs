@@ -34,10 +34,12 @@ impl App {
             }
             (PresentRequest::End, Some(_)) => {
                 self.ui_mut().present = None;
-                self.screen = None;
-                browser::fill_screen(false);
+                self.fullscreen_listener = None;
+                browser::set_fullscreen(false);
             }
-            (PresentRequest::Room, Some(shown)) => self.ui_mut().present = Some(Present { dark: !shown.dark, ..shown }),
+            (PresentRequest::ToggleDark, Some(shown)) => {
+                self.ui_mut().present = Some(Present { dark: !shown.dark, ..shown })
+            }
             (PresentRequest::Blank, Some(shown)) => {
                 self.ui_mut().present = Some(Present { blank: !shown.blank, ..shown })
             }
@@ -48,20 +50,20 @@ impl App {
             (_, None) => {}
         }
         self.apply_theme();
-        if self.ui.present.is_some() && self.screen.is_none() {
+        if self.ui.present.is_some() && self.fullscreen_listener.is_none() {
             // A link opens without the whole screen: a browser gives it for a key or a click alone.
-            self.screen = screen(cx);
-            browser::fill_screen(true);
+            self.fullscreen_listener = fullscreen_listener(cx);
+            browser::set_fullscreen(true);
         }
     }
 
     fn cue(&mut self, cx: &Context<Self>, way: Direction) {
         let began = browser::now_ms();
         match way {
-            Direction::Back => self.player.go_back(),
+            Direction::Back => self.player.back_to_cue(),
             Direction::Forward => {
                 let still = browser::prefers_reduced_motion();
-                if !self.player.go_on(still, || browser::now_ms() - began > SEARCH_MS) {
+                if !self.player.play_to_cue(still, || browser::now_ms() - began > SEARCH_MS) {
                     self.show_note(cx, self.ui.lang.translate(Text::NothingLeft).to_owned());
                 }
             }
@@ -70,10 +72,10 @@ impl App {
 }
 
 /// Ends the mode when the browser takes the whole screen back, as it does with Escape.
-fn screen(cx: &Context<App>) -> Option<EventListener> {
+fn fullscreen_listener(cx: &Context<App>) -> Option<EventListener> {
     let link = cx.link().clone();
     Some(EventListener::new(&browser::document()?.into(), "fullscreenchange", move |_| {
-        if !browser::fills_screen() {
+        if !browser::is_fullscreen() {
             link.send_message(Msg::Command(Box::new(Command::Present(PresentRequest::End))));
         }
     }))

@@ -10,7 +10,7 @@ use switchyard::queue::Queue;
 use switchyard::race::Curves;
 use switchyard::scenario::{Binding, Policies, Scenario};
 use switchyard_picture::library;
-use switchyard_picture::race::{Choice, LEAST, MOST};
+use switchyard_picture::race::{LANES_MAX, LANES_MIN, LaneChoice};
 use switchyard_picture::script::{rivals, scripted_role};
 use switchyard_picture::text::{Text, TranslateError as _};
 use yew::Context;
@@ -40,32 +40,35 @@ const WORTH_RACING: &[(&str, &[&str])] = &[
 ];
 
 /// The lanes that a race of this scenario begins with: a script and its rivals, what the table says, or the scenario as it is and another discipline.
-pub fn first_choices(scenario: &Scenario, key: Option<&str>) -> Vec<Choice> {
-    let own = Choice::of(scenario);
+pub fn initial_choices(scenario: &Scenario, key: Option<&str>) -> Vec<LaneChoice> {
+    let own = LaneChoice::of(scenario);
     if let Some(role) = scripted_role(scenario).filter(|_| scenario.lanes.is_empty()) {
-        let rivals = rivals::keys(role).iter().filter_map(|key| rivals::under(&scenario.policies, role, key));
-        return [own].into_iter().chain(rivals.map(|policies| Choice::new(policies, Vec::new()))).collect();
+        let rivals = rivals::keys(role).iter().filter_map(|key| rivals::with_builtin(&scenario.policies, role, key));
+        return [own].into_iter().chain(rivals.map(|policies| LaneChoice::new(policies, Vec::new()))).collect();
     }
     let known = WORTH_RACING.iter().find(|(known, _)| Some(*known) == key).map_or(&[][..], |(_, lanes)| lanes);
     let lane = |text: &&str| {
         let pairs = text.split(',').filter_map(|pair| pair.split_once('='));
         let sets: Vec<_> = pairs.map(|(path, value)| (format!("policies.{path}"), value)).collect();
         let sets: Vec<_> = sets.iter().map(|(path, value)| (path.as_str(), *value)).collect();
-        Some(Choice::of(&scenario.with(&sets).ok()?))
+        Some(LaneChoice::of(&scenario.with(&sets).ok()?))
     };
-    let choices: Vec<_> = known.iter().filter_map(lane).chain(Choice::named(scenario)).collect();
-    match choices.len() >= LEAST {
+    let choices: Vec<_> = known.iter().filter_map(lane).chain(LaneChoice::declared_in(scenario)).collect();
+    match choices.len() >= LANES_MIN {
         true => choices,
-        false => vec![own.clone(), another(&[own])],
+        false => vec![own.clone(), next_choice(&[own])],
     }
 }
 
 /// A lane unlike these: the first one's policies with the first discipline of the table that none of them has.
-fn another(choices: &[Choice]) -> Choice {
+fn next_choice(choices: &[LaneChoice]) -> LaneChoice {
     let taken = |key: &str| choices.iter().any(|choice| choice.policies.queue.key() == key);
     let free = Queue::TABLE.iter().find(|entry| !taken(entry.key)).and_then(|entry| Policy::new(entry.key));
     let first = choices[0].policies.clone();
-    Choice::new(Policies { queue: free.unwrap_or_else(|| first.queue.clone()), ..first }, choices[0].sets.clone())
+    LaneChoice::new(
+        Policies { queue: free.unwrap_or_else(|| first.queue.clone()), ..first },
+        choices[0].overrides.clone(),
+    )
 }
 
 impl App {
@@ -79,22 +82,22 @@ impl App {
         }
         let scenario = self.player.session().borrow().scenario().clone();
         let key = self.ui.builtin.and_then(|place| library::builtins().nth(place)).map(|(key, _)| key);
-        self.race_of(first_choices(&scenario, key));
+        self.start_race(initial_choices(&scenario, key));
     }
 
     /// Opens the race of the run as it is against one in which every length is known: what the prediction cost.
     pub(super) fn race_truth(&mut self) {
         self.open_race(false);
-        let own = Choice::of(self.player.session().borrow().scenario());
+        let own = LaneChoice::of(self.player.session().borrow().scenario());
         let predict = Policies::default().predict;
-        self.race_of(vec![Choice::new(Policies { predict, ..own.policies.clone() }, Vec::new()), own]);
+        self.start_race(vec![LaneChoice::new(Policies { predict, ..own.policies.clone() }, Vec::new()), own]);
     }
 
-    fn race_of(&mut self, choices: Vec<Choice>) {
+    fn start_race(&mut self, choices: Vec<LaneChoice>) {
         let ui = self.ui_mut();
         ui.race = Some(Race::of(choices));
         ui.subject = Selected::System;
-        if !self.race_again() {
+        if !self.restart_race() {
             self.ui_mut().race = None;
         }
     }
@@ -108,7 +111,7 @@ impl App {
     }
 
     /// Lets the lanes begin anew, as they are chosen and with everything that was done by hand. False when they cannot.
-    pub(super) fn race_again(&mut self) -> bool {
+    pub(super) fn restart_race(&mut self) -> bool {
         let Some(race) = &self.ui.race else { return true };
         let Err(refused) = self.player.race(&race.choices) else { return true };
         let title = self.ui.lang.fill(Text::RefusedAction, &[&self.ui.lang.translate_error(&refused.to_string())]);
@@ -122,12 +125,12 @@ impl App {
         let Some(race) = &mut ui.race else { return };
         let before = race.clone();
         match request {
-            LaneRequest::Add if race.choices.len() < MOST => race.choices.push(another(&race.choices)),
-            LaneRequest::Remove(place) if race.choices.len() > LEAST && place < race.choices.len() => {
+            LaneRequest::Add if race.choices.len() < LANES_MAX => race.choices.push(next_choice(&race.choices)),
+            LaneRequest::Remove(place) if race.choices.len() > LANES_MIN && place < race.choices.len() => {
                 race.choices.remove(place);
             }
             LaneRequest::Bind(place, binding) => {
-                if let Some(Choice { policies, .. }) = race.choices.get_mut(place) {
+                if let Some(LaneChoice { policies, .. }) = race.choices.get_mut(place) {
                     policies.binding = binding;
                     if binding == Binding::Early {
                         // Placement rules choose among nodes with room, which only late binding looks for.
@@ -149,7 +152,7 @@ impl App {
         }
         // What was swept was another race.
         race.sweep = Sweep::Idle;
-        match self.race_again() {
+        match self.restart_race() {
             true => self.background = None,
             false => self.ui_mut().race = Some(before),
         }
@@ -209,8 +212,8 @@ mod tests {
     fn every_scenario_with_tasks_can_be_raced_and_no_two_lanes_are_alike() {
         for (key, _) in SCENARIOS {
             let scenario = builtin::scenario(key).unwrap();
-            let choices = first_choices(&scenario, Some(key));
-            let own = scenario.lanes.len().max(LEAST);
+            let choices = initial_choices(&scenario, Some(key));
+            let own = scenario.lanes.len().max(LANES_MIN);
             let named = WORTH_RACING.iter().find(|(known, _)| known == key).map_or(own, |(_, lanes)| lanes.len());
             assert_eq!(choices.len(), named, "{key}");
             for (place, choice) in choices.iter().enumerate() {
@@ -231,7 +234,7 @@ mod tests {
             let script = switchyard::script::Script::new(role.examples().next().unwrap().source);
             let mut scenario = switchyard_picture::script::sample(role).0.scripted(role, script);
             scenario.lanes.clear();
-            let choices = first_choices(&scenario, None);
+            let choices = initial_choices(&scenario, None);
             let scripted: Vec<_> = choices.iter().map(|choice| choice.policies.script(role).is_some()).collect();
             assert!(scripted[0] && !scripted[1..].contains(&true), "{role:?}");
             assert!(Lanes::new(&scenario.into(), &choices).is_ok(), "{role:?}");
@@ -241,9 +244,9 @@ mod tests {
     #[test]
     fn a_new_lane_is_unlike_the_others() {
         let scenario = builtin::scenario("single-queue").unwrap();
-        let mut choices = first_choices(&scenario, None);
-        while choices.len() < MOST.min(Queue::TABLE.len()) {
-            let next = another(&choices);
+        let mut choices = initial_choices(&scenario, None);
+        while choices.len() < LANES_MAX.min(Queue::TABLE.len()) {
+            let next = next_choice(&choices);
             assert!(!choices.contains(&next));
             choices.push(next);
         }

@@ -1,7 +1,7 @@
 //! Handling of requests about the reader's script: each version that works runs the scenario again, up to the same moment.
 
 use super::App;
-use super::known::known;
+use super::builtin::identify_builtin;
 use crate::shell::host_messages;
 use crate::state::draft::Draft;
 use crate::state::script::{EditorState, ScriptRequest, Status};
@@ -12,14 +12,14 @@ use switchyard::clock::Time;
 use switchyard::scenario::{RunConfig, Scenario};
 use switchyard::script::{Fault, Role, Script};
 use switchyard_picture::player::Player;
-use switchyard_picture::script::{compiled, role_in, sample, trial};
+use switchyard_picture::script::{compile, role_in, sample, trial};
 use switchyard_picture::text::Text;
 
 /// The run for `write` in the address: the scenario that it names, or the role's sample. `None` where the role decides nothing.
-pub fn first(ui: &mut Ui, key: &str, named: Option<Scenario>) -> Option<Player> {
-    let role = asked(key)?;
+pub fn initial_player(ui: &mut Ui, key: &str, named: Option<Scenario>) -> Option<Player> {
+    let role = parse_role(key)?;
     let (scenario, at) = named.map_or_else(|| sample(role), |named| (named, Time::ZERO));
-    ui.writing = Some(EditorState::of_role(Some(&scenario).filter(|it| it.suits(role))?, role));
+    ui.editor = Some(EditorState::of_role(Some(&scenario).filter(|it| it.suits(role))?, role));
     let mut player = Player::new(scenario).ok()?;
     player.seek(at);
     player.set_playing(false);
@@ -27,7 +27,7 @@ pub fn first(ui: &mut Ui, key: &str, named: Option<Scenario>) -> Option<Player> 
 }
 
 /// The role that the value of `write` names.
-fn asked(key: &str) -> Option<Role> {
+fn parse_role(key: &str) -> Option<Role> {
     if key.is_empty() { Some(Role::Queue) } else { Role::of_key(key) }
 }
 
@@ -37,12 +37,12 @@ impl App {
             ScriptRequest::Open(role) => self.open_editor(role),
             ScriptRequest::Sample(role) => self.open_sample(role),
             ScriptRequest::Close => {
-                self.ui_mut().writing = None;
+                self.ui_mut().editor = None;
                 browser::focus_soon("stage".to_owned());
             }
             ScriptRequest::Try(source) => self.try_source(source),
             ScriptRequest::Slide(name, value) => {
-                let Some((role, script)) = self.in_force() else { return };
+                let Some((role, script)) = self.active_script() else { return };
                 // A value at which the script fails is shown as the run's halt.
                 let outcome = self.run_again(self.with_script(role, script.with(&name, value)));
                 self.report_error(outcome);
@@ -54,13 +54,13 @@ impl App {
 
     /// Follows `#write` in the address; false when it names no role.
     pub(super) fn follow_write(&mut self) -> bool {
-        address::role().and_then(|key| asked(&key)).map(|role| self.open_sample(role)).is_some()
+        address::role().and_then(|key| parse_role(&key)).map(|role| self.open_sample(role)).is_some()
     }
 
     /// Opens a `.rhai` file in the editor of the role whose function it defines.
     pub(super) fn open_script(&mut self, name: &str, bytes: &[u8]) {
         let source = String::from_utf8_lossy(bytes).trim_start_matches('\u{feff}').replace("\r\n", "\n");
-        let (lang, open) = (self.ui.lang, self.ui.writing.as_ref().map(|writing| writing.role));
+        let (lang, open) = (self.ui.lang, self.ui.editor.as_ref().map(|writing| writing.role));
         let refusal = |why| Some(Banner::error(lang.fill(Text::FileFailed, &[name]), lang.translate(why).to_owned()));
         let Some(role) = role_in(&source).or(open) else { return self.ui_mut().banner = refusal(Text::ScriptNoRole) };
         if open != Some(role) {
@@ -69,7 +69,7 @@ impl App {
             }
             self.open_editor(role);
         }
-        self.ui_mut().writing = Some(EditorState::untried(role, &source));
+        self.ui_mut().editor = Some(EditorState::untried(role, &source));
     }
 
     fn open_editor(&mut self, role: Role) {
@@ -84,8 +84,8 @@ impl App {
             return self.open_sample(role);
         }
         let ui = self.ui_mut();
-        (ui.jobs, ui.cluster, ui.turned, ui.subject) = (None, None, None, Selected::System);
-        ui.writing = Some(EditorState::of_role(&scenario, role));
+        (ui.jobs, ui.cluster, ui.knob, ui.subject) = (None, None, None, Selected::System);
+        ui.editor = Some(EditorState::of_role(&scenario, role));
         browser::focus_soon("script".to_owned());
     }
 
@@ -96,35 +96,35 @@ impl App {
         if self.begin(Ok(scenario), "") {
             self.player.seek(at);
             self.player.set_playing(false);
-            (self.ui_mut().writing, self.ui_mut().task) = (Some(writing), None);
+            (self.ui_mut().editor, self.ui_mut().task) = (Some(writing), None);
         }
     }
 
     /// The editor's role, and the script that the run has for it.
-    fn in_force(&self) -> Option<(Role, Script)> {
-        let role = self.ui.writing.as_ref()?.role;
+    fn active_script(&self) -> Option<(Role, Script)> {
+        let role = self.ui.editor.as_ref()?.role;
         Some((role, self.player.session().borrow().scenario().policies.script(role)?.clone()))
     }
 
     fn try_source(&mut self, source: Rc<str>) {
-        let Some(role) = self.ui.writing.as_ref().map(|writing| writing.role) else { return };
-        let old = self.in_force().map(|(_, script)| script);
-        let outcome = compiled(role, &source, old.as_ref()).and_then(|script| {
+        let Some(role) = self.ui.editor.as_ref().map(|writing| writing.role) else { return };
+        let old = self.active_script().map(|(_, script)| script);
+        let outcome = compile(role, &source, old.as_ref()).and_then(|script| {
             if old.as_ref() == Some(&script) {
                 return Ok(());
             }
             if old.is_some() {
-                self.touch();
+                self.mark_dirty();
             }
             let scenario = self.with_script(role, script);
             trial(&scenario).map_or_else(|| self.run_again(scenario), Err)
         });
         if self.ui.task.is_some() || role.examples().all(|example| *example.source != *source) {
             let key = self.ui.task.as_ref().map_or_else(|| role.key().to_owned(), |task| task.draft_key());
-            Draft::keep(&key, self.in_force().as_ref().map_or("", |(_, script)| script.source()), &source);
+            Draft::save(&key, self.active_script().as_ref().map_or("", |(_, script)| script.source()), &source);
         }
         let status = outcome.map_or_else(Status::Faulty, |()| Status::Running);
-        self.ui_mut().writing = Some(EditorState { role, source, status });
+        self.ui_mut().editor = Some(EditorState { role, source, status });
     }
 
     /// The run on the screen under a script, with what was done by hand.
@@ -151,7 +151,7 @@ impl App {
         }
         self.player.seek(at);
         self.player.set_playing(was_playing);
-        let known = known(&self.player);
+        let known = identify_builtin(&self.player);
         let ui = self.ui_mut();
         (ui.builtin, ui.scale) = known;
         ui.forget_event();
@@ -159,14 +159,14 @@ impl App {
     }
 
     fn report_error(&mut self, outcome: Result<(), Fault>) {
-        if let (Err(fault), Some(writing)) = (outcome, &mut self.ui_mut().writing) {
+        if let (Err(fault), Some(writing)) = (outcome, &mut self.ui_mut().editor) {
             writing.status = Status::Faulty(fault);
         }
     }
 
     /// The end of the run is what a test has measured.
     fn show_seed(&mut self, seed: u64) {
-        let (Some(task), Some((_, script))) = (self.ui.task.clone(), self.in_force()) else { return };
+        let (Some(task), Some((_, script))) = (self.ui.task.clone(), self.active_script()) else { return };
         let Some(coding) = task.assignment.coding() else { return };
         let outcome = self.run_again(coding.scenario(&script, seed));
         self.report_error(outcome);
@@ -177,11 +177,11 @@ impl App {
 
     /// A code exercise has no completion code: the script is what is handed in.
     fn post_solved(&self) {
-        let (Some(task), Some((_, script))) = (&self.ui.task, self.in_force()) else { return };
+        let (Some(task), Some((_, script))) = (&self.ui.task, self.active_script()) else { return };
         if self.ui.embed.is_some() {
             host_messages::post(&[("event", "solved".into()), ("code", "".into()), ("script", script.source().into())]);
         } else {
-            task.keep("");
+            task.store_for_lessons("");
         }
     }
 }

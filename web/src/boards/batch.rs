@@ -4,14 +4,14 @@ use super::resilience;
 use crate::state::Scene;
 use crate::widgets::stylesheet::Stylesheet;
 use switchyard::view::{BatchJobView, BatchQueueView, BatchStageView, BatchStatus, BatchView};
-use switchyard_picture::numbers::{decimal, percent, seconds};
+use switchyard_picture::numbers::{format_decimal, format_percent, format_seconds};
 use switchyard_picture::text::{self, Text};
 use yew::{Html, html};
 
 const STYLESHEET: &str = include_str!("batch/style.css");
 
 /// The most jobs that are listed. Where there are more, those that are under way.
-const JOBS: usize = 12;
+const JOBS_MAX: usize = 12;
 
 /// Under the stage while the panels are closed, unless another board stands there.
 pub(crate) fn board(scene: &Scene) -> Html {
@@ -28,22 +28,22 @@ pub(crate) fn board(scene: &Scene) -> Html {
 pub(crate) fn section(scene: &Scene) -> Html {
     let Some(view) = scene.frame.view.metrics.batch.as_deref() else { return html! {} };
     let is_listed = |job: &&BatchJobView| {
-        view.jobs.len() <= JOBS || matches!(job.status, BatchStatus::Waiting | BatchStatus::Running)
+        view.jobs.len() <= JOBS_MAX || matches!(job.status, BatchStatus::Waiting | BatchStatus::Running)
     };
     let big = |(id, label, value): (&'static str, Text, String)| html! { <div><dt>{ scene.translate(label) }</dt><dd data-testid={id}>{ value }</dd></div> };
     html! {
         <div class="batch" data-testid="batch">
             <Stylesheet text={STYLESHEET} />
-            <ul class="batch-jobs">{ for view.jobs.iter().filter(is_listed).take(JOBS).map(|it| job(scene, it)) }</ul>
+            <ul class="batch-jobs">{ for view.jobs.iter().filter(is_listed).take(JOBS_MAX).map(|it| job(scene, it)) }</ul>
             if !view.queues.is_empty() {
                 <ul class="batch-queues">{ for view.queues.iter().map(|it| queue(scene, it)) }</ul>
             }
-            <dl class="bigs">{ for figures(scene, view).into_iter().map(big) }</dl>
+            <dl class="bigs">{ for key_metrics(scene, view).into_iter().map(big) }</dl>
         </div>
     }
 }
 
-fn figures(scene: &Scene, view: &BatchView) -> Vec<(&'static str, Text, String)> {
+fn key_metrics(scene: &Scene, view: &BatchView) -> Vec<(&'static str, Text, String)> {
     let of = |part: u32, whole: usize| format!("{part} / {whole}");
     let mut figures = vec![("batch-done", Text::BatchDone, of(view.done, view.jobs.len()))];
     if !view.queues.is_empty() {
@@ -55,10 +55,10 @@ fn figures(scene: &Scene, view: &BatchView) -> Vec<(&'static str, Text, String)>
         figures.push(("batch-copies", Text::BatchCopies, of(view.copies_won, view.copies as usize)));
     }
     if spec.jobs.iter().flat_map(|job| &job.stages).any(|stage| stage.input.is_some()) {
-        let local = view.locality.map_or("–".to_owned(), |share| format!("{} %", percent(share)));
+        let local = view.locality.map_or("–".to_owned(), |share| format!("{} %", format_percent(share)));
         figures.push(("batch-local", Text::BatchLocal, local));
     }
-    figures.push(("batch-wasted", Text::BatchWasted, seconds(view.wasted)));
+    figures.push(("batch-wasted", Text::BatchWasted, format_seconds(view.wasted)));
     figures
 }
 
@@ -68,7 +68,7 @@ fn job(scene: &Scene, job: &BatchJobView) -> Html {
         BatchStatus::Waiting if job.held > 0 => scene.fill(Text::JobHolds, &[&job.held.to_string()]),
         BatchStatus::Waiting => scene.translate(Text::JobWaits).to_owned(),
         BatchStatus::Running => scene.translate(Text::JobRuns).to_owned(),
-        BatchStatus::Done => scene.fill(Text::JobDone, &[&seconds(job.turnaround.unwrap_or(0.0))]),
+        BatchStatus::Done => scene.fill(Text::JobDone, &[&format_seconds(job.turnaround.unwrap_or(0.0))]),
         BatchStatus::Failed => scene.translate(Text::JobFailed).to_owned(),
     };
     let open = job.stages.iter().position(|stage| stage.done < stage.tasks);
@@ -92,7 +92,7 @@ fn name(scene: &Scene, name: &str) -> String {
 fn stage(scene: &Scene, stage: &BatchStageView, is_named: bool, held: u32) -> Html {
     let BatchStageView { class, tasks, done, running, fetching, copies } = *stage;
     let part = |kind: &'static str, count: u32| {
-        html! { if count > 0 { <i class={kind} ~style={format!("width:{}%", decimal(f64::from(count) * 100.0 / f64::from(tasks), 2))}></i> } }
+        html! { if count > 0 { <i class={kind} ~style={format!("width:{}%", format_decimal(f64::from(count) * 100.0 / f64::from(tasks), 2))}></i> } }
     };
     let mut told = vec![scene.fill(Text::StageDone, &[&done.to_string(), &tasks.to_string()])];
     for (text, count) in [(Text::StageRunning, running), (Text::StageFetching, fetching), (Text::StageCopies, copies)] {
@@ -112,7 +112,7 @@ fn stage(scene: &Scene, stage: &BatchStageView, is_named: bool, held: u32) -> Ht
 }
 
 fn queue(scene: &Scene, queue: &BatchQueueView) -> Html {
-    let at = |share: f64| decimal(share * 100.0, 2);
+    let at = |share: f64| format_decimal(share * 100.0, 2);
     html! {
         <li data-testid="batch-queue">
             <b ~style={format!("padding-left:{}px", queue.depth.min(4) * 12)}>{ name(scene, &queue.name) }</b>
@@ -121,7 +121,7 @@ fn queue(scene: &Scene, queue: &BatchQueueView) -> Html {
                 <i class="fetching" ~style={format!("width:{}%", at((queue.share - queue.guaranteed).max(0.0)))}></i>
                 <u ~style={format!("left:{}%", at(queue.guaranteed))}></u>
             </div>
-            <span>{ scene.fill(Text::QueueShare, &[&percent(queue.share), &percent(queue.guaranteed)]) }</span>
+            <span>{ scene.fill(Text::QueueShare, &[&format_percent(queue.share), &format_percent(queue.guaranteed)]) }</span>
         </li>
     }
 }

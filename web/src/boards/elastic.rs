@@ -7,7 +7,7 @@ use crate::widgets::stylesheet::Stylesheet;
 use switchyard::clock::Time;
 use switchyard::view::{ElasticView, Health};
 use switchyard_picture::chart::metrics::{Chart, Line};
-use switchyard_picture::numbers::{decimal, percent, seconds};
+use switchyard_picture::numbers::{format_decimal, format_percent, format_seconds};
 use switchyard_picture::text::Text;
 use switchyard_picture::ticks;
 use yew::{Html, html};
@@ -27,19 +27,19 @@ pub(crate) fn board(scene: &Scene) -> Html {
 /// The figures and the charts; nothing in a run without autoscalers and data.
 pub(crate) fn section(scene: &Scene) -> Html {
     let Some(view) = scene.frame.view.metrics.elastic.as_deref() else { return html! {} };
-    let reach = ticks::reach(scene.frame.view.now.max(Time(15_000_000))).min(scene.frame.view.until);
+    let reach = ticks::timeline_end(scene.frame.view.now.max(Time(15_000_000))).min(scene.frame.view.until);
     let big =
         |(label, value): (Text, String)| html! { <div><dt>{ scene.translate(label) }</dt><dd>{ value }</dd></div> };
     html! {
         <div class="elastic" data-testid="elastic">
             <Stylesheet text={STYLESHEET} />
-            <dl class="bigs">{ for figures(scene, view).into_iter().map(big) }</dl>
+            <dl class="bigs">{ for key_metrics(scene, view).into_iter().map(big) }</dl>
             <div class="charts">{ for charts(view, reach).into_iter().map(|chart| plot(scene, chart, None)) }</div>
         </div>
     }
 }
 
-fn figures(scene: &Scene, view: &ElasticView) -> Vec<(Text, String)> {
+fn key_metrics(scene: &Scene, view: &ElasticView) -> Vec<(Text, String)> {
     let (all, mut figures) = (&scene.frame.view, Vec::new());
     if let [first, others @ ..] = &view.autoscalers[..] {
         let replicas: u32 = view.autoscalers.iter().map(|scaler| u32::from(scaler.replicas)).sum();
@@ -47,16 +47,16 @@ fn figures(scene: &Scene, view: &ElasticView) -> Vec<(Text, String)> {
         figures
             .extend([(Text::ScalingReplicas, replicas.to_string()), (Text::ScalingReversals, reversals.to_string())]);
         if others.is_empty() {
-            figures.push((Text::ScalingAdvice, first.cpu.map_or("–".to_owned(), |cpu| decimal(cpu.target, 2))));
+            figures.push((Text::ScalingAdvice, first.cpu.map_or("–".to_owned(), |cpu| format_decimal(cpu.target, 2))));
         }
     }
     let nodes = all.workers.iter().filter(|worker| worker.health != Health::Removed).count();
-    figures.extend([(Text::ScalingNodes, nodes.to_string()), (Text::ScalingBill, decimal(view.bill.total, 2))]);
+    figures.extend([(Text::ScalingNodes, nodes.to_string()), (Text::ScalingBill, format_decimal(view.bill.total, 2))]);
     if !all.classes.is_empty() {
-        figures.push((Text::ScalingP99, all.metrics.p99().map_or("–".to_owned(), seconds)));
+        figures.push((Text::ScalingP99, all.metrics.p99().map_or("–".to_owned(), format_seconds)));
     }
     if let Some(data) = view.data {
-        figures.push((Text::ScalingMoved, format!("{} %", percent(data.moved_share))));
+        figures.push((Text::ScalingMoved, format!("{} %", format_percent(data.moved_share))));
         figures.extend([
             (Text::ScalingLost, data.lost.to_string()),
             (Text::ScalingFailedReads, data.failed_reads.to_string()),
@@ -68,7 +68,7 @@ fn figures(scene: &Scene, view: &ElasticView) -> Vec<(Text, String)> {
 /// The charts of the parts that the run has.
 fn charts(view: &ElasticView, reach: Time) -> Vec<Chart> {
     let line = |index: usize, style, name| Line::of(style, name, &view.trend.lines[index]);
-    let chart = |title, lines| Chart { columns: 240.0, ..Chart::new(title, lines, view.trend.width, reach) };
+    let chart = |title, lines| Chart { buckets_max: 240.0, ..Chart::new(title, lines, view.trend.width, reach) };
     let mut charts = Vec::new();
     if !view.autoscalers.is_empty() {
         let lines = vec![line(0, 1, Some(Text::ChartWanted)), line(1, 0, Some(Text::ChartReady))];
@@ -81,8 +81,8 @@ fn charts(view: &ElasticView, reach: Time) -> Vec<Chart> {
         (view.data.is_some(), Text::ChartCopies, 5),
     ] {
         if is_shown {
-            let top = view.trend.lines[place].iter().all(|value| *value == 0.0).then_some(1.0);
-            charts.push(Chart { top, ..chart(title, vec![line(place, 0, None)]) });
+            let y_max = view.trend.lines[place].iter().all(|value| *value == 0.0).then_some(1.0);
+            charts.push(Chart { y_max, ..chart(title, vec![line(place, 0, None)]) });
         }
     }
     charts

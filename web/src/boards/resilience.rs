@@ -62,17 +62,17 @@ pub(crate) fn parts(scene: &Scene, view: &ResilienceView) -> Html {
 
 /// What a lane of a race shows in the place of its tasks; all lanes have one scale.
 pub fn lane_chart<'a>(scene: &Scene, own: &Metrics, all: impl Iterator<Item = &'a Metrics>) -> Option<Html> {
-    let of = |metrics: &Metrics| metrics.clients().map(|figures| requests_chart(&figures.trend, reach(scene)));
+    let of = |metrics: &Metrics| metrics.clients().map(|figures| requests_chart(&figures.trend, axis_end(scene)));
     let most = all.filter_map(of).flat_map(|chart| chart.lines).flat_map(|line| line.values).fold(0.0, f64::max);
-    let chart = of(own).map(|chart| plot(scene, Chart { top: Some(ticks::top(most)), ..chart }, None));
+    let chart = of(own).map(|chart| plot(scene, Chart { y_max: Some(ticks::axis_max(most)), ..chart }, None));
     let chart = chart.or_else(|| own.detector().map(|figures| supervision::suspicion(scene, &figures.trend)));
     let chart = chart.or_else(|| own.availability().map(|figures| supervision::options(scene, figures)))?;
     Some(html! { <div class="racer-chart resilience">{ chart }</div> })
 }
 
 /// Charts grow in rare steps.
-fn reach(scene: &Scene) -> Time {
-    ticks::reach(scene.frame.view.now.max(Time(15_000_000))).min(scene.frame.view.until)
+fn axis_end(scene: &Scene) -> Time {
+    ticks::timeline_end(scene.frame.view.now.max(Time(15_000_000))).min(scene.frame.view.until)
 }
 
 /// Large figures, each with its id for tests.

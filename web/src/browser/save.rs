@@ -11,10 +11,10 @@ use web_sys::{Blob, BlobPropertyBag, CanvasRenderingContext2d, HtmlCanvasElement
 use yew::Callback;
 
 /// The longest side of a picture of dots: what browsers can do.
-const LONGEST: u32 = 16_000;
+const SIDE_MAX: u32 = 16_000;
 
 /// A figure as the address of a picture. The page's policy lets pictures come from itself and from such addresses only.
-pub fn address(svg: &str) -> String {
+pub fn data_url(svg: &str) -> String {
     format!("data:image/svg+xml,{}", String::from(js_sys::encode_uri_component(svg)))
 }
 
@@ -23,7 +23,7 @@ pub fn address(svg: &str) -> String {
 /// # Errors
 /// Why not, in the browser's words.
 pub fn text(text: &str, name: &str) -> Result<(), String> {
-    part(&JsValue::from_str(text), name)
+    save_blob(&JsValue::from_str(text), name)
 }
 
 /// Saves a database, which is given in Base64, under a name.
@@ -31,11 +31,11 @@ pub fn text(text: &str, name: &str) -> Result<(), String> {
 /// # Errors
 /// Why not, in the browser's words.
 pub fn database(base64: &str, name: &str) -> Result<(), String> {
-    part(&Uint8Array::from(&STANDARD.decode(base64).map_err(|error| error.to_string())?[..]), name)
+    save_blob(&Uint8Array::from(&STANDARD.decode(base64).map_err(|error| error.to_string())?[..]), name)
 }
 
 /// Saves a text or an array of bytes: one constructor of the browser takes both.
-fn part(content: &JsValue, name: &str) -> Result<(), String> {
+fn save_blob(content: &JsValue, name: &str) -> Result<(), String> {
     let kind = BlobPropertyBag::new();
     kind.set_type(match name.rsplit('.').next() {
         Some("db") => "application/vnd.sqlite3",
@@ -49,8 +49,8 @@ fn part(content: &JsValue, name: &str) -> Result<(), String> {
 }
 
 /// Saves a figure as a PNG, so many times as large.
-pub fn dots(svg: &str, scale: u32, name: String, failed: Callback<String>) {
-    let address = address(svg);
+pub fn png(svg: &str, scale: u32, name: String, failed: Callback<String>) {
+    let address = data_url(svg);
     spawn_local(async move {
         if let Err(error) = paint(&address, scale, name).await {
             failed.emit(format_error(&error));
@@ -64,8 +64,8 @@ async fn paint(address: &str, scale: u32, name: String) -> Result<(), JsValue> {
     JsFuture::from(image.decode()).await?;
     let document = super::document().ok_or(JsValue::NULL)?;
     let canvas: HtmlCanvasElement = document.create_element("canvas")?.unchecked_into();
-    canvas.set_width((image.natural_width() * scale).min(LONGEST));
-    canvas.set_height((image.natural_height() * scale).min(LONGEST));
+    canvas.set_width((image.natural_width() * scale).min(SIDE_MAX));
+    canvas.set_height((image.natural_height() * scale).min(SIDE_MAX));
     let pen = canvas.get_context("2d")?.ok_or(JsValue::NULL)?.unchecked_into::<CanvasRenderingContext2d>();
     let (width, height) = (f64::from(canvas.width()), f64::from(canvas.height()));
     pen.draw_image_with_html_image_element_and_dw_and_dh(&image, 0.0, 0.0, width, height)?;

@@ -9,10 +9,10 @@ use crate::widgets::icons::icon;
 use switchyard::clock::Time;
 use switchyard::scenario::{Input, Step};
 use switchyard::session::{BranchId, BranchView, Deed, NAME_MAX};
+use switchyard_picture::actions;
 use switchyard_picture::frame::Frame;
-use switchyard_picture::numbers::stamp;
+use switchyard_picture::numbers::format_time;
 use switchyard_picture::text::{Lang, Text};
-use switchyard_picture::verbs;
 use web_sys::HtmlInputElement;
 use yew::{Callback, Event, Html, PointerEvent, TargetCast, classes, component, html};
 
@@ -26,7 +26,7 @@ pub fn name(lang: Lang, branch: &BranchView) -> String {
     match (&branch.name, branch.parent) {
         (Some(name), _) => name.to_string(),
         (None, None) => lang.translate(Text::FirstBranch).to_owned(),
-        (None, Some((_, at))) => lang.fill(Text::BranchName, &[&(branch.id.0 + 1).to_string(), &stamp(at)]),
+        (None, Some((_, at))) => lang.fill(Text::BranchName, &[&(branch.id.0 + 1).to_string(), &format_time(at)]),
     }
 }
 
@@ -36,7 +36,7 @@ pub fn name_of(frame: &Frame, lang: Lang, id: BranchId) -> String {
 }
 
 /// An input as scenarios spell it, in a few words: `crash w1`.
-pub fn input_words(input: &Input) -> String {
+pub fn input_label(input: &Input) -> String {
     let step = Step { at: Time::ZERO, input: input.clone() };
     let Ok(serde_json::Value::Object(fields)) = serde_json::to_value(&step) else { return String::new() };
     let Some((key, value)) = fields.into_iter().find(|(key, _)| key != "at") else { return String::new() };
@@ -67,7 +67,7 @@ fn short_value(value: &serde_json::Value) -> Option<String> {
 /// What a person did, in a few words.
 pub fn action_label(lang: Lang, deed: &Deed) -> String {
     let text = match deed {
-        Deed::Acted(input) => return input_words(input),
+        Deed::Acted(input) => return input_label(input),
         Deed::Opened => Text::DeedOpened,
         Deed::Switched => Text::DeedSwitched,
         Deed::Renamed => Text::DeedRenamed,
@@ -79,7 +79,7 @@ pub fn action_label(lang: Lang, deed: &Deed) -> String {
 
 /// When `other` leaves the present branch: the first thing that was done in one and not in the other, or where one was
 /// opened out of the other.
-pub fn leaves(own: &BranchView, other: &BranchView) -> Time {
+pub fn fork_time(own: &BranchView, other: &BranchView) -> Time {
     let shared = own.inputs.iter().zip(&other.inputs).take_while(|(own, other)| own == other).count();
     let done = own.inputs.get(shared).into_iter().chain(other.inputs.get(shared)).map(|step| step.at).min();
     let opened = [(own, other), (other, own)]
@@ -94,23 +94,23 @@ pub fn tree(scene: &Scene) -> Html {
     let Some(own) = frame.branches.iter().find(|branch| branch.id == frame.branch) else { return html! {} };
     let others: Vec<_> = frame.branches.iter().filter(|branch| branch.id != frame.branch).collect();
     let shown = &others[others.len().saturating_sub(ROWS)..];
-    let share = |at: Time| (at.0 as f64 / frame.reach.0.max(1) as f64 * 1_000.0).clamp(0.0, 1_000.0);
+    let share = |at: Time| (at.0 as f64 / frame.timeline_end.0.max(1) as f64 * 1_000.0).clamp(0.0, 1_000.0);
     let height = ROW * shown.len();
     html! {
         <div class="tree" ~style={format!("--rows:{}", shown.len())}>
             <svg viewBox={format!("0 0 1000 {height}")} preserveAspectRatio="none" aria-hidden="true">
                 { for shown.iter().enumerate().map(|(row, branch)| {
-                    let (from, to) = (share(leaves(own, branch)), share(branch.known_until));
+                    let (from, to) = (share(fork_time(own, branch)), share(branch.known_until));
                     let y = row * ROW + ROW / 2;
                     let bend = (from + 8.0).min(1_000.0);
-                    let class = (frame.beside.as_ref().is_some_and(|beside| beside.frame.branch == branch.id)).then_some("beside");
+                    let class = (frame.compared.as_ref().is_some_and(|beside| beside.frame.branch == branch.id)).then_some("beside");
                     html! { <path key={branch.id.0} {class} d={format!("M{from:.1} 0Q{from:.1} {y} {bend:.1} {y}L{:.1} {y}", to.max(bend + 4.0))} /> }
                 }) }
             </svg>
             { for shown.iter().enumerate().map(|(row, branch)| {
-                let from = leaves(own, branch);
+                let from = fork_time(own, branch);
                 let name = name(scene.ui.lang, branch);
-                let title = scene.fill(Text::BranchTwig, &[&name, &stamp(from)]);
+                let title = scene.fill(Text::BranchTwig, &[&name, &format_time(from)]);
                 // The name stands after the line, and before it where there is no room.
                 let [start, end] = [from, branch.known_until].map(|at| share(at) / 10.0);
                 let style = match end < 76.0 {
@@ -134,7 +134,7 @@ pub fn Branches(scene: &Scene) -> Html {
         <Modal scene={scene.clone()} title={Text::Branches} name="branches-sheet">
             <p>{ scene.translate(Text::BranchesIntro) }</p>
             <ul class="branch-list">
-                { for frame.branches.iter().map(|branch| line(scene, branch)) }
+                { for frame.branches.iter().map(|branch| branch_row(scene, branch)) }
             </ul>
             <footer>
                 <button class="plain boxed" data-testid="fork" onclick={scene.on(Command::Fork)}>{ icon("branch") }{ scene.translate(Text::BranchHere) }</button>
@@ -143,7 +143,7 @@ pub fn Branches(scene: &Scene) -> Html {
     }
 }
 
-fn line(scene: &Scene, branch: &BranchView) -> Html {
+fn branch_row(scene: &Scene, branch: &BranchView) -> Html {
     let id = branch.id;
     let name = name(scene.ui.lang, branch);
     let shown = id == scene.frame.branch;
@@ -174,10 +174,10 @@ fn line(scene: &Scene, branch: &BranchView) -> Html {
             <p class="soft">
                 if own.is_empty() { <span>{ scene.translate(Text::BranchNothing) }</span> }
                 { for own.iter().take(6).map(|step| html! {
-                    <button class="link" onclick={(shown).then(|| scene.on::<yew::MouseEvent>(Command::Seek(step.at)))}><code>{ input_words(&step.input) }</code>{ " " }{ stamp(step.at) }</button>
+                    <button class="link" onclick={(shown).then(|| scene.on::<yew::MouseEvent>(Command::Seek(step.at)))}><code>{ input_label(&step.input) }</code>{ " " }{ format_time(step.at) }</button>
                 }) }
                 if own.len() > 6 { <span>{ scene.fill(Text::AndMore, &[&(own.len() - 6).to_string()]) }</span> }
-                <span>{ scene.fill(Text::BranchKnown, &[&stamp(branch.known_until)]) }</span>
+                <span>{ scene.fill(Text::BranchKnown, &[&format_time(branch.known_until)]) }</span>
             </p>
             <span class="branch-verbs">
                 { button("show", if shown { Text::BranchShown } else { Text::BranchGo }, Command::SwitchBranch(id), shown) }
@@ -221,8 +221,8 @@ pub fn chooser(scene: &Scene) -> Html {
     if frame.branches.len() < 2 {
         return html! {};
     }
-    let onchange = state::when(&scene.emit, |event: Event| {
-        Some(Command::SwitchBranch(BranchId(browser::choice(&event)?.parse().ok()?)))
+    let onchange = state::filter_callback(&scene.emit, |event: Event| {
+        Some(Command::SwitchBranch(BranchId(browser::selected_value(&event)?.parse().ok()?)))
     });
     html! {
         <span class="branch-tools">
@@ -233,18 +233,18 @@ pub fn chooser(scene: &Scene) -> Html {
             </select>
             <button class="plain square" data-testid="open-branches" title={format!("{} (p)", scene.translate(Text::BranchesAction))}
                 aria-label={scene.translate(Text::BranchesAction)} onclick={scene.on(Command::ToggleDialog(state::Dialog::Branches))}>{ icon("branch") }</button>
-            { comparing(scene) }
+            { compare_controls(scene) }
         </span>
     }
 }
 
 /// What sets two branches side by side, or no longer.
-fn comparing(scene: &Scene) -> Html {
-    let Some(compare) = verbs::action("compare") else { return html! {} };
+fn compare_controls(scene: &Scene) -> Html {
+    let Some(compare) = actions::action("compare") else { return html! {} };
     let Ok(command) = ActionContext::of(&scene.frame, &scene.ui).command(compare) else { return html! {} };
     html! {
         <button class="plain square" data-testid="compare" title={format!("{} (m)", scene.translate(compare.label))} aria-label={scene.translate(Text::BranchCompare)}
-            aria-pressed={scene.frame.beside.is_some().to_string()} onclick={scene.on(command)}>{ icon("pin") }</button>
+            aria-pressed={scene.frame.compared.is_some().to_string()} onclick={scene.on(command)}>{ icon("pin") }</button>
     }
 }
 
@@ -256,11 +256,11 @@ mod tests {
 
     #[test]
     fn inputs_are_spelled_as_scenarios_spell_them() {
-        assert_eq!(input_words(&Input::Crash("w1".to_owned())), "crash w1");
-        assert_eq!(input_words(&Input::SplitVote(switchyard::scenario::All::All)), "split vote all");
-        assert_eq!(input_words(&Input::Drift { node: "n2".to_owned(), rate: 1.5 }), "drift n2");
+        assert_eq!(input_label(&Input::Crash("w1".to_owned())), "crash w1");
+        assert_eq!(input_label(&Input::SplitVote(switchyard::scenario::All::All)), "split vote all");
+        assert_eq!(input_label(&Input::Drift { node: "n2".to_owned(), rate: 1.5 }), "drift n2");
         let groups = vec![vec!["n1".to_owned(), "n2".to_owned()], vec!["n3".to_owned()]];
-        assert_eq!(input_words(&Input::Partition(groups)), "partition n1 | n2 | n3");
+        assert_eq!(input_label(&Input::Partition(groups)), "partition n1 | n2 | n3");
     }
 
     #[test]
@@ -272,7 +272,7 @@ mod tests {
         session.seek(Time(5_000_000));
         session.fork();
         let branches = session.branches();
-        let leave = |own: usize, other: usize| leaves(&branches[own], &branches[other]).0;
+        let leave = |own: usize, other: usize| fork_time(&branches[own], &branches[other]).0;
         assert_eq!([leave(0, 1), leave(1, 0), leave(0, 2), leave(1, 2)], [3_000_000, 3_000_000, 3_000_001, 5_000_000]);
         assert_eq!(name(Lang::En, &branches[0]), "First run");
         assert_eq!(name(Lang::En, &branches[1]), "Branch 2, from 0:03.000");

@@ -7,7 +7,7 @@ use crate::widgets::form::chooser;
 use switchyard_picture::text::Text;
 use yew::{Html, html};
 
-/// The columns that are offered, each with its label and its name for tests. The table of jobs has only the first [`OF_JOBS`].
+/// The columns that are offered, each with its label and its name for tests. The table of jobs has only the first [`JOB_COLUMN_COUNT`].
 const COLUMNS: [(&str, Text, &str); 11] = [
     ("length", Text::ColumnsLength, "column-length"),
     ("arrival", Text::JobsArrival, "column-arrival"),
@@ -21,7 +21,7 @@ const COLUMNS: [(&str, Text, &str); 11] = [
     ("class", Text::ColumnsClass, "column-class"),
     ("weight", Text::ColumnsWeight, "column-weight"),
 ];
-const OF_JOBS: usize = 5;
+const JOB_COLUMN_COUNT: usize = 5;
 
 /// The sheet.
 pub fn columns(scene: &Scene) -> Html {
@@ -39,7 +39,7 @@ pub fn columns(scene: &Scene) -> Html {
             scene.emit.reform(move |number: usize| Command::Columns(Request::Pick(column, number.checked_sub(1))));
         chooser(scene, label, id, &options, &current, pick)
     };
-    let count = if matches!(mapping.origin, Origin::Paste(..)) { OF_JOBS } else { COLUMNS.len() };
+    let count = if matches!(mapping.origin, Origin::Paste(..)) { JOB_COLUMN_COUNT } else { COLUMNS.len() };
     let selects: Vec<Html> = COLUMNS.iter().take(count).map(select).collect();
     let is_incomplete = !mapping.chooser.is_complete();
     html! {

@@ -28,6 +28,6 @@ pub fn return_path(scene: &Scene) -> Html {
 }
 
 /// The start of a text from the file.
-pub(crate) fn clipped(text: &str) -> String {
+pub(crate) fn truncate(text: &str) -> String {
     text.char_indices().nth(LETTERS_MAX).map_or_else(|| text.to_owned(), |(end, _)| format!("{}…", &text[..end]))
 }

@@ -22,7 +22,7 @@ pub struct Editor {
     base: String,
     draft_key: String,
     /// False when the browser has not kept the last edit.
-    is_kept: bool,
+    is_draft_saved: bool,
     /// The path of the field in which the caret is.
     field: String,
     numbers: NodeRef,
@@ -57,7 +57,7 @@ impl Component for Editor {
             original,
             base,
             draft_key,
-            is_kept: true,
+            is_draft_saved: true,
             field: String::new(),
             numbers: NodeRef::default(),
             area: NodeRef::default(),
@@ -77,9 +77,9 @@ impl Component for Editor {
         };
         if text != self.text && text == self.original {
             Draft::forget(&self.draft_key);
-            self.is_kept = true;
+            self.is_draft_saved = true;
         } else if text != self.text {
-            self.is_kept = Draft::keep(&self.draft_key, &self.base, &text);
+            self.is_draft_saved = Draft::save(&self.draft_key, &self.base, &text);
         }
         let field = field_at(&text, area.selection_start().ok().flatten().unwrap_or_default() as usize);
         let changed = text != self.text || field != self.field;
@@ -119,7 +119,7 @@ impl Component for Editor {
                         </div>
                         <textarea ref={self.area.clone()} autofocus=true spellcheck="false" wrap="off" data-testid="editor-text"
                             aria-label={scene.translate(Text::EditorTitle)} aria-invalid={bad_line.is_some().to_string()}
-                            value={self.text.clone()} onscroll={follow(&self.numbers)}
+                            value={self.text.clone()} onscroll={sync_scroll(&self.numbers)}
                             oninput={update.reform(drop)} onkeyup={update.reform(drop)} onclick={update.reform(drop)} />
                     </div>
                     { notes::list(scene.ui.lang, &notes, "editor-notes") }
@@ -127,7 +127,7 @@ impl Component for Editor {
                         <p class={if bad_line.is_some() || said != scene.translate(Text::Valid) { "bad" } else { "good" }} role="status"
                             data-testid="editor-error">{ &said }</p>
                         <p>{ for wrong_field }{ field_link(scene, &self.field, "caret-field") }</p>
-                        <span class="soft">{ scene.translate(if self.is_kept { Text::EditorHint } else { Text::EditorNotKept }) }</span>
+                        <span class="soft">{ scene.translate(if self.is_draft_saved { Text::EditorHint } else { Text::EditorNotKept }) }</span>
                         <button class="plain" data-testid="editor-discard" disabled={self.text == self.original}
                             onclick={cx.link().callback(|_| Msg::Discard)}>{ scene.translate(Text::EditorDiscard) }</button>
                         <button class="plain main" data-testid="apply" disabled={said != scene.translate(Text::Valid)} onclick={apply}>
@@ -148,7 +148,7 @@ impl Component for Editor {
 }
 
 /// Keeps the numbers beside their lines.
-fn follow(numbers: &NodeRef) -> Callback<Event> {
+fn sync_scroll(numbers: &NodeRef) -> Callback<Event> {
     let numbers = numbers.clone();
     Callback::from(move |event: Event| {
         if let Some((numbers, area)) = numbers.cast::<Element>().zip(event.target_dyn_into::<HtmlTextAreaElement>()) {

@@ -1,6 +1,6 @@
 //! The embed dialog: options, a live preview, the snippet, and download sizes.
 
-mod face;
+mod view;
 
 use crate::background::{Background, Job, WorkerMessage};
 use crate::browser::save;
@@ -16,9 +16,9 @@ use switchyard::clock::Time;
 use switchyard::link::RunLink;
 use switchyard::scenario::from_text;
 use switchyard_picture::embed::offline::{Offline, TEMPLATE};
-use switchyard_picture::embed::snippet::{Form, PICTURE_LIMIT, Snippet, inline};
-use switchyard_picture::embed::{EmbedOptions, LONGEST};
-use switchyard_picture::numbers::stamp;
+use switchyard_picture::embed::snippet::{Form, PICTURE_LIMIT, Snippet, data_url};
+use switchyard_picture::embed::{EmbedOptions, VALUE_BYTES_MAX};
+use switchyard_picture::numbers::format_time;
 use switchyard_picture::panel::Tab;
 use switchyard_picture::share;
 use switchyard_picture::still::{self, ColourScheme, Order};
@@ -40,7 +40,7 @@ const RUN_FILE: &str = "switchyard-figure.txt";
 
 /// Where the still picture is.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Place {
+pub enum PictureLocation {
     /// On our site, which has one of each built-in scenario. Many course systems take no other.
     Site,
     /// In the snippet.
@@ -49,7 +49,7 @@ pub enum Place {
     File,
 }
 
-impl Place {
+impl PictureLocation {
     fn key(self) -> &'static str {
         match self {
             Self::Site => "site",
@@ -91,7 +91,7 @@ pub enum Msg {
     /// Another height, or as high as it needs to be.
     Height(Option<u32>),
     /// The picture is there.
-    Place(Place),
+    Location(PictureLocation),
     /// The preview is so wide.
     Width(Option<u32>),
     /// The preview runs, or shows the still picture.
@@ -124,7 +124,7 @@ pub struct EmbedDialog {
     key: Option<&'static str>,
     at: Time,
     title: String,
-    now: bool,
+    starts_now: bool,
     form: Form,
     embed: Embed,
     autoplay: bool,
@@ -132,20 +132,20 @@ pub struct EmbedDialog {
     lang: Option<Lang>,
     height: Option<u32>,
     /// Where the picture is, when that was chosen.
-    place: Option<Place>,
+    location: Option<PictureLocation>,
     width: Option<u32>,
     running: bool,
-    wants: u32,
-    drawn: Option<Rc<str>>,
+    preview_height: u32,
+    svg: Option<Rc<str>>,
     /// How many pictures were ordered that have not come.
-    awaited: usize,
+    pending_count: usize,
     background: Option<Background>,
     sizes: Option<Sizes>,
     copied: Option<bool>,
     /// A file is on its way.
     packing: bool,
     problem: Option<String>,
-    _heard: Option<EventListener>,
+    _listener: Option<EventListener>,
 }
 
 impl Component for EmbedDialog {
@@ -164,31 +164,31 @@ impl Component for EmbedDialog {
             key: session.config().as_scenario().and_then(builtin::key_of).filter(|_| session.inputs().is_empty()),
             at: now,
             title: still::title(&scene.frame, scene.ui.lang),
-            now: true,
+            starts_now: true,
             form: Form::Element,
             embed: Embed { subject: scene.ui.shows_picture(&scene.frame), ..Embed::STAGE },
             autoplay: false,
             theme: None,
             lang: None,
             height: None,
-            place: None,
+            location: None,
             width: None,
             running: false,
-            wants: 0,
-            drawn: None,
-            awaited: 0,
+            preview_height: 0,
+            svg: None,
+            pending_count: 0,
             background: None,
             sizes: None,
             copied: None,
             packing: false,
             problem: None,
-            _heard: listener(cx),
+            _listener: listener(cx),
         };
         dialog.draw(cx);
         let link = cx.link().clone();
         spawn_local(async move {
             // Without them the dialog tells no sizes.
-            let text = browser::text_of(&format!("{}embed/sizes.json", address::site())).await;
+            let text = browser::fetch_text(&format!("{}embed/sizes.json", address::site())).await;
             if let Ok(sizes) = text.and_then(|text| from_text(&text).map_err(|error| error.to_string())) {
                 link.send_message(Msg::Sizes(sizes));
             }
@@ -206,7 +206,7 @@ impl Component for EmbedDialog {
                 self.embed.stage = stage;
                 // Something has to be there.
                 if !stage && self.embed.panel.is_none() {
-                    self.embed.panel = panels::all(cx.props()).first().copied();
+                    self.embed.panel = panels::available_tabs(cx.props()).first().copied();
                 }
                 self.draw(cx);
             }
@@ -216,7 +216,7 @@ impl Component for EmbedDialog {
                 self.draw(cx);
             }
             Msg::Now(now) => {
-                self.now = now;
+                self.starts_now = now;
                 self.draw(cx);
             }
             Msg::Autoplay(autoplay) => self.autoplay = autoplay,
@@ -230,16 +230,16 @@ impl Component for EmbedDialog {
                 self.draw(cx);
             }
             Msg::Height(height) => self.height = height,
-            Msg::Place(place) => self.place = Some(place),
+            Msg::Location(place) => self.location = Some(place),
             Msg::Width(width) => self.width = width,
             Msg::Run(running) => self.running = running,
-            Msg::PreviewHeight(height) => self.wants = height,
+            Msg::PreviewHeight(height) => self.preview_height = height,
             Msg::FromWorker(message) => self.on_worker_message(message),
             Msg::Sizes(sizes) => self.sizes = Some(sizes),
             Msg::Copy => self.copy(cx),
             Msg::Copied(copied) => self.copied = Some(copied),
             Msg::SavePicture => {
-                self.problem = self.drawn.as_ref().and_then(|drawn| save::text(drawn, PICTURE_FILE).err());
+                self.problem = self.svg.as_ref().and_then(|drawn| save::text(drawn, PICTURE_FILE).err());
             }
             Msg::SaveRun => self.problem = save::text(self.run(), RUN_FILE).err(),
             Msg::SaveAll => self.fetch(cx),
@@ -289,9 +289,9 @@ fn listener(cx: &Context<EmbedDialog>) -> Option<EventListener> {
 
 impl EmbedDialog {
     /// What is asked for. Where no text is short enough to stand in a page, the name of a file beside it.
-    fn wanted(&self) -> EmbedOptions {
+    fn options(&self) -> EmbedOptions {
         let (scenario, at) = match self.key {
-            Some(key) => (key.to_owned(), (self.now && self.at > Time::ZERO).then_some(self.at)),
+            Some(key) => (key.to_owned(), (self.starts_now && self.at > Time::ZERO).then_some(self.at)),
             None if self.is_sibling_file() => (format!("./{RUN_FILE}"), None),
             None => (self.run().to_owned(), None),
         };
@@ -300,50 +300,50 @@ impl EmbedDialog {
     }
 
     /// The same where everything has to be inside.
-    fn whole(&self) -> EmbedOptions {
-        let wanted = self.wanted();
+    fn inline_options(&self) -> EmbedOptions {
+        let wanted = self.options();
         if self.key.is_some() { wanted } else { EmbedOptions { scenario: self.run().to_owned(), ..wanted } }
     }
 
     /// The run as a link's text.
     fn run(&self) -> &str {
-        &self.runs[usize::from(!self.now)]
+        &self.runs[usize::from(!self.starts_now)]
     }
 
     /// Whether the run is a file beside the page, which the element fetches; a frame cannot.
     fn is_sibling_file(&self) -> bool {
-        self.form == Form::Element && self.key.is_none() && self.run().len() > share::LONGEST
+        self.form == Form::Element && self.key.is_none() && self.run().len() > share::FRAGMENT_MAX
     }
 
     /// The run in the playground.
-    fn open(&self) -> String {
-        if self.run().len() > share::LONGEST { String::new() } else { address::playground(self.run()) }
+    fn playground_url(&self) -> String {
+        if self.run().len() > share::FRAGMENT_MAX { String::new() } else { address::playground(self.run()) }
     }
 
     /// Where the picture may be.
-    fn places(&self) -> Vec<Place> {
-        let known = self.key.is_some().then_some(Place::Site);
-        known.into_iter().chain([Place::Inline, Place::File]).collect()
+    fn locations(&self) -> Vec<PictureLocation> {
+        let known = self.key.is_some().then_some(PictureLocation::Site);
+        known.into_iter().chain([PictureLocation::Inline, PictureLocation::File]).collect()
     }
 
-    fn place(&self) -> Place {
-        let short = || self.drawn.as_ref().is_some_and(|drawn| drawn.len() < PICTURE_LIMIT * 3 / 4);
+    fn location(&self) -> PictureLocation {
+        let short = || self.svg.as_ref().is_some_and(|drawn| drawn.len() < PICTURE_LIMIT * 3 / 4);
         let usual = || match self.key {
-            Some(_) => Place::Site,
-            None if short() => Place::Inline,
-            None => Place::File,
+            Some(_) => PictureLocation::Site,
+            None if short() => PictureLocation::Inline,
+            None => PictureLocation::File,
         };
-        self.place.unwrap_or_else(usual)
+        self.location.unwrap_or_else(usual)
     }
 
     /// The address of the picture, as the snippet has it.
-    fn pictured(&self) -> String {
-        match (self.place(), self.key, &self.drawn) {
-            (Place::Site, Some(key), _) if self.embed.subject => {
+    fn picture_url(&self) -> String {
+        match (self.location(), self.key, &self.svg) {
+            (PictureLocation::Site, Some(key), _) if self.embed.subject => {
                 format!("{}embed/stills/{key}.subject.svg", address::site())
             }
-            (Place::Site, Some(key), _) => format!("{}embed/stills/{key}.svg", address::site()),
-            (Place::Inline, _, Some(drawn)) => inline(drawn),
+            (PictureLocation::Site, Some(key), _) => format!("{}embed/stills/{key}.svg", address::site()),
+            (PictureLocation::Inline, _, Some(drawn)) => data_url(drawn),
             _ => PICTURE_FILE.to_owned(),
         }
     }
@@ -351,13 +351,13 @@ impl EmbedDialog {
     fn markup(&self, lang: Lang) -> String {
         let snippet = Snippet {
             form: self.form,
-            wanted: &self.wanted(),
+            options: &self.options(),
             height: self.height,
             site: &address::site(),
             title: &self.title,
-            picture: &self.pictured(),
-            open: &self.open(),
-            start: self.lang.unwrap_or(lang).translate(Text::QuoteWithoutScript),
+            picture: &self.picture_url(),
+            playground_url: &self.playground_url(),
+            start_label: self.lang.unwrap_or(lang).translate(Text::QuoteWithoutScript),
         };
         snippet.markup()
     }
@@ -369,13 +369,13 @@ impl EmbedDialog {
             run: self.run().to_owned(),
             what: self.embed.kind().key().to_owned(),
             lang: self.lang.unwrap_or(cx.props().ui.lang).tag().to_owned(),
-            colour_scheme: colour_scheme.key().to_owned(),
+            colour_scheme: colour_scheme.class_name().to_owned(),
             width: 960,
             caption: true,
             link: None,
         });
-        match Background::ask_in(&mut self.background, &job, &cx.link().callback(Msg::FromWorker)) {
-            Ok(()) => self.awaited += 1,
+        match Background::start_or_ask(&mut self.background, &job, &cx.link().callback(Msg::FromWorker)) {
+            Ok(()) => self.pending_count += 1,
             Err(why) => self.problem = Some(why),
         }
     }
@@ -383,15 +383,15 @@ impl EmbedDialog {
     fn on_worker_message(&mut self, message: WorkerMessage) {
         match message {
             WorkerMessage::Written(svg) => {
-                self.awaited = self.awaited.saturating_sub(1);
+                self.pending_count = self.pending_count.saturating_sub(1);
                 // Of several that were ordered, the last is the one that is meant.
-                if self.awaited == 0 {
-                    self.drawn = Some(svg.into());
+                if self.pending_count == 0 {
+                    self.svg = Some(svg.into());
                 }
             }
             WorkerMessage::Failed(why) => {
                 // A worker that failed may be gone: the next order has a new one.
-                (self.awaited, self.background, self.problem) = (0, None, Some(why));
+                (self.pending_count, self.background, self.problem) = (0, None, Some(why));
             }
             WorkerMessage::Ready | WorkerMessage::Progress(..) | WorkerMessage::Done(_) => {}
         }
@@ -406,21 +406,21 @@ impl EmbedDialog {
         self.packing = true;
         let link = cx.link().clone();
         spawn_local(async move {
-            let template = browser::text_of(&format!("{}{TEMPLATE}", address::site())).await;
+            let template = browser::fetch_text(&format!("{}{TEMPLATE}", address::site())).await;
             link.send_message(Msg::Loaded(template.map(Rc::from)));
         });
     }
 
     /// Saves the figure as one file.
     fn pack(&self, scene: &Scene, template: &str) -> Result<(), String> {
-        let svg = self.drawn.as_deref().ok_or_else(|| scene.translate(Text::ExportDrawing).to_owned())?;
+        let svg = self.svg.as_deref().ok_or_else(|| scene.translate(Text::ExportDrawing).to_owned())?;
         let lang = self.lang.unwrap_or(scene.ui.lang);
-        let (wanted, site) = (self.whole(), address::site());
-        if wanted.scenario.len() > LONGEST {
-            return Err(format!("scenario has more than {LONGEST} bytes"));
+        let (wanted, site) = (self.inline_options(), address::site());
+        if wanted.scenario.len() > VALUE_BYTES_MAX {
+            return Err(format!("scenario has more than {VALUE_BYTES_MAX} bytes"));
         }
-        let offline = Offline { wanted: &wanted, lang, title: &self.title, svg, site: &site };
-        let moment = stamp(if self.now { self.at } else { Time::ZERO }).replace(':', "-");
+        let offline = Offline { options: &wanted, lang, title: &self.title, svg, site: &site };
+        let moment = format_time(if self.starts_now { self.at } else { Time::ZERO }).replace(':', "-");
         save::text(&offline.fill(template)?, &format!("switchyard-figure-{moment}.html"))
     }
 }

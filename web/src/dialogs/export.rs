@@ -10,12 +10,12 @@ use crate::background::{Background, Job, WorkerMessage};
 use crate::browser::save;
 use crate::state::Scene;
 use crate::widgets::dialog::Modal;
-use crate::widgets::form::{chooser, tick};
+use crate::widgets::form::{checkbox, chooser};
 use clip::Clip;
 use std::collections::VecDeque;
 use std::rc::Rc;
 use switchyard::link::RunLink;
-use switchyard_picture::numbers::stamp;
+use switchyard_picture::numbers::format_time;
 use switchyard_picture::still::{ColourScheme, Data, Kind, Order, Request};
 use switchyard_picture::text::Text;
 use yew::{Component, Context, Html, html};
@@ -61,9 +61,9 @@ pub struct Export {
     scale: u32,
     caption: bool,
     link: bool,
-    drawn: Option<Rc<str>>,
+    svg: Option<Rc<str>>,
     /// What comes back, in order.
-    wanted: VecDeque<ExportPurpose>,
+    pending: VecDeque<ExportPurpose>,
     background: Option<Background>,
     problem: Option<String>,
 }
@@ -78,18 +78,18 @@ impl Component for Export {
         let run = RunLink::of_branch(&session, session.now(), Some(hash)).encode();
         let mut export = Self {
             run,
-            moment: stamp(session.now()).replace(':', "-"),
+            moment: format_time(session.now()).replace(':', "-"),
             kind: if cx.props().ui.shows_picture(&cx.props().frame) { Kind::Subject } else { Kind::Stage },
             colour_scheme: ColourScheme::Light,
             scale: 2,
             caption: true,
             link: true,
-            drawn: None,
-            wanted: VecDeque::new(),
+            svg: None,
+            pending: VecDeque::new(),
             background: None,
             problem: None,
         };
-        export.order(cx, export.kind.key(), ExportPurpose::Preview);
+        export.send_order(cx, export.kind.key(), ExportPurpose::Preview);
         export
     }
 
@@ -112,8 +112,8 @@ impl Component for Export {
                 return true;
             }
             Msg::Write(data) => {
-                let name = format!("switchyard-{}.{}", self.moment, data.ending());
-                self.order(cx, data.ending(), ExportPurpose::File(data, name));
+                let name = format!("switchyard-{}.{}", self.moment, data.extension());
+                self.send_order(cx, data.extension(), ExportPurpose::File(data, name));
                 return true;
             }
             Msg::Failed(why) => {
@@ -121,8 +121,8 @@ impl Component for Export {
                 return true;
             }
         }
-        self.drawn = None;
-        self.order(cx, self.kind.key(), ExportPurpose::Preview);
+        self.svg = None;
+        self.send_order(cx, self.kind.key(), ExportPurpose::Preview);
         true
     }
 
@@ -139,38 +139,38 @@ impl Component for Export {
         let dresses: Vec<_> = ColourScheme::ALL
             .iter()
             .zip(dresses)
-            .map(|(colour_scheme, text)| (colour_scheme.key().to_owned(), scene.translate(text).to_owned()))
+            .map(|(colour_scheme, text)| (colour_scheme.class_name().to_owned(), scene.translate(text).to_owned()))
             .collect();
         let scales = SCALES.map(|scale| (scale.to_string(), format!("{scale}×")));
         let of_kind = link.callback(|place: usize| Msg::Kind(Kind::ALL[place.min(Kind::ALL.len() - 1)]));
         let of_dress = link.callback(|place: usize| Msg::SetBackground(ColourScheme::ALL[place.min(2)]));
         let of_scale = link.callback(|place: usize| Msg::Scale(SCALES[place.min(3)]));
-        let none = self.drawn.is_none();
+        let none = self.svg.is_none();
         html! {
             <Modal scene={scene.clone()} title={Text::ExportTitle} name="export-sheet">
                 <div class="export">
                     <div class="export-choices">
                         { chooser(scene, Text::ExportKind, "export-kind", &kinds, self.kind.key(), of_kind) }
-                        { chooser(scene, Text::ExportDress, "export-dress", &dresses, self.colour_scheme.key(), of_dress) }
+                        { chooser(scene, Text::ExportDress, "export-dress", &dresses, self.colour_scheme.class_name(), of_dress) }
                         { chooser(scene, Text::ExportScale, "export-scale", &scales, &self.scale.to_string(), of_scale) }
-                        { tick(scene, Text::ExportCaption, "export-caption", self.caption, link.callback(Msg::Caption)) }
-                        { tick(scene, Text::ExportLink, "export-link", self.link, link.callback(Msg::Link)) }
+                        { checkbox(scene, Text::ExportCaption, "export-caption", self.caption, link.callback(Msg::Caption)) }
+                        { checkbox(scene, Text::ExportLink, "export-link", self.link, link.callback(Msg::Link)) }
                         <div class="export-files">
                             <button class="plain main" data-testid="save-svg" disabled={none} onclick={link.callback(|_| Msg::Save(false))}>{ scene.translate(Text::SaveSvg) }</button>
                             <button class="plain boxed" data-testid="save-png" disabled={none} onclick={link.callback(|_| Msg::Save(true))}>{ scene.translate(Text::SavePng) }</button>
                         </div>
                         if self.kind != Kind::Storyboard {
-                            <Clip scene={scene.clone()} order={self.asked(cx, self.kind.key())} />
+                            <Clip scene={scene.clone()} order={self.build_order(cx, self.kind.key())} />
                         }
                         <h3>{ scene.translate(Text::ExportData) }</h3>
                         <div class="export-files">
                             { for Data::ALL.map(|data| html! {
-                                <button class="plain boxed" data-testid={format!("save-{}", data.ending())}
+                                <button class="plain boxed" data-testid={format!("save-{}", data.extension())}
                                     onclick={link.callback(move |_| Msg::Write(data))}>{ scene.translate(data.label()) }</button>
                             }) }
                         </div>
                     </div>
-                    <div class="export-preview" data-dress={self.colour_scheme.key()} data-testid="export-preview" aria-busy={none.to_string()}>{ self.preview(scene) }</div>
+                    <div class="export-preview" data-dress={self.colour_scheme.class_name()} data-testid="export-preview" aria-busy={none.to_string()}>{ self.preview(scene) }</div>
                 </div>
             </Modal>
         }
@@ -179,12 +179,12 @@ impl Component for Export {
 
 impl Export {
     /// The order for `what`, with the choices as they are.
-    fn asked(&self, cx: &Context<Self>, what: &str) -> Order {
+    fn build_order(&self, cx: &Context<Self>, what: &str) -> Order {
         Order {
             run: self.run.clone(),
             what: what.to_owned(),
             lang: cx.props().ui.lang.tag().to_owned(),
-            colour_scheme: self.colour_scheme.key().to_owned(),
+            colour_scheme: self.colour_scheme.class_name().to_owned(),
             width: Request::default().width,
             caption: self.caption,
             link: self.link.then(|| address::link(&self.run)),
@@ -192,11 +192,11 @@ impl Export {
     }
 
     /// Asks the worker for something; it is fetched when it is first asked.
-    fn order(&mut self, cx: &Context<Self>, what: &str, wanted: ExportPurpose) {
-        let job = Job::Write(self.asked(cx, what));
-        match Background::ask_in(&mut self.background, &job, &cx.link().callback(Msg::FromWorker)) {
+    fn send_order(&mut self, cx: &Context<Self>, what: &str, wanted: ExportPurpose) {
+        let job = Job::Write(self.build_order(cx, what));
+        match Background::start_or_ask(&mut self.background, &job, &cx.link().callback(Msg::FromWorker)) {
             Ok(()) => {
-                self.wanted.push_back(wanted);
+                self.pending.push_back(wanted);
                 self.problem = None;
             }
             Err(why) => self.problem = Some(why),
@@ -205,20 +205,20 @@ impl Export {
 
     fn on_worker_message(&mut self, message: WorkerMessage) {
         match message {
-            WorkerMessage::Written(text) => match self.wanted.pop_front() {
+            WorkerMessage::Written(text) => match self.pending.pop_front() {
                 Some(ExportPurpose::File(Data::Database, name)) => self.problem = save::database(&text, &name).err(),
                 Some(ExportPurpose::File(_, name)) => self.problem = save::text(&text, &name).err(),
                 // Of several that were asked for, the last is the one that is meant.
                 Some(ExportPurpose::Preview)
-                    if !self.wanted.iter().any(|next| matches!(next, ExportPurpose::Preview)) =>
+                    if !self.pending.iter().any(|next| matches!(next, ExportPurpose::Preview)) =>
                 {
-                    self.drawn = Some(text.into());
+                    self.svg = Some(text.into());
                 }
                 _ => {}
             },
             WorkerMessage::Failed(why) => {
                 // A worker that failed may be gone: the next request has a new one.
-                self.wanted.clear();
+                self.pending.clear();
                 self.background = None;
                 self.problem = Some(why);
             }
@@ -227,10 +227,10 @@ impl Export {
     }
 
     fn save(&mut self, cx: &Context<Self>, as_dots: bool) {
-        let Some(drawn) = &self.drawn else { return };
+        let Some(drawn) = &self.svg else { return };
         let name = format!("switchyard-{}-{}", self.kind.key(), self.moment);
         if as_dots {
-            save::dots(drawn, self.scale, format!("{name}.png"), cx.link().callback(Msg::Failed));
+            save::png(drawn, self.scale, format!("{name}.png"), cx.link().callback(Msg::Failed));
         } else {
             self.problem = save::text(drawn, &format!("{name}.svg")).err();
         }
@@ -240,8 +240,8 @@ impl Export {
         if let Some(why) = &self.problem {
             return html! { <p class="bad" role="alert">{ scene.fill(Text::ExportFailed, &[why]) }</p> };
         }
-        match &self.drawn {
-            Some(drawn) => html! { <img src={save::address(drawn)} alt={scene.translate(self.kind.label())} /> },
+        match &self.svg {
+            Some(drawn) => html! { <img src={save::data_url(drawn)} alt={scene.translate(self.kind.label())} /> },
             None => html! { <p class="soft" role="status">{ scene.translate(Text::ExportDrawing) }</p> },
         }
     }

@@ -2,8 +2,8 @@
 
 use crate::state::Scene;
 use crate::widgets::dialog::Modal;
+use switchyard_picture::actions::{ACTIONS, Group, key_label};
 use switchyard_picture::text::Text;
-use switchyard_picture::verbs::{ACTIONS, Group, shown};
 use yew::{Html, html};
 
 /// The sheet.
@@ -17,7 +17,7 @@ pub fn help(scene: &Scene) -> Html {
                     { for listed.map(|action| html! {
                         <div key={action.key}>
                             <dt>{ scene.translate(action.label) }</dt>
-                            <dd>{ for action.keys.iter().map(|key| html! { <kbd>{ shown(key) }</kbd> }) }</dd>
+                            <dd>{ for action.keys.iter().map(|key| html! { <kbd>{ key_label(key) }</kbd> }) }</dd>
                         </div>
                     }) }
                 </dl>

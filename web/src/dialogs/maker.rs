@@ -23,7 +23,7 @@ use switchyard::scenario::{Scenario, from_text, to_yaml};
 use switchyard::script::Role;
 use switchyard_picture::embed::EmbedOptions;
 use switchyard_picture::embed::snippet::{Form, Snippet};
-use switchyard_picture::numbers::stamp;
+use switchyard_picture::numbers::format_time;
 use switchyard_picture::script::scripted_role;
 use switchyard_picture::still;
 use switchyard_picture::text::Text;
@@ -33,7 +33,7 @@ use web_sys::HtmlElement;
 use yew::{Component, Context, Html, classes, html};
 
 /// Where the browser keeps the form.
-const KEPT: &str = "maker";
+const STORAGE_KEY: &str = "maker";
 /// What the saved file is called.
 const FILE: &str = "exercise.yaml";
 
@@ -42,7 +42,7 @@ pub enum Msg {
     /// The form was changed.
     Edit(Edit),
     /// The run on the screen takes the place of the form's.
-    Take,
+    CaptureRun,
     /// The form begins anew.
     Clear,
     /// The exercise is opened as a student would see it.
@@ -66,10 +66,10 @@ pub struct Maker {
     conditions: Rc<[Line]>,
     /// The roles that decide something in it, that of its script first.
     roles: Vec<Role>,
-    made: Result<(Assignment, Finding), String>,
+    built: Result<(Assignment, Finding), String>,
     status: String,
     /// Ends the edit of a field before a reload, so that it is kept too.
-    _leaving: Option<EventListener>,
+    _unload_listener: Option<EventListener>,
 }
 
 impl Component for Maker {
@@ -77,16 +77,19 @@ impl Component for Maker {
     type Properties = Scene;
 
     fn create(cx: &Context<Self>) -> Self {
-        let kept = browser::stored(KEPT).and_then(|text| from_text::<Draft>(&text).ok());
-        Self::of(kept.filter(|draft| !draft.is_blank()).unwrap_or_else(|| Draft::new(taken(cx.props()))), cx.props())
+        let kept = browser::load(STORAGE_KEY).and_then(|text| from_text::<Draft>(&text).ok());
+        Self::of(
+            kept.filter(|draft| !draft.is_blank()).unwrap_or_else(|| Draft::new(capture_run(cx.props()))),
+            cx.props(),
+        )
     }
 
     fn update(&mut self, cx: &Context<Self>, msg: Msg) -> bool {
         let scene = cx.props();
         match msg {
             Msg::Edit(Edit(edit)) => self.edit(scene, edit),
-            Msg::Take => self.edit(scene, |draft| draft.run = taken(scene)),
-            Msg::Clear => self.edit(scene, |draft| *draft = Draft::new(taken(scene))),
+            Msg::CaptureRun => self.edit(scene, |draft| draft.run = capture_run(scene)),
+            Msg::Clear => self.edit(scene, |draft| *draft = Draft::new(capture_run(scene))),
             Msg::Try => {
                 scene.send(Command::CloseDialog);
                 scene.send(Command::OpenFile(FILE.to_owned(), self.yaml().into_bytes()));
@@ -124,7 +127,7 @@ impl Component for Maker {
     }
 }
 
-fn taken(scene: &Scene) -> CapturedRun {
+fn capture_run(scene: &Scene) -> CapturedRun {
     let title = still::title(&scene.frame, scene.ui.lang);
     CapturedRun::of(&scene.frame.session(), title)
 }
@@ -141,19 +144,27 @@ impl Maker {
         let actions = names.as_ref().map(offers::actions).unwrap_or_default();
         let conditions = names.as_ref().map(offers::conditions).unwrap_or_default().into();
         let end_edit = |_: &_| _ = browser::focused().map(|field| field.unchecked_into::<HtmlElement>().blur());
-        let _leaving = browser::window().map(|window| EventListener::new(&window, "beforeunload", end_edit));
-        Self { made: draft.made(scene.ui.lang), draft, actions, conditions, roles, status: String::new(), _leaving }
+        let _unload_listener = browser::window().map(|window| EventListener::new(&window, "beforeunload", end_edit));
+        Self {
+            built: draft.build(scene.ui.lang),
+            draft,
+            actions,
+            conditions,
+            roles,
+            status: String::new(),
+            _unload_listener,
+        }
     }
 
     fn edit(&mut self, scene: &Scene, edit: impl FnOnce(&mut Draft)) {
         let mut draft = std::mem::take(&mut self.draft);
         edit(&mut draft);
-        browser::store(KEPT, &serde_json::to_string(&draft).unwrap_or_default());
+        browser::store(STORAGE_KEY, &serde_json::to_string(&draft).unwrap_or_default());
         *self = Self::of(draft, scene);
     }
 
     fn yaml(&self) -> String {
-        self.made.as_ref().map(|(assignment, _)| to_yaml(assignment.file())).unwrap_or_default()
+        self.built.as_ref().map(|(assignment, _)| to_yaml(assignment.file())).unwrap_or_default()
     }
 
     /// What the run says of the exercise, and the ways to hand it out.
@@ -161,7 +172,7 @@ impl Maker {
         let scene = cx.props();
         let status =
             |usual, of_code| scene.translate(if self.draft.code.is_some() { of_code } else { usual }).to_owned();
-        let (key, finding) = match &self.made {
+        let (key, finding) = match &self.built {
             Err(lack) => ("lacking", lack.clone()),
             Ok((_, Finding::Idle)) => ("idle", status(Text::MakeIdle, Text::MakeCodeIdle)),
             Ok((_, Finding::Trivial(source))) => ("idle", scene.fill(Text::MakeCodeTrivial, &[source])),
@@ -169,13 +180,13 @@ impl Maker {
             Ok((_, Finding::Untried)) => ("untried", status(Text::MakeUntried, Text::MakeCodeUntried)),
             Ok((assignment, Finding::Answer(place, at))) => {
                 let choice = assignment.file().choices[*place].said(scene.ui.lang.tag());
-                ("answer", scene.fill(Text::MakeAnswer, &[choice, &stamp(*at)]))
+                ("answer", scene.fill(Text::MakeAnswer, &[choice, &format_time(*at)]))
             }
         };
         html! {
             <>
                 <p class={classes!("maker-finding", (key == "idle").then_some("bad"))} role="status" data-testid="make-finding" data-finding={key}>{ finding }</p>
-                if let Ok((assignment, _)) = &self.made { { self.handouts(cx, assignment) } }
+                if let Ok((assignment, _)) = &self.built { { self.handouts(cx, assignment) } }
                 <p role="status" class="soft">{ &self.status }</p>
             </>
         }
@@ -198,7 +209,7 @@ impl Maker {
             <>
                 <button class="plain main" data-testid="make-try" onclick={cx.link().callback(|_| Msg::Try)}>{ scene.translate(Text::MakeTry) }</button>
                 { handout(Text::MakeLink, "make-link", link) }
-                { handout(Text::MakeFrame, "make-frame", self.frame(assignment)) }
+                { handout(Text::MakeFrame, "make-frame", self.iframe_snippet(assignment)) }
                 { handout(Text::MakeFile, "make-yaml", self.yaml()) }
                 <button class="plain boxed" data-testid="make-save" onclick={cx.link().callback(|_| Msg::Save)}>{ scene.fill(Text::QuoteSave, &[FILE]) }</button>
                 if self.draft.code.is_some() { <p class="soft">{ scene.translate(Text::MakeCodeKeep) }</p> }
@@ -208,7 +219,7 @@ impl Maker {
     }
 
     /// A frame: course systems take no scripts, and it needs no still picture beside it.
-    fn frame(&self, assignment: &Assignment) -> String {
+    fn iframe_snippet(&self, assignment: &Assignment) -> String {
         let wanted = EmbedOptions {
             embed: Embed::STAGE,
             scenario: String::new(),
@@ -221,7 +232,16 @@ impl Maker {
         };
         let title = if self.draft.title.is_empty() { &self.draft.run.title } else { &self.draft.title };
         let site = &address::site();
-        Snippet { form: Form::Frame, wanted: &wanted, height: None, site, title, picture: "", open: "", start: "" }
-            .markup()
+        Snippet {
+            form: Form::Frame,
+            options: &wanted,
+            height: None,
+            site,
+            title,
+            picture: "",
+            playground_url: "",
+            start_label: "",
+        }
+        .markup()
     }
 }

@@ -9,21 +9,21 @@ use crate::widgets::dialog::Modal;
 use crate::{address, browser, panels};
 use js_sys::{Array, Reflect};
 use switchyard::view::Health;
+use switchyard_picture::actions::{ACTIONS, Action, key_label};
 use switchyard_picture::library;
 use switchyard_picture::text::{Text, scenario_title};
 use switchyard_picture::theme::Theme;
-use switchyard_picture::verbs::{ACTIONS, Action, shown};
 use wasm_bindgen::{JsCast, JsValue};
 use wasm_bindgen_futures::JsFuture;
 use web_sys::{HtmlInputElement, ScrollIntoViewOptions, ScrollLogicalPosition};
 use yew::{Component, Context, Html, InputEvent, KeyboardEvent, TargetCast, html};
 
 /// Entries that are further off than this from what was typed are not listed.
-const RANKS: u8 = 3;
+const RANK_MAX: u8 = 3;
 /// The most tasks that are listed.
-const TASKS: usize = 30;
+const TASKS_MAX: usize = 30;
 /// How far a page key goes.
-const LEAP: usize = 10;
+const PAGE_STEP: usize = 10;
 
 /// What an entry does.
 #[derive(Clone)]
@@ -50,7 +50,7 @@ struct Entry {
 /// What the palette is told.
 pub enum Msg {
     /// Other words stand in the field.
-    Words(String),
+    Query(String),
     /// The site's search has found these pages for these words.
     Found(String, Array),
     /// The mark moves so far.
@@ -61,9 +61,9 @@ pub enum Msg {
 
 /// The sheet.
 pub struct Palette {
-    words: String,
+    query: String,
     entries: Vec<Entry>,
-    mark: usize,
+    highlighted: usize,
 }
 
 impl Component for Palette {
@@ -71,15 +71,15 @@ impl Component for Palette {
     type Properties = Scene;
 
     fn create(cx: &Context<Self>) -> Self {
-        Self { words: String::new(), entries: entries(cx.props(), "", &Array::new()), mark: 0 }
+        Self { query: String::new(), entries: entries(cx.props(), "", &Array::new()), highlighted: 0 }
     }
 
     fn update(&mut self, cx: &Context<Self>, msg: Msg) -> bool {
         let scene = cx.props();
         match msg {
-            Msg::Words(words) => {
+            Msg::Query(words) => {
                 let words = words.trim().to_ascii_lowercase();
-                *self = Self { entries: entries(scene, &words, &Array::new()), words: words.clone(), mark: 0 };
+                *self = Self { entries: entries(scene, &words, &Array::new()), query: words.clone(), highlighted: 0 };
                 if let Some(found) = switchyard_browser::search(&words) {
                     let found =
                         async { JsFuture::from(found).await.map_or_else(|_| Array::new(), JsCast::unchecked_into) };
@@ -87,11 +87,11 @@ impl Component for Palette {
                 }
             }
             // Entries do not move under a mark that the reader has moved.
-            Msg::Found(words, _) if words != self.words || self.mark > 0 => return false,
+            Msg::Found(words, _) if words != self.query || self.highlighted > 0 => return false,
             Msg::Found(words, pages) => self.entries = entries(scene, &words, &pages),
             Msg::Move(by) => {
                 let last = self.entries.len().saturating_sub(1);
-                self.mark = match (by, self.mark) {
+                self.highlighted = match (by, self.highlighted) {
                     // A single step goes round.
                     (1, mark) if mark == last => 0,
                     (-1, 0) => last,
@@ -99,7 +99,7 @@ impl Component for Palette {
                 };
             }
             Msg::Pick(place) => {
-                let Some(entry) = self.entries.get(place.unwrap_or(self.mark)) else { return false };
+                let Some(entry) = self.entries.get(place.unwrap_or(self.highlighted)) else { return false };
                 match &entry.pick {
                     Pick::Verb(action) => {
                         let Ok(command) = ActionContext::of(&scene.frame, &scene.ui).command(action) else {
@@ -132,7 +132,7 @@ impl Component for Palette {
     fn view(&self, cx: &Context<Self>) -> Html {
         let (scene, link) = (cx.props(), cx.link());
         let oninput = link.callback(|event: InputEvent| {
-            Msg::Words(event.target_dyn_into::<HtmlInputElement>().map_or_else(String::new, |input| input.value()))
+            Msg::Query(event.target_dyn_into::<HtmlInputElement>().map_or_else(String::new, |input| input.value()))
         });
         let keys = link.clone();
         let onkeydown = move |event: KeyboardEvent| {
@@ -141,14 +141,14 @@ impl Component for Palette {
                 "Enter" if !event.is_composing() => Msg::Pick(None),
                 "ArrowDown" => Msg::Move(1),
                 "ArrowUp" => Msg::Move(-1),
-                "PageDown" => Msg::Move(LEAP as isize),
-                "PageUp" => Msg::Move(-(LEAP as isize)),
+                "PageDown" => Msg::Move(PAGE_STEP as isize),
+                "PageUp" => Msg::Move(-(PAGE_STEP as isize)),
                 _ => return,
             };
             event.prevent_default();
             keys.send_message(msg);
         };
-        let marked = (!self.entries.is_empty()).then(|| format!("entry-{}", self.mark));
+        let marked = (!self.entries.is_empty()).then(|| format!("entry-{}", self.highlighted));
         html! {
             <Modal scene={scene.clone()} title={Text::Palette} name="palette">
                 <input type="text" role="combobox" aria-expanded="true" aria-autocomplete="list" aria-controls="entries" autocomplete="off"
@@ -164,7 +164,7 @@ impl Component for Palette {
 
     fn rendered(&mut self, _cx: &Context<Self>, _first: bool) {
         let marked =
-            browser::document().and_then(|document| document.get_element_by_id(&format!("entry-{}", self.mark)));
+            browser::document().and_then(|document| document.get_element_by_id(&format!("entry-{}", self.highlighted)));
         if let Some(marked) = marked {
             let near = ScrollIntoViewOptions::new();
             near.set_block(ScrollLogicalPosition::Nearest);
@@ -176,11 +176,11 @@ impl Component for Palette {
 impl Palette {
     fn entry(&self, cx: &Context<Self>, place: usize, entry: &Entry) -> Html {
         let key = match entry.pick {
-            Pick::Verb(action) => action.keys.first().map(|key| html! { <kbd>{ shown(key) }</kbd> }),
+            Pick::Verb(action) => action.keys.first().map(|key| html! { <kbd>{ key_label(key) }</kbd> }),
             Pick::Go(..) | Pick::Page(_) => None,
         };
         html! {
-            <li key={place} id={format!("entry-{place}")} role="option" aria-selected={(place == self.mark).to_string()}
+            <li key={place} id={format!("entry-{place}")} role="option" aria-selected={(place == self.highlighted).to_string()}
                 aria-disabled={entry.reason.is_some().then_some("true")} data-testid="entry" onclick={cx.link().callback(move |_| Msg::Pick(Some(place)))}>
                 <span class="entry-kind">{ &entry.kind }</span>
                 <span class="entry-label">{ &entry.label }if let Some(reason) = &entry.reason { <small>{ reason }</small> }</span>
@@ -192,10 +192,10 @@ impl Palette {
 
 /// Everything that these words stand for: what is nearest first, and last what cannot be done now.
 fn entries(scene: &Scene, words: &str, pages: &Array) -> Vec<Entry> {
-    let mut ranks: [Vec<Entry>; 2 * RANKS as usize] = Default::default();
+    let mut ranks: [Vec<Entry>; 2 * RANK_MAX as usize] = Default::default();
     let mut take = |entry: Entry| {
         if let Some(rank) = rank(words, &entry.label, entry.alias) {
-            ranks[usize::from(rank + if entry.reason.is_some() { RANKS } else { 0 })].push(entry);
+            ranks[usize::from(rank + if entry.reason.is_some() { RANK_MAX } else { 0 })].push(entry);
         }
     };
     let situation = ActionContext::of(&scene.frame, &scene.ui);
@@ -208,10 +208,10 @@ fn entries(scene: &Scene, words: &str, pages: &Array) -> Vec<Entry> {
         let kind = scene.translate(kind).to_owned();
         take(Entry { kind, label, alias, pick: Pick::Go(Box::new(command), place.to_owned()), reason: None });
     };
-    for tab in panels::all(scene) {
+    for tab in panels::available_tabs(scene) {
         go(
             Text::EntryPanel,
-            scene.words().translate(tab.label()),
+            scene.vocabulary().translate(tab.label()),
             tab.key(),
             Command::ShowPanel(tab),
             &format!("tab-{}", tab.key()),
@@ -244,8 +244,8 @@ fn entries(scene: &Scene, words: &str, pages: &Array) -> Vec<Entry> {
         let on_nodes = view.workers.iter().flat_map(|worker| worker.running.iter().chain(&worker.queue.tasks));
         let named = on_nodes
             .chain(&view.central.tasks)
-            .filter(|task| rank(words, &task.name, "").is_some_and(|rank| rank + 1 < RANKS));
-        for task in named.take(TASKS) {
+            .filter(|task| rank(words, &task.name, "").is_some_and(|rank| rank + 1 < RANK_MAX));
+        for task in named.take(TASKS_MAX) {
             go(Text::EntryTask, task.name.clone(), "", look(Selected::Task(task.id)), "subject");
         }
     }

@@ -13,7 +13,7 @@ use crate::widgets::dialog::Modal;
 use crate::widgets::draft::Draft;
 use crate::widgets::icons::icon;
 use crate::{address, browser};
-use pictures::{Drawn, Pictures};
+use pictures::{PictureMsg, Pictures};
 use std::future::Future;
 use switchyard_picture::text::{Lang, Text};
 use wasm_bindgen_futures::spawn_local;
@@ -41,7 +41,7 @@ pub enum Msg {
     /// Takes the runs of files.
     Import(Vec<web_sys::File>),
     /// A picture comes nearer.
-    Drawn(Drawn),
+    Drawn(PictureMsg),
     /// Something was done: what there is to say of it.
     Done(Result<String, StorageError>),
 }
@@ -77,7 +77,7 @@ impl Component for Saved {
         let lang = cx.props().ui.lang;
         match msg {
             Msg::Listed(Ok(listing)) => {
-                self.pictures.want(&listing.entries, &cx.link().callback(Msg::Drawn));
+                self.pictures.enqueue(&listing.entries, &cx.link().callback(Msg::Drawn));
                 self.listing = Some(listing);
             }
             Msg::Drawn(drawn) => {
@@ -159,7 +159,7 @@ impl Component for Saved {
                 <footer>
                     <label class="plain boxed opener">{ icon("open") }{ scene.translate(Text::ImportRuns) }
                         <input type="file" class="unseen" multiple=true accept=".switchyard,.yaml,.yml,.json,.txt" data-testid="import-runs"
-                            aria-label={scene.translate(Text::ImportRuns)} onchange={link.batch_callback(chosen)} />
+                            aria-label={scene.translate(Text::ImportRuns)} onchange={link.batch_callback(import_message)} />
                     </label>
                     if self.saved().next().is_some() {
                         <button class="plain boxed" data-testid="export-runs" onclick={link.callback(|_| Msg::Export(None))}>{ icon("download") }{ scene.translate(Text::ExportRuns) }</button>
@@ -206,7 +206,7 @@ impl Saved {
     fn rename(&self, cx: &Context<Self>, id: &str, name: &str) {
         let Some(entry) = self.entry(id).cloned() else { return };
         let lang = cx.props().ui.lang;
-        let name = if name.trim().is_empty() { entry.titled(lang) } else { name.trim().to_owned() };
+        let name = if name.trim().is_empty() { entry.localised_title(lang) } else { name.trim().to_owned() };
         let name = name.chars().take(NAME_MAX).collect::<String>();
         let status = lang.fill(Text::SavedRenamed, &[&name]);
         self.run_then_reload(cx, async move { store::put(&[(Entry { name, ..entry }, None)]).await.map(|()| status) });
@@ -217,7 +217,7 @@ impl Saved {
         let Some(entry) = self.entry(id).cloned() else { return };
         let lang = cx.props().ui.lang;
         let known: Vec<_> = self.saved().cloned().collect();
-        let name = saved::free_name(&entry.titled(lang), &known);
+        let name = saved::free_name(&entry.localised_title(lang), &known);
         let status = lang.fill(Text::SavedAs, &[&name]);
         self.run_then_reload(cx, async move {
             store::put(&[(Entry { name, left: None, ..entry }, None)]).await.map(|()| status)
@@ -255,8 +255,8 @@ impl Saved {
                 } else {
                     <ul class="branch-list" data-testid="saved-list" aria-label={scene.translate(Text::SavedRuns)}>{ for saved.into_iter().map(|entry| self.line(cx, entry)) }</ul>
                 }
-                if listing.unread > 0 {
-                    <p class="bad">{ scene.ui.lang.count(listing.unread as u64, Text::SavedUnreadOne, Text::SavedUnread) }</p>
+                if listing.unreadable_count > 0 {
+                    <p class="bad">{ scene.ui.lang.count(listing.unreadable_count as u64, Text::SavedUnreadOne, Text::SavedUnread) }</p>
                 }
                 if !left.is_empty() {
                     <h3>{ scene.translate(Text::LeftTitle) }</h3>
@@ -300,7 +300,7 @@ impl Saved {
                     <strong>{ &name }</strong>
                 }
                 <p class="soft">
-                    if saved && entry.name != entry.titled(lang) { <span>{ entry.titled(lang) }</span> }
+                    if saved && entry.name != entry.localised_title(lang) { <span>{ entry.localised_title(lang) }</span> }
                     { for entry.describe(lang).into_iter().map(|part| html! { <span>{ part }</span> }) }
                     <time datetime={iso}>{ scene.fill(if saved { Text::SavedWhen } else { Text::LeftWhen }, &[&when]) }</time>
                 </p>
@@ -328,7 +328,7 @@ fn read(cx: &Context<Saved>) {
         let listed = listed.map(|mut listing| {
             let here = address::fragment();
             listing.entries.retain(|entry| {
-                entry.left.as_ref().is_none_or(|left| !alive.contains(&entry.id) && !left.is_all_at(&here))
+                entry.left.as_ref().is_none_or(|left| !alive.contains(&entry.id) && !left.is_restored_by(&here))
             });
             listing
         });
@@ -338,17 +338,17 @@ fn read(cx: &Context<Saved>) {
 
 /// What a kept run is called: the state of a tab has no name of its own.
 fn display_name(entry: &Entry, lang: Lang) -> String {
-    if entry.left.is_some() || entry.name.is_empty() { entry.titled(lang) } else { entry.name.clone() }
+    if entry.left.is_some() || entry.name.is_empty() { entry.localised_title(lang) } else { entry.name.clone() }
 }
 
 /// The title of the present scenario: the name of a run that gets none.
 fn title(scene: &Scene) -> String {
     let run = share::link_of(&scene.frame.session(), &scene.ui);
-    Entry::of(&run, String::new(), "", 0).titled(scene.ui.lang)
+    Entry::of(&run, String::new(), "", 0).localised_title(scene.ui.lang)
 }
 
 /// The files that were chosen.
-fn chosen(event: Event) -> Option<Msg> {
+fn import_message(event: Event) -> Option<Msg> {
     let input = event.target_dyn_into::<HtmlInputElement>()?;
     let files = input.files()?;
     let files = (0..files.length()).filter_map(|place| files.get(place)).collect();

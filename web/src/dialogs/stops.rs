@@ -49,7 +49,7 @@ pub fn Stops(scene: &Scene) -> Html {
         });
         html! { <button class="plain boxed" type="button" {onclick}><code>{ text }</code></button> }
     };
-    let mistake = scene.ui.mistake.as_ref();
+    let mistake = scene.ui.parse_error.as_ref();
     html! {
         <Modal scene={scene.clone()} title={Text::Stops} name="stops-sheet">
             <p>{ scene.translate(Text::StopsIntro) }</p>
@@ -63,13 +63,13 @@ pub fn Stops(scene: &Scene) -> Html {
             <div id="stop-mistake" role="status">
                 if let Some((text, mistake)) = mistake {
                     <p class="bad" data-testid="stop-mistake">{ scene.fill(Text::StopPlace, &[&mistake.at.to_string(), &scene.ui.lang.translate_error(&mistake.message)]) }</p>
-                    <pre class="stop-text" aria-hidden="true">{ marked(text, mistake.at, mistake.length) }</pre>
+                    <pre class="stop-text" aria-hidden="true">{ highlight_error(text, mistake.at, mistake.length) }</pre>
                 }
             </div>
             <p class="stop-examples"><span class="soft">{ scene.translate(Text::StopExamples) }</span>{ for EXAMPLES.map(example) }</p>
-            if !scene.frame.stops.is_empty() {
+            if !scene.frame.stop_conditions.is_empty() {
                 <ul class="stop-list">
-                    { for scene.frame.stops.iter().enumerate().map(|(place, text)| {
+                    { for scene.frame.stop_conditions.iter().enumerate().map(|(place, text)| {
                         let label = scene.fill(Text::StopRemove, &[text]);
                         html! {
                             <li key={text.clone()} data-testid={format!("stop-{place}")}><code>{ text }</code>
@@ -93,7 +93,7 @@ fn jumps(scene: &Scene, kind: EventCategory) -> Html {
                 onclick={scene.on(Command::Jump(kind, way))}>{ icon(sign) }</button>
         }
     };
-    let aimed = scene.ui.aim == kind;
+    let aimed = scene.ui.jump_target == kind;
     html! {
         <li key={kind.name()}>
             { button(Direction::Back, Text::JumpPrevious, "step-back", "back") }
@@ -105,7 +105,7 @@ fn jumps(scene: &Scene, kind: EventCategory) -> Html {
 }
 
 /// The text with the part that a mistake is about marked.
-fn marked(text: &str, at: usize, length: usize) -> Html {
+fn highlight_error(text: &str, at: usize, length: usize) -> Html {
     let part = |from: usize, to: usize| text.chars().skip(from).take(to - from).collect::<String>();
     let from = at.saturating_sub(1);
     let to = from + length.max(1);

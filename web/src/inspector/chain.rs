@@ -6,15 +6,15 @@ use super::why;
 use crate::state::{Command, Scene};
 use switchyard::causality::{Chain, EdgeKind, Link, Origin, chain};
 use switchyard::ids::Seq;
-use switchyard_picture::numbers::stamp;
+use switchyard_picture::numbers::format_time;
 use switchyard_picture::text::{Lang, Text};
 use switchyard_picture::wording::vocabulary::mistake;
 use switchyard_picture::{causes, wording};
 use yew::{Html, Properties, classes, component, html, use_memo};
 
 /// So many steps are shown at the beginning and at the end of a long thread; the others unfold.
-const FIRST: usize = 8;
-const LAST: usize = 3;
+const HEAD_STEPS: usize = 8;
+const TAIL_STEPS: usize = 3;
 
 #[derive(PartialEq, Properties)]
 pub(super) struct Props {
@@ -39,10 +39,10 @@ pub(super) fn Question(props: &Props) -> Html {
             if let Some(steps) = &*story {
                 if let Some(rule) = mistake(&frame.view, scene.ui.lang) { <p data-testid="why-mistake">{ scene.fill(Text::ChainMistake, &[rule]) }</p> }
                 <ol class="thread" data-testid="why-story">{ for steps.iter().map(|seq| line(scene, EdgeKind::Cause, *seq, false)) }</ol>
-                <details><summary>{ scene.translate(Text::ChainWhole) }</summary>{ thread(scene, found) }</details>
+                <details><summary>{ scene.translate(Text::ChainWhole) }</summary>{ cause_chain(scene, found) }</details>
             } else {
                 { event(scene, asked) }
-                { thread(scene, found) }
+                { cause_chain(scene, found) }
             }
         </section>
     }
@@ -60,20 +60,20 @@ fn event(scene: &Scene, asked: Seq) -> Html {
         <article class={classes!("why", (scene.ui.event == Some(asked)).then_some("picked"))}>
             <h4 aria-level="3">{ wording::sentence(&scene.frame, scene.ui.lang, event) }</h4>
             <p class="source">
-                <button class="link" onclick={scene.on(Command::VisitCause(asked))}>{ format!("{} · {asked}", stamp(event.at)) }</button>
+                <button class="link" onclick={scene.on(Command::VisitCause(asked))}>{ format!("{} · {asked}", format_time(event.at)) }</button>
             </p>
         </article>
     }
 }
 
-fn thread(scene: &Scene, chain: &Chain) -> Html {
+fn cause_chain(scene: &Scene, chain: &Chain) -> Html {
     // How a link follows stands before the one it follows from.
     let steps: Vec<(EdgeKind, &Link)> =
         chain.links.iter().zip(chain.links.iter().skip(1)).map(|(later, link)| (later.how, link)).collect();
     let beside = chain.links.first().and_then(|link| link.beside);
-    let hidden = steps.len().saturating_sub(FIRST + LAST);
-    let (head, rest) = if hidden > 1 { steps.split_at(FIRST) } else { steps.split_at(steps.len()) };
-    let (middle, tail) = rest.split_at(rest.len().saturating_sub(LAST));
+    let hidden = steps.len().saturating_sub(HEAD_STEPS + TAIL_STEPS);
+    let (head, rest) = if hidden > 1 { steps.split_at(HEAD_STEPS) } else { steps.split_at(steps.len()) };
+    let (middle, tail) = rest.split_at(rest.len().saturating_sub(TAIL_STEPS));
     html! {
         <ol class="thread">
             { for beside.map(|beside| aside(scene, beside)) }
@@ -109,15 +109,15 @@ fn line(scene: &Scene, how: EdgeKind, seq: Seq, beside: bool) -> Html {
     html! {
         <li key={format!("{}{beside}", seq.0)} class={classes!(beside.then_some("beside"), here.then_some("picked"))} data-testid={if beside { "cause-beside" } else { "cause" }}>
             <button onclick={scene.on(request)} aria-current={here.then_some("step")}>
-                if how != EdgeKind::Cause { <small>{ how_text(scene.ui.lang, how) }</small> }
-                <span><time>{ stamp(event.at) }</time>{ wording::sentence(&scene.frame, scene.ui.lang, event) }</span>
+                if how != EdgeKind::Cause { <small>{ edge_label(scene.ui.lang, how) }</small> }
+                <span><time>{ format_time(event.at) }</time>{ wording::sentence(&scene.frame, scene.ui.lang, event) }</span>
             </button>
         </li>
     }
 }
 
 /// How a thing follows from another, in a word or two.
-pub fn how_text(lang: Lang, how: EdgeKind) -> &'static str {
+pub fn edge_label(lang: Lang, how: EdgeKind) -> &'static str {
     lang.translate(match how {
         EdgeKind::Cause => Text::HowCause,
         EdgeKind::Before => Text::HowBefore,

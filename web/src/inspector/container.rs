@@ -1,19 +1,19 @@
 //! The inspector of a container: status, node, why it is pending, decisions and history.
 
-use super::parts::{fact, heading, verdict_words};
+use super::parts::{fact, heading, verdict_list};
 use super::task::{history, reasons};
 use crate::state::{Command, Scene, Selected};
 use switchyard::ids::{ContainerId, Seq};
 use switchyard::view::ContainerView;
 use switchyard_picture::layout::card;
-use switchyard_picture::numbers::{length, short, stamp};
+use switchyard_picture::numbers::{format_duration, format_time, format_trimmed};
 use switchyard_picture::scan::Scan;
 use switchyard_picture::text::Text;
 use switchyard_picture::wording::container::{status_text, stop_text};
 use yew::{Html, Properties, component, html, use_mut_ref};
 
 /// Containers listed at once.
-const LISTED: usize = 40;
+const CONTAINERS_MAX: usize = 40;
 
 #[derive(PartialEq, Properties)]
 pub(super) struct Props {
@@ -30,7 +30,7 @@ pub(super) fn ContainerTimeline(props: &Props) -> Html {
     if scan.0 != *id {
         *scan = (*id, Scan::default());
     }
-    scan.1.follow(&scene.frame, |event| event.kind.container() == Some(*id));
+    scan.1.update(&scene.frame, |event| event.kind.container() == Some(*id));
     let seen: Vec<Seq> = scan.1.range(0..scan.1.len()).collect();
     let name = scene.frame.container_name(*id);
     html! {
@@ -53,8 +53,9 @@ fn summary(scene: &Scene, container: &ContainerView) -> Html {
     let service = container.service;
     let needs = [(Text::Cpu, 0), (Text::Memory, 1), (Text::Disk, 2)];
     let needs = needs.into_iter().filter(|(_, n)| container.demand[*n] > 0.0);
-    let needs: Vec<_> =
-        needs.map(|(name, n)| format!("{} {}", short(container.demand[n], 2), scene.translate(name))).collect();
+    let needs: Vec<_> = needs
+        .map(|(name, n)| format!("{} {}", format_trimmed(container.demand[n], 2), scene.translate(name)))
+        .collect();
     html! {
         <>
             <header class="subject">
@@ -69,15 +70,15 @@ fn summary(scene: &Scene, container: &ContainerView) -> Html {
             if !container.ruled_out.is_empty() {
                 <section>
                     <h3>{ scene.translate(Text::WhyPending) }</h3>
-                    { verdict_words(scene.ui.lang, &container.ruled_out) }
+                    { verdict_list(scene.ui.lang, &container.ruled_out) }
                 </section>
             }
             <section>
                 <h3>{ scene.translate(Text::State) }</h3>
                 <dl class="facts">
-                    { fact(scene.translate(Text::SinceRow), stamp(container.since)) }
+                    { fact(scene.translate(Text::SinceRow), format_time(container.since)) }
                     if let Some(due) = container.due {
-                        { fact(scene.translate(Text::GoesOnRow), format!("{} ({})", stamp(due), length(due.since(now)))) }
+                        { fact(scene.translate(Text::GoesOnRow), format!("{} ({})", format_time(due), format_duration(due.since(now)))) }
                     }
                     if let Some(reason) = container.stop { { fact(scene.translate(Text::EndsBecauseRow), scene.translate(stop_text(reason))) } }
                     if let Some(node) = container.node { { fact(scene.translate(Text::Node), scene.frame.node_name(node)) } }
@@ -94,7 +95,7 @@ fn summary(scene: &Scene, container: &ContainerView) -> Html {
 
 /// How a container is drawn: its class in style sheets.
 pub fn state_class(container: &ContainerView) -> &'static str {
-    card::crate_class(container.status)
+    card::container_class(container.status)
 }
 
 /// Containers in rows, each of which can be looked at.
@@ -104,23 +105,23 @@ pub(super) fn container_rows(scene: &Scene, containers: &[&ContainerView], with_
     }
     html! {
         <ol class="tasks">
-            { for containers.iter().take(LISTED).map(|container| html! {
+            { for containers.iter().take(CONTAINERS_MAX).map(|container| html! {
                 <li key={container.id.0}>
                     <button data-testid={format!("container-{}", container.name)} onclick={scene.on(Command::Select(Selected::Container(container.id)))}>
                         <span class={format!("crate c-{} {}", container.service.0 % 8, state_class(container))}></span>
                         <span>{ &container.name }</span>
-                        <span class="soft">{ row_words(scene, container, with_service) }</span>
+                        <span class="soft">{ row_label(scene, container, with_service) }</span>
                     </button>
                 </li>
             }) }
-            if containers.len() > LISTED {
-                <li class="soft">{ scene.fill(Text::AndMore, &[&(containers.len() - LISTED).to_string()]) }</li>
+            if containers.len() > CONTAINERS_MAX {
+                <li class="soft">{ scene.fill(Text::AndMore, &[&(containers.len() - CONTAINERS_MAX).to_string()]) }</li>
             }
         </ol>
     }
 }
 
-fn row_words(scene: &Scene, container: &ContainerView, with_service: bool) -> String {
+fn row_label(scene: &Scene, container: &ContainerView, with_service: bool) -> String {
     let status = scene.translate(status_text(container.status));
     match (container.node, with_service) {
         (Some(node), false) => format!("{status} · {}", scene.frame.node_name(node)),

@@ -12,10 +12,10 @@ use switchyard_picture::wording::funnel::{filter_text, plugin_text, reason_text}
 use yew::{Classes, Html, Properties, classes, component, html, use_mut_ref};
 
 /// The most nodes that a table or a list names.
-const SHOWN: usize = 60;
+const SHOWN_NODES_MAX: usize = 60;
 
 /// The most nodes that a waiting task is held against at every moment.
-const ASKED: usize = 200;
+const CHECKED_NODES_MAX: usize = 200;
 
 #[derive(PartialEq, Properties)]
 pub(super) struct Props {
@@ -24,26 +24,26 @@ pub(super) struct Props {
 }
 
 /// A decision that was explained: which, in which edition of the run.
-type Known = Option<((u64, Seq), Rc<FunnelView>)>;
+type CachedFunnel = Option<((u64, Seq), Rc<FunnelView>)>;
 
 /// The funnel of a decision; nothing when it was not made by these rules, is forgotten, or lies ahead.
 #[component]
 pub(super) fn FunnelCard(props: &Props) -> Html {
     let Props { scene, seq } = props;
-    let known = use_mut_ref(|| Known::None);
+    let known = use_mut_ref(|| CachedFunnel::None);
     let mut known = known.borrow_mut();
     let session = scene.frame.session();
     let key = (session.edition(), *seq);
     if known.as_ref().is_none_or(|(of, _)| *of != key) {
         *known = session.funnel(*seq).map(|funnel| (key, Rc::new(funnel)));
     }
-    known.as_ref().map_or_else(Html::default, |(_, funnel)| drawn(scene, funnel, &format!("#{}", seq.0)))
+    known.as_ref().map_or_else(Html::default, |(_, funnel)| funnel_view(scene, funnel, &format!("#{}", seq.0)))
 }
 
 /// What the rules would make of a task that waits, were they to place it now; nothing where they are not asked.
-pub(super) fn prospect(scene: &Scene, task: TaskId) -> Option<Html> {
+pub(super) fn placement_preview(scene: &Scene, task: TaskId) -> Option<Html> {
     // Asking means to place it once more: in a large cluster only while time stands still.
-    if scene.frame.playing && scene.frame.view.workers.len() > ASKED {
+    if scene.frame.playing && scene.frame.view.workers.len() > CHECKED_NODES_MAX {
         return None;
     }
     let funnel = scene.frame.session().prospect(task)?;
@@ -54,12 +54,12 @@ pub(super) fn prospect(scene: &Scene, task: TaskId) -> Option<Html> {
     Some(html! {
         <article class="why" data-testid="prospect">
             <h4>{ title }</h4>
-            { drawn(scene, &funnel, "") }
+            { funnel_view(scene, &funnel, "") }
         </article>
     })
 }
 
-fn drawn(scene: &Scene, funnel: &FunnelView, which: &str) -> Html {
+fn funnel_view(scene: &Scene, funnel: &FunnelView, which: &str) -> Html {
     html! {
         <div class="funnel" data-testid="funnel">
             { stages(scene, funnel) }
@@ -118,8 +118,8 @@ fn scores(scene: &Scene, funnel: &FunnelView, which: &str) -> Html {
         return html! {};
     }
     all.sort_by_key(|it| (Some(it.node) != funnel.chosen, -it.total));
-    let more = all.len().saturating_sub(SHOWN);
-    all.truncate(SHOWN);
+    let more = all.len().saturating_sub(SHOWN_NODES_MAX);
+    all.truncate(SHOWN_NODES_MAX);
     let won = |node: NodeId| classes!((Some(node) == funnel.chosen).then_some("won"));
     html! {
         <div class="funnel-scroll" tabindex="0" role="region" aria-label={format!("{} {which}", scene.translate(Text::FunnelScores))}>
@@ -187,12 +187,12 @@ fn rejected(scene: &Scene, funnel: &FunnelView) -> Html {
             _ => None,
         });
         let of: Vec<_> = of.collect();
-        let more = of.len().saturating_sub(SHOWN);
+        let more = of.len().saturating_sub(SHOWN_NODES_MAX);
         html! {
             <section key={format!("{filter:?}")}>
                 <h5>{ scene.translate(filter_text(filter)) }<small>{ format!("{filter:?}") }</small></h5>
                 <ul>
-                    { for of.iter().take(SHOWN).map(|(node, reason)| html! {
+                    { for of.iter().take(SHOWN_NODES_MAX).map(|(node, reason)| html! {
                         <li key={node.0}><b>{ scene.frame.node_name(*node) }</b>{ " " }{ reason_text(scene.ui.lang, reason) }</li>
                     }) }
                     if more > 0 { <li>{ scene.fill(Text::AndMore, &[&more.to_string()]) }</li> }

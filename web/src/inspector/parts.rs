@@ -4,15 +4,15 @@ use crate::state::action::ActionContext;
 use crate::state::{Command, Scene, Selected};
 use switchyard::trace::Verdict;
 use switchyard::view::TaskView;
+use switchyard_picture::actions::{self, key_label};
 use switchyard_picture::layout::card::Chip;
-use switchyard_picture::numbers::length;
+use switchyard_picture::numbers::format_duration;
 use switchyard_picture::text::{Lang, Text};
-use switchyard_picture::verbs::{self, shown};
 use switchyard_picture::wording::container::verdict_text;
 use yew::{Callback, Html, html};
 
 /// Why nodes were ruled out: a line for each reason, with how many nodes it was.
-pub fn verdict_words(lang: Lang, ruled_out: &[(Verdict, u32)]) -> Html {
+pub fn verdict_list(lang: Lang, ruled_out: &[(Verdict, u32)]) -> Html {
     html! {
         <ul class="reasons">
             { for ruled_out.iter().map(|(verdict, count)| html! {
@@ -35,11 +35,11 @@ pub(super) fn fact(name: &'static str, value: impl Into<String>) -> Html {
 }
 
 /// The verbs with these keys as buttons; those that are not allowed say why.
-pub(super) fn verbs(scene: &Scene, keys: &[&'static str]) -> Html {
+pub(super) fn action_buttons(scene: &Scene, keys: &[&'static str]) -> Html {
     let situation = ActionContext::of(&scene.frame, &scene.ui);
-    let buttons = keys.iter().filter_map(|key| verbs::action(key)).map(|action| {
+    let buttons = keys.iter().filter_map(|key| actions::action(key)).map(|action| {
         let rule = situation.command(action);
-        let keys = action.keys.first().map_or(String::new(), |key| format!(" ({})", shown(key)));
+        let keys = action.keys.first().map_or(String::new(), |key| format!(" ({})", key_label(key)));
         let title = rule.as_ref().err().cloned().unwrap_or_else(|| format!("{}{keys}", scene.translate(action.label)));
         let disabled = rule.is_err();
         let onclick = rule.map_or_else(|_| Callback::noop(), |command| scene.on(command));
@@ -54,11 +54,11 @@ pub(super) fn verbs(scene: &Scene, keys: &[&'static str]) -> Html {
 
 /// A node's verbs: those that suit its state, and `more` behind a disclosure. They are shown below its state, where they stay in
 /// place while that changes; the tab key reaches them first.
-pub(super) fn node_verbs(scene: &Scene, main: &[&'static str], more: Option<Html>) -> Html {
+pub(super) fn node_actions(scene: &Scene, main: &[&'static str], more: Option<Html>) -> Html {
     html! {
         if !main.is_empty() {
             <div class="node-verbs">
-                { verbs(scene, main) }
+                { action_buttons(scene, main) }
                 if let Some(more) = more {
                     <details><summary data-testid="more-verbs">{ scene.translate(Text::More) }</summary><div>{ more }</div></details>
                 }
@@ -80,7 +80,7 @@ pub(super) fn tasks(scene: &Scene, tasks: &[TaskView], count: usize) -> Html {
                     <button onclick={scene.on(Command::Select(Selected::Task(task.id)))}>
                         <span class={format!("chip c-{}", Chip::of(task, now).class)}></span>
                         <span>{ &task.name }</span>
-                        <span class="soft">{ length(task.remaining) }</span>
+                        <span class="soft">{ format_duration(task.remaining) }</span>
                     </button>
                 </li>
             }) }

@@ -1,11 +1,11 @@
 //! The policies in force, to be changed while the run goes on: a chooser for each family and a control for each
 //! parameter, made from the core's tables. A new policy is here without a line of this file.
 
-use super::parts::verbs;
+use super::parts::action_buttons;
 use crate::browser;
-use crate::state::{Command, Scene, when};
+use crate::state::{Command, Scene, filter_callback};
 use crate::widgets::draft::Draft;
-use crate::widgets::script::entry;
+use crate::widgets::script::editor_button;
 use std::str::FromStr;
 use switchyard::balance::Balance;
 use switchyard::clock::Duration;
@@ -17,7 +17,7 @@ use switchyard::scenario::{Binding, Input};
 use switchyard::script::{self, Role};
 use switchyard::trace::PolicyFamily;
 use switchyard::view::PolicyView;
-use switchyard_picture::numbers::short;
+use switchyard_picture::numbers::format_trimmed;
 use switchyard_picture::text::{Lang, Text, param_help, param_name, policy_name, policy_summary};
 use web_sys::HtmlInputElement;
 use yew::{Callback, Event, Html, Properties, TargetCast, component, html};
@@ -34,31 +34,31 @@ pub fn policies(scene: &Scene) -> Html {
     html! {
         <section class="policies">
             <h3>{ scene.translate(Text::Policies) }</h3>
-            <Chooser of={PolicyFamily::Queue} policy={view.queue_policy.clone()} {lang} emit={emit.clone()} />
-            { own(scene, Role::Queue) }
-            <Chooser of={PolicyFamily::Balance} policy={view.balance_policy.clone()} {lang} emit={emit.clone()} />
-            { own(scene, Role::Balance) }
+            <Chooser family={PolicyFamily::Queue} policy={view.queue_policy.clone()} {lang} emit={emit.clone()} />
+            { editor_link(scene, Role::Queue) }
+            <Chooser family={PolicyFamily::Balance} policy={view.balance_policy.clone()} {lang} emit={emit.clone()} />
+            { editor_link(scene, Role::Balance) }
             if view.binding == Binding::Late {
-                <Chooser of={PolicyFamily::Place} policy={view.place_policy.clone()} {lang} emit={emit.clone()} />
-                { entry(scene, Role::Place, "write") }
+                <Chooser family={PolicyFamily::Place} policy={view.place_policy.clone()} {lang} emit={emit.clone()} />
+                { editor_button(scene, Role::Place, "write") }
             }
-            <Chooser of={PolicyFamily::Predict} policy={view.predict_policy.clone()} {lang} emit={emit.clone()} />
+            <Chooser family={PolicyFamily::Predict} policy={view.predict_policy.clone()} {lang} emit={emit.clone()} />
             if scene.frame.session().scenario().suits(Role::Autoscaler) {
-                <div class="field"><span>{ scene.translate(Text::ScriptAutoscaler) }</span>{ own(scene, Role::Autoscaler) }</div>
+                <div class="field"><span>{ scene.translate(Text::ScriptAutoscaler) }</span>{ editor_link(scene, Role::Autoscaler) }</div>
             }
             <p class="soft">{ scene.translate(binding) }</p>
             if view.predict_policy.key == "exact" {
-                { verbs(scene, &["race"]) }
+                { action_buttons(scene, &["race"]) }
             } else {
-                { verbs(scene, &["race", "race-truth"]) }
+                { action_buttons(scene, &["race", "race-truth"]) }
             }
         </section>
     }
 }
 
 /// The way to the editor, below the chooser of a role that decides something in this run.
-pub(super) fn own(scene: &Scene, role: Role) -> Html {
-    html! { if scene.frame.session().scenario().suits(role) { { entry(scene, role, "write") } } }
+pub(super) fn editor_link(scene: &Scene, role: Role) -> Html {
+    html! { if scene.frame.session().scenario().suits(role) { { editor_button(scene, role, "write") } } }
 }
 
 /// A family's table without its type, so that one chooser serves every family.
@@ -87,7 +87,7 @@ impl Table {
 }
 
 /// What there is to choose from, and what a choice does.
-struct Offer {
+struct FamilyOptions {
     label: Text,
     id: &'static str,
     table: Table,
@@ -97,7 +97,7 @@ struct Offer {
     adjust: fn(&PolicyView, &str, Value) -> Option<Input>,
 }
 
-impl Offer {
+impl FamilyOptions {
     fn of(family: PolicyFamily, lang: Lang, key: &str) -> Option<Self> {
         Some(match family {
             PolicyFamily::Queue => Self {
@@ -105,28 +105,28 @@ impl Offer {
                 id: "queue-policy",
                 table: Table::of::<Queue>(lang, key)?,
                 choose: |key| Policy::new(key).map(Input::SetQueue),
-                adjust: |policy, key, value| with(policy, key, value).map(Input::SetQueue),
+                adjust: |policy, key, value| with_param(policy, key, value).map(Input::SetQueue),
             },
             PolicyFamily::Place => Self {
                 label: Text::PlacementRule,
                 id: "place-policy",
                 table: Table::of::<Place>(lang, key)?,
                 choose: |key| Policy::new(key).map(Input::SetPlace),
-                adjust: |policy, key, value| with(policy, key, value).map(Input::SetPlace),
+                adjust: |policy, key, value| with_param(policy, key, value).map(Input::SetPlace),
             },
             PolicyFamily::Balance => Self {
                 label: Text::Balancer,
                 id: "balance-policy",
                 table: Table::of::<Balance>(lang, key)?,
                 choose: |key| Policy::new(key).map(Input::SetBalance),
-                adjust: |policy, key, value| with(policy, key, value).map(Input::SetBalance),
+                adjust: |policy, key, value| with_param(policy, key, value).map(Input::SetBalance),
             },
             PolicyFamily::Predict => Self {
                 label: Text::Predictor,
                 id: "predict-policy",
                 table: Table::of::<Predict>(lang, key)?,
                 choose: |key| Policy::new(key).map(Input::SetPredict),
-                adjust: |policy, key, value| with(policy, key, value).map(Input::SetPredict),
+                adjust: |policy, key, value| with_param(policy, key, value).map(Input::SetPredict),
             },
         })
     }
@@ -136,7 +136,7 @@ impl Offer {
 #[derive(PartialEq, Properties)]
 pub struct Props {
     /// The family.
-    pub of: PolicyFamily,
+    pub family: PolicyFamily,
     /// What is chosen now.
     pub policy: PolicyView,
     /// The page's language.
@@ -147,7 +147,7 @@ pub struct Props {
     pub prefix: Option<String>,
     /// The first parameters are in sight all the same, and lengths of time are picked from a list: no key is needed.
     #[prop_or_default]
-    pub picked: bool,
+    pub uses_pickers: bool,
     /// Further parameters that are in sight then.
     #[prop_or_default]
     pub pinned: Vec<&'static str>,
@@ -161,11 +161,11 @@ const PICKED_PARAMS: usize = 2;
 /// A chooser for a family, and controls for the parameters of what is chosen.
 #[component]
 pub fn Chooser(props: &Props) -> Html {
-    let Props { of, policy, lang, prefix, picked, pinned, emit } = props;
-    let Some(offer) = Offer::of(*of, *lang, policy.key) else { return html! {} };
-    let Offer { label, id, table, choose, adjust } = offer;
+    let Props { family, policy, lang, prefix, uses_pickers, pinned, emit } = props;
+    let Some(offer) = FamilyOptions::of(*family, *lang, policy.key) else { return html! {} };
+    let FamilyOptions { label, id, table, choose, adjust } = offer;
     let id = format!("{}{id}", prefix.as_deref().unwrap_or_default());
-    let onchange = when(emit, move |event: Event| choose(&browser::choice(&event)?));
+    let onchange = filter_callback(emit, move |event: Event| choose(&browser::selected_value(&event)?));
     let field = |param: &'static Param| {
         let value = policy.params.iter().find(|(key, _)| *key == param.key)?.1.clone();
         let (changed, emit) = (policy.clone(), emit.clone());
@@ -175,16 +175,16 @@ pub fn Chooser(props: &Props) -> Html {
             }
         });
         Some(html! {
-            <label key={param.key} class="field" title={picked.then(|| param_help(*lang, policy.key, param))}>
+            <label key={param.key} class="field" title={uses_pickers.then(|| param_help(*lang, policy.key, param))}>
                 <span>{ param_name(*lang, policy.key, param) }</span>
-                { if *picked { picker(&id, param, value, &set) } else { control(&id, param, value, &set) } }
+                { if *uses_pickers { picker(&id, param, value, &set) } else { control(&id, param, value, &set) } }
                 <small>{ param_help(*lang, policy.key, param) }</small>
             </label>
         })
     };
     let is_in_sight = |param: &&Param| {
         let is_first = table.params.iter().take(PICKED_PARAMS).any(|first| first.key == param.key);
-        prefix.is_none() || *picked && (is_first || pinned.contains(&param.key))
+        prefix.is_none() || *uses_pickers && (is_first || pinned.contains(&param.key))
     };
     let (shown, folded): (Vec<_>, Vec<_>) = table.params.iter().partition(is_in_sight);
     let more = lang.translate(if shown.is_empty() { Text::Parameters } else { Text::MoreSettings });
@@ -208,24 +208,24 @@ pub fn Chooser(props: &Props) -> Html {
 }
 
 /// A policy as choosers take it.
-pub fn chosen<F: Family>(policy: &Policy<F>) -> PolicyView {
+pub fn policy_view<F: Family>(policy: &Policy<F>) -> PolicyView {
     let params = policy.params();
     PolicyView { key: policy.key(), params: params.map(|(param, value)| (param.key, value.clone())).collect() }
 }
 
 /// The policy that an input puts in force, as choosers take it.
-pub fn viewed(input: &Input) -> Option<PolicyView> {
+pub fn input_policy_view(input: &Input) -> Option<PolicyView> {
     match input {
-        Input::SetQueue(policy) => Some(chosen(policy)),
-        Input::SetBalance(policy) => Some(chosen(policy)),
-        Input::SetPlace(policy) => Some(chosen(policy)),
-        Input::SetPredict(policy) => Some(chosen(policy)),
+        Input::SetQueue(policy) => Some(policy_view(policy)),
+        Input::SetBalance(policy) => Some(policy_view(policy)),
+        Input::SetPlace(policy) => Some(policy_view(policy)),
+        Input::SetPredict(policy) => Some(policy_view(policy)),
         _ => None,
     }
 }
 
 /// The policy as it is, with one parameter changed; nothing for a value that it does not take.
-pub(crate) fn with<F: Family>(view: &PolicyView, key: &str, value: Value) -> Option<Policy<F>> {
+pub(crate) fn with_param<F: Family>(view: &PolicyView, key: &str, value: Value) -> Option<Policy<F>> {
     let mut policy = Policy::new(view.key)?;
     for (key, value) in &view.params {
         policy.set(key, value.clone()).ok()?;
@@ -235,17 +235,20 @@ pub(crate) fn with<F: Family>(view: &PolicyView, key: &str, value: Value) -> Opt
 }
 
 /// What lengths of time are picked from, in milliseconds.
-const LENGTHS: [u64; 12] = [0, 100, 200, 500, 1_000, 2_000, 3_000, 5_000, 10_000, 20_000, 30_000, 60_000];
+const DURATIONS_MS: [u64; 12] = [0, 100, 200, 500, 1_000, 2_000, 3_000, 5_000, 10_000, 20_000, 30_000, 60_000];
 
 /// The control for one parameter where nothing is to be typed if that can be helped.
 fn picker(id: &str, param: &'static Param, value: Value, set: &Callback<Value>) -> Html {
     let Value::Duration(now) = value else { return control(id, param, value, set) };
-    let lengths =
-        LENGTHS.map(Duration::from_millis).into_iter().filter(|length| param.kind.allows(&Value::Duration(*length)));
+    let lengths = DURATIONS_MS
+        .map(Duration::from_millis)
+        .into_iter()
+        .filter(|length| param.kind.allows(&Value::Duration(*length)));
     let mut lengths: Vec<_> = lengths.chain([now]).collect();
     lengths.sort_unstable();
     lengths.dedup();
-    let onchange = when(set, |event: Event| browser::choice(&event)?.parse().ok().map(Value::Duration));
+    let onchange =
+        filter_callback(set, |event: Event| browser::selected_value(&event)?.parse().ok().map(Value::Duration));
     html! {
         <select data-testid={format!("{id}-{}", param.key)} {onchange}>
             { for lengths.into_iter().map(|length| html! {
@@ -260,7 +263,8 @@ pub(crate) fn control(id: &str, param: &'static Param, value: Value, set: &Callb
     let testid = format!("{id}-{}", param.key);
     let kind = param.kind;
     if let (ParamKind::Choice { options, .. }, &Value::Choice(chosen)) = (kind, &value) {
-        let onchange = when(set, |event: Event| Some(Value::Choice(browser::choice(&event)?.parse().ok()?)));
+        let onchange =
+            filter_callback(set, |event: Event| Some(Value::Choice(browser::selected_value(&event)?.parse().ok()?)));
         return html! {
             <select data-testid={testid} {onchange}>
                 { for options.iter().enumerate().map(|(place, option)| html! {
@@ -270,48 +274,49 @@ pub(crate) fn control(id: &str, param: &'static Param, value: Value, set: &Callb
         };
     }
     if let Value::Flag(on) = value {
-        let onchange =
-            when(set, |event: Event| Some(Value::Flag(event.target_dyn_into::<HtmlInputElement>()?.checked())));
+        let onchange = filter_callback(set, |event: Event| {
+            Some(Value::Flag(event.target_dyn_into::<HtmlInputElement>()?.checked()))
+        });
         return html! { <input type="checkbox" data-testid={testid} checked={on} {onchange} /> };
     }
-    let onchange = when(set, move |event: Event| {
-        read(kind, &event.target_dyn_into::<HtmlInputElement>()?.value()).filter(|value| kind.allows(value))
+    let onchange = filter_callback(set, move |event: Event| {
+        parse_value(kind, &event.target_dyn_into::<HtmlInputElement>()?.value()).filter(|value| kind.allows(value))
     });
     html! {
-        <Draft value={written(&value)}><input type="text" inputmode="decimal" data-testid={testid} title={kind.to_string()} {onchange} /></Draft>
+        <Draft value={format_value(&value)}><input type="text" inputmode="decimal" data-testid={testid} title={kind.to_string()} {onchange} /></Draft>
     }
 }
 
-fn written(value: &Value) -> String {
+fn format_value(value: &Value) -> String {
     match value {
         Value::Duration(length) => length.to_string(),
         Value::Integer(number) => number.to_string(),
-        Value::Real(number) => short(*number, 4),
+        Value::Real(number) => format_trimmed(*number, 4),
         Value::Flag(on) => on.to_string(),
         Value::Choice(place) => place.to_string(),
-        Value::Durations(list) => listed(list),
-        Value::Integers(list) => listed(list),
+        Value::Durations(list) => format_list(list),
+        Value::Integers(list) => format_list(list),
     }
 }
 
-fn listed(list: &[impl ToString]) -> String {
+fn format_list(list: &[impl ToString]) -> String {
     list.iter().map(ToString::to_string).collect::<Vec<_>>().join(", ")
 }
 
-fn read(kind: ParamKind, text: &str) -> Option<Value> {
+fn parse_value(kind: ParamKind, text: &str) -> Option<Value> {
     let text = text.trim();
     match kind {
         ParamKind::Duration { .. } => text.parse().ok().map(Value::Duration),
         ParamKind::Integer { .. } => text.parse().ok().map(Value::Integer),
         ParamKind::Real { .. } => text.parse().ok().map(Value::Real),
-        ParamKind::Durations { .. } => entries(text).map(Value::Durations),
-        ParamKind::Integers { .. } => entries(text).map(Value::Integers),
+        ParamKind::Durations { .. } => parse_list(text).map(Value::Durations),
+        ParamKind::Integers { .. } => parse_list(text).map(Value::Integers),
         ParamKind::Flag { .. } | ParamKind::Choice { .. } => None,
     }
 }
 
 /// Entries between commas; nothing at all is the empty list.
-fn entries<T: FromStr>(text: &str) -> Option<Vec<T>> {
+fn parse_list<T: FromStr>(text: &str) -> Option<Vec<T>> {
     let entries = text.split(',').map(str::trim).filter(|entry| !entry.is_empty());
     entries.map(|entry| entry.parse().ok()).collect()
 }

@@ -1,15 +1,15 @@
 //! The inspector of a control node: persistent and volatile state, its last decision, and actions.
 
-use super::parts::{fact, heading, node_verbs, verbs};
+use super::parts::{action_buttons, fact, heading, node_actions};
 use super::why;
 use crate::state::Scene;
 use switchyard::consensus::{ControlPolicy, Datum, Details, ReplicaSet, Role};
 use switchyard::ids::{ReplicaId, Seq};
 use switchyard::trace::{EventKind, Site};
 use switchyard::view::{ControlView, Health};
-use switchyard_picture::numbers::length;
+use switchyard_picture::numbers::format_duration;
 use switchyard_picture::text::Text;
-use switchyard_picture::wording::vocabulary::datum;
+use switchyard_picture::wording::vocabulary::format_datum;
 use yew::{Html, html};
 
 /// How far back the last decisions are looked for, in events.
@@ -28,7 +28,7 @@ pub(super) fn replica(scene: &Scene, id: ReplicaId) -> Html {
         Health::Slow => Some(Text::Slow),
         Health::Up => None,
     };
-    let words = scene.words();
+    let words = scene.vocabulary();
     let abilities =
         scene.frame.session().scenario().control.as_ref().and_then(ControlPolicy::abilities).unwrap_or_default();
     let about = match health {
@@ -53,13 +53,13 @@ pub(super) fn replica(scene: &Scene, id: ReplicaId) -> Html {
     let clock = if node.clock_rate == 1.0 { "fast-clock" } else { "right-clock" };
     let more = html! {
         <>
-            if node.health != Health::Crashed { { verbs(scene, &[of_role, &[speed, "impair", disk, lie, clock]].concat()) } }
-            if abilities.corruption { { verbs(scene, &["corrupt-disk"]) } }
+            if node.health != Health::Crashed { { action_buttons(scene, &[of_role, &[speed, "impair", disk, lie, clock]].concat()) } }
+            if abilities.corruption { { action_buttons(scene, &["corrupt-disk"]) } }
             if abilities.membership { { members(scene, node) } }
             if node.health == Health::Up || node.health == Health::Slow {
                 <section>
                     <h3>{ scene.translate(Text::Reads) }</h3>
-                    { verbs(scene, &["read-stale", "read-index", "read-lease"]) }
+                    { action_buttons(scene, &["read-stale", "read-index", "read-lease"]) }
                 </section>
             }
         </>
@@ -68,9 +68,9 @@ pub(super) fn replica(scene: &Scene, id: ReplicaId) -> Html {
     html! {
         <>
             { heading(&node.name, &about) }
-            { node_verbs(scene, toggles, has_more.then_some(more)) }
+            { node_actions(scene, toggles, has_more.then_some(more)) }
             if let Some(details) = &node.details {
-                { own_fields(scene, node, details) }
+                { protocol_fields(scene, node, details) }
             } else {
                 { on_disk(scene, node) }
                 if node.health != Health::Crashed { { in_memory(scene, node) } }
@@ -106,17 +106,17 @@ fn members(scene: &Scene, node: &ControlView) -> Html {
         <section data-testid="members">
             <h3>{ scene.translate(Text::Membership) }</h3>
             <p class="soft">{ text }</p>
-            { verbs(scene, verbs_of_it) }
+            { action_buttons(scene, verbs_of_it) }
         </section>
     }
 }
 
 /// The state of a replica under the names that its protocol gives.
-fn own_fields(scene: &Scene, node: &ControlView, details: &Details) -> Html {
-    let field = |(name, value): &(&'static str, Datum)| fact(name, datum(&scene.frame, scene.ui.lang, value));
+fn protocol_fields(scene: &Scene, node: &ControlView, details: &Details) -> Html {
+    let field = |(name, value): &(&'static str, Datum)| fact(name, format_datum(&scene.frame, scene.ui.lang, value));
     let timers = [(Text::ElectionIn, &node.election), (Text::Lease, &node.lease)].into_iter();
     let timers = timers.filter_map(|(name, timer)| {
-        Some(fact(scene.translate(name), length(timer.as_ref()?.due.since(scene.frame.view.now))))
+        Some(fact(scene.translate(name), format_duration(timer.as_ref()?.due.since(scene.frame.view.now))))
     });
     html! {
         <>
@@ -179,9 +179,9 @@ fn in_memory(scene: &Scene, node: &ControlView) -> Html {
                 if campaign { { fact(scene.translate(Text::Votes), ballots) } }
                 if replica.role != Role::Leader { { fact(scene.translate(Text::KnownLeader), leader) } }
                 { fact(scene.translate(Text::SessionsRow), node.sessions.to_string()) }
-                if !node.delay.is_zero() { { fact(scene.translate(Text::TakesEach), length(node.delay)) } }
+                if !node.delay.is_zero() { { fact(scene.translate(Text::TakesEach), format_duration(node.delay)) } }
                 if node.unread > 0 { { fact(scene.translate(Text::Unread), node.unread.to_string()) } }
-                if let Some(left) = left { { fact(scene.translate(Text::ElectionIn), length(left)) } }
+                if let Some(left) = left { { fact(scene.translate(Text::ElectionIn), format_duration(left)) } }
                 { fact(scene.translate(Text::Voters), names(replica.membership.voters)) }
                 { for replica.peers.iter().map(|peer| html! {
                     <div key={peer.id.0}>

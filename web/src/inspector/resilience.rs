@@ -1,9 +1,9 @@
 //! Choosers for the clients' patience and the six families of resilience, made from the core's tables.
 
-use super::policies::{Table, chosen, control, own, with};
+use super::policies::{Table, control, editor_link, policy_view, with_param};
 use crate::boards::resilience;
 use crate::browser;
-use crate::state::{Command, Scene, when};
+use crate::state::{Command, Scene, filter_callback};
 use std::rc::Rc;
 use switchyard::clock::Duration;
 use switchyard::policy::{Family, Param, ParamKind, Policy, STACK_MAX, Stack, Value};
@@ -31,7 +31,7 @@ pub fn section(scene: &Scene) -> Html {
         <details class="policies safeguards" data-testid="safeguards" open={view.is_some()}>
             <summary><h3>{ scene.translate(Text::Resilience) }</h3></summary>
             { resilience::styles() }
-            { own(scene, Role::Retry) }
+            { editor_link(scene, Role::Retry) }
             { form.all(view.map_or(&session.scenario().policies, |view| &view.policies), session.scenario().redundancy.is_some()) }
             { rate }
         </details>
@@ -42,13 +42,14 @@ const fn param(key: &'static str, kind: ParamKind) -> Param {
     Param { key, help: "", kind }
 }
 
-const LENGTH: ParamKind = ParamKind::Duration { min: Duration::ZERO, max: Duration::LONGEST, default: Duration::ZERO };
+const DURATION: ParamKind =
+    ParamKind::Duration { min: Duration::ZERO, max: Duration::LONGEST, default: Duration::ZERO };
 const FLAG: ParamKind = ParamKind::Flag { default: false };
 
 static RATE: Param = param("errors", ParamKind::Real { min: 0.0, max: 1.0, default: 0.0 });
 static CLIENT: [(Text, Param); 4] = [
-    (Text::AttemptTimeout, param("timeout", LENGTH)),
-    (Text::RequestDeadline, param("deadline", LENGTH)),
+    (Text::AttemptTimeout, param("timeout", DURATION)),
+    (Text::RequestDeadline, param("deadline", DURATION)),
     (Text::Propagate, param("propagate", FLAG)),
     (Text::CancelAbandoned, param("cancel", FLAG)),
 ];
@@ -119,7 +120,7 @@ impl Form<'_> {
         value: Value,
         input: Rc<dyn Fn(Value) -> Option<Input>>,
     ) -> Html {
-        let set = when(&self.emit, move |value| input(value));
+        let set = filter_callback(&self.emit, move |value| input(value));
         html! { <label class="field"><span>{ self.lang.translate(label) }</span>{ control(&format!("{}client", self.prefix), param, value, &set) }</label> }
     }
 
@@ -132,12 +133,12 @@ impl Form<'_> {
         input: fn(Vec<Policy<F>>) -> Option<Input>,
     ) -> Html {
         let slot = |place: usize| {
-            let (own, all) = (policies.get(place).map(chosen), policies.to_vec());
+            let (own, all) = (policies.get(place).map(policy_view), policies.to_vec());
             let table = Table::of::<F>(self.lang, own.as_ref().map_or(F::TABLE[0].key, |own| own.key))?;
-            let edit = when(&self.emit, move |edit| {
+            let edit = filter_callback(&self.emit, move |edit| {
                 let new = match edit {
                     Edit::Key(key) => Policy::new(&key),
-                    Edit::Param(key, value) => Some(with(&chosen(all.get(place)?), key, value)?),
+                    Edit::Param(key, value) => Some(with_param(&policy_view(all.get(place)?), key, value)?),
                 };
                 input(all[..place].iter().cloned().chain(new).chain(all.iter().skip(place + 1).cloned()).collect())
             });
@@ -173,7 +174,7 @@ impl Form<'_> {
         html! {
             <div class="policy">
                 <label class="field"><span>{ lang.translate(label) }</span>
-                    <select data-testid={id.clone()} onchange={when(edit, |event: Event| browser::choice(&event).map(Edit::Key))}>
+                    <select data-testid={id.clone()} onchange={filter_callback(edit, |event: Event| browser::selected_value(&event).map(Edit::Key))}>
                         { for choices.map(|(value, name)| html! { <option key={format!("{key}/{value}")} {value} selected={value == key}>{ name }</option> }) }
                     </select>
                     if own.is_some() { <small>{ table.summary }</small> }

@@ -10,7 +10,7 @@ use switchyard::scenario::Scenario;
 use switchyard_diagram::svg::{Colour, Style};
 use switchyard_picture::chart::line::{LineChart, Series};
 use switchyard_picture::library;
-use switchyard_picture::numbers::rate;
+use switchyard_picture::numbers::format_rate;
 use switchyard_picture::text::Text;
 use web_sys::HtmlInputElement;
 use yew::{Component, Context, Event, Html, Properties, TargetCast, html};
@@ -18,7 +18,7 @@ use yew::{Component, Context, Event, Html, Properties, TargetCast, html};
 /// The sizes that the slider stops at.
 pub const SIZES: [u16; 11] = [5, 8, 20, 50, 100, 200, 500, 1_000, 2_000, 3_500, 5_000];
 /// When the messages are counted: after the first election, for so long.
-const COUNTED: (Time, Duration) = (Time(2 * SECOND), Duration(SECOND));
+const COUNT_WINDOW: (Time, Duration) = (Time(2 * SECOND), Duration(SECOND));
 
 #[derive(PartialEq, Properties)]
 pub(super) struct Props {
@@ -55,16 +55,17 @@ impl Component for Scale {
     fn update(&mut self, cx: &Context<Self>, msg: Msg) -> bool {
         if let Msg::Open(open) = msg {
             self.open = open;
-            self.later(cx);
+            self.schedule_measurement(cx);
             return true;
         }
         let measured = SIZES.get(self.costs.len()).zip(self.scenario.as_ref());
-        let Some(Ok(cost)) = measured.map(|(size, scenario)| cost::measure(scenario, *size, COUNTED.0, COUNTED.1))
+        let Some(Ok(cost)) =
+            measured.map(|(size, scenario)| cost::measure(scenario, *size, COUNT_WINDOW.0, COUNT_WINDOW.1))
         else {
             return false;
         };
         self.costs.push(cost);
-        self.later(cx);
+        self.schedule_measurement(cx);
         true
     }
 
@@ -101,7 +102,7 @@ impl Component for Scale {
 
 impl Scale {
     /// Measures the next size when the page has drawn.
-    fn later(&mut self, cx: &Context<Self>) {
+    fn schedule_measurement(&mut self, cx: &Context<Self>) {
         let link = cx.link().clone();
         // While time passes the run comes first.
         let rest = if cx.props().scene.frame.playing { 120 } else { 10 };
@@ -114,7 +115,12 @@ impl Scale {
         let said = here.map_or_else(String::new, |cost| {
             scene.fill(
                 Text::CostHere,
-                &[&rate(cost.all()), &rate(cost.heartbeats), &rate(cost.tasks), &rate(cost.consensus)],
+                &[
+                    &format_rate(cost.all()),
+                    &format_rate(cost.heartbeats),
+                    &format_rate(cost.tasks),
+                    &format_rate(cost.consensus),
+                ],
             )
         });
         // Both axes are logarithmic.
@@ -125,21 +131,21 @@ impl Scale {
             (Text::CostConsensus, |cost| cost.consensus, Colour::Term0, "8 2 2 2"),
         ];
         let series = series.map(|(name, messages, colour, dash)| {
-            let points = self.costs.iter().map(|cost| (power(cost.workers), messages(cost).max(1.0).log10()));
+            let points = self.costs.iter().map(|cost| (log_size(cost.workers), messages(cost).max(1.0).log10()));
             Series::new(scene.translate(name), points.collect(), Style::line(colour, 1.8).dash(dash))
         });
         let drawing = drawing(Some(scene.fill(Text::CostLabel, &[&said])), Some(190.0), move |pen, area| {
-            let x_ticks = &[5, 50, 500, 5_000].map(|size| (power(size), size.to_string()));
+            let x_ticks = &[5, 50, 500, 5_000].map(|size| (log_size(size), size.to_string()));
             let y_ticks = (0..).map(f64::from).zip(["1", "10", "100", "1k", "10k", "100k"].map(String::from)).collect();
             let chart = LineChart {
                 title: "",
                 series: &series,
-                span: cost::WORKERS.map(power).into(),
+                span: cost::WORKERS.map(log_size).into(),
                 x_ticks,
                 x_name: "",
                 y_ticks,
             };
-            chart.draw(pen, area).rule(pen, power(workers), Style::line(Colour::Accent, 1.5));
+            chart.draw(pen, area).draw_rule(pen, log_size(workers), Style::line(Colour::Accent, 1.5));
         });
         html! {
             <figure class="cost" data-testid="cost-curve" data-points={self.costs.len().to_string()}>{ drawing }<p class="soft">{ said }</p></figure>
@@ -147,7 +153,7 @@ impl Scale {
     }
 }
 
-fn power(workers: u16) -> f64 {
+fn log_size(workers: u16) -> f64 {
     f64::from(workers.max(1)).log10()
 }
 

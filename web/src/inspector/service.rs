@@ -1,20 +1,20 @@
 //! The inspector of a service: status, dependencies, containers and actions.
 
 use super::container::container_rows;
-use super::parts::{fact, heading, verbs, verdict_words};
+use super::parts::{action_buttons, fact, heading, verdict_list};
 use crate::panels::{ServiceHealth, condition_text};
 use crate::state::{Command, Scene, Selected};
 use switchyard::ids::ServiceId;
 use switchyard::scenario::ServiceKind;
 use switchyard::view::ServiceView;
-use switchyard_picture::numbers::short;
+use switchyard_picture::numbers::format_trimmed;
 use switchyard_picture::text::Text;
 use yew::{Html, classes, html};
 
 /// The service with this id.
 pub(super) fn service(scene: &Scene, id: ServiceId) -> Html {
     let Some(service) = scene.frame.service(id) else { return html! {} };
-    let (_, sign, words) = ServiceHealth::of(scene, service).shown();
+    let (_, sign, words) = ServiceHealth::of(scene, service).appearance();
     let containers: Vec<_> = scene.frame.view.containers.iter().filter(|it| it.service == id).collect();
     let waiting = containers.iter().find(|container| !container.ruled_out.is_empty());
     let verbs_: &[&'static str] = match service.kind {
@@ -25,7 +25,7 @@ pub(super) fn service(scene: &Scene, id: ServiceId) -> Html {
     html! {
         <>
             { heading(&service.name, &format!("{sign} {}", scene.translate(words))) }
-            { verbs(scene, verbs_) }
+            { action_buttons(scene, verbs_) }
             { facts(scene, service) }
             if !service.depends_on.is_empty() {
                 <section>
@@ -36,7 +36,7 @@ pub(super) fn service(scene: &Scene, id: ServiceId) -> Html {
             if let Some(container) = waiting {
                 <section>
                     <h3>{ scene.translate(Text::WhyPending) }</h3>
-                    { verdict_words(scene.ui.lang, &container.ruled_out) }
+                    { verdict_list(scene.ui.lang, &container.ruled_out) }
                 </section>
             }
             <section>
@@ -60,7 +60,7 @@ fn facts(scene: &Scene, service: &ServiceView) -> Html {
                 { fact(scene.translate(Text::WaveRow), (service.wave + 1).to_string()) }
                 { fact(scene.translate(Text::RestartsRow), service.restarts.to_string()) }
                 if let Some(at) = service.time_to_ready {
-                    { fact(scene.translate(Text::ReadyAfterRow), format!("{} s", short(at, 3))) }
+                    { fact(scene.translate(Text::ReadyAfterRow), format!("{} s", format_trimmed(at, 3))) }
                 }
             </dl>
         </section>

@@ -7,7 +7,7 @@ use web_sys::{HtmlInputElement, HtmlSelectElement};
 use yew::{Callback, Html, NodeRef, Properties, SubmitEvent, component, html, use_node_ref};
 
 /// The most tasks that one click submits.
-const MOST: u32 = 1_000;
+const TASKS_MAX: u32 = 1_000;
 
 #[derive(PartialEq, Properties)]
 pub(super) struct Props {
@@ -41,7 +41,7 @@ pub(super) fn SubmitForm(props: &Props) -> Html {
                 </select>
             </label>
             <label class="field"><span>{ lang.translate(Text::HowMany) }</span>
-                <input ref={count} type="number" min="1" max={MOST.to_string()} value="5" />
+                <input ref={count} type="number" min="1" max={TASKS_MAX.to_string()} value="5" />
             </label>
             <label class="field"><span>{ lang.translate(Text::WorkEach) }</span>
                 <input ref={work} type="text" value="1s" pattern="[0-9.]+ ?(us|ms|s|m|h|d)?" />
@@ -54,7 +54,7 @@ pub(super) fn SubmitForm(props: &Props) -> Html {
 fn read(class: &NodeRef, count: &NodeRef, work: &NodeRef) -> Option<Submit> {
     Some(Submit {
         class: class.cast::<HtmlSelectElement>()?.value(),
-        count: count.cast::<HtmlInputElement>()?.value().parse::<u32>().ok()?.clamp(1, MOST),
+        count: count.cast::<HtmlInputElement>()?.value().parse::<u32>().ok()?.clamp(1, TASKS_MAX),
         work: work.cast::<HtmlInputElement>()?.value().parse().ok()?,
         ..Submit::default()
     })

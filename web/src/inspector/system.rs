@@ -1,6 +1,6 @@
 //! The system as a whole, its gateway, and its control plane.
 
-use super::parts::{heading, verbs};
+use super::parts::{action_buttons, heading};
 use super::policies::policies;
 use super::resilience;
 use super::scale::Scale;
@@ -16,7 +16,7 @@ use switchyard::trace::{Invariant, Site};
 use switchyard::view::{ClassView, MessageView};
 use switchyard_picture::text::{Text, scenario_title};
 use switchyard_picture::wording::vocabulary::profile;
-use switchyard_picture::wording::{breach, excuses, message_name, promise_text, site};
+use switchyard_picture::wording::{broken_assumptions, describe_violation, invariant_text, message_name, site_name};
 use switchyard_picture::{library, numbers};
 use yew::{Html, html};
 
@@ -35,7 +35,7 @@ pub(super) fn system(scene: &Scene) -> Html {
             { heading(&title, &summary) }
             if !view.services.is_empty() { { containers(scene) } }
             if works { { tally(scene) } }
-            { promises(scene) }
+            { invariants(scene) }
             { messages(scene) }
             if works { { policies(scene) }{ resilience::section(scene) } }
             { actions(scene) }
@@ -71,7 +71,7 @@ pub(super) fn gateway(scene: &Scene) -> Html {
     html! {
         <>
             { heading(scene.translate(Text::GatewayTitle), scene.translate(Text::GatewayHint)) }
-            { verbs(scene, &["isolate", "impair", "heal"]) }
+            { action_buttons(scene, &["isolate", "impair", "heal"]) }
             { policies(scene) }
             { actions(scene) }
         </>
@@ -98,7 +98,7 @@ fn actions(scene: &Scene) -> Html {
     html! {
         <section>
             <h3>{ scene.translate(Text::Actions) }</h3>
-            { verbs(scene, if scene.frame.view.control.is_empty() { &["add-worker"] } else { CONTROL_VERBS }) }
+            { action_buttons(scene, if scene.frame.view.control.is_empty() { &["add-worker"] } else { CONTROL_VERBS }) }
             if !classes.is_empty() {
                 <h3>{ scene.translate(Text::SubmitTasks) }</h3>
                 <SubmitForm {classes} lang={scene.ui.lang} emit={scene.emit.clone()} />
@@ -108,7 +108,7 @@ fn actions(scene: &Scene) -> Html {
 }
 
 /// The most messages that are listed.
-const MESSAGES: usize = 16;
+const MESSAGES_MAX: usize = 16;
 
 /// The most of one way, from one site to another.
 const LINK_MESSAGES_MAX: usize = 3;
@@ -127,24 +127,24 @@ const CONTROL_VERBS: &[&str] = &[
 ];
 
 /// What is checked after every step of a replicated control plane, and whether it holds.
-fn promises(scene: &Scene) -> Html {
+fn invariants(scene: &Scene) -> Html {
     if scene.frame.view.control.is_empty() {
         return html! {};
     }
     let view = &scene.frame.view;
     let broken = view.broken.map(|violation| violation.invariant);
     let lang = scene.ui.lang;
-    let said = view.broken.map(|violation| breach(&scene.frame, lang, &violation));
+    let said = view.broken.map(|violation| describe_violation(&scene.frame, lang, &violation));
     let own = profile(view).map_or(&[][..], |profile| profile.promises);
     // Single-decree Paxos has no leader and no log.
     let is_of_leaders =
         |promise: &Invariant| matches!(promise, Invariant::ElectionSafety | Invariant::LeaderAppendOnly);
     let applies = |promise: &Invariant| {
-        scene.frame.subject != PictureKind::Paxos || !is_of_leaders(promise) || broken == Some(*promise)
+        scene.frame.picture_kind != PictureKind::Paxos || !is_of_leaders(promise) || broken == Some(*promise)
     };
     let is_made =
         |promise: &Invariant| Invariant::COMMON.contains(promise) && applies(promise) || own.contains(promise);
-    let excuses = if broken.is_some() { excuses(&scene.frame, lang) } else { Vec::new() };
+    let excuses = if broken.is_some() { broken_assumptions(&scene.frame, lang) } else { Vec::new() };
     html! {
         <section>
             <h3>{ scene.translate(Text::Promises) }</h3>
@@ -156,7 +156,7 @@ fn promises(scene: &Scene) -> Html {
                     };
                     html! {
                         <li class={class} title={scene.translate(state)}>
-                            <span aria-hidden="true">{ sign }</span>{ scene.translate(promise_text(invariant)) }
+                            <span aria-hidden="true">{ sign }</span>{ scene.translate(invariant_text(invariant)) }
                             <span class="unseen">{ scene.translate(state) }</span>
                         </li>
                     }
@@ -185,13 +185,13 @@ fn messages(scene: &Scene) -> Html {
         *count <= LINK_MESSAGES_MAX
     };
     let alive = || view.messages.iter().filter(|message| !message.lost);
-    let shown: Vec<_> = alive().filter(&mut first).take(MESSAGES).collect();
+    let shown: Vec<_> = alive().filter(&mut first).take(MESSAGES_MAX).collect();
     let more = alive().count() - shown.len();
     if scene.frame.playing || shown.is_empty() {
         return html! {};
     }
     let lang = scene.ui.lang;
-    let name = |at: Site| site(&scene.frame, lang, at);
+    let name = |at: Site| site_name(&scene.frame, lang, at);
     let verb = |input: Input, text: Text, about: &str| {
         let label = format!("{} · {about}", scene.translate(text));
         html! { <button class="link" aria-label={label} onclick={scene.on(Command::ApplyInput(input))}>{ scene.translate(text) }</button> }
@@ -241,7 +241,7 @@ fn containers(scene: &Scene) -> Html {
                     <div key={key}><dt>{ term(scene, name) }</dt><dd data-testid={format!("containers-{key}")}>{ count }</dd></div>
                 }) }
             </dl>
-            { verbs(scene, &["services-down", "services-up"]) }
+            { action_buttons(scene, &["services-down", "services-up"]) }
         </section>
     }
 }
@@ -270,7 +270,7 @@ fn tally(scene: &Scene) -> Html {
                     <div key={key}><dt>{ scene.translate(name) }</dt><dd data-testid={format!("tally-{key}")}>{ count }</dd></div>
                 }) }
                 if !scene.frame.view.control.is_empty() {
-                    <div><dt>{ scene.translate(Text::Unavailable) }</dt><dd data-testid="unavailable">{ numbers::length(unavailable) }</dd></div>
+                    <div><dt>{ scene.translate(Text::Unavailable) }</dt><dd data-testid="unavailable">{ numbers::format_duration(unavailable) }</dd></div>
                 }
             </dl>
         </section>

@@ -1,13 +1,13 @@
 //! The inspector of a task: status, decisions and history.
 
-use super::funnel::prospect;
+use super::funnel::placement_preview;
 use super::parts::{fact, heading};
 use super::why;
 use crate::state::{Command, Scene};
 use switchyard::clock::Time;
 use switchyard::ids::{Seq, TaskId};
 use switchyard::view::{TaskDetail, TaskStatus};
-use switchyard_picture::numbers::{length, short, stamp};
+use switchyard_picture::numbers::{format_duration, format_time, format_trimmed};
 use switchyard_picture::scan::Scan;
 use switchyard_picture::text::Text;
 use switchyard_picture::wording;
@@ -16,7 +16,7 @@ use yew::{Html, Properties, classes, component, html, use_mut_ref};
 
 /// The most decisions shown, and the most lines of history.
 const DECISIONS: usize = 4;
-const LINES: usize = 40;
+const HISTORY_LINES_MAX: usize = 40;
 
 #[derive(PartialEq, Properties)]
 pub(super) struct Props {
@@ -33,12 +33,12 @@ pub(super) fn TaskTimeline(props: &Props) -> Html {
     if scan.0 != *id {
         *scan = (*id, Scan::default());
     }
-    scan.1.follow(&scene.frame, |event| event.kind.task() == Some(*id));
+    scan.1.update(&scene.frame, |event| event.kind.task() == Some(*id));
     let seen: Vec<Seq> = scan.1.range(0..scan.1.len()).collect();
     let detail = scene.frame.session().task(*id);
     let name = scene.frame.task_name(*id);
     let waits = detail.as_ref().is_some_and(|detail| detail.status == TaskStatus::Waiting);
-    let prospect = if waits { prospect(scene, *id) } else { None };
+    let prospect = if waits { placement_preview(scene, *id) } else { None };
     let decided = seen.iter().any(|seq| is_decision(scene, *seq));
     html! {
         <>
@@ -67,7 +67,7 @@ fn summary(scene: &Scene, name: &str, detail: &TaskDetail) -> Html {
     let task = &detail.task;
     let needs = [(Text::Cpu, 0), (Text::Memory, 1), (Text::Disk, 2)].into_iter().filter(|(_, n)| task.demand[*n] > 0.0);
     let needs: Vec<_> =
-        needs.map(|(name, n)| format!("{} {}", short(task.demand[n], 2), scene.translate(name))).collect();
+        needs.map(|(name, n)| format!("{} {}", format_trimmed(task.demand[n], 2), scene.translate(name))).collect();
     html! {
         <>
             <header class="subject">
@@ -77,20 +77,20 @@ fn summary(scene: &Scene, name: &str, detail: &TaskDetail) -> Html {
             <section>
                 <h3>{ scene.translate(Text::State) }</h3>
                 <dl class="facts">
-                    { fact(scene.translate(Text::ArrivalRow), stamp(task.arrival)) }
-                    { fact(scene.translate(Text::WorkRow), length(task.work)) }
-                    { fact(scene.translate(Text::RemainingRow), length(task.remaining)) }
-                    if task.predicted != task.work { { fact(scene.translate(Text::PredictedRow), length(task.predicted)) } }
+                    { fact(scene.translate(Text::ArrivalRow), format_time(task.arrival)) }
+                    { fact(scene.translate(Text::WorkRow), format_duration(task.work)) }
+                    { fact(scene.translate(Text::RemainingRow), format_duration(task.remaining)) }
+                    if task.predicted != task.work { { fact(scene.translate(Text::PredictedRow), format_duration(task.predicted)) } }
                     { fact(scene.translate(Text::NeedsRow), needs.join(", ")) }
                     { fact(scene.translate(Text::PriorityRow), task.priority.to_string()) }
                     if let Some(key) = &detail.key { { fact(scene.translate(Text::KeyRow), key.clone()) } }
-                    if task.deadline != Time::NEVER { { fact(scene.translate(Text::DeadlineRow), stamp(task.deadline)) } }
+                    if task.deadline != Time::NEVER { { fact(scene.translate(Text::DeadlineRow), format_time(task.deadline)) } }
                     { fact(scene.translate(Text::AttemptRow), task.attempt.to_string()) }
-                    if let Some(at) = detail.first_run { { fact(scene.translate(Text::FirstRunRow), stamp(at)) } }
-                    if let Some(until) = detail.blocked { { fact(scene.translate(Text::IoUntilRow), stamp(until)) } }
+                    if let Some(at) = detail.first_run { { fact(scene.translate(Text::FirstRunRow), format_time(at)) } }
+                    if let Some(until) = detail.blocked { { fact(scene.translate(Text::IoUntilRow), format_time(until)) } }
                     if let Some(at) = detail.completed {
-                        { fact(scene.translate(Text::DoneRow), stamp(at)) }
-                        { fact(scene.translate(Text::TurnaroundRow), length(at.since(task.arrival))) }
+                        { fact(scene.translate(Text::DoneRow), format_time(at)) }
+                        { fact(scene.translate(Text::TurnaroundRow), format_duration(at.since(task.arrival))) }
                     }
                 </dl>
             </section>
@@ -116,7 +116,7 @@ fn is_decision(scene: &Scene, seq: Seq) -> bool {
 
 pub(super) fn history(scene: &Scene, seen: &[Seq]) -> Html {
     let session = scene.frame.session();
-    let lines = seen.iter().filter_map(|seq| session.trace().get(*seq)).take(LINES);
+    let lines = seen.iter().filter_map(|seq| session.trace().get(*seq)).take(HISTORY_LINES_MAX);
     html! {
         <ol class="history">
             { for lines.map(|event| {
@@ -125,7 +125,7 @@ pub(super) fn history(scene: &Scene, seen: &[Seq]) -> Html {
                 html! {
                     <li key={event.seq.0} class={classes!(future.then_some("future"), picked.then_some("picked"))}>
                         <button onclick={scene.on(Command::ExplainEvent(event.seq))}>
-                            <time>{ stamp(event.at) }</time>
+                            <time>{ format_time(event.at) }</time>
                             <span>{ wording::sentence(&scene.frame, scene.ui.lang, event) }</span>
                         </button>
                     </li>

@@ -4,15 +4,15 @@ use super::funnel::FunnelCard;
 use crate::state::{Command, Scene};
 use switchyard::ids::Seq;
 use switchyard::trace::{Candidate, CandidateId, Event, EventKind, Verdict};
-use switchyard_picture::numbers::stamp;
+use switchyard_picture::numbers::format_time;
 use switchyard_picture::text::{Lang, Text};
 use switchyard_picture::wording::container::verdict_text;
-use switchyard_picture::wording::decision::{RuleText, Scale, among, decision, title, who};
+use switchyard_picture::wording::decision::{RuleText, Scale, among_text, candidate_name, decision, title};
 use switchyard_picture::wording::{incident, raft};
 use yew::{Html, classes, html};
 
 /// The most candidates a card shows.
-const SHOWN: usize = 8;
+const CANDIDATES_MAX: usize = 8;
 
 /// The card of the event `seq`; nothing when it is no decision or is forgotten.
 pub fn card(scene: &Scene, seq: Seq) -> Html {
@@ -22,7 +22,7 @@ pub fn card(scene: &Scene, seq: Seq) -> Html {
     let (rule, among, candidates) = match (&event.kind, decision(&event.kind)) {
         (_, Some(why)) => {
             let rule = RuleText::of(scene.ui.lang, why.rule);
-            (rule, among(scene.ui.lang, why.among), session.trace().candidates(seq).copied().collect())
+            (rule, among_text(scene.ui.lang, why.among), session.trace().candidates(seq).copied().collect())
         }
         (EventKind::Consensus { note }, None) => {
             (RuleText { name: "", source: raft::source(note), scale: None }, String::new(), Vec::new())
@@ -68,7 +68,7 @@ pub fn card(scene: &Scene, seq: Seq) -> Html {
                 { table(scene, &rule, &candidates, among_all) }
             }
             <p class="source">
-                <button class="link" onclick={scene.on(Command::ExplainEvent(seq))}>{ format!("{} · {seq}", stamp(event.at)) }</button>
+                <button class="link" onclick={scene.on(Command::ExplainEvent(seq))}>{ format!("{} · {seq}", format_time(event.at)) }</button>
                 { cause(scene, event) }
                 { source(scene.ui.lang, rule.source) }
             </p>
@@ -81,10 +81,10 @@ fn table(scene: &Scene, rule: &RuleText, candidates: &[Candidate], among: u32) -
         return html! {};
     }
     let lang = scene.ui.lang;
-    let shown = candidates.iter().take(SHOWN).filter(|candidate| candidate.who != CandidateId::Bound).count();
+    let shown = candidates.iter().take(CANDIDATES_MAX).filter(|candidate| candidate.who != CandidateId::Bound).count();
     let more = (among as usize).saturating_sub(shown);
     let row = |candidate: &Candidate| {
-        let name = who(&scene.frame, lang, candidate.who);
+        let name = candidate_name(&scene.frame, lang, candidate.who);
         let (class, sign, said) = match candidate.verdict {
             Verdict::Chosen => ("won", "✓", lang.translate(Text::Chosen).to_owned()),
             Verdict::Passed => ("", "", String::new()),
@@ -94,7 +94,7 @@ fn table(scene: &Scene, rule: &RuleText, candidates: &[Candidate], among: u32) -
         };
         let score = match (candidate.verdict, rule.scale) {
             (Verdict::Chosen | Verdict::Passed | Verdict::Proved | Verdict::Unproved, Some(scale)) => {
-                scale.shown(candidate.score)
+                scale.format(candidate.score)
             }
             _ => String::new(),
         };
@@ -109,7 +109,7 @@ fn table(scene: &Scene, rule: &RuleText, candidates: &[Candidate], among: u32) -
             if let Some(scale) = rule.scale {
                 <caption>{ caption(lang, scale, candidates) }</caption>
             }
-            <tbody>{ for candidates.iter().take(SHOWN).map(row) }</tbody>
+            <tbody>{ for candidates.iter().take(CANDIDATES_MAX).map(row) }</tbody>
             if more > 0 {
                 <tfoot><tr><td colspan="3">{ lang.fill(Text::AndMore, &[&more.to_string()]) }</td></tr></tfoot>
             }
@@ -129,7 +129,7 @@ fn caption(lang: Lang, scale: Scale, candidates: &[Candidate]) -> String {
 /// How far the plan that was chosen may be from the best.
 fn gap(lang: Lang, scale: Option<Scale>, candidates: &[Candidate], bound: i64) -> String {
     match Candidate::chosen_score(candidates).zip(scale) {
-        Some((chosen, scale)) => lang.fill(Text::SearchGap, &[&scale.shown((chosen - bound).abs())]),
+        Some((chosen, scale)) => lang.fill(Text::SearchGap, &[&scale.format((chosen - bound).abs())]),
         None => lang.translate(Text::SearchUnproved).to_owned(),
     }
 }

@@ -1,13 +1,13 @@
 //! The inspector of a worker: status, actions, running and waiting tasks, and its last decisions.
 
 use super::container::container_rows;
-use super::parts::{fact, heading, node_verbs, tasks, verbs};
+use super::parts::{action_buttons, fact, heading, node_actions, tasks};
 use super::why;
 use crate::state::Scene;
 use switchyard::ids::{NodeId, Seq};
 use switchyard::trace::EventKind;
 use switchyard::view::{Health, TaskView, WorkerView};
-use switchyard_picture::numbers::{percent, short};
+use switchyard_picture::numbers::{format_percent, format_trimmed};
 use switchyard_picture::text::Text;
 use yew::{Html, html};
 
@@ -48,7 +48,7 @@ pub(super) fn worker(scene: &Scene, id: NodeId) -> Html {
     html! {
         <>
             { heading(&worker.name, &health) }
-            { node_verbs(scene, main, (!others.is_empty()).then(|| verbs(scene, others))) }
+            { node_actions(scene, main, (!others.is_empty()).then(|| action_buttons(scene, others))) }
             { facts(scene, worker) }
             if !protected.is_empty() {
                 <section>
@@ -95,18 +95,20 @@ fn blocked(worker: &WorkerView) -> Vec<TaskView> {
 }
 
 fn facts(scene: &Scene, worker: &WorkerView) -> Html {
-    let amount = |place: usize| format!("{} / {}", short(worker.used[place], 2), short(worker.capacity[place], 2));
+    let amount = |place: usize| {
+        format!("{} / {}", format_trimmed(worker.used[place], 2), format_trimmed(worker.capacity[place], 2))
+    };
     html! {
         <section>
             <h3>{ scene.translate(Text::State) }</h3>
             <dl class="facts">
-                { fact(scene.translate(Text::Utilisation), format!("{} %", percent(worker.utilisation))) }
+                { fact(scene.translate(Text::Utilisation), format!("{} %", format_percent(worker.utilisation))) }
                 { fact(scene.translate(Text::Cpu), amount(0)) }
                 if worker.capacity[1] > 0.0 { { fact(scene.translate(Text::Memory), amount(1)) } }
                 if worker.capacity[2] > 0.0 { { fact(scene.translate(Text::Disk), amount(2)) } }
-                { fact(scene.translate(Text::SpeedRow), format!("{}×", short(worker.speed, 2))) }
+                { fact(scene.translate(Text::SpeedRow), format!("{}×", format_trimmed(worker.speed, 2))) }
                 if worker.part < 1.0 {
-                    { fact(scene.translate(Text::EachRow), format!("{} %", percent(worker.part))) }
+                    { fact(scene.translate(Text::EachRow), format!("{} %", format_percent(worker.part))) }
                 }
                 { fact(scene.translate(Text::Weight), worker.weight.to_string()) }
                 if !worker.taints.is_empty() { { fact(scene.translate(Text::TaintsRow), worker.taints.join(", ")) } }

@@ -8,7 +8,7 @@
 //! | [`crate::background::cluster`] | questions and answers |
 //! | `choices` | what the reader has chosen, and the question that follows from it |
 //! | `view`, `head` | the component that asks and waits; its tabs and its buttons |
-//! | `why`, `what_if`, `room`, `share` | the answers |
+//! | `why`, `what_if`, `capacity`, `share` | the answers |
 //! | `parts`, `chinese` | what those have in common; the core's phrases in Chinese |
 
 mod choices;
@@ -16,7 +16,7 @@ mod chinese;
 mod parts;
 mod why;
 mod what_if;
-mod room;
+mod capacity;
 mod share;
 mod head;
 mod view;
@@ -24,7 +24,7 @@ mod view;
 use crate::browser;
 use crate::state::Scene;
 use crate::state::cluster::Dump;
-use switchyard_picture::verbs::Action;
+use switchyard_picture::actions::Action;
 use yew::{Html, html};
 
 /// The view, in the place of the stage.
@@ -33,6 +33,6 @@ pub fn cluster(scene: &Scene, dump: &Dump) -> Html {
 }
 
 /// False for the keys of a run while a cluster hides it: arrows and the space bar then scroll.
-pub fn leaves_key_to(action: &Action) -> bool {
-    !browser::is_drawn("cluster") || ["help", "palette", "language", "share", "back"].contains(&action.key)
+pub fn allows_shortcut(action: &Action) -> bool {
+    !browser::element_exists("cluster") || ["help", "palette", "language", "share", "back"].contains(&action.key)
 }

@@ -2,8 +2,8 @@
 //!
 //! It stands where the stage and the panels stood. The transport moves both.
 
-use crate::dialogs::branches::{input_words, name_of, seek_on};
-use crate::shell::marks::{merged, sign};
+use crate::dialogs::branches::{input_label, name_of, seek_on};
+use crate::shell::marks::{group_marks, sign};
 use crate::shell::transport::density;
 use crate::stage::scene_view;
 use crate::state::{Command, Scene, Selected, about};
@@ -15,13 +15,13 @@ use switchyard::session::{BranchPoint, Contrast, Differs};
 use switchyard::trace::Event;
 use switchyard_picture::chart::gantt::Window;
 use switchyard_picture::frame::{ComparedBranch, Side};
-use switchyard_picture::numbers::{decimal, stamp};
+use switchyard_picture::numbers::{format_decimal, format_time};
 use switchyard_picture::text::Text;
 use switchyard_picture::wording;
 use yew::{Html, html};
 
 /// The most names in a list.
-const TOLD: usize = 24;
+const NAMES_MAX: usize = 24;
 /// The most that are marked on the stages.
 const TASKS_MARKED: usize = 200;
 /// Columns of the density drawing.
@@ -37,14 +37,14 @@ pub fn compare(scene: &Scene, beside: &ComparedBranch) -> Html {
             <Stylesheet text={task_style(&scene.frame.contrast)} />
             <header class="strip">
                 <h2>{ scene.translate(Text::CompareTitle) }</h2>
-                { parting(scene, beside, &names) }
+                { divergence(scene, beside, &names) }
                 <button class="plain boxed" data-testid="close-compare" title={format!("{} (m)", scene.translate(Text::CompareClose))}
                     onclick={scene.on(Command::Compare(None))}>{ icon("close") }<span class="word">{ scene.translate(Text::CompareClose) }</span></button>
             </header>
             <div class="compare-body">
                 <div class="futures">
-                    { future(scene, beside, &names[0]) }
-                    { future(&there, beside, &names[1]) }
+                    { branch_view(scene, beside, &names[0]) }
+                    { branch_view(&there, beside, &names[1]) }
                 </div>
                 { differences(scene, &names) }
             </div>
@@ -68,8 +68,8 @@ fn letter(place: usize) -> Html {
 }
 
 /// Where both part: the input that makes them, and the first event that differs, in words.
-fn parting(scene: &Scene, beside: &ComparedBranch, names: &[String; 2]) -> Html {
-    let words = beside.inputs.each_ref().map(|step| step.as_ref().map(|step| input_words(&step.input)));
+fn divergence(scene: &Scene, beside: &ComparedBranch, names: &[String; 2]) -> Html {
+    let words = beside.inputs.each_ref().map(|step| step.as_ref().map(|step| input_label(&step.input)));
     let by = match &words {
         [Some(here), Some(there)] => Some(scene.fill(Text::PartsByBoth, &[&names[0], here, &names[1], there])),
         [Some(here), None] => Some(scene.fill(Text::PartsBy, &[&names[0], here])),
@@ -80,13 +80,13 @@ fn parting(scene: &Scene, beside: &ComparedBranch, names: &[String; 2]) -> Html 
         return html! { <p class="parting soft" data-testid="parting">{ scene.translate(Text::PartsNever) }</p> };
     };
     let at = beside.inputs.iter().flatten().map(|step| step.at).min().unwrap_or_default();
-    let events = beside.parting.iter().flat_map(|parting| parting.events.iter().flatten());
+    let events = beside.branch_point.iter().flat_map(|parting| parting.events.iter().flatten());
     let seq = events.map(|event| event.seq.0).min();
     html! {
         <div class="parting" data-testid="parting" data-seq={seq.map(|seq| seq.to_string())} data-at={at.0.to_string()}>
-            <p><button class="link" title={scene.translate(Text::PartsHint)} onclick={scene.on(Command::Seek(at))}>{ scene.fill(Text::PartsAt, &[&stamp(at)]) }</button>
+            <p><button class="link" title={scene.translate(Text::PartsHint)} onclick={scene.on(Command::Seek(at))}>{ scene.fill(Text::PartsAt, &[&format_time(at)]) }</button>
                 { " " }{ by }</p>
-            if let Some(BranchPoint { events, at: parted, .. }) = &beside.parting {
+            if let Some(BranchPoint { events, at: parted, .. }) = &beside.branch_point {
                 <p class="firsts"><span class="soft">{ scene.fill(Text::PartsFirst, &[&seq.unwrap_or_default().to_string()]) }</span>
                     { for events.iter().enumerate().map(|(place, event)| html! {
                         <span class="first-event">{ letter(place) }<span class="unseen">{ format!("{}: ", names[place]) }</span>{ describe_event(scene, event.as_ref(), *parted) }</span>
@@ -105,13 +105,13 @@ fn describe_event(scene: &Scene, event: Option<&Event>, parted: Time) -> String 
     let sentence = wording::sentence(&scene.frame, scene.ui.lang, event);
     match event.at == parted {
         true => sentence,
-        false => scene.fill(Text::PartsLater, &[&sentence, &stamp(event.at)]),
+        false => scene.fill(Text::PartsLater, &[&sentence, &format_time(event.at)]),
     }
 }
 
 /// One branch: its timeline, its stage, and what happened there last.
-fn future(scene: &Scene, beside: &ComparedBranch, name: &str) -> Html {
-    let (view, place) = (&scene.frame.view, usize::from(scene.frame.side == Side::There));
+fn branch_view(scene: &Scene, beside: &ComparedBranch, name: &str) -> Html {
+    let (view, place) = (&scene.frame.view, usize::from(scene.frame.side == Side::Compared));
     let tally = &view.tally;
     let counts = [tally.completed, tally.running, tally.waiting + tally.submitting].map(|count| count.to_string());
     let label = scene.fill(Text::CompareColumn, &[name, &counts[0], &counts[1], &counts[2]]);
@@ -131,21 +131,21 @@ fn future(scene: &Scene, beside: &ComparedBranch, name: &str) -> Html {
 
 /// Density, marks, the parting and the playhead of one branch.
 fn strip(scene: &Scene, beside: &ComparedBranch) -> Html {
-    let (reach, timeline) = (scene.frame.reach, &scene.frame.timeline);
+    let (reach, timeline) = (scene.frame.timeline_end, &scene.frame.timeline);
     let place = |at: Time| plot::left(Window { from: Time::ZERO, to: reach }.percent(at));
     let seek = seek_on(scene, ".compare-strip", reach);
-    let parted = beside.parting.as_ref().map(|parting| parting.at);
+    let parted = beside.branch_point.as_ref().map(|parting| parting.at);
     html! {
         <div class="compare-strip" onpointerdown={seek.clone()} onpointermove={seek}>
             <svg class="density" viewBox={format!("0 0 {COLUMNS} 20")} preserveAspectRatio="none" aria-hidden="true">
                 <path d={density(&timeline.heights(reach, COLUMNS))} />
             </svg>
             <div class="rail"></div>
-            { for merged(timeline.notable(), reach.0 as f64 / 30.0).map(|group| {
+            { for group_marks(timeline.notable(), reach.0 as f64 / 30.0).map(|group| {
                 let (class, sign) = sign(group);
                 html! { <span key={group[0].seq.0} {class} ~style={place(group[0].at)} aria-hidden="true">{ sign }</span> }
             }) }
-            if let Some(at) = parted { <span class="parted-line" ~style={place(at)} title={scene.fill(Text::PartsAt, &[&stamp(at)])}></span> }
+            if let Some(at) = parted { <span class="parted-line" ~style={place(at)} title={scene.fill(Text::PartsAt, &[&format_time(at)])}></span> }
             <span class="compare-now" ~style={place(scene.frame.view.now)} aria-hidden="true"></span>
         </div>
     }
@@ -157,12 +157,12 @@ fn differences(scene: &Scene, names: &[String; 2]) -> Html {
         return html! { <p class="soft" data-testid="no-difference">{ scene.translate(Text::CompareNone) }</p> };
     }
     let control = contrast.control.iter().map(|id| scene.frame.replica_name(*id));
-    let nodes = control.chain(contrast.workers.iter().map(|id| scene.frame.node_name(*id))).take(TOLD).collect();
-    let tasks = contrast.tasks.iter().take(TOLD).map(|task| scene.frame.task_name(*task)).collect();
+    let nodes = control.chain(contrast.workers.iter().map(|id| scene.frame.node_name(*id))).take(NAMES_MAX).collect();
+    let tasks = contrast.tasks.iter().take(NAMES_MAX).map(|task| scene.frame.task_name(*task)).collect();
     html! {
         <section class="differences" aria-label={scene.translate(Text::CompareFigures)}>
             <h3>{ scene.translate(Text::CompareFigures) }</h3>
-            <ul class="gaps">{ for contrast.figures.iter().map(|figure| gap(scene, figure, names)) }</ul>
+            <ul class="gaps">{ for contrast.figures.iter().map(|figure| metric_difference(scene, figure, names)) }</ul>
             { name_list(scene, Text::CompareNodes, nodes, contrast.control.len() + contrast.workers.len()) }
             { name_list(scene, Text::CompareTasks, tasks, contrast.tasks.len()) }
         </section>
@@ -183,8 +183,8 @@ fn name_list(scene: &Scene, what: Text, names: Vec<String>, count: usize) -> Htm
 }
 
 /// A figure with its two values, and how much more or less it is in the second.
-fn gap(scene: &Scene, figure: &Differs, names: &[String; 2]) -> Html {
-    let value = |value: f64| if value.fract() == 0.0 { decimal(value, 0) } else { decimal(value, 3) };
+fn metric_difference(scene: &Scene, figure: &Differs, names: &[String; 2]) -> Html {
+    let value = |value: f64| if value.fract() == 0.0 { format_decimal(value, 0) } else { format_decimal(value, 3) };
     let (sign, gap) = if figure.there > figure.here {
         ("+", figure.there - figure.here)
     } else {

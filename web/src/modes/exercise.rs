@@ -6,7 +6,7 @@
 mod allowed_inputs;
 mod prediction;
 
-use crate::state::exercise::{Mark, Task};
+use crate::state::exercise::{GoalStatus, Task};
 use crate::state::{Command, Scene};
 use crate::widgets::draft::Draft;
 use crate::{address, browser};
@@ -14,7 +14,7 @@ use prediction::Prediction;
 use switchyard::exercise::{Goal, RuleViolation, Words};
 use switchyard::expect;
 use switchyard::predicate::Predicate;
-use switchyard_picture::numbers::{seconds, short, stamp};
+use switchyard_picture::numbers::{format_seconds, format_time, format_trimmed};
 use switchyard_picture::text::Text;
 use switchyard_picture::wording::exercise::label;
 use wasm_bindgen_futures::spawn_local;
@@ -22,7 +22,7 @@ use web_sys::HtmlInputElement;
 use yew::{Event, Html, TargetCast as _, classes, html};
 
 /// The exercise beside the figure.
-pub fn beside(scene: &Scene, task: &Task) -> Html {
+pub fn sidebar(scene: &Scene, task: &Task) -> Html {
     let (file, exercise) = (task.assignment.file(), task.assignment.exercise());
     if !file.choices.is_empty() {
         return html! { <Prediction ..scene.clone() /> };
@@ -49,13 +49,13 @@ pub fn beside(scene: &Scene, task: &Task) -> Html {
             <div class="say">
                 <p>{ file.task.say(tag) }</p>
                 { student(scene, task) }
-                if let Some(code) = task.earlier_code().filter(|_| task.inputs.is_empty()) { { solved(scene, Text::SolvedEarlier, &code) } }
+                if let Some(code) = task.earlier_code().filter(|_| task.inputs.is_empty()) { { solved_notice(scene, Text::SolvedEarlier, &code) } }
             </div>
             <ol class="goals">
                 { for goals.iter().zip(file.goals()).zip(predicates).map(|((mark, words), predicate)| goal(scene, *mark, words, predicate)) }
             </ol>
             if let Some(code) = task.code() {
-                { solved(scene, Text::Solved, code) }
+                { solved_notice(scene, Text::Solved, code) }
             } else {
                 if let Some(foul) = foul { <p class="bad" role="status" data-testid="task-foul">{ foul }</p> }
                 { allowed_inputs::deeds(scene, task) }
@@ -78,17 +78,17 @@ fn present_value(scene: &Scene, goal: &Predicate) -> Option<String> {
     let (metric, _) = goal.metric_and_bound().filter(|(_, bound)| ![0.0, 1.0].contains(bound))?;
     let value = expect::value(&scene.frame.view, scene.frame.session().world(), metric)?;
     let is_time = expect::unit(metric) == Some(expect::Unit::Seconds);
-    value.is_finite().then(|| if is_time { seconds(value) } else { short(value, 2) })
+    value.is_finite().then(|| if is_time { format_seconds(value) } else { format_trimmed(value, 2) })
 }
 
-fn goal(scene: &Scene, mark: Mark, goal: &Goal, predicate: &Predicate) -> Html {
+fn goal(scene: &Scene, mark: GoalStatus, goal: &Goal, predicate: &Predicate) -> Html {
     let (class, said) = match mark {
-        Mark::Open => ("open", Text::GoalOpen),
-        Mark::Reached(_) => ("reached", Text::GoalReached),
-        Mark::Missed => ("missed", Text::GoalMissed),
+        GoalStatus::Open => ("open", Text::GoalOpen),
+        GoalStatus::Reached(_) => ("reached", Text::GoalReached),
+        GoalStatus::Missed => ("missed", Text::GoalMissed),
     };
     let at = match mark {
-        Mark::Reached(Some(at)) => Some(stamp(at)),
+        GoalStatus::Reached(Some(at)) => Some(format_time(at)),
         _ => present_value(scene, predicate).map(|value| scene.fill(Text::GoalValue, &[&value])),
     };
     html! {
@@ -116,7 +116,7 @@ fn student(scene: &Scene, task: &Task) -> Html {
     }
 }
 
-fn solved(scene: &Scene, heading: Text, code: &str) -> Html {
+fn solved_notice(scene: &Scene, heading: Text, code: &str) -> Html {
     let (emit, lang, text) = (scene.emit.clone(), scene.ui.lang, code.to_owned());
     let copy = move |_| {
         let (emit, is_copied) = (emit.clone(), browser::copy(&text));

@@ -18,7 +18,7 @@ use chart::Axis;
 use switchyard::clock::Duration;
 use switchyard::jobs::table::{self, Fault, number};
 use switchyard::jobs::{Discipline, JobSet, Level, Method, Rules, Schedule, Settings, Solution, Times};
-use switchyard_picture::numbers::short;
+use switchyard_picture::numbers::format_trimmed;
 use switchyard_picture::text::{Lang, Text};
 use switchyard_places::Place;
 use yew::{Html, classes, html};
@@ -42,7 +42,7 @@ pub fn names(method: Method) -> [Text; 2] {
 pub fn rule_of(lang: Lang, method: Method, settings: &Settings) -> String {
     let rules = &settings.rules;
     match method.discipline() {
-        _ if method == Method::Feedback => lang.fill(Text::JobsLevelsOf, &[&Level::text_of_all(&settings.levels)]),
+        _ if method == Method::Feedback => lang.fill(Text::JobsLevelsOf, &[&Level::format_all(&settings.levels)]),
         Discipline::Sjf | Discipline::Srtf if settings.next_burst && method != Method::Hrrn => {
             lang.translate(Text::JobsByNextBurst).to_owned()
         }
@@ -55,15 +55,15 @@ pub fn rule_of(lang: Lang, method: Method, settings: &Settings) -> String {
 }
 
 /// A figure of the table.
-pub fn figure(time: Duration) -> String {
-    short(time.as_secs_f64(), 2)
+pub fn format_time(time: Duration) -> String {
+    format_trimmed(time.as_secs_f64(), 2)
 }
 
 /// The view.
 pub fn jobs(scene: &Scene, jobs: &Jobs) -> Html {
     let (title, content) = match &jobs.practice {
         Some(practice) => (Text::PracticeTitle, practice::practice(scene, jobs, practice)),
-        None => (Text::JobsTitle, solved(scene, jobs)),
+        None => (Text::JobsTitle, solution_view(scene, jobs)),
     };
     html! {
         <section class="jobs" id="stage" data-testid="jobs-view" aria-label={scene.translate(title)} tabindex="-1">
@@ -73,7 +73,7 @@ pub fn jobs(scene: &Scene, jobs: &Jobs) -> Html {
     }
 }
 
-fn solved(scene: &Scene, jobs: &Jobs) -> Html {
+fn solution_view(scene: &Scene, jobs: &Jobs) -> Html {
     let (set, places) = jobs.job_set();
     let methods = Method::ALL.into_iter().filter(|method| method.discipline().suits(&set.jobs));
     let shown: Vec<_> = methods.map(|method| (method, set.solve(method).ok().flatten())).collect();
@@ -132,7 +132,7 @@ fn homework(lang: Lang, jobs: &Jobs) -> String {
     let Settings { rules: Rules { quantum, arrival_first, larger_first }, next_burst, preempted_to_back, .. } =
         jobs.settings;
     let (policy, quantum, switch) = (jobs.method.key(), number(quantum.0), number(jobs.settings.context_switch.0));
-    let levels = Level::text_of_all(&jobs.settings.levels).replace(' ', "+");
+    let levels = Level::format_all(&jobs.settings.levels).replace(' ', "+");
     format!(
         "../{page}#table={rows}&policies={policy}&quantum={quantum}&preemptedFirst={}&largerFirst={larger_first}\
          &contextSwitch={switch}&nextBurst={next_burst}&preemptedToBack={preempted_to_back}&levels={levels}",
@@ -158,8 +158,9 @@ fn compare(
     let row = |(method, schedule): &(Method, Option<&Schedule>)| {
         let [name, long] = names(*method);
         let current = *method == jobs.method;
-        let mean =
-            |of: fn(&Times) -> Duration| schedule.as_ref().map_or("–".to_owned(), |one| short(one.mean(of), 2));
+        let mean = |of: fn(&Times) -> Duration| {
+            schedule.as_ref().map_or("–".to_owned(), |one| format_trimmed(one.mean(of), 2))
+        };
         let best = schedule.as_ref().is_some_and(|one| one.mean(|job| job.waiting) <= least + 1e-9);
         let choose = scene.on(Command::Jobs(JobsRequest::Choose(*method)));
         let key = method.key();
@@ -199,7 +200,7 @@ fn fault(lang: Lang, fault: Fault) -> &'static str {
 }
 
 /// The results as a table for spreadsheets and documents: a row for each job, and the averages.
-pub fn copied(lang: Lang, jobs: &Jobs) -> Option<String> {
+pub fn results_tsv(lang: Lang, jobs: &Jobs) -> Option<String> {
     let (set, _) = jobs.job_set();
     let schedule = set.solve(jobs.method).ok()??.schedule;
     let head = [
@@ -218,6 +219,10 @@ pub fn copied(lang: Lang, jobs: &Jobs) -> Option<String> {
     }
     let means =
         [schedule.mean(|job| job.waiting), schedule.mean(|job| job.turnaround), schedule.mean(|job| job.response)];
-    lines.push(format!("{}\t\t\t\t{}", lang.translate(Text::JobsAverage), means.map(|mean| short(mean, 2)).join("\t")));
+    lines.push(format!(
+        "{}\t\t\t\t{}",
+        lang.translate(Text::JobsAverage),
+        means.map(|mean| format_trimmed(mean, 2)).join("\t")
+    ));
     Some(lines.join("\n"))
 }

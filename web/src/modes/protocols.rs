@@ -10,7 +10,7 @@ mod notice;
 pub use chooser::Chooser;
 pub use notice::notice;
 
-use crate::state::action::doing;
+use crate::state::action::input_command;
 use crate::state::{Command, Dialog, Scene, Selected};
 use crate::widgets::headline;
 use crate::widgets::stylesheet::Stylesheet;
@@ -35,20 +35,20 @@ pub fn protocols(scene: &Scene) -> Html {
         lane::log(lane, lang, node.map_or_else(|| protocols::most_advanced(lane), |node| lane.replica(node.id)))
     };
     let logs = html! { <tr><th scope="row">{ log_of }</th>{ for lanes.iter().map(log) }</tr> };
-    let costs = protocols::costs(lanes, lang);
+    let costs = protocols::cost_rows(lanes, lang);
     html! {
         <section class="protocols" id="stage" data-testid="protocols" aria-label={scene.translate(Text::Protocols)} tabindex="0"
             ~style={format!("--lanes:{}", lanes.len())}>
             <header>
                 <p data-testid="lead">{ said }</p>
-                { headline::button(scene, offer(scene)) }
+                { headline::button(scene, primary_action(scene)) }
             </header>
             { rings(scene) }
-            { table(scene, Text::SameThing, &protocols::rosetta(lanes, lang), logs) }
+            { table(scene, Text::SameThing, &protocols::live_rows(lanes, lang), logs) }
             if !costs.is_empty() { { table(scene, Text::WhatItCosts, &costs, html! {}) } }
             <details>
                 <summary>{ scene.translate(Text::MoreRows) }</summary>
-                { table(scene, Text::MoreRows, &protocols::more(lanes, lang), html! {}) }
+                { table(scene, Text::MoreRows, &protocols::other_rows(lanes, lang), html! {}) }
             </details>
             <aside>
                 <p>{ headline::description(scene) }</p>
@@ -75,14 +75,14 @@ fn selected(scene: &Scene) -> Option<&ControlView> {
 }
 
 /// The one button: for the selected node, for a node that is down, or for the leader of each lane.
-fn offer(scene: &Scene) -> (String, Option<Command>) {
+fn primary_action(scene: &Scene) -> (String, Option<Command>) {
     let frame = &scene.frame;
     let mut lanes = frame.protocols.iter().zip(protocols::names(&frame.protocols, scene.ui.lang));
     if let Some((lane, name)) = lanes.find(|(lane, _)| lane.view.broken.is_some() && scene.ui.embed.is_none()) {
-        return (scene.translate(Text::LookCloser).to_owned(), Some(lane::alone(lane, &name)));
+        return (scene.translate(Text::LookCloser).to_owned(), Some(lane::open_lane(lane, &name)));
     }
     let act = |text, name: &str, input: fn(String) -> Input| {
-        (scene.fill(text, &[name]), doing(frame, scene.ui.lang, input(name.to_owned())).ok())
+        (scene.fill(text, &[name]), input_command(frame, scene.ui.lang, input(name.to_owned())).ok())
     };
     let is_down = |node: &&ControlView| node.health == Health::Crashed;
     match selected(scene).or(frame.view.control.iter().find(is_down)) {
@@ -104,7 +104,7 @@ fn table(scene: &Scene, title: Text, rows: &[Row], last: Html) -> Html {
         html! {
             <td class={classes!(cell.is_current.then_some("current"), cell.is_bad.then_some("bad"))}>
                 <span>{ &cell.text }</span>{ " " }
-                <small>{ &cell.aside }</small>
+                <small>{ &cell.note }</small>
             </td>
         }
     };

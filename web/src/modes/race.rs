@@ -20,7 +20,7 @@ use switchyard::clock::Time;
 use switchyard::race::{Work, shortfalls};
 use switchyard_picture::chart::gantt::{Row, Window, rows};
 use switchyard_picture::frame::Frame;
-use switchyard_picture::race::{LEAST, LaneState, MOST};
+use switchyard_picture::race::{LANES_MAX, LANES_MIN, LaneState};
 use switchyard_picture::text::Text;
 use switchyard_picture::ticks;
 use yew::{Callback, Html, KeyboardEvent, classes, html};
@@ -31,7 +31,7 @@ pub fn race(scene: &Scene, race: &Race) -> Html {
         RaceTab::Lanes => lanes(scene, race),
         RaceTab::Sweep => sweep::sweep(scene, race),
     };
-    let full = race.choices.len() == MOST;
+    let full = race.choices.len() == LANES_MAX;
     let add = if full { Callback::noop() } else { scene.on(Command::Lanes(LaneRequest::Add)) };
     html! {
         <section class="race" id="stage" data-testid="race-view" aria-label={scene.translate(Text::Race)} tabindex="-1">
@@ -77,7 +77,7 @@ struct SharedAxes {
     now: Time,
     lanes: usize,
     rows: Vec<Row>,
-    deepest: f64,
+    queue_max: f64,
 }
 
 impl SharedAxes {
@@ -85,13 +85,13 @@ impl SharedAxes {
         let known = lanes.iter().map(|lane| lane.session().known_until()).max().unwrap_or_default();
         let most = lanes.iter().map(|lane| lane.session().spans().len()).max().unwrap_or(0);
         let now = lanes.first().map_or(Time::ZERO, |lane| lane.view.now);
-        let window = Window::of(now, ticks::reach(known).min(frame.reach.max(known)), most);
+        let window = Window::of(now, ticks::timeline_end(known).min(frame.timeline_end.max(known)), most);
         let waiting = lanes.iter().flat_map(|lane| &lane.view.metrics.series.waiting);
         let deepest = waiting.copied().fold(0.0, f32::max);
         let spans: Vec<_> = lanes.iter().flat_map(|lane| bars::running(lane, window)).collect();
         let workers = lanes.iter().map(|lane| &lane.view.workers[..]).max_by_key(|workers| workers.len());
         let rows = rows(workers.unwrap_or_default(), &spans.iter().collect::<Vec<_>>());
-        Self { window, now, lanes: lanes.len(), rows, deepest: deepest.into() }
+        Self { window, now, lanes: lanes.len(), rows, queue_max: deepest.into() }
     }
 }
 
@@ -100,7 +100,7 @@ fn lanes(scene: &Scene, race: &Race) -> Html {
     let course = SharedAxes::of(&scene.frame, &lanes);
     let shortfalls = shortfalls(&lanes.iter().map(|lane| Work::of(&lane.view)).collect::<Vec<_>>());
     let table = metrics::table(scene, &lanes, &shortfalls);
-    let may_go = race.choices.len() > LEAST;
+    let may_go = race.choices.len() > LANES_MIN;
     html! {
         <>
             { resilience::styles() }
@@ -116,14 +116,14 @@ fn lanes(scene: &Scene, race: &Race) -> Html {
                         if let Some(moment) = lanes.get(place) {
                             if let Some(chart) = resilience::lane_chart(scene, &moment.view.metrics, lanes.iter().map(|lane| &lane.view.metrics)) {
                                 { chart }
-                                { metrics::of_lane(scene, place, &table) }
+                                { metrics::lane_metrics(scene, place, &table) }
                             } else {
                                 { lane::chart(scene, place, moment, &course) }
-                                { metrics::of_lane(scene, place, &table) }
-                                { lane::parted(scene, place, &lanes) }
+                                { metrics::lane_metrics(scene, place, &table) }
+                                { lane::divergence(scene, place, &lanes) }
                             }
-                            if let Some(halted) = lane::halted(scene, place, moment) { { halted } }
-                            else if let Some(work) = shortfalls[place] { { lane::undone(scene, place, moment, work) } }
+                            if let Some(halted) = lane::halt_notice(scene, place, moment) { { halted } }
+                            else if let Some(work) = shortfalls[place] { { lane::shortfall_note(scene, place, moment, work) } }
                             { notes::list(scene.ui.lang, &moment.notes, &format!("notes-{place}")) }
                         }
                     </li>

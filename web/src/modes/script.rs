@@ -8,15 +8,15 @@ mod exercise;
 use crate::browser::{self, save};
 use crate::stage::stage;
 use crate::state::script::{EditorState, ScriptRequest, Status};
-use crate::state::{Command, Scene, when};
+use crate::state::{Command, Scene, filter_callback};
 use crate::widgets::icons::icon;
 use crate::widgets::stylesheet::Stylesheet;
 use code::Code;
 use rivals::Comparison;
 use std::rc::Rc;
 use switchyard::script::{self, Role, Script, Slider};
-use switchyard_picture::numbers::stamp;
-use switchyard_picture::script::words;
+use switchyard_picture::numbers::format_time;
+use switchyard_picture::script::role_texts;
 use switchyard_picture::text::{Text, example_title};
 use wasm_bindgen_futures::spawn_local;
 use web_sys::HtmlSelectElement;
@@ -29,18 +29,18 @@ const PRINTED_LINES: usize = 50;
 
 /// The desk.
 pub fn editor(scene: &Scene, writing: &EditorState) -> Html {
-    html! { <Editor scene={scene.clone()} writing={writing.clone()} /> }
+    html! { <Editor scene={scene.clone()} state={writing.clone()} /> }
 }
 
 #[derive(PartialEq, Properties)]
 struct Props {
     scene: Scene,
-    writing: EditorState,
+    state: EditorState,
 }
 
 #[component]
-fn Editor(Props { scene, writing }: &Props) -> Html {
-    let role = writing.role;
+fn Editor(Props { scene, state }: &Props) -> Html {
+    let role = state.role;
     let script = scene.frame.session().scenario().policies.script(role).cloned();
     let sliders = use_memo((role, script.clone()), |(role, script)| {
         script.as_ref().and_then(|script| script::sliders(*role, script).ok()).unwrap_or_default()
@@ -53,19 +53,19 @@ fn Editor(Props { scene, writing }: &Props) -> Html {
                 if let Some(task) = task {
                     <p class="desk-task" data-testid="lead">{ task.assignment.file().task.say(scene.ui.lang.tag()) }</p>
                 } else {
-                    <h2 data-testid="lead">{ scene.translate(words(role)[1]) }</h2>
+                    <h2 data-testid="lead">{ scene.translate(role_texts(role)[1]) }</h2>
                     { roles(scene, role) }
                     <button class="plain square" data-testid="close-script" title={scene.translate(Text::ScriptClose)} aria-label={scene.translate(Text::ScriptClose)}
                         onclick={scene.on(Command::Script(ScriptRequest::Close))}>{ icon("close") }</button>
                 }
             </header>
             <div class="desk-side">
-                { code_editor(scene, writing, script.as_ref(), &sliders) }
+                { code_editor(scene, state, script.as_ref(), &sliders) }
                 { names::names(scene, role, &sliders) }
             </div>
             { stage(scene) }
             if let Some(task) = task {
-                <exercise::Tests scene={scene.clone()} task={Rc::clone(task)} script={script.filter(|_| writing.status == Status::Running)} />
+                <exercise::Tests scene={scene.clone()} task={Rc::clone(task)} script={script.filter(|_| state.status == Status::Running)} />
             } else {
                 <Comparison scene={scene.clone()} {role} />
             }
@@ -81,7 +81,7 @@ fn code_editor(scene: &Scene, writing: &EditorState, script: Option<&Script>, sl
         Status::Untried => (None, None),
     };
     let note = match &writing.status {
-        Status::Untried => html! { <Loading scene={scene.clone()} writing={writing.clone()} /> },
+        Status::Untried => html! { <Loading scene={scene.clone()} state={writing.clone()} /> },
         Status::Faulty(_) if script.is_some() => html! { scene.translate(Text::ScriptKept) },
         _ => html! { scene.translate(Text::ScriptRuns) },
     };
@@ -96,19 +96,19 @@ fn code_editor(scene: &Scene, writing: &EditorState, script: Option<&Script>, sl
             </header>
             <Code key={writing.role.key()} source={Rc::clone(&writing.source)} {fault} {stopped} lang={scene.ui.lang} {ontry} />
             <p class="desk-note" role="status" data-testid="script-status">{ note }</p>
-            { printed(scene, writing.role) }
+            { printed_output(scene, writing.role) }
             { names::sliders(scene, sliders) }
         </section>
     }
 }
 
 /// The last lines that the script has printed up to the moment that is shown.
-fn printed(scene: &Scene, role: Role) -> Html {
+fn printed_output(scene: &Scene, role: Role) -> Html {
     let session = scene.frame.session();
     let world = session.world();
     let own: Vec<_> = world.script_output().iter().filter(|line| line.role == role).collect();
     let last = &own[own.len().saturating_sub(PRINTED_LINES)..];
-    let lines: Vec<_> = last.iter().map(|line| format!("{}  {}", stamp(line.at), line.text)).collect();
+    let lines: Vec<_> = last.iter().map(|line| format!("{}  {}", format_time(line.at), line.text)).collect();
     let (is_empty, is_cut, text) = (lines.is_empty(), world.is_script_output_cut(), lines.join("\n"));
     html! {
         if !is_empty {
@@ -122,10 +122,10 @@ fn printed(scene: &Scene, role: Role) -> Html {
 
 /// Fetches the interpreter without blocking the page, then has the source tried.
 #[component]
-fn Loading(Props { scene, writing }: &Props) -> Html {
+fn Loading(Props { scene, state }: &Props) -> Html {
     let emit = scene.emit.clone();
-    use_effect_with(writing.clone(), move |writing| {
-        let (source, is_wanted) = (Rc::clone(&writing.source), Rc::new(()));
+    use_effect_with(state.clone(), move |state| {
+        let (source, is_wanted) = (Rc::clone(&state.source), Rc::new(()));
         let wanted = Rc::downgrade(&is_wanted);
         spawn_local(async move {
             switchyard_interpreter::ready().await;
@@ -139,14 +139,14 @@ fn Loading(Props { scene, writing }: &Props) -> Html {
 }
 
 fn roles(scene: &Scene, own: Role) -> Html {
-    let onchange = when(&scene.emit, |event: Event| {
-        Some(Command::Script(ScriptRequest::Sample(Role::of_key(&browser::choice(&event)?)?)))
+    let onchange = filter_callback(&scene.emit, |event: Event| {
+        Some(Command::Script(ScriptRequest::Sample(Role::of_key(&browser::selected_value(&event)?)?)))
     });
     html! {
         <select data-testid="script-role" aria-label={scene.translate(Text::ScriptRole)} {onchange}>
             { for Role::ALL.map(|role| html! {
                 // A chooser that was used ignores `selected`: the key makes its lines anew.
-                <option key={format!("{}/{}", own.key(), role.key())} value={role.key()} selected={role == own}>{ scene.translate(words(role)[0]) }</option>
+                <option key={format!("{}/{}", own.key(), role.key())} value={role.key()} selected={role == own}>{ scene.translate(role_texts(role)[0]) }</option>
             }) }
         </select>
     }
@@ -155,7 +155,7 @@ fn roles(scene: &Scene, own: Role) -> Html {
 fn examples(scene: &Scene, writing: &EditorState) -> Html {
     let role = writing.role;
     let shown = role.examples().find(|example| *example.source == *writing.source).map_or("", |example| example.key);
-    let onchange = when(&scene.emit, move |event: Event| {
+    let onchange = filter_callback(&scene.emit, move |event: Event| {
         let key = event.target_dyn_into::<HtmlSelectElement>()?.value();
         Some(Command::Script(ScriptRequest::Try(role.examples().find(|example| example.key == key)?.source.into())))
     });

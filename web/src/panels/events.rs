@@ -6,7 +6,7 @@ use crate::browser;
 use crate::state::{Command, Scene, Selection, about_event};
 use switchyard::ids::Seq;
 use switchyard::trace::{Adjustment, DiskEvent, Event, EventKind, Incident, Site};
-use switchyard_picture::numbers::stamp;
+use switchyard_picture::numbers::format_time;
 use switchyard_picture::scan::Scan;
 use switchyard_picture::text::Text;
 use switchyard_picture::wording::container::service_of;
@@ -15,11 +15,11 @@ use web_sys::{Element, HtmlInputElement};
 use yew::{Component, Context, Html, InputEvent, NodeRef, TargetCast, classes, html};
 
 /// The height of a line in pixels, as in the style sheets: for a pointer, and for a finger.
-const LINES: [usize; 2] = [26, 44];
+const LINE_HEIGHTS: [usize; 2] = [26, 44];
 /// Lines kept ready above and below those in sight.
-const SPARE: usize = 6;
+const OVERSCAN: usize = 6;
 /// The tallest list in pixels: browsers lose precision beyond. Longer runs show their newest part.
-const TALLEST: usize = 8_000_000;
+const HEIGHT_MAX: usize = 8_000_000;
 
 /// The panel.
 pub fn panel(scene: &Scene) -> Html {
@@ -91,14 +91,14 @@ impl Kind {
 /// What the list is asked for.
 #[derive(Clone, Debug, Default, PartialEq)]
 struct Filter {
-    words: String,
+    query: String,
     kind: Kind,
-    place: Place,
+    scope: Scope,
 }
 
 /// Whose events are asked for.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
-enum Place {
+enum Scope {
     #[default]
     Anywhere,
     /// Those about what is selected.
@@ -107,7 +107,7 @@ enum Place {
     At(Site),
 }
 
-impl Place {
+impl Scope {
     /// How the chooser spells it.
     fn key(self) -> String {
         match self {
@@ -131,7 +131,7 @@ impl Place {
 }
 
 /// The places of a run, as the chooser lists them.
-fn places(scene: &Scene) -> Vec<(Place, String)> {
+fn scopes(scene: &Scene) -> Vec<(Scope, String)> {
     let (frame, lang) = (&scene.frame, scene.ui.lang);
     let view = &frame.view;
     let clients = view.classes.iter().map(|class| Site::Client(class.id));
@@ -139,10 +139,10 @@ fn places(scene: &Scene) -> Vec<(Place, String)> {
     let control = view.control.iter().map(|node| Site::Control(node.id));
     let workers = view.workers.iter().map(|worker| Site::Worker(worker.id));
     let sites = clients.chain(gateway).chain(control).chain(workers);
-    let at = |site| (Place::At(site), scene.fill(Text::FilterNode, &[&wording::site(frame, lang, site)]));
+    let at = |site| (Scope::At(site), scene.fill(Text::FilterNode, &[&wording::site_name(frame, lang, site)]));
     let all = [
-        (Place::Anywhere, scene.translate(Text::AnyNode).to_owned()),
-        (Place::Selected(scene.ui.selection()), scene.translate(Text::FilterSelected).to_owned()),
+        (Scope::Anywhere, scene.translate(Text::AnyNode).to_owned()),
+        (Scope::Selected(scene.ui.selection()), scene.translate(Text::FilterSelected).to_owned()),
     ];
     all.into_iter().chain(sites.map(at)).collect()
 }
@@ -150,17 +150,17 @@ fn places(scene: &Scene) -> Vec<(Place, String)> {
 impl Filter {
     fn matches(&self, scene: &Scene, event: &Event) -> bool {
         (self.kind == Kind::All || self.kind == Kind::of(&event.kind))
-            && self.place.matches(event)
-            && (self.words.is_empty()
-                || wording::sentence(&scene.frame, scene.ui.lang, event).to_ascii_lowercase().contains(&self.words))
+            && self.scope.matches(event)
+            && (self.query.is_empty()
+                || wording::sentence(&scene.frame, scene.ui.lang, event).to_ascii_lowercase().contains(&self.query))
     }
 }
 
 /// What the list is told.
 pub enum Msg {
-    Words(String),
+    Query(String),
     Kind(usize),
-    Place(String),
+    Scope(String),
     Follow,
     Scrolled,
     Drawn,
@@ -172,13 +172,13 @@ pub struct Events {
     scan: Scan,
     list: NodeRef,
     /// The height of a line.
-    line: usize,
+    line_height: usize,
     /// First line in sight and how many are.
-    sight: (usize, usize),
+    visible_range: (usize, usize),
     /// True while the list follows time.
     follows: bool,
     /// Where the list was scrolled to when it last followed: it stands elsewhere when the reader scrolled.
-    followed: i32,
+    last_scroll_top: i32,
 }
 
 impl Component for Events {
@@ -187,19 +187,20 @@ impl Component for Events {
 
     fn create(cx: &Context<Self>) -> Self {
         let (filter, scan, list) = <(Filter, Scan, NodeRef)>::default();
-        let line = LINES[usize::from(browser::is_touched())];
-        let mut events = Self { filter, scan, list, line, sight: (0, 16), follows: true, followed: -1 };
+        let line_height = LINE_HEIGHTS[usize::from(browser::is_touch_device())];
+        let mut events =
+            Self { filter, scan, list, line_height, visible_range: (0, 16), follows: true, last_scroll_top: -1 };
         events.find(cx);
         events
     }
 
     fn update(&mut self, cx: &Context<Self>, msg: Msg) -> bool {
         match msg {
-            Msg::Words(words) => self.filter.words = words.trim().to_ascii_lowercase(),
+            Msg::Query(words) => self.filter.query = words.trim().to_ascii_lowercase(),
             Msg::Kind(place) => self.filter.kind = Kind::ALL.get(place).map_or(Kind::All, |kind| kind.0),
-            Msg::Place(key) => {
-                let found = places(cx.props()).into_iter().find(|(place, _)| place.key() == key);
-                self.filter.place = found.map_or(Place::Anywhere, |(place, _)| place);
+            Msg::Scope(key) => {
+                let found = scopes(cx.props()).into_iter().find(|(place, _)| place.key() == key);
+                self.filter.scope = found.map_or(Scope::Anywhere, |(place, _)| place);
             }
             Msg::Follow => {
                 self.follows = !self.follows;
@@ -229,8 +230,8 @@ impl Component for Events {
             self.scan.restart();
         }
         let selection = cx.props().ui.selection();
-        if matches!(self.filter.place, Place::Selected(known) if known != selection) {
-            self.filter.place = Place::Selected(selection);
+        if matches!(self.filter.scope, Scope::Selected(known) if known != selection) {
+            self.filter.scope = Scope::Selected(selection);
             self.scan.restart();
         }
         self.find(cx);
@@ -240,11 +241,11 @@ impl Component for Events {
     fn rendered(&mut self, cx: &Context<Self>, _first: bool) {
         let Some(list) = self.list.cast::<Element>() else { return };
         if self.follows {
-            let wanted = (self.here(cx) * self.line) as i32 - list.client_height();
+            let wanted = (self.current_line(cx) * self.line_height) as i32 - list.client_height();
             if list.scroll_top() != wanted.max(0) {
                 list.set_scroll_top(wanted.max(0));
             }
-            self.followed = list.scroll_top();
+            self.last_scroll_top = list.scroll_top();
         }
         if self.update_visible_range(cx) {
             cx.link().send_message(Msg::Drawn);
@@ -256,38 +257,38 @@ impl Events {
     /// Notes which lines are in sight. True when they are others than before.
     fn update_visible_range(&mut self, cx: &Context<Self>) -> bool {
         let Some(list) = self.list.cast::<Element>() else { return false };
-        let first = list.scroll_top().max(0) as usize / self.line;
-        let sight = (first, list.client_height().max(0) as usize / self.line + 2);
-        if list.scroll_top() != self.followed {
-            self.follows = (sight.0..=sight.0 + sight.1).contains(&self.here(cx));
+        let first = list.scroll_top().max(0) as usize / self.line_height;
+        let sight = (first, list.client_height().max(0) as usize / self.line_height + 2);
+        if list.scroll_top() != self.last_scroll_top {
+            self.follows = (sight.0..=sight.0 + sight.1).contains(&self.current_line(cx));
         }
-        std::mem::replace(&mut self.sight, sight) != sight
+        std::mem::replace(&mut self.visible_range, sight) != sight
     }
 
     /// Reads what happened since.
     fn find(&mut self, cx: &Context<Self>) {
         let (scene, filter) = (cx.props(), &self.filter);
-        self.scan.follow(&scene.frame, |event| filter.matches(scene, event));
+        self.scan.update(&scene.frame, |event| filter.matches(scene, event));
     }
 
     /// The line of now.
-    fn here(&self, cx: &Context<Self>) -> usize {
-        self.scan.before(cx.props().frame.view.next).saturating_sub(self.hidden())
+    fn current_line(&self, cx: &Context<Self>) -> usize {
+        self.scan.count_before(cx.props().frame.view.next).saturating_sub(self.hidden_count())
     }
 
     /// Found events too old for the list.
-    fn hidden(&self) -> usize {
-        self.scan.len().saturating_sub(TALLEST / self.line)
+    fn hidden_count(&self) -> usize {
+        self.scan.len().saturating_sub(HEIGHT_MAX / self.line_height)
     }
 
     fn controls(&self, cx: &Context<Self>, scene: &Scene) -> Html {
         let link = cx.link();
         let oninput = link.callback(|event: InputEvent| {
-            Msg::Words(event.target_dyn_into::<HtmlInputElement>().map_or_else(String::new, |input| input.value()))
+            Msg::Query(event.target_dyn_into::<HtmlInputElement>().map_or_else(String::new, |input| input.value()))
         });
-        let chosen = |event: &yew::Event| browser::choice(event)?.parse().ok();
+        let chosen = |event: &yew::Event| browser::selected_value(event)?.parse().ok();
         let onkind = link.callback(move |event| Msg::Kind(chosen(&event).unwrap_or(0)));
-        let onplace = link.callback(move |event| Msg::Place(browser::choice(&event).unwrap_or_default()));
+        let onplace = link.callback(move |event| Msg::Scope(browser::selected_value(&event).unwrap_or_default()));
         html! {
             <div class="filters">
                 <input type="search" id="event-filter" data-testid="event-filter" placeholder={scene.translate(Text::FilterHint)}
@@ -298,8 +299,8 @@ impl Events {
                     }) }
                 </select>
                 <select aria-label={scene.translate(Text::Node)} data-testid="event-place" onchange={onplace}>
-                    { for places(scene).into_iter().map(|(place, name)| html! {
-                        <option key={place.key()} value={place.key()} selected={self.filter.place.key() == place.key()}>{ name }</option>
+                    { for scopes(scene).into_iter().map(|(place, name)| html! {
+                        <option key={place.key()} value={place.key()} selected={self.filter.scope.key() == place.key()}>{ name }</option>
                     }) }
                 </select>
                 <button class="plain boxed" aria-pressed={self.follows.to_string()} data-testid="event-follow" title={scene.translate(Text::FollowHint)}
@@ -310,25 +311,25 @@ impl Events {
     }
 
     fn lines(&self, cx: &Context<Self>, scene: &Scene) -> Html {
-        let hidden = self.hidden();
-        let first = self.sight.0.saturating_sub(SPARE);
-        let last = self.sight.0 + self.sight.1 + SPARE;
+        let hidden = self.hidden_count();
+        let first = self.visible_range.0.saturating_sub(OVERSCAN);
+        let last = self.visible_range.0 + self.visible_range.1 + OVERSCAN;
         let session = scene.frame.session();
         let lines: Vec<(usize, Seq)> =
             self.scan.range(hidden + first..hidden + last).enumerate().map(|(n, seq)| (first + n, seq)).collect();
         html! {
             <div class="event-list" ref={self.list.clone()} tabindex="0" role="list" aria-label={scene.translate(Text::Events)}
                 onscroll={cx.link().callback(|_| Msg::Scrolled)}>
-                <div class="event-space" ~style={format!("height:{}px", (self.scan.len() - hidden) * self.line)}>
+                <div class="event-space" ~style={format!("height:{}px", (self.scan.len() - hidden) * self.line_height)}>
                     { for lines.into_iter().filter_map(|(line, seq)| Some((line, session.trace().get(seq)?))).map(|(line, event)| {
                         let future = event.seq >= scene.frame.view.next;
                         let picked = scene.ui.event == Some(event.seq);
                         html! {
                             <div key={event.seq.0} role="listitem" class={classes!("event", future.then_some("future"), picked.then_some("picked"))}
-                                ~style={format!("top:{}px", line * self.line)} data-testid="event" data-about={about_event(event)}>
+                                ~style={format!("top:{}px", line * self.line_height)} data-testid="event" data-about={about_event(event)}>
                                 <button onclick={scene.on(Command::ExplainEvent(event.seq))}>
-                                    <time>{ stamp(event.at) }</time>
-                                    <span class="at">{ wording::site(&scene.frame, scene.ui.lang, event.site) }</span>
+                                    <time>{ format_time(event.at) }</time>
+                                    <span class="at">{ wording::site_name(&scene.frame, scene.ui.lang, event.site) }</span>
                                     <span>{ wording::sentence(&scene.frame, scene.ui.lang, event) }</span>
                                 </button>
                             </div>

@@ -4,7 +4,7 @@
 //! goes to the moment when the bar began.
 
 use crate::browser;
-use crate::state::{Command, Scene, Selected, about, when};
+use crate::state::{Command, Scene, Selected, about, filter_callback};
 use crate::widgets::arrows::FocusMove;
 use crate::widgets::drawing::drawing;
 use std::cmp::Reverse;
@@ -13,9 +13,9 @@ use switchyard::ids::Seq;
 use switchyard::view::{Span, TaskPhase};
 use switchyard_diagram::svg::{self, Area};
 use switchyard_picture::chart::Scale;
-use switchyard_picture::chart::gantt::{self, Row, Window, lane_count, rows, shown};
+use switchyard_picture::chart::gantt::{self, Row, Window, lane_count, rows, visible_spans};
 use switchyard_picture::frame::Frame;
-use switchyard_picture::numbers::stamp;
+use switchyard_picture::numbers::format_time;
 use switchyard_picture::text::Text;
 use web_sys::Element;
 use yew::{Callback, Component, Context, Html, KeyboardEvent, MouseEvent, TargetCast, html};
@@ -27,7 +27,7 @@ const CHART: u32 = 176;
 const LANE: [u32; 2] = [9, 30];
 
 /// The id of the bar that the tab key leads to.
-const STOP: &str = "gantt-stop";
+const TAB_STOP_ID: &str = "gantt-stop";
 
 /// The panel.
 pub fn panel(scene: &Scene) -> Html {
@@ -39,7 +39,7 @@ pub enum Msg {
     /// An arrow was pressed.
     Go(FocusMove),
     /// The bar that this event began has the focus.
-    Hold(Seq),
+    Focus(Seq),
 }
 
 impl FocusMove {
@@ -66,7 +66,7 @@ impl FocusMove {
 pub struct Gantt {
     /// The bar that the tab key leads to, by the event that began it: the one that had the focus last. Before that it is the
     /// newest bar, whichever that is.
-    aim: Option<Seq>,
+    focused: Option<Seq>,
     /// True from an arrow until the focus has followed it.
     moved: bool,
 }
@@ -82,17 +82,17 @@ impl Component for Gantt {
     fn update(&mut self, cx: &Context<Self>, msg: Msg) -> bool {
         let way = match msg {
             Msg::Go(way) => way,
-            Msg::Hold(started) => {
-                self.aim = Some(started);
+            Msg::Focus(started) => {
+                self.focused = Some(started);
                 return false;
             }
         };
         let scene = cx.props();
         let session = scene.frame.session();
-        let (_, shown) = shown(&scene.frame, session.spans());
-        let next = self.aimed(scene, &shown).and_then(|here| way.bar(here, &shown));
+        let (_, shown) = visible_spans(&scene.frame, session.spans());
+        let next = self.focused_span(scene, &shown).and_then(|here| way.bar(here, &shown));
         self.moved = next.is_some();
-        self.aim = next.map(|span| span.started).or(self.aim);
+        self.focused = next.map(|span| span.started).or(self.focused);
         self.moved
     }
 
@@ -104,15 +104,16 @@ impl Component for Gantt {
         if spans.is_empty() {
             return html! { <p class="soft empty">{ scene.translate(Text::NoSpans) }</p> };
         }
-        let (window, shown) = shown(frame, spans);
+        let (window, shown) = visible_spans(frame, spans);
         let rows = rows(&frame.view.workers, &shown);
         let lanes = lane_count(&rows);
         let height = (CHART / lanes).clamp(LANE[0], LANE[1]);
         let all = f64::from(lanes * height);
         // In percent of the width, and in pixels of the height.
         let in_percent = chart(frame, &rows, window, Area::new(0.0, 0.0, 100.0, all));
-        let stop =
-            self.aimed(scene, &shown).and_then(|span| Some((span, in_percent.area(span, (Time::ZERO, Time::NEVER))?)));
+        let stop = self
+            .focused_span(scene, &shown)
+            .and_then(|span| Some((span, in_percent.area(span, (Time::ZERO, Time::NEVER))?)));
         let drawing = drawing(None, Some(all + AXIS), {
             let (frame, rows, spans) =
                 (frame.clone(), rows.clone(), shown.iter().map(|span| **span).collect::<Vec<_>>());
@@ -133,7 +134,7 @@ impl Component for Gantt {
                 </div>
                 <div class="gantt-chart">
                     <div onclick={visit(scene)}>{ drawing }</div>
-                    { for stop.map(|(span, area)| self.stop(cx, span, area)) }
+                    { for stop.map(|(span, area)| self.tab_stop(cx, span, area)) }
                 </div>
             </div>
         }
@@ -141,25 +142,25 @@ impl Component for Gantt {
 
     fn rendered(&mut self, _cx: &Context<Self>, _first: bool) {
         if std::mem::take(&mut self.moved) {
-            browser::focus(STOP);
+            browser::focus(TAB_STOP_ID);
         }
     }
 }
 
 impl Gantt {
     /// The bar that the tab key leads to.
-    fn aimed<'a>(&self, scene: &Scene, shown: &[&'a Span]) -> Option<&'a Span> {
+    fn focused_span<'a>(&self, scene: &Scene, shown: &[&'a Span]) -> Option<&'a Span> {
         let now = scene.frame.view.now;
-        let aimed = shown.iter().find(|span| Some(span.started) == self.aim);
+        let aimed = shown.iter().find(|span| Some(span.started) == self.focused);
         let begun = || shown.iter().rev().find(|span| span.start <= now);
         aimed.or_else(begun).or(shown.first()).copied()
     }
 
     /// What stands over the bar that has the tab stop, with its name and the keys that lead away from it.
-    fn stop(&self, cx: &Context<Self>, span: &Span, area: Area) -> Html {
+    fn tab_stop(&self, cx: &Context<Self>, span: &Span, area: Area) -> Html {
         let scene = cx.props();
         let (link, visit, started) = (cx.link().clone(), scene.on(Command::ExplainEvent(span.started)), span.started);
-        let onfocus = link.callback(move |_| Msg::Hold(started));
+        let onfocus = link.callback(move |_| Msg::Focus(started));
         let onkeydown = move |event: KeyboardEvent| {
             let key = event.key();
             if let Some(way) = FocusMove::of_key(&key) {
@@ -172,7 +173,7 @@ impl Gantt {
             event.prevent_default();
         };
         html! {
-            <span id={STOP} class="span-stop" data-testid="span" data-about={subjects(span)} tabindex="0" role="button"
+            <span id={TAB_STOP_ID} class="span-stop" data-testid="span" data-about={subjects(span)} tabindex="0" role="button"
                 ~style={format!("left:{}%;width:{}%;top:{}px;height:{}px", svg::number(area.x), svg::number(area.width), area.y, area.height)}
                 aria-label={label(scene, span)} onclick={scene.on(Command::ExplainEvent(span.started))} {onfocus} {onkeydown} />
         }
@@ -197,7 +198,7 @@ fn subjects(span: &Span) -> String {
 
 /// Goes to the bar that is clicked.
 fn visit(scene: &Scene) -> Callback<MouseEvent> {
-    when(&scene.emit, |event: MouseEvent| {
+    filter_callback(&scene.emit, |event: MouseEvent| {
         let words = event.target_dyn_into::<Element>()?.closest(".span").ok()??.get_attribute("data-about")?;
         let started = words.split(' ').find_map(|word| word.strip_prefix("event-")?.parse().ok())?;
         Some(Command::ExplainEvent(Seq(started)))
@@ -211,7 +212,7 @@ fn label(scene: &Scene, span: &Span) -> String {
         TaskPhase::Run => Text::GanttBar,
         TaskPhase::Io => Text::GanttIo,
     };
-    scene.fill(text, &[&task, &node, &stamp(span.start), &stamp(end)])
+    scene.fill(text, &[&task, &node, &format_time(span.start), &format_time(end)])
 }
 
 #[cfg(test)]

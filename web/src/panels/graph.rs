@@ -16,13 +16,13 @@ use switchyard::clock::Duration;
 use switchyard::ids::{NodeId, TaskId};
 use switchyard::view::{TaskStatus, VertexProgress, VertexView};
 use switchyard_picture::layout::layers::{Item, Layers};
-use switchyard_picture::numbers::length;
+use switchyard_picture::numbers::format_duration;
 use switchyard_picture::text::{Lang, Text};
 use yew::{Callback, Html, Properties, classes, component, html, use_mut_ref};
 
 /// The most tasks, and the most boxes and lanes, of a graph that is drawn with its lines.
-const TASKS: usize = 150;
-const SLOTS: usize = 900;
+const TASKS_MAX: usize = 150;
+const SLOTS_MAX: usize = 900;
 
 /// The panel.
 pub fn panel(scene: &Scene) -> Html {
@@ -56,7 +56,7 @@ impl State {
     }
 
     /// Its class in style sheets, a sign, and what it is called.
-    fn shown(self) -> (&'static str, &'static str, Text) {
+    fn appearance(self) -> (&'static str, &'static str, Text) {
         match self {
             Self::Held => ("held", "", Text::GraphHeld),
             Self::Ready => ("ready", "○", Text::GraphReady),
@@ -80,13 +80,13 @@ pub(super) struct Mark {
 /// What stays the same for a whole run.
 pub(super) struct Plan {
     pub vertices: Vec<VertexView>,
-    picture: Drawn,
+    picture: GraphLayout,
     /// The work on the critical path.
     critical: Duration,
     levels: u32,
 }
 
-enum Drawn {
+enum GraphLayout {
     Boxes(Boxes),
     Squares(Squares),
 }
@@ -105,10 +105,10 @@ impl Plan {
             needs: vertex.after.iter().map(|place| *place as usize).collect(),
         };
         let items: Vec<Item> = vertices.iter().map(item).collect();
-        let small = items.len() <= TASKS && Layers::slots(&items) <= SLOTS;
+        let small = items.len() <= TASKS_MAX && Layers::slot_count(&items) <= SLOTS_MAX;
         let picture = match small {
-            true => Drawn::Boxes(Boxes::of(&vertices, &items, narrow)),
-            false => Drawn::Squares(Squares::of(&vertices, narrow)),
+            true => GraphLayout::Boxes(Boxes::of(&vertices, &items, narrow)),
+            false => GraphLayout::Squares(Squares::of(&vertices, narrow)),
         };
         let work = vertices.iter().filter(|vertex| vertex.critical).map(|vertex| vertex.work.0).sum();
         let levels = vertices.iter().map(|vertex| vertex.level + 1).max().unwrap_or(0);
@@ -117,12 +117,12 @@ impl Plan {
 }
 
 /// The run and the room that a plan was made for.
-type Known = Option<(u32, bool, Rc<Plan>)>;
+type CachedPlan = Option<(u32, bool, Rc<Plan>)>;
 
 /// The panel: figures with the look that each state has, and the picture.
 #[component]
 pub fn Graph(scene: &Scene) -> Html {
-    let known = use_mut_ref(|| Known::None);
+    let known = use_mut_ref(|| CachedPlan::None);
     let mut known = known.borrow_mut();
     let session = scene.frame.session();
     let (run, narrow) = (scene.frame.run, browser::is_narrow());
@@ -150,7 +150,7 @@ pub fn Graph(scene: &Scene) -> Html {
 fn summary(scene: &Scene, plan: &Plan, marks: &[Mark]) -> Html {
     let figure = |number: String, text: Text| html! { <span><b>{ number }</b>{ " " }{ scene.translate(text) }</span> };
     let state = |state: State| {
-        let (class, sign, text) = state.shown();
+        let (class, sign, text) = state.appearance();
         let count = marks.iter().filter(|mark| mark.state == state).count();
         html! {
             <span><i class={classes!("graph-look", class)} aria-hidden="true">{ sign }</i><b>{ count }</b>{ " " }{ scene.translate(text) }</span>
@@ -163,7 +163,7 @@ fn summary(scene: &Scene, plan: &Plan, marks: &[Mark]) -> Html {
             { figure(plan.levels.to_string(), Text::GraphLevels) }
             { for [State::Held, State::Ready, State::Runs, State::Done].map(state) }
             if refused { { state(State::Rejected) } }
-            <span><i class="graph-look way" aria-hidden="true"></i>{ scene.fill(Text::GraphCritical, &[&length(plan.critical)]) }</span>
+            <span><i class="graph-look way" aria-hidden="true"></i>{ scene.fill(Text::GraphCritical, &[&format_duration(plan.critical)]) }</span>
         </>
     }
 }
@@ -192,7 +192,7 @@ impl Props {
     /// What is read out of a task.
     fn label(&self, place: usize) -> String {
         let (name, mark) = (&self.plan.vertices[place].name, &self.marks[place]);
-        let state = self.lang.translate(mark.state.shown().2);
+        let state = self.lang.translate(mark.state.appearance().2);
         match self.node(mark) {
             Some(node) => self.lang.fill(Text::GraphLabelOn, &[name, state, node]),
             None => self.lang.fill(Text::GraphLabel, &[name, state]),
@@ -208,18 +208,18 @@ impl Props {
 #[component]
 fn Picture(props: &Props) -> Html {
     match &props.plan.picture {
-        Drawn::Boxes(boxes) => boxes.draw(props),
-        Drawn::Squares(squares) => squares.draw(props),
+        GraphLayout::Boxes(boxes) => boxes.draw(props),
+        GraphLayout::Squares(squares) => squares.draw(props),
     }
 }
 
 /// The room that a picture should fit, in pixels.
-fn room(narrow: bool) -> (u32, u32) {
+fn available_size(narrow: bool) -> (u32, u32) {
     if narrow { (366, 520) } else { (1_010, 182) }
 }
 
 /// A name cut to so many characters: its end tells as much as its beginning.
-fn fitted(name: &str, most: usize) -> String {
+fn truncate_middle(name: &str, most: usize) -> String {
     let count = name.chars().count();
     if count <= most {
         return name.to_owned();
@@ -234,9 +234,9 @@ mod tests {
 
     #[test]
     fn long_names_keep_their_beginning_and_their_end() {
-        assert_eq!(fitted("blastall_ID000002", 9), "blas…0002");
-        assert_eq!(fitted("fetch", 9), "fetch");
-        assert_eq!(fitted("任务任务任务任务一二", 9), "任务任务…任务一二");
+        assert_eq!(truncate_middle("blastall_ID000002", 9), "blas…0002");
+        assert_eq!(truncate_middle("fetch", 9), "fetch");
+        assert_eq!(truncate_middle("任务任务任务任务一二", 9), "任务任务…任务一二");
     }
 
     #[test]

@@ -6,9 +6,9 @@
 //!
 //! Cells have no keys: in another part of a long log they show other entries, and are not made anew.
 
-use crate::state::{Command, Scene, Selected, about, about_entry, subject_of, when};
+use crate::state::{Command, Scene, Selected, about, about_entry, filter_callback, subject_of};
 use switchyard::view::{ControlView, Health};
-use switchyard_picture::layout::log::{Shown, entry};
+use switchyard_picture::layout::log::{LogCell, entry};
 use switchyard_picture::layout::ring::term_class;
 use switchyard_picture::text::Text;
 use switchyard_picture::wording::vocabulary::Vocabulary;
@@ -38,14 +38,14 @@ pub fn panel(scene: &Scene) -> Html {
                 </tr></thead>
                 <tbody onclick={on_select(scene)}>{ for nodes.iter().map(|node| row(scene, node, leader, start, end)) }</tbody>
             </table></div>
-            <p class="soft">{ scene.words().translate(if nodes[0].details.is_some() { Text::LogLegendPlain } else { Text::LogLegend }) }</p>
+            <p class="soft">{ scene.vocabulary().translate(if nodes[0].details.is_some() { Text::LogLegendPlain } else { Text::LogLegend }) }</p>
         </div>
     }
 }
 
 /// Looks at what the entry is about that is clicked: its first word is the most telling.
 fn on_select(scene: &Scene) -> Callback<MouseEvent> {
-    when(&scene.emit, |event: MouseEvent| {
+    filter_callback(&scene.emit, |event: MouseEvent| {
         let cell = event.target_dyn_into::<Element>()?.closest(".cell[data-about]").ok()??;
         Some(Command::Select(subject_of(cell.get_attribute("data-about")?.split(' ').next()?)?))
     })
@@ -54,7 +54,7 @@ fn on_select(scene: &Scene) -> Callback<MouseEvent> {
 fn row(scene: &Scene, node: &ControlView, leader: Option<&ControlView>, start: u64, end: u64) -> Html {
     let replica = &node.replica;
     let believed = leader.and_then(|leader| leader.replica.peers.iter().find(|peer| peer.id == node.id));
-    let words = scene.words();
+    let words = scene.vocabulary();
     let lead = leader.is_some_and(|leader| leader.id == node.id);
     html! {
         <tr key={node.id.0} class={classes!((node.health == Health::Crashed).then_some("off"))}>
@@ -82,16 +82,16 @@ fn cell(node: &ControlView, words: Vocabulary, index: u64, matched: bool, next: 
     let about = says.map(|entry| format!("{} entry-{index}", about_entry(entry)));
     let matched = matched.then_some("match");
     match entry(node, words, index) {
-        Shown::Hole => html! { <td class="cell gap hole">{ "○" }</td> },
-        Shown::Entry { term, text, open } => {
-            let open = open.then_some("open");
+        LogCell::Hole => html! { <td class="cell gap hole">{ "○" }</td> },
+        LogCell::Entry { term, text, is_uncommitted } => {
+            let is_uncommitted = is_uncommitted.then_some("open");
             let applied = (index <= replica.last_applied.0).then_some("applied");
-            html! { <td class={classes!("cell", term_class(term), open, applied, matched)} data-about={about}>{ text }</td> }
+            html! { <td class={classes!("cell", term_class(term), is_uncommitted, applied, matched)} data-about={about}>{ text }</td> }
         }
-        Shown::Snapshot { term } => {
+        LogCell::Snapshot { term } => {
             html! { <td class={classes!("cell", "snap", term_class(term), matched)}></td> }
         }
-        Shown::Nothing => {
+        LogCell::Nothing => {
             html! { <td class={classes!("cell", if next { "next" } else { "gap" })}>{ if next { "↑" } else { "" } }</td> }
         }
     }

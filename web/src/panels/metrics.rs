@@ -13,13 +13,13 @@ use switchyard::clock::Time;
 use switchyard::session::BranchId;
 use switchyard::view::{Health, Series, Summary};
 use switchyard_picture::chart::metrics::metrics_charts;
-use switchyard_picture::numbers::{decimal, percent, rate, seconds};
+use switchyard_picture::numbers::{format_decimal, format_percent, format_rate, format_seconds};
 use switchyard_picture::text::Text;
 use switchyard_picture::ticks;
 use yew::{Component, Context, Html, html};
 
 /// The most nodes that have a bar of their own.
-const NODES: usize = 96;
+const NODES_MAX: usize = 96;
 
 /// The panel.
 pub fn panel(scene: &Scene) -> Html {
@@ -29,9 +29,9 @@ pub fn panel(scene: &Scene) -> Html {
 /// The panel.
 pub struct Metrics {
     /// The longest course that was seen, and of what.
-    of: (u32, BranchId),
+    run_key: (u32, BranchId),
     until: Time,
-    course: Rc<Series>,
+    series: Rc<Series>,
 }
 
 impl Component for Metrics {
@@ -40,27 +40,27 @@ impl Component for Metrics {
 
     fn create(cx: &Context<Self>) -> Self {
         let frame = &cx.props().frame;
-        let course = Rc::new(frame.view.metrics.series.clone());
-        Self { of: (frame.run, frame.branch), until: frame.view.now, course }
+        let series = Rc::new(frame.view.metrics.series.clone());
+        Self { run_key: (frame.run, frame.branch), until: frame.view.now, series }
     }
 
     fn changed(&mut self, cx: &Context<Self>, _old: &Scene) -> bool {
         let frame = &cx.props().frame;
-        if self.of != (frame.run, frame.branch) || frame.view.now >= self.until {
+        if self.run_key != (frame.run, frame.branch) || frame.view.now >= self.until {
             *self = Self::create(cx);
         }
         true
     }
 
     fn view(&self, cx: &Context<Self>) -> Html {
-        metrics(cx.props(), &self.course, self.until)
+        metrics(cx.props(), &self.series, self.until)
     }
 }
 
 fn metrics(scene: &Scene, series: &Series, until: Time) -> Html {
     let view = &scene.frame.view;
     let metrics = &view.metrics;
-    let reach = ticks::reach(until).min(scene.frame.reach);
+    let reach = ticks::timeline_end(until).min(scene.frame.timeline_end);
     let big = |name: Text, value: String| html! { <div><dt>{ term(scene, name) }</dt><dd>{ value }</dd></div> };
     let reserves = scene.frame.session().scenario().reserves_cpu();
     html! {
@@ -68,20 +68,20 @@ fn metrics(scene: &Scene, series: &Series, until: Time) -> Html {
             { batch::section(scene) }
             { elastic::section(scene) }
             <dl class="bigs">
-                { big(Text::Throughput, rate(metrics.throughput)) }
-                { big(Text::Turnaround, seconds(metrics.all.turnaround.mean)) }
-                { big(Text::Wait, seconds(metrics.all.wait.mean)) }
-                { big(Text::Slowdown, format!("{}×", decimal(metrics.all.slowdown.mean, 2))) }
-                { big(if reserves { Text::ReservedShort } else { Text::Utilisation }, format!("{} %", percent(metrics.utilisation))) }
-                { big(Text::MeanInSystem, decimal(metrics.mean_in_system, 2)) }
-                { big(Text::Fairness, decimal(metrics.all.fairness, 2)) }
-                { big(Text::BalanceFigure, decimal(metrics.balance, 2)) }
-                { big(Text::Makespan, seconds(metrics.makespan)) }
+                { big(Text::Throughput, format_rate(metrics.throughput)) }
+                { big(Text::Turnaround, format_seconds(metrics.all.turnaround.mean)) }
+                { big(Text::Wait, format_seconds(metrics.all.wait.mean)) }
+                { big(Text::Slowdown, format!("{}×", format_decimal(metrics.all.slowdown.mean, 2))) }
+                { big(if reserves { Text::ReservedShort } else { Text::Utilisation }, format!("{} %", format_percent(metrics.utilisation))) }
+                { big(Text::MeanInSystem, format_decimal(metrics.mean_in_system, 2)) }
+                { big(Text::Fairness, format_decimal(metrics.all.fairness, 2)) }
+                { big(Text::BalanceFigure, format_decimal(metrics.balance, 2)) }
+                { big(Text::Makespan, format_seconds(metrics.makespan)) }
                 if metrics.all.due > 0 {
                     { big(Text::Missed, metrics.missed.to_string()) }
-                    { big(Text::MaxLateness, signed(metrics.all.max_lateness)) }
+                    { big(Text::MaxLateness, format_signed(metrics.all.max_lateness)) }
                 }
-                if metrics.prediction_error > 0.0 { { big(Text::PredictionError, seconds(metrics.prediction_error)) } }
+                if metrics.prediction_error > 0.0 { { big(Text::PredictionError, format_seconds(metrics.prediction_error)) } }
             </dl>
             if metrics.prediction_error > 0.0 {
                 <p class="soft">
@@ -101,14 +101,14 @@ fn metrics(scene: &Scene, series: &Series, until: Time) -> Html {
 }
 
 /// Seconds that may be negative.
-fn signed(length: f64) -> String {
+fn format_signed(length: f64) -> String {
     let sign = if length < 0.0 { "−" } else { "" };
-    format!("{sign}{}", seconds(length.abs()))
+    format!("{sign}{}", format_seconds(length.abs()))
 }
 
 /// How busy each node is.
 fn nodes(scene: &Scene) -> Html {
-    let workers = scene.frame.view.workers.iter().filter(|worker| worker.health != Health::Removed).take(NODES);
+    let workers = scene.frame.view.workers.iter().filter(|worker| worker.health != Health::Removed).take(NODES_MAX);
     html! {
         <figure class="chart">
             <figcaption>{ scene.translate(Text::BusyNodes) }</figcaption>
@@ -116,8 +116,8 @@ fn nodes(scene: &Scene) -> Html {
                 { for workers.map(|worker| html! {
                     <li key={worker.id.0}>
                         <span>{ &worker.name }</span>
-                        <div class="meter"><div ~style={format!("transform:scaleX({})", decimal(worker.utilisation.clamp(0.0, 1.0), 3))}></div></div>
-                        <span class="number">{ percent(worker.utilisation) }{ " %" }</span>
+                        <div class="meter"><div ~style={format!("transform:scaleX({})", format_decimal(worker.utilisation.clamp(0.0, 1.0), 3))}></div></div>
+                        <span class="number">{ format_percent(worker.utilisation) }{ " %" }</span>
                     </li>
                 }) }
             </ul>
@@ -134,7 +134,7 @@ fn classes(scene: &Scene) -> Html {
         let cell =
             |name: Text, value: String| html! { <td data-name={scene.translate(name)}><span>{ value }</span></td> };
         let both = |name: Text, mean: f64, p90: f64| {
-            html! { <td data-name={scene.translate(name)}><span>{ seconds(mean) }<small>{ " p90 " }{ seconds(p90) }</small></span></td> }
+            html! { <td data-name={scene.translate(name)}><span>{ format_seconds(mean) }<small>{ " p90 " }{ format_seconds(p90) }</small></span></td> }
         };
         html! {
             <tr>
@@ -143,8 +143,8 @@ fn classes(scene: &Scene) -> Html {
                 { both(Text::Response, summary.response.mean, summary.response.p90) }
                 { both(Text::Wait, summary.wait.mean, summary.wait.p90) }
                 { both(Text::Turnaround, summary.turnaround.mean, summary.turnaround.p90) }
-                { cell(Text::Slowdown, format!("{}×", decimal(summary.slowdown.mean, 2))) }
-                { cell(Text::Fairness, decimal(summary.fairness, 2)) }
+                { cell(Text::Slowdown, format!("{}×", format_decimal(summary.slowdown.mean, 2))) }
+                { cell(Text::Fairness, format_decimal(summary.fairness, 2)) }
                 { cell(Text::Late, summary.late.to_string()) }
             </tr>
         }

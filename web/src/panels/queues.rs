@@ -4,14 +4,14 @@ use crate::state::{Command, Scene, Selected, about};
 use switchyard::scenario::Binding;
 use switchyard::view::{Health, QueueView};
 use switchyard_picture::layout::card::Chip;
-use switchyard_picture::numbers::length;
+use switchyard_picture::numbers::format_duration;
 use switchyard_picture::text::Text;
 use yew::{Html, html};
 
 /// The most rows.
-const ROWS: usize = 120;
+const ROWS_MAX: usize = 120;
 /// Waiting tasks drawn in one row.
-const SHOWN: usize = 48;
+const ROW_TASKS_MAX: usize = 48;
 
 /// The panel.
 pub fn panel(scene: &Scene) -> Html {
@@ -19,8 +19,8 @@ pub fn panel(scene: &Scene) -> Html {
     let late = view.binding == Binding::Late;
     let workers = view.workers.iter().filter(|worker| worker.health != Health::Removed && !late);
     // Of very many, those where a task waits.
-    let many = view.workers.len() > ROWS;
-    let workers = workers.filter(|worker| !many || worker.queue.length > 0).take(ROWS);
+    let many = view.workers.len() > ROWS_MAX;
+    let workers = workers.filter(|worker| !many || worker.queue.length > 0).take(ROWS_MAX);
     html! {
         <div class="queues" tabindex="0">
             <table>
@@ -48,21 +48,21 @@ fn row(scene: &Scene, name: &str, subject: Selected, queue: &QueueView) -> Html 
             <td><div class="waiting-line">
                 if let Some(first) = queue.tasks.first() {
                     <button class="first" data-about={about(Selected::Task(first.id))} onclick={scene.on(Command::Select(Selected::Task(first.id)))}>
-                        { &first.name }<span class="soft">{ " " }{ length(first.remaining) }</span>
+                        { &first.name }<span class="soft">{ " " }{ format_duration(first.remaining) }</span>
                     </button>
                 }
-                { for queue.tasks.iter().take(SHOWN).map(|task| Chip::of(task, now)).map(|chip| html! {
+                { for queue.tasks.iter().take(ROW_TASKS_MAX).map(|task| Chip::of(task, now)).map(|chip| html! {
                     <button key={chip.id.0} class={format!("chip c-{} age-{}", chip.class, chip.age)} tabindex="-1"
                         data-about={about(Selected::Task(chip.id))} aria-label={chip.name.clone()}
                         onclick={scene.on(Command::Select(Selected::Task(chip.id)))} />
                 }) }
-                { for queue.blocked.iter().take(SHOWN).map(|blocked| Chip::of(&blocked.task, now)).map(|chip| html! {
+                { for queue.blocked.iter().take(ROW_TASKS_MAX).map(|blocked| Chip::of(&blocked.task, now)).map(|chip| html! {
                     <button key={chip.id.0} class={format!("chip c-{} io", chip.class)} tabindex="-1"
                         data-about={about(Selected::Task(chip.id))} aria-label={io_title(scene, &chip)}
                         onclick={scene.on(Command::Select(Selected::Task(chip.id)))} />
                 }) }
-                if queue.length > queue.tasks.len().min(SHOWN) {
-                    <span class="more">{ scene.fill(Text::MoreTasks, &[&(queue.length - queue.tasks.len().min(SHOWN)).to_string()]) }</span>
+                if queue.length > queue.tasks.len().min(ROW_TASKS_MAX) {
+                    <span class="more">{ scene.fill(Text::MoreTasks, &[&(queue.length - queue.tasks.len().min(ROW_TASKS_MAX)).to_string()]) }</span>
                 }
             </div></td>
         </tr>

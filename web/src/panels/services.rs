@@ -8,8 +8,8 @@ use crate::state::{Command, Scene, Selected};
 use switchyard::ids::ServiceId;
 use switchyard::scenario::{Condition, ServiceKind};
 use switchyard::view::{ContainerStatus, ServiceView};
-use switchyard_picture::layout::card::crate_class;
-use switchyard_picture::layout::layers::{Item, Layers, Line, Place, Sizes, fitted};
+use switchyard_picture::layout::card::container_class;
+use switchyard_picture::layout::layers::{Item, Layers, Line, Position, Sizes, truncate};
 use switchyard_picture::text::Text;
 use yew::{Html, KeyboardEvent, classes, html};
 
@@ -17,16 +17,16 @@ use yew::{Html, KeyboardEvent, classes, html};
 const BOX: (u32, u32) = (164, 58);
 
 /// Boxes with lines between them, and room beside the lines for their words.
-const JOINED: Sizes = Sizes { cell: BOX, between: 112, gap: 14, lane: 24, rows: 2, down: false };
+const JOINED: Sizes = Sizes { cell: BOX, layer_gap: 112, gap: 14, lane: 24, rows: 2, is_vertical: false };
 
 /// The same on a phone: the first on top.
-const JOINED_BELOW: Sizes = Sizes { between: 40, gap: 10, lane: 16, down: true, ..JOINED };
+const JOINED_BELOW: Sizes = Sizes { layer_gap: 40, gap: 10, lane: 16, is_vertical: true, ..JOINED };
 
 /// Boxes without dependencies stand close together.
-const LOOSE: Sizes = Sizes { between: 14, ..JOINED };
+const LOOSE: Sizes = Sizes { layer_gap: 14, ..JOINED };
 
 /// The same on a phone: two in a row.
-const LOOSE_BELOW: Sizes = Sizes { gap: 10, down: true, ..LOOSE };
+const LOOSE_BELOW: Sizes = Sizes { gap: 10, is_vertical: true, ..LOOSE };
 
 /// How a service is.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -64,7 +64,7 @@ impl ServiceHealth {
     }
 
     /// Its class in style sheets, a sign, and what it is called.
-    pub fn shown(self) -> (&'static str, &'static str, Text) {
+    pub fn appearance(self) -> (&'static str, &'static str, Text) {
         match self {
             Self::Waiting => ("waits", "○", Text::SvWaits),
             Self::Empty => ("waits", "○", Text::SvEmpty),
@@ -136,8 +136,8 @@ fn edge(scene: &Scene, line: &Line, service: &ServiceView) -> Html {
 }
 
 fn service_box(scene: &Scene, layout: &Layers, service: &ServiceView, chosen: ServiceId) -> Html {
-    let Some(Place { x, y }) = layout.place(service.id.index()) else { return html! {} };
-    let (class, sign, words) = ServiceHealth::of(scene, service).shown();
+    let Some(Position { x, y }) = layout.position(service.id.index()) else { return html! {} };
+    let (class, sign, words) = ServiceHealth::of(scene, service).appearance();
     let done = if service.kind == ServiceKind::Job { service.completed } else { service.ready };
     let mut counts = format!("{done}/{}", service.desired);
     if service.restarts > 0 {
@@ -181,20 +181,20 @@ fn service_box(scene: &Scene, layout: &Layers, service: &ServiceView, chosen: Se
             { for boxes(scene, service) }
             <rect class="fill" x="10" y={(BOX.1 - 6).to_string()} width={format!("{:.1}", f64::from(BOX.0 - 20) * share)} height="2.5" rx="1.25" />
             <text class="tick" x="12" y="19" aria-hidden="true">{ sign }</text>
-            <text class="name" x="30" y="19">{ fitted(&service.name, 17) }</text>{ " " }
+            <text class="name" x="30" y="19">{ truncate(&service.name, 17) }</text>{ " " }
             <text class="counts" x="30" y="34">{ counts }</text>
         </g>
     }
 }
 
 /// The most containers drawn in a box.
-const DRAWN: usize = 14;
+const CONTAINERS_MAX: usize = 14;
 
 /// A small box for each container.
 fn boxes(scene: &Scene, service: &ServiceView) -> Vec<Html> {
     let own = scene.frame.view.containers.iter().filter(|container| container.service == service.id);
-    let shown = own.take(DRAWN).enumerate().map(|(place, container)| {
-        let class = classes!("pip", crate_class(container.status));
+    let shown = own.take(CONTAINERS_MAX).enumerate().map(|(place, container)| {
+        let class = classes!("pip", container_class(container.status));
         html! { <rect key={container.id.0} {class} x={(30 + 9 * place).to_string()} y="41" width="7" height="7" rx="1" /> }
     });
     shown.collect()

@@ -8,10 +8,10 @@
 mod paint;
 mod point;
 
-use crate::browser::{self, Resizing};
+use crate::browser::{self, ResizeWatcher};
 use crate::state::{Command, Scene, Selected, about};
+use crate::widgets::animation_frame::AnimationFrame;
 use crate::widgets::colour::Colours;
-use crate::widgets::pulse::Pulse;
 use paint::{AXIS, Canvas, Picture};
 use point::ArrowTarget;
 use switchyard::causality::{Chain, Cone, chain, cone};
@@ -20,7 +20,7 @@ use switchyard::ids::Seq;
 use switchyard_picture::layout::space_time::backdrop::{self, Classes, Interval};
 use switchyard_picture::layout::space_time::marks::Marks;
 use switchyard_picture::layout::space_time::plan::{self, Owner, Rows, SPANS, Window};
-use switchyard_picture::numbers::{length, stamp};
+use switchyard_picture::numbers::{format_duration, format_time};
 use switchyard_picture::text::{Lang, Text};
 use switchyard_picture::theme::Theme;
 use switchyard_picture::wording;
@@ -28,7 +28,7 @@ use web_sys::HtmlCanvasElement;
 use yew::{Component, Context, Html, KeyboardEvent, NodeRef, PointerEvent, classes, html};
 
 /// The most events of a thread of causes that are drawn.
-const THREAD: usize = 40;
+const CHAIN_MAX: usize = 40;
 
 /// The panel.
 pub fn panel(scene: &Scene) -> Html {
@@ -48,7 +48,7 @@ pub enum Msg {
     /// An arrow was pressed.
     Go(ArrowTarget),
     /// The keyboard is here, or gone.
-    Hold(bool),
+    Focus(bool),
     /// Longer or shorter stretches of time.
     Zoom(i32),
 }
@@ -64,20 +64,20 @@ struct PointerTarget {
 pub struct SpaceTime {
     body: NodeRef,
     canvas: NodeRef,
-    pulse: Pulse,
-    resizing: Option<Resizing>,
+    animation_frame: AnimationFrame,
+    resizing: Option<ResizeWatcher>,
     /// The height that is there for all lanes.
-    room: f64,
+    available_height: f64,
     colours: Option<(Theme, Lang, Colours)>,
     rows: Rows,
     marks: Marks,
-    stretches: Vec<Interval>,
+    intervals: Vec<Interval>,
     classes: Classes,
     /// The place in [`SPANS`].
     zoom: usize,
-    aim: Option<PointerTarget>,
-    held: bool,
-    still: bool,
+    target: Option<PointerTarget>,
+    has_focus: bool,
+    reduced_motion: bool,
 }
 
 impl Component for SpaceTime {
@@ -86,22 +86,22 @@ impl Component for SpaceTime {
 
     fn create(cx: &Context<Self>) -> Self {
         let frame = &cx.props().frame;
-        let zoom = plan::fitting(frame.session().trace());
+        let zoom = plan::best_span_index(frame.session().trace());
         let mut lanes = Self {
             body: NodeRef::default(),
             canvas: NodeRef::default(),
-            pulse: Pulse::new(cx.link().callback(|_| Msg::Tick)),
+            animation_frame: AnimationFrame::new(cx.link().callback(|_| Msg::Tick)),
             resizing: None,
-            room: 0.0,
+            available_height: 0.0,
             colours: None,
             rows: Rows::default(),
             marks: Marks::default(),
-            stretches: Vec::new(),
+            intervals: Vec::new(),
             classes: Classes::default(),
             zoom,
-            aim: None,
-            held: false,
-            still: browser::prefers_reduced_motion(),
+            target: None,
+            has_focus: false,
+            reduced_motion: browser::prefers_reduced_motion(),
         };
         lanes.follow(cx.props());
         lanes
@@ -111,23 +111,23 @@ impl Component for SpaceTime {
         match msg {
             Msg::Tick => {
                 self.paint(cx);
-                self.beat(cx);
+                self.request_frame(cx);
                 return false;
             }
             Msg::Resized => return self.measure() || self.paint(cx),
             Msg::Point(x, y) => {
-                let found = self.at(cx, x, y);
-                return self.aim_at(cx, found);
+                let found = self.event_at(cx, x, y);
+                return self.set_target(cx, found);
             }
-            Msg::Leave => return !self.held && self.aim_at(cx, None),
+            Msg::Leave => return !self.has_focus && self.set_target(cx, None),
             Msg::Go(way) => {
                 let next = self.next(cx, way);
-                return next.is_some() && self.aim_at(cx, next);
+                return next.is_some() && self.set_target(cx, next);
             }
-            Msg::Hold(held) => {
-                self.held = held;
-                let seq = if held { self.first_aim(cx) } else { None };
-                return self.aim_at(cx, seq);
+            Msg::Focus(held) => {
+                self.has_focus = held;
+                let seq = if held { self.initial_target(cx) } else { None };
+                return self.set_target(cx, seq);
             }
             Msg::Zoom(by) => {
                 self.zoom = self.zoom.saturating_add_signed(by as isize).min(SPANS.len() - 1);
@@ -140,10 +140,10 @@ impl Component for SpaceTime {
     fn changed(&mut self, cx: &Context<Self>, old: &Scene) -> bool {
         let frame = &cx.props().frame;
         if (old.frame.run, old.frame.branch) != (frame.run, frame.branch) {
-            self.aim = None;
+            self.target = None;
         }
         if old.frame.run != frame.run {
-            self.zoom = plan::fitting(frame.session().trace());
+            self.zoom = plan::best_span_index(frame.session().trace());
         }
         if old.frame.run != frame.run || (!frame.playing && old.frame.playing) {
             self.colours = None;
@@ -154,14 +154,14 @@ impl Component for SpaceTime {
 
     fn view(&self, cx: &Context<Self>) -> Html {
         let scene = cx.props();
-        let lane = self.rows.height(self.room - AXIS);
+        let lane = self.rows.height(self.available_height - AXIS);
         let link = cx.link();
         let place = |event: &PointerEvent| (f64::from(event.offset_x()), f64::from(event.offset_y()));
         let onpointermove = link.callback(move |event: PointerEvent| {
             let (x, y) = place(&event);
             Msg::Point(x, y)
         });
-        let aimed = self.aim.as_ref().map(|aim| aim.seq);
+        let aimed = self.target.as_ref().map(|aim| aim.seq);
         let visit = scene.emit.clone();
         let onclick = move |_| {
             if let Some(seq) = aimed {
@@ -177,7 +177,7 @@ impl Component for SpaceTime {
                     </div>
                     <div class="spacetime-plot" tabindex="0" role="application" data-testid="spacetime" data-aim={aimed.map(|seq| seq.0.to_string())}
                         aria-label={scene.fill(Text::LanesLabel, &[&self.rows.owners.len().to_string()])} aria-describedby="spacetime-said"
-                        onfocus={link.callback(|_| Msg::Hold(true))} onblur={link.callback(|_| Msg::Hold(false))} onkeydown={self.keys(cx)}>
+                        onfocus={link.callback(|_| Msg::Focus(true))} onblur={link.callback(|_| Msg::Focus(false))} onkeydown={self.keys(cx)}>
                         <canvas ref={self.canvas.clone()} ~style={format!("height:{}px", (lane * self.rows.owners.len() as f64 + AXIS) as u32)}
                             aria-hidden="true" {onpointermove} onpointerdown={link.callback(move |event: PointerEvent| { let (x, y) = place(&event); Msg::Point(x, y) })}
                             onpointerleave={link.callback(|_| Msg::Leave)} {onclick} class={classes!(aimed.map(|_| "aimed"))} />
@@ -195,15 +195,15 @@ impl Component for SpaceTime {
             }
         }
         self.paint(cx);
-        self.beat(cx);
+        self.request_frame(cx);
     }
 }
 
 impl SpaceTime {
     /// Asks for the next frame while time passes.
-    fn beat(&self, cx: &Context<Self>) {
+    fn request_frame(&self, cx: &Context<Self>) {
         if cx.props().frame.playing {
-            self.pulse.request();
+            self.animation_frame.request();
         }
     }
 
@@ -215,20 +215,20 @@ impl SpaceTime {
             _ => None,
         };
         self.rows = Rows::of(frame, looked_at);
-        self.classes.follow(frame);
+        self.classes.update(frame);
         let window = self.window(frame.view.now);
-        self.stretches = backdrop::stretches(frame, &self.rows, window);
+        self.intervals = backdrop::intervals(frame, &self.rows, window);
     }
 
     fn window(&self, now: Time) -> Window {
-        Window::around(now, Duration(SPANS[self.zoom]), self.still)
+        Window::around(now, Duration(SPANS[self.zoom]), self.reduced_motion)
     }
 
     /// Notes the size of the box. True when there is another height for the lanes.
     fn measure(&mut self) -> bool {
         let Some(body) = self.body.cast::<web_sys::Element>() else { return false };
         let room = f64::from(body.client_height());
-        std::mem::replace(&mut self.room, room) != room
+        std::mem::replace(&mut self.available_height, room) != room
     }
 
     /// Paints the picture. Never asks for a drawing.
@@ -244,17 +244,17 @@ impl SpaceTime {
         let now = session.now();
         let window = self.window(now);
         self.marks = Marks::read(session.trace(), &window, &self.rows);
-        let thread: Vec<Seq> = match self.aim.as_ref().and_then(|aim| aim.chain.as_ref()) {
-            Some(chain) => chain.links.iter().map(|link| link.seq).take(THREAD).collect(),
+        let thread: Vec<Seq> = match self.target.as_ref().and_then(|aim| aim.chain.as_ref()) {
+            Some(chain) => chain.links.iter().map(|link| link.seq).take(CHAIN_MAX).collect(),
             None => Vec::new(),
         };
         let picture = Picture {
             window,
             now,
-            known: scene.frame.known_until,
+            known_until: scene.frame.known_until,
             rows: &self.rows,
             marks: &self.marks,
-            stretches: &self.stretches,
+            intervals: &self.intervals,
             trace: session.trace(),
             classes: &self.classes.known,
             task: match scene.ui.subject {
@@ -263,8 +263,8 @@ impl SpaceTime {
             },
             row: self.rows.owners.iter().position(|owner| subject_of(*owner) == Some(scene.ui.subject)),
             picked: scene.ui.event,
-            cone: self.aim.as_ref().and_then(|aim| aim.cone.as_ref()),
-            thread: &thread,
+            cone: self.target.as_ref().and_then(|aim| aim.cone.as_ref()),
+            chain: &thread,
         };
         if let Some((_, _, colours)) = &self.colours {
             canvas.paint(colours, &picture);
@@ -273,13 +273,13 @@ impl SpaceTime {
     }
 
     /// Points at an event, or at nothing. True when that is something else than before.
-    fn aim_at(&mut self, cx: &Context<Self>, seq: Option<Seq>) -> bool {
-        if self.aim.as_ref().map(|aim| aim.seq) == seq {
+    fn set_target(&mut self, cx: &Context<Self>, seq: Option<Seq>) -> bool {
+        if self.target.as_ref().map(|aim| aim.seq) == seq {
             return false;
         }
         let session = cx.props().frame.session();
         let (first, end) = self.marks.range;
-        self.aim = seq.map(|seq| PointerTarget {
+        self.target = seq.map(|seq| PointerTarget {
             seq,
             cone: cone(session.trace(), seq, first.min(seq)..end.max(Seq(seq.0 + 1))),
             chain: chain(&session, seq),
@@ -293,20 +293,20 @@ impl SpaceTime {
         let (frame, lang) = (&scene.frame, scene.ui.lang);
         let session = frame.session();
         let told = |seq: Seq| session.trace().get(seq).map(|event| wording::sentence(frame, lang, event));
-        let said = match &self.aim {
+        let said = match &self.target {
             Some(aim) => {
                 let links = aim.chain.as_ref().map_or(&[][..], |chain| &chain.links);
                 let because = links.get(1).and_then(|link| told(link.seq));
-                let at = session.trace().get(aim.seq).map_or_else(String::new, |event| stamp(event.at));
+                let at = session.trace().get(aim.seq).map_or_else(String::new, |event| format_time(event.at));
                 let what = told(aim.seq).unwrap_or_default();
                 match because {
                     Some(because) => format!("{at} · {what} ← {because}"),
                     None => format!("{at} · {what}"),
                 }
             }
-            None if self.marks.cut => scene.translate(Text::LanesCut).to_owned(),
-            None if frame.view.workers.len() > plan::WORKERS => {
-                scene.fill(Text::LanesFirst, &[&plan::WORKERS.to_string()])
+            None if self.marks.is_truncated => scene.translate(Text::LanesCut).to_owned(),
+            None if frame.view.workers.len() > plan::WORKERS_MAX => {
+                scene.fill(Text::LanesFirst, &[&plan::WORKERS_MAX.to_string()])
             }
             None => scene.translate(Text::LanesHint).to_owned(),
         };
@@ -318,8 +318,8 @@ impl SpaceTime {
         };
         html! {
             <div class="spacetime-head">
-                <p id="spacetime-said" class={classes!(self.aim.is_none().then_some("soft"))} role="status" data-testid="lanes-said">{ said }</p>
-                <span class="soft span">{ length(Duration(SPANS[self.zoom])) }</span>
+                <p id="spacetime-said" class={classes!(self.target.is_none().then_some("soft"))} role="status" data-testid="lanes-said">{ said }</p>
+                <span class="soft span">{ format_duration(Duration(SPANS[self.zoom])) }</span>
                 { button("−", 1, Text::LanesWider, self.zoom + 1 == SPANS.len()) }
                 { button("+", -1, Text::LanesCloser, self.zoom == 0) }
             </div>
@@ -328,7 +328,7 @@ impl SpaceTime {
 
     fn keys(&self, cx: &Context<Self>) -> impl Fn(KeyboardEvent) + 'static {
         let (link, emit) = (cx.link().clone(), cx.props().emit.clone());
-        let aimed = self.aim.as_ref().map(|aim| aim.seq);
+        let aimed = self.target.as_ref().map(|aim| aim.seq);
         move |event: KeyboardEvent| {
             let key = event.key();
             match (ArrowTarget::of_key(&key), aimed) {

@@ -11,7 +11,7 @@ use yew::{Html, KeyboardEvent, MouseEvent, PointerEvent, html};
 const STEP: (f64, f64) = (24.0, 50.0);
 
 /// The edge between the stage and the panels.
-pub fn upper(scene: &Scene) -> Html {
+pub fn height_splitter(scene: &Scene) -> Html {
     let layout = scene.ui.layout;
     let move_to = move |event: &PointerEvent| {
         let bottom = edge_of(event)?.get_bounding_client_rect().bottom();
@@ -40,7 +40,7 @@ pub fn upper(scene: &Scene) -> Html {
 }
 
 /// The edge between two panels.
-pub fn between(scene: &Scene) -> Html {
+pub fn width_splitter(scene: &Scene) -> Html {
     let layout = scene.ui.layout;
     let move_to = move |event: &PointerEvent| {
         let whole = edge_of(event)?.get_bounding_client_rect();

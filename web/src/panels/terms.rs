@@ -7,7 +7,7 @@ use switchyard::clock::Time;
 use switchyard::consensus::Role;
 use switchyard::view::ControlView;
 use switchyard_picture::layout::ring::term_class;
-use switchyard_picture::numbers::{decimal, stamp};
+use switchyard_picture::numbers::{format_decimal, format_time};
 use switchyard_picture::term_history::RoleSpan;
 use switchyard_picture::text::Text;
 use switchyard_picture::ticks;
@@ -17,7 +17,7 @@ use yew::{Html, classes, html};
 /// The panel.
 pub fn panel(scene: &Scene) -> Html {
     let frame = &scene.frame;
-    let reach = ticks::reach(frame.known_until).min(frame.reach);
+    let reach = ticks::timeline_end(frame.known_until).min(frame.timeline_end);
     html! {
         <div class="lanes" data-testid="terms">
             { for frame.view.control.iter().map(|node| lane(scene, node, reach)) }
@@ -25,7 +25,7 @@ pub fn panel(scene: &Scene) -> Html {
             <div class="lane-now" ~style={format!("--lanes:{}", frame.view.control.len())} aria-hidden="true">
                 <span class="gantt-now" ~style={plot::left(frame.view.now.0 as f64 / reach.0.max(1) as f64 * 100.0)}></span>
             </div>
-            <p class="soft">{ scene.words().translate(Text::TermsLegend) }</p>
+            <p class="soft">{ scene.vocabulary().translate(Text::TermsLegend) }</p>
         </div>
     }
 }
@@ -35,29 +35,33 @@ fn lane(scene: &Scene, node: &ControlView, reach: Time) -> Html {
         <div class="lane" key={node.id.0} data-about={about(Selected::Replica(node.id))}>
             <button class="link" onclick={scene.on(Command::Select(Selected::Replica(node.id)))}>{ &node.name }</button>
             <div class="line">
-                { for scene.frame.timeline.term_history().of(node.id).map(|(span, end)| stretch(scene, node, span, end, reach)) }
+                { for scene.frame.timeline.term_history().of(node.id).map(|(span, end)| role_span(scene, node, span, end, reach)) }
             </div>
         </div>
     }
 }
 
-fn stretch(scene: &Scene, node: &ControlView, span: RoleSpan, end: Option<Time>, reach: Time) -> Html {
+fn role_span(scene: &Scene, node: &ControlView, span: RoleSpan, end: Option<Time>, reach: Time) -> Html {
     let end = end.unwrap_or(scene.frame.known_until).min(reach);
     let share = |at: Time| at.0 as f64 / reach.0.max(1) as f64 * 100.0;
-    let style = format!("left:{}%;width:{}%", decimal(share(span.from), 3), decimal(share(end) - share(span.from), 3));
+    let style = format!(
+        "left:{}%;width:{}%",
+        format_decimal(share(span.from), 3),
+        format_decimal(share(end) - share(span.from), 3)
+    );
     let (class, name) = match span.role {
         None => ("down", Text::Crashed),
         Some(Role::Leader) => ("leader", Text::Leader),
         Some(role @ (Role::Candidate | Role::PreCandidate)) => ("candidate", role_text(role, false)),
         Some(Role::Follower) => ("follower", Text::Follower),
     };
-    let words = scene.words();
+    let words = scene.vocabulary();
     let period = words.label(span.period);
     let title = format!(
         "{} · {} · {}",
         node.name,
         words.fill(Text::RoleInTerm, &[scene.translate(name), &period]),
-        stamp(span.from)
+        format_time(span.from)
     );
     let said = if class == "leader" { period.clone() } else { String::new() };
     // Leaders and candidates are worth a stop of the tab key; the rest is one click away all the same.

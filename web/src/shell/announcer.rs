@@ -17,7 +17,7 @@ const PAUSE_MS: f64 = 2_500.0;
 #[derive(Default)]
 pub struct Announcer {
     /// The run and the branch that is listened to.
-    place: (u32, Option<BranchId>),
+    run_key: (u32, Option<BranchId>),
     /// The first event that was not heard.
     next: Seq,
     playing: bool,
@@ -25,7 +25,7 @@ pub struct Announcer {
     /// The heaviest event since the last sentence.
     best: Option<(u8, Seq)>,
     /// The last sentence.
-    pub said: String,
+    pub message: String,
 }
 
 impl Announcer {
@@ -33,7 +33,7 @@ impl Announcer {
     pub fn follow(&mut self, frame: &Frame, lang: Lang, now_ms: f64) {
         let (place, view) = ((frame.run, Some(frame.branch)), &frame.view);
         let from = std::mem::replace(&mut self.next, view.next);
-        let same = std::mem::replace(&mut self.place, place) == place;
+        let same = std::mem::replace(&mut self.run_key, place) == place;
         let played = std::mem::replace(&mut self.playing, frame.playing);
         if !same {
             self.best = None;
@@ -52,9 +52,9 @@ impl Announcer {
             (from != view.next).then(|| view.next.0.checked_sub(1)).flatten().map(Seq)
         };
         if let Some(event) = chosen.and_then(|seq| session.trace().get(seq)) {
-            self.said = wording::news(frame, lang, event) + lang.translate(Text::FullStop);
+            self.message = wording::news_sentence(frame, lang, event) + lang.translate(Text::FullStop);
         } else if played && !frame.playing && view.over {
-            self.said = wording::narrate(frame, lang).text;
+            self.message = wording::narrate(frame, lang).text;
         }
     }
 

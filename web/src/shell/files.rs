@@ -8,7 +8,7 @@ mod folder;
 use crate::browser::read::{self, bytes};
 use crate::state::Command;
 use crate::state::cluster::{Dump, Source};
-use crate::state::database::{LOG, Opened, Refusal, Request};
+use crate::state::database::{Opened, Refusal, Request, WAL_SUFFIX};
 use js_sys::{Array, Function, Reflect};
 use std::rc::Rc;
 use switchyard::cluster::{is_dump, is_manifest_name};
@@ -24,12 +24,12 @@ use yew::{Callback, TargetCast};
 /// The most files of a cluster.
 const FILES_MAX: usize = 20_000;
 /// How many bytes of a file tell whether it is a dump.
-const HEAD: f64 = 131_072.0;
+const HEAD_BYTES: f64 = 131_072.0;
 
 /// The files of a picker, which is emptied: the same file may be chosen again after it was changed.
-pub fn picked(event: &Event) -> Vec<File> {
+pub fn take_picked_files(event: &Event) -> Vec<File> {
     let Some(input) = event.target_dyn_into::<HtmlInputElement>() else { return Vec::new() };
-    let files = listed(input.files());
+    let files = file_vec(input.files());
     input.set_value("");
     files
 }
@@ -37,7 +37,7 @@ pub fn picked(event: &Event) -> Vec<File> {
 /// Opens what is dropped.
 pub fn open_dropped(event: &DragEvent, emit: Callback<Command>) {
     let Some(data) = event.data_transfer() else { return };
-    let files = listed(data.files());
+    let files = file_vec(data.files());
     let Some(entries) = folder::entries(&data) else { return open(files, emit) };
     let name = files.first().map(File::name).unwrap_or_default();
     spawn_local(async move {
@@ -63,7 +63,7 @@ pub fn open(files: Vec<File>, emit: Callback<Command>) {
             }
         }
         if let Some(file) = files.into_iter().next()
-            && hand_over(&file, first_head).await.is_none()
+            && redirect_to_lab(&file, first_head).await.is_none()
         {
             read(file, emit);
         }
@@ -71,8 +71,8 @@ pub fn open(files: Vec<File>, emit: Callback<Command>) {
 }
 
 /// Leaves for the laboratory if the file is one of its own.
-async fn hand_over(file: &File, head: Option<Vec<u8>>) -> Option<JsValue> {
-    let place = Place::reading(&file.name(), &head?).filter(|place| *place == Place::Laboratory)?;
+async fn redirect_to_lab(file: &File, head: Option<Vec<u8>>) -> Option<JsValue> {
+    let place = Place::for_file(&file.name(), &head?).filter(|place| *place == Place::Laboratory)?;
     JsFuture::from(switchyard_browser::hand_over(&Array::of1(file), place.folder())?).await.ok()
 }
 
@@ -97,10 +97,10 @@ fn too_many(name: String) -> Command {
 }
 
 async fn head(file: &File) -> Option<Vec<u8>> {
-    bytes(call(file, "slice", &0.0.into(), &HEAD.into())?.unchecked_into()).await.ok()
+    bytes(call(file, "slice", &0.0.into(), &HEAD_BYTES.into())?.unchecked_into()).await.ok()
 }
 
-fn listed(list: Option<FileList>) -> Vec<File> {
+fn file_vec(list: Option<FileList>) -> Vec<File> {
     (0..).map_while(|place| list.as_ref()?.get(place)).collect()
 }
 
@@ -119,7 +119,7 @@ pub fn read(file: File, emit: Callback<Command>) {
     spawn_local(async move {
         emit.emit(match bytes(file).await {
             Ok(bytes) => {
-                prepare(&bytes).await;
+                preload_interpreter(&bytes).await;
                 Command::OpenFile(name, bytes)
             }
             Err(why) => Command::ReadFailed(name, why),
@@ -128,27 +128,27 @@ pub fn read(file: File, emit: Callback<Command>) {
 }
 
 /// Fetches the interpreter if a file has a script, so that opening it blocks nothing. A long file is not read twice for that.
-async fn prepare(bytes: &[u8]) {
-    if let Some(text) = str::from_utf8(bytes).ok().filter(|text| text.len() <= HEAD as usize) {
+async fn preload_interpreter(bytes: &[u8]) {
+    if let Some(text) = str::from_utf8(bytes).ok().filter(|text| text.len() <= HEAD_BYTES as usize) {
         switchyard_interpreter::ready_for(|| library::probe_for_script(text)).await;
     }
 }
 
 /// True when what is dragged is a file, and not a piece of text.
-pub fn carries(event: &DragEvent) -> bool {
+pub fn has_files(event: &DragEvent) -> bool {
     event.data_transfer().is_some_and(|data| data.types().includes(&"Files".into(), 0))
 }
 
 /// What is to be done when `file`, one of `all`, begins with `head`; `None` unless it is a database or a log without one.
 pub async fn open_database(file: &File, head: &[u8], all: &[File]) -> Option<Command> {
     let name = file.name();
-    if is_log(head) && !all.iter().any(|other| other.name() + LOG == name) {
+    if is_log(head) && !all.iter().any(|other| other.name() + WAL_SUFFIX == name) {
         return Some(Command::Database(Request::Refuse(name, Refusal::LogAlone)));
     }
     if !is_database(head) {
         return None;
     }
-    let log = all.iter().find(|other| other.name().strip_suffix(LOG) == Some(&name));
+    let log = all.iter().find(|other| other.name().strip_suffix(WAL_SUFFIX) == Some(&name));
     let mut bytes = [Vec::new(), Vec::new()];
     for (bytes, file) in bytes.iter_mut().zip([file].into_iter().chain(log)) {
         match read::bytes(file.clone()).await {
@@ -160,6 +160,6 @@ pub async fn open_database(file: &File, head: &[u8], all: &[File]) -> Option<Com
         Ok(contents) => {
             Request::Show(Opened { name: name.into(), contents: Rc::new(contents), has_log: log.is_some() })
         }
-        Err(unread) => Request::Refuse(name, Refusal::Unread(unread)),
+        Err(unread) => Request::Refuse(name, Refusal::Unreadable(unread)),
     }))
 }

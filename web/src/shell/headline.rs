@@ -3,7 +3,7 @@
 //! Both follow from the moment alone, so that a link, a lesson and a run of the reader's own have theirs, too.
 
 use crate::boards::resilience;
-use crate::state::action::doing;
+use crate::state::action::input_command;
 use crate::state::{Command, Scene};
 use crate::widgets::headline::{line, race, summary};
 use switchyard::consensus::{Invariant, Role};
@@ -12,14 +12,14 @@ use switchyard::scenario::Input;
 use switchyard::trace::Violation;
 use switchyard::view::{ControlView, Health, WorkerView};
 use switchyard_picture::text::Text;
-use switchyard_picture::wording::breach;
+use switchyard_picture::wording::describe_violation;
 use switchyard_picture::wording::vocabulary::{mistake, profile};
 use yew::Html;
 
 /// What is said, and what is offered.
 #[derive(Clone, PartialEq)]
 struct Headline {
-    said: String,
+    message: String,
     /// What the button says, and what it does; nothing when it has to wait.
     offer: Option<(String, Option<Command>)>,
 }
@@ -32,15 +32,15 @@ pub fn headline(scene: &Scene) -> Html {
     {
         return resilience::headline(scene);
     }
-    let Headline { said, offer } = Headline::of(scene);
-    line(scene, said, offer)
+    let Headline { message, offer } = Headline::of(scene);
+    line(scene, message, offer)
 }
 
 impl Headline {
     fn of(scene: &Scene) -> Self {
         let headline = Self::of_moment(scene);
         let view = &scene.frame.view;
-        let asked = [Text::LeadWho, Text::LeadVacant].iter().any(|text| headline.said == scene.translate(*text));
+        let asked = [Text::LeadWho, Text::LeadVacant].iter().any(|text| headline.message == scene.translate(*text));
         if scene.frame.playing || scene.frame.at_end() || !(asked || view.next == Seq(0)) {
             return headline;
         }
@@ -55,23 +55,23 @@ impl Headline {
             return Self::of_violation(scene, violation);
         }
         if let Some(question) = mistake(view, scene.ui.lang).filter(|_| view.classes.is_empty()) {
-            return Self { said: question.to_owned(), offer: None };
+            return Self { message: question.to_owned(), offer: None };
         }
         match () {
             // The picture tells what happens, and its knob is the thing to try.
-            () if scene.ui.shows_picture(&scene.frame) => Self { said: summary(scene), offer: None },
+            () if scene.ui.shows_picture(&scene.frame) => Self { message: summary(scene), offer: None },
             () if view.control.len() > 1 => Self::of_ring(scene),
             () if view.workers.len() > 1 && !view.classes.is_empty() => Self::of_workers(scene),
-            () => Self { said: summary(scene), offer: race(scene) },
+            () => Self { message: summary(scene), offer: race(scene) },
         }
     }
 
     /// A violated safety property goes before everything else.
     fn of_violation(scene: &Scene, violation: &Violation) -> Self {
         let view = &scene.frame.view;
-        let said = breach(&scene.frame, scene.ui.lang, violation) + scene.translate(Text::FullStop);
+        let message = describe_violation(&scene.frame, scene.ui.lang, violation) + scene.translate(Text::FullStop);
         Self {
-            said,
+            message,
             offer: Some((scene.translate(Text::SeeWhy).to_owned(), view.broken_at.map(Command::ExplainEvent))),
         }
     }
@@ -86,26 +86,26 @@ impl Headline {
         let majority = members.len() / 2 + 1;
         let is_leased = || profile(&frame.view).is_some_and(|profile| profile.promises.contains(&Invariant::OneLease));
         let back = |node: &ControlView| {
-            let said = lang.fill(Text::LeadBack, &[&node.name]);
-            Some((said, doing(frame, lang, Input::Restart(node.name.clone())).ok()))
+            let message = lang.fill(Text::LeadBack, &[&node.name]);
+            Some((message, input_command(frame, lang, Input::Restart(node.name.clone())).ok()))
         };
         let crash = |node: Option<&ControlView>, text: Text| {
             let name = node.map_or("", |node| node.name.as_str());
             Some((
                 lang.fill(text, &[name]),
-                node.and_then(|node| doing(frame, lang, Input::Crash(node.name.clone())).ok()),
+                node.and_then(|node| input_command(frame, lang, Input::Crash(node.name.clone())).ok()),
             ))
         };
         match (frame.leader(), down.first()) {
-            (leader, None) => Self { said: summary(scene), offer: crash(leader, Text::LeadCrash) },
+            (leader, None) => Self { message: summary(scene), offer: crash(leader, Text::LeadCrash) },
             (Some(leader), Some(first)) => {
                 let text = if frame.view.classes.is_empty() { Text::LeadNew } else { Text::LeadNewWhole };
-                Self { said: lang.fill(text, &[&leader.name]), offer: back(first) }
+                Self { message: lang.fill(text, &[&leader.name]), offer: back(first) }
             }
             (None, Some(first)) if up < majority && !is_leased() => {
                 let counts = [up, members.len(), majority].map(|count| count.to_string());
-                let said = lang.fill(Text::LeadNone, &counts.each_ref().map(String::as_str));
-                Self { said, offer: back(first) }
+                let message = lang.fill(Text::LeadNone, &counts.each_ref().map(String::as_str));
+                Self { message, offer: back(first) }
             }
             (None, Some(first)) => {
                 // The candidate is the next to be crashed, as long as a majority is left.
@@ -115,7 +115,7 @@ impl Headline {
                 let offer = if next.is_some() { crash(next, Text::LeadCrashToo) } else { back(first) };
                 // Behind a cut a leader steps down, and the node that is down may have been a follower.
                 let text = if frame.view.cuts.is_empty() { Text::LeadWho } else { Text::LeadVacant };
-                Self { said: lang.translate(text).to_owned(), offer }
+                Self { message: lang.translate(text).to_owned(), offer }
             }
         }
     }
@@ -126,16 +126,20 @@ impl Headline {
         let workers = &frame.view.workers;
         let watched = frame.session().scenario().policies.detect.is_some();
         if let Some(down) = workers.iter().find(|worker| worker.health == Health::Crashed) {
-            let said = lang.fill(if watched { Text::LeadWorkerDown } else { Text::LeadWorkerUnwatched }, &[&down.name]);
+            let message =
+                lang.fill(if watched { Text::LeadWorkerDown } else { Text::LeadWorkerUnwatched }, &[&down.name]);
             let back = lang.fill(Text::LeadBack, &[&down.name]);
-            return Self { said, offer: Some((back, doing(frame, lang, Input::Restart(down.name.clone())).ok())) };
+            return Self {
+                message,
+                offer: Some((back, input_command(frame, lang, Input::Restart(down.name.clone())).ok())),
+            };
         }
         let busy = |worker: &&WorkerView| (worker.running.len(), std::cmp::Reverse(worker.id));
         let busiest = workers.iter().filter(|worker| worker.health == Health::Up && watched).max_by_key(busy);
         let offer = busiest.map(|worker| {
-            let command = doing(frame, lang, Input::Crash(worker.name.clone())).ok();
+            let command = input_command(frame, lang, Input::Crash(worker.name.clone())).ok();
             (lang.fill(Text::LeadCrashWorker, &[&worker.name]), command)
         });
-        Self { said: summary(scene), offer: offer.or_else(|| race(scene)) }
+        Self { message: summary(scene), offer: offer.or_else(|| race(scene)) }
     }
 }

@@ -2,12 +2,12 @@
 
 use crate::browser;
 use js_sys::{Object, Reflect};
-use switchyard_picture::embed::host_messages::{Order, order};
+use switchyard_picture::embed::host_messages::{HostCommand, parse_command};
 use wasm_bindgen::{JsCast, JsValue};
 use web_sys::MessageEvent;
 
 /// An order and its number, if a message is one and comes from the page around this one.
-pub fn heard(event: &MessageEvent) -> Option<(f64, Result<Order, String>)> {
+pub fn parse_order(event: &MessageEvent) -> Option<(f64, Result<HostCommand, String>)> {
     let parent = browser::window()?.parent().ok()??;
     let source = event.source()?;
     if !Object::is(&source, &parent) || browser::window().is_some_and(|own| Object::is(&own, &parent)) {
@@ -19,7 +19,7 @@ pub fn heard(event: &MessageEvent) -> Option<(f64, Result<Order, String>)> {
         return None;
     }
     let text = |name: &str| field(name).and_then(|value| value.as_string()).unwrap_or_default();
-    Some((field("id")?.as_f64()?, order(&text("do"), &text("with"))))
+    Some((field("id")?.as_f64()?, parse_command(&text("do"), &text("with"))))
 }
 
 /// Says something to the page around this one.

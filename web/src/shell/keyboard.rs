@@ -6,7 +6,7 @@
 use super::host_messages;
 use crate::browser;
 use gloo_events::{EventListener, EventListenerOptions, EventListenerPhase};
-use switchyard_picture::verbs::{ACTIONS, Action, action};
+use switchyard_picture::actions::{ACTIONS, Action, action};
 use wasm_bindgen::JsCast;
 use web_sys::{Document, Element, KeyboardEvent};
 
@@ -20,28 +20,29 @@ pub fn action_for(event: &KeyboardEvent) -> Option<&'static Action> {
         // A text field undoes its own.
         let name = format!("Ctrl+{}{}", if event.shift_key() { "Shift+" } else { "" }, key.to_ascii_lowercase());
         let wanted = ACTIONS.iter().find(|action| action.keys.contains(&name.as_str()));
-        return wanted
-            .filter(|action| (matches!(action.key, "palette" | "save") || !taken(event, &key)) && !in_dialog(event));
+        return wanted.filter(|action| {
+            (matches!(action.key, "palette" | "save") || !is_key_consumed(event, &key)) && !in_dialog(event)
+        });
     }
-    if key != "Escape" && (taken(event, &key) || (in_dialog(event) && key != "?")) {
+    if key != "Escape" && (is_key_consumed(event, &key) || (in_dialog(event) && key != "?")) {
         return None;
     }
-    let name = named(&key, event.shift_key());
+    let name = key_name(&key, event.shift_key());
     if let Some(remote) = remote(&name) {
-        return browser::presents().then(|| action(remote)).flatten();
+        return browser::is_presenting().then(|| action(remote)).flatten();
     }
     ACTIONS.iter().find(|action| action.keys.contains(&name.as_str()))
 }
 
 /// Hands the keys that turn slides to the page around a figure, before any control sees them. Arrows stay with a control that
 /// has a use for them.
-pub fn pass_to_slide(document: &Document) -> EventListener {
+pub fn remote_action(document: &Document) -> EventListener {
     let options = EventListenerOptions { phase: EventListenerPhase::Capture, passive: false };
     EventListener::new_with_options(document, "keydown", options, |event| {
         let Some(event) = event.dyn_ref::<KeyboardEvent>() else { return };
-        let key = named(&event.key(), event.shift_key());
+        let key = key_name(&event.key(), event.shift_key());
         let is_arrow = matches!(&*key, "ArrowLeft" | "ArrowRight") && !event.alt_key();
-        if matches!(&*key, "PageUp" | "PageDown") || is_arrow && !taken(event, &key) {
+        if matches!(&*key, "PageUp" | "PageDown") || is_arrow && !is_key_consumed(event, &key) {
             event.prevent_default();
             event.stop_propagation();
             host_messages::post(&[("event", "key".into()), ("key", key.into())]);
@@ -55,13 +56,13 @@ fn remote(name: &str) -> Option<&'static str> {
         "PageDown" => Some("cue-on"),
         "PageUp" => Some("cue-back"),
         // Remotes have a key that blackens the screen, and send one of these.
-        "." | "b" if browser::presents() => Some("blank"),
+        "." | "b" if browser::is_presenting() => Some("blank"),
         _ => None,
     }
 }
 
 /// The key as the table spells it: `Shift+` only where shift does not already make another character.
-pub fn named(key: &str, shift: bool) -> String {
+pub fn key_name(key: &str, shift: bool) -> String {
     if key.chars().count() == 1 {
         return key.to_ascii_lowercase();
     }
@@ -75,7 +76,7 @@ fn in_dialog(event: &KeyboardEvent) -> bool {
 }
 
 /// True when the focused control has its own use for the key.
-fn taken(event: &KeyboardEvent, key: &str) -> bool {
+fn is_key_consumed(event: &KeyboardEvent, key: &str) -> bool {
     let Some(focused) = event.target().and_then(|target| target.dyn_into::<Element>().ok()) else { return false };
     match focused.tag_name().as_str() {
         "TEXTAREA" | "SELECT" => true,
@@ -101,15 +102,15 @@ fn taken(event: &KeyboardEvent, key: &str) -> bool {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use switchyard_picture::verbs::shown;
+    use switchyard_picture::actions::key_label;
 
     #[test]
     fn keys_are_spelled_as_in_the_table() {
-        assert_eq!(named("ArrowLeft", true), "Shift+ArrowLeft");
-        assert_eq!(named("?", true), "?");
-        assert_eq!(named("C", true), "c");
-        assert_eq!(shown(" "), "␣");
-        assert_eq!([shown("Ctrl+k"), shown("Ctrl+Shift+z")], ["Ctrl K", "Ctrl ⇧ Z"]);
-        assert_eq!(shown("Shift+ArrowRight"), "⇧ →");
+        assert_eq!(key_name("ArrowLeft", true), "Shift+ArrowLeft");
+        assert_eq!(key_name("?", true), "?");
+        assert_eq!(key_name("C", true), "c");
+        assert_eq!(key_label(" "), "␣");
+        assert_eq!([key_label("Ctrl+k"), key_label("Ctrl+Shift+z")], ["Ctrl K", "Ctrl ⇧ Z"]);
+        assert_eq!(key_label("Shift+ArrowRight"), "⇧ →");
     }
 }

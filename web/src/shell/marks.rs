@@ -5,7 +5,7 @@ use crate::state::Scene;
 use switchyard::trace::Site;
 use switchyard_diagram::svg::Font;
 use switchyard_picture::frame::Frame;
-use switchyard_picture::numbers::{decimal, stamp};
+use switchyard_picture::numbers::{format_decimal, format_time};
 use switchyard_picture::text::{Lang, Text};
 use switchyard_picture::timeline::{Mark, TimelineMark};
 use switchyard_picture::wording;
@@ -22,16 +22,16 @@ const FONT: Font = Font { size: 13.5, bold: true };
 /// A sign for each group of marks, with its name on the side that has room for it.
 pub fn marks(scene: &Scene) -> Html {
     let (frame, lang, width) = (&scene.frame, scene.ui.lang, browser::timeline_px());
-    let (known, reach) = (frame.ending.as_ref().unwrap_or(frame), frame.reach.0.max(1) as f64);
-    let groups: Vec<_> = merged(known.timeline.notable(), reach * MARK_PX / width).collect();
+    let (known, reach) = (frame.final_frame.as_ref().unwrap_or(frame), frame.timeline_end.0.max(1) as f64);
+    let groups: Vec<_> = group_marks(known.timeline.notable(), reach * MARK_PX / width).collect();
     let x = |group: &[TimelineMark]| (group[0].at.0 as f64 / reach).min(1.0) * width;
-    let result = frame.ending.as_ref().map(|_| scene.translate(Text::MarkResult));
+    let result = frame.final_frame.as_ref().map(|_| scene.translate(Text::MarkResult));
     let result = result.filter(|text| groups.last().is_none_or(|last| x(last) + FONT.width(text) + MARK_PX < width));
     let end = width - result.map_or(-MARK_PX / 2.0, |text| FONT.width(text));
     // Where the last sign or name ends.
     let mut taken = -MARK_PX / 2.0;
     let mark = |(index, group): (usize, &&[TimelineMark])| {
-        let (gravest, (class, sign)) = (gravest(group), sign(group));
+        let (gravest, (class, sign)) = (most_severe(group), sign(group));
         let name = name(known, lang, gravest);
         let (at, needed) = (x(group), FONT.width(&name) + MARK_PX);
         let is_before = at - needed >= taken;
@@ -45,7 +45,7 @@ pub fn marks(scene: &Scene) -> Html {
             event.target_unchecked_into::<HtmlElement>().set_title(&describe(&scene, &named, count));
         };
         html! {
-            <span key={group[0].seq.0} {class} ~style={format!("left:{}%", decimal(at / width * 100.0, 2))} data-seek={gravest.at.0.to_string()}
+            <span key={group[0].seq.0} {class} ~style={format!("left:{}%", format_decimal(at / width * 100.0, 2))} data-seek={gravest.at.0.to_string()}
                 {onpointerover} aria-hidden="true">
                 { sign }if is_before || is_after { <b>{ name }</b> }
             </span>
@@ -54,13 +54,13 @@ pub fn marks(scene: &Scene) -> Html {
     html! {
         <div class="landmarks" data-testid="marks">
             <>{ for groups.iter().enumerate().map(mark) }</>
-            if let Some(text) = result { <span class="result" data-seek={frame.reach.0.to_string()} aria-hidden="true">{ text }</span> }
+            if let Some(text) = result { <span class="result" data-seek={frame.timeline_end.0.to_string()} aria-hidden="true">{ text }</span> }
         </div>
     }
 }
 
 /// The marks in groups that do not overlap: each ends within `near` microseconds of its first.
-pub(crate) fn merged(mut rest: &[TimelineMark], near: f64) -> impl Iterator<Item = &[TimelineMark]> {
+pub(crate) fn group_marks(mut rest: &[TimelineMark], near: f64) -> impl Iterator<Item = &[TimelineMark]> {
     std::iter::from_fn(move || {
         let first = rest.first()?.at;
         let count = rest.iter().take_while(|notable| notable.at.since(first).0 as f64 <= near).count();
@@ -71,18 +71,18 @@ pub(crate) fn merged(mut rest: &[TimelineMark], near: f64) -> impl Iterator<Item
 }
 
 /// The gravest mark of a group; of those that are equally grave, the first.
-fn gravest(group: &[TimelineMark]) -> &TimelineMark {
+fn most_severe(group: &[TimelineMark]) -> &TimelineMark {
     let find = |mark| group.iter().find(|notable| notable.mark == mark);
-    [Mark::Crash, Mark::Down, Mark::Office, Mark::Back].into_iter().find_map(find).unwrap_or(&group[0])
+    [Mark::Crash, Mark::Down, Mark::Elected, Mark::Recovered].into_iter().find_map(find).unwrap_or(&group[0])
 }
 
 /// The class and the sign of a group.
 pub(crate) fn sign(group: &[TimelineMark]) -> (&'static str, &'static str) {
-    match gravest(group).mark {
+    match most_severe(group).mark {
         Mark::Crash => ("mark bad", "✕"),
-        Mark::Office => ("mark", "♛"),
+        Mark::Elected => ("mark", "♛"),
         Mark::Down => ("mark bad", "!"),
-        Mark::Back => ("mark good", "↑"),
+        Mark::Recovered => ("mark good", "↑"),
         Mark::Change => ("mark", "◆"),
     }
 }
@@ -99,12 +99,12 @@ fn name(frame: &Frame, lang: Lang, mark: &TimelineMark) -> String {
 
 /// A line for each of the first marks of a group of `count`, and how many more there are.
 fn describe(scene: &Scene, named: &[TimelineMark], count: usize) -> String {
-    let frame = scene.frame.ending.as_ref().unwrap_or(&scene.frame);
+    let frame = scene.frame.final_frame.as_ref().unwrap_or(&scene.frame);
     let (trace, lang) = (frame.trace(), scene.ui.lang);
     let sentence = |mark: &TimelineMark| {
         let told =
             trace.get(mark.seq).map_or_else(|| name(frame, lang, mark), |event| wording::sentence(frame, lang, event));
-        format!("{} {told}", stamp(mark.at))
+        format!("{} {told}", format_time(mark.at))
     };
     let mut lines: Vec<_> = named.iter().map(sentence).collect();
     if count > named.len() {
@@ -129,7 +129,7 @@ mod tests {
             site: Site::Gateway,
             name: Text::MarkAlarm,
         });
-        let sizes: Vec<_> = merged(&marks, 10.0).map(<[_]>::len).collect();
+        let sizes: Vec<_> = group_marks(&marks, 10.0).map(<[_]>::len).collect();
         assert_eq!(sizes, [3, 1, 1]);
         let pair = [marks[0], TimelineMark { mark: Mark::Crash, ..marks[1] }];
         assert_eq!(sign(&pair), ("mark bad", "✕"));

@@ -13,7 +13,7 @@ use switchyard::ids::Seq;
 use switchyard::trace::{Event, Site};
 use switchyard::view::{Health, TaskStatus};
 use switchyard_picture::frame::Side;
-use switchyard_picture::numbers::stamp;
+use switchyard_picture::numbers::format_time;
 use switchyard_picture::text::{Text, meaning};
 use switchyard_picture::wording;
 use switchyard_picture::wording::decision;
@@ -34,7 +34,7 @@ pub enum Msg {
     /// The pointer or the focus came to this, at this place of the window.
     Over(Spot),
     /// It rested there.
-    Rest,
+    Dwell,
     /// It went away.
     Out,
 }
@@ -55,7 +55,7 @@ pub struct Spot {
 pub struct Tooltip {
     over: Option<Spot>,
     shown: bool,
-    rest: Option<Timeout>,
+    hover_timer: Option<Timeout>,
     _listeners: Vec<EventListener>,
 }
 
@@ -64,7 +64,7 @@ impl Component for Tooltip {
     type Properties = Scene;
 
     fn create(cx: &Context<Self>) -> Self {
-        Self { over: None, shown: false, rest: None, _listeners: listeners(cx) }
+        Self { over: None, shown: false, hover_timer: None, _listeners: listeners(cx) }
     }
 
     fn update(&mut self, cx: &Context<Self>, msg: Msg) -> bool {
@@ -74,16 +74,16 @@ impl Component for Tooltip {
                     return false;
                 }
                 let link = cx.link().clone();
-                self.rest = Some(Timeout::new(HOVER_MS, move || link.send_message(Msg::Rest)));
+                self.hover_timer = Some(Timeout::new(HOVER_MS, move || link.send_message(Msg::Dwell)));
                 self.over = Some(spot);
                 std::mem::take(&mut self.shown)
             }
-            Msg::Rest => {
+            Msg::Dwell => {
                 self.shown = true;
                 true
             }
             Msg::Out => {
-                (self.over, self.rest) = (None, None);
+                (self.over, self.hover_timer) = (None, None);
                 std::mem::take(&mut self.shown)
             }
         }
@@ -99,7 +99,7 @@ impl Component for Tooltip {
         if let Some(lane) = cx.props().frame.protocols.iter().find(|lane| lane.side == *side) {
             scene.frame = lane.clone();
         }
-        if let (Side::There, Some(beside)) = (side, &cx.props().frame.beside) {
+        if let (Side::Compared, Some(beside)) = (side, &cx.props().frame.compared) {
             scene.frame = beside.frame.clone();
         }
         let card = match term {
@@ -108,7 +108,7 @@ impl Component for Tooltip {
         };
         let Some(card) = card else { return html! {} };
         html! {
-            <div class="peek" role="tooltip" data-testid="peek" ~style={place(*x, *y)}>
+            <div class="peek" role="tooltip" data-testid="peek" ~style={position_style(*x, *y)}>
                 <strong>{ card.title }</strong>
                 { for card.lines.into_iter().map(|line| html! { <span>{ line }</span> }) }
             </div>
@@ -117,7 +117,7 @@ impl Component for Tooltip {
 }
 
 /// Beside the pointer, within the window.
-fn place(x: f64, y: f64) -> String {
+fn position_style(x: f64, y: f64) -> String {
     let size = |side: Result<wasm_bindgen::JsValue, _>| side.ok().and_then(|side| side.as_f64()).unwrap_or(1_000.0);
     let window = browser::window();
     let (width, height) = window.map_or((1_000.0, 800.0), |it| (size(it.inner_width()), size(it.inner_height())));
@@ -142,14 +142,14 @@ fn card_of(scene: &Scene, word: &str) -> Option<Card> {
     let plain =
         |title: Text, line: &str| Some(Card { title: scene.translate(title).to_owned(), lines: vec![line.to_owned()] });
     if word == TERM {
-        let lines = vec![scene.words().reword(meaning(scene.ui.lang, Text::FigTerm)?).into_owned()];
-        return Some(Card { title: scene.words().translate(Text::FigTerm), lines });
+        let lines = vec![scene.vocabulary().reword(meaning(scene.ui.lang, Text::FigTerm)?).into_owned()];
+        return Some(Card { title: scene.vocabulary().translate(Text::FigTerm), lines });
     }
     let (frame, subject) = (&scene.frame, subject_of(word)?);
     let session = frame.session();
     let card = |title: String, state: String| {
         // Reasons are read in the branch that is shown.
-        if frame.side == Side::There {
+        if frame.side == Side::Compared {
             return Some(Card { title, lines: vec![state] });
         }
         let recent = || session.trace().until(frame.view.next).rev().take(LOOK_BACK);
@@ -168,7 +168,7 @@ fn card_of(scene: &Scene, word: &str) -> Option<Card> {
         Some(Card { title, lines })
     };
     match subject {
-        Selected::Task(_) if frame.side == Side::There => None,
+        Selected::Task(_) if frame.side == Side::Compared => None,
         Selected::Task(id) => {
             let detail = session.task(id)?;
             let status = match detail.status {
@@ -199,10 +199,10 @@ fn card_of(scene: &Scene, word: &str) -> Option<Card> {
             let learner = node.replica.membership.learners.contains(id);
             let role = match node.health {
                 Health::Crashed => scene.translate(Text::Crashed),
-                _ => scene.words().role(node),
+                _ => scene.vocabulary().role(node),
             };
-            let period = scene.words().label(node.replica.current_term);
-            let mut card = card(node.name.clone(), scene.words().fill(Text::RoleInTerm, &[role, &period]))?;
+            let period = scene.vocabulary().label(node.replica.current_term);
+            let mut card = card(node.name.clone(), scene.vocabulary().fill(Text::RoleInTerm, &[role, &period]))?;
             let label = role_text(node.replica.role, learner);
             card.lines.extend(
                 meaning(scene.ui.lang, label)
@@ -227,7 +227,7 @@ fn event(scene: &Scene, seq: Seq) -> Option<Card> {
     let rule = decision::brief(&scene.frame, scene.ui.lang, seq).map(|(_, rule)| rule);
     let cause = cause(&session, seq).and_then(|(_, cause)| session.trace().get(cause));
     let cause = cause.map(|cause| format!("← {}", wording::sentence(frame, lang, cause)));
-    let title = format!("{} · {}", stamp(event.at), wording::sentence(frame, lang, event));
+    let title = format!("{} · {}", format_time(event.at), wording::sentence(frame, lang, event));
     Some(Card { title, lines: rule.into_iter().chain(cause).collect() })
 }
 
@@ -279,5 +279,11 @@ fn over(event: &web_sys::Event, at: Option<(f64, f64)>) -> Msg {
     let there = element.closest("#yard-there").is_ok_and(|scene_view| scene_view.is_some());
     let lane =
         element.closest(".protocol").ok().flatten().and_then(|lane| lane.get_attribute("data-lane")?.parse().ok());
-    Msg::Over(Spot { words, term, side: lane.map_or(if there { Side::There } else { Side::Here }, Side::Lane), x, y })
+    Msg::Over(Spot {
+        words,
+        term,
+        side: lane.map_or(if there { Side::Compared } else { Side::Shown }, Side::Lane),
+        x,
+        y,
+    })
 }

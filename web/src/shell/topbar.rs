@@ -4,7 +4,7 @@ use super::files;
 use crate::browser;
 use crate::dialogs::menu;
 use crate::state::jobs::JobsRequest;
-use crate::state::{Command, Scene, when};
+use crate::state::{Command, Scene, filter_callback};
 use crate::widgets::icons::icon;
 use switchyard_picture::library;
 use switchyard_picture::text::{GROUPS, Text, scenario_group, scenario_title};
@@ -12,7 +12,7 @@ use switchyard_places::{Place, header};
 use yew::{Event, Html, html};
 
 /// The value of the chooser's line for a scenario that is not built in.
-const OWN: &str = "own";
+const CUSTOM: &str = "own";
 /// ... and of the line for the table of jobs.
 const JOBS: &str = "jobs";
 
@@ -34,8 +34,8 @@ pub fn top_bar(scene: &Scene) -> Html {
             <button class="plain" data-testid="share" title={scene.translate(Text::ShareHint)} aria-label={scene.translate(Text::Share)} onclick={scene.on(Command::Share)}>
                 { icon("share") }<span class="word">{ scene.translate(Text::Share) }</span>
             </button>
-            { menu::opener(scene) }
-            { opener(scene) }
+            { menu::menu_button(scene) }
+            { file_input(scene) }
         </header>
     }
 }
@@ -43,8 +43,8 @@ pub fn top_bar(scene: &Scene) -> Html {
 fn chooser(scene: &Scene) -> Html {
     let (hidden, typing) = (scene.ui.cluster.is_some(), scene.ui.jobs.is_some());
     let chosen = scene.ui.builtin.filter(|_| !hidden);
-    let onchange = when(&scene.emit, |event: Event| {
-        let key = browser::choice(&event)?;
+    let onchange = filter_callback(&scene.emit, |event: Event| {
+        let key = browser::selected_value(&event)?;
         if key == JOBS {
             return Some(Command::Jobs(JobsRequest::Open));
         }
@@ -62,7 +62,7 @@ fn chooser(scene: &Scene) -> Html {
     html! {
         <select class="chooser" aria-label={scene.translate(Text::Scenario)} data-testid="scenario" {onchange}>
             if chosen.is_none() && !typing {
-                <option value={OWN} selected=true>{ title(scene) }</option>
+                <option value={CUSTOM} selected=true>{ title(scene) }</option>
             }
             <option value={JOBS} selected={typing}>{ scene.translate(Text::JobsTitle) }</option>
             { for GROUPS.map(group) }
@@ -75,9 +75,9 @@ pub fn title(scene: &Scene) -> String {
     scene.ui.title(&scene.frame)
 }
 
-fn opener(scene: &Scene) -> Html {
+fn file_input(scene: &Scene) -> Html {
     let emit = scene.emit.clone();
-    let onchange = move |event: Event| files::open(files::picked(&event), emit.clone());
+    let onchange = move |event: Event| files::open(files::take_picked_files(&event), emit.clone());
     // The menu clicks it: a browser asks for files at a click alone.
     html! {
         <input type="file" id="open-file" hidden=true multiple=true accept=".yaml,.yml,.rhai,.json,.gz,.swf,.csv,.dot,.gv,.txt,.edn,.log,.switchyard,.db,.db-wal" data-testid="open"

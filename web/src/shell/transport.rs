@@ -6,18 +6,18 @@ use crate::state::action::ActionContext;
 use crate::state::{Command, Dialog, Scene};
 use crate::widgets::icons::icon;
 use switchyard::clock::Time;
+use switchyard_picture::actions::{self, ACTIONS, Group};
 use switchyard_picture::layout::ring::term_class;
-use switchyard_picture::numbers::{decimal, stamp};
+use switchyard_picture::numbers::{format_decimal, format_time};
 use switchyard_picture::speed::Speed;
 use switchyard_picture::text::Text;
-use switchyard_picture::verbs::{self, ACTIONS, Group};
 use web_sys::HtmlInputElement;
 use yew::{Callback, Html, InputEvent, KeyboardEvent, TargetCast, classes, html};
 
 /// Columns of the density drawing.
 const COLUMNS: usize = 200;
 /// The most leaders that the rail shows.
-const LEADERS: usize = 200;
+const LEADERS_MAX: usize = 200;
 
 /// The transport.
 pub fn transport(scene: &Scene) -> Html {
@@ -40,7 +40,7 @@ pub fn transport(scene: &Scene) -> Html {
 }
 
 fn button(scene: &Scene, key: &'static str) -> Html {
-    let Some(action) = verbs::action(key) else { return html! {} };
+    let Some(action) = actions::action(key) else { return html! {} };
     let situation = ActionContext::of(&scene.frame, &scene.ui);
     let rule = situation.command(action);
     let playing = scene.frame.playing;
@@ -50,7 +50,7 @@ fn button(scene: &Scene, key: &'static str) -> Html {
         ("play", false) => ("play", scene.translate(Text::Play)),
         _ => (key, scene.translate(action.label)),
     };
-    let keys = action.keys.first().map_or(String::new(), |key| format!(" ({})", verbs::shown(key)));
+    let keys = action.keys.first().map_or(String::new(), |key| format!(" ({})", actions::key_label(key)));
     let title = match &rule {
         Ok(_) => format!("{label}{keys}"),
         Err(reason) => format!("{label}: {reason}"),
@@ -84,32 +84,32 @@ fn speed(scene: &Scene) -> Html {
 
 fn timeline(scene: &Scene) -> Html {
     let frame = &scene.frame;
-    let reach = frame.reach;
+    let reach = frame.timeline_end;
     let share = |at: Time| at.0 as f64 / reach.0.max(1) as f64 * 100.0;
-    let place = |at: Time| format!("left:{}%", decimal(share(at).clamp(0.0, 100.0), 2));
+    let place = |at: Time| format!("left:{}%", format_decimal(share(at).clamp(0.0, 100.0), 2));
     let seek = seek_on(scene, ".timeline", reach);
     let onkeydown = slider_keys(scene);
     html! {
         <div class="timeline" role="slider" tabindex="0" data-testid="scrubber" aria-label={scene.translate(Text::Scrubber)}
             aria-valuemin="0" aria-valuemax={(reach.0 / 1_000).to_string()} aria-valuenow={(frame.view.now.0 / 1_000).to_string()}
-            aria-valuetext={stamp(frame.view.now)} onpointerdown={seek.clone()} onpointermove={seek} {onkeydown}>
+            aria-valuetext={format_time(frame.view.now)} onpointerdown={seek.clone()} onpointermove={seek} {onkeydown}>
             <svg class="density" viewBox={format!("0 0 {COLUMNS} 20")} preserveAspectRatio="none" aria-hidden="true">
-                <path d={density(&frame.ending.as_ref().unwrap_or(frame).timeline.heights(reach, COLUMNS))} />
+                <path d={density(&frame.final_frame.as_ref().unwrap_or(frame).timeline.heights(reach, COLUMNS))} />
             </svg>
             <div class="rail">
-                <div class="known" ~style={format!("width:{}%", decimal(share(frame.known_until).min(100.0), 2))}></div>
+                <div class="known" ~style={format!("width:{}%", format_decimal(share(frame.known_until).min(100.0), 2))}></div>
                 // Who led when, in the colours of the terms; a later leader lies over a stale one.
-                { for frame.timeline.term_history().leaders().into_iter().take(LEADERS).rev().map(|(term, from, end)| {
+                { for frame.timeline.term_history().leaders().into_iter().take(LEADERS_MAX).rev().map(|(term, from, end)| {
                     let end = end.unwrap_or(frame.known_until).min(reach);
                     let width = share(end) - share(from);
-                    html! { <i class={term_class(term)} ~style={format!("left:{}%;width:{}%", decimal(share(from), 2), decimal(width.max(0.0), 2))}></i> }
+                    html! { <i class={term_class(term)} ~style={format!("left:{}%;width:{}%", format_decimal(share(from), 2), format_decimal(width.max(0.0), 2))}></i> }
                 }) }
             </div>
             { marks(scene) }
             { for frame.branches.iter().filter(|branch| branch.id == frame.branch).filter_map(|branch| branch.parent).map(|(_, at)| {
                 html! { <span class="fork" ~style={place(at)} aria-hidden="true"></span> }
             }) }
-            if let Some(parting) = frame.beside.as_ref().and_then(|beside| beside.parting.as_ref()) {
+            if let Some(parting) = frame.compared.as_ref().and_then(|beside| beside.branch_point.as_ref()) {
                 <span class="parted-line" data-testid="parted-line" data-at={parting.at.0.to_string()} ~style={place(parting.at)} aria-hidden="true"></span>
             }
             <span class="playhead" id="playhead" aria-hidden="true"></span>
@@ -149,7 +149,7 @@ pub(crate) fn density(heights: &[f64]) -> String {
 
 /// The door to stops and jumps; it says how many sentences are waited for.
 fn stops(scene: &Scene) -> Html {
-    let count = scene.frame.stops.len();
+    let count = scene.frame.stop_conditions.len();
     let title = format!("{} (b)", scene.translate(Text::StopsAction));
     html! {
         <button class={classes!("plain", "square", "stops", (count > 0).then_some("set"))} data-testid="open-stops" title={title}

@@ -23,7 +23,7 @@ pub(super) struct Batch {
     by_style: Vec<Vec<f32>>,
     /// What is handed over: looks and how many have them, and all places.
     runs: Vec<u32>,
-    places: Vec<f32>,
+    coordinates: Vec<f32>,
 }
 
 impl Batch {
@@ -42,30 +42,34 @@ impl Batch {
 
     /// Draws all as discs on a canvas that is wiped before, and forgets them.
     pub(super) fn draw_discs(&mut self, pen: &CanvasRenderingContext2d, looks: &Array) {
-        self.line_up(2);
+        self.flatten(2);
         // The script is there whenever the page is; without it nothing would be drawn, and all else would work.
-        let _ = discs(pen, looks, &self.runs, &self.places);
+        let _ = discs(pen, looks, &self.runs, &self.coordinates);
     }
 
     /// Draws all as rectangles, and forgets them.
     pub(super) fn draw_boxes(&mut self, pen: &CanvasRenderingContext2d, looks: &Array) {
-        self.line_up(4);
+        self.flatten(4);
         // As above.
-        let _ = boxes(pen, looks, &self.runs, &self.places);
+        let _ = boxes(pen, looks, &self.runs, &self.coordinates);
     }
 
-    fn line_up(&mut self, numbers: usize) {
+    fn flatten(&mut self, numbers: usize) {
         self.runs.clear();
-        self.places.clear();
+        self.coordinates.clear();
         for (look, places) in self.by_style.iter_mut().enumerate().filter(|(_, places)| !places.is_empty()) {
             self.runs.extend([look as u32, (places.len() / numbers) as u32]);
-            self.places.append(places);
+            self.coordinates.append(places);
         }
     }
 }
 
 /// Gives a canvas this size in CSS pixels, as sharp as the screen is, and a pen; true when it is wiped because of that.
-pub(super) fn pen(canvas: &HtmlCanvasElement, width: f64, height: f64) -> Option<(CanvasRenderingContext2d, bool)> {
+pub(super) fn prepare_context(
+    canvas: &HtmlCanvasElement,
+    width: f64,
+    height: f64,
+) -> Option<(CanvasRenderingContext2d, bool)> {
     let dots = web_sys::window().map_or(1.0, |window| window.device_pixel_ratio()).clamp(1.0, 2.0);
     let size = ((width * dots) as u32, (height * dots) as u32);
     let another = (canvas.width(), canvas.height()) != size;

@@ -6,11 +6,11 @@ use crate::browser;
 use crate::state::{Command, Layout, Scene};
 use crate::widgets::icons::icon;
 use crate::widgets::next::next;
-use crate::widgets::script::entry;
+use crate::widgets::script::editor_button;
 use switchyard_picture::script::role_of;
 use switchyard_picture::subject::Picture;
 use switchyard_picture::text::Text;
-use switchyard_picture::wording::story::{StageCaption, told};
+use switchyard_picture::wording::caption::{self, StageCaption};
 use yew::{Component, Context, Html, html};
 
 /// How long a sentence stays at least while time passes, in milliseconds.
@@ -25,18 +25,18 @@ pub struct Caption {
 
 /// The caption of what the stage shows.
 fn caption(scene: &Scene) -> StageCaption {
-    let picture = scene.ui.shows_picture(&scene.frame).then(|| Picture::of_subject(scene.frame.subject)).flatten();
-    picture.map_or(told as fn(&_, _) -> _, |picture| picture.caption)(&scene.frame, scene.ui.lang)
+    let picture = scene.ui.shows_picture(&scene.frame).then(|| Picture::of_kind(scene.frame.picture_kind)).flatten();
+    picture.map_or(caption::caption as fn(&_, _) -> _, |picture| picture.caption)(&scene.frame, scene.ui.lang)
 }
 
 /// The buttons of a picture: to the editor of its policy, and to the whole cluster and back.
 fn switch(scene: &Scene) -> Html {
     let is_shown = scene.ui.shows_picture(&scene.frame);
     let (label, sign) = if is_shown { (Text::ShowCluster, "protocols") } else { (Text::Picture, "export") };
-    let role = role_of(scene.frame.subject).filter(|_| scene.ui.writing.is_none());
+    let role = role_of(scene.frame.picture_kind).filter(|_| scene.ui.editor.is_none());
     html! {
         <>
-            { role.map(|role| entry(scene, role, "picture-write")) }
+            { role.map(|role| editor_button(scene, role, "picture-write")) }
             <button class="plain boxed switch" data-testid="switch-stage" aria-label={scene.translate(label)} onclick={scene.on(Command::ShowPicture(!is_shown))}>
                 { icon(sign) }<span class="word">{ scene.translate(label) }</span>
             </button>
@@ -75,18 +75,18 @@ impl Component for Caption {
 
     fn view(&self, cx: &Context<Self>) -> Html {
         let scene = cx.props();
-        let StageCaption { text: said, more } = &self.story;
+        let StageCaption { text: said, detail } = &self.story;
         if scene.ui.present.is_some() {
-            return html! { <><p data-testid="said">{ said }</p><p data-testid="said-more">{ more }</p></> };
+            return html! { <><p data-testid="said">{ said }</p><p data-testid="said-more">{ detail }</p></> };
         }
         let layout = scene.ui.layout;
         let shows_details = Layout { shows_details: !layout.shows_details, ..layout };
         let label = if layout.shows_details { Text::LessClose } else { Text::LookCloser };
         html! {
             <div class="caption">
-                <p data-testid="narration"><strong>{ said }</strong>if !more.is_empty() { { " " }<span>{ more }</span> }</p>
+                <p data-testid="narration"><strong>{ said }</strong>if !detail.is_empty() { { " " }<span>{ detail }</span> }</p>
                 if scene.ui.has_picture(&scene.frame) { { switch(scene) } }
-                if scene.ui.embed.is_none() && scene.ui.task.is_none() && scene.ui.writing.is_none() {
+                if scene.ui.embed.is_none() && scene.ui.task.is_none() && scene.ui.editor.is_none() {
                     <button class="plain boxed" data-testid="closer" aria-pressed={layout.shows_details.to_string()} onclick={scene.on(Command::SetLayout(shows_details))}>
                         { scene.translate(label) }{ icon(if layout.shows_details { "down" } else { "up" }) }
                     </button>

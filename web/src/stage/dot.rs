@@ -13,9 +13,9 @@ pub(super) struct Dot {
     circle: Element,
     /// What a reply says, inside the circle; made when it is first needed.
     sign: Option<Element>,
-    says: Option<bool>,
+    granted: Option<bool>,
     /// `None` while it stands for nothing.
-    look: Option<Style>,
+    style: Option<Style>,
     at: Option<Point>,
 }
 
@@ -24,7 +24,7 @@ impl Dot {
     pub(super) fn new(document: &Document, layer: &Element) -> Option<Self> {
         let circle = document.create_element_ns(Some(SVG), "circle").ok()?;
         layer.append_child(&circle).ok()?;
-        Some(Self { circle, sign: None, says: None, look: None, at: None })
+        Some(Self { circle, sign: None, granted: None, style: None, at: None })
     }
 
     /// False when the layer was drawn anew without it.
@@ -33,28 +33,28 @@ impl Dot {
     }
 
     /// Forgets where it is: the layout has changed.
-    pub(super) fn lift(&mut self) {
+    pub(super) fn clear_position(&mut self) {
         self.at = None;
     }
 
     /// No message needs it.
     pub(super) fn hide(&mut self, document: &Document, layer: &Element) {
-        if self.look.take().is_some() {
+        if self.style.take().is_some() {
             write(&self.circle, "class", "off");
         }
         self.set_label(document, layer, None);
     }
 
     pub(super) fn set_style(&mut self, look: Style) {
-        if self.look != Some(look) {
+        if self.style != Some(look) {
             write(&self.circle, "class", &look.class());
-            self.look = Some(look);
+            self.style = Some(look);
         }
     }
 
     /// Puts a plus or a minus inside.
     pub(super) fn set_label(&mut self, document: &Document, layer: &Element, granted: Option<bool>) {
-        if self.says == granted {
+        if self.granted == granted {
             return;
         }
         if self.sign.is_none() {
@@ -64,13 +64,13 @@ impl Dot {
         let Some(sign) = &self.sign else { return };
         write(sign, "class", if granted.is_some() { "sign" } else { "off" });
         write(sign, "d", if granted == Some(true) { PLUS } else { MINUS });
-        (self.says, self.at) = (granted, None);
+        (self.granted, self.at) = (granted, None);
     }
 
     pub(super) fn move_to(&mut self, point: Point) {
         if self.at != Some(point) {
             let (x, y) = (coordinate(point.x, 1), coordinate(point.y, 1));
-            if let Some(sign) = self.sign.as_ref().filter(|_| self.says.is_some()) {
+            if let Some(sign) = self.sign.as_ref().filter(|_| self.granted.is_some()) {
                 write(sign, "transform", &format!("translate({x} {y})"));
             }
             write(&self.circle, "cx", &x);
@@ -87,7 +87,7 @@ pub(super) fn write(element: &Element, name: &str, value: &str) {
 
 /// A coordinate with the minus that browsers read; people read another.
 pub(crate) fn coordinate(value: f64, places: u32) -> String {
-    let text = numbers::decimal(value, places);
+    let text = numbers::format_decimal(value, places);
     text.strip_prefix('−').map_or_else(|| text.clone(), |digits| format!("-{digits}"))
 }
 

@@ -20,7 +20,7 @@ use switchyard::view::MessageView;
 use switchyard::world::World;
 use switchyard_picture::frame::Side;
 use switchyard_picture::layout::geometry::{self, Point, Rect, Track};
-use switchyard_picture::layout::tracks::Plan;
+use switchyard_picture::layout::tracks::StageLayout;
 use switchyard_picture::numbers;
 use wasm_bindgen::JsCast;
 use web_sys::{Document, Element, HtmlElement};
@@ -28,13 +28,13 @@ use web_sys::{Document, Element, HtmlElement};
 /// Steps of progress that can be told apart on a bar.
 const STEPS: f64 = 500.0;
 /// Where motion is unwelcome, bars and arcs show as many states.
-const STATES: u32 = 8;
+const REDUCED_MOTION_STEPS: u32 = 8;
 
 /// The most messages that are elements of their own.
-const DOTS: usize = 256;
+const DOTS_MAX: usize = 256;
 
 /// A running task's bar.
-struct Run {
+struct ProgressBar {
     node: NodeId,
     task: TaskId,
     bar: HtmlElement,
@@ -43,36 +43,42 @@ struct Run {
 }
 
 /// The arc of a control node's election timer.
-struct Arc {
+struct TimerArc {
     node: ReplicaId,
     circle: Element,
     /// What it shows, in thousandths of the whole circle.
-    left: Option<u32>,
+    remaining: Option<u32>,
 }
 
 /// Where a message begins and ends that leaves a worker on the map or goes to one.
-fn over_the_map(plan: &Plan, side: Side, message: &MessageView, frame: Rect, tiles: &Tiles) -> Option<[Point; 2]> {
+fn map_endpoints(
+    plan: &StageLayout,
+    side: Side,
+    message: &MessageView,
+    frame: Rect,
+    tiles: &Tiles,
+) -> Option<[Point; 2]> {
     let (node, other, outward) = match (message.from, message.to) {
         (other, Site::Worker(node)) => (node, other, true),
         (Site::Worker(node), other) => (node, other, false),
         _ => return None,
     };
     let tile = tiles.centre(side, node, frame)?;
-    let post = plan.places.get(&other).copied().unwrap_or(plan.hub).disc_border(tile);
+    let post = plan.rects.get(&other).copied().unwrap_or(plan.hub).disc_border(tile);
     Some(if outward { [post, tile] } else { [tile, post] })
 }
 
 /// Paints what moves on one stage.
 pub struct Painter {
     side: Side,
-    runs: Vec<Run>,
+    bars: Vec<ProgressBar>,
     dots: Vec<Dot>,
-    arcs: Vec<Arc>,
-    plan: Plan,
+    arcs: Vec<TimerArc>,
+    plan: StageLayout,
     /// Tracks that messages have taken, from one place to another.
     tracks: BTreeMap<(Site, Site), Track>,
     swarm: Option<Swarm>,
-    still: bool,
+    reduced_motion: bool,
 }
 
 impl Painter {
@@ -80,19 +86,19 @@ impl Painter {
     pub fn new(side: Side) -> Self {
         Self {
             side,
-            runs: Vec::new(),
+            bars: Vec::new(),
             dots: Vec::new(),
             arcs: Vec::new(),
-            plan: Plan::default(),
+            plan: StageLayout::default(),
             tracks: BTreeMap::new(),
             swarm: None,
-            still: false,
+            reduced_motion: false,
         }
     }
 
     /// Finds the bars and arcs that Yew has drawn since.
     pub fn collect(&mut self, document: &Document) {
-        let known = std::mem::take(&mut self.runs);
+        let known = std::mem::take(&mut self.bars);
         self.arcs.clear();
         let Some(scene_view) = self.element(document, "yard") else { return };
         self.collect_arcs(&scene_view);
@@ -103,9 +109,10 @@ impl Painter {
             let Some((node, task)) = mark.split_once(':') else { continue };
             if let (Ok(node), Ok(task)) = (node.parse(), task.parse()) {
                 let (node, task) = (NodeId(node), TaskId(task));
-                let same = |run: &&Run| run.node == node && run.task == task && run.bar.is_same_node(Some(&bar));
+                let same =
+                    |run: &&ProgressBar| run.node == node && run.task == task && run.bar.is_same_node(Some(&bar));
                 let done = known.iter().find(same).and_then(|run| run.done);
-                self.runs.push(Run { node, task, bar, done });
+                self.bars.push(ProgressBar { node, task, bar, done });
             }
         }
     }
@@ -120,35 +127,35 @@ impl Painter {
         for place in 0..found.length() {
             let Some(circle) = found.get(place).and_then(|node| node.dyn_into::<Element>().ok()) else { continue };
             if let Some(node) = circle.get_attribute("data-timer").and_then(|number| number.parse().ok()) {
-                self.arcs.push(Arc { node: ReplicaId(node), circle, left: None });
+                self.arcs.push(TimerArc { node: ReplicaId(node), circle, remaining: None });
             }
         }
     }
 
     /// Measures where things stand, and lays the tracks. To be called when the layout may have changed.
     pub fn measure(&mut self, document: &Document) {
-        self.still = browser::prefers_reduced_motion();
+        self.reduced_motion = browser::prefers_reduced_motion();
         self.tracks.clear();
         self.swarm = None;
-        self.plan = Plan::default();
+        self.plan = StageLayout::default();
         let Some(scene_view) = self.element(document, "yard") else { return };
         let Some((gateway, hub)) = rect(&scene_view, "gateway").zip(rect(&scene_view, "hub")) else { return };
         let shown = gateway.width > 0.0;
         // `collect` would bring a sort and a second way to build a tree into the page.
-        let mut places: BTreeMap<_, _> = sites(&scene_view).into_iter().gather();
-        let mut clients = places.iter().filter(|(site, _)| matches!(site, Site::Client(_))).map(|(_, place)| place.x);
+        let mut rects: BTreeMap<_, _> = sites(&scene_view).into_iter().gather();
+        let mut clients = rects.iter().filter(|(site, _)| matches!(site, Site::Client(_))).map(|(_, place)| place.x);
         let first = clients.next();
         let in_column = clients.all(|x| first.is_some_and(|first| (x - first).abs() < 1.0));
         if shown {
-            places.insert(Site::Gateway, gateway);
+            rects.insert(Site::Gateway, gateway);
         }
-        self.plan = Plan { places, hub, grid: rect(&scene_view, "grid").unwrap_or_default(), in_column };
+        self.plan = StageLayout { rects, hub, grid: rect(&scene_view, "grid").unwrap_or_default(), in_column };
         if let Some(path) = self.element(document, "rails") {
             write(&path, "d", &self.plan.rails());
         }
         if let Some(path) = self.element(document, "edge") {
             // Too many workers for a track each: one edge, as heavy as what goes over it.
-            let each = self.plan.places.keys().any(|site| matches!(site, Site::Worker(_)));
+            let each = self.plan.rects.keys().any(|site| matches!(site, Site::Worker(_)));
             let edge = (!each && self.plan.grid.width > 0.0).then(|| geometry::straight(hub, self.plan.grid).path());
             write(&path, "d", &edge.unwrap_or_default());
         }
@@ -156,8 +163,8 @@ impl Painter {
             .query_selector(".map-frame")
             .ok()
             .flatten()
-            .and_then(|map| Swarm::over(&scene_view, within(&scene_view, &map)));
-        self.dots.iter_mut().for_each(Dot::lift);
+            .and_then(|map| Swarm::over(&scene_view, relative_rect(&scene_view, &map)));
+        self.dots.iter_mut().for_each(Dot::clear_position);
     }
 
     /// Writes what differs from what stands on the stage.
@@ -174,7 +181,7 @@ impl Painter {
         let share = now.0 as f64 / reach.0.max(1) as f64;
         slide(document.get_element_by_id("playhead"), share);
         if let Some(clock) = document.get_element_by_id("clock") {
-            let text = numbers::stamp(now);
+            let text = numbers::format_time(now);
             if clock.text_content().as_deref() != Some(&text) {
                 clock.set_text_content(Some(&text));
             }
@@ -182,12 +189,12 @@ impl Painter {
     }
 
     fn paint_progress(&mut self, world: &World) {
-        for run in &mut self.runs {
+        for run in &mut self.bars {
             let done = world.done(run.node, run.task).unwrap_or(1.0);
-            let done = settled((done.clamp(0.0, 1.0) * STEPS) as u32, STEPS as u32, self.still);
+            let done = quantise((done.clamp(0.0, 1.0) * STEPS) as u32, STEPS as u32, self.reduced_motion);
             if run.done != Some(done) {
                 run.done = Some(done);
-                let transform = format!("scaleX({})", numbers::decimal(f64::from(done) / STEPS, 3));
+                let transform = format!("scaleX({})", numbers::format_decimal(f64::from(done) / STEPS, 3));
                 // A style that the browser does not take is drawn as the sheet has it.
                 let _ = run.bar.style().set_property("transform", &transform);
             }
@@ -200,9 +207,9 @@ impl Painter {
             let Some(timer) = world.election_timer(arc.node) else { continue };
             let whole = timer.due.since(timer.set).0.max(1);
             let left = (timer.due.since(world.now()).0 * 1_000 / whole).min(1_000) as u32;
-            let left = settled(left, 1_000, self.still);
-            if arc.left != Some(left) {
-                arc.left = Some(left);
+            let left = quantise(left, 1_000, self.reduced_motion);
+            if arc.remaining != Some(left) {
+                arc.remaining = Some(left);
                 write(&arc.circle, "stroke-dasharray", &format!("{left} 1000"));
             }
         }
@@ -217,20 +224,20 @@ impl Painter {
         let mut used = 0;
         let mut swarm = self.swarm.take();
         for message in world.messages() {
-            let share = self.share(&message, now);
+            let share = self.progress(&message, now);
             if let Some(swarm) = &mut swarm {
-                if let Some(ends) = over_the_map(&self.plan, self.side, &message, swarm.frame, tiles) {
+                if let Some(ends) = map_endpoints(&self.plan, self.side, &message, swarm.frame, tiles) {
                     swarm.add(Style::of(&message, world), ends, share);
                     continue;
                 }
                 // Control nodes are few, and their answers have signs.
                 let votes = matches!((message.from, message.to), (Site::Control(_), Site::Control(_)));
-                if let Some(point) = self.place(&message, share).filter(|_| !votes) {
+                if let Some(point) = self.position(&message, share).filter(|_| !votes) {
                     swarm.add(Style::of(&message, world), [point; 2], 0.0);
                     continue;
                 }
             }
-            let Some(point) = self.place(&message, share).filter(|_| used < DOTS) else { continue };
+            let Some(point) = self.position(&message, share).filter(|_| used < DOTS_MAX) else { continue };
             if used == self.dots.len() {
                 let Some(dot) = Dot::new(document, &layer) else { return };
                 self.dots.push(dot);
@@ -252,14 +259,14 @@ impl Painter {
 
     /// How far a message is. Where motion is unwelcome, it stands on its track as long as it is on its way, each a little
     /// aside from the others.
-    fn share(&self, message: &MessageView, now: Time) -> f64 {
-        match self.still {
-            true => resting(message.id.0),
+    fn progress(&self, message: &MessageView, now: Time) -> f64 {
+        match self.reduced_motion {
+            true => resting_progress(message.id.0),
             false => now.since(message.sent).0 as f64 / message.due.since(message.sent).0.max(1) as f64,
         }
     }
 
-    fn place(&mut self, message: &MessageView, share: f64) -> Option<Point> {
+    fn position(&mut self, message: &MessageView, share: f64) -> Option<Point> {
         let track = match self.tracks.entry((message.from, message.to)) {
             Entry::Occupied(known) => known.into_mut(),
             Entry::Vacant(new) => new.insert(self.plan.track(message.from, message.to)?),
@@ -269,20 +276,20 @@ impl Painter {
 }
 
 /// The place of a message that does not move, as a share of its track: in the middle, and seldom on top of another.
-fn resting(message: u64) -> f64 {
+fn resting_progress(message: u64) -> f64 {
     0.3 + 0.4 * (message * 377 % 610) as f64 / 610.0
 }
 
 /// A figure out of `most`, in few states where motion is unwelcome.
-fn settled(value: u32, most: u32, still: bool) -> u32 {
-    let state = most.div_ceil(STATES);
+fn quantise(value: u32, most: u32, still: bool) -> u32 {
+    let state = most.div_ceil(REDUCED_MOTION_STEPS);
     if still { value / state * state } else { value }
 }
 
 /// Moves a marker to a share of the box it stands in.
 fn slide(marker: Option<Element>, share: f64) {
     let Some(marker) = marker.and_then(|marker| marker.dyn_into::<HtmlElement>().ok()) else { return };
-    let left = format!("{}%", numbers::decimal(share.clamp(0.0, 1.0) * 100.0, 3));
+    let left = format!("{}%", numbers::format_decimal(share.clamp(0.0, 1.0) * 100.0, 3));
     if marker.get_attribute("data-at").as_deref() != Some(&left) {
         // A browser writes percentages its own way, so what was written is remembered beside it.
         write(&marker, "data-at", &left);
@@ -304,17 +311,17 @@ fn sites(scene_view: &Element) -> Vec<(Site, Rect)> {
                 "control" => Site::Control(ReplicaId(number.parse().ok()?)),
                 _ => return None,
             };
-            Some((site, within(scene_view, &element)))
+            Some((site, relative_rect(scene_view, &element)))
         })
         .collect()
 }
 
 fn rect(scene_view: &Element, site: &str) -> Option<Rect> {
     let element = scene_view.query_selector(&format!("[data-site='{site}']")).ok()??;
-    Some(within(scene_view, &element))
+    Some(relative_rect(scene_view, &element))
 }
 
-fn within(scene_view: &Element, element: &Element) -> Rect {
+fn relative_rect(scene_view: &Element, element: &Element) -> Rect {
     let (outer, inner) = (scene_view.get_bounding_client_rect(), element.get_bounding_client_rect());
     let (right, down) = (f64::from(scene_view.scroll_left()), f64::from(scene_view.scroll_top()));
     Rect {
@@ -331,12 +338,12 @@ mod tests {
 
     #[test]
     fn where_motion_is_unwelcome_marks_stand_and_bars_have_few_states() {
-        let places: Vec<_> = (0..40).map(resting).collect();
+        let places: Vec<_> = (0..40).map(resting_progress).collect();
         assert!(places.iter().all(|place| (0.3..0.7).contains(place)));
         assert!((1..40).all(|next| (places[next] - places[next - 1]).abs() > 0.05), "{places:?}");
-        let mut states: Vec<_> = (0..=500).map(|value| settled(value, 500, true)).collect();
+        let mut states: Vec<_> = (0..=500).map(|value| quantise(value, 500, true)).collect();
         states.dedup();
-        assert_eq!((states.len(), states[0]), (STATES as usize, 0), "{states:?}");
-        assert_eq!(settled(123, 500, false), 123);
+        assert_eq!((states.len(), states[0]), (REDUCED_MOTION_STEPS as usize, 0), "{states:?}");
+        assert_eq!(quantise(123, 500, false), 123);
     }
 }

@@ -15,10 +15,10 @@ use yew::{FocusEvent, Html, KeyboardEvent, MouseEvent, html};
 
 const STYLESHEET: &str = include_str!("picture/style.css");
 /// The largest room that a picture is laid out for; in more it is magnified, as it is for the last row of a lecture hall.
-const LARGEST: [f64; 2] = [1_400.0, 560.0];
-const LARGEST_PRESENTED: [f64; 2] = [940.0, 380.0];
+const SIZE_MAX: [f64; 2] = [1_400.0, 560.0];
+const PRESENTED_SIZE_MAX: [f64; 2] = [940.0, 380.0];
 /// While time passes, the description is written this often, in milliseconds.
-const DESCRIBED_MS: f64 = 1_000.0;
+const DESCRIPTION_INTERVAL_MS: f64 = 1_000.0;
 
 /// The box of the picture.
 pub fn picture(scene: &Scene) -> Html {
@@ -37,7 +37,7 @@ pub fn picture(scene: &Scene) -> Html {
             None => roving_focus::keys(event),
         };
     html! {
-        <div class="picture" id="yard" data-testid="picture" data-subject={scene.frame.subject.key()} data-group="" {onclick} {onkeydown}
+        <div class="picture" id="yard" data-testid="picture" data-subject={scene.frame.picture_kind.key()} data-group="" {onclick} {onkeydown}
             onfocusin={|event: FocusEvent| roving_focus::note_focus(&event)}>
             <Stylesheet text={STYLESHEET} />
             <svg id="drawing" role="group" aria-label={scene.translate(Text::Picture)} font-family={FONT_FAMILY} />
@@ -78,7 +78,7 @@ pub struct PicturePainter {
 impl PicturePainter {
     /// Draws a frame. The box is measured only when it `may_differ`: that makes the browser lay the page out.
     pub fn paint(&mut self, document: &Document, frame: &Frame, ui: &Ui, may_differ: bool) {
-        let Some((drawing, picture)) = document.get_element_by_id("drawing").zip(Picture::of_subject(frame.subject))
+        let Some((drawing, picture)) = document.get_element_by_id("drawing").zip(Picture::of_kind(frame.picture_kind))
         else {
             return;
         };
@@ -88,12 +88,12 @@ impl PicturePainter {
         }
         if is_new || may_differ {
             let (shape, [width, height]) =
-                (drawing.get_bounding_client_rect(), if ui.present.is_some() { LARGEST_PRESENTED } else { LARGEST });
+                (drawing.get_bounding_client_rect(), if ui.present.is_some() { PRESENTED_SIZE_MAX } else { SIZE_MAX });
             let zoom = (shape.width() / width).min(shape.height() / height).max(1.0);
             self.size = [shape.width() / zoom, shape.height() / zoom];
         }
         let (canvas, mut pen) = (Canvas::new(frame, ui.lang, self.size), SvgBuilder::painting(Colour::variable));
-        let picture = picture.limited(ui.embed.is_some_and(|embed| embed.main_only));
+        let picture = picture.main_only_if(ui.embed.is_some_and(|embed| embed.main_only));
         let height = (picture.draw)(&mut pen, &canvas).max(canvas.area.height);
         let view_box = format!("0 0 {} {}", number(canvas.area.width), number(height));
         if drawing.get_attribute("viewBox").as_ref() != Some(&view_box) {
@@ -102,7 +102,7 @@ impl PicturePainter {
         let mut elements = pen.take();
         annotate(&mut elements, ui.subject, &mut true);
         self.content = mirror(document, &drawing, std::mem::take(&mut self.content), elements);
-        if !frame.playing || browser::now_ms() - self.described_ms > DESCRIBED_MS {
+        if !frame.playing || browser::now_ms() - self.described_ms > DESCRIPTION_INTERVAL_MS {
             self.described_ms = browser::now_ms();
             let text = (picture.describe)(frame, ui.lang).join(" ");
             let stale =

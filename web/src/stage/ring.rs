@@ -14,7 +14,7 @@ use switchyard::consensus::Role;
 use switchyard::trace::Site;
 use switchyard::view::{Health, View};
 use switchyard_picture::frame::Side;
-use switchyard_picture::layout::cuts;
+use switchyard_picture::layout::partitions;
 use switchyard_picture::layout::ring::{
     Ballot, CROWN, ControlNodeModel, ballot_at, centre_label, seat_at, side_of, term_class,
 };
@@ -27,18 +27,18 @@ use yew::{Callback, Html, Properties, classes, component, html};
 pub fn ring(scene: &Scene) -> Html {
     let nodes = &scene.frame.view.control;
     let count = nodes.len();
-    let words = scene.words();
+    let vocabulary = scene.vocabulary();
     let leader = scene.frame.leader().map(|leader| Selected::Replica(leader.id));
-    let stop = roving_focus::stop(&scene.ui, nodes.iter().map(|node| Selected::Replica(node.id)), leader);
+    let stop = roving_focus::tab_stop(&scene.ui, nodes.iter().map(|node| Selected::Replica(node.id)), leader);
     html! {
         <div class={classes!("ring", (count > 5).then_some("crowded"))} data-testid="ring" data-group="" onkeydown={roving_focus::keys}>
             <div class="hub" data-site="hub"></div>
             { mesh(&scene.frame.view) }
             <div class="middle">{ middle(scene) }</div>
-            { for nodes.iter().enumerate().map(|(place, node)| html! {
-                <Glyph key={node.id.0} model={ControlNodeModel::of(node, nodes, words)} {place} {count} {words}
+            { for nodes.iter().enumerate().map(|(index, node)| html! {
+                <Glyph key={node.id.0} model={ControlNodeModel::of(node, nodes, vocabulary)} {index} {count} {vocabulary}
                     differs={scene.frame.contrast.control.contains(&node.id)} side={scene.frame.side}
-                    chosen={scene.ui.subject == Selected::Replica(node.id)} stop={stop == Some(Selected::Replica(node.id))} emit={scene.emit.clone()} />
+                    chosen={scene.ui.subject == Selected::Replica(node.id)} is_tab_stop={stop == Some(Selected::Replica(node.id))} emit={scene.emit.clone()} />
             }) }
         </div>
     }
@@ -50,7 +50,7 @@ fn mesh(view: &View) -> Html {
     let nodes = &view.control;
     let count = nodes.len();
     let pairs = (0..count).flat_map(|a| (a + 1..count).map(move |b| (a, b)));
-    let groups = cuts::groups(view);
+    let groups = partitions::groups(view);
     let line = |(a, b): (usize, usize)| {
         // Across a rift there is no way: the rift says so.
         if groups[a] != groups[b] {
@@ -66,7 +66,7 @@ fn mesh(view: &View) -> Html {
             (false, true) => ("cut half", Some([x1, y1, x2, y2])),
         };
         let arrow = open.map(|line| {
-            let (x, y, angle) = cuts::arrow(line);
+            let (x, y, angle) = partitions::arrow(line);
             let [x, y, angle] = [x, y, angle].map(|value| coordinate(value, 2));
             html! { <path class="way" transform={format!("translate({x} {y}) rotate({angle})")} d="M-1.8 -1.7L1.9 0L-1.8 1.7z" /> }
         });
@@ -78,10 +78,10 @@ fn mesh(view: &View) -> Html {
             let [x1, y1, x2, y2] = part.map(|value| coordinate(value, 2));
             format!("M{x1} {y1}L{x2} {y2}")
         };
-        let parts = if count < 3 { vec![line] } else { cuts::spared(line) };
+        let parts = if count < 3 { vec![line] } else { partitions::clip_centre(line) };
         html! { <path class="rift" data-testid="rift" d={parts.into_iter().map(part).collect::<String>()} /> }
     };
-    let partition_lines = cuts::partition_lines(&groups);
+    let partition_lines = partitions::partition_lines(&groups);
     html! {
         <svg class="mesh" viewBox="0 0 100 100" aria-hidden="true">
             { for pairs.map(line) }{ for partition_lines.into_iter().map(rift) }
@@ -97,11 +97,11 @@ fn middle(scene: &Scene) -> Html {
 #[derive(PartialEq, Properties)]
 struct Props {
     model: ControlNodeModel,
-    place: usize,
+    index: usize,
     count: usize,
-    words: Vocabulary,
+    vocabulary: Vocabulary,
     chosen: bool,
-    stop: bool,
+    is_tab_stop: bool,
     /// True when it is not the same in the branch that is compared.
     differs: bool,
     side: Side,
@@ -111,32 +111,32 @@ struct Props {
 /// One node of the ring.
 #[component]
 fn Glyph(props: &Props) -> Html {
-    let Props { model, place, count, words, chosen, stop, differs, side: stage, emit } = props;
-    let [x, y] = seat_at(*place, *count);
+    let Props { model, index, count, vocabulary, chosen, is_tab_stop, differs, side: stage, emit } = props;
+    let [x, y] = seat_at(*index, *count);
     let id = model.id;
     let subject = Selected::Replica(id);
-    let hold = roving_focus::hold(emit, subject);
-    let (lang, role) = (words.lang, model.part);
-    let (health, condition) = model.condition();
+    let hold = roving_focus::on_focus(emit, subject);
+    let (lang, role) = (vocabulary.lang, model.role_label);
+    let (health, condition) = model.health_label();
     let state = condition.map_or(role, |text| lang.translate(text));
     let rest = if condition.is_some() { role } else { lang.translate(Text::Up) };
-    let rest = words.fill(Text::ReplicaLabel, &[&model.period, rest]);
+    let rest = vocabulary.fill(Text::ReplicaLabel, &[&model.term_label, rest]);
     let side = side_of([x, y]);
     html! {
         <button class={classes!("seat", side, model.shape(), health, term_class(model.term), model.leased.then_some("leased"), chosen.then_some("chosen"), differs.then_some("differs"))}
-            ~style={format!("left:{}%;top:{}%", numbers::decimal(x, 2), numbers::decimal(y, 2))}
+            ~style={format!("left:{}%;top:{}%", numbers::format_decimal(x, 2), numbers::format_decimal(y, 2))}
             data-site={format!("control-{}", id.0)} data-testid={format!("control-{}", model.name)} data-role={model.shape()}
-            data-health={health} data-term={model.period.clone()} id={stage.id(&format!("at-control-{}", id.0))} data-member="" data-about={about(subject)}
-            tabindex={roving_focus::tabindex(*stop)} onfocus={hold} aria-pressed={chosen.to_string()} onclick={inspect(emit, subject)}>
+            data-health={health} data-term={model.term_label.clone()} id={stage.id(&format!("at-control-{}", id.0))} data-member="" data-about={about(subject)}
+            tabindex={roving_focus::tabindex(*is_tab_stop)} onfocus={hold} aria-pressed={chosen.to_string()} onclick={inspect(emit, subject)}>
             <svg viewBox="0 0 80 80" aria-hidden="true">
                 <circle class="rim" cx="40" cy="40" r="36" />
-                if model.timed {
+                if model.has_timer {
                     <circle class="timer" data-timer={id.0.to_string()} cx="40" cy="40" r="36" pathLength="1000"
                         transform="rotate(-90 40 40)" />
                 }
                 { body(model) }
-                { for model.ballots.iter().map(|ballot| dot(ballot, *place, *count)) }
-                <text x="40" y="41">{ &model.period }</text>
+                { for model.ballots.iter().map(|ballot| dot(ballot, *index, *count)) }
+                <text x="40" y="41">{ &model.term_label }</text>
                 if model.role == Role::Leader && model.health != Health::Crashed {
                     <path class="crown" d={CROWN} />
                 }
@@ -181,7 +181,7 @@ fn body(model: &ControlNodeModel) -> Html {
 /// A vote inside a candidate.
 fn dot(ballot: &Ballot, place: usize, count: usize) -> Html {
     let [x, y] = ballot_at(ballot, place, count);
-    let transform = format!("translate({} {})", numbers::decimal(x, 1), numbers::decimal(y, 1));
+    let transform = format!("translate({} {})", numbers::format_decimal(x, 1), numbers::format_decimal(y, 1));
     html! {
         <g class={classes!("ballot", ballot.kind)} {transform}>
             <circle r="4.2" />

@@ -39,10 +39,10 @@ impl FocusMove {
 }
 
 /// The member of a group that the tab key leads to: the one that had the focus last, else the selected one, else `first`.
-pub fn stop(ui: &Ui, mut members: impl Iterator<Item = Selected>, first: Option<Selected>) -> Option<Selected> {
+pub fn tab_stop(ui: &Ui, mut members: impl Iterator<Item = Selected>, first: Option<Selected>) -> Option<Selected> {
     let (mut chosen, mut any) = (None, None);
     for member in &mut members {
-        if ui.held.contains(&Some(member)) {
+        if ui.last_focused.contains(&Some(member)) {
             return Some(member);
         }
         if member == ui.subject {
@@ -63,7 +63,7 @@ pub fn tabindex(is_stop: bool) -> &'static str {
 const BY_KEYS: &str = "data-keys";
 
 /// Notes that a member has the focus.
-pub fn hold(emit: &Callback<Command>, subject: Selected) -> Callback<FocusEvent> {
+pub fn on_focus(emit: &Callback<Command>, subject: Selected) -> Callback<FocusEvent> {
     emit.reform(move |event: FocusEvent| {
         note_focus(&event);
         Command::Focus(subject)
@@ -164,13 +164,13 @@ mod tests {
         let ring = || (0..3).map(|n| Selected::Replica(ReplicaId(n)));
         let leader = Some(Selected::Replica(ReplicaId(2)));
         let mut ui = Ui::default();
-        assert_eq!(stop(&ui, ring(), leader), leader);
-        assert_eq!(stop(&ui, ring(), None), Some(Selected::Replica(ReplicaId(0))));
+        assert_eq!(tab_stop(&ui, ring(), leader), leader);
+        assert_eq!(tab_stop(&ui, ring(), None), Some(Selected::Replica(ReplicaId(0))));
         ui.subject = Selected::Replica(ReplicaId(1));
-        assert_eq!(stop(&ui, ring(), leader), Some(ui.subject));
-        ui.held[1] = Some(Selected::Worker(NodeId(0)));
-        assert_eq!(stop(&ui, ring(), leader), Some(ui.subject), "what had the focus is in another group");
-        ui.held[0] = Some(Selected::Replica(ReplicaId(0)));
-        assert_eq!(stop(&ui, ring(), leader), ui.held[0]);
+        assert_eq!(tab_stop(&ui, ring(), leader), Some(ui.subject));
+        ui.last_focused[1] = Some(Selected::Worker(NodeId(0)));
+        assert_eq!(tab_stop(&ui, ring(), leader), Some(ui.subject), "what had the focus is in another group");
+        ui.last_focused[0] = Some(Selected::Replica(ReplicaId(0)));
+        assert_eq!(tab_stop(&ui, ring(), leader), ui.last_focused[0]);
     }
 }

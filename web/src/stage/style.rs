@@ -95,7 +95,7 @@ impl Style {
     }
 
     /// Its place among [`Style::all`].
-    pub(super) fn number(self) -> usize {
+    pub(super) fn index(self) -> usize {
         (self.shape as usize * TINTS + usize::from(self.tint)) * 2 + usize::from(self.lost)
     }
 
@@ -108,7 +108,7 @@ impl Style {
     }
 
     /// Among thousands: radius, colour, 1 for filled and 0 for hollow, opacity.
-    pub(super) fn small(self, colours: &Colours) -> (f64, &str, bool, f64) {
+    pub(super) fn swarm_style(self, colours: &Colours) -> (f64, &str, bool, f64) {
         let radius = match self.shape {
             Shape::Heartbeat => 1.6,
             Shape::Ack => 2.2,
@@ -131,6 +131,6 @@ mod tests {
     #[test]
     fn every_look_has_its_own_number() {
         assert!(Style::all().count() > 100);
-        assert!(Style::all().enumerate().all(|(number, look)| look.number() == number));
+        assert!(Style::all().enumerate().all(|(number, look)| look.index() == number));
     }
 }

@@ -15,8 +15,8 @@ const LINE: f64 = 1.2;
 pub(super) struct Swarm {
     /// Where the map is in sight.
     pub frame: Rect,
-    pen: CanvasRenderingContext2d,
-    looks: Array,
+    context: CanvasRenderingContext2d,
+    styles: Array,
     batch: Batch,
     /// True while nothing is on the canvas.
     empty: bool,
@@ -38,29 +38,29 @@ impl Swarm {
         size(0, 0)?;
         let (width, height) = (scene_view.scroll_width(), scene_view.scroll_height());
         size(width, height)?;
-        let (pen, _) = batch::pen(&canvas, f64::from(width), f64::from(height))?;
-        pen.set_line_width(LINE);
+        let (context, _) = batch::prepare_context(&canvas, f64::from(width), f64::from(height))?;
+        context.set_line_width(LINE);
         let colours = Colours::read();
         let look = |look: Style| {
-            let (radius, colour, filled, opacity) = look.small(&colours);
+            let (radius, colour, filled, opacity) = look.swarm_style(&colours);
             let [radius, opacity] = [radius, opacity].map(JsValue::from_f64);
             Array::of4(&radius, &JsValue::from_str(colour), &JsValue::from_bool(filled), &opacity)
         };
-        Some(Self { frame, pen, looks: Style::all().map(look).collect(), batch: Batch::default(), empty: false })
+        Some(Self { frame, context, styles: Style::all().map(look).collect(), batch: Batch::default(), empty: false })
     }
 
     /// One more mark, at a share of the way between two points.
     pub(super) fn add(&mut self, look: Style, [from, to]: [Point; 2], share: f64) {
         let share = share.clamp(0.0, 1.0);
         let between = |from: f64, to: f64| (from + (to - from) * share) as f32;
-        self.batch.add(look.number(), [between(from.x, to.x), between(from.y, to.y)]);
+        self.batch.add(look.index(), [between(from.x, to.x), between(from.y, to.y)]);
     }
 
     /// Draws all marks that were added since the last time, and nothing else.
     pub(super) fn draw(&mut self) {
         let empty = self.batch.is_empty();
         if !(empty && self.empty) {
-            self.batch.draw_discs(&self.pen, &self.looks);
+            self.batch.draw_discs(&self.context, &self.styles);
         }
         self.empty = empty;
     }

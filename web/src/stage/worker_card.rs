@@ -7,7 +7,7 @@ use super::parts::{cut_mark, inspect};
 use super::roving_focus;
 use crate::state::{Command, Selected, about};
 use switchyard_picture::frame::Side;
-use switchyard_picture::layout::card::{WorkerModel, crate_class};
+use switchyard_picture::layout::card::{WorkerModel, container_class};
 use switchyard_picture::numbers;
 use switchyard_picture::text::{Lang, Text};
 use switchyard_picture::wording::container::status_text;
@@ -15,10 +15,10 @@ use yew::{Callback, Html, MouseEvent, Properties, classes, component, html};
 
 #[derive(PartialEq, Properties)]
 pub(super) struct Props {
-    pub face: WorkerModel,
+    pub model: WorkerModel,
     pub lang: Lang,
     pub chosen: bool,
-    pub stop: bool,
+    pub is_tab_stop: bool,
     /// True when it is not the same in the branch that is compared.
     pub differs: bool,
     pub side: Side,
@@ -28,93 +28,93 @@ pub(super) struct Props {
 /// The card.
 #[component]
 pub(super) fn WorkerCard(props: &Props) -> Html {
-    let Props { face, lang, chosen, stop, differs, side, emit } = props;
-    let (condition, condition_text) = face.condition();
+    let Props { model, lang, chosen, is_tab_stop, differs, side, emit } = props;
+    let (condition, condition_text) = model.health_label();
     let look = |subject| emit.reform(move |_: MouseEvent| Command::Select(subject));
-    let subject = Selected::Worker(face.id);
-    let hold = roving_focus::hold(emit, subject);
+    let subject = Selected::Worker(model.id);
+    let hold = roving_focus::on_focus(emit, subject);
     let mut label = lang.fill(
         Text::WorkerLabel,
         &[
-            &face.name,
+            &model.name,
             lang.translate(condition_text),
-            &face.running_count.to_string(),
-            &face.waiting_count.to_string(),
-            &face.busy.to_string(),
+            &model.running_count.to_string(),
+            &model.waiting_count.to_string(),
+            &model.busy.to_string(),
         ],
     );
     if *differs {
         label = format!("{label}, {}", lang.translate(Text::Differs));
     }
-    let state = face.state(*lang);
+    let state = model.state(*lang);
     html! {
-        <article class={classes!("card", condition, chosen.then_some("chosen"), differs.then_some("differs"))} data-testid="card" data-site={format!("worker-{}", face.id.0)}
-            data-about={about(Selected::Worker(face.id))}
-            ~style={format!("--busy:{}%", face.busy)}>
+        <article class={classes!("card", condition, chosen.then_some("chosen"), differs.then_some("differs"))} data-testid="card" data-site={format!("worker-{}", model.id.0)}
+            data-about={about(Selected::Worker(model.id))}
+            ~style={format!("--busy:{}%", model.busy)}>
             <button class="card-name" aria-label={label} aria-pressed={chosen.to_string()}
-                data-testid={format!("worker-{}", face.name)} data-health={condition} id={side.id(&format!("at-worker-{}", face.id.0))} data-member=""
-                tabindex={roving_focus::tabindex(*stop)} onfocus={hold} onclick={inspect(emit, subject)}>
-                { &face.name }
+                data-testid={format!("worker-{}", model.name)} data-health={condition} id={side.id(&format!("at-worker-{}", model.id.0))} data-member=""
+                tabindex={roving_focus::tabindex(*is_tab_stop)} onfocus={hold} onclick={inspect(emit, subject)}>
+                { &model.name }
             </button>
-            <span class="card-state">{ state }{ cut_mark(face.cut.as_deref()) }</span>
-            <div class={classes!("runs", (face.running_count > 1).then_some("many"))}>
-                { for face.running.iter().map(|chip| html! {
+            <span class="card-state">{ state }{ cut_mark(model.unreachable_label.as_deref()) }</span>
+            <div class={classes!("runs", (model.running_count > 1).then_some("many"))}>
+                { for model.running.iter().map(|chip| html! {
                     <div key={chip.id.0} class={format!("run c-{} age-{}", chip.class, chip.age)} data-testid="run" data-name={chip.name.clone()}
                         data-about={about(Selected::Task(chip.id))} onclick={look(Selected::Task(chip.id))}>
-                        <div class="run-done" data-run={format!("{}:{}", face.id.0, chip.id.0)}></div>
+                        <div class="run-done" data-run={format!("{}:{}", model.id.0, chip.id.0)}></div>
                     </div>
                 }) }
             </div>
             <div class="slots">
-                { for face.waiting.iter().map(|chip| html! {
+                { for model.waiting.iter().map(|chip| html! {
                     <button key={chip.id.0} class={format!("chip c-{} age-{}", chip.class, chip.age)} data-testid="slot" tabindex="-1"
                         data-name={chip.name.clone()} data-about={about(Selected::Task(chip.id))} aria-label={chip.name.clone()} onclick={look(Selected::Task(chip.id))} />
                 }) }
-                { for face.blocked.iter().map(|chip| html! {
+                { for model.blocked.iter().map(|chip| html! {
                     <button key={chip.id.0} class={format!("chip c-{} io", chip.class)} data-testid="io" tabindex="-1"
                         data-name={chip.name.clone()} data-about={about(Selected::Task(chip.id))} aria-label={format!("{} · {}", chip.name, lang.translate(Text::DoingIo))} onclick={look(Selected::Task(chip.id))} />
                 }) }
-                { for (face.waiting.len() + face.blocked.len()..face.slots).map(|_| html! { <span class="chip vacant" /> }) }
-                if face.waiting_count > face.waiting.len() {
+                { for (model.waiting.len() + model.blocked.len()..model.slots).map(|_| html! { <span class="chip vacant" /> }) }
+                if model.waiting_count > model.waiting.len() {
                     <span class="more">
-                        { lang.fill(Text::MoreTasks, &[&(face.waiting_count - face.waiting.len()).to_string()]) }
+                        { lang.fill(Text::MoreTasks, &[&(model.waiting_count - model.waiting.len()).to_string()]) }
                     </span>
                 }
             </div>
-            if let Some(count) = face.container_count {
+            if let Some(count) = model.container_count {
                 <div class="crates">
-                    { for face.containers.iter().map(|container| {
+                    { for model.containers.iter().map(|container| {
                         let status = lang.translate(status_text(container.status));
                         let title = format!("{}: {status}", container.name);
                         let look = look(Selected::Container(container.id));
-                        if face.named {
+                        if model.shows_names {
                             return html! {
                                 <button key={container.id.0} class="pod" data-testid="crate" tabindex="-1" data-name={title.clone()}
                                     data-about={about(Selected::Container(container.id))} aria-label={title} onclick={look}>
-                                    <span class={format!("crate c-{} {}", container.service, crate_class(container.status))}></span>
+                                    <span class={format!("crate c-{} {}", container.service, container_class(container.status))}></span>
                                     { &container.name }
                                 </button>
                             };
                         }
                         html! {
-                            <button key={container.id.0} class={format!("crate c-{} {}", container.service, crate_class(container.status))}
+                            <button key={container.id.0} class={format!("crate c-{} {}", container.service, container_class(container.status))}
                                 data-testid="crate" tabindex="-1" data-name={title.clone()} data-about={about(Selected::Container(container.id))} aria-label={title}
                                 onclick={look} />
                         }
                     }) }
-                    if count > face.containers.len() {
-                        <span class="more">{ lang.fill(Text::MoreTasks, &[&(count - face.containers.len()).to_string()]) }</span>
+                    if count > model.containers.len() {
+                        <span class="more">{ lang.fill(Text::MoreTasks, &[&(count - model.containers.len()).to_string()]) }</span>
                     }
                 </div>
             }
-            <div class="meters">{ meter(lang.translate(Text::Cpu), face.used[0]) }{ meter(lang.translate(Text::Memory), face.used[1]) }</div>
+            <div class="meters">{ meter(lang.translate(Text::Cpu), model.used[0]) }{ meter(lang.translate(Text::Memory), model.used[1]) }</div>
         </article>
     }
 }
 
 fn meter(name: &'static str, used: Option<u8>) -> Html {
     let Some(used) = used else { return html! {} };
-    let share = numbers::decimal(f64::from(used) / 100.0, 2);
+    let share = numbers::format_decimal(f64::from(used) / 100.0, 2);
     html! {
         <div class="meter" title={format!("{name} {used} %")}><div ~style={format!("transform:scaleX({share})")} /></div>
     }

@@ -1,4 +1,4 @@
-//! The rules of the verbs in [`switchyard_picture::verbs`]: when each is allowed, and which command it gives.
+//! The rules of the verbs in [`switchyard_picture::actions`]: when each is allowed, and which command it gives.
 //!
 //! An action that would change nothing is not offered: its rule gives the reason in words instead of a command.
 
@@ -6,7 +6,7 @@ mod node;
 mod past;
 mod service;
 
-pub use node::doing;
+pub use node::input_command;
 
 use super::cluster::{Dump, Source};
 use super::command::Command;
@@ -18,8 +18,8 @@ use super::script::ScriptRequest;
 use super::selection::Selected;
 use super::ui::{Dialog, Ui};
 use node::{
-    LIES, add_control, add_worker, allowed, crash_leader, full_speed, halves, impair, isolate, jointly, lie, on_node,
-    on_replica, on_worker, slow,
+    UNSYNCED_WRITES, add_control, add_worker, allowed_command, crash_leader, full_speed, impair, isolate, joint_change,
+    lying_disk, on_node, on_replica, on_worker, partition_halves, slow,
 };
 use past::{compare, jump, redo, undo};
 use service::{roll_out, scale};
@@ -28,11 +28,11 @@ use switchyard::ids::Seq;
 use switchyard::predicate::EventCategory;
 use switchyard::scenario::{All, Input, ReadWay};
 use switchyard::script::Role;
+use switchyard_picture::actions::Action;
+use switchyard_picture::actions::Verb;
 use switchyard_picture::frame::Frame;
 use switchyard_picture::script::{role_of, scripted_role};
 use switchyard_picture::text::{Lang, Text};
-use switchyard_picture::verbs::Action;
-use switchyard_picture::verbs::Verb;
 
 /// What an action's rule sees.
 pub struct ActionContext<'a> {
@@ -43,13 +43,13 @@ pub struct ActionContext<'a> {
     /// The language of reasons.
     pub lang: Lang,
     /// What jumps lead to.
-    pub aim: EventCategory,
+    pub jump_target: EventCategory,
     /// Whether this is a figure in another page.
     pub embedded: bool,
     /// Whether an exercise or a prediction is set.
     pub has_task: bool,
     /// Whether the run is presented.
-    pub presents: bool,
+    pub is_presenting: bool,
     /// Whether the stage shows a picture, where it can.
     pub picture: Option<bool>,
 }
@@ -62,10 +62,10 @@ impl<'a> ActionContext<'a> {
             subject: ui.subject,
             picture: ui.has_picture(frame).then(|| ui.shows_picture(frame)),
             lang: ui.lang,
-            aim: ui.aim,
+            jump_target: ui.jump_target,
             embedded: ui.embed.is_some(),
             has_task: ui.task.is_some(),
-            presents: ui.present.is_some(),
+            is_presenting: ui.present.is_some(),
         }
     }
 
@@ -91,8 +91,8 @@ fn rule(s: &ActionContext, verb: Verb) -> Result<Command, String> {
         Verb::JumpBefore => jump(s, Direction::Back),
         Verb::JumpAfter => jump(s, Direction::Forward),
         Verb::Stops => Ok(Command::ToggleDialog(Dialog::Stops)),
-        Verb::CueOn => presenting(s, PresentRequest::Cue(Direction::Forward)),
-        Verb::CueBack => presenting(s, PresentRequest::Cue(Direction::Back)),
+        Verb::CueOn => when_presenting(s, PresentRequest::Cue(Direction::Forward)),
+        Verb::CueBack => when_presenting(s, PresentRequest::Cue(Direction::Back)),
         Verb::Undo => undo(s),
         Verb::Redo => redo(s),
         Verb::Fork => Ok(Command::Fork),
@@ -112,8 +112,8 @@ fn rule(s: &ActionContext, verb: Verb) -> Result<Command, String> {
         Verb::ScaleUp => scale(s, 1),
         Verb::ScaleDown => scale(s, -1),
         Verb::Rollout => roll_out(s),
-        Verb::ServicesDown => allowed(s, Input::Down(All::All)),
-        Verb::ServicesUp => allowed(s, Input::Up(All::All)),
+        Verb::ServicesDown => allowed_command(s, Input::Down(All::All)),
+        Verb::ServicesUp => allowed_command(s, Input::Up(All::All)),
         Verb::Isolate => isolate(s),
         Verb::Impair => impair(s),
         Verb::TimeOut => on_replica(s, Input::Timeout),
@@ -123,46 +123,46 @@ fn rule(s: &ActionContext, verb: Verb) -> Result<Command, String> {
         Verb::RightClock => on_replica(s, |node| Input::Drift { node, rate: 1.0 }),
         Verb::FillDisk => on_replica(s, Input::FillDisk),
         Verb::FreeDisk => on_replica(s, Input::FreeDisk),
-        Verb::LieDisk => lie(s, LIES),
-        Verb::HonestDisk => lie(s, 0),
+        Verb::LieDisk => lying_disk(s, UNSYNCED_WRITES),
+        Verb::HonestDisk => lying_disk(s, 0),
         Verb::CorruptDisk => on_replica(s, |node| Input::CorruptDisk { node, back: 0 }),
         Verb::CorruptResults => on_worker(s, Input::CorruptResults),
         Verb::AddLearner => on_replica(s, Input::AddLearner),
         Verb::Promote => on_replica(s, Input::Promote),
         Verb::RemoveMember => on_replica(s, Input::RemoveMember),
-        Verb::PromoteJointly => jointly(s, |voters, node| voters.with(node.id)),
-        Verb::RemoveJointly => jointly(s, |voters, node| voters.without(node.id)),
+        Verb::PromoteJointly => joint_change(s, |voters, node| voters.with(node.id)),
+        Verb::RemoveJointly => joint_change(s, |voters, node| voters.without(node.id)),
         Verb::ReadStale => on_replica(s, |node| Input::ReadAs { node, way: ReadWay::Stale }),
         Verb::ReadIndex => on_replica(s, |node| Input::ReadAs { node, way: ReadWay::ReadIndex }),
         Verb::ReadLease => on_replica(s, |node| Input::ReadAs { node, way: ReadWay::Lease }),
         Verb::AddControl => add_control(s),
-        Verb::Halves => halves(s),
-        Verb::SplitVote => allowed(s, Input::SplitVote(All::All)),
-        Verb::AlignTimers => allowed(s, Input::AlignTimers(All::All)),
-        Verb::SpreadTimers => allowed(s, Input::SpreadTimers(All::All)),
+        Verb::Halves => partition_halves(s),
+        Verb::SplitVote => allowed_command(s, Input::SplitVote(All::All)),
+        Verb::AlignTimers => allowed_command(s, Input::AlignTimers(All::All)),
+        Verb::SpreadTimers => allowed_command(s, Input::SpreadTimers(All::All)),
         Verb::CrashLeader => crash_leader(s),
-        Verb::Heal => allowed(s, Input::Heal(All::All)),
+        Verb::Heal => allowed_command(s, Input::Heal(All::All)),
         Verb::AddWorker => add_worker(s),
         Verb::Race => race(s),
         Verb::Protocols => Ok(Command::ToggleDialog(Dialog::Protocols)),
         Verb::RaceTruth => race_truth(s),
         Verb::Jobs => jobs(s),
-        Verb::Write => write(s),
+        Verb::Write => write_script(s),
         Verb::Cluster => cluster(s),
         Verb::SwitchStage => {
             s.picture.map_or_else(|| refuse(s, Text::NoPicture), |shown| Ok(Command::ShowPicture(!shown)))
         }
         Verb::Present => present(s),
-        Verb::Room => presenting(s, PresentRequest::Room),
-        Verb::Blank => presenting(s, PresentRequest::Blank),
+        Verb::Room => when_presenting(s, PresentRequest::ToggleDark),
+        Verb::Blank => when_presenting(s, PresentRequest::Blank),
         Verb::Edit => Ok(Command::ToggleDialog(Dialog::Editor)),
         Verb::Open => Ok(Command::BrowseFiles),
         Verb::Save => Ok(Command::Saved(SaveCommand::Save)),
         Verb::Saved => Ok(Command::ToggleDialog(Dialog::Saved)),
         Verb::Share => Ok(Command::Share),
         Verb::Export => Ok(Command::ToggleDialog(Dialog::Export)),
-        Verb::Embed => quote(s),
-        Verb::Make => make(s),
+        Verb::Embed => embed(s),
+        Verb::Make => make_exercise(s),
         Verb::Find => Ok(Command::FocusFilter),
         Verb::Language => Ok(Command::SwitchLanguage),
         Verb::Palette => Ok(Command::ToggleDialog(Dialog::Palette)),
@@ -172,11 +172,11 @@ fn rule(s: &ActionContext, verb: Verb) -> Result<Command, String> {
 }
 
 /// The editor for the run's script, else for what its picture is about, else for a queue.
-fn write(s: &ActionContext) -> Result<Command, String> {
-    if s.embedded || s.presents {
+fn write_script(s: &ActionContext) -> Result<Command, String> {
+    if s.embedded || s.is_presenting {
         return refuse(s, Text::ScriptNotHere);
     }
-    let role = scripted_role(s.frame.session().scenario()).or(role_of(s.frame.subject));
+    let role = scripted_role(s.frame.session().scenario()).or(role_of(s.frame.picture_kind));
     Ok(Command::Script(role.map_or(ScriptRequest::Sample(Role::Queue), ScriptRequest::Open)))
 }
 
@@ -211,20 +211,24 @@ fn step_back(s: &ActionContext) -> Result<Command, String> {
 }
 
 /// A twentieth of the timeline: far enough to see, near enough to find back.
-fn leap(frame: &Frame) -> u64 {
-    (frame.reach.0 / 20).max(1)
+fn jump_distance(frame: &Frame) -> u64 {
+    (frame.timeline_end.0 / 20).max(1)
 }
 
 fn jump_back(s: &ActionContext) -> Result<Command, String> {
     let now = s.frame.view.now.0;
-    if now == 0 { refuse(s, Text::AtStart) } else { Ok(Command::Seek(Time(now.saturating_sub(leap(s.frame))))) }
+    if now == 0 {
+        refuse(s, Text::AtStart)
+    } else {
+        Ok(Command::Seek(Time(now.saturating_sub(jump_distance(s.frame)))))
+    }
 }
 
 fn jump_forward(s: &ActionContext) -> Result<Command, String> {
     if s.frame.at_end() {
         return refuse(s, Text::NothingLeft);
     }
-    Ok(Command::Seek(Time(s.frame.view.now.0 + leap(s.frame)).min(s.frame.view.until)))
+    Ok(Command::Seek(Time(s.frame.view.now.0 + jump_distance(s.frame)).min(s.frame.view.until)))
 }
 
 fn slower(s: &ActionContext) -> Result<Command, String> {
@@ -246,24 +250,24 @@ fn cluster(s: &ActionContext) -> Result<Command, String> {
 }
 
 /// Makes an exercise of the run, where it is not in another page.
-fn make(s: &ActionContext) -> Result<Command, String> {
+fn make_exercise(s: &ActionContext) -> Result<Command, String> {
     if s.embedded { refuse(s, Text::QuotedAlready) } else { Ok(Command::ToggleDialog(Dialog::Maker)) }
 }
 
 /// Writes what puts the run into another page, where it is not in one.
-fn quote(s: &ActionContext) -> Result<Command, String> {
+fn embed(s: &ActionContext) -> Result<Command, String> {
     if s.embedded { refuse(s, Text::QuotedAlready) } else { Ok(Command::ToggleDialog(Dialog::Embed)) }
 }
 
 fn present(s: &ActionContext) -> Result<Command, String> {
     match s.embedded {
         true => refuse(s, Text::QuotedAlready),
-        false => Ok(Command::Present(if s.presents { PresentRequest::End } else { PresentRequest::Begin })),
+        false => Ok(Command::Present(if s.is_presenting { PresentRequest::End } else { PresentRequest::Begin })),
     }
 }
 
-fn presenting(s: &ActionContext, request: PresentRequest) -> Result<Command, String> {
-    if s.presents { Ok(Command::Present(request)) } else { refuse(s, Text::PresentFirst) }
+fn when_presenting(s: &ActionContext, request: PresentRequest) -> Result<Command, String> {
+    if s.is_presenting { Ok(Command::Present(request)) } else { refuse(s, Text::PresentFirst) }
 }
 
 /// Opens the race where there is something to race with, and closes it.

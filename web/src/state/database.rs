@@ -6,7 +6,7 @@ use switchyard_database::{Contents, ReadFailure};
 use switchyard_picture::text::{Lang, Text};
 
 /// What SQLite adds to a database's name for its write-ahead log.
-pub(crate) const LOG: &str = "-wal";
+pub(crate) const WAL_SUFFIX: &str = "-wal";
 
 /// A request about a database.
 #[derive(Clone, PartialEq)]
@@ -23,7 +23,7 @@ pub enum Request {
 #[derive(Clone, Copy, PartialEq, Eq)]
 pub enum Refusal {
     /// What the reader says.
-    Unread(ReadFailure),
+    Unreadable(ReadFailure),
     /// A write-ahead log came without its database.
     LogAlone,
 }
@@ -55,13 +55,13 @@ impl Refusal {
     /// In words, for the file of this name.
     pub fn describe(self, lang: Lang, name: &str) -> String {
         match self {
-            Self::Unread(ReadFailure::Empty) => lang.fill(Text::DatabaseEmpty, &[name]),
-            Self::Unread(ReadFailure::Foreign) => lang.translate(Text::DatabaseForeign).to_owned(),
-            Self::Unread(ReadFailure::Newer(version)) => {
+            Self::Unreadable(ReadFailure::Empty) => lang.fill(Text::DatabaseEmpty, &[name]),
+            Self::Unreadable(ReadFailure::Foreign) => lang.translate(Text::DatabaseForeign).to_owned(),
+            Self::Unreadable(ReadFailure::Newer(version)) => {
                 lang.fill(Text::DatabaseNewer, &[&version.to_string(), &Contents::VERSION.to_string()])
             }
-            Self::Unread(ReadFailure::Damaged) => lang.fill(Text::DatabaseDamaged, &[name]),
-            Self::LogAlone => lang.fill(Text::DatabaseLogAlone, &[name.strip_suffix(LOG).unwrap_or(name)]),
+            Self::Unreadable(ReadFailure::Damaged) => lang.fill(Text::DatabaseDamaged, &[name]),
+            Self::LogAlone => lang.fill(Text::DatabaseLogAlone, &[name.strip_suffix(WAL_SUFFIX).unwrap_or(name)]),
         }
     }
 }

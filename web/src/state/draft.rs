@@ -16,20 +16,20 @@ pub struct Draft {
 impl Draft {
     /// The draft under `key`.
     pub fn read(key: &str) -> Option<Self> {
-        let stored = browser::stored(&storage_key(key))?;
+        let stored = browser::load(&storage_key(key))?;
         let (base, text) = serde_json::from_str(&stored).ok()?;
         Some(Self { base, text })
     }
 
     /// Replaces the draft under `key`; false when the browser does not keep it.
-    pub fn keep(key: &str, base: &str, text: &str) -> bool {
+    pub fn save(key: &str, base: &str, text: &str) -> bool {
         let fits = base.len() + text.len() <= BYTES_MAX;
         fits && browser::try_store(&storage_key(key), &serde_json::json!([base, text]).to_string())
     }
 
     /// Removes the draft under `key`.
     pub fn forget(key: &str) {
-        browser::forget(&storage_key(key));
+        browser::remove(&storage_key(key));
     }
 }
 

@@ -9,7 +9,7 @@ use switchyard::scenario::{RunConfig, Scenario, Step};
 use switchyard_picture::text::Lang;
 
 /// Where the browser keeps codes and guesses, for the lessons' pages.
-const KEPT: &str = "learn";
+const STORAGE_KEY: &str = "learn";
 
 /// The exercise that the run is for, and how far what was done comes.
 #[derive(Clone, Debug)]
@@ -34,7 +34,7 @@ impl PartialEq for Task {
 
 /// How a goal stands.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(crate) enum Mark {
+pub(crate) enum GoalStatus {
     /// Not yet.
     Open,
     /// Since this moment, where it has one.
@@ -93,7 +93,7 @@ impl Task {
 
     /// The code that this student has earned last in this browser.
     pub fn earlier_code(&self) -> Option<String> {
-        browser::stored(&self.storage_key("code"))
+        browser::load(&self.storage_key("code"))
     }
 
     /// Keeps a code over a reload, also in a figure, whose address holds no run.
@@ -119,7 +119,7 @@ impl Task {
     }
 
     /// True when this is what it was graded for.
-    pub fn knows(&self, inputs: &[Step]) -> bool {
+    pub fn is_graded_for(&self, inputs: &[Step]) -> bool {
         self.inputs == inputs
     }
 
@@ -134,9 +134,9 @@ impl Task {
     }
 
     /// The same as solved, when the run has just shown the last goal.
-    pub fn seen(&self, now: Time, over: bool) -> Option<Self> {
+    pub fn reveal_solved(&self, now: Time, over: bool) -> Option<Self> {
         let is_due = self.code.is_some() && !self.is_seen;
-        let is_seen = is_due && self.goals(now, over).iter().all(|mark| matches!(mark, Mark::Reached(_)));
+        let is_seen = is_due && self.goals(now, over).iter().all(|mark| matches!(mark, GoalStatus::Reached(_)));
         is_seen.then(|| Self { is_seen, ..self.clone() })
     }
 
@@ -146,32 +146,34 @@ impl Task {
     }
 
     /// Leaves a completion code where the lessons look for it.
-    pub fn keep(&self, code: &str) {
-        let kept = browser::stored(KEPT).and_then(|text| serde_json::from_str(&text).ok());
+    pub fn store_for_lessons(&self, code: &str) {
+        let kept = browser::load(STORAGE_KEY).and_then(|text| serde_json::from_str(&text).ok());
         let mut kept: BTreeMap<String, serde_json::Value> = kept.unwrap_or_default();
         let lesson = if self.assignment.is_own() { self.assignment.name() } else { self.assignment.exercise().key };
         kept.insert(format!("{lesson}-code"), code.into());
-        browser::store(KEPT, &serde_json::to_string(&kept).unwrap_or_default());
+        browser::store(STORAGE_KEY, &serde_json::to_string(&kept).unwrap_or_default());
     }
 
     /// Each goal, in the order of its words: what must become true, what never may, what must hold in the end.
-    pub(crate) fn goals(&self, now: Time, over: bool) -> Vec<Mark> {
+    pub(crate) fn goals(&self, now: Time, over: bool) -> Vec<GoalStatus> {
         let Exercise { reach, never, end, .. } = self.assignment.exercise();
-        let Some(Ok(grade)) = &self.outcome else { return vec![Mark::Open; reach.len() + never.len() + end.len()] };
+        let Some(Ok(grade)) = &self.outcome else {
+            return vec![GoalStatus::Open; reach.len() + never.len() + end.len()];
+        };
         let solved = self.is_seen;
         let reached = (0..reach.len()).map(|place| match grade.reached.get(place) {
-            Some(at) if solved || *at <= now => Mark::Reached(Some(*at)),
-            _ => Mark::Open,
+            Some(at) if solved || *at <= now => GoalStatus::Reached(Some(*at)),
+            _ => GoalStatus::Open,
         });
         let held = (0..never.len()).map(|place| match grade.broken {
-            Some((broken, at)) if broken == place && at <= now => Mark::Missed,
-            _ if solved || over => Mark::Reached(None),
-            _ => Mark::Open,
+            Some((broken, at)) if broken == place && at <= now => GoalStatus::Missed,
+            _ if solved || over => GoalStatus::Reached(None),
+            _ => GoalStatus::Open,
         });
         let ended = grade.end.iter().map(|holds| match holds {
-            true if solved || over => Mark::Reached(None),
-            false if over => Mark::Missed,
-            _ => Mark::Open,
+            true if solved || over => GoalStatus::Reached(None),
+            false if over => GoalStatus::Missed,
+            _ => GoalStatus::Open,
         });
         reached.chain(held).chain(ended).collect()
     }
@@ -183,10 +185,10 @@ mod tests {
     use switchyard::scenario::from_text;
 
     fn marks(task: &Task, now: u64, over: bool) -> String {
-        let sign = |mark: &Mark| match mark {
-            Mark::Open => '-',
-            Mark::Reached(_) => '+',
-            Mark::Missed => 'x',
+        let sign = |mark: &GoalStatus| match mark {
+            GoalStatus::Open => '-',
+            GoalStatus::Reached(_) => '+',
+            GoalStatus::Missed => 'x',
         };
         task.goals(Time(now * 1_000_000), over).iter().map(sign).collect()
     }
@@ -206,10 +208,10 @@ mod tests {
         let done =
             task.graded(&from_text::<Vec<Step>>("[{at: 5s, pause: server}, {at: 16s, resume: server}]").unwrap());
         assert_eq!([marks(&done, 16, false), marks(&done, 59, false)], ["+--", "++-"], "nothing is told ahead");
-        assert!(done.code().is_none() && done.seen(Time(59_000_000), false).is_none());
-        let done = done.seen(Time(60_000_000), true).unwrap();
+        assert!(done.code().is_none() && done.reveal_solved(Time(59_000_000), false).is_none());
+        let done = done.reveal_solved(Time(60_000_000), true).unwrap();
         assert_eq!(marks(&done, 0, false), "+++", "what was seen stays");
         assert!(done.code().is_some_and(|code| code.starts_with("SY1.queues.")));
-        assert!(!task.knows(&done.inputs) && done != late);
+        assert!(!task.is_graded_for(&done.inputs) && done != late);
     }
 }

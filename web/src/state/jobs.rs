@@ -34,7 +34,7 @@ pub enum Field {
 
 impl Field {
     /// Puts what a text says into the settings; `None` when it makes no sense.
-    pub fn read(self, text: &str, settings: &mut Settings) -> Option<()> {
+    pub fn parse_into(self, text: &str, settings: &mut Settings) -> Option<()> {
         let time = || table::micros(text).map(Duration);
         match self {
             Self::Quantum => settings.rules.quantum = time().filter(|quantum| !quantum.is_zero())?,
@@ -81,12 +81,12 @@ pub enum JobsRequest {
 impl Jobs {
     fn new(rows: Vec<Row>, method: Method, settings: Settings) -> Self {
         let [quantum, switch] = [settings.rules.quantum, settings.context_switch].map(|time| table::number(time.0));
-        Self { rows, typed: [quantum, Level::text_of_all(&settings.levels), switch], method, settings, practice: None }
+        Self { rows, typed: [quantum, Level::format_all(&settings.levels), switch], method, settings, practice: None }
     }
 
     /// The jobs of a scenario that such a table made, with the words of its link.
     pub fn of_config(config: &RunConfig, settings: &str, practice: Option<&str>) -> Option<Self> {
-        let (set, method) = JobSet::of(config, Settings::of_word(settings))?;
+        let (set, method) = JobSet::of(config, Settings::from_link_word(settings))?;
         let mut jobs = Self::new(table::rows_of(&set), method, set.settings.clone());
         // A link is untrusted: its seed counts only if it gives its table.
         let practice = practice.and_then(|seed| Some(Practice::new(seed.parse().ok()?, set.has_io())));
@@ -129,7 +129,7 @@ impl Jobs {
     pub fn change(&mut self, request: JobsRequest) {
         match request {
             JobsRequest::Type(place, column, text) => {
-                self.reach(place);
+                self.ensure_row(place);
                 if let Some(row) = self.rows.get_mut(place) {
                     row[column.place()] = text;
                 }
@@ -145,7 +145,7 @@ impl Jobs {
             JobsRequest::Clear => self.rows.clear(),
             JobsRequest::Choose(method) => self.method = method,
             JobsRequest::Set(field, text) => {
-                field.read(&text, &mut self.settings);
+                field.parse_into(&text, &mut self.settings);
                 self.typed[field as usize] = text;
             }
             JobsRequest::ArrivalFirst(first) => self.settings.rules.arrival_first = first,
@@ -170,7 +170,7 @@ impl Jobs {
         }
     }
 
-    fn reach(&mut self, place: usize) {
+    fn ensure_row(&mut self, place: usize) {
         if self.rows.len() <= place {
             self.rows.resize(place + 1, Row::default());
         }

@@ -41,16 +41,16 @@ impl KnobState {
 
     /// The scenario with the chosen value.
     pub fn applied(&self, knob: &Knob) -> Option<Result<Scenario, ScenarioError>> {
-        Some(knob.choices.get(self.choice)?.applied(&self.origin))
+        Some(knob.choices.get(self.choice)?.apply_to(&self.origin))
     }
 
     /// Its word in a link, such as `metastable/1`. The origin of another scenario would double the link.
-    pub fn word(&self) -> Option<String> {
+    pub fn link_token(&self) -> Option<String> {
         Some(format!("{}/{}", library::builtins().nth(self.builtin?)?.0, self.choice))
     }
 
     /// Reads the word. A link is untrusted, and may be of another version: the word counts only if it leads to the link's run.
-    pub fn of_word(word: &str, config: &RunConfig) -> Option<Self> {
+    pub fn of_link_token(word: &str, config: &RunConfig) -> Option<Self> {
         let (key, choice) = word.split_once('/')?;
         let index = library::builtins().position(|(known, _)| known == key)?;
         let state = Self::new(library::builtin(index)?, Some(index), choice.parse().ok()?);
@@ -81,12 +81,12 @@ impl Experiment {
     /// Computes what is new in `frame`.
     pub fn follow(&mut self, frame: &Frame, turned: Option<&KnobState>, lang: Lang) {
         if self.key.replace((frame.run, lang)) != self.key {
-            let own = || (Picture::of_subject(frame.subject)?.knob)(frame.session().scenario(), lang);
+            let own = || (Picture::of_kind(frame.picture_kind)?.knob)(frame.session().scenario(), lang);
             self.knob = turned.map_or_else(own, |turned| turned.knob(lang)).map(Rc::new);
         }
         self.chosen = turned.map(|turned| turned.choice).or(self.knob.as_ref().map(|knob| knob.chosen)).unwrap_or(0);
         let is_compared = turned.is_some() && frame.session().inputs().is_empty();
-        for (index, end) in [&frame.ending, &frame.baseline].into_iter().enumerate() {
+        for (index, end) in [&frame.final_frame, &frame.baseline].into_iter().enumerate() {
             let end = end.as_ref().filter(|_| is_compared);
             if self.ends[index].as_ref() != end {
                 (self.ends[index], self.outcomes[index]) = (end.cloned(), end.map(|end| Rc::new(Outcome::of(end))));

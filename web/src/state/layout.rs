@@ -5,8 +5,8 @@ use switchyard_picture::numbers;
 use switchyard_picture::panel::Tab;
 
 /// The least height of the panels, and what is left for everything else, in CSS pixels.
-const LEAST: u32 = 150;
-const OTHERS: u32 = 340;
+const PANEL_HEIGHT_MIN: u32 = 150;
+const RESERVED_HEIGHT: u32 = 340;
 /// How the two panels may divide their width, in thousandths for the first.
 const SPLITS: [u32; 2] = [250, 750];
 
@@ -24,7 +24,7 @@ pub struct Layout {
     /// True when panels and inspector are shown; else the stage has the page for itself.
     pub shows_details: bool,
     /// Whether time slows down by itself around elections.
-    pub eased: bool,
+    pub auto_slowdown: bool,
     /// True when every scenario begins with the whole cluster, and not with its picture.
     pub cluster_first: bool,
 }
@@ -37,7 +37,7 @@ impl Default for Layout {
             split: 500,
             wide: true,
             shows_details: false,
-            eased: true,
+            auto_slowdown: true,
             cluster_first: false,
         }
     }
@@ -45,22 +45,32 @@ impl Default for Layout {
 
 impl Layout {
     /// As it was left the last time.
-    pub fn remembered() -> Self {
-        let number = |key: &str| browser::stored(key).and_then(|text| text.parse().ok());
-        let pinned = browser::stored("pinned").and_then(|key| Tab::of_key(&key));
+    pub fn load() -> Self {
+        let number = |key: &str| browser::load(key).and_then(|text| text.parse().ok());
+        let pinned = browser::load("pinned").and_then(|key| Tab::from_key(&key));
         let split = number("split").unwrap_or(500).clamp(SPLITS[0], SPLITS[1]);
-        let shows_details = browser::stored("closer").is_some_and(|word| word == "yes");
-        let eased = browser::stored("eased").is_none_or(|word| word == "yes");
-        let cluster_first = browser::stored("cluster").is_some_and(|word| word == "yes");
-        Self { pinned, height: number("panels"), split, wide: browser::is_wide(), shows_details, eased, cluster_first }
+        let shows_details = browser::load("closer").is_some_and(|word| word == "yes");
+        let auto_slowdown = browser::load("eased").is_none_or(|word| word == "yes");
+        let cluster_first = browser::load("cluster").is_some_and(|word| word == "yes");
+        Self {
+            pinned,
+            height: number("panels"),
+            split,
+            wide: browser::is_wide(),
+            shows_details,
+            auto_slowdown,
+            cluster_first,
+        }
     }
 
     /// Lets the browser remember it.
-    pub fn remember(&self) {
+    pub fn save(&self) {
         browser::store("pinned", self.pinned.map_or("", Tab::key));
         browser::store("panels", &self.height.map_or_else(String::new, |height| height.to_string()));
         browser::store("split", &self.split.to_string());
-        for (key, value) in [("closer", self.shows_details), ("eased", self.eased), ("cluster", self.cluster_first)] {
+        for (key, value) in
+            [("closer", self.shows_details), ("eased", self.auto_slowdown), ("cluster", self.cluster_first)]
+        {
             browser::store(key, if value { "yes" } else { "no" });
         }
     }
@@ -68,8 +78,8 @@ impl Layout {
     /// The same with another height of the panels, as far as a window of this height allows.
     #[must_use]
     pub fn with_height(self, wanted: f64, window: f64) -> Self {
-        let most = (window as u32).saturating_sub(OTHERS).max(LEAST);
-        Self { height: Some((wanted.max(0.0) as u32).clamp(LEAST, most)), ..self }
+        let most = (window as u32).saturating_sub(RESERVED_HEIGHT).max(PANEL_HEIGHT_MIN);
+        Self { height: Some((wanted.max(0.0) as u32).clamp(PANEL_HEIGHT_MIN, most)), ..self }
     }
 
     /// The same with another division between the two panels.
@@ -79,14 +89,14 @@ impl Layout {
     }
 
     /// The panel that stands beside `chosen`, where there is room for it.
-    pub fn beside(&self, chosen: Tab) -> Option<Tab> {
+    pub fn pinned_beside(&self, chosen: Tab) -> Option<Tab> {
         self.pinned.filter(|pinned| self.wide && *pinned != chosen)
     }
 
     /// What the style sheet reads.
     pub fn style(&self) -> String {
         let height = self.height.map_or_else(String::new, |height| format!("--panels:{height}px;"));
-        format!("{height}--split:{}%", numbers::short(f64::from(self.split) / 10.0, 1))
+        format!("{height}--split:{}%", numbers::format_trimmed(f64::from(self.split) / 10.0, 1))
     }
 }
 
@@ -99,14 +109,14 @@ mod tests {
         let layout = Layout::default();
         assert_eq!(layout.with_height(400.0, 900.0).height, Some(400));
         assert_eq!(layout.with_height(5_000.0, 900.0).height, Some(560));
-        assert_eq!(layout.with_height(-3.0, 200.0).height, Some(LEAST));
+        assert_eq!(layout.with_height(-3.0, 200.0).height, Some(PANEL_HEIGHT_MIN));
         assert_eq!([100.0, 333.0, 990.0].map(|split| layout.with_split(split).split), [250, 333, 750]);
     }
 
     #[test]
     fn no_panel_stands_beside_itself() {
         let layout = Layout { pinned: Some(Tab::Gantt), ..Layout::default() };
-        assert_eq!((layout.beside(Tab::Lanes), layout.beside(Tab::Gantt)), (Some(Tab::Gantt), None));
-        assert_eq!(Layout { wide: false, ..layout }.beside(Tab::Lanes), None);
+        assert_eq!((layout.pinned_beside(Tab::Lanes), layout.pinned_beside(Tab::Gantt)), (Some(Tab::Gantt), None));
+        assert_eq!(Layout { wide: false, ..layout }.pinned_beside(Tab::Lanes), None);
     }
 }

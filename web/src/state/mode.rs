@@ -35,8 +35,8 @@ impl<'a> Mode<'a> {
         (ui.cluster.as_ref().map(Self::Cluster))
             .or(ui.jobs.as_ref().map(Self::Jobs))
             .or(ui.race.as_ref().map(Self::Race))
-            .or(frame.beside.as_ref().map(Self::Compare))
-            .or(ui.writing.as_ref().map(Self::Script))
+            .or(frame.compared.as_ref().map(Self::Compare))
+            .or(ui.editor.as_ref().map(Self::Script))
             .unwrap_or(if ui.shows_protocols(frame) { Self::Protocols } else { Self::Run })
     }
 

@@ -1,7 +1,7 @@
 //! Requests about saved runs, and what the page offers to do with one.
 
 use super::saved::{Entry, store};
-use switchyard_picture::numbers::stamp;
+use switchyard_picture::numbers::format_time;
 use switchyard_picture::text::{Lang, Text};
 
 /// A request about kept runs.
@@ -44,7 +44,9 @@ impl Offer {
     /// The sentence.
     pub fn sentence(&self, lang: Lang) -> String {
         match self {
-            Self::Continue(entry) => lang.fill(Text::ContinueOffer, &[&entry.titled(lang), &stamp(entry.at)]),
+            Self::Continue(entry) => {
+                lang.fill(Text::ContinueOffer, &[&entry.localised_title(lang), &format_time(entry.at)])
+            }
             Self::File(why) => why.clone(),
         }
     }

@@ -19,7 +19,7 @@ impl Present {
     }
 
     /// How links spell it.
-    pub fn word(self) -> &'static str {
+    pub fn link_token(self) -> &'static str {
         if self.dark { "dark" } else { "bright" }
     }
 }
@@ -34,7 +34,7 @@ pub enum PresentRequest {
     /// To the next cue, or to the one before.
     Cue(Direction),
     /// The other kind of room.
-    Room,
+    ToggleDark,
     /// Shows nothing, or the run again.
     Blank,
 }

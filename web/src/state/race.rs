@@ -2,14 +2,14 @@
 
 use crate::background::{Plan, Sweep};
 use switchyard::scenario::{Binding, Input};
-use switchyard_picture::race::Choice;
+use switchyard_picture::race::LaneChoice;
 use switchyard_picture::text::Text;
 
 /// The race, while the page shows one.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Race {
     /// The policies of the lanes.
-    pub choices: Vec<Choice>,
+    pub choices: Vec<LaneChoice>,
     /// What is shown of it.
     pub tab: RaceTab,
     /// What a sweep would do, or does.
@@ -20,7 +20,7 @@ pub struct Race {
 
 impl Race {
     /// A race of these lanes, nothing swept yet.
-    pub fn of(choices: Vec<Choice>) -> Self {
+    pub fn of(choices: Vec<LaneChoice>) -> Self {
         Self { choices, tab: RaceTab::Lanes, plan: Plan::default(), sweep: Sweep::Idle }
     }
 }

@@ -23,7 +23,7 @@ use switchyard::builtin;
 use switchyard::clock::Time;
 use switchyard::link::RunLink;
 use switchyard::session::Tree;
-use switchyard_picture::numbers::stamp;
+use switchyard_picture::numbers::format_time;
 use switchyard_picture::text::{Lang, Text, scenario_title};
 
 /// The most runs that are saved.
@@ -35,10 +35,10 @@ const ID_MAX: usize = 40;
 /// The longest title that is kept beside a run, in characters.
 const TITLE_MAX: usize = 200;
 /// How many states of tabs that are gone are kept, and for how long; in milliseconds.
-const LEFT_MAX: usize = 5;
-const LEFT_MS: u64 = 30 * 86_400_000;
+const CLOSED_TABS_MAX: usize = 5;
+const CLOSED_TAB_TTL_MS: u64 = 30 * 86_400_000;
 /// How long such a state is offered, in milliseconds.
-const OFFERED_MS: u64 = 86_400_000;
+const OFFER_TTL_MS: u64 = 86_400_000;
 
 /// What is known of a kept run without opening it.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
@@ -80,7 +80,7 @@ pub struct ClosedTab {
 
 impl ClosedTab {
     /// True when a page that was opened at `address` shows all that the tab knew.
-    pub fn is_all_at(&self, address: &str) -> bool {
+    pub fn is_restored_by(&self, address: &str) -> bool {
         self.whole && !address.is_empty() && self.address == address
     }
 }
@@ -92,8 +92,8 @@ impl Entry {
         let known = link.tree.branches.iter().map(|branch| branch.known_until);
         Self {
             id,
-            name: clipped(name, NAME_MAX),
-            title: clipped(&link.scenario.title, TITLE_MAX),
+            name: truncate(name, NAME_MAX),
+            title: truncate(&link.scenario.title, TITLE_MAX),
             builtin: builtin_key(shared).map(str::to_owned),
             kept_ms: now_ms,
             at: link.at,
@@ -105,19 +105,19 @@ impl Entry {
     }
 
     /// Reads one back from the browser's storage; `None` when it is none.
-    pub fn read(text: &str) -> Option<Self> {
+    pub fn parse(text: &str) -> Option<Self> {
         let entry = serde_json::from_str::<Self>(text).ok()?;
         let good = (1..=ID_MAX).contains(&entry.id.len()) && entry.branches > 0;
-        good.then(|| Self { name: clipped(&entry.name, NAME_MAX), title: clipped(&entry.title, TITLE_MAX), ..entry })
+        good.then(|| Self { name: truncate(&entry.name, NAME_MAX), title: truncate(&entry.title, TITLE_MAX), ..entry })
     }
 
     /// How the browser's storage spells it.
-    pub fn written(&self) -> String {
+    pub fn serialise(&self) -> String {
         serde_json::to_string(self).expect("an entry has text keys and whole numbers")
     }
 
     /// The title of its scenario in a language.
-    pub fn titled(&self, lang: Lang) -> String {
+    pub fn localised_title(&self, lang: Lang) -> String {
         let known = self.builtin.as_deref().and_then(|key| scenario_title(lang, key));
         match known.unwrap_or(&self.title) {
             "" => lang.translate(Text::OwnScenario).to_owned(),
@@ -127,9 +127,9 @@ impl Entry {
 
     /// What it is, in a line: moment, length, what was done.
     pub fn describe(&self, lang: Lang) -> Vec<String> {
-        let mut parts = vec![lang.fill(Text::SavedAt, &[&stamp(self.at)])];
+        let mut parts = vec![lang.fill(Text::SavedAt, &[&format_time(self.at)])];
         if self.length > self.at {
-            parts.push(lang.fill(Text::BranchKnown, &[&stamp(self.length)]));
+            parts.push(lang.fill(Text::BranchKnown, &[&format_time(self.length)]));
         }
         if self.branches > 1 {
             parts.push(lang.fill(Text::SavedBranches, &[&self.branches.to_string()]));
@@ -149,7 +149,7 @@ pub fn fresh_id(now_ms: u64, chance: f64) -> String {
 
 /// A name for a new run: `wanted`, with a number behind it where it is taken.
 pub fn free_name(wanted: &str, taken: &[Entry]) -> String {
-    let wanted = clipped(wanted.trim(), NAME_MAX - 6);
+    let wanted = truncate(wanted.trim(), NAME_MAX - 6);
     let free = |name: &String| !taken.iter().any(|entry| entry.left.is_none() && entry.name == *name);
     // `Run 2` is followed by `Run 3`.
     let (stem, first) = match wanted.rsplit_once(' ').and_then(|(stem, last)| Some((stem, last.parse::<u32>().ok()?))) {
@@ -174,7 +174,7 @@ fn builtin_key(shared: &RunLink) -> Option<&'static str> {
 
 /// What a page finds of tabs that are gone.
 #[derive(Debug, PartialEq, Eq)]
-pub enum Found {
+pub enum Recovery {
     /// Nothing that it would speak of.
     Nothing,
     /// A state to offer.
@@ -185,7 +185,12 @@ pub enum Found {
 
 /// What a page that was opened at `address` finds among the kept runs, and the keys of states that are too old or too many.
 /// `alive` are the numbers of tabs that are still there.
-pub fn left_behind(entries: &[Entry], alive: &BTreeSet<String>, address: &str, now_ms: u64) -> (Found, Vec<String>) {
+pub fn find_closed_tabs(
+    entries: &[Entry],
+    alive: &BTreeSet<String>,
+    address: &str,
+    now_ms: u64,
+) -> (Recovery, Vec<String>) {
     let mut gone: Vec<(&Entry, &ClosedTab)> = entries
         .iter()
         .filter(|entry| !alive.contains(&entry.id))
@@ -193,22 +198,22 @@ pub fn left_behind(entries: &[Entry], alive: &BTreeSet<String>, address: &str, n
         .collect();
     gone.sort_by_key(|(entry, _)| std::cmp::Reverse(entry.kept_ms));
     let age = |entry: &Entry| now_ms.saturating_sub(entry.kept_ms);
-    let fresh = gone.iter().take(LEFT_MAX).filter(|(entry, _)| age(entry) <= LEFT_MS).count();
+    let fresh = gone.iter().take(CLOSED_TABS_MAX).filter(|(entry, _)| age(entry) <= CLOSED_TAB_TTL_MS).count();
     let old = gone.split_off(fresh).into_iter().map(|(entry, _)| entry.id.clone()).collect();
-    let same = gone.iter().find(|(_, left)| left.is_all_at(address));
+    let same = gone.iter().find(|(_, left)| left.is_restored_by(address));
     let offered = gone.iter().find(|(entry, left)| {
-        !left.declined && age(entry) <= OFFERED_MS && (address.is_empty() || left.address == address)
+        !left.declined && age(entry) <= OFFER_TTL_MS && (address.is_empty() || left.address == address)
     });
     let found = match (same, offered) {
-        (Some((entry, _)), _) => Found::Same(entry.id.clone()),
-        (None, Some((entry, _))) => Found::Offer((*entry).clone()),
-        (None, None) => Found::Nothing,
+        (Some((entry, _)), _) => Recovery::Same(entry.id.clone()),
+        (None, Some((entry, _))) => Recovery::Offer((*entry).clone()),
+        (None, None) => Recovery::Nothing,
     };
     (found, old)
 }
 
 /// At most so many characters of a text.
-fn clipped(text: &str, most: usize) -> String {
+fn truncate(text: &str, most: usize) -> String {
     text.chars().filter(|letter| !letter.is_control()).take(most).collect()
 }
 
@@ -239,19 +244,19 @@ mod tests {
             entry.describe(Lang::En),
             ["at 0:03.000", "simulated until 0:09.000", "2 branches", "1 thing done by hand"]
         );
-        assert_eq!(entry.titled(Lang::En), link.link.scenario.title);
-        assert_ne!(entry.titled(Lang::Zh), link.link.scenario.title);
-        assert_eq!(Entry::read(&entry.written()), Some(entry));
+        assert_eq!(entry.localised_title(Lang::En), link.link.scenario.title);
+        assert_ne!(entry.localised_title(Lang::Zh), link.link.scenario.title);
+        assert_eq!(Entry::parse(&entry.serialise()), Some(entry));
     }
 
     #[test]
     fn what_is_read_back_is_checked() {
-        let good = entry("1", "Mine", 5).written();
-        assert!(Entry::read(&good).is_some());
-        assert_eq!(Entry::read("nonsense"), None);
-        assert_eq!(Entry::read(&good.replace("\"name\"", "\"nmae\"")), None);
-        assert_eq!(Entry::read(&good.replace("\"id\":\"1\"", "\"id\":\"\"")), None);
-        let long = Entry::read(&good.replace("Mine", &"x".repeat(5_000))).unwrap();
+        let good = entry("1", "Mine", 5).serialise();
+        assert!(Entry::parse(&good).is_some());
+        assert_eq!(Entry::parse("nonsense"), None);
+        assert_eq!(Entry::parse(&good.replace("\"name\"", "\"nmae\"")), None);
+        assert_eq!(Entry::parse(&good.replace("\"id\":\"1\"", "\"id\":\"\"")), None);
+        let long = Entry::parse(&good.replace("Mine", &"x".repeat(5_000))).unwrap();
         assert_eq!(long.name.len(), NAME_MAX);
     }
 
@@ -278,7 +283,7 @@ mod tests {
 
     #[test]
     fn the_newest_state_of_a_tab_that_is_gone_is_offered_once() {
-        let now = 100 * LEFT_MS;
+        let now = 100 * CLOSED_TAB_TTL_MS;
         let declined = ClosedTab { declined: true, ..ClosedTab::default() };
         let entries = [
             entry("saved", "Mine", now),
@@ -287,33 +292,39 @@ mod tests {
             left("alive", now, ClosedTab::default()),
         ];
         let alive = BTreeSet::from(["alive".to_owned()]);
-        let offered = |entries: &[Entry], address: &str| match left_behind(entries, &alive, address, now).0 {
-            Found::Offer(entry) => Some(entry.id),
+        let offered = |entries: &[Entry], address: &str| match find_closed_tabs(entries, &alive, address, now).0 {
+            Recovery::Offer(entry) => Some(entry.id),
             _ => None,
         };
         assert_eq!(offered(&entries, "").as_deref(), Some("newer"));
         assert_eq!(offered(&entries, "v2.1.a"), None, "a link leads where it leads");
         assert_eq!(offered(&[left("1", now, declined)], ""), None);
-        assert_eq!(offered(&[left("1", now - OFFERED_MS - 1, ClosedTab::default())], ""), None);
+        assert_eq!(offered(&[left("1", now - OFFER_TTL_MS - 1, ClosedTab::default())], ""), None);
     }
 
     #[test]
     fn a_reload_after_a_crash_is_offered_what_the_address_did_not_know() {
         let behind = ClosedTab { address: "v2.1.a".to_owned(), ..ClosedTab::default() };
         let whole = ClosedTab { whole: true, ..behind.clone() };
-        let found = |left_state: ClosedTab| left_behind(&[left("1", 5, left_state)], &BTreeSet::new(), "v2.1.a", 6).0;
-        assert!(matches!(found(behind), Found::Offer(_)));
-        assert_eq!(found(whole), Found::Same("1".to_owned()));
+        let found =
+            |left_state: ClosedTab| find_closed_tabs(&[left("1", 5, left_state)], &BTreeSet::new(), "v2.1.a", 6).0;
+        assert!(matches!(found(behind), Recovery::Offer(_)));
+        assert_eq!(found(whole), Recovery::Same("1".to_owned()));
     }
 
     #[test]
     fn old_states_and_too_many_of_them_are_dropped() {
-        let now = 100 * LEFT_MS;
+        let now = 100 * CLOSED_TAB_TTL_MS;
         let mut entries: Vec<_> = (0..7).map(|n| left(&n.to_string(), now - 1_000 * n, ClosedTab::default())).collect();
         entries.push(entry("saved", "Mine", 0));
-        let (_, old) = left_behind(&entries, &BTreeSet::new(), "", now);
+        let (_, old) = find_closed_tabs(&entries, &BTreeSet::new(), "", now);
         assert_eq!(old, ["5", "6"]);
-        let (_, old) = left_behind(&[left("1", now - LEFT_MS - 1, ClosedTab::default())], &BTreeSet::new(), "", now);
+        let (_, old) = find_closed_tabs(
+            &[left("1", now - CLOSED_TAB_TTL_MS - 1, ClosedTab::default())],
+            &BTreeSet::new(),
+            "",
+            now,
+        );
         assert_eq!(old, ["1"]);
     }
 }

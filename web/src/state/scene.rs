@@ -36,7 +36,7 @@ impl Scene {
     }
 
     /// The words of the protocol that runs.
-    pub fn words(&self) -> Vocabulary {
+    pub fn vocabulary(&self) -> Vocabulary {
         Vocabulary::of(&self.frame.view, self.ui.lang)
     }
 
@@ -52,7 +52,10 @@ impl Scene {
 }
 
 /// A callback that passes on what `read` finds in an event, and nothing when it finds nothing.
-pub fn when<E: 'static, T: 'static>(emit: &Callback<T>, read: impl Fn(E) -> Option<T> + 'static) -> Callback<E> {
+pub fn filter_callback<E: 'static, T: 'static>(
+    emit: &Callback<T>,
+    read: impl Fn(E) -> Option<T> + 'static,
+) -> Callback<E> {
     let emit = emit.clone();
     Callback::from(move |event| {
         if let Some(found) = read(event) {

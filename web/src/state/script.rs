@@ -66,8 +66,7 @@ impl EditorState {
             return Some(Self::of_role(scenario, coding.role()));
         }
         // Released versions kept the bare text under the key itself.
-        let kept =
-            Draft::read(&task.draft_key()).map(|draft| draft.text).or_else(|| browser::stored(&task.draft_key()));
+        let kept = Draft::read(&task.draft_key()).map(|draft| draft.text).or_else(|| browser::load(&task.draft_key()));
         let source = kept.unwrap_or_else(|| coding.start().source().to_owned());
         Some(Self::untried(coding.role(), &source))
     }

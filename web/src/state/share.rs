@@ -25,8 +25,8 @@ pub fn link_of(session: &Session, ui: &Ui) -> RunLink {
     let link = &mut shared.link;
     if let Some(race) = &ui.race {
         link.lanes = race.choices.iter().map(|choice| choice.policies.clone()).collect();
-        if race.choices.iter().any(|choice| !choice.sets.is_empty()) {
-            link.lane_sets = race.choices.iter().map(|choice| choice.sets.clone()).collect();
+        if race.choices.iter().any(|choice| !choice.overrides.is_empty()) {
+            link.lane_sets = race.choices.iter().map(|choice| choice.overrides.clone()).collect();
         }
     }
     let words = [
@@ -34,9 +34,9 @@ pub fn link_of(session: &Session, ui: &Ui) -> RunLink {
         ("stage", ui.picture.map(|picture| if picture { "subject" } else { "cluster" }.to_owned())),
         ("on", about(ui.subject)),
         ("event", ui.event.map(|event| event.0.to_string())),
-        ("present", ui.present.map(|present| present.word().to_owned())),
-        ("knob", ui.turned.as_ref().and_then(KnobState::word)),
-        ("jobs", ui.jobs.as_ref().map(|jobs| jobs.settings.word())),
+        ("present", ui.present.map(|present| present.link_token().to_owned())),
+        ("knob", ui.knob.as_ref().and_then(KnobState::link_token)),
+        ("jobs", ui.jobs.as_ref().map(|jobs| jobs.settings.to_link_word())),
         ("practice", ui.jobs.as_ref().and_then(|jobs| Some(jobs.practice.as_ref()?.seed.to_string()))),
     ];
     link.view = words.into_iter().filter_map(|(key, word)| Some((key.to_owned(), word?))).collect();
@@ -48,7 +48,7 @@ pub struct Shared {
     /// The run, paused at its moment.
     pub player: Player,
     /// What there is to say about it: it did not come out as it was shared.
-    pub departed: Option<(Departure, String)>,
+    pub departure: Option<(Departure, String)>,
     /// What was shown of it; of everything else the defaults.
     pub shown: Ui,
 }
@@ -56,7 +56,7 @@ pub struct Shared {
 impl Shared {
     /// The same in words.
     pub fn banner(&self, lang: Lang) -> Option<Banner> {
-        self.departed.as_ref().map(|departed| departure_banner(lang, departed))
+        self.departure.as_ref().map(|departed| departure_banner(lang, departed))
     }
 }
 
@@ -71,29 +71,29 @@ pub fn departure_banner(lang: Lang, (departure, engine): &(Departure, String)) -
 ///
 /// # Errors
 /// Why the link cannot be opened, in words.
-pub fn follow(fragment: &str) -> Result<Shared, String> {
-    let OpenedLink { player, departed, shown } = read(fragment)?;
-    Ok(Shared { shown: showing(shown, &player), player, departed })
+pub fn open_fragment(fragment: &str) -> Result<Shared, String> {
+    let OpenedLink { player, divergence, view_request } = read(fragment)?;
+    Ok(Shared { shown: ui_for(view_request, &player), player, departure: divergence })
 }
 
 /// The choices that a link or the address of a figure stands for; of everything else the defaults.
-pub fn showing(shown: ViewRequest, player: &Player) -> Ui {
+pub fn ui_for(shown: ViewRequest, player: &Player) -> Ui {
     let session = player.session().borrow();
-    let word = |key: &str| shown.words.get(key).map(String::as_str);
-    let tab = word("tab").and_then(Tab::of_key);
+    let word = |key: &str| shown.params.get(key).map(String::as_str);
+    let tab = word("tab").and_then(Tab::from_key);
     let mut ui = Ui {
-        tab: tab.unwrap_or_else(|| panel::fitting(Tab::default(), &session)),
+        tab: tab.unwrap_or_else(|| panel::initial_tab(Tab::default(), &session)),
         subject: word("on").and_then(subject_of).unwrap_or_default(),
         picture: word("stage").filter(|_| shown.embed.is_none()).map(|word| word == "subject"),
         event: word("event").and_then(|word| word.parse().ok()).map(Seq),
         present: word("present").map(|word| Present { dark: word == "dark", blank: false }),
         jobs: word("jobs").and_then(|rules| Jobs::of_config(session.config(), rules, word("practice"))),
-        turned: word("knob").and_then(|word| KnobState::of_word(word, session.config())),
+        knob: word("knob").and_then(|word| KnobState::of_link_token(word, session.config())),
         race: shown.lanes.map(Race::of),
         ..Ui::default()
     };
     if let Some(embed) = shown.embed {
-        ui.tab = embed.panel.unwrap_or_else(|| panel::fitting(ui.tab, &session));
+        ui.tab = embed.panel.unwrap_or_else(|| panel::initial_tab(ui.tab, &session));
         (ui.embed, ui.present) = (Some(embed), None);
     }
     ui
@@ -110,7 +110,7 @@ mod tests {
     use switchyard::scenario::Input;
     use switchyard_picture::embed;
     use switchyard_picture::library;
-    use switchyard_picture::race::Choice;
+    use switchyard_picture::race::LaneChoice;
     use switchyard_picture::speed::Speed;
 
     #[test]
@@ -121,8 +121,8 @@ mod tests {
         player.act(Input::Crash(node)).unwrap();
         player.seek(Time(9_500_000));
         let ui = Ui { tab: Tab::Events, subject: Selected::Worker(NodeId(2)), event: Some(Seq(40)), ..Ui::default() };
-        let shared = follow(&fragment_of(&player, &ui)).unwrap();
-        assert_eq!((shared.departed.is_none(), &shared.shown), (true, &ui));
+        let shared = open_fragment(&fragment_of(&player, &ui)).unwrap();
+        assert_eq!((shared.departure.is_none(), &shared.shown), (true, &ui));
         assert_eq!(shared.player.view(), player.view());
     }
 
@@ -135,7 +135,8 @@ mod tests {
         jobs.change(jobs::JobsRequest::Practice(crate::state::practice::PracticeRequest::Table(7, true)));
         let mut player = Player::new(jobs.config()).unwrap();
         player.seek(Time::NEVER);
-        let shown = follow(&fragment_of(&player, &Ui { jobs: Some(jobs.clone()), ..Ui::default() })).unwrap().shown;
+        let shown =
+            open_fragment(&fragment_of(&player, &Ui { jobs: Some(jobs.clone()), ..Ui::default() })).unwrap().shown;
         assert_eq!(shown.jobs, Some(jobs));
     }
 
@@ -143,7 +144,7 @@ mod tests {
     fn a_figure_opens_on_the_panel_that_it_asks_for() {
         let wanted = embed::EmbedOptions::read(|key| (key == "views").then(|| "stage,lanes".to_owned())).unwrap();
         let (player, shown) = wanted.open().unwrap();
-        let ui = showing(shown, &player);
+        let ui = ui_for(shown, &player);
         assert_eq!((ui.tab, ui.embed), (Tab::Lanes, Some(wanted.embed)));
     }
 
@@ -153,9 +154,9 @@ mod tests {
         let turned = KnobState::new(library::builtin(index.unwrap()).unwrap(), index, 1);
         let player = Player::new(turned.applied(&turned.knob(Lang::En).unwrap()).unwrap().unwrap()).unwrap();
         for (choice, kept) in [(1, Some("metastable/1")), (2, None), (99, None)] {
-            let ui = Ui { turned: Some(KnobState { choice, ..turned.clone() }), ..Ui::default() };
-            let shown = follow(&fragment_of(&player, &ui)).unwrap().shown;
-            assert_eq!(shown.turned.and_then(|turned| turned.word()).as_deref(), kept);
+            let ui = Ui { knob: Some(KnobState { choice, ..turned.clone() }), ..Ui::default() };
+            let shown = open_fragment(&fragment_of(&player, &ui)).unwrap().shown;
+            assert_eq!(shown.knob.and_then(|turned| turned.link_token()).as_deref(), kept);
         }
     }
 
@@ -166,33 +167,33 @@ mod tests {
             player.stop_when(sentence).unwrap();
         }
         player.set_speed(Speed::at(2));
-        let mut shared = follow(&fragment_of(&player, &Ui::default())).unwrap();
+        let mut shared = open_fragment(&fragment_of(&player, &Ui::default())).unwrap();
         assert_eq!(shared.player.frame().chosen_speed, Speed::at(2));
-        assert_eq!(shared.player.frame().stops, ["two leaders", "queue of w1 > 3"]);
+        assert_eq!(shared.player.frame().stop_conditions, ["two leaders", "queue of w1 > 3"]);
     }
 
     #[test]
     fn a_link_opens_the_same_race() {
         let player = Player::new(library::builtin(0).unwrap()).unwrap();
-        let own = Choice::of(player.session().borrow().scenario());
+        let own = LaneChoice::of(player.session().borrow().scenario());
         let mut other = own.clone();
         other.policies.queue = switchyard::policy::Policy::new("sjf").unwrap();
         let race = Race::of(vec![own, other]);
         let racing = |race: &Race| fragment_of(&player, &Ui { race: Some(race.clone()), ..Ui::default() });
-        assert_eq!(follow(&racing(&race)).unwrap().shown.race, Some(race));
-        let alone = Race::of(vec![Choice::of(player.session().borrow().scenario())]);
-        let refused = follow(&racing(&alone)).err();
+        assert_eq!(open_fragment(&racing(&race)).unwrap().shown.race, Some(race));
+        let alone = Race::of(vec![LaneChoice::of(player.session().borrow().scenario())]);
+        let refused = open_fragment(&racing(&alone)).err();
         assert_eq!(refused.as_deref(), Some("a race has 2 to 6 lanes, not 1"));
     }
 
     #[test]
     fn a_link_keeps_what_lanes_set_beside_policies() {
         let scenario = switchyard::builtin::scenario("node-pools").unwrap();
-        let mut choices = Choice::named(&scenario);
+        let mut choices = LaneChoice::declared_in(&scenario);
         choices.remove(1);
         let (player, race) = (Player::new(scenario).unwrap(), Some(Race::of(choices)));
         let fragment = fragment_of(&player, &Ui { race: race.clone(), ..Ui::default() });
-        assert_eq!(follow(&fragment).unwrap().shown.race, race);
+        assert_eq!(open_fragment(&fragment).unwrap().shown.race, race);
         let link = link::decode(&fragment).unwrap();
         let names: Vec<_> =
             switchyard::race::of_link(&link.lanes, &link.lane_sets).into_iter().map(|it| it.name).collect();
@@ -203,8 +204,8 @@ mod tests {
     fn a_link_cut_in_half_says_so() {
         let player = Player::new(library::builtin(0).unwrap()).unwrap();
         let fragment = fragment_of(&player, &Ui::default());
-        assert!(follow(&fragment[..fragment.len() / 2]).is_err());
-        assert!(follow("nonsense").is_err());
+        assert!(open_fragment(&fragment[..fragment.len() / 2]).is_err());
+        assert!(open_fragment("nonsense").is_err());
     }
 
     #[test]
@@ -214,7 +215,7 @@ mod tests {
         let mut link = link::decode(&fragment_of(&player, &Ui::default())).unwrap();
         link.fingerprint = Some(1);
         link.marks[3].hash ^= 1;
-        let shared = follow(&link.encode()).unwrap();
+        let shared = open_fragment(&link.encode()).unwrap();
         let detail = shared.banner(Lang::En).unwrap().detail;
         let equal = link.marks[2].seq.0 + 1;
         assert!(detail.contains(&format!("{equal} events")), "{detail}");

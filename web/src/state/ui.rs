@@ -55,7 +55,7 @@ pub struct Banner {
     /// The path of the scenario field that an error is about, or empty.
     pub field: String,
     /// True when nothing went wrong.
-    pub calm: bool,
+    pub is_notice: bool,
     /// True when it is about the table in [`Ui::mapping`], and leads to the choice of its columns.
     pub offers_columns: bool,
 }
@@ -63,12 +63,12 @@ pub struct Banner {
 impl Banner {
     /// Something went wrong.
     pub fn error(title: String, detail: String) -> Self {
-        Self { title, detail, field: String::new(), calm: false, offers_columns: false }
+        Self { title, detail, field: String::new(), is_notice: false, offers_columns: false }
     }
 
     /// Something was done, and there is more to say about it than a note can hold.
     pub fn notice(title: String, detail: String) -> Self {
-        Self { title, detail, field: String::new(), calm: true, offers_columns: false }
+        Self { title, detail, field: String::new(), is_notice: true, offers_columns: false }
     }
 }
 
@@ -118,11 +118,11 @@ pub struct Ui {
     /// What the inspector looks at.
     pub subject: Selected,
     /// What had the focus on the stage last: of the ring, and of the workers.
-    pub held: [Option<Selected>; 2],
+    pub last_focused: [Option<Selected>; 2],
     /// The event that was picked.
     pub event: Option<Seq>,
     /// The event whose causes are shown: the one that was picked first, while the reader walks along them.
-    pub why: Option<Seq>,
+    pub explained_event: Option<Seq>,
     /// The panel under the stage.
     pub tab: Tab,
     /// What a phone shows, and the drawer of a low window.
@@ -144,7 +144,7 @@ pub struct Ui {
     /// Whether the stage shows the picture of this scenario or the whole cluster, where the reader has chosen.
     pub picture: Option<bool>,
     /// The picture's knob, when it was turned.
-    pub turned: Option<KnobState>,
+    pub knob: Option<KnobState>,
     /// True while a file is dragged over the page.
     pub dropping: bool,
     /// How the page is divided.
@@ -162,15 +162,15 @@ pub struct Ui {
     /// The exercise that the run is for.
     pub task: Option<Rc<Task>>,
     /// The script editor, while it is open.
-    pub writing: Option<EditorState>,
+    pub editor: Option<EditorState>,
     /// The room, while the run is presented.
     pub present: Option<Present>,
     /// The race that stands where the stage and the panels stood.
     pub race: Option<Race>,
     /// What jumps lead to.
-    pub aim: EventCategory,
+    pub jump_target: EventCategory,
     /// The sentence that was not understood, and why.
-    pub mistake: Option<(String, ParseError)>,
+    pub parse_error: Option<(String, ParseError)>,
 }
 
 impl Ui {
@@ -183,7 +183,7 @@ impl Ui {
     /// script editor takes their room.
     pub fn shows_details(&self) -> bool {
         let is_asked = self.layout.shows_details || self.event.is_some() || self.pane == Pane::Panel;
-        is_asked && self.writing.is_none()
+        is_asked && self.editor.is_none()
     }
 
     /// Whether the timeline grows with the run. The opening scenario is about what the reader does, seconds apart, and has no
@@ -196,12 +196,12 @@ impl Ui {
     pub fn looks_ahead(&self) -> bool {
         let is_asking = self.embed.is_some() || self.task.is_some() || self.present.is_some();
         let is_hidden = self.cluster.is_some() || self.jobs.is_some();
-        !(is_asking || is_hidden || self.writing.is_some() || self.builtin == Some(0))
+        !(is_asking || is_hidden || self.editor.is_some() || self.builtin == Some(0))
     }
 
     /// The index of the built-in scenario that runs, also with its knob turned.
     pub fn origin(&self) -> Option<usize> {
-        self.builtin.or(self.turned.as_ref().and_then(|turned| turned.builtin))
+        self.builtin.or(self.knob.as_ref().and_then(|turned| turned.builtin))
     }
 
     /// The key of that scenario.
@@ -215,7 +215,7 @@ impl Ui {
         let own = Some(session.scenario().title.as_str()).filter(|own| !own.is_empty());
         (self.cluster.as_ref().map(|_| lang.translate(Text::ClusterTitle)))
             .or_else(|| self.task.as_ref()?.title(lang))
-            .or_else(|| self.writing.as_ref().map(|_| lang.translate(Text::ScriptTitle)))
+            .or_else(|| self.editor.as_ref().map(|_| lang.translate(Text::ScriptTitle)))
             .or_else(|| scenario_title(lang, self.origin_key()?))
             .or(own)
             .unwrap_or(lang.translate(Text::OwnScenario))
@@ -224,13 +224,13 @@ impl Ui {
 
     /// True when protocols side by side stand in the place of the stage.
     pub fn shows_protocols(&self, frame: &Frame) -> bool {
-        !frame.protocols.is_empty() && frame.beside.is_none() && self.embed.is_none_or(|embed| embed.stage)
+        !frame.protocols.is_empty() && frame.compared.is_none() && self.embed.is_none_or(|embed| embed.stage)
     }
 
     /// True when the stage can show a picture. Figures with `views=stage` are written for the whole cluster.
     pub fn has_picture(&self, frame: &Frame) -> bool {
-        frame.subject != switchyard::subject::PictureKind::Cluster
-            && (self.writing.is_some() || self.embed.is_none_or(|embed| embed.subject))
+        frame.picture_kind != switchyard::subject::PictureKind::Cluster
+            && (self.editor.is_some() || self.embed.is_none_or(|embed| embed.subject))
     }
 
     /// True when it does.
@@ -244,29 +244,29 @@ impl Ui {
     }
 
     /// Whether time slows down by itself around elections; figures in other pages keep to their clock.
-    pub fn eased(&self) -> bool {
-        self.layout.eased && self.embed.is_none()
+    pub fn has_auto_slowdown(&self) -> bool {
+        self.layout.auto_slowdown && self.embed.is_none()
     }
 
     /// Opens a panel, on a phone too, and in the place of the script editor.
     pub fn show(&mut self, tab: Tab) {
         (self.tab, self.pane) = (tab, Pane::Panel);
-        self.writing.take_if(|_| self.task.is_none());
+        self.editor.take_if(|_| self.task.is_none());
     }
 
     /// Remembers what has the focus on the stage, so that the tab key leads back to it.
-    pub fn hold(&mut self, subject: Selected) {
-        self.held[usize::from(matches!(subject, Selected::Worker(_)))] = Some(subject);
+    pub fn remember_focus(&mut self, subject: Selected) {
+        self.last_focused[usize::from(matches!(subject, Selected::Worker(_)))] = Some(subject);
     }
 
     /// Nothing is selected any more: it was of another run.
     pub fn forget_selection(&mut self) {
-        (self.subject, self.held) = (Selected::System, [None; 2]);
+        (self.subject, self.last_focused) = (Selected::System, [None; 2]);
         self.forget_event();
     }
 
     /// No event is picked any more, and nothing is asked.
     pub fn forget_event(&mut self) {
-        (self.event, self.why) = (None, None);
+        (self.event, self.explained_event) = (None, None);
     }
 }

@@ -20,7 +20,7 @@ pub struct Colours {
     pub terms: Vec<String>,
     /// What stands on the colour of a term.
     pub on_term: String,
-    pub face: String,
+    pub font_family: String,
 }
 
 impl Colours {
@@ -41,7 +41,7 @@ impl Colours {
             classes: each("class", 8),
             terms: each("term", 6),
             on_term: value(&style, "--on-term-ink"),
-            face: value(&style, "--face"),
+            font_family: value(&style, "--face"),
         }
     }
 

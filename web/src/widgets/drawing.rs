@@ -34,7 +34,7 @@ struct Drawing {
     content: Vec<Mirrored>,
     /// Measured only after a change: asking an element for its size makes the browser lay the page out.
     area: Area,
-    observer: Option<browser::Resizing>,
+    observer: Option<browser::ResizeWatcher>,
 }
 
 impl Component for Drawing {
@@ -65,7 +65,7 @@ impl Component for Drawing {
         let Some((node, document)) = self.node.cast::<Element>().zip(browser::document()) else { return };
         if is_first {
             let link = cx.link().clone();
-            self.observer = browser::Resizing::of(&node, move || link.send_message(()));
+            self.observer = browser::ResizeWatcher::of(&node, move || link.send_message(()));
         }
         if let Some(svg) = node.first_element_child().filter(|_| self.area.width > 0.0) {
             let mut pen = SvgBuilder::painting(Colour::variable);

@@ -1,7 +1,7 @@
 //! Labelled choosers and check boxes.
 
 use crate::browser;
-use crate::state::{Scene, when};
+use crate::state::{Scene, filter_callback};
 use switchyard_picture::text::Text;
 use web_sys::HtmlInputElement;
 use yew::TargetCast;
@@ -16,8 +16,8 @@ pub(crate) fn chooser(
     choose: Callback<usize>,
 ) -> Html {
     let values: Vec<String> = options.iter().map(|(value, _)| value.clone()).collect();
-    let onchange = when(&choose, move |event: Event| {
-        let chosen = browser::choice(&event)?;
+    let onchange = filter_callback(&choose, move |event: Event| {
+        let chosen = browser::selected_value(&event)?;
         values.iter().position(|value| *value == chosen)
     });
     html! {
@@ -32,8 +32,15 @@ pub(crate) fn chooser(
     }
 }
 
-pub(crate) fn tick(scene: &Scene, label: Text, id: impl Into<AttrValue>, checked: bool, set: Callback<bool>) -> Html {
-    let onchange = when(&set, |event: Event| event.target_dyn_into::<HtmlInputElement>().map(|input| input.checked()));
+pub(crate) fn checkbox(
+    scene: &Scene,
+    label: Text,
+    id: impl Into<AttrValue>,
+    checked: bool,
+    set: Callback<bool>,
+) -> Html {
+    let onchange =
+        filter_callback(&set, |event: Event| event.target_dyn_into::<HtmlInputElement>().map(|input| input.checked()));
     html! {
         <label class="tick"><input type="checkbox" data-testid={id.into()} {checked} {onchange} />{ scene.translate(label) }</label>
     }

@@ -4,7 +4,7 @@ use super::knob::{has_policy_by_hand, knob};
 use crate::state::action::ActionContext;
 use crate::state::{Command, Scene};
 use switchyard_picture::text::{Lang, Text, scenario_headline, scenario_summary};
-use switchyard_picture::{library, verbs};
+use switchyard_picture::{actions, library};
 use yew::{Callback, Html, html};
 
 /// A sentence with its button, and the knob of the picture.
@@ -55,7 +55,7 @@ pub fn button(scene: &Scene, (label, command): (String, Option<Command>)) -> Htm
 
 /// Where nothing can be crashed, policies can be compared.
 pub(crate) fn race(scene: &Scene) -> Option<(String, Option<Command>)> {
-    let rule = ActionContext::of(&scene.frame, &scene.ui).command(verbs::action("race")?).ok()?;
+    let rule = ActionContext::of(&scene.frame, &scene.ui).command(actions::action("race")?).ok()?;
     Some((scene.translate(Text::LeadRace).to_owned(), Some(rule)))
 }
 

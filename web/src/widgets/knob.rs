@@ -1,9 +1,9 @@
 //! The knob of a picture: a slider for a quantity, and labelled segments for named alternatives.
 
-use crate::state::{Command, Scene, when};
+use crate::state::{Command, Scene, filter_callback};
 use std::rc::Rc;
 use switchyard_picture::frame::Frame;
-use switchyard_picture::numbers::decimal;
+use switchyard_picture::numbers::format_decimal;
 use switchyard_picture::subject::{Knob, Outcome};
 use switchyard_picture::text::Text;
 use web_sys::HtmlInputElement;
@@ -29,7 +29,7 @@ fn control(scene: &Scene) -> Html {
 fn slider(scene: &Scene, knob: &Knob, chosen: usize) -> Html {
     let value = knob.choices.get(chosen).map_or_else(String::new, |choice| choice.label.clone());
     let last = (knob.choices.len() - 1).max(1);
-    let oninput = when(&scene.emit, |event: InputEvent| {
+    let oninput = filter_callback(&scene.emit, |event: InputEvent| {
         event.target_dyn_into::<HtmlInputElement>()?.value().parse().ok().map(Command::SetKnob)
     });
     html! {
@@ -37,14 +37,14 @@ fn slider(scene: &Scene, knob: &Knob, chosen: usize) -> Html {
             <span>{ &knob.label }</span>
             <b data-testid="knob-value" aria-hidden="true">{ &value }</b>
             <input type="range" min="0" max={last.to_string()} value={chosen.to_string()} data-testid="knob"
-                aria-valuetext={value.clone()} {oninput} ~style={format!("--own:{}", decimal(knob.chosen as f64 / last as f64, 3))} />
+                aria-valuetext={value.clone()} {oninput} ~style={format!("--own:{}", format_decimal(knob.chosen as f64 / last as f64, 3))} />
         </label>
     }
 }
 
 fn segments(scene: &Scene, knob: &Knob, chosen: usize) -> Html {
     let outcomes = &scene.experiment.outcomes;
-    let mut tried = scene.ui.turned.as_ref().map(|turned| turned.tried.clone()).unwrap_or_default();
+    let mut tried = scene.ui.knob.as_ref().map(|turned| turned.tried.clone()).unwrap_or_default();
     tried.extend([chosen, knob.chosen].into_iter().zip(outcomes).filter_map(|(index, it)| Some((index, it.clone()?))));
     // Each segment shows the measure of the headline, or else one in which any value differs.
     let differences = |outcome: &Rc<Outcome>| Some(outcome.differences(tried.get(&knob.chosen)?).first()?.label);

@@ -9,7 +9,7 @@ use yew::{Html, html};
 pub fn next(scene: &Scene) -> Html {
     let knob = scene.experiment.knob().filter(|(knob, _)| !knob.is_numeric && scene.ui.shows_picture(&scene.frame));
     let choice = knob.and_then(|(knob, chosen)| {
-        let was_tried = |index: &usize| scene.ui.turned.as_ref().is_some_and(|it| it.tried.contains_key(index));
+        let was_tried = |index: &usize| scene.ui.knob.as_ref().is_some_and(|it| it.tried.contains_key(index));
         let index =
             (0..knob.choices.len()).find(|index| ![chosen, knob.chosen].contains(index) && !was_tried(index))?;
         Some((scene.fill(Text::NextChoice, &[knob.choices[index].short_label()]), Command::SetKnob(index)))

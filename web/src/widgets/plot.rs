@@ -6,7 +6,7 @@ use switchyard::clock::Time;
 use switchyard_diagram::svg::{Colour, Element, Style};
 use switchyard_picture::chart::bars::bar_area;
 use switchyard_picture::chart::metrics::Chart;
-use switchyard_picture::numbers::decimal;
+use switchyard_picture::numbers::format_decimal;
 use switchyard_picture::ticks;
 use yew::{Html, html};
 
@@ -16,11 +16,11 @@ pub fn plot(scene: &Scene, chart: Chart, playhead: Option<Time>) -> Html {
     let drawing = drawing(Some(chart.describe(lang, scene.frame.view.now)), None, move |pen, area| {
         let scale = chart.draw(pen, lang, area);
         let Some(now) = playhead else { return };
-        let veil = bar_area(scale, scale.area.inset(0.0, -1.0), (now, chart.reach));
+        let veil = bar_area(scale, scale.area.inset(0.0, -1.0), (now, chart.axis_end));
         pen.within(Element::new("g").with("class", "veil"), |pen| {
             pen.rect(veil, 0.0, Style::fill(Colour::Panel).fill_opacity(0.6))
         });
-        scale.rule(pen, now, Style::line(Colour::Accent, 1.5).opacity(0.7));
+        scale.draw_rule(pen, now, Style::line(Colour::Accent, 1.5).opacity(0.7));
     });
     html! { <div class="chart" data-testid="chart">{ drawing }</div> }
 }
@@ -38,5 +38,5 @@ pub fn axis(from: Time, to: Time, most: u64) -> Html {
 
 /// The style of a mark at so many percent of a chart's width.
 pub fn left(percent: f64) -> String {
-    format!("left:{}%", decimal(percent, 2))
+    format!("left:{}%", format_decimal(percent, 2))
 }

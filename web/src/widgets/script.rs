@@ -4,16 +4,16 @@ use super::icons::icon;
 use crate::state::script::ScriptRequest;
 use crate::state::{Command, Mode, Scene};
 use switchyard::script::Role;
-use switchyard_picture::script::{halt_sentence, words};
+use switchyard_picture::script::{halt_sentence, role_texts};
 use switchyard_picture::text::Text;
 use yew::{Html, html};
 
 /// The button that opens the editor for a role. Figures and exercises have none.
-pub fn entry(scene: &Scene, role: Role, id: &str) -> Html {
+pub fn editor_button(scene: &Scene, role: Role, id: &str) -> Html {
     let is_written = scene.frame.session().scenario().policies.script(role).is_some();
     let label = scene.translate(if is_written { Text::ScriptEdit } else { Text::ScriptWrite });
-    let name = format!("{label}: {}", scene.translate(words(role)[0]));
-    let is_open = scene.ui.writing.as_ref().is_some_and(|writing| writing.role == role);
+    let name = format!("{label}: {}", scene.translate(role_texts(role)[0]));
+    let is_open = scene.ui.editor.as_ref().is_some_and(|writing| writing.role == role);
     html! {
         if scene.ui.embed.is_none() && scene.ui.task.is_none() && !is_open {
             <button class="plain boxed write" data-testid={format!("{id}-{}", role.key())} title={name.clone()} aria-label={name}
@@ -23,7 +23,7 @@ pub fn entry(scene: &Scene, role: Role, id: &str) -> Html {
 }
 
 /// The notice above a run that a script has stopped, unless the editor shows the line.
-pub fn halt(scene: &Scene) -> Html {
+pub fn halt_notice(scene: &Scene) -> Html {
     let role = scene.frame.session().world().script_fault().map(|halt| halt.role);
     role.map(|role| notice(scene, role)).unwrap_or_default()
 }

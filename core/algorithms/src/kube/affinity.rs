@@ -44,25 +44,25 @@ impl NodeAffinity {
     pub(super) fn check(&self) -> Result<(), Invalid> {
         let mut preferred = self.preferred.iter().enumerate();
         preferred.try_for_each(|(place, Weighted { weight, .. })| {
-            check_weight(*weight).map_err(|invalid| invalid.under(&format!("preferred[{place}]")))
+            check_weight(*weight).map_err(|invalid| invalid.with_parent(&format!("preferred[{place}]")))
         })
     }
 }
 
 /// True when the node has the name, the labels and one of the terms that the pod requires.
 pub(super) fn admits(pod: &PodTemplate, node: &Node) -> bool {
-    pod.node_name.as_ref().is_none_or(|name| *name == node.name) && is_required(pod, node)
+    pod.node_name.as_ref().is_none_or(|name| *name == node.name) && matches_required(pod, node)
 }
 
 /// The same without the name: what spreading goes by.
-pub(super) fn is_required(pod: &PodTemplate, node: &Node) -> bool {
+pub(super) fn matches_required(pod: &PodTemplate, node: &Node) -> bool {
     let selected = pod.node_selector.iter().all(|(key, value)| node.labels.get(key) == Some(value));
     let terms = pod.node_affinity.required.as_ref();
     selected && terms.is_none_or(|terms| terms.iter().any(|term| term.matches(node)))
 }
 
 /// The label that the node lacks of those that the pod selects by.
-pub(super) fn unselected(pod: &PodTemplate, node: &Node) -> Option<Reason> {
+pub(super) fn missing_label(pod: &PodTemplate, node: &Node) -> Option<Reason> {
     let (key, value) = pod.node_selector.iter().find(|(key, value)| node.labels.get(*key) != Some(value))?;
     Some(Reason::OtherLabel { key: key.clone(), wanted: value.clone(), found: node.labels.get(key).cloned() })
 }

@@ -83,7 +83,7 @@ struct Part {
     resource: ResourceId,
     weight: i64,
     /// What the pod would add to what is taken.
-    asked: i64,
+    requested: i64,
 }
 
 /// The resources that count for a pod.
@@ -103,25 +103,31 @@ impl Parts {
 
     /// Calls `each` with each resource and its share of the node.
     #[inline]
-    fn each(&self, cluster: &Cluster, node: NodeId, room: &NodeCapacity, mut each: impl FnMut(&Part, &ResourceUsage)) {
+    fn for_each(
+        &self,
+        cluster: &Cluster,
+        node: NodeId,
+        room: &NodeCapacity,
+        mut each: impl FnMut(&Part, &ResourceUsage),
+    ) {
         match &self.main {
             Some([cpu, memory]) => {
                 each(cpu, &room.cpu);
                 each(memory, &room.memory);
             }
-            None => self.all.iter().for_each(|part| each(part, cluster.share(part.resource, node))),
+            None => self.all.iter().for_each(|part| each(part, cluster.usage(part.resource, node))),
         }
     }
 }
 
 /// The score of `NodeResourcesFit` for one pod.
 #[derive(Clone, Debug)]
-pub(super) struct Allocated<'a> {
+pub(super) struct FitScorer<'a> {
     strategy: &'a Strategy,
     parts: Parts,
 }
 
-impl<'a> Allocated<'a> {
+impl<'a> FitScorer<'a> {
     pub(super) fn new(
         cluster: &Cluster,
         template: &Template,
@@ -129,12 +135,12 @@ impl<'a> Allocated<'a> {
         resources: &[(String, i64)],
     ) -> Self {
         let part = |(name, weight): &(String, i64)| {
-            let resource = counted(cluster, template, name)?;
-            let asked = match resource {
+            let resource = scored_resource(cluster, template, name)?;
+            let requested = match resource {
                 CPU | MEMORY => template.demand.nonzero[resource],
                 other => template.demand.other(other),
             };
-            Some(Part { resource, weight: *weight, asked })
+            Some(Part { resource, weight: *weight, requested })
         };
         Self { strategy, parts: Parts::new(resources.iter().filter_map(part).collect()) }
     }
@@ -155,9 +161,9 @@ impl<'a> Allocated<'a> {
     #[inline]
     fn mean(&self, cluster: &Cluster, node: NodeId, room: &NodeCapacity, score: impl Fn(i64, i64) -> i64) -> i64 {
         let (mut sum, mut weights) = (0, 0);
-        self.parts.each(cluster, node, room, |part, share| {
+        self.parts.for_each(cluster, node, room, |part, share| {
             if share.allocatable != 0 {
-                sum += part.weight * score(share.allocatable, share.nonzero + part.asked);
+                sum += part.weight * score(share.allocatable, share.nonzero + part.requested);
                 weights += part.weight;
             }
         });
@@ -173,9 +179,9 @@ impl<'a> Allocated<'a> {
     /// Resources whose score is 0 are left out, and halves are rounded up.
     fn ratio(&self, cluster: &Cluster, node: NodeId, room: &NodeCapacity, shape: &BrokenLinear) -> i64 {
         let (mut sum, mut weights) = (0, 0);
-        self.parts.each(cluster, node, room, |part, share| {
+        self.parts.for_each(cluster, node, room, |part, share| {
             if share.allocatable != 0 {
-                let score = shape.at(percentage(share.allocatable, share.nonzero + part.asked));
+                let score = shape.at(percentage(share.allocatable, share.nonzero + part.requested));
                 if score > 0 {
                     sum += part.weight * score;
                     weights += part.weight;
@@ -199,30 +205,30 @@ fn percent(part: i64, whole: i64) -> i64 {
 
 /// The score of `NodeResourcesBalancedAllocation` for one pod.
 #[derive(Clone, Debug)]
-pub(super) struct Balanced {
+pub(super) struct BalanceScorer {
     parts: Parts,
 }
 
-impl Balanced {
+impl BalanceScorer {
     /// `None` for pods that ask nothing of these resources: they would all go to one node.
     pub(super) fn new(cluster: &Cluster, template: &Template, resources: &[String]) -> Option<Self> {
         let part = |name: &String| {
-            let resource = counted(cluster, template, name)?;
-            let asked = match resource {
+            let resource = scored_resource(cluster, template, name)?;
+            let requested = match resource {
                 CPU | MEMORY => template.demand.real[resource],
                 other => template.demand.other(other),
             };
-            Some(Part { resource, weight: 1, asked })
+            Some(Part { resource, weight: 1, requested })
         };
         let parts: Vec<Part> = resources.iter().filter_map(part).collect();
-        parts.iter().any(|part| part.asked > 0).then(|| Self { parts: Parts::new(parts) })
+        parts.iter().any(|part| part.requested > 0).then(|| Self { parts: Parts::new(parts) })
     }
 
     /// 100 less the standard deviation, in percent, of how much of each resource would be taken.
     #[inline]
     pub(super) fn score(&self, cluster: &Cluster, node: NodeId, room: &NodeCapacity) -> i64 {
         let (mut count, mut first, mut last) = (0_u32, 0.0, 0.0);
-        self.parts.each(cluster, node, room, |part, share| {
+        self.parts.for_each(cluster, node, room, |part, share| {
             if let Some(fraction) = fraction(part, share) {
                 (first, last) = (last, fraction);
                 count += 1;
@@ -239,9 +245,9 @@ impl Balanced {
     /// Of a population of more than two.
     fn deviation(&self, cluster: &Cluster, node: NodeId, room: &NodeCapacity, count: f64) -> f64 {
         let (mut sum, mut squares) = (0.0, 0.0);
-        self.parts.each(cluster, node, room, |part, share| sum += fraction(part, share).unwrap_or(0.0));
+        self.parts.for_each(cluster, node, room, |part, share| sum += fraction(part, share).unwrap_or(0.0));
         let mean = sum / count;
-        self.parts.each(cluster, node, room, |part, share| {
+        self.parts.for_each(cluster, node, room, |part, share| {
             squares += fraction(part, share).map_or(0.0, |fraction| (fraction - mean) * (fraction - mean));
         });
         (squares / count).sqrt()
@@ -251,7 +257,7 @@ impl Balanced {
 /// How much of a resource would be taken, 1 at most; `None` when the node does not have it.
 #[inline]
 fn fraction(part: &Part, share: &ResourceUsage) -> Option<f64> {
-    let taken = (share.requested + part.asked) as f64;
+    let taken = (share.requested + part.requested) as f64;
     (share.allocatable != 0).then(|| (taken / share.allocatable as f64).min(1.0))
 }
 
@@ -267,10 +273,10 @@ pub(super) struct FastScores {
 
 impl FastScores {
     /// `None` when something is otherwise.
-    pub(super) fn new(allocated: (i64, &Allocated), balanced: (i64, &Balanced)) -> Option<Self> {
+    pub(super) fn new(allocated: (i64, &FitScorer), balanced: (i64, &BalanceScorer)) -> Option<Self> {
         let (by_fit, by_balance) = (allocated.1.parts.main.as_ref()?, balanced.1.parts.main.as_ref()?);
         let is_even = *allocated.1.strategy == Strategy::LeastAllocated && by_fit[0].weight == by_fit[1].weight;
-        let asked = |parts: &[Part; 2]| [parts[0].asked, parts[1].asked];
+        let asked = |parts: &[Part; 2]| [parts[0].requested, parts[1].requested];
         let weights = [allocated.0, balanced.0];
         is_even.then(|| Self { real: asked(by_balance), nonzero: asked(by_fit), weights })
     }
@@ -300,7 +306,7 @@ fn score_of(deviation: f64) -> i64 {
 }
 
 /// The id of a resource, unless no node has it, or it is extended and the pod does not ask for it.
-fn counted(cluster: &Cluster, template: &Template, name: &str) -> Option<ResourceId> {
+fn scored_resource(cluster: &Cluster, template: &Template, name: &str) -> Option<ResourceId> {
     let resource = cluster.resource_id(name)?;
     (resource <= EPHEMERAL_STORAGE || template.demand.other(resource) > 0).then_some(resource)
 }

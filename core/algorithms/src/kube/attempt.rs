@@ -1,6 +1,6 @@
 //! A scheduling attempt for one pod: the feasible nodes, and each plugin's scores for them.
 
-use super::allocation::{Allocated, Balanced};
+use super::allocation::{BalanceScorer, FitScorer};
 use super::cluster::{Bound, Cluster, NodeCapacity, NodeId, NodeStatus, Template, TemplateId};
 use super::funnel::{PluginScore, Reason, Rejection};
 use super::image::Locality;
@@ -27,20 +27,20 @@ impl<'a> Attempt<'a> {
 
     /// True when the node may take the pod.
     pub(super) fn admits(&self, node: NodeId) -> bool {
-        self.admits_row(node, self.cluster.mark(node), self.cluster.capacity_of(node))
+        self.admits_row(node, self.cluster.status(node), self.cluster.capacity_of(node))
     }
 
     #[inline]
     fn admits_row(&self, node: NodeId, mark: NodeStatus, room: &NodeCapacity) -> bool {
-        let share = |resource| self.cluster.share(resource, node);
-        is_open_row(self.cluster, self.template, node, mark)
+        let share = |resource| self.cluster.usage(resource, node);
+        is_eligible_row(self.cluster, self.template, node, mark)
             && fit::fits(&self.template.demand, room, share)
-            && self.agrees(node)
+            && self.passes_pod_filters(node)
     }
 
     /// The filters that depend on other pods.
     #[inline]
-    pub(super) fn agrees(&self, node: NodeId) -> bool {
+    pub(super) fn passes_pod_filters(&self, node: NodeId) -> bool {
         self.spread.as_ref().is_none_or(|spread| spread.admits(node))
             && self.pods.as_ref().is_none_or(|pods| pods.admits(node))
     }
@@ -52,7 +52,12 @@ impl<'a> Attempt<'a> {
 
     /// Looks at nodes from `start` on until enough may take the pod, and calls `each` with those; how many were looked at.
     #[inline]
-    pub(super) fn left(&self, profile: &Profile, start: usize, mut each: impl FnMut(NodeId, &NodeCapacity)) -> usize {
+    pub(super) fn for_each_feasible(
+        &self,
+        profile: &Profile,
+        start: usize,
+        mut each: impl FnMut(NodeId, &NodeCapacity),
+    ) -> usize {
         let (all, there) = (self.cluster.len(), self.cluster.node_count());
         let enough = Some(profile.sampling.enough(there)).filter(|enough| *enough < there).unwrap_or(usize::MAX);
         let (mut left, mut looked_at) = (0, 0);
@@ -83,13 +88,13 @@ impl<'a> Attempt<'a> {
         let other = pod.node_name.as_ref().filter(|name| **name != known.name);
         reject(Filter::NodeName, other.map(|name| Reason::OtherNode { wanted: name.clone() }));
         reject(Filter::TaintToleration, taint::untolerated(pod, known).map(Reason::from));
-        reject(Filter::NodeAffinity, affinity::unselected(pod, known));
+        reject(Filter::NodeAffinity, affinity::missing_label(pod, known));
         reject(Filter::NodeAffinity, affinity::is_unmet(pod, known).then_some(Reason::NoTermMet));
-        for reason in fit::lacking(self.cluster, &self.template.demand, node) {
+        for reason in fit::shortages(self.cluster, &self.template.demand, node) {
             reject(Filter::NodeResourcesFit, Some(reason));
         }
-        reject(Filter::PodTopologySpread, self.spread.as_ref().and_then(|spread| spread.fault(node)));
-        reject(Filter::InterPodAffinity, self.pods.as_ref().and_then(|pods| pods.fault(node)));
+        reject(Filter::PodTopologySpread, self.spread.as_ref().and_then(|spread| spread.rejection(node)));
+        reject(Filter::InterPodAffinity, self.pods.as_ref().and_then(|pods| pods.rejection(node)));
         rejections
     }
 
@@ -105,12 +110,12 @@ impl<'a> Attempt<'a> {
 }
 
 /// True when neither name nor labels nor taints keep the pod away.
-pub(super) fn is_open(cluster: &Cluster, template: &Template, node: NodeId) -> bool {
-    is_open_row(cluster, template, node, cluster.mark(node))
+pub(super) fn is_eligible(cluster: &Cluster, template: &Template, node: NodeId) -> bool {
+    is_eligible_row(cluster, template, node, cluster.status(node))
 }
 
 #[inline]
-fn is_open_row(cluster: &Cluster, template: &Template, node: NodeId, mark: NodeStatus) -> bool {
+fn is_eligible_row(cluster: &Cluster, template: &Template, node: NodeId, mark: NodeStatus) -> bool {
     match mark {
         NodeStatus::Gone => false,
         NodeStatus::Plain if !template.selective => true,
@@ -123,7 +128,7 @@ fn is_open_row(cluster: &Cluster, template: &Template, node: NodeId, mark: NodeS
 
 /// What a plugin says of the nodes that are left.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-enum Raw {
+enum RawScores {
     /// Nothing: it counts 0 for all.
     Skipped,
     /// The same for all.
@@ -142,14 +147,14 @@ pub(super) struct Scorer<'a> {
 impl Scorer<'_> {
     /// Adds to the scores of the nodes that are left what the plugins give them that look at more than the node, but
     /// what they give to all, which is returned. `column` is room to work in.
-    pub(super) fn relate(&self, nodes: &[NodeId], totals: &mut [i64], column: &mut Vec<i64>) -> i64 {
+    pub(super) fn add_relative_scores(&self, nodes: &[NodeId], totals: &mut [i64], column: &mut Vec<i64>) -> i64 {
         let mut same = 0;
         for (plugin, weight) in self.profile.weights.iter().filter(|(plugin, _)| !plugin.is_node_local()) {
             column.clear();
-            match self.raw(*plugin, nodes, column) {
-                Raw::Skipped => {}
-                Raw::Same(raw) => same += weight * normalized(*plugin, raw, raw),
-                Raw::Each => {
+            match self.raw_scores(*plugin, nodes, column) {
+                RawScores::Skipped => {}
+                RawScores::Same(raw) => same += weight * normalized(*plugin, raw, raw),
+                RawScores::Each => {
                     normalize(*plugin, column);
                     totals.iter_mut().zip(&*column).for_each(|(total, score)| *total += weight * score);
                 }
@@ -159,30 +164,30 @@ impl Scorer<'_> {
     }
 
     /// False when those plugins give the same to all, whichever nodes are left.
-    pub(super) fn relates(&self) -> bool {
+    pub(super) fn has_relative_scores(&self) -> bool {
         self.cluster.has_soft_taints()
             || self.prefers_nodes()
             || !self.template.pod.spread.is_empty()
-            || interpod::concerns(self.cluster, self.template, self.profile)
+            || interpod::is_relevant(self.cluster, self.template, self.profile)
     }
 
     /// What each plugin that says anything gives each node, in their order.
     pub(super) fn explain(&self, nodes: &[NodeId]) -> Vec<Vec<PluginScore>> {
         let mut scores = vec![Vec::new(); nodes.len()];
         for (plugin, weight) in &self.profile.weights {
-            let column = self.column(*plugin, *weight, nodes).into_iter().flatten();
+            let column = self.plugin_scores(*plugin, *weight, nodes).into_iter().flatten();
             scores.iter_mut().zip(column).for_each(|(scores, score)| scores.push(score));
         }
         scores
     }
 
     /// What one plugin gives each node, in their order; `None` when it says nothing.
-    pub(super) fn column(&self, plugin: Plugin, weight: i64, nodes: &[NodeId]) -> Option<Vec<PluginScore>> {
+    pub(super) fn plugin_scores(&self, plugin: Plugin, weight: i64, nodes: &[NodeId]) -> Option<Vec<PluginScore>> {
         let mut column = Vec::new();
-        match self.raw(plugin, nodes, &mut column) {
-            Raw::Skipped => return None,
-            Raw::Same(raw) => column.resize(nodes.len(), raw),
-            Raw::Each => {}
+        match self.raw_scores(plugin, nodes, &mut column) {
+            RawScores::Skipped => return None,
+            RawScores::Same(raw) => column.resize(nodes.len(), raw),
+            RawScores::Each => {}
         }
         let raw = column.clone();
         normalize(plugin, &mut column);
@@ -193,16 +198,16 @@ impl Scorer<'_> {
         Some(raw.into_iter().zip(column).map(score).collect())
     }
 
-    fn raw(&self, plugin: Plugin, nodes: &[NodeId], column: &mut Vec<i64>) -> Raw {
+    fn raw_scores(&self, plugin: Plugin, nodes: &[NodeId], column: &mut Vec<i64>) -> RawScores {
         let (cluster, template) = (self.cluster, self.template);
         let pod = &*template.pod;
-        let any = |is_any| if is_any { Raw::Each } else { Raw::Skipped };
+        let any = |is_any| if is_any { RawScores::Each } else { RawScores::Skipped };
         match plugin {
-            Plugin::TaintToleration if !cluster.has_soft_taints() => return Raw::Same(0),
+            Plugin::TaintToleration if !cluster.has_soft_taints() => return RawScores::Same(0),
             Plugin::TaintToleration => {
                 column.extend(nodes.iter().map(|node| taint::raw_score(pod, cluster.existing_node(*node))));
             }
-            Plugin::NodeAffinity if !self.prefers_nodes() => return Raw::Skipped,
+            Plugin::NodeAffinity if !self.prefers_nodes() => return RawScores::Skipped,
             Plugin::NodeAffinity => column.extend(nodes.iter().map(|node| self.affinity(*node))),
             Plugin::PodTopologySpread => return any(spread::raw_scores(cluster, template, nodes, column)),
             Plugin::InterPodAffinity => {
@@ -210,20 +215,20 @@ impl Scorer<'_> {
             }
             Plugin::NodeResourcesFit => {
                 let Profile { strategy, fit_resources, .. } = self.profile;
-                let allocated = Allocated::new(cluster, template, strategy, fit_resources);
+                let allocated = FitScorer::new(cluster, template, strategy, fit_resources);
                 column.extend(nodes.iter().map(|node| allocated.score(cluster, *node, cluster.capacity_of(*node))));
             }
             Plugin::NodeResourcesBalancedAllocation => {
-                let balanced = Balanced::new(cluster, template, &self.profile.balanced_resources);
-                let Some(balanced) = balanced else { return Raw::Skipped };
+                let balanced = BalanceScorer::new(cluster, template, &self.profile.balanced_resources);
+                let Some(balanced) = balanced else { return RawScores::Skipped };
                 column.extend(nodes.iter().map(|node| balanced.score(cluster, *node, cluster.capacity_of(*node))));
             }
             Plugin::ImageLocality => {
-                let Some(images) = Locality::new(cluster, template) else { return Raw::Same(0) };
+                let Some(images) = Locality::new(cluster, template) else { return RawScores::Same(0) };
                 column.extend(nodes.iter().map(|node| images.score(*node)));
             }
         }
-        Raw::Each
+        RawScores::Each
     }
 
     pub(super) fn prefers_nodes(&self) -> bool {

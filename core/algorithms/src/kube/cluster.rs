@@ -73,11 +73,11 @@ pub struct Cluster {
     /// By their ids.
     resources: Vec<String>,
     nodes: Vec<Option<Arc<Node>>>,
-    marks: Vec<NodeStatus>,
+    statuses: Vec<NodeStatus>,
     capacities: Vec<NodeCapacity>,
     /// For each resource beyond CPU and memory, its share of each node.
-    others: Vec<Vec<ResourceUsage>>,
-    on: Vec<Vec<PodId>>,
+    other_usage: Vec<Vec<ResourceUsage>>,
+    pods_by_node: Vec<Vec<PodId>>,
     by_name: BTreeMap<String, NodeId>,
     templates: Vec<Arc<Template>>,
     by_template: BTreeMap<Arc<PodTemplate>, TemplateId>,
@@ -100,10 +100,10 @@ impl Default for Cluster {
         Self {
             resources: RESOURCES.map(str::to_owned).to_vec(),
             nodes: Vec::new(),
-            marks: Vec::new(),
+            statuses: Vec::new(),
             capacities: Vec::new(),
-            others: vec![Vec::new()],
-            on: Vec::new(),
+            other_usage: vec![Vec::new()],
+            pods_by_node: Vec::new(),
             by_name: BTreeMap::new(),
             templates: Vec::new(),
             by_template: BTreeMap::new(),
@@ -152,13 +152,13 @@ impl Cluster {
 
     /// The pods on a node, in the order in which they came.
     pub fn pods_on(&self, node: NodeId) -> &[PodId] {
-        self.on.get(node.index()).map_or(&[], Vec::as_slice)
+        self.pods_by_node.get(node.index()).map_or(&[], Vec::as_slice)
     }
 
     /// How much of a resource is taken on a node.
     pub fn requested(&self, node: NodeId, resource: &str) -> i64 {
         let id = self.resources.iter().position(|known| known == resource);
-        id.map_or(0, |id| self.share(id, node).requested)
+        id.map_or(0, |id| self.usage(id, node).requested)
     }
 
     /// What a pod of a template takes of a node: the resources of which it requests more than nothing.
@@ -180,12 +180,12 @@ impl Cluster {
         }
         let id = NodeId(self.nodes.len() as u32);
         self.nodes.push(None);
-        self.marks.push(NodeStatus::Gone);
+        self.statuses.push(NodeStatus::Gone);
         let none = ResourceUsage::default();
         self.capacities.push(NodeCapacity { cpu: none, memory: none, pods: 0, pods_max: 0 });
-        self.others.iter_mut().for_each(|column| column.push(none));
-        self.on.push(Vec::new());
-        self.describe(id, Some(node));
+        self.other_usage.iter_mut().for_each(|column| column.push(none));
+        self.pods_by_node.push(Vec::new());
+        self.set_node(id, Some(node));
         Ok(id)
     }
 
@@ -202,19 +202,19 @@ impl Cluster {
         if self.node_named(&node.name).is_some_and(|other| other != id) {
             return Err(Invalid::new("name", format!("there is a node {:?} already", node.name)));
         }
-        self.describe(id, Some(node));
+        self.set_node(id, Some(node));
         Ok(())
     }
 
     /// What a node is from now on; `None` when it is gone, which only an empty one can be.
-    pub(super) fn describe(&mut self, id: NodeId, node: Option<Node>) {
+    pub(super) fn set_node(&mut self, id: NodeId, node: Option<Node>) {
         let place = id.index();
         if self.node(id).map(|old| &old.labels) != node.as_ref().map(|new| &new.labels) {
             self.topologies.values_mut().for_each(|domains| *domains = Arc::default());
         }
         if let Some(old) = self.nodes[place].take() {
             self.by_name.remove(&old.name);
-            self.soft_tainted -= u32::from(is_less_welcome(&old));
+            self.soft_tainted -= u32::from(has_soft_taint(&old));
             for image in old.images.keys() {
                 let holders = self.images.get_mut(image).expect("the node has it");
                 holders.remove(holders.partition_point(|(other, _)| *other < id));
@@ -225,19 +225,19 @@ impl Cluster {
         }
         let amounts = node.as_ref().map(|node| node.allocatable.clone()).unwrap_or_default();
         for resource in amounts.keys() {
-            self.resource(resource);
+            self.intern_resource(resource);
         }
         for id in 0..self.resources.len() {
             let allocatable = amounts.get(&self.resources[id]).copied().unwrap_or(0);
-            self.share_mut(id, place).allocatable = allocatable;
+            self.usage_mut(id, place).allocatable = allocatable;
         }
         self.capacities[place].pods_max = node.as_ref().map_or(0, |node| node.pods_max.unwrap_or(u32::MAX));
-        self.marks[place] = NodeStatus::Gone;
+        self.statuses[place] = NodeStatus::Gone;
         if let Some(mut node) = node {
             node.images = node.images.into_iter().map(|(image, size)| (image::with_tag(&image), size)).gather();
-            self.marks[place] = NodeStatus::of(&node);
+            self.statuses[place] = NodeStatus::of(&node);
             self.by_name.insert(node.name.clone(), id);
-            self.soft_tainted += u32::from(is_less_welcome(&node));
+            self.soft_tainted += u32::from(has_soft_taint(&node));
             for (image, size) in &node.images {
                 let holders = self.images.entry(image.clone()).or_default();
                 holders.insert(holders.partition_point(|(other, _)| *other < id), (id, *size));
@@ -256,7 +256,7 @@ impl Cluster {
             return Ok(*known);
         }
         pod.check()?;
-        let demand = Demand::new(&pod, |resource| self.resource(resource))?;
+        let demand = Demand::new(&pod, |resource| self.intern_resource(resource))?;
         let containers = pod.init_containers.iter().chain(&pod.containers);
         let images = containers.map(|container| image::with_tag(&container.image)).collect();
         let selective =
@@ -285,16 +285,16 @@ impl Cluster {
             return Err(Invalid::new("node", format!("there is no node {}", bound.node.0)));
         }
         let template = self.templates[bound.template.0 as usize].clone();
-        if !self.counts(bound.node, &template.demand) {
+        if !self.can_add(bound.node, &template.demand) {
             return Err(Invalid::new("requests", "all pods of the node together request too much"));
         }
-        self.take(bound.node, &template.demand, 1);
+        self.add_usage(bound.node, &template.demand, 1);
         let pod = self.free.pop().unwrap_or_else(|| {
             self.pods.push(None);
             PodId(self.pods.len() as u32 - 1)
         });
         self.pods[pod.0 as usize] = Some(bound);
-        self.on[bound.node.index()].push(pod);
+        self.pods_by_node[bound.node.index()].push(pod);
         self.bound[bound.template.0 as usize].insert(pod);
         Ok(pod)
     }
@@ -303,9 +303,9 @@ impl Cluster {
     pub(super) fn unbind(&mut self, pod: PodId) -> Option<Bound> {
         let bound = self.pods.get_mut(pod.0 as usize)?.take()?;
         let template = self.templates[bound.template.0 as usize].clone();
-        self.take(bound.node, &template.demand, -1);
+        self.add_usage(bound.node, &template.demand, -1);
         self.bound[bound.template.0 as usize].remove(&pod);
-        let on = &mut self.on[bound.node.index()];
+        let on = &mut self.pods_by_node[bound.node.index()];
         on.retain(|other| *other != pod);
         self.free.push(pod);
         Some(bound)
@@ -325,15 +325,15 @@ impl Cluster {
     }
 
     /// Whether the sums stay below what a number can say.
-    fn counts(&self, node: NodeId, demand: &Demand) -> bool {
+    fn can_add(&self, node: NodeId, demand: &Demand) -> bool {
         let room = &self.capacities[node.index()];
         let pairs = [(room.cpu, CPU), (room.memory, MEMORY)];
         let main = pairs.iter().all(|(share, id)| share.nonzero.checked_add(demand.nonzero[*id]).is_some());
-        let more = |(id, amount): &(ResourceId, i64)| self.share(*id, node).requested.checked_add(*amount).is_some();
+        let more = |(id, amount): &(ResourceId, i64)| self.usage(*id, node).requested.checked_add(*amount).is_some();
         main && demand.others.iter().all(more) && room.pods < u32::MAX
     }
 
-    fn take(&mut self, node: NodeId, demand: &Demand, sign: i64) {
+    fn add_usage(&mut self, node: NodeId, demand: &Demand, sign: i64) {
         let room = &mut self.capacities[node.index()];
         for (share, id) in [(&mut room.cpu, CPU), (&mut room.memory, MEMORY)] {
             share.requested += sign * demand.real[id];
@@ -341,21 +341,21 @@ impl Cluster {
         }
         room.pods = room.pods.wrapping_add_signed(sign as i32);
         for (id, amount) in &demand.others {
-            let share = self.share_mut(*id, node.index());
+            let share = self.usage_mut(*id, node.index());
             share.requested += sign * amount;
             share.nonzero += sign * amount;
         }
     }
 
-    fn resource(&mut self, name: &str) -> ResourceId {
+    fn intern_resource(&mut self, name: &str) -> ResourceId {
         self.resources.iter().position(|known| known == name).unwrap_or_else(|| {
             self.resources.push(name.to_owned());
-            self.others.push(vec![ResourceUsage::default(); self.nodes.len()]);
+            self.other_usage.push(vec![ResourceUsage::default(); self.nodes.len()]);
             self.resources.len() - 1
         })
     }
 }
 
-fn is_less_welcome(node: &Node) -> bool {
+fn has_soft_taint(node: &Node) -> bool {
     node.taints.iter().any(|taint| taint.effect == Effect::PreferNoSchedule)
 }

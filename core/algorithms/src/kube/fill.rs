@@ -3,7 +3,7 @@
 //! Each pod changes the room of one node and the count of one domain for each topology. So the filters and the node-local
 //! scores are computed once and then updated, where a series of decisions would compute them for every pod.
 
-use super::attempt::{Attempt, Scorer, is_open};
+use super::attempt::{Attempt, Scorer, is_eligible};
 use super::cluster::{NodeId, TemplateId};
 use super::node_local::NodeLocalPlugins;
 use super::scheduler::Scheduler;
@@ -17,18 +17,18 @@ impl Scheduler {
         let before = self.cluster().clone();
         let (template, mut attempt) = (before.template(id), Attempt::new(&before, id));
         let alone = NodeLocalPlugins::new(&before, template, self.profile());
-        let open = before.nodes().map(|(node, _)| node).filter(|node| is_open(&before, template, *node));
+        let open = before.nodes().map(|(node, _)| node).filter(|node| is_eligible(&before, template, *node));
         let mut with_room: Vec<(NodeId, i32)> =
             open.filter_map(|node| Some((node, alone.score_if_fits(node)?))).collect();
         let (mut nodes, mut totals, mut column) = (Vec::new(), Vec::new(), Vec::new());
         for _ in 0..most {
             nodes.clear();
             totals.clear();
-            for (node, score) in with_room.iter().filter(|(node, _)| attempt.agrees(*node)) {
+            for (node, score) in with_room.iter().filter(|(node, _)| attempt.passes_pod_filters(*node)) {
                 nodes.push(*node);
                 totals.push(i64::from(*score));
             }
-            Scorer { cluster: self.cluster(), template, profile: self.profile() }.relate(
+            Scorer { cluster: self.cluster(), template, profile: self.profile() }.add_relative_scores(
                 &nodes,
                 &mut totals,
                 &mut column,

@@ -18,7 +18,7 @@ pub(super) fn fits<'a>(demand: &Demand, room: &NodeCapacity, share: impl Fn(Reso
 }
 
 /// Everything that it lacks.
-pub(super) fn lacking(cluster: &Cluster, demand: &Demand, node: NodeId) -> Vec<Reason> {
+pub(super) fn shortages(cluster: &Cluster, demand: &Demand, node: NodeId) -> Vec<Reason> {
     let room = cluster.capacity_of(node);
     let mut reasons = Vec::new();
     if room.pods >= room.pods_max {
@@ -26,7 +26,7 @@ pub(super) fn lacking(cluster: &Cluster, demand: &Demand, node: NodeId) -> Vec<R
     }
     let main = [(CPU, demand.real[CPU]), (MEMORY, demand.real[MEMORY])];
     for (resource, asked) in main.into_iter().chain(demand.others.iter().copied()) {
-        let share = cluster.share(resource, node);
+        let share = cluster.usage(resource, node);
         if asked > 0 && asked > share.free() {
             reasons.push(Reason::Insufficient {
                 resource: cluster.resource_name(resource).to_owned(),

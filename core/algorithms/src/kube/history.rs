@@ -51,7 +51,7 @@ impl History {
         Self { max, count: 0, changes: VecDeque::new(), decisions: VecDeque::new() }
     }
 
-    pub(super) fn changed(&mut self, change: Change) {
+    pub(super) fn record_change(&mut self, change: Change) {
         self.count += 1;
         // Changes before the first remembered decision are never undone.
         if !self.decisions.is_empty() {
@@ -59,7 +59,7 @@ impl History {
         }
     }
 
-    pub(super) fn decided(&mut self, template: TemplateId, decision: Decision, start: usize) {
+    pub(super) fn record_decision(&mut self, template: TemplateId, decision: Decision, start: usize) {
         let remembered = PastDecision { changes: self.count, template, decision, start };
         push(&mut self.decisions, remembered, self.max);
     }
@@ -95,7 +95,7 @@ fn undo(cluster: &mut Cluster, change: &Change) {
     match change {
         Change::Bound(pod) => drop(cluster.unbind(*pod)),
         Change::Unbound(bound) => drop(cluster.bind(*bound).expect("it was there before")),
-        Change::Node(id, node) => cluster.describe(*id, node.as_deref().cloned()),
+        Change::Node(id, node) => cluster.set_node(*id, node.as_deref().cloned()),
         Change::Terminating(pod) => cluster.set_terminating(*pod, false),
         Change::Namespace(name, labels) => cluster.set_namespace(name.clone(), labels.clone()),
     }

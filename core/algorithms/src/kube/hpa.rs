@@ -90,7 +90,7 @@ pub fn by_utilization(
             requests => Ok((usage * 100 / requests) as f64 / f64::from(target_percent)),
         }
     };
-    by_usage(current, pods, all_of, ratio, tolerance)
+    recommend_by_usage(current, pods, all_of, ratio, tolerance)
 }
 
 /// Pods for a target of the mean of a value that each pod has.
@@ -104,7 +104,7 @@ pub fn by_pod_value(current: u32, target: u64, values: &[Usage], tolerance: Tole
         let sum: i128 = counted.iter().map(|(_, usage)| usage).sum();
         Ok((sum / counted.len() as i128) as f64 / target as f64)
     };
-    by_usage(current, &pods, |_| i128::from(target), ratio, tolerance)
+    recommend_by_usage(current, &pods, |_| i128::from(target), ratio, tolerance)
 }
 
 /// Pods for a target of one value for all: of an object, or from outside. `ready` pods are there for it.
@@ -126,7 +126,7 @@ pub fn by_value_per_pod(current: u32, value: u64, target: u64, tolerance: Tolera
 
 /// What both rules for pods have in common. `all_of` is what a pod without metrics counts on the way down, `ratio` that
 /// of pods as their requests and usages.
-fn by_usage(
+fn recommend_by_usage(
     current: u32,
     pods: &[Measured],
     all_of: impl Fn(i64) -> i128,

@@ -9,7 +9,7 @@
 //! numbers make a class with a tournament of its own; what the two plugins give the class follows from which classes
 //! still have a node left.
 
-use super::attempt::{Scorer, is_open, normalized};
+use super::attempt::{Scorer, is_eligible, normalized};
 use super::cluster::{Cluster, NodeId, TemplateId};
 use super::node_local::NodeLocalPlugins;
 use super::profile::{Plugin, Profile, Sampling};
@@ -36,7 +36,7 @@ struct Class {
 #[derive(Clone, Debug)]
 struct TemplateNodes {
     template: TemplateId,
-    used: u64,
+    last_used: u64,
     classes: Vec<Class>,
     /// The class of each node and its place there; `None` for nodes that are never for these pods.
     positions: Vec<Option<(u32, u32)>>,
@@ -47,21 +47,21 @@ struct TemplateNodes {
 /// The nodes of the templates that were used last.
 #[derive(Clone, Debug, Default)]
 pub(super) struct Index {
-    of: Vec<TemplateNodes>,
-    uses: u64,
+    entries: Vec<TemplateNodes>,
+    use_count: u64,
 }
 
 impl Index {
     /// Another pod came to or left the node.
     pub(super) fn touch(&mut self, node: NodeId) {
-        self.of.iter_mut().for_each(|standings| standings.changed.push(node));
+        self.entries.iter_mut().for_each(|standings| standings.changed.push(node));
         // More changes than nodes: starting again is cheaper.
-        self.of.retain(|standings| standings.changed.len() <= standings.positions.len());
+        self.entries.retain(|standings| standings.changed.len() <= standings.positions.len());
     }
 
     /// Some node is another one from now on.
     pub(super) fn clear(&mut self) {
-        self.of.clear();
+        self.entries.clear();
     }
 
     /// The decision that a look at every node would come to; `None` when only that look can tell.
@@ -74,21 +74,21 @@ impl Index {
     ) -> Option<Decision> {
         let known = cluster.template(template);
         let alone = known.pod.spread.is_empty() && profile.sampling == Sampling::All;
-        if !alone || interpod::concerns(cluster, known, profile) {
+        if !alone || interpod::is_relevant(cluster, known, profile) {
             return None;
         }
-        self.uses += 1;
+        self.use_count += 1;
         let scorer = Scorer { cluster, template: known, profile };
-        let place = self.of.iter().position(|standings| standings.template == template).unwrap_or_else(|| {
-            if self.of.len() == TEMPLATES_MAX {
-                let oldest = (0..self.of.len()).min_by_key(|place| self.of[*place].used);
-                self.of.swap_remove(oldest.expect("there are some"));
+        let place = self.entries.iter().position(|standings| standings.template == template).unwrap_or_else(|| {
+            if self.entries.len() == TEMPLATES_MAX {
+                let oldest = (0..self.entries.len()).min_by_key(|place| self.entries[*place].last_used);
+                self.entries.swap_remove(oldest.expect("there are some"));
             }
-            self.of.push(TemplateNodes::new(&scorer, template));
-            self.of.len() - 1
+            self.entries.push(TemplateNodes::new(&scorer, template));
+            self.entries.len() - 1
         });
-        let standings = &mut self.of[place];
-        standings.used = self.uses;
+        let standings = &mut self.entries[place];
+        standings.last_used = self.use_count;
         standings.catch_up(&scorer);
         Some(standings.decide(profile, rng, scorer.prefers_nodes()))
     }
@@ -100,7 +100,7 @@ impl TemplateNodes {
         let cluster = scorer.cluster;
         let mut members: Vec<(i64, i64, Vec<NodeId>)> = Vec::new();
         let mut positions = vec![None; cluster.len()];
-        for (id, node) in cluster.nodes().filter(|(id, _)| is_open(cluster, scorer.template, *id)) {
+        for (id, node) in cluster.nodes().filter(|(id, _)| is_eligible(cluster, scorer.template, *id)) {
             let (affinity, taints) = (scorer.affinity(id), taint::raw_score(&scorer.template.pod, node));
             let same = members.iter().position(|class| (class.0, class.1) == (affinity, taints));
             let class = same.unwrap_or_else(|| {
@@ -115,7 +115,7 @@ impl TemplateNodes {
             Class { affinity, taints, nodes, tournament }
         };
         let classes = members.into_iter().map(class).collect();
-        Self { template, used: 0, classes, positions, changed: Vec::new() }
+        Self { template, last_used: 0, classes, positions, changed: Vec::new() }
     }
 
     fn catch_up(&mut self, scorer: &Scorer) {

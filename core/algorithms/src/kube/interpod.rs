@@ -68,34 +68,34 @@ impl PodTerm {
 /// Numbers by domain, for each topology that occurs.
 #[derive(Clone, Debug)]
 struct DomainCounts<'a> {
-    of: Vec<(&'a Domains, Vec<i64>)>,
+    by_topology: Vec<(&'a Domains, Vec<i64>)>,
 }
 
 impl<'a> DomainCounts<'a> {
     fn new() -> Self {
-        Self { of: Vec::new() }
+        Self { by_topology: Vec::new() }
     }
 
     /// Adds to the domain of `node`; false when the node is in none.
     fn add(&mut self, cluster: &'a Cluster, key: &'a str, node: NodeId, amount: i64) -> bool {
-        let place = self.of.iter().position(|(domains, _)| domains.key == key).unwrap_or_else(|| {
+        let place = self.by_topology.iter().position(|(domains, _)| domains.key == key).unwrap_or_else(|| {
             let domains = cluster.domains(key);
-            self.of.push((domains, vec![0; domains.len()]));
-            self.of.len() - 1
+            self.by_topology.push((domains, vec![0; domains.len()]));
+            self.by_topology.len() - 1
         });
-        let (domains, tally) = &mut self.of[place];
+        let (domains, tally) = &mut self.by_topology[place];
         domains.of(node).map(|domain| tally[domain] += amount).is_some()
     }
 
     /// The number of the node's domain, and the domain.
     fn get(&self, key: &str, node: NodeId) -> (i64, &'a str) {
-        let found = self.of.iter().find(|(domains, _)| domains.key == key);
+        let found = self.by_topology.iter().find(|(domains, _)| domains.key == key);
         let at = found.and_then(|(domains, tally)| domains.of(node).map(|at| (tally[at], domains.value(at))));
         at.unwrap_or((0, ""))
     }
 
     fn sum(&self, node: NodeId) -> i64 {
-        self.of.iter().filter_map(|(domains, tally)| Some(tally[domains.of(node)?])).sum()
+        self.by_topology.iter().filter_map(|(domains, tally)| Some(tally[domains.of(node)?])).sum()
     }
 }
 
@@ -103,11 +103,11 @@ impl<'a> DomainCounts<'a> {
 #[derive(Clone, Debug, Default)]
 struct PairAffinity<'a> {
     /// They meet all terms of affinity of the newcomer.
-    meets: bool,
+    meets_affinity: bool,
     /// The topologies by which the newcomer refuses them, once for each term.
     refused_by: Vec<&'a str>,
     /// The topologies by which they refuse the newcomer, once for each term.
-    refuse: Vec<&'a str>,
+    refuses: Vec<&'a str>,
 }
 
 /// The filter for one pod.
@@ -116,7 +116,7 @@ pub(super) struct PodFilter<'a> {
     cluster: &'a Cluster,
     pod: &'a PodTemplate,
     /// For each template of which anything is required, ascending.
-    between: Rc<[(TemplateId, PairAffinity<'a>)]>,
+    pairs: Rc<[(TemplateId, PairAffinity<'a>)]>,
     met: DomainCounts<'a>,
     /// How often a pod anywhere met the terms of affinity.
     met_anywhere: i64,
@@ -138,7 +138,7 @@ impl<'a> PodFilter<'a> {
         // Of several topologies by which others refuse the pod, a fault names that of the pod with the lowest id.
         order::sort_by_key(&mut there, |(first, _)| (0, first.0));
         let (met, refused, refusing) = (DomainCounts::new(), DomainCounts::new(), DomainCounts::new());
-        let mut filter = Self { cluster, pod, between: between.into(), met, met_anywhere: 0, refused, refusing };
+        let mut filter = Self { cluster, pod, pairs: between.into(), met, met_anywhere: 0, refused, refusing };
         for (_, other) in there {
             cluster.pods_of(other).for_each(|bound| filter.update(bound, 1));
         }
@@ -147,9 +147,9 @@ impl<'a> PodFilter<'a> {
 
     /// Counts a pod in (1) or out (-1), as if it came to or left its node.
     pub(super) fn update(&mut self, bound: &Bound, sign: i64) {
-        let Ok(place) = self.between.binary_search_by_key(&bound.template, |(id, _)| *id) else { return };
-        let (_, between) = &self.between[place];
-        if between.meets {
+        let Ok(place) = self.pairs.binary_search_by_key(&bound.template, |(id, _)| *id) else { return };
+        let (_, between) = &self.pairs[place];
+        if between.meets_affinity {
             for term in &self.pod.affinity {
                 let counted = self.met.add(self.cluster, &term.topology_key, bound.node, sign);
                 self.met_anywhere += if counted { sign } else { 0 };
@@ -158,12 +158,12 @@ impl<'a> PodFilter<'a> {
         for key in &between.refused_by {
             self.refused.add(self.cluster, key, bound.node, sign);
         }
-        for key in &between.refuse {
+        for key in &between.refuses {
             self.refusing.add(self.cluster, key, bound.node, sign);
         }
     }
 
-    /// True when there is no [`Self::fault`], without the cost of its words.
+    /// True when there is no [`Self::rejection`], without the cost of its words.
     #[inline]
     pub(super) fn admits(&self, node: NodeId) -> bool {
         let is_met = || self.pod.affinity.iter().all(|term| self.met.get(&term.topology_key, node).0 > 0);
@@ -172,14 +172,14 @@ impl<'a> PodFilter<'a> {
     }
 
     /// What keeps the pod away, if anything does.
-    pub(super) fn fault(&self, node: NodeId) -> Option<Reason> {
+    pub(super) fn rejection(&self, node: NodeId) -> Option<Reason> {
         self.unmet(node).or_else(|| {
             let refused = self.pod.anti_affinity.iter().find_map(|term| {
                 let (count, domain) = self.refused.get(&term.topology_key, node);
                 (count > 0).then(|| Reason::Refused { key: term.topology_key.clone(), domain: domain.to_owned() })
             });
             refused.or_else(|| {
-                self.refusing.of.iter().find_map(|(domains, tally)| {
+                self.refusing.by_topology.iter().find_map(|(domains, tally)| {
                     let domain = domains.of(node).filter(|domain| tally[*domain] > 0)?;
                     let domain = domains.value(domain).to_owned();
                     Some(Reason::RefusedByOthers { key: domains.key.clone(), domain })
@@ -199,7 +199,7 @@ impl<'a> PodFilter<'a> {
             }
         }
         let (key, domain) = first_unmet?;
-        let is_first = self.met_anywhere == 0 && meets_all(self.cluster, self.pod, self.pod);
+        let is_first = self.met_anywhere == 0 && meets_all_terms(self.cluster, self.pod, self.pod);
         (!is_first).then(|| Reason::NotMet { key: key.clone(), domain: domain.clone() })
     }
 }
@@ -210,15 +210,15 @@ impl<'a> PairAffinity<'a> {
         let refused_by = pod.anti_affinity.iter().filter(|term| term.covers(cluster, pod, other));
         let refuse = other.anti_affinity.iter().filter(|term| term.covers(cluster, other, pod));
         let between = Self {
-            meets: !pod.affinity.is_empty() && meets_all(cluster, pod, other),
+            meets_affinity: !pod.affinity.is_empty() && meets_all_terms(cluster, pod, other),
             refused_by: refused_by.map(|term| term.topology_key.as_str()).collect(),
-            refuse: refuse.map(|term| term.topology_key.as_str()).collect(),
+            refuses: refuse.map(|term| term.topology_key.as_str()).collect(),
         };
-        (between.meets || !between.refused_by.is_empty() || !between.refuse.is_empty()).then_some(between)
+        (between.meets_affinity || !between.refused_by.is_empty() || !between.refuses.is_empty()).then_some(between)
     }
 }
 
-fn meets_all(cluster: &Cluster, pod: &PodTemplate, other: &PodTemplate) -> bool {
+fn meets_all_terms(cluster: &Cluster, pod: &PodTemplate, other: &PodTemplate) -> bool {
     pod.affinity.iter().all(|term| term.covers(cluster, pod, other))
 }
 
@@ -267,7 +267,7 @@ fn preferences<'a>(
 }
 
 /// False when neither the filter nor the score has anything to say about pods of a template.
-pub(super) fn concerns(cluster: &Cluster, template: &Template, profile: &Profile) -> bool {
+pub(super) fn is_relevant(cluster: &Cluster, template: &Template, profile: &Profile) -> bool {
     let pod = &*template.pod;
     let concerned = |id: TemplateId| {
         let other = cluster.pod_template(id);

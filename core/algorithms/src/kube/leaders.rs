@@ -4,12 +4,12 @@ use super::cluster::NodeId;
 
 /// Those with the highest score of all that were offered.
 #[derive(Clone, Debug, Default)]
-pub(super) struct Leaders {
+pub(super) struct TopNodes {
     pub(super) score: i64,
     pub(super) nodes: Vec<NodeId>,
 }
 
-impl Leaders {
+impl TopNodes {
     /// Empties the set; a score has to be above `i64::MIN`.
     pub(super) fn clear(&mut self) {
         self.score = i64::MIN + 1;

@@ -97,7 +97,8 @@ impl PodTemplate {
         for (kind, containers) in [("containers", &self.containers), ("init_containers", &self.init_containers)] {
             for (place, container) in containers.iter().enumerate() {
                 for (part, quantities) in [("requests", &container.requests), ("limits", &container.limits)] {
-                    demand::check(quantities, part).map_err(|invalid| invalid.under(&format!("{kind}[{place}]")))?;
+                    demand::check(quantities, part)
+                        .map_err(|invalid| invalid.with_parent(&format!("{kind}[{place}]")))?;
                 }
                 if let Some((resource, limit)) = container
                     .limits
@@ -110,9 +111,9 @@ impl PodTemplate {
             }
         }
         demand::check(&self.overhead, "overhead")?;
-        self.node_affinity.check().map_err(|invalid| invalid.under("node_affinity"))?;
+        self.node_affinity.check().map_err(|invalid| invalid.with_parent("node_affinity"))?;
         for (place, constraint) in self.spread.iter().enumerate() {
-            constraint.check().map_err(|invalid| invalid.under(&format!("spread[{place}]")))?;
+            constraint.check().map_err(|invalid| invalid.with_parent(&format!("spread[{place}]")))?;
         }
         let preferred = [
             ("preferred_affinity", &self.preferred_affinity),
@@ -120,13 +121,13 @@ impl PodTemplate {
         ];
         for (kind, terms) in preferred {
             for (place, Weighted { weight, term }) in terms.iter().enumerate() {
-                check_weight(*weight).map_err(|invalid| invalid.under(&format!("{kind}[{place}]")))?;
-                term.check().map_err(|invalid| invalid.under(&format!("{kind}[{place}]")))?;
+                check_weight(*weight).map_err(|invalid| invalid.with_parent(&format!("{kind}[{place}]")))?;
+                term.check().map_err(|invalid| invalid.with_parent(&format!("{kind}[{place}]")))?;
             }
         }
         for (kind, terms) in [("affinity", &self.affinity), ("anti_affinity", &self.anti_affinity)] {
             for (place, term) in terms.iter().enumerate() {
-                term.check().map_err(|invalid| invalid.under(&format!("{kind}[{place}]")))?;
+                term.check().map_err(|invalid| invalid.with_parent(&format!("{kind}[{place}]")))?;
             }
         }
         Ok(())

@@ -50,7 +50,7 @@ impl Scheduler {
         if cluster.pod_template(template).never_preempts {
             return None;
         }
-        let mut guards = Guards { budgets, selecting: vec![None; cluster.templates().len()] };
+        let mut guards = BudgetMatcher { budgets, selecting: vec![None; cluster.templates().len()] };
         let candidates = cluster.nodes().filter_map(|(node, _)| {
             let might = funnel::status(&attempt.rejections(node)) == Status::Unschedulable;
             might.then(|| victims(cluster, &attempt, template, node, &mut guards)).flatten()
@@ -79,7 +79,7 @@ fn victims(
     attempt: &Attempt,
     template: TemplateId,
     node: NodeId,
-    guards: &mut Guards,
+    guards: &mut BudgetMatcher,
 ) -> Option<Preemption> {
     let priority = |bound: &Bound| cluster.pod_template(bound.template).priority;
     let own = cluster.pod_template(template).priority;
@@ -116,12 +116,12 @@ fn victims(
 }
 
 /// The budgets, and those that select each template: matching them anew on every node would cost pods times budgets.
-struct Guards<'a> {
+struct BudgetMatcher<'a> {
     budgets: &'a [Budget],
     selecting: Vec<Option<Vec<usize>>>,
 }
 
-impl Guards<'_> {
+impl BudgetMatcher<'_> {
     /// Which pods break a budget when all go, the most important first.
     fn violating(&mut self, cluster: &Cluster, pods: &[(PodId, Bound)]) -> Vec<bool> {
         let budgets = self.budgets;
@@ -151,25 +151,25 @@ struct Trial<'a> {
     attempt: Attempt<'a>,
     template: TemplateId,
     node: NodeId,
-    room: NodeCapacity,
+    capacity: NodeCapacity,
     /// Of the other resources that the pod asks for.
-    shares: Vec<(ResourceId, ResourceUsage)>,
+    other_usage: Vec<(ResourceId, ResourceUsage)>,
 }
 
 impl<'a> Trial<'a> {
     fn new(cluster: &'a Cluster, attempt: Attempt<'a>, template: TemplateId, node: NodeId) -> Self {
         let others = &cluster.template(template).demand.others;
-        let shares = others.iter().map(|(resource, _)| (*resource, *cluster.share(*resource, node))).collect();
-        Self { cluster, attempt, template, node, room: *cluster.capacity_of(node), shares }
+        let other_usage = others.iter().map(|(resource, _)| (*resource, *cluster.usage(*resource, node))).collect();
+        Self { cluster, attempt, template, node, capacity: *cluster.capacity_of(node), other_usage }
     }
 
     /// Counts a pod in (1) or out (-1).
     fn count(&mut self, bound: &Bound, sign: i64) {
         let demand = &self.cluster.template(bound.template).demand;
-        self.room.pods = self.room.pods.wrapping_add_signed(sign as i32);
-        self.room.cpu.requested += sign * demand.real[CPU];
-        self.room.memory.requested += sign * demand.real[MEMORY];
-        for (resource, share) in &mut self.shares {
+        self.capacity.pods = self.capacity.pods.wrapping_add_signed(sign as i32);
+        self.capacity.cpu.requested += sign * demand.real[CPU];
+        self.capacity.memory.requested += sign * demand.real[MEMORY];
+        for (resource, share) in &mut self.other_usage {
             share.requested += sign * demand.other(*resource);
         }
         self.attempt.update(bound, sign);
@@ -178,9 +178,10 @@ impl<'a> Trial<'a> {
     /// Name, labels and taints are not asked again: had they kept the pod away, putting others out would not help.
     fn fits(&self) -> bool {
         let share = |resource: ResourceId| {
-            let found = self.shares.iter().find(|(known, _)| *known == resource);
+            let found = self.other_usage.iter().find(|(known, _)| *known == resource);
             &found.expect("every resource that the pod asks for is there").1
         };
-        fit::fits(&self.cluster.template(self.template).demand, &self.room, share) && self.attempt.agrees(self.node)
+        fit::fits(&self.cluster.template(self.template).demand, &self.capacity, share)
+            && self.attempt.passes_pod_filters(self.node)
     }
 }

@@ -199,7 +199,7 @@ impl Profile {
             return Err(Invalid::new("hard_pod_affinity_weight", message));
         }
         let added = NodeAffinity { required: None, preferred: self.added_affinity.clone() };
-        added.check().map_err(|invalid| invalid.under("added_affinity"))
+        added.check().map_err(|invalid| invalid.with_parent("added_affinity"))
     }
 }
 

@@ -7,7 +7,7 @@ use super::funnel::{Funnel, NodeVerdict, Outcome, PluginScore, Rejection};
 use super::history::{Change, History};
 use super::index::Index;
 use super::label::Labels;
-use super::leaders::Leaders;
+use super::leaders::TopNodes;
 use super::node::Node;
 use super::node_local::NodeLocalPlugins;
 use super::pod::PodTemplate;
@@ -33,7 +33,7 @@ struct Scratch {
     nodes: Vec<NodeId>,
     totals: Vec<i64>,
     column: Vec<i64>,
-    leaders: Leaders,
+    top_nodes: TopNodes,
 }
 
 /// A cluster, and what decides about it.
@@ -105,35 +105,35 @@ impl Scheduler {
         let index = self.index.as_mut();
         let decided = index.and_then(|index| index.decide(&self.cluster, template, &self.profile, self.rng.as_mut()));
         let decision = decided.unwrap_or_else(|| self.find_node(template));
-        self.history.decided(template, decision, start);
+        self.history.record_decision(template, decision, start);
         decision
     }
 
     /// Looks at nodes until enough take the pod, scores those, and chooses.
     fn find_node(&mut self, template: TemplateId) -> Decision {
-        let Scratch { nodes, totals, column, leaders } = &mut self.scratch;
+        let Scratch { nodes, totals, column, top_nodes } = &mut self.scratch;
         let (cluster, profile) = (&self.cluster, &self.profile);
         let known = cluster.template(template);
         let (attempt, alone) = (Attempt::new(cluster, template), NodeLocalPlugins::new(cluster, known, profile));
         let scorer = Scorer { cluster, template: known, profile };
         nodes.clear();
         totals.clear();
-        leaders.clear();
-        if profile.sampling == Sampling::All && !scorer.relates() {
-            alone.offer_all(&attempt, leaders);
+        top_nodes.clear();
+        if profile.sampling == Sampling::All && !scorer.has_relative_scores() {
+            alone.offer_all(&attempt, top_nodes);
         } else {
-            let looked_at = attempt.left(profile, self.start, |node, room| {
+            let looked_at = attempt.for_each_feasible(profile, self.start, |node, room| {
                 nodes.push(node);
                 totals.push(alone.score(node, room));
             });
             self.start = (self.start + looked_at).checked_rem(cluster.len()).unwrap_or(0);
         }
-        let same = scorer.relate(nodes, totals, column);
-        nodes.iter().zip(&*totals).for_each(|(node, total)| leaders.offer(*node, *total));
-        let ties = leaders.nodes.len() as u64;
+        let same = scorer.add_relative_scores(nodes, totals, column);
+        nodes.iter().zip(&*totals).for_each(|(node, total)| top_nodes.offer(*node, *total));
+        let ties = top_nodes.nodes.len() as u64;
         let draw = self.rng.as_mut().filter(|_| ties > 0).map_or(0, |rng| rng.below(ties) as usize);
-        let winner = leaders.nodes.get(draw).copied();
-        winner.map_or(Decision::PENDING, |node| Decision { node: Some(node), score: leaders.score + same })
+        let winner = top_nodes.nodes.get(draw).copied();
+        winner.map_or(Decision::PENDING, |node| Decision { node: Some(node), score: top_nodes.score + same })
     }
 
     /// How many of the last decisions can be explained.
@@ -164,7 +164,7 @@ impl Scheduler {
     pub fn scores(&self, template: TemplateId, plugin: Plugin, nodes: &[NodeId]) -> Option<Vec<PluginScore>> {
         let scorer =
             Scorer { cluster: &self.cluster, template: self.cluster.template(template), profile: &self.profile };
-        scorer.column(plugin, self.profile.weight(plugin), nodes)
+        scorer.plugin_scores(plugin, self.profile.weight(plugin), nodes)
     }
 
     /// Every node with all that keeps a pod away from it.
@@ -186,7 +186,7 @@ impl Scheduler {
 fn verdicts(cluster: &Cluster, profile: &Profile, template: TemplateId, start: usize) -> Vec<NodeVerdict> {
     let attempt = Attempt::new(cluster, template);
     let mut left = Vec::new();
-    let looked_at = attempt.left(profile, start, |node, _| left.push(node));
+    let looked_at = attempt.for_each_feasible(profile, start, |node, _| left.push(node));
     let scores = Scorer { cluster, template: cluster.template(template), profile }.explain(&left);
     let mut outcomes: Vec<Option<Outcome>> = vec![None; cluster.len()];
     for (node, plugins) in left.into_iter().zip(scores) {
@@ -234,13 +234,13 @@ impl Scheduler {
         let Some(old) = self.cluster.node(id).cloned() else { return Vec::new() };
         let pods = self.cluster.pods_on(id).to_vec();
         let bound = pods.into_iter().filter_map(|pod| self.unbind(pod)).collect();
-        self.cluster.describe(id, None);
+        self.cluster.set_node(id, None);
         self.node_changed(id, Some(Box::new(old)));
         bound
     }
 
     fn node_changed(&mut self, id: NodeId, old: Option<Box<Node>>) {
-        self.history.changed(Change::Node(id, old));
+        self.history.record_change(Change::Node(id, old));
         if let Some(index) = &mut self.index {
             index.clear();
         }
@@ -285,11 +285,11 @@ impl Scheduler {
     pub fn set_namespace(&mut self, namespace: String, labels: Option<Labels>) {
         let old = self.cluster.namespace(&namespace).cloned();
         self.cluster.set_namespace(namespace.clone(), labels);
-        self.history.changed(Change::Namespace(namespace, old));
+        self.history.record_change(Change::Namespace(namespace, old));
     }
 
     fn pods_changed(&mut self, node: NodeId, change: Change) {
-        self.history.changed(change);
+        self.history.record_change(change);
         if let Some(index) = &mut self.index {
             index.touch(node);
         }

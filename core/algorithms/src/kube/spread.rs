@@ -111,7 +111,9 @@ impl SpreadConstraint {
 
     fn includes(&self, cluster: &Cluster, template: &Template, node: NodeId) -> bool {
         let (pod, node) = (&*template.pod, || cluster.existing_node(node));
-        (self.node_affinity_policy == NodePolicy::Ignore || !template.selective || affinity::is_required(pod, node()))
+        (self.node_affinity_policy == NodePolicy::Ignore
+            || !template.selective
+            || affinity::matches_required(pod, node()))
             && (self.node_taints_policy == NodePolicy::Ignore || taint::untolerated(pod, node()).is_none())
     }
 }
@@ -138,7 +140,7 @@ impl<'a> Spread<'a> {
     }
 
     /// True when a node without its topology is scored all the same.
-    fn may_lack(&self) -> bool {
+    fn is_topology_optional(&self) -> bool {
         self.constraint.optional && self.constraint.when_unsatisfiable == WhenUnsatisfiable::ScheduleAnyway
     }
 
@@ -174,8 +176,8 @@ impl<'a> Spread<'a> {
 }
 
 /// True when the node has every topology.
-fn is_complete(spreads: &[Spread], node: NodeId) -> bool {
-    spreads.iter().all(|spread| spread.may_lack() || spread.domains.of(node).is_some())
+fn has_all_topologies(spreads: &[Spread], node: NodeId) -> bool {
+    spreads.iter().all(|spread| spread.is_topology_optional() || spread.domains.of(node).is_some())
 }
 
 /// What the filter knows of one constraint.
@@ -186,20 +188,20 @@ struct HardConstraint<'a> {
     counts: Vec<Option<i64>>,
     /// 1 when the newcomer matches, else 0.
     own: i64,
-    least: i64,
+    min_count: i64,
 }
 
 impl HardConstraint<'_> {
     #[inline]
     fn admits(&self, node: NodeId) -> bool {
-        let skew = |domain: usize| self.counts[domain].unwrap_or(0) + self.own - self.least;
+        let skew = |domain: usize| self.counts[domain].unwrap_or(0) + self.own - self.min_count;
         self.spread.domains.of(node).is_some_and(|domain| skew(domain) <= i64::from(self.spread.constraint.max_skew))
     }
 
     fn find_min(&mut self) {
         let counts = self.counts.iter().flatten();
         let enough = counts.clone().count() >= self.spread.constraint.min_domains.unwrap_or(1) as usize;
-        self.least = counts.min().filter(|_| enough).copied().unwrap_or(0);
+        self.min_count = counts.min().filter(|_| enough).copied().unwrap_or(0);
     }
 }
 
@@ -219,11 +221,12 @@ impl<'a> SpreadFilter<'a> {
             return None;
         }
         let hard = |spread: &Spread<'a>| {
-            let is_eligible = |node| is_complete(&spreads, node) && spread.constraint.includes(cluster, template, node);
+            let is_eligible =
+                |node| has_all_topologies(&spreads, node) && spread.constraint.includes(cluster, template, node);
             let mut eligible = cluster.nodes().map(|(id, _)| id).filter(|id| is_eligible(*id));
             let counts = spread.tally(cluster, &mut eligible, &is_eligible);
             let own = i64::from(spread.constraint.matches(pod, pod));
-            let mut hard = HardConstraint { spread: spread.clone(), counts, own, least: 0 };
+            let mut hard = HardConstraint { spread: spread.clone(), counts, own, min_count: 0 };
             hard.find_min();
             hard
         };
@@ -249,7 +252,7 @@ impl<'a> SpreadFilter<'a> {
     }
 
     /// The first constraint that the node breaks.
-    pub(super) fn fault(&self, node: NodeId) -> Option<Reason> {
+    pub(super) fn rejection(&self, node: NodeId) -> Option<Reason> {
         let hard = self.constraints.iter().find(|hard| !hard.admits(node))?;
         let Spread { constraint, domains, .. } = hard.spread;
         let key = constraint.topology_key.clone();
@@ -259,14 +262,14 @@ impl<'a> SpreadFilter<'a> {
             domain: domains.value(domain).to_owned(),
             count: hard.counts[domain].unwrap_or(0),
             own: hard.own,
-            least: hard.least,
+            least: hard.min_count,
             max_skew: constraint.max_skew,
         })
     }
 }
 
 /// The raw score of nodes that lack a topology; normalised, 0.
-pub(super) const LACKING: i64 = -1;
+pub(super) const NO_TOPOLOGY: i64 = -1;
 
 /// The raw scores of the nodes that are left; false when there is nothing to score by.
 pub(super) fn raw_scores(cluster: &Cluster, template: &Template, nodes: &[NodeId], scores: &mut Vec<i64>) -> bool {
@@ -276,8 +279,8 @@ pub(super) fn raw_scores(cluster: &Cluster, template: &Template, nodes: &[NodeId
         return false;
     }
     let mut candidates = nodes.to_vec();
-    if !spreads.iter().all(Spread::may_lack) {
-        candidates.retain(|node| is_complete(&spreads, *node));
+    if !spreads.iter().all(Spread::is_topology_optional) {
+        candidates.retain(|node| has_all_topologies(&spreads, *node));
     }
     let mut sums = vec![0.0; candidates.len()];
     for spread in &spreads {
@@ -288,7 +291,7 @@ pub(super) fn raw_scores(cluster: &Cluster, template: &Template, nodes: &[NodeId
             spread.hosts(cluster).for_each(|node| counts[node.index()] += 1);
             (counts, candidates.len())
         } else {
-            let is_eligible = |node| is_complete(&spreads, node) && constraint.includes(cluster, template, node);
+            let is_eligible = |node| has_all_topologies(&spreads, node) && constraint.includes(cluster, template, node);
             let counts = spread.tally(cluster, &mut candidates.iter().copied(), &is_eligible);
             // Those without the label make one domain more.
             let lacks = candidates.iter().any(|node| domains.of(*node).is_none());
@@ -307,7 +310,7 @@ pub(super) fn raw_scores(cluster: &Cluster, template: &Template, nodes: &[NodeId
     scores.extend(nodes.iter().map(|node| {
         let sum = sums.get(scored).filter(|_| candidates[scored] == *node);
         scored += usize::from(sum.is_some());
-        sum.map_or(LACKING, |sum| rounded(*sum))
+        sum.map_or(NO_TOPOLOGY, |sum| rounded(*sum))
     }));
     true
 }
@@ -320,11 +323,11 @@ fn rounded(number: f64) -> i64 {
 
 /// 100 for the emptiest, less in proportion for others.
 pub(super) fn normalize(scores: &mut [i64]) {
-    let there = || scores.iter().copied().filter(|score| *score != LACKING);
+    let there = || scores.iter().copied().filter(|score| *score != NO_TOPOLOGY);
     let (least, most) = (there().min().unwrap_or(0), there().max().unwrap_or(0));
     for score in scores {
         *score = match *score {
-            LACKING => 0,
+            NO_TOPOLOGY => 0,
             _ if most == 0 => SCORE_MAX,
             score => SCORE_MAX * (most + least - score) / most,
         };

@@ -89,22 +89,25 @@ impl Toleration {
 
 /// True when the pod keeps away from nodes that are marked unschedulable.
 pub(super) fn avoids_unschedulable(pod: &PodTemplate) -> bool {
-    !tolerated(&pod.tolerations, &Taint { key: UNSCHEDULABLE.into(), value: String::new(), effect: Effect::NoSchedule })
+    !is_tolerated(
+        &pod.tolerations,
+        &Taint { key: UNSCHEDULABLE.into(), value: String::new(), effect: Effect::NoSchedule },
+    )
 }
 
 /// The first taint that keeps the pod away.
 pub(super) fn untolerated<'a>(pod: &PodTemplate, node: &'a Node) -> Option<&'a Taint> {
     let mut hard = node.taints.iter().filter(|taint| taint.effect != Effect::PreferNoSchedule);
-    hard.find(|taint| !tolerated(&pod.tolerations, taint))
+    hard.find(|taint| !is_tolerated(&pod.tolerations, taint))
 }
 
 /// How many taints that only make a node less welcome the pod does not tolerate.
 pub(super) fn raw_score(pod: &PodTemplate, node: &Node) -> i64 {
     let soft = node.taints.iter().filter(|taint| taint.effect == Effect::PreferNoSchedule);
-    soft.filter(|taint| !tolerated(&pod.tolerations, taint)).count() as i64
+    soft.filter(|taint| !is_tolerated(&pod.tolerations, taint)).count() as i64
 }
 
-fn tolerated(tolerations: &[Toleration], taint: &Taint) -> bool {
+fn is_tolerated(tolerations: &[Toleration], taint: &Taint) -> bool {
     tolerations.iter().any(|toleration| toleration.tolerates(taint))
 }
 

@@ -11,7 +11,7 @@ pub const HOSTNAME: &str = "kubernetes.io/hostname";
 pub(super) struct Domains {
     pub(super) key: String,
     /// The domain of each node; `NONE` for nodes without the label.
-    of: Vec<u32>,
+    by_node: Vec<u32>,
     values: Vec<String>,
 }
 
@@ -19,22 +19,22 @@ const NONE: u32 = u32::MAX;
 
 impl Domains {
     pub(super) fn new(cluster: &Cluster, key: &str) -> Self {
-        let (mut of, mut values, mut known) = (vec![NONE; cluster.len()], Vec::new(), BTreeMap::new());
+        let (mut by_node, mut values, mut known) = (vec![NONE; cluster.len()], Vec::new(), BTreeMap::new());
         for (id, node) in cluster.nodes() {
             if let Some(value) = node.labels.get(key) {
-                of[id.index()] = *known.entry(value.as_str()).or_insert_with(|| {
+                by_node[id.index()] = *known.entry(value.as_str()).or_insert_with(|| {
                     values.push(value.clone());
                     values.len() as u32 - 1
                 });
             }
         }
-        Self { key: key.to_owned(), of, values }
+        Self { key: key.to_owned(), by_node, values }
     }
 
     /// The domain that a node is in.
     #[inline]
     pub(super) fn of(&self, node: NodeId) -> Option<usize> {
-        let domain = self.of[node.index()];
+        let domain = self.by_node[node.index()];
         (domain != NONE).then_some(domain as usize)
     }
 

@@ -17,7 +17,7 @@ fn key(index: usize, score: Option<i32>) -> Key {
 }
 
 /// A score and who has it.
-fn read(key: Key) -> Option<(i32, usize)> {
+fn unpack_key(key: Key) -> Option<(i32, usize)> {
     let score = (key >> 32).checked_sub(1)?;
     Some((score as i32, (u32::MAX - key as u32) as usize))
 }
@@ -50,7 +50,7 @@ impl Tournament {
 
     /// The best score, and the first place that has it; `None` when every place is out.
     pub(super) fn best(&self) -> Option<(i32, usize)> {
-        read(self.winners[1])
+        unpack_key(self.winners[1])
     }
 
     /// The places that have the best score, in order.

@@ -74,7 +74,7 @@ impl ItemKinds {
     }
 
     /// The bin of each item, when the bins are filled like this. What has no size goes to the first bin.
-    fn places(&self, patterns: &[Pattern], items: &[u64]) -> Vec<usize> {
+    fn bin_indices(&self, patterns: &[Pattern], items: &[u64]) -> Vec<usize> {
         let mut free: Vec<Vec<usize>> = vec![Vec::new(); self.size.len()];
         for (bin, pattern) in patterns.iter().enumerate().rev() {
             for (free, &held) in free.iter_mut().zip(pattern) {
@@ -116,10 +116,10 @@ pub fn search(capacity: u64, items: &[u64], budget: Budget) -> Result<Search<Vec
     let mut bound = martello_toth_bound(capacity, items);
     if bound < bins(&best) {
         let kinds = ItemKinds::new(capacity, items);
-        let (patterns, raised) = fewest(&kinds, bins(&best), bound, &mut meter);
+        let (patterns, raised) = minimise_bins(&kinds, bins(&best), bound, &mut meter);
         bound = raised;
         if let Some(patterns) = patterns {
-            best = kinds.places(&patterns, items);
+            best = kinds.bin_indices(&patterns, items);
         }
     }
     let (value, bound) = (bins(&best) as i64, bound as i64);
@@ -135,16 +135,16 @@ pub(super) fn fits(capacity: u64, items: &[u64], bins: usize, meter: &mut Meter)
     let kinds = ItemKinds::new(capacity, items);
     let patterns = kinds.first_fit_decreasing();
     if patterns.len() <= bins {
-        return Some(Some(kinds.places(&patterns, items)));
+        return Some(Some(kinds.bin_indices(&patterns, items)));
     }
-    match fewest(&kinds, bins + 1, bins, meter) {
-        (Some(patterns), _) => Some(Some(kinds.places(&patterns, items))),
+    match minimise_bins(&kinds, bins + 1, bins, meter) {
+        (Some(patterns), _) => Some(Some(kinds.bin_indices(&patterns, items))),
         (None, bound) => (bound > bins).then_some(None),
     }
 }
 
 /// A packing into less than `known` bins, if one was found, and the bound that no packing beats.
-fn fewest(kinds: &ItemKinds, known: usize, bound: usize, meter: &mut Meter) -> (Option<Vec<Pattern>>, usize) {
+fn minimise_bins(kinds: &ItemKinds, known: usize, bound: usize, meter: &mut Meter) -> (Option<Vec<Pattern>>, usize) {
     let (mut better, mut bound) = columns::round(kinds, known, bound, meter);
     // From below: the first number of bins that is not refuted is the optimum.
     while bound < better.as_ref().map_or(known, Vec::len) {

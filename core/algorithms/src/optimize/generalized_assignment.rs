@@ -14,10 +14,10 @@ use switchyard_base::order::Sort as _;
 const SCALE: i64 = 1_000;
 
 /// How often prices are moved at the root, and below it.
-const ROUNDS: (u32, u32) = (300, 40);
+const PRICE_ROUNDS: (u32, u32) = (300, 40);
 
 /// The steps of one knapsack.
-const KNAPSACK: Budget = Budget(10_000_000);
+const KNAPSACK_BUDGET: Budget = Budget(10_000_000);
 
 /// Assigns jobs: the agent of each. `cost[agent][job]` and `load[agent][job]` are by agent; costs are at least 0, and all
 /// of them together and all loads fit 50 bits. `best` is `None` when nothing was found; when that is proved, nothing is
@@ -33,10 +33,10 @@ const KNAPSACK: Budget = Budget(10_000_000);
 /// ```
 pub fn search(cost: &[Vec<i64>], load: &[Vec<u64>], capacity: &[u64], budget: Budget) -> Search<Vec<usize>> {
     let jobs = cost.first().map_or(0, Vec::len);
-    let mut tree = Tree { cost, load, best: None, meter: Meter::new(budget), cut: false };
+    let mut tree = Tree { cost, load, best: None, meter: Meter::new(budget), is_truncated: false };
     let start = Node { agent: vec![None; jobs], free: capacity.to_vec(), spent: 0, price: vec![0; jobs] };
-    let bound = if tree.meter.has_left() { tree.explore(start, ROUNDS.0) } else { 0 };
-    let proved = !tree.cut;
+    let bound = if tree.meter.has_left() { tree.explore(start, PRICE_ROUNDS.0) } else { 0 };
+    let proved = !tree.is_truncated;
     let value = tree.best.as_ref().map(|best| best.value);
     let bound = if proved { value.unwrap_or(bound) } else { bound };
     Search { best: tree.best, bound, proved, steps: tree.meter.steps }
@@ -48,7 +48,7 @@ struct Tree<'a> {
     best: Option<Best<Vec<usize>>>,
     meter: Meter,
     /// True once something was left out for want of steps.
-    cut: bool,
+    is_truncated: bool,
 }
 
 #[derive(Clone)]
@@ -67,12 +67,12 @@ impl Tree<'_> {
     /// Looks at everything below a node; the bound that it had.
     fn explore(&mut self, mut node: Node, rounds: u32) -> i64 {
         if !self.meter.has_left() {
-            self.cut = true;
+            self.is_truncated = true;
             return node.spent;
         }
         let open: Vec<usize> = (0..node.agent.len()).filter(|&job| node.agent[job].is_none()).collect();
         if open.is_empty() {
-            self.keep(node.spent, node.agent.iter().flatten().copied().collect());
+            self.keep_best(node.spent, node.agent.iter().flatten().copied().collect());
             return node.spent;
         }
         let Some((bound, wanted)) = self.bound(&mut node, &open, rounds) else { return i64::MAX };
@@ -81,30 +81,32 @@ impl Tree<'_> {
         }
         // The job that the knapsacks disagree about most, and of those the one with the fewest agents.
         let dispute = |job: usize| wanted[job].len().abs_diff(1);
-        let job =
-            open.iter().copied().max_by_key(|&job| (dispute(job), std::cmp::Reverse(self.able(&node, job).len())));
+        let job = open
+            .iter()
+            .copied()
+            .max_by_key(|&job| (dispute(job), std::cmp::Reverse(self.feasible_agents(&node, job).len())));
         let Some(job) = job else { return bound };
-        let mut agents = self.able(&node, job);
+        let mut agents = self.feasible_agents(&node, job);
         agents.order_by_key(|&agent| (!wanted[job].contains(&agent), self.cost[agent][job], agent));
         for agent in agents {
             let mut next = node.clone();
             next.agent[job] = Some(agent);
             next.free[agent] -= self.load[agent][job];
             next.spent += self.cost[agent][job];
-            self.explore(next, ROUNDS.1);
+            self.explore(next, PRICE_ROUNDS.1);
         }
         bound
     }
 
     /// The agents that have room for a job.
-    fn able(&self, node: &Node, job: usize) -> Vec<usize> {
+    fn feasible_agents(&self, node: &Node, job: usize) -> Vec<usize> {
         (0..node.free.len()).filter(|&agent| self.load[agent][job] <= node.free[agent]).collect()
     }
 
     /// The bound below a node, and the agents that want each job at its prices; `None` when a job fits no agent.
     fn bound(&mut self, node: &mut Node, open: &[usize], rounds: u32) -> Option<(i64, Vec<Vec<usize>>)> {
         for &job in open {
-            let cheapest = self.able(node, job).into_iter().map(|agent| self.cost[agent][job]).min()?;
+            let cheapest = self.feasible_agents(node, job).into_iter().map(|agent| self.cost[agent][job]).min()?;
             if node.price[job] == 0 {
                 node.price[job] = cheapest * SCALE;
             }
@@ -112,7 +114,7 @@ impl Tree<'_> {
         let (mut bound, mut stall, mut pace) = (i64::MIN, 0, 2.0);
         let mut at = (node.price.clone(), Vec::new());
         for _ in 0..rounds {
-            let wanted = self.wants(node, open);
+            let wanted = self.bidders(node, open);
             let gain = |job: usize| -> i64 {
                 wanted[job].iter().map(|&agent| self.cost[agent][job] * SCALE - node.price[job]).sum()
             };
@@ -129,7 +131,7 @@ impl Tree<'_> {
             self.repair(node, open, &wanted);
             let known = self.best.as_ref().map(|best| best.value);
             let off: i64 = open.iter().map(|&job| (wanted[job].len() as i64 - 1).pow(2)).sum();
-            if off == 0 || known.is_some_and(|known| whole(bound) + node.spent >= known) || !self.meter.has_left() {
+            if off == 0 || known.is_some_and(|known| ceil_cost(bound) + node.spent >= known) || !self.meter.has_left() {
                 break;
             }
             let aim = known.map_or(value.abs() / 20 + SCALE, |known| (known - node.spent) * SCALE - value);
@@ -139,11 +141,11 @@ impl Tree<'_> {
             }
         }
         node.price = at.0;
-        Some((whole(bound) + node.spent, at.1))
+        Some((ceil_cost(bound) + node.spent, at.1))
     }
 
     /// For each job the agents that want it: each fills itself with what is worth more than it costs.
-    fn wants(&mut self, node: &Node, open: &[usize]) -> Vec<Vec<usize>> {
+    fn bidders(&mut self, node: &Node, open: &[usize]) -> Vec<Vec<usize>> {
         let mut wanted = vec![Vec::new(); node.agent.len()];
         for (agent, &free) in node.free.iter().enumerate() {
             let worth = |&job: &usize| node.price[job] - self.cost[agent][job] * SCALE;
@@ -151,10 +153,10 @@ impl Tree<'_> {
             let jobs: Vec<usize> = jobs.collect();
             let loads: Vec<u64> = jobs.iter().map(|&job| self.load[agent][job]).collect();
             let worths: Vec<u64> = jobs.iter().map(|job| worth(job) as u64).collect();
-            let found = knapsack(free, &loads, &worths, KNAPSACK);
+            let found = knapsack(free, &loads, &worths, KNAPSACK_BUDGET);
             self.meter.spend(found.steps + jobs.len() as u64 + 1);
             // Without a proof the bound would be none.
-            self.cut |= !found.proved;
+            self.is_truncated |= !found.proved;
             let taken = found.best.map_or_else(Vec::new, |best| best.answer);
             for (&job, _) in jobs.iter().zip(&taken).filter(|(_, taken)| **taken) {
                 wanted[job].push(agent);
@@ -187,10 +189,10 @@ impl Tree<'_> {
             free[agent] -= self.load[agent][job];
             value += self.cost[agent][job];
         }
-        self.keep(value, agents.into_iter().flatten().collect());
+        self.keep_best(value, agents.into_iter().flatten().collect());
     }
 
-    fn keep(&mut self, value: i64, answer: Vec<usize>) {
+    fn keep_best(&mut self, value: i64, answer: Vec<usize>) {
         if self.best.as_ref().is_none_or(|best| value < best.value) {
             self.best = Some(Best { value, answer });
         }
@@ -198,7 +200,7 @@ impl Tree<'_> {
 }
 
 /// The least whole cost that is not below so many thousandths.
-fn whole(thousandths: i64) -> i64 {
+fn ceil_cost(thousandths: i64) -> i64 {
     thousandths.div_euclid(SCALE) + i64::from(thousandths.rem_euclid(SCALE) > 0)
 }
 

@@ -153,7 +153,7 @@ impl Dag {
             (0..may_run.len()).max_by(|&a, &b| compare(may_run[a], may_run[b]).then(may_run[b].cmp(&may_run[a])))
         {
             let task = may_run.swap_remove(place);
-            let offers = |processor: usize| self.place(task, processor, &slots, &busy[processor]);
+            let offers = |processor: usize| self.earliest_slot(task, processor, &slots, &busy[processor]);
             let slot = match pinned(task) {
                 Some(processor) => offers(processor),
                 None => (0..busy.len()).map(offers).min_by_key(|slot| slot.finish).expect("there is a processor"),
@@ -174,7 +174,7 @@ impl Dag {
     }
 
     /// The first time that a processor has for a task, in a gap between what it does already or behind it.
-    fn place(&self, task: usize, processor: usize, slots: &[Slot], busy: &[Slot]) -> Slot {
+    fn earliest_slot(&self, task: usize, processor: usize, slots: &[Slot], busy: &[Slot]) -> Slot {
         let arrivals = self.previous[task].iter().map(|&(previous, data)| {
             let from = slots[previous];
             from.finish + if from.processor == processor { 0 } else { data }

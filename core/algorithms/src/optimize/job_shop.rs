@@ -39,18 +39,18 @@ struct Shop {
     first: Vec<bool>,
     last: Vec<bool>,
     /// The operations that each machine has to do, those of no time left out.
-    load: Vec<Vec<usize>>,
+    by_machine: Vec<Vec<usize>>,
 }
 
 impl Shop {
     fn new(machines: usize, jobs: &[Vec<Operation>]) -> Self {
         let mut shop =
-            Self { time: vec![], machine: vec![], first: vec![], last: vec![], load: vec![Vec::new(); machines] };
+            Self { time: vec![], machine: vec![], first: vec![], last: vec![], by_machine: vec![Vec::new(); machines] };
         for job in jobs {
             for (step, operation) in job.iter().enumerate() {
                 let number = shop.len();
                 if operation.time > 0 {
-                    shop.load[operation.machine].push(number);
+                    shop.by_machine[operation.machine].push(number);
                 }
                 shop.time.push(operation.time as i64);
                 shop.machine.push(operation.machine);

@@ -38,7 +38,7 @@ pub fn knapsack(capacity: u64, weights: &[u64], profits: &[u64], budget: Budget)
             items.push(Item { position, weight: weight as i64, profit: profit as i64 });
         }
     }
-    items.order_by(|a, b| b.worth(a).cmp(&a.worth(b)).then(a.position.cmp(&b.position)));
+    items.order_by(|a, b| b.scaled_profit(a).cmp(&a.scaled_profit(b)).then(a.position.cmp(&b.position)));
     // More than everything is as good as everything.
     let all = items.iter().map(|item| item.weight).sum::<i64>();
     let capacity = i64::try_from(capacity).map_or(all, |capacity| capacity.min(all));
@@ -66,7 +66,7 @@ struct Item {
 
 impl Item {
     /// Its profit if it weighed the product of both weights.
-    fn worth(&self, other: &Self) -> i128 {
+    fn scaled_profit(&self, other: &Self) -> i128 {
         i128::from(self.profit) * i128::from(other.weight)
     }
 }

@@ -41,7 +41,7 @@ impl Mapping {
         self.ready.iter().copied().max().unwrap_or(0)
     }
 
-    fn give(&mut self, time: &[Vec<u64>], task: usize, machine: usize) {
+    fn assign(&mut self, time: &[Vec<u64>], task: usize, machine: usize) {
         self.ready[machine] += time[task][machine];
         self.machine[task] = machine;
         self.finish[task] = self.ready[machine];
@@ -52,7 +52,7 @@ impl Mapping {
     }
 
     /// The machine that finishes the task first, and when.
-    fn first(&self, time: &[Vec<u64>], task: usize) -> (u64, usize) {
+    fn earliest_finish(&self, time: &[Vec<u64>], task: usize) -> (u64, usize) {
         let machines = (0..self.ready.len()).map(|machine| (self.completion(time, task, machine), machine));
         machines.min().expect("there is a machine")
     }
@@ -82,18 +82,18 @@ pub fn map(rule: Rule, time: &[Vec<u64>], ready: &[u64]) -> Mapping {
         Rule::Opportunistic => {
             for task in 0..tasks {
                 let (_, machine) = mapping.ready.iter().copied().zip(0..).min().expect("there is a machine");
-                mapping.give(time, task, machine);
+                mapping.assign(time, task, machine);
             }
         }
         Rule::MinimumExecutionTime => {
             for task in 0..tasks {
-                mapping.give(time, task, lowest(&|machine| time[task][machine]));
+                mapping.assign(time, task, lowest(&|machine| time[task][machine]));
             }
         }
         Rule::MinimumCompletionTime => {
             for task in 0..tasks {
-                let (_, machine) = mapping.first(time, task);
-                mapping.give(time, task, machine);
+                let (_, machine) = mapping.earliest_finish(time, task);
+                mapping.assign(time, task, machine);
             }
         }
         Rule::MinMin | Rule::MaxMin => batch(rule, time, &mut mapping),
@@ -110,14 +110,14 @@ pub fn map(rule: Rule, time: &[Vec<u64>], ready: &[u64]) -> Mapping {
 fn batch(rule: Rule, time: &[Vec<u64>], mapping: &mut Mapping) {
     let mut left: Vec<usize> = (0..time.len()).collect();
     while !left.is_empty() {
-        let finish = |place: &usize| mapping.first(time, left[*place]).0;
+        let finish = |place: &usize| mapping.earliest_finish(time, left[*place]).0;
         let next = match rule {
             Rule::MaxMin => (0..left.len()).rev().max_by_key(finish),
             _ => (0..left.len()).min_by_key(finish),
         };
         let task = left.remove(next.expect("some are left"));
-        let (_, machine) = mapping.first(time, task);
-        mapping.give(time, task, machine);
+        let (_, machine) = mapping.earliest_finish(time, task);
+        mapping.assign(time, task, machine);
     }
 }
 
@@ -125,7 +125,7 @@ fn batch(rule: Rule, time: &[Vec<u64>], mapping: &mut Mapping) {
 fn sufferage_round(time: &[Vec<u64>], mapping: &mut Mapping, left: &[usize]) -> Vec<usize> {
     let mut holder: Vec<Option<(u64, usize)>> = vec![None; mapping.ready.len()];
     for &task in left {
-        let first = mapping.first(time, task);
+        let first = mapping.earliest_finish(time, task);
         let sufferage = mapping.sufferage(time, task, first);
         let held = &mut holder[first.1];
         if held.is_none_or(|(least, _)| least < sufferage) {
@@ -134,7 +134,7 @@ fn sufferage_round(time: &[Vec<u64>], mapping: &mut Mapping, left: &[usize]) -> 
     }
     for (machine, held) in holder.iter().enumerate() {
         if let Some((_, task)) = *held {
-            mapping.give(time, task, machine);
+            mapping.assign(time, task, machine);
         }
     }
     let got = |task: &usize| holder.iter().flatten().any(|(_, held)| held == task);

@@ -28,10 +28,10 @@ pub const RESOURCES_MAX: usize = 4;
 const WAITING_MAX: usize = 1 << 20;
 
 /// The steps that a first answer may take at each node that it tries to do without.
-const FIRST_ANSWER: u64 = 1_000_000;
+const FIRST_ANSWER_STEPS: u64 = 1_000_000;
 
 /// The steps that it may take to find out how much of a resource items can take on a node.
-const KNAPSACK: Budget = Budget(10_000);
+const KNAPSACK_BUDGET: Budget = Budget(10_000);
 
 /// A node that may be used.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -81,7 +81,7 @@ fn tightened(node: &Node, items: &[Vec<u64>], meter: &mut Meter) -> Node {
     let amounts = |resource: usize| fitting.iter().map(|item| item[resource]).collect::<Vec<_>>();
     let resources = node.capacity.len();
     for (taken, within) in (0..resources).flat_map(|a| (0..resources).map(move |b| (a, b))) {
-        let found = knapsack(node.capacity[within], &amounts(within), &amounts(taken), KNAPSACK);
+        let found = knapsack(node.capacity[within], &amounts(within), &amounts(taken), KNAPSACK_BUDGET);
         meter.spend(found.steps);
         node.capacity[taken] = node.capacity[taken].min(found.bound as u64);
     }
@@ -144,14 +144,14 @@ impl<'a> Sets<'a> {
     /// A placement on all nodes, done without one after the other of the dearest, as far as that goes at once.
     fn first_answer(&mut self, packing: &Packing, meter: &mut Meter) -> Option<Best<Vec<usize>>> {
         let mut set = (0..self.nodes.len()).map(|node| 1 << node).sum::<Set>();
-        let mut answer = self.pack(set, packing, FIRST_ANSWER, meter)??;
+        let mut answer = self.pack(set, packing, FIRST_ANSWER_STEPS, meter)??;
         for node in self.order.clone() {
-            if let Some(Some(packed)) = self.pack(set & !(1 << node), packing, FIRST_ANSWER, meter) {
+            if let Some(Some(packed)) = self.pack(set & !(1 << node), packing, FIRST_ANSWER_STEPS, meter) {
                 set &= !(1 << node);
                 answer = packed;
             }
         }
-        Some(self.priced(answer))
+        Some(self.with_cost(answer))
     }
 
     /// Packs into a set, unless it is known that it does not suffice.
@@ -174,7 +174,7 @@ impl<'a> Sets<'a> {
         packed
     }
 
-    fn priced(&self, answer: Vec<usize>) -> Best<Vec<usize>> {
+    fn with_cost(&self, answer: Vec<usize>) -> Best<Vec<usize>> {
         let used = |node: &usize| answer.contains(node);
         let value = (0..self.nodes.len()).filter(used).map(|node| self.nodes[node].cost).sum::<u64>() as i64;
         Best { value, answer }
@@ -187,7 +187,7 @@ impl<'a> Sets<'a> {
         mut best: Option<Best<Vec<usize>>>,
         meter: &mut Meter,
     ) -> (Option<Best<Vec<usize>>>, i64, bool) {
-        self.wait(self.free, 0, 0);
+        self.enqueue(self.free, 0, 0);
         while let Some(Reverse(next)) = self.waiting.pop() {
             let bound = next.bound as i64;
             if let Some(best) = best.take_if(|best| best.value <= bound) {
@@ -196,9 +196,9 @@ impl<'a> Sets<'a> {
             if !meter.spend(50) || self.waiting.len() > WAITING_MAX {
                 return (best, bound, false);
             }
-            if next.bound == next.cost && self.has_room(next.set) {
+            if next.bound == next.cost && self.has_capacity(next.set) {
                 match self.pack(next.set, packing, u64::MAX, meter) {
-                    Some(Some(answer)) => return (Some(self.priced(answer)), bound, true),
+                    Some(Some(answer)) => return (Some(self.with_cost(answer)), bound, true),
                     Some(None) => {}
                     None => return (best, bound, false),
                 }
@@ -216,31 +216,31 @@ impl<'a> Sets<'a> {
             let is_new = !self.order[from.from..place].iter().any(|&other| self.nodes[other] == self.nodes[node]);
             if is_new {
                 meter.spend(5 * (self.nodes.len() * self.total.len()) as u64);
-                self.wait(from.set | 1 << node, from.cost + self.nodes[node].cost, place + 1);
+                self.enqueue(from.set | 1 << node, from.cost + self.nodes[node].cost, place + 1);
             }
         }
     }
 
-    fn wait(&mut self, set: Set, cost: u64, from: usize) {
+    fn enqueue(&mut self, set: Set, cost: u64, from: usize) {
         if let Some(price) = self.price_of_rest(set, from) {
             self.waiting.push(Reverse(Waiting { bound: cost + price, cost, set, from }));
         }
     }
 
-    fn room(&self, set: Set, resource: usize) -> u64 {
+    fn capacity(&self, set: Set, resource: usize) -> u64 {
         let members = self.nodes.iter().enumerate().filter(|(node, _)| set >> node & 1 == 1);
         members.map(|(_, node)| node.capacity[resource]).sum()
     }
 
-    fn has_room(&self, set: Set) -> bool {
-        self.total.iter().enumerate().all(|(resource, total)| self.room(set, resource) >= *total)
+    fn has_capacity(&self, set: Set) -> bool {
+        self.total.iter().enumerate().all(|(resource, total)| self.capacity(set, resource) >= *total)
     }
 
     /// What nodes from this place of the order on cost at least that hold what the set has no room for; `None` when
     /// there are not enough.
     fn price_of_rest(&self, set: Set, from: usize) -> Option<u64> {
         let price = |(resource, by_price): (usize, &Vec<usize>)| {
-            let mut missing = self.total[resource].saturating_sub(self.room(set, resource));
+            let mut missing = self.total[resource].saturating_sub(self.capacity(set, resource));
             let mut price = 0;
             for &place in by_price.iter().filter(|&&place| place >= from) {
                 if missing == 0 {

@@ -56,7 +56,7 @@ pub fn start_order(needs: &[Vec<usize>]) -> Result<StartOrder, Cycle> {
         }
     }
     if order.len() < needs.len() {
-        return Err(cycle(needs, &waits));
+        return Err(find_cycle(needs, &waits));
     }
     let mut waves = vec![Vec::new(); wave_of.iter().max().map_or(0, |last| last + 1)];
     for (thing, &wave) in wave_of.iter().enumerate() {
@@ -66,7 +66,7 @@ pub fn start_order(needs: &[Vec<usize>]) -> Result<StartOrder, Cycle> {
 }
 
 /// Everything that still waits needs something that still waits: follow the lowest until one comes again.
-fn cycle(needs: &[Vec<usize>], waits: &[usize]) -> Cycle {
+fn find_cycle(needs: &[Vec<usize>], waits: &[usize]) -> Cycle {
     let waiting = |thing: &usize| waits[*thing] > 0;
     let mut path = vec![(0..needs.len()).find(waiting).expect("something waits")];
     loop {

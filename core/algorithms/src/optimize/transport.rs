@@ -32,7 +32,7 @@ pub struct Transport {
 pub fn transport(supply: &[u64], room: &[u64], cost: &[Vec<Option<i64>>], budget: Budget) -> Option<Transport> {
     let mut network = Network {
         cost,
-        room: room.to_vec(),
+        free: room.to_vec(),
         amount: vec![vec![0; room.len()]; supply.len()],
         source_potential: vec![0; supply.len()],
         sink_potential: vec![0; room.len()],
@@ -54,7 +54,7 @@ pub fn transport(supply: &[u64], room: &[u64], cost: &[Vec<Option<i64>>], budget
 struct Network<'a> {
     cost: &'a [Vec<Option<i64>>],
     /// What each sink has room for yet.
-    room: Vec<u64>,
+    free: Vec<u64>,
     amount: Vec<Vec<u64>>,
     source_potential: Vec<i128>,
     sink_potential: Vec<i128>,
@@ -78,7 +78,7 @@ impl Network<'_> {
         let least = |(sink, cost): (usize, &Option<i64>)| Some(self.sink_potential[sink] - i128::from((*cost)?));
         self.source_potential[source] = self.cost[source].iter().enumerate().filter_map(least).max().unwrap_or(0);
         while left > 0 {
-            let ways = self.ways(source, meter)?;
+            let ways = self.shortest_paths(source, meter)?;
             for (potential, way) in self.source_potential.iter_mut().zip(&ways.source) {
                 *potential += way.map_or(ways.length, |way| way.min(ways.length));
             }
@@ -86,7 +86,7 @@ impl Network<'_> {
                 *potential += way.map_or(ways.length, |way| way.min(ways.length));
             }
             // What every link of the way allows.
-            let mut part = left.min(self.room[ways.nearest]);
+            let mut part = left.min(self.free[ways.nearest]);
             let mut at = ways.before_sink[ways.nearest];
             while at != source {
                 part = part.min(self.amount[at][ways.before_source[at]]);
@@ -100,15 +100,15 @@ impl Network<'_> {
                 at = ways.before_sink[to];
                 self.amount[at][to] += part;
             }
-            self.room[ways.nearest] -= part;
+            self.free[ways.nearest] -= part;
             left -= part;
         }
         Some(())
     }
 
     /// Dijkstra's way, to the nearest sink with room.
-    fn ways(&self, from: usize, meter: &mut Meter) -> Option<ShortestPaths> {
-        let (sources, sinks) = (self.amount.len(), self.room.len());
+    fn shortest_paths(&self, from: usize, meter: &mut Meter) -> Option<ShortestPaths> {
+        let (sources, sinks) = (self.amount.len(), self.free.len());
         let mut ways = ShortestPaths {
             source: vec![None; sources],
             sink: vec![None; sinks],
@@ -137,7 +137,7 @@ impl Network<'_> {
             let open = (0..sinks).filter(|&sink| !done[sink]);
             let (way, nearest) = open.filter_map(|sink| Some((ways.sink[sink]?, sink))).min()?;
             done[nearest] = true;
-            if self.room[nearest] > 0 {
+            if self.free[nearest] > 0 {
                 (ways.nearest, ways.length) = (nearest, way);
                 return Some(ways);
             }

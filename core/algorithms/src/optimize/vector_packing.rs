@@ -17,7 +17,7 @@ use switchyard_base::order::Sort as _;
 pub const ITEMS_MAX: usize = 128;
 
 /// The most ways to fill one bin that are looked at. Beyond that, nothing is refuted any more.
-const WAYS_MAX: usize = 50_000;
+const FILLINGS_MAX: usize = 50_000;
 
 /// The most failures that are remembered.
 const FAILURES_MAX: usize = 500_000;
@@ -90,11 +90,11 @@ struct Completion {
     capacity: Vec<u64>,
     /// The items, largest first, and which of the given ones each is.
     items: Vec<Vec<u64>>,
-    given: Vec<usize>,
+    input_index: Vec<usize>,
     /// Their shares of a bin, in all.
     share: Vec<u128>,
     /// The items that take at least as much of everything as each; of those that are alike, the later ones.
-    above: Vec<Set>,
+    dominators: Vec<Set>,
     bins: Vec<Set>,
     failures: BTreeSet<(usize, Set)>,
     is_complete: bool,
@@ -104,16 +104,25 @@ impl Completion {
     fn new(capacity: &[u64], items: &[Vec<u64>]) -> Self {
         let shares = Shares::new(capacity.iter().copied());
         let share = |item: &usize| shares.sum(&items[*item], capacity);
-        let mut given: Vec<usize> = (0..items.len()).collect();
-        given.order_by_key(|item| (Reverse(share(item)), *item));
-        let share = given.iter().map(share).collect();
-        let items: Vec<Vec<u64>> = given.iter().map(|&item| items[item].clone()).collect();
+        let mut input_index: Vec<usize> = (0..items.len()).collect();
+        input_index.order_by_key(|item| (Reverse(share(item)), *item));
+        let share = input_index.iter().map(share).collect();
+        let items: Vec<Vec<u64>> = input_index.iter().map(|&item| items[item].clone()).collect();
         let is_above =
             |a: usize, b: usize| items[a].iter().zip(&items[b]).all(|(a, b)| a >= b) && (items[a] != items[b] || a < b);
-        let above = |b: usize| (0..items.len()).filter(|&a| a != b && is_above(a, b)).map(|a| 1 << a).sum();
-        let above = (0..items.len()).map(above).collect();
+        let dominators = |b: usize| (0..items.len()).filter(|&a| a != b && is_above(a, b)).map(|a| 1 << a).sum();
+        let dominators = (0..items.len()).map(dominators).collect();
         let failures = BTreeSet::new();
-        Self { capacity: capacity.to_vec(), items, given, share, above, bins: Vec::new(), failures, is_complete: true }
+        Self {
+            capacity: capacity.to_vec(),
+            items,
+            input_index,
+            share,
+            dominators,
+            bins: Vec::new(),
+            failures,
+            is_complete: true,
+        }
     }
 
     /// Whether all fit into so many bins: `Some` when that is known, with the bin of each given item when they do.
@@ -132,7 +141,7 @@ impl Completion {
         }
         let mut packing = vec![0; self.items.len()];
         for (bin, &set) in self.bins.iter().enumerate() {
-            members(set).for_each(|item| packing[self.given[item]] = bin);
+            members(set).for_each(|item| packing[self.input_index[item]] = bin);
         }
         Some(Some(packing))
     }
@@ -150,11 +159,11 @@ impl Completion {
             return false;
         }
         let largest = left.trailing_zeros() as usize;
-        let mut filling = OpenBin { search: self, left: left & !(1 << largest), spare, ways: Vec::new() };
+        let mut filling = OpenBin { search: self, left: left & !(1 << largest), spare, fillings: Vec::new() };
         let room = filling.without(&self.capacity, largest);
-        filling.go_on(1 << largest, largest + 1, room, meter);
-        let mut ways = filling.ways;
-        self.is_complete &= ways.len() <= WAYS_MAX;
+        filling.extend(1 << largest, largest + 1, room, meter);
+        let mut ways = filling.fillings;
+        self.is_complete &= ways.len() <= FILLINGS_MAX;
         ways.order_by_key(|&(share, set)| (Reverse(share), Reverse(set.reverse_bits())));
         for (_, set) in ways {
             let held = |resource: usize| members(set).map(|item| self.items[item][resource]).sum::<u64>();
@@ -185,13 +194,13 @@ struct OpenBin<'a> {
     left: Set,
     spare: &'a [u64],
     /// Ways to fill it, with the share of the bin that they take.
-    ways: Vec<(u128, Set)>,
+    fillings: Vec<(u128, Set)>,
 }
 
 impl OpenBin<'_> {
     /// Adds items from this one on.
-    fn go_on(&mut self, held: Set, from: usize, room: Vec<u64>, meter: &mut Meter) {
-        if self.ways.len() > WAYS_MAX || !meter.spend(20) {
+    fn extend(&mut self, held: Set, from: usize, room: Vec<u64>, meter: &mut Meter) {
+        if self.fillings.len() > FILLINGS_MAX || !meter.spend(20) {
             return;
         }
         let candidates = self.left & u128::MAX.checked_shl(from as u32).unwrap_or(0);
@@ -200,7 +209,7 @@ impl OpenBin<'_> {
             let wastes_little = room.iter().zip(self.spare).all(|(room, spare)| room <= spare);
             if wastes_little && !self.is_dominated(held, &room) {
                 let share = members(held).map(|item| self.search.share[item]).sum();
-                self.ways.push((share, held));
+                self.fillings.push((share, held));
             }
             return;
         };
@@ -211,11 +220,11 @@ impl OpenBin<'_> {
             return;
         }
         let with_next = self.without(&room, next);
-        self.go_on(held | 1 << next, next + 1, with_next, meter);
+        self.extend(held | 1 << next, next + 1, with_next, meter);
         // Without this one, without those like it too: which of them come in makes no difference.
         let alike = |&item: &usize| self.search.items[item] == self.search.items[next];
         let after = (next + 1..self.search.items.len()).find(|item| !alike(item)).unwrap_or(self.search.items.len());
-        self.go_on(held, after, room, meter);
+        self.extend(held, after, room, meter);
     }
 
     fn fits(&self, item: usize, room: &[u64]) -> bool {
@@ -231,7 +240,7 @@ impl OpenBin<'_> {
         let free = self.left & !held;
         members(free).any(|item| self.fits(item, room))
             || members(held).any(|out| {
-                members(free & self.search.above[out]).any(|larger| {
+                members(free & self.search.dominators[out]).any(|larger| {
                     let (larger, out) = (&self.search.items[larger], &self.search.items[out]);
                     larger != out && larger.iter().zip(out).zip(room).all(|((larger, out), room)| larger - out <= *room)
                 })

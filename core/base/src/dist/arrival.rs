@@ -6,7 +6,7 @@
 
 use super::Arrivals;
 use super::ziggurat::Ziggurat;
-use super::{Fault, fault, ordered, positive, within_bounds};
+use super::{Fault, check_bounds, check_ordered, check_positive, fault};
 use crate::clock::{Duration, LONGEST, SECOND, Time};
 use crate::rng::Rng;
 
@@ -17,7 +17,7 @@ const RATE_MAX: f64 = 1e6;
 const BURST_MIN: f64 = 1e-3;
 
 /// The most tasks of a period: with more, getting through the trough of a full swing takes too long.
-const PERIOD_MAX: f64 = 1e10;
+const PERIOD_TASKS_MAX: f64 = 1e10;
 
 /// Draws the moments of arrival of one source, one after the other.
 #[derive(Clone, Debug)]
@@ -167,15 +167,15 @@ impl Arrivals {
     pub fn check(&self) -> Result<(), Fault> {
         match *self {
             Self::Poisson { rate } => check_rate(rate),
-            Self::Deterministic { every } => positive("every", every),
+            Self::Deterministic { every } => check_positive("every", every),
             Self::Uniform { low, high } => {
-                ordered(low, high)?;
-                positive("high", high)
+                check_ordered(low, high)?;
+                check_positive("high", high)
             }
             Self::Bursty { rate, on, off } => {
                 check_rate(rate)?;
-                positive("on", on)?;
-                within_bounds("off", off)?;
+                check_positive("on", on)?;
+                check_bounds("off", off)?;
                 let burst = rate * on.as_secs_f64();
                 match burst >= BURST_MIN {
                     true => Ok(()),
@@ -187,16 +187,16 @@ impl Arrivals {
             }
             Self::Diurnal { rate, swing, period } => {
                 check_rate(rate)?;
-                positive("period", period)?;
+                check_positive("period", period)?;
                 if !(0.0..=1.0).contains(&swing) {
                     return fault("swing", format!("swing is {swing}: expected a number from 0 to 1"));
                 }
                 let tasks = rate * period.as_secs_f64();
-                match tasks <= PERIOD_MAX {
+                match tasks <= PERIOD_TASKS_MAX {
                     true => Ok(()),
                     false => fault(
                         "period",
-                        format!("a period has {tasks} tasks (rate × period): expected at most {PERIOD_MAX}"),
+                        format!("a period has {tasks} tasks (rate × period): expected at most {PERIOD_TASKS_MAX}"),
                     ),
                 }
             }

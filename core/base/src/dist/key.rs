@@ -9,7 +9,7 @@ use std::sync::Arc;
 pub struct KeySampler {
     count: u32,
     /// For each key, the chance of it or one before it, up to a factor; empty when all are alike.
-    sums: Arc<[f64]>,
+    cumulative: Arc<[f64]>,
 }
 
 impl KeySampler {
@@ -20,15 +20,15 @@ impl KeySampler {
             sum += libm::pow(f64::from(rank), -keys.skew);
             sum
         };
-        let sums = if keys.skew == 0.0 { Arc::default() } else { (1..=keys.count).map(&mut next).collect() };
-        Self { count: keys.count, sums }
+        let cumulative = if keys.skew == 0.0 { Arc::default() } else { (1..=keys.count).map(&mut next).collect() };
+        Self { count: keys.count, cumulative }
     }
 
     /// One draw.
     pub fn sample(&self, rng: &mut Rng) -> u32 {
-        let Some(total) = self.sums.last() else { return rng.below(self.count.into()) as u32 };
+        let Some(total) = self.cumulative.last() else { return rng.below(self.count.into()) as u32 };
         let drawn = rng.unit() * total;
-        (self.sums.partition_point(|sum| *sum <= drawn) as u32).min(self.count - 1)
+        (self.cumulative.partition_point(|sum| *sum <= drawn) as u32).min(self.count - 1)
     }
 }
 

@@ -61,12 +61,12 @@ impl Ziggurat {
         if point < layer.inside {
             return point as f64 * layer.unit;
         }
-        self.outside(bits, rng)
+        self.sample_slow(bits, rng)
     }
 
     /// Goes on from a word whose point is not left of the next edge.
     #[cold]
-    fn outside(&self, mut bits: u64, rng: &mut Rng) -> f64 {
+    fn sample_slow(&self, mut bits: u64, rng: &mut Rng) -> f64 {
         let mut start = 0.0;
         loop {
             let place = layer_of(bits);

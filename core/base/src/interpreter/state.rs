@@ -140,7 +140,7 @@ pub type Cell = u64;
 
 /// The cells of a read of the value at a path. The empty path reads the whole state.
 pub fn cells_read(path: &[Key]) -> impl Iterator<Item = Cell> {
-    contents(path).enumerate().map(|(depth, content)| if depth == path.len() { content } else { !content })
+    prefix_hashes(path).enumerate().map(|(depth, content)| if depth == path.len() { content } else { !content })
 }
 
 impl Edit {
@@ -148,12 +148,12 @@ impl Edit {
     pub fn cells(&self) -> impl Iterator<Item = Cell> {
         let moves_entries = matches!(self.change, Change::Insert(_) | Change::Remove);
         let path = &self.path[..self.path.len().saturating_sub(moves_entries.into())];
-        contents(path).chain(contents(path).last().map(|content| !content))
+        prefix_hashes(path).chain(prefix_hashes(path).last().map(|content| !content))
     }
 }
 
 /// FNV-1a of each prefix of a path, from the empty one on.
-fn contents(path: &[Key]) -> impl Iterator<Item = Cell> {
+fn prefix_hashes(path: &[Key]) -> impl Iterator<Item = Cell> {
     let longer = path.iter().scan(FNV_START, |hash, key| {
         *hash = match key {
             Key::Index(index) => fnv(fnv(*hash, 256), *index as u64),

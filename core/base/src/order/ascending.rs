@@ -66,12 +66,12 @@ impl<K: Copy + Ord, V> AscendingMap<K, V> {
     pub fn remove(&mut self, key: K) -> Option<V> {
         match self.first_key() == Some(key) {
             true => self.pop_first_if(|_| true).map(|(_, value)| value),
-            false => self.remove_later(key),
+            false => self.remove_non_first(key),
         }
     }
 
     #[inline(never)]
-    fn remove_later(&mut self, key: K) -> Option<V> {
+    fn remove_non_first(&mut self, key: K) -> Option<V> {
         let index = self.search(key).ok()?;
         let value = self.slots.get_mut(index)?.1.take()?;
         self.len -= 1;

@@ -14,93 +14,93 @@ const SLACK: usize = 32;
 pub struct SliceQueue<T> {
     items: Vec<T>,
     /// How many of `items` have left. Invariant: at most all.
-    left: usize,
+    popped_count: usize,
 }
 
 impl<T> SliceQueue<T> {
-    pub const EMPTY: Self = Self { items: Vec::new(), left: 0 };
+    pub const EMPTY: Self = Self { items: Vec::new(), popped_count: 0 };
 
     #[inline]
     pub fn len(&self) -> usize {
-        self.items.len() - self.left
+        self.items.len() - self.popped_count
     }
 
     #[inline]
     pub fn is_empty(&self) -> bool {
-        self.items.len() == self.left
+        self.items.len() == self.popped_count
     }
 
     /// As that of a slice, with 1 comparison for its 2.
     #[inline]
     pub fn get(&self, place: usize) -> Option<&T> {
-        self.items.get(self.left.checked_add(place)?)
+        self.items.get(self.popped_count.checked_add(place)?)
     }
 
     #[inline]
     pub fn get_mut(&mut self, place: usize) -> Option<&mut T> {
-        self.items.get_mut(self.left.checked_add(place)?)
+        self.items.get_mut(self.popped_count.checked_add(place)?)
     }
 
     #[inline]
     pub fn first(&self) -> Option<&T> {
-        self.items.get(self.left)
+        self.items.get(self.popped_count)
     }
 
     #[inline]
     pub fn last(&self) -> Option<&T> {
-        (self.left < self.items.len()).then(|| &self.items[self.items.len() - 1])
+        (self.popped_count < self.items.len()).then(|| &self.items[self.items.len() - 1])
     }
 
     #[cfg_attr(any(not(target_arch = "wasm32"), fast_wasm), inline(always))]
     pub fn push(&mut self, item: T) {
         // After a loop the compiler knows that there is room, and drops the check in `push`.
         while self.items.len() == self.items.capacity() {
-            self.make_room();
+            self.compact_or_grow();
         }
         self.items.push(item);
     }
 
     pub fn insert(&mut self, place: usize, item: T) {
         self.reserve();
-        self.items.insert(self.left + place, item);
+        self.items.insert(self.popped_count + place, item);
     }
 
     /// Removes the first item, and lends it; `None` when there is none.
     #[inline]
     pub fn advance(&mut self) -> Option<&mut T> {
-        let first = self.items.get_mut(self.left)?;
-        self.left += 1;
+        let first = self.items.get_mut(self.popped_count)?;
+        self.popped_count += 1;
         Some(first)
     }
 
     /// Keeps the first `count`.
     #[inline]
     pub fn truncate(&mut self, count: usize) {
-        self.items.truncate(self.left.saturating_add(count));
+        self.items.truncate(self.popped_count.saturating_add(count));
     }
 
     pub fn retain(&mut self, is_wanted: impl FnMut(&T) -> bool) {
-        self.move_back();
+        self.compact();
         self.items.retain(is_wanted);
     }
 
     #[inline]
     fn reserve(&mut self) {
         if self.items.len() == self.items.capacity() {
-            self.make_room();
+            self.compact_or_grow();
         }
     }
 
     #[cold]
-    fn make_room(&mut self) {
-        match self.left >= SLACK.max(self.len()) {
-            true => self.move_back(),
+    fn compact_or_grow(&mut self) {
+        match self.popped_count >= SLACK.max(self.len()) {
+            true => self.compact(),
             false => self.items.reserve(1),
         }
     }
 
-    fn move_back(&mut self) {
-        self.items.drain(..std::mem::take(&mut self.left));
+    fn compact(&mut self) {
+        self.items.drain(..std::mem::take(&mut self.popped_count));
     }
 }
 
@@ -115,20 +115,20 @@ impl<T> Deref for SliceQueue<T> {
 
     #[inline]
     fn deref(&self) -> &[T] {
-        &self.items[self.left..]
+        &self.items[self.popped_count..]
     }
 }
 
 impl<T> DerefMut for SliceQueue<T> {
     #[inline]
     fn deref_mut(&mut self) -> &mut [T] {
-        &mut self.items[self.left..]
+        &mut self.items[self.popped_count..]
     }
 }
 
 impl<T: Clone> Clone for SliceQueue<T> {
     fn clone(&self) -> Self {
-        Self { items: self.to_vec(), left: 0 }
+        Self { items: self.to_vec(), popped_count: 0 }
     }
 }
 

@@ -92,7 +92,7 @@ impl ParamKind {
 
     /// The same as lists and tables show it; an empty list as `none`.
     pub fn default_text(&self) -> String {
-        fn listed(list: &[impl ToString]) -> String {
+        fn format_list(list: &[impl ToString]) -> String {
             match list {
                 [] => "none".to_owned(),
                 list => list.iter().map(ToString::to_string).collect::<Vec<_>>().join(", "),
@@ -104,8 +104,8 @@ impl ParamKind {
             Self::Real { default, .. } => default.to_string(),
             Self::Flag { default } => default.to_string(),
             Self::Choice { options, default } => options[default].to_owned(),
-            Self::Durations { default, .. } => listed(default),
-            Self::Integers { default, .. } => listed(default),
+            Self::Durations { default, .. } => format_list(default),
+            Self::Integers { default, .. } => format_list(default),
         }
     }
 

@@ -12,7 +12,7 @@ pub trait Protocols: Family + Sized {
     fn numbering(policy: &Policy<Self>) -> Self::Numbering;
     fn abilities(policy: &Policy<Self>) -> Option<Self::Abilities>;
     fn mistake(policy: &Policy<Self>) -> Option<&'static str>;
-    fn set_like(policy: Policy<Self>, other: &Policy<Self>) -> Policy<Self>;
+    fn with_settings_of(policy: Policy<Self>, other: &Policy<Self>) -> Policy<Self>;
 }
 
 impl<F: Protocols> Policy<F> {
@@ -33,7 +33,7 @@ impl<F: Protocols> Policy<F> {
 
     /// The same protocol with the size, timers and disks of `other`, wherever it has defaults.
     #[must_use]
-    pub fn set_like(self, other: &Self) -> Self {
-        F::set_like(self, other)
+    pub fn with_settings_of(self, other: &Self) -> Self {
+        F::with_settings_of(self, other)
     }
 }

@@ -31,7 +31,7 @@ impl<'de, F: Family> Visitor<'de> for PolicyVisitor<F> {
         let number_or_text = || Policy::new(&key.to_lowercase().replace(['-', ' '], "_"));
         Policy::new(key).or_else(number_or_text).ok_or_else(|| {
             let known: Vec<_> = F::TABLE.iter().map(|entry| entry.key).collect();
-            let (meant, key) = (meant::<F>(key, &known), short(key));
+            let (meant, key) = (suggestion::<F>(key, &known), short(key));
             if known.is_empty() {
                 return E::custom(format!(
                     "there is no {} policy {key:?}: expected a script, {{script: {{source: ...}}}}",
@@ -59,7 +59,7 @@ const LABELS: [&str; 8] = ["policy", "name", "type", "kind", "key", "algorithm",
 
 /// What was meant by an unknown key: a policy whose key is near; or, where a parameter or a label stands in the place of
 /// the key, how a policy with parameters is written.
-fn meant<F: Family>(word: &str, known: &[&str]) -> String {
+fn suggestion<F: Family>(word: &str, known: &[&str]) -> String {
     let near = hint(word, known);
     if !near.is_empty() {
         return near;

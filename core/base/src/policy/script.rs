@@ -26,7 +26,7 @@ pub struct Scripted<T: ?Sized> {
 
 /// The source of a policy in Rhai, and the values of its parameters.
 #[derive(Clone, Debug, Default, Serialize, Deserialize)]
-#[serde(from = "Written", into = "Written")]
+#[serde(from = "ScriptSpec", into = "ScriptSpec")]
 pub struct Script {
     source: Arc<str>,
     /// In the order of their names.
@@ -41,7 +41,7 @@ pub struct Script {
 #[derive(Serialize, Deserialize)]
 #[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
 #[serde(deny_unknown_fields, rename = "Script")]
-pub(crate) struct Written {
+pub(crate) struct ScriptSpec {
     /// Source text, which defines the function of the policy's family.
     source: String,
     /// Values of the parameters that the script declares with `param`. Default: the declared defaults.
@@ -58,7 +58,7 @@ impl Script {
     /// The same with a value for one parameter.
     #[must_use]
     pub fn with(&self, name: &str, value: f64) -> Self {
-        let mut written = Written::from(self.clone());
+        let mut written = ScriptSpec::from(self.clone());
         written.params.insert(name.to_owned(), value);
         written.into()
     }
@@ -76,7 +76,7 @@ impl Script {
     /// The same for a run with these classes and tenants: a policy sees ids, and a script their names.
     #[doc(hidden)]
     #[must_use]
-    pub fn knowing(&self, classes: &[String], tenants: &[String]) -> Self {
+    pub fn with_names(&self, classes: &[String], tenants: &[String]) -> Self {
         Self { classes: classes.into(), tenants: tenants.into(), ..self.clone() }
     }
 
@@ -97,13 +97,13 @@ impl PartialEq for Script {
     }
 }
 
-impl From<Written> for Script {
-    fn from(Written { source, params }: Written) -> Self {
+impl From<ScriptSpec> for Script {
+    fn from(ScriptSpec { source, params }: ScriptSpec) -> Self {
         Self { params: params.into_iter().collect(), ..Self::new(&source) }
     }
 }
 
-impl From<Script> for Written {
+impl From<Script> for ScriptSpec {
     fn from(script: Script) -> Self {
         let mut params = BTreeMap::new();
         params.extend(script.params.iter().cloned());

@@ -4,7 +4,7 @@
 //! several lines is handed to the parser alone. At anything else (anchors, tags, flow style, comments, a mistake, a bound)
 //! this gives up, so it has no errors of its own.
 
-use super::{DEPTH, KEYS, Mark, Node, Pair, VALUES, Value, documents, plain_scalar};
+use super::{DEPTH_MAX, KEYS_MAX, Mark, Node, Pair, VALUES_MAX, Value, documents, plain_scalar};
 use std::borrow::Cow;
 
 /// The longest key, as YAML has it.
@@ -47,7 +47,7 @@ impl<'a> Lines<'a> {
         let (mark, first) = (self.mark, self.pairs.len());
         while self.mark.column == mark.column && !self.is_at_separator() {
             let (key, key_mark, earlier) = (key(self.unread)?, self.mark, &self.pairs[first..]);
-            if earlier.len() == KEYS || earlier.iter().any(|pair| pair.key == key) {
+            if earlier.len() == KEYS_MAX || earlier.iter().any(|pair| pair.key == key) {
                 return None;
             }
             let node = self.value(key.len(), depth + 1)?;
@@ -60,7 +60,7 @@ impl<'a> Lines<'a> {
     /// The value of the key of this length that the line goes on with.
     fn value(&mut self, key: usize, depth: u32) -> Option<Node<'a>> {
         let (start, key_mark) = (self.start, self.mark);
-        if depth >= DEPTH {
+        if depth >= DEPTH_MAX {
             return None;
         }
         self.skip(key + 1);
@@ -71,7 +71,7 @@ impl<'a> Lines<'a> {
             "" if self.mark.column >= key_mark.column && self.is_at_item() => return self.list(key_mark, depth),
             "" if is_nested => return self.map(depth),
             "" => Node { mark: Mark { column: key_mark.column + key as u32, ..mark }, value: Value::Null },
-            _ => match simple(text).filter(|_| !is_nested) {
+            _ => match simple_value(text).filter(|_| !is_nested) {
                 Some(value) => Node { mark, value },
                 None => self.parsed_text(start, key_mark)?,
             },
@@ -96,7 +96,7 @@ impl<'a> Lines<'a> {
             items.push(match text {
                 "" if self.mark.column > column => self.map(depth + 1)?,
                 "" => self.counted(Node { mark: at, value: Value::Null })?,
-                _ => self.counted(Node { mark: at, value: simple(text)? })?,
+                _ => self.counted(Node { mark: at, value: simple_value(text)? })?,
             });
         }
         self.counted(Node { mark, value: Value::List(items) })
@@ -124,7 +124,7 @@ impl<'a> Lines<'a> {
 
     fn counted(&mut self, node: Node<'a>) -> Option<Node<'a>> {
         self.values += 1;
-        (self.values <= VALUES).then_some(node)
+        (self.values <= VALUES_MAX).then_some(node)
     }
 
     fn is_at_item(&self) -> bool {
@@ -170,7 +170,7 @@ fn key(text: &str) -> Option<&str> {
 }
 
 /// The value of a word, of a quoted text without escapes, or of an empty collection.
-fn simple(text: &str) -> Option<Value<'_>> {
+fn simple_value(text: &str) -> Option<Value<'_>> {
     match text.as_bytes() {
         b"{}" => Some(Value::Map(Vec::new())),
         b"[]" => Some(Value::List(Vec::new())),
@@ -250,8 +250,8 @@ last:
 
     #[test]
     fn bounds_are_left_to_the_parser() {
-        let deep: String = (0..=DEPTH as usize).map(|depth| " ".repeat(depth) + "a:\n").collect();
-        let wide: String = (0..=KEYS).map(|key| format!("{key}:\n")).collect();
+        let deep: String = (0..=DEPTH_MAX as usize).map(|depth| " ".repeat(depth) + "a:\n").collect();
+        let wide: String = (0..=KEYS_MAX).map(|key| format!("{key}:\n")).collect();
         assert!(!is_read_alike(&deep) && !is_read_alike(&wide) && !is_read_alike("a: 1\na: 2"));
     }
 }

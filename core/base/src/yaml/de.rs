@@ -41,7 +41,7 @@ impl Reader<'_, '_> {
     /// A number that is asked for, in whatever spelling: `4`, `4.0`, `"4"`.
     fn number_or_text<'de, V: Visitor<'de>>(self, visitor: V) -> Result<V::Value, ReadError> {
         let value = match &self.0.value {
-            Value::Text(text) => yaml::number_in(text),
+            Value::Text(text) => yaml::lenient_number(text),
             Value::Real(value) if value.fract() == 0.0 && value.abs() < 1e15 => Some(Value::Real(*value)),
             _ => None,
         };
@@ -310,11 +310,11 @@ impl<'de> de::VariantAccess<'de> for Choice<'_, '_> {
 
 impl de::Error for ReadError {
     fn custom<T: Display>(message: T) -> Self {
-        Self::nowhere(message.to_string())
+        Self::unlocated(message.to_string())
     }
 
     fn invalid_type(found: Unexpected, expected: &dyn de::Expected) -> Self {
-        Self::nowhere(format!("{} where {} was expected", in_words(&found), expectation(expected)))
+        Self::unlocated(format!("{} where {} was expected", describe_found(&found), expectation(expected)))
     }
 
     fn invalid_value(found: Unexpected, expected: &dyn de::Expected) -> Self {
@@ -326,15 +326,15 @@ impl de::Error for ReadError {
     }
 
     fn unknown_variant(variant: &str, known: &'static [&'static str]) -> Self {
-        Self::nowhere(unknown("kind", variant, known))
+        Self::unlocated(unknown_message("kind", variant, known))
     }
 
     fn missing_field(field: &'static str) -> Self {
-        Self::nowhere(format!("{field:?} is missing"))
+        Self::unlocated(format!("{field:?} is missing"))
     }
 }
 
-pub(super) fn unknown(what: &str, word: &str, known: &[&str]) -> String {
+pub(super) fn unknown_message(what: &str, word: &str, known: &[&str]) -> String {
     format!("there is no {what} {:?}: expected one of {}{}", short(word), known.join(", "), hint(word, known))
 }
 
@@ -351,7 +351,7 @@ fn unexpected<'n>(node: &'n Node) -> Unexpected<'n> {
     }
 }
 
-fn in_words(found: &Unexpected) -> String {
+fn describe_found(found: &Unexpected) -> String {
     match found {
         Unexpected::Bool(value) => value.to_string(),
         Unexpected::Unsigned(value) => value.to_string(),

@@ -1,7 +1,7 @@
 //! The error of reading YAML, with its place and path.
 
 use super::Mark;
-use super::de::unknown;
+use super::de::unknown_message;
 use crate::hint::short;
 use std::fmt;
 
@@ -22,18 +22,18 @@ struct Details {
 
 impl ReadError {
     #[cold]
-    pub fn nowhere(message: impl Into<String>) -> Self {
+    pub fn unlocated(message: impl Into<String>) -> Self {
         Self(Box::new(Details { mark: None, path: Vec::new(), message: message.into(), unknown: None }))
     }
 
     #[cold]
     pub fn at(mark: Mark, message: impl Into<String>) -> Self {
-        Self::nowhere(message).or_at(mark)
+        Self::unlocated(message).or_at(mark)
     }
 
     #[cold]
     pub(super) fn unknown_field(field: &str, known: &'static [&'static str]) -> Self {
-        let mut error = Self::nowhere(unknown("field", field, known));
+        let mut error = Self::unlocated(unknown_message("field", field, known));
         error.0.unknown = Some((field.to_owned(), known));
         error
     }
@@ -41,7 +41,7 @@ impl ReadError {
     /// The same, where an unknown field might also have been one of `more`.
     pub fn also_expecting(mut self, more: &[&str]) -> Self {
         if let Some((field, known)) = &self.0.unknown {
-            self.0.message = unknown("field", field, &[known, more].concat());
+            self.0.message = unknown_message("field", field, &[known, more].concat());
         }
         self
     }
@@ -77,9 +77,9 @@ impl ReadError {
     /// The path, such as `policies.queue`.
     pub fn path(&self) -> String {
         // Nothing in a scenario lies deeper than this; what does is garbage.
-        const SHOWN: usize = 12;
-        let deeper = (self.0.path.len() > SHOWN).then_some("...");
-        let path: Vec<_> = self.0.path.iter().rev().take(SHOWN).map(String::as_str).chain(deeper).collect();
+        const SHOWN_MAX: usize = 12;
+        let deeper = (self.0.path.len() > SHOWN_MAX).then_some("...");
+        let path: Vec<_> = self.0.path.iter().rev().take(SHOWN_MAX).map(String::as_str).chain(deeper).collect();
         path.join(".")
     }
 }

@@ -5,7 +5,7 @@ use super::pod::{Spec, controller};
 use super::storage::Storage;
 use crate::detail::Detail;
 use crate::node;
-use crate::pod::{Phase, Pod, Traits, not_created};
+use crate::pod::{Phase, Pod, PodFacts, not_created};
 use crate::sentence::{Phrase, Sentence};
 use std::collections::BTreeSet;
 use std::sync::Arc;
@@ -13,7 +13,7 @@ use switchyard_algorithms::kube::{Node, NodeId, Scheduler};
 use switchyard_base::yaml::ReadError;
 use switchyard_import::kubernetes::admission::{self, Admitted, Bound, Denial, Stage};
 use switchyard_import::kubernetes::object::Object;
-use switchyard_import::kubernetes::spec::{HOST_PORT_CAPACITY, PORT};
+use switchyard_import::kubernetes::spec::{HOST_PORT_CAPACITY, PORT_PREFIX};
 use switchyard_import::kubernetes::value::invalid;
 
 /// The most resources, host ports and topologies of volumes together: the scheduler keeps each for every node.
@@ -36,12 +36,12 @@ impl Admission {
     pub fn admit(&mut self, scheduler: &mut Scheduler, spec: &Spec, stage: Stage) -> Result<Pod, ReadError> {
         let Admitted { template, charge, unknown, denial } = self.api_server.admit(&spec.pod, stage);
         let traits =
-            Traits { containers: spec.pod.amounts.names(), unchecked: spec.unchecked.clone(), ..Traits::default() };
+            PodFacts { containers: spec.pod.amounts.names(), unchecked: spec.unchecked.clone(), ..PodFacts::default() };
         let mut pod = Draft { spec, stage, template, traits, charge };
-        pod.spread_by_default();
+        pod.add_default_spread();
         unknown.iter().for_each(|(kind, name)| pod.lacks(kind, name));
         let denial = denial.filter(|_| stage == Stage::New || spec.is_unsubmitted());
-        let mut hold = denial.map(sentence).or(pod.leave_to_others(scheduler.cluster()));
+        let mut hold = denial.map(sentence).or(pod.external_hold(scheduler.cluster()));
         for claim in &spec.claims {
             hold = hold.or(self.storage.mount(scheduler.cluster(), &mut pod, claim));
         }
@@ -61,7 +61,7 @@ impl Admission {
             created: None,
             startup: spec.startup,
             grace: spec.grace,
-            tolerates_loss: spec.pod.tolerates_loss,
+            toleration_seconds: spec.pod.unreachable_seconds,
             has_local_data: spec.has_local_data,
             safe_to_evict: spec.safe_to_evict,
             charge: Arc::new(charge),
@@ -81,14 +81,14 @@ impl Admission {
             }
         }
         match self.resources.len() > RESOURCES_MAX {
-            true => Err(ReadError::nowhere(Phrase::TooManyResources.with(&[&RESOURCES_MAX]).text)),
+            true => Err(ReadError::unlocated(Phrase::TooManyResources.with(&[&RESOURCES_MAX]).text)),
             false => Ok(()),
         }
     }
 
     /// Gives a node the ports and volumes that pods have asked for.
     pub fn add_ports_and_volumes(&self, node: &mut Node) {
-        let ports = self.resources.iter().filter(|name| name.starts_with(PORT));
+        let ports = self.resources.iter().filter(|name| name.starts_with(PORT_PREFIX));
         node.allocatable.extend(ports.map(|port| (port.clone(), HOST_PORT_CAPACITY)));
         self.storage.add_ports_and_volumes(node);
     }
@@ -107,15 +107,17 @@ impl Admission {
 
 fn sentence(denial: Denial) -> Sentence {
     match denial {
-        Denial::NoSuchClass { kind, name } => not_created().and(Detail::NoSuchClass, &[&kind, &name]),
-        Denial::AboveLimit { who, request, limit } => not_created().and(Detail::AboveLimit, &[&who, &request, &limit]),
+        Denial::NoSuchClass { kind, name } => not_created().with_detail(Detail::NoSuchClass, &[&kind, &name]),
+        Denial::AboveLimit { who, request, limit } => {
+            not_created().with_detail(Detail::AboveLimit, &[&who, &request, &limit])
+        }
         Denial::Range { range, who, bound, what } => {
             let detail = match bound {
                 Bound::Min => Detail::BelowMinimum,
                 Bound::Max => Detail::AboveMaximum,
                 Bound::Ratio => Detail::AboveRatio,
             };
-            not_created().and(detail, &[&range, &who, &what])
+            not_created().with_detail(detail, &[&range, &who, &what])
         }
     }
 }

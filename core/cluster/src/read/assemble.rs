@@ -18,7 +18,7 @@ use switchyard_import::kubernetes::admission::Stage;
 use switchyard_import::kubernetes::object::{Key, Object};
 use switchyard_import::kubernetes::quota;
 use switchyard_import::kubernetes::value::{
-    annotation, condition, holds, invalid, number, own_labels, timestamp, word,
+    annotation, condition, holds, invalid, number, own_labels, text_at, timestamp,
 };
 
 /// Four times what Kubernetes supports.
@@ -39,7 +39,7 @@ struct Assembly {
     /// The owners of ReplicaSets.
     parents: BTreeMap<Key, Key>,
     /// The place of each workload in `families`.
-    positions: BTreeMap<Key, usize>,
+    family_indices: BTreeMap<Key, usize>,
     /// The workloads, in the order of the snapshot's.
     families: Vec<Family>,
     /// The workloads that the files have as objects, until they join their pods.
@@ -47,7 +47,7 @@ struct Assembly {
     /// The pods without nodes.
     unbound: Vec<(Pod, PendingStage)>,
     /// Pods on nodes that are not in the files.
-    strays: usize,
+    orphan_count: usize,
     scoped_quotas: usize,
     /// For each stage, the last spec that was admitted and its pod, without the pod's own name and time to start.
     admitted: [Option<(Spec, Pod)>; 2],
@@ -72,20 +72,20 @@ pub fn snapshot(items: &[Item]) -> Result<Snapshot, Refusal> {
         now: 0,
         notes: Vec::new(),
     };
-    let (parents, positions, owners) = (BTreeMap::new(), BTreeMap::new(), BTreeMap::new());
+    let (parents, family_indices, owners) = (BTreeMap::new(), BTreeMap::new(), BTreeMap::new());
     let (families, unbound) = (Vec::new(), Vec::new());
     let mut assembly = Assembly {
         snapshot,
         parents,
-        positions,
+        family_indices,
         families,
         owners,
         unbound,
-        strays: 0,
+        orphan_count: 0,
         scoped_quotas: 0,
         admitted: [None, None],
     };
-    for pass in [Assembly::add_setting, Assembly::add_pod, Assembly::add_podless] {
+    for pass in [Assembly::add_config_object, Assembly::add_pod, Assembly::add_podless] {
         items.iter().try_for_each(|item| item.read(|object| pass(&mut assembly, object)))?;
     }
     assembly.finish().map_err(|error| super::refusal(items[0].file, &error.into()))
@@ -93,7 +93,7 @@ pub fn snapshot(items: &[Item]) -> Result<Snapshot, Refusal> {
 
 impl Assembly {
     /// All that pods refer to.
-    fn add_setting(&mut self, object: &Object) -> Result<(), ReadError> {
+    fn add_config_object(&mut self, object: &Object) -> Result<(), ReadError> {
         let (snapshot, node) = (&mut self.snapshot, object.node);
         let heartbeat = condition(node, "Ready").and_then(|ready| timestamp(ready, &["lastHeartbeatTime"]));
         snapshot.now =
@@ -126,7 +126,7 @@ impl Assembly {
 
     fn add_pod(&mut self, object: &Object) -> Result<(), ReadError> {
         let node = object.node;
-        if object.kind != "Pod" || matches!(word(node, &["status", "phase"]), Some("Succeeded" | "Failed")) {
+        if object.kind != "Pod" || matches!(text_at(node, &["status", "phase"]), Some("Succeeded" | "Failed")) {
             return Ok(());
         }
         let Some(spec) = Spec::of(object)? else { return Ok(()) };
@@ -150,7 +150,7 @@ impl Assembly {
                 }
                 self.snapshot.pods.push(Pod { bound: Some(id), nominated: None, hold: None, ..pod });
             }
-            Some(None) => self.strays += 1,
+            Some(None) => self.orphan_count += 1,
             None if pod.phase == Phase::Terminating => {}
             None => {
                 let state = match condition(node, "PodScheduled") {
@@ -176,8 +176,8 @@ impl Assembly {
             ordinal: ordinal.filter(|_| pod.controller == Controller::Stateful),
             phase: phase(node),
             created: timestamp(node, &["metadata", "creationTimestamp"]),
-            nominated: word(node, &["status", "nominatedNodeName"]).and_then(|it| cluster.node_named(it)),
-            message: condition(node, "PodScheduled").and_then(|it| word(it, &["message"])).map(str::to_owned),
+            nominated: text_at(node, &["status", "nominatedNodeName"]).and_then(|it| cluster.node_named(it)),
+            message: condition(node, "PodScheduled").and_then(|it| text_at(it, &["message"])).map(str::to_owned),
             ..pod
         })
     }
@@ -207,7 +207,7 @@ impl Assembly {
         if self.owners.get(&key).is_some_and(|owner| owner.template.is_some()) {
             self.family(key.clone());
         }
-        match self.positions.get(&key).and_then(|place| self.families[*place].owner.template.as_ref()) {
+        match self.family_indices.get(&key).and_then(|place| self.families[*place].owner.template.as_ref()) {
             Some(template) => self.snapshot.admit_new(template).map(drop),
             None => Ok(()),
         }
@@ -219,7 +219,7 @@ impl Assembly {
     }
 
     fn family(&mut self, key: Key) -> usize {
-        *self.positions.entry(key).or_insert_with_key(|key| {
+        *self.family_indices.entry(key).or_insert_with_key(|key| {
             let owner = self.owners.remove(key).unwrap_or_default();
             self.families.push(Family::new(key.clone(), owner));
             self.families.len() - 1
@@ -253,13 +253,14 @@ impl Assembly {
         let storage = &snapshot.admission.storage;
         let notes = [
             (Phrase::AbsentPods, absent),
-            (Phrase::StrayPods, self.strays),
+            (Phrase::StrayPods, self.orphan_count),
             (Phrase::UnknownClaims, storage.unknown.len()),
             (Phrase::ScopedQuotas, self.scoped_quotas),
             (Phrase::NoBudgets, usize::from(snapshot.budgets.is_empty())),
         ];
         let notes = notes.iter().filter(|(_, count)| *count > 0).map(|(phrase, count)| phrase.with(&[count]));
-        let limits = storage.has_drivers().then(|| Phrase::UnknownClaims.with(&[&0]).and(Detail::AttachLimits, &[]));
+        let limits =
+            storage.has_drivers().then(|| Phrase::UnknownClaims.with(&[&0]).with_detail(Detail::AttachLimits, &[]));
         snapshot.notes = notes.chain(limits).collect();
         Ok(snapshot)
     }

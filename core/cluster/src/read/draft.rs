@@ -2,20 +2,20 @@
 
 use super::pod::Spec;
 use crate::node::{HOSTNAME, ZONES};
-use crate::pod::{OWN_LABELS, REVISION, Traits};
+use crate::pod::{OWN_LABELS, PodFacts, REVISION};
 use crate::sentence::{Phrase, Sentence};
 use switchyard_algorithms::kube::{Cluster, PodTemplate, Quantities, Requirement, SpreadConstraint, WhenUnsatisfiable};
 use switchyard_import::kubernetes::admission::Stage;
 use switchyard_import::kubernetes::quota::Charge;
 
 /// The label of a namespace by which Pod Security Admission refuses pods.
-pub const SECURITY: &str = "pod-security.kubernetes.io/enforce";
+pub const POD_SECURITY_LABEL: &str = "pod-security.kubernetes.io/enforce";
 
 pub struct Draft<'a> {
     pub spec: &'a Spec,
     pub stage: Stage,
     pub template: PodTemplate,
-    pub traits: Traits,
+    pub traits: PodFacts,
     pub charge: Charge,
 }
 
@@ -27,7 +27,7 @@ impl Draft<'_> {
 
     /// The scheduler spreads the pods of a ReplicaSet or a StatefulSet that have no constraints of their own. The pod's labels
     /// stand for its owner's selector.
-    pub fn spread_by_default(&mut self) {
+    pub fn add_default_spread(&mut self) {
         let is_spread =
             ["Deployment", "ReplicaSet", "ReplicationController", "StatefulSet"].contains(&&*self.spec.owner);
         if !is_spread || !self.template.spread.is_empty() || self.spec.pod.node_name.is_some() {
@@ -49,16 +49,17 @@ impl Draft<'_> {
 
     /// What others than the default scheduler decide. A gate or another scheduler holds an existing pod; what they will do
     /// with a new one is not known.
-    pub fn leave_to_others(&mut self, cluster: &Cluster) -> Option<Sentence> {
+    pub fn external_hold(&mut self, cluster: &Cluster) -> Option<Sentence> {
         let spec = self.spec;
         if self.stage == Stage::Existing {
             let gated = spec.gate.as_ref().map(|gate| Phrase::Gated.with(&[gate]));
             return gated.or_else(|| Some(Phrase::OtherScheduler.with(&[spec.pod.scheduler.as_ref()?])));
         }
-        let security = cluster.namespace(&spec.pod.template.namespace).and_then(|labels| labels.get(SECURITY));
+        let security =
+            cluster.namespace(&spec.pod.template.namespace).and_then(|labels| labels.get(POD_SECURITY_LABEL));
         let security = security.filter(|level| *level != "privileged" && !spec.pod.was_admitted);
         let fields = [("schedulingGates", spec.gate.as_ref()), ("schedulerName", spec.pod.scheduler.as_ref())];
-        for (field, value) in fields.into_iter().chain([(SECURITY, security)]) {
+        for (field, value) in fields.into_iter().chain([(POD_SECURITY_LABEL, security)]) {
             value.into_iter().for_each(|value| self.lacks(field, value));
         }
         None

@@ -10,7 +10,7 @@ use crate::pod::{OWN_LABELS, REVISION, Update};
 use switchyard_base::yaml::{Node, ReadError};
 use switchyard_import::kubernetes::object::Object;
 use switchyard_import::kubernetes::objects;
-use switchyard_import::kubernetes::value::{at, condition, holds, number, word};
+use switchyard_import::kubernetes::value::{at, condition, holds, number, text_at};
 use switchyard_import::tree::{read, whole};
 
 /// What a workload's status says of the template of its pods.
@@ -49,17 +49,17 @@ impl Owner {
     pub fn of(object: &Object) -> Result<Self, ReadError> {
         let (node, name) = (object.node, object.name()?);
         let claim = |it: &Node| {
-            Ok((format!("{}-{name}-", word(it, &["metadata", "name"]).unwrap_or_default()), Claim::template(it)?))
+            Ok((format!("{}-{name}-", text_at(it, &["metadata", "name"]).unwrap_or_default()), Claim::template(it)?))
         };
         let failure = condition(node, "ReplicaFailure");
-        let failure = failure.filter(|it| holds(it) && word(it, &["reason"]) != Some("FailedDelete"));
+        let failure = failure.filter(|it| holds(it) && text_at(it, &["reason"]) != Some("FailedDelete"));
         Ok(Self {
             template: Spec::of(object)?,
             replicas: read(node, "spec", |spec| read(spec, "replicas", |it| whole(it, i32::MAX as u32)))?.flatten(),
             update: read(node, "spec", |spec| read(spec, "strategy", strategy))?.flatten(),
-            is_parallel: word(node, &["spec", "podManagementPolicy"]) == Some("Parallel"),
+            is_parallel: text_at(node, &["spec", "podManagementPolicy"]) == Some("Parallel"),
             first_ordinal: number(node, &["spec", "ordinals", "start"]).unwrap_or(0),
-            failure: failure.map(|it| word(it, &["message"]).unwrap_or("ReplicaFailure").to_owned()),
+            failure: failure.map(|it| text_at(it, &["message"]).unwrap_or("ReplicaFailure").to_owned()),
             claims: read(node, "spec", |spec| objects(spec, "volumeClaimTemplates", claim))?.unwrap_or_default(),
             partition: number(node, &["spec", "updateStrategy", "rollingUpdate", "partition"]).unwrap_or(0),
             progress: progress(object),
@@ -150,7 +150,7 @@ fn revised(template: &Spec, older: Option<&Spec>) -> Spec {
 }
 
 fn strategy(node: &Node) -> Result<Update, ReadError> {
-    if word(node, &["type"]) == Some("Recreate") {
+    if text_at(node, &["type"]) == Some("Recreate") {
         return Ok(Update::Rolling { surge: Count::Pods(0), unavailable: Count::Percent(100) });
     }
     // A surge may be above 100 %, which starts no more pods than 100 % does.
@@ -162,7 +162,7 @@ fn strategy(node: &Node) -> Result<Update, ReadError> {
 fn progress(object: &Object) -> Progress {
     let status = |key| number(object.node, &["status", key]);
     let updated = status("updatedReplicas").unwrap_or(0);
-    match (object.kind.as_str(), status("replicas"), word(object.node, &["status", "updateRevision"])) {
+    match (object.kind.as_str(), status("replicas"), text_at(object.node, &["status", "updateRevision"])) {
         _ if status("observedGeneration") < number(object.node, &["metadata", "generation"]) => Progress::Unknown,
         ("StatefulSet", _, Some(revision)) => Progress::Revision(revision.to_owned()),
         ("Deployment", Some(replicas), _) if updated < replicas => Progress::Rolling { updated },

@@ -8,11 +8,11 @@ use switchyard_base::yaml::{Node, ReadError};
 use switchyard_import::kubernetes::object::Object;
 use switchyard_import::kubernetes::objects;
 use switchyard_import::kubernetes::spec::PodSpec;
-use switchyard_import::kubernetes::value::{annotation, at, condition, holds, list, seconds, timestamp, word};
-use switchyard_import::tree::{need, read};
+use switchyard_import::kubernetes::value::{annotation, at, condition, holds, list, seconds, text_at, timestamp};
+use switchyard_import::tree::{read, required};
 
 /// The seconds from binding to readiness where the files do not show them, besides the delay of a readiness probe.
-const STARTUP: u32 = 10;
+const STARTUP_DEFAULT: u32 = 10;
 /// A pod that became ready later than so many seconds after its start has been ready before.
 const STARTUP_MAX: i64 = 900;
 
@@ -52,11 +52,11 @@ impl Spec {
             // Each names its own node, which would make a template of every pod.
             pod.template.node_affinity = NodeAffinity::default();
         }
-        need(node, "spec", |spec| {
+        required(node, "spec", |spec| {
             let has_devices = !list(spec, &["resourceClaims"]).is_empty();
             Ok(Self {
                 claims: objects(spec, "volumes", |it| MountedClaim::of(&name, it))?.into_iter().flatten().collect(),
-                gate: list(spec, &["schedulingGates"]).iter().find_map(|it| word(it, &["name"])).map(str::to_owned),
+                gate: list(spec, &["schedulingGates"]).iter().find_map(|it| text_at(it, &["name"])).map(str::to_owned),
                 unchecked: has_devices.then(|| "resourceClaims".to_owned()).into_iter().collect(),
                 was_bound: object.kind == "Pod" && pod.node_name.is_some(),
                 startup: startup(node),
@@ -93,7 +93,8 @@ pub fn controller(kind: &str) -> Controller {
 }
 
 fn is_local(volume: &Node) -> bool {
-    volume.get("hostPath").is_some() || volume.get("emptyDir").is_some_and(|it| word(it, &["medium"]) != Some("Memory"))
+    volume.get("hostPath").is_some()
+        || volume.get("emptyDir").is_some_and(|it| text_at(it, &["medium"]) != Some("Memory"))
 }
 
 fn safe_to_evict(pod: &Node) -> Option<bool> {
@@ -106,7 +107,7 @@ fn safe_to_evict(pod: &Node) -> Option<bool> {
 pub fn phase(pod: &Node) -> Phase {
     if at(pod, &["metadata", "deletionTimestamp"]).is_some() {
         Phase::Terminating
-    } else if word(pod, &["status", "phase"]) == Some("Pending") || at(pod, &["spec", "nodeName"]).is_none() {
+    } else if text_at(pod, &["status", "phase"]) == Some("Pending") || at(pod, &["spec", "nodeName"]).is_none() {
         Phase::Pending
     } else if condition(pod, "Ready").is_none_or(holds) {
         Phase::Ready
@@ -121,7 +122,8 @@ fn startup(pod: &Node) -> u32 {
         Some(took @ 0..=STARTUP_MAX) => took.max(1) as u32,
         _ => {
             let delay = |container| seconds(at(container, &["readinessProbe", "initialDelaySeconds"])?).ok();
-            STARTUP.saturating_add(list(pod, &["spec", "containers"]).iter().filter_map(delay).max().unwrap_or(0))
+            STARTUP_DEFAULT
+                .saturating_add(list(pod, &["spec", "containers"]).iter().filter_map(delay).max().unwrap_or(0))
         }
     }
 }

@@ -7,11 +7,11 @@ use switchyard_base::yaml::{Node, ReadError, Value};
 use switchyard_import::kubernetes::node::read_node;
 use switchyard_import::kubernetes::object::Object;
 use switchyard_import::kubernetes::placement::selector;
-use switchyard_import::kubernetes::value::{condition, list, number, word};
-use switchyard_import::tree::{field, need, read, whole};
+use switchyard_import::kubernetes::value::{condition, list, number, text_at};
+use switchyard_import::tree::{field, read, required, whole};
 
 pub fn node(object: &Object) -> Result<kube::Node, ReadError> {
-    need(object.node, "status", |_| Ok(()))?;
+    required(object.node, "status", |_| Ok(()))?;
     let mut node = read_node(object)?;
     node.allocatable.retain(|_, amount| *amount > 0);
     if node.unschedulable {
@@ -19,7 +19,7 @@ pub fn node(object: &Object) -> Result<kube::Node, ReadError> {
     }
     for image in list(object.node, &["status", "images"]) {
         if let Some(Node { value: Value::Unsigned(size), .. }) = field(image, "sizeBytes") {
-            let names = list(image, &["names"]).iter().filter_map(|name| word(name, &[]));
+            let names = list(image, &["names"]).iter().filter_map(|name| text_at(name, &[]));
             node.images.extend(names.map(|name| (name.to_owned(), *size as i64)));
         }
     }
@@ -29,18 +29,18 @@ pub fn node(object: &Object) -> Result<kube::Node, ReadError> {
 pub fn budget(object: &Object) -> Result<Budget, ReadError> {
     let (namespace, name) = (object.namespace()?, object.name()?);
     let reported = number(object.node, &["status", "disruptionsAllowed"]).map(|allowed| {
-        let message = condition(object.node, "DisruptionAllowed").and_then(|it| word(it, &["message"]));
+        let message = condition(object.node, "DisruptionAllowed").and_then(|it| text_at(it, &["message"]));
         let message = message.filter(|it| !it.is_empty()).map(|it| format!(", {it}")).unwrap_or_default();
         (i64::from(allowed), format!("PodDisruptionBudget {name}: disruptionsAllowed={allowed}{message}"))
     });
-    need(object.node, "spec", |spec| {
+    required(object.node, "spec", |spec| {
         let least = read(spec, "minAvailable", count)?.map_or(Rule::Neither, Rule::MinAvailable);
         Ok(Budget {
             namespace,
             name,
             selector: read(spec, "selector", selector)?,
             rule: read(spec, "maxUnavailable", count)?.map_or(least, Rule::MaxUnavailable),
-            frees_unready: word(spec, &["unhealthyPodEvictionPolicy"]) == Some("AlwaysAllow"),
+            allows_unready: text_at(spec, &["unhealthyPodEvictionPolicy"]) == Some("AlwaysAllow"),
             expected: 0,
             unscaled: None,
             healthy: 0,
@@ -51,7 +51,7 @@ pub fn budget(object: &Object) -> Result<Budget, ReadError> {
 }
 
 pub fn count(node: &Node) -> Result<Count, ReadError> {
-    match word(node, &[]).and_then(|text| text.strip_suffix('%')?.parse().ok()) {
+    match text_at(node, &[]).and_then(|text| text.strip_suffix('%')?.parse().ok()) {
         Some(percent @ 0..=100) => Ok(Count::Percent(percent)),
         _ => whole(node, u32::MAX).map(Count::Pods),
     }

@@ -62,7 +62,7 @@ pub fn count_quotas(snapshot: &mut Snapshot, unsubmitted: &[usize]) {
         if pod.hold.as_ref().is_some_and(|hold| hold.values.starts_with(&not_created().values)) {
             continue;
         }
-        match quota::hold(quotas, pod) {
+        match quota::first_refusal(quotas, pod) {
             None => quota::charge(quotas, &pod.charge, 1),
             hold => pod.hold = hold,
         }
@@ -92,7 +92,7 @@ pub fn hold_unschedulable(snapshot: &mut Snapshot, rejected: &[usize]) {
         };
         let pod = &mut snapshot.pods[*place];
         let words = pod.message.as_deref().unwrap_or("PodScheduled=False");
-        let hold = Phrase::FitsNow.with(&[&nodes]).and(Detail::ClusterSays, &[&words]);
+        let hold = Phrase::FitsNow.with(&[&nodes]).with_detail(Detail::ClusterSays, &[&words]);
         pod.hold = Some(hold.clone());
         // The pods of a StatefulSet or a DaemonSet differ in their volumes or their nodes.
         match pod.workload.filter(|_| pod.controller == Controller::Replicated) {
@@ -105,11 +105,11 @@ pub fn hold_unschedulable(snapshot: &mut Snapshot, rejected: &[usize]) {
 /// Adds a pod that stands for those that a workload wants and does not get; false when nothing is known to refuse them.
 pub fn add_refused(snapshot: &mut Snapshot, workload: usize, failure: Option<&str>) -> bool {
     let next = &snapshot.workloads[workload].next;
-    let over_quota = quota::hold(&snapshot.quotas, next);
+    let over_quota = quota::first_refusal(&snapshot.quotas, next);
     let explained = next.hold.clone().filter(|hold| hold.phrase == Phrase::Gated).or(over_quota);
     let (pod, message) = (next.clone(), failure.map(str::to_owned));
     let hold = explained.or_else(|| {
-        let hold = not_created().and(Detail::ClusterSays, &[&failure?]);
+        let hold = not_created().with_detail(Detail::ClusterSays, &[&failure?]);
         snapshot.workloads[workload].next.hold = None;
         hold_workload(snapshot, workload, &hold);
         Some(hold)

@@ -10,7 +10,7 @@ pub use objects::{Claim, MountedClaim};
 use super::draft::Draft;
 use crate::detail::Detail;
 use crate::node::{self, HOSTNAME};
-use crate::pod::{Mount, Tie};
+use crate::pod::{ClaimBinding, Mount};
 use crate::resource::{UNLIMITED, VOLUME};
 use crate::sentence::{Phrase, Sentence};
 use objects::{Class, Volume};
@@ -30,7 +30,7 @@ pub struct Storage {
     volumes: BTreeMap<String, Volume>,
     classes: Vec<Class>,
     /// The supplies that are resources, each named by its place.
-    supplies: Vec<VolumeSource>,
+    sources: Vec<VolumeSource>,
     /// True when a claim is ReadWriteOncePod: then all nodes are one domain of the topology [`VOLUME`].
     has_exclusive: bool,
     /// Claims that pods name, whose volumes are not in the files.
@@ -72,7 +72,7 @@ impl Storage {
                 self.unknown.insert(key);
                 return None;
             }
-            return Some(unbound().and(Detail::ClaimMissing, &[name]));
+            return Some(unbound().with_detail(Detail::ClaimMissing, &[name]));
         };
         if existing.is_none() {
             pod.charge_claim(self.class_of(&claim), claim.size);
@@ -82,12 +82,12 @@ impl Storage {
             pod.traits.unshared.push(format!("PersistentVolumeClaim {name} ({})", claim.modes.join(", ")));
         }
         match self.volumes.get(&claim.volume) {
-            _ if claim.is_deleted => Some(unbound().and(Detail::ClaimDeleted, &[name])),
+            _ if claim.is_deleted => Some(unbound().with_detail(Detail::ClaimDeleted, &[name])),
             _ if claim.volume.is_empty() => self.bind(cluster, pod, wanted, &claim),
-            _ if !claim.is_bound => Some(unbound().and(Detail::VolumeNotBound, &[&claim.volume])),
+            _ if !claim.is_bound => Some(unbound().with_detail(Detail::VolumeNotBound, &[&claim.volume])),
             Some(volume) => {
                 for terms in [volume.affinity.clone(), volume.zones.clone()].into_iter().flatten() {
-                    let tie = Tie::Volume { name: claim.volume.clone(), terms: node::terms(&terms) };
+                    let tie = ClaimBinding::Volume { name: claim.volume.clone(), terms: node::format_terms(&terms) };
                     self.confine(cluster, pod, (name, tie), vec![(terms, UNLIMITED)]);
                 }
                 None
@@ -114,8 +114,8 @@ impl Storage {
             pod.lacks("StorageClass", &class_name);
             return None;
         }
-        let supply = self.supply(&format!("{}/{name}", pod.template.namespace), claim, class, wanted);
-        if !class.is_some_and(|class| class.waits) {
+        let supply = self.volume_source(&format!("{}/{name}", pod.template.namespace), claim, class, wanted);
+        if !class.is_some_and(|class| class.waits_for_consumer) {
             // The volume controller binds it first, and where it puts the volume is not known before.
             let unbound = Phrase::ClaimUnbound.with(&[name]);
             return match class {
@@ -123,29 +123,31 @@ impl Storage {
                     pod.lacks("PersistentVolume", &format!("({name}, volumeBindingMode: Immediate)"));
                     None
                 }
-                None if !class_name.is_empty() => Some(unbound.and(Detail::ClassMissing, &[&class_name])),
+                None if !class_name.is_empty() => Some(unbound.with_detail(Detail::ClassMissing, &[&class_name])),
                 _ => Some(unbound),
             };
         }
         // Each node counts the free volumes that it reaches, which is exact for local ones.
-        if supply.iter().all(|it| it.1 == 1) && supply.iter().any(|(terms, _)| !node::terms(terms).contains(HOSTNAME)) {
+        if supply.iter().all(|it| it.1 == 1)
+            && supply.iter().any(|(terms, _)| !node::format_terms(terms).contains(HOSTNAME))
+        {
             pod.traits.unshared.push(format!("PersistentVolume ({class_name})"));
         }
         if let Some(selected) = &claim.selected_node {
             self.confine(
                 cluster,
                 pod,
-                (name, Tie::Node(selected.clone())),
+                (name, ClaimBinding::Node(selected.clone())),
                 vec![(vec![node::named(selected)], UNLIMITED)],
             );
         }
         if !supply.contains(&(everywhere(), UNLIMITED)) {
-            self.confine(cluster, pod, (name, Tie::Class(class_name)), supply);
+            self.confine(cluster, pod, (name, ClaimBinding::Class(class_name)), supply);
         }
         None
     }
 
-    fn supply(&self, key: &str, claim: &Claim, class: Option<&Class>, wanted: &MountedClaim) -> VolumeSource {
+    fn volume_source(&self, key: &str, claim: &Claim, class: Option<&Class>, wanted: &MountedClaim) -> VolumeSource {
         let reach = |volume: &Volume| volume.affinity.clone().unwrap_or_else(everywhere);
         let suitable = || self.volumes.values().filter(|volume| volume.suits(claim, self.class_of(claim)));
         if let Some(reserved) = suitable().find(|volume| volume.claim.as_deref() == Some(key)) {
@@ -159,23 +161,29 @@ impl Storage {
         free.map(|volume| (reach(volume), each)).chain(provisioned).collect()
     }
 
-    fn confine(&mut self, cluster: &Cluster, pod: &mut Draft, (claim, tie): (&str, Tie), supply: VolumeSource) {
-        let known = self.supplies.iter().position(|known| *known == supply);
-        let mut nodes = cluster.nodes().filter(|(_, node)| offered(&supply, node) > 0);
+    fn confine(
+        &mut self,
+        cluster: &Cluster,
+        pod: &mut Draft,
+        (claim, tie): (&str, ClaimBinding),
+        supply: VolumeSource,
+    ) {
+        let known = self.sources.iter().position(|known| *known == supply);
+        let mut nodes = cluster.nodes().filter(|(_, node)| volume_count(&supply, node) > 0);
         // Local volumes would make a resource for every node. Unlike an affinity, a name leaves the domains of spreads alone.
         if known.is_none()
             && let (Some((_, only)), None) = (nodes.next(), nodes.next())
             && pod.template.node_name.is_none()
-            && offered(&supply, only) == UNLIMITED
-            && offered(&supply, &node::twin(only)) == 0
+            && volume_count(&supply, only) == UNLIMITED
+            && volume_count(&supply, &node::twin(only)) == 0
         {
             pod.template.node_name = Some(only.name.clone());
             return pod.traits.mounts.push(Mount { claim: claim.to_owned(), tie, resource: None });
         }
-        let resource = format!("{VOLUME}{}", known.unwrap_or(self.supplies.len()));
+        let resource = format!("{VOLUME}{}", known.unwrap_or(self.sources.len()));
         *pod.template.overhead.entry(resource.clone()).or_default() += 1;
         pod.traits.mounts.push(Mount { claim: claim.to_owned(), tie, resource: Some(resource) });
-        self.supplies.extend(known.is_none().then_some(supply));
+        self.sources.extend(known.is_none().then_some(supply));
     }
 
     /// ReadWriteOncePod is an anti-affinity between the pods of a claim, over all nodes.
@@ -190,15 +198,15 @@ impl Storage {
     /// Gives a node the volumes that it reaches.
     pub fn add_ports_and_volumes(&self, node: &mut Node) {
         node.allocatable.retain(|name, _| !name.starts_with(VOLUME));
-        for (place, supply) in self.supplies.iter().enumerate() {
-            let count = offered(supply, node);
+        for (place, supply) in self.sources.iter().enumerate() {
+            let count = volume_count(supply, node);
             node.allocatable.extend((count > 0).then(|| (format!("{VOLUME}{place}"), count)));
         }
         node.labels.extend(self.has_exclusive.then(|| (VOLUME.to_owned(), String::new())));
     }
 }
 
-fn offered(supply: &VolumeSource, node: &Node) -> i64 {
+fn volume_count(supply: &VolumeSource, node: &Node) -> i64 {
     let reached = supply.iter().filter(|(terms, _)| terms.iter().any(|term| term.matches(node)));
     reached.fold(0, |sum, (_, count)| UNLIMITED.min(sum + count))
 }

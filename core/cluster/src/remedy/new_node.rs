@@ -4,7 +4,7 @@ use super::{Remedy, TRIALS_MAX, Trial, at_least};
 use crate::gate::{Gate, Verdict};
 use crate::node;
 use crate::pod::{Controller, Pod};
-use crate::resource::{CPU, MEMORY, is_real};
+use crate::resource::{CPU, MEMORY, is_physical};
 use crate::sentence::Phrase;
 use std::collections::BTreeSet;
 use switchyard_algorithms::kube::{Effect, NodeId, Quantities, Reason};
@@ -56,7 +56,7 @@ impl<'a> Trial<'a> {
         let mut needed = Quantities::new();
         let requests =
             self.daemons(node).chain([self.pod]).flat_map(|pod| self.snapshot.cluster().requests(pod.template));
-        for (name, asked) in requests.filter(|(name, _)| is_real(name)) {
+        for (name, asked) in requests.filter(|(name, _)| is_physical(name)) {
             needed.entry(name.to_owned()).and_modify(|sum| *sum = sum.saturating_add(asked)).or_insert(asked);
         }
         needed

@@ -9,7 +9,7 @@ use switchyard_algorithms::kube::{Cluster, NodeId, PodTemplate, Selector, Templa
 /// Pods of one template fail alike, so they wait in one line.
 #[derive(Default)]
 pub struct Queue {
-    lines: BTreeMap<TemplateId, VecDeque<usize>>,
+    by_template: BTreeMap<TemplateId, VecDeque<usize>>,
     /// The first pod of each line that is to be tried. Invariant: a line is here, parked, or being tried.
     active: BinaryHeap<(i32, Reverse<usize>, TemplateId)>,
     parked: BTreeSet<TemplateId>,
@@ -19,7 +19,7 @@ pub struct Queue {
 
 impl Queue {
     pub fn push(&mut self, cluster: &Cluster, template: TemplateId, pod: usize) {
-        let line = self.lines.entry(template).or_default();
+        let line = self.by_template.entry(template).or_default();
         line.push_back(pod);
         if line.len() == 1 {
             self.activate(cluster, template);
@@ -32,7 +32,7 @@ impl Queue {
     }
 
     pub fn done(&mut self, cluster: &Cluster, template: TemplateId) {
-        self.lines.get_mut(&template).and_then(VecDeque::pop_front);
+        self.by_template.get_mut(&template).and_then(VecDeque::pop_front);
         self.activate(cluster, template);
     }
 
@@ -42,7 +42,7 @@ impl Queue {
     }
 
     pub fn lines(&self) -> impl Iterator<Item = (&TemplateId, &VecDeque<usize>)> {
-        self.lines.iter()
+        self.by_template.iter()
     }
 
     /// A pod came or went: that matters to pods that count it, and to those that it keeps away.
@@ -65,7 +65,8 @@ impl Queue {
         let there = cluster.pods_on(id).iter().filter_map(|pod| cluster.pod(*pod));
         let lowest = there.map(|bound| cluster.pod_template(bound.template).priority).min().unwrap_or(i32::MAX);
         self.wake(cluster, &|template, pod| {
-            node::get(cluster, id).suits(pod) && (pod.priority > lowest || node::room(cluster, id, template) > 0)
+            node::get(cluster, id).suits(pod)
+                && (pod.priority > lowest || node::pod_capacity(cluster, id, template) > 0)
         });
     }
 
@@ -88,7 +89,7 @@ impl Queue {
     }
 
     fn activate(&mut self, cluster: &Cluster, template: TemplateId) {
-        if let Some(first) = self.lines[&template].front() {
+        if let Some(first) = self.by_template[&template].front() {
             self.active.push((cluster.pod_template(template).priority, Reverse(*first), template));
         }
     }

@@ -29,7 +29,7 @@ enum Event {
     /// A pod's toleration of its unreachable node runs out.
     Expired(usize),
     /// A node has restarted.
-    Back(NodeId),
+    Restarted(NodeId),
 }
 
 /// A pod with what the run knows of it.
@@ -39,7 +39,7 @@ struct TrackedPod {
     from: Option<(NodeId, u64)>,
     note: Option<Sentence>,
     /// When its deletion ends.
-    gone: u64,
+    gone_at: u64,
     /// The pod that its controller creates when it is gone.
     successor: Option<usize>,
     /// True on a node that does not answer: no kubelet starts it or confirms its end.
@@ -52,11 +52,11 @@ pub struct Run<'a> {
     /// The snapshot's pods at their places, then those that the run creates.
     pods: Vec<TrackedPod>,
     /// The place in `pods` of each of the scheduler's pods.
-    positions: Vec<usize>,
+    pod_indices: Vec<usize>,
     budgets: Vec<Budget>,
     quotas: Vec<Quota>,
     /// No pod has a lower priority: a pod of this one has no victims.
-    lowest: i32,
+    priority_min: i32,
     now: u64,
     events: BinaryHeap<Reverse<(u64, Event)>>,
     /// Pods that a drain has yet to evict.
@@ -82,10 +82,10 @@ impl<'a> Run<'a> {
             snapshot,
             scheduler: snapshot.scheduler.clone(),
             pods: Vec::new(),
-            positions: (0..snapshot.bound().count()).collect(),
+            pod_indices: (0..snapshot.bound().count()).collect(),
             budgets: snapshot.budgets.clone(),
             quotas: snapshot.quotas.clone(),
-            lowest: priorities.min().unwrap_or(i32::MAX),
+            priority_min: priorities.min().unwrap_or(i32::MAX),
             now: 0,
             events: BinaryHeap::new(),
             evicting: Vec::new(),
@@ -110,7 +110,7 @@ impl<'a> Run<'a> {
     }
 
     fn track(&mut self, pod: Pod) -> usize {
-        self.pods.push(TrackedPod { pod, from: None, note: None, gone: 0, successor: None, is_cut_off: false });
+        self.pods.push(TrackedPod { pod, from: None, note: None, gone_at: 0, successor: None, is_cut_off: false });
         let place = self.pods.len() - 1;
         if self.pods[place].pod.phase != Phase::Terminating {
             self.note_readiness(place);
@@ -157,7 +157,7 @@ impl<'a> Run<'a> {
             Event::Ready(place) if self.pods[place].pod.phase == Phase::Pending => self.set_phase(place, Phase::Ready),
             Event::Ready(_) => {}
             Event::Expired(place) => self.replace(place, None),
-            Event::Back(node) => self.on_back(node),
+            Event::Restarted(node) => self.on_restarted(node),
             Event::Gone(place) => {
                 let tracked = &mut self.pods[place];
                 quota::charge(&mut self.quotas, &tracked.pod.charge, -1);
@@ -185,7 +185,7 @@ impl<'a> Run<'a> {
     fn evict(&mut self) {
         for place in std::mem::take(&mut self.evicting) {
             let TrackedPod { pod, note, .. } = &mut self.pods[place];
-            if budget::allow(&self.budgets, pod) {
+            if budget::allow_eviction(&self.budgets, pod) {
                 let note = note.take();
                 self.replace(place, note);
             } else {
@@ -197,14 +197,14 @@ impl<'a> Run<'a> {
 
     fn delete(&mut self, place: usize) {
         self.set_phase(place, Phase::Terminating);
-        let TrackedPod { pod, gone, .. } = &mut self.pods[place];
-        *gone = self.now;
+        let TrackedPod { pod, gone_at, .. } = &mut self.pods[place];
+        *gone_at = self.now;
         if let Some(id) = pod.bound {
-            *gone += u64::from(pod.grace);
+            *gone_at += u64::from(pod.grace);
             self.scheduler.terminate(id);
             self.queue.on_pod(self.scheduler.cluster(), pod.template);
         }
-        self.events.push(Reverse((*gone, Event::Gone(place))));
+        self.events.push(Reverse((*gone_at, Event::Gone(place))));
     }
 
     /// Deletes a bound pod, and lets its controller replace it.
@@ -246,7 +246,7 @@ impl<'a> Run<'a> {
             let pod = &self.pods[place].pod;
             if self.ahead_of(pod).is_some()
                 || pod.hold.is_some()
-                || quota::refusing(&self.quotas, &pod.charge).is_some()
+                || quota::refusing_quota(&self.quotas, &pod.charge).is_some()
             {
                 self.uncreated.push(place);
             } else {
@@ -279,7 +279,7 @@ impl<'a> Run<'a> {
     /// Deletes the victims of a pod: its node, and when they are gone.
     fn preempt(&mut self, place: usize) -> Option<(NodeId, u64)> {
         let pod = &self.pods[place].pod;
-        if self.scheduler.cluster().pod_template(pod.template).priority <= self.lowest {
+        if self.scheduler.cluster().pod_template(pod.template).priority <= self.priority_min {
             return None;
         }
         let found = self
@@ -287,9 +287,9 @@ impl<'a> Run<'a> {
             .preempt(pod.template, &self.budgets.iter().map(Budget::for_scheduler).collect::<Vec<_>>())?;
         let (note, mut at) = (Phrase::PreemptedBy.with(&[&pod.name]), self.now);
         for victim in found.victims {
-            let victim = self.positions[victim.0 as usize];
+            let victim = self.pod_indices[victim.0 as usize];
             self.replace(victim, Some(note.clone()));
-            at = at.max(self.pods[victim].gone);
+            at = at.max(self.pods[victim].gone_at);
         }
         Some((found.node, at))
     }
@@ -302,13 +302,13 @@ impl<'a> Run<'a> {
         pod.bound = Some(id);
         let sharers = match pod.workload {
             scaled if scaled.is_some() && scaled == self.availability.scaled => usize::MAX,
-            workload => workload.map_or(1, |place| self.snapshot.workloads[place].sharers()),
+            workload => workload.map_or(1, |place| self.snapshot.workloads[place].sharer_count()),
         };
         self.caveats.unchecked.extend(pod.unchecked(sharers).map(str::to_owned));
         let has_returned = self.draining.contains(&node) && pod.controller != Controller::Daemon;
         self.caveats.returned.extend(has_returned.then(|| pod.name.clone()));
-        self.positions.resize(self.positions.len().max(id.0 as usize + 1), 0);
-        self.positions[id.0 as usize] = place;
+        self.pod_indices.resize(self.pod_indices.len().max(id.0 as usize + 1), 0);
+        self.pod_indices[id.0 as usize] = place;
         self.queue.on_pod(self.scheduler.cluster(), pod.template);
         let (name, ready) = (|id| self.snapshot.node(id).name.clone(), at + u64::from(pod.startup));
         self.events.push(Reverse((ready, Event::Ready(place))));

@@ -9,14 +9,14 @@ impl<C: Value, S: Value> MultiPaxos<C, S> {
     #[inline]
     pub(super) fn admit(&mut self, from: ReplicaId, ballot: Ballot, out: &mut Outbox<Self>) -> bool {
         if ballot != self.state.promised {
-            return self.admit_another(from, ballot, out);
+            return self.admit_new_ballot(from, ballot, out);
         }
         self.params.common.set_timeout(Timer::Failure, out);
         true
     }
 
     #[cold]
-    fn admit_another(&mut self, from: ReplicaId, ballot: Ballot, out: &mut Outbox<Self>) -> bool {
+    fn admit_new_ballot(&mut self, from: ReplicaId, ballot: Ballot, out: &mut Outbox<Self>) -> bool {
         let promised = self.state.promised;
         if ballot < promised {
             out.note(Why::Refused { ballot, promised });

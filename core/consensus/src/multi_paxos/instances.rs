@@ -7,7 +7,7 @@ use crate::{Ballot, Checkpoint, Entries, Entry, Index, ReplicaSet, Value};
 use std::hash::{Hash, Hasher};
 
 /// So many of the last runs are looked at one by one.
-const NEAR: usize = 8;
+const LINEAR_SCAN_MAX: usize = 8;
 
 /// An instance with a value.
 #[derive(Debug, PartialEq, Eq, Hash)]
@@ -92,7 +92,7 @@ impl<C: Value, S: Value> Storage<C, S> {
     /// The instances from `first` on that have a value.
     #[doc(hidden)]
     pub fn from(&self, first: Index) -> impl Iterator<Item = (Index, Instance<'_, C>)> {
-        self.runs[self.place(first)..].iter().flat_map(move |run| {
+        self.runs[self.run_index(first)..].iter().flat_map(move |run| {
             (first.max(run.first).0..run.last.next().0).map(Index).map(|index| (index, run.instance(index)))
         })
     }
@@ -145,14 +145,14 @@ impl<C: Value, S: Value> Storage<C, S> {
         if let Some(old) = self.run_mut(new.first, new.last) {
             *old = new;
         } else if new.first > self.base() {
-            self.runs.insert(self.place(new.first), new);
+            self.runs.insert(self.run_index(new.first), new);
         }
     }
 
     /// Ends a run before `index`, and returns how many runs lie before it then.
     #[inline]
     fn split_before(&mut self, index: Index) -> usize {
-        let place = self.place(index);
+        let place = self.run_index(index);
         if self.runs.get(place).is_none_or(|run| index <= run.first) {
             return place;
         }
@@ -191,20 +191,20 @@ impl<C, S> Storage<C, S> {
     /// The run that holds `index`.
     #[inline]
     pub(super) fn run(&self, index: Index) -> Option<&Run<C>> {
-        self.runs.get(self.place(index)).filter(|run| run.first <= index)
+        self.runs.get(self.run_index(index)).filter(|run| run.first <= index)
     }
 
     /// How many runs end before `index`. Most questions are about the last few.
     #[inline]
-    fn place(&self, index: Index) -> usize {
-        match self.runs.iter().rev().take(NEAR).position(|run| run.last < index) {
+    fn run_index(&self, index: Index) -> usize {
+        match self.runs.iter().rev().take(LINEAR_SCAN_MAX).position(|run| run.last < index) {
             Some(behind) => self.runs.len() - behind,
             None => self.runs.partition_point(|run| run.last < index),
         }
     }
 
     /// Every instance after the checkpoint; `None` for a hole.
-    fn row(&self) -> impl ExactSizeIterator<Item = Option<Instance<'_, C>>> {
+    fn instances(&self) -> impl ExactSizeIterator<Item = Option<Instance<'_, C>>> {
         (0..self.last().since(self.base()) as usize).map(|place| self.get(self.base().plus(place + 1)))
     }
 }
@@ -212,7 +212,7 @@ impl<C, S> Storage<C, S> {
 impl<C: PartialEq, S: PartialEq> PartialEq for Storage<C, S> {
     /// By what it says, not by how it is cut into runs.
     fn eq(&self, other: &Self) -> bool {
-        self.promised == other.promised && self.checkpoint == other.checkpoint && self.row().eq(other.row())
+        self.promised == other.promised && self.checkpoint == other.checkpoint && self.instances().eq(other.instances())
     }
 }
 
@@ -220,8 +220,8 @@ impl<C: Eq, S: Eq> Eq for Storage<C, S> {}
 
 impl<C: Hash, S: Hash> Hash for Storage<C, S> {
     fn hash<H: Hasher>(&self, state: &mut H) {
-        (self.promised, &self.checkpoint, self.row().len()).hash(state);
-        self.row().for_each(|instance| instance.hash(state));
+        (self.promised, &self.checkpoint, self.instances().len()).hash(state);
+        self.instances().for_each(|instance| instance.hash(state));
     }
 }
 

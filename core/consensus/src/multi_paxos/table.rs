@@ -1,7 +1,7 @@
 //! The parameters of Multi-Paxos, and its entry in the table of control planes.
 
 use super::Mistake;
-use crate::common::{HEARTBEAT, Keyed, NODES, SNAPSHOT_ENTRIES, TIMEOUT_MAX, TIMEOUT_MIN, reads};
+use crate::common::{HEARTBEAT, KeyedValues, NODES, SNAPSHOT_ENTRIES, TIMEOUT_MAX, TIMEOUT_MIN, reads};
 use crate::table::{SESSIONS, SYNC, count};
 use crate::{Abilities, AnyParams, Common, Plan, Reads, Settings};
 use switchyard_base::clock::Duration;
@@ -18,7 +18,7 @@ pub const ENTRY: Entry<Plan> = Entry {
     measure: Measure::Count,
     params: PARAMS,
     build: |values| {
-        let values = Keyed(PARAMS, values);
+        let values = KeyedValues(PARAMS, values);
         let window = values.get("window", Values::integer) as u32;
         values.plan(AnyParams::MultiPaxos(Params { common: Common::of(values), window, mistake: Mistake::of(values) }))
     },

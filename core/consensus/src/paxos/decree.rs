@@ -97,7 +97,7 @@ impl<V: Clone> Decree<V> {
             Synod::Accept { ballot, value } => self.accept(ballot, value, steps),
             Synod::Promise { ballot, accepted } => return self.on_promise(from, ballot, accepted, steps),
             Synod::Accepted { ballot } => return self.on_accepted(from, ballot, steps),
-            Synod::Nack { promised, .. } => return self.see(promised, steps),
+            Synod::Nack { promised, .. } => return self.observe_ballot(promised, steps),
             Synod::Chosen { value } => {
                 (self.chosen, self.attempt) = (Some(value), None);
                 return;
@@ -114,7 +114,7 @@ impl<V: Clone> Decree<V> {
         self.on_message(self.group.id, message, steps);
     }
 
-    fn see(&mut self, ballot: Ballot, steps: &mut Vec<Step<V>>) {
+    fn observe_ballot(&mut self, ballot: Ballot, steps: &mut Vec<Step<V>>) {
         if self.attempt.as_ref().is_some_and(|attempt| (self.seen..ballot).contains(&attempt.ballot)) {
             steps.push(Step::BackOff);
         }
@@ -122,7 +122,7 @@ impl<V: Clone> Decree<V> {
     }
 
     fn promise(&mut self, ballot: Ballot, steps: &mut Vec<Step<V>>) -> Synod<V> {
-        self.see(ballot, steps);
+        self.observe_ballot(ballot, steps);
         if ballot > self.acceptor.promised {
             self.acceptor.promised = ballot;
             steps.push(Step::Note(Why::Promised { ballot }));
@@ -134,7 +134,7 @@ impl<V: Clone> Decree<V> {
     }
 
     fn accept(&mut self, ballot: Ballot, value: V, steps: &mut Vec<Step<V>>) -> Synod<V> {
-        self.see(ballot, steps);
+        self.observe_ballot(ballot, steps);
         if self.mistake != Some(Mistake::AcceptWithoutPromise) {
             self.acceptor.promised = ballot;
         }

@@ -17,12 +17,12 @@ impl<C: Value, S: Value> Serve for Paxos<C, S> {
     }
 
     fn campaign(&mut self, out: &mut Outbox<Self>) {
-        out.note(Why::WantsLock { lock: self.lock(), decree: self.open() });
+        out.note(Why::WantsLock { lock: self.lock(), decree: self.first_unchosen() });
         self.role = Role::Candidate;
         self.params.common.set_timeout(Timer::Failure, out);
         self.params.common.set_heartbeat(Timer::Heartbeat, out);
         let value = Entries::one(Entry { term: self.lock().outbid(self.group.id).0, payload: Payload::Noop });
-        self.in_decree(self.open(), out, |decree, steps| decree.propose(value, steps));
+        self.in_decree(self.first_unchosen(), out, |decree, steps| decree.propose(value, steps));
     }
 
     fn compact(&mut self, index: Index, state: S, out: &mut Outbox<Self>) {
@@ -48,7 +48,7 @@ impl<C: Value, S: Value> Paxos<C, S> {
     }
 
     /// The first decree whose value is not known.
-    pub(super) fn open(&self) -> Index {
+    pub(super) fn first_unchosen(&self) -> Index {
         self.chosen.last().next()
     }
 
@@ -82,7 +82,7 @@ impl<C: Value, S: Value> Paxos<C, S> {
                 Step::BackOff => self.params.common.set_timeout(Timer::Retry, out),
             }
         }
-        if self.decrees.get(&self.open()).is_some_and(|decree| decree.chosen.is_some()) {
+        if self.decrees.get(&self.first_unchosen()).is_some_and(|decree| decree.chosen.is_some()) {
             self.advance(self.lock(), out);
         }
     }
@@ -95,7 +95,7 @@ impl<C: Value, S: Value> Paxos<C, S> {
         out: &mut Outbox<Self>,
     ) {
         let asks = matches!(message, Synod::Prepare { .. } | Synod::Accept { .. });
-        if index >= self.open() {
+        if index >= self.first_unchosen() {
             if asks && self.role == Role::Follower {
                 self.params.common.set_timeout(Timer::Failure, out);
             }
@@ -122,7 +122,7 @@ impl<C: Value, S: Value> Paxos<C, S> {
 
     /// Applies the values that are known. `before` is the lock as it was without them.
     fn advance(&mut self, before: Ballot, out: &mut Outbox<Self>) {
-        while let Some(value) = self.decrees.get_mut(&self.open()).and_then(|decree| decree.chosen.take()) {
+        while let Some(value) = self.decrees.get_mut(&self.first_unchosen()).and_then(|decree| decree.chosen.take()) {
             self.chosen.append(value);
         }
         let (lock, last) = (self.lock(), self.chosen.last());
@@ -156,9 +156,9 @@ impl<C: Value, S: Value> Paxos<C, S> {
     }
 
     fn propose_queue(&mut self, out: &mut Outbox<Self>) {
-        if !self.queue.is_empty() && !self.decrees.get(&self.open()).is_some_and(Decree::is_proposing) {
+        if !self.queue.is_empty() && !self.decrees.get(&self.first_unchosen()).is_some_and(Decree::is_proposing) {
             let value = self.queue.drain(..).collect();
-            self.in_decree(self.open(), out, |decree, steps| decree.propose(value, steps));
+            self.in_decree(self.first_unchosen(), out, |decree, steps| decree.propose(value, steps));
         }
     }
 
@@ -167,7 +167,7 @@ impl<C: Value, S: Value> Paxos<C, S> {
         if self.role == Role::Leader {
             out.send_all(self.group.others(), || Message::Alive { lock: self.lock(), last: self.chosen.last() });
         }
-        self.in_decree(self.open(), out, Decree::resend);
+        self.in_decree(self.first_unchosen(), out, Decree::resend);
     }
 
     pub(super) fn on_alive(&mut self, from: ReplicaId, lock: Ballot, last: Index, out: &mut Outbox<Self>) {

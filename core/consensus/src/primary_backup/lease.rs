@@ -73,7 +73,7 @@ impl<C: Value, S: Value> PrimaryBackup<C, S> {
     }
 
     pub(super) fn begin_serving(&mut self, out: &mut Outbox<Self>) {
-        if !self.serving && self.is_primary() && self.is_complete() && self.lease.runs() {
+        if !self.serving && self.is_primary() && self.is_view_acked() && self.lease.runs() {
             out.note(Why::Serves { view: self.durable.view.number });
             self.serving = true;
             self.waiting.lead_after(self.durable.view.number, self.log.last());

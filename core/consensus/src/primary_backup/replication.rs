@@ -43,7 +43,7 @@ impl<C: Value, S: Value> PrimaryBackup<C, S> {
     /// Sends each backup what it is not known to have.
     pub(super) fn resend(&mut self, out: &mut Outbox<Self>) {
         let (view, commit, last) = (self.durable.view, self.log.commit(), self.log.last());
-        if !self.is_complete() {
+        if !self.is_view_acked() {
             let sync = || Message::Sync { view, log: self.log.after(Index::ZERO), commit };
             out.send_all(view.backups.difference(self.synced), sync);
             return self.count_synced(out);
@@ -64,7 +64,7 @@ impl<C: Value, S: Value> PrimaryBackup<C, S> {
     /// The state is taken once a view: a Sync that comes again must not undo the writes after it.
     pub(super) fn on_sync(&mut self, view: View, log: Box<Suffix<C, S>>, commit: Index, out: &mut Outbox<Self>) {
         self.enter(view, out);
-        if !self.is_complete() {
+        if !self.is_view_acked() {
             out.note(Why::TookState { index: log.last() });
             self.durable.complete = view.number;
             let edit = self.log.replace(log, out);
@@ -75,7 +75,7 @@ impl<C: Value, S: Value> PrimaryBackup<C, S> {
     }
 
     pub(super) fn on_synced(&mut self, from: ReplicaId, out: &mut Outbox<Self>) {
-        if !self.is_complete() {
+        if !self.is_view_acked() {
             self.synced = self.synced.with(from);
             self.acks.raise(from, self.log.last());
             self.count_synced(out);

@@ -19,13 +19,13 @@ impl<C: Value, S: Value> PrimaryBackup<C, S> {
     /// A service that restarts has forgotten its leases and pings. It changes nothing for the length of a lease.
     pub(super) fn start_service(&mut self, out: &mut Outbox<Self>) {
         if self.durable.view.primary.is_some() {
-            self.grant(out);
+            self.grant_lease(out);
         }
         let wait = if self.service.leased { self.params.lease } else { self.params.interval() };
         out.set_timer(Timer::Tick, wait, wait);
     }
 
-    fn grant(&mut self, out: &mut Outbox<Self>) {
+    fn grant_lease(&mut self, out: &mut Outbox<Self>) {
         self.service.leased = true;
         out.set_timer(Timer::Lease, self.params.lease, self.params.lease);
     }
@@ -37,7 +37,7 @@ impl<C: Value, S: Value> PrimaryBackup<C, S> {
         }
         let view = self.durable.view;
         // In an acknowledged view every member had the state, so one without has lost it.
-        if has == Term(0) && self.is_complete() && view.members().contains(from) {
+        if has == Term(0) && self.is_view_acked() && view.members().contains(from) {
             self.service.alive = self.service.alive.without(from);
         } else {
             self.service.alive = self.service.alive.with(from);
@@ -45,8 +45,8 @@ impl<C: Value, S: Value> PrimaryBackup<C, S> {
         }
         let lease = view.primary == Some(from) && (is_first || has > Term(0));
         if lease {
-            self.grant(out);
-            if has == view.number && !self.is_complete() {
+            self.grant_lease(out);
+            if has == view.number && !self.is_view_acked() {
                 self.durable.complete = has;
                 out.persist((self.durable, None));
             }
@@ -56,14 +56,14 @@ impl<C: Value, S: Value> PrimaryBackup<C, S> {
 
     pub(super) fn on_lease_over(&mut self, out: &mut Outbox<Self>) {
         self.service.leased = false;
-        if !self.may_change() {
+        if !self.can_change_view() {
             out.note(Why::Unacknowledged { view: self.durable.view.number });
         }
         out.set_timer(Timer::Tick, Duration::ZERO, Duration::ZERO);
     }
 
-    fn may_change(&self) -> bool {
-        self.is_complete() || self.params.mistake == Some(Mistake::ViewUnacked)
+    fn can_change_view(&self) -> bool {
+        self.is_view_acked() || self.params.mistake == Some(Mistake::ViewUnacked)
     }
 
     pub(super) fn on_tick(&mut self, out: &mut Outbox<Self>) {
@@ -72,7 +72,7 @@ impl<C: Value, S: Value> PrimaryBackup<C, S> {
         let living = view.backups.intersection(alive);
         // A spare has no state, and never becomes primary.
         let primary = if self.service.leased { view.primary } else { living.iter().next() };
-        let Some(primary) = primary.filter(|_| self.may_change()) else { return };
+        let Some(primary) = primary.filter(|_| self.can_change_view()) else { return };
         let kept = living.without(primary);
         let wanted = usize::from(self.params.backups).saturating_sub(kept.len());
         let backups = kept.union(alive.difference(view.members()).iter().take(wanted).collect());
@@ -91,7 +91,7 @@ impl<C: Value, S: Value> PrimaryBackup<C, S> {
         out.persist((self.durable, None));
         // The acknowledgement is what gives a new primary time to learn of its view. Without that rule a lease has to.
         if self.params.mistake == Some(Mistake::ViewUnacked) {
-            self.grant(out);
+            self.grant_lease(out);
         }
     }
 }

@@ -1,7 +1,7 @@
 //! The parameters of primary-backup, and its entry in the table of control planes.
 
 use super::Mistake;
-use crate::common::{Keyed, SNAPSHOT_ENTRIES};
+use crate::common::{KeyedValues, SNAPSHOT_ENTRIES};
 use crate::table::{SESSIONS, SYNC, time};
 use crate::{Abilities, AnyParams, CONTROL_NODES, Plan, Settings};
 use switchyard_base::clock::Duration;
@@ -18,7 +18,7 @@ pub const ENTRY: Entry<Plan> = Entry {
     measure: Measure::Count,
     params: PARAMS,
     build: |values| {
-        let values = Keyed(PARAMS, values);
+        let values = KeyedValues(PARAMS, values);
         values.plan(AnyParams::PrimaryBackup(Params {
             backups: values.get("backups", Values::integer) as u8,
             lease: values.get("lease", Values::duration),

@@ -11,7 +11,7 @@ impl<C: Value, S: Value> Raft<C, S> {
         if self.role != Role::Follower || self.leader != Some(from) {
             self.become_follower(self.storage.current_term, Some(from), FollowReason::LeaderFound, out);
         }
-        self.leader_was_heard(out);
+        self.on_leader_heard(out);
     }
 
     /// Stores what follows an entry that both logs have; refuses what follows one that this log lacks.
@@ -58,7 +58,7 @@ impl<C: Value, S: Value> Raft<C, S> {
 
     /// Cuts the log after an append that had nothing new. What is committed stays, since the host has applied it.
     #[cold]
-    fn cut_after(&mut self, index: Index, out: &mut RaftOutbox<C, S>) -> Option<Index> {
+    fn truncate_after(&mut self, index: Index, out: &mut RaftOutbox<C, S>) -> Option<Index> {
         let end = Some(index.max(self.commit_index)).filter(|end| *end < self.storage.log.last_index())?;
         self.persist_entries(end, Entries::empty(), out);
         Some(end)
@@ -119,7 +119,7 @@ impl<C: Value, S: Value> Raft<C, S> {
             entries.advance(fresh);
             self.persist_entries(previous, entries, out);
         } else if !self.params.rules.only_conflicts_cut {
-            cut_after = self.cut_after(match_index, out);
+            cut_after = self.truncate_after(match_index, out);
         }
         out.note(Why::AppendAccepted { leader: from, prev_log_index, match_index, cut_after });
         Ok(match_index)

@@ -8,12 +8,12 @@ impl<C: Value, S: Value> Raft<C, S> {
     /// majority (section 5.4.2, figure 8), and commits with the first of this term that follows it.
     pub(super) fn count_matches(&mut self, out: &mut RaftOutbox<C, S>) {
         let last = self.storage.log.last_index();
-        let peers = &self.lead.peers;
+        let peers = &self.leadership.peers;
         let matched = |id| match id == self.id {
             true => last,
             false => peers.iter().find(|peer| peer.id == id).map_or(Index::ZERO, |peer| peer.match_index),
         };
-        if let Some(index) = quorum::reached(&self.deciding(), matched) {
+        if let Some(index) = quorum::reached(&self.quorum_membership(), matched) {
             self.commit_reached(index, out);
         }
     }
@@ -21,11 +21,11 @@ impl<C: Value, S: Value> Raft<C, S> {
     /// A peer has come to `index`, which is not committed. What [`Self::count_matches`] would find needs no sorting where
     /// this peer is the one that made a majority, or where nothing new has one.
     pub(super) fn count_match(&mut self, index: Index, out: &mut RaftOutbox<C, S>) {
-        let members = self.deciding();
+        let members = self.quorum_membership();
         let needed = quorum::majority(members.voters.len());
         let counted = if self.params.rules.only_voters_commit { members.voters } else { members.everybody() };
         let with = |index: Index| {
-            let voters = self.lead.peers.iter().filter(|peer| counted.contains(peer.id));
+            let voters = self.leadership.peers.iter().filter(|peer| counted.contains(peer.id));
             voters.filter(|peer| peer.match_index >= index).count() + usize::from(members.voters.contains(self.id))
         };
         match () {
@@ -63,14 +63,14 @@ impl<C: Value, S: Value> Raft<C, S> {
         let before = std::mem::replace(&mut self.commit_index, index);
         self.apply(index.min(self.storage.log.last_index()), out);
         // An entry of this term follows everything that earlier leaders may have committed (section 8).
-        if self.role == Role::Leader && !self.lead.decides && self.committed_in_term() {
-            self.lead.decides = true;
+        if self.role == Role::Leader && !self.leadership.is_ready && self.committed_in_term() {
+            self.leadership.is_ready = true;
             out.lead(self.storage.current_term);
         }
         self.answer_waiting_reads(out);
         self.ask_for_snapshot(out);
         if self.membership_index > before || self.membership.is_joint() {
-            self.go_on_with_membership(before, out);
+            self.advance_membership(before, out);
         }
     }
 

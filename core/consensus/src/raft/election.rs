@@ -25,7 +25,7 @@ impl<C: Value, S: Value> Raft<C, S> {
 
     /// A leader of this term was heard: waiting begins anew.
     #[cfg_attr(any(not(target_arch = "wasm32"), fast_wasm), inline(always))]
-    pub(super) fn leader_was_heard(&mut self, out: &mut RaftOutbox<C, S>) {
+    pub(super) fn on_leader_heard(&mut self, out: &mut RaftOutbox<C, S>) {
         if out.is_whole() {
             self.set_election_timer(out);
         }
@@ -59,11 +59,11 @@ impl<C: Value, S: Value> Raft<C, S> {
 
     fn stop_leading(&mut self, out: &mut RaftOutbox<C, S>) {
         self.fail_reads(out);
-        self.lead.peers.clear();
+        self.leadership.peers.clear();
         for timer in [Timer::Heartbeat, Timer::CheckQuorum] {
             out.cancel_timer(timer);
         }
-        if self.lead.transfer.take().is_some() {
+        if self.leadership.transfer.take().is_some() {
             out.cancel_timer(Timer::Transfer);
         }
     }
@@ -128,7 +128,7 @@ impl<C: Value, S: Value> Raft<C, S> {
         }
         let (granted, rule) = match sticky {
             true => (false, VoteRule::LeaderAlive),
-            false => self.judge(from, term, last, campaign),
+            false => self.decide_vote(from, term, last, campaign),
         };
         out.note(Why::Voted {
             candidate: from,
@@ -157,7 +157,7 @@ impl<C: Value, S: Value> Raft<C, S> {
         self.params.leader_stickiness && (self.leader_heard || self.role == Role::Leader)
     }
 
-    fn judge(&self, from: ReplicaId, term: Term, last: LastEntry, campaign: Campaign) -> (bool, VoteRule) {
+    fn decide_vote(&self, from: ReplicaId, term: Term, last: LastEntry, campaign: Campaign) -> (bool, VoteRule) {
         let rules = self.params.rules;
         let pre_vote = campaign == Campaign::PreVote;
         let (current, voted_for) = (self.storage.current_term, self.storage.voted_for);
@@ -208,9 +208,9 @@ impl<C: Value, S: Value> Raft<C, S> {
             let votes = if granted { &mut self.granted } else { &mut self.refused };
             *votes = votes.with(from);
         } else if granted && !self.params.rules.votes_are_a_set {
-            self.count_again();
+            self.count_duplicate_vote();
         }
-        let voters = self.deciding().voters;
+        let voters = self.quorum_membership().voters;
         out.note(Why::VoteCounted {
             from,
             granted,
@@ -224,7 +224,7 @@ impl<C: Value, S: Value> Raft<C, S> {
     /// A counter in place of a set: the repeated vote stands for a voter that has not given one.
     #[cold]
     #[inline(never)]
-    fn count_again(&mut self) {
+    fn count_duplicate_vote(&mut self) {
         if let Some(voter) = self.membership.voters.difference(self.granted).iter().next() {
             (self.granted, self.refused) = (self.granted.with(voter), self.refused.without(voter));
         }
@@ -232,7 +232,7 @@ impl<C: Value, S: Value> Raft<C, S> {
 
     /// A candidate that cannot win any more waits for its timeout, as in the paper; a pre-candidate follows again.
     fn count_votes(&mut self, out: &mut RaftOutbox<C, S>) {
-        let result = quorum::vote(&self.deciding(), self.granted, self.refused);
+        let result = quorum::vote(&self.quorum_membership(), self.granted, self.refused);
         match (self.role, result) {
             (Role::PreCandidate, VoteResult::Won) => self.become_candidate(Campaign::Election, out),
             (Role::PreCandidate, VoteResult::Lost) => {
@@ -254,14 +254,14 @@ impl<C: Value, S: Value> Raft<C, S> {
         self.role = Role::Leader;
         self.leader = Some(self.id);
         (self.granted, self.refused) = (ReplicaSet::EMPTY, ReplicaSet::EMPTY);
-        self.arriving = None;
+        self.incoming_snapshot = None;
         self.waiting_reads.clear();
-        self.lead.peers.clear();
-        self.lead.confirmed_round = self.lead.round;
-        self.lead.lapsed_round = self.lead.round;
-        self.lead.gave_up_lease = false;
-        self.lead.decides = false;
-        self.meet_peers(self.storage.log.last_index());
+        self.leadership.peers.clear();
+        self.leadership.confirmed_round = self.leadership.round;
+        self.leadership.lapsed_round = self.leadership.round;
+        self.leadership.gave_up_lease = false;
+        self.leadership.is_ready = false;
+        self.sync_peers(self.storage.log.last_index());
         out.cancel_timer(Timer::Election);
         out.set_timer(Timer::Heartbeat, self.params.heartbeat, self.params.heartbeat);
         out.set_timer(Timer::CheckQuorum, self.params.election_timeout_max, self.params.election_timeout_max);
@@ -272,9 +272,10 @@ impl<C: Value, S: Value> Raft<C, S> {
     /// An election timeout has passed: does a quorum still answer? A leader that hears no quorum cannot commit, and
     /// its clients are better off elsewhere (dissertation section 6.2).
     pub(super) fn on_check_quorum(&mut self, out: &mut RaftOutbox<C, S>) {
-        let heard = self.lead.peers.iter_mut().filter_map(|peer| std::mem::take(&mut peer.active).then_some(peer.id));
+        let heard =
+            self.leadership.peers.iter_mut().filter_map(|peer| std::mem::take(&mut peer.active).then_some(peer.id));
         let heard: ReplicaSet = heard.chain([self.id]).collect();
-        let holds = quorum::is_quorum(&self.deciding(), heard);
+        let holds = quorum::is_quorum(&self.quorum_membership(), heard);
         let voters = self.membership.voters.union(self.membership.outgoing);
         if self.params.check_quorum {
             let heard = voters.intersection(heard).len() as u8;

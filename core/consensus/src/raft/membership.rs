@@ -17,7 +17,7 @@ impl<C: Value, S: Value> Raft<C, S> {
         if self.role != Role::Leader {
             return out.respond(Response::NotLeader { id, leader: self.leader });
         }
-        match self.plan(change) {
+        match self.plan_membership(change) {
             Err(reason) => {
                 out.note(Why::RequestRefused { reason });
                 out.respond(Response::Refused { id, reason });
@@ -36,8 +36,8 @@ impl<C: Value, S: Value> Raft<C, S> {
     }
 
     /// What the members become by `change`, or why not.
-    fn plan(&self, change: Change) -> Result<Membership, Refusal> {
-        if self.lead.transfer.is_some() {
+    fn plan_membership(&self, change: Change) -> Result<Membership, Refusal> {
+        if self.leadership.transfer.is_some() {
             return Err(Refusal::Transferring);
         }
         if self.membership_index > self.commit_index || self.membership.is_joint() {
@@ -76,7 +76,7 @@ impl<C: Value, S: Value> Raft<C, S> {
 
     fn has_caught_up(&self, id: switchyard_base::ids::ReplicaId) -> bool {
         let last = self.storage.log.last_index();
-        let peer = self.lead.peers.iter().find(|peer| peer.id == id);
+        let peer = self.leadership.peers.iter().find(|peer| peer.id == id);
         peer.is_some_and(|peer| {
             peer.progress == Progress::Replicate && last.since(peer.match_index) <= self.params.catch_up_entries
         })
@@ -96,25 +96,25 @@ impl<C: Value, S: Value> Raft<C, S> {
         });
         match self.role {
             // A newcomer is offered the entry that made it one.
-            Role::Leader => self.meet_peers(index.previous()),
+            Role::Leader => self.sync_peers(index.previous()),
             _ => self.set_election_timer(out),
         }
     }
 
     /// Knows exactly the peers of the present configuration. What is known of old ones stays; new ones are taken to have
     /// everything up to `last`.
-    pub(super) fn meet_peers(&mut self, last: Index) {
+    pub(super) fn sync_peers(&mut self, last: Index) {
         let others = self.membership.everybody().without(self.id);
-        self.lead.peers.retain(|peer| others.contains(peer.id));
-        let known: ReplicaSet = self.lead.peers.iter().map(|peer| peer.id).collect();
-        self.lead.peers.extend(others.difference(known).iter().map(|id| Peer::new(id, last)));
-        self.lead.peers.order_by_key(|peer| peer.id);
+        self.leadership.peers.retain(|peer| others.contains(peer.id));
+        let known: ReplicaSet = self.leadership.peers.iter().map(|peer| peer.id).collect();
+        self.leadership.peers.extend(others.difference(known).iter().map(|id| Peer::new(id, last)));
+        self.leadership.peers.order_by_key(|peer| peer.id);
     }
 
     /// Something was committed, with it perhaps the members. From a joint configuration the leader goes on to the new one,
     /// also when the joint one was committed by a leader before it; a leader that is no voter in the end has done its
     /// work.
-    pub(super) fn go_on_with_membership(&mut self, committed_before: Index, out: &mut RaftOutbox<C, S>) {
+    pub(super) fn advance_membership(&mut self, committed_before: Index, out: &mut RaftOutbox<C, S>) {
         let (index, membership) = (self.membership_index, self.membership);
         let settled = index <= committed_before && !membership.is_joint();
         if settled || index > self.commit_index {

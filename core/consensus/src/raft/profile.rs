@@ -1,7 +1,7 @@
 //! The profile of Raft: its terminology and its mistakes.
 
 use super::Rules;
-use crate::common::Keyed;
+use crate::common::KeyedValues;
 use crate::profile::mistakes;
 use crate::{Invariant, MISTAKE, Numbering, Profile};
 use switchyard_base::policy::{ParamKind, Values};
@@ -51,7 +51,7 @@ mistakes! {
 }
 
 impl Rules {
-    pub(super) fn of(values: Keyed<'_>) -> Self {
+    pub(super) fn of(values: KeyedValues<'_>) -> Self {
         let (mistake, place) = (Mistake::of(values), values.get(MISTAKE, Values::choice));
         let is_kept = |key| !matches!(Mistake::PARAM.kind, ParamKind::Choice { options, .. } if options[place] == key);
         Self {

@@ -18,7 +18,7 @@ use switchyard_base::ids::ReplicaId;
 /// A read that waits for its round.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 struct Pending {
-    asker: ReadOrigin,
+    origin: ReadOrigin,
     index: Index,
     round: u64,
 }
@@ -33,14 +33,14 @@ struct ReadOrigin {
 
 /// The reads of a leader.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
-pub(super) struct Reading {
+pub(super) struct ReadQueue {
     /// Those that wait for their round, in the order of the rounds.
     pending: VecDeque<Pending>,
     /// Those that wait until an entry of this term is committed.
     early: Vec<ReadOrigin>,
 }
 
-impl Reading {
+impl ReadQueue {
     pub(super) fn len(&self) -> usize {
         self.pending.len() + self.early.len()
     }
@@ -54,7 +54,7 @@ impl<C: Value, S: Value> Raft<C, S> {
 
     /// Whether no other leader can have been elected, clocks permitting.
     pub(super) fn holds_lease(&self) -> bool {
-        let lead = &self.lead;
+        let lead = &self.leadership;
         self.role == Role::Leader
             && self.params.reads == Reads::Lease
             && self.params.leader_stickiness
@@ -65,7 +65,7 @@ impl<C: Value, S: Value> Raft<C, S> {
     pub(super) fn on_read(&mut self, id: RequestId, reads: Reads, out: &mut RaftOutbox<C, S>) {
         if reads == Reads::Local {
             let index = self.last_applied;
-            out.note(Why::ReadConfirmed { index, rule: ReadRule::Local, round: self.lead.round });
+            out.note(Why::ReadConfirmed { index, rule: ReadRule::Local, round: self.leadership.round });
             return out.respond(Response::ReadAt { id, index });
         }
         match (self.role, self.leader) {
@@ -97,37 +97,37 @@ impl<C: Value, S: Value> Raft<C, S> {
         }
     }
 
-    fn read_as_leader(&mut self, asker: ReadOrigin, out: &mut RaftOutbox<C, S>) {
-        if self.lead.reading.len() >= READS_MAX {
-            return self.answer(asker, Err(Refusal::Busy), out);
+    fn read_as_leader(&mut self, origin: ReadOrigin, out: &mut RaftOutbox<C, S>) {
+        if self.leadership.reads.len() >= READS_MAX {
+            return self.answer(origin, Err(Refusal::Busy), out);
         }
         if !self.committed_in_term() && self.params.rules.read_after_commit {
             out.note(Why::ReadWaits { commit_index: self.commit_index, term: self.storage.current_term });
-            return self.lead.reading.early.push(asker);
+            return self.leadership.reads.early.push(origin);
         }
         let index = self.commit_index;
-        if asker.reads == Reads::Lease && self.holds_lease() {
-            out.note(Why::ReadConfirmed { index, rule: ReadRule::Lease, round: self.lead.confirmed_round });
-            return self.answer(asker, Ok(index), out);
+        if origin.reads == Reads::Lease && self.holds_lease() {
+            out.note(Why::ReadConfirmed { index, rule: ReadRule::Lease, round: self.leadership.confirmed_round });
+            return self.answer(origin, Ok(index), out);
         }
         self.begin_round(out);
-        self.lead.reading.pending.push_back(Pending { asker, index, round: self.lead.round });
+        self.leadership.reads.pending.push_back(Pending { origin, index, round: self.leadership.round });
         self.send_heartbeats(out);
         self.confirm_round(out);
     }
 
     /// The next round of heartbeats begins.
     pub(super) fn begin_round(&mut self, out: &mut RaftOutbox<C, S>) {
-        self.lead.round += 1;
+        self.leadership.round += 1;
         if self.params.reads == Reads::Lease {
-            out.set_timer(Timer::Lease(self.lead.round), self.params.lease, self.params.lease);
+            out.set_timer(Timer::Lease(self.leadership.round), self.params.lease, self.params.lease);
         }
     }
 
     /// Reads that came before anything was committed in this term begin now.
     pub(super) fn begin_waiting_reads(&mut self, out: &mut RaftOutbox<C, S>) {
-        if !self.lead.reading.early.is_empty() && self.committed_in_term() {
-            for asker in std::mem::take(&mut self.lead.reading.early) {
+        if !self.leadership.reads.early.is_empty() && self.committed_in_term() {
+            for asker in std::mem::take(&mut self.leadership.reads.early) {
                 self.read_as_leader(asker, out);
             }
         }
@@ -135,25 +135,25 @@ impl<C: Value, S: Value> Raft<C, S> {
 
     /// A peer answered a round: a quorum may have.
     pub(super) fn confirm_round(&mut self, out: &mut RaftOutbox<C, S>) {
-        let (own, peers) = (self.lead.round, &self.lead.peers);
+        let (own, peers) = (self.leadership.round, &self.leadership.peers);
         let answered = |id| match id == self.id {
             true => Index(own),
             false => peers.iter().find(|peer| peer.id == id).map_or(Index::ZERO, |peer| Index(peer.answered_round)),
         };
-        let Some(Index(round)) = quorum::reached(&self.deciding(), answered) else { return };
-        if round <= self.lead.confirmed_round {
+        let Some(Index(round)) = quorum::reached(&self.quorum_membership(), answered) else { return };
+        if round <= self.leadership.confirmed_round {
             return;
         }
-        self.lead.confirmed_round = round;
-        while let Some(pending) = self.lead.reading.pending.pop_front_if(|pending| pending.round <= round) {
+        self.leadership.confirmed_round = round;
+        while let Some(pending) = self.leadership.reads.pending.pop_front_if(|pending| pending.round <= round) {
             out.note(Why::ReadConfirmed { index: pending.index, rule: ReadRule::QuorumAnswered, round });
-            self.answer(pending.asker, Ok(pending.index), out);
+            self.answer(pending.origin, Ok(pending.index), out);
         }
     }
 
     pub(super) fn on_lease_lapsed(&mut self, round: u64, out: &mut RaftOutbox<C, S>) {
         let held = self.holds_lease();
-        self.lead.lapsed_round = self.lead.lapsed_round.max(round);
+        self.leadership.lapsed_round = self.leadership.lapsed_round.max(round);
         if held && !self.holds_lease() {
             out.note(Why::LeaseEnded { round });
         }
@@ -172,8 +172,8 @@ impl<C: Value, S: Value> Raft<C, S> {
 
     /// A leader that steps down confirms nothing any more.
     pub(super) fn fail_reads(&mut self, out: &mut RaftOutbox<C, S>) {
-        let Reading { pending, early } = std::mem::take(&mut self.lead.reading);
-        for asker in pending.into_iter().map(|pending| pending.asker).chain(early) {
+        let ReadQueue { pending, early } = std::mem::take(&mut self.leadership.reads);
+        for asker in pending.into_iter().map(|pending| pending.origin).chain(early) {
             self.answer(asker, Err(Refusal::LeadershipLost), out);
         }
     }

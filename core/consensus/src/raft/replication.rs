@@ -93,7 +93,7 @@ impl<C: Value, S: Value> Raft<C, S> {
             return Some(Response::NotLeader { id, leader: self.leader });
         }
         // Otherwise the target would never catch up.
-        self.lead.transfer.as_ref()?;
+        self.leadership.transfer.as_ref()?;
         out.note(Why::RequestRefused { reason: Refusal::Transferring });
         Some(Response::Refused { id, reason: Refusal::Transferring })
     }
@@ -104,12 +104,12 @@ impl<C: Value, S: Value> Raft<C, S> {
         let previous = self.last_entry();
         self.persist_entries(previous.index, entries.clone(), out);
         if !self.send_fresh(previous, &entries, out) {
-            for place in 0..self.lead.peers.len() {
+            for place in 0..self.leadership.peers.len() {
                 self.send_entries(place, out);
             }
         }
         // No follower can have them yet.
-        let Membership { voters, outgoing, .. } = self.deciding();
+        let Membership { voters, outgoing, .. } = self.quorum_membership();
         if voters.union(outgoing).without(self.id).is_empty() {
             self.count_matches(out);
         }
@@ -128,10 +128,10 @@ impl<C: Value, S: Value> Raft<C, S> {
                 && in_flight + count <= params.in_flight_entries_max.max(1).into()
                 && (in_flight == 0 || params.pipelining)
         };
-        if count > params.append_entries_max.max(1).into() || !self.lead.peers.iter().all(lacks) {
+        if count > params.append_entries_max.max(1).into() || !self.leadership.peers.iter().all(lacks) {
             return false;
         }
-        for peer in &mut self.lead.peers {
+        for peer in &mut self.leadership.peers {
             peer.next_index = previous.index.plus(entries.len()).next();
             out.send_with(peer.id, || Message::AppendEntries {
                 term: self.storage.current_term,
@@ -139,7 +139,7 @@ impl<C: Value, S: Value> Raft<C, S> {
                 prev_log_term: previous.term,
                 entries: entries.clone(),
                 leader_commit: self.commit_index,
-                round: self.lead.round,
+                round: self.leadership.round,
             });
         }
         true
@@ -149,7 +149,7 @@ impl<C: Value, S: Value> Raft<C, S> {
     pub(super) fn send_entries(&mut self, place: usize, out: &mut RaftOutbox<C, S>) {
         let last = self.storage.log.last_index();
         loop {
-            let peer = &mut self.lead.peers[place];
+            let peer = &mut self.leadership.peers[place];
             if peer.next_index > last {
                 return;
             }
@@ -179,19 +179,19 @@ impl<C: Value, S: Value> Raft<C, S> {
 
     fn send_append(&self, place: usize, previous: Index, entries: Entries<C>, out: &mut RaftOutbox<C, S>) {
         let prev_log_term = self.storage.log.term_at(previous).expect("what is sent follows an entry of the log");
-        out.send_with(self.lead.peers[place].id, || Message::AppendEntries {
+        out.send_with(self.leadership.peers[place].id, || Message::AppendEntries {
             term: self.storage.current_term,
             prev_log_index: previous,
             prev_log_term,
             entries,
             leader_commit: self.commit_index,
-            round: self.lead.round,
+            round: self.leadership.round,
         });
     }
 
     /// Makes itself heard by a peer, in the form that gets the peer on if an earlier message was lost.
     pub(super) fn send_heartbeat(&mut self, place: usize, out: &mut RaftOutbox<C, S>) {
-        let peer = &mut self.lead.peers[place];
+        let peer = &mut self.leadership.peers[place];
         let (base, rules) = (self.storage.log.base_index(), &self.params.rules);
         match &mut peer.progress {
             // A probe replaces whatever follows the match. These two mistakes do their harm where a heartbeat stops at it.
@@ -215,7 +215,7 @@ impl<C: Value, S: Value> Raft<C, S> {
     }
 
     pub(super) fn send_heartbeats(&mut self, out: &mut RaftOutbox<C, S>) {
-        for place in 0..self.lead.peers.len() {
+        for place in 0..self.leadership.peers.len() {
             self.send_heartbeat(place, out);
         }
     }
@@ -227,7 +227,7 @@ impl<C: Value, S: Value> Raft<C, S> {
     }
 
     fn peer_index(&self, id: ReplicaId) -> Option<usize> {
-        self.lead.peers.iter().position(|peer| peer.id == id)
+        self.leadership.peers.iter().position(|peer| peer.id == id)
     }
 
     /// A peer answered in this term: it is there, and it follows. Its place among the peers, if it is one.
@@ -236,7 +236,7 @@ impl<C: Value, S: Value> Raft<C, S> {
             return None;
         }
         let place = self.peer_index(from)?;
-        let peer = &mut self.lead.peers[place];
+        let peer = &mut self.leadership.peers[place];
         peer.active = true;
         if round > peer.answered_round {
             peer.answered_round = round;
@@ -269,7 +269,7 @@ impl<C: Value, S: Value> Raft<C, S> {
     pub(super) fn on_accepted(&mut self, place: usize, match_index: Index, round: u64, out: &mut RaftOutbox<C, S>) {
         // No follower can have more of this log than the leader; a replica whose disk lied might say so.
         let match_index = match_index.min(self.storage.log.last_index());
-        let peer = &mut self.lead.peers[place];
+        let peer = &mut self.leadership.peers[place];
         let news = match_index > peer.match_index;
         peer.match_index = peer.match_index.max(match_index);
         peer.next_index = peer.next_index.max(peer.match_index.next());
@@ -286,11 +286,11 @@ impl<C: Value, S: Value> Raft<C, S> {
         if news && match_index > self.commit_index {
             self.count_match(match_index, out);
         }
-        if self.role == Role::Leader && place < self.lead.peers.len() {
-            if self.lead.transfer.is_some() {
-                self.go_on_with_transfer(place, out);
+        if self.role == Role::Leader && place < self.leadership.peers.len() {
+            if self.leadership.transfer.is_some() {
+                self.advance_transfer(place, out);
             }
-            if self.lead.peers[place].next_index <= self.storage.log.last_index() {
+            if self.leadership.peers[place].next_index <= self.storage.log.last_index() {
                 self.send_entries(place, out);
             }
         }
@@ -314,7 +314,7 @@ impl<C: Value, S: Value> Raft<C, S> {
     ) {
         let base = self.storage.log.base_index();
         let needs_snapshot = hint.is_some_and(|(index, _)| index < base);
-        let peer = &self.lead.peers[place];
+        let peer = &self.leadership.peers[place];
         let moot = match peer.progress {
             Progress::Snapshot { .. } => true,
             // A peer that refuses what it acknowledged has lost it, and asking again at once changes nothing.
@@ -333,8 +333,8 @@ impl<C: Value, S: Value> Raft<C, S> {
             (None, _) => prev.previous(),
         };
         self.begin_round(out);
-        let since_round = self.lead.round;
-        let peer = &mut self.lead.peers[place];
+        let since_round = self.leadership.round;
+        let peer = &mut self.leadership.peers[place];
         peer.since_round = since_round;
         let from = peer.next_index;
         peer.next_index = meet.max(peer.match_index).next();

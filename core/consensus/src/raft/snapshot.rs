@@ -25,7 +25,7 @@ impl<C: Value, S: Value> Raft<C, S> {
             return;
         }
         let sending = |peer: &super::Peer| peer.active && matches!(peer.progress, Progress::Snapshot { .. });
-        if self.role != Role::Leader || !self.lead.peers.iter().any(sending) {
+        if self.role != Role::Leader || !self.leadership.peers.iter().any(sending) {
             out.take_snapshot(self.last_applied);
         }
     }
@@ -45,7 +45,7 @@ impl<C: Value, S: Value> Raft<C, S> {
     pub(super) fn send_snapshot(&mut self, place: usize, out: &mut RaftOutbox<C, S>) {
         let snapshot = self.storage.snapshot.as_ref().expect("a log is cut only where a snapshot has what was cut");
         let Snapshot { last_included_index, last_included_term, membership, bytes, .. } = *snapshot;
-        let peer = &mut self.lead.peers[place];
+        let peer = &mut self.leadership.peers[place];
         let offset = match peer.progress {
             Progress::Snapshot { index, received } if index == last_included_index => received.min(bytes),
             _ => 0,
@@ -62,7 +62,7 @@ impl<C: Value, S: Value> Raft<C, S> {
             offset,
             length,
             state: done.then(|| (snapshot.state.clone(), bytes)),
-            round: self.lead.round,
+            round: self.leadership.round,
         };
         out.send(peer.id, message);
     }
@@ -76,14 +76,14 @@ impl<C: Value, S: Value> Raft<C, S> {
         round: u64,
         out: &mut RaftOutbox<C, S>,
     ) {
-        let Some(place) = self.lead.peers.iter().position(|peer| peer.id == from) else { return };
+        let Some(place) = self.leadership.peers.iter().position(|peer| peer.id == from) else { return };
         if self.role != Role::Leader {
             return;
         }
         if installed {
             return self.on_accepted(place, index, round, out);
         }
-        match &mut self.lead.peers[place].progress {
+        match &mut self.leadership.peers[place].progress {
             Progress::Snapshot { index: sent, received: known } if *sent == index && received != *known => {
                 *known = received;
                 self.send_snapshot(place, out);
@@ -130,7 +130,7 @@ impl<C: Value, S: Value> Raft<C, S> {
 
     /// How much of the snapshot has arrived, this piece included if it comes next.
     fn receive(&mut self, index: Index, term: Term, offset: u64, length: u64) -> u64 {
-        let arriving = match &mut self.arriving {
+        let arriving = match &mut self.incoming_snapshot {
             Some(arriving) if (arriving.index, arriving.term) == (index, term) => arriving,
             other => other.insert(IncomingSnapshot { index, term, received: 0 }),
         };
@@ -142,7 +142,7 @@ impl<C: Value, S: Value> Raft<C, S> {
 
     fn install(&mut self, snapshot: Snapshot<S>, out: &mut RaftOutbox<C, S>) {
         let Snapshot { last_included_index: index, last_included_term, state, .. } = snapshot.clone();
-        self.arriving = None;
+        self.incoming_snapshot = None;
         self.persist(Write::Snapshot { snapshot, base: index }, out);
         out.note(Why::SnapshotInstalled {
             last_included_index: index,

@@ -1,17 +1,17 @@
 //! The parameters of Raft, and its entry in the table of control planes.
 
 use super::{Mistake, Params, Reads, Rules};
-use crate::common::{HEARTBEAT, Keyed, NODES, SNAPSHOT_ENTRIES, TIMEOUT_MAX, TIMEOUT_MIN};
+use crate::common::{HEARTBEAT, KeyedValues, NODES, SNAPSHOT_ENTRIES, TIMEOUT_MAX, TIMEOUT_MIN};
 use crate::table::{SESSIONS, SYNC, count, flag, time};
 use crate::{Abilities, AnyParams, Common, Plan, Settings};
 use switchyard_base::clock::Duration;
 use switchyard_base::policy::{Entry, Measure, Param, ParamKind, Values};
 
 /// The most heartbeats that a lease may last.
-const LEASES: u64 = 10_000;
+const LEASE_HEARTBEATS_MAX: u64 = 10_000;
 
 /// The default of `transfer_timeout`, which stands for the longest election timeout, in milliseconds.
-const TRANSFER: u64 = 300;
+const TRANSFER_TIMEOUT: u64 = 300;
 
 /// Raft as people choose it.
 pub const ENTRY: Entry<Plan> = Entry {
@@ -55,7 +55,7 @@ const PARAMS: &[Param] = &[
     time(
         "transfer_timeout",
         "How long a transfer may take before the leader goes on; 300 ms: an election timeout.",
-        TRANSFER,
+        TRANSFER_TIMEOUT,
     ),
     SYNC,
     SESSIONS,
@@ -66,7 +66,7 @@ fn plan(values: &Values) -> Plan {
     let number = |place| values.integer(place) as u64;
     // Dissertation section 3.10. Links carry defaults, too, so this one keeps the value that it had.
     let transfer_timeout = match values.duration(18) {
-        unset if unset == Duration::from_millis(TRANSFER) => values.duration(2),
+        unset if unset == Duration::from_millis(TRANSFER_TIMEOUT) => values.duration(2),
         set => set,
     };
     let params = Params {
@@ -88,7 +88,7 @@ fn plan(values: &Values) -> Plan {
         lease: values.duration(16),
         catch_up_entries: number(17),
         transfer_timeout,
-        rules: Rules::of(Keyed(PARAMS, values)),
+        rules: Rules::of(KeyedValues(PARAMS, values)),
     };
     let sessions = u32::try_from(number(20)).unwrap_or(u32::MAX);
     Plan::Replicas { nodes: number(0) as u8, sync: values.duration(19), sessions, params: AnyParams::Raft(params) }
@@ -99,8 +99,11 @@ impl Settings for Params {
         Common { timeout: self.patience(), heartbeat: self.heartbeat, ..Common::default() }.check()?;
         let min = self.election_timeout_min;
         // Each heartbeat begins a lease of its own.
-        if self.reads == Reads::Lease && self.lease.0 / self.heartbeat.0.max(1) > LEASES {
-            return Err(("lease", format!("expected at most {LEASES} heartbeats, of {} each", self.heartbeat)));
+        if self.reads == Reads::Lease && self.lease.0 / self.heartbeat.0.max(1) > LEASE_HEARTBEATS_MAX {
+            return Err((
+                "lease",
+                format!("expected at most {LEASE_HEARTBEATS_MAX} heartbeats, of {} each", self.heartbeat),
+            ));
         }
         if self.reads == Reads::Lease && self.lease >= min {
             return Err((

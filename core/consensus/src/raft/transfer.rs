@@ -11,7 +11,7 @@ use switchyard_base::ids::ReplicaId;
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub(super) struct Transfer {
     pub(super) to: ReplicaId,
-    told: bool,
+    sent_timeout_now: bool,
 }
 
 impl<C: Value, S: Value> Raft<C, S> {
@@ -19,37 +19,37 @@ impl<C: Value, S: Value> Raft<C, S> {
         if self.role != Role::Leader {
             return out.respond(Response::NotLeader { id, leader: self.leader });
         }
-        let place = self.lead.peers.iter().position(|peer| peer.id == to);
+        let place = self.leadership.peers.iter().position(|peer| peer.id == to);
         let Some(place) = place.filter(|_| self.membership.voters.contains(to)) else {
             out.note(Why::Transfer { to, step: TransferStep::Refused });
             return out.respond(Response::Refused { id, reason: Refusal::NotAVoter });
         };
         out.respond(Response::Transferring { id });
-        if self.lead.transfer.is_some_and(|transfer| transfer.to == to) {
+        if self.leadership.transfer.is_some_and(|transfer| transfer.to == to) {
             return;
         }
-        self.lead.transfer = Some(Transfer { to, told: false });
+        self.leadership.transfer = Some(Transfer { to, sent_timeout_now: false });
         out.set_timer(Timer::Transfer, self.params.transfer_timeout, self.params.transfer_timeout);
         out.note(Why::Transfer { to, step: TransferStep::CatchingUp });
-        self.go_on_with_transfer(place, out);
+        self.advance_transfer(place, out);
         self.send_entries(place, out);
     }
 
     /// Tells the target to campaign once it has the whole log.
-    pub(super) fn go_on_with_transfer(&mut self, place: usize, out: &mut RaftOutbox<C, S>) {
-        let peer = &self.lead.peers[place];
-        let Some(transfer) = &mut self.lead.transfer else { return };
-        if transfer.to != peer.id || transfer.told || peer.match_index < self.storage.log.last_index() {
+    pub(super) fn advance_transfer(&mut self, place: usize, out: &mut RaftOutbox<C, S>) {
+        let peer = &self.leadership.peers[place];
+        let Some(transfer) = &mut self.leadership.transfer else { return };
+        if transfer.to != peer.id || transfer.sent_timeout_now || peer.match_index < self.storage.log.last_index() {
             return;
         }
-        transfer.told = true;
-        self.lead.gave_up_lease = true;
+        transfer.sent_timeout_now = true;
+        self.leadership.gave_up_lease = true;
         out.note(Why::Transfer { to: peer.id, step: TransferStep::TimeoutNowSent });
         out.send(peer.id, Message::TimeoutNow { term: self.storage.current_term });
     }
 
     pub(super) fn on_transfer_timeout(&mut self, out: &mut RaftOutbox<C, S>) {
-        if let Some(Transfer { to, .. }) = self.lead.transfer.take() {
+        if let Some(Transfer { to, .. }) = self.leadership.transfer.take() {
             out.note(Why::Transfer { to, step: TransferStep::TimedOut });
         }
     }

@@ -34,11 +34,15 @@ impl<C: Value, S: Value> Raft<C, S> {
             last_applied: self.last_applied,
             membership: self.membership,
             membership_index: self.membership_index,
-            peers: if leads { self.lead.peers.iter().map(|peer| self.peer_view(peer)).collect() } else { Vec::new() },
-            transfer: self.lead.transfer.filter(|_| leads).map(|transfer| transfer.to),
+            peers: if leads {
+                self.leadership.peers.iter().map(|peer| self.peer_view(peer)).collect()
+            } else {
+                Vec::new()
+            },
+            transfer: self.leadership.transfer.filter(|_| leads).map(|transfer| transfer.to),
             lease: self.holds_lease(),
-            reads_pending: (self.waiting_reads.len() + if leads { self.lead.reading.len() } else { 0 }) as u32,
-            snapshot_received: self.arriving.map(|arriving| arriving.received),
+            reads_pending: (self.waiting_reads.len() + if leads { self.leadership.reads.len() } else { 0 }) as u32,
+            snapshot_received: self.incoming_snapshot.map(|arriving| arriving.received),
         }
     }
 

@@ -54,7 +54,7 @@ impl<C: Value, S: Value> Vr<C, S> {
             // The view change may have replaced what is not committed. The old log stays until the new one is here,
             // because the next view change may need it.
             out.note(Why::MissedView { view, op: self.log.commit() });
-            self.leave_for(view, out);
+            self.advance_view(view, out);
             out.send(primary, Message::GetState { view, op: self.log.commit() });
         }
         self.is_normal_in(view)
@@ -108,7 +108,7 @@ impl<C: Value, S: Value> Vr<C, S> {
     }
 
     pub(super) fn count_acks(&mut self, out: &mut Outbox<Self>) {
-        let op = self.acks.of_majority(self.group, self.log.last());
+        let op = self.acks.majority_index(self.group, self.log.last());
         if self.log.execute(op, out) {
             out.note(Why::Executed { op });
         }

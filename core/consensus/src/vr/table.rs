@@ -1,7 +1,7 @@
 //! The parameters of Viewstamped Replication, and its entry in the table of control planes.
 
 use super::Mistake;
-use crate::common::{HEARTBEAT, Keyed, NODES, SNAPSHOT_ENTRIES, TIMEOUT_MAX, TIMEOUT_MIN, reads};
+use crate::common::{HEARTBEAT, KeyedValues, NODES, SNAPSHOT_ENTRIES, TIMEOUT_MAX, TIMEOUT_MIN, reads};
 use crate::table::{SESSIONS, SYNC, flag};
 use crate::{Abilities, AnyParams, Common, Plan, Reads, Settings};
 use switchyard_base::clock::Duration;
@@ -16,7 +16,7 @@ pub const ENTRY: Entry<Plan> = Entry {
     measure: Measure::Count,
     params: PARAMS,
     build: |values| {
-        let values = Keyed(PARAMS, values);
+        let values = KeyedValues(PARAMS, values);
         let disk = values.get("disk", Values::flag);
         values.plan(AnyParams::Vr(Params { common: Common::of(values), disk, mistake: Mistake::of(values) }))
     },

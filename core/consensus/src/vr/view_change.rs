@@ -41,11 +41,11 @@ impl<C, S> Responses<C, S> {
 
 impl<C: Value, S: Value> Vr<C, S> {
     /// From here on nothing of a view before `view` is prepared, even after a crash.
-    pub(super) fn leave_for(&mut self, view: u64, out: &mut Outbox<Self>) {
+    pub(super) fn advance_view(&mut self, view: u64, out: &mut Outbox<Self>) {
         self.mode = Mode::ViewChange;
         self.waiting.abandon(out);
         if view > self.numbers.view {
-            (self.numbers.view, self.gathered) = (view, Responses::default());
+            (self.numbers.view, self.responses) = (view, Responses::default());
             if self.params.mistake != Some(Mistake::DisklessView) {
                 out.persist((self.numbers, None));
             }
@@ -53,7 +53,7 @@ impl<C: Value, S: Value> Vr<C, S> {
     }
 
     pub(super) fn change_view(&mut self, view: u64, out: &mut Outbox<Self>) {
-        self.leave_for(view, out);
+        self.advance_view(view, out);
         out.note(match self.is_primary() {
             true => Why::TakesTurn { view },
             false => Why::ChangesView { view, primary: self.primary() },
@@ -76,19 +76,19 @@ impl<C: Value, S: Value> Vr<C, S> {
         view == self.numbers.view && self.mode == Mode::ViewChange
     }
 
-    fn is_view_wanted(&self) -> bool {
-        self.group.is_majority(self.gathered.asking.with(self.group.id))
+    fn has_change_quorum(&self) -> bool {
+        self.group.is_majority(self.responses.asking.with(self.group.id))
     }
 
     pub(super) fn on_start_view_change(&mut self, from: ReplicaId, view: u64, out: &mut Outbox<Self>) {
-        if self.join_change(view, out) && !self.is_view_wanted() {
-            self.gathered.asking = self.gathered.asking.with(from);
+        if self.join_change(view, out) && !self.has_change_quorum() {
+            self.responses.asking = self.responses.asking.with(from);
             self.send_log(out);
         }
     }
 
     fn send_log(&mut self, out: &mut Outbox<Self>) {
-        if !self.is_view_wanted() {
+        if !self.has_change_quorum() {
             return;
         }
         let (view, last_normal_view) = (self.numbers.view, self.numbers.last_normal_view);
@@ -112,11 +112,11 @@ impl<C: Value, S: Value> Vr<C, S> {
             return;
         }
         let by_length = self.params.mistake == Some(Mistake::LongestLog);
-        self.gathered.offer(if by_length { 0 } else { last_normal_view }, state);
-        self.gathered.answered = self.gathered.answered.with(from);
-        let quorum = self.gathered.answered;
+        self.responses.offer(if by_length { 0 } else { last_normal_view }, state);
+        self.responses.answered = self.responses.answered.with(from);
+        let quorum = self.responses.answered;
         let enough = quorum.contains(self.group.id) && self.group.is_majority(quorum);
-        if let Some((_, best)) = self.gathered.best.take_if(|_| enough) {
+        if let Some((_, best)) = self.responses.best.take_if(|_| enough) {
             self.enter(view, best, out);
             let state = self.state_after(Index::ZERO);
             out.send_all(self.group.others(), || Message::StartView { view, state: state.clone() });
@@ -132,9 +132,9 @@ impl<C: Value, S: Value> Vr<C, S> {
     }
 
     fn enter(&mut self, view: u64, state: State<C, S>, out: &mut Outbox<Self>) {
-        self.leave_for(view, out);
+        self.advance_view(view, out);
         (self.mode, self.numbers.last_normal_view) = (Mode::Normal, view);
-        (self.acks, self.gathered) = (Acks::default(), Responses::default());
+        (self.acks, self.responses) = (Acks::default(), Responses::default());
         self.take_state(state, out);
     }
 

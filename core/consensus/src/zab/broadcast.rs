@@ -79,7 +79,7 @@ impl<C: Value, S: Value> Zab<C, S> {
 
     fn count_acks(&mut self, out: &mut Outbox<Self>) {
         let last = self.history.last();
-        let commit = self.followers.acks.of_majority(self.group, last);
+        let commit = self.followers.acks.majority_index(self.group, last);
         if self.history.execute(commit, out) {
             let zxid = Zxid { counter: self.last_zxid.counter.saturating_sub(last.since(commit)), ..self.last_zxid };
             out.note(Why::Delivered { zxid });
@@ -109,7 +109,7 @@ impl<C: Value, S: Value> Zab<C, S> {
         out.set_timer(Timer::Quorum, shortest, shortest);
     }
 
-    pub(super) fn count_followers(&mut self, out: &mut Outbox<Self>) {
+    pub(super) fn check_quorum(&mut self, out: &mut Outbox<Self>) {
         if self.is_quorum(self.followers.heard) {
             return self.await_followers(out);
         }

@@ -22,16 +22,16 @@ impl Election {
 
 impl<C: Value, S: Value> Zab<C, S> {
     /// What the current epoch of a history counts for when histories are compared.
-    pub(super) fn weight(&self, current_epoch: Term) -> Term {
+    pub(super) fn effective_epoch(&self, current_epoch: Term) -> Term {
         if self.params.mistake == Some(Mistake::ZxidOnly) { Term(0) } else { current_epoch }
     }
 
     fn own_vote(&self) -> Vote {
-        Vote { epoch: self.weight(self.current_epoch), zxid: self.last_zxid, id: self.group.id }
+        Vote { epoch: self.effective_epoch(self.current_epoch), zxid: self.last_zxid, id: self.group.id }
     }
 
     /// Leaves its present part for discovery under `leader`, or for the election.
-    pub(super) fn turn_to(&mut self, leader: Option<ReplicaId>, out: &mut Outbox<Self>) {
+    pub(super) fn switch_leader(&mut self, leader: Option<ReplicaId>, out: &mut Outbox<Self>) {
         self.phase = if leader.is_some() { Phase::Discovery } else { Phase::Election };
         (self.leader, self.followers, self.best) = (leader, Followers::default(), None);
         self.waiting.abandon(out);
@@ -43,7 +43,7 @@ impl<C: Value, S: Value> Zab<C, S> {
 
     pub(super) fn start_election(&mut self, out: &mut Outbox<Self>) {
         out.note(Why::Looks { epoch: self.accepted_epoch, zxid: self.last_zxid });
-        self.turn_to(None, out);
+        self.switch_leader(None, out);
         self.election = Election::new(self.election.round + 1, self.own_vote());
         self.broadcast_vote(out);
         self.count_votes(out);

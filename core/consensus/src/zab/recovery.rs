@@ -8,7 +8,7 @@ use switchyard_base::ids::ReplicaId;
 impl<C: Value, S: Value> Zab<C, S> {
     pub(super) fn follow(&mut self, leader: ReplicaId, out: &mut Outbox<Self>) {
         out.note(Why::Joins { epoch: self.accepted_epoch, leader });
-        self.turn_to(Some(leader), out);
+        self.switch_leader(Some(leader), out);
         out.send(leader, Message::FollowerInfo { accepted_epoch: self.accepted_epoch });
     }
 
@@ -20,7 +20,10 @@ impl<C: Value, S: Value> Zab<C, S> {
             out.note(Why::PromisedEpoch { epoch, leader });
             self.promise(epoch, out);
             self.phase = Phase::Synchronization;
-            out.send(leader, Message::AckEpoch { epoch, current_epoch: self.current_epoch, history: self.whole() });
+            out.send(
+                leader,
+                Message::AckEpoch { epoch, current_epoch: self.current_epoch, history: self.full_history() },
+            );
         }
     }
 
@@ -37,9 +40,12 @@ impl<C: Value, S: Value> Zab<C, S> {
         // Within an epoch a history only grows: a NewLeader that comes late must not cut acknowledged proposals.
         if (epoch, history.last) > (self.current_epoch, self.last_zxid) {
             out.note(Why::TookHistory { epoch, zxid: history.last });
-            let history =
-                if self.params.mistake == Some(Mistake::NoTruncation) { self.extended(history) } else { history };
-            let write = self.take(history, out);
+            let history = if self.params.mistake == Some(Mistake::NoTruncation) {
+                self.extended_history(history)
+            } else {
+                history
+            };
+            let write = self.adopt_history(history, out);
             if self.params.mistake != Some(Mistake::AckBeforeDisk) {
                 self.persist(write, out);
             } else if let Some(earlier) = self.unwritten.replace(write) {
@@ -72,13 +78,13 @@ impl<C: Value, S: Value> Zab<C, S> {
         self.params.common.set_timeout(Timer::Failure, out);
     }
 
-    fn whole(&self) -> History<C, S> {
+    fn full_history(&self) -> History<C, S> {
         History { log: self.history.after(Index::ZERO), last: self.last_zxid }
     }
 
     /// This replica's history with the entries of `leaders` that have later zxids: a DIFF without its TRUNC (ZOOKEEPER-1154).
-    fn extended(&self, leaders: History<C, S>) -> History<C, S> {
-        let mut own = self.whole().log;
+    fn extended_history(&self, leaders: History<C, S>) -> History<C, S> {
+        let mut own = self.full_history().log;
         let (epoch, last) = (self.history.log().last_term(), own.last());
         if leaders.log.previous > last {
             return leaders;
@@ -90,7 +96,7 @@ impl<C: Value, S: Value> Zab<C, S> {
     }
 
     /// Takes `history` as that of the promised epoch.
-    fn take(&mut self, history: History<C, S>, out: &mut Outbox<Self>) -> Write<C, S> {
+    fn adopt_history(&mut self, history: History<C, S>, out: &mut Outbox<Self>) -> Write<C, S> {
         (self.current_epoch, self.last_zxid) = (self.accepted_epoch, history.last);
         Write::History(self.current_epoch, self.last_zxid, self.history.replace(history.log, out))
     }
@@ -100,7 +106,7 @@ impl<C: Value, S: Value> Zab<C, S> {
 impl<C: Value, S: Value> Zab<C, S> {
     pub(super) fn discover(&mut self, joined: ReplicaSet, out: &mut Outbox<Self>) {
         out.note(Why::Discovers { epoch: self.accepted_epoch });
-        self.turn_to(Some(self.group.id), out);
+        self.switch_leader(Some(self.group.id), out);
         self.followers.joined = joined;
         self.count_joined(out);
     }
@@ -133,7 +139,7 @@ impl<C: Value, S: Value> Zab<C, S> {
     fn connect(&mut self, follower: ReplicaId, out: &mut Outbox<Self>) {
         self.followers.connected = self.followers.connected.with(follower);
         if self.phase > Phase::Discovery {
-            out.send(follower, Message::NewLeader { epoch: self.accepted_epoch, history: self.whole() });
+            out.send(follower, Message::NewLeader { epoch: self.accepted_epoch, history: self.full_history() });
         }
     }
 
@@ -148,7 +154,7 @@ impl<C: Value, S: Value> Zab<C, S> {
         if self.phase == Phase::Discovery {
             let own = (self.current_epoch, self.last_zxid);
             let (epoch, zxid) = self.best.as_ref().map_or(own, |(_, epoch, best)| (*epoch, best.last));
-            if (self.weight(current), history.last) > (self.weight(epoch), zxid) {
+            if (self.effective_epoch(current), history.last) > (self.effective_epoch(epoch), zxid) {
                 self.best = Some((from, current, history));
             }
             self.followers.promised = self.followers.promised.with(from);
@@ -160,13 +166,14 @@ impl<C: Value, S: Value> Zab<C, S> {
         if !self.is_quorum(self.followers.promised) {
             return;
         }
-        let (owner, _, history) = self.best.take().unwrap_or_else(|| (self.group.id, self.current_epoch, self.whole()));
+        let (owner, _, history) =
+            self.best.take().unwrap_or_else(|| (self.group.id, self.current_epoch, self.full_history()));
         out.note(Why::ChoseHistory { owner, zxid: history.last });
-        let write = self.take(history, out);
+        let write = self.adopt_history(history, out);
         self.persist(write, out);
         self.phase = Phase::Synchronization;
         self.params.common.set_timeout(Timer::Failure, out);
-        let (epoch, history) = (self.accepted_epoch, self.whole());
+        let (epoch, history) = (self.accepted_epoch, self.full_history());
         out.send_all(self.followers.connected, || Message::NewLeader { epoch, history: history.clone() });
         self.count_synchronized(out);
     }

@@ -1,7 +1,7 @@
 //! The parameters of Zab, and its entry in the table of control planes.
 
 use super::Mistake;
-use crate::common::{HEARTBEAT, Keyed, NODES, SNAPSHOT_ENTRIES, TIMEOUT_MAX, TIMEOUT_MIN, reads};
+use crate::common::{HEARTBEAT, KeyedValues, NODES, SNAPSHOT_ENTRIES, TIMEOUT_MAX, TIMEOUT_MIN, reads};
 use crate::table::{SESSIONS, SYNC, time};
 use crate::{Abilities, AnyParams, Common, Plan, Reads, Settings};
 use switchyard_base::clock::Duration;
@@ -19,7 +19,7 @@ pub const ENTRY: Entry<Plan> = Entry {
     measure: Measure::Count,
     params: PARAMS,
     build: |values| {
-        let values = Keyed(PARAMS, values);
+        let values = KeyedValues(PARAMS, values);
         let settle = values.get("settle", Values::duration);
         values.plan(AnyParams::Zab(Params { common: Common::of(values), settle, mistake: Mistake::of(values) }))
     },

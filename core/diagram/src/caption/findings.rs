@@ -64,7 +64,9 @@ pub(super) fn headline(words: &Labels, finding: &Finding) -> String {
                 "{newer} 已用令牌 {highest} 写入，{late} 随后仍用令牌 {token} 写入"
             )
         }
-        Finding::Anomaly { anomaly, .. } => timed(finding, language).unwrap_or_else(|| meaning(anomaly, language)).0,
+        Finding::Anomaly { anomaly, .. } => {
+            real_time_meaning(finding, language).unwrap_or_else(|| meaning(anomaly, language)).0
+        }
     }
 }
 
@@ -134,7 +136,7 @@ pub(super) fn reasons(words: &Labels, finding: &Finding) -> Vec<(String, String)
             (translate!(language, "What should have happened?", "本应如何？"), answer)
         }
         Finding::Anomaly { anomaly, ref edges } => {
-            let (name, sentence) = timed(finding, language).unwrap_or_else(|| meaning(anomaly, language));
+            let (name, sentence) = real_time_meaning(finding, language).unwrap_or_else(|| meaning(anomaly, language));
             let head = (translate!(language, "Why {name}?", "为何是{name}？"), sentence);
             let edges = &edges[..edges.len().min(STEPS_MAX)];
             let in_time = finding.real_time().into_iter().take(STEPS_MAX).map(|step| real_time(words, step));
@@ -206,7 +208,7 @@ fn real_time(words: &Labels, (earlier, later): (usize, usize)) -> (String, Strin
 }
 
 /// The name and the sentence of a cycle that needs real time.
-fn timed(finding: &Finding, language: Language) -> Option<(String, String)> {
+fn real_time_meaning(finding: &Finding, language: Language) -> Option<(String, String)> {
     let name = finding.elle_name().filter(|_| !finding.real_time().is_empty())?;
     let sentence = translate!(
         language,

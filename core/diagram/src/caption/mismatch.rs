@@ -7,7 +7,7 @@ use switchyard_history::{Action, Consistency, Model, Value, Verdict};
 use switchyard_text::{count, translate};
 
 /// The source that a reader would suspect: the nearest that happened in time, else a failed one, else a late one.
-pub(crate) fn likeliest(misfit: &Mismatch) -> Option<&Alternative> {
+pub(crate) fn likeliest_source(misfit: &Mismatch) -> Option<&Alternative> {
     misfit.alternatives.iter().max_by_key(|alternative| match alternative.obstacle {
         Obstacle::TooLate => 0,
         Obstacle::Failed => 1,
@@ -23,7 +23,7 @@ pub(super) fn headline(words: &Labels, misfit: &Mismatch) -> String {
     if words.operation(index).action != Action::Read || misfit.needs.is_none() {
         return nowhere;
     }
-    match likeliest(misfit).map(|alternative| alternative.obstacle) {
+    match likeliest_source(misfit).map(|alternative| alternative.obstacle) {
         None => {
             translate!(
                 language,
@@ -45,13 +45,13 @@ pub(super) fn headline(words: &Labels, misfit: &Mismatch) -> String {
                 "{client} 读到的 {value} 来自一次失败的写"
             )
         }
-        Some(Obstacle::Between(other)) => after(words, index, other),
+        Some(Obstacle::Between(other)) => reads_after(words, index, other),
         Some(Obstacle::OtherAnswers) => nowhere,
     }
 }
 
 /// Such as `B reads 2 after it has read 3`.
-fn after(words: &Labels, read: usize, other: usize) -> String {
+fn reads_after(words: &Labels, read: usize, other: usize) -> String {
     let (language, client, value) = (words.language, words.client(read), words.object(read));
     let (who, newer, name) = (words.client(other), words.object(other), words.name(other));
     let same = words.operation(read).client == words.operation(other).client;

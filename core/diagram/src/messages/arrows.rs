@@ -1,6 +1,6 @@
 //! A message as an arrow, with its label and its sentence.
 
-use super::layout::{Event, Layout, STUB_FALL};
+use super::layout::{Event, Layout, STUB_DROP};
 use super::scene::{Columns, Scene};
 use crate::Message;
 use crate::canvas::Canvas;
@@ -39,7 +39,7 @@ pub(super) fn arrows(scene: &Scene, layout: &Layout, columns: Columns) -> Vec<Ar
         kinds.extend((known.is_none() && !kind.is_empty()).then_some(kind));
         let (start, goal) = (columns.x(scene.column(message.from)), columns.x(scene.column(message.to)));
         // The stubs of a broadcast coincide, one to each side.
-        let stub = ((goal - start).signum() * (columns.width * 0.3).min(30.0), STUB_FALL);
+        let stub = ((goal - start).signum() * (columns.width * 0.3).min(30.0), STUB_DROP);
         let height = |event| layout.heights.get(&event).copied();
         let (from, to, end) = match (height(Event::Send(index)), height(Event::Arrive(index))) {
             (Some(sent), Some(arrived)) if message.from == message.to => ((start, sent), (goal, arrived), End::Returns),

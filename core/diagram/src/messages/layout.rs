@@ -10,11 +10,11 @@ use crate::{Scale, Severity};
 use std::collections::BTreeMap;
 
 /// The least that an arrow falls, and the room for its label.
-const FALL: f64 = 12.0;
-const LABEL: f64 = 14.0;
+const DROP_MIN: f64 = 12.0;
+const LABEL_HEIGHT: f64 = 14.0;
 /// Every step has room for its number.
 const STEP_MIN: f64 = 14.0;
-pub(super) const STUB_FALL: f64 = 10.0;
+pub(super) const STUB_DROP: f64 = 10.0;
 
 /// The numbers are places in the scene's lists.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
@@ -70,16 +70,17 @@ pub(super) fn lay_out(scene: &Scene, columns: Columns, top: f64, clock: Clock) -
                     (last.sent, &last.label) == (message.sent, &message.label) && last.to != message.to
                 };
                 let shared = last_sent[column].filter(is_same).and_then(|last| layout.heights.get(&Event::Send(last)));
-                let y =
-                    shared.copied().unwrap_or(free[column] + if message.label.is_empty() { 0.0 } else { LABEL - 5.0 });
+                let y = shared
+                    .copied()
+                    .unwrap_or(free[column] + if message.label.is_empty() { 0.0 } else { LABEL_HEIGHT - 5.0 });
                 last_sent[column] = Some(index);
-                let end = y + if scene.arrival(message).is_none() { STUB_FALL } else { 0.0 };
-                free[column] = free[column].max(end + LABEL / 2.0);
+                let end = y + if scene.arrival(message).is_none() { STUB_DROP } else { 0.0 };
+                free[column] = free[column].max(end + LABEL_HEIGHT / 2.0);
                 (y, end)
             }
             Event::Arrive(index) => {
                 let column = scene.column(scene.messages[index].to);
-                let y = free[column].max(layout.heights.get(&Event::Send(index)).unwrap_or(&top) + FALL);
+                let y = free[column].max(layout.heights.get(&Event::Send(index)).unwrap_or(&top) + DROP_MIN);
                 (free[column], last_sent[column]) = (y + 7.0, None);
                 (y, y)
             }
@@ -88,7 +89,7 @@ pub(super) fn lay_out(scene: &Scene, columns: Columns, top: f64, clock: Clock) -
                 (y, y)
             }
             Event::Begin(_) | Event::Mark(_) => {
-                let (lane, text, tone) = words(scene, event, clock);
+                let (lane, text, tone) = event_label(scene, event, clock);
                 let note = notes::place(columns, scene.column(lane), (&text, tone), &mut free);
                 let span = (note.area.y, note.area.bottom());
                 layout.notes.insert(event, note);
@@ -107,7 +108,7 @@ pub(super) fn lay_out(scene: &Scene, columns: Columns, top: f64, clock: Clock) -
 }
 
 /// The lane, text and tone of a mark or of a span's beginning. A duration comes first, since a long text is cut.
-fn words(scene: &Scene, event: Event, clock: Clock) -> (usize, String, Severity) {
+fn event_label(scene: &Scene, event: Event, clock: Clock) -> (usize, String, Severity) {
     match event {
         Event::Mark(index) => {
             let mark = scene.marks[index];

@@ -6,7 +6,7 @@ use crate::svg::{Area, Colour, Font, Style};
 use crate::{Language, Severity};
 use switchyard_text::{shortened, translate};
 
-const NOTE_LINE: f64 = 13.5;
+const NOTE_LINE_HEIGHT: f64 = 13.5;
 
 /// The words of a mark or of a span.
 pub(super) struct Note {
@@ -42,7 +42,7 @@ pub(super) fn place(columns: Columns, column: usize, (text, tone): (&str, Severi
     };
     let column_at = |x: f64| (((x - columns.left) / columns.width) as usize).min(columns.count - 1);
     let covered = &mut free[column_at(x).min(column)..=column_at(x + width).max(column)];
-    let height = lines.len().max(1) as f64 * NOTE_LINE + 5.0;
+    let height = lines.len().max(1) as f64 * NOTE_LINE_HEIGHT + 5.0;
     let area = Area::new(x, covered.iter().copied().fold(0.0, f64::max), width, height);
     covered.fill(area.bottom() + 5.0);
     Note { area, font, lines, pin }
@@ -65,7 +65,7 @@ pub(super) fn draw(pen: &mut Canvas, note: &Note, tone: Severity, radius: f64) {
     pen.rect(note.area, radius, outline(Style::fill(fill), tone));
     for (place, line) in note.lines.iter().enumerate() {
         pen.centred(
-            (note.area.middle().0, note.area.y + 2.5 + NOTE_LINE * (place as f64 + 0.5)),
+            (note.area.middle().0, note.area.y + 2.5 + NOTE_LINE_HEIGHT * (place as f64 + 0.5)),
             note.font,
             letters,
             line,

@@ -30,15 +30,15 @@ pub(super) fn arrows(case: &Case, scene: &Scene) -> Vec<(Curve, String)> {
 
 pub(super) fn draw_line(pen: &mut Canvas, curve: Curve) {
     pen.curve(curve, Style::line(Colour::Bad, 1.8));
-    pen.head(along(curve, 0.92), curve[3], Colour::Bad);
+    pen.head(point_at(curve, 0.92), curve[3], Colour::Bad);
 }
 
 pub(super) fn draw_label(pen: &mut Canvas, curve: Curve, label: &str) {
-    let (font, places) = (Font::bold(11.5), [0.5, 0.4, 0.6, 0.3, 0.7, 0.2].map(|part| along(curve, part)));
+    let (font, places) = (Font::bold(11.5), [0.5, 0.4, 0.6, 0.3, 0.7, 0.2].map(|part| point_at(curve, part)));
     pen.tag(&places, font, Colour::Bad, &font.cut(label, 90.0));
 }
 
-fn along([a, b, c, d]: Curve, t: f64) -> (f64, f64) {
+fn point_at([a, b, c, d]: Curve, t: f64) -> (f64, f64) {
     let s = 1.0 - t;
     let mix = |a, b, c, d| s * s * s * a + 3.0 * s * s * t * b + 3.0 * s * t * t * c + t * t * t * d;
     (mix(a.0, b.0, c.0, d.0), mix(a.1, b.1, c.1, d.1))

@@ -12,7 +12,7 @@ pub(super) const LINE_HEIGHT: f64 = 15.0;
 /// The most lines on the bar of a transaction.
 const LINES_MAX: usize = 4;
 /// In a picture of at most so many bars, and a quarter as many rows, a verb may stand above its value.
-const FEW: usize = 40;
+const FEW_BARS: usize = 40;
 
 /// How a bar looks. Each kind differs from the others in more than its colour.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
@@ -37,12 +37,12 @@ pub(super) fn kind(case: &Case, scene: &Scene, bar: &Bar) -> Kind {
         Outcome::Failed => Kind::Failed,
         Outcome::Unknown => Kind::Open,
         Outcome::Ok(_) if straddles && bar.place.is_none() => Kind::Open,
-        Outcome::Ok(_) if changes(operation) => Kind::Changes,
+        Outcome::Ok(_) if changes_state(operation) => Kind::Changes,
         Outcome::Ok(_) => Kind::Looks,
     }
 }
 
-pub(super) fn changes(operation: &Operation) -> bool {
+pub(super) fn changes_state(operation: &Operation) -> bool {
     match &operation.action {
         Action::Read | Action::Contains(_) | Action::Len => false,
         Action::Transaction(accesses) => accesses.iter().any(|access| !matches!(access, Access::Read(..))),
@@ -61,13 +61,15 @@ pub(super) fn label(case: &Case, operation: usize) -> String {
 
 /// The lines of the longest label that fits on the bar, and whether that is the whole one.
 pub(super) fn lines(case: &Case, scene: &Scene, bar: &Bar) -> (Vec<String>, bool) {
-    let (words, operation, room) = (case.words, bar.operation, face(scene, bar).width - 5.0);
+    let (words, operation, room) = (case.words, bar.operation, label_area(scene, bar).width - 5.0);
     let whole = label(case, operation);
     let parts: Vec<_> = whole.split(", ").map(str::to_owned).collect();
     let mut forms = vec![vec![whole.clone()]];
     forms.extend((parts.len() <= LINES_MAX).then(|| parts.clone()));
-    let may_stack =
-        scene.bars.len() <= FEW && scene.rows.len() <= FEW / 4 && parts.len() <= 2 && face(scene, bar) == bar.area;
+    let may_stack = scene.bars.len() <= FEW_BARS
+        && scene.rows.len() <= FEW_BARS / 4
+        && parts.len() <= 2
+        && label_area(scene, bar) == bar.area;
     if let Some((verb, object)) = parts[0].split_once(' ').filter(|_| may_stack) {
         forms.push([verb, object].into_iter().map(str::to_owned).chain(parts[1..].iter().cloned()).collect());
     }
@@ -84,7 +86,7 @@ pub(super) fn lines(case: &Case, scene: &Scene, bar: &Bar) -> (Vec<String>, bool
 }
 
 /// Where a bar's label stands: on the wider side of the line, if that crosses it.
-fn face(scene: &Scene, bar: &Bar) -> Area {
+fn label_area(scene: &Scene, bar: &Bar) -> Area {
     let area = bar.area;
     match scene.line.map(|line| scene.axis.x(line)).filter(|x| area.x < *x && *x < area.right() - 1.0) {
         Some(x) if x > area.middle().0 => Area { width: x - area.x, ..area },
@@ -109,7 +111,7 @@ pub(super) fn draw(pen: &mut Canvas, scene: &Scene, bar: &Bar, (kind, colour): (
     if kind == Kind::Failed {
         pen.polyline(&[(area.x, area.bottom()), (area.right(), area.y)], Style::line(Colour::Strong, 1.0));
     }
-    let (x, y) = face(scene, bar).middle();
+    let (x, y) = label_area(scene, bar).middle();
     for (place, line) in lines.iter().enumerate() {
         let offset = place as f64 - (lines.len() - 1) as f64 / 2.0;
         pen.centred((x, y + offset * LINE_HEIGHT), FONT, letters, line);

@@ -1,6 +1,6 @@
 //! An index of a history and its verdict, built once for all its pictures.
 
-use crate::caption::likeliest;
+use crate::caption::likeliest_source;
 use crate::svg::Colour;
 use std::collections::{BTreeMap, BTreeSet};
 use switchyard_history::verdict::{Dependency, Finding, Obstacle};
@@ -39,14 +39,14 @@ impl Index {
         let mut index = Self { colours: colours(history), ..Self::default() };
         if let Some(misfit) = &verdict.misfit {
             index.culprits.push(misfit.operation);
-            if let Some(alternative) = likeliest(misfit) {
+            if let Some(alternative) = likeliest_source(misfit) {
                 index.witnesses.extend(alternative.source);
                 if let Obstacle::Between(other) = alternative.obstacle {
                     index.witnesses.insert(other);
                 }
             }
         }
-        verdict.findings.iter().for_each(|finding| index.note(finding));
+        verdict.findings.iter().for_each(|finding| index.add_finding(finding));
         index.witnesses.retain(|witness| !index.culprits.contains(witness));
         let first = index.culprits.first().map(|&culprit| &history.operations[culprit].key);
         let keys: BTreeSet<_> = history.operations.iter().map(|operation| &operation.key).collect();
@@ -65,7 +65,7 @@ impl Index {
         self.culprits.contains(&operation) || self.witnesses.contains(&operation)
     }
 
-    fn note(&mut self, finding: &Finding) {
+    fn add_finding(&mut self, finding: &Finding) {
         match *finding {
             Finding::ThinAir { read } => self.culprits.push(read),
             Finding::Missed { read: to, missed: from }
@@ -74,28 +74,31 @@ impl Index {
             | Finding::TokenNotHigher { earlier: from, later: to }
             | Finding::NotFenced { write: to, newer: from, .. } => {
                 self.witnesses.insert(from);
-                self.link(Link { from, to, dependency: None });
+                self.add_link(Link { from, to, dependency: None });
             }
             Finding::Circle { ref operations } => {
                 for (&from, &to) in operations.iter().zip(operations.iter().cycle().skip(1)) {
-                    self.link(Link { from, to, dependency: None });
+                    self.add_link(Link { from, to, dependency: None });
                 }
             }
             Finding::Anomaly { ref edges, .. } => {
                 for edge in edges.iter().take(LINKS_MAX) {
                     self.witnesses.insert(edge.from);
-                    self.link(Link {
+                    self.add_link(Link {
                         from: edge.from,
                         to: edge.to,
                         dependency: Some((edge.dependency, edge.key.clone())),
                     });
                 }
-                finding.real_time().into_iter().for_each(|(from, to)| self.link(Link { from, to, dependency: None }));
+                finding
+                    .real_time()
+                    .into_iter()
+                    .for_each(|(from, to)| self.add_link(Link { from, to, dependency: None }));
             }
         }
     }
 
-    fn link(&mut self, link: Link) {
+    fn add_link(&mut self, link: Link) {
         let is_known = self.links.iter().any(|known| (known.from, known.to) == (link.from, link.to));
         if self.links.len() < LINKS_MAX && !is_known {
             self.culprits.push(link.to);

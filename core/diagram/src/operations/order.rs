@@ -1,7 +1,7 @@
 //! The order as points on the bars, and what the object holds along it as a band.
 
 use super::Case;
-use super::bars::changes;
+use super::bars::changes_state;
 use super::scene::{Bar, ROW_FONT, Scene};
 use crate::canvas::Canvas;
 use crate::svg::{Area, Colour, Font, Style};
@@ -30,10 +30,11 @@ pub(super) struct Interval {
 
 /// The verdict without the reads in its order that are answered after the misfit. The search places them because they
 /// fit, but their answers are not known at the line, and the order is as valid without them.
-pub(crate) fn up_to_the_line(history: &History, verdict: &Verdict) -> Verdict {
+pub(crate) fn up_to_mismatch(history: &History, verdict: &Verdict) -> Verdict {
     let mut verdict = verdict.clone();
     if let Some(line) = verdict.misfit.as_ref().and_then(|misfit| history.operations[misfit.operation].answered) {
-        let counts = |operation: &Operation| changes(operation) || operation.answered.is_some_and(|at| at <= line);
+        let counts =
+            |operation: &Operation| changes_state(operation) || operation.answered.is_some_and(|at| at <= line);
         verdict.order.retain(|point| counts(&history.operations[point.operation]));
     }
     verdict
@@ -94,7 +95,7 @@ pub(super) fn band(case: &Case, scene: &Scene, points: &[Point], colours: &mut [
     let before = order.partition_point(|(_, at)| *at < scene.window.0);
     for &(operation, _) in &order[..before] {
         history.model.apply(&mut state, &history.operations[operation]);
-        colour = if changes(&history.operations[operation]) { case.index.colours[operation] } else { colour };
+        colour = if changes_state(&history.operations[operation]) { case.index.colours[operation] } else { colour };
     }
     let mut band = vec![stretch(scene.axis.left, colour, &state)];
     for (place, &(operation, at)) in
@@ -102,7 +103,7 @@ pub(super) fn band(case: &Case, scene: &Scene, points: &[Point], colours: &mut [
     {
         history.model.apply(&mut state, &history.operations[operation]);
         let point = points.binary_search_by_key(&(place + 1), |point| point.number).ok().map(|found| &points[found]);
-        if changes(&history.operations[operation]) {
+        if changes_state(&history.operations[operation]) {
             let last = band[band.len() - 1].from;
             let from = point.map_or(scene.axis.x(at), |point| point.x).max(last);
             colour = case.index.colours[operation];

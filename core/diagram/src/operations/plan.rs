@@ -53,11 +53,11 @@ impl Plan {
         let callouts = callouts.into_iter().map(|(.., place)| place).collect();
         let top = if scene.line.is_some() { 22.0 } else { 0.0 };
         let mut plan = Self { points, has_numbers, labels, callouts, rows: Vec::new(), top, bottom: top };
-        plan.stack(case, scene);
+        plan.stack_rows(case, scene);
         plan
     }
 
-    fn stack(&mut self, case: &Case, scene: &mut Scene) {
+    fn stack_rows(&mut self, case: &Case, scene: &mut Scene) {
         let (is_flat, has_arrows) = (scene.rows.len() > FEW_ROWS, !case.index.links.is_empty());
         let height = match self.labels.iter().map(Vec::len).max().unwrap_or(0) {
             lines if is_flat => lines.max(1) as f64 * LINE_HEIGHT + 1.0,

@@ -48,7 +48,7 @@ impl<'h> Scene<'h> {
         starts.sort_unstable();
         let ends = all.iter().map(|&operation| end(&operations[operation]));
         let whole = (starts[0], ends.fold(starts[0], i64::max));
-        let budget = Budget { whole: 120, part: super::page(width), max: BARS_MAX };
+        let budget = Budget { whole: 120, part: super::page_size(width), max: BARS_MAX };
         let focus = if index.culprits.iter().any(is_shown) { case.focus() } else { Vec::new() };
         let window = budget.window(&starts, whole, &focus, options.window);
 
@@ -65,7 +65,7 @@ impl<'h> Scene<'h> {
             called <= window.1 && last >= window.0 && !only_touches
         };
         let inside: Vec<_> = all.into_iter().filter(is_inside).collect();
-        let (rows, kept) = bounded(case, &inside);
+        let (rows, kept) = select_visible(case, &inside);
 
         let names = rows.iter().map(|&client| case.words.row(client)).chain([case.band_name(key)]);
         let left = names.map(|name| ROW_FONT.width(&name)).fold(8.0, f64::max).min(width * 0.18) + 10.0;
@@ -81,12 +81,12 @@ impl<'h> Scene<'h> {
         let line = misfit.filter(|_| case.consistency == Consistency::Linearizable).map(|it| end(&operations[it]));
         let (bars, left_out) = (kept.iter().map(bar).collect(), inside.len() - kept.len());
         let mut scene = Self { key, window, whole, rows, bars, left_out, axis, line };
-        scene.stretch(operations);
+        scene.extend_open_bars(operations);
         scene
     }
 
     /// A bar without an answer reaches to its client's next one, or to the edge.
-    fn stretch(&mut self, operations: &[Operation]) {
+    fn extend_open_bars(&mut self, operations: &[Operation]) {
         let mut next = BTreeMap::new();
         for bar in self.bars.iter_mut().rev() {
             let operation = &operations[bar.operation];
@@ -104,7 +104,7 @@ pub(super) fn end(operation: &Operation) -> i64 {
 }
 
 /// The clients and operations that are drawn. Those that the story names have the first claim.
-fn bounded(case: &Case, inside: &[usize]) -> (Vec<usize>, Vec<usize>) {
+fn select_visible(case: &Case, inside: &[usize]) -> (Vec<usize>, Vec<usize>) {
     let (named, others): (Vec<_>, Vec<_>) = inside.iter().partition(|&&operation| case.index.names(operation));
     let (mut rows, mut kept) = (BTreeSet::new(), Vec::new());
     for operation in named.into_iter().chain(others) {

@@ -21,7 +21,7 @@ pub(super) struct Log {
     /// Numbers for all names in clocks, in the order of first mention.
     numbers: BTreeMap<String, usize>,
     /// By host and by its own count, a place in `events`.
-    counted: BTreeMap<(usize, u64), usize>,
+    by_count: BTreeMap<(usize, u64), usize>,
     events: Vec<Event>,
 }
 
@@ -30,13 +30,13 @@ struct Event {
     /// Invariant: sorted by host.
     clock: Vec<(usize, u64)>,
     /// The sum of the clock, which is greater than that of every cause.
-    weight: u128,
+    clock_sum: u128,
     text: String,
     place: Place,
 }
 
 impl Event {
-    fn knows(&self, host: usize) -> u64 {
+    fn clock_entry(&self, host: usize) -> u64 {
         self.clock.binary_search_by_key(&host, |(host, _)| *host).map_or(0, |found| self.clock[found].1)
     }
 }
@@ -56,15 +56,15 @@ impl Log {
         let host = number(name.to_owned());
         let mut clock: Vec<_> = clock.into_iter().map(|(name, count)| (number(name), count)).collect();
         clock.sort_unstable();
-        if let Some(first) = self.counted.insert((host, own), self.events.len()) {
+        if let Some(first) = self.by_count.insert((host, own), self.events.len()) {
             let (name, line) = (sanitised(name), self.events[first].place.line);
             return Err(error(
                 place,
                 format!("{name} has counted {own} in line {line} already: expected each count once"),
             ));
         }
-        let weight = clock.iter().map(|(_, count)| u128::from(*count)).sum();
-        self.events.push(Event { host, clock, weight, text, place });
+        let clock_sum = clock.iter().map(|(_, count)| u128::from(*count)).sum();
+        self.events.push(Event { host, clock, clock_sum, text, place });
         Ok(())
     }
 
@@ -79,11 +79,11 @@ impl Log {
             });
         }
         let mut order: Vec<_> = (0..self.events.len()).collect();
-        order.sort_by_key(|&index| self.events[index].weight);
+        order.sort_by_key(|&index| self.events[index].clock_sum);
         let mut times = vec![0; order.len()];
         for index in order {
             let event = &self.events[index];
-            let before = self.counted.range((event.host, 0)..(event.host, event.knows(event.host))).next_back();
+            let before = self.by_count.range((event.host, 0)..(event.host, event.clock_entry(event.host))).next_back();
             let before = before.map(|(_, &before)| before);
             let senders = self.senders(event, before.map(|before| &self.events[before]));
             let causes = || before.iter().chain(&senders);
@@ -96,7 +96,7 @@ impl Log {
             }
             let (at, lane) = (causes().map(|&cause| times[cause]).max().unwrap_or(0) + 1, lanes[&event.host]);
             times[index] = at;
-            recording.marks.push(Mark { lane, at, text: Text::same(&*event.text), tone: Severity::Plain });
+            recording.marks.push(Mark { lane, at, text: Text::untranslated(&*event.text), tone: Severity::Plain });
             recording.messages.extend(senders.iter().map(|&sender| {
                 let from = lanes[&self.events[sender].host];
                 Message { from, to: lane, sent: times[sender], arrived: Some(at), label: String::new() }
@@ -114,14 +114,15 @@ impl Log {
     /// A log may lack events: a clock then points to the last one that it has.
     fn senders(&self, event: &Event, before: Option<&Event>) -> Vec<usize> {
         let newly_known = event.clock.iter().filter(|(host, _)| *host != event.host).filter_map(|&(host, count)| {
-            let (&(_, count), &sender) = self.counted.range((host, 0)..=(host, count)).next_back()?;
-            (count > before.map_or(0, |before| before.knows(host))).then_some((sender, host, count))
+            let (&(_, count), &sender) = self.by_count.range((host, 0)..=(host, count)).next_back()?;
+            (count > before.map_or(0, |before| before.clock_entry(host))).then_some((sender, host, count))
         });
         let mut newly_known: Vec<_> = newly_known.collect();
-        newly_known.sort_by_key(|(sender, ..)| Reverse(self.events[*sender].weight));
+        newly_known.sort_by_key(|(sender, ..)| Reverse(self.events[*sender].clock_sum));
         let mut senders: Vec<usize> = Vec::new();
         for (sender, host, count) in newly_known {
-            if senders.len() < SENDERS_MAX && senders.iter().all(|&other| self.events[other].knows(host) < count) {
+            if senders.len() < SENDERS_MAX && senders.iter().all(|&other| self.events[other].clock_entry(host) < count)
+            {
                 senders.push(sender);
             }
         }
@@ -130,5 +131,5 @@ impl Log {
 }
 
 fn is_after(event: &Event, cause: &Event) -> bool {
-    event.weight > cause.weight && cause.knows(event.host) < event.knows(event.host)
+    event.clock_sum > cause.clock_sum && cause.clock_entry(event.host) < event.clock_entry(event.host)
 }

@@ -20,7 +20,7 @@ pub(super) fn read(text: &str) -> Result<Recording, Error> {
         for trace in traces.as_array().map_or(std::slice::from_ref(traces), Vec::as_slice) {
             for span in items(&trace["spans"]) {
                 let process = span.get("process").filter(|process| process.is_object());
-                let process = process.unwrap_or(&trace["processes"][words(&span["processID"])]);
+                let process = process.unwrap_or(&trace["processes"][str_or_empty(&span["processID"])]);
                 records.push((services.len(), record(span)?));
                 services.push(sanitised(process["serviceName"].as_str().unwrap_or("unknown_service")));
             }
@@ -30,7 +30,7 @@ pub(super) fn read(text: &str) -> Result<Recording, Error> {
 }
 
 fn record(span: &Value) -> Result<Record, Error> {
-    let id = words(&span["spanID"]).to_owned();
+    let id = str_or_empty(&span["spanID"]).to_owned();
     let Some(start) = nanoseconds(&span["startTime"]) else {
         return Err(error(
             START,
@@ -46,11 +46,11 @@ fn record(span: &Value) -> Result<Record, Error> {
         Some(Event { time: Time(nanoseconds(&log["timestamp"])?), name: name.unwrap_or("log").to_owned() })
     };
     Ok(Record {
-        trace: words(&span["traceID"]).to_owned(),
+        trace: str_or_empty(&span["traceID"]).to_owned(),
         id,
-        parent: Some(words(parent.map_or(&span["parentSpanID"], |parent| &parent["spanID"])).to_owned()),
-        name: words(&span["operationName"]).to_owned(),
-        kind: format!("SPAN_KIND_{}", words(tag("span.kind")).to_ascii_uppercase()).into(),
+        parent: Some(str_or_empty(parent.map_or(&span["parentSpanID"], |parent| &parent["spanID"])).to_owned()),
+        name: str_or_empty(&span["operationName"]).to_owned(),
+        kind: format!("SPAN_KIND_{}", str_or_empty(tag("span.kind")).to_ascii_uppercase()).into(),
         start: Time(start),
         end: nanoseconds(&span["duration"]).map(|duration| Time(start.saturating_add(duration))),
         status: json!({"code": if is_error { 2 } else { 0 }}),
@@ -62,7 +62,7 @@ fn items(list: &Value) -> &[Value] {
     list.as_array().map_or(&[], Vec::as_slice)
 }
 
-fn words(text: &Value) -> &str {
+fn str_or_empty(text: &Value) -> &str {
     text.as_str().unwrap_or_default()
 }
 

@@ -81,7 +81,7 @@ impl TryFrom<Value> for Time {
 }
 
 /// An enumeration of the protocol is written as its number or as its name.
-fn is(value: &Value, number: i64, name: &str) -> bool {
+fn is_enum_value(value: &Value, number: i64, name: &str) -> bool {
     value.as_i64() == Some(number) || value.as_str() == Some(name)
 }
 
@@ -114,17 +114,24 @@ pub(super) fn recording(services: &[String], mut records: Vec<(usize, Record)>) 
             recording.lanes.push(services[*service].clone());
             recording.lanes.len() - 1
         });
-        let tone = if is(&record.status["code"], 2, "STATUS_CODE_ERROR") { Severity::Fault } else { Severity::Plain };
+        let tone = if is_enum_value(&record.status["code"], 2, "STATUS_CODE_ERROR") {
+            Severity::Fault
+        } else {
+            Severity::Plain
+        };
         let name = sanitised(&record.name);
-        let mut text =
-            if tone == Severity::Fault { text!("{name} (error)", "{name}（出错）") } else { Text::same(name) };
+        let mut text = if tone == Severity::Fault {
+            text!("{name} (error)", "{name}（出错）")
+        } else {
+            Text::untranslated(name)
+        };
         if record.end.is_none() {
             text = Text { en: text.en + Span::NO_END, zh: text.zh + "（未结束）" };
         }
         recording.spans.push(Span { lane, from: record.start.0 - zero, to: end(record) - zero, text, tone });
         recording.marks.extend(record.events.iter().map(|event| {
             let tone = if event.name == "exception" { Severity::Fault } else { Severity::Plain };
-            Mark { lane, at: event.time.0 - zero, text: Text::same(sanitised(&event.name)), tone }
+            Mark { lane, at: event.time.0 - zero, text: Text::untranslated(sanitised(&event.name)), tone }
         }));
     }
     let records: Vec<_> = records.into_iter().map(|(_, record)| record).collect();
@@ -157,8 +164,8 @@ fn messages(records: &[Record], spans: &[Span]) -> Vec<Message> {
     for (record, child) in both() {
         let parent = record.parent.as_ref().filter(|id| !id.is_empty()).and_then(|id| by_id.get(&(&record.trace, id)));
         let Some((asker, parent)) = parent.filter(|(_, parent)| parent.lane != child.lane) else { continue };
-        let is_client = is(&asker.kind, 3, "SPAN_KIND_CLIENT");
-        let is_sender = is_client || is(&asker.kind, 4, "SPAN_KIND_PRODUCER");
+        let is_client = is_enum_value(&asker.kind, 3, "SPAN_KIND_CLIENT");
+        let is_sender = is_client || is_enum_value(&asker.kind, 4, "SPAN_KIND_PRODUCER");
         let sent = child.from.min(if is_sender { parent.from } else { parent.to });
         messages.push(Message {
             from: parent.lane,

@@ -53,7 +53,7 @@ pub(super) fn read(text: &str) -> Result<Recording, Error> {
             add(&mut recording, list, row).ok_or_else(wrong)?;
         }
     }
-    let broken = time(&file["broken"][0]).zip(words(&file["broken"], 1));
+    let broken = time(&file["broken"][0]).zip(text_at(&file["broken"], 1));
     recording.broken = broken.map(|(at, text)| ViolatedProperty { promise: "workload", at, text });
     Ok(recording)
 }
@@ -63,11 +63,11 @@ fn add(recording: &mut Recording, list: &str, row: &Value) -> Option<()> {
     let lane = |column: usize| row[column].as_u64().filter(|lane| *lane < count).map(|lane| lane as usize);
     let mark = || {
         let (_, tone) = SEVERITIES.into_iter().find(|(name, _)| row[2] == *name)?;
-        Some(Mark { lane: lane(0)?, at: time(&row[1])?, text: words(row, 3)?, tone })
+        Some(Mark { lane: lane(0)?, at: time(&row[1])?, text: text_at(row, 3)?, tone })
     };
     match list {
         "lanes" => recording.lanes.push(sanitised(row.as_str()?)),
-        "facts" => recording.facts.push(words(row, 0)?),
+        "facts" => recording.facts.push(text_at(row, 0)?),
         "marks" => recording.marks.push(mark()?),
         "spans" => {
             let Mark { lane, at, text, tone } = mark()?;
@@ -87,6 +87,6 @@ fn time(value: &Value) -> Option<i64> {
 }
 
 /// The text whose English is in this column.
-fn words(row: &Value, column: usize) -> Option<Text> {
+fn text_at(row: &Value, column: usize) -> Option<Text> {
     Some(Text { en: sanitised(row[column].as_str()?), zh: sanitised(row[column + 1].as_str()?) })
 }

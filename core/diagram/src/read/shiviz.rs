@@ -9,7 +9,7 @@
 
 use super::clocks::{Clock, Log};
 use super::expression::{Expression, WORK_MAX};
-use super::{START, Selection, error, json_error, left_out, place_in, sanitised};
+use super::{START, Selection, error, json_error, place_in, sanitised, skipped_lines_note};
 use crate::{Recording, text};
 use regex_lite::Regex;
 use serde_json::Value;
@@ -18,7 +18,7 @@ use std::ops::Range;
 use switchyard_history::{Error, Place};
 
 /// A log has its first clock within so many lines.
-const HEAD: usize = 200;
+const HEAD_LINES_MAX: usize = 200;
 const EVENT_LINES_MAX: usize = 16;
 /// The head of Switchyard's own logs. It states the layout that is read without matching, and so at any length.
 const OWN_EXPRESSION: &str = r"(?<event>.+)\n(?<host>\S*) (?<clock>{.*})";
@@ -43,24 +43,25 @@ struct Parsed {
 }
 
 pub(super) fn is_log(text: &str) -> bool {
-    let has_clock =
-        |line| split(line).is_some_and(|(host, json)| clock(json).is_ok_and(|(clock, _)| clock.contains_key(host)));
-    text.lines().next().is_some_and(is_expression) || text.lines().take(HEAD).any(has_clock)
+    let has_clock = |line| {
+        split_host(line).is_some_and(|(host, json)| parse_clock(json).is_ok_and(|(clock, _)| clock.contains_key(host)))
+    };
+    text.lines().next().is_some_and(is_expression) || text.lines().take(HEAD_LINES_MAX).any(has_clock)
 }
 
 pub(super) fn read(text: &str, selection: &Selection) -> Result<Recording, Error> {
     let lines: Vec<_> = text.lines().collect();
     let parsed = match selection.pattern.as_deref().or(lines.first().copied().filter(|line| is_expression(line))) {
         Some(OWN_EXPRESSION) if lines.starts_with(&[OWN_EXPRESSION, ""]) => {
-            Parsed { events: by_layout(&lines)?, head: 2, ..Parsed::default() }
+            Parsed { events: parse_by_layout(&lines)?, head: 2, ..Parsed::default() }
         }
-        Some(pattern) => by_expression(&lines, pattern)?,
-        None => Parsed { events: by_layout(&lines)?, ..Parsed::default() },
+        Some(pattern) => parse_by_expression(&lines, pattern)?,
+        None => Parsed { events: parse_by_layout(&lines)?, ..Parsed::default() },
     };
     if parsed.events.is_empty() {
         return Err(error(START, "no event matches: expected an expression that fits the lines below it"));
     }
-    let (unused, mut executions) = (unused(&lines, &parsed), executions(&lines, parsed));
+    let (unused, mut executions) = (unused_lines(&lines, &parsed), executions(&lines, parsed));
     let (count, number) = (executions.len(), selection.execution.saturating_add(1));
     if number > count {
         return Err(error(START, format!("there is no execution {number}: expected 1 to {count}")));
@@ -72,7 +73,7 @@ pub(super) fn read(text: &str, selection: &Selection) -> Result<Recording, Error
     let mut recording = log.into_recording()?;
     let which =
         text!("This is execution {number} of the log's {count}.", "日志中有 {count} 次执行，这里是第 {number} 次。");
-    recording.facts.extend((count > 1).then_some(which).into_iter().chain(left_out(&unused)));
+    recording.facts.extend((count > 1).then_some(which).into_iter().chain(skipped_lines_note(&unused)));
     Ok(recording)
 }
 
@@ -85,7 +86,7 @@ fn is_banner(line: &str) -> bool {
 }
 
 /// The lines with words that belong to no event, from 1.
-fn unused(lines: &[&str], parsed: &Parsed) -> Vec<usize> {
+fn unused_lines(lines: &[&str], parsed: &Parsed) -> Vec<usize> {
     let mut is_used: Vec<_> = lines.iter().map(|line| line.trim().is_empty() || is_banner(line)).collect();
     let of_events = parsed.events.iter().flat_map(|event| event.lines.clone());
     (0..parsed.head).chain(parsed.delimiters.iter().copied()).chain(of_events).for_each(|line| is_used[line] = true);
@@ -116,15 +117,15 @@ fn executions(lines: &[&str], Parsed { events, mut delimiters, .. }: Parsed) -> 
     executions
 }
 
-fn by_layout(lines: &[&str]) -> Result<Vec<Event>, Error> {
+fn parse_by_layout(lines: &[&str]) -> Result<Vec<Event>, Error> {
     let (mut events, mut hosts, mut text_is_below) = (Vec::new(), BTreeSet::<String>::new(), None);
     let first = lines.iter().position(|line| !line.trim().is_empty() && !is_banner(line));
     for (number, line) in lines.iter().enumerate() {
-        let Some((host, json)) = split(line) else { continue };
+        let Some((host, json)) = split_host(line) else { continue };
         let place = place_in(line, Place { line: number + 1, column: 1 }, line.len() - json.len());
         // An event's text may have JSON too.
         let is_clock = json.contains(&format!("\"{host}\":")) || json.contains(&format!("\"{host}\" :"));
-        let (clock, rest) = match clock(json) {
+        let (clock, rest) = match parse_clock(json) {
             Ok((clock, rest)) if clock.contains_key(host) || hosts.contains(host) => (clock, rest),
             Err(cause) if is_clock && hosts.contains(host) => return Err(json_error(json, place, &cause)),
             _ => continue,
@@ -142,7 +143,7 @@ fn by_layout(lines: &[&str]) -> Result<Vec<Event>, Error> {
     Ok(events)
 }
 
-fn by_expression(lines: &[&str], pattern: &str) -> Result<Parsed, Error> {
+fn parse_by_expression(lines: &[&str], pattern: &str) -> Result<Parsed, Error> {
     let height = (pattern.matches("\\n").count() + 1).min(EVENT_LINES_MAX);
     let (expression, mut work) = (Expression::new(pattern, START)?, WORK_MAX);
     let is_missing = |group: &&str| !expression.regex.capture_names().any(|name| name == Some(group));
@@ -191,7 +192,7 @@ fn event_at(expression: &Regex, part: &str, number: usize) -> Result<Option<Even
 }
 
 /// The host before the first brace, and the line from that brace on. Loggers put brackets and a path around a host.
-fn split(line: &str) -> Option<(&str, &str)> {
+fn split_host(line: &str) -> Option<(&str, &str)> {
     let (before, json) = line.split_at(line.find('{')?);
     let word = before.split_whitespace().next_back().filter(|_| before.ends_with([' ', '\t']))?;
     let inner = word.strip_prefix('[').and_then(|word| word.strip_suffix(']')?.rsplit('/').next());
@@ -199,7 +200,7 @@ fn split(line: &str) -> Option<(&str, &str)> {
 }
 
 /// A clock at the beginning of a text, and what follows it.
-fn clock(json: &str) -> Result<(Clock, &str), serde_json::Error> {
+fn parse_clock(json: &str) -> Result<(Clock, &str), serde_json::Error> {
     let mut values = serde_json::Deserializer::from_str(json).into_iter::<Clock>();
     let clock = values.next().transpose()?.unwrap_or_default();
     Ok((clock, &json[values.byte_offset()..]))

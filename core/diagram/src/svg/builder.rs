@@ -147,7 +147,8 @@ impl SvgBuilder {
     ) -> String {
         self.rect([0.0, 0.0, width, height], 0.0, Style::fill(ground));
         self.elements.rotate_right(1);
-        let (w, h, colour_scheme) = (number(width), number(height), self.colour_scheme.unwrap_or_default().key());
+        let (w, h, colour_scheme) =
+            (number(width), number(height), self.colour_scheme.unwrap_or_default().class_name());
         let mut svg = format!(
             "<svg xmlns=\"http://www.w3.org/2000/svg\" class=\"switchyard-{colour_scheme}\" width=\"{w}\" height=\"{h}\" \
              viewBox=\"0 0 {w} {h}\" role=\"img\" xml:lang=\"{lang}\" font-family=\"{FONT_FAMILY}\">\n\
@@ -156,7 +157,7 @@ impl SvgBuilder {
             escaped(description)
         );
         if let Some(colour_scheme) = self.colour_scheme {
-            svg += &format!("<style>\n{}</style>\n", colour_scheme.rules(&self.fills, &self.strokes));
+            svg += &format!("<style>\n{}</style>\n", colour_scheme.css_rules(&self.fills, &self.strokes));
         }
         self.elements.iter().for_each(|element| element.write(&mut svg));
         svg + "</svg>\n"

@@ -20,7 +20,7 @@ impl ColourScheme {
     pub const ALL: [Self; 3] = [Self::Light, Self::Dark, Self::Print];
 
     /// Its name in classes and on the command line.
-    pub fn key(self) -> &'static str {
+    pub fn class_name(self) -> &'static str {
         match self {
             Self::Light => "light",
             Self::Dark => "dark",
@@ -39,9 +39,9 @@ impl ColourScheme {
 
     /// The style rules of the colours that were used. Each names the figure's own class: figures of several dresses may
     /// stand in one page.
-    pub(super) fn rules(self, fills: &BTreeSet<Colour>, strokes: &BTreeSet<Colour>) -> String {
+    pub(super) fn css_rules(self, fills: &BTreeSet<Colour>, strokes: &BTreeSet<Colour>) -> String {
         let mut out = String::new();
-        let root = format!(".switchyard-{}", self.key());
+        let root = format!(".switchyard-{}", self.class_name());
         let pins = |colour_scheme: Self| -> String {
             let used = fills.union(strokes);
             used.map(|colour| format!("--{}:{};", colour.token(), colour.hex(colour_scheme))).collect()

@@ -11,7 +11,7 @@ fn message(from: usize, to: usize, sent: i64, arrived: Option<i64>) -> Message {
 
 #[test]
 fn within_one_step_a_cause_stands_above_its_effect() {
-    let mark = |lane, words| Mark { lane, at: 1, text: Text::same(words), tone: Severity::Plain };
+    let mark = |lane, words| Mark { lane, at: 1, text: Text::untranslated(words), tone: Severity::Plain };
     let recording = Recording {
         scale: Scale::Steps,
         lanes: vec!["a".into(), "b".into()],

@@ -55,8 +55,8 @@ fn markup_in_names_and_values_stays_text() {
     let mut recording = judged("<b>&,write,<i>,<u>&amp;,0,1\n<b>&,read,<i>,</text>,2,3", "").recording;
     recording.lanes = vec![words.into(), "b".into()];
     recording.messages.push(Message { from: 0, to: 1, sent: 0, arrived: Some(1), label: words.into() });
-    recording.marks.push(Mark { lane: 0, at: 1, text: Text::same(words), tone: Severity::Bad });
-    recording.broken = Some(ViolatedProperty { promise: "p", at: 1, text: Text::same(words) });
+    recording.marks.push(Mark { lane: 0, at: 1, text: Text::untranslated(words), tone: Severity::Bad });
+    recording.broken = Some(ViolatedProperty { promise: "p", at: 1, text: Text::untranslated(words) });
     let judged = Judged::new(recording, None).unwrap();
     for (view, theme) in judged.views().into_iter().flat_map(|view| [(view, Theme::Page), (view, Theme::Print)]) {
         let drawing = judged.draw(&Options { view, theme, ..Options::default() });
@@ -119,7 +119,7 @@ fn disorderly_recordings_with_extreme_times_are_drawn_tidily() {
             let [from, to] = [(); 2].map(|()| dice.below(lanes + 1));
             let [at, end] = [(); 2].map(|()| TIMES[dice.below(8)]);
             let label = ["word ", "字", "W"][dice.below(3)].repeat(dice.below(30));
-            let (text, tone) = (Text::same(&*label), [Severity::Plain, Severity::Bad][dice.below(2)]);
+            let (text, tone) = (Text::untranslated(&*label), [Severity::Plain, Severity::Bad][dice.below(2)]);
             match dice.below(5) {
                 0 => recording.marks.push(Mark { lane: from, at, text, tone }),
                 1 => recording.spans.push(Span { lane: from, from: at, to: end, text, tone }),

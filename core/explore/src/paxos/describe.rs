@@ -17,7 +17,7 @@ impl Describe for Paxos {
         let mut telling = Description { words, lane, received, ..Description::default() };
         if let Some((after, outbox)) = self.deliver(before, step) {
             telling.sent = outbox.iter().map(|&(to, message)| (to.into(), self::label(message))).collect();
-            telling.becomes = change(before, step, &after);
+            telling.becomes = describe_change(before, step, &after);
         }
         telling
     }
@@ -27,7 +27,7 @@ impl Describe for Paxos {
     }
 }
 
-fn change(before: &State, step: &Envelope, after: &State) -> Option<(String, String)> {
+fn describe_change(before: &State, step: &Envelope, after: &State) -> Option<(String, String)> {
     let both = |english: &str, chinese: &str, what: String| (format!("{english} {what}"), format!("{chinese} {what}"));
     match step.message {
         Message::PutOk => return Some(both("wrote", "已写入", letter(step.to - SERVERS))),

@@ -4,7 +4,7 @@
 //! shards that grow one at a time, by an eighth. Each is an ordered hash table (Amble and Knuth, 1974) with linear
 //! probing, in which a look-up stays short although seven slots in eight are full.
 
-use crate::fingerprint::spread;
+use crate::fingerprint::mix;
 
 const SHARD_BITS: u32 = 6;
 /// Above every entry, since the low bits of an entry are 0.
@@ -15,12 +15,12 @@ const OVERFLOW: usize = 32;
 pub struct Seen {
     shards: Vec<Shard>,
     /// How many more entries fit before the shards grow.
-    room: usize,
+    spare_capacity: usize,
 }
 
 impl Seen {
     pub fn new() -> Self {
-        Self { shards: vec![Shard::default(); 1 << SHARD_BITS], room: 0 }
+        Self { shards: vec![Shard::default(); 1 << SHARD_BITS], spare_capacity: 0 }
     }
 
     #[inline]
@@ -32,12 +32,12 @@ impl Seen {
     /// True if the key is new.
     #[inline]
     pub fn insert(&mut self, key: u64) -> bool {
-        if self.room == 0 {
+        if self.spare_capacity == 0 {
             self.grow();
         }
         let (shard, entry) = split(key);
         let is_new = self.shards[shard].insert(entry);
-        self.room -= usize::from(is_new);
+        self.spare_capacity -= usize::from(is_new);
         is_new
     }
 
@@ -45,14 +45,14 @@ impl Seen {
     fn grow(&mut self) {
         let more = self.shards[0].homes / 8 + 16;
         self.shards.iter_mut().for_each(|shard| shard.grow(more));
-        self.room = more * self.shards.len() / 8 * 7;
+        self.spare_capacity = more * self.shards.len() / 8 * 7;
     }
 }
 
 /// Keys are spread first, since a model may number its states instead of hashing them.
 #[inline]
 fn split(key: u64) -> (usize, u64) {
-    let key = spread(key);
+    let key = mix(key);
     ((key >> (64 - SHARD_BITS)) as usize, key << SHARD_BITS)
 }
 
@@ -83,7 +83,7 @@ impl Shard {
     fn insert(&mut self, entry: u64) -> bool {
         let Err(at) = self.find(entry) else { return false };
         let gap = self.slots[at..].iter().position(|slot| *slot == EMPTY).map_or(self.slots.len(), |run| at + run);
-        self.reach(gap);
+        self.ensure_slot(gap);
         self.slots.copy_within(at..gap, at + 1);
         self.slots[at] = entry;
         true
@@ -95,7 +95,7 @@ impl Shard {
         let mut free = 0;
         for entry in old.into_iter().filter(|slot| *slot != EMPTY) {
             let at = self.home(entry).max(free);
-            self.reach(at);
+            self.ensure_slot(at);
             self.slots[at] = entry;
             free = at + 1;
         }
@@ -103,7 +103,7 @@ impl Shard {
 
     /// Makes sure of a slot at `at`, which is at most one past the end. `push` would double the vector.
     #[inline]
-    fn reach(&mut self, at: usize) {
+    fn ensure_slot(&mut self, at: usize) {
         if at == self.slots.len() {
             self.slots.reserve_exact(OVERFLOW);
             self.slots.extend([EMPTY; OVERFLOW]);

@@ -4,13 +4,13 @@
 //! parent to its own, and the number of its step. A [`Walk`] makes the states of the last level again, from left to
 //! right: it holds one state of each level, and neighbours share most of their ancestors.
 
-use crate::{Model, ones};
+use crate::{Model, set_bits};
 
 /// A level of up to so many nodes is kept whole, and walks begin there. Without that, a long and narrow search would
 /// take time in the square of its depth.
 const KEPT_MAX: usize = 256;
 /// Distances between parents below this share a number with the step.
-const FAR: usize = 3;
+const INLINE_DISTANCES: usize = 3;
 
 /// A state, with what the path to it still owes.
 pub struct Node<M: Model> {
@@ -22,7 +22,7 @@ pub struct Node<M: Model> {
 impl<M: Model> Node<M> {
     /// The node of `state` on a path that owed `owed` before it.
     pub fn new(model: &M, state: M::State, owed: u64) -> Self {
-        let owed = ones(owed).filter(|at| !model.holds(*at, &state)).map(|at| 1 << at).sum();
+        let owed = set_bits(owed).filter(|at| !model.holds(*at, &state)).map(|at| 1 << at).sum();
         Self { state, owed }
     }
 
@@ -123,8 +123,8 @@ impl Level {
     /// Parents must not descend.
     pub fn push(&mut self, edge: Edge) {
         let distance = edge.parent - self.last_parent;
-        self.write(edge.step * (FAR + 1) + distance.min(FAR));
-        if distance >= FAR {
+        self.write(edge.step * (INLINE_DISTANCES + 1) + distance.min(INLINE_DISTANCES));
+        if distance >= INLINE_DISTANCES {
             self.write(distance);
         }
         self.last_parent = edge.parent;
@@ -154,9 +154,9 @@ impl Cursor {
     fn seek(&mut self, level: &Level, index: usize) -> Edge {
         while self.count <= index {
             let number = self.read(level);
-            let near = number % (FAR + 1);
-            self.edge.parent += if near == FAR { self.read(level) } else { near };
-            self.edge.step = number / (FAR + 1);
+            let near = number % (INLINE_DISTANCES + 1);
+            self.edge.parent += if near == INLINE_DISTANCES { self.read(level) } else { near };
+            self.edge.step = number / (INLINE_DISTANCES + 1);
             self.count += 1;
         }
         self.edge
@@ -180,10 +180,10 @@ impl Cursor {
 /// A path from the kept level to a node of the last level. It only moves to the right.
 pub struct Walk<M: Model> {
     /// One for each level below the kept one.
-    rungs: Vec<Rung<M>>,
+    frames: Vec<Frame<M>>,
 }
 
-struct Rung<M: Model> {
+struct Frame<M: Model> {
     cursor: Cursor,
     /// The node at the cursor.
     node: Option<Node<M>>,
@@ -194,22 +194,22 @@ struct Rung<M: Model> {
 
 impl<M: Model> Walk<M> {
     pub fn new() -> Self {
-        Self { rungs: Vec::new() }
+        Self { frames: Vec::new() }
     }
 
     /// The node at `index` of the last level.
     pub fn to<'a>(&'a mut self, model: &M, tree: &'a Tree<M>, mut index: usize) -> &'a Node<M> {
         let levels = &tree.levels[tree.kept_depth..];
-        let unused = || Rung { cursor: Cursor::default(), node: None, steps: Vec::new(), steps_of: None };
-        self.rungs.resize_with(levels.len(), unused);
+        let unused = || Frame { cursor: Cursor::default(), node: None, steps: Vec::new(), steps_of: None };
+        self.frames.resize_with(levels.len(), unused);
 
         // Up to the nearest ancestor that is at hand, then down again by the steps.
         let mut top = levels.len();
-        while top > 0 && self.rungs[top - 1].cursor.count != index + 1 {
+        while top > 0 && self.frames[top - 1].cursor.count != index + 1 {
             top -= 1;
-            index = self.rungs[top].cursor.seek(&levels[top], index).parent;
+            index = self.frames[top].cursor.seek(&levels[top], index).parent;
         }
-        let (above, below) = self.rungs.split_at_mut(top);
+        let (above, below) = self.frames.split_at_mut(top);
         let mut node = above.last().and_then(|rung| rung.node.as_ref()).unwrap_or_else(|| &tree.kept[index]);
         for rung in below {
             let Edge { parent, step } = rung.cursor.edge;

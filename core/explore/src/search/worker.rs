@@ -1,10 +1,10 @@
 //! The part of the search that runs on several threads: it takes steps, and changes nothing that is shared.
 
-use super::Open;
+use super::OpenProperties;
 use super::seen::Seen;
 use super::tree::{Edge, Node, Tree, Walk};
 use crate::Model;
-use crate::fingerprint::spread;
+use crate::fingerprint::mix;
 use std::ops::Range;
 use std::sync::atomic::{AtomicUsize, Ordering};
 use std::{panic, thread};
@@ -12,14 +12,14 @@ use std::{panic, thread};
 /// How many parents a thread takes at a time.
 const CHUNK: usize = 128;
 /// Slots of [`Worker::recent`]: 16 kB, which the first-level cache holds.
-const RECENT: usize = 2048;
+const RECENT_SLOTS: usize = 2048;
 
 /// What all threads read while they expand a part of the tree's last level.
 pub struct Batch<'a, M: Model> {
     pub model: &'a M,
     pub tree: &'a Tree<M>,
     pub seen: &'a Seen,
-    pub open: Open,
+    pub open: OpenProperties,
 }
 
 /// What came of one chunk of parents.
@@ -82,7 +82,7 @@ pub struct Worker<M: Model> {
 impl<M: Model> Worker<M> {
     pub fn new() -> Self {
         // No key belongs in a slot that holds the complement of its place.
-        Self { walk: Walk::new(), steps: Vec::new(), recent: (0..RECENT as u64).map(|slot| !slot).collect() }
+        Self { walk: Walk::new(), steps: Vec::new(), recent: (0..RECENT_SLOTS as u64).map(|slot| !slot).collect() }
     }
 
     /// Prepares for the next level.
@@ -104,8 +104,10 @@ impl<M: Model> Worker<M> {
                 let fingerprint = model.fingerprint(&state);
                 let node = Node::new(model, state, from.owed);
                 let key = node.key(fingerprint);
-                let mark = spread(key);
-                if std::mem::replace(&mut self.recent[mark as usize % RECENT], mark) != mark && !seen.contains(key) {
+                let mark = mix(key);
+                if std::mem::replace(&mut self.recent[mark as usize % RECENT_SLOTS], mark) != mark
+                    && !seen.contains(key)
+                {
                     let settles = open.settled_by(model, &node.state);
                     expansion.candidates.push(Candidate { key, fingerprint, edge: Edge { parent, step }, settles });
                 }

@@ -20,7 +20,7 @@ pub(super) fn session(case: &JsonInput) -> Result<Json, Problem> {
             let [word, key, value] = step.tuple()?;
             if is_write(&word)? {
                 writes.entry(value.value()).or_default().push(built.history.operations.len());
-                built.add(&step, key.text()?.into(), Action::Write(value.present("a value")?), Value::Nil);
+                built.add(&step, key.text()?.into(), Action::Write(value.required_value("a value")?), Value::Nil);
             } else {
                 let reads = key.fields()?.into_iter().map(|(key, value)| Access::Read(key.into(), value.value()));
                 built.add(&step, Value::Nil, Action::Transaction(reads.collect()), Value::Nil);
@@ -29,11 +29,13 @@ pub(super) fn session(case: &JsonInput) -> Result<Json, Problem> {
     }
     let write = |value: &JsonInput| match writes.get(&value.value()).map(Vec::as_slice) {
         Some(&[write]) => Ok(write),
-        _ => Err(value.not("a value that is written once")),
+        _ => Err(value.expected_error("a value that is written once")),
     };
     let order: Vec<_> = case.field("order")?.items()?.iter().map(write).collect::<Result<_, _>>()?;
     let keeps = |guarantees: &[Guarantee]| {
-        built.located(crate::session::check(&built.history, &order, guarantees, Work::DEFAULT)).map(|it| holds(&it))
+        built
+            .locate_error(crate::session::check(&built.history, &order, guarantees, Work::DEFAULT))
+            .map(|it| holds(&it))
     };
     Ok(json!({
         "readYourWrites": keeps(&[Guarantee::ReadYourWrites])?,
@@ -50,18 +52,18 @@ pub(super) fn causal(case: &JsonInput) -> Result<Json, Problem> {
         built.next_client();
         for step in process.items()? {
             let [word, key, value] = step.tuple()?;
-            let (key, value) = (key.present("a key")?, value.present("a value")?);
+            let (key, value) = (key.required_value("a key")?, value.required_value("a value")?);
             match is_write(&word)? {
                 true => built.add(&step, key, Action::Write(value), Value::Nil),
                 false => built.add(&step, key, Action::Read, value),
             };
         }
     }
-    let keeps = |it| built.located(crate::causal::check(&built.history, it, Work::DEFAULT)).map(|it| holds(&it));
+    let keeps = |it| built.locate_error(crate::causal::check(&built.history, it, Work::DEFAULT)).map(|it| holds(&it));
     let (causal, convergent, memory) = (keeps(Causal::Weak)?, keeps(Causal::Convergent)?, keeps(Causal::Memory)?);
     let sequential = match convergent == false || memory == false {
         true => Json::Bool(false),
-        false => holds(&built.located(order::sequential(&built.history, Work::DEFAULT))?),
+        false => holds(&built.locate_error(order::sequential(&built.history, Work::DEFAULT))?),
     };
     Ok(json!({"causal": causal, "convergent": convergent, "memory": memory, "sequential": sequential}))
 }
@@ -72,21 +74,21 @@ pub(super) fn staleness(case: &JsonInput) -> Result<Json, Problem> {
     let mut free_ms = i64::MIN;
     for step in case.field("writes")?.items()? {
         let [value, called, answered] = step.tuple()?;
-        let (called, answered) = (called.whole()?, answered.whole()?);
+        let (called, answered) = (called.integer()?, answered.integer()?);
         if called < std::mem::replace(&mut free_ms, answered) || answered < called {
             return Err(step.problem("expected a call after the last answer, and an answer after the call"));
         }
-        let write = built.add(&step, Value::Nil, Action::Write(value.present("a value")?), Value::Nil);
+        let write = built.add(&step, Value::Nil, Action::Write(value.required_value("a value")?), Value::Nil);
         (write.called, write.answered) = (called, Some(answered));
     }
     for step in case.field("reads")?.items()? {
         let [started, value] = step.tuple()?;
         built.next_client();
         let read = built.add(&step, Value::Nil, Action::Read, value.value());
-        (read.called, read.answered) = (started.whole()?, Some(started.whole()?));
+        (read.called, read.answered) = (started.integer()?, Some(started.integer()?));
     }
     built.history.operations.sort_by_key(|operation| operation.called);
-    let lags = built.located(crate::staleness::lags(&built.history, Work::DEFAULT))?;
+    let lags = built.locate_error(crate::staleness::lags(&built.history, Work::DEFAULT))?;
     let mut lags = lags.ok_or_else(|| case.problem("the reads miss too many writes to count them"))?;
     lags.sort_by_key(|lag| built.history.operations[lag.read].place.line);
     let (versions, behind): (Vec<_>, Vec<_>) = lags.iter().map(|lag| (lag.versions, lag.behind)).unzip();
@@ -101,7 +103,7 @@ pub(super) fn anomalies(case: &JsonInput) -> Result<Json, Problem> {
             let [word, key, value] = step.tuple()?;
             let key = key.text()?.into();
             Ok(if is_write(&word)? {
-                Access::Write(key, value.present("a value")?)
+                Access::Write(key, value.required_value("a value")?)
             } else {
                 Access::Read(key, value.value())
             })
@@ -112,15 +114,19 @@ pub(super) fn anomalies(case: &JsonInput) -> Result<Json, Problem> {
         match status.optional().map(JsonInput::text).transpose()? {
             None | Some("committed") => {}
             Some("aborted") => added.outcome = Outcome::Failed,
-            Some(_) => return Err(status.not("committed or aborted")),
+            Some(_) => return Err(status.expected_error("committed or aborted")),
         }
     }
     let mut order = VersionOrder::new();
     for (key, values) in case.field("versions")?.fields()? {
         order.insert(key.into(), values.items()?.iter().map(JsonInput::value).collect());
     }
-    let verdict =
-        built.located(transactions::check(&built.history, Some(&order), Isolation::Serializable, Work::DEFAULT))?;
+    let verdict = built.locate_error(transactions::check(
+        &built.history,
+        Some(&order),
+        Isolation::Serializable,
+        Work::DEFAULT,
+    ))?;
     if let Some(Finding::ThinAir { read }) = verdict.findings.first() {
         return Err(built.steps[*read].problem("a value is read that no operation wrote"));
     }
@@ -144,7 +150,7 @@ pub(super) fn anomalies(case: &JsonInput) -> Result<Json, Problem> {
 pub(super) fn is_write(word: &JsonInput) -> Result<bool, Problem> {
     match words::verb(word.text()?) {
         Ok((verb @ (Verb::Read | Verb::Write), _)) => Ok(verb == Verb::Write),
-        _ => Err(word.not("read or write")),
+        _ => Err(word.expected_error("read or write")),
     }
 }
 
@@ -182,7 +188,7 @@ impl<'a> Builder<'a> {
         &mut self.history.operations[line]
     }
 
-    fn located<T>(&self, result: Result<T, Error>) -> Result<T, Problem> {
+    fn locate_error<T>(&self, result: Result<T, Error>) -> Result<T, Problem> {
         result.map_err(|error| self.steps[error.place.line].problem(error.message))
     }
 }

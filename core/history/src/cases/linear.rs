@@ -15,7 +15,7 @@ const SEQUENTIAL_WORK: Work = Work(Work::DEFAULT.0 / 20);
 pub(super) fn check(case: &JsonInput) -> Result<Json, Problem> {
     let (model, events) = (case.field("model")?, case.field("events")?.items()?);
     let names = || Model::ALL.map(|(name, _)| name).join(", ");
-    let model = Model::named(model.text()?).ok_or_else(|| model.not(&format!("one of {}", names())))?;
+    let model = Model::named(model.text()?).ok_or_else(|| model.expected_error(&format!("one of {}", names())))?;
     let history = History { initial: case.field("init")?.value(), ..history(model, &events)? };
     let problem = |error: Error| events[error.place.line].problem(error.message);
     let linearizable = order::linearizable(&history, Work::DEFAULT).map_err(problem)?;
@@ -36,7 +36,7 @@ fn history(model: Model, events: &[JsonInput]) -> Result<History, Problem> {
     let mut paired = Events::default();
     for (line, event) in events.iter().enumerate() {
         let [client, kind, third, argument, more] = event.tuple()?;
-        let (client, at) = (client.present("a client")?, line as i64);
+        let (client, at) = (client.required_value("a client")?, line as i64);
         let added = match kind.text()? {
             "call" => {
                 let verb = words::verb(third.text()?).map_err(|message| third.problem(message))?;
@@ -44,13 +44,13 @@ fn history(model: Model, events: &[JsonInput]) -> Result<History, Problem> {
                     Some(more) => Value::List(vec![argument.value(), more.value()]),
                     None => argument.value(),
                 };
-                let (key, argument) = keyed(model, verb.0, argument);
+                let (key, argument) = split_key(model, verb.0, argument);
                 paired.call(&client, Call { verb, key, argument, place: Place { line, column: 0 } }, at)
             }
             "ret" => paired.answer(&client, Outcome::Ok(third.value()), at),
             "fail" => paired.answer(&client, Outcome::Failed, at),
             "info" => paired.answer(&client, Outcome::Unknown, at),
-            _ => return Err(kind.not("call or ret")),
+            _ => return Err(kind.expected_error("call or ret")),
         };
         added.map_err(|message| event.problem(message))?;
     }
@@ -58,7 +58,7 @@ fn history(model: Model, events: &[JsonInput]) -> Result<History, Problem> {
 }
 
 /// The key of a call, and what is left of its argument.
-fn keyed(model: Model, verb: Verb, argument: Value) -> (Value, Value) {
+fn split_key(model: Model, verb: Verb, argument: Value) -> (Value, Value) {
     match (model, verb, argument.items()) {
         (Model::KeyValue, _, [key]) => (key.clone(), Value::Nil),
         (Model::KeyValue, Verb::Cas, [_, single]) if single.items().len() != 2 => (Value::Nil, argument),

@@ -15,9 +15,9 @@ const STEPS_MAX: usize = 1_000;
 pub(super) fn zookeeper(case: &JsonInput) -> Result<Json, Problem> {
     let (mut tree, mut sessions) = (ZooKeeper::default(), Names::default());
     let (mut results, mut events) = (Vec::new(), Vec::new());
-    for step in case.field("steps")?.at_most(STEPS_MAX)? {
+    for step in case.field("steps")?.items_at_most(STEPS_MAX)? {
         let [session, word, path, more] = step.tuple()?;
-        let session = sessions.number(&session.present("a session")?);
+        let session = sessions.intern(&session.required_value("a session")?);
         if word.text()? == "close" {
             tree.close(session, &mut events);
             results.push(json!("ok"));
@@ -30,7 +30,7 @@ pub(super) fn zookeeper(case: &JsonInput) -> Result<Json, Problem> {
             Ok(Answer::Set(version) | Answer::Data(_, version)) => json!(version),
             Ok(Answer::Exists(exists)) => json!(exists),
             Ok(Answer::Children(names)) => json!(names),
-            Err(Refusal::BadArguments) => return Err(path.not("a path below the root, such as /a/b")),
+            Err(Refusal::BadArguments) => return Err(path.expected_error("a path below the root, such as /a/b")),
             Err(refusal) => json!(format!("{refusal:?}")),
         });
     }
@@ -40,7 +40,7 @@ pub(super) fn zookeeper(case: &JsonInput) -> Result<Json, Problem> {
 
 fn command(word: &JsonInput, more: &JsonInput) -> Result<Command, Problem> {
     // ZooKeeper spells "any version" as -1.
-    let version = || Ok(more.optional().map(JsonInput::whole).transpose()?.filter(|version| *version != -1));
+    let version = || Ok(more.optional().map(JsonInput::integer).transpose()?.filter(|version| *version != -1));
     Ok(match word.text()? {
         "create" => {
             let mut mode = Mode::default();
@@ -48,7 +48,7 @@ fn command(word: &JsonInput, more: &JsonInput) -> Result<Command, Problem> {
                 match flag.text()? {
                     "ephemeral" => mode.ephemeral = true,
                     "sequential" => mode.sequential = true,
-                    _ => return Err(flag.not("ephemeral or sequential")),
+                    _ => return Err(flag.expected_error("ephemeral or sequential")),
                 }
             }
             Command::Create(Value::Nil, mode)
@@ -58,7 +58,7 @@ fn command(word: &JsonInput, more: &JsonInput) -> Result<Command, Problem> {
         "exists" => Command::Exists,
         "get" => Command::Get,
         "children" => Command::Children,
-        _ => return Err(word.not("create, delete, set, exists, get, children or close")),
+        _ => return Err(word.expected_error("create, delete, set, exists, get, children or close")),
     })
 }
 
@@ -69,15 +69,15 @@ pub(super) fn etcd(case: &JsonInput) -> Result<Json, Problem> {
         let [word, first, then, otherwise] = step.tuple()?;
         let requests = |list: &JsonInput| list.items()?.iter().map(request).collect::<Result<_, _>>();
         let command = match word.text()? {
-            "grant" => etcd::Command::Grant(first.whole()?),
-            "expire" | "revoke" => etcd::Command::Revoke(first.whole()?),
+            "grant" => etcd::Command::Grant(first.integer()?),
+            "expire" | "revoke" => etcd::Command::Revoke(first.integer()?),
             "txn" => {
                 let compares = first.items()?.iter().map(compare).collect::<Result<_, _>>()?;
                 let otherwise = otherwise.optional().map_or(Ok(Vec::new()), requests)?;
                 etcd::Command::Transaction(compares, requests(&then)?, otherwise)
             }
             "put" | "delete" | "get" => etcd::Command::Single(request(&step)?),
-            _ => return Err(word.not("put, delete, grant, expire or txn")),
+            _ => return Err(word.expected_error("put, delete, grant, expire or txn")),
         };
         let succeeded = store.apply(command).is_ok_and(|answer| answer.succeeded);
         results.push(if word.json == "txn" { json!([succeeded, store.revision()]) } else { json!(store.revision()) });
@@ -96,31 +96,31 @@ fn request(step: &JsonInput) -> Result<Request, Problem> {
     Ok(match word.text()? {
         "put" => {
             // etcd spells "no lease" as 0.
-            let lease = lease.optional().map(JsonInput::whole).transpose()?.filter(|lease| *lease != 0);
-            Request::Put(key, value.present("a value")?, lease)
+            let lease = lease.optional().map(JsonInput::integer).transpose()?.filter(|lease| *lease != 0);
+            Request::Put(key, value.required_value("a value")?, lease)
         }
         "delete" => Request::Delete(key),
         "get" => Request::Get(key),
-        _ => return Err(word.not("put, delete or get")),
+        _ => return Err(word.expected_error("put, delete or get")),
     })
 }
 
 fn compare(given: &JsonInput) -> Result<Compare, Problem> {
     let [key, field, relation, value] = given.tuple()?;
     let target = match field.text()? {
-        "value" => Target::Value(value.present("a value")?),
-        "createRevision" => Target::CreateRevision(value.whole()?),
-        "modRevision" => Target::ModRevision(value.whole()?),
-        "version" => Target::Version(value.whole()?),
-        "lease" => Target::Lease(value.whole()?),
-        _ => return Err(field.not("value, createRevision, modRevision, version or lease")),
+        "value" => Target::Value(value.required_value("a value")?),
+        "createRevision" => Target::CreateRevision(value.integer()?),
+        "modRevision" => Target::ModRevision(value.integer()?),
+        "version" => Target::Version(value.integer()?),
+        "lease" => Target::Lease(value.integer()?),
+        _ => return Err(field.expected_error("value, createRevision, modRevision, version or lease")),
     };
     let accepts: &[_] = match relation.text()? {
         "=" => &[Equal],
         ">" => &[Greater],
         "<" => &[Less],
         "!=" => &[Less, Greater],
-        _ => return Err(relation.not("=, >, < or !=")),
+        _ => return Err(relation.expected_error("=, >, < or !=")),
     };
     Ok(Compare { key: key.text()?.to_owned(), target, accepts })
 }

@@ -17,14 +17,14 @@ const STEPS_MAX: usize = 2_000;
 pub(super) fn version_vectors(case: &JsonInput) -> Result<Json, Problem> {
     let mut key = Siblings::new(if case.field("dotted")?.flag_or_false()? { Rule::Dotted } else { Rule::Plain });
     let mut clocks: BTreeMap<&str, Clock> = BTreeMap::new();
-    for put in case.field("puts")?.at_most(PUTS_MAX)? {
+    for put in case.field("puts")?.items_at_most(PUTS_MAX)? {
         let [value, node, read] = put.tuple()?;
         let mut context = Clock::default();
-        for read in read.at_most(PUTS_MAX)? {
-            context.merge(clocks.get(read.name()?).ok_or_else(|| read.not("a value that was put before"))?);
+        for read in read.items_at_most(PUTS_MAX)? {
+            context.merge(clocks.get(read.name()?).ok_or_else(|| read.expected_error("a value that was put before"))?);
         }
         if clocks.insert(value.name()?, key.put(value.value(), node.name()?, &context)).is_some() {
-            return Err(value.not("a value that is put once"));
+            return Err(value.expected_error("a value that is put once"));
         }
     }
     let siblings: BTreeSet<_> = key.versions().iter().map(|version| &version.value).collect();
@@ -34,27 +34,28 @@ pub(super) fn version_vectors(case: &JsonInput) -> Result<Json, Problem> {
 
 pub(super) fn quorum(case: &JsonInput) -> Result<Json, Problem> {
     let given = case.field("nodes")?;
-    let nodes: Vec<_> = given.at_most(NODES_MAX)?.iter().map(JsonInput::name).collect::<Result<_, _>>()?;
+    let nodes: Vec<_> = given.items_at_most(NODES_MAX)?.iter().map(JsonInput::name).collect::<Result<_, _>>()?;
     if nodes.iter().collect::<BTreeSet<_>>().len() < nodes.len() {
-        return Err(given.not("each node once"));
+        return Err(given.expected_error("each node once"));
     }
     let size = |name| {
         let size = case.field(name)?;
         let within = usize::try_from(size.count()?).ok().filter(|size| (1..=nodes.len()).contains(size));
-        within.ok_or_else(|| size.not(&format!("a whole number from 1 to {}", nodes.len())))
+        within.ok_or_else(|| size.expected_error(&format!("a whole number from 1 to {}", nodes.len())))
     };
     let reached = |list: &JsonInput| -> Result<BTreeSet<_>, Problem> {
-        let place =
-            |node: &JsonInput| nodes.iter().position(|known| node.json == known).ok_or_else(|| node.not("a node"));
+        let place = |node: &JsonInput| {
+            nodes.iter().position(|known| node.json == known).ok_or_else(|| node.expected_error("a node"))
+        };
         list.items()?.iter().map(place).collect()
     };
     let mut store = Quorum::new(nodes.len(), size("r")?, size("w")?);
     let (mut acknowledged, mut reads) = (Vec::new(), Vec::new());
-    for step in case.field("steps")?.at_most(STEPS_MAX)? {
+    for step in case.field("steps")?.items_at_most(STEPS_MAX)? {
         let [word, first, second, third] = step.tuple()?;
         if is_write(&word)? {
             let value = if first.json.is_number() { first.value() } else { first.name()?.into() };
-            acknowledged.push(store.write(&Stamped { timestamp: second.whole()?, value }, &reached(&third)?).is_ok());
+            acknowledged.push(store.write(&Stamped { timestamp: second.integer()?, value }, &reached(&third)?).is_ok());
         } else {
             let repair = if second.flag_or_false()? { Repair::WriteBack } else { Repair::None };
             let read = store.read(&reached(&first)?, repair);
@@ -72,9 +73,9 @@ pub(super) fn lock(case: &JsonInput) -> Result<Json, Problem> {
     let (mut tokens, mut results, mut last_ms) = (BTreeMap::new(), Vec::new(), 0);
     for step in case.field("steps")?.items()? {
         let [time, client, word] = step.tuple()?;
-        let (now_ms, client) = (time.count()?, client.present("a client")?);
+        let (now_ms, client) = (time.count()?, client.required_value("a client")?);
         if now_ms < std::mem::replace(&mut last_ms, now_ms) {
-            return Err(time.not("a time that is not before the last"));
+            return Err(time.expected_error("a time that is not before the last"));
         }
         results.push(match word.text()? {
             "acquire" => {
@@ -85,7 +86,7 @@ pub(super) fn lock(case: &JsonInput) -> Result<Json, Problem> {
             "renew" => json!(lock.renew(now_ms, client)),
             "release" => json!(lock.release(now_ms, &client)),
             "write" => json!(resource.write(tokens.get(&client).copied().unwrap_or(0))),
-            _ => return Err(word.not("acquire, renew, release or write")),
+            _ => return Err(word.expected_error("acquire, renew, release or write")),
         });
     }
     Ok(json!({"results": results}))

@@ -1,6 +1,6 @@
 //! Findings in English.
 
-use super::{Describer, count, duration, key_name};
+use super::{Describer, duration, key_name, pluralise};
 use crate::verdict::{Anomaly, Dependency, Edge, Finding};
 
 /// The most steps of a cycle that are shown.
@@ -20,7 +20,7 @@ impl Describer<'_> {
             Finding::Stale { read, missed, versions, behind } => format!(
                 "{} is {} behind: {} was answered {} before it began.",
                 name(read),
-                count(*versions, "version"),
+                pluralise(*versions, "version"),
                 name(missed),
                 duration(self.history, *behind),
             ),
@@ -32,7 +32,7 @@ impl Describer<'_> {
             }
             Finding::Circle { operations } => {
                 let head = "Each of these has to come before the next, and the last before the first:";
-                return steps(head, operations.iter().map(name));
+                return format_steps(head, operations.iter().map(name));
             }
             Finding::Anomaly { anomaly, edges } => return self.anomaly(finding, *anomaly, edges),
         };
@@ -41,37 +41,37 @@ impl Describer<'_> {
 
     fn anomaly(&self, finding: &Finding, anomaly: Anomaly, edges: &[Edge]) -> Vec<String> {
         let real_time = finding.real_time();
-        let head = finding.elle_name().filter(|_| !real_time.is_empty()).map(|name| timed(&name, anomaly));
+        let head = finding.elle_name().filter(|_| !real_time.is_empty()).map(|name| real_time_meaning(&name, anomaly));
         let mut gaps = real_time.iter().peekable();
         let mut lines = Vec::new();
         for edge in edges {
             lines.push(self.edge(edge));
             lines.extend(gaps.next_if(|(earlier, _)| *earlier == edge.to).map(|(earlier, later)| {
-                format!("{} was answered before {} was called (real time)", self.name(*earlier), self.place(*later))
+                format!("{} was answered before {} was called (real time)", self.name(*earlier), self.location(*later))
             }));
         }
-        steps(head.as_deref().unwrap_or(meaning(anomaly)), lines.into_iter())
+        format_steps(head.as_deref().unwrap_or(meaning(anomaly)), lines.into_iter())
     }
 
     fn edge(&self, edge: &Edge) -> String {
         let (from, to, key) = (self.name(edge.from), self.name(edge.to), key_name(&edge.key));
         match edge.dependency {
             _ if edge.from == edge.to => format!("{from}, on {key}"),
-            Dependency::Ww => format!("{from} wrote {key}, and {} wrote it later (ww)", self.place(edge.to)),
-            Dependency::Wr => format!("{from} wrote {key}, and {} read that (wr)", self.place(edge.to)),
-            Dependency::Rw => format!("{from} read {key} before {} wrote it (rw)", self.place(edge.to)),
+            Dependency::Ww => format!("{from} wrote {key}, and {} wrote it later (ww)", self.location(edge.to)),
+            Dependency::Wr => format!("{from} wrote {key}, and {} read that (wr)", self.location(edge.to)),
+            Dependency::Rw => format!("{from} read {key} before {} wrote it (rw)", self.location(edge.to)),
             Dependency::Rr => format!("{from} and {to}, on {key}"),
         }
     }
 }
 
-fn steps(head: &str, steps: impl ExactSizeIterator<Item = String>) -> Vec<String> {
+fn format_steps(head: &str, steps: impl ExactSizeIterator<Item = String>) -> Vec<String> {
     let more = steps.len().checked_sub(STEPS_MAX).filter(|more| *more > 0).map(|more| format!("and {more} more"));
     let steps = steps.take(STEPS_MAX).chain(more).map(|step| format!("  {step}"));
     [head.to_owned()].into_iter().chain(steps).collect()
 }
 
-fn timed(name: &str, anomaly: Anomaly) -> String {
+fn real_time_meaning(name: &str, anomaly: Anomaly) -> String {
     let what = match anomaly {
         Anomaly::G0 => "a write comes before that of a transaction which had ended",
         Anomaly::G1c => "a transaction sees the effect of one that was called after its end",

@@ -18,7 +18,7 @@ pub(super) enum Rule {
     IsNot(State),
     /// A place in `Automaton::suffixes`.
     Append(u32),
-    /// A place in `Automaton::asked`.
+    /// A place in `Automaton::transitions`.
     Ask(u32),
 }
 
@@ -37,17 +37,17 @@ pub(super) struct Automaton<'h> {
     numbers: BTreeMap<Rc<Value>, State>,
     values: Vec<Rc<Value>>,
     /// Operations, each with the steps that are known of it.
-    asked: Vec<(&'h Operation, BTreeMap<State, Option<State>>)>,
+    transitions: Vec<(&'h Operation, BTreeMap<State, Option<State>>)>,
     /// Work that has been done and not yet paid for.
-    pub(super) debt: usize,
+    pub(super) unpaid_work: usize,
 }
 
 impl<'h> Automaton<'h> {
     pub(super) fn new(history: &'h History, chosen: &[usize]) -> Self {
         let prefixes = Prefixes::new(history, chosen);
         let suffixes = Vec::with_capacity(if prefixes.is_some() { chosen.len() } else { 0 });
-        let (numbers, values, asked) = Default::default();
-        Self { model: history.model, prefixes, suffixes, numbers, values, asked, debt: 0 }
+        let (numbers, values, transitions) = Default::default();
+        Self { model: history.model, prefixes, suffixes, numbers, values, transitions, unpaid_work: 0 }
     }
 
     pub(super) fn rule(&mut self, operation: &'h Operation) -> Rule {
@@ -66,8 +66,8 @@ impl<'h> Automaton<'h> {
                 Rule::Append(self.suffixes.len() as u32 - 1)
             }
             _ => {
-                self.asked.push((operation, BTreeMap::new()));
-                Rule::Ask(self.asked.len() as u32 - 1)
+                self.transitions.push((operation, BTreeMap::new()));
+                Rule::Ask(self.transitions.len() as u32 - 1)
             }
         }
     }
@@ -81,17 +81,17 @@ impl<'h> Automaton<'h> {
             Rule::IsNot(other) => (state != other).then_some(state),
             Rule::Append(place) => {
                 let (next, cost) = self.prefixes.as_ref()?.append(state, &self.suffixes[place as usize]);
-                self.debt += cost;
+                self.unpaid_work += cost;
                 Some(next)
             }
-            Rule::Ask(place) => self.ask(state, place as usize),
+            Rule::Ask(place) => self.cached_step(state, place as usize),
         }
     }
 
     pub(super) fn state(&mut self, value: &Value) -> State {
         match &self.prefixes {
             Some(prefixes) => prefixes.state(value),
-            None => self.number(self.model.state_of(value)),
+            None => self.intern(self.model.state_of(value)),
         }
     }
 
@@ -103,7 +103,7 @@ impl<'h> Automaton<'h> {
         }
     }
 
-    fn number(&mut self, value: Value) -> State {
+    fn intern(&mut self, value: Value) -> State {
         self.numbers.get(&value).copied().unwrap_or_else(|| {
             let (value, state) = (Rc::new(value), self.values.len() as State);
             self.numbers.insert(Rc::clone(&value), state);
@@ -112,17 +112,17 @@ impl<'h> Automaton<'h> {
         })
     }
 
-    fn ask(&mut self, state: State, place: usize) -> Option<State> {
-        let (operation, known) = &self.asked[place];
-        self.debt += 2;
+    fn cached_step(&mut self, state: State, place: usize) -> Option<State> {
+        let (operation, known) = &self.transitions[place];
+        self.unpaid_work += 2;
         if let Some(next) = known.get(&state) {
             return *next;
         }
         let mut value = Value::clone(&self.values[state as usize]);
         let fits = self.model.apply(&mut value, operation);
-        self.debt += 64 + 2 * value.weight();
-        let next = fits.then(|| self.number(value));
-        self.asked[place].1.insert(state, next);
+        self.unpaid_work += 64 + 2 * value.copy_cost();
+        let next = fits.then(|| self.intern(value));
+        self.transitions[place].1.insert(state, next);
         next
     }
 }

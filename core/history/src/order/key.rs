@@ -11,34 +11,34 @@
 //! Before these, transactions get the search of [`registers`], with half as much work again.
 
 use super::OrderConstraints;
-use super::mismatch::{gives, leaves, needs};
+use super::mismatch::{required_state, state_after, written_state};
 use super::registers;
 use super::search::{End, Search};
 use crate::{Action, History, Model, Value, Work};
 use std::collections::BTreeMap;
 
 /// A short key gets the turn of so many operations, which is enough to try all of a textbook's history.
-const LENGTH_MIN: usize = 64;
+const TURN_LENGTH_MIN: usize = 64;
 
-pub(super) struct Key<'h> {
+pub(super) struct KeySearch<'h> {
     history: &'h History,
     chosen: &'h [usize],
     search: Search<'h>,
-    generous: Option<Box<Search<'h>>>,
+    relaxed: Option<Box<Search<'h>>>,
     is_hard: bool,
     /// A place in the history.
-    pub(super) wall: Option<usize>,
+    pub(super) blocker: Option<usize>,
 }
 
-impl<'h> Key<'h> {
+impl<'h> KeySearch<'h> {
     pub(super) fn new(history: &'h History, chosen: &'h [usize]) -> Self {
         let search = Search::new(history, chosen, OrderConstraints::RealTime);
-        Self { history, chosen, search, generous: None, is_hard: false, wall: None }
+        Self { history, chosen, search, relaxed: None, is_hard: false, blocker: None }
     }
 
     /// Goes on for `share` units of work an operation, and for a quarter of what is left at most.
     pub(super) fn take_turn(&mut self, work: &mut Work, share: u64) -> Option<End> {
-        let (history, most) = (self.history, share.saturating_mul(self.chosen.len().max(LENGTH_MIN) as u64));
+        let (history, most) = (self.history, share.saturating_mul(self.chosen.len().max(TURN_LENGTH_MIN) as u64));
         let pause = |work: Work| Work(work.0 - most.min(work.0.div_ceil(4)));
         if let Some(end) = self.search.run(work, pause(*work)) {
             return Some(end);
@@ -49,23 +49,23 @@ impl<'h> Key<'h> {
             {
                 return Some(End::Found(order));
             }
-            self.wall = overwritten(history, self.chosen);
-            self.generous = Search::new(history, self.chosen, OrderConstraints::RealTime).generous().map(Box::new);
+            self.blocker = first_stale_read(history, self.chosen);
+            self.relaxed = Search::new(history, self.chosen, OrderConstraints::RealTime).relaxed().map(Box::new);
         }
-        if let Some(end) = self.generous.as_mut().and_then(|generous| generous.run(work, pause(*work))) {
-            self.generous = None;
+        if let Some(end) = self.relaxed.as_mut().and_then(|generous| generous.run(work, pause(*work))) {
+            self.relaxed = None;
             if let End::Stuck(end) = end {
-                let walls = self.wall.into_iter().chain([end.operation]);
-                self.wall = walls.min_by_key(|&wall| (history.operations[wall].answered, wall));
+                let walls = self.blocker.into_iter().chain([end.operation]);
+                self.blocker = walls.min_by_key(|&wall| (history.operations[wall].answered, wall));
             }
         }
-        self.wall.filter(|&wall| self.search.has_reached(wall)).map(|_| End::Stuck(self.search.dead_end()))
+        self.blocker.filter(|&wall| self.search.has_reached(wall)).map(|_| End::Stuck(self.search.dead_end()))
     }
 }
 
 /// The first operation to be answered that needs a value of which no source is left: each is called too late, or is
 /// answered before an operation that shows another value and is itself answered before this one is called.
-fn overwritten(history: &History, chosen: &[usize]) -> Option<usize> {
+fn first_stale_read(history: &History, chosen: &[usize]) -> Option<usize> {
     let (operations, model) = (&history.operations, history.model);
     if chosen.iter().any(|&index| matches!(operations[index].action, Action::Append(_))) {
         return None;
@@ -74,7 +74,7 @@ fn overwritten(history: &History, chosen: &[usize]) -> Option<usize> {
     let start = history.start(&operations[*chosen.first()?].key);
     let mut sources: BTreeMap<Value, Vec<(i64, i64)>> = BTreeMap::from([(start, vec![(i64::MIN, i64::MIN)])]);
     for operation in chosen.iter().map(|&index| &operations[index]) {
-        if let Some(calls) = gives(model, operation).map(|value| sources.entry(value).or_default()) {
+        if let Some(calls) = written_state(model, operation).map(|value| sources.entry(value).or_default()) {
             let latest = calls.last().map_or(i64::MIN, |(_, latest)| *latest);
             calls.push((operation.called, latest.max(operation.answered.unwrap_or(i64::MAX))));
         }
@@ -87,12 +87,12 @@ fn overwritten(history: &History, chosen: &[usize]) -> Option<usize> {
     let has_no_source = |&index: &usize| {
         let operation = &operations[index];
         while let Some(earlier) = by_answer.next_if(|earlier| earlier.precedes(operation)) {
-            shown.extend(leaves(model, earlier).map(|value| (earlier.called, value)));
+            shown.extend(state_after(model, earlier).map(|value| (earlier.called, value)));
             shown.sort_by_key(|(called, _)| std::cmp::Reverse(*called));
             shown.dedup_by(|(_, one), (_, other)| one == other);
             shown.truncate(2);
         }
-        needs(model, operation).is_some_and(|needed| {
+        required_state(model, operation).is_some_and(|needed| {
             let since = shown.iter().find(|(_, value)| *value != needed).map_or(i64::MIN, |(called, _)| *called);
             let calls = sources.get(&needed).map_or(&[][..], Vec::as_slice);
             let in_time = &calls[..calls.partition_point(|(called, _)| Some(*called) <= operation.answered)];

@@ -12,7 +12,7 @@ use crate::{Action, History, Model, Operation, Outcome, Value};
 const EARLIER_MAX: usize = 3;
 const LATER_MAX: usize = 1;
 
-pub(super) fn explain(history: &History, end: &DeadEnd, keeps: OrderConstraints) -> Mismatch {
+pub(super) fn explain(history: &History, end: &DeadEnd, constraints: OrderConstraints) -> Mismatch {
     let misfit = &history.operations[end.operation];
     let mut reached = history.start(&misfit.key);
     for operation in end.prefix.iter().map(|&index| &history.operations[index]).filter(|other| other.key == misfit.key)
@@ -22,8 +22,8 @@ pub(super) fn explain(history: &History, end: &DeadEnd, keeps: OrderConstraints)
     let mut states = vec![reached.clone()];
     states.extend(end.states.iter().filter(|state| **state != reached).cloned());
     let appends = |other: &Operation| other.key == misfit.key && matches!(other.action, Action::Append(_));
-    let needs = needs(history.model, misfit).filter(|_| !history.operations.iter().any(appends));
-    let case = Case { history, misfit: end.operation, keeps };
+    let needs = required_state(history.model, misfit).filter(|_| !history.operations.iter().any(appends));
+    let case = Case { history, mismatch: end.operation, constraints };
     let alternatives = needs.as_ref().map_or_else(Vec::new, |needs| case.alternatives(needs));
     Mismatch { operation: end.operation, states, needs, alternatives }
 }
@@ -36,20 +36,20 @@ pub(super) fn explain_unreached(history: &History, operation: usize) -> Mismatch
 
 struct Case<'h> {
     history: &'h History,
-    misfit: usize,
-    keeps: OrderConstraints,
+    mismatch: usize,
+    constraints: OrderConstraints,
 }
 
 impl Case<'_> {
     fn alternatives(&self, needs: &Value) -> Vec<Alternative> {
         let (operations, model) = (&self.history.operations, self.history.model);
-        let misfit = &operations[self.misfit];
+        let misfit = &operations[self.mismatch];
         let provides = |&index: &usize| {
             let other = &operations[index];
-            index != self.misfit && other.key == misfit.key && gives(model, other).as_ref() == Some(needs)
+            index != self.mismatch && other.key == misfit.key && written_state(model, other).as_ref() == Some(needs)
         };
         let (later, earlier): (Vec<_>, Vec<_>) =
-            (0..operations.len()).filter(provides).partition(|&source| self.is_before(self.misfit, source));
+            (0..operations.len()).filter(provides).partition(|&source| self.is_before(self.mismatch, source));
         let initial = (self.history.start(&misfit.key) == *needs).then_some(None);
         let earlier: Vec<_> = initial.into_iter().chain(earlier.into_iter().map(Some)).collect();
         let nearest = earlier[earlier.len().saturating_sub(EARLIER_MAX)..].iter().copied();
@@ -61,15 +61,15 @@ impl Case<'_> {
         let operations = &self.history.operations;
         let is_between = |&index: &usize| {
             let other = &operations[index];
-            other.key == operations[self.misfit].key
+            other.key == operations[self.mismatch].key
                 && other.answer().is_some()
                 && source.is_none_or(|source| self.is_before(source, index))
-                && self.is_before(index, self.misfit)
-                && leaves(self.history.model, other).is_some_and(|left| left != *needs)
+                && self.is_before(index, self.mismatch)
+                && state_after(self.history.model, other).is_some_and(|left| left != *needs)
         };
         match source {
             Some(source) if operations[source].outcome == Outcome::Failed => Obstacle::Failed,
-            Some(source) if self.is_before(self.misfit, source) => Obstacle::TooLate,
+            Some(source) if self.is_before(self.mismatch, source) => Obstacle::TooLate,
             _ => (0..operations.len()).rfind(is_between).map_or(Obstacle::OtherAnswers, Obstacle::Between),
         }
     }
@@ -78,12 +78,12 @@ impl Case<'_> {
     fn is_before(&self, first: usize, second: usize) -> bool {
         let (one, other) = (&self.history.operations[first], &self.history.operations[second]);
         (one.client == other.client && first < second && one.answered.is_some())
-            || (self.keeps == OrderConstraints::RealTime && one.precedes(other))
+            || (self.constraints == OrderConstraints::RealTime && one.precedes(other))
     }
 }
 
 /// The one state in which an operation fits.
-pub(super) fn needs(model: Model, operation: &Operation) -> Option<Value> {
+pub(super) fn required_state(model: Model, operation: &Operation) -> Option<Value> {
     match &operation.action {
         Action::Read if matches!(model, Model::Register | Model::KeyValue) => Some(model.state_of(operation.answer()?)),
         Action::Cas(from, _) if !operation.was_refused() => Some(model.state_of(from)),
@@ -94,7 +94,7 @@ pub(super) fn needs(model: Model, operation: &Operation) -> Option<Value> {
 }
 
 /// The state that an operation brings about, whatever it finds.
-pub(super) fn gives(model: Model, operation: &Operation) -> Option<Value> {
+pub(super) fn written_state(model: Model, operation: &Operation) -> Option<Value> {
     match &operation.action {
         Action::Write(value) => Some(model.state_of(value)),
         _ if operation.was_refused() => None,
@@ -106,6 +106,6 @@ pub(super) fn gives(model: Model, operation: &Operation) -> Option<Value> {
 }
 
 /// The state right after an operation, where that is the same in every order.
-pub(super) fn leaves(model: Model, operation: &Operation) -> Option<Value> {
-    gives(model, operation).or_else(|| needs(model, operation))
+pub(super) fn state_after(model: Model, operation: &Operation) -> Option<Value> {
+    written_state(model, operation).or_else(|| required_state(model, operation))
 }

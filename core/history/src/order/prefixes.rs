@@ -45,7 +45,7 @@ impl<'h> Prefixes<'h> {
             if !values.all(fits) || makes_list(operation) == Some(!of_lists) {
                 return None;
             }
-            sought.extend(read.map(spelling));
+            sought.extend(read.map(encode));
         }
         sought.sort_unstable();
         sought.dedup();
@@ -59,11 +59,11 @@ impl<'h> Prefixes<'h> {
 
     /// The bytes by which an append of `value` lengthens a state.
     pub(super) fn suffix(&self, value: &'h Value) -> Cow<'h, [u8]> {
-        if self.of_lists { spelled_items(std::slice::from_ref(value)) } else { spelling(value) }
+        if self.of_lists { encode_items(std::slice::from_ref(value)) } else { encode(value) }
     }
 
     pub(super) fn state(&self, value: &Value) -> State {
-        let bytes = spelling(value);
+        let bytes = encode(value);
         let place = self.sought.partition_point(|other| *other < bytes);
         let found = self.sought.get(place).is_some_and(|other| other.starts_with(&bytes));
         if found { self.starts[place] + bytes.len() as State } else { UNREAD }
@@ -101,11 +101,11 @@ impl<'h> Prefixes<'h> {
     }
 }
 
-fn spelling(value: &Value) -> Cow<'_, [u8]> {
-    value.as_text().map_or_else(|| spelled_items(value.items()), |text| text.as_bytes().into())
+fn encode(value: &Value) -> Cow<'_, [u8]> {
+    value.as_text().map_or_else(|| encode_items(value.items()), |text| text.as_bytes().into())
 }
 
 /// A line for each item: `Debug` has no line break of its own, so a prefix of the lines is a prefix of the list.
-fn spelled_items<'a>(items: &[Value]) -> Cow<'a, [u8]> {
+fn encode_items<'a>(items: &[Value]) -> Cow<'a, [u8]> {
     items.iter().flat_map(|item| format!("{item:?}\n").into_bytes()).collect()
 }

@@ -14,7 +14,7 @@
 use super::OrderConstraints;
 use super::automaton::Automaton;
 use super::items::{Items, NONE};
-use super::memory::{Memory, PositionHash, print};
+use super::visited::{PositionHash, VisitedSet, zobrist_hash};
 use crate::{Access, History, Value, Work};
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -23,17 +23,17 @@ use std::collections::{BTreeMap, BTreeSet};
 pub(super) fn order(history: &History, chosen: &[usize], mut work: Work) -> Option<Vec<usize>> {
     let mut search = Search::new(history, chosen)?;
     // Each move is an item, with the length of the path that it continues.
-    let (mut memory, mut moves) = (Memory::default(), Vec::new());
+    let (mut memory, mut moves) = (VisitedSet::default(), Vec::new());
     while let Some(front) = search.items.heads.iter().copied().min().filter(|front| *front != NONE) {
         let mut cost = 0;
-        if memory.is_new(search.print, &[], &mut cost) {
+        if memory.insert_if_new(search.hash, &[], &mut cost) {
             let depth = search.path.len();
             moves.extend(search.moves(front, &mut cost).into_iter().rev().map(|item| (depth, item)));
         }
         let (depth, item) = moves.pop()?;
         work.spend(cost + 16 * search.transactions[item].size()).ok()?;
         while search.path.len() > depth {
-            search.take_back();
+            search.undo();
         }
         search.place(item);
     }
@@ -72,7 +72,7 @@ struct Search {
     /// The items without an answer that are not placed, and of which something is read.
     optional: BTreeSet<usize>,
     path: Vec<usize>,
-    print: PositionHash,
+    hash: PositionHash,
 }
 
 impl Transaction {
@@ -85,7 +85,7 @@ impl Search {
     fn new(history: &History, chosen: &[usize]) -> Option<Self> {
         let items = Items::new(history, chosen, OrderConstraints::RealTime, &mut Automaton::new(history, chosen));
         let (transactions, versions, registers, optional, path) = Default::default();
-        let mut search = Self { items, transactions, versions, registers, optional, path, print: 0 };
+        let mut search = Self { items, transactions, versions, registers, optional, path, hash: 0 };
         let (mut keys, mut numbers) = (BTreeMap::new(), BTreeMap::new());
         for item in 0..search.items.all.len() {
             let operation = &history.operations[search.items.all[item].operation];
@@ -93,14 +93,17 @@ impl Search {
             for access in operation.accesses() {
                 let key = *keys.entry(access.key()).or_insert(search.registers.len());
                 if key == search.registers.len() {
-                    let initial = search.number(&mut numbers, key, history.initial_of(access.key()));
+                    let initial = search.intern_version(&mut numbers, key, history.initial_of(access.key()));
                     search.registers.push(Register { versions: vec![initial], writers: BTreeSet::new() });
                 }
                 match access {
                     Access::Append(..) => return None,
-                    Access::Write(_, value) => drop(writes.insert(key, search.number(&mut numbers, key, value))),
+                    Access::Write(_, value) => {
+                        writes.insert(key, search.intern_version(&mut numbers, key, value));
+                    }
                     Access::Read(..) if operation.answer().is_none() => {}
-                    Access::Read(_, value) => match (search.number(&mut numbers, key, value), writes.get(&key)) {
+                    Access::Read(_, value) => match (search.intern_version(&mut numbers, key, value), writes.get(&key))
+                    {
                         (read, None) => drop(reads.insert(read)),
                         (read, Some(own)) if read == *own => {}
                         _ => return None,
@@ -114,7 +117,12 @@ impl Search {
     }
 
     /// The number of a version. All empty values are one, as they are to a read.
-    fn number<'h>(&mut self, numbers: &mut BTreeMap<(usize, &'h Value), usize>, key: usize, value: &'h Value) -> usize {
+    fn intern_version<'h>(
+        &mut self,
+        numbers: &mut BTreeMap<(usize, &'h Value), usize>,
+        key: usize,
+        value: &'h Value,
+    ) -> usize {
         *numbers.entry((key, if value.is_empty() { &Value::Nil } else { value })).or_insert_with(|| {
             self.versions.push(Version { key, readers: 0, writers: 0, last_read: i64::MIN });
             self.versions.len() - 1
@@ -154,7 +162,7 @@ impl Search {
             let Transaction { writes, .. } = &self.transactions[item];
             match (self.is_awaited(item), item < self.items.answered) {
                 (false, false) => {}
-                (false, true) if !writes.iter().any(|write| self.hides(item, *write)) => return vec![item],
+                (false, true) if !writes.iter().any(|write| self.hides_version(item, *write)) => return vec![item],
                 _ => moves.push(item),
             }
         }
@@ -168,7 +176,8 @@ impl Search {
             let (version, current) = (&self.versions[*write], self.current(*write));
             let rival = self.registers[version.key].writers.iter().find(|other| **other != item);
             let is_early = rival.is_some_and(|rival| self.items.all[*rival].deadline < version.last_read);
-            !(self.hides(item, *write) && self.versions[current].writers == 0 || is_early && version.writers == 1)
+            !(self.hides_version(item, *write) && self.versions[current].writers == 0
+                || is_early && version.writers == 1)
         };
         let Transaction { reads, writes } = &self.transactions[item];
         reads.iter().all(|read| self.current(*read) == *read) && writes.iter().all(is_allowed)
@@ -179,7 +188,7 @@ impl Search {
     }
 
     /// True when a write of an item replaces a version that others wait for.
-    fn hides(&self, item: usize, write: usize) -> bool {
+    fn hides_version(&self, item: usize, write: usize) -> bool {
         let current = self.current(write);
         self.versions[current].readers > usize::from(self.transactions[item].reads.binary_search(&current).is_ok())
     }
@@ -206,7 +215,7 @@ impl Search {
         );
     }
 
-    fn take_back(&mut self) {
+    fn undo(&mut self) {
         let Some(item) = self.path.pop() else { return };
         match self.items.all[item] {
             it if item < self.items.answered => self.items.heads[it.lane] = item,
@@ -226,24 +235,24 @@ impl Search {
     /// Changes what an item reads and writes, and the fingerprint with it.
     fn apply(&mut self, item: usize, on_read: fn(&mut Version), on_write: impl Fn(&mut Register, &mut Version, usize)) {
         let transaction = std::mem::take(&mut self.transactions[item]);
-        self.print ^= print(item as u64);
+        self.hash ^= zobrist_hash(item as u64);
         for &read in &transaction.reads {
-            self.print ^= self.print_of_key(read);
+            self.hash ^= self.key_hash(read);
             on_read(&mut self.versions[read]);
-            self.print ^= self.print_of_key(read);
+            self.hash ^= self.key_hash(read);
         }
         for &write in &transaction.writes {
-            self.print ^= self.print_of_key(write);
+            self.hash ^= self.key_hash(write);
             let version = &mut self.versions[write];
             on_write(&mut self.registers[version.key], version, write);
-            self.print ^= self.print_of_key(write);
+            self.hash ^= self.key_hash(write);
         }
         self.transactions[item] = transaction;
     }
 
     /// Rule 4: what the key of `version` adds to the fingerprint.
-    fn print_of_key(&self, version: usize) -> PositionHash {
+    fn key_hash(&self, version: usize) -> PositionHash {
         let current = self.current(version);
-        if self.versions[current].readers > 0 { print(1 << 32 | current as u64) } else { 0 }
+        if self.versions[current].readers > 0 { zobrist_hash(1 << 32 | current as u64) } else { 0 }
     }
 }

@@ -2,7 +2,7 @@
 //!
 //! 1. An operation is *ready* when all that has to come before it is placed.
 //! 2. A ready one that only looks, and fits, is placed at once: no order is lost by that.
-//! 3. A position that is in the [`Memory`] is left.
+//! 3. A position that is in the [`VisitedSet`] is left.
 //! 4. Every other ready operation that fits is a move. The one whose answer is due first is tried first.
 //! 5. One without an answer is tried last, and only if it changes the state; nothing follows it directly that would
 //!    have had the same effect without it.
@@ -13,8 +13,8 @@
 use super::OrderConstraints;
 use super::automaton::{Automaton, Rule};
 use super::items::{Items, NONE};
-use super::memory::{Memory, PositionHash, print};
 use super::prefixes::{State, UNREAD};
+use super::visited::{PositionHash, VisitedSet, zobrist_hash};
 use crate::{History, Value, Work};
 
 /// The most states that a dead end tells of.
@@ -36,19 +36,19 @@ pub(super) struct DeadEnd {
 
 pub(super) struct Search<'h> {
     automaton: Automaton<'h>,
-    keeps: OrderConstraints,
+    constraints: OrderConstraints,
     /// Its heads and states are those of the present position.
     items: Items,
     /// A bit for each item without an answer that is placed.
     used: Vec<u64>,
     /// How many answered items are placed.
     placed: usize,
-    print: PositionHash,
+    hash: PositionHash,
     /// The placed items, each with the state that it found.
     path: Vec<(usize, State)>,
     /// The moves that are still to be tried, the next one last.
     moves: Vec<Move>,
-    memory: Memory,
+    visited: VisitedSet,
     furthest: DeepestPosition,
     has_begun: bool,
     /// Writes without an answer are never used up.
@@ -75,19 +75,19 @@ struct DeepestPosition {
 }
 
 impl<'h> Search<'h> {
-    pub(super) fn new(history: &'h History, chosen: &[usize], keeps: OrderConstraints) -> Self {
+    pub(super) fn new(history: &'h History, chosen: &[usize], constraints: OrderConstraints) -> Self {
         let mut automaton = Automaton::new(history, chosen);
-        let items = Items::new(history, chosen, keeps, &mut automaton);
+        let items = Items::new(history, chosen, constraints, &mut automaton);
         Self {
             automaton,
-            keeps,
+            constraints,
             used: vec![0; (items.all.len() - items.answered).div_ceil(64)],
             items,
             placed: 0,
-            print: 0,
+            hash: 0,
             path: Vec::with_capacity(chosen.len()),
             moves: Vec::with_capacity(chosen.len()),
-            memory: Memory::default(),
+            visited: VisitedSet::default(),
             furthest: DeepestPosition { path: Vec::with_capacity(chosen.len()), ..DeepestPosition::default() },
             has_begun: false,
             reuses_open_writes: false,
@@ -95,7 +95,7 @@ impl<'h> Search<'h> {
     }
 
     /// The search in which writes without an answer can happen again and again; none when there is no such write.
-    pub(super) fn generous(self) -> Option<Self> {
+    pub(super) fn relaxed(self) -> Option<Self> {
         let has_any = self.items.all[self.items.answered..].iter().any(|item| item.rule.leaves_one_state());
         has_any.then_some(Self { reuses_open_writes: true, ..self })
     }
@@ -110,18 +110,18 @@ impl<'h> Search<'h> {
         while work.0 > pause.0 {
             if std::mem::replace(&mut self.has_begun, true) {
                 let Some(next) = self.moves.pop() else { return Some(End::Stuck(self.dead_end())) };
-                self.go_back_to(next.depth);
+                self.backtrack_to(next.depth);
                 self.place(next.item, next.state);
             }
             let front = self.place_reads(*work);
             if front == NONE {
                 return Some(End::Found(self.path.iter().map(|(item, _)| self.items.all[*item].operation).collect()));
             }
-            if self.memory.is_new(self.print, &self.used, &mut self.automaton.debt) {
+            if self.visited.insert_if_new(self.hash, &self.used, &mut self.automaton.unpaid_work) {
                 self.note_progress(front);
                 self.add_moves(front, *work);
             }
-            work.spend(std::mem::take(&mut self.automaton.debt)).ok()?;
+            work.spend(std::mem::take(&mut self.automaton.unpaid_work)).ok()?;
         }
         None
     }
@@ -130,16 +130,16 @@ impl<'h> Search<'h> {
     fn place_reads(&mut self, work: Work) -> usize {
         loop {
             let front = self.items.heads.iter().copied().min().unwrap_or(NONE);
-            if front == NONE || self.is_overdrawn(work) {
+            if front == NONE || self.is_over_budget(work) {
                 return front;
             }
             let (deadline, depth) = (self.items.all[front].deadline, self.path.len());
-            self.automaton.debt += 4 + self.items.heads.len();
+            self.automaton.unpaid_work += 4 + self.items.heads.len();
             for lane in 0..self.items.heads.len() {
                 while let Some(item) = self.items.all.get(self.items.heads[lane])
                     && item.is_read_only
                     && item.called <= deadline
-                    && !self.is_overdrawn(work)
+                    && !self.is_over_budget(work)
                     && let Some(state) = self.automaton.step(self.items.states[item.object], item.rule)
                 {
                     self.place(self.items.heads[lane], state);
@@ -158,16 +158,16 @@ impl<'h> Search<'h> {
             let head = self.items.heads[lane];
             let is_ready =
                 self.items.all.get(head).is_some_and(|item| !item.is_read_only && item.called <= due.deadline);
-            if is_ready && !self.is_overdrawn(work) {
+            if is_ready && !self.is_over_budget(work) {
                 self.add_move(head);
             }
         }
         for place in self.items.answered..self.items.all.len() {
             let item = &self.items.all[place];
-            if item.called > due.deadline || self.is_overdrawn(work) {
+            if item.called > due.deadline || self.is_over_budget(work) {
                 break;
             }
-            self.automaton.debt += 1;
+            self.automaton.unpaid_work += 1;
             let waits = |other| other != NONE && !self.is_placed(other);
             if !self.is_placed(place) && !waits(item.after) && !waits(item.twin) {
                 self.add_move(place);
@@ -195,13 +195,13 @@ impl<'h> Search<'h> {
         {
             return;
         }
-        self.automaton.debt += 8;
+        self.automaton.unpaid_work += 8;
         self.moves.push(Move { depth: self.path.len(), item: place, state });
     }
 
     /// One position can cost more than all the work there is. It is then left unfinished, and the search never goes on.
-    fn is_overdrawn(&self, work: Work) -> bool {
-        self.automaton.debt as u64 >= work.0
+    fn is_over_budget(&self, work: Work) -> bool {
+        self.automaton.unpaid_work as u64 >= work.0
     }
 
     fn is_placed(&self, item: usize) -> bool {
@@ -214,14 +214,14 @@ impl<'h> Search<'h> {
     fn place(&mut self, item: usize, state: State) {
         let before = self.flip(item, state);
         self.path.push((item, before));
-        self.automaton.debt += 2;
+        self.automaton.unpaid_work += 2;
         if item < self.items.answered {
             self.items.heads[self.items.all[item].lane] = self.items.all[item].next;
             self.placed += 1;
         }
     }
 
-    fn go_back_to(&mut self, depth: usize) {
+    fn backtrack_to(&mut self, depth: usize) {
         while self.path.len() > depth
             && let Some((item, before)) = self.path.pop()
         {
@@ -239,19 +239,19 @@ impl<'h> Search<'h> {
         match item.checked_sub(self.items.answered) {
             Some(_) if self.reuses_open_writes && self.items.all[item].rule.leaves_one_state() => {}
             Some(bit) => self.used[bit / 64] ^= 1 << (bit % 64),
-            None => self.print ^= print(item as u64),
+            None => self.hash ^= zobrist_hash(item as u64),
         }
         let object = self.items.all[item].object;
         let before = std::mem::replace(&mut self.items.states[object], state);
         if before != state {
-            let of = |state: State| print((object as u64 + 1) << 32 | u64::from(state));
-            self.print ^= of(before) ^ of(state);
+            let of = |state: State| zobrist_hash((object as u64 + 1) << 32 | u64::from(state));
+            self.hash ^= of(before) ^ of(state);
         }
         before
     }
 
     fn note_progress(&mut self, front: usize) {
-        let progress = Some(if self.keeps == OrderConstraints::RealTime { front } else { self.placed });
+        let progress = Some(if self.constraints == OrderConstraints::RealTime { front } else { self.placed });
         let furthest = &mut self.furthest;
         if progress > furthest.progress {
             furthest.path.truncate(furthest.shared);

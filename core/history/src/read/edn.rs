@@ -9,7 +9,7 @@ pub(super) struct Reader<'t> {
     text: &'t str,
     at: usize,
     /// A place that is known, with its byte. Invariant: not beyond `at`.
-    known: (usize, Place),
+    last_position: (usize, Place),
 }
 
 /// True when the text begins with a map, or a list of them.
@@ -25,7 +25,7 @@ pub(super) fn has_maps(text: &str) -> bool {
 }
 
 /// The one value of a text that begins at `start`.
-pub(super) fn only(text: &str, start: Place) -> Result<Value, Error> {
+pub(super) fn parse_single(text: &str, start: Place) -> Result<Value, Error> {
     let mut reader = Reader::new(text, start);
     let value = reader.value(0)?;
     reader.skip_blanks();
@@ -34,7 +34,7 @@ pub(super) fn only(text: &str, start: Place) -> Result<Value, Error> {
 
 impl<'t> Reader<'t> {
     pub(super) fn new(text: &'t str, start: Place) -> Self {
-        Self { text, at: 0, known: (0, start) }
+        Self { text, at: 0, last_position: (0, start) }
     }
 
     /// Steps into a list, if one begins here, and gives the byte that ends it.
@@ -101,14 +101,14 @@ impl<'t> Reader<'t> {
 
     /// Where the reader stands. Counting goes on from the last time, so all places together cost one pass.
     pub(super) fn place(&mut self) -> Place {
-        let (from, mut place) = self.known;
+        let (from, mut place) = self.last_position;
         let mut passed = &self.text[from..self.at];
         if let Some((before, last)) = passed.rsplit_once('\n') {
             place = Place { line: place.line + 1 + before.matches('\n').count(), column: 1 };
             passed = last;
         }
         place.column += passed.chars().count();
-        self.known = (self.at, place);
+        self.last_position = (self.at, place);
         place
     }
 

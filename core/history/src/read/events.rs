@@ -23,7 +23,7 @@ pub(crate) struct Events {
 impl Events {
     pub(crate) fn call(&mut self, client: &Value, call: Call, at: i64) -> Result<(), String> {
         let Call { verb: (verb, name), key, argument, place } = call;
-        let (action, client) = (verb.action(argument)?, self.number(client));
+        let (action, client) = (verb.action(argument)?, self.client_index(client));
         self.open[client] = Some(self.operations.len());
         let outcome = Outcome::Unknown;
         self.operations.push(Operation { client, name, key, action, outcome, called: at, answered: None, place });
@@ -31,13 +31,13 @@ impl Events {
     }
 
     pub(crate) fn open_call(&mut self, client: &Value) -> Option<&Operation> {
-        let client = self.number(client);
+        let client = self.client_index(client);
         self.operations.get(self.open[client]?)
     }
 
     /// Ends the open call of `client`. The answer to a transaction is the transaction, with what its reads returned.
     pub(crate) fn answer(&mut self, client: &Value, mut outcome: Outcome, at: i64) -> Result<(), String> {
-        let number = self.number(client);
+        let number = self.client_index(client);
         let Some(open) = self.open[number].take() else {
             return Err(format!("client {client} gets an answer, and has no call open"));
         };
@@ -56,8 +56,8 @@ impl Events {
         History { model, initial: Value::Nil, clients: self.clients.all, operations: self.operations, decimals: 0 }
     }
 
-    fn number(&mut self, client: &Value) -> usize {
-        let number = self.clients.number(client);
+    fn client_index(&mut self, client: &Value) -> usize {
+        let number = self.clients.intern(client);
         self.open.resize(self.clients.all.len(), None);
         number
     }

@@ -31,7 +31,7 @@ struct Event {
 }
 
 /// Maps, one after the other or in a list.
-pub(super) fn maps(text: &str, left_out: &mut Vec<usize>) -> Result<History, Error> {
+pub(super) fn read_maps(text: &str, left_out: &mut Vec<usize>) -> Result<History, Error> {
     let (mut reader, mut events) = (Reader::new(text, START), Vec::new());
     let closer = reader.open_list();
     while reader.has_more(closer, 0)? {
@@ -47,7 +47,7 @@ pub(super) fn maps(text: &str, left_out: &mut Vec<usize>) -> Result<History, Err
     // A run in which only the nemesis acted is a history, and satisfies every model. Knossos's test data has one.
     let has_only_faults = events.is_empty() && !left_out.is_empty();
     name_anonymous_clients(&mut events)?;
-    let history = pair(events, left_out)?;
+    let history = pair_events(events, left_out)?;
     if has_only_faults { Ok(history) } else { with_operations(history) }
 }
 
@@ -56,7 +56,7 @@ pub(super) fn is_log(text: &str) -> bool {
 }
 
 /// The lines of clients in a log; all others are left out.
-pub(super) fn log(text: &str, left_out: &mut Vec<usize>) -> Result<History, Error> {
+pub(super) fn read_log(text: &str, left_out: &mut Vec<usize>) -> Result<History, Error> {
     let mut events = Vec::new();
     for (number, line) in (1..).zip(text.lines()).filter(|(_, line)| !line.trim().is_empty()) {
         // A keyword in the place of the process is the nemesis, or a key of a map that an analysis quotes.
@@ -80,7 +80,7 @@ pub(super) fn log(text: &str, left_out: &mut Vec<usize>) -> Result<History, Erro
         };
         events.push(Event { process: atom(process), kind, verb, key: Value::Nil, value, time: None, place });
     }
-    pair(events, left_out)
+    pair_events(events, left_out)
 }
 
 /// Process, kind, function and the rest of a line that has `3 :ok :read 4` after whatever its logger puts first.
@@ -133,7 +133,7 @@ fn name_anonymous_clients(events: &mut [Event]) -> Result<(), Error> {
     Ok(())
 }
 
-fn pair(mut events: Vec<Event>, left_out: &mut Vec<usize>) -> Result<History, Error> {
+fn pair_events(mut events: Vec<Event>, left_out: &mut Vec<usize>) -> Result<History, Error> {
     split_independent_keys(&mut events);
     let has_times = events.iter().all(|event| event.time.is_some()) && events.is_sorted_by(|a, b| a.time < b.time);
     let mut paired = Events::default();

@@ -32,7 +32,7 @@ pub(super) fn read(text: &str) -> Result<History, Error> {
     let (columns, rows) = columns(&rows)?;
     let rows = without_remarks(rows, &columns);
     let mut rows: Vec<_> = rows.iter().map(|row| Row::new(row, &columns)).collect::<Result<_, _>>()?;
-    times::make_plain(&mut rows.iter_mut().flat_map(|row| [&mut row.called, &mut row.answered]).collect::<Vec<_>>())?;
+    times::normalise(&mut rows.iter_mut().flat_map(|row| [&mut row.called, &mut row.answered]).collect::<Vec<_>>())?;
     let fraction = |cell: &Cell| cell.text.split_once(['.', ',']).map_or(0, |(_, it)| it.trim_end_matches('0').len());
     let decimals = rows.iter().flat_map(|row| [fraction(&row.called), fraction(&row.answered)]).max().unwrap_or(0);
     let has = |verb| rows.iter().any(|row| row.verb.0 == verb);
@@ -129,7 +129,7 @@ impl Row {
         if client.text.is_empty() {
             return Err(client.place.error("this row has no client: expected a name or a number"));
         }
-        let plain: String = word.text.trim_end_matches('.').chars().map(times::narrow).collect();
+        let plain: String = word.text.trim_end_matches('.').chars().map(times::to_half_width).collect();
         let verb = words::verb(&plain).map_err(|message| word.place.error(message))?;
         Ok(Self { client, verb, key, value, called, answered, result })
     }
@@ -160,7 +160,7 @@ impl Row {
             }
         };
         let action = verb.action(value).map_err(|message| self.value.place.error(message))?;
-        let (client, key) = (clients.number(&scalar(&self.client.text)), scalar(&self.key.text));
+        let (client, key) = (clients.intern(&scalar(&self.client.text)), scalar(&self.key.text));
         Ok(Operation { client, name, key, action, outcome, called, answered, place: self.client.place })
     }
 
@@ -171,7 +171,7 @@ impl Row {
             value => value,
         };
         if text.starts_with('[') && !style.has_appends {
-            return edn::only(text, self.value.place);
+            return edn::parse_single(text, self.value.place);
         }
         let spaced = text.replace("->", " ");
         let items = spaced.split([' ', ',', ';', '→', '[', ']']).filter(|item| !item.is_empty()).map(single);
@@ -191,7 +191,7 @@ fn scalar(text: &str) -> Value {
 
 /// A time in units of its last decimal: exact, where a fraction in binary would lose nanoseconds.
 fn time(cell: &Cell, decimals: usize) -> Result<i64, Error> {
-    const OTHERS: &str = "; 5e-05, 250ms, 10:00:00.25 and 2026-03-01T10:00:00.25Z are times too";
+    const OTHER_FORMATS_HINT: &str = "; 5e-05, 250ms, 10:00:00.25 and 2026-03-01T10:00:00.25Z are times too";
     let (whole, fraction) = cell.text.split_once(['.', ',']).unwrap_or((&cell.text, ""));
     let is_number =
         cell.text.contains(|it: char| it.is_ascii_digit()) && fraction.bytes().all(|it| it.is_ascii_digit());
@@ -199,7 +199,8 @@ fn time(cell: &Cell, decimals: usize) -> Result<i64, Error> {
     units.filter(|units| is_number && *units < i64::MAX).ok_or_else(|| {
         let found =
             if cell.text.is_empty() { "an empty cell".to_owned() } else { Value::from(&*cell.text).to_string() };
-        cell.place.error(format!("expected a time as a plain number of at most 18 digits, not {found}{OTHERS}"))
+        cell.place
+            .error(format!("expected a time as a plain number of at most 18 digits, not {found}{OTHER_FORMATS_HINT}"))
     })
 }
 

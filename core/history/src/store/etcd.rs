@@ -217,12 +217,12 @@ impl Etcd {
                     (key, Some(Entry { value, create_revision, mod_revision: revision, version, lease }))
                 }
             };
-            self.change(Event { revision, key, entry }, &mut answer);
+            self.apply_event(Event { revision, key, entry }, &mut answer);
         }
         Ok(answer)
     }
 
-    fn change(&mut self, event: Event, answer: &mut Answer) {
+    fn apply_event(&mut self, event: Event, answer: &mut Answer) {
         if let Some(keys) = self.keys.remove(&event.key).and_then(|old| self.leases.get_mut(&old.lease?)) {
             keys.remove(&event.key);
         }

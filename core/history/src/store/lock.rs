@@ -12,13 +12,13 @@ pub struct Lock<Client> {
     ttl_ms: u64,
     /// Who got it last, and the instant from which it is free.
     lease: Option<(Client, u64)>,
-    granted: Token,
+    last_token: Token,
 }
 
 impl<Client: PartialEq> Lock<Client> {
     /// A free lock whose leases last `ttl_ms`.
     pub fn new(ttl_ms: u64) -> Self {
-        Self { ttl_ms, lease: None, granted: 0 }
+        Self { ttl_ms, lease: None, last_token: 0 }
     }
 
     /// Who holds it at `now_ms`.
@@ -30,8 +30,8 @@ impl<Client: PartialEq> Lock<Client> {
     pub fn acquire(&mut self, now_ms: u64, client: Client) -> Option<Token> {
         self.holder(now_ms).is_none().then(|| {
             self.lease = Some((client, now_ms.saturating_add(self.ttl_ms)));
-            self.granted += 1;
-            self.granted
+            self.last_token += 1;
+            self.last_token
         })
     }
 

@@ -13,17 +13,17 @@ pub struct Clock(pub BTreeMap<String, u64>);
 impl Clock {
     /// True when no entry is smaller than that of `other`.
     pub fn covers(&self, other: &Self) -> bool {
-        other.0.iter().all(|(node, count)| self.of(node) >= *count)
+        other.0.iter().all(|(node, count)| self.get(node) >= *count)
     }
 
     /// Takes the larger of each entry.
     pub fn merge(&mut self, other: &Self) {
         for (node, count) in &other.0 {
-            self.0.insert(node.clone(), self.of(node).max(*count));
+            self.0.insert(node.clone(), self.get(node).max(*count));
         }
     }
 
-    fn of(&self, node: &str) -> u64 {
+    fn get(&self, node: &str) -> u64 {
         self.0.get(node).copied().unwrap_or(0)
     }
 }
@@ -70,13 +70,13 @@ impl Siblings {
 
     /// Writes through `node`, for a client who has read `context`. Gives the clock of the new version.
     pub fn put(&mut self, value: Value, node: &str, context: &Clock) -> Clock {
-        let count = self.writes.of(node) + 1;
+        let count = self.writes.get(node) + 1;
         self.writes.0.insert(node.to_owned(), count);
         let mut clock = context.clone();
         clock.0.insert(node.to_owned(), count);
         self.versions.retain(|old| match self.rule {
             Rule::Plain => !clock.covers(&old.clock),
-            Rule::Dotted => context.of(&old.node) < old.clock.of(&old.node),
+            Rule::Dotted => context.get(&old.node) < old.clock.get(&old.node),
         });
         self.versions.push(Version { value, node: node.to_owned(), clock: clock.clone() });
         clock

@@ -27,7 +27,7 @@ struct Node {
     version: i64,
     owner: Option<Session>,
     children: BTreeSet<String>,
-    children_ever: u64,
+    child_sequence: u64,
 }
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
@@ -190,11 +190,11 @@ impl ZooKeeper {
         if parent.owner.is_some() {
             return Err(Refusal::NoChildrenForEphemerals);
         }
-        let path = if mode.sequential { format!("{path}{:010}", parent.children_ever) } else { path.to_owned() };
+        let path = if mode.sequential { format!("{path}{:010}", parent.child_sequence) } else { path.to_owned() };
         if !parent.children.insert(split(&path)?.1.to_owned()) {
             return Err(Refusal::NodeExists);
         }
-        parent.children_ever += 1;
+        parent.child_sequence += 1;
         if let Some(owner) = node.owner {
             self.ephemerals.entry(owner).or_default().insert(path.clone());
         }

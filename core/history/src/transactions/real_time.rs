@@ -5,7 +5,7 @@
 
 use super::dependencies::Dependencies;
 use super::versions::Versions;
-use super::{Isolation, closed, cycles, verdict, with_passes};
+use super::{Isolation, close_cycle, cycles, verdict, with_pass_budget};
 use crate::graph::Graph;
 use crate::verdict::Dependency::{self, Rw, Wr, Ww};
 use crate::verdict::{Anomaly, Edge, Finding};
@@ -33,7 +33,7 @@ pub(crate) fn strictly_serializable_by_reads(history: &History, work: Work) -> R
 }
 
 fn judge(history: &History, versions: &Versions, work: Work) -> Verdict {
-    let (mut found, mut work, mut timed) = (Dependencies::default(), with_passes(history, work), None);
+    let (mut found, mut work, mut timed) = (Dependencies::default(), with_pass_budget(history, work), None);
     let searched = found.collect(history, versions, &mut work).and_then(|()| {
         timed = cycle(history, &versions.committed, &found.edges, &mut work)?;
         if timed.is_some() {
@@ -46,7 +46,7 @@ fn judge(history: &History, versions: &Versions, work: Work) -> Verdict {
     if let Some(timed) = timed.filter(|timed| findings.is_empty() || !timed.real_time().is_empty()) {
         findings.insert(0, timed);
     }
-    verdict(findings, searched, versions.is_open)
+    verdict(findings, searched, versions.is_order_partial)
 }
 
 /// A cycle with as few anti-dependencies as the work lets it find.
@@ -71,14 +71,14 @@ fn cycle(history: &History, committed: &[bool], edges: &[Edge], work: &mut Work)
         let (from, to) = (&operations[edges[number].from], &operations[edges[number].to]);
         to.answered.unwrap_or(i64::MAX).saturating_sub(from.called)
     });
-    let any = closed(&all, edges, &suspects[..1], work)?;
+    let any = close_cycle(&all, edges, &suspects[..1], work)?;
     let parts = flow.components();
     let circular =
         suspects.iter().find(|&&it| edges[it].dependency != Rw && parts[edges[it].from] == parts[edges[it].to]);
     let suspects = circular.copied().map_or_else(|| anti_dependencies(edges, suspects.clone()), |it| vec![it]);
-    let fewest = closed(&flow, edges, &suspects, &mut Work(work.0 / 2)).ok().flatten();
+    let fewest = close_cycle(&flow, edges, &suspects, &mut Work(work.0 / 2)).ok().flatten();
     Ok(fewest.or(any).map(|numbers| {
-        let edges = shortened(operations, &numbers.iter().filter_map(|&it| edges.get(it)).collect::<Vec<_>>());
+        let edges = shorten_cycle(operations, &numbers.iter().filter_map(|&it| edges.get(it)).collect::<Vec<_>>());
         Finding::Anomaly { anomaly: anomaly(&edges), edges }
     }))
 }
@@ -114,7 +114,7 @@ fn real_time(history: &History, committed: &[bool]) -> Graph {
 }
 
 /// The dependencies of a cycle without those that real time leaps over. The first stays.
-fn shortened(operations: &[Operation], cycle: &[&Edge]) -> Vec<Edge> {
+fn shorten_cycle(operations: &[Operation], cycle: &[&Edge]) -> Vec<Edge> {
     // For each place, the latest call from there on; the cycle ends where it began.
     let call = |place: usize| operations[cycle[place % cycle.len()].from].called;
     let mut latest: Vec<_> = (0..=cycle.len()).map(call).collect();

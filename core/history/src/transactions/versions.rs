@@ -12,7 +12,7 @@ pub(super) struct Versions<'h> {
     /// For each transaction: it was answered, or one that was has read from it.
     pub(super) committed: Vec<bool>,
     /// True when some register has versions of which the order is not known.
-    pub(super) is_open: bool,
+    pub(super) is_order_partial: bool,
 }
 
 #[derive(Default)]
@@ -23,14 +23,14 @@ pub(super) struct Key<'h> {
     pub(super) longest: Option<(usize, &'h [Value])>,
     /// How many items at the start of `longest` are committed, and each there once. Most reads are such a prefix, and need
     /// no look at their items.
-    sound: usize,
+    sound_len: usize,
     /// The versions that are known to follow each; none is the initial one.
     pub(super) next: BTreeMap<Option<&'h Value>, Vec<&'h Value>>,
 }
 
 #[derive(Clone, Copy)]
 pub(super) struct Write {
-    pub(super) by: usize,
+    pub(super) writer: usize,
     /// False when its transaction writes the key again.
     pub(super) is_final: bool,
     /// Its place in the order of versions, where that is known in full.
@@ -40,10 +40,10 @@ pub(super) struct Write {
 impl<'h> Versions<'h> {
     pub(super) fn new(history: &'h History, order: Option<&'h VersionOrder>) -> Result<Self, Error> {
         let committed = history.operations.iter().map(|operation| operation.answer().is_some()).collect();
-        let mut versions = Self { keys: BTreeMap::new(), committed, is_open: false };
+        let mut versions = Self { keys: BTreeMap::new(), committed, is_order_partial: false };
         versions.note_writes(history)?;
         versions.note_reads(history);
-        let follows = if order.is_none() { follows(history) } else { BTreeMap::new() };
+        let follows = if order.is_none() { reads_before_writes(history) } else { BTreeMap::new() };
         for (name, key) in &mut versions.keys {
             match order {
                 _ if key.is_list => key.order_list(&versions.committed),
@@ -51,10 +51,10 @@ impl<'h> Versions<'h> {
                     key.chain(order.get(*name).map_or(&[], Vec::as_slice), &versions.committed);
                     if let Some((value, write)) = key.unranked(&versions.committed).next() {
                         let message = format!("the versions of {name} lack {value}: expected every committed value");
-                        return Err(history.operations[write.by].place.error(message));
+                        return Err(history.operations[write.writer].place.error(message));
                     }
                 }
-                None => versions.is_open |= !key.order_register(name, &follows, &versions.committed),
+                None => versions.is_order_partial |= !key.order_register(name, &follows, &versions.committed),
             }
         }
         Ok(versions)
@@ -64,9 +64,9 @@ impl<'h> Versions<'h> {
     /// to its own. The one that was answered first stands for them all: real time leads on from there.
     pub(super) fn follow_real_time(&mut self, history: &History) {
         for key in self.keys.values_mut().filter(|key| !key.is_list) {
-            let operation = |write: &Write| &history.operations[write.by];
+            let operation = |write: &Write| &history.operations[write.writer];
             let mut versions: Vec<_> = key.unranked(&self.committed).collect();
-            versions.sort_by_cached_key(|(_, write)| write.by);
+            versions.sort_by_cached_key(|(_, write)| write.writer);
             let mut soonest = versions.clone();
             for place in (1..soonest.len()).rev() {
                 let answered = |place: usize| operation(&soonest[place].1).answered.unwrap_or(i64::MAX);
@@ -84,7 +84,7 @@ impl<'h> Versions<'h> {
     }
 
     fn note_writes(&mut self, history: &'h History) -> Result<(), Error> {
-        for (by, operation) in history.operations.iter().enumerate() {
+        for (writer, operation) in history.operations.iter().enumerate() {
             let error = |message| Err(operation.place.error(message));
             let Action::Transaction(accesses) = &operation.action else {
                 return error(format!("isolation is defined for transactions, not for {}", operation.name));
@@ -97,7 +97,7 @@ impl<'h> Versions<'h> {
                 if std::mem::replace(&mut key.is_list, is_append) != is_append && !key.writes.is_empty() {
                     return error(format!("{name} is both written and appended to: expected one of the two"));
                 }
-                if key.writes.insert(value, Write { by, is_final: written.insert(name), rank: None }).is_some() {
+                if key.writes.insert(value, Write { writer, is_final: written.insert(name), rank: None }).is_some() {
                     return error(format!("{name} gets {value} twice: expected values that tell writes apart"));
                 }
             }
@@ -116,7 +116,7 @@ impl<'h> Versions<'h> {
                     key.longest = Some((reader, seen));
                 }
                 for write in seen[known..].iter().filter_map(|value| key.writes.get(value)) {
-                    self.committed[write.by] |= history.operations[write.by].answered.is_none();
+                    self.committed[write.writer] |= history.operations[write.writer].answered.is_none();
                 }
             }
         }
@@ -135,14 +135,15 @@ impl<'h> Key<'h> {
 
     /// True when a read of a list shows committed items in their order, each once.
     pub(super) fn is_sound(&self, seen: &[Value]) -> bool {
-        self.longest.is_some_and(|(_, longest)| longest[..self.sound].starts_with(seen))
+        self.longest.is_some_and(|(_, longest)| longest[..self.sound_len].starts_with(seen))
     }
 
     /// Puts the committed among `values` in a row, and gives the last.
     fn chain(&mut self, values: &'h [Value], committed: &[bool]) -> Option<&'h Value> {
         let (mut last, mut rank) = (None, 0);
         for value in values {
-            if let Some(write) = self.writes.get_mut(value).filter(|write| committed[write.by] && write.rank.is_none())
+            if let Some(write) =
+                self.writes.get_mut(value).filter(|write| committed[write.writer] && write.rank.is_none())
             {
                 write.rank = Some(rank);
                 self.next.insert(last.replace(value), vec![value]);
@@ -153,7 +154,7 @@ impl<'h> Key<'h> {
     }
 
     fn unranked(&self, committed: &[bool]) -> impl Iterator<Item = (&'h Value, Write)> {
-        let is_version = |write: &Write| committed[write.by] && write.is_final && write.rank.is_none();
+        let is_version = |write: &Write| committed[write.writer] && write.is_final && write.rank.is_none();
         self.writes.iter().filter(move |(_, write)| is_version(write)).map(|(value, write)| (*value, *write))
     }
 
@@ -162,7 +163,7 @@ impl<'h> Key<'h> {
         let last = self.chain(longest, committed);
         let is_ranked =
             |(place, item): &(usize, &Value)| self.writes.get(item).is_some_and(|it| it.rank == Some(*place));
-        self.sound = longest.iter().enumerate().take_while(is_ranked).count();
+        self.sound_len = longest.iter().enumerate().take_while(is_ranked).count();
         let unread = self.unranked(committed).map(|(value, _)| value).collect();
         self.next.insert(last, unread);
     }
@@ -170,8 +171,9 @@ impl<'h> Key<'h> {
     /// True when the order is known in full: no version has two that may be next.
     fn order_register(&mut self, name: &'h Value, follows: &ReadBeforeWrite<'h>, committed: &[bool]) -> bool {
         for (value, write) in self.unranked(committed).collect::<Vec<_>>() {
-            let read = follows.get(&(write.by, name)).copied();
-            let is_version = |read: &&Value| self.writes.get(read).is_some_and(|it| committed[it.by] && it.is_final);
+            let read = follows.get(&(write.writer, name)).copied();
+            let is_version =
+                |read: &&Value| self.writes.get(read).is_some_and(|it| committed[it.writer] && it.is_final);
             self.next.entry(read.filter(is_version).filter(|read| *read != value)).or_default().push(value);
         }
         self.next.values().all(|next| next.len() == 1)
@@ -181,7 +183,7 @@ impl<'h> Key<'h> {
 /// For a transaction and a key, the last value that it read before it wrote the key.
 type ReadBeforeWrite<'h> = BTreeMap<(usize, &'h Value), &'h Value>;
 
-fn follows(history: &History) -> ReadBeforeWrite<'_> {
+fn reads_before_writes(history: &History) -> ReadBeforeWrite<'_> {
     let mut follows = BTreeMap::new();
     for (index, operation) in history.operations.iter().enumerate().filter(|(_, it)| it.answer().is_some()) {
         let mut written = BTreeSet::new();

@@ -72,9 +72,9 @@ impl<'h> Call<'h> {
 
     /// The finding about an operation whose value is not `expected`.
     pub(super) fn malformed(&self, expected: &str) -> Finding {
-        let (f, node, time, value) = (self.invoke.f, self.node(), self.time(), shown(&self.end.value));
+        let (f, node, time, value) = (self.invoke.f, self.node(), self.time(), format_json(&self.end.value));
         let sentence = format!("the {f} on {node} at {time} has the value {value}: expected {expected}");
-        Finding::new("malformed", sentence, [self.ended]).under(Rules::Strict)
+        Finding::new("malformed", sentence, [self.ended]).with_rules(Rules::Strict)
     }
 
     /// The operation for the crate's general checkers. Its place is its line in `history.edn`.
@@ -112,7 +112,7 @@ pub(super) fn final_reads(calls: &[Call]) -> Option<Finding> {
         None if nodes.is_empty() => Finding::new("no-final-read", "there is no final read".to_owned(), []).undecided(),
         None => return None,
     };
-    Some(finding.under(Rules::Strict))
+    Some(finding.with_rules(Rules::Strict))
 }
 
 /// JSON in an order, and with 1 spelling of each object.
@@ -141,7 +141,7 @@ pub(super) fn items(json: &Json) -> &[Json] {
 }
 
 /// A node's data as it was sent, but short.
-pub(super) fn shown(json: &Json) -> String {
+pub(super) fn format_json(json: &Json) -> String {
     printable(&json.to_string(), SHOWN_MAX)
 }
 

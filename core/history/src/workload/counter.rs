@@ -4,7 +4,7 @@
 //! and of the positive adds so far: a node may have heard of any of those, and of no others.
 
 use super::calls::{Call, final_reads};
-use super::report::{EXAMPLES_MAX, Finding, Part, Rules};
+use super::report::{CheckResult, EXAMPLES_MAX, Finding, Rules};
 use super::{Edn, Kind};
 use crate::Work;
 use crate::work::Exhausted;
@@ -12,8 +12,8 @@ use crate::work::Exhausted;
 /// Closed ranges. Invariant: ascending, and no 2 touch. No history is long enough to add deltas of 64 bits up to 128.
 type Ranges = Vec<(i128, i128)>;
 
-pub(super) fn check(calls: &[Call], work: Work) -> Part {
-    let mut part = Part::default();
+pub(super) fn check(calls: &[Call], work: Work) -> CheckResult {
+    let mut part = CheckResult::default();
     let (mut adds, mut reads) = (Vec::new(), Vec::new());
     for call in calls.iter().filter(|call| call.outcome() != Kind::Fail) {
         let (numbers, value) = match (call.invoke.f, call.answer()) {
@@ -23,12 +23,12 @@ pub(super) fn check(calls: &[Call], work: Work) -> Part {
         };
         match value.as_number().and_then(serde_json::Number::as_i128) {
             Some(number) => numbers.push((call, number)),
-            None => part.note("malformed", || call.malformed("an integer")),
+            None => part.add_finding("malformed", || call.malformed("an integer")),
         }
     }
     let (finals, earlier): (Vec<_>, Vec<_>) = reads.into_iter().partition(|(call, _)| call.invoke.is_final);
     part.fields.push(("final-reads", Edn::list(finals.iter().map(|(_, value)| number(*value)))));
-    match acceptable(&adds, work) {
+    match subset_sums(&adds, work) {
         Ok(ranges) => check_finals(&finals, &ranges, &mut part),
         Err(Exhausted) => {
             let sentence = "the adds without an answer have too many sums to try".to_owned();
@@ -44,10 +44,11 @@ pub(super) fn check(calls: &[Call], work: Work) -> Part {
     part
 }
 
-fn check_finals(finals: &[(&Call, i128)], ranges: &Ranges, part: &mut Part) {
+fn check_finals(finals: &[(&Call, i128)], ranges: &Ranges, part: &mut CheckResult) {
     let is_acceptable = |value| ranges.get(ranges.partition_point(|it| it.1 < value)).is_some_and(|it| it.0 <= value);
     let finding = |(call, value): &(&Call, i128)| {
-        let sentence = format!("the final read of {} is {value}, but the adds sum to {}", call.node(), listed(ranges));
+        let sentence =
+            format!("the final read of {} is {value}, but the adds sum to {}", call.node(), format_ranges(ranges));
         Finding::new("wrong-sum", sentence, [call.ended])
     };
     let errors: Vec<_> = finals.iter().filter(|(_, it)| !is_acceptable(*it)).take(EXAMPLES_MAX).map(finding).collect();
@@ -59,7 +60,7 @@ fn check_finals(finals: &[(&Call, i128)], ranges: &Ranges, part: &mut Part) {
 }
 
 /// The subset sums. Small deltas go first: they close the gaps, so the ranges stay few.
-fn acceptable(adds: &[(&Call, i128)], mut work: Work) -> Result<Ranges, Exhausted> {
+fn subset_sums(adds: &[(&Call, i128)], mut work: Work) -> Result<Ranges, Exhausted> {
     let (sure, mut unsure): (Vec<_>, Vec<_>) = adds.iter().partition(|(call, _)| call.answer().is_some());
     let sum = sure.iter().map(|(_, delta): &(_, i128)| delta).sum();
     let mut ranges: Ranges = vec![(sum, sum)];
@@ -87,15 +88,15 @@ fn impossible_read(adds: &[(&Call, i128)], reads: &[(&Call, i128)]) -> Option<Fi
     reads.iter().find_map(|(read, value)| {
         let (low, high) = bounds[adds.partition_point(|(add, _)| add.invoked < read.ended)];
         (!(low..=high).contains(value)).then(|| {
-            let (node, time, range) = (read.node(), read.time(), listed(&[(low, high)]));
+            let (node, time, range) = (read.node(), read.time(), format_ranges(&[(low, high)]));
             let sentence =
                 format!("the read of {node} at {time} is {value}, but the adds until then allow only {range}");
-            Finding::new("impossible-read", sentence, [read.ended]).under(Rules::Strict)
+            Finding::new("impossible-read", sentence, [read.ended]).with_rules(Rules::Strict)
         })
     })
 }
 
-fn listed(ranges: &[(i128, i128)]) -> String {
+fn format_ranges(ranges: &[(i128, i128)]) -> String {
     let range = |&(low, high): &(i128, i128)| if low == high { low.to_string() } else { format!("{low} to {high}") };
     let more = (ranges.len() > EXAMPLES_MAX).then(|| "…".to_owned());
     ranges.iter().take(EXAMPLES_MAX).map(range).chain(more).collect::<Vec<_>>().join(" or ")

@@ -1,24 +1,26 @@
 //! `echo`: every request gets its payload back. An error or a time-out is a fault too.
 
 use super::Edn;
-use super::calls::{Call, shown};
-use super::report::{EXAMPLES_MAX, Finding, Part};
+use super::calls::{Call, format_json};
+use super::report::{CheckResult, EXAMPLES_MAX, Finding};
 
-pub(super) fn check(calls: &[Call]) -> Part {
+pub(super) fn check(calls: &[Call]) -> CheckResult {
     let wrong = calls.iter().filter(|call| call.answer() != Some(&call.invoke.value));
     let errors: Vec<_> = wrong.take(EXAMPLES_MAX).map(finding).collect();
-    Part {
+    CheckResult {
         fields: vec![("errors", Edn::list(errors.iter().map(Finding::example)))],
         findings: errors.into_iter().take(1).collect(),
         summary: "every payload came back".to_owned(),
-        ..Part::default()
+        ..CheckResult::default()
     }
 }
 
 fn finding(call: &Call) -> Finding {
-    let payload = shown(&call.invoke.value);
+    let payload = format_json(&call.invoke.value);
     let (name, sentence) = match call.answer() {
-        Some(answer) => ("wrong-echo", format!("{} answered {} to the echo of {payload}", call.node(), shown(answer))),
+        Some(answer) => {
+            ("wrong-echo", format!("{} answered {} to the echo of {payload}", call.node(), format_json(answer)))
+        }
         None => ("no-echo", format!("the echo of {payload} did not come back: {}", call.failure())),
     };
     Finding::new(name, sentence, [call.invoked, call.ended])

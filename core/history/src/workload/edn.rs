@@ -55,8 +55,8 @@ impl fmt::Display for Edn {
             Self::Data(json) => Data(json, 0).fmt(out),
             Self::Keyword(name) if is_keyword(name) => write!(out, ":{name}"),
             Self::Keyword(name) => Quoted(name).fmt(out),
-            Self::List(items) => row(out, ["[", " ", "]"], items),
-            Self::Map(fields) => row(out, ["{", ", ", "}"], fields.iter().map(|(key, value)| Pair(key, value))),
+            Self::List(items) => write_list(out, ["[", " ", "]"], items),
+            Self::Map(fields) => write_list(out, ["{", ", ", "}"], fields.iter().map(|(key, value)| Pair(key, value))),
         }
     }
 }
@@ -72,10 +72,12 @@ impl fmt::Display for Data<'_> {
             Json::Bool(_) | Json::Number(_) => write!(out, "{json}"),
             Json::String(text) => Quoted(text).fmt(out),
             _ if depth >= DEPTH_MAX => Quoted("…").fmt(out),
-            Json::Array(items) => row(out, ["[", " ", "]"], items.iter().map(|item| Data(item, depth + 1))),
-            Json::Object(fields) => {
-                row(out, ["{", ", ", "}"], fields.iter().map(|(key, value)| Pair(Quoted(key), Data(value, depth + 1))))
-            }
+            Json::Array(items) => write_list(out, ["[", " ", "]"], items.iter().map(|item| Data(item, depth + 1))),
+            Json::Object(fields) => write_list(
+                out,
+                ["{", ", ", "}"],
+                fields.iter().map(|(key, value)| Pair(Quoted(key), Data(value, depth + 1))),
+            ),
         }
     }
 }
@@ -108,7 +110,7 @@ impl fmt::Display for Quoted<'_> {
     }
 }
 
-fn row<T: fmt::Display>(
+fn write_list<T: fmt::Display>(
     out: &mut fmt::Formatter<'_>,
     [open, between, close]: [&str; 3],
     items: impl IntoIterator<Item = T>,

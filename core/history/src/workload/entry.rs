@@ -105,19 +105,19 @@ impl Kind {
 impl Failure {
     /// True when the operation has not taken effect, and never will.
     pub fn is_definite(&self) -> bool {
-        self.known().is_some_and(|(.., is_definite)| is_definite)
+        self.error_code_entry().is_some_and(|(.., is_definite)| is_definite)
     }
 
     /// Its name in a history, such as `key-does-not-exist`.
     pub fn name(&self) -> &'static str {
         match self {
             Self::Timeout => "net-timeout",
-            Self::Error(..) => self.known().map_or("unknown", |(_, name, _)| name),
+            Self::Error(..) => self.error_code_entry().map_or("unknown", |(_, name, _)| name),
             Self::Malformed(_) => "malformed-response",
         }
     }
 
-    fn known(&self) -> Option<(i64, &'static str, bool)> {
+    fn error_code_entry(&self) -> Option<(i64, &'static str, bool)> {
         let Self::Error(code, _) = self else { return None };
         CODES.into_iter().find(|(known, ..)| known == code)
     }

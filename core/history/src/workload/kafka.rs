@@ -10,7 +10,7 @@ mod clients;
 mod commits;
 
 use super::calls::Call;
-use super::report::{EXAMPLES_MAX, Finding, Part, Rules};
+use super::report::{CheckResult, EXAMPLES_MAX, Finding, Rules};
 use super::{Edn, Kind};
 use logs::Logs;
 use std::collections::{BTreeMap, BTreeSet};
@@ -33,8 +33,8 @@ const ERROR_TYPES: [&str; 10] = [
 #[derive(Default)]
 struct Errors(BTreeMap<&'static str, (usize, Vec<Finding>)>);
 
-pub(super) fn check(calls: &[Call]) -> Part {
-    let (mut part, mut errors) = (Part::default(), Errors::default());
+pub(super) fn check(calls: &[Call]) -> CheckResult {
+    let (mut part, mut errors) = (CheckResult::default(), Errors::default());
     let steps = steps::parse(calls, &mut part);
     let logs = Logs::new(&steps, &mut errors);
     logs.check_messages(&steps, &mut errors);
@@ -56,13 +56,13 @@ pub(super) fn check(calls: &[Call]) -> Part {
         part.findings.extend(examples.into_iter().take(1));
     }
     let others = errors.0.into_values().flat_map(|(_, examples)| examples.into_iter().take(1));
-    part.findings.extend(others.map(|finding| finding.under(Rules::Strict)));
+    part.findings.extend(others.map(|finding| finding.with_rules(Rules::Strict)));
     part.summary = "every acknowledged message was polled, at its offset and in order".to_owned();
     part
 }
 
 impl Errors {
-    fn note(&mut self, name: &'static str, calls: &[&Call], sentence: impl FnOnce() -> String) {
+    fn add(&mut self, name: &'static str, calls: &[&Call], sentence: impl FnOnce() -> String) {
         let (count, examples) = self.0.entry(name).or_default();
         *count += 1;
         if examples.len() < EXAMPLES_MAX {

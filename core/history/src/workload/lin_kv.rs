@@ -3,8 +3,8 @@
 //! Maelstrom leaves failed operations out. But errors 20 and 22 are observations, of an empty register and of one that does
 //! not hold `from`, so the strict rules want a place in the order for them too.
 
-use super::calls::{self, Call, comparable, items, shown};
-use super::report::{Finding, Part, Rules, validity};
+use super::calls::{self, Call, comparable, format_json, items};
+use super::report::{CheckResult, Finding, Rules, validity};
 use super::{Edn, Failure, Kind};
 use crate::verdict::Mismatch;
 use crate::{Action, Consistency, History, Holds, Model, Operation, Outcome, Value, Verdict, Work, describe, order};
@@ -15,13 +15,13 @@ const PRECONDITION_FAILED: i64 = 22;
 
 type Register<'c> = Vec<(&'c Call<'c>, Operation)>;
 
-pub(super) fn check(calls: &[Call], work: Work) -> Part {
-    let mut part = Part::default();
+pub(super) fn check(calls: &[Call], work: Work) -> CheckResult {
+    let mut part = CheckResult::default();
     let mut registers: BTreeMap<Value, Register> = BTreeMap::new();
     for call in calls {
         match operation(call) {
             Some(operation) => registers.entry(operation.key.clone()).or_default().push((call, operation)),
-            None => part.note("malformed", || call.malformed("a key and a value")),
+            None => part.add_finding("malformed", || call.malformed("a key and a value")),
         }
     }
     let (mut results, mut failures) = (Vec::new(), Vec::new());
@@ -38,14 +38,14 @@ pub(super) fn check(calls: &[Call], work: Work) -> Part {
 }
 
 /// Maelstrom's verdict on a key, and its result map.
-fn check_register(register: &Register, work: Work, part: &mut Part) -> (Holds, Edn) {
+fn check_register(register: &Register, work: Work, part: &mut CheckResult) -> (Holds, Edn) {
     let strict = judge(register, work).1;
     if strict.holds == Holds::Yes {
         return (Holds::Yes, Edn::map([("valid?", true.into())]));
     }
     let lenient: Register = register.iter().filter(|(call, _)| call.outcome() != Kind::Fail).cloned().collect();
     let (history, verdict) = judge(&lenient, work);
-    let key = shown(&register[0].0.invoke.value[0]);
+    let key = format_json(&register[0].0.invoke.value[0]);
     for (rules, register, verdict) in [(Rules::Maelstrom, &lenient, &verdict), (Rules::Strict, register, &strict)] {
         let finding = match (&verdict.misfit, verdict.holds) {
             (_, Holds::Yes) => continue,
@@ -56,7 +56,7 @@ fn check_register(register: &Register, work: Work, part: &mut Part) -> (Holds, E
             }
         };
         let is_certain = finding.holds == Holds::No;
-        part.note(&finding.name.clone(), || finding.under(rules));
+        part.add_finding(&finding.name.clone(), || finding.with_rules(rules));
         if is_certain {
             break;
         }
@@ -101,12 +101,12 @@ fn operation(call: &Call) -> Option<Operation> {
 fn finding(rules: Rules, key: &str, call: &Call, misfit: &Mismatch) -> Finding {
     let (node, argument) = (call.node(), &call.end.value[1]);
     let what = match call.invoke.f {
-        "cas" => format!("a cas from {} to {}", shown(&argument[0]), shown(&argument[1])),
+        "cas" => format!("a cas from {} to {}", format_json(&argument[0]), format_json(&argument[1])),
         f => format!("a {f}"),
     };
     let answer = match call.answer() {
         None => format!("{} to {what}", call.failure()),
-        Some(_) if call.invoke.f == "read" => format!("{node} answered {what} with {}", shown(argument)),
+        Some(_) if call.invoke.f == "read" => format!("{node} answered {what} with {}", format_json(argument)),
         Some(_) => format!("{node} accepted {what}"),
     };
     let state = |state: &Value| if *state == Value::Nil { "nothing".to_owned() } else { state.to_string() };

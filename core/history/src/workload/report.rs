@@ -83,7 +83,7 @@ pub struct Latencies {
 
 /// What a single checker found.
 #[derive(Default)]
-pub(super) struct Part {
+pub(super) struct CheckResult {
     pub(super) findings: Vec<Finding>,
     /// Its fields in the result map, without the verdicts.
     pub(super) fields: Vec<(&'static str, Edn)>,
@@ -103,7 +103,7 @@ impl Report {
         Edn::map(self.parts.iter().cloned().chain(more).chain(verdicts))
     }
 
-    pub(super) fn of(parts: [(&'static str, Part); 3]) -> Self {
+    pub(super) fn of(parts: [(&'static str, CheckResult); 3]) -> Self {
         let (summary, stable_latencies) = (parts[0].1.summary.clone(), parts[0].1.stable_latencies);
         let mut findings: Vec<_> = parts.iter().flat_map(|(_, part)| part.findings.iter().cloned()).collect();
         findings.sort_by_key(|finding| (finding.holds != Holds::No, finding.rules));
@@ -119,7 +119,7 @@ impl Finding {
         Self { name, rules: Rules::Maelstrom, holds: Holds::No, sentence, entries, missing: None }
     }
 
-    pub(super) fn under(self, rules: Rules) -> Self {
+    pub(super) fn with_rules(self, rules: Rules) -> Self {
         Self { rules, ..self }
     }
 
@@ -147,9 +147,9 @@ impl Latencies {
     }
 }
 
-impl Part {
+impl CheckResult {
     /// Keeps the first finding of each name.
-    pub(super) fn note(&mut self, name: &str, finding: impl FnOnce() -> Finding) {
+    pub(super) fn add_finding(&mut self, name: &str, finding: impl FnOnce() -> Finding) {
         if self.findings.iter().all(|known| known.name != name) {
             self.findings.push(finding());
         }

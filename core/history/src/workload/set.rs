@@ -7,8 +7,8 @@
 //! That 1 read may be any node's, so the strict rules look at every final read. They also reject values that nobody added,
 //! and values that a read has twice.
 
-use super::calls::{Call, comparable, final_reads, shown};
-use super::report::{EXAMPLES_MAX, Finding, Latencies, Missing, Part, Rules};
+use super::calls::{Call, comparable, final_reads, format_json};
+use super::report::{CheckResult, EXAMPLES_MAX, Finding, Latencies, Missing, Rules};
 use super::{Edn, Kind};
 use crate::Value;
 use serde_json::Value as Json;
@@ -34,19 +34,19 @@ enum AddOutcome {
     NeverRead,
 }
 
-pub(super) fn check(calls: &[Call]) -> Part {
-    let mut part = Part::default();
+pub(super) fn check(calls: &[Call]) -> CheckResult {
+    let mut part = CheckResult::default();
     let elements = elements(calls, &mut part);
     let with = |outcome| elements.iter().filter(|element| element.outcome() == outcome).collect::<Vec<_>>();
     let (stable, lost, never_read) = (with(AddOutcome::Stable), with(AddOutcome::Lost), with(AddOutcome::NeverRead));
-    part.findings.extend(lost.first().and_then(|element| element.lacking("lost", element.absent?, lost.len())));
+    part.findings.extend(lost.first().and_then(|element| element.missing_finding("lost", element.absent?, lost.len())));
     if stable.is_empty() && lost.is_empty() {
         let sentence = format!("no value was read, of {} that were added", elements.len());
         part.findings.push(Finding::new("none-stable", sentence, []).undecided());
     }
     let missing: Vec<_> = elements.iter().filter(|it| it.known.is_some() && it.finally_absent.is_some()).collect();
-    let first = missing.first().and_then(|it| it.lacking("missing", it.finally_absent?, missing.len()));
-    part.findings.extend(first.map(|finding| finding.under(Rules::Strict)).into_iter().chain(final_reads(calls)));
+    let first = missing.first().and_then(|it| it.missing_finding("missing", it.finally_absent?, missing.len()));
+    part.findings.extend(first.map(|finding| finding.with_rules(Rules::Strict)).into_iter().chain(final_reads(calls)));
 
     let mut stale: Vec<_> = stable.iter().copied().filter(|element| element.latency(element.absent) > 0).collect();
     let values = |elements: &[&Element]| Edn::list(elements.iter().map(|element| element.value().clone()));
@@ -76,7 +76,7 @@ pub(super) fn check(calls: &[Call]) -> Part {
 }
 
 /// Takes the reads from the last. A value is looked for only until a read lacks it, so the cost is that of the reads' lists.
-fn elements<'c>(calls: &'c [Call<'c>], part: &mut Part) -> Vec<Element<'c>> {
+fn elements<'c>(calls: &'c [Call<'c>], part: &mut CheckResult) -> Vec<Element<'c>> {
     let (mut elements, mut places) = (Vec::new(), BTreeMap::<Value, usize>::new());
     for add in calls.iter().filter(|call| call.invoke.f != "read") {
         places.entry(comparable(&add.invoke.value)).or_insert_with(|| {
@@ -90,13 +90,15 @@ fn elements<'c>(calls: &'c [Call<'c>], part: &mut Part) -> Vec<Element<'c>> {
     let mut seen = vec![(usize::MAX, 0); elements.len()];
     for read in calls.iter().rev().filter(|call| call.invoke.f == "read" && call.answer().is_some()) {
         let Json::Array(values) = &read.end.value else {
-            part.note("malformed", || read.malformed("a list"));
+            part.add_finding("malformed", || read.malformed("a list"));
             continue;
         };
         let added = elements.partition_point(|element| element.add.invoked < read.ended);
         for value in values {
             let Some(&place) = places.get(&comparable(value)).filter(|place| **place < added) else {
-                part.note("unexpected", || strict("unexpected", read, value, ", which no client had sent"));
+                part.add_finding("unexpected", || {
+                    strict_finding("unexpected", read, value, ", which no client had sent")
+                });
                 continue;
             };
             seen[place] = (read.invoked, if seen[place].0 == read.invoked { seen[place].1 + 1 } else { 1 });
@@ -114,21 +116,21 @@ fn elements<'c>(calls: &'c [Call<'c>], part: &mut Part) -> Vec<Element<'c>> {
     elements
 }
 
-fn strict(name: &str, read: &Call, value: &Json, fault: &str) -> Finding {
-    let sentence = format!("the read of {} at {} has {}{fault}", read.node(), read.time(), shown(value));
-    Finding::new(name, sentence, [read.ended]).under(Rules::Strict)
+fn strict_finding(name: &str, read: &Call, value: &Json, fault: &str) -> Finding {
+    let sentence = format!("the read of {} at {} has {}{fault}", read.node(), read.time(), format_json(value));
+    Finding::new(name, sentence, [read.ended]).with_rules(Rules::Strict)
 }
 
 impl<'c> Element<'c> {
-    fn on_present(&mut self, read: &'c Call<'c>, copies: usize, part: &mut Part) {
+    fn on_present(&mut self, read: &'c Call<'c>, copies: usize, part: &mut CheckResult) {
         self.present.get_or_insert(read);
         self.known = self.known.filter(|known| known.ended < read.ended).or(Some(read));
         self.copies = self.copies.max(copies);
         if copies > 1 {
-            part.note("duplicated", || strict("duplicated", read, self.value(), " more than once"));
+            part.add_finding("duplicated", || strict_finding("duplicated", read, self.value(), " more than once"));
         }
         if self.add.outcome() == Kind::Fail {
-            part.note("unexpected", || strict("unexpected", read, self.value(), ", which was refused"));
+            part.add_finding("unexpected", || strict_finding("unexpected", read, self.value(), ", which was refused"));
         }
     }
 
@@ -152,12 +154,12 @@ impl<'c> Element<'c> {
     }
 
     /// The finding that `read` lacks this value, which is the first of `count`.
-    fn lacking(&self, name: &str, read: &Call, count: usize) -> Option<Finding> {
+    fn missing_finding(&self, name: &str, read: &Call, count: usize) -> Option<Finding> {
         let known = self.known?;
         let which = if read.invoke.is_final { "final read".to_owned() } else { format!("read at {}", read.time()) };
         let verb = if known.invoke.f == "read" { "returned" } else { "acknowledged" };
         let others = if count > 1 { format!(" (1 of {count} {name} values)") } else { String::new() };
-        let (node, value, witness, time) = (read.node(), shown(self.value()), known.node(), known.time());
+        let (node, value, witness, time) = (read.node(), format_json(self.value()), known.node(), known.time());
         let sentence = format!("{node} lacks {value} in its {which}, though {witness} {verb} it at {time}{others}");
         let missing =
             Missing { node: read.invoke.node.clone(), value: self.value().clone(), invoked: self.add.invoked };

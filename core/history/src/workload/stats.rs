@@ -1,11 +1,11 @@
 //! What every workload is held to: each kind of operation succeeds at least once, and enough of all do.
 
 use super::calls::Call;
-use super::report::{Finding, Part, Rules};
+use super::report::{CheckResult, Finding, Rules};
 use super::{Edn, Kind};
 use std::collections::BTreeMap;
 
-pub(super) fn counts(calls: &[Call]) -> Part {
+pub(super) fn counts(calls: &[Call]) -> CheckResult {
     let mut functions: BTreeMap<&str, Vec<Call>> = BTreeMap::new();
     calls.iter().for_each(|call| functions.entry(call.invoke.f).or_default().push(*call));
     let (mut findings, mut by_f) = (Vec::new(), Vec::new());
@@ -20,13 +20,13 @@ pub(super) fn counts(calls: &[Call]) -> Part {
     }
     if calls.is_empty() {
         let finding = Finding::new("no-operations", "no operation was invoked".to_owned(), []);
-        findings.push(finding.undecided().under(Rules::Strict));
+        findings.push(finding.undecided().with_rules(Rules::Strict));
     }
     let fields = outcomes(calls).into_iter().chain([("by-f", Edn::map(by_f))]).collect();
-    Part { findings, fields, ..Part::default() }
+    CheckResult { findings, fields, ..CheckResult::default() }
 }
 
-pub(super) fn availability(calls: &[Call], demanded: Option<f64>) -> Part {
+pub(super) fn availability(calls: &[Call], demanded: Option<f64>) -> CheckResult {
     let (ok, all) = (count(calls, Kind::Ok), calls.len());
     let fraction = if all == 0 { 1.0 } else { ok as f64 / all as f64 };
     let first = calls.iter().filter(|call| call.answer().is_none()).min_by_key(|call| call.invoke.f == "crash");
@@ -36,7 +36,11 @@ pub(super) fn availability(calls: &[Call], demanded: Option<f64>) -> Part {
             format!("{ok} of {all} operations succeeded, below the availability of {demanded}: at {time} {failure}");
         Finding::new("unavailable", sentence, [call.ended])
     });
-    Part { findings: Vec::from_iter(finding), fields: vec![("ok-fraction", fraction.into())], ..Part::default() }
+    CheckResult {
+        findings: Vec::from_iter(finding),
+        fields: vec![("ok-fraction", fraction.into())],
+        ..CheckResult::default()
+    }
 }
 
 fn outcomes(calls: &[Call]) -> [(&'static str, Edn); 4] {

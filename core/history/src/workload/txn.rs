@@ -7,7 +7,7 @@
 mod interleaved;
 
 use super::calls::{self, Call, comparable, items};
-use super::report::{Finding, Part, Rules};
+use super::report::{CheckResult, Finding, Rules};
 use super::{Edn, Kind, Options, Workload};
 use crate::transactions::{self, Isolation};
 use crate::verdict::{self, Anomaly, Caveat};
@@ -30,8 +30,8 @@ struct Run<'c> {
     level: usize,
 }
 
-pub(super) fn check(workload: Workload, calls: &[Call], options: &Options) -> Part {
-    let mut part = Part::default();
+pub(super) fn check(workload: Workload, calls: &[Call], options: &Options) -> CheckResult {
+    let mut part = CheckResult::default();
     let place = |model: &Criterion| Options::CONSISTENCY_MODELS.iter().position(|name| *name == model.words().0);
     let levels: Option<Vec<_>> = options.consistency_models.iter().map(place).collect();
     let judged = match levels.and_then(|levels| levels.into_iter().max()) {
@@ -46,7 +46,7 @@ pub(super) fn check(workload: Workload, calls: &[Call], options: &Options) -> Pa
 }
 
 impl<'c> Run<'c> {
-    fn new(workload: Workload, calls: &'c [Call<'c>], level: usize, part: &mut Part) -> Self {
+    fn new(workload: Workload, calls: &'c [Call<'c>], level: usize, part: &mut CheckResult) -> Self {
         let (has_registers, mut all) = (workload == Workload::TxnRwRegister, Vec::new());
         let is_version =
             |value: &Value| if has_registers { !value.is_empty() } else { matches!(value, Value::List(_)) };
@@ -58,7 +58,7 @@ impl<'c> Run<'c> {
         };
         for call in calls {
             let Some(asked) = accesses(&call.invoke.value) else {
-                part.note("malformed", || call.malformed("a list of steps"));
+                part.add_finding("malformed", || call.malformed("a list of steps"));
                 continue;
             };
             let is_answer =
@@ -69,7 +69,7 @@ impl<'c> Run<'c> {
                 _ => (asked, Outcome::Unknown),
             };
             if call.answer().is_some() && outcome == Outcome::Unknown {
-                part.note("malformed", || call.malformed("the steps of the request, with its reads filled in"));
+                part.add_finding("malformed", || call.malformed("the steps of the request, with its reads filled in"));
             }
             all.push((call, call.operation(Value::Nil, Action::Transaction(steps), outcome)));
         }
@@ -77,7 +77,7 @@ impl<'c> Run<'c> {
         Self { history: calls::history(Model::Transactions, all), calls, has_registers, level }
     }
 
-    fn judge(&self, options: &Options, part: &mut Part) -> Result<(), Error> {
+    fn judge(&self, options: &Options, part: &mut CheckResult) -> Result<(), Error> {
         let (history, work) = (&self.history, options.work);
         let verdict = match self.level {
             READ_UNCOMMITTED => transactions::read_uncommitted(history, work),
@@ -95,21 +95,21 @@ impl<'c> Run<'c> {
                 anomalies.push((finding.name.clone(), finding.example()));
                 weakest = weakest.min(level);
             }
-            part.note(&finding.name.clone(), || finding);
+            part.add_finding(&finding.name.clone(), || finding);
         }
         if self.has_registers && self.level == STRICT_SERIALIZABLE && anomalies.is_empty() {
             let timed = transactions::strictly_serializable(history, work)?;
             for (finding, _) in timed.findings.iter().map(|found| self.finding(found)) {
-                part.note(&finding.name.clone(), || finding.under(Rules::Strict));
+                part.add_finding(&finding.name.clone(), || finding.with_rules(Rules::Strict));
             }
             caveat = timed.caveat;
         }
         if let Some(finding) = self.has_registers.then(|| interleaved::find(history, &self.calls)).flatten() {
-            part.note("G0", || finding);
+            part.add_finding("G0", || finding);
         }
         if caveat == Some(Caveat::OutOfWork) {
             let finding = Finding::new("out-of-work", "the search for cycles reached its bound".to_owned(), []);
-            part.findings.push(finding.undecided().under(if self.has_registers {
+            part.findings.push(finding.undecided().with_rules(if self.has_registers {
                 Rules::Strict
             } else {
                 Rules::Maelstrom
@@ -133,7 +133,7 @@ impl<'c> Run<'c> {
         let verdict::Finding::Anomaly { anomaly, edges } = found else {
             let read =
                 if let verdict::Finding::ThinAir { read } = found { Some(self.calls[*read].ended) } else { None };
-            return (Finding::new("unexpected", sentence, read).under(Rules::Strict), READ_UNCOMMITTED);
+            return (Finding::new("unexpected", sentence, read).with_rules(Rules::Strict), READ_UNCOMMITTED);
         };
         let level = match (anomaly, anomaly.forbidden_from()) {
             _ if !found.real_time().is_empty() => STRICT_SERIALIZABLE,
@@ -152,12 +152,12 @@ impl<'c> Run<'c> {
         let mut entries: Vec<_> = edges.iter().flat_map(|it| [it.from, it.to]).map(|it| self.calls[it].ended).collect();
         entries.sort_unstable();
         entries.dedup();
-        (Finding::new(&name, sentence, entries).under(rules), level)
+        (Finding::new(&name, sentence, entries).with_rules(rules), level)
     }
 
     /// The paragraph that [`describe`] has for it, on 1 line.
     fn sentence(&self, found: &verdict::Finding) -> String {
-        let alone = Verdict { findings: vec![found.clone()], ..Verdict::plain(Holds::No) };
+        let alone = Verdict { findings: vec![found.clone()], ..Verdict::from_holds(Holds::No) };
         let lines = describe(&self.history, Consistency::Linearizable, &alone);
         let mut paragraph = lines.iter().skip_while(|line| !line.is_empty()).skip(1).map(|line| line.trim_start());
         let (head, steps) = (paragraph.next().unwrap_or_default(), paragraph.collect::<Vec<_>>().join("; "));

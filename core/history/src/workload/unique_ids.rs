@@ -1,14 +1,14 @@
 //! `unique-ids`: no 2 answers have equal ids. Ids are any JSON, compared by structure.
 
 use super::Edn;
-use super::calls::{Call, comparable, shown};
-use super::report::{Finding, Part};
+use super::calls::{Call, comparable, format_json};
+use super::report::{CheckResult, Finding};
 use std::collections::BTreeMap;
 
 /// The most duplicated ids that are listed.
 const DUPLICATED_MAX: usize = 48;
 
-pub(super) fn check(calls: &[Call]) -> Part {
+pub(super) fn check(calls: &[Call]) -> CheckResult {
     let mut ids: BTreeMap<_, Vec<&Call>> = BTreeMap::new();
     for call in calls.iter().filter(|call| call.answer().is_some()) {
         ids.entry(comparable(&call.end.value)).or_default().push(call);
@@ -18,7 +18,7 @@ pub(super) fn check(calls: &[Call]) -> Part {
     let id = |calls: &Vec<&Call>| Edn::from(calls[0].end.value.clone());
     let counts = duplicated.iter().take(DUPLICATED_MAX).map(|calls| (id(calls), calls.len().into()));
     let acknowledged: usize = ids.values().map(Vec::len).sum();
-    Part {
+    CheckResult {
         findings: Vec::from_iter(duplicated.first().map(|calls| finding(calls[0], calls[1]))),
         fields: vec![
             ("attempted-count", calls.len().into()),
@@ -28,13 +28,13 @@ pub(super) fn check(calls: &[Call]) -> Part {
             ("range", Edn::list([ids.values().next(), ids.values().next_back()].into_iter().flatten().map(id))),
         ],
         summary: format!("no id was given out twice, among {acknowledged}"),
-        ..Part::default()
+        ..CheckResult::default()
     }
 }
 
 fn finding(first: &Call, second: &Call) -> Finding {
     let (id, entries) = (&first.end.value, [first.ended, second.ended]);
     let [one, other] = [first, second].map(|call| format!("{} at {}", call.node(), call.time()));
-    let sentence = format!("the id {} was given out twice, by {one} and by {other}", shown(id));
+    let sentence = format!("the id {} was given out twice, by {one} and by {other}", format_json(id));
     Finding::new("duplicated", sentence, entries)
 }

@@ -9,11 +9,11 @@ pub type Labels = BTreeMap<String, String>;
 const ZONE: &str = "topology.kubernetes.io/zone";
 
 /// What a kubelet says of its machine: first what it says of most.
-const KUBELET: [(&str, [&str; 2]); 2] =
+const KUBELET_LABELS: [(&str, [&str; 2]); 2] =
     [("kubernetes.io/os", ["linux", "windows"]), ("kubernetes.io/arch", ["amd64", "arm64"])];
 
 /// Older names of labels, which go on being set beside the newer ones.
-const OLDER: [(&str, &str); 5] = [
+const LEGACY_LABELS: [(&str, &str); 5] = [
     ("beta.kubernetes.io/os", "kubernetes.io/os"),
     ("beta.kubernetes.io/arch", "kubernetes.io/arch"),
     ("beta.kubernetes.io/instance-type", "node.kubernetes.io/instance-type"),
@@ -30,25 +30,25 @@ pub fn label_as_kubelet(labels: &mut Labels) {
             labels.insert(to.to_owned(), value);
         }
     };
-    OLDER.iter().for_each(|(older, newer)| copy(labels, older, newer));
-    for (key, values) in KUBELET {
+    LEGACY_LABELS.iter().for_each(|(older, newer)| copy(labels, older, newer));
+    for (key, values) in KUBELET_LABELS {
         labels.entry(key.to_owned()).or_insert_with(|| values[0].to_owned());
     }
-    OLDER.iter().for_each(|(older, newer)| copy(labels, newer, older));
+    LEGACY_LABELS.iter().for_each(|(older, newer)| copy(labels, newer, older));
 }
 
 /// The name that a label goes by today.
 pub fn newer(key: &str) -> &str {
-    OLDER.iter().find(|(older, _)| *older == key).map_or(key, |(_, newer)| newer)
+    LEGACY_LABELS.iter().find(|(older, _)| *older == key).map_or(key, |(_, newer)| newer)
 }
 
 /// Whether a kubelet says this of most machines.
 pub fn is_common(key: &str, value: &str) -> bool {
-    KUBELET.iter().any(|(known, values)| *known == newer(key) && values[0] == value)
+    KUBELET_LABELS.iter().any(|(known, values)| *known == newer(key) && values[0] == value)
 }
 
 /// What a kubelet may say but for these values.
 pub fn other_value(key: &str, values: &[String]) -> Option<String> {
-    let (_, known) = KUBELET.iter().find(|(known, _)| *known == newer(key))?;
+    let (_, known) = KUBELET_LABELS.iter().find(|(known, _)| *known == newer(key))?;
     known.iter().find(|value| !values.iter().any(|other| other == *value)).map(|value| (*value).to_owned())
 }

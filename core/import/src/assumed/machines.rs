@@ -5,13 +5,13 @@
 //! machine can take them, new ones are made. In the end all have the labels by which containers are kept near or apart,
 //! such as zones. Where containers are said to be on nodes that no file describes, the machines are those.
 
-use super::NODES;
+use super::NODE_COUNT;
 use super::labels::{Labels, label_as_kubelet, newer, other_value};
 use std::collections::{BTreeMap, BTreeSet};
 use switchyard_scenario::{Expression, HOSTNAME, Match, Operator, ServiceSpec, Unsatisfied};
 
 /// The most machines that one service asks for.
-const MOST: u16 = 1_000;
+const MACHINES_MAX: u16 = 1_000;
 
 /// A machine that no file names.
 #[derive(Clone, Debug)]
@@ -21,33 +21,34 @@ pub struct Machine {
     /// The labels that services ask for.
     pub labels: Labels,
     /// Those, and all that it has without being asked.
-    seen: Labels,
+    effective_labels: Labels,
 }
 
 impl Machine {
     /// One at this place, about which nothing is said.
     fn new(place: usize, name: Option<String>) -> Self {
-        let mut machine = Self { name, labels: Labels::new(), seen: Labels::new() };
-        machine.look(place);
+        let mut machine = Self { name, labels: Labels::new(), effective_labels: Labels::new() };
+        machine.refresh_labels(place);
         machine
     }
 
-    fn look(&mut self, place: usize) {
-        self.seen = self.labels.clone();
-        label_as_kubelet(&mut self.seen);
+    fn refresh_labels(&mut self, place: usize) {
+        self.effective_labels = self.labels.clone();
+        label_as_kubelet(&mut self.effective_labels);
         let name = self.name.clone().unwrap_or_else(|| format!("w{}", place + 1));
-        self.seen.insert(HOSTNAME.to_owned(), name);
+        self.effective_labels.insert(HOSTNAME.to_owned(), name);
     }
 
     /// Whether this is a node for a service that wishes for one of these terms.
     pub fn meets(&self, wish: &[Match]) -> bool {
-        wish.is_empty() || wish.iter().any(|term| term.iter().all(|expression| expression.holds(&self.seen)))
+        wish.is_empty()
+            || wish.iter().any(|term| term.iter().all(|expression| expression.holds(&self.effective_labels)))
     }
 
     /// This machine, at `place`, with the labels of a term, unless it has others already. `taken` are the names there are.
-    fn taking(&self, place: usize, term: &[Expression], taken: &BTreeSet<String>) -> Option<Self> {
+    fn with_term(&self, place: usize, term: &[Expression], taken: &BTreeSet<String>) -> Option<Self> {
         let mut changed = self.clone();
-        for expression in term.iter().filter(|expression| !expression.holds(&self.seen)) {
+        for expression in term.iter().filter(|expression| !expression.holds(&self.effective_labels)) {
             let values = &expression.values;
             if expression.key == HOSTNAME {
                 if changed.name.is_some() || expression.operator != Operator::In {
@@ -69,8 +70,8 @@ impl Machine {
                 return None;
             }
         }
-        changed.look(place);
-        term.iter().all(|expression| expression.holds(&changed.seen)).then_some(changed)
+        changed.refresh_labels(place);
+        term.iter().all(|expression| expression.holds(&changed.effective_labels)).then_some(changed)
     }
 }
 
@@ -79,14 +80,14 @@ pub fn machines(services: &[ServiceSpec]) -> Vec<Machine> {
     let mut machines = unlabelled(services);
     let mut kept: Vec<Vec<Match>> = Vec::new();
     for service in services {
-        let wish = wishes(service);
+        let wish = required_terms(service);
         if wish.is_empty() || kept.contains(&wish) {
             continue;
         }
         let mut takes = |machine: &Machine| service.placed_on.is_empty() || is_on(service, machine);
         if !machines.iter().filter(|machine| takes(machine)).any(|machine| machine.meets(&wish)) {
-            let more = apart(service).max(NODES);
-            wish.iter().any(|term| make_room(&mut machines, term, &kept, more, &mut takes));
+            let more = anti_affinity_count(service).max(NODE_COUNT);
+            wish.iter().any(|term| add_labels_or_nodes(&mut machines, term, &kept, more, &mut takes));
         }
         kept.push(wish);
     }
@@ -94,14 +95,14 @@ pub fn machines(services: &[ServiceSpec]) -> Vec<Machine> {
     let domains = domains(services);
     for (place, machine) in machines.iter_mut().enumerate() {
         // What a kubelet sets holds without being asked for; where it matters, it is written down.
-        let known = machine.seen.iter().filter(|(key, _)| *key != HOSTNAME && asked.contains(key.as_str()));
+        let known = machine.effective_labels.iter().filter(|(key, _)| *key != HOSTNAME && asked.contains(key.as_str()));
         machine.labels.extend(known.map(|(key, value)| (key.clone(), value.clone())));
         for (key, count) in &domains {
             let word = key.rsplit('/').next().unwrap_or(key);
             let value = || format!("{word}-{}", place % usize::from(*count) + 1);
             machine.labels.entry(key.clone()).or_insert_with(value);
         }
-        machine.look(place);
+        machine.refresh_labels(place);
     }
     machines
 }
@@ -115,8 +116,8 @@ fn unlabelled(services: &[ServiceSpec]) -> Vec<Machine> {
     }
     let containers: usize = services.iter().map(|service| usize::from(service.replicas)).sum();
     // A node of Kubernetes takes 110 pods.
-    let full = u16::try_from(containers.div_ceil(100)).unwrap_or(MOST).min(MOST);
-    let count = services.iter().map(apart).max().unwrap_or(0).max(NODES).max(full);
+    let full = u16::try_from(containers.div_ceil(100)).unwrap_or(MACHINES_MAX).min(MACHINES_MAX);
+    let count = services.iter().map(anti_affinity_count).max().unwrap_or(0).max(NODE_COUNT).max(full);
     (0..count.into()).map(|place| Machine::new(place, None)).collect()
 }
 
@@ -127,27 +128,27 @@ fn is_on(service: &ServiceSpec, machine: &Machine) -> bool {
 
 /// Gives the labels of a term to every machine that takes them, or makes as many as `more` with them. False when there
 /// can be no such machine. The wishes that are `kept` stay met where they are.
-fn make_room(
+fn add_labels_or_nodes(
     machines: &mut Vec<Machine>,
     term: &[Expression],
     kept: &[Vec<Match>],
     more: u16,
     takes: &mut impl FnMut(&Machine) -> bool,
 ) -> bool {
-    let mut names: BTreeSet<_> = machines.iter().map(|machine| machine.seen[HOSTNAME].clone()).collect();
+    let mut names: BTreeSet<_> = machines.iter().map(|machine| machine.effective_labels[HOSTNAME].clone()).collect();
     let mut any = false;
     for (place, machine) in machines.iter_mut().enumerate().filter(|(_, machine)| takes(machine)) {
-        let Some(changed) = machine.taking(place, term, &names) else { continue };
+        let Some(changed) = machine.with_term(place, term, &names) else { continue };
         if kept.iter().all(|wish| !machine.meets(wish) || changed.meets(wish)) {
-            names.insert(changed.seen[HOSTNAME].clone());
+            names.insert(changed.effective_labels[HOSTNAME].clone());
             *machine = changed;
             any = true;
         }
     }
     for _ in 0..if any { 0 } else { more } {
         let place = machines.len();
-        let Some(machine) = Machine::new(place, None).taking(place, term, &names) else { break };
-        names.insert(machine.seen[HOSTNAME].clone());
+        let Some(machine) = Machine::new(place, None).with_term(place, term, &names) else { break };
+        names.insert(machine.effective_labels[HOSTNAME].clone());
         machines.push(machine);
         any = true;
     }
@@ -156,7 +157,7 @@ fn make_room(
 
 /// The places of the machines that a service may be on, or is on.
 pub fn places(service: &ServiceSpec, machines: &[Machine]) -> Vec<usize> {
-    let wish = wishes(service);
+    let wish = required_terms(service);
     let takes = |machine: &Machine| match service.placed_on.is_empty() {
         true => machine.meets(&wish),
         false => is_on(service, machine),
@@ -165,7 +166,7 @@ pub fn places(service: &ServiceSpec, machines: &[Machine]) -> Vec<usize> {
 }
 
 /// What a service asks of a node: one of these terms; without any, nothing.
-fn wishes(service: &ServiceSpec) -> Vec<Match> {
+fn required_terms(service: &ServiceSpec) -> Vec<Match> {
     let equals = |(key, value): (&String, &String)| Expression {
         key: key.clone(),
         values: vec![value.clone()],
@@ -180,14 +181,14 @@ fn wishes(service: &ServiceSpec) -> Vec<Match> {
 }
 
 /// How many machines a service needs because its containers keep away from each other.
-fn apart(service: &ServiceSpec) -> u16 {
+fn anti_affinity_count(service: &ServiceSpec) -> u16 {
     let hard = service.spread.iter().filter(|spread| spread.unsatisfied == Unsatisfied::DoNotSchedule);
     let domains = hard.filter_map(|spread| spread.min_domains).max().unwrap_or(0);
     let mut labels = service.labels.clone();
     labels.entry("service".to_owned()).or_insert_with(|| service.name.clone());
     let mut terms = service.affinity.anti.required.iter();
     let is_apart = terms.any(|term| term.labels.iter().all(|expression| expression.holds(&labels)));
-    if is_apart { service.replicas.max(domains) } else { domains }.min(MOST)
+    if is_apart { service.replicas.max(domains) } else { domains }.min(MACHINES_MAX)
 }
 
 /// The labels by which containers are kept near or apart, a machine's name left out, and how many values each has to have.
@@ -199,8 +200,8 @@ fn domains(services: &[ServiceSpec]) -> BTreeMap<String, u16> {
         let required = affinity.iter().flat_map(|of| of.required.iter().map(|term| &term.topology));
         let spread = service.spread.iter().filter(|spread| !spread.optional).map(|spread| &spread.topology);
         for key in preferred.chain(required).chain(spread).filter(|key| *key != HOSTNAME) {
-            let count = domains.entry(key.clone()).or_insert(NODES);
-            *count = apart(service).max(*count);
+            let count = domains.entry(key.clone()).or_insert(NODE_COUNT);
+            *count = anti_affinity_count(service).max(*count);
         }
     }
     domains

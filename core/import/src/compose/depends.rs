@@ -1,6 +1,6 @@
 //! Dependencies of a Compose service: `depends_on`, and services whose network or volumes it shares.
 
-use super::files::{Files, together};
+use super::files::{Files, is_same_file};
 use super::text::flag;
 use crate::tree::{each, entries, field, one_of, read, text};
 use std::collections::{BTreeMap, BTreeSet};
@@ -23,9 +23,13 @@ pub(super) struct Dependencies {
 }
 
 /// Reads what `service` waits for, out of the services that there are.
-pub(super) fn needs(service: &Pair, names: &BTreeSet<&str>, files: &mut Files) -> Result<Dependencies, ReadError> {
-    let mut reader = Reader { service, names, files, needs: Dependencies::default() };
-    reader.shared()?;
+pub(super) fn read_dependencies(
+    service: &Pair,
+    names: &BTreeSet<&str>,
+    files: &mut Files,
+) -> Result<Dependencies, ReadError> {
+    let mut reader = Reader { service, names, files, dependencies: Dependencies::default() };
+    reader.add_shared()?;
     if let Some(node) = field(&service.node, "depends_on") {
         let read = match node.value {
             Value::Map(_) => reader.map(node),
@@ -33,24 +37,24 @@ pub(super) fn needs(service: &Pair, names: &BTreeSet<&str>, files: &mut Files) -
         };
         read.map_err(|error| error.within("depends_on"))?;
     }
-    Ok(reader.needs)
+    Ok(reader.dependencies)
 }
 
 struct Reader<'r, 'b> {
     service: &'r Pair<'r>,
     names: &'r BTreeSet<&'r str>,
     files: &'r mut Files<'b>,
-    needs: Dependencies,
+    dependencies: Dependencies,
 }
 
 impl Reader<'_, '_> {
     /// Adds a service that this one waits for. It may be in a file that was not read: then it is told, and left out.
     fn add(&mut self, mark: Mark, name: &str, condition: Condition) -> Result<(), ReadError> {
         if self.names.contains(name) {
-            self.needs.conditions.insert(name.to_owned(), condition);
+            self.dependencies.conditions.insert(name.to_owned(), condition);
             return Ok(());
         }
-        if self.files.incomplete || !together(mark, self.service.key_mark) {
+        if self.files.incomplete || !is_same_file(mark, self.service.key_mark) {
             self.files.ignored.add(format!("{} depends on {}, which is not defined", self.service.key, short(name)));
             return Ok(());
         }
@@ -81,7 +85,7 @@ impl Reader<'_, '_> {
                     self.files.ignored.add(format!("{} is not defined and not required", pair.key));
                     continue;
                 }
-                self.needs.optional.insert(pair.key.to_string());
+                self.dependencies.optional.insert(pair.key.to_string());
             }
             self.add(pair.node.mark, &pair.key, condition.unwrap_or(Condition::Started)).map_err(within)?;
         }
@@ -89,7 +93,7 @@ impl Reader<'_, '_> {
     }
 
     /// Services whose network, volumes or processes this one shares have to be there first.
-    fn shared(&mut self) -> Result<(), ReadError> {
+    fn add_shared(&mut self) -> Result<(), ReadError> {
         let node = &self.service.node;
         if let Some(links) = field(node, "links") {
             // `service:alias`
@@ -102,7 +106,7 @@ impl Reader<'_, '_> {
         let of_modes = modes.iter().flatten().filter_map(|mode| mode.strip_prefix("service:"));
         let of_volumes = volumes.iter().map(|volume| volume.split(':').next().unwrap_or(volume));
         for name in of_modes.chain(of_volumes).filter(|name| self.names.contains(name)) {
-            self.needs.conditions.insert(name.to_owned(), Condition::Started);
+            self.dependencies.conditions.insert(name.to_owned(), Condition::Started);
         }
         Ok(())
     }

@@ -1,10 +1,10 @@
 //! The `deploy` section of a Compose service: replicas, resources, restart policy, update order, placement.
 
 use super::restart;
-use super::text::whole;
-use crate::assumed::NODES;
-use crate::quantity::bytes;
-use crate::tree::{Ignored, each, field, labels, note_others, one_of, read, text, unexpected};
+use super::text::integer;
+use crate::assumed::NODE_COUNT;
+use crate::quantity::parse_memory;
+use crate::tree::{Ignored, each, field, labels, note_unused_keys, one_of, read, text, unexpected};
 use switchyard_base::hint::short;
 use switchyard_base::yaml::{Node, ReadError, Value};
 use switchyard_scenario::{
@@ -41,7 +41,7 @@ pub(super) fn deploy(node: &Node, spec: &mut ServiceSpec, ignored: &mut Ignored)
             spec.parallelism = read(node, "max_concurrent", count)?.filter(|most| *most > 0);
         }
         Mode::GlobalJob => {
-            (spec.kind, spec.replicas) = (ServiceKind::Job, NODES);
+            (spec.kind, spec.replicas) = (ServiceKind::Job, NODE_COUNT);
             ignored.add("a global job has 1 container per node at the start");
         }
     }
@@ -64,12 +64,12 @@ pub(super) fn deploy(node: &Node, spec: &mut ServiceSpec, ignored: &mut Ignored)
         spec.labels.extend(labels);
     }
     let used = ["resources", "restart_policy", "update_config", "placement", "labels"];
-    note_others(node, &[&["replicas", "mode", "max_concurrent"], &used[..]].concat(), "deploy", ignored)
+    note_unused_keys(node, &[&["replicas", "mode", "max_concurrent"], &used[..]].concat(), "deploy", ignored)
 }
 
 /// How many containers.
 pub(super) fn count(node: &Node) -> Result<u16, ReadError> {
-    Ok(whole(node, CONTAINERS as u32)? as u16)
+    Ok(integer(node, CONTAINERS as u32)? as u16)
 }
 
 /// Processors: a number, or one that was written as text.
@@ -80,8 +80,8 @@ pub(super) fn cpus(node: &Node) -> Result<f64, ReadError> {
 
 fn read_amounts(node: &Node, amounts: &mut Amounts, ignored: &mut Ignored) -> Result<(), ReadError> {
     amounts.cpu = read(node, "cpus", cpus)?.or(amounts.cpu);
-    amounts.memory = read(node, "memory", bytes)?.or(amounts.memory);
-    note_others(node, &["cpus", "memory", "devices"], "deploy.resources", ignored)
+    amounts.memory = read(node, "memory", parse_memory)?.or(amounts.memory);
+    note_unused_keys(node, &["cpus", "memory", "devices"], "deploy.resources", ignored)
 }
 
 /// Devices that a container needs, such as a GPU. Docker lets containers share them: so they only say which nodes will do.
@@ -107,7 +107,7 @@ pub(super) fn require(spec: &mut ServiceSpec, expression: Expression) {
 }
 
 /// Only what is reserved is kept free on a node, and that is no more than what is allowed. A limit of 0 is none.
-pub(super) fn reserve(spec: &mut ServiceSpec) {
+pub(super) fn clamp_requests(spec: &mut ServiceSpec) {
     let (limits, requests) = (&mut spec.limits, &mut spec.requests);
     for (limit, request) in [(&mut limits.cpu, &mut requests.cpu), (&mut limits.memory, &mut requests.memory)] {
         *limit = limit.filter(|limit| *limit > 0.0);
@@ -126,7 +126,7 @@ fn update(node: &Node, ignored: &mut Ignored) -> Result<UpdateStrategy, ReadErro
     let at_a_time = read(node, "parallelism", count)?.unwrap_or(1);
     let portion = if at_a_time == 0 { Portion::Percent(100) } else { Portion::Count(at_a_time) };
     let start_first = read(node, "order", |it| one_of(it, &[("stop-first", false), ("start-first", true)]))?;
-    note_others(node, &["parallelism", "order"], "deploy.update_config", ignored)?;
+    note_unused_keys(node, &["parallelism", "order"], "deploy.update_config", ignored)?;
     Ok(match start_first.unwrap_or(false) {
         true => UpdateStrategy { surge: portion, unavailable: Portion::Count(0) },
         false => UpdateStrategy { surge: Portion::Count(0), unavailable: portion },
@@ -157,12 +157,12 @@ fn placement(node: &Node, spec: &mut ServiceSpec, ignored: &mut Ignored) -> Resu
         let min_domains = Some(spec.replicas.div_ceil(most).max(1));
         spec.spread.push(Spread { max_skew: most, min_domains, ..Spread::default() });
     }
-    note_others(node, &["constraints", "preferences", "max_replicas_per_node"], "deploy.placement", ignored)
+    note_unused_keys(node, &["constraints", "preferences", "max_replicas_per_node"], "deploy.placement", ignored)
 }
 
 /// Lets no node have more containers than `max_replicas_per_node`. With more places than there are `nodes`, the fewest of
 /// one place counts as 0, and none may have more than that and `max_skew`.
-pub(super) fn bound(spec: &mut ServiceSpec, nodes: u16) {
+pub(super) fn cap_replicas_per_node(spec: &mut ServiceSpec, nodes: u16) {
     for spread in spec.spread.iter_mut().filter(|spread| spread.unsatisfied == Unsatisfied::DoNotSchedule) {
         spread.min_domains = Some(nodes.saturating_add(1));
     }

@@ -43,14 +43,14 @@ pub(super) fn lines(text: &str) -> (Vec<Line<'_>>, Option<usize>) {
                 rest = text[start + length..].split_once('\n').map_or("", |(_, after)| after);
                 lines.push(Line { name, value, literal: quote == '\'' });
             }
-            None => lines.push(Line { name, value: bare(value).to_owned(), literal: false }),
+            None => lines.push(Line { name, value: strip_comment(value).to_owned(), literal: false }),
         }
     }
     (lines, wrong.map(|begin| text[..begin].matches('\n').count() + 1))
 }
 
 /// A value without quotes: up to a comment.
-fn bare(value: &str) -> &str {
+fn strip_comment(value: &str) -> &str {
     let end = value.find(" #").or_else(|| value.find("\t#")).unwrap_or(value.len());
     if value.starts_with('#') { "" } else { value[..end].trim_end() }
 }

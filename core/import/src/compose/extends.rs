@@ -1,17 +1,17 @@
 //! `extends`: a service that inherits from another one, of this file or another.
 
-use super::files::{Files, join, together};
-use super::merge::{merge, values};
+use super::files::{Files, is_same_file, join};
+use super::merge::{merge, value_count};
 use super::project::Project;
-use crate::tree::{entries, field, need, text};
+use crate::tree::{entries, field, required, text};
 use std::borrow::Cow;
 use switchyard_base::hint::{hint, short};
 use switchyard_base::yaml::{Node, Pair, ReadError, Value};
 
 /// The longest chain of services of which each extends the next.
-const DEPTH: usize = 16;
+const DEPTH_MAX: usize = 16;
 /// The most values that are written again, for each file.
-const VALUES: usize = 1_000_000;
+const VALUES_MAX: usize = 1_000_000;
 
 /// A service on the way from one that extends it.
 struct Link {
@@ -23,19 +23,19 @@ struct Link {
 pub(super) fn resolve(root: &mut Node, path: &str, project: &mut Project, files: &mut Files) -> Result<(), ReadError> {
     // What is not a map is told where services are read.
     let Some(services @ Node { value: Value::Map(pairs), .. }) = field(root, "services") else { return Ok(()) };
-    let mut room = VALUES;
+    let mut room = VALUES_MAX;
     let mut resolved: Vec<(usize, Node)> = Vec::new();
     for (place, pair) in pairs.iter().enumerate() {
         if field(&pair.node, "extends").is_none() {
             continue;
         }
         let mut chain = Vec::new();
-        let mut node = whole(services, pair, path, &mut chain, project, files)
+        let mut node = resolve_service(services, pair, path, &mut chain, project, files)
             .map_err(|error| error.within("extends").within(&pair.key).within("services"))?;
         node.mark = pair.node.mark;
-        room = room
-            .checked_sub(values(&node))
-            .ok_or_else(|| ReadError::at(pair.node.mark, format!("extends expands to more than {VALUES} values")))?;
+        room = room.checked_sub(value_count(&node)).ok_or_else(|| {
+            ReadError::at(pair.node.mark, format!("extends expands to more than {VALUES_MAX} values"))
+        })?;
         resolved.push((place, node));
     }
     let Value::Map(pairs) = &mut root.value else { return Ok(()) };
@@ -48,7 +48,7 @@ pub(super) fn resolve(root: &mut Node, path: &str, project: &mut Project, files:
 }
 
 /// A service with all that it extends.
-fn whole<'a>(
+fn resolve_service<'a>(
     services: &Node<'a>,
     pair: &Pair<'a>,
     path: &str,
@@ -62,11 +62,11 @@ fn whole<'a>(
         pairs.retain(|pair| pair.key != "extends");
     }
     chain.push(Link { file: path.to_owned(), name: pair.key.to_string() });
-    if chain.len() > DEPTH {
-        return Err(ReadError::at(extends.mark, format!("more than {DEPTH} services extend one another")));
+    if chain.len() > DEPTH_MAX {
+        return Err(ReadError::at(extends.mark, format!("more than {DEPTH_MAX} services extend one another")));
     }
     let name = match extends.value {
-        Value::Map(_) => need(extends, "service", text)?,
+        Value::Map(_) => required(extends, "service", text)?,
         _ => text(extends)?,
     };
     let file = field(extends, "file").map(text).transpose().map_err(|error| error.within("file"))?;
@@ -76,12 +76,12 @@ fn whole<'a>(
         return Err(ReadError::at(extends.mark, format!("services extend each other: {}", names.join(" → "))));
     }
     let mut base = match file {
-        None => whole(services, find(services, &name, extends)?, path, chain, project, files)?,
+        None => resolve_service(services, find(services, &name, extends)?, path, chain, project, files)?,
         Some(file) => match project.other(&there, extends.mark, files)? {
             Some(other) => {
                 let none = Node { mark: other.mark, value: Value::Null };
                 let services = field(&other, "services").unwrap_or(&none);
-                whole(services, find(services, &name, extends)?, &there, chain, project, files)?
+                resolve_service(services, find(services, &name, extends)?, &there, chain, project, files)?
             }
             None => {
                 files.ignored.add(format!("{} extends {name} of {file}, which is not read", pair.key));
@@ -103,7 +103,7 @@ fn find<'n, 'a>(services: &'n Node<'a>, name: &str, extends: &Node) -> Result<&'
     let known = entries(services)?;
     known.iter().find(|other| other.key == name).ok_or_else(|| {
         let names: Vec<_> = known.iter().map(|other| other.key.as_ref()).collect();
-        let there = if together(services.mark, extends.mark) { "" } else { " in that file" };
+        let there = if is_same_file(services.mark, extends.mark) { "" } else { " in that file" };
         ReadError::at(extends.mark, format!("there is no service {:?}{there}{}", short(name), hint(name, &names)))
     })
 }

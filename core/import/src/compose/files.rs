@@ -5,36 +5,36 @@ use crate::{FileLoader, text};
 use std::borrow::Cow;
 use switchyard_base::hint::short;
 use switchyard_base::yaml::{self, Mark, Node, Pair, ReadError, Value};
-use switchyard_scenario::{ScenarioError, TEXT_LIMIT, mended};
+use switchyard_scenario::{ScenarioError, TEXT_LIMIT, repair_yaml};
 
 /// The most files that are read for one.
-const FILES: usize = 200;
+const FILES_MAX: usize = 200;
 /// A mark of another file has this, times the file's number, in its line: texts have fewer lines than that.
-const FILE: u32 = 1 << 24;
+const LINES_PER_FILE: u32 = 1 << 24;
 
 /// What has been read so far for one Compose file, and what is to be told of it.
 pub(super) struct Files<'b> {
-    beside: FileLoader<'b>,
+    loader: FileLoader<'b>,
     /// By their numbers; the first is the one that names the others.
     names: Vec<String>,
     /// How many bytes may still be read.
-    room: usize,
+    bytes_left: usize,
     /// Whether a file with services was not there.
     pub incomplete: bool,
     pub ignored: Ignored,
 }
 
 impl<'b> Files<'b> {
-    pub fn new(beside: FileLoader<'b>) -> Self {
-        Self { beside, names: Vec::new(), room: TEXT_LIMIT, incomplete: false, ignored: Ignored::default() }
+    pub fn new(loader: FileLoader<'b>) -> Self {
+        Self { loader, names: Vec::new(), bytes_left: TEXT_LIMIT, incomplete: false, ignored: Ignored::default() }
     }
 
     /// The text of the file at `path`, seen from the first one; `None` where there is none.
     pub fn text(&mut self, path: &str, mark: Mark) -> Result<Option<String>, ReadError> {
         let is_beside = !path.starts_with(['/', '\\', '~']) && !path.contains(':');
-        let Some(bytes) = is_beside.then(|| (self.beside)(path)).flatten() else { return Ok(None) };
+        let Some(bytes) = is_beside.then(|| (self.loader)(path)).flatten() else { return Ok(None) };
         let read = text(&bytes).map_err(|error| ReadError::at(mark, format!("{}: {error}", short(path))))?;
-        self.room = self.room.checked_sub(bytes.len()).ok_or_else(|| {
+        self.bytes_left = self.bytes_left.checked_sub(bytes.len()).ok_or_else(|| {
             ReadError::at(mark, format!("the files named here have more than {} MB in all", TEXT_LIMIT / 1_000_000))
         })?;
         Ok(Some(read.into_owned()))
@@ -42,20 +42,20 @@ impl<'b> Files<'b> {
 
     /// The same for a file in YAML, mended as the first one is.
     pub fn yaml(&mut self, path: &str, mark: Mark) -> Result<Option<String>, ReadError> {
-        Ok(self.text(path, mark)?.map(|text| mended(&text).into_owned()))
+        Ok(self.text(path, mark)?.map(|text| repair_yaml(&text).into_owned()))
     }
 
     /// The documents of a file, each value marked with the file's number.
     pub fn parse<'t>(&mut self, path: &str, text: &'t str) -> Result<Vec<Node<'t>>, ReadError> {
         let file = self.names.len() as u32;
-        if self.names.len() == FILES {
-            return Err(ReadError::nowhere(format!("more than {FILES} files are named here")));
+        if self.names.len() == FILES_MAX {
+            return Err(ReadError::unlocated(format!("more than {FILES_MAX} files are named here")));
         }
         self.names.push(path.to_owned());
-        let numbered = |mark: Mark| Mark { line: mark.line + file * FILE, ..mark };
+        let numbered = |mark: Mark| Mark { line: mark.line + file * LINES_PER_FILE, ..mark };
         let mut documents = yaml::documents(text).map_err(|error| {
             let ScenarioError { line, column, path, mut message } = error.into();
-            if text.lines().any(is_of_template) {
+            if text.lines().any(is_template_line) {
                 message =
                     format!("this is a template for a Compose file, with {{{{ }}}} or {{% %}} to fill in: {message}");
             }
@@ -69,24 +69,24 @@ impl<'b> Files<'b> {
     }
 
     /// An error with the name of its file, if that is not the first one.
-    pub fn placed(&self, error: ScenarioError) -> ScenarioError {
-        let file = (error.line / FILE) as usize;
+    pub fn locate_error(&self, error: ScenarioError) -> ScenarioError {
+        let file = (error.line / LINES_PER_FILE) as usize;
         if file == 0 {
             return error;
         }
-        let there = ScenarioError { line: error.line % FILE, ..error };
+        let there = ScenarioError { line: error.line % LINES_PER_FILE, ..error };
         ScenarioError::whole(format!("{}, {there}", short(&self.names[file])))
     }
 }
 
 /// Whether a line is for a program that makes files of templates: such a value without quotes is no YAML.
-fn is_of_template(line: &str) -> bool {
+fn is_template_line(line: &str) -> bool {
     line.trim_start().starts_with("{%") || line.contains(": {{") || line.contains("- {{")
 }
 
 /// Whether two values come from the same file.
-pub(super) fn together(one: Mark, other: Mark) -> bool {
-    one.line / FILE == other.line / FILE
+pub(super) fn is_same_file(one: Mark, other: Mark) -> bool {
+    one.line / LINES_PER_FILE == other.line / LINES_PER_FILE
 }
 
 fn renumber(node: &mut Node, numbered: &dyn Fn(Mark) -> Mark) {

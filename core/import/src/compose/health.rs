@@ -1,18 +1,18 @@
 //! The `healthcheck` of a Compose service, as Docker makes it.
 
-use super::text::{duration, flag, whole};
-use crate::tree::{Ignored, field, note_others, read, text};
+use super::text::{duration, flag, integer};
+use crate::tree::{Ignored, field, note_unused_keys, read, text};
 use switchyard_base::clock::Duration;
 use switchyard_base::yaml::{Node, ReadError, Value};
 use switchyard_scenario::{Health, Unhealthy};
 
 /// The check that Docker makes where a file says nothing more of it. A container that fails it is marked, and goes on.
-pub(super) fn usual() -> Health {
+pub(super) fn default_health() -> Health {
     Health { unhealthy: Unhealthy::Mark, ..Health::default() }
 }
 
 /// From one check to the next while a container may still be starting.
-const STARTING: Duration = Duration::from_secs(5);
+const START_INTERVAL: Duration = Duration::from_secs(5);
 
 /// The check of a container; `None` where it is disabled.
 pub(super) fn health(node: &Node, ignored: &mut Ignored) -> Result<Option<Health>, ReadError> {
@@ -24,14 +24,14 @@ pub(super) fn health(node: &Node, ignored: &mut Ignored) -> Result<Option<Health
     if read(node, "disable", flag)?.unwrap_or(false) || field(node, "test").is_some_and(none) {
         return Ok(None);
     }
-    let usual = usual();
+    let usual = default_health();
     // To Docker, 0 says nothing.
     let time = |key: &str, usual: Duration| {
         let time = read(node, key, duration)?.filter(|time| !time.is_zero());
         Ok::<_, ReadError>(time.unwrap_or(usual))
     };
-    let retries = read(node, "retries", |it| whole(it, 1_000_000))?.filter(|retries| *retries > 0);
-    let start_interval = time("start_interval", STARTING)?;
+    let retries = read(node, "retries", |it| integer(it, 1_000_000))?.filter(|retries| *retries > 0);
+    let start_interval = time("start_interval", START_INTERVAL)?;
     let start_period = time("start_period", Duration::ZERO)?;
     let health = Health {
         interval: time("interval", usual.interval)?,
@@ -42,6 +42,6 @@ pub(super) fn health(node: &Node, ignored: &mut Ignored) -> Result<Option<Health
         ..usual
     };
     let used = ["test", "disable", "interval", "timeout", "start_period", "start_interval", "retries"];
-    note_others(node, &used, "a healthcheck", ignored)?;
+    note_unused_keys(node, &used, "a healthcheck", ignored)?;
     Ok(Some(health))
 }

@@ -10,7 +10,7 @@ use switchyard_base::yaml::{Node, Pair, Value};
 const REPLACED: [&str; 3] = ["command", "entrypoint", "test"];
 
 /// The most entries of a list that is merged as a map: its keys are compared with each other.
-const ENTRIES: usize = 512;
+const ENTRIES_MAX: usize = 512;
 
 /// Puts `over` above `base`.
 pub(super) fn merge<'a>(base: &mut Node<'a>, over: &Node<'a>) {
@@ -54,7 +54,7 @@ fn tag<'n, 'a>(node: &'n Node<'a>) -> Option<&'n Pair<'a>> {
 }
 
 /// Takes the tags about merging away once everything is merged, and what they reset.
-pub(super) fn settle(node: &mut Node) {
+pub(super) fn strip_merge_tags(node: &mut Node) {
     if let Some(Pair { key, node: inner, .. }) = tag(node) {
         *node = match key.as_ref() {
             "!reset" => Node { mark: node.mark, value: Value::Null },
@@ -65,11 +65,11 @@ pub(super) fn settle(node: &mut Node) {
     match &mut node.value {
         Value::List(items) => {
             items.retain(|item| !is_reset(item));
-            items.iter_mut().for_each(settle);
+            items.iter_mut().for_each(strip_merge_tags);
         }
         Value::Map(pairs) => {
             pairs.retain(|pair| !is_reset(&pair.node));
-            pairs.iter_mut().for_each(|pair| settle(&mut pair.node));
+            pairs.iter_mut().for_each(|pair| strip_merge_tags(&mut pair.node));
         }
         _ => {}
     }
@@ -79,7 +79,7 @@ pub(super) fn settle(node: &mut Node) {
 fn as_map(key: &str, node: &mut Node) {
     let Value::List(items) = &node.value else { return };
     let mut pairs: Vec<Pair> = Vec::new();
-    for item in items.iter().take(ENTRIES) {
+    for item in items.iter().take(ENTRIES_MAX) {
         let (mark, Value::Text(word)) = (item.mark, &item.value) else { return };
         let text = |text: &str| Value::Text(Cow::Owned(text.to_owned()));
         let (name, value) = match word.split_once('=') {
@@ -98,10 +98,10 @@ fn as_map(key: &str, node: &mut Node) {
 }
 
 /// How many values there are.
-pub(super) fn values(node: &Node) -> usize {
+pub(super) fn value_count(node: &Node) -> usize {
     1 + match &node.value {
-        Value::List(items) => items.iter().map(values).sum(),
-        Value::Map(pairs) => pairs.iter().map(|pair| values(&pair.node)).sum(),
+        Value::List(items) => items.iter().map(value_count).sum(),
+        Value::Map(pairs) => pairs.iter().map(|pair| value_count(&pair.node)).sum(),
         _ => 0,
     }
 }

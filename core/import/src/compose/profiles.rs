@@ -10,7 +10,7 @@ use std::collections::BTreeSet;
 use switchyard_scenario::ServiceKind;
 
 /// Leaves services of profiles that are not active without containers.
-pub(super) fn choose(services: &mut [Service], active: &str, ignored: &mut Ignored) {
+pub(super) fn apply_profiles(services: &mut [Service], active: &str, ignored: &mut Ignored) {
     // Without any, the one without a name is active: a file may say so of what starts unless another one is chosen.
     let mut active: BTreeSet<&str> = active.split(',').map(str::trim).collect();
     let starts = |service: &Service, active: &BTreeSet<&str>| {

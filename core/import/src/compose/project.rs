@@ -13,7 +13,7 @@ use switchyard_base::yaml::{Mark, Node, Pair, ReadError, Value};
 use switchyard_scenario::SERVICES;
 
 /// How deep files may include each other.
-const DEPTH: usize = 16;
+const DEPTH_MAX: usize = 16;
 
 /// Files that go above the first one by their names alone: the first of them that is there.
 const OVERRIDES: [&str; 4] =
@@ -28,14 +28,14 @@ pub(super) struct Project {
     /// The files that led here by `include`, the first one first.
     chain: Vec<String>,
     /// Files with services that others extend.
-    others: BTreeMap<String, Option<Rc<Node<'static>>>>,
+    extended_files: BTreeMap<String, Option<Rc<Node<'static>>>>,
 }
 
 impl Project {
     /// The project of the first file, with its `.env`.
     pub fn first(name: &str, files: &mut Files) -> Result<Self, ReadError> {
         let mut project = Self { chain: vec![name.to_owned()], ..Self::default() };
-        project.set_from(".env", Mark::default(), files)?;
+        project.load_env_file(".env", Mark::default(), files)?;
         Ok(project)
     }
 
@@ -68,7 +68,7 @@ impl Project {
                 None => whole = Some(document),
             }
         }
-        whole.ok_or_else(|| ReadError::nowhere("there is nothing here"))
+        whole.ok_or_else(|| ReadError::unlocated("there is nothing here"))
     }
 
     /// Puts the services of a file of the first version where later ones have them, and variables in their places. Labels
@@ -91,12 +91,12 @@ impl Project {
 
     /// The folder from which a file names others that it extends.
     pub fn folder_of<'p>(&'p self, path: &'p str) -> &'p str {
-        if self.others.contains_key(path) { folder(path) } else { &self.folder }
+        if self.extended_files.contains_key(path) { folder(path) } else { &self.folder }
     }
 
     /// Another file, for a service of it that is extended; `None` where there is none.
     pub fn other(&mut self, path: &str, mark: Mark, files: &mut Files) -> Result<Option<Rc<Node<'static>>>, ReadError> {
-        if let Some(known) = self.others.get(path) {
+        if let Some(known) = self.extended_files.get(path) {
             return Ok(known.clone());
         }
         let found = match files.yaml(path, mark)? {
@@ -107,7 +107,7 @@ impl Project {
             }
             None => None,
         };
-        self.others.insert(path.to_owned(), found.clone());
+        self.extended_files.insert(path.to_owned(), found.clone());
         Ok(found)
     }
 
@@ -121,7 +121,7 @@ impl Project {
         for (place, entry) in listed.iter().enumerate() {
             let within = |error: ReadError| error.within_list(place).within("include");
             let entry = Entry::read(entry).map_err(within)?;
-            if let Some(there) = self.included(&entry, files)? {
+            if let Some(there) = self.read_included(&entry, files)? {
                 add_services(root, there);
             }
             if root.get("services").and_then(|node| entries(node).ok()).is_some_and(|all| all.len() > SERVICES) {
@@ -132,30 +132,30 @@ impl Project {
     }
 
     /// The files of one entry of `include` as one, as far as they are there.
-    fn included(&mut self, entry: &Entry, files: &mut Files) -> Result<Option<Node<'static>>, ReadError> {
+    fn read_included(&mut self, entry: &Entry, files: &mut Files) -> Result<Option<Node<'static>>, ReadError> {
         let paths: Vec<_> = entry.paths.iter().map(|path| join(&self.folder, path)).collect();
         let Some(first) = paths.first() else { return Ok(None) };
         let mut project = Self {
             folder: entry.folder.as_ref().map_or(folder(first).to_owned(), |path| join(&self.folder, path)),
             variables: self.variables.clone(),
             chain: self.chain.clone(),
-            others: BTreeMap::new(),
+            extended_files: BTreeMap::new(),
         };
         if let Some(place) = project.chain.iter().position(|file| file == first) {
             let names: Vec<_> = project.chain[place..].iter().chain([first]).map(|name| short(name)).collect();
             return Err(ReadError::at(entry.mark, format!("files include each other: {}", names.join(" → "))));
         }
         project.chain.push(first.clone());
-        if project.chain.len() > DEPTH {
-            return Err(ReadError::at(entry.mark, format!("more than {DEPTH} files include one another")));
+        if project.chain.len() > DEPTH_MAX {
+            return Err(ReadError::at(entry.mark, format!("more than {DEPTH_MAX} files include one another")));
         }
         match entry.variables.is_empty() {
-            true => drop(project.set_from(&join(&project.folder, ".env"), entry.mark, files)?),
+            true => drop(project.load_env_file(&join(&project.folder, ".env"), entry.mark, files)?),
             false => {
                 // Of two files the last counts, and what has a value keeps it.
                 for path in entry.variables.iter().rev().filter(|path| *path != "/dev/null") {
                     let path = join(&self.folder, path);
-                    if !project.set_from(&path, entry.mark, files)? {
+                    if !project.load_env_file(&path, entry.mark, files)? {
                         files.ignored.add(format!("the env file {} is missing", short(&path)));
                     }
                 }
@@ -179,7 +179,7 @@ impl Project {
     }
 
     /// Sets variables from a file, if it is there.
-    fn set_from(&mut self, path: &str, mark: Mark, files: &mut Files) -> Result<bool, ReadError> {
+    fn load_env_file(&mut self, path: &str, mark: Mark, files: &mut Files) -> Result<bool, ReadError> {
         let text = files.text(path, mark)?;
         if let Some(text) = &text {
             self.variables.read(path, text, &mut files.ignored);

@@ -1,7 +1,7 @@
 //! The restart policy of a Compose service, and its delay.
 
-use super::text::{duration, whole};
-use crate::tree::{Ignored, note_others, one_of, read, text, unexpected};
+use super::text::{duration, integer};
+use crate::tree::{Ignored, note_unused_keys, one_of, read, text, unexpected};
 use switchyard_base::clock::Duration;
 use switchyard_base::hint::{hint, short};
 use switchyard_base::yaml::{Node, ReadError, Value};
@@ -9,7 +9,7 @@ use switchyard_scenario::{Restart, RestartPolicy};
 
 /// What Docker does: nothing, unless it is told to. Then it waits 100 ms, twice that the next time, and a minute at most; a
 /// container that ran for 10 s begins anew.
-pub(super) fn docker() -> Restart {
+pub(super) fn docker_default() -> Restart {
     Restart {
         policy: Some(RestartPolicy::Never),
         backoff: Duration::from_millis(100),
@@ -62,6 +62,6 @@ pub(super) fn policy(node: &Node, restart: &mut Restart, ignored: &mut Ignored) 
         // The same wait each time.
         (restart.backoff, restart.max) = (delay, delay);
     }
-    restart.retries = read(node, "max_attempts", |it| whole(it, u32::MAX))?.filter(|retries| *retries > 0);
-    note_others(node, &["condition", "delay", "max_attempts"], "deploy.restart_policy", ignored)
+    restart.retries = read(node, "max_attempts", |it| integer(it, u32::MAX))?.filter(|retries| *retries > 0);
+    note_unused_keys(node, &["condition", "delay", "max_attempts"], "deploy.restart_policy", ignored)
 }

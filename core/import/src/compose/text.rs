@@ -5,7 +5,7 @@ use switchyard_base::clock::{Duration, LONGEST};
 use switchyard_base::yaml::{Node, ReadError, Value};
 
 /// A whole number from 0 to `most`.
-pub(super) fn whole(node: &Node, most: u32) -> Result<u32, ReadError> {
+pub(super) fn integer(node: &Node, most: u32) -> Result<u32, ReadError> {
     let Value::Text(word) = &node.value else { return tree::whole(node, most) };
     let parsed = word.trim().parse().ok().filter(|number| *number <= most);
     parsed.ok_or_else(|| unexpected(node, &format!("a whole number from 0 to {most}")))
@@ -80,8 +80,8 @@ mod tests {
     #[test]
     fn texts_are_numbers_and_truth_values_too() {
         let node = |text: &'static str| parse(text).expect("it is YAML");
-        assert_eq!(["5", "\"5\"", "' 5 '", "5.0"].map(|text| whole(&node(text), 9).ok()), [Some(5); 4]);
-        assert_eq!(["10", "\"10\"", "\"-1\"", "five", "[]"].map(|text| whole(&node(text), 9).ok()), [None; 5]);
+        assert_eq!(["5", "\"5\"", "' 5 '", "5.0"].map(|text| integer(&node(text), 9).ok()), [Some(5); 4]);
+        assert_eq!(["10", "\"10\"", "\"-1\"", "five", "[]"].map(|text| integer(&node(text), 9).ok()), [None; 5]);
         assert_eq!(["true", "\"true\"", "yes", "\"1\""].map(|text| flag(&node(text)).ok()), [Some(true); 4]);
         assert_eq!(["false", "\"False\"", "no"].map(|text| flag(&node(text)).ok()), [Some(false); 3]);
         assert_eq!(["maybe", "[]", "2"].map(|text| flag(&node(text)).ok()), [None; 3]);

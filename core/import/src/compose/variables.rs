@@ -13,9 +13,9 @@ use switchyard_base::yaml::{Node, ReadError, Value};
 use switchyard_scenario::TEXT_LIMIT;
 
 /// How deep defaults may have variables with defaults of their own.
-const DEPTH: u32 = 16;
+const DEPTH_MAX: u32 = 16;
 /// The most names in one sentence.
-const NAMED: usize = 40;
+const NAMES_MAX: usize = 40;
 
 /// The values of variables, and what was asked of them.
 #[derive(Clone, Debug, Default)]
@@ -24,9 +24,9 @@ pub(super) struct Variables {
     /// Names that had no value.
     unset: BTreeSet<String>,
     /// Names that had to have one, with what the file says of them.
-    needed: BTreeMap<String, String>,
+    required: BTreeMap<String, String>,
     /// How many bytes values have become in the file.
-    written: usize,
+    expanded_bytes: usize,
 }
 
 impl Variables {
@@ -48,7 +48,7 @@ impl Variables {
             ignored.add(format!("line {number} of {} is not NAME=value", short(path)));
         }
         for dotenv::Line { name, value, literal } in lines {
-            let value = if literal { value } else { all.substituted(&value, DEPTH) };
+            let value = if literal { value } else { all.expand(&value, DEPTH_MAX) };
             if !self.known.contains_key(name) {
                 all.known.insert(name.to_owned(), value);
             }
@@ -58,19 +58,19 @@ impl Variables {
 
     /// Takes over what was asked of `other`, which began as a copy.
     pub fn asked(&mut self, other: Self) {
-        self.written = other.written;
+        self.expanded_bytes = other.expanded_bytes;
         self.unset.extend(other.unset);
-        self.needed.extend(other.needed);
+        self.required.extend(other.required);
     }
 
     /// Tells which variables had no value.
     pub fn note_unset(&self, ignored: &mut Ignored) {
-        for (name, message) in self.needed.iter().take(NAMED) {
+        for (name, message) in self.required.iter().take(NAMES_MAX) {
             let message = if message.is_empty() { String::new() } else { format!(" ({:?})", short(message)) };
             ignored.add(format!("{} must have a value{message}, and none is known here: it is empty", short(name)));
         }
-        let names: Vec<_> = self.unset.iter().take(NAMED).map(|name| short(name)).collect();
-        let more = if self.unset.len() > NAMED { ", ..." } else { "" };
+        let names: Vec<_> = self.unset.iter().take(NAMES_MAX).map(|name| short(name)).collect();
+        let more = if self.unset.len() > NAMES_MAX { ", ..." } else { "" };
         if !names.is_empty() {
             ignored.add(format!("variables that are not set, and so empty: {}{more}", names.join(", ")));
         }
@@ -81,8 +81,8 @@ impl Variables {
     pub fn substitute(&mut self, node: &mut Node) -> Result<(), ReadError> {
         match &mut node.value {
             Value::Text(text) if text.contains('$') => {
-                let value = self.substituted(text, DEPTH);
-                if self.written > TEXT_LIMIT {
+                let value = self.expand(text, DEPTH_MAX);
+                if self.expanded_bytes > TEXT_LIMIT {
                     let most = TEXT_LIMIT / 1_000_000;
                     return Err(ReadError::at(node.mark, format!("variables expand to more than {most} MB here")));
                 }
@@ -103,7 +103,7 @@ impl Variables {
         }
     }
 
-    fn substituted(&mut self, text: &str, depth: u32) -> String {
+    fn expand(&mut self, text: &str, depth: u32) -> String {
         let mut out = String::new();
         let mut rest = text;
         while let Some(start) = rest.find('$') {
@@ -116,9 +116,10 @@ impl Variables {
             }
             if let Some(inner) = after.strip_prefix('{') {
                 // What is not closed stays as it is, to the end.
-                let Some(end) = closing(inner) else { break };
+                let Some(end) = closing_brace(inner) else { break };
                 let name = name_of(inner);
-                let value = (!name.is_empty() && depth > 0).then(|| self.braced(name, &inner[name.len()..end], depth));
+                let value =
+                    (!name.is_empty() && depth > 0).then(|| self.expand_braced(name, &inner[name.len()..end], depth));
                 match value.flatten() {
                     Some(value) => out.push_str(&value),
                     None => out.push_str(&rest[start..start + end + 3]),
@@ -137,7 +138,7 @@ impl Variables {
     }
 
     /// The value of `${name...}`; `None` when what follows the name is nothing that Compose knows.
-    fn braced(&mut self, name: &str, rest: &str, depth: u32) -> Option<String> {
+    fn expand_braced(&mut self, name: &str, rest: &str, depth: u32) -> Option<String> {
         if rest.is_empty() {
             return Some(self.value(name));
         }
@@ -149,11 +150,11 @@ impl Variables {
         let is_set = self.get(name).is_some_and(|value| !(counts_empty && value.is_empty()));
         match (operator.as_bytes()[0], is_set) {
             (b'-' | b'?', true) => Some(self.value(name)),
-            (b'-', false) | (b'+', true) => Some(self.substituted(word, depth - 1)),
+            (b'-', false) | (b'+', true) => Some(self.expand(word, depth - 1)),
             (b'+', false) => Some(String::new()),
             (b'?', false) => {
-                let message = self.substituted(word, depth - 1);
-                self.needed.insert(name.to_owned(), message);
+                let message = self.expand(word, depth - 1);
+                self.required.insert(name.to_owned(), message);
                 Some(String::new())
             }
             _ => None,
@@ -165,8 +166,8 @@ impl Variables {
             self.unset.insert(name.to_owned());
             return String::new();
         };
-        self.written += value.len();
-        if self.written > TEXT_LIMIT { String::new() } else { value.clone() }
+        self.expanded_bytes += value.len();
+        if self.expanded_bytes > TEXT_LIMIT { String::new() } else { value.clone() }
     }
 }
 
@@ -177,7 +178,7 @@ fn name_of(text: &str) -> &str {
 }
 
 /// Where the brace that was opened before `text` is closed.
-fn closing(text: &str) -> Option<usize> {
+fn closing_brace(text: &str) -> Option<usize> {
     let mut depth = 1;
     for (place, character) in text.char_indices() {
         match character {
@@ -222,14 +223,14 @@ mod tests {
             ("${NONE:-}", ""),
             ("${NONE:-{\"a\": 1}}", "{\"a\": 1}"),
         ] {
-            assert_eq!(variables().substituted(text, DEPTH), expected, "{text}");
+            assert_eq!(variables().expand(text, DEPTH_MAX), expected, "{text}");
         }
     }
 
     #[test]
     fn what_has_no_value_is_told_by_its_name() {
         let mut variables = variables();
-        variables.substituted("$X ${Y} ${Z:-z} ${W:+w} ${V:?say V} ${EMPTY} ${EMPTY:?}", DEPTH);
+        variables.expand("$X ${Y} ${Z:-z} ${W:+w} ${V:?say V} ${EMPTY} ${EMPTY:?}", DEPTH_MAX);
         let mut ignored = Ignored::default();
         variables.note_unset(&mut ignored);
         assert_eq!(
@@ -245,9 +246,9 @@ mod tests {
     #[test]
     fn many_braces_take_no_long_time() {
         let open = "${".repeat(200_000);
-        assert_eq!(variables().substituted(&open, DEPTH), open);
+        assert_eq!(variables().expand(&open, DEPTH_MAX), open);
         let deep = format!("{}x{}", "${NONE:-".repeat(50_000), "}".repeat(50_000));
-        assert!(variables().substituted(&deep, DEPTH).starts_with("${NONE:-"));
+        assert!(variables().expand(&deep, DEPTH_MAX).starts_with("${NONE:-"));
     }
 
     #[test]

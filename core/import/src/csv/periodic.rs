@@ -4,21 +4,21 @@
 //! of the periods; with phases, the last phase and two of those, after which a feasible schedule repeats (Leung and Merrill
 //! 1980). The sources do not end, so that a later `until` sees more of them.
 
-use super::CLASSES;
+use super::CLASSES_MAX;
 use switchyard_base::clock::{Duration, LONGEST, Time};
 use switchyard_scenario::{Arrivals, Distribution, NodeSpec, SOURCES, ScenarioError, Source, TaskSpec};
 
 /// About the most jobs of a run whose length is not given: periods without a common divisor have a hyperperiod of years.
-const JOBS: f64 = 100_000.0;
+const JOBS_MAX: f64 = 100_000.0;
 
 /// When the run ends. Notes tell that, and what is assumed of deadlines.
 pub(super) fn horizon(tasks: &[TaskSpec], notes: &mut Vec<String>) -> Time {
     let periods = || tasks.iter().filter_map(|task| task.period).map(|period| period.0);
-    let hyperperiod = periods().fold(1, |all: u64, period| (all / divisor(all, period)).saturating_mul(period));
+    let hyperperiod = periods().fold(1, |all: u64, period| (all / gcd(all, period)).saturating_mul(period));
     let phase = tasks.iter().map(|task| task.arrival.0).max().unwrap_or(0);
     let whole = if phase == 0 { hyperperiod } else { hyperperiod.saturating_mul(2).saturating_add(phase) };
     let rate: f64 = periods().map(|period| 1.0 / period as f64).sum();
-    let most = ((JOBS / rate) as u64).saturating_add(phase).min(LONGEST);
+    let most = ((JOBS_MAX / rate) as u64).saturating_add(phase).min(LONGEST);
     let (until, hyperperiod) = (Time(whole.min(most)), Duration(hyperperiod));
     notes.push(match whole <= most {
         true => format!(
@@ -37,7 +37,7 @@ pub(super) fn horizon(tasks: &[TaskSpec], notes: &mut Vec<String>) -> Time {
 
 /// The note on a set that needs more than its nodes have. With deadlines beyond the periods, or a run that is cut short, its
 /// backlog may not yet have made a job late when the run ends.
-pub(super) fn overload(tasks: &[TaskSpec], nodes: &[NodeSpec]) -> Option<String> {
+pub(super) fn overload_note(tasks: &[TaskSpec], nodes: &[NodeSpec]) -> Option<String> {
     let demand = |task: &TaskSpec| Some(task.cpu.unwrap_or(1.0) * task.work.0 as f64 / task.period?.0 as f64);
     let utilisation = tasks.iter().filter_map(demand).sum::<f64>() / nodes.iter().map(|node| node.cpu).sum::<f64>();
     // An overload never reads as 100 %, and a sum of exactly 1 may be rounded above it.
@@ -51,8 +51,8 @@ pub(super) fn overload(tasks: &[TaskSpec], nodes: &[NodeSpec]) -> Option<String>
 }
 
 /// The greatest common divisor.
-fn divisor(a: u64, b: u64) -> u64 {
-    if b == 0 { a } else { divisor(b, a % b) }
+fn gcd(a: u64, b: u64) -> u64 {
+    if b == 0 { a } else { gcd(b, a % b) }
 }
 
 /// One source with the first job of every task, as equal gaps begin with a gap; and one for the later jobs of each.
@@ -61,7 +61,7 @@ pub(super) fn sources(mut tasks: Vec<TaskSpec>) -> Result<Vec<Source>, ScenarioE
     if tasks.iter().filter(|task| task.period.is_some()).count() > most {
         return Err(ScenarioError::whole(format!("more than {most} periodic tasks")));
     }
-    let (is_small, mut sources) = (tasks.len() < CLASSES, vec![Source::default()]);
+    let (is_small, mut sources) = (tasks.len() < CLASSES_MAX, vec![Source::default()]);
     for task in &mut tasks {
         // Later jobs have no names: their class tells whose they are.
         let class = task.class.take().or_else(|| task.name.clone().filter(|_| is_small));

@@ -8,7 +8,7 @@ pub(super) fn names(graph: &Graph) -> Vec<String> {
     let mut taken = BTreeSet::new();
     let mut counts = std::collections::BTreeMap::new();
     let name = |vertex: &Vertex| {
-        let name = shown(vertex, &graph.name);
+        let name = display_name(vertex, &graph.name);
         if taken.insert(name.clone()) {
             return name;
         }
@@ -24,7 +24,7 @@ pub(super) fn names(graph: &Graph) -> Vec<String> {
     graph.vertices.iter().map(name).collect()
 }
 
-fn shown(vertex: &Vertex, graph: &str) -> String {
+fn display_name(vertex: &Vertex, graph: &str) -> String {
     let value = |key: &str| vertex.attributes.get(key).map(|(value, _)| value.as_str());
     let is_record = value("shape").is_some_and(|shape| shape.to_ascii_lowercase().ends_with("record"));
     let labels = [value("label"), value("xlabel"), Some(vertex.name.as_str())];
@@ -65,7 +65,7 @@ fn one_line(text: &str) -> String {
 }
 
 /// The text of an HTML label, `<b>align</b><br/>A` with or without the signs around it.
-pub(super) fn of_html(html: &str) -> String {
+pub(super) fn html_text(html: &str) -> String {
     let mut text = String::with_capacity(html.len());
     let mut rest = html;
     while let Some(start) = rest.find(['<', '&']) {

@@ -8,9 +8,9 @@ use switchyard_base::yaml::{Mark, ReadError};
 use switchyard_scenario::TASKS;
 
 /// The most subgraphs in one another.
-const DEPTH: usize = 64;
+const DEPTH_MAX: usize = 64;
 /// The most arrows, those that join two groups counted each.
-const ARROWS: usize = 1_000_000;
+const ARROWS_MAX: usize = 1_000_000;
 
 #[derive(Default)]
 pub(super) struct Graph {
@@ -39,7 +39,7 @@ pub(super) fn parse(text: &str) -> Result<Graph, ReadError> {
     };
     parser.read()?;
     parser.graph.has_legend = !parser.legend.is_empty();
-    Ok(without(parser.graph, &parser.legend))
+    Ok(without_vertices(parser.graph, &parser.legend))
 }
 
 struct Parser<'a> {
@@ -54,7 +54,7 @@ struct Parser<'a> {
 }
 
 /// The graph without some of its vertices.
-fn without(mut graph: Graph, gone: &BTreeSet<usize>) -> Graph {
+fn without_vertices(mut graph: Graph, gone: &BTreeSet<usize>) -> Graph {
     if gone.is_empty() {
         return graph;
     }
@@ -101,7 +101,7 @@ impl<'a> Parser<'a> {
         Ok(self.next.as_ref().map(|(token, _)| token))
     }
 
-    fn takes(&mut self, wanted: &Token) -> Result<bool, ReadError> {
+    fn eat(&mut self, wanted: &Token) -> Result<bool, ReadError> {
         let is_next = self.peek()? == Some(wanted);
         if is_next {
             self.next = None;
@@ -110,7 +110,7 @@ impl<'a> Parser<'a> {
     }
 
     /// True when the next token is this keyword, in any case, which is then taken.
-    fn takes_word(&mut self, word: &str) -> Result<bool, ReadError> {
+    fn eat_keyword(&mut self, word: &str) -> Result<bool, ReadError> {
         let is_next =
             matches!(self.peek()?, Some(Token::Name { text, plain: true }) if text.eq_ignore_ascii_case(word));
         if is_next {
@@ -121,8 +121,8 @@ impl<'a> Parser<'a> {
 
     fn expected<T>(&mut self, what: &str) -> Result<T, ReadError> {
         Err(match self.take()? {
-            Some((token, mark)) => ReadError::at(mark, format!("{} where {what} was expected", shown(&token))),
-            None => ReadError::nowhere(format!("the file ends where {what} was expected")),
+            Some((token, mark)) => ReadError::at(mark, format!("{} where {what} was expected", format_token(&token))),
+            None => ReadError::unlocated(format!("the file ends where {what} was expected")),
         })
     }
 
@@ -132,7 +132,7 @@ impl<'a> Parser<'a> {
             return Ok(None);
         }
         let Some((Token::Name { mut text, .. }, mark)) = self.take()? else { return Ok(None) };
-        while self.takes(&Token::Sign('+'))? {
+        while self.eat(&Token::Punctuation('+'))? {
             match self.take()? {
                 Some((Token::Name { text: more, .. }, _)) => text.push_str(&more),
                 _ => return Err(ReadError::at(mark, "a text was expected after +")),
@@ -142,25 +142,25 @@ impl<'a> Parser<'a> {
     }
 
     fn read(&mut self) -> Result<(), ReadError> {
-        self.takes_word("strict")?;
-        if self.takes_word("graph")? {
-            return Err(ReadError::nowhere("this graph is undirected: expected digraph, with arrows ->"));
+        self.eat_keyword("strict")?;
+        if self.eat_keyword("graph")? {
+            return Err(ReadError::unlocated("this graph is undirected: expected digraph, with arrows ->"));
         }
-        if !self.takes_word("digraph")? {
+        if !self.eat_keyword("digraph")? {
             return self.expected("digraph");
         }
         if let Some((name, _)) = self.name()? {
             self.graph.name = name;
         }
-        if !self.takes(&Token::Sign('{'))? {
+        if !self.eat(&Token::Punctuation('{'))? {
             return self.expected("{");
         }
         let mut blocks = vec![Block::default()];
         while let Some(block) = blocks.last_mut() {
-            if self.takes(&Token::Sign(';'))? || self.takes(&Token::Sign(','))? {
+            if self.eat(&Token::Punctuation(';'))? || self.eat(&Token::Punctuation(','))? {
                 continue;
             }
-            if self.takes(&Token::Sign('}'))? {
+            if self.eat(&Token::Punctuation('}'))? {
                 let Block { members, is_legend, .. } = std::mem::take(block);
                 blocks.pop();
                 if is_legend {
@@ -169,7 +169,7 @@ impl<'a> Parser<'a> {
                 let Some(outer) = blocks.last_mut() else { break };
                 outer.members.extend(&members);
                 outer.chain.ends.push(members);
-                self.after_end(&mut blocks)?;
+                self.after_endpoint(&mut blocks)?;
                 continue;
             }
             self.statement(&mut blocks)?;
@@ -182,11 +182,11 @@ impl<'a> Parser<'a> {
     }
 
     fn statement(&mut self, blocks: &mut Vec<Block>) -> Result<(), ReadError> {
-        if self.opens(blocks)? {
+        if self.open_subgraph(blocks)? {
             return Ok(());
         }
         for (word, kept) in [("node", true), ("edge", false), ("graph", false)] {
-            if self.takes_word(word)? {
+            if self.eat_keyword(word)? {
                 let attributes = self.attributes()?;
                 if word == "graph" && blocks.len() == 1 {
                     self.graph.attributes.extend(attributes);
@@ -197,7 +197,7 @@ impl<'a> Parser<'a> {
             }
         }
         let Some((name, _)) = self.name()? else { return self.expected("a vertex, an arrow or }") };
-        if self.takes(&Token::Sign('='))? {
+        if self.eat(&Token::Punctuation('='))? {
             return match self.name()? {
                 Some(value) => {
                     if blocks.len() == 1 {
@@ -208,21 +208,21 @@ impl<'a> Parser<'a> {
                 None => self.expected("a value"),
             };
         }
-        self.end(name, blocks)?;
-        self.after_end(blocks)
+        self.add_endpoint(name, blocks)?;
+        self.after_endpoint(blocks)
     }
 
     /// A subgraph opens here, as a statement or as an end of an arrow.
-    fn opens(&mut self, blocks: &mut Vec<Block>) -> Result<bool, ReadError> {
-        let named = self.takes_word("subgraph")?;
+    fn open_subgraph(&mut self, blocks: &mut Vec<Block>) -> Result<bool, ReadError> {
+        let named = self.eat_keyword("subgraph")?;
         let name = if named { self.name()? } else { None };
         let is_legend = name.is_some_and(|(name, _)| name == "clusterLegend");
-        if !self.takes(&Token::Sign('{'))? {
+        if !self.eat(&Token::Punctuation('{'))? {
             // `subgraph x` alone names one that was there before, which is not known here any more.
             return if named { self.expected("{") } else { Ok(false) };
         }
-        if blocks.len() > DEPTH {
-            return Err(ReadError::nowhere(format!("subgraphs nested more than {DEPTH} deep")));
+        if blocks.len() > DEPTH_MAX {
+            return Err(ReadError::unlocated(format!("subgraphs nested more than {DEPTH_MAX} deep")));
         }
         let defaults = blocks.last().map(|block| block.defaults.clone()).unwrap_or_default();
         blocks.push(Block { defaults, is_legend, ..Block::default() });
@@ -230,10 +230,10 @@ impl<'a> Parser<'a> {
     }
 
     /// A vertex is an end of the statement.
-    fn end(&mut self, name: String, blocks: &mut [Block]) -> Result<(), ReadError> {
+    fn add_endpoint(&mut self, name: String, blocks: &mut [Block]) -> Result<(), ReadError> {
         // Ports and compass points.
         for _ in 0..2 {
-            if self.takes(&Token::Sign(':'))? && self.name()?.is_none() {
+            if self.eat(&Token::Punctuation(':'))? && self.name()?.is_none() {
                 return self.expected("a port");
             }
         }
@@ -243,7 +243,7 @@ impl<'a> Parser<'a> {
             None => {
                 let place = self.graph.vertices.len();
                 if place == TASKS {
-                    return Err(ReadError::nowhere(format!("more than {TASKS} vertices")));
+                    return Err(ReadError::unlocated(format!("more than {TASKS} vertices")));
                 }
                 self.positions.insert(name.clone(), place);
                 self.graph.vertices.push(Vertex { name, before: BTreeSet::new(), attributes: block.defaults.clone() });
@@ -256,13 +256,13 @@ impl<'a> Parser<'a> {
     }
 
     /// After an end: an arrow to another one, or the attributes and the end of the statement.
-    fn after_end(&mut self, blocks: &mut Vec<Block>) -> Result<(), ReadError> {
-        while self.takes(&Token::Arrow)? {
-            if self.opens(blocks)? {
+    fn after_endpoint(&mut self, blocks: &mut Vec<Block>) -> Result<(), ReadError> {
+        while self.eat(&Token::Arrow)? {
+            if self.open_subgraph(blocks)? {
                 return Ok(()); // goes on when it closes
             }
             match self.name()? {
-                Some((name, _)) => self.end(name, blocks)?,
+                Some((name, _)) => self.add_endpoint(name, blocks)?,
                 None => return self.expected("a vertex"),
             }
         }
@@ -281,8 +281,8 @@ impl<'a> Parser<'a> {
         for pair in ends.windows(2) {
             for to in &pair[1] {
                 self.arrows += pair[0].len();
-                if self.arrows > ARROWS {
-                    return Err(ReadError::nowhere(format!("more than {ARROWS} arrows")));
+                if self.arrows > ARROWS_MAX {
+                    return Err(ReadError::unlocated(format!("more than {ARROWS_MAX} arrows")));
                 }
                 self.graph.vertices[*to].before.extend(&pair[0]);
             }
@@ -293,13 +293,13 @@ impl<'a> Parser<'a> {
     /// `[a=b, c=d; e] [f=g]`, as many as there are.
     fn attributes(&mut self) -> Result<Attributes, ReadError> {
         let mut all = Attributes::new();
-        while self.takes(&Token::Sign('['))? {
-            while !self.takes(&Token::Sign(']'))? {
-                if self.takes(&Token::Sign(';'))? || self.takes(&Token::Sign(','))? {
+        while self.eat(&Token::Punctuation('['))? {
+            while !self.eat(&Token::Punctuation(']'))? {
+                if self.eat(&Token::Punctuation(';'))? || self.eat(&Token::Punctuation(','))? {
                     continue;
                 }
                 let Some((name, mark)) = self.name()? else { return self.expected("an attribute or ]") };
-                let value = match self.takes(&Token::Sign('='))? {
+                let value = match self.eat(&Token::Punctuation('='))? {
                     true => match self.name()? {
                         Some(value) => value,
                         None => return self.expected("a value"),
@@ -313,11 +313,11 @@ impl<'a> Parser<'a> {
     }
 }
 
-fn shown(token: &Token) -> String {
+fn format_token(token: &Token) -> String {
     match token {
         Token::Name { text, .. } => format!("{:?}", short(text)),
         Token::Arrow => "->".to_owned(),
         Token::Line => "--".to_owned(),
-        Token::Sign(sign) => sign.to_string(),
+        Token::Punctuation(sign) => sign.to_string(),
     }
 }

@@ -1,6 +1,6 @@
 //! The lexer of DOT: tokens with their positions.
 
-use super::label::of_html;
+use super::label::html_text;
 use switchyard_base::hint::short;
 use switchyard_base::yaml::{Mark, ReadError};
 
@@ -13,7 +13,7 @@ pub(super) enum Token {
     /// `--`
     Line,
     /// One of `{ } [ ] = ; , : +`
-    Sign(char),
+    Punctuation(char),
 }
 
 pub(super) struct Tokens<'a> {
@@ -41,7 +41,7 @@ impl<'a> Tokens<'a> {
         let token = match first {
             '-' if rest.starts_with("->") => self.take(2, Token::Arrow),
             '-' if rest.starts_with("--") => self.take(2, Token::Line),
-            '{' | '}' | '[' | ']' | '=' | ';' | ',' | ':' | '+' => self.take(1, Token::Sign(first)),
+            '{' | '}' | '[' | ']' | '=' | ';' | ',' | ':' | '+' => self.take(1, Token::Punctuation(first)),
             '"' => self.quoted(mark)?,
             '<' => self.html(mark)?,
             first if first.is_ascii_digit() || first == '-' || first == '.' => self.number(mark)?,
@@ -56,11 +56,11 @@ impl<'a> Tokens<'a> {
     }
 
     fn take(&mut self, length: usize, token: Token) -> Token {
-        self.forward(length);
+        self.advance(length);
         token
     }
 
-    fn forward(&mut self, length: usize) {
+    fn advance(&mut self, length: usize) {
         for character in self.text[self.at..self.at + length].chars() {
             match character {
                 '\n' => (self.line, self.column, self.blank) = (self.line + 1, 0, true),
@@ -82,15 +82,15 @@ impl<'a> Tokens<'a> {
         loop {
             let rest = &self.text[self.at..];
             let blank = rest.len() - rest.trim_start().len();
-            self.forward(blank);
+            self.advance(blank);
             let rest = &self.text[self.at..];
             if rest.starts_with("//") || rest.starts_with('#') && self.blank {
-                self.forward(rest.find('\n').unwrap_or(rest.len()));
+                self.advance(rest.find('\n').unwrap_or(rest.len()));
             } else if rest.starts_with("/*") {
                 let Some(end) = rest.find("*/") else {
                     return Err(ReadError::at(self.mark(), "unterminated comment"));
                 };
-                self.forward(end + 2);
+                self.advance(end + 2);
             } else {
                 return Ok(());
             }
@@ -126,7 +126,7 @@ impl<'a> Tokens<'a> {
                 _ => {}
             }
             if depth == 0 {
-                let text = of_html(&rest[1..place]);
+                let text = html_text(&rest[1..place]);
                 return Ok(self.take(place + 1, Token::Name { text, plain: false }));
             }
         }

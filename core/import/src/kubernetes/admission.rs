@@ -9,7 +9,7 @@ use super::placement::tolerations;
 use super::priority;
 use super::quota::Charge;
 use super::spec::{PodSpec, pin};
-use super::value::{quantities, word};
+use super::value::{quantities, text_at};
 use crate::tree::{labels, read};
 use switchyard_algorithms::kube::PodTemplate;
 use switchyard_base::yaml::ReadError;
@@ -70,7 +70,7 @@ pub enum Bound {
 struct Class {
     /// The global default has the empty name.
     name: String,
-    gives: PodTemplate,
+    template: PodTemplate,
 }
 
 /// The objects by which the API server changes or refuses pods.
@@ -88,23 +88,23 @@ pub struct Admission {
 impl Admission {
     /// Takes note of a class or a limit range. False for other kinds.
     pub fn take(&mut self, object: &Object) -> Result<bool, ReadError> {
-        let (node, mut gives) = (object.node, PodTemplate::default());
+        let (node, mut template) = (object.node, PodTemplate::default());
         match object.kind.as_str() {
             PRIORITY_CLASS => {
-                gives.never_preempts = word(node, &["preemptionPolicy"]) == Some("Never");
-                gives.priority = read(node, "value", priority)?.unwrap_or(0);
-                if word(node, &["globalDefault"]) == Some("true") {
-                    self.priorities.push(Class { name: String::new(), gives: gives.clone() });
+                template.never_preempts = text_at(node, &["preemptionPolicy"]) == Some("Never");
+                template.priority = read(node, "value", priority)?.unwrap_or(0);
+                if text_at(node, &["globalDefault"]) == Some("true") {
+                    self.priorities.push(Class { name: String::new(), template: template.clone() });
                 }
-                self.priorities.push(Class { name: object.name()?, gives });
+                self.priorities.push(Class { name: object.name()?, template });
             }
             RUNTIME_CLASS => {
-                gives.overhead = read(node, "overhead", |it| quantities(it, "podFixed"))?.unwrap_or_default();
+                template.overhead = read(node, "overhead", |it| quantities(it, "podFixed"))?.unwrap_or_default();
                 read(node, "scheduling", |scheduling| {
-                    gives.node_selector = read(scheduling, "nodeSelector", labels)?.unwrap_or_default();
-                    tolerations(scheduling).map(|all| gives.tolerations = all)
+                    template.node_selector = read(scheduling, "nodeSelector", labels)?.unwrap_or_default();
+                    tolerations(scheduling).map(|all| template.tolerations = all)
                 })?;
-                self.runtimes.push(Class { name: object.name()?, gives });
+                self.runtimes.push(Class { name: object.name()?, template });
             }
             "LimitRange" => self.limits.extend(Limit::all(object)?),
             _ => return Ok(false),
@@ -153,8 +153,8 @@ impl Admission {
         match find(&self.runtimes, name) {
             _ if name.is_empty() => {}
             _ if spec.was_admitted && stage == Stage::Existing => {
-                let gives = PodTemplate { overhead: spec.template.overhead.clone(), ..PodTemplate::default() };
-                self.seen_runtimes.extend(seen.is_none().then(|| Class { name: name.clone(), gives }));
+                let template = PodTemplate { overhead: spec.template.overhead.clone(), ..PodTemplate::default() };
+                self.seen_runtimes.extend(seen.is_none().then(|| Class { name: name.clone(), template }));
             }
             Some(class) => {
                 pod.template.overhead.clone_from(&class.overhead);
@@ -193,5 +193,5 @@ impl Admission {
 }
 
 fn find<'a>(classes: &'a [Class], name: &str) -> Option<&'a PodTemplate> {
-    classes.iter().rfind(|class| class.name == name).map(|class| &class.gives)
+    classes.iter().rfind(|class| class.name == name).map(|class| &class.template)
 }

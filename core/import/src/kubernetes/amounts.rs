@@ -2,8 +2,8 @@
 
 use super::objects;
 use super::spec::OnError;
-use super::value::{at, condition, list, quantities, word};
-use crate::tree::{each, field, need, read, text};
+use super::value::{at, condition, list, quantities, text_at};
+use crate::tree::{each, field, read, required, text};
 use switchyard_algorithms::kube::{Container, PodTemplate};
 use switchyard_base::yaml::{Node, ReadError};
 
@@ -35,9 +35,9 @@ impl Amounts {
     /// With the API server's defaults: a limit is also the request where none is stated, for the pod where no container
     /// states one.
     pub(super) fn of(spec: &Node, on_error: OnError) -> Result<Self, ReadError> {
-        let mut parts = need(spec, "containers", |list| each(list, |it| part(it, Role::Main)))?;
+        let mut parts = required(spec, "containers", |list| each(list, |it| part(it, Role::Main)))?;
         parts.extend(objects(spec, "initContainers", |it| {
-            part(it, if word(it, &["restartPolicy"]) == Some("Always") { Role::Sidecar } else { Role::Init })
+            part(it, if text_at(it, &["restartPolicy"]) == Some("Always") { Role::Sidecar } else { Role::Init })
         })?);
         let whole = read(spec, "resources", resources).or_else(|error| on_error(error).map(|()| None))?;
         let mut whole = whole.filter(|it| *it != Container::default());
@@ -54,13 +54,13 @@ impl Amounts {
     /// During a resize in place a container holds the larger of what it asks for and what it has. What the kubelet has found
     /// infeasible does not count.
     pub fn resize(&mut self, pod: &Node) -> Result<(), ReadError> {
-        let is_infeasible = condition(pod, "PodResizePending").and_then(|it| word(it, &["reason"]))
+        let is_infeasible = condition(pod, "PodResizePending").and_then(|it| text_at(it, &["reason"]))
             == Some("Infeasible")
-            || word(pod, &["status", "resize"]) == Some("Infeasible");
+            || text_at(pod, &["status", "resize"]) == Some("Infeasible");
         for status in ["containerStatuses", "initContainerStatuses"].iter().flat_map(|key| list(pod, &["status", key]))
         {
             let part =
-                self.parts.iter_mut().find(|it| it.role != Role::Init && word(status, &["name"]) == Some(&it.name));
+                self.parts.iter_mut().find(|it| it.role != Role::Init && text_at(status, &["name"]) == Some(&it.name));
             let (Some(part), Some(actual)) = (part, at(status, &["resources"])) else { continue };
             if is_infeasible {
                 part.amounts.requests.clear();

@@ -3,7 +3,7 @@
 //! A scenario has only labels, so namespaces, host ports and the names of nodes become labels too.
 
 use super::spec::{HOST_PORT_CAPACITY, NOT_READY, PodSpec, UNREACHABLE};
-use super::{Context, ENTRIES, NAMESPACE};
+use super::{Context, ENTRIES_MAX, NAMESPACE_LABEL};
 use switchyard_algorithms::kube::{
     self, Effect, NodePolicy, NodeTerm, PodTemplate, Selector, SpreadConstraint, WhenUnsatisfiable,
 };
@@ -32,7 +32,7 @@ pub fn apply(service: &mut ServiceSpec, spec: &PodSpec, pod: &PodTemplate, cx: &
         take_ports(service, spec, cx);
     }
     if cx.namespaces.len() > 1 {
-        service.labels.insert(NAMESPACE.to_owned(), cx.namespace.clone());
+        service.labels.insert(NAMESPACE_LABEL.to_owned(), cx.namespace.clone());
     }
 }
 
@@ -61,7 +61,7 @@ pub fn one_of(key: &str, values: Vec<String>) -> Expression {
 }
 
 /// No two containers of the service share a node.
-pub fn keep_apart(service: &mut ServiceSpec) {
+pub fn add_anti_affinity(service: &mut ServiceSpec) {
     let mut labels = service.labels.clone();
     labels.entry("service".to_owned()).or_insert_with(|| service.name.clone());
     let own = labels.into_iter().map(|(key, value)| one_of(&key, vec![value])).collect();
@@ -72,11 +72,11 @@ pub fn keep_apart(service: &mut ServiceSpec) {
 fn take_ports(service: &mut ServiceSpec, spec: &PodSpec, cx: &mut Context) {
     let entries = service.labels.len().max(service.affinity.anti.required.len()) + spec.ports.len();
     // Made-up machines are counted by what keeps the containers of one service apart.
-    if cx.nodes.is_empty() || entries >= ENTRIES {
+    if cx.nodes.is_empty() || entries >= ENTRIES_MAX {
         if !cx.nodes.is_empty() {
             cx.ignored.add(format!("{} has too many host ports: only its own pods compete for them", service.name));
         }
-        return keep_apart(service);
+        return add_anti_affinity(service);
     }
     for (port, shares) in &spec.ports {
         service.labels.insert(port.clone(), String::new());
@@ -128,17 +128,18 @@ fn namespaces(term: &kube::PodTerm, cx: &mut Context) -> Match {
         selector => term.namespaces.contains(name) || selector.as_ref().is_some_and(|it| it.matches(labels)),
     };
     let (selected, others): (Vec<_>, Vec<_>) = cx.namespaces.iter().partition(is_selected);
-    let names = |all: Vec<(&String, _)>| one_of(NAMESPACE, all.into_iter().map(|(name, _)| name.clone()).collect());
-    let needs_labels = term.namespace_selector.iter().flat_map(Selector::parts).any(|(key, ..)| key != NAMESPACE);
+    let names =
+        |all: Vec<(&String, _)>| one_of(NAMESPACE_LABEL, all.into_iter().map(|(name, _)| name.clone()).collect());
+    let needs_labels = term.namespace_selector.iter().flat_map(Selector::parts).any(|(key, ..)| key != NAMESPACE_LABEL);
     // The namespaces of a manifest may have labels that it does not show.
-    if needs_labels && cx.nodes.is_empty() || selected.len().min(others.len()) > ENTRIES {
+    if needs_labels && cx.nodes.is_empty() || selected.len().min(others.len()) > ENTRIES_MAX {
         cx.ignored.add("the namespaceSelector of a pod affinity is taken to match every namespace");
         return Match::new();
     }
     match selected.len() {
         0 => match_nothing(),
         _ if others.is_empty() => Match::new(),
-        1..=ENTRIES => vec![names(selected)],
+        1..=ENTRIES_MAX => vec![names(selected)],
         _ => vec![Expression { operator: Operator::NotIn, ..names(others) }],
     }
 }
@@ -153,7 +154,7 @@ fn tolerations(spec: &PodSpec, pod: &PodTemplate, cx: &Context) -> Vec<Toleratio
     // A toleration of a lost node for a time is the service's eviction delay.
     let is_delay = |it: &&kube::Toleration| {
         let is_of_loss = [NOT_READY, UNREACHABLE].contains(&it.key.as_str()) && it.effect == Some(Effect::NoExecute);
-        is_of_loss && spec.tolerates_loss.is_some()
+        is_of_loss && spec.unreachable_seconds.is_some()
     };
     let mut all = Vec::new();
     for own in pod.tolerations.iter().filter(|it| !is_delay(it)) {
@@ -190,7 +191,7 @@ fn spread(spread: &SpreadConstraint, cx: &Context) -> Spread {
     let mut labels = spread.selector.as_ref().map_or_else(match_nothing, expressions);
     // A selector that asks for nothing counts no pods, which is upstream's rule.
     if cx.namespaces.len() > 1 && !(labels.is_empty() && spread.match_label_keys.is_empty()) {
-        labels.push(one_of(NAMESPACE, vec![cx.namespace.clone()]));
+        labels.push(one_of(NAMESPACE_LABEL, vec![cx.namespace.clone()]));
     }
     // A scenario has fewer containers and nodes than this, so a larger number means the same.
     let bounded = |number: u32| u16::try_from(number).unwrap_or(u16::MAX);

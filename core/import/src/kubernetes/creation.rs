@@ -3,26 +3,26 @@
 //! Existing pods count first, then the workloads in the order of the file. A job gives its share of a quota back when it ends.
 
 use super::admission::{Admitted, Bound, Denial, PRIORITY_CLASS};
-use super::constraints::{keep_apart, match_nothing};
+use super::constraints::{add_anti_affinity, match_nothing};
 use super::pod::{Converted, set_demand};
 use super::quota::{self, Charge, Quota};
 use super::resource::amount;
-use super::{Context, Placed};
+use super::{Context, Namespaced};
 use crate::assumed;
 use switchyard_algorithms::kube::{Effect, Node, PodTemplate, Taint};
 use switchyard_base::hint::short;
 use switchyard_scenario::{ServiceKind, ServiceSpec};
 
-pub fn create(services: &mut [Placed], quotas: &mut [Quota], cx: &mut Context) {
-    let existing = services.iter().flat_map(|placed| &placed.made.existing);
+pub fn create(services: &mut [Namespaced], quotas: &mut [Quota], cx: &mut Context) {
+    let existing = services.iter().flat_map(|placed| &placed.converted.existing);
     quota::count(quotas, existing.map(|(pod, count)| (&pod.charge, *count as i64)));
     if !quotas.is_empty() {
         cx.ignored.add("quotas limit the pods at the start of a run, and not later scaling or updates");
     }
-    for Placed { made, .. } in services {
-        note_unknown_classes(made, cx);
-        if made.next.denial.is_some() || !quotas.is_empty() {
-            admit(made, quotas, cx);
+    for Namespaced { converted, .. } in services {
+        note_unknown_classes(converted, cx);
+        if converted.next.denial.is_some() || !quotas.is_empty() {
+            admit(converted, quotas, cx);
         }
     }
 }
@@ -56,14 +56,14 @@ fn admit(made: &mut Converted, quotas: &mut [Quota], cx: &mut Context) {
     let Converted { service, next: Admitted { template, charge, denial, .. }, existing, .. } = made;
     let is_job = service.kind == ServiceKind::Job;
     let wanted = match service.kind {
-        ServiceKind::Daemon if cx.nodes.is_empty() => assumed::NODES.into(),
+        ServiceKind::Daemon if cx.nodes.is_empty() => assumed::NODE_COUNT.into(),
         ServiceKind::Daemon => cx.nodes.values().filter(|node| gets_daemon(node, template)).count(),
         _ if is_job && denial.is_none() => service.replicas.min(service.parallelism.unwrap_or(u16::MAX)).into(),
         _ => service.replicas.into(),
     };
     let existing: usize = existing.iter().map(|(_, count)| count).sum();
     let missing = wanted.saturating_sub(existing) as i64;
-    let tightest = quota::tightest(quotas, charge).filter(|(_, room)| *room < missing);
+    let tightest = quota::tightest_quota(quotas, charge).filter(|(_, room)| *room < missing);
     let (room, cause) = match (&*denial, tightest) {
         (Some(denial), _) if missing > 0 => (0, Some(denial_text(denial))),
         (_, Some((quota, room))) => (room, Some(quota_text(quota, charge))),
@@ -87,7 +87,7 @@ fn admit(made: &mut Converted, quotas: &mut [Quota], cx: &mut Context) {
     // A daemon has a container on every node that takes it, and no number of replicas.
     if service.kind == ServiceKind::Daemon {
         service.kind = ServiceKind::Service;
-        keep_apart(service);
+        add_anti_affinity(service);
     }
 }
 
@@ -131,7 +131,7 @@ fn denial_text(denial: &Denial) -> String {
 
 fn quota_text(quota: &Quota, pod: &Charge) -> String {
     let Quota { name, resource, .. } = quota;
-    let [hard, used, asked] = [quota.hard, quota.used, quota.counted(pod)].map(|it| amount(resource, it));
+    let [hard, used, asked] = [quota.hard, quota.used, quota.usage_of(pod)].map(|it| amount(resource, it));
     match quota.unstated(pod) {
         Some(_) => format!("the ResourceQuota {name} requires every container to state {resource}"),
         None => {

@@ -5,7 +5,7 @@ use super::object::Object;
 use super::pod::{Converted, from_spec, read_spec};
 use super::workload::{count, template};
 use crate::assumed;
-use crate::tree::{entries, field, flag, items, need, note_others, read, text, whole};
+use crate::tree::{entries, field, flag, items, note_unused_keys, read, required, text, whole};
 use switchyard_base::clock::Duration;
 use switchyard_base::yaml::{Node, ReadError};
 use switchyard_scenario::{CONTAINERS, RestartPolicy, ServiceKind};
@@ -16,14 +16,14 @@ pub const VOLCANO: &str = "batch.volcano.sh";
 /// The pods that an object makes; `None` for kinds that make none.
 pub fn workload(object: &Object, cx: &mut Context) -> Result<Option<Vec<Converted>>, ReadError> {
     let made = match (object.kind.as_str(), object.group.as_str()) {
-        ("Job", VOLCANO) => tasks(object, cx)?,
+        ("Job", VOLCANO) => volcano_job(object, cx)?,
         ("Job", _) => {
             let name = object.name()?;
-            vec![need(object.node, "spec", |spec| job(name, spec, None, cx))?]
+            vec![required(object.node, "spec", |spec| job(name, spec, None, cx))?]
         }
         ("CronJob", _) => vec![cron(object, cx)?],
-        ("JobSet", _) => set(object, cx)?,
-        (_, "kubeflow.org") => match roles(object, cx)? {
+        ("JobSet", _) => job_set(object, cx)?,
+        (_, "kubeflow.org") => match kubeflow_job(object, cx)? {
             Some(made) => made,
             None => return Ok(None),
         },
@@ -50,7 +50,7 @@ fn job(name: String, spec: &Node, restart: Option<RestartPolicy>, cx: &mut Conte
         made.service.replicas = 0;
         cx.ignored.add(format!("{} has a parallelism of 0, so it has no pods", made.service.name));
     }
-    hold(std::slice::from_mut(&mut made), spec, cx)?;
+    apply_suspend(std::slice::from_mut(&mut made), spec, cx)?;
     made.service.backoff_limit = Some(read(spec, "backoffLimit", |it| whole(it, u32::MAX))?.unwrap_or(6));
     let used = [
         "backoffLimit",
@@ -64,12 +64,12 @@ fn job(name: String, spec: &Node, restart: Option<RestartPolicy>, cx: &mut Conte
         "template",
         "ttlSecondsAfterFinished",
     ];
-    note_others(spec, &used, "a Job", &mut cx.ignored)?;
+    note_unused_keys(spec, &used, "a Job", &mut cx.ignored)?;
     Ok(made)
 }
 
 /// A suspended job has no pods: so Kueue holds one until there is room for it. True when `spec` says so.
-fn hold(parts: &mut [Converted], spec: &Node, cx: &mut Context) -> Result<bool, ReadError> {
+fn apply_suspend(parts: &mut [Converted], spec: &Node, cx: &mut Context) -> Result<bool, ReadError> {
     let is_suspended = read(spec, "suspend", flag)?.unwrap_or(false);
     for Converted { service, .. } in parts.iter_mut().filter(|_| is_suspended) {
         service.replicas = 0;
@@ -82,7 +82,7 @@ fn hold(parts: &mut [Converted], spec: &Node, cx: &mut Context) -> Result<bool, 
 pub fn work(made: &mut Converted, pods: u16) {
     let service = &mut made.service;
     service.kind = ServiceKind::Job;
-    service.work = Some(assumed::WORK);
+    service.work = Some(assumed::JOB_DURATION);
     service.replicas = pods;
     if service.restart.policy != Some(RestartPolicy::OnFailure) {
         // A pod that is never restarted is replaced by another, after 10 s, 20 s, ... 360 s.
@@ -95,11 +95,12 @@ pub fn work(made: &mut Converted, pods: u16) {
 /// The job of a CronJob, once.
 fn cron(object: &Object, cx: &mut Context) -> Result<Converted, ReadError> {
     let name = object.name()?;
-    need(object.node, "spec", |spec| {
-        let mut made =
-            need(spec, "jobTemplate", |template| need(template, "spec", |spec| job(name.clone(), spec, None, cx)))?;
+    required(object.node, "spec", |spec| {
+        let mut made = required(spec, "jobTemplate", |template| {
+            required(template, "spec", |spec| job(name.clone(), spec, None, cx))
+        })?;
         let schedule = read(spec, "schedule", text)?.unwrap_or_default();
-        if !hold(std::slice::from_mut(&mut made), spec, cx)? && made.service.replicas > 0 {
+        if !apply_suspend(std::slice::from_mut(&mut made), spec, cx)? && made.service.replicas > 0 {
             cx.ignored.add(format!(
                 "the CronJob {name} runs once, when the run begins, and not by its schedule of {schedule:?}"
             ));
@@ -109,13 +110,13 @@ fn cron(object: &Object, cx: &mut Context) -> Result<Converted, ReadError> {
 }
 
 /// A job of Volcano: several tasks, each with pods of its own.
-fn tasks(object: &Object, cx: &mut Context) -> Result<Vec<Converted>, ReadError> {
+fn volcano_job(object: &Object, cx: &mut Context) -> Result<Vec<Converted>, ReadError> {
     let name = object.name()?;
     cx.ignored.add(format!("the pods of the Volcano job {name} start one by one, not as a gang"));
-    need(object.node, "spec", |spec| {
+    required(object.node, "spec", |spec| {
         let class = read(spec, "priorityClassName", text)?.unwrap_or_default();
         let mut made = Vec::new();
-        for (place, task) in need(spec, "tasks", |tasks| Ok(items(tasks)?.to_vec()))?.iter().enumerate() {
+        for (place, task) in required(spec, "tasks", |tasks| Ok(items(tasks)?.to_vec()))?.iter().enumerate() {
             let own = read(task, "name", text)?.unwrap_or_else(|| format!("task{place}"));
             let one = part(format!("{name}-{own}"), task, &class, cx);
             made.push(one.map_err(|error| error.within_list(place).within("tasks"))?);
@@ -125,7 +126,7 @@ fn tasks(object: &Object, cx: &mut Context) -> Result<Vec<Converted>, ReadError>
 }
 
 /// A job of Kubeflow: a map of roles, such as a master and workers. `None` for other kinds of that group.
-fn roles(object: &Object, cx: &mut Context) -> Result<Option<Vec<Converted>>, ReadError> {
+fn kubeflow_job(object: &Object, cx: &mut Context) -> Result<Option<Vec<Converted>>, ReadError> {
     let Some(spec) = field(object.node, "spec") else { return Ok(None) };
     let Some(specs) = entries(spec)?.iter().find(|pair| pair.key.ends_with("ReplicaSpecs")) else { return Ok(None) };
     let name = object.name()?;
@@ -134,14 +135,14 @@ fn roles(object: &Object, cx: &mut Context) -> Result<Option<Vec<Converted>>, Re
         let one = part(format!("{name}-{}", role.key.to_lowercase()), &role.node, "", cx);
         made.push(one.map_err(|error| error.within(&role.key).within(&specs.key).within("spec"))?);
     }
-    read(spec, "runPolicy", |policy| hold(&mut made, policy, cx)).map_err(|error| error.within("spec"))?;
+    read(spec, "runPolicy", |policy| apply_suspend(&mut made, policy, cx)).map_err(|error| error.within("spec"))?;
     Ok(Some(made))
 }
 
 /// Pods alike of a job that has others too. `class` is the priority class of pods that name none.
 fn part(name: String, node: &Node, class: &str, cx: &mut Context) -> Result<Converted, ReadError> {
     let pods = read(node, "replicas", count)?.unwrap_or(1);
-    let mut made = need(node, "template", |template| {
+    let mut made = required(node, "template", |template| {
         let mut spec = read_spec(template, cx)?;
         if spec.priority_class.is_empty() {
             class.clone_into(&mut spec.priority_class);
@@ -153,21 +154,21 @@ fn part(name: String, node: &Node, class: &str, cx: &mut Context) -> Result<Conv
 }
 
 /// A set of Jobs, each of them several times.
-fn set(object: &Object, cx: &mut Context) -> Result<Vec<Converted>, ReadError> {
+fn job_set(object: &Object, cx: &mut Context) -> Result<Vec<Converted>, ReadError> {
     let name = object.name()?;
-    need(object.node, "spec", |spec| {
-        let jobs = need(spec, "replicatedJobs", |jobs| Ok(items(jobs)?.to_vec()))?;
+    required(object.node, "spec", |spec| {
+        let jobs = required(spec, "replicatedJobs", |jobs| Ok(items(jobs)?.to_vec()))?;
         let mut made = Vec::new();
         for (place, one) in jobs.iter().enumerate() {
             let mut read_one = || {
-                let own = need(one, "name", text)?;
+                let own = required(one, "name", text)?;
                 let times = read(one, "replicas", count)?.unwrap_or(1);
-                let mut made = need(one, "template", |template| {
-                    need(template, "spec", |spec| {
+                let mut made = required(one, "template", |template| {
+                    required(template, "spec", |spec| {
                         job(format!("{name}-{own}"), spec, Some(RestartPolicy::OnFailure), cx)
                     })
                 })?;
-                note_others(one, &["groupName", "name", "replicas", "template"], "a Job", &mut cx.ignored)?;
+                note_unused_keys(one, &["groupName", "name", "replicas", "template"], "a Job", &mut cx.ignored)?;
                 let service = &mut made.service;
                 let most = CONTAINERS as u16;
                 service.replicas = service.replicas.saturating_mul(times).min(most);
@@ -176,8 +177,8 @@ fn set(object: &Object, cx: &mut Context) -> Result<Vec<Converted>, ReadError> {
             };
             made.push(read_one().map_err(|error| error.within_list(place).within("replicatedJobs"))?);
         }
-        hold(&mut made, spec, cx)?;
-        note_others(spec, &["replicatedJobs", "suspend", "ttlSecondsAfterFinished"], "a JobSet", &mut cx.ignored)?;
+        apply_suspend(&mut made, spec, cx)?;
+        note_unused_keys(spec, &["replicatedJobs", "suspend", "ttlSecondsAfterFinished"], "a JobSet", &mut cx.ignored)?;
         Ok(made)
     })
 }

@@ -5,9 +5,9 @@ use super::amounts::{Amounts, merge};
 use super::object::Object;
 use super::objects;
 use super::resource::{amount, named};
-use super::value::{quantities, word};
+use super::value::{quantities, text_at};
 use crate::quantity::quantity;
-use crate::tree::{entries, need, read};
+use crate::tree::{entries, read, required};
 use switchyard_algorithms::kube::{Container, Quantities};
 use switchyard_base::yaml::{Node, Pair, ReadError};
 
@@ -38,11 +38,11 @@ impl Limit {
             defaults.requests.extend(defaults.limits.clone());
             defaults.requests.extend(quantities(node, "defaultRequest")?);
             let ratios = read(node, "maxLimitRequestRatio", |map| entries(map)?.iter().map(ratio).collect())?;
-            let kind = word(node, &["type"]).unwrap_or("Container").to_owned();
+            let kind = text_at(node, &["type"]).unwrap_or("Container").to_owned();
             let (namespace, name) = (namespace.clone(), name.clone());
             Ok(Self { namespace, name, kind, defaults, min, max, ratios: ratios.unwrap_or_default() })
         };
-        need(object.node, "spec", |spec| objects(spec, "limits", one))
+        required(object.node, "spec", |spec| objects(spec, "limits", one))
     }
 
     pub fn give_defaults(&self, amounts: &mut Amounts) {
@@ -54,13 +54,15 @@ impl Limit {
     /// Why it refuses a pod of these containers, which have `total` together.
     pub fn denial(&self, amounts: &Amounts, total: &Container) -> Option<Denial> {
         match self.kind.as_str() {
-            "Container" => amounts.parts.iter().find_map(|part| self.breach(called(&part.name), &part.amounts)),
-            "Pod" => self.breach("Pod", total),
+            "Container" => {
+                amounts.parts.iter().find_map(|part| self.violation(display_name(&part.name), &part.amounts))
+            }
+            "Pod" => self.violation("Pod", total),
             _ => None,
         }
     }
 
-    fn breach(&self, who: &str, Container { requests, limits, .. }: &Container) -> Option<Denial> {
+    fn violation(&self, who: &str, Container { requests, limits, .. }: &Container) -> Option<Denial> {
         let denial = |bound, what| Denial::Range { range: self.name.clone(), who: who.to_owned(), bound, what };
         let is_below = |(name, min): &(&String, &i64)| requests.get(*name).is_none_or(|own| own < min);
         let is_above = |(name, max): &(&String, &i64)| limits.get(*name).max(requests.get(*name)) > Some(max);
@@ -85,11 +87,11 @@ pub fn above_limit(amounts: &Amounts) -> Option<Denial> {
         let Container { requests, limits, .. } = &part.amounts;
         let (name, limit) = limits.iter().find(|(name, limit)| requests.get(*name) > Some(limit))?;
         let (request, limit) = (named(name, requests[name]), amount(name, *limit));
-        Some(Denial::AboveLimit { who: called(&part.name).to_owned(), request, limit })
+        Some(Denial::AboveLimit { who: display_name(&part.name).to_owned(), request, limit })
     })
 }
 
 /// Files that were written by hand may leave containers without names.
-fn called(container: &str) -> &str {
+fn display_name(container: &str) -> &str {
     if container.is_empty() { "Container" } else { container }
 }

@@ -8,15 +8,15 @@ use super::constraints::one_of;
 use super::object::{Key, OWN_LABELS, Object, REVISION};
 use super::pod::{Converted, from_spec, is_held, read_spec, set_demand};
 use super::spec::PodSpec;
-use super::value::{at, word};
-use super::{Context, ENTRIES, job, workload};
+use super::value::{at, text_at};
+use super::{Context, ENTRIES_MAX, job, workload};
 use crate::tree::{field, items, read, text, whole};
 use std::collections::{BTreeMap, BTreeSet};
 use switchyard_base::yaml::{Node, ReadError, Value};
 use switchyard_scenario::{EvictionDelay, HOSTNAME, Match, Portion, ServiceKind, UpdateStrategy};
 
 /// Kinds that make one service, and may own others of them.
-const MAKERS: [&str; 10] = [
+const CONTROLLER_KINDS: [&str; 10] = [
     "CloneSet",
     "CronJob",
     "DaemonSet",
@@ -59,17 +59,17 @@ impl Pod<'_, '_, '_> {
     }
 
     fn revision(&self) -> Option<&str> {
-        [REVISION, OWN_LABELS[2]].iter().find_map(|key| word(self.object.node, &["metadata", "labels", key]))
+        [REVISION, OWN_LABELS[2]].iter().find_map(|key| text_at(self.object.node, &["metadata", "labels", key]))
     }
 }
 
 /// Finds out what belongs to what.
-pub fn sort<'o, 'n, 'a>(objects: &'o [Object<'n, 'a>]) -> Result<Cluster<'o, 'n, 'a>, ReadError> {
+pub fn group_by_owner<'o, 'n, 'a>(objects: &'o [Object<'n, 'a>]) -> Result<Cluster<'o, 'n, 'a>, ReadError> {
     let mut makers = BTreeMap::new();
     let mut owners = Vec::new();
     for (place, object) in objects.iter().enumerate() {
         owners.push(object.owner().map_err(|error| object.locate(error))?);
-        if MAKERS.contains(&object.kind.as_str()) && object.group != job::VOLCANO {
+        if CONTROLLER_KINDS.contains(&object.kind.as_str()) && object.group != job::VOLCANO {
             makers.insert(object.key().map_err(|error| object.locate(error))?, place);
         }
     }
@@ -110,7 +110,9 @@ pub fn sort<'o, 'n, 'a>(objects: &'o [Object<'n, 'a>]) -> Result<Cluster<'o, 'n,
                             cluster.roots[*place].1.push(pod);
                         }
                     }
-                    None => cluster.orphans.entry(maker_of(object, owner, pod.node.as_deref())?).or_default().push(pod),
+                    None => {
+                        cluster.orphans.entry(controller_of(object, owner, pod.node.as_deref())?).or_default().push(pod)
+                    }
                 }
             }
         }
@@ -121,7 +123,7 @@ pub fn sort<'o, 'n, 'a>(objects: &'o [Object<'n, 'a>]) -> Result<Cluster<'o, 'n,
 /// Whether an object is a pod or makes some.
 pub fn makes_pods(object: &Object) -> bool {
     let kind = object.kind.as_str();
-    let is_maker = kind == "Pod" || MAKERS.contains(&kind) || kind.ends_with("Job") || kind == "JobSet";
+    let is_maker = kind == "Pod" || CONTROLLER_KINDS.contains(&kind) || kind.ends_with("Job") || kind == "JobSet";
     is_maker || object.group == "serving.knative.dev"
 }
 
@@ -155,14 +157,14 @@ fn is_replaced(object: &Object, owned: &BTreeSet<&Key>) -> bool {
         "ReplicaSet" => {
             object.owner().is_ok_and(|owner| owner.is_some()) && matches!(replicas(), Some(Value::Unsigned(0)))
         }
-        kind if MAKERS.contains(&kind) && object.group != job::VOLCANO => false,
+        kind if CONTROLLER_KINDS.contains(&kind) && object.group != job::VOLCANO => false,
         kind => (kind.ends_with("Job") || kind == "JobSet") && object.key().is_ok_and(|key| owned.contains(&key)),
     }
 }
 
 /// What made a pod that is owned by something that is not in the file. A pod that a node runs by itself is called after the
 /// node.
-fn maker_of(pod: &Object, owner: &Key, node: Option<&str>) -> Result<Key, ReadError> {
+fn controller_of(pod: &Object, owner: &Key, node: Option<&str>) -> Result<Key, ReadError> {
     let name = match owner.kind.as_str() {
         "Node" => {
             let name = pod.name()?;
@@ -186,7 +188,7 @@ pub fn settle(made: &mut Converted, object: &Object, pods: &[Pod], cx: &mut Cont
     }
     if !pods.is_empty() {
         observe(made, pods, cx)?;
-        place(made, pods, cx);
+        assign_nodes(made, pods, cx);
     }
     Ok(())
 }
@@ -218,7 +220,7 @@ fn observe(made: &mut Converted, pods: &[Pod], cx: &mut Context) -> Result<(), R
     Ok(())
 }
 
-fn place(made: &mut Converted, pods: &[Pod], cx: &mut Context) {
+fn assign_nodes(made: &mut Converted, pods: &[Pod], cx: &mut Context) {
     let service = &mut made.service;
     let mut placed: Vec<String> = pods.iter().filter_map(|pod| pod.node.clone()).collect();
     if !cx.nodes.is_empty() {
@@ -247,7 +249,7 @@ fn place(made: &mut Converted, pods: &[Pod], cx: &mut Context) {
 /// The services of pods whose maker is not in the file: one for all that are alike.
 pub fn adopt(maker: &Key, pods: Vec<Pod>, cx: &mut Context) -> Result<Vec<Converted>, ReadError> {
     let mut groups: Vec<(Converted, Vec<Pod>)> = Vec::new();
-    let is_known = MAKERS.contains(&maker.kind.as_str()) || maker.kind == "Node";
+    let is_known = CONTROLLER_KINDS.contains(&maker.kind.as_str()) || maker.kind == "Node";
     let mut has_pending = false;
     for one in pods {
         if is_known && let Some((made, pods)) = groups.first_mut() {
@@ -290,9 +292,9 @@ pub fn adopt(maker: &Key, pods: Vec<Pod>, cx: &mut Context) -> Result<Vec<Conver
                 service.eviction_delay = EvictionDelay::Never;
                 // Without its template, no node is known to lack a pod.
                 made.next.template.node_affinity.required = Some(Vec::new());
-                forget_names(&mut service.affinity.node.required);
+                drop_node_names(&mut service.affinity.node.required);
                 let hosts: BTreeSet<_> = pods.iter().filter_map(|pod| Some(cx.hostname(pod.node.as_ref()?))).collect();
-                if maker.kind == "Node" && hosts.len() <= ENTRIES {
+                if maker.kind == "Node" && hosts.len() <= ENTRIES_MAX {
                     service.affinity.node.required = vec![vec![one_of(HOSTNAME, hosts.into_iter().collect())]];
                 }
             }
@@ -300,14 +302,14 @@ pub fn adopt(maker: &Key, pods: Vec<Pod>, cx: &mut Context) -> Result<Vec<Conver
             _ => workload::spread_by_default(&mut made),
         }
         observe(&mut made, &pods, cx)?;
-        place(&mut made, &pods, cx);
+        assign_nodes(&mut made, &pods, cx);
         all.push(made);
     }
     Ok(all)
 }
 
 /// Takes away the names of nodes: each pod of a DaemonSet is given that of its own.
-fn forget_names(required: &mut Vec<Match>) {
+fn drop_node_names(required: &mut Vec<Match>) {
     required.iter_mut().for_each(|term| term.retain(|expression| expression.key != HOSTNAME));
     if required.iter().any(Vec::is_empty) {
         required.clear();

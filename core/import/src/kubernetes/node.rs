@@ -6,7 +6,7 @@ use super::placement::taint;
 use super::pod::scenario_amounts;
 use super::spec::{NOT_READY, UNREACHABLE};
 use super::value::{at, condition, holds, own_labels, quantities};
-use super::{Context, ENTRIES, PODS, objects};
+use super::{Context, DEFAULT_POD_CAPACITY, ENTRIES_MAX, objects};
 use crate::assumed;
 use crate::tree::{field, flag, read, text};
 use switchyard_algorithms::kube::{Effect, HOSTNAME, Node, Taint};
@@ -24,7 +24,9 @@ pub fn read_node(object: &Object) -> Result<Node, ReadError> {
         quantities(status, if field(status, "allocatable").is_some() { "allocatable" } else { "capacity" })
     })?;
     node.allocatable = allocatable.unwrap_or_default();
-    node.pods_max = Some(node.allocatable.remove("pods").map_or(PODS, |pods| u32::try_from(pods).unwrap_or(u32::MAX)));
+    node.pods_max = Some(
+        node.allocatable.remove("pods").map_or(DEFAULT_POD_CAPACITY, |pods| u32::try_from(pods).unwrap_or(u32::MAX)),
+    );
     read(object.node, "spec", |spec| {
         node.taints = objects(spec, "taints", taint)?;
         read(spec, "unschedulable", flag).map(|flag| node.unschedulable = flag == Some(true))
@@ -62,7 +64,7 @@ pub(super) fn node(object: &Object, cx: &mut Context) -> Result<NodeSpec, ReadEr
         extended: amounts.extended,
         containers: node.pods_max,
         taints: node.taints.iter().map(scenario_taint).collect(),
-        images: images.into_iter().flatten().flatten().take(ENTRIES).collect(),
+        images: images.into_iter().flatten().flatten().take(ENTRIES_MAX).collect(),
         ..NodeSpec::default()
     };
     cx.nodes.insert(name, node);

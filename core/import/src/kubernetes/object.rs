@@ -3,7 +3,7 @@
 
 use super::source;
 use super::value::at;
-use crate::tree::{entries, field, items, need, read, text, unexpected};
+use crate::tree::{entries, field, items, read, required, text, unexpected};
 use switchyard_base::yaml::{Node, ReadError, Value};
 
 /// The label that tells the ReplicaSets of a Deployment apart.
@@ -12,7 +12,7 @@ pub const REVISION: &str = "pod-template-hash";
 pub const OWN_LABELS: [&str; 3] =
     ["statefulset.kubernetes.io/pod-name", "apps.kubernetes.io/pod-index", "controller-revision-hash"];
 /// The deepest nesting of lists that is read.
-const DEPTH: usize = 4;
+const DEPTH_MAX: usize = 4;
 
 /// One object, and where it stands.
 pub struct Object<'n, 'a> {
@@ -40,7 +40,7 @@ impl Object<'_, '_> {
 
     /// Its name, which has to be there, or the beginning of it that its cluster would complete.
     pub fn name(&self) -> Result<String, ReadError> {
-        let name = need(self.node, "metadata", |metadata| match read(metadata, "name", text)? {
+        let name = required(self.node, "metadata", |metadata| match read(metadata, "name", text)? {
             Some(name) => Ok(Some(name)),
             None => Ok(read(metadata, "generateName", text)?.map(|start| start.trim_end_matches('-').to_owned())),
         })?;
@@ -66,7 +66,11 @@ impl Object<'_, '_> {
             |owner: &&Node| field(owner, "controller").is_some_and(|it| matches!(it.value, Value::Bool(true)));
         let Some(owner) = items(owners)?.iter().find(controls) else { return Ok(None) };
         let key = |owner| {
-            Ok(Key { namespace: self.namespace()?, kind: need(owner, "kind", text)?, name: need(owner, "name", text)? })
+            Ok(Key {
+                namespace: self.namespace()?,
+                kind: required(owner, "kind", text)?,
+                name: required(owner, "name", text)?,
+            })
         };
         key(owner).map(Some).map_err(|error: ReadError| error.within("ownerReferences").within("metadata"))
     }
@@ -106,7 +110,7 @@ fn add<'n, 'a>(
     depth: usize,
     found: &mut Vec<Object<'n, 'a>>,
 ) -> Result<(), ReadError> {
-    if depth > DEPTH {
+    if depth > DEPTH_MAX {
         return Err(ReadError::at(node.mark, "Lists are nested too deeply"));
     }
     let mut inner = |list: &'n Node<'a>, kind: Option<&str>, path: &mut Vec<String>| {
@@ -159,7 +163,7 @@ fn add_named<'n, 'a>(
     };
     if pairs.is_empty() || !pairs.iter().all(|pair| holds(&pair.node)) {
         let missing = || ReadError::at(node.mark, "\"kind\" is missing");
-        return Err(source::of_map(node).unwrap_or_else(missing));
+        return Err(source::explain_map(node).unwrap_or_else(missing));
     }
     for pair in pairs {
         path.push(pair.key.to_string());

@@ -1,6 +1,6 @@
 //! Templates of OpenShift: their parameters are filled in with the values that they have by default.
 
-use crate::tree::{each, field, need, read, text};
+use crate::tree::{each, field, read, required, text};
 use std::borrow::Cow;
 use std::collections::BTreeMap;
 use switchyard_base::yaml::{Node, ReadError, Value};
@@ -13,7 +13,7 @@ pub fn fill(document: &mut Node) -> Result<(), ReadError> {
     let parameter = |node: &Node| {
         let value = read(node, "value", text)?;
         // What would be drawn at random is as good by its name.
-        let name = need(node, "name", text)?;
+        let name = required(node, "name", text)?;
         Ok((name.clone(), value.unwrap_or_else(|| name.to_lowercase())))
     };
     let values: BTreeMap<String, String> =

@@ -1,8 +1,8 @@
 //! Scheduling constraints in the scheduler's own types: selectors, affinities, tolerations, topology spread.
 
 use super::objects;
-use super::value::{invalid, list, word};
-use crate::tree::{labels, need, one_of, read, text, whole};
+use super::value::{invalid, list, text_at};
+use crate::tree::{labels, one_of, read, required, text, whole};
 use switchyard_algorithms::kube::{
     Effect, NodePolicy, NodeTerm, Operator, PodTemplate, PodTerm, Requirement, Selector, SpreadConstraint, Taint,
     Toleration, TolerationOperator, Weighted, WhenUnsatisfiable,
@@ -41,7 +41,8 @@ pub fn selector(node: &Node) -> Result<Selector, ReadError> {
 /// The API server merges a pod's own values of `matchLabelKeys` into its selectors. They are left out here, as the keys say the
 /// same, and say it of the next revision too.
 fn pod_selector(term: &Node) -> Result<Option<Selector>, ReadError> {
-    let is_merged = |it: &Node| list(term, &["matchLabelKeys"]).iter().any(|key| word(key, &[]) == word(it, &["key"]));
+    let is_merged =
+        |it: &Node| list(term, &["matchLabelKeys"]).iter().any(|key| text_at(key, &[]) == text_at(it, &["key"]));
     read(term, "labelSelector", |node| selector_without(node, &is_merged))
 }
 
@@ -53,7 +54,7 @@ fn selector_without(node: &Node, is_dropped: &dyn Fn(&Node) -> bool) -> Result<S
 }
 
 fn requirement(node: &Node) -> Result<Requirement, ReadError> {
-    let operator = need(node, "operator", |it| one_of(it, &Operator::ALL))?;
+    let operator = required(node, "operator", |it| one_of(it, &Operator::ALL))?;
     let values = objects(node, "values", text)?;
     let fault = |message: &str| Err(ReadError::at(node.mark, message).within("values"));
     match operator {
@@ -62,7 +63,9 @@ fn requirement(node: &Node) -> Result<Requirement, ReadError> {
         Operator::Gt | Operator::Lt if values.len() != 1 || values[0].parse::<i64>().is_err() => {
             fault("expected one whole number, in quotes")
         }
-        _ => Requirement::new(need(node, "key", text)?, operator, values).map_err(|it| invalid(it).or_at(node.mark)),
+        _ => {
+            Requirement::new(required(node, "key", text)?, operator, values).map_err(|it| invalid(it).or_at(node.mark))
+        }
     }
 }
 
@@ -77,7 +80,7 @@ fn node_term(node: &Node) -> Result<NodeTerm, ReadError> {
 fn pod_term(node: &Node) -> Result<PodTerm, ReadError> {
     Ok(PodTerm {
         selector: pod_selector(node)?,
-        topology_key: need(node, "topologyKey", text)?,
+        topology_key: required(node, "topologyKey", text)?,
         namespaces: objects(node, "namespaces", text)?,
         namespace_selector: read(node, "namespaceSelector", selector)?,
         match_label_keys: objects(node, "matchLabelKeys", text)?,
@@ -91,7 +94,7 @@ fn preferred<T>(
     term: fn(&Node) -> Result<T, ReadError>,
 ) -> Result<Vec<Weighted<T>>, ReadError> {
     objects(node, PREFERRED, |it| {
-        Ok(Weighted { weight: need(it, "weight", |it| whole(it, 100))? as i32, term: need(it, key, term)? })
+        Ok(Weighted { weight: required(it, "weight", |it| whole(it, 100))? as i32, term: required(it, key, term)? })
     })
 }
 
@@ -101,8 +104,8 @@ fn spread(node: &Node) -> Result<SpreadConstraint, ReadError> {
     let policy =
         |key| read(node, key, |it| one_of(it, &[("Honor", NodePolicy::Honor), ("Ignore", NodePolicy::Ignore)]));
     Ok(SpreadConstraint {
-        max_skew: need(node, "maxSkew", |it| whole(it, u32::MAX))?,
-        topology_key: need(node, "topologyKey", text)?,
+        max_skew: required(node, "maxSkew", |it| whole(it, u32::MAX))?,
+        topology_key: required(node, "topologyKey", text)?,
         when_unsatisfiable: read(node, "whenUnsatisfiable", |it| one_of(it, &whens))?.unwrap_or_default(),
         selector: pod_selector(node)?,
         min_domains: read(node, "minDomains", |it| whole(it, u32::MAX))?,
@@ -125,14 +128,14 @@ fn toleration(node: &Node) -> Result<Toleration, ReadError> {
         key: read(node, "key", text)?.unwrap_or_default(),
         operator: read(node, "operator", |it| one_of(it, &operators))?.unwrap_or_default(),
         value: read(node, "value", text)?.unwrap_or_default(),
-        effect: if word(node, &["effect"]) == Some("") { None } else { read(node, "effect", effect)? },
+        effect: if text_at(node, &["effect"]) == Some("") { None } else { read(node, "effect", effect)? },
     })
 }
 
 pub(super) fn taint(node: &Node) -> Result<Taint, ReadError> {
     Ok(Taint {
-        key: need(node, "key", text)?,
+        key: required(node, "key", text)?,
         value: read(node, "value", text)?.unwrap_or_default(),
-        effect: need(node, "effect", |it| one_of(it, &Effect::ALL))?,
+        effect: required(node, "effect", |it| one_of(it, &Effect::ALL))?,
     })
 }

@@ -5,11 +5,11 @@ use super::placement::{PREFERRED, REQUIRED};
 use super::probe::{probes, slowest};
 use super::resource::amount;
 use super::spec::{PodSpec, confine};
-use super::value::{at, condition, holds, list, word};
+use super::value::{at, condition, holds, list, text_at};
 use super::{Context, constraints};
 use crate::assumed;
 use crate::quantity::MEBIBYTE;
-use crate::tree::{field, need, note_others, one_of, read};
+use crate::tree::{field, note_unused_keys, one_of, read, required};
 use switchyard_base::clock::Duration;
 use switchyard_base::yaml::{Node, ReadError};
 use switchyard_scenario::{Amounts, EvictionDelay, Image, Restart, RestartPolicy, ServiceSpec};
@@ -94,7 +94,7 @@ const CONTAINER_KEYS: &[&str] = &[
 ];
 
 /// Lists of a pod, what their items are, and which of their keys are read.
-const LISTED: [(&str, &str, &[&str]); 4] = [
+const LIST_KEYS: [(&str, &str, &[&str]); 4] = [
     ("containers", "a container", CONTAINER_KEYS),
     ("initContainers", "a container", CONTAINER_KEYS),
     ("tolerations", "a toleration", &["key", "operator", "value", "effect", "tolerationSeconds"]),
@@ -136,7 +136,7 @@ pub fn from_spec(name: String, node: &Node, spec: PodSpec, cx: &mut Context) -> 
     if let Some(node) = spec.node_name.as_ref().filter(|_| spec.was_admitted) {
         confine(&mut next.template, node);
     }
-    let mut service = need(node, "spec", |node| service(name, node, &spec, cx))?;
+    let mut service = required(node, "spec", |node| service(name, node, &spec, cx))?;
     set_demand(&mut service, &next);
     constraints::apply(&mut service, &spec, &next.template, cx);
     Ok(Converted { service, spec, next, existing: Vec::new(), is_held: false })
@@ -144,7 +144,7 @@ pub fn from_spec(name: String, node: &Node, spec: PodSpec, cx: &mut Context) -> 
 
 /// Whether a Pod without a node waits for what a run does not simulate: a gate, or a volume that its scheduler names.
 pub fn is_held(pod: &Node) -> bool {
-    let message = condition(pod, "PodScheduled").filter(|it| !holds(it)).and_then(|it| word(it, &["message"]));
+    let message = condition(pod, "PodScheduled").filter(|it| !holds(it)).and_then(|it| text_at(it, &["message"]));
     !list(pod, &["spec", "schedulingGates"]).is_empty()
         || message.is_some_and(|message| message.contains("volume") || message.contains("Volume"))
 }
@@ -176,7 +176,7 @@ fn service(name: String, node: &Node, spec: &PodSpec, cx: &mut Context) -> Resul
         return Err(ReadError::at(node.mark, "a pod has at least one container").within("containers"));
     }
     check_limits(node, spec)?;
-    note_losses(&name, node, spec, cx)?;
+    note_ignored(&name, node, spec, cx)?;
     let policies =
         [("Always", RestartPolicy::Always), ("OnFailure", RestartPolicy::OnFailure), ("Never", RestartPolicy::Never)];
     let policy = read(node, "restartPolicy", |it| one_of(it, &policies))?.unwrap_or(RestartPolicy::Always);
@@ -184,14 +184,14 @@ fn service(name: String, node: &Node, spec: &PodSpec, cx: &mut Context) -> Resul
     Ok(ServiceSpec {
         name,
         replicas: 1,
-        start: assumed::START,
-        image: Image { name: spec.amounts.parts[0].amounts.image.clone(), size: assumed::IMAGE * containers as f64 },
+        start: assumed::START_DELAY,
+        image: Image { name: spec.amounts.parts[0].amounts.image.clone(), size: assumed::IMAGE_MB * containers as f64 },
         startup: slowest(probes(node, "startupProbe")?),
         liveness: probes(node, "livenessProbe")?.into_iter().next(),
         readiness: slowest(probes(node, "readinessProbe")?),
         // A kubelet starts a container again at once, and then after 10 s, 20 s, ... 300 s.
         restart: Restart { policy: Some(policy), first: Some(Duration::ZERO), ..Restart::default() },
-        eviction_delay: spec.tolerates_loss.map_or(EvictionDelay::Never, after),
+        eviction_delay: spec.unreachable_seconds.map_or(EvictionDelay::Never, after),
         ..ServiceSpec::default()
     })
 }
@@ -215,7 +215,7 @@ fn check_limits(node: &Node, spec: &PodSpec) -> Result<(), ReadError> {
 }
 
 /// What of a pod is taken for something else, or not used.
-fn note_losses(name: &str, node: &Node, spec: &PodSpec, cx: &mut Context) -> Result<(), ReadError> {
+fn note_ignored(name: &str, node: &Node, spec: &PodSpec, cx: &mut Context) -> Result<(), ReadError> {
     let (containers, ignored) = (list(node, &["containers"]).len(), &mut cx.ignored);
     if containers > 1 {
         ignored.add(format!("the {containers} containers of a pod of {name} are taken as one"));
@@ -226,18 +226,18 @@ fn note_losses(name: &str, node: &Node, spec: &PodSpec, cx: &mut Context) -> Res
     if spec.scheduler.is_some() {
         ignored.add("every pod is placed by the rules of the default scheduler");
     }
-    note_others(node, KEYS, "a pod", ignored)?;
-    for (key, whose, used) in LISTED {
-        list(node, &[key]).iter().try_for_each(|item| note_others(item, used, whose, ignored))?;
+    note_unused_keys(node, KEYS, "a pod", ignored)?;
+    for (key, whose, used) in LIST_KEYS {
+        list(node, &[key]).iter().try_for_each(|item| note_unused_keys(item, used, whose, ignored))?;
     }
     let Some(affinity) = field(node, "affinity") else { return Ok(()) };
-    note_others(affinity, &["nodeAffinity", "podAffinity", "podAntiAffinity"], "affinity", ignored)?;
+    note_unused_keys(affinity, &["nodeAffinity", "podAffinity", "podAntiAffinity"], "affinity", ignored)?;
     let used =
         ["labelSelector", "matchLabelKeys", "mismatchLabelKeys", "namespaceSelector", "namespaces", "topologyKey"];
     for key in ["podAffinity", "podAntiAffinity"] {
         let preferred = list(affinity, &[key, PREFERRED]).iter().filter_map(|it| field(it, "podAffinityTerm"));
         for term in list(affinity, &[key, REQUIRED]).iter().chain(preferred) {
-            note_others(term, &used, "a pod affinity", ignored)?;
+            note_unused_keys(term, &used, "a pod affinity", ignored)?;
         }
     }
     Ok(())

@@ -5,7 +5,7 @@ use super::object::Object;
 use super::objects;
 use super::spec::PodSpec;
 use super::value::{at, invalid, list, quantities};
-use crate::tree::{need, one_of, read, text};
+use crate::tree::{one_of, read, required, text};
 use switchyard_algorithms::kube::{Container, Labels, Operator, PodTemplate, Quantities, Requirement, Selector};
 use switchyard_base::yaml::{Node, ReadError};
 
@@ -77,10 +77,10 @@ impl Charge {
 impl Quota {
     /// What the pod counts for here; `None` when a container does not state it.
     pub fn asked(&self, pod: &Charge) -> Option<i64> {
-        self.unstated(pod).is_none().then(|| self.counted(pod))
+        self.unstated(pod).is_none().then(|| self.usage_of(pod))
     }
 
-    pub fn counted(&self, pod: &Charge) -> i64 {
+    pub fn usage_of(&self, pod: &Charge) -> i64 {
         pod.amounts.get(&self.resource).copied().unwrap_or(0)
     }
 
@@ -95,7 +95,7 @@ impl Quota {
 }
 
 /// The quota that admits the fewest more of a pod, and how many.
-pub fn tightest<'a>(quotas: &'a [Quota], pod: &Charge) -> Option<(&'a Quota, i64)> {
+pub fn tightest_quota<'a>(quotas: &'a [Quota], pod: &Charge) -> Option<(&'a Quota, i64)> {
     let room = |quota: &'a Quota| match quota.asked(pod) {
         Some(asked) => Some((quota, (quota.hard - quota.used).max(0).checked_div(asked)?)),
         None => Some((quota, 0)),
@@ -104,14 +104,14 @@ pub fn tightest<'a>(quotas: &'a [Quota], pod: &Charge) -> Option<(&'a Quota, i64
 }
 
 /// The quota that refuses a pod.
-pub fn refusing<'a>(quotas: &'a [Quota], pod: &Charge) -> Option<&'a Quota> {
-    tightest(quotas, pod).filter(|(_, room)| *room == 0).map(|(quota, _)| quota)
+pub fn refusing_quota<'a>(quotas: &'a [Quota], pod: &Charge) -> Option<&'a Quota> {
+    tightest_quota(quotas, pod).filter(|(_, room)| *room == 0).map(|(quota, _)| quota)
 }
 
 /// Counts so many of a pod in, or out.
 pub fn charge(quotas: &mut [Quota], pod: &Charge, pods: i64) {
     for quota in quotas.iter_mut().filter(|quota| quota.covers(pod)) {
-        quota.used = quota.used.saturating_add(pods.saturating_mul(quota.counted(pod))).max(0);
+        quota.used = quota.used.saturating_add(pods.saturating_mul(quota.usage_of(pod))).max(0);
     }
 }
 
@@ -131,8 +131,8 @@ pub fn has_unknown_scopes(quota: &Node) -> bool {
 fn scopes(spec: &Node) -> Result<Selector, ReadError> {
     let named = |it: &Node| Requirement::new(text(it)?, Operator::Exists, Vec::new()).map_err(invalid);
     let expression = |it: &Node| {
-        let operator = need(it, "operator", |it| one_of(it, &Operator::ALL))?;
-        Requirement::new(need(it, "scopeName", text)?, operator, objects(it, "values", text)?).map_err(invalid)
+        let operator = required(it, "operator", |it| one_of(it, &Operator::ALL))?;
+        Requirement::new(required(it, "scopeName", text)?, operator, objects(it, "values", text)?).map_err(invalid)
     };
     let selected = read(spec, "scopeSelector", |it| objects(it, "matchExpressions", expression))?;
     Ok(objects(spec, "scopes", named)?.into_iter().chain(selected.into_iter().flatten()).collect())

@@ -5,8 +5,8 @@ use super::object::{Key, Object};
 use super::placement::selector;
 use super::pod::Converted;
 use super::quota::{self, Quota};
-use super::{Context, Placed, creation};
-use crate::tree::{Ignored, field, need, note_others, read, text, unexpected, whole};
+use super::{Context, Namespaced, creation};
+use crate::tree::{Ignored, field, note_unused_keys, read, required, text, unexpected, whole};
 use switchyard_base::hint::short;
 use switchyard_base::yaml::{Node, ReadError, Value};
 use switchyard_scenario::{Budget, CONTAINERS, Match, Portion};
@@ -51,7 +51,7 @@ impl Rules {
         let node = object.node;
         match (object.kind.as_str(), object.group.as_str()) {
             ("PodDisruptionBudget", _) => {
-                let (labels, budget) = need(node, "spec", |spec| budget(spec, cx))?;
+                let (labels, budget) = required(node, "spec", |spec| budget(spec, cx))?;
                 self.budgets.push(DisruptionBudget {
                     name: object.name()?,
                     namespace: object.namespace()?,
@@ -76,15 +76,15 @@ impl Rules {
     }
 
     /// Does to workloads what these say.
-    pub fn apply(&mut self, services: &mut [Placed], cx: &mut Context) {
-        scale(services, self, cx);
+    pub fn apply(&mut self, services: &mut [Namespaced], cx: &mut Context) {
+        clamp_replicas(services, self, cx);
         creation::create(services, &mut self.quotas, cx);
-        protect(services, &self.budgets, cx);
+        apply_budgets(services, &self.budgets, cx);
     }
 }
 
 /// Keeps replicas within what their autoscalers allow.
-fn scale(services: &mut [Placed], rules: &Rules, cx: &mut Context) {
+fn clamp_replicas(services: &mut [Namespaced], rules: &Rules, cx: &mut Context) {
     for scaler in &rules.scalers {
         let (kind, name) = &scaler.target;
         let is_target = |key: &Key| key.kind == *kind && key.name == *name && key.namespace == scaler.namespace;
@@ -93,8 +93,8 @@ fn scale(services: &mut [Placed], rules: &Rules, cx: &mut Context) {
             cx.ignored
                 .add(format!("the autoscaler {own} is not simulated: {name}, which it scales, is not in the file"));
         }
-        for Placed { made, .. } in services.iter_mut().filter(|placed| is_target(&placed.key)) {
-            let service = &mut made.service;
+        for Namespaced { converted, .. } in services.iter_mut().filter(|placed| is_target(&placed.key)) {
+            let service = &mut converted.service;
             // An autoscaler leaves alone what was scaled to nothing.
             if service.replicas > 0 {
                 service.replicas = service.replicas.clamp(scaler.replicas.0.max(1), scaler.replicas.1.max(1));
@@ -109,7 +109,7 @@ fn scale(services: &mut [Placed], rules: &Rules, cx: &mut Context) {
             );
             cx.ignored.add(word);
             if !scaler.has_behavior {
-                cx.ignored.add(without_behavior(&short(&scaler.name)));
+                cx.ignored.add(no_behavior_note(&short(&scaler.name)));
             }
         }
     }
@@ -117,7 +117,7 @@ fn scale(services: &mut [Placed], rules: &Rules, cx: &mut Context) {
 
 /// A scenario cannot express upstream's rule: no policies give max(2n, 4) for every n, and its window on the way up takes
 /// the lowest recommendation, not the highest.
-fn without_behavior(name: &str) -> String {
+fn no_behavior_note(name: &str) -> String {
     format!(
         "the autoscaler {name} has no `behavior`, so Kubernetes scales up to at most max(2n, 4) replicas per sync, towards the \
          highest recommendation of the last 5 minutes. `autoscale` defaults to max(2n, n + 4); with \
@@ -127,10 +127,10 @@ fn without_behavior(name: &str) -> String {
 }
 
 /// Gives each budget to the services that it selects.
-fn protect(services: &mut [Placed], budgets: &[DisruptionBudget], cx: &mut Context) {
+fn apply_budgets(services: &mut [Namespaced], budgets: &[DisruptionBudget], cx: &mut Context) {
     for DisruptionBudget { name, namespace, labels, budget } in budgets {
         let mut any = false;
-        for Placed { made: Converted { service, .. }, key } in services.iter_mut() {
+        for Namespaced { converted: Converted { service, .. }, key } in services.iter_mut() {
             let matches = labels.as_ref().is_some_and(|all| all.iter().all(|label| label.holds(&service.labels)));
             if !matches || key.namespace != *namespace {
                 continue;
@@ -158,16 +158,16 @@ fn budget(spec: &Node, cx: &mut Context) -> Result<(Option<Match>, Budget), Read
     let max_unavailable = max_unavailable.or(Some(Portion::Count(0)).filter(|_| min_available.is_none()));
     let labels = read(spec, "selector", selector)?.as_ref().map(expressions);
     let used = ["minAvailable", "maxUnavailable", "selector", "unhealthyPodEvictionPolicy"];
-    note_others(spec, &used, "a PodDisruptionBudget", &mut cx.ignored)?;
+    note_unused_keys(spec, &used, "a PodDisruptionBudget", &mut cx.ignored)?;
     Ok((labels, Budget { min_available, max_unavailable }))
 }
 
 fn scaler(object: &Object, [min, max]: [&str; 2], fewest: u16) -> Result<Scaler, ReadError> {
     let count = |node: &Node| Ok::<_, ReadError>(whole(node, u32::MAX)?.min(CONTAINERS as u32) as u16);
-    need(object.node, "spec", |spec| {
-        let target = need(spec, "scaleTargetRef", |target| {
+    required(object.node, "spec", |spec| {
+        let target = required(spec, "scaleTargetRef", |target| {
             let kind = read(target, "kind", text)?.unwrap_or_else(|| "Deployment".to_owned());
-            Ok((kind, need(target, "name", text)?))
+            Ok((kind, required(target, "name", text)?))
         })?;
         let fewest = read(spec, min, count)?.unwrap_or(fewest);
         let most = read(spec, max, count)?.unwrap_or(u16::MAX);

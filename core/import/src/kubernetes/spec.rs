@@ -2,16 +2,16 @@
 
 use super::amounts::Amounts;
 use super::placement::constraints;
-use super::value::{at, list, own_labels, quantities, seconds, word};
+use super::value::{at, list, own_labels, quantities, seconds, text_at};
 use super::{objects, priority};
-use crate::tree::{field, need, read, text};
+use crate::tree::{field, read, required, text};
 use switchyard_algorithms::kube::{
     Effect, NodeAffinity, NodeTerm, PodTemplate, Quantities, Requirement, Taint, Toleration, TolerationOperator,
 };
 use switchyard_base::yaml::{Node, ReadError};
 
 /// What the names of host ports begin with. No resource has a blank in its name.
-pub const PORT: &str = "port ";
+pub const PORT_PREFIX: &str = "port ";
 /// A pod on every address takes all of a host port; a pod on one address takes 1 of these, and all of that address's.
 pub const HOST_PORT_CAPACITY: i64 = 1 << 20;
 pub const NOT_READY: &str = "node.kubernetes.io/not-ready";
@@ -38,14 +38,14 @@ pub struct PodSpec {
     /// True when it was read from a pod that admission has let in.
     pub was_admitted: bool,
     /// For how many seconds it tolerates an unreachable node; `None` for ever.
-    pub tolerates_loss: Option<u32>,
+    pub unreachable_seconds: Option<u32>,
 }
 
 impl PodSpec {
     /// Reads what has the `metadata` and `spec` of a pod.
     pub fn read(pod: &Node, namespace: String, on_error: OnError) -> Result<Self, ReadError> {
         let labels = own_labels(pod)?;
-        need(pod, "spec", |spec| {
+        required(pod, "spec", |spec| {
             let name = |key| Ok::<_, ReadError>(read(spec, key, text)?.filter(|name| !name.is_empty()));
             let amounts = Amounts::of(spec, on_error)?;
             let overhead = quantities(spec, "overhead")?;
@@ -56,13 +56,13 @@ impl PodSpec {
                 ports: host_ports(spec),
                 priority_class: name("priorityClassName")?.unwrap_or_default(),
                 priority: read(spec, "priority", priority)?,
-                never_preempts: word(spec, &["preemptionPolicy"]).map(|policy| policy == "Never"),
+                never_preempts: text_at(spec, &["preemptionPolicy"]).map(|policy| policy == "Never"),
                 runtime_class: runtime_class.unwrap_or_default(),
                 node_name: name("nodeName")?,
                 scheduler: name("schedulerName")?.filter(|name| name != "default-scheduler"),
                 has_deadline: field(spec, "activeDeadlineSeconds").is_some(),
                 was_admitted: at(pod, &["status", "phase"]).is_some(),
-                tolerates_loss: tolerates_loss(spec, &template)?,
+                unreachable_seconds: unreachable_seconds(spec, &template)?,
                 template,
             })
         })
@@ -76,7 +76,7 @@ impl PodSpec {
     /// Whether a pod has all that a template states. Admission and webhooks may have added more.
     pub fn covers(&self, template: &Self) -> bool {
         let (own, stated) = (&self.template, &template.template);
-        fn has<T: PartialEq>(own: &[T], stated: &[T]) -> bool {
+        fn has_all<T: PartialEq>(own: &[T], stated: &[T]) -> bool {
             stated.iter().all(|it| own.contains(it))
         }
         let labels = [(&own.labels, &stated.labels), (&own.node_selector, &stated.node_selector)];
@@ -86,10 +86,10 @@ impl PodSpec {
             && labels.iter().all(|(own, stated)| stated.iter().all(|(key, value)| own.get(key) == Some(value)))
             && classes.iter().all(|(own, stated)| stated.is_empty() || own == stated)
             && (stated.node_affinity == NodeAffinity::default() || own.node_affinity == stated.node_affinity)
-            && has(&own.tolerations, &stated.tolerations)
-            && has(&own.spread, &stated.spread)
-            && has(&own.affinity, &stated.affinity)
-            && has(&own.anti_affinity, &stated.anti_affinity)
+            && has_all(&own.tolerations, &stated.tolerations)
+            && has_all(&own.spread, &stated.spread)
+            && has_all(&own.affinity, &stated.affinity)
+            && has_all(&own.anti_affinity, &stated.anti_affinity)
             && template.ports.keys().all(|port| self.ports.contains_key(port))
     }
 }
@@ -114,25 +114,26 @@ pub(super) fn pin(pod: &mut PodTemplate, name: &str) {
 }
 
 fn host_ports(spec: &Node) -> Quantities {
-    let key = if word(spec, &["hostNetwork"]) == Some("true") { "containerPort" } else { "hostPort" };
-    let sidecars = list(spec, &["initContainers"]).iter().filter(|it| word(it, &["restartPolicy"]) == Some("Always"));
+    let key = if text_at(spec, &["hostNetwork"]) == Some("true") { "containerPort" } else { "hostPort" };
+    let sidecars =
+        list(spec, &["initContainers"]).iter().filter(|it| text_at(it, &["restartPolicy"]) == Some("Always"));
     let mut taken = Quantities::new();
     for port in list(spec, &["containers"]).iter().chain(sidecars).flat_map(|container| list(container, &["ports"])) {
         let Some(number) = field(port, key).and_then(|it| text(it).ok()).filter(|it| it != "0") else { continue };
-        let name = format!("{number}/{}", word(port, &["protocol"]).unwrap_or("TCP"));
-        match word(port, &["hostIP"]).filter(|address| !["", "0.0.0.0"].contains(address)) {
+        let name = format!("{number}/{}", text_at(port, &["protocol"]).unwrap_or("TCP"));
+        match text_at(port, &["hostIP"]).filter(|address| !["", "0.0.0.0"].contains(address)) {
             Some(address) => {
-                taken.entry(format!("{PORT}{name}")).or_insert(1);
-                taken.insert(format!("{PORT}{address}:{name}"), HOST_PORT_CAPACITY)
+                taken.entry(format!("{PORT_PREFIX}{name}")).or_insert(1);
+                taken.insert(format!("{PORT_PREFIX}{address}:{name}"), HOST_PORT_CAPACITY)
             }
-            None => taken.insert(format!("{PORT}{name}"), HOST_PORT_CAPACITY),
+            None => taken.insert(format!("{PORT_PREFIX}{name}"), HOST_PORT_CAPACITY),
         };
     }
     taken
 }
 
 /// The first toleration that matches counts. Admission gives 300 s to a pod without one.
-fn tolerates_loss(spec: &Node, pod: &PodTemplate) -> Result<Option<u32>, ReadError> {
+fn unreachable_seconds(spec: &Node, pod: &PodTemplate) -> Result<Option<u32>, ReadError> {
     let taint = Taint { key: UNREACHABLE.to_owned(), value: String::new(), effect: Effect::NoExecute };
     let times = objects(spec, "tolerations", |it| read(it, "tolerationSeconds", seconds))?;
     let first = pod.tolerations.iter().position(|toleration| toleration.tolerates(&taint));

@@ -13,7 +13,7 @@ pub fn at<'n, 'a>(node: &'n Node<'a>, path: &[&str]) -> Option<&'n Node<'a>> {
 }
 
 /// The text at the end of some keys. YAML makes a truth value of `true` without quotes.
-pub fn word<'n>(node: &'n Node, path: &[&str]) -> Option<&'n str> {
+pub fn text_at<'n>(node: &'n Node, path: &[&str]) -> Option<&'n str> {
     match &at(node, path)?.value {
         Value::Text(text) => Some(text),
         Value::Bool(value) => Some(if *value { "true" } else { "false" }),
@@ -36,15 +36,15 @@ pub fn own_labels(object: &Node) -> Result<Labels, ReadError> {
 }
 
 pub fn annotation<'n>(object: &'n Node, key: &str) -> Option<&'n str> {
-    word(object, &["metadata", "annotations", key])
+    text_at(object, &["metadata", "annotations", key])
 }
 
 pub fn condition<'n, 'a>(object: &'n Node<'a>, kind: &str) -> Option<&'n Node<'a>> {
-    list(object, &["status", "conditions"]).iter().find(|condition| word(condition, &["type"]) == Some(kind))
+    list(object, &["status", "conditions"]).iter().find(|condition| text_at(condition, &["type"]) == Some(kind))
 }
 
 pub fn holds(condition: &Node) -> bool {
-    matches!(word(condition, &["status"]), Some("True" | "true"))
+    matches!(text_at(condition, &["status"]), Some("True" | "true"))
 }
 
 /// The amounts under a key: millicores, bytes or pieces, rounded up as Kubernetes does.
@@ -71,7 +71,7 @@ pub fn seconds(node: &Node) -> Result<u32, ReadError> {
 
 /// A moment as the API server writes it, `2026-03-01T09:30:00Z`, in seconds since 1970.
 pub fn timestamp(node: &Node, path: &[&str]) -> Option<i64> {
-    let text = word(node, path)?;
+    let text = text_at(node, path)?;
     let number = |from: usize, digits: usize| text.get(from..from + digits)?.parse::<u16>().ok().map(i64::from);
     // In a year that begins in March the leap day is the last.
     let months = number(0, 4)? * 12 + number(5, 2)? - 3;
@@ -81,5 +81,5 @@ pub fn timestamp(node: &Node, path: &[&str]) -> Option<i64> {
 }
 
 pub fn invalid(invalid: Invalid) -> ReadError {
-    ReadError::nowhere(invalid.to_string())
+    ReadError::unlocated(invalid.to_string())
 }

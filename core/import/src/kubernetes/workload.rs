@@ -4,19 +4,19 @@ use super::object::Object;
 use super::pod::{Converted, is_held, pod};
 use super::rules::{portion, surge};
 use super::{Context, job};
-use crate::tree::{field, need, note_others, one_of, read, text, whole};
+use crate::tree::{field, note_unused_keys, one_of, read, required, text, whole};
 use switchyard_base::yaml::{Node, ReadError};
 use switchyard_scenario::{CONTAINERS, EvictionDelay, Portion, ServiceKind, Spread, Unsatisfied, UpdateStrategy};
 
 /// The pods that an object makes; `None` for kinds that make none.
 pub fn workload(object: &Object, cx: &mut Context) -> Result<Option<Vec<Converted>>, ReadError> {
     let made = match (object.kind.as_str(), object.group.as_str()) {
-        ("Pod", _) => vec![bare(object, cx)?],
+        ("Pod", _) => vec![bare_pod(object, cx)?],
         ("Deployment" | "ReplicaSet" | "ReplicationController" | "DeploymentConfig" | "CloneSet" | "Rollout", _) => {
             deployment(object, cx)?.into_iter().collect()
         }
-        ("StatefulSet", _) => vec![stateful(object, cx)?],
-        ("DaemonSet", _) => vec![daemon(object, cx)?],
+        ("StatefulSet", _) => vec![stateful_set(object, cx)?],
+        ("DaemonSet", _) => vec![daemon_set(object, cx)?],
         ("Service" | "Configuration", "serving.knative.dev") => vec![knative(object, cx)?],
         _ => return job::workload(object, cx),
     };
@@ -25,7 +25,7 @@ pub fn workload(object: &Object, cx: &mut Context) -> Result<Option<Vec<Converte
 
 /// The pods that the template in `of` describes.
 pub fn template(name: String, of: &Node, cx: &mut Context) -> Result<Converted, ReadError> {
-    need(of, "template", |template| pod(name, template, cx))
+    required(of, "template", |template| pod(name, template, cx))
 }
 
 pub fn count(node: &Node) -> Result<u16, ReadError> {
@@ -33,7 +33,7 @@ pub fn count(node: &Node) -> Result<u16, ReadError> {
 }
 
 /// A pod that nothing looks after: where it is, it stays.
-fn bare(object: &Object, cx: &mut Context) -> Result<Converted, ReadError> {
+fn bare_pod(object: &Object, cx: &mut Context) -> Result<Converted, ReadError> {
     let mut made = pod(object.name()?, object.node, cx)?;
     made.service.eviction_delay = EvictionDelay::Never;
     made.is_held = made.spec.node_name.is_none() && is_held(object.node);
@@ -45,7 +45,7 @@ fn bare(object: &Object, cx: &mut Context) -> Result<Converted, ReadError> {
 
 fn deployment(object: &Object, cx: &mut Context) -> Result<Option<Converted>, ReadError> {
     let name = object.name()?;
-    need(object.node, "spec", |spec| {
+    required(object.node, "spec", |spec| {
         if let (None, Some(_)) = (field(spec, "template"), field(spec, "workloadRef")) {
             cx.ignored.add(format!("the {} {name} is taken for the workload that it refers to", object.kind));
             return Ok(None);
@@ -68,7 +68,7 @@ fn deployment(object: &Object, cx: &mut Context) -> Result<Option<Converted>, Re
             "triggers",
             "updateStrategy",
         ];
-        note_others(spec, &used, &format!("a {}", object.kind), &mut cx.ignored)?;
+        note_unused_keys(spec, &used, &format!("a {}", object.kind), &mut cx.ignored)?;
         Ok(Some(made))
     })
 }
@@ -108,7 +108,7 @@ fn strategy(node: &Node, cx: &mut Context) -> Result<UpdateStrategy, ReadError> 
 }
 
 /// How pods are replaced that have a place of their own: without one more at first.
-fn in_place(spec: &Node, what: &str, cx: &mut Context) -> Result<UpdateStrategy, ReadError> {
+fn in_place_strategy(spec: &Node, what: &str, cx: &mut Context) -> Result<UpdateStrategy, ReadError> {
     let default = UpdateStrategy { surge: Portion::Count(0), unavailable: Portion::Count(1) };
     let update = read(spec, "updateStrategy", |node| {
         if read(node, "type", text)?.is_some_and(|kind| kind == "OnDelete") {
@@ -116,7 +116,7 @@ fn in_place(spec: &Node, what: &str, cx: &mut Context) -> Result<UpdateStrategy,
                 .add(format!("the pods of a {what} are replaced when its image changes, not when they are deleted"));
         }
         read(node, "rollingUpdate", |part| {
-            note_others(part, &["maxSurge", "maxUnavailable"], "a rolling update", &mut cx.ignored)?;
+            note_unused_keys(part, &["maxSurge", "maxUnavailable"], "a rolling update", &mut cx.ignored)?;
             let surge = read(part, "maxSurge", |it| surge(it, &mut cx.ignored))?.unwrap_or(default.surge);
             let unavailable = read(part, "maxUnavailable", portion)?.unwrap_or(default.unavailable);
             let is_stuck = surge.is_zero() && unavailable.is_zero();
@@ -126,15 +126,15 @@ fn in_place(spec: &Node, what: &str, cx: &mut Context) -> Result<UpdateStrategy,
     Ok(update.flatten().unwrap_or(default))
 }
 
-fn stateful(object: &Object, cx: &mut Context) -> Result<Converted, ReadError> {
+fn stateful_set(object: &Object, cx: &mut Context) -> Result<Converted, ReadError> {
     let name = object.name()?;
-    need(object.node, "spec", |spec| {
+    required(object.node, "spec", |spec| {
         let mut made = template(name, spec, cx)?;
         let service = &mut made.service;
         service.replicas = read(spec, "replicas", count)?.unwrap_or(1);
         let policies = [("OrderedReady", true), ("Parallel", false)];
         service.ordered = read(spec, "podManagementPolicy", |it| one_of(it, &policies))?.unwrap_or(true);
-        service.update = in_place(spec, "StatefulSet", cx)?;
+        service.update = in_place_strategy(spec, "StatefulSet", cx)?;
         // While its node may come back, a pod could be there twice: no other takes its place.
         service.eviction_delay = EvictionDelay::Never;
         spread_by_default(&mut made);
@@ -153,20 +153,20 @@ fn stateful(object: &Object, cx: &mut Context) -> Result<Converted, ReadError> {
             "updateStrategy",
             "volumeClaimTemplates",
         ];
-        note_others(spec, &used, "a StatefulSet", &mut cx.ignored)?;
+        note_unused_keys(spec, &used, "a StatefulSet", &mut cx.ignored)?;
         Ok(made)
     })
 }
 
-fn daemon(object: &Object, cx: &mut Context) -> Result<Converted, ReadError> {
+fn daemon_set(object: &Object, cx: &mut Context) -> Result<Converted, ReadError> {
     let name = object.name()?;
-    need(object.node, "spec", |spec| {
+    required(object.node, "spec", |spec| {
         let mut made = template(name, spec, cx)?;
         made.service.kind = ServiceKind::Daemon;
-        made.service.update = in_place(spec, "DaemonSet", cx)?;
+        made.service.update = in_place_strategy(spec, "DaemonSet", cx)?;
         made.service.eviction_delay = EvictionDelay::Never;
         let used = ["revisionHistoryLimit", "selector", "template", "updateStrategy"];
-        note_others(spec, &used, "a DaemonSet", &mut cx.ignored)?;
+        note_unused_keys(spec, &used, "a DaemonSet", &mut cx.ignored)?;
         Ok(made)
     })
 }
@@ -174,7 +174,7 @@ fn daemon(object: &Object, cx: &mut Context) -> Result<Converted, ReadError> {
 /// A service of Knative has the pods that it begins with, or its fewest.
 fn knative(object: &Object, cx: &mut Context) -> Result<Converted, ReadError> {
     let name = object.name()?;
-    need(object.node, "spec", |spec| {
+    required(object.node, "spec", |spec| {
         let notes =
             field(spec, "template").and_then(|it| field(it, "metadata")).and_then(|it| field(it, "annotations"));
         let mut replicas = 1;
@@ -188,7 +188,7 @@ fn knative(object: &Object, cx: &mut Context) -> Result<Converted, ReadError> {
         let mut made = template(name, spec, cx)?;
         made.service.replicas = replicas.min(CONTAINERS as u16);
         spread_by_default(&mut made);
-        note_others(spec, &["template", "traffic"], "a Knative service", &mut cx.ignored)?;
+        note_unused_keys(spec, &["template", "traffic"], "a Knative service", &mut cx.ignored)?;
         Ok(made)
     })
 }

@@ -44,7 +44,7 @@ pub(super) struct Job {
     status: i8,
     pub user: Option<i64>,
     pub queue: Option<i64>,
-    pub follows: bool,
+    pub has_predecessor: bool,
 }
 
 impl Job {
@@ -90,7 +90,7 @@ impl Job {
             status: numbers[10] as i8,
             user: whole(11),
             queue: whole(14),
-            follows: above_zero(16).is_some(),
+            has_predecessor: above_zero(16).is_some(),
         })
     }
 

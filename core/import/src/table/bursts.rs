@@ -2,9 +2,9 @@
 //!
 //! It takes 3 columns that alternate: alone, a heading such as `I/O` may mean anything.
 
-use super::columns::{Head, named};
-use super::names::KNOWN;
-use super::number::unit;
+use super::columns::{Heading, column_by_name};
+use super::names::KNOWN_COLUMNS;
+use super::number::time_unit;
 use csv::StringRecord;
 
 /// Names of I/O on no particular device.
@@ -32,14 +32,14 @@ pub(super) struct BurstColumn {
 /// The columns of bursts in a header, from left to right; none unless they alternate.
 pub(super) fn columns(header: &StringRecord) -> Vec<BurstColumn> {
     let column = |(index, cell): (usize, &str)| {
-        let head = Head::of(cell);
+        let head = Heading::of(cell);
         let word = head.word.replace(|letter: char| letter.is_ascii_digit(), "");
-        let (word, seconds) = (word.as_str(), unit(&head.unit));
+        let (word, seconds) = (word.as_str(), time_unit(&head.unit));
         let device = match DEVICES.iter().find(|(_, names)| names.contains(&word)) {
             Some((device, _)) => Some((*device).to_owned()),
             // `I/O (disk)`
             None if IO.contains(&word) => Some(if seconds.is_some() { String::new() } else { head.unit }),
-            None if CPU.contains(&word) || KNOWN[named(word)?.0].0 == "length" => None,
+            None if CPU.contains(&word) || KNOWN_COLUMNS[column_by_name(word)?.0].0 == "length" => None,
             None => return None,
         };
         Some(BurstColumn { cell: (index, seconds.unwrap_or(1.0)), device })

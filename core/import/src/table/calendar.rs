@@ -21,7 +21,7 @@ pub(super) enum DateOrder {
 
 /// Seconds in `1:02:03`, in `4-01:02:03` of Slurm and in `8:00 PM`. Of two numbers the first counts `first` seconds, an hour
 /// or a minute, unless days before them or a fraction behind them tell.
-pub(super) fn clock(cell: &str, first: f64) -> Option<f64> {
+pub(super) fn parse_clock(cell: &str, first: f64) -> Option<f64> {
     if !cell.contains(':') {
         return None;
     }
@@ -49,8 +49,8 @@ pub(super) fn clock(cell: &str, first: f64) -> Option<f64> {
 }
 
 /// True for a clock of two whole numbers, which could be hours and minutes or minutes and seconds.
-pub(super) fn is_pair(cell: &str) -> bool {
-    clock(cell, HOUR) != clock(cell, 60.0)
+pub(super) fn is_two_part_clock(cell: &str) -> bool {
+    parse_clock(cell, HOUR) != parse_clock(cell, 60.0)
 }
 
 /// A date with its time of day.
@@ -94,7 +94,7 @@ impl Date {
         };
         let year = if parts[0].len() < 4 && parts[2].len() == 2 { 2_000 + year } else { year };
         let date = Self { year, numbers, is_ambiguous, seconds };
-        let exists = date.since_1970(DateOrder::MonthFirst).or(date.since_1970(DateOrder::DayFirst)).is_some();
+        let exists = date.unix_seconds(DateOrder::MonthFirst).or(date.unix_seconds(DateOrder::DayFirst)).is_some();
         (exists && words.next().is_none()).then_some(date)
     }
 
@@ -113,7 +113,7 @@ impl Date {
     }
 
     /// Seconds since 1970; `None` when there is no such day in that order, or the order would have to be known.
-    pub fn since_1970(&self, order: DateOrder) -> Option<f64> {
+    pub fn unix_seconds(&self, order: DateOrder) -> Option<f64> {
         let [month, day] = match (self.is_ambiguous, order) {
             (true, DateOrder::Unclear) => return None,
             (true, DateOrder::DayFirst) => [self.numbers[1], self.numbers[0]],
@@ -132,9 +132,9 @@ impl Date {
 /// Seconds since midnight in UTC of `10:00:00`, with `Z`, `UTC`, `+01:00`, `+0100` or `+01` behind it.
 fn time_of_day(text: &str) -> Option<f64> {
     let text = text.trim_end_matches('Z').trim_end_matches("UTC").trim_end_matches("GMT").trim_end();
-    let Some(sign) = text.find(['+', '-']) else { return clock(text, HOUR) };
+    let Some(sign) = text.find(['+', '-']) else { return parse_clock(text, HOUR) };
     let zone = text[sign + 1..].replace(':', "");
     let number = u32::from(zone.parse::<u16>().ok()?);
     let ahead = 60.0 * f64::from(if zone.len() > 2 { number / 100 * 60 + number % 100 } else { number * 60 });
-    Some(clock(text[..sign].trim_end(), HOUR)? - if text[sign..].starts_with('+') { ahead } else { -ahead })
+    Some(parse_clock(text[..sign].trim_end(), HOUR)? - if text[sign..].starts_with('+') { ahead } else { -ahead })
 }

@@ -1,8 +1,8 @@
 //! The state of a form in which the user says which heading is which column.
 
-use super::columns::{Columns, Head};
+use super::columns::{Columns, Heading};
 use super::map::ColumnMap;
-use super::names::KNOWN;
+use super::names::KNOWN_COLUMNS;
 use super::sheet::{self, Sheet, is_rule};
 use super::survey::Survey;
 use crate::incoming::Incoming;
@@ -33,7 +33,7 @@ impl Chooser {
         let (head, map) = (sheet::head(text), ColumnMap::default());
         if let Ok(mut sheet) = Sheet::find(head, &map) {
             let survey = Survey::of(&mut sheet);
-            survey.unused(&sheet).find(|place| !Head::of(&sheet.header[*place]).is_result())?;
+            survey.unused(&sheet).find(|place| !Heading::of(&sheet.header[*place]).is_result())?;
             let first = sheet.rows().1.filter_map(Result::ok).find(|row| !is_rule(row))?;
             return Some(Self::new(&sheet.header, &first, &sheet.columns));
         }
@@ -60,7 +60,7 @@ impl Chooser {
             }
         }
         let mut picks = BTreeMap::new();
-        for (column, _) in KNOWN {
+        for (column, _) in KNOWN_COLUMNS {
             let stand_in = match column {
                 "name" => "id",
                 "deadline" => "due",

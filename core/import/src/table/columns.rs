@@ -3,18 +3,18 @@
 
 use super::bursts::{self, BurstColumn};
 use super::map::ColumnMap;
-use super::names::{AFFIXES, FURTHER, KNOWN, RESULTS, SYMBOLS, folded};
-use super::number::{size, unit};
+use super::names::{AFFIXES, FOREIGN_NAMES, KNOWN_COLUMNS, RESULTS, SYMBOLS, fold_letter};
+use super::number::{size_unit, time_unit};
 use csv::StringRecord;
 
 /// What the head of a column says: its names without what stands between their words, and the unit of its numbers.
-pub(super) struct Head {
+pub(super) struct Heading {
     pub word: String,
     /// What stands in brackets behind them, without `in`.
     pub unit: String,
 }
 
-impl Head {
+impl Heading {
     pub fn of(cell: &str) -> Self {
         let cell = cell.trim_start_matches('#').trim();
         let cell = if cell.is_empty() { "#" } else { cell };
@@ -24,26 +24,26 @@ impl Head {
         };
         // A tab would be between two columns.
         let between = |letter: &char| (*letter == '\t' || !letter.is_whitespace()) && !"_-.*`:/'’的".contains(*letter);
-        let word: String = name.to_lowercase().chars().filter(between).map(folded).collect();
+        let word: String = name.to_lowercase().chars().filter(between).map(fold_letter).collect();
         let bracket = bracket.trim().to_lowercase();
         let word = if bracket.starts_with("abs") && word == "deadline" { word + "absolute" } else { word };
         let unit = ["in ", "en ", "em ", "单位：", "单位:"].iter().find_map(|before| bracket.strip_prefix(before));
         Self { word, unit: unit.unwrap_or(&bracket).trim().to_owned() }
     }
 
-    /// The place among [`KNOWN`] of what this names, how sure that is (less is surer), and seconds or megabytes in one of
+    /// The place among [`KNOWN_COLUMNS`] of what this names, how sure that is (less is surer), and seconds or megabytes in one of
     /// its numbers.
-    fn known(&self) -> Option<(usize, usize, Option<f64>)> {
-        if let Some((column, rank)) = named(&self.word) {
+    fn known_column(&self) -> Option<(usize, usize, Option<f64>)> {
+        if let Some((column, rank)) = column_by_name(&self.word) {
             return Some((column, rank, unit_of(column, &self.unit)));
         }
         // `burst_ms`
         let cut = |(at, _): (usize, char)| {
-            unit(&self.word[at..]).or(size(&self.word[at..]))?;
-            let (column, rank) = named(&self.word[..at])?;
+            time_unit(&self.word[at..]).or(size_unit(&self.word[at..]))?;
+            let (column, rank) = column_by_name(&self.word[..at])?;
             Some((column, rank, Some(unit_of(column, &self.word[at..])?)))
         };
-        self.word.char_indices().skip(2).take(WORD).find_map(cut)
+        self.word.char_indices().skip(2).take(WORD_MAX).find_map(cut)
     }
 
     pub fn is_result(&self) -> bool {
@@ -52,14 +52,14 @@ impl Head {
 }
 
 /// More letters than any name has.
-const WORD: usize = 40;
+const WORD_MAX: usize = 40;
 
-/// The place among [`KNOWN`] of the column with this name, and how sure that is: a name with an affix is the least sure.
-pub(super) fn named(word: &str) -> Option<(usize, usize)> {
+/// The place among [`KNOWN_COLUMNS`] of the column with this name, and how sure that is: a name with an affix is the least sure.
+pub(super) fn column_by_name(word: &str) -> Option<(usize, usize)> {
     let find = |word: &str| {
         let rank = |names: &[&str]| names.iter().position(|name| *name == word);
-        let further = || FURTHER.iter().find_map(|(column, names)| Some((rank(names)? + 50, index_of(column)?)));
-        let known = KNOWN.iter().enumerate().find_map(|(column, (_, names))| Some((column, rank(names)?)));
+        let further = || FOREIGN_NAMES.iter().find_map(|(column, names)| Some((rank(names)? + 50, index_of(column)?)));
+        let known = KNOWN_COLUMNS.iter().enumerate().find_map(|(column, (_, names))| Some((column, rank(names)?)));
         known.or_else(|| further().map(|(rank, column)| (column, rank)))
     };
     let affixed = |[before, behind, columns]: &[&[&str]; 3]| {
@@ -71,27 +71,32 @@ pub(super) fn named(word: &str) -> Option<(usize, usize)> {
             }
         }
         let cut = stems.iter().flat_map(|stem| behind.iter().filter_map(|affix| stem.strip_suffix(affix)));
-        stems[1..].iter().copied().chain(cut).filter_map(find).find(|(column, _)| columns.contains(&KNOWN[*column].0))
+        stems[1..]
+            .iter()
+            .copied()
+            .chain(cut)
+            .filter_map(find)
+            .find(|(column, _)| columns.contains(&KNOWN_COLUMNS[*column].0))
     };
     find(word).or_else(|| AFFIXES.iter().find_map(affixed).map(|(column, rank)| (column, rank + 100)))
 }
 
 fn index_of(column: &str) -> Option<usize> {
-    KNOWN.iter().position(|(known, _)| *known == column)
+    KNOWN_COLUMNS.iter().position(|(known, _)| *known == column)
 }
 
 /// The unit that any heading names for a column: in brackets, or as the last of its words.
 fn unit_in(heading: &str, column: usize) -> Option<f64> {
     let last = || heading.rsplit_once([' ', '_', '-', '/']).and_then(|(_, last)| unit_of(column, &last.to_lowercase()));
-    unit_of(column, &Head::of(heading).unit).or_else(last)
+    unit_of(column, &Heading::of(heading).unit).or_else(last)
 }
 
 /// What a unit is in seconds or megabytes, for a column that has such numbers.
 fn unit_of(column: usize, word: &str) -> Option<f64> {
-    match KNOWN[column].0 {
-        "arrival" | "length" | "deadline" | "estimate" | "period" | "io_every" | "io_length" => unit(word),
-        "start" | "end" | "time" | "walltime" | "phase" | "due" => unit(word),
-        "memory" | "disk" => size(word),
+    match KNOWN_COLUMNS[column].0 {
+        "arrival" | "length" | "deadline" | "estimate" | "period" | "io_every" | "io_length" => time_unit(word),
+        "start" | "end" | "time" | "walltime" | "phase" | "due" => time_unit(word),
+        "memory" | "disk" => size_unit(word),
         _ => None,
     }
 }
@@ -99,18 +104,18 @@ fn unit_of(column: usize, word: &str) -> Option<f64> {
 /// Where each known column stands in a row.
 #[derive(Clone, Debug, Default)]
 pub(super) struct Columns {
-    /// By the place among [`KNOWN`]: the place in a row, and what one of its numbers is in seconds or megabytes.
-    places: [Option<(usize, f64)>; KNOWN.len()],
+    /// By the place among [`KNOWN_COLUMNS`]: the place in a row, and what one of its numbers is in seconds or megabytes.
+    positions: [Option<(usize, f64)>; KNOWN_COLUMNS.len()],
     /// Those of a table with a column for each burst.
     pub bursts: Vec<BurstColumn>,
     /// How many columns the header has, those without a name included.
     pub width: usize,
     /// True when numbers follow the first name: then this is a row of a table whose rows are columns.
-    pub lies: bool,
+    pub is_transposed: bool,
     /// True when the row lacks a heading that the user names.
     pub is_incomplete: bool,
-    /// By the place among [`KNOWN`]: whether the user says where the column is, or that there is none.
-    is_mapped: [bool; KNOWN.len()],
+    /// By the place among [`KNOWN_COLUMNS`]: whether the user says where the column is, or that there is none.
+    is_mapped: [bool; KNOWN_COLUMNS.len()],
     /// The places in a row of the columns whose unit is written out.
     with_unit: Vec<usize>,
 }
@@ -119,7 +124,7 @@ impl Columns {
     /// Which columns a row names, when it is taken for the header.
     pub fn of(row: &StringRecord, map: &ColumnMap) -> Self {
         let mut columns = Self::mapped(row, map);
-        let (mut ranks, mut symbols) = ([usize::MAX; KNOWN.len()], [None; SYMBOLS.len()]);
+        let (mut ranks, mut symbols) = ([usize::MAX; KNOWN_COLUMNS.len()], [None; SYMBOLS.len()]);
         let mut lettered = Vec::new();
         if !columns.is_mapped("length") {
             columns.bursts = bursts::columns(row);
@@ -134,20 +139,21 @@ impl Columns {
             if cell.trim().is_empty() || columns.reads(place) {
                 continue;
             }
-            columns.lies |=
+            columns.is_transposed |=
                 place > 0 && if map.is_empty() { cell.contains(is_digit) } else { cell.starts_with(is_digit) };
-            let head = Head::of(cell);
+            let head = Heading::of(cell);
             lettered.extend((head.unit == "d").then_some(place));
             let letter = head.word.strip_suffix('i').unwrap_or(&head.word);
             if let Some(symbol) = SYMBOLS.iter().position(|(_, letters)| letters.contains(&letter)) {
-                symbols[symbol] = Some((place, unit(&head.unit).unwrap_or(1.0)));
-                columns.with_unit.extend(unit(&head.unit).map(|_| place));
+                symbols[symbol] = Some((place, time_unit(&head.unit).unwrap_or(1.0)));
+                columns.with_unit.extend(time_unit(&head.unit).map(|_| place));
             }
-            let known = head.known().filter(|(column, rank, _)| *rank < ranks[*column] && !columns.is_mapped[*column]);
+            let known =
+                head.known_column().filter(|(column, rank, _)| *rank < ranks[*column] && !columns.is_mapped[*column]);
             if let Some((column, rank, unit)) = known {
                 ranks[column] = rank;
                 columns.with_unit.extend(unit.map(|_| place));
-                columns.places[column] = Some((place, unit.unwrap_or(1.0)));
+                columns.positions[column] = Some((place, unit.unwrap_or(1.0)));
             }
         }
         // In `Deadline (D)` the letter is a symbol, unless lengths are in days too.
@@ -158,10 +164,10 @@ impl Columns {
         }
         if !columns.has("length") && symbols[0].is_some() && (symbols[1].is_some() || columns.has("period")) {
             for ((column, _), place) in SYMBOLS.into_iter().zip(symbols) {
-                columns.propose(column, columns.get(column).or(place));
+                columns.put_unless_mapped(column, columns.get(column).or(place));
             }
         }
-        columns.settle();
+        columns.apply_fallbacks();
         columns
     }
 
@@ -173,28 +179,28 @@ impl Columns {
             let unit = place.and_then(|place| unit_in(&row[place], column));
             columns.is_incomplete |= heading.is_some() && place.is_none();
             columns.is_mapped[column] = true;
-            columns.places[column] = place.map(|place| (place, unit.unwrap_or(1.0)));
+            columns.positions[column] = place.map(|place| (place, unit.unwrap_or(1.0)));
             columns.with_unit.extend(unit.and(place));
         }
         columns
     }
 
     /// Lets columns stand in for those that are missing, and forgets those that others make needless.
-    fn settle(&mut self) {
+    fn apply_fallbacks(&mut self) {
         for (column, others) in [("length", &["start", "end"][..]), ("deadline", &["due"]), ("arrival", &["phase"])] {
             if others.iter().all(|other| self.is_mapped(other) && self.has(other)) {
-                self.propose(column, None);
+                self.put_unless_mapped(column, None);
             }
         }
         if self.has("arrival") || !self.has("period") {
             self.put("phase", None);
         }
         let arrival = ["arrival", "phase", "start", "time"].into_iter().find_map(|column| self.get(column));
-        self.propose("arrival", arrival);
+        self.put_unless_mapped("arrival", arrival);
         self.put("time", None);
         // Wall time is what a job asked for, or else what it took.
         let column = if self.has_length() { "estimate" } else { "length" };
-        self.propose(column, self.get(column).or(self.get("walltime")));
+        self.put_unless_mapped(column, self.get(column).or(self.get("walltime")));
         self.put("walltime", None);
         if self.has("deadline") || self.is_mapped("deadline") && !self.is_mapped("due") {
             self.put("due", None);
@@ -203,7 +209,7 @@ impl Columns {
 
     /// Takes the units of a row such as `,s,ms`; false for a row that has anything else in a column of times.
     pub fn take_units(&mut self, row: &StringRecord) -> bool {
-        let mut places = self.places;
+        let mut places = self.positions;
         let mut with_unit = Vec::new();
         for (column, known) in places.iter_mut().enumerate() {
             let Some((place, each)) = known else { continue };
@@ -217,7 +223,7 @@ impl Columns {
                 None => {}
             }
         }
-        self.places = places;
+        self.positions = places;
         self.with_unit.extend(&with_unit);
         !with_unit.is_empty()
     }
@@ -225,12 +231,12 @@ impl Columns {
     /// Says where a column stands and what one of its numbers is, or that there is none.
     pub fn put(&mut self, column: &str, place: Option<(usize, f64)>) {
         if let Some(known) = index_of(column) {
-            self.places[known] = place;
+            self.positions[known] = place;
         }
     }
 
     /// The same, unless the user has said.
-    pub fn propose(&mut self, column: &str, place: Option<(usize, f64)>) {
+    pub fn put_unless_mapped(&mut self, column: &str, place: Option<(usize, f64)>) {
         if !self.is_mapped(column) {
             self.put(column, place);
         }
@@ -247,12 +253,12 @@ impl Columns {
 
     /// True when rows tell how long a task runs, if only by its start and its end.
     pub fn has_length(&self) -> bool {
-        self.has("length") || self.has("start") && self.has("end") && !self.lies
+        self.has("length") || self.has("start") && self.has("end") && !self.is_transposed
     }
 
     /// The place of a column in a row, and what one of its numbers is in seconds or megabytes.
     pub fn get(&self, column: &str) -> Option<(usize, f64)> {
-        self.places[index_of(column)?]
+        self.positions[index_of(column)?]
     }
 
     pub fn has(&self, column: &str) -> bool {
@@ -261,13 +267,13 @@ impl Columns {
 
     /// Column `place` of a table without names for its tasks is what they are called.
     pub fn name_at(&mut self, place: usize) {
-        self.places[3] = Some((place, 1.0));
+        self.positions[3] = Some((place, 1.0));
         self.width = self.width.max(place + 1);
     }
 
     /// True when the column at `place` is read.
     pub fn reads(&self, place: usize) -> bool {
-        self.places
+        self.positions
             .iter()
             .flatten()
             .chain(self.bursts.iter().map(|burst| &burst.cell))
@@ -277,22 +283,22 @@ impl Columns {
 
 /// The place of a heading that the user names: as it is written, or else in any spelling and without its unit.
 pub(super) fn find(heading: &str, header: &StringRecord) -> Option<usize> {
-    let word = Head::of(heading).word;
-    let loosely = || header.iter().position(|cell| !cell.is_empty() && Head::of(cell).word == word);
+    let word = Heading::of(heading).word;
+    let loosely = || header.iter().position(|cell| !cell.is_empty() && Heading::of(cell).word == word);
     header.iter().position(|cell| cell == heading).or_else(loosely)
 }
 
 /// What a note says of a column that is not read.
-pub(super) fn unused(cell: &str) -> String {
-    let result = if Head::of(cell).is_result() { ": the run computes it" } else { "" };
+pub(super) fn unused_note(cell: &str) -> String {
+    let result = if Heading::of(cell).is_result() { ": the run computes it" } else { "" };
     format!("the column {:?} is not used{result}", switchyard_base::hint::short(cell))
 }
 
 /// `(did you mean ...?)` when one of these heads is a slip away from a name of `column`.
-pub(super) fn nearly(column: &str, header: &StringRecord) -> Option<String> {
-    let (_, names) = KNOWN.iter().find(|(known, _)| *known == column)?;
+pub(super) fn did_you_mean(column: &str, header: &StringRecord) -> Option<String> {
+    let (_, names) = KNOWN_COLUMNS.iter().find(|(known, _)| *known == column)?;
     // Short names are a slip away from anything.
     let long: Vec<_> = names.iter().copied().filter(|name| name.chars().count() > 4).collect();
-    let unknown = header.iter().map(Head::of).filter(|head| head.known().is_none());
+    let unknown = header.iter().map(Heading::of).filter(|head| head.known_column().is_none());
     unknown.map(|head| switchyard_base::hint::hint(&head.word, &long)).find(|hint| !hint.is_empty())
 }

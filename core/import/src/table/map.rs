@@ -1,7 +1,7 @@
 //! The user's word on which heading is which column. It goes before every name that is known.
 
-use super::columns::{Head, named};
-use super::names::KNOWN;
+use super::columns::{Heading, column_by_name};
+use super::names::KNOWN_COLUMNS;
 use serde::{Deserialize, Serialize};
 use std::collections::BTreeMap;
 use switchyard_base::hint::{hint, short};
@@ -13,7 +13,7 @@ const FALLBACK_COLUMNS: [&str; 2] = ["time", "walltime"];
 #[doc(hidden)]
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 pub struct ColumnMap {
-    /// By the index in [`KNOWN`].
+    /// By the index in [`KNOWN_COLUMNS`].
     headings: BTreeMap<usize, String>,
 }
 
@@ -23,10 +23,10 @@ impl ColumnMap {
     /// # Errors
     /// There is no such column, by any of its names.
     pub fn set(&mut self, column: &str, heading: &str) -> Result<(), String> {
-        let Some((index, _)) =
-            named(&Head::of(column).word).filter(|(index, _)| !FALLBACK_COLUMNS.contains(&KNOWN[*index].0))
+        let Some((index, _)) = column_by_name(&Heading::of(column).word)
+            .filter(|(index, _)| !FALLBACK_COLUMNS.contains(&KNOWN_COLUMNS[*index].0))
         else {
-            let known = KNOWN.iter().map(|(known, _)| *known).filter(|known| !FALLBACK_COLUMNS.contains(known));
+            let known = KNOWN_COLUMNS.iter().map(|(known, _)| *known).filter(|known| !FALLBACK_COLUMNS.contains(known));
             let known: Vec<_> = ["work"].into_iter().chain(known).collect();
             let hint = hint(column, &known);
             return Err(format!("there is no column {:?}: expected one of {}{hint}", short(column), known.join(", ")));
@@ -40,7 +40,7 @@ impl ColumnMap {
         self.headings.is_empty()
     }
 
-    /// Each column's index in [`KNOWN`], and its heading if it has one.
+    /// Each column's index in [`KNOWN_COLUMNS`], and its heading if it has one.
     pub(super) fn entries(&self) -> impl Iterator<Item = (usize, Option<&str>)> {
         self.headings.iter().map(|(index, heading)| (*index, Some(heading.as_str()).filter(|it| !it.is_empty())))
     }

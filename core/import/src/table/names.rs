@@ -1,7 +1,7 @@
 //! Column names as courses, simulators, papers and schedulers write them.
 
 /// A column that is read, and its names without anything between their words: the surest first.
-pub(super) const KNOWN: [(&str, &[&str]); 27] = [
+pub(super) const KNOWN_COLUMNS: [(&str, &[&str]); 27] = [
     (
         "arrival",
         &[
@@ -197,10 +197,10 @@ pub(super) const KNOWN: [(&str, &[&str]); 27] = [
     ("nodes", &["nnodes", "allocnodes", "nodes", "numnodes", "nodecount", "reqnodes", "ntasks", "width", "slots"]),
 ];
 
-/// Less sure than any name in [`KNOWN`], and never proposed for a misspelt one: Chinese, Spanish, Portuguese, French and German,
-/// as [`folded`] spells them, and abbreviations.
+/// Less sure than any name in [`KNOWN_COLUMNS`], and never proposed for a misspelt one: Chinese, Spanish, Portuguese, French and German,
+/// as [`fold_letter`] spells them, and abbreviations.
 #[rustfmt::skip]
-pub(super) const FURTHER: [(&str, &[&str]); 11] = [
+pub(super) const FOREIGN_NAMES: [(&str, &[&str]); 11] = [
     ("arrival", &[
         "进入就绪队列", "到达就绪队列", "进入系统", "到达系统", "进入", "就绪", "提交", "抵达", "创建", "释放",
         "llegada", "tllegada", "arribo", "chegada", "arrivee", "soumission", "ankunft", "ankunftszeit", "subtime",
@@ -227,10 +227,10 @@ pub(super) const FURTHER: [(&str, &[&str]); 11] = [
 ];
 
 /// A small letter without its accent, and a traditional character of these names in its simplified form.
-pub(super) fn folded(letter: char) -> char {
-    const FROM: &str = "áàâãäçéèêíîñóôõöúûü達時間執運務優權級進業稱號緒隊處計發長開結週編數順";
-    const TO: &str = "aaaaaceeeiinoooouuu达时间执运务优权级进业称号绪队处计发长开结周编数顺";
-    let mut pairs = FROM.chars().zip(TO.chars()).take_while(|_| !letter.is_ascii());
+pub(super) fn fold_letter(letter: char) -> char {
+    const FOLD_FROM: &str = "áàâãäçéèêíîñóôõöúûü達時間執運務優權級進業稱號緒隊處計發長開結週編數順";
+    const FOLD_TO: &str = "aaaaaceeeiinoooouuu达时间执运务优权级进业称号绪队处计发长开结周编数顺";
+    let mut pairs = FOLD_FROM.chars().zip(FOLD_TO.chars()).take_while(|_| !letter.is_ascii());
     pairs.find(|(from, _)| *from == letter).map_or(letter, |(_, to)| to)
 }
 

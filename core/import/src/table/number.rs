@@ -9,7 +9,7 @@ use switchyard_base::clock::{self, Duration};
 
 /// What a sign between digits means in one table.
 #[derive(Clone, Copy, Debug, PartialEq)]
-pub(super) enum Sign {
+pub(super) enum SeparatorRole {
     /// Between a number and its fraction.
     Fraction,
     /// Between thousands.
@@ -20,17 +20,18 @@ pub(super) enum Sign {
 
 /// How a table writes its numbers.
 #[derive(Clone, Copy, Debug)]
-pub(super) struct Numerals {
-    pub comma: Sign,
-    pub point: Sign,
+pub(super) struct NumberFormat {
+    pub comma: SeparatorRole,
+    pub point: SeparatorRole,
     pub dates: DateOrder,
 }
 
-impl Numerals {
+impl NumberFormat {
     /// Before any cell was seen.
-    pub const UNCLEAR: Self = Self { comma: Sign::Unclear, point: Sign::Unclear, dates: DateOrder::Unclear };
+    pub const UNCLEAR: Self =
+        Self { comma: SeparatorRole::Unclear, point: SeparatorRole::Unclear, dates: DateOrder::Unclear };
     /// In a table whose columns commas separate: its programs write points before fractions.
-    pub const ENGLISH: Self = Self { comma: Sign::Thousands, point: Sign::Fraction, ..Self::UNCLEAR };
+    pub const ENGLISH: Self = Self { comma: SeparatorRole::Thousands, point: SeparatorRole::Fraction, ..Self::UNCLEAR };
 
     /// Learns from a cell that can be read in one way only, such as `2,5`.
     pub fn learn(&mut self, cell: &str) {
@@ -38,39 +39,39 @@ impl Numerals {
         let mut signs = digits.matches([',', '.']);
         if let (Some(sign), None) = (signs.next(), signs.next())
             && digits.bytes().all(|byte| byte.is_ascii_digit() || b",.".contains(&byte))
-            && !in_thousands(digits, sign)
+            && !is_grouped_by(digits, sign)
         {
-            *(if sign == "," { &mut self.comma } else { &mut self.point }) = Sign::Fraction;
+            *(if sign == "," { &mut self.comma } else { &mut self.point }) = SeparatorRole::Fraction;
         }
     }
 
     /// What the signs mean once all cells were seen: where one is before fractions, the other is between thousands.
     pub fn settled(self) -> Self {
         match (self.comma, self.point) {
-            (Sign::Fraction, Sign::Unclear) => Self { point: Sign::Thousands, ..self },
-            (Sign::Unclear, Sign::Fraction) => Self { comma: Sign::Thousands, ..self },
+            (SeparatorRole::Fraction, SeparatorRole::Unclear) => Self { point: SeparatorRole::Thousands, ..self },
+            (SeparatorRole::Unclear, SeparatorRole::Fraction) => Self { comma: SeparatorRole::Thousands, ..self },
             // `1.234` is what it is to programs.
-            (Sign::Unclear, Sign::Unclear) => Self { point: Sign::Fraction, ..self },
+            (SeparatorRole::Unclear, SeparatorRole::Unclear) => Self { point: SeparatorRole::Fraction, ..self },
             _ => self,
         }
     }
 
     /// The number in the spelling of programs.
-    fn plain<'t>(&self, text: &'t str) -> Result<Cow<'t, str>, NumberError> {
+    fn normalise<'t>(&self, text: &'t str) -> Result<Cow<'t, str>, NumberError> {
         let Some(last) = text.rfind([',', '.']) else { return Ok(Cow::Borrowed(text)) };
         let (sign, other, meaning) = match &text[last..=last] {
             "," => (",", ".", self.comma),
             _ => (".", ",", self.point),
         };
         let has_fraction = match text.matches(sign).count() {
-            1 if text.contains(other) || !in_thousands(text, sign) => true,
-            1 if meaning == Sign::Unclear => return Err(NumberError::Ambiguous),
-            1 => meaning == Sign::Fraction,
+            1 if text.contains(other) || !is_grouped_by(text, sign) => true,
+            1 if meaning == SeparatorRole::Unclear => return Err(NumberError::Ambiguous),
+            1 => meaning == SeparatorRole::Fraction,
             _ => false,
         };
         let (whole, thousands) = if has_fraction { (&text[..last], other) } else { (text, sign) };
         match whole.contains(thousands) {
-            true if !in_thousands(whole, thousands) => Err(NumberError::NoNumber),
+            true if !is_grouped_by(whole, thousands) => Err(NumberError::NoNumber),
             false if sign == "." => Ok(Cow::Borrowed(text)),
             _ => Ok(Cow::Owned(text.replace(thousands, "").replace(',', "."))),
         }
@@ -78,7 +79,7 @@ impl Numerals {
 
     /// Reads a number; `Err` says what was expected instead.
     pub fn number(&self, cell: &str) -> Result<f64, NumberError> {
-        let cell = &*narrow(cell);
+        let cell = &*to_half_width(cell);
         let grouping = |letter: char| matches!(letter, ' ' | '\'' | '’' | '\u{a0}' | '\u{202f}' | '\u{2009}');
         let joined: Cow<str> = match cell.contains(grouping) {
             true if cell
@@ -90,7 +91,7 @@ impl Numerals {
             }
             _ => Cow::Borrowed(cell),
         };
-        let plain = self.plain(&joined)?;
+        let plain = self.normalise(&joined)?;
         let number =
             plain.bytes().all(|byte| byte.is_ascii_digit() || b".eE+-".contains(&byte)).then(|| plain.parse().ok());
         number.flatten().ok_or(NumberError::NoNumber)
@@ -98,11 +99,11 @@ impl Numerals {
 
     /// Reads a number with or without a unit, in what `unit` counts; a bare one is `own` of that.
     pub fn measured(&self, cell: &str, own: f64, unit: fn(&str) -> Option<f64>) -> Result<f64, NumberError> {
-        self.term(cell, unit).map(|(number, each)| number * each.unwrap_or(own))
+        self.parse_with_unit(cell, unit).map(|(number, each)| number * each.unwrap_or(own))
     }
 
     /// A number, and the size of its unit if it has one.
-    fn term(&self, cell: &str, unit: fn(&str) -> Option<f64>) -> Result<(f64, Option<f64>), NumberError> {
+    fn parse_with_unit(&self, cell: &str, unit: fn(&str) -> Option<f64>) -> Result<(f64, Option<f64>), NumberError> {
         let is_unit = |(at, letter): (usize, char)| {
             let exponent = matches!(letter, 'e' | 'E')
                 && cell[at + 1..].starts_with(|next: char| next.is_ascii_digit() || next == '-' || next == '+');
@@ -133,13 +134,13 @@ impl Numerals {
     /// Reads a length of time whose bare numbers are so many `seconds` each, a clock, or a date as the time since 1970. A
     /// clock of two numbers begins with one that counts `first` seconds.
     pub fn time(&self, cell: &str, seconds: f64, first: f64) -> Result<Duration, NumberError> {
-        let cell = &*narrow(cell);
-        let read = match (calendar::clock(cell, first), Date::read(cell)) {
+        let cell = &*to_half_width(cell);
+        let read = match (calendar::parse_clock(cell, first), Date::read(cell)) {
             (Some(clock), _) => clock,
-            (None, Some(date)) => date.since_1970(self.dates).ok_or(NumberError::TwoDates)?,
-            (None, None) => self
-                .measured(cell, seconds, unit)
-                .or_else(|why| clock::sum_of_terms(cell, seconds, &|term| self.term(term, unit).ok()).ok_or(why))?,
+            (None, Some(date)) => date.unix_seconds(self.dates).ok_or(NumberError::AmbiguousDate)?,
+            (None, None) => self.measured(cell, seconds, time_unit).or_else(|why| {
+                clock::sum_of_terms(cell, seconds, &|term| self.parse_with_unit(term, time_unit).ok()).ok_or(why)
+            })?,
         };
         Duration::from_secs_f64(read).ok_or(if read > 0.0 { NumberError::TooLong } else { NumberError::NoNumber })
     }
@@ -151,12 +152,12 @@ impl Numerals {
 }
 
 /// Megabytes in a byte.
-pub(super) const BYTE: f64 = 1.0 / 1_048_576.0;
+pub(super) const MB_PER_BYTE: f64 = 1.0 / 1_048_576.0;
 
 /// Megabytes in one of a unit, by its name in small letters.
-pub(super) fn size(word: &str) -> Option<f64> {
+pub(super) fn size_unit(word: &str) -> Option<f64> {
     Some(match word.trim_end_matches('b').trim_end_matches('i') {
-        _ if ["b", "byte", "bytes"].contains(&word) => BYTE,
+        _ if ["b", "byte", "bytes"].contains(&word) => MB_PER_BYTE,
         "k" => 1.0 / 1_024.0,
         "m" => 1.0,
         "g" => 1_024.0,
@@ -166,7 +167,7 @@ pub(super) fn size(word: &str) -> Option<f64> {
 }
 
 /// Digits and signs in their usual width: Chinese and Japanese keyboards have wide ones too.
-fn narrow(text: &str) -> Cow<'_, str> {
+fn to_half_width(text: &str) -> Cow<'_, str> {
     const WIDE: std::ops::RangeInclusive<char> = '！'..='～';
     let usual = |letter: char| match WIDE.contains(&letter) {
         true => char::from_u32(u32::from(letter) - 0xfee0).unwrap_or(letter),
@@ -179,7 +180,7 @@ fn narrow(text: &str) -> Cow<'_, str> {
 }
 
 /// True when `sign` stands before groups of three digits only, as in `1,234`.
-fn in_thousands(text: &str, sign: &str) -> bool {
+fn is_grouped_by(text: &str, sign: &str) -> bool {
     let mut groups = text.trim_start_matches(['+', '-']).split(sign);
     let first = groups.next().unwrap_or_default();
     (1..=3).contains(&first.len())
@@ -195,13 +196,13 @@ pub(super) enum NumberError {
     /// `1,234` where nothing tells what the comma is.
     Ambiguous,
     /// `03/01/2026` where nothing tells which is the day.
-    TwoDates,
+    AmbiguousDate,
     /// A time beyond the longest of a run.
     TooLong,
 }
 
 /// Seconds in one of a unit, by its name in small letters: those of every time, and what courses write.
-pub(super) fn unit(word: &str) -> Option<f64> {
+pub(super) fn time_unit(word: &str) -> Option<f64> {
     match word.trim_end_matches('.') {
         "unit" | "units" | "time units" | "tick" | "ticks" | "秒" | "seg" | "segundos" | "secondes" | "sekunden" => {
             Some(1.0)
@@ -218,17 +219,17 @@ pub(super) fn unit(word: &str) -> Option<f64> {
 
 #[cfg(test)]
 mod tests {
-    use super::{HOUR, NumberError, Numerals};
+    use super::{HOUR, NumberError, NumberFormat};
 
-    fn learnt(cells: &[&str]) -> Numerals {
-        let mut numerals = Numerals::UNCLEAR;
+    fn learnt(cells: &[&str]) -> NumberFormat {
+        let mut numerals = NumberFormat::UNCLEAR;
         cells.iter().for_each(|cell| numerals.learn(cell));
         numerals.settled()
     }
 
     #[test]
     fn clocks_and_dates_are_times() {
-        let seconds = |cell: &str| Numerals::ENGLISH.time(cell, 1.0, HOUR).map(|time| time.as_secs_f64());
+        let seconds = |cell: &str| NumberFormat::ENGLISH.time(cell, 1.0, HOUR).map(|time| time.as_secs_f64());
         assert_eq!(seconds("01:02:03"), Ok(3_723.0));
         assert_eq!(seconds("2-00:00:01.5"), Ok(172_801.5));
         assert_eq!(seconds("0:30"), Ok(1_800.0));

@@ -6,27 +6,27 @@
 //! | GNU parallel, `--joblog` | it has only the start of a job |
 //! | Batsim, `_jobs.csv` | -1 is unknown |
 
-use super::columns::{Columns, Head};
-use super::number::BYTE;
+use super::columns::{Columns, Heading};
+use super::number::MB_PER_BYTE;
 use csv::StringRecord;
 
 /// True for one of these logs. Picks the columns and units that it means.
 pub(super) fn recognise(header: &StringRecord, columns: &mut Columns) -> bool {
-    let words: Vec<String> = header.iter().map(|cell| Head::of(cell).word).collect();
+    let words: Vec<String> = header.iter().map(|cell| Heading::of(cell).word).collect();
     let find = |name: &str| words.iter().position(|word| word == name);
     let has_all = |names: &[&str]| names.iter().all(|name| find(name).is_some());
     // In a table of a course, `realtime` may be a flag.
     let marks: [&[&str]; 6] =
         [&["hash"], &["nativeid"], &["%cpu"], &["peakrss"], &["status", "exit"], &["submit", "duration"]];
     if let Some(realtime) = find("realtime").filter(|_| marks.into_iter().any(has_all)) {
-        columns.propose("length", Some((realtime, 1.0)));
+        columns.put_unless_mapped("length", Some((realtime, 1.0)));
         if let Some(limit) = find("time") {
             if columns.get("arrival").is_some_and(|(place, _)| place == limit) {
-                columns.propose("arrival", None);
+                columns.put_unless_mapped("arrival", None);
             }
-            columns.propose("estimate", Some((limit, 1.0)));
+            columns.put_unless_mapped("estimate", Some((limit, 1.0)));
         }
-        for (column, unit) in [("length", 1e-3), ("estimate", 1e-3), ("memory", BYTE), ("disk", BYTE)] {
+        for (column, unit) in [("length", 1e-3), ("estimate", 1e-3), ("memory", MB_PER_BYTE), ("disk", MB_PER_BYTE)] {
             let bare = columns.get(column).filter(|(place, _)| !columns.has_unit(*place));
             columns.put(column, bare.map(|(place, _)| (place, unit)).or(columns.get(column)));
         }

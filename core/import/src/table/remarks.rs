@@ -1,8 +1,8 @@
 //! Notes on a table: the rows that are skipped, and the assumptions about the others.
 
 use super::calendar;
-use super::columns::unused;
-use super::number::unit;
+use super::columns::unused_note;
+use super::number::time_unit;
 use super::row::Row;
 use super::sheet::{Sheet, is_rule};
 use super::survey::{Epoch, Survey};
@@ -56,7 +56,7 @@ pub(super) struct Notes {
     pub steps: usize,
     remarks: [usize; REMARKS.len()],
     /// The first clock of two numbers that is taken for hours and minutes.
-    pair: Option<String>,
+    ambiguous_clock: Option<String>,
     has_unnamed: bool,
     has_bare_lengths: bool,
     rows: usize,
@@ -67,7 +67,7 @@ pub(super) struct Notes {
 }
 
 impl Notes {
-    const SHOWN: usize = 10;
+    const SHOWN_MAX: usize = 10;
 
     pub fn add(&mut self, note: impl Into<String>) {
         self.all.push(note.into());
@@ -82,23 +82,23 @@ impl Notes {
         self.remarks[Remark::Unstarted as usize] + self.remarks[Remark::Unmeasured as usize]
     }
 
-    pub fn skipped(&mut self, row: &StringRecord) {
+    pub fn note_skipped(&mut self, row: &StringRecord) {
         let cells: Vec<_> = row.iter().filter(|cell| !cell.is_empty()).collect();
         let line = row.position().map_or(0, |position| position.line());
         if !cells.is_empty() && !is_rule(row) {
             self.skipped += 1;
-            if self.skipped <= Self::SHOWN {
+            if self.skipped <= Self::SHOWN_MAX {
                 self.add(format!("line {line} is not a task: {:?}", short(&cells.join(" "))));
             }
         }
     }
 
     /// Tells which columns are not read, and which stand for others.
-    pub fn of_header(&mut self, sheet: &Sheet, survey: &Survey) {
+    pub fn note_header(&mut self, sheet: &Sheet, survey: &Survey) {
         let Sheet { header, columns, .. } = sheet;
         let headings: Vec<_> = survey.unused(sheet).map(|place| &header[place]).collect();
         if headings.len() <= UNUSED_MAX {
-            headings.into_iter().for_each(|heading| self.add(unused(heading)));
+            headings.into_iter().for_each(|heading| self.add(unused_note(heading)));
         } else {
             let first: Vec<_> = headings.iter().copied().take(UNUSED_MAX).map(short).collect();
             self.last = Some(format!("{} columns are not used: {}, ...", headings.len(), first.join(", ")));
@@ -131,32 +131,32 @@ impl Notes {
     }
 
     /// Takes in a row that is a task.
-    pub fn of_row(&mut self, row: &Row, header: &StringRecord) {
+    pub fn note_row(&mut self, row: &Row, header: &StringRecord) {
         let is_unnamed = |(place, head): (usize, &str)| {
             head.is_empty() && !row.columns.reads(place) && !row.record.get(place).unwrap_or("").is_empty()
         };
         self.has_unnamed |= header.iter().enumerate().any(is_unnamed);
-        if self.pair.is_none() && row.counts_hours() {
+        if self.ambiguous_clock.is_none() && row.counts_hours() {
             let bare = |column| row.text(column).filter(|_| row.columns.get(column).is_some_and(|(_, it)| it == 1.0));
             let mut cells = ["arrival", "length", "deadline", "estimate", "period"].into_iter().filter_map(bare);
-            self.pair = cells.find(|cell| calendar::is_pair(cell)).map(short);
+            self.ambiguous_clock = cells.find(|cell| calendar::is_two_part_clock(cell)).map(short);
         }
         if row.survey.epoch != Epoch::Run && row.survey.slurm.is_none() {
-            let is_bare = row.text("length").is_some_and(|cell| row.survey.numerals.number(cell).is_ok());
+            let is_bare = row.text("length").is_some_and(|cell| row.survey.number_format.number(cell).is_ok());
             self.has_bare_lengths |= is_bare;
         }
         self.rows += 1;
         if self.rows <= UNIT_SAMPLE && row.survey.epoch == Epoch::Run && !row.survey.is_log {
-            self.of_units(row);
+            self.note_units(row);
         }
     }
 
-    fn of_units(&mut self, row: &Row) {
+    fn note_units(&mut self, row: &Row) {
         for (units, column) in self.units.iter_mut().zip(TIMES) {
             let (Some(cell), Some((place, each))) = (row.text(column), row.columns.get(column)) else { continue };
-            let number = row.survey.numerals.number(cell).ok();
+            let number = row.survey.number_format.number(cell).ok();
             let word = cell[cell.trim_end_matches(char::is_alphabetic).len()..].to_lowercase();
-            match number.and(row.columns.has_unit(place).then_some(each)).or(unit(&word)) {
+            match number.and(row.columns.has_unit(place).then_some(each)).or(time_unit(&word)) {
                 Some(1.0) => units.has_seconds = true,
                 Some(_) => units.has_other = true,
                 None => units.has_none |= number > Some(0.0),
@@ -166,7 +166,7 @@ impl Notes {
 
     /// A table seldom has two units on purpose, but bare numbers are documented as seconds and stay so. A column that has both
     /// bare numbers and units gets no note.
-    fn of_mixed_units(&mut self, sheet: &Sheet) {
+    fn note_mixed_units(&mut self, sheet: &Sheet) {
         let head = |column: &str| sheet.columns.get(column).map(|(place, _)| short(&sheet.header[place]));
         let all = self.units.into_iter().zip(TIMES);
         let other =
@@ -190,8 +190,8 @@ impl Notes {
         for (count, what) in self.remarks.into_iter().zip(REMARKS).filter(|(count, _)| *count > 0) {
             self.add(format!("{count} of {all} jobs {what}"));
         }
-        self.of_times(sheet, epoch);
-        self.of_mixed_units(sheet);
+        self.note_times(sheet, epoch);
+        self.note_mixed_units(sheet);
         // Books mean either; deadlines that no task could meet as instants are lengths of time.
         let is_after_end = |task: &TaskSpec| task.deadline.is_some_and(|it| it.0 >= task.arrival.0 + task.work.0);
         let is_plain = |(place, _): (usize, f64)| !sheet.header[place].to_lowercase().contains("rel");
@@ -205,14 +205,14 @@ impl Notes {
         if self.has_unnamed {
             self.add("a column without a name is not used");
         }
-        if self.skipped > Self::SHOWN {
-            self.add(format!("further lines that are not tasks: {}", self.skipped - Self::SHOWN));
+        if self.skipped > Self::SHOWN_MAX {
+            self.add(format!("further lines that are not tasks: {}", self.skipped - Self::SHOWN_MAX));
         }
         self.all
     }
 
-    fn of_times(&mut self, sheet: &Sheet, epoch: Epoch) {
-        if let Some(pair) = self.pair.take() {
+    fn note_times(&mut self, sheet: &Sheet, epoch: Epoch) {
+        if let Some(pair) = self.ambiguous_clock.take() {
             self.add(format!(
                 "{pair:?} is read as hours and minutes: write (mm:ss) behind the column's name for minutes and seconds"
             ));

@@ -3,7 +3,7 @@
 use super::bursts::BurstColumn;
 use super::calendar::{self, DAY, HOUR};
 use super::columns::Columns;
-use super::number::{self, NumberError, Numerals, Sign};
+use super::number::{self, NumberError, NumberFormat, SeparatorRole};
 use super::remarks::Remark;
 use super::sheet::is_comment;
 use super::survey::{Epoch, Survey};
@@ -13,9 +13,9 @@ use switchyard_base::hint::short;
 use switchyard_scenario::{Bursts, Io, ScenarioError, TaskSpec};
 
 /// The most processors, memory or disk of a task.
-pub(super) const AMOUNT: f64 = 4_000_000.0;
-const TIME: &str = "a number of seconds from 0 up, or a time with a unit such as 250ms,";
-const ANY_AMOUNT: &str = "a number from 0 to 4000000";
+pub(super) const AMOUNT_MAX: f64 = 4_000_000.0;
+const EXPECTED_TIME: &str = "a number of seconds from 0 up, or a time with a unit such as 250ms,";
+const EXPECTED_AMOUNT: &str = "a number from 0 to 4000000";
 
 /// What rows of figures about the others begin with.
 const TOTALS: [&str; 16] = [
@@ -51,13 +51,13 @@ impl<'r> Row<'r> {
     }
 
     /// The same for a column of numbers.
-    fn figure(&self, column: &str) -> Option<&'r str> {
+    fn numeric_cell(&self, column: &str) -> Option<&'r str> {
         let is_unknown = |cell: &str| self.survey.is_log && cell.starts_with('-') && cell.parse() == Ok(-1.0);
-        self.text(column).filter(|cell| !is_nothing(cell) && !is_unknown(cell))
+        self.text(column).filter(|cell| !is_placeholder(cell) && !is_unknown(cell))
     }
 
     /// A name on one line: a spreadsheet's cell may have several.
-    fn owned(&self, column: &str) -> Option<String> {
+    fn single_line(&self, column: &str) -> Option<String> {
         self.text(column).map(|name| name.replace("\r\n", " ").replace(['\n', '\t'], " "))
     }
 
@@ -75,10 +75,10 @@ impl<'r> Row<'r> {
     /// Why a job of a log cannot be run. What is wrong with its cells is left for [`Self::task`] to tell.
     pub fn why_left_out(&self) -> Option<Remark> {
         let length = self.length().ok()?;
-        let is_unstarted = self.columns.has("start") && self.figure("start").is_none()
+        let is_unstarted = self.columns.has("start") && self.numeric_cell("start").is_none()
             || self.text("cpu") == Some("0")
             || self.survey.slurm.as_ref().is_some_and(|slurm| slurm.may_be_unstarted(self.record));
-        let is_unsubmitted = self.columns.has("arrival") && self.figure("arrival").is_none();
+        let is_unsubmitted = self.columns.has("arrival") && self.numeric_cell("arrival").is_none();
         match length {
             None | Some(Duration::ZERO) if is_unstarted => Some(Remark::Unstarted),
             _ => (length.is_none() || is_unsubmitted).then_some(Remark::Unmeasured),
@@ -87,13 +87,13 @@ impl<'r> Row<'r> {
 
     /// True for a job that had not ended when the log was printed.
     pub fn is_unfinished(&self) -> bool {
-        self.figure("start").is_some() && self.columns.has("end") && self.figure("end").is_none()
+        self.numeric_cell("start").is_some() && self.columns.has("end") && self.numeric_cell("end").is_none()
             || self.survey.slurm.as_ref().is_some_and(|slurm| slurm.is_unfinished(self.record))
     }
 
     /// True for comments, footnotes, and figures about the rows above.
     pub fn is_no_task(&self, is_last: impl FnOnce() -> bool) -> bool {
-        let numerals = self.survey.numerals;
+        let numerals = self.survey.number_format;
         let is_time = |column| self.text(column).is_some_and(|cell| numerals.is_time(cell));
         let length = if self.columns.has("length") { "length" } else { "end" };
         let needed = ["arrival", length].into_iter().filter(|column| self.columns.has(column));
@@ -110,14 +110,14 @@ impl<'r> Row<'r> {
         }
     }
 
-    fn fault(&self, column: &str, message: String) -> ScenarioError {
+    fn error(&self, column: &str, message: String) -> ScenarioError {
         let line = self.record.position().map_or(0, |position| position.line() as u32);
         let place = self.columns.get(column).map_or(1, |(place, _)| place as u32 + 1);
         ScenarioError { line, column: place, path: column.to_owned(), message }
     }
 
-    fn unread(&self, column: &str, cell: &str, why: NumberError, expected: &str) -> ScenarioError {
-        self.fault(
+    fn number_error(&self, column: &str, cell: &str, why: NumberError, expected: &str) -> ScenarioError {
+        self.error(
             column,
             match why {
                 NumberError::NoNumber => format!("{:?} where {expected} was expected", short(cell)),
@@ -127,7 +127,7 @@ impl<'r> Row<'r> {
                     short(cell),
                     LONGEST / SECOND
                 ),
-                NumberError::TwoDates => {
+                NumberError::AmbiguousDate => {
                     format!("{:?} may begin with the day or with the month: write dates as 2026-01-31", short(cell))
                 }
                 NumberError::Ambiguous => {
@@ -144,10 +144,16 @@ impl<'r> Row<'r> {
     }
 
     /// The time in a column, whose bare numbers are so many seconds; a clock of two numbers begins with those of `first`.
-    fn measured(&self, column: &str, first: f64) -> Result<Option<Duration>, ScenarioError> {
-        let (Some(cell), Some((_, unit))) = (self.figure(column), self.columns.get(column)) else { return Ok(None) };
+    fn parse_duration(&self, column: &str, first: f64) -> Result<Option<Duration>, ScenarioError> {
+        let (Some(cell), Some((_, unit))) = (self.numeric_cell(column), self.columns.get(column)) else {
+            return Ok(None);
+        };
         let first = if unit == 60.0 || unit == HOUR { unit } else { first };
-        self.survey.numerals.time(cell, unit, first).map(Some).map_err(|why| self.unread(column, cell, why, TIME))
+        self.survey
+            .number_format
+            .time(cell, unit, first)
+            .map(Some)
+            .map_err(|why| self.number_error(column, cell, why, EXPECTED_TIME))
     }
 
     /// True when a length such as `1:30` is hours and minutes, as the clock of its arrival is. Elsewhere it is a stopwatch's
@@ -157,22 +163,22 @@ impl<'r> Row<'r> {
     }
 
     fn time(&self, column: &str) -> Result<Option<Duration>, ScenarioError> {
-        self.measured(column, if self.counts_hours() { HOUR } else { 60.0 })
+        self.parse_duration(column, if self.counts_hours() { HOUR } else { 60.0 })
     }
 
     /// A length of time of which 0 means that there is none.
-    fn positive(&self, column: &str) -> Result<Option<Duration>, ScenarioError> {
+    fn positive_duration(&self, column: &str) -> Result<Option<Duration>, ScenarioError> {
         Ok(self.time(column)?.filter(|time| !time.is_zero()))
     }
 
     /// An instant, counted from the table's epoch.
     fn instant(&self, column: &str) -> Result<Option<Time>, ScenarioError> {
-        let Some(time) = self.measured(column, HOUR)? else { return Ok(None) };
+        let Some(time) = self.parse_duration(column, HOUR)? else { return Ok(None) };
         let (seconds, cell) = (time.as_secs_f64(), self.text(column).unwrap_or_default());
         Ok(Some(Time(match self.survey.epoch {
             // The number counts days, and its 6 decimals tell the second.
             Epoch::Serial => ((seconds * DAY + 0.5) as u64).saturating_mul(SECOND).min(LONGEST),
-            Epoch::Overnight if seconds < DAY / 2.0 && calendar::clock(cell, HOUR).is_some() => {
+            Epoch::Overnight if seconds < DAY / 2.0 && calendar::parse_clock(cell, HOUR).is_some() => {
                 time.0 + DAY as u64 * SECOND
             }
             _ => time.0,
@@ -188,7 +194,7 @@ impl<'r> Row<'r> {
         }
         match (self.instant("start")?, self.instant("end")?) {
             (Some(start), Some(end)) if end < start => {
-                Err(self.fault("end", "this end is before its start".to_owned()))
+                Err(self.error("end", "this end is before its start".to_owned()))
             }
             (Some(start), Some(end)) => Ok(Some(end.since(start))),
             _ => Ok(None),
@@ -200,7 +206,7 @@ impl<'r> Row<'r> {
         match self.instant("due")? {
             Some(due) if due > arrival => Ok(Some(due.since(arrival))),
             Some(_) => {
-                let fault = self.fault("due", "this deadline is not after the arrival of its task".to_owned());
+                let fault = self.error("due", "this deadline is not after the arrival of its task".to_owned());
                 Err(ScenarioError { path: "deadline".to_owned(), ..fault })
             }
             None => self.time("deadline"),
@@ -208,7 +214,7 @@ impl<'r> Row<'r> {
     }
 
     /// What was read of a cell, when that is a number within `range`.
-    fn within(
+    fn check_range(
         &self,
         (column, cell): (&str, &str),
         read: Result<f64, NumberError>,
@@ -217,36 +223,42 @@ impl<'r> Row<'r> {
     ) -> Result<Option<f64>, ScenarioError> {
         let read =
             read.and_then(|number| if range.contains(&number) { Ok(number) } else { Err(NumberError::NoNumber) });
-        read.map(Some).map_err(|why| self.unread(column, cell, why, what))
+        read.map(Some).map_err(|why| self.number_error(column, cell, why, what))
     }
 
-    fn counted(
+    fn number_in_range(
         &self,
         column: &str,
         range: std::ops::RangeInclusive<f64>,
         what: &str,
     ) -> Result<Option<f64>, ScenarioError> {
-        let (Some(cell), Some((_, unit))) = (self.figure(column), self.columns.get(column)) else { return Ok(None) };
-        self.within((column, cell), self.survey.numerals.measured(cell, unit, number::size), range, what)
+        let (Some(cell), Some((_, unit))) = (self.numeric_cell(column), self.columns.get(column)) else {
+            return Ok(None);
+        };
+        self.check_range((column, cell), self.survey.number_format.measured(cell, unit, number::size_unit), range, what)
     }
 
     fn amount(&self, column: &str) -> Result<Option<f64>, ScenarioError> {
-        self.counted(column, 0.0..=AMOUNT, ANY_AMOUNT)
+        self.number_in_range(column, 0.0..=AMOUNT_MAX, EXPECTED_AMOUNT)
     }
 
     /// What a column says, or else Slurm's list of resources under `key`.
     fn resource(&self, column: &str, key: &str) -> Option<&'r str> {
-        self.figure(column).or_else(|| self.survey.slurm.as_ref()?.resource(self.record, key))
+        self.numeric_cell(column).or_else(|| self.survey.slurm.as_ref()?.resource(self.record, key))
     }
 
     fn count(&self, column: &str, key: &str) -> Result<Option<f64>, ScenarioError> {
         let Some(cell) = self.resource(column, key) else { return Ok(None) };
         // Slurm counts whole processors, so that `1.024` is what a spreadsheet made of 1024.
         let numerals = match self.survey.slurm.is_some() && cell.ends_with(|last: char| last.is_ascii_digit()) {
-            true => Numerals { comma: Sign::Thousands, point: Sign::Thousands, ..self.survey.numerals },
-            false => self.survey.numerals,
+            true => NumberFormat {
+                comma: SeparatorRole::Thousands,
+                point: SeparatorRole::Thousands,
+                ..self.survey.number_format
+            },
+            false => self.survey.number_format,
         };
-        self.within((column, cell), numerals.count(cell), 0.0..=AMOUNT, ANY_AMOUNT)
+        self.check_range((column, cell), numerals.count(cell), 0.0..=AMOUNT_MAX, EXPECTED_AMOUNT)
     }
 
     /// The processors of a task, or else its nodes.
@@ -266,10 +278,11 @@ impl<'r> Row<'r> {
             _ => (cell.trim_end_matches('?'), None),
         };
         let unit = self.columns.get("memory").map_or(1.0, |(_, unit)| unit);
-        let read = self.survey.numerals.measured(each, unit, number::size).map(|each| each * times.unwrap_or(1.0));
+        let read =
+            self.survey.number_format.measured(each, unit, number::size_unit).map(|each| each * times.unwrap_or(1.0));
         // A log with larger jobs does without memory.
-        let most = if self.survey.slurm.is_some() { f64::MAX } else { AMOUNT };
-        self.within(
+        let most = if self.survey.slurm.is_some() { f64::MAX } else { AMOUNT_MAX };
+        self.check_range(
             ("memory", cell),
             read,
             0.0..=most,
@@ -279,7 +292,9 @@ impl<'r> Row<'r> {
 
     /// The priority of a job in a table of Slurm's.
     pub fn slurm_priority(&self) -> Result<Option<u32>, ScenarioError> {
-        Ok(self.counted("priority", 0.0..=f64::from(u32::MAX), "a whole number")?.map(|priority| priority as u32))
+        Ok(self
+            .number_in_range("priority", 0.0..=f64::from(u32::MAX), "a whole number")?
+            .map(|priority| priority as u32))
     }
 
     /// A number, or a word: high goes first.
@@ -293,52 +308,55 @@ impl<'r> Row<'r> {
         ];
         let word = self.text("priority").map(str::to_lowercase);
         let place = word.and_then(|word| WORDS.iter().position(|words| words.contains(&word.as_str())));
-        place.map_or_else(|| self.whole("priority"), |place| Ok(Some(place as i32)))
+        place.map_or_else(|| self.integer("priority"), |place| Ok(Some(place as i32)))
     }
 
     /// `2` and `2.0`.
-    fn whole(&self, column: &str) -> Result<Option<i32>, ScenarioError> {
-        const WHAT: &str = "a whole number";
-        match self.counted(column, f64::from(i32::MIN)..=f64::from(i32::MAX), WHAT)? {
+    fn integer(&self, column: &str) -> Result<Option<i32>, ScenarioError> {
+        const EXPECTED: &str = "a whole number";
+        match self.number_in_range(column, f64::from(i32::MIN)..=f64::from(i32::MAX), EXPECTED)? {
             Some(number) if number.fract() != 0.0 => {
-                Err(self.unread(column, self.text(column).unwrap_or_default(), NumberError::NoNumber, WHAT))
+                Err(self.number_error(column, self.text(column).unwrap_or_default(), NumberError::NoNumber, EXPECTED))
             }
             number => Ok(number.map(|number| number as i32)),
         }
     }
 
     /// What is wrong with a row that has no time in this column.
-    fn missing(&self, column: &str) -> ScenarioError {
+    fn missing_error(&self, column: &str) -> ScenarioError {
         let width = self.columns.width;
         match self.record.len() < width {
             true => {
                 let message = format!("{} columns where the header has {width}", self.record.len());
-                ScenarioError { column: 1, path: String::new(), ..self.fault(column, message) }
+                ScenarioError { column: 1, path: String::new(), ..self.error(column, message) }
             }
-            false => self.fault(column, "nothing where a time was expected".to_owned()),
+            false => self.error(column, "nothing where a time was expected".to_owned()),
         }
     }
 
     /// None without `io_every`, or when that is 0.
     fn io(&self) -> Result<Option<Io>, ScenarioError> {
         let length = self.time("io_length")?.unwrap_or_default();
-        Ok(self.positive("io_every")?.map(|every| Io { every, length }))
+        Ok(self.positive_duration("io_every")?.map(|every| Io { every, length }))
     }
 
     /// The bursts of their own columns, or of a length such as `3 (2) 2`; `None` for a plain length.
     pub fn bursts(&self) -> Result<Option<Bursts>, ScenarioError> {
-        const WHAT: &str = "a list of bursts such as 3 (2) 2";
-        let time = |cell: &str, unit: f64| self.survey.numerals.time(cell, unit, 60.0);
+        const EXPECTED: &str = "a list of bursts such as 3 (2) 2";
+        let time = |cell: &str, unit: f64| self.survey.number_format.time(cell, unit, 60.0);
         if self.columns.bursts.is_empty() {
             let listed = self.text("length").filter(|cell| cell.contains(['(', '（'])).zip(self.columns.get("length"));
             let Some((cell, (_, unit))) = listed else { return Ok(None) };
             let bursts = Bursts::parse(cell, |cell| time(cell, unit).ok());
-            return bursts.map(Some).ok_or_else(|| self.unread("length", cell, NumberError::NoNumber, WHAT));
+            return bursts.map(Some).ok_or_else(|| self.number_error("length", cell, NumberError::NoNumber, EXPECTED));
         }
         let mut bursts = Bursts::default();
         for BurstColumn { cell: (index, unit), device } in &self.columns.bursts {
-            let Some(cell) = self.record.get(*index).filter(|cell| !is_nothing(cell)) else { continue };
-            let placed = |why| ScenarioError { column: *index as u32 + 1, ..self.unread("length", cell, why, TIME) };
+            let Some(cell) = self.record.get(*index).filter(|cell| !is_placeholder(cell)) else { continue };
+            let placed = |why| ScenarioError {
+                column: *index as u32 + 1,
+                ..self.number_error("length", cell, why, EXPECTED_TIME)
+            };
             let length = time(cell, *unit).map_err(placed)?;
             match device {
                 Some(device) => bursts.push_io(length, device),
@@ -354,30 +372,34 @@ impl<'r> Row<'r> {
         if self.record.iter().skip(width).any(|cell| !cell.is_empty()) {
             let more = "put a cell with a comma in it in quotes, or semicolons between the columns";
             let message = format!("{} columns where the header has {width}: {more}", self.record.len());
-            return Err(ScenarioError { column: width as u32 + 1, path: String::new(), ..self.fault("", message) });
+            return Err(ScenarioError { column: width as u32 + 1, path: String::new(), ..self.error("", message) });
         }
         let arrival = match self.instant("arrival")? {
-            None if self.columns.has("arrival") && !self.columns.has("phase") => return Err(self.missing("arrival")),
+            None if self.columns.has("arrival") && !self.columns.has("phase") => {
+                return Err(self.missing_error("arrival"));
+            }
             arrival => arrival.unwrap_or_default(),
         };
-        let weight = self.whole("weight")?.map(u32::try_from).transpose();
+        let weight = self.integer("weight")?.map(u32::try_from).transpose();
         Ok(TaskSpec {
-            name: self.owned("name").or_else(|| self.owned("id")),
-            class: self.owned("class"),
+            name: self.single_line("name").or_else(|| self.single_line("id")),
+            class: self.single_line("class"),
             arrival,
-            work: work.map_or_else(|| self.length(), |work| Ok(Some(work)))?.ok_or_else(|| self.missing("length"))?,
+            work: work
+                .map_or_else(|| self.length(), |work| Ok(Some(work)))?
+                .ok_or_else(|| self.missing_error("length"))?,
             priority: if self.survey.slurm.is_some() { None } else { self.priority()? },
             cpu: self.cpu()?,
             memory: self.memory()?,
             disk: self.amount("disk")?,
             deadline: self.deadline(arrival)?,
-            estimate: self.positive("estimate")?,
-            weight: weight.map_err(|_| self.fault("weight", "a whole number from 1 up was expected".to_owned()))?,
-            period: self.positive("period")?,
+            estimate: self.positive_duration("estimate")?,
+            weight: weight.map_err(|_| self.error("weight", "a whole number from 1 up was expected".to_owned()))?,
+            period: self.positive_duration("period")?,
             io: self.io()?,
-            tenant: self.owned("tenant"),
-            region: self.owned("region"),
-            key: self.owned("key"),
+            tenant: self.single_line("tenant"),
+            region: self.single_line("region"),
+            key: self.single_line("key"),
             after: self.text("after").map_or_else(Vec::new, |list| vec![list.to_owned()]),
             output: self.amount("output")?.unwrap_or(0.0),
         })
@@ -389,7 +411,7 @@ fn is_empty(cell: &str) -> bool {
 }
 
 /// True for a cell that has no number to give: an empty one, or a word that Slurm prints in place of a number.
-pub(super) fn is_nothing(cell: &str) -> bool {
+pub(super) fn is_placeholder(cell: &str) -> bool {
     const WORDS: [&str; 7] = ["unknown", "unlimited", "partition_limit", "invalid", "infinite", "not_set", "0?"];
     // A cell that is too long for its column ends in a plus.
     let stem = cell.strip_suffix('+').filter(|stem| stem.len() > 2);

@@ -3,17 +3,17 @@
 //! The header is the first row that names an arrival and a length with some separator; titles and comments may stand above
 //! it. A table may come from a file, a spreadsheet's clipboard (tabs), Markdown (pipes), a page (gaps) or `sacct`.
 
-use super::columns::{Columns, find, nearly};
+use super::columns::{Columns, did_you_mean, find};
 use super::error::TableError;
 use super::map::ColumnMap;
-use super::number::Numerals;
+use super::number::NumberFormat;
 use super::slurm;
 use csv::{Reader, ReaderBuilder, StringRecord, Trim};
 use std::borrow::Cow;
 use switchyard_scenario::ScenarioError;
 
 /// How many lines may hold the header.
-pub(super) const HEAD: usize = 60;
+pub(super) const HEAD_LINES_MAX: usize = 60;
 
 /// What stands between the cells of a row.
 #[derive(Clone, Copy, Debug, PartialEq)]
@@ -23,32 +23,33 @@ pub(super) enum Separator {
     Tab,
     Pipe,
     /// Nothing: the columns have the fixed widths of a rule below the header.
-    Ruled,
+    FixedWidth,
     /// Two blanks or more.
     Gap,
     Blank,
 }
 
 impl Separator {
-    const ALL: [Self; 7] = [Self::Comma, Self::Semicolon, Self::Tab, Self::Pipe, Self::Ruled, Self::Gap, Self::Blank];
+    const ALL: [Self; 7] =
+        [Self::Comma, Self::Semicolon, Self::Tab, Self::Pipe, Self::FixedWidth, Self::Gap, Self::Blank];
 
     fn byte(self) -> u8 {
         match self {
             Self::Comma => b',',
             Self::Semicolon => b';',
             Self::Pipe => b'|',
-            Self::Tab | Self::Ruled | Self::Gap | Self::Blank => b'\t',
+            Self::Tab | Self::FixedWidth | Self::Gap | Self::Blank => b'\t',
         }
     }
 
     /// The text with one byte between two cells, its lines where they were.
-    fn prepared(self, text: &str) -> Cow<'_, str> {
+    fn normalise(self, text: &str) -> Cow<'_, str> {
         let each = |line: fn(&str) -> String| Cow::Owned(text.lines().map(line).collect::<Vec<_>>().join("\n"));
         match self {
             // As Chinese keyboards write it.
             Self::Comma if text.contains('，') && !text.contains(',') => Cow::Owned(text.replace('，', ",")),
             Self::Comma | Self::Semicolon | Self::Tab => Cow::Borrowed(text),
-            Self::Ruled => Cow::Owned(slurm::unruled(text).unwrap_or_default()),
+            Self::FixedWidth => Cow::Owned(slurm::fixed_width_to_tabs(text).unwrap_or_default()),
             // Without a frame, a row that begins with a bar begins with an empty cell.
             Self::Pipe if !text.lines().find(|line| line.contains('|')).is_some_and(is_framed) => {
                 each(|line| line.trim_end().strip_suffix('|').unwrap_or(line).to_owned())
@@ -97,7 +98,7 @@ pub(super) struct Sheet<'t> {
     text: Cow<'t, str>,
     pub separator: Separator,
     /// The place of the header among the rows.
-    above: usize,
+    header_index: usize,
     pub header: StringRecord,
     pub columns: Columns,
 }
@@ -107,27 +108,27 @@ impl<'t> Sheet<'t> {
     /// Which column is missing; or that there is no header, and what it would be.
     pub fn find(text: &'t str, map: &ColumnMap) -> Result<Self, TableError> {
         if let Some(found) = header(head(text), map) {
-            return Self::new(found.0.prepared(text), found);
+            return Self::new(found.0.normalise(text), found);
         }
-        let turned = turned(text, map).and_then(|turned| Some((header(head(&turned), map)?, turned)));
-        let (found, turned) = turned.ok_or_else(|| without_header(head(text), map))?;
-        Self::new(Cow::Owned(found.0.prepared(&turned).into_owned()), found)
+        let turned = transpose(text, map).and_then(|turned| Some((header(head(&turned), map)?, turned)));
+        let (found, turned) = turned.ok_or_else(|| no_header_error(head(text), map))?;
+        Self::new(Cow::Owned(found.0.normalise(&turned).into_owned()), found)
     }
 
-    fn new(text: Cow<'t, str>, (separator, above, header, columns): Found) -> Result<Self, TableError> {
+    fn new(text: Cow<'t, str>, (separator, header_index, header, columns): Found) -> Result<Self, TableError> {
         if !columns.has("arrival")
             && !columns.is_mapped("arrival")
-            && let Some(hint) = nearly("arrival", &header)
+            && let Some(hint) = did_you_mean("arrival", &header)
         {
             return Err(missing_column("arrival", &header, &hint));
         }
-        Ok(Self { text, separator, above, header, columns })
+        Ok(Self { text, separator, header_index, header, columns })
     }
 
     /// The rows above the header, and those below it.
     pub fn rows(&self) -> (Vec<StringRecord>, impl Iterator<Item = Result<StringRecord, csv::Error>>) {
         let mut rows = self.separator.reader(&self.text).into_records();
-        let above = rows.by_ref().take(self.above).filter_map(Result::ok).collect();
+        let above = rows.by_ref().take(self.header_index).filter_map(Result::ok).collect();
         rows.next();
         (above, rows)
     }
@@ -139,7 +140,7 @@ pub fn records(text: &str, rank: impl Fn(&[(usize, Vec<String>)]) -> usize) -> O
     // A quote that is never closed would take all rows below into its cell.
     let text = if text.matches('"').count() % 2 == 1 { Cow::Owned(text.replace('"', "")) } else { Cow::Borrowed(text) };
     let rows = |separator: Separator, text: &str| -> Vec<_> {
-        let (prepared, mut line, mut counted) = (separator.prepared(text), 1, 0);
+        let (prepared, mut line, mut counted) = (separator.normalise(text), 1, 0);
         let numbered = |row: StringRecord| {
             let from = row.position().map_or(counted, |position| position.byte() as usize);
             let start = prepared.len() - prepared[from..].trim_start_matches(['\r', '\n']).len();
@@ -158,7 +159,7 @@ pub fn records(text: &str, rank: impl Fn(&[(usize, Vec<String>)]) -> usize) -> O
 /// True for a text with a header that names an arrival and a length. Cells that only blanks separate could be prose.
 pub(crate) fn is_table(text: &str, with_blanks: bool) -> bool {
     let is_header = |columns: &Columns, commented: bool| !commented && columns.has("arrival") && columns.has_length();
-    let found = search(head(text), &ColumnMap::default(), is_header);
+    let found = find_header(head(text), &ColumnMap::default(), is_header);
     found.is_some_and(|(separator, ..)| with_blanks || !matches!(separator, Separator::Gap | Separator::Blank))
 }
 
@@ -174,7 +175,7 @@ pub(crate) fn resembles_table(text: &str) -> bool {
     }
     let numbers = |row: &StringRecord| row.iter().filter(|cell| is_number(cell)).count();
     let map = ColumnMap::default();
-    if search(head, &map, |columns, commented| !commented && columns.has_length() && columns.width > 1).is_some() {
+    if find_header(head, &map, |columns, commented| !commented && columns.has_length() && columns.width > 1).is_some() {
         return true;
     }
     let Some((separator, rows)) = cells(head) else { return false };
@@ -183,16 +184,16 @@ pub(crate) fn resembles_table(text: &str) -> bool {
     let may_be_prose = separator == Separator::Blank && (rest.len() < 2 || numbers(&rest[0]) < 2);
     let is_header = || !may_be_prose || (0..first.len()).any(|place| columns.reads(place));
     // The end of the head may cut its last row.
-    rest.iter().take(HEAD / 2).all(|row| numbers(row) > 0 && row.len() == first.len())
+    rest.iter().take(HEAD_LINES_MAX / 2).all(|row| numbers(row) > 0 && row.len() == first.len())
         && if rest.is_empty() { numbers(first) > 1 } else { numbers(first) > 0 || is_header() }
 }
 
 pub(super) fn head(text: &str) -> &str {
-    let mut most = text.len().min(HEAD * 1_000);
+    let mut most = text.len().min(HEAD_LINES_MAX * 1_000);
     while !text.is_char_boundary(most) {
         most -= 1;
     }
-    let end = text[..most].match_indices('\n').nth(HEAD).map_or(most, |(end, _)| end);
+    let end = text[..most].match_indices('\n').nth(HEAD_LINES_MAX).map_or(most, |(end, _)| end);
     &text[..end]
 }
 
@@ -201,16 +202,18 @@ type Found = (Separator, usize, StringRecord, Columns);
 /// The row that names a length, and an arrival if any row does.
 fn header(head: &str, map: &ColumnMap) -> Option<Found> {
     let sure = |columns: &Columns, _: bool| columns.has("arrival") && columns.has_length();
-    search(head, map, |columns, commented| !commented && sure(columns, commented))
-        .or_else(|| search(head, map, sure))
+    find_header(head, map, |columns, commented| !commented && sure(columns, commented))
+        .or_else(|| find_header(head, map, sure))
         // All arrive together.
-        .or_else(|| search(head, map, |columns, commented| !commented && columns.has("length") && !columns.lies))
+        .or_else(|| {
+            find_header(head, map, |columns, commented| !commented && columns.has("length") && !columns.is_transposed)
+        })
 }
 
 /// The row that is the header if the text has one, whether or not its names are known, and the first row below it.
 pub(super) fn likely_header(head: &str) -> Option<(StringRecord, StringRecord)> {
     let known = header(head, &ColumnMap::default()).map(|(separator, above, ..)| {
-        let prepared = separator.prepared(head);
+        let prepared = separator.normalise(head);
         let rows = separator.reader(&prepared).into_records().filter_map(Result::ok);
         rows.skip(above).filter(|row| !is_rule(row)).take(2).collect()
     });
@@ -220,9 +223,9 @@ pub(super) fn likely_header(head: &str) -> Option<(StringRecord, StringRecord)> 
 }
 
 /// The first row whose columns, and whether it is a comment, are as they should be for a header.
-fn search(head: &str, map: &ColumnMap, is_header: impl Fn(&Columns, bool) -> bool) -> Option<Found> {
+fn find_header(head: &str, map: &ColumnMap, is_header: impl Fn(&Columns, bool) -> bool) -> Option<Found> {
     Separator::ALL.into_iter().find_map(|separator| {
-        let prepared = separator.prepared(head);
+        let prepared = separator.normalise(head);
         let rows = separator.reader(&prepared).into_records().filter_map(Result::ok).enumerate();
         let mut named = rows.map(|(place, row)| (separator, place, Columns::of(&row, map), row));
         let found = named.find(|(.., columns, row)| !columns.is_incomplete && is_header(columns, is_comment(row)));
@@ -242,9 +245,9 @@ pub(super) fn is_comment(row: &StringRecord) -> bool {
 }
 
 /// A small table whose rows are columns, as books print them (`Arrival Time | 0 | 1 | 2`), the usual way round.
-fn turned(text: &str, map: &ColumnMap) -> Option<String> {
-    Separator::ALL.into_iter().filter(|_| text.len() < HEAD * 1_000).find_map(|separator| {
-        let prepared = separator.prepared(text);
+fn transpose(text: &str, map: &ColumnMap) -> Option<String> {
+    Separator::ALL.into_iter().filter(|_| text.len() < HEAD_LINES_MAX * 1_000).find_map(|separator| {
+        let prepared = separator.normalise(text);
         let rows: Vec<_> = separator.reader(&prepared).into_records().filter_map(Result::ok).collect();
         let rows: Vec<_> = rows.iter().filter(|row| row.len() > 1 && !is_rule(row)).collect();
         let columns = Columns::of(&rows.iter().filter_map(|row| row.get(0)).collect(), map);
@@ -256,9 +259,9 @@ fn turned(text: &str, map: &ColumnMap) -> Option<String> {
 
 /// The rows of several cells, by the first separator that gives some.
 fn cells(head: &str) -> Option<(Separator, Vec<StringRecord>)> {
-    use Separator::{Blank, Comma, Gap, Pipe, Ruled, Semicolon, Tab};
+    use Separator::{Blank, Comma, FixedWidth, Gap, Pipe, Semicolon, Tab};
     let rows = |separator: Separator| {
-        let prepared = separator.prepared(head);
+        let prepared = separator.normalise(head);
         let rows = separator.reader(&prepared).into_records().filter_map(Result::ok);
         let is_filled = |row: &StringRecord| row.iter().filter(|cell| !cell.is_empty()).count() > 1;
         let mut rows: Vec<_> = rows.filter(|row| !is_comment(row) && !is_rule(row) && is_filled(row)).collect();
@@ -271,22 +274,24 @@ fn cells(head: &str) -> Option<(Separator, Vec<StringRecord>)> {
         }
         rows
     };
-    let tried = [Ruled, Semicolon, Tab, Pipe, Comma, Gap, Blank];
+    let tried = [FixedWidth, Semicolon, Tab, Pipe, Comma, Gap, Blank];
     tried.into_iter().map(|separator| (separator, rows(separator))).find(|(_, rows)| !rows.is_empty())
 }
 
 /// What is wrong with a text in which no row names a length.
-fn without_header(head: &str, map: &ColumnMap) -> TableError {
-    use Separator::{Blank, Comma, Gap, Pipe, Ruled, Semicolon, Tab};
+fn no_header_error(head: &str, map: &ColumnMap) -> TableError {
+    use Separator::{Blank, Comma, FixedWidth, Gap, Pipe, Semicolon, Tab};
     if let Some((header, _)) = likely_header(head).filter(|_| !map.is_empty()) {
         let unknown = map.entries().filter_map(|(_, heading)| heading).find(|heading| find(heading, &header).is_none());
         let lower: Vec<_> = header.iter().map(str::to_ascii_lowercase).collect();
         let names: Vec<_> = lower.iter().map(String::as_str).collect();
         return match unknown {
-            Some(heading) => {
-                missing(&switchyard_base::hint::short(heading), &header, &switchyard_base::hint::hint(heading, &names))
-                    .into()
-            }
+            Some(heading) => missing_error(
+                &switchyard_base::hint::short(heading),
+                &header,
+                &switchyard_base::hint::hint(heading, &names),
+            )
+            .into(),
             None => missing_column("length", &header, ""),
         };
     }
@@ -300,28 +305,28 @@ fn without_header(head: &str, map: &ColumnMap) -> TableError {
     if !first.iter().any(is_number) {
         const SACCT: &str = "; sacct prints it with --format=JobID,Submit,Elapsed,AllocCPUS,Timelimit";
         let of_sacct = || first.iter().any(|cell| cell == "AllocCPUS").then(|| SACCT.to_owned());
-        return missing_column("length", first, &nearly("length", first).or_else(of_sacct).unwrap_or_default());
+        return missing_column("length", first, &did_you_mean("length", first).or_else(of_sacct).unwrap_or_default());
     }
     let between = match separator {
         Comma => ",",
         Semicolon => ";",
         Pipe => " | ",
         Tab => "\t",
-        Ruled | Gap | Blank => "  ",
+        FixedWidth | Gap | Blank => "  ",
     };
     let line = first.position().map_or(1, |position| position.line() as u32);
-    let names = names_for(&rows).join(between);
+    let names = guess_columns(&rows).join(between);
     let message =
         format!("the header row is missing: put a line that names the columns above this one, such as\n{names}");
     ScenarioError { line, column: 1, path: String::new(), message }.into()
 }
 
 fn is_number(cell: &str) -> bool {
-    Numerals::UNCLEAR.settled().is_time(cell)
+    NumberFormat::UNCLEAR.settled().is_time(cell)
 }
 
 /// What the columns of rows without a header most likely are.
-fn names_for(rows: &[StringRecord]) -> Vec<&'static str> {
+fn guess_columns(rows: &[StringRecord]) -> Vec<&'static str> {
     let width = rows[0].len();
     let is_text =
         |place: usize| rows.iter().any(|row| row.get(place).is_some_and(|cell| !cell.is_empty() && !is_number(cell)));
@@ -340,10 +345,10 @@ fn names_for(rows: &[StringRecord]) -> Vec<&'static str> {
 }
 
 fn missing_column(column: &'static str, header: &StringRecord, hint: &str) -> TableError {
-    TableError { error: missing(column, header, hint), missing: Some(column) }
+    TableError { error: missing_error(column, header, hint), missing: Some(column) }
 }
 
-fn missing(column: &str, header: &StringRecord, hint: &str) -> ScenarioError {
+fn missing_error(column: &str, header: &StringRecord, hint: &str) -> ScenarioError {
     let names: Vec<_> =
         header.iter().filter(|cell| !cell.is_empty()).take(20).map(switchyard_base::hint::short).collect();
     let line = header.position().map_or(1, |position| position.line() as u32);

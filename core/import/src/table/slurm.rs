@@ -6,14 +6,14 @@
 //!
 //! Left out: partitions, reservations and dependencies; the components of a heterogeneous job start one by one.
 
-use super::columns::{Columns, Head};
+use super::columns::{Columns, Heading};
 use csv::StringRecord;
 use std::collections::BTreeSet;
 use switchyard_base::order;
 use switchyard_scenario::TaskSpec;
 
 /// Heads that only Slurm has.
-const OWN: [&str; 10] = [
+const SLURM_HEADINGS: [&str; 10] = [
     "jobidraw",
     "alloccpus",
     "reqcpus",
@@ -61,27 +61,29 @@ pub(super) enum Entry {
 impl Accounting {
     /// Tells a table of Slurm's by its header or by the steps among its `ids`, and picks the columns that mean most there.
     pub fn of(header: &StringRecord, columns: &mut Columns, ids: &[String]) -> Option<Self> {
-        let words: Vec<String> = header.iter().map(|cell| Head::of(cell).word).collect();
+        let words: Vec<String> = header.iter().map(|cell| Heading::of(cell).word).collect();
         let find = |names: &[&str]| names.iter().find_map(|name| words.iter().position(|word| word == name));
         let has = |names: &[&str]| find(names).is_some();
         let length = columns.get("length").map_or("elapsed", |(place, _)| &words[place]);
         let is_cpu_time = ["cputime", "cputimeraw"].contains(&length);
-        let is_named = has(&OWN) || has(&["jobid"]) && has(&["submit", "elapsed", "eligible", "state"]);
+        let is_named = has(&SLURM_HEADINGS) || has(&["jobid"]) && has(&["submit", "elapsed", "eligible", "state"]);
         let has_steps = ids.iter().any(|id| id.ends_with(".batch") || id.ends_with(".extern"));
         if !(has_steps || is_named && (is_cpu_time || ["elapsed", "elapsedraw"].contains(&length))) {
             return None;
         }
         let mut has_cpu_time = false;
         match find(&["elapsed", "elapsedraw"]) {
-            Some(place) if is_cpu_time => columns.propose("length", Some((place, 1.0))),
-            None if is_cpu_time && columns.has("start") && columns.has("end") => columns.propose("length", None),
+            Some(place) if is_cpu_time => columns.put_unless_mapped("length", Some((place, 1.0))),
+            None if is_cpu_time && columns.has("start") && columns.has("end") => {
+                columns.put_unless_mapped("length", None)
+            }
             _ => has_cpu_time = is_cpu_time,
         }
         if let Some(place) = find(&["alloccpus"]) {
-            columns.propose("cpu", Some((place, 1.0)));
+            columns.put_unless_mapped("cpu", Some((place, 1.0)));
         }
         if let Some(place) = find(&["timelimitraw"]).filter(|_| !columns.has("estimate")) {
-            columns.propose("estimate", Some((place, 60.0)));
+            columns.put_unless_mapped("estimate", Some((place, 60.0)));
         }
         let resources = find(&["alloctres", "reqtres"]).filter(|_| !columns.has("cpu") || !columns.has("memory"));
         Some(Self { state: find(&["state"]), resources, has_cpu_time, jobs: BTreeSet::new() })
@@ -160,10 +162,10 @@ pub(super) fn rank(tasks: &mut [TaskSpec], priorities: &[Option<u32>]) {
 
 /// Columns of fixed width with tabs between them, by the rule below their header; `None` for any other text. A step
 /// leaves cells empty, and a state or a name may have a blank in it.
-pub(super) fn unruled(text: &str) -> Option<String> {
+pub(super) fn fixed_width_to_tabs(text: &str) -> Option<String> {
     let is_rule = |line: &str| line.contains("- -") && line.bytes().all(|byte| b"- ".contains(&byte));
     let is_own = |word: &str| ["JobID", "Elapsed", "Submit", "AllocCPUS", "NCPUS", "NNodes"].contains(&word);
-    let mut pairs = text.lines().zip(text.lines().skip(1)).take(super::sheet::HEAD);
+    let mut pairs = text.lines().zip(text.lines().skip(1)).take(super::sheet::HEAD_LINES_MAX);
     let (header, rule) = pairs.find(|(header, rule)| is_rule(rule) && header.split_whitespace().any(is_own))?;
     let gaps: Vec<usize> = rule.trim_end().match_indices("- ").map(|(at, _)| at + 1).collect();
     if header.split_whitespace().count() != gaps.len() + 1 {

@@ -2,9 +2,9 @@
 
 use super::calendar::{self, DAY, Date, DateOrder, HOUR};
 use super::columns::Columns;
-use super::number::{Numerals, Sign};
+use super::number::{NumberFormat, SeparatorRole};
 use super::programs;
-use super::row::is_nothing;
+use super::row::is_placeholder;
 use super::sheet::{Separator, Sheet};
 use super::slurm::Accounting;
 use csv::StringRecord;
@@ -17,7 +17,7 @@ pub(crate) const UNIX: std::ops::Range<f64> = 3e8..9e9;
 /// Days since 1900 by which a spreadsheet counts 2000 to 2099.
 const SERIAL: std::ops::Range<f64> = 36_526.0..73_051.0;
 /// After so many rows a table of plain numbers has told everything.
-const SAMPLE: usize = 1_000;
+const SAMPLE_ROWS: usize = 1_000;
 
 /// What arrivals are counted from.
 #[derive(Clone, Copy, Debug, PartialEq)]
@@ -38,7 +38,7 @@ pub(super) enum Epoch {
 
 /// How the cells of a table are to be read.
 pub(super) struct Survey {
-    pub numerals: Numerals,
+    pub number_format: NumberFormat,
     pub epoch: Epoch,
     /// True when arrivals are read as seconds and could be the dates of a spreadsheet.
     pub may_be_serial: bool,
@@ -71,7 +71,7 @@ impl Survey {
         let mut seen = Seen::default();
         let is_english = sheet.separator == Separator::Comma;
         for (place, row) in sheet.rows().1.filter_map(Result::ok).enumerate() {
-            if place > SAMPLE && is_english && slurm.is_none() && seen.is_plain(&sheet.columns) {
+            if place > SAMPLE_ROWS && is_english && slurm.is_none() && seen.is_plain(&sheet.columns) {
                 break;
             }
             if row != sheet.header && row.position().map(csv::Position::line) != units {
@@ -81,16 +81,16 @@ impl Survey {
                 slurm.learn(id);
             }
         }
-        let numerals = Numerals { dates: seen.order(), ..seen.numerals(sheet.separator) };
+        let number_format = NumberFormat { dates: seen.order(), ..seen.number_format(sheet.separator) };
         let arrival = sheet.columns.get("arrival").map(|(place, _)| place);
         let heading = arrival.map(|place| sheet.header[place].to_lowercase()).unwrap_or_default();
         let says_date = ["date", "日期", "fecha", "datum"].iter().any(|word| heading.contains(word));
-        let may_be_serial = arrival.is_some_and(|place| !sheet.columns.has_unit(place)) && seen.are_days();
+        let may_be_serial = arrival.is_some_and(|place| !sheet.columns.has_unit(place)) && seen.are_serial_dates();
         let has_dates =
             slurm.is_some() || says_date || may_be_serial && seen.has_long_fraction && !seen.splits_a_second;
         let epoch = seen.epoch(&sheet.columns, has_dates);
-        seen.settle(&mut sheet.columns, epoch);
-        Self { numerals, epoch, may_be_serial: may_be_serial && epoch == Epoch::Run, is_log, slurm, units }
+        seen.resolve_columns(&mut sheet.columns, epoch);
+        Self { number_format, epoch, may_be_serial: may_be_serial && epoch == Epoch::Run, is_log, slurm, units }
     }
 
     /// The places of the columns that have a heading and are not read.
@@ -101,13 +101,13 @@ impl Survey {
 }
 
 fn cell<'r>(row: &'r StringRecord, columns: &Columns, column: &str) -> Option<&'r str> {
-    row.get(columns.get(column)?.0).filter(|cell| !is_nothing(cell))
+    row.get(columns.get(column)?.0).filter(|cell| !is_placeholder(cell))
 }
 
 /// What the rows so far have shown.
 #[derive(Default)]
 struct Seen {
-    numerals: Option<Numerals>,
+    number_format: Option<NumberFormat>,
     /// The order that a date proves.
     order: Option<DateOrder>,
     /// The day and month of the first ambiguous date, and whether another has others.
@@ -115,9 +115,9 @@ struct Seen {
     has_other_days: bool,
     has_dates: bool,
     /// The smallest arrival that is a bare number, and the smallest that is a clock.
-    least_number: Option<f64>,
-    least_clock: Option<f64>,
-    largest_number: f64,
+    number_min: Option<f64>,
+    clock_min: Option<f64>,
+    number_max: f64,
     /// Of arrivals as fractions of a day: whether any is written to a tenth of a second, and whether any is no whole second.
     has_long_fraction: bool,
     splits_a_second: bool,
@@ -135,10 +135,10 @@ struct Seen {
 impl Seen {
     fn learn(&mut self, row: &StringRecord, columns: &Columns) {
         let cell = |column: &str| cell(row, columns, column);
-        let numerals = self.numerals.get_or_insert(Numerals::UNCLEAR);
+        let numerals = self.number_format.get_or_insert(NumberFormat::UNCLEAR);
         INSTANTS.into_iter().chain(AMOUNTS).filter_map(cell).for_each(|cell| numerals.learn(cell));
         for text in INSTANTS.into_iter().filter_map(cell) {
-            if let Some(clock) = calendar::clock(text, HOUR) {
+            if let Some(clock) = calendar::parse_clock(text, HOUR) {
                 self.first_clock.get_or_insert(clock);
                 self.quarters[((clock / (6.0 * HOUR)) as usize).min(4)] = true;
             }
@@ -148,21 +148,21 @@ impl Seen {
             self.day = self.day.or(date.ambiguous());
             self.has_other_days |= self.day.is_some() && date.ambiguous() != self.day;
         }
-        self.names_nodes |= cell("nodes").is_some_and(|nodes| Numerals::ENGLISH.count(nodes).is_err());
+        self.names_nodes |= cell("nodes").is_some_and(|nodes| NumberFormat::ENGLISH.count(nodes).is_err());
         let Some(arrival) = cell("arrival") else { return };
         let least = |known: Option<f64>, new: Option<f64>| known.into_iter().chain(new).reduce(f64::min);
-        let (number, clock) = (Numerals::ENGLISH.number(arrival).ok(), calendar::clock(arrival, HOUR));
-        (self.least_number, self.least_clock) = (least(self.least_number, number), least(self.least_clock, clock));
+        let (number, clock) = (NumberFormat::ENGLISH.number(arrival).ok(), calendar::parse_clock(arrival, HOUR));
+        (self.number_min, self.clock_min) = (least(self.number_min, number), least(self.clock_min, clock));
         if let Some(number) = number {
             let seconds = number * DAY;
-            self.largest_number = self.largest_number.max(number);
+            self.number_max = self.number_max.max(number);
             self.has_long_fraction |= arrival.rsplit_once(['.', ',']).is_some_and(|(_, fraction)| fraction.len() >= 6);
             self.splits_a_second |= (seconds - (seconds + 0.5).floor()).abs() > 0.05;
         }
         self.has_dates |= Date::read(arrival).is_some();
         if let Some(deadline) = cell("deadline") {
-            let is_unix = Numerals::ENGLISH.number(deadline).is_ok_and(|it| it >= UNIX.start && Some(it) > number);
-            let is_later = calendar::clock(deadline, HOUR) > clock;
+            let is_unix = NumberFormat::ENGLISH.number(deadline).is_ok_and(|it| it >= UNIX.start && Some(it) > number);
+            let is_later = calendar::parse_clock(deadline, HOUR) > clock;
             self.deadline_is_date |= is_unix || Date::read(deadline).is_some();
             self.deadline_is_clock |= is_later;
             self.deadline_is_length |= !is_later;
@@ -170,21 +170,23 @@ impl Seen {
     }
 
     /// True when all arrivals are numbers that a spreadsheet has for dates.
-    fn are_days(&self) -> bool {
-        self.least_number.is_some_and(|least| SERIAL.contains(&least)) && SERIAL.contains(&self.largest_number)
+    fn are_serial_dates(&self) -> bool {
+        self.number_min.is_some_and(|least| SERIAL.contains(&least)) && SERIAL.contains(&self.number_max)
     }
 
     /// True when arrivals are small numbers, and no column is in doubt.
     fn is_plain(&self, columns: &Columns) -> bool {
-        !columns.has("nodes") && self.day.is_none() && self.least_number.is_some_and(|least| least < SERIAL.start)
+        !columns.has("nodes") && self.day.is_none() && self.number_min.is_some_and(|least| least < SERIAL.start)
     }
 
-    fn numerals(&self, separator: Separator) -> Numerals {
-        let settled = self.numerals.unwrap_or(Numerals::UNCLEAR).settled();
+    fn number_format(&self, separator: Separator) -> NumberFormat {
+        let settled = self.number_format.unwrap_or(NumberFormat::UNCLEAR).settled();
         match (separator, settled.comma) {
-            (Separator::Comma, _) => Numerals::ENGLISH,
+            (Separator::Comma, _) => NumberFormat::ENGLISH,
             // Spreadsheets write semicolons where commas are before fractions.
-            (Separator::Semicolon, Sign::Unclear) => Numerals { comma: Sign::Fraction, ..settled },
+            (Separator::Semicolon, SeparatorRole::Unclear) => {
+                NumberFormat { comma: SeparatorRole::Fraction, ..settled }
+            }
             _ => settled,
         }
     }
@@ -202,7 +204,7 @@ impl Seen {
         };
         let [night, morning, afternoon, _, later] = self.quarters;
         let is_overnight = self.first_clock >= Some(18.0 * HOUR) && (night || morning) && !afternoon && !later;
-        match (self.least_number, self.least_clock) {
+        match (self.number_min, self.clock_min) {
             _ if self.has_dates => Epoch::Calendar,
             (Some(least), _) if has_dates && SERIAL.contains(&least) => Epoch::Serial,
             (Some(least), _) => fits(least).map_or(Epoch::Run, |(name, _)| Epoch::Unix(name)),
@@ -213,7 +215,7 @@ impl Seen {
         }
     }
 
-    fn settle(&self, columns: &mut Columns, epoch: Epoch) {
+    fn resolve_columns(&self, columns: &mut Columns, epoch: Epoch) {
         let is_due = match epoch {
             Epoch::Run => false,
             Epoch::Midnight | Epoch::Overnight => self.deadline_is_clock && !self.deadline_is_length,

@@ -15,7 +15,7 @@ use switchyard_consensus::{AnyMessage, Index, ReplicaSet, Role, Status, Term};
 /// A message as etcd traces it.
 #[derive(Clone, Default, Serialize)]
 #[serde(rename_all = "camelCase")]
-struct Traced {
+struct TraceMessage {
     r#type: &'static str,
     /// The end of the names of its lines.
     #[serde(skip)]
@@ -35,7 +35,7 @@ struct Tracer {
     /// Each replica's status and vote.
     known: Vec<(Status, Option<ReplicaId>)>,
     /// By serial number.
-    sent: Vec<(ReplicaId, Option<Traced>)>,
+    sent: Vec<(ReplicaId, Option<TraceMessage>)>,
     lines: Vec<String>,
 }
 
@@ -43,12 +43,12 @@ struct Tracer {
 pub(crate) fn etcd_trace(mut replicas: Replicas, steps: &[Step]) -> String {
     let known = vec![(Status::default(), None); replicas.all().len()];
     let mut tracer = Tracer { voters: replicas.membership.voters, known, sent: Vec::new(), lines: Vec::new() };
-    replicas.all().iter().for_each(|id| tracer.line("InitState", id, None));
+    replicas.all().iter().for_each(|id| tracer.emit_line("InitState", id, None));
     for step in steps {
         replicas.take(step);
     }
     for event in replicas.events.into_iter().flatten() {
-        tracer.take_in(event);
+        tracer.on_event(event);
     }
     tracer.lines.concat()
 }
@@ -57,109 +57,114 @@ fn number(id: ReplicaId) -> String {
     (id.index() + 1).to_string()
 }
 
-fn traced(from: ReplicaId, to: ReplicaId, message: &AnyMessage<u8, Register>) -> Option<Traced> {
+fn trace_message(from: ReplicaId, to: ReplicaId, message: &AnyMessage<u8, Register>) -> Option<TraceMessage> {
     let AnyMessage::Raft(message) = message else { return None };
-    let of = |r#type, call| Traced {
+    let of = |r#type, call| TraceMessage {
         r#type,
         call,
         term: message.term(),
         from: number(from),
         to: number(to),
-        ..Traced::default()
+        ..TraceMessage::default()
     };
     Some(match *message {
         Message::RequestVote { last_log_index, last_log_term, campaign, .. } if campaign != Campaign::PreVote => {
-            Traced { index: last_log_index, log_term: last_log_term, ..of("MsgVote", "RequestVoteRequest") }
+            TraceMessage { index: last_log_index, log_term: last_log_term, ..of("MsgVote", "RequestVoteRequest") }
         }
         Message::RequestVoteReply { granted, pre_vote: false, .. } => {
-            Traced { reject: !granted, ..of("MsgVoteResp", "RequestVoteResponse") }
+            TraceMessage { reject: !granted, ..of("MsgVoteResp", "RequestVoteResponse") }
         }
         Message::AppendEntries {
             prev_log_index: index, prev_log_term: log_term, ref entries, leader_commit, ..
         } => {
             // The specification has the commit index that the receiver can take.
             let (entries, commit) = (entries.len(), leader_commit.min(index.plus(entries.len())));
-            Traced { index, log_term, entries, commit, ..of("MsgApp", "AppendEntriesRequest") }
+            TraceMessage { index, log_term, entries, commit, ..of("MsgApp", "AppendEntriesRequest") }
         }
         Message::AppendEntriesReply { outcome: Appended::Accepted { match_index }, .. } => {
-            Traced { index: match_index, ..of("MsgAppResp", "AppendEntriesResponse") }
+            TraceMessage { index: match_index, ..of("MsgAppResp", "AppendEntriesResponse") }
         }
-        Message::AppendEntriesReply { .. } => Traced { reject: true, ..of("MsgAppResp", "AppendEntriesResponse") },
+        Message::AppendEntriesReply { .. } => {
+            TraceMessage { reject: true, ..of("MsgAppResp", "AppendEntriesResponse") }
+        }
         _ => return None,
     })
 }
 
 impl Tracer {
-    fn take_in(&mut self, event: Event) {
+    fn on_event(&mut self, event: Event) {
         match event {
             Event::Sent(from, to, message) => {
-                let traced = traced(from, to, &message);
+                let traced = trace_message(from, to, &message);
                 traced.iter().for_each(|traced| self.send(from, traced));
                 self.sent.push((to, traced));
             }
             Event::Arrived(serial) => {
                 if let (to, Some(traced)) = self.sent[serial].clone() {
-                    self.line(&format!("Receive{}", traced.call), to, Some(&traced));
+                    self.emit_line(&format!("Receive{}", traced.call), to, Some(&traced));
                 }
             }
             Event::Restarted(id) => {
                 let (status, _) = &mut self.known[id.index()];
                 (status.role, status.commit) = (Role::Follower, Index::ZERO);
-                self.line("InitState", id, None);
+                self.emit_line("InitState", id, None);
             }
-            Event::Changed(id, before, now, vote) => self.changed(id, before, now, vote),
+            Event::Changed(id, before, now, vote) => self.on_status_change(id, before, now, vote),
             _ => {}
         }
     }
 
     /// One handler here is several actions there, and each line has the state that its action leaves.
-    fn changed(&mut self, id: ReplicaId, before: Status, now: Status, vote: Option<ReplicaId>) {
+    fn on_status_change(&mut self, id: ReplicaId, before: Status, now: Status, vote: Option<ReplicaId>) {
         let is_new = (before.role, before.term) != (now.role, now.term);
-        let own = |r#type, call| Traced {
+        let own = |r#type, call| TraceMessage {
             r#type,
             call,
             term: now.term,
             from: number(id),
             to: number(id),
-            ..Traced::default()
+            ..TraceMessage::default()
         };
         let (mut status, place) = (Status { role: now.role, term: now.term, ..before }, id.index());
         if now.role == Role::Follower && is_new && (before.role != Role::PreCandidate || before.term != now.term) {
             self.known[place] = (status, vote.filter(|_| before.term == now.term));
-            self.line("BecomeFollower", id, None);
+            self.emit_line("BecomeFollower", id, None);
         }
         if matches!(now.role, Role::Candidate | Role::Leader) && now.term != before.term {
             self.known[place] = (Status { role: Role::Candidate, ..status }, vote);
-            self.line("BecomeCandidate", id, None);
+            self.emit_line("BecomeCandidate", id, None);
             self.send_to_itself(id, &own("MsgVoteResp", "RequestVoteResponse"));
         }
         if now.role == Role::Leader {
             self.known[place] = (status, vote);
-            is_new.then(|| self.line("BecomeLeader", id, None));
+            is_new.then(|| self.emit_line("BecomeLeader", id, None));
             while status.last < now.last {
-                self.line("Replicate", id, None);
+                self.emit_line("Replicate", id, None);
                 status.last = status.last.next();
                 self.known[place].0 = status;
-                self.send_to_itself(id, &Traced { index: status.last, ..own("MsgAppResp", "AppendEntriesResponse") });
+                self.send_to_itself(
+                    id,
+                    &TraceMessage { index: status.last, ..own("MsgAppResp", "AppendEntriesResponse") },
+                );
             }
         }
         self.known[place] = (now, vote);
         if now.role == Role::Leader && now.commit > before.commit {
-            self.line("Commit", id, None);
+            self.emit_line("Commit", id, None);
         }
     }
 
-    fn send(&mut self, id: ReplicaId, message: &Traced) {
-        self.line(&format!("Send{}", message.call), id, Some(message));
-        self.line("Ready", id, None);
+    fn send(&mut self, id: ReplicaId, message: &TraceMessage) {
+        self.emit_line(&format!("Send{}", message.call), id, Some(message));
+        self.emit_line("Ready", id, None);
     }
 
-    fn send_to_itself(&mut self, id: ReplicaId, message: &Traced) {
+    fn send_to_itself(&mut self, id: ReplicaId, message: &TraceMessage) {
         self.send(id, message);
-        self.line(&format!("Receive{}", message.call), id, Some(message));
+        self.emit_line(&format!("Receive{}", message.call), id, Some(message));
     }
 
-    fn line(&mut self, name: &str, id: ReplicaId, message: Option<&Traced>) {
+    fn emit_line(&mut self, name: &str, id: ReplicaId, message: Option<&TraceMessage>) {
         let (Status { role, term, commit, last, .. }, vote) = self.known[id.index()];
         let role = match role {
             Role::Follower | Role::PreCandidate => "StateFollower",

@@ -14,7 +14,7 @@ impl Replicas {
     }
 
     pub fn meets(&self, condition: &Condition) -> bool {
-        condition.holds(self.broken.map(|(promise, _)| promise), |sentence| sentence.holds(self, self.happened))
+        condition.holds(self.broken.map(|(promise, _)| promise), |sentence| sentence.holds(self, self.last_events))
     }
 
     fn status(&self, name: &str) -> Option<Status> {
@@ -23,7 +23,7 @@ impl Replicas {
     }
 }
 
-fn is(status: Status, state: NodeState) -> bool {
+fn is_in_state(status: Status, state: NodeState) -> bool {
     match state {
         NodeState::Up => true,
         NodeState::Leader => status.role == Role::Leader,
@@ -39,7 +39,7 @@ impl Facts for Replicas {
     }
 
     fn events(&self) -> u64 {
-        self.taken.iter().copied().map(u64::from).sum()
+        self.step_counts.iter().copied().map(u64::from).sum()
     }
 
     fn queue(&self) -> u64 {
@@ -48,11 +48,11 @@ impl Facts for Replicas {
 
     fn count(&self, who: NodeGroup, state: Option<NodeState>) -> u64 {
         let nodes = self.nodes.iter().filter(|_| who == NodeGroup::Control);
-        nodes.filter(|node| state.is_none_or(|state| is(node.replica.status(), state))).count() as u64
+        nodes.filter(|node| state.is_none_or(|state| is_in_state(node.replica.status(), state))).count() as u64
     }
 
     fn node(&self, name: &str, state: NodeState) -> Option<bool> {
-        Some(is(self.status(name)?, state))
+        Some(is_in_state(self.status(name)?, state))
     }
 
     fn gauge(&self, gauge: Gauge, name: &str) -> Option<f64> {
@@ -69,7 +69,7 @@ impl Facts for Replicas {
         None
     }
 
-    fn figure(&self, _: &str) -> Option<f64> {
+    fn metric(&self, _: &str) -> Option<f64> {
         None
     }
 }

@@ -55,17 +55,17 @@ impl Replicas {
             Some(old) => *old = node,
             None => self.nodes.push(node),
         }
-        self.carry_out(id, status, out);
+        self.apply_outbox(id, status, out);
     }
 
     pub(super) fn call(&mut self, id: ReplicaId, handler: impl FnOnce(&mut Replica, &mut Outbox<Replica>)) {
         let replica = &mut Arc::make_mut(&mut self.nodes[id.index()]).replica;
         let (before, mut out) = (replica.status(), Outbox::without_notes());
         handler(replica, &mut out);
-        self.carry_out(id, before, out);
+        self.apply_outbox(id, before, out);
     }
 
-    fn carry_out(&mut self, id: ReplicaId, before: Status, out: Outbox<Replica>) {
+    fn apply_outbox(&mut self, id: ReplicaId, before: Status, out: Outbox<Replica>) {
         self.observe(id, before);
         let mut snapshot = None;
         for effect in out.into_effects() {
@@ -90,9 +90,9 @@ impl Replicas {
                 Effect::TakeSnapshot { index } => {
                     snapshot = Some(Request::Snapshot { index, state: node.register, bytes: 1 })
                 }
-                Effect::Respond(Response::ReadAt { id: request, .. }) => self.answer(id, request, true),
+                Effect::Respond(Response::ReadAt { id: request, .. }) => self.answer_read(id, request, true),
                 Effect::Respond(Response::NotLeader { id: request, .. } | Response::Refused { id: request, .. }) => {
-                    self.answer(id, request, false);
+                    self.answer_read(id, request, false);
                 }
                 Effect::Respond(_) | Effect::Lead { .. } | Effect::Note(_) => {}
             }
@@ -107,20 +107,20 @@ impl Replicas {
         node.register = register;
         if let Some(place) = node.writes.iter().position(|value| *value == register.value) {
             node.writes.remove(place);
-            self.floor = self.floor.max(register.index);
+            self.read_floor = self.read_floor.max(register.index);
             self.note(Event::WriteAnswered(register.value));
         }
     }
 
-    fn answer(&mut self, id: ReplicaId, request: RequestId, served: bool) {
+    fn answer_read(&mut self, id: ReplicaId, request: RequestId, served: bool) {
         let node = Arc::make_mut(&mut self.nodes[id.index()]);
         let Some(place) = node.reads.iter().position(|(waiting, _)| *waiting == request) else { return };
         let ((_, floor), Register { value, index }) = (node.reads.remove(place), node.register);
         self.note(Event::ReadAnswered(request, served.then_some(value)));
         if served {
-            self.floor = self.floor.max(index);
+            self.read_floor = self.read_floor.max(index);
             if index < floor {
-                self.breach(Guarantee::Linearizability, id);
+                self.record_violation(Guarantee::Linearizability, id);
             }
         }
     }
@@ -128,14 +128,14 @@ impl Replicas {
     fn observe(&mut self, id: ReplicaId, before: Status) {
         let replica = &self.nodes[id.index()].replica;
         let (now, has_leaders) = (replica.status(), replica.has_one_past());
-        if let Err(violation) = self.checker.look(id, replica) {
-            self.breach(Guarantee::Log(violation.invariant), id);
+        if let Err(violation) = self.checker.check_replica(id, replica) {
+            self.record_violation(Guarantee::Log(violation.invariant), id);
         }
         let decides = now.role != Role::Follower || before.role != Role::Follower;
         if decides {
             self.decided = self.decided.max(now.commit);
         } else if has_leaders && now.commit > self.decided {
-            self.breach(Guarantee::CommitConsistency, id);
+            self.record_violation(Guarantee::CommitConsistency, id);
         }
         let became = |role| now.role == role && (before.role, before.term) != (role, now.term);
         let happenings = [
@@ -144,15 +144,15 @@ impl Replicas {
             (decides && now.commit > before.commit, EventCategory::Commit),
         ];
         for (_, happening) in happenings.into_iter().filter(|(happened, _)| *happened) {
-            self.happened = self.happened.and(happening.into());
+            self.last_events = self.last_events.and(happening.into());
         }
         if let Some(events) = &mut self.events {
             events.push(Event::Changed(id, before, now, self.nodes[id.index()].replica.view().voted_for));
         }
     }
 
-    fn breach(&mut self, promise: Guarantee, id: ReplicaId) {
+    fn record_violation(&mut self, promise: Guarantee, id: ReplicaId) {
         self.broken.get_or_insert((promise, id));
-        self.happened = self.happened.and(EventCategory::Violation.into());
+        self.last_events = self.last_events.and(EventCategory::Violation.into());
     }
 }

@@ -4,7 +4,7 @@ use super::node::{Node, Register};
 use super::step::name;
 use super::{Replicas, Step};
 use crate::guarantee::Guarantee;
-use crate::setting::{causes, describe_replica, describe_term, joined};
+use crate::setting::{causes, describe_replica, describe_term, join_sentences};
 use std::sync::Arc;
 use switchyard_base::ids::ReplicaId;
 use switchyard_consensus::{AnyMessage, ControlPolicy, Index, Payload, Protocol as _, RequestId, Role, Status};
@@ -41,16 +41,16 @@ pub(crate) fn record(mut replicas: Replicas, control: &ControlPolicy, steps: &[S
     let lanes = replicas.all().iter().map(name).collect();
     let recording = Recording { scale: Scale::Steps, lanes, ..Recording::default() };
     let mut recorder = Recorder { control, recording, operations: Vec::new(), at: 0, cause: None };
-    recorder.take_in(&mut replicas);
+    recorder.record_events(&mut replicas);
     for (at, step) in (1..).zip(steps) {
         (recorder.at, recorder.cause) = (at, None);
         if !replicas.take(step) {
             let skipped = text!("Step {at} cannot be taken: {step}.", "第 {at} 步无法执行：{step}。");
             recorder.recording.facts.push(skipped);
         }
-        recorder.take_in(&mut replicas);
+        recorder.record_events(&mut replicas);
         if let Some((promise, id)) = replicas.broken {
-            recorder.mark(id, promise.breach(), Severity::Bad);
+            recorder.mark(id, promise.violation_text(), Severity::Bad);
             // The history shows a stale read by itself.
             let broken = ViolatedProperty { promise: promise.key(), at, text: promise.headline(Some(&name(id))) };
             recorder.recording.broken = (promise != Guarantee::Linearizability).then_some(broken);
@@ -63,19 +63,27 @@ pub(crate) fn record(mut replicas: Replicas, control: &ControlPolicy, steps: &[S
 /// Each step in words, with the term and the log of every replica that it changes.
 pub(crate) fn storyboard(mut replicas: Replicas, control: &ControlPolicy, steps: &[Step]) -> Vec<Text> {
     let state = |(id, node): (ReplicaId, &Arc<Node>)| {
-        describe_replica(control, &name(id), &node.replica.view(), node.replica.details().as_ref(), &log(control, node))
+        describe_replica(
+            control,
+            &name(id),
+            &node.replica.view(),
+            node.replica.details().as_ref(),
+            &format_log(control, node),
+        )
     };
     let states = |replicas: &Replicas| replicas.all().iter().zip(&replicas.nodes).map(state).collect::<Vec<_>>();
     let line = |step: &Step| {
         let before = states(&replicas);
         replicas.take(step);
-        joined([step.describe()].into_iter().chain(states(&replicas).into_iter().filter(|it| !before.contains(it))))
+        join_sentences(
+            [step.describe()].into_iter().chain(states(&replicas).into_iter().filter(|it| !before.contains(it))),
+        )
     };
     steps.iter().map(line).collect()
 }
 
 /// The terms of a replica's entries, and what they write.
-fn log(control: &ControlPolicy, node: &Node) -> String {
+fn format_log(control: &ControlPolicy, node: &Node) -> String {
     let entry = |index| {
         let Some(entry) = node.replica.entry(Index(index)) else { return "?".to_owned() };
         let term = control.numbering().label(entry.term);
@@ -90,7 +98,7 @@ fn log(control: &ControlPolicy, node: &Node) -> String {
 }
 
 impl Recorder<'_> {
-    fn take_in(&mut self, replicas: &mut Replicas) {
+    fn record_events(&mut self, replicas: &mut Replicas) {
         let at = self.at;
         for event in replicas.events.iter_mut().flat_map(std::mem::take) {
             match event {
@@ -101,7 +109,7 @@ impl Recorder<'_> {
                 Event::Arrived(serial) => {
                     (self.recording.messages[serial].arrived, self.cause) = (Some(at), Some(serial))
                 }
-                Event::Changed(id, before, now, _) => self.changed(id, before, now),
+                Event::Changed(id, before, now, _) => self.on_status_change(id, before, now),
                 Event::Restarted(id) => self.mark(id, text!("restarts", "重启"), Severity::Fault),
                 Event::WriteCalled(id, value) => {
                     self.mark(id, text!("write {value}", "写入 {value}"), Severity::Plain);
@@ -125,7 +133,7 @@ impl Recorder<'_> {
         }
     }
 
-    fn changed(&mut self, id: ReplicaId, before: Status, now: Status) {
+    fn on_status_change(&mut self, id: ReplicaId, before: Status, now: Status) {
         let Text { en, zh } = describe_term(self.control, now.term);
         match now.role {
             role if (role, now.term) == (before.role, before.term) => {}
@@ -164,7 +172,7 @@ impl Recorder<'_> {
     fn finish(mut self, replicas: &Replicas) -> Recording {
         for (id, node) in replicas.all().iter().zip(&replicas.nodes) {
             let status = node.replica.status();
-            let log = log(self.control, node);
+            let log = format_log(self.control, node);
             let (Text { en, zh }, commit, id) = (describe_term(self.control, status.term), status.commit, name(id));
             let fact = text!(
                 "{id} ends in {en} with the log [{log}], {commit} committed.",

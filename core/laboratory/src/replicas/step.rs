@@ -42,11 +42,11 @@ pub enum Step {
     /// `restart n1`: it crashes, and starts from its disk.
     Restart(ReplicaId),
     /// `deliver Prepare n1 n2`: the message arrives.
-    Deliver(Pick),
+    Deliver(MessageRef),
     /// `exchange Prepare n1 n2`: it arrives, and so does the answer.
-    Exchange(Pick),
+    Exchange(MessageRef),
     /// `duplicate Promise n2 n1`: the network makes a copy.
-    Duplicate(Pick),
+    Duplicate(MessageRef),
     /// `drop n1 n2`: everything on this way is lost.
     Drop(ReplicaId, ReplicaId),
     /// `talk n1 n2 n3`: messages between these arrive in the order of sending, until none is left.
@@ -55,18 +55,18 @@ pub enum Step {
 
 /// A message on its way. `Accept n1 n2 2` is the second oldest of its kind from n1 to n2.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct Pick {
+pub struct MessageRef {
     pub kind: Cow<'static, str>,
     pub from: ReplicaId,
     pub to: ReplicaId,
     /// From 0.
-    pub older: u8,
+    pub ordinal: u8,
 }
 
-impl fmt::Display for Pick {
+impl fmt::Display for MessageRef {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         write!(f, "{} {} {}", self.kind, name(self.from), name(self.to))?;
-        if self.older > 0 { write!(f, " {}", u16::from(self.older) + 1) } else { Ok(()) }
+        if self.ordinal > 0 { write!(f, " {}", u16::from(self.ordinal) + 1) } else { Ok(()) }
     }
 }
 
@@ -75,13 +75,13 @@ pub(super) fn name(id: ReplicaId) -> String {
     format!("n{}", id.index() + 1)
 }
 
-fn listed(nodes: ReplicaSet, between: &str) -> String {
+fn join_names(nodes: ReplicaSet, between: &str) -> String {
     nodes.iter().map(name).collect::<Vec<_>>().join(between)
 }
 
 impl fmt::Display for Step {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        f.write_str(VERBS[self.verb()])?;
+        f.write_str(VERBS[self.verb_index()])?;
         match self {
             Self::Campaign(node)
             | Self::Timeout(node)
@@ -92,7 +92,7 @@ impl fmt::Display for Step {
             Self::Timer(node, place) => write!(f, " {} {}", name(*node), u16::from(*place) + 1),
             Self::Deliver(pick) | Self::Exchange(pick) | Self::Duplicate(pick) => write!(f, " {pick}"),
             Self::Drop(from, to) => write!(f, " {} {}", name(*from), name(*to)),
-            Self::Talk(nodes) => write!(f, " {}", listed(*nodes, " ")),
+            Self::Talk(nodes) => write!(f, " {}", join_names(*nodes, " ")),
         }
     }
 }
@@ -115,8 +115,8 @@ impl TryFrom<String> for Step {
         };
         let pick = |words: &[&str]| match *words {
             [kind, from, to, ref rest @ ..] if rest.len() <= 1 => {
-                let older = rest.first().map_or(Ok(0), |word| number(word))?;
-                Ok(Pick { kind: kind.to_owned().into(), from: node(from)?, to: node(to)?, older })
+                let ordinal = rest.first().map_or(Ok(0), |word| number(word))?;
+                Ok(MessageRef { kind: kind.to_owned().into(), from: node(from)?, to: node(to)?, ordinal })
             }
             _ => Err("expected a message, its sender and its receiver, such as Prepare n1 n2".to_owned()),
         };
@@ -150,7 +150,7 @@ impl Step {
     pub(crate) const KINDS: usize = VERBS.len();
 
     /// Its kind, below [`Self::KINDS`].
-    pub(crate) fn verb(&self) -> usize {
+    pub(crate) fn verb_index(&self) -> usize {
         match self {
             Self::Campaign(_) => 0,
             Self::Timeout(_) => 1,
@@ -177,14 +177,14 @@ impl Step {
             | Self::Read(id)
             | Self::Restart(id) => self.describe_at(&name(*id)),
             Self::Deliver(pick) => {
-                let Text { en, zh } = pick.arrives();
+                let Text { en, zh } = pick.describe_arrival();
                 text!("{en}.", "{zh}。")
             }
             Self::Exchange(pick) => {
-                let Text { en, zh } = pick.arrives();
+                let Text { en, zh } = pick.describe_arrival();
                 text!("{en}, and the answer comes back.", "{zh}，答复随即返回。")
             }
-            Self::Duplicate(Pick { kind, from, to, .. }) => {
+            Self::Duplicate(MessageRef { kind, from, to, .. }) => {
                 let (from, to) = (name(*from), name(*to));
                 text!(
                     "The network duplicates {from}'s {kind} to {to}.",
@@ -196,7 +196,7 @@ impl Step {
                 text!("All messages from {from} to {to} are lost.", "{from} 发往 {to} 的消息全部丢失。")
             }
             Self::Talk(nodes) => {
-                let (en, zh) = (listed(*nodes, ", "), listed(*nodes, "、"));
+                let (en, zh) = (join_names(*nodes, ", "), join_names(*nodes, "、"));
                 text!("All messages between {en} arrive.", "{zh} 之间的消息全部送达。")
             }
         }
@@ -215,10 +215,10 @@ impl Step {
     }
 }
 
-impl Pick {
-    fn arrives(&self) -> Text {
+impl MessageRef {
+    fn describe_arrival(&self) -> Text {
         let (kind, from, to) = (&self.kind, name(self.from), name(self.to));
-        match self.older {
+        match self.ordinal {
             0 => text!("{from}'s {kind} reaches {to}", "{from} 的 {kind} 到达 {to}"),
             _ => text!(
                 "{from}'s {kind} overtakes an earlier one and reaches {to}",

@@ -1,6 +1,6 @@
 //! The storyboard of a run of the scheduler: its faults, and the state of its replicas at each.
 
-use crate::setting::{describe_replica, joined};
+use crate::setting::{describe_replica, join_sentences};
 use switchyard_base::clock::Time;
 use switchyard_consensus::{ControlPolicy, ReplicaView, Term};
 use switchyard_diagram::{Text, text};
@@ -24,7 +24,7 @@ pub(super) fn storyboard(scenario: &Scenario, lines: impl Iterator<Item = (Time,
         };
         let is_up = |node: &&ControlView| world.node(&node.name, NodeState::Up) == Some(true);
         let states: Vec<_> = world.view().control.iter().filter(is_up).map(state).collect();
-        let line = joined([line].into_iter().chain(states.iter().filter(|it| !before.contains(*it)).cloned()));
+        let line = join_sentences([line].into_iter().chain(states.iter().filter(|it| !before.contains(*it)).cloned()));
         before = states;
         line
     };
@@ -39,7 +39,7 @@ fn format_log(control: &ControlPolicy, replica: &ReplicaView) -> String {
     (hidden > 0).then(|| format!("≤{hidden}")).into_iter().chain(shown.iter().map(label)).collect::<Vec<_>>().join(", ")
 }
 
-pub(super) fn timed(at: Time, Text { en, zh }: &Text) -> Text {
+pub(super) fn with_time(at: Time, Text { en, zh }: &Text) -> Text {
     text!("{at}: {en}", "{at}：{zh}")
 }
 
@@ -76,7 +76,7 @@ pub(super) fn describe(step: &Step) -> Text {
             let voters = voters.join(" ");
             text!("The voters become {voters}.", "投票成员改为 {voters}。")
         }
-        other => Text::same(serde_json::to_string(other).unwrap_or_default()),
+        other => Text::untranslated(serde_json::to_string(other).unwrap_or_default()),
     };
-    timed(step.at, &what)
+    with_time(step.at, &what)
 }

@@ -28,7 +28,7 @@ pub(super) struct Call {
     pub client: usize,
     pub command: Command,
     pub began: Time,
-    need: ReadTarget,
+    target: ReadTarget,
     /// The lane that is asked.
     to: usize,
 }
@@ -39,16 +39,16 @@ impl Sim<'_> {
         self.call_at(client, command, ReadTarget::Leader, self.first_node() + self.clients[client].leader);
     }
 
-    pub fn call_at(&mut self, client: usize, command: Command, need: ReadTarget, to: usize) {
+    pub fn call_at(&mut self, client: usize, command: Command, target: ReadTarget, to: usize) {
         self.tickets += 1;
-        self.calls.insert(self.tickets, Call { client, command, began: self.now, need, to });
+        self.calls.insert(self.tickets, Call { client, command, began: self.now, target, to });
         self.after(self.store.clients.timeout, client, Event::Timeout(self.tickets));
         self.send_call(self.tickets);
     }
 
     pub fn send_call(&mut self, ticket: u64) {
-        if let Some(Call { client, command, need, to, .. }) = self.calls.get(&ticket).cloned() {
-            self.send(client, to, Packet::Ask { ticket, command, need });
+        if let Some(Call { client, command, target, to, .. }) = self.calls.get(&ticket).cloned() {
+            self.send(client, to, Packet::Ask { ticket, command, read_target: target });
         }
     }
 
@@ -66,7 +66,7 @@ impl Sim<'_> {
     pub fn on_reply(&mut self, ticket: u64, reply: Option<Reply>) {
         let Some(call) = self.calls.remove(&ticket) else { return };
         let (client, asked) = (call.client, call.to - self.first_node());
-        if reply.is_none() && call.need == ReadTarget::Leader && self.clients[client].leader == asked {
+        if reply.is_none() && call.target == ReadTarget::Leader && self.clients[client].leader == asked {
             self.clients[client].leader = (asked + 1) % self.nodes.len();
         }
         match (&call.command, reply) {

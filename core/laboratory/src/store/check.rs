@@ -17,9 +17,9 @@ const KEY_CHARS_MAX: usize = 24;
 const TRANSACTION_KEYS_MAX: usize = 8;
 const VALUE_MAX: u32 = 1_000_000_000;
 const ROUNDS_MAX: u32 = 25;
-const LONGEST: Duration = Duration::from_secs(600);
-const LENGTHS: RangeInclusive<Duration> = Duration::ZERO..=LONGEST;
-const PERIODS: RangeInclusive<Duration> = Duration::from_millis(1)..=LONGEST;
+const DURATION_MAX: Duration = Duration::from_secs(600);
+const LENGTHS: RangeInclusive<Duration> = Duration::ZERO..=DURATION_MAX;
+const PERIODS: RangeInclusive<Duration> = Duration::from_millis(1)..=DURATION_MAX;
 
 type Checked = Result<(), String>;
 
@@ -29,16 +29,16 @@ impl Store {
     /// # Errors
     /// The path of the first field that does not, and what was expected.
     pub fn check(&self) -> Result<(), String> {
-        within("until", self.until, PERIODS)?;
-        within("staleness", self.staleness, PERIODS)?;
-        distribution("network.latency", &self.network.latency)?;
+        check_range("until", self.until, PERIODS)?;
+        check_range("staleness", self.staleness, PERIODS)?;
+        check_distribution("network.latency", &self.network.latency)?;
         self.check_clients()?;
         if let Some(control) = &self.control {
             self.plan().check().map_err(|(key, message)| format!("control.{}.{key}: {message}", control.key()))?;
         }
         self.quorum.iter().try_for_each(|quorum| self.check_quorum(quorum))?;
         self.recipe.iter().try_for_each(|recipe| self.check_recipe(recipe))?;
-        within("script", self.script.len(), 0..=STEPS_MAX)?;
+        check_range("script", self.script.len(), 0..=STEPS_MAX)?;
         let (lanes, mut written) = (self.lanes(), BTreeSet::new());
         for (place, step) in self.script.iter().enumerate() {
             self.check_step(step, &lanes, &mut written).map_err(|error| format!("script[{place}]{error}"))?;
@@ -51,30 +51,30 @@ impl Store {
 
     fn check_clients(&self) -> Checked {
         let clients = &self.clients;
-        within("clients.count", clients.count, 1..=CLIENTS_MAX)?;
-        within("clients.operations", clients.operations, 0..=OPERATIONS_MAX)?;
+        check_range("clients.count", clients.count, 1..=CLIENTS_MAX)?;
+        check_range("clients.operations", clients.operations, 0..=OPERATIONS_MAX)?;
         require(clients.mix.weights() != [0; 4], "clients.mix: expected a weight above 0")?;
-        within("clients.keys.count", clients.keys.count, 1..=KEYS_MAX)?;
-        within("clients.keys.skew", clients.keys.skew, 0.0..=10.0)?;
-        within("clients.start", clients.start, Duration::ZERO..=self.until)?;
-        within("clients.timeout", clients.timeout, PERIODS)?;
-        distribution("clients.think", &clients.think)
+        check_range("clients.keys.count", clients.keys.count, 1..=KEYS_MAX)?;
+        check_range("clients.keys.skew", clients.keys.skew, 0.0..=10.0)?;
+        check_range("clients.start", clients.start, Duration::ZERO..=self.until)?;
+        check_range("clients.timeout", clients.timeout, PERIODS)?;
+        check_distribution("clients.think", &clients.think)
     }
 
     fn check_quorum(&self, quorum: &Quorum) -> Checked {
         require(self.control.is_none(), "quorum: expected either control or quorum, not both")?;
-        within("quorum.n", quorum.n, 1..=NODES_MAX)?;
-        within("quorum.r", quorum.r, 1..=quorum.n)?;
-        within("quorum.w", quorum.w, 1..=quorum.n)?;
-        within("quorum.nodes", quorum.nodes.unwrap_or(quorum.n), quorum.n..=NODES_MAX)?;
-        let has_spares = quorum.ring() > quorum.n as usize;
+        check_range("quorum.n", quorum.n, 1..=NODES_MAX)?;
+        check_range("quorum.r", quorum.r, 1..=quorum.n)?;
+        check_range("quorum.w", quorum.w, 1..=quorum.n)?;
+        check_range("quorum.nodes", quorum.nodes.unwrap_or(quorum.n), quorum.n..=NODES_MAX)?;
+        let has_spares = quorum.ring_size() > quorum.n as usize;
         require(!quorum.sloppy || has_spares, "quorum.sloppy: expected nodes above n, so that some can stand in")?;
         let is_ordered = quorum.versions == Versions::LastWriterWins;
         require(!quorum.write_back || is_ordered, "quorum.write_back: expected versions: last_writer_wins")?;
         let clients = &self.lanes()[..self.clients.count as usize];
         for (client, ahead) in &quorum.ahead {
-            named("quorum.ahead", client, clients, &[])?;
-            within(&format!("quorum.ahead.{client}"), *ahead, LENGTHS)?;
+            check_name("quorum.ahead", client, clients, &[])?;
+            check_range(&format!("quorum.ahead.{client}"), *ahead, LENGTHS)?;
         }
         require(
             self.consistency == Level::Linearizable,
@@ -88,20 +88,20 @@ impl Store {
         require(self.clients.operations == 0, "clients.operations: expected none with a recipe")?;
         require(self.consistency == Level::Linearizable, "consistency: expected linearizable with a recipe")?;
         require(self.promise.is_none(), "promise: expected none with a recipe, which has its own")?;
-        within("clients.count", self.clients.count, 2..=CLIENTS_MAX)?;
-        within("recipe.rounds", recipe.rounds, 1..=ROUNDS_MAX)?;
+        check_range("clients.count", self.clients.count, 2..=CLIENTS_MAX)?;
+        check_range("recipe.rounds", recipe.rounds, 1..=ROUNDS_MAX)?;
         match recipe.releases_any() {
             true => require(self.runs(Kind::Lock), "recipe.mistake: expected only with kind: lock")?,
-            false => within("recipe.permits", recipe.permits, 1..=CLIENTS_MAX)?,
+            false => check_range("recipe.permits", recipe.permits, 1..=CLIENTS_MAX)?,
         }
-        within("recipe.ttl", recipe.ttl, PERIODS)?;
-        within("recipe.hold", recipe.hold, LENGTHS)
+        check_range("recipe.ttl", recipe.ttl, PERIODS)?;
+        check_range("recipe.hold", recipe.hold, LENGTHS)
     }
 
     /// Errors begin with the path within the step.
     fn check_step(&self, step: &Step, lanes: &[String], written: &mut BTreeSet<(String, u32)>) -> Checked {
-        within(".at", Duration(step.at.0), Duration::ZERO..=self.until)?;
-        require(step.actions() == 1, ": expected one operation or one fault, such as write: {x: 1} or crash: n1")?;
+        check_range(".at", Duration(step.at.0), Duration::ZERO..=self.until)?;
+        require(step.action_count() == 1, ": expected one operation or one fault, such as write: {x: 1} or crash: n1")?;
         let reads_a_log = step.read.is_some() && self.quorum.is_none();
         require(step.via.is_none() || reads_a_log, ".via: expected only with a read, and without quorum")?;
         let has_level = step.consistency.is_some();
@@ -112,10 +112,10 @@ impl Store {
         };
         require(self.recipe.is_none(), ": expected a fault: with a recipe the clients have no other operations")?;
         let (clients, nodes) = lanes.split_at(self.clients.count as usize);
-        named(".client", step.client.as_deref().unwrap_or_default(), clients, &[])?;
-        step.via.iter().try_for_each(|via| named(".via", via, nodes, &[]))?;
+        check_name(".client", step.client.as_deref().unwrap_or_default(), clients, &[])?;
+        step.via.iter().try_for_each(|via| check_name(".via", via, nodes, &[]))?;
         let writes = op.writes();
-        within(".transaction", op.reads().len() + writes.len(), 1..=TRANSACTION_KEYS_MAX)?;
+        check_range(".transaction", op.reads().len() + writes.len(), 1..=TRANSACTION_KEYS_MAX)?;
         for key in op.reads().iter().chain(writes.iter().map(|(key, _)| *key)) {
             let is_word = key.chars().all(|letter| letter.is_alphanumeric() || "-_/".contains(letter));
             if !is_word || !(1..=KEY_CHARS_MAX).contains(&key.chars().count()) {
@@ -135,7 +135,7 @@ impl Store {
 fn check_fault(step: &Step, lanes: &[String]) -> Checked {
     let one = [(".crash", &step.crash), (".pause", &step.pause), (".isolate", &step.isolate)];
     for (path, name) in one {
-        name.iter().try_for_each(|name| named(path, name, lanes, &[LEADER]))?;
+        name.iter().try_for_each(|name| check_name(path, name, lanes, &[LEADER]))?;
     }
     let (cut, slow) = (step.cut.as_ref(), step.slow.as_ref());
     let any = [
@@ -147,15 +147,15 @@ fn check_fault(step: &Step, lanes: &[String]) -> Checked {
         (".slow.to", slow.map(|slow| &slow.to)),
     ];
     for (path, name) in any {
-        name.iter().try_for_each(|name| named(path, name, lanes, &[LEADER, ALL]))?;
+        name.iter().try_for_each(|name| check_name(path, name, lanes, &[LEADER, ALL]))?;
     }
-    slow.iter().try_for_each(|slow| within(".slow.by", slow.by, LENGTHS))?;
+    slow.iter().try_for_each(|slow| check_range(".slow.by", slow.by, LENGTHS))?;
     let Some(groups) = &step.partition else { return Ok(()) };
     let are_groups = groups.len() >= 2 && groups.iter().all(|group| !group.is_empty());
     require(are_groups, ".partition: expected two or more groups of names")?;
     let mut seen = BTreeSet::new();
     groups.iter().flatten().try_for_each(|name| {
-        named(".partition", name, lanes, &[])?;
+        check_name(".partition", name, lanes, &[])?;
         require(seen.insert(name), &format!(".partition: expected {name} in one group only"))
     })
 }
@@ -164,14 +164,14 @@ fn require(holds: bool, error: &str) -> Checked {
     if holds { Ok(()) } else { Err(error.to_owned()) }
 }
 
-fn within<T: PartialOrd + Display>(path: &str, value: T, range: RangeInclusive<T>) -> Checked {
+fn check_range<T: PartialOrd + Display>(path: &str, value: T, range: RangeInclusive<T>) -> Checked {
     match range.contains(&value) {
         true => Ok(()),
         false => Err(format!("{path}: expected {} to {}, not {value}", range.start(), range.end())),
     }
 }
 
-fn named(path: &str, name: &str, names: &[String], words: &[&str]) -> Checked {
+fn check_name(path: &str, name: &str, names: &[String], words: &[&str]) -> Checked {
     let known: Vec<_> = names.iter().map(String::as_str).chain(words.iter().copied()).collect();
     match known.contains(&name) {
         true => Ok(()),
@@ -181,6 +181,6 @@ fn named(path: &str, name: &str, names: &[String], words: &[&str]) -> Checked {
     }
 }
 
-fn distribution(path: &str, distribution: &Distribution) -> Checked {
+fn check_distribution(path: &str, distribution: &Distribution) -> Checked {
     distribution.check().map_err(|(_, message)| format!("{path}: {message}"))
 }

@@ -1,7 +1,7 @@
 //! The conditions of a hunt in a store. One whose checker gives up is false.
 
-use super::line::{FENCING, MUTUAL_EXCLUSION, ONE_LEADER, PERMITS};
 use super::sim::Sim;
+use super::wait_queue::{FENCING, MUTUAL_EXCLUSION, ONE_LEADER, PERMITS};
 use super::{Kind, Level, Store};
 use crate::condition::any_violation;
 use switchyard_base::clock::Duration;
@@ -51,7 +51,7 @@ impl Store {
             None => {
                 let levels =
                     Level::ALL.into_iter().filter(|level| self.is_traceable() || !level.needs_plain_operations());
-                known.extend(levels.map(|level| (Condition::Not(level), level.breach())));
+                known.extend(levels.map(|level| (Condition::Not(level), level.violation_text())));
                 known.extend(self.is_traceable().then(|| (Condition::Stale, text!("a read was stale", "读到了旧值"))));
                 known.push((Condition::Lost, text!("a write was lost", "有写入丢失")));
             }
@@ -66,7 +66,9 @@ impl Store {
             Some(Kind::Semaphore) => {
                 known.push((Condition::Violation(PERMITS), text!("too many holders", "持有者超出上限")))
             }
-            Some(Kind::Queue | Kind::Configuration) => known.push((Condition::Guarantee, Level::Linearizable.breach())),
+            Some(Kind::Queue | Kind::Configuration) => {
+                known.push((Condition::Guarantee, Level::Linearizable.violation_text()))
+            }
             Some(Kind::Barrier) => return known,
         }
         known.push((Condition::TimedOut, text!("an operation timed out", "有操作超时")));

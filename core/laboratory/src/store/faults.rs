@@ -3,18 +3,18 @@
 use super::Step;
 use super::network::Link;
 use super::sim::{Event, Sim};
-use crate::timed::USUAL;
+use crate::timed::DEFAULT_RANK;
 use switchyard_base::clock::{Duration, Time};
 use switchyard_diagram::{Severity, Text, text};
 use switchyard_scenario::{ALL, LEADER};
 
 impl Sim<'_> {
     pub fn on_fault(&mut self, step: &Step) {
-        self.each(&step.crash, Self::crash);
-        self.each(&step.restart, Self::restart);
-        self.each(&step.pause, Self::pause);
-        self.each(&step.resume, Self::resume);
-        self.each(&step.isolate, |sim, lane| {
+        self.for_each_lane(&step.crash, Self::crash);
+        self.for_each_lane(&step.restart, Self::restart);
+        self.for_each_lane(&step.pause, Self::pause);
+        self.for_each_lane(&step.resume, Self::resume);
+        self.for_each_lane(&step.isolate, |sim, lane| {
             for other in 0..sim.names.len() {
                 (sim.links[lane][other].is_cut, sim.links[other][lane].is_cut) = (true, true);
             }
@@ -63,7 +63,7 @@ impl Sim<'_> {
         }
     }
 
-    fn named(&self, name: &str) -> Vec<usize> {
+    fn lanes_named(&self, name: &str) -> Vec<usize> {
         match name {
             ALL => (0..self.names.len()).collect(),
             LEADER => self.leader().into_iter().collect(),
@@ -71,8 +71,8 @@ impl Sim<'_> {
         }
     }
 
-    fn each(&mut self, name: &Option<String>, fault: fn(&mut Self, usize)) {
-        name.iter().for_each(|name| self.named(name).into_iter().for_each(|lane| fault(self, lane)));
+    fn for_each_lane(&mut self, name: &Option<String>, fault: fn(&mut Self, usize)) {
+        name.iter().for_each(|name| self.lanes_named(name).into_iter().for_each(|lane| fault(self, lane)));
     }
 
     fn crash(&mut self, lane: usize) {
@@ -101,7 +101,7 @@ impl Sim<'_> {
         self.mark(lane, Severity::Plain, || text!("restarts", "重启"));
         match lane.checked_sub(self.first_node()) {
             None => {
-                self.events.push(self.now.max(Time(self.store.clients.start.0)), USUAL, lane, Event::Start);
+                self.events.push(self.now.max(Time(self.store.clients.start.0)), DEFAULT_RANK, lane, Event::Start);
             }
             Some(_) if self.store.quorum.is_some() => self.on_handoff(lane),
             Some(node) if node < self.nodes.len() => self.boot(lane),
@@ -142,8 +142,8 @@ impl Sim<'_> {
 
     /// Slows the links between two names, or cuts them.
     fn impair(&mut self, [from, to]: [&str; 2], by: Option<Duration>, words: &Text) {
-        let receivers = self.named(to);
-        for from in self.named(from) {
+        let receivers = self.lanes_named(to);
+        for from in self.lanes_named(from) {
             for &to in receivers.iter().filter(|to| **to != from) {
                 let link = &mut self.links[from][to];
                 (link.is_cut, link.slow) = (link.is_cut || by.is_none(), by.unwrap_or(link.slow));

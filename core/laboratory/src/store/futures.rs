@@ -24,7 +24,7 @@ impl Store {
         let (condition, _) = self.condition(condition)?;
         let mut whole = Sim::recorded(self, seed);
         whole.run_to(Time::NEVER);
-        let end = self.first_moment(seed, condition).unwrap_or(whole.idle.unwrap_or(whole.now)).0.max(INTERVALS);
+        let end = self.first_moment(seed, condition).unwrap_or(whole.idle_since.unwrap_or(whole.now)).0.max(INTERVALS);
         let (mut sim, mut sentences) = (Sim::new(self, seed), whole.sentences().into_iter().peekable());
         let mut curve = Vec::new();
         for moment in 0..=INTERVALS {

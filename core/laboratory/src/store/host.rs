@@ -8,7 +8,7 @@ use super::network::Packet;
 use super::serve::AcceptedCall;
 use super::sim::{DrawPurpose, Event, Sim};
 use super::{Store, Style};
-use crate::timed::USUAL;
+use crate::timed::DEFAULT_RANK;
 use std::collections::{BTreeMap, VecDeque};
 use std::sync::Arc;
 use switchyard_base::clock::{Duration, Time};
@@ -37,8 +37,8 @@ pub(super) struct Node {
     pub replica: Option<Replica>,
     storage: AnyStorage<Arc<Proposal>, Arc<Machine>>,
     /// The effects of handlers that wait for the disk, each with whether it was idle, and when the last is due.
-    held: VecDeque<(Vec<Effect<Replica>>, bool)>,
-    synced: Time,
+    pending_effects: VecDeque<(Vec<Effect<Replica>>, bool)>,
+    synced_at: Time,
     pub machine: Arc<Machine>,
     pub applied: Index,
     /// The last term in which it became the leader.
@@ -53,8 +53,8 @@ impl Node {
         Self {
             replica: None,
             storage: AnyStorage::default(),
-            held: VecDeque::new(),
-            synced: Time::ZERO,
+            pending_effects: VecDeque::new(),
+            synced_at: Time::ZERO,
             machine: Arc::new(Machine::new(style)),
             applied: Index::ZERO,
             led_term: None,
@@ -63,8 +63,8 @@ impl Node {
     }
 
     pub fn crash(&mut self) {
-        (self.replica, self.synced) = (None, Time::ZERO);
-        self.held.clear();
+        (self.replica, self.synced_at) = (None, Time::ZERO);
+        self.pending_effects.clear();
         self.asked.clear();
     }
 }
@@ -106,7 +106,7 @@ impl Sim<'_> {
     }
 
     /// True when the node takes itself for the leader.
-    pub fn leads(&self, lane: usize) -> bool {
+    pub fn is_leader(&self, lane: usize) -> bool {
         match &self.node(lane).replica {
             Some(replica) => replica.status().role == Role::Leader,
             None => self.plan == Plan::None,
@@ -117,7 +117,7 @@ impl Sim<'_> {
     pub fn leader(&self) -> Option<usize> {
         let lanes = self.first_node()..self.first_node() + self.nodes.len();
         let term = |lane: &usize| self.node(*lane).replica.as_ref().map(|replica| replica.status().term);
-        lanes.filter(|lane| self.leads(*lane)).max_by_key(term)
+        lanes.filter(|lane| self.is_leader(*lane)).max_by_key(term)
     }
 
     /// The leader, if it has applied all that earlier ones committed and no running node knows of a later term.
@@ -152,8 +152,8 @@ impl Sim<'_> {
     }
 
     pub fn on_synced(&mut self, lane: usize) {
-        if let Some((effects, is_idle)) = self.node_mut(lane).held.pop_front() {
-            self.carry_out(lane, effects, is_idle);
+        if let Some((effects, is_idle)) = self.node_mut(lane).pending_effects.pop_front() {
+            self.apply_effects(lane, effects, is_idle);
         }
     }
 
@@ -175,7 +175,7 @@ impl Sim<'_> {
         for effect in &effects {
             match *effect {
                 Effect::SetTimer { timer, min, max } => {
-                    let rng = self.dice(DrawPurpose::Timer, lane);
+                    let rng = self.rng_for(DrawPurpose::Timer, lane);
                     self.events.set_timer(self.now, (lane, timer), [min, max], rng, Event::Timer);
                 }
                 Effect::CancelTimer(timer) => self.events.cancel_timer(lane, timer),
@@ -188,16 +188,16 @@ impl Sim<'_> {
             _ => Duration::ZERO,
         };
         let (now, node) = (self.now, self.node_mut(lane));
-        if node.held.is_empty() && sync.is_zero() {
-            return self.carry_out(lane, effects, is_idle);
+        if node.pending_effects.is_empty() && sync.is_zero() {
+            return self.apply_effects(lane, effects, is_idle);
         }
-        node.synced = node.synced.max(now) + sync;
-        node.held.push_back((effects, is_idle));
-        let due = node.synced;
-        self.events.push(due, USUAL, lane, Event::Synced);
+        node.synced_at = node.synced_at.max(now) + sync;
+        node.pending_effects.push_back((effects, is_idle));
+        let due = node.synced_at;
+        self.events.push(due, DEFAULT_RANK, lane, Event::Synced);
     }
 
-    fn carry_out(&mut self, lane: usize, effects: Vec<Effect<Replica>>, is_idle: bool) {
+    fn apply_effects(&mut self, lane: usize, effects: Vec<Effect<Replica>>, is_idle: bool) {
         let mut snapshot = None;
         for effect in effects {
             match effect {

@@ -7,7 +7,7 @@ use super::condition::Condition;
 use super::shrink::Shrinker;
 use super::sim::Sim;
 use super::{Slow, Step, Store};
-use crate::setting::{causes, joined};
+use crate::setting::{causes, join_sentences};
 use std::ops::Range;
 use switchyard_base::clock::{Duration, Time};
 use switchyard_base::rng::Rng;
@@ -73,7 +73,7 @@ impl Store {
         if sim.holds(condition) {
             return Some(self.clone());
         }
-        let faulty = self.with_faults(seed, sim.idle.unwrap_or(sim.now));
+        let faulty = self.with_faults(seed, sim.idle_since.unwrap_or(sim.now));
         faulty.check().ok()?;
         let mut sim = Sim::new(&faulty, seed);
         sim.run_to(Time::NEVER);
@@ -162,7 +162,8 @@ impl Store {
             .iter()
             .filter(|recipe| recipe.releases_any())
             .map(|_| text!("The rule that is broken on purpose: release_any.", "被故意打破的规则：release_any。"));
-        let verdict = joined([text!("Result: {en}.", "结果：{zh}。")].into_iter().chain(of_protocol).chain(of_recipe));
+        let verdict =
+            join_sentences([text!("Result: {en}.", "结果：{zh}。")].into_iter().chain(of_protocol).chain(of_recipe));
         earlier.into_iter().chain(events).chain(breach).chain([verdict]).collect()
     }
 }

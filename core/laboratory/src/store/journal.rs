@@ -64,7 +64,7 @@ impl Journal {
 
 impl Sim<'_> {
     /// Notes the call of an operation, and gives its place in the history.
-    pub fn ask(&mut self, client: usize, name: &'static str, key: &str, action: Action) -> usize {
+    pub fn record_call(&mut self, client: usize, name: &'static str, key: &str, action: Action) -> usize {
         let (key, called) = (if key.is_empty() { Value::Nil } else { key.into() }, self.now.0 as i64);
         let (outcome, place) = (Outcome::Unknown, Place::default());
         self.journal.entries.push(Operation { client, name, key, action, outcome, called, answered: None, place });
@@ -95,7 +95,7 @@ impl Sim<'_> {
         }
     }
 
-    pub fn breach(&mut self, promise: &'static str, text: Text) {
+    pub fn record_violation(&mut self, promise: &'static str, text: Text) {
         if self.journal.broken.iter().all(|broken| broken.promise != promise) {
             self.journal.broken.push(ViolatedProperty { promise, at: self.now.0 as i64, text });
         }
@@ -119,7 +119,7 @@ impl Sim<'_> {
         let (mut calls, mut answers) = (Vec::new(), Vec::new());
         let entries = self.journal.entries.iter().filter(|it| !matches!(it.action, Action::Acquire | Action::Release));
         for entry in entries {
-            let (name, what) = (&self.names[entry.client], asked(entry));
+            let (name, what) = (&self.names[entry.client], format_call(entry));
             calls.push((entry.called, Severity::Plain, text!("{name} calls {what}", "{name} 发起 {what}")));
             let words = match &entry.outcome {
                 Outcome::Ok(Value::Nil) => text!("{name}'s {what} is answered", "{name} 的 {what} 得到应答"),
@@ -142,7 +142,7 @@ impl Sim<'_> {
     }
 }
 
-fn asked(entry: &Operation) -> String {
+fn format_call(entry: &Operation) -> String {
     let (name, key) = (entry.name, &entry.key);
     let access = |access: &Access| match access {
         Access::Read(key, Value::Nil) => format!("read {key}"),

@@ -83,7 +83,7 @@ impl Level {
     }
 
     /// The condition that a run does not keep it.
-    pub(super) fn breach(self) -> Text {
+    pub(super) fn violation_text(self) -> Text {
         let (en, zh) = match self {
             Self::Linearizable => ("not linearizable", "不满足线性一致性"),
             Self::Sequential => ("not sequential", "不满足顺序一致性"),

@@ -29,7 +29,7 @@ pub(super) struct Session {
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub(super) enum Command {
     Data(Op),
-    /// Changes nothing but [`Machine::closed`].
+    /// Changes nothing but [`Machine::closed_timestamp`].
     Tick,
     Open(Session),
     Renew(Session),
@@ -80,12 +80,12 @@ pub(super) struct Machine {
     pub sessions: BTreeMap<Session, u64>,
     renewals: u64,
     /// When the last entry was proposed. Every write that was answered before then is applied.
-    pub closed: Time,
+    pub closed_timestamp: Time,
 }
 
 impl Hash for Machine {
     fn hash<H: Hasher>(&self, state: &mut H) {
-        (self.etcd.revision(), self.renewals, self.closed).hash(state);
+        (self.etcd.revision(), self.renewals, self.closed_timestamp).hash(state);
     }
 }
 
@@ -125,7 +125,7 @@ impl Machine {
             tree.apply((UNWATCHED, DIRECTORY), create, &mut Vec::new()).expect("an empty tree takes a first node");
             tree
         });
-        Self { etcd: Etcd::default(), tree, sessions: BTreeMap::new(), renewals: 0, closed: Time::ZERO }
+        Self { etcd: Etcd::default(), tree, sessions: BTreeMap::new(), renewals: 0, closed_timestamp: Time::ZERO }
     }
 
     pub fn read(&self, key: &str) -> Reply {
@@ -159,14 +159,14 @@ impl Machine {
             _ => {}
         }
         let (succeeded, items) = match &mut self.tree {
-            Some(tree) => on_tree(tree, command, woken),
-            None => on_etcd(&mut self.etcd, command, woken),
+            Some(tree) => apply_to_tree(tree, command, woken),
+            None => apply_to_etcd(&mut self.etcd, command, woken),
         };
         Reply { succeeded, revision: self.etcd.revision(), items }
     }
 }
 
-fn on_etcd(store: &mut Etcd, command: &Command, woken: &mut Vec<usize>) -> (bool, Vec<Item>) {
+fn apply_to_etcd(store: &mut Etcd, command: &Command, woken: &mut Vec<usize>) -> (bool, Vec<Item>) {
     let mut run = |store: &mut Etcd, command| {
         let answer = store.apply(command).unwrap_or_default();
         woken.extend(answer.events.iter().map(|(watch, _)| *watch as usize));
@@ -231,7 +231,7 @@ fn transaction(op: &Op) -> etcd::Command {
     etcd::Command::Transaction(compares, gets().chain(puts).collect(), gets().collect())
 }
 
-fn on_tree(tree: &mut ZooKeeper, command: &Command, woken: &mut Vec<usize>) -> (bool, Vec<Item>) {
+fn apply_to_tree(tree: &mut ZooKeeper, command: &Command, woken: &mut Vec<usize>) -> (bool, Vec<Item>) {
     use zookeeper::Command::{Children, Create, Delete, Exists, Get, Set};
     let mut events = Vec::new();
     if let Command::Close(session) | Command::Expire(session, _) = command {
@@ -239,7 +239,7 @@ fn on_tree(tree: &mut ZooKeeper, command: &Command, woken: &mut Vec<usize>) -> (
     }
     let mut run = |session: usize, path: &str, command| tree.apply((session, path), command, &mut events).ok();
     let names = |answer| if let Some(Answer::Children(names)) = answer { names } else { Vec::new() };
-    let data = |answer| if let Some(Answer::Data(value, _)) = answer { number(&value) } else { 0 };
+    let data = |answer| if let Some(Answer::Data(value, _)) = answer { as_u32(&value) } else { 0 };
     let (mut succeeded, mut items) = (true, Vec::new());
     match command {
         Command::Create { name, value, owner } => {
@@ -275,13 +275,13 @@ fn equal(key: &str, target: Target) -> Compare {
 }
 
 fn item(key: &str, entry: &etcd::Entry) -> Item {
-    Item { path: key.to_owned(), value: number(&entry.value), order: entry.mod_revision }
+    Item { path: key.to_owned(), value: as_u32(&entry.value), order: entry.mod_revision }
 }
 
 pub(super) fn int(value: u32) -> Value {
     Value::Int(value.into())
 }
 
-fn number(value: &Value) -> u32 {
+fn as_u32(value: &Value) -> u32 {
     if let Value::Int(number) = value { *number as u32 } else { 0 }
 }

@@ -3,7 +3,7 @@
 //! [`Recipe`] is released and takes no more fields. So the mistake, which only a lock has, is kept as a value of `permits`, which
 //! a lock ignores and no valid recipe has. Files have it as a key of its own.
 
-use super::settings::{is, is_millis};
+use super::settings::{is_millis, is_number};
 use super::{Kind, Recipe, Style};
 use serde::{Deserialize, Serialize};
 use switchyard_base::clock::Duration;
@@ -21,17 +21,17 @@ impl Recipe {
 /// A recipe as a file has it.
 #[derive(Serialize, Deserialize)]
 #[serde(default, deny_unknown_fields, rename = "Recipe")]
-pub(super) struct Written {
+pub(super) struct RawRecipe {
     kind: Kind,
     #[serde(skip_serializing_if = "is_default")]
     style: Style,
-    #[serde(skip_serializing_if = "is::<1>")]
+    #[serde(skip_serializing_if = "is_number::<1>")]
     rounds: u32,
     #[serde(skip_serializing_if = "is_millis::<600>")]
     ttl: Duration,
     #[serde(skip_serializing_if = "is_millis::<100>")]
     hold: Duration,
-    #[serde(skip_serializing_if = "is::<2>")]
+    #[serde(skip_serializing_if = "is_number::<2>")]
     permits: u32,
     #[serde(skip_serializing_if = "is_true")]
     fencing: bool,
@@ -49,13 +49,13 @@ enum Mistake {
     ReleaseAny,
 }
 
-impl Default for Written {
+impl Default for RawRecipe {
     fn default() -> Self {
         Recipe::default().into()
     }
 }
 
-impl From<Recipe> for Written {
+impl From<Recipe> for RawRecipe {
     fn from(recipe: Recipe) -> Self {
         let (mistake, permits) = match recipe.releases_any() {
             true => (Mistake::ReleaseAny, Recipe::default().permits),
@@ -66,9 +66,9 @@ impl From<Recipe> for Written {
     }
 }
 
-impl From<Written> for Recipe {
-    fn from(written: Written) -> Self {
-        let Written { kind, style, rounds, ttl, hold, permits, fencing, step_down, mistake } = written;
+impl From<RawRecipe> for Recipe {
+    fn from(written: RawRecipe) -> Self {
+        let RawRecipe { kind, style, rounds, ttl, hold, permits, fencing, step_down, mistake } = written;
         let permits = if mistake == Mistake::ReleaseAny { RELEASE_ANY } else { permits.min(RELEASE_ANY - 1) };
         Self { kind, style, rounds, ttl, hold, permits, fencing, step_down }
     }

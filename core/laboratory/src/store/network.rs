@@ -5,7 +5,7 @@ use super::host::Message;
 use super::machine::{Command, Reply};
 use super::quorum::Version;
 use super::sim::{DrawPurpose, Event, Sim};
-use crate::timed::USUAL;
+use crate::timed::DEFAULT_RANK;
 use switchyard_base::clock::{Duration, Time};
 use switchyard_consensus::Settings as _;
 
@@ -14,7 +14,7 @@ pub(super) struct Link {
     pub is_cut: bool,
     pub slow: Duration,
     /// On a connection: when the last message arrives, and what waits for the end of a cut.
-    last: Time,
+    last_arrival: Time,
     backlog: Vec<Packet>,
 }
 
@@ -55,7 +55,7 @@ pub(super) enum Packet {
     Ask {
         ticket: u64,
         command: Command,
-        need: ReadTarget,
+        read_target: ReadTarget,
     },
     Reply {
         ticket: u64,
@@ -69,13 +69,13 @@ pub(super) enum Packet {
     },
     Notify,
     /// The resource behind a lock.
-    Use {
+    ResourceWrite {
         op: usize,
         token: u64,
     },
-    Used {
+    ResourceReply {
         op: usize,
-        is_taken: bool,
+        is_accepted: bool,
     },
 }
 
@@ -87,15 +87,15 @@ impl Packet {
             Self::Put { op: None, .. } => "Repair",
             Self::Put { home: Some(_), .. } => "HintedPut",
             Self::Put { .. } => "Put",
-            Self::Stored { .. } | Self::HandedOff { .. } | Self::Used { is_taken: true, .. } => "Ack",
+            Self::Stored { .. } | Self::HandedOff { .. } | Self::ResourceReply { is_accepted: true, .. } => "Ack",
             Self::Handoff { .. } => "Handoff",
             Self::Peer { message, .. } => message.name().name(),
             Self::Ask { command, .. } => command.label(),
             Self::Reply { .. } => "Reply",
             Self::NotLeader { .. } => "NotLeader",
             Self::Notify => "Event",
-            Self::Use { .. } => "Write",
-            Self::Used { .. } => "Refused",
+            Self::ResourceWrite { .. } => "Write",
+            Self::ResourceReply { .. } => "Refused",
         }
     }
 
@@ -112,21 +112,22 @@ impl Sim<'_> {
     pub fn send(&mut self, from: usize, to: usize, packet: Packet) {
         let is_ordered = matches!(packet, Packet::Peer { .. })
             && self.plan.params().is_some_and(|params| params.abilities().ordered_links);
-        let latency = self.latency.sample(&mut self.dice(DrawPurpose::Latency, from << 8 | to));
+        let latency = self.latency.sample(&mut self.rng_for(DrawPurpose::Latency, from << 8 | to));
         let link = &mut self.links[from][to];
         if link.is_cut && is_ordered {
             return link.backlog.push(packet);
         }
-        let line = if packet.is_idle() { None } else { self.journal.message((from, to), self.now, packet.label()) };
+        let message_index =
+            if packet.is_idle() { None } else { self.journal.message((from, to), self.now, packet.label()) };
         if link.is_cut {
             return;
         }
         let mut arrival = self.now + latency.max(Duration(1)) + link.slow;
         if is_ordered {
-            arrival = arrival.max(link.last);
-            link.last = arrival;
+            arrival = arrival.max(link.last_arrival);
+            link.last_arrival = arrival;
         }
-        self.events.push(arrival, USUAL, to, Event::Deliver { from, sent: self.now, line, packet });
+        self.events.push(arrival, DEFAULT_RANK, to, Event::Deliver { from, sent: self.now, message_index, packet });
     }
 
     pub fn on_packet(&mut self, (from, to): (usize, usize), sent: Time, line: Option<usize>, packet: Packet) {
@@ -145,12 +146,14 @@ impl Sim<'_> {
             }
             Packet::HandedOff { key, versions } => self.on_handed_off((from, to), key, &versions),
             Packet::Peer { message, is_idle } => self.on_peer((from, to), message, is_idle),
-            Packet::Ask { ticket, command, need } => self.on_ask((from, to), ticket, command, need),
+            Packet::Ask { ticket, command, read_target } => {
+                self.on_client_request((from, to), ticket, command, read_target)
+            }
             Packet::Reply { ticket, reply, .. } => self.on_reply(ticket, Some(reply)),
             Packet::NotLeader { ticket, leader, .. } => self.on_not_leader(ticket, leader),
             Packet::Notify => self.on_notify(to),
-            Packet::Use { op, token } => self.on_use((from, to), op, token),
-            Packet::Used { op, is_taken } => self.on_used(to, op, Some(is_taken)),
+            Packet::ResourceWrite { op, token } => self.on_resource_write((from, to), op, token),
+            Packet::ResourceReply { op, is_accepted } => self.on_resource_reply(to, op, Some(is_accepted)),
         }
         // A heartbeat that tells of a commit is worth drawing after all.
         let has_told = is_idle && self.journal.marks.len() > marks;

@@ -17,7 +17,7 @@ use switchyard_history::store::version_vector::Clock;
 use switchyard_history::{Outcome, Value};
 
 /// How often a node tries to hand its hints over.
-const HANDOFF: Duration = Duration::from_millis(100);
+const HANDOFF_INTERVAL: Duration = Duration::from_millis(100);
 
 #[derive(Clone, PartialEq, Eq)]
 pub(super) struct Version {
@@ -61,7 +61,7 @@ struct Round {
 
 impl Quorums {
     pub fn new(store: &Store) -> Self {
-        let nodes = store.quorum.as_ref().map_or(0, Quorum::ring);
+        let nodes = store.quorum.as_ref().map_or(0, Quorum::ring_size);
         Self { data: vec![BTreeMap::new(); nodes], hints: vec![BTreeMap::new(); nodes], ..Self::default() }
     }
 }
@@ -72,8 +72,8 @@ impl<'a> Sim<'a> {
     }
 
     /// The lanes of all nodes in the order in which a key prefers them; x begins at n1.
-    pub fn walk(&self, key: &str) -> impl Iterator<Item = usize> + use<> {
-        let (first, ring) = (self.first_node(), self.quorum().ring());
+    pub fn preference_list(&self, key: &str) -> impl Iterator<Item = usize> + use<> {
+        let (first, ring) = (self.first_node(), self.quorum().ring_size());
         let start = key.bytes().map(usize::from).sum::<usize>().abs_diff(usize::from(b'x'));
         (0..ring).map(move |step| first + (start + step) % ring)
     }
@@ -98,7 +98,7 @@ impl<'a> Sim<'a> {
     pub fn on_query(&mut self, (client, lane): (usize, usize), op: usize, key: &str) {
         let (node, rule) = (lane - self.first_node(), self.quorum().versions);
         let mut versions = self.quorums.data[node].get(key).cloned().unwrap_or_default();
-        for home in self.walk(key).filter(|_| !self.quorums.hints[node].is_empty()) {
+        for home in self.preference_list(key).filter(|_| !self.quorums.hints[node].is_empty()) {
             if let Some(hinted) = self.quorums.hints[node].get(&(home, key.to_owned())) {
                 merge(&mut versions, hinted, rule);
             }
@@ -146,7 +146,7 @@ impl<'a> Sim<'a> {
     pub fn keep(&mut self, lane: usize, home: Option<usize>, key: &str, versions: &[Version]) {
         let (node, rule) = (lane - self.first_node(), self.quorum().versions);
         if home.is_some() && self.quorums.hints[node].is_empty() {
-            self.after(HANDOFF, lane, Event::Handoff);
+            self.after(HANDOFF_INTERVAL, lane, Event::Handoff);
         }
         let kept = match home {
             Some(home) => self.quorums.hints[node].entry((home, key.to_owned())).or_default(),
@@ -154,10 +154,10 @@ impl<'a> Sim<'a> {
         };
         self.work += (kept.len() + versions.len()) as u64;
         if merge(kept, versions, rule) {
-            let (value, home) = (shown(kept), home.map(|home| self.names[home].clone()));
+            let (value, home) = (read_value(kept), home.map(|home| self.names[home].clone()));
             self.mark(lane, Severity::Plain, || match home {
                 Some(home) => text!("keeps {key} = {value} for {home}", "替 {home} 暂存 {key} = {value}"),
-                None => stores(key, &value),
+                None => store_label(key, &value),
             });
         }
     }
@@ -165,7 +165,7 @@ impl<'a> Sim<'a> {
     /// The next nodes of the walk stand in for the replicas that are silent.
     pub fn on_quorum_timeout(&mut self, client: usize, op: usize) {
         let round = &self.quorums.rounds[op];
-        let walk: Vec<_> = self.walk(&round.key).collect();
+        let walk: Vec<_> = self.preference_list(&round.key).collect();
         let (homes, spares) = walk.split_at(self.quorum().n as usize);
         let silent: Vec<_> = homes.iter().copied().filter(|home| !round.answered.contains(home)).collect();
         if self.is_open(client, op) {
@@ -182,7 +182,7 @@ impl<'a> Sim<'a> {
     pub fn on_handoff(&mut self, lane: usize) {
         let hints = self.quorums.hints[lane - self.first_node()].clone();
         if !hints.is_empty() {
-            self.after(HANDOFF, lane, Event::Handoff);
+            self.after(HANDOFF_INTERVAL, lane, Event::Handoff);
         }
         self.work += hints.len() as u64;
         hints.into_iter().for_each(|((home, key), versions)| self.send(lane, home, Packet::Handoff { key, versions }));
@@ -212,7 +212,7 @@ impl<'a> Sim<'a> {
 
     fn begin_phase(&mut self, client: usize, op: usize) {
         self.quorums.rounds[op].answered.clear();
-        for lane in self.walk(&self.quorums.rounds[op].key).take(self.quorum().n as usize) {
+        for lane in self.preference_list(&self.quorums.rounds[op].key).take(self.quorum().n as usize) {
             self.request(client, op, lane, None);
         }
         if self.quorum().sloppy {
@@ -234,7 +234,7 @@ impl<'a> Sim<'a> {
             return;
         }
         let Round { key, newest, found, .. } = self.quorums.rounds[op].clone();
-        let homes: Vec<_> = self.walk(&key).take(self.quorum().n as usize).collect();
+        let homes: Vec<_> = self.preference_list(&key).take(self.quorum().n as usize).collect();
         for (place, (lane, versions)) in found.iter().enumerate() {
             if *versions != newest && homes.contains(lane) {
                 self.quorums.rounds[op].found[place].1.clone_from(&newest);
@@ -251,7 +251,7 @@ impl<'a> Sim<'a> {
         let round = &self.quorums.rounds[op];
         let context = self.quorums.contexts.entry((client, round.key.clone())).or_default();
         round.newest.iter().for_each(|version| context.merge(&version.clock));
-        let answer = if round.value.is_some() { Value::Nil } else { shown(&round.newest) };
+        let answer = if round.value.is_some() { Value::Nil } else { read_value(&round.newest) };
         self.finish(client, Outcome::Ok(answer));
     }
 }
@@ -275,7 +275,7 @@ pub(super) fn merge(kept: &mut Siblings, versions: &[Version], rule: Versions) -
 }
 
 /// What a read returns: 0 for nothing, and a list for siblings.
-pub(super) fn shown(versions: &[Version]) -> Value {
+pub(super) fn read_value(versions: &[Version]) -> Value {
     match versions {
         [] => int(0),
         [one] => int(one.value),
@@ -283,6 +283,6 @@ pub(super) fn shown(versions: &[Version]) -> Value {
     }
 }
 
-pub(super) fn stores(key: &str, value: &Value) -> Text {
+pub(super) fn store_label(key: &str, value: &Value) -> Text {
     text!("stores {key} = {value}", "存入 {key} = {value}")
 }

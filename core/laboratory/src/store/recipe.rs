@@ -8,7 +8,7 @@ use super::call::Call;
 use super::machine::{Command, Item, Reply, Session, int};
 use super::sim::{Event, Sim};
 use super::{Kind, Recipe};
-use crate::timed::USUAL;
+use crate::timed::DEFAULT_RANK;
 use switchyard_base::clock::Time;
 use switchyard_diagram::{Severity, text};
 use switchyard_history::{Action, Outcome, Value};
@@ -18,14 +18,14 @@ use switchyard_history::{Action, Outcome, Value};
 pub(super) enum ClientTimer {
     Begin,
     /// The wait that began at this moment is over.
-    Look(Time),
+    Poll(Time),
     Renew,
     /// The lease may be over by the client's own clock.
-    Lapse,
+    LeaseExpiry,
     /// The work is done.
-    Worked,
+    WorkDone,
     /// The resource has not answered this write.
-    Unanswered(usize),
+    WriteTimeout(usize),
 }
 
 #[derive(Clone, Copy, Default, PartialEq, Eq)]
@@ -80,7 +80,7 @@ impl<'a> Sim<'a> {
     }
 
     /// Ends a round, and thinks before the next one.
-    pub fn rest(&mut self, client: usize) {
+    pub fn end_round_and_think(&mut self, client: usize) {
         self.calls.retain(|_, call| call.client != client);
         let (recipe, member) = (self.recipe(), &self.members[client]);
         let is_watcher = recipe.kind == Kind::Configuration && client > 0;
@@ -89,8 +89,8 @@ impl<'a> Sim<'a> {
         self.members[client].phase = if is_done { Phase::Done } else { Phase::Thinking };
         if !is_done {
             self.events.push(
-                self.after_thinking(client),
-                USUAL,
+                self.think_end(client),
+                DEFAULT_RANK,
                 client,
                 Event::ClientTimer(ClientTimer::Begin, session),
             );
@@ -113,27 +113,27 @@ impl<'a> Sim<'a> {
         match (cue, member.phase) {
             _ if member.session != session => {}
             (ClientTimer::Begin, Phase::Thinking) => self.begin_recipe(client),
-            (ClientTimer::Look(since), Phase::Waiting(waiting)) if since == waiting => self.look(client),
-            (ClientTimer::Begin | ClientTimer::Look(_), _) => {}
-            _ => self.on_line_timer(client, cue),
+            (ClientTimer::Poll(since), Phase::Waiting(waiting)) if since == waiting => self.poll(client),
+            (ClientTimer::Begin | ClientTimer::Poll(_), _) => {}
+            _ => self.on_lock_timer(client, cue),
         }
     }
 
     pub fn on_notify(&mut self, client: usize) {
         self.members[client].is_notified = true;
         if matches!(self.members[client].phase, Phase::Waiting(_)) {
-            self.look(client);
+            self.poll(client);
         }
     }
 
     pub fn on_recipe_reply(&mut self, call: Call, reply: Option<Reply>) {
         let client = call.client;
         match (self.recipe().kind, &call.command, reply) {
-            (Kind::Lock | Kind::Election | Kind::Semaphore, _, reply) => self.on_line_reply(call, reply),
+            (Kind::Lock | Kind::Election | Kind::Semaphore, _, reply) => self.on_lock_reply(call, reply),
             (Kind::Barrier, _, None) | (_, Command::List(_), None) => self.call(client, call.command),
             (Kind::Barrier, Command::List(_), Some(reply)) => self.at_barrier(client, &reply.items),
             (Kind::Barrier, _, Some(_)) | (_, Command::Delete(_), Some(Reply { succeeded: false, .. })) => {
-                self.look(client)
+                self.poll(client)
             }
             (_, Command::List(_), Some(reply)) => match reply.items.first() {
                 Some(head) => {
@@ -147,13 +147,13 @@ impl<'a> Sim<'a> {
                 let answer =
                     if matches!(command, Command::Delete(_)) { int(self.members[client].value) } else { Value::Nil };
                 self.close_op(client, reply.map_or(Outcome::Unknown, |_| Outcome::Ok(answer)));
-                self.rest(client);
+                self.end_round_and_think(client);
             }
         }
     }
 
     /// Reads what the client waits for.
-    pub fn look(&mut self, client: usize) {
+    pub fn poll(&mut self, client: usize) {
         let member = &mut self.members[client];
         (member.phase, member.is_notified) = (Phase::Calling, false);
         let session = member.session;
@@ -171,18 +171,18 @@ impl<'a> Sim<'a> {
 
     pub fn wait(&mut self, client: usize) {
         if self.members[client].is_notified {
-            return self.look(client);
+            return self.poll(client);
         }
         self.members[client].phase = Phase::Waiting(self.now);
         self.after(
             self.recipe().ttl,
             client,
-            Event::ClientTimer(ClientTimer::Look(self.now), self.members[client].session),
+            Event::ClientTimer(ClientTimer::Poll(self.now), self.members[client].session),
         );
     }
 
     pub fn open_op(&mut self, client: usize, name: &'static str, key: &str, action: Action) {
-        self.members[client].op = Some(self.ask(client, name, key, action));
+        self.members[client].op = Some(self.record_call(client, name, key, action));
     }
 
     pub fn close_op(&mut self, client: usize, outcome: Outcome) {
@@ -197,7 +197,7 @@ impl<'a> Sim<'a> {
         (member.phase, member.since) = (Phase::Calling, self.now);
         let (name, round) = (member.name(), member.session.number);
         match self.recipe().kind {
-            Kind::Lock | Kind::Election | Kind::Semaphore => self.join_line(client),
+            Kind::Lock | Kind::Election | Kind::Semaphore => self.join_wait_queue(client),
             Kind::Barrier => {
                 self.mark(client, Severity::Plain, || text!("arrives at barrier {round}", "到达第 {round} 道屏障"));
                 self.journal.arrived.insert((round, client));
@@ -210,13 +210,13 @@ impl<'a> Sim<'a> {
             }
             Kind::Queue => {
                 self.open_op(client, "dequeue", "queue", Action::Take);
-                self.look(client);
+                self.poll(client);
             }
             Kind::Configuration if client == 0 => {
                 self.open_op(client, "write", "config", Action::Write(int(round)));
                 self.call(client, Command::Publish(round));
             }
-            Kind::Configuration => self.look(client),
+            Kind::Configuration => self.poll(client),
         }
     }
 
@@ -234,21 +234,21 @@ impl<'a> Sim<'a> {
             let (name, late) = (&self.names[client], &self.names[late]);
             let words =
                 text!("{name} passes the barrier before {late} arrives.", "{late} 尚未到达，{name} 就通过了屏障。");
-            self.breach("barrier", words);
+            self.record_violation("barrier", words);
         }
-        self.rest(client);
+        self.end_round_and_think(client);
     }
 
     fn on_fetched(&mut self, client: usize, reply: Option<Reply>) {
         let Some(reply) = reply else {
             self.close_op(client, Outcome::Unknown);
-            return self.look(client);
+            return self.poll(client);
         };
         let value = reply.items.first().map_or(0, |item| item.value);
         self.close_op(client, Outcome::Ok(int(value)));
         if std::mem::replace(&mut self.members[client].value, value) != value {
             self.mark(client, Severity::Good, || text!("uses version {value}", "改用第 {value} 版配置"));
         }
-        if value >= self.recipe().rounds { self.rest(client) } else { self.wait(client) }
+        if value >= self.recipe().rounds { self.end_round_and_think(client) } else { self.wait(client) }
     }
 }

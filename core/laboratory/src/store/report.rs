@@ -2,10 +2,10 @@
 
 use super::condition::{Condition, WORK};
 use super::journal::DRAWN_MAX;
-use super::line::FENCING;
 use super::machine::int;
-use super::quorum::{Siblings, Version, merge, shown};
+use super::quorum::{Siblings, Version, merge, read_value};
 use super::sim::{End, Sim};
+use super::wait_queue::FENCING;
 use super::{Kind, Level, Versions};
 use std::collections::{BTreeMap, BTreeSet};
 use switchyard_base::clock::Duration;
@@ -15,7 +15,7 @@ use switchyard_history::{Access, Action, Consistency, Operation, Question, Value
 
 impl Sim<'_> {
     pub fn recording(mut self) -> Recording {
-        let (facts, broken, eventual) = (self.facts(), self.unshown_breach(), self.eventual());
+        let (facts, broken, eventual) = (self.facts(), self.unreported_violation(), self.eventual_question());
         // Idle timers may have run long after the last thing that is drawn.
         let arrivals = self.journal.messages.iter().map(|message| message.arrived.unwrap_or(message.sent));
         let last = arrivals.chain(self.journal.marks.iter().map(|mark| mark.at)).max().unwrap_or(0);
@@ -43,7 +43,7 @@ impl Sim<'_> {
     }
 
     /// The question of a store that promises only eventual consistency. Its answer is yes where the replicas end equal.
-    fn eventual(&self) -> Option<Question> {
+    fn eventual_question(&self) -> Option<Question> {
         let work = if self.converged() == Some(true) { Work::DEFAULT } else { Work(0) };
         let question = Question { consistency: Consistency::EVENTUAL, bound: staleness::Bound::default(), work };
         (self.store.promised() == Level::Eventual).then_some(question)
@@ -56,9 +56,9 @@ impl Sim<'_> {
             return None;
         }
         let Some(quorum) = &self.store.quorum else { return self.logs_agree() };
-        Some(self.newest().iter().all(|(key, newest)| {
+        Some(self.merged_versions().iter().all(|(key, newest)| {
             let kept = |lane: usize| self.quorums.data[lane - self.first_node()].get(*key);
-            self.walk(key).take(quorum.n as usize).all(|lane| kept(lane) == Some(newest))
+            self.preference_list(key).take(quorum.n as usize).all(|lane| kept(lane) == Some(newest))
         }))
     }
 
@@ -103,7 +103,7 @@ impl Sim<'_> {
     }
 
     /// What each key would be if all nodes met.
-    fn newest(&self) -> BTreeMap<&String, Siblings> {
+    fn merged_versions(&self) -> BTreeMap<&String, Siblings> {
         let hints = self.quorums.hints.iter().flatten().map(|((_, key), versions)| (key, versions));
         let mut newest = BTreeMap::<_, Siblings>::new();
         for (key, versions) in self.quorums.data.iter().flatten().chain(hints) {
@@ -114,15 +114,15 @@ impl Sim<'_> {
     }
 
     /// The first violation that the verdict on the history does not show.
-    fn unshown_breach(&self) -> Option<ViolatedProperty> {
+    fn unreported_violation(&self) -> Option<ViolatedProperty> {
         let (is_shown, promised) = (self.shows_failure(self.question(WORK)), self.store.promised());
         let noted = self.journal.broken.iter().find(|broken| broken.promise != FENCING || !is_shown);
         if noted.is_some() || is_shown || !self.members.is_empty() || !self.holds(Condition::Not(promised)) {
             return noted.cloned();
         }
-        let Text { en, zh } = promised.breach();
+        let Text { en, zh } = promised.violation_text();
         let (promise, text) = match promised {
-            Level::Eventual => ("eventual", differ()),
+            Level::Eventual => ("eventual", divergence_text()),
             _ => ("session", text!("In the store's own order of writes, {en}.", "按存储自身的写入顺序，{zh}。")),
         };
         Some(ViolatedProperty { promise, at: self.now.0 as i64, text })
@@ -142,7 +142,7 @@ impl Sim<'_> {
                 "The run was cut off at {now}, at the bound on its length.",
                 "运行在 {now} 达到长度上限，已被截断。",
             )),
-            Some(End::Until) if self.idle.is_none() => {
+            Some(End::Until) if self.idle_since.is_none() => {
                 facts.push(text!("The time was over before the clients were done.", "客户端尚未完成，运行时间已到。"));
             }
             _ => {}
@@ -163,7 +163,7 @@ impl Sim<'_> {
             facts.push(text!("Acknowledged writes that were lost: {lost}.", "已确认却丢失的写入：{lost} 次。"));
         }
         if self.store.quorum.is_some() {
-            let newest = self.newest();
+            let newest = self.merged_versions();
             let is_known =
                 |key, write: &Version| newest.get(key).into_iter().flatten().any(|it| it.clock.covers(&write.clock));
             let unseen = self.acknowledged().filter(|(key, write)| !is_known(key, write)).count();
@@ -172,7 +172,7 @@ impl Sim<'_> {
                 "已确认却被并发写入覆盖的写入：{unseen} 次。",
             ));
             for (key, siblings) in newest.iter().filter(|(_, versions)| versions.len() > 1).take(3) {
-                let values = shown(siblings);
+                let values = read_value(siblings);
                 facts.push(text!("{key} ends with the siblings {values}.", "{key} 最终保留了并存版本 {values}。"));
             }
         }
@@ -182,10 +182,10 @@ impl Sim<'_> {
                 "未比较各副本：运行结束时故障尚未全部恢复，或副本尚未稳定。",
             ));
         }
-        if self.store.nodes() > 1 {
+        if self.store.node_count() > 1 {
             facts.extend(self.converged().map(|are_equal| match are_equal {
                 true => text!("At the end all replicas are equal.", "结束时所有副本一致。"),
-                false => differ(),
+                false => divergence_text(),
             }));
         }
         facts
@@ -207,7 +207,7 @@ impl Sim<'_> {
         let is_broken = self.holds(Condition::Not(promised));
         let stronger = promised.stronger().filter(|level| self.store.is_traceable() || !level.needs_plain_operations());
         if let Some(stronger) = stronger.filter(|level| !is_broken && self.holds(Condition::Not(*level))) {
-            let Text { en, zh } = stronger.breach();
+            let Text { en, zh } = stronger.violation_text();
             facts.push(text!("A stronger model would not hold: {en}.", "更强的一致性模型则不成立：{zh}。"));
         }
         if !is_broken && self.shows_failure(self.question(WORK)) {
@@ -252,7 +252,7 @@ impl Sim<'_> {
     }
 }
 
-fn differ() -> Text {
+fn divergence_text() -> Text {
     text!(
         "Replicas differ at the end, although every fault is mended and the writes have ended.",
         "故障均已恢复，写入也已结束，副本最终仍不一致。",

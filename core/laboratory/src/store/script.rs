@@ -110,7 +110,7 @@ pub(super) enum Op {
 
 impl Step {
     /// The step in which `client` calls `op`.
-    pub(super) fn calling(at: Time, client: &str, op: Op) -> Self {
+    pub(super) fn from_op(at: Time, client: &str, op: Op) -> Self {
         let step = Self { at, client: Some(client.to_owned()), ..Self::default() };
         match op {
             Op::Read(key) => Self { read: Some(key), ..step },
@@ -128,7 +128,7 @@ impl Step {
     }
 
     /// How many operations and faults it has; a valid step has one.
-    pub(super) fn actions(&self) -> usize {
+    pub(super) fn action_count(&self) -> usize {
         let named = [&self.read, &self.crash, &self.restart, &self.pause, &self.resume, &self.isolate];
         let operations = [self.cas.is_some(), self.transaction.is_some()];
         let links = [self.partition.is_some(), self.cut.is_some(), self.slow.is_some(), self.heal.is_some()];

@@ -4,7 +4,7 @@ use super::call::ReadTarget;
 use super::host::Proposal;
 use super::machine::{Command, Reply, Session, int};
 use super::network::Packet;
-use super::quorum::stores;
+use super::quorum::store_label;
 use super::script::Op;
 use super::sim::{Event, Sim};
 use std::sync::Arc;
@@ -26,7 +26,13 @@ pub(super) struct AcceptedCall {
 }
 
 impl Sim<'_> {
-    pub fn on_ask(&mut self, (client, lane): (usize, usize), ticket: u64, command: Command, need: ReadTarget) {
+    pub fn on_client_request(
+        &mut self,
+        (client, lane): (usize, usize),
+        ticket: u64,
+        command: Command,
+        need: ReadTarget,
+    ) {
         let key = if let Command::Data(Op::Read(key)) = &command { Some(key.clone()) } else { None };
         let ready = match need {
             ReadTarget::Replica { revision, closed } => Some((Index::ZERO, revision, closed)),
@@ -63,7 +69,7 @@ impl Sim<'_> {
     pub fn answer_reads(&mut self, lane: usize) {
         let node = self.node(lane);
         let is_ready = |(index, revision, closed)| {
-            node.applied >= index && node.machine.etcd.revision() >= revision && node.machine.closed >= closed
+            node.applied >= index && node.machine.etcd.revision() >= revision && node.machine.closed_timestamp >= closed
         };
         let ready = node.asked.iter().filter(|(_, asked)| asked.ready.is_some_and(is_ready));
         let replies: Vec<_> =
@@ -79,7 +85,7 @@ impl Sim<'_> {
         self.compare_with_chosen(lane, index, proposal);
         let Some(Proposal { ticket, at, command }) = proposal.map(|proposal| &**proposal) else { return };
         let (machine, mut woken) = (Arc::make_mut(&mut self.node_mut(lane).machine), Vec::new());
-        machine.closed = machine.closed.max(*at);
+        machine.closed_timestamp = machine.closed_timestamp.max(*at);
         let reply = machine.apply(command, &mut woken);
         // A create looks through the directory, like a list.
         self.work += if matches!(command, Command::Create { .. }) { 16 } else { 2 * reply.items.len() as u64 };
@@ -87,18 +93,20 @@ impl Sim<'_> {
             Command::Data(op) if reply.succeeded => {
                 for (key, value) in op.writes() {
                     self.journal.ranks.insert((key.clone(), value), (index.0, 0));
-                    self.mark(lane, Severity::Plain, || stores(key, &int(value)));
+                    self.mark(lane, Severity::Plain, || store_label(key, &int(value)));
                 }
             }
-            Command::Open(session) | Command::Renew(session) if self.leads(lane) => self.watch_lease(lane, *session),
-            Command::Expire(session, _) if reply.succeeded && self.leads(lane) => {
+            Command::Open(session) | Command::Renew(session) if self.is_leader(lane) => {
+                self.watch_lease(lane, *session)
+            }
+            Command::Expire(session, _) if reply.succeeded && self.is_leader(lane) => {
                 let client = self.names[usize::from(session.client)].clone();
                 self.mark(lane, Severity::Fault, || text!("ends the lease of {client}", "判定 {client} 的租约到期"));
             }
             _ => {}
         }
         self.reply(lane, *ticket, reply);
-        if self.leads(lane) {
+        if self.is_leader(lane) {
             woken.into_iter().for_each(|client| self.send(lane, client, Packet::Notify));
         }
     }
@@ -110,7 +118,7 @@ impl Sim<'_> {
     }
 
     pub fn on_expire(&mut self, lane: usize, session: Session, renewal: u64) {
-        if self.leads(lane) && self.node(lane).machine.sessions.get(&session) == Some(&renewal) {
+        if self.is_leader(lane) && self.node(lane).machine.sessions.get(&session) == Some(&renewal) {
             self.propose(lane, 0, Command::Expire(session, renewal));
             self.watch_lease(lane, session);
         }
@@ -119,7 +127,7 @@ impl Sim<'_> {
     /// The leader stamps the log with the time, so that a replica knows how stale it is when no client writes.
     pub fn on_tick(&mut self, lane: usize) {
         self.after(Duration(self.store.staleness.0 / 4), lane, Event::Tick);
-        if self.leads(lane) {
+        if self.is_leader(lane) {
             self.propose(lane, 0, Command::Tick);
         }
     }
@@ -162,6 +170,6 @@ impl Sim<'_> {
             "{name} applies an entry at index {index} that differs from the one applied there before.",
             "{name} 在日志位置 {index} 应用的条目与此前在该位置应用的不同。",
         );
-        self.breach("state_machine_safety", words);
+        self.record_violation("state_machine_safety", words);
     }
 }

@@ -1,6 +1,6 @@
 //! The parts of a [`super::Store`] that are plain settings. Defaults are left out when they are written.
 
-use super::mistake::Written;
+use super::mistake::RawRecipe;
 use serde::{Deserialize, Serialize};
 use std::collections::BTreeMap;
 use switchyard_base::clock::Duration;
@@ -20,7 +20,7 @@ pub struct Network {
 #[serde(default, deny_unknown_fields)]
 pub struct Clients {
     /// How many.
-    #[serde(skip_serializing_if = "is::<3>")]
+    #[serde(skip_serializing_if = "is_number::<3>")]
     pub count: u32,
     /// How many operations they draw in all, besides those of the script.
     #[serde(skip_serializing_if = "is_default")]
@@ -104,7 +104,7 @@ pub enum Versions {
 
 /// A program that every client runs against the store.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
-#[serde(from = "Written", into = "Written")]
+#[serde(from = "RawRecipe", into = "RawRecipe")]
 pub struct Recipe {
     /// What it builds.
     pub kind: Kind,
@@ -191,7 +191,7 @@ impl Mix {
 }
 
 impl Quorum {
-    pub(super) fn ring(&self) -> usize {
+    pub(super) fn ring_size(&self) -> usize {
         self.nodes.unwrap_or(self.n) as usize
     }
 }
@@ -200,7 +200,7 @@ pub(super) fn is_millis<const MILLIS: u64>(length: &Duration) -> bool {
     *length == Duration::from_millis(MILLIS)
 }
 
-pub(super) fn is<const NUMBER: u32>(number: &u32) -> bool {
+pub(super) fn is_number<const NUMBER: u32>(number: &u32) -> bool {
     *number == NUMBER
 }
 

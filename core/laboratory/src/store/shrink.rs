@@ -24,31 +24,31 @@ pub(super) struct Shrinker {
     pub store: Store,
     pub seed: u64,
     condition: Condition,
-    spent: u64,
+    cost_spent: u64,
 }
 
 impl Shrinker {
     pub fn new(store: Store, seed: u64, condition: Condition) -> Self {
-        Self { store, seed, condition, spent: 0 }
+        Self { store, seed, condition, cost_spent: 0 }
     }
 
     pub fn shrink(&mut self) {
         self.write_out();
         self.remove_steps();
-        while self.lower_a_count() || self.remove_with_another_seed() {
+        while self.reduce_a_count() || self.remove_with_another_seed() {
             self.remove_steps();
         }
     }
 
     /// Takes the candidate if it is valid and the condition holds in it.
     fn attempt(&mut self, candidate: &Store, seed: u64) -> bool {
-        self.spent += 1;
-        if self.spent >= BUDGET || candidate.check().is_err() {
+        self.cost_spent += 1;
+        if self.cost_spent >= BUDGET || candidate.check().is_err() {
             return false;
         }
         let mut sim = Sim::new(candidate, seed);
         sim.run_to(Time::NEVER);
-        self.spent += sim.cost();
+        self.cost_spent += sim.cost();
         let holds = sim.holds(self.condition);
         if holds {
             (self.store, self.seed) = (candidate.clone(), seed);
@@ -80,7 +80,7 @@ impl Shrinker {
         let whole = self.store.clone();
         shrink((0..whole.script.len()).collect(), &mut |kept: &[usize]| {
             let script = || kept.iter().map(|place| whole.script[*place].clone()).collect();
-            self.spent < BUDGET && self.attempt(&Store { script: script(), ..whole.clone() }, self.seed)
+            self.cost_spent < BUDGET && self.attempt(&Store { script: script(), ..whole.clone() }, self.seed)
         });
     }
 
@@ -95,9 +95,9 @@ impl Shrinker {
     }
 
     fn reseed(&mut self, candidate: &Store, budget: u64) -> bool {
-        let end = (self.spent + budget).min(BUDGET);
+        let end = (self.cost_spent + budget).min(BUDGET);
         let mut seed = 0;
-        while self.spent < end {
+        while self.cost_spent < end {
             if self.attempt(&close_gaps(candidate, seed), seed) {
                 return true;
             }
@@ -107,7 +107,7 @@ impl Shrinker {
     }
 
     /// One client less, half the drawn operations, or half the rounds of a recipe.
-    fn lower_a_count(&mut self) -> bool {
+    fn reduce_a_count(&mut self) -> bool {
         let changes: [fn(&mut Store); 3] = [
             |store| store.clients.count -= 1,
             |store| store.clients.operations /= 2,

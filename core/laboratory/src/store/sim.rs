@@ -13,7 +13,7 @@ use super::quorum::Quorums;
 use super::recipe::{ClientTimer, Member};
 use super::workload::Client;
 use super::{Level, Store};
-use crate::timed::{EventQueue, USUAL};
+use crate::timed::{DEFAULT_RANK, EventQueue};
 use std::collections::BTreeMap;
 use std::sync::Arc;
 use switchyard_base::clock::{Duration, Time};
@@ -37,7 +37,7 @@ pub(super) enum Event {
     Deliver {
         from: usize,
         sent: Time,
-        line: Option<usize>,
+        message_index: Option<usize>,
         packet: Packet,
     },
     /// A client begins, or begins again after a crash.
@@ -96,7 +96,7 @@ pub(super) struct Sim<'a> {
     pub links: Vec<Vec<Link>>,
     pub clients: Vec<Client>,
     /// How many operations are yet to be drawn, and the last value that was drawn.
-    pub undrawn: u32,
+    pub undrawn_count: u32,
     pub value: u32,
     pub steps_left: usize,
     pub quorums: Quorums,
@@ -111,7 +111,7 @@ pub(super) struct Sim<'a> {
     pub resource: Resource,
     pub journal: Journal,
     /// Since when clients and script have nothing left to do.
-    pub idle: Option<Time>,
+    pub idle_since: Option<Time>,
     pub ended: Option<End>,
 }
 
@@ -154,18 +154,18 @@ impl<'a> Sim<'a> {
             lanes: vec![Lane::default(); count],
             links: vec![vec![Link::default(); count]; count],
             clients: vec![Client::default(); clients],
-            undrawn: store.clients.operations,
+            undrawn_count: store.clients.operations,
             value: scripted.max().unwrap_or(0),
             steps_left: store.script.len(),
             quorums: Quorums::new(store),
-            nodes: if store.quorum.is_some() { Vec::new() } else { vec![Node::new(store); store.nodes()] },
+            nodes: if store.quorum.is_some() { Vec::new() } else { vec![Node::new(store); store.node_count()] },
             chosen: BTreeMap::new(),
             calls: BTreeMap::new(),
             tickets: 0,
             members: store.recipe.iter().flat_map(|_| (0..clients).map(Member::new)).collect(),
             resource: if fences { Resource::Fenced(0) } else { Resource::Trusting },
             journal,
-            idle: None,
+            idle_since: None,
             ended: None,
         };
         for (place, step) in store.script.iter().enumerate() {
@@ -192,7 +192,7 @@ impl<'a> Sim<'a> {
             self.work += 1;
             self.handle(lane, event);
             let is_idle = self.steps_left == 0 && (0..self.clients.len()).all(|client| self.is_done(client));
-            self.idle = is_idle.then(|| self.idle.unwrap_or(self.now));
+            self.idle_since = is_idle.then(|| self.idle_since.unwrap_or(self.now));
         }
     }
 
@@ -200,7 +200,7 @@ impl<'a> Sim<'a> {
         let Some(next) = next else { return Some(End::Settled) };
         // The timers of a protocol never stop; quorums run until no message is left.
         let is_settled = |idle| self.store.quorum.is_none() && self.logs_agree() == Some(true) || next > idle + SETTLE;
-        if self.idle.is_some_and(is_settled) {
+        if self.idle_since.is_some_and(is_settled) {
             Some(End::Settled)
         } else if next.0 > self.store.until.0 {
             Some(End::Until)
@@ -221,9 +221,11 @@ impl<'a> Sim<'a> {
             }
             _ if self.lanes[lane].down.is_some() => {}
             _ if self.lanes[lane].paused.is_some() && !is_on_time => self.lanes[lane].deferred.push(event),
-            Event::Deliver { from, sent, line, packet } => self.on_packet((from, lane), sent, line, packet),
+            Event::Deliver { from, sent, message_index, packet } => {
+                self.on_packet((from, lane), sent, message_index, packet)
+            }
             Event::Start if self.members.is_empty() => self.think(lane),
-            Event::Start => self.rest(lane),
+            Event::Start => self.end_round_and_think(lane),
             Event::Draw => self.on_draw(lane),
             Event::QuorumTimeout(op) => self.on_quorum_timeout(lane, op),
             Event::Deadline(op) => self.on_deadline(lane, op),
@@ -239,11 +241,11 @@ impl<'a> Sim<'a> {
     }
 
     pub fn after(&mut self, delay: Duration, lane: usize, event: Event) {
-        self.events.push(self.now + delay, USUAL, lane, event);
+        self.events.push(self.now + delay, DEFAULT_RANK, lane, event);
     }
 
     /// The numbers for one decision about `place` in this millisecond.
-    pub fn dice(&self, dice: DrawPurpose, place: usize) -> Rng {
+    pub fn rng_for(&self, dice: DrawPurpose, place: usize) -> Rng {
         Rng::at(self.seed, [(dice as u64) << 32 | place as u64, self.now.0 / 1_000])
     }
 

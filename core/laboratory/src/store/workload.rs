@@ -38,31 +38,31 @@ impl Sim<'_> {
         self.lanes[client].down.is_some()
             || match self.members.get(client) {
                 Some(member) => member.is_done(),
-                None => open.is_none() && backlog.is_empty() && self.undrawn == 0,
+                None => open.is_none() && backlog.is_empty() && self.undrawn_count == 0,
             }
     }
 
     /// The end of a think time. It is a whole millisecond, so that a shrunk script has short times.
-    pub fn after_thinking(&self, client: usize) -> Time {
-        let end = self.now + self.think.sample(&mut self.dice(DrawPurpose::Think, client));
+    pub fn think_end(&self, client: usize) -> Time {
+        let end = self.now + self.think.sample(&mut self.rng_for(DrawPurpose::Think, client));
         Time((end.0 / 1_000 + 1) * 1_000)
     }
 
     pub fn think(&mut self, client: usize) {
-        if self.undrawn > 0 && self.now.0 >= self.store.clients.start.0 && !self.clients[client].is_thinking {
+        if self.undrawn_count > 0 && self.now.0 >= self.store.clients.start.0 && !self.clients[client].is_thinking {
             self.clients[client].is_thinking = true;
-            self.events.push(self.after_thinking(client), call_rank(client), client, Event::Draw);
+            self.events.push(self.think_end(client), call_rank(client), client, Event::Draw);
         }
     }
 
     pub fn on_draw(&mut self, client: usize) {
         self.clients[client].is_thinking = false;
-        if self.undrawn == 0 || self.clients[client].open.is_some() {
+        if self.undrawn_count == 0 || self.clients[client].open.is_some() {
             return;
         }
-        self.undrawn -= 1;
-        let op = self.draw(client, &mut self.dice(DrawPurpose::Operation, client));
-        self.begin(client, Step::calling(self.now, &self.names[client], op));
+        self.undrawn_count -= 1;
+        let op = self.draw(client, &mut self.rng_for(DrawPurpose::Operation, client));
+        self.begin(client, Step::from_op(self.now, &self.names[client], op));
     }
 
     pub fn on_script_step(&mut self, client: usize, step: usize) {
@@ -160,13 +160,13 @@ impl Sim<'_> {
             }
             _ => ("txn", "", as_transaction(&op, None)),
         };
-        let place = self.ask(client, name, key, action);
+        let place = self.record_call(client, name, key, action);
         let level =
             if step.read.is_some() { step.consistency.unwrap_or(self.store.consistency) } else { Level::Linearizable };
         self.clients[client].open = Some((place, level));
         if self.store.quorum.is_some() {
             self.begin_round(client, place, op);
-        } else if let Some(need) = self.need(client, level) {
+        } else if let Some(need) = self.read_target(client, level) {
             let via = step.via.as_ref().and_then(|name| self.lane(name)).unwrap_or_else(|| self.any_replica(client));
             step.via = Some(self.names[via].clone());
             self.call_at(client, Command::Data(op), need, via);
@@ -179,7 +179,7 @@ impl Sim<'_> {
     }
 
     /// What a replica has to have before it answers a read; none for what only the leader answers.
-    fn need(&self, client: usize, level: Level) -> Option<ReadTarget> {
+    fn read_target(&self, client: usize, level: Level) -> Option<ReadTarget> {
         let own = &self.clients[client];
         let (revision, closed) = match level {
             Level::Linearizable => return None,
@@ -195,7 +195,7 @@ impl Sim<'_> {
     fn any_replica(&self, client: usize) -> usize {
         // The last node of primary-backup is the view service, which has no data.
         let replicas = (self.nodes.len() - usize::from(self.has_view_service())).max(1);
-        self.first_node() + self.dice(DrawPurpose::Replica, client).below(replicas as u64) as usize
+        self.first_node() + self.rng_for(DrawPurpose::Replica, client).below(replicas as u64) as usize
     }
 }
 

@@ -3,9 +3,9 @@
 //! It does not know which defences are on. It encloses the best credential and signature that it can derive, and sends
 //! within a session whose key it has, or else in the clear. When that is refused as not encrypted, it opens a session.
 
-use super::channel::record;
+use super::channel::encrypt_record;
+use super::envelope::{Body, Command, Credential, Refusal, SignedMessage};
 use super::knowledge::Knowledge;
-use super::letter::{Body, Command, Credential, Refusal, SignedMessage};
 use super::script::ALL;
 use super::sim::{Event, Origin, Packet, Sim};
 use super::term::{Key, Nonce, Term};
@@ -18,13 +18,13 @@ use switchyard_diagram::{Severity, Text, text};
 const FORGED_SERIALS: u64 = 1_000_000;
 
 #[derive(Default)]
-pub(super) struct Intruder {
+pub(super) struct AttackerState {
     pub knowledge: Knowledge,
     /// All that it was given or has read.
     pub seen: Vec<Term>,
     /// Each term that it sent, with the length of `seen` at that moment.
     pub sent: Vec<(usize, Term)>,
-    pub deeds: Vec<AttackStep>,
+    pub attack_steps: Vec<AttackStep>,
     pub read: u32,
     pub dropped: u32,
     /// The last packet read from each sender.
@@ -57,7 +57,7 @@ pub(super) enum AttackOutcome {
 }
 
 impl Sim<'_> {
-    pub fn arm_attacker(&mut self) {
+    pub fn init_attacker(&mut self) {
         let attacker = &self.threat.attacker;
         for name in &attacker.stolen_tokens {
             self.learn(self.credential(self.lane(name)).term());
@@ -83,13 +83,13 @@ impl Sim<'_> {
         match &self.threat.attacker.script[place].tries {
             Attack::Replay(name) => self.replay(self.lane(name)),
             Attack::Forge { of, command } => {
-                let (client, serial) = (self.lane(of), FORGED_SERIALS + self.events.fresh());
+                let (client, serial) = (self.lane(of), FORGED_SERIALS + self.events.next_number());
                 self.forge([client, self.leader()], Body::Command(Command { client, serial, action: command.clone() }));
             }
-            Attack::Alter { of, command } => _ = self.intruder.intercepts.insert(self.lane(of), command.clone()),
+            Attack::Alter { of, command } => _ = self.attacker_state.intercepts.insert(self.lane(of), command.clone()),
             Attack::Heartbeat(name) => self.forge([self.lane(name), self.leader()], Body::Heartbeat),
-            Attack::Drop { between, lasting } => self.intruder.cuts.push((between.clone(), self.now + lasting.0)),
-            Attack::VoteTwice(name) => _ = self.intruder.impersonated.insert(self.lane(name)),
+            Attack::Drop { between, lasting } => self.attacker_state.cuts.push((between.clone(), self.now + lasting.0)),
+            Attack::VoteTwice(name) => _ = self.attacker_state.impersonated.insert(self.lane(name)),
             Attack::Erase { of, entry } => {
                 let (lane, what) =
                     (self.lane(of), text!("erases entry {entry} of the log of {of}", "删除 {of} 日志的第 {entry} 条"));
@@ -101,7 +101,7 @@ impl Sim<'_> {
                 if outcome == AttackOutcome::Succeeded {
                     self.mark(self.attacker(), Severity::Fault, what.clone());
                 }
-                self.note(what, outcome);
+                self.record_step(what, outcome);
             }
         }
     }
@@ -111,52 +111,56 @@ impl Sim<'_> {
         let ends = [packet.from, packet.to];
         let is_handshake = self.decrypt(packet).is_some_and(|body| body.is_handshake());
         if self.can(Power::Read, ends) {
-            self.intruder.read += 1;
+            self.attacker_state.read += 1;
             self.learn(packet.term.clone());
             if !is_handshake {
-                self.intruder.recorded.insert(packet.from, packet.clone());
+                self.attacker_state.recorded.insert(packet.from, packet.clone());
             }
         }
-        let is_cut = self.intruder.cuts.iter().any(|(between, until)| self.now < *until && self.joins(between, ends));
+        let is_cut = self
+            .attacker_state
+            .cuts
+            .iter()
+            .any(|(between, until)| self.now < *until && self.matches_link(between, ends));
         let is_taken = self.can(Power::Drop, ends) && (is_cut || self.substitute(packet).is_some());
-        if !is_taken && !is_handshake && self.intruder.intercepts.remove(&packet.from).is_some() {
+        if !is_taken && !is_handshake && self.attacker_state.intercepts.remove(&packet.from).is_some() {
             let client = self.name(packet.from);
             let outcome = if self.can(Power::Read, ends) && self.can(Power::Drop, ends) {
                 AttackOutcome::MissingInput
             } else {
                 AttackOutcome::NotCapable
             };
-            self.note(text!("alters a command of {client}", "篡改 {client} 的命令"), outcome);
+            self.record_step(text!("alters a command of {client}", "篡改 {client} 的命令"), outcome);
         }
-        self.intruder.dropped += u32::from(is_taken);
+        self.attacker_state.dropped += u32::from(is_taken);
         is_taken
     }
 
     /// A packet reaches the attacker: one that it took off the wire, or the answer to its own `Hello`.
-    pub fn on_taken(&mut self, packet: &Packet) {
+    pub fn on_intercepted(&mut self, packet: &Packet) {
         if let Origin::AttackStep(attack_step) = packet.origin {
             self.learn(packet.term.clone());
             self.send_forgery(attack_step);
         } else if let Some((ends, body)) = self.substitute(packet) {
-            self.intruder.intercepts.remove(&packet.from);
+            self.attacker_state.intercepts.remove(&packet.from);
             self.forge(ends, body);
         }
     }
 
     pub fn on_accepted(&mut self, attack_step: usize) {
-        self.intruder.deeds[attack_step].outcome = AttackOutcome::Succeeded;
+        self.attacker_state.attack_steps[attack_step].outcome = AttackOutcome::Succeeded;
     }
 
     /// False where the attacker goes on with a handshake.
     pub fn on_refused(&mut self, attack_step: usize, refusal: Refusal) -> bool {
-        let AttackStep { outcome, forgery, .. } = &mut self.intruder.deeds[attack_step];
+        let AttackStep { outcome, forgery, .. } = &mut self.attacker_state.attack_steps[attack_step];
         let Some((ends, _)) = forgery.clone().filter(|_| refusal == Refusal::NotEncrypted) else {
             *outcome = AttackOutcome::Refused(refusal);
             return true;
         };
-        let key = Key::Ephemeral(self.events.fresh());
+        let key = Key::Ephemeral(self.events.next_number());
         self.learn(Term::PrivateKey(key));
-        let term = self.best_letter(ends, Body::Hello.with([Term::PublicKey(key)]));
+        let term = self.best_envelope(ends, Body::Hello.with([Term::PublicKey(key)]));
         self.inject(Packet {
             from: ends[0],
             to: ends[1],
@@ -173,9 +177,9 @@ impl Sim<'_> {
         match self.decrypt(packet).filter(|_| self.can(Power::Read, [from, to]))? {
             Body::Command(command) => Some((
                 [from, to],
-                Body::Command(Command { action: self.intruder.intercepts.get(&from)?.clone(), ..command }),
+                Body::Command(Command { action: self.attacker_state.intercepts.get(&from)?.clone(), ..command }),
             )),
-            Body::Raft(raft::Message::RequestVote { term, .. }) if self.intruder.impersonated.contains(&to) => {
+            Body::Raft(raft::Message::RequestVote { term, .. }) if self.attacker_state.impersonated.contains(&to) => {
                 Some(([to, from], Body::Raft(raft::Message::RequestVoteReply { term, granted: true, pre_vote: false })))
             }
             _ => None,
@@ -184,7 +188,9 @@ impl Sim<'_> {
 
     fn decrypt(&self, packet: &Packet) -> Option<Body> {
         let letter = match &packet.term {
-            Term::Encrypted(key, plaintext) if self.intruder.knowledge.derives(key) => plaintext.items().pop()?,
+            Term::Encrypted(key, plaintext) if self.attacker_state.knowledge.can_derive(key) => {
+                plaintext.items().pop()?
+            }
             term => term,
         };
         Body::of(&SignedMessage::of(letter)?.content).cloned()
@@ -192,14 +198,14 @@ impl Sim<'_> {
 
     fn replay(&mut self, from: usize) {
         let name = self.name(from);
-        let Some(packet) = self.intruder.recorded.get(&from).cloned() else {
-            self.note(text!("replays a message of {name}", "重放 {name} 的消息"), AttackOutcome::MissingInput);
+        let Some(packet) = self.attacker_state.recorded.get(&from).cloned() else {
+            self.record_step(text!("replays a message of {name}", "重放 {name} 的消息"), AttackOutcome::MissingInput);
             return;
         };
         let label = &packet.label;
         let outcome =
             if self.can(Power::Replay, [from, packet.to]) { AttackOutcome::Open } else { AttackOutcome::NotCapable };
-        let attack_step = self.note(text!("replays {label} of {name}", "重放 {name} 的 {label}"), outcome);
+        let attack_step = self.record_step(text!("replays {label} of {name}", "重放 {name} 的 {label}"), outcome);
         if outcome == AttackOutcome::Open {
             self.inject(Packet { origin: Origin::AttackStep(attack_step), ..packet });
         }
@@ -208,52 +214,55 @@ impl Sim<'_> {
     fn forge(&mut self, ends: [usize; 2], body: Body) {
         let (name, label) = (self.name(ends[0]), body.label());
         let outcome = if self.can(Power::Forge, ends) { AttackOutcome::Open } else { AttackOutcome::NotCapable };
-        let attack_step = self.note(text!("sends {label} as {name}", "冒充 {name} 发送 {label}"), outcome);
+        let attack_step = self.record_step(text!("sends {label} as {name}", "冒充 {name} 发送 {label}"), outcome);
         if outcome == AttackOutcome::Open {
-            self.intruder.deeds[attack_step].forgery = Some((ends, body));
+            self.attacker_state.attack_steps[attack_step].forgery = Some((ends, body));
             self.send_forgery(attack_step);
         }
     }
 
     fn send_forgery(&mut self, attack_step: usize) {
-        let Some(([from, to], body)) = self.intruder.deeds[attack_step].forgery.clone() else { return };
+        let Some(([from, to], body)) = self.attacker_state.attack_steps[attack_step].forgery.clone() else { return };
         let label = body.label();
-        let mut term = self.best_letter([from, to], body.content());
+        let mut term = self.best_envelope([from, to], body.content());
         let mut sessions = self.endpoints[to].sessions.iter();
         if let Some(session) =
-            sessions.find(|session| session.peer == from && self.intruder.knowledge.derives(&session.key))
+            sessions.find(|session| session.peer == from && self.attacker_state.knowledge.can_derive(&session.key))
         {
-            term = record(session.key.clone(), from, self.events.fresh(), term);
+            term = encrypt_record(session.key.clone(), from, self.events.next_number(), term);
         }
         self.inject(Packet { from, to, term, label, origin: Origin::AttackStep(attack_step) });
     }
 
     /// A content with the latest known credential of `from`, preferring one whose private key is known.
-    fn best_letter(&mut self, [from, to]: [usize; 2], content: Term) -> Term {
+    fn best_envelope(&mut self, [from, to]: [usize; 2], content: Term) -> Term {
         if self.is_captured(from) {
             self.take_key(from);
         }
-        let knowledge = &self.intruder.knowledge;
+        let knowledge = &self.attacker_state.knowledge;
         let credentials = knowledge.terms().iter().filter_map(|term| Credential::of(term, from));
-        let best = credentials.max_by_key(|known| (knowledge.derives(&Term::PrivateKey(known.key())), known.expiry));
-        let key = best.as_ref().map_or(Key::Of { lane: from, generation: 0 }, Credential::key);
+        let best = credentials.max_by_key(|known| (knowledge.can_derive(&Term::PrivateKey(known.key())), known.expiry));
+        let key = best.as_ref().map_or(Key::Identity { lane: from, generation: 0 }, Credential::key);
         let signature =
-            Some(SignedMessage::signature(key, to, &content)).filter(|signature| knowledge.derives(signature));
+            Some(SignedMessage::signature(key, to, &content)).filter(|signature| knowledge.can_derive(signature));
         let credential = best.map_or(Term::Nothing, Credential::term);
         SignedMessage { content, credential, signature: signature.unwrap_or(Term::Nothing) }.term()
     }
 
     /// The attacker's only way onto the wire.
     fn inject(&mut self, packet: Packet) {
-        assert!(self.intruder.knowledge.derives(&packet.term), "the attacker builds its messages from what it knows");
-        self.intruder.sent.push((self.intruder.seen.len(), packet.term.clone()));
+        assert!(
+            self.attacker_state.knowledge.can_derive(&packet.term),
+            "the attacker builds its messages from what it knows"
+        );
+        self.attacker_state.sent.push((self.attacker_state.seen.len(), packet.term.clone()));
         let label = format!("{} ({})", packet.label, self.name(packet.from));
         self.transmit([self.attacker(), packet.to], Packet { label, ..packet });
     }
 
-    fn note(&mut self, what: Text, outcome: AttackOutcome) -> usize {
-        self.intruder.deeds.push(AttackStep { what, outcome, forgery: None });
-        self.intruder.deeds.len() - 1
+    fn record_step(&mut self, what: Text, outcome: AttackOutcome) -> usize {
+        self.attacker_state.attack_steps.push(AttackStep { what, outcome, forgery: None });
+        self.attacker_state.attack_steps.len() - 1
     }
 
     fn take_key(&mut self, lane: usize) {
@@ -265,8 +274,8 @@ impl Sim<'_> {
     }
 
     fn learn(&mut self, term: Term) {
-        self.intruder.seen.push(term.clone());
-        for term in self.intruder.knowledge.learn(term).to_vec() {
+        self.attacker_state.seen.push(term.clone());
+        for term in self.attacker_state.knowledge.learn(term).to_vec() {
             match term {
                 Term::Nonce(Nonce::Input { client, .. }) => self.on_input_known(client),
                 Term::Nonce(Nonce::Token { client, .. }) => {
@@ -285,11 +294,11 @@ impl Sim<'_> {
     fn can(&self, power: Power, ends: [usize; 2]) -> bool {
         let attacker = &self.threat.attacker;
         let is_neighbour = |lane: usize| attacker.neighbour_of.contains(&self.recording.lanes[lane]);
-        attacker.links.iter().any(|link| link.can.contains(&power) && self.joins(&link.between, ends))
+        attacker.links.iter().any(|link| link.can.contains(&power) && self.matches_link(&link.between, ends))
             || ends.into_iter().any(|end| self.is_captured(end) || power == Power::Read && is_neighbour(end))
     }
 
-    fn joins(&self, [first, second]: &[String; 2], [from, to]: [usize; 2]) -> bool {
+    fn matches_link(&self, [first, second]: &[String; 2], [from, to]: [usize; 2]) -> bool {
         let is = |name: &String, lane: usize| name == ALL || *name == self.recording.lanes[lane];
         is(first, from) && is(second, to) || is(first, to) && is(second, from)
     }

@@ -20,7 +20,7 @@ impl AuditLog {
     }
 
     pub fn append(&mut self, entry: Term) {
-        self.head = self.head.take().map(|head| link(head, &entry));
+        self.head = self.head.take().map(|head| chain_hash(head, &entry));
         self.stored.push((entry, self.head.clone()));
         self.written += 1;
     }
@@ -33,16 +33,16 @@ impl AuditLog {
         self.stored.remove(entry - 1);
         let mut previous = Term::Nothing;
         for (entry, hash) in &mut self.stored {
-            previous = link(previous, entry);
+            previous = chain_hash(previous, entry);
             hash.iter_mut().for_each(|hash| *hash = previous.clone());
         }
         true
     }
 
     /// The auditor's check: every stored hash is right, and the last is the one that the auditor has.
-    pub fn passes(&self) -> bool {
+    pub fn verify(&self) -> bool {
         let last = self.stored.iter().try_fold(Term::Nothing, |previous, (entry, hash)| {
-            Some(link(previous, entry)).filter(|computed| hash.as_ref().is_none_or(|hash| hash == computed))
+            Some(chain_hash(previous, entry)).filter(|computed| hash.as_ref().is_none_or(|hash| hash == computed))
         });
         last.is_some_and(|last| self.head.as_ref().is_none_or(|head| *head == last))
     }
@@ -52,6 +52,6 @@ impl AuditLog {
     }
 }
 
-fn link(previous: Term, entry: &Term) -> Term {
+fn chain_hash(previous: Term, entry: &Term) -> Term {
     Term::hash(Term::pair(previous, entry.clone()))
 }

@@ -5,20 +5,20 @@
 //! is at the other end: certificates and tokens do.
 
 use super::Defence;
-use super::letter::{Body, Credential, Refusal, SignedMessage};
+use super::envelope::{Body, Credential, Refusal, SignedMessage};
 use super::sim::{Origin, Packet, Sim};
 use super::term::{Key, Nonce, Term};
 use std::collections::{BTreeMap, BTreeSet};
 use switchyard_diagram::{Severity, Text};
 
 /// A `Hello` that is unanswered for so many microseconds is repeated with the next message.
-const RETRY: u64 = 150_000;
+const HELLO_RETRY: u64 = 150_000;
 
 #[derive(Default)]
 pub(super) struct Endpoint {
     pub sessions: Vec<Session>,
     /// By peer.
-    openings: BTreeMap<usize, PendingHandshake>,
+    pending_handshakes: BTreeMap<usize, PendingHandshake>,
 }
 
 pub(super) struct Session {
@@ -39,14 +39,14 @@ struct PendingHandshake {
 
 /// What the cluster's own handshakes cost.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
-pub(super) struct Cost {
+pub(super) struct HandshakeCost {
     pub handshakes: u32,
     pub held: u32,
     pub longest_wait: u64,
 }
 
 /// A letter, encrypted with its sender and a number.
-pub(super) fn record(key: Term, from: usize, number: u64, letter: Term) -> Term {
+pub(super) fn encrypt_record(key: Term, from: usize, number: u64, letter: Term) -> Term {
     Term::encrypted(key, Term::list([Term::Name(from), Term::Number(number), letter]))
 }
 
@@ -59,32 +59,32 @@ impl Sim<'_> {
             return self.hold(from, to, body, origin);
         }
         let label = body.label();
-        let mut term = self.letter(from, to, body.content());
+        let mut term = self.envelope(from, to, body.content());
         if let Some(key) = key {
-            term = record(key, from, self.events.fresh(), term);
+            term = encrypt_record(key, from, self.events.next_number(), term);
         }
         self.transmit([from, to], Packet { from, to, term, label, origin });
     }
 
     fn hold(&mut self, from: usize, to: usize, body: Body, origin: Origin) {
-        let (now, key) = (self.now, Key::Ephemeral(self.events.fresh()));
-        let opening = self.endpoints[from].openings.entry(to).or_insert(PendingHandshake {
+        let (now, key) = (self.now, Key::Ephemeral(self.events.next_number()));
+        let opening = self.endpoints[from].pending_handshakes.entry(to).or_insert(PendingHandshake {
             key,
             hello_sent: None,
             held: Vec::new(),
         });
         opening.held.push((now, body, origin));
-        if opening.hello_sent.is_none_or(|sent| now >= sent + RETRY) {
+        if opening.hello_sent.is_none_or(|sent| now >= sent + HELLO_RETRY) {
             opening.hello_sent = Some(now);
             let key = opening.key;
             self.leak(from, Term::PrivateKey(key));
-            let term = self.letter(from, to, Body::Hello.with([Term::PublicKey(key)]));
+            let term = self.envelope(from, to, Body::Hello.with([Term::PublicKey(key)]));
             self.transmit([from, to], Packet { from, to, term, label: Body::Hello.label(), origin: Origin::Honest });
         }
     }
 
     /// A content with the proofs that the defences ask of its sender.
-    fn letter(&mut self, from: usize, to: usize, content: Term) -> Term {
+    fn envelope(&mut self, from: usize, to: usize, content: Term) -> Term {
         let has = |defence| self.threat.has(defence);
         let (shows, signs) = match Body::of(&content) {
             _ if from >= self.threat.clients.len() => (has(Defence::Certificates), has(Defence::Certificates)),
@@ -106,7 +106,7 @@ impl Sim<'_> {
         let generation = if is_client || self.threat.has(Defence::Rotation) { self.now / period } else { 0 };
         let subject = match is_client {
             true => Term::Nonce(Nonce::Token { client: lane, generation }),
-            false => Term::PublicKey(Key::Of { lane, generation }),
+            false => Term::PublicKey(Key::Identity { lane, generation }),
         };
         Credential { lane, subject, expiry: generation * period + lifetime }
     }
@@ -177,16 +177,16 @@ impl Sim<'_> {
             valid(Refusal::NoToken, Refusal::TokenExpired)?;
         }
         if matches!(body, Body::Command(_)) && self.threat.has(Defence::Signatures) {
-            signed_by(Key::Of { lane: from, generation: 0 })?;
+            signed_by(Key::Identity { lane: from, generation: 0 })?;
         }
         Ok(())
     }
 
     /// The answer goes back the way that the `Hello` came.
     fn on_hello(&mut self, &Packet { from: peer, to: lane, origin, .. }: &Packet, lock: &Term) {
-        let key = Term::Nonce(Nonce::Session { ends: [peer, lane], number: self.events.fresh() });
+        let key = Term::Nonce(Nonce::Session { ends: [peer, lane], number: self.events.next_number() });
         self.leak(lane, key.clone());
-        let term = self.letter(lane, peer, Body::Welcome.with([Term::encrypted(lock.clone(), key.clone())]));
+        let term = self.envelope(lane, peer, Body::Welcome.with([Term::encrypted(lock.clone(), key.clone())]));
         self.endpoints[lane].sessions.push(Session { peer, key, is_confirmed: false, received: BTreeSet::new() });
         let back = if matches!(origin, Origin::AttackStep(_)) { self.attacker() } else { peer };
         self.transmit([lane, back], Packet { from: lane, to: peer, term, label: Body::Welcome.label(), origin });
@@ -194,12 +194,13 @@ impl Sim<'_> {
 
     fn on_welcome(&mut self, &Packet { from: peer, to: lane, .. }: &Packet, lock: &Term, key: &Term) {
         let endpoint = &mut self.endpoints[lane];
-        let Some(opening) = endpoint.openings.get_mut(&peer).filter(|opening| Term::PublicKey(opening.key) == *lock)
+        let Some(opening) =
+            endpoint.pending_handshakes.get_mut(&peer).filter(|opening| Term::PublicKey(opening.key) == *lock)
         else {
             return;
         };
         let held = std::mem::take(&mut opening.held);
-        endpoint.openings.remove(&peer);
+        endpoint.pending_handshakes.remove(&peer);
         endpoint.sessions.push(Session { peer, key: key.clone(), is_confirmed: true, received: BTreeSet::new() });
         self.cost.handshakes += 1;
         for (since, body, origin) in held {

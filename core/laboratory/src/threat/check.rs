@@ -22,30 +22,30 @@ impl Threat {
     /// # Errors
     /// The path of the first field that does not, and what was expected.
     pub fn check(&self) -> Result<(), Problem> {
-        within("until", self.until, MILLISECOND..=Duration::from_secs(3))?;
-        within("latency", self.latency, MILLISECOND..=Duration::from_millis(25))?;
-        within("control_nodes", self.control_nodes, 1..=5)?;
-        within("workers", self.workers, 1..=4)?;
-        within("certificate_lifetime", self.certificate_lifetime, Duration::from_millis(100)..=*PERIODS.end())?;
-        within("token_lifetime", self.token_lifetime, Duration::from_millis(100)..=*PERIODS.end())?;
-        within("patience", self.patience, PERIODS)?;
+        check_range("until", self.until, MILLISECOND..=Duration::from_secs(3))?;
+        check_range("latency", self.latency, MILLISECOND..=Duration::from_millis(25))?;
+        check_range("control_nodes", self.control_nodes, 1..=5)?;
+        check_range("workers", self.workers, 1..=4)?;
+        check_range("certificate_lifetime", self.certificate_lifetime, Duration::from_millis(100)..=*PERIODS.end())?;
+        check_range("token_lifetime", self.token_lifetime, Duration::from_millis(100)..=*PERIODS.end())?;
+        check_range("patience", self.patience, PERIODS)?;
         self.check_clients()?;
-        within("script", self.script.len(), 0..=STEPS_MAX)?;
+        check_range("script", self.script.len(), 0..=STEPS_MAX)?;
         for (place, step) in self.script.iter().enumerate() {
-            within(&format!("script.{place}.at"), step.at, Duration::ZERO..=self.until)?;
+            check_range(&format!("script.{place}.at"), step.at, Duration::ZERO..=self.until)?;
             let able = match step.does {
                 Action::Crash => self.node_lanes(),
                 Action::Campaign => self.control_lanes(),
                 _ => self.client_lanes(),
             };
-            self.among(&format!("script.{place}.who"), &step.who, able)?;
+            self.check_name(&format!("script.{place}.who"), &step.who, able)?;
             self.check_action(&format!("script.{place}.does"), &step.does)?;
         }
         self.check_attacker()
     }
 
     fn check_clients(&self) -> Checked {
-        within("clients", self.clients.len(), 0..=4)?;
+        check_range("clients", self.clients.len(), 0..=4)?;
         let names = self.names();
         for (place, name) in names[self.client_lanes()].iter().enumerate() {
             let path = format!("clients.{place}.name");
@@ -60,10 +60,10 @@ impl Threat {
 
     fn check_attacker(&self) -> Checked {
         let attacker = &self.attacker;
-        within("attacker.links", attacker.links.len(), 0..=LIST_MAX)?;
+        check_range("attacker.links", attacker.links.len(), 0..=LIST_MAX)?;
         for (place, link) in attacker.links.iter().enumerate() {
             self.check_ends(&format!("attacker.links.{place}.between"), &link.between)?;
-            within(&format!("attacker.links.{place}.can"), link.can.len(), 1..=4)?;
+            check_range(&format!("attacker.links.{place}.can"), link.can.len(), 1..=4)?;
         }
         for (key, names, lanes) in [
             ("neighbour_of", &attacker.neighbour_of, self.lanes()),
@@ -71,17 +71,17 @@ impl Threat {
             ("stolen_keys", &attacker.stolen_keys, self.lanes()),
             ("captured", &attacker.captured, self.node_lanes()),
         ] {
-            within(&format!("attacker.{key}"), names.len(), 0..=LIST_MAX)?;
+            check_range(&format!("attacker.{key}"), names.len(), 0..=LIST_MAX)?;
             for (place, name) in names.iter().enumerate() {
-                self.among(&format!("attacker.{key}.{place}"), name, lanes.clone())?;
+                self.check_name(&format!("attacker.{key}.{place}"), name, lanes.clone())?;
             }
         }
         let mut attempts = 0;
         for (place, attempt) in attacker.script.iter().enumerate() {
             let path = format!("attacker.script.{place}");
-            within(&format!("{path}.at"), attempt.at, Duration::ZERO..=self.until)?;
-            within(&format!("{path}.every"), attempt.every, PERIODS)?;
-            within(&format!("{path}.times"), usize::from(attempt.times), 1..=STEPS_MAX)?;
+            check_range(&format!("{path}.at"), attempt.at, Duration::ZERO..=self.until)?;
+            check_range(&format!("{path}.every"), attempt.every, PERIODS)?;
+            check_range(&format!("{path}.times"), usize::from(attempt.times), 1..=STEPS_MAX)?;
             attempts += usize::from(attempt.times);
             require(&path, attempts <= STEPS_MAX, format!("expected at most {STEPS_MAX} attempts in all"))?;
             self.check_attack(&format!("{path}.tries"), &attempt.tries)?;
@@ -91,24 +91,24 @@ impl Threat {
 
     fn check_attack(&self, path: &str, attack: &Attack) -> Checked {
         match attack {
-            Attack::Replay(name) => self.among(&format!("{path}.replay"), name, self.lanes()),
+            Attack::Replay(name) => self.check_name(&format!("{path}.replay"), name, self.lanes()),
             Attack::Forge { of, command } => self.check_forgery(&format!("{path}.forge"), of, command),
             Attack::Alter { of, command } => self.check_forgery(&format!("{path}.alter"), of, command),
-            Attack::Heartbeat(name) => self.among(&format!("{path}.heartbeat"), name, self.worker_lanes()),
+            Attack::Heartbeat(name) => self.check_name(&format!("{path}.heartbeat"), name, self.worker_lanes()),
             Attack::Drop { between, lasting } => {
                 self.check_ends(&format!("{path}.drop.between"), between)?;
-                within(&format!("{path}.drop.lasting"), *lasting, PERIODS)
+                check_range(&format!("{path}.drop.lasting"), *lasting, PERIODS)
             }
-            Attack::VoteTwice(name) => self.among(&format!("{path}.vote_twice"), name, self.control_lanes()),
+            Attack::VoteTwice(name) => self.check_name(&format!("{path}.vote_twice"), name, self.control_lanes()),
             Attack::Erase { of, entry } => {
-                self.among(&format!("{path}.erase.of"), of, self.control_lanes())?;
-                within(&format!("{path}.erase.entry"), *entry, 1..=2 * STEPS_MAX as u32)
+                self.check_name(&format!("{path}.erase.of"), of, self.control_lanes())?;
+                check_range(&format!("{path}.erase.entry"), *entry, 1..=2 * STEPS_MAX as u32)
             }
         }
     }
 
     fn check_forgery(&self, path: &str, client: &str, command: &Action) -> Checked {
-        self.among(&format!("{path}.of"), client, self.client_lanes())?;
+        self.check_name(&format!("{path}.of"), client, self.client_lanes())?;
         let path = format!("{path}.command");
         require(&path, command.is_command(), "expected submit, cancel, drain or policy")?;
         let has_secret = matches!(command, Action::Submit { secret: true, .. });
@@ -118,18 +118,18 @@ impl Threat {
 
     fn check_action(&self, path: &str, action: &Action) -> Checked {
         match action {
-            Action::Submit { work, .. } => within(&format!("{path}.submit.work"), *work, PERIODS),
-            Action::Drain(worker) => self.among(&format!("{path}.drain"), worker, self.worker_lanes()),
+            Action::Submit { work, .. } => check_range(&format!("{path}.submit.work"), *work, PERIODS),
+            Action::Drain(worker) => self.check_name(&format!("{path}.drain"), worker, self.worker_lanes()),
             _ => Ok(()),
         }
     }
 
     fn check_ends(&self, path: &str, ends: &[String; 2]) -> Checked {
         let mut named = ends.iter().enumerate().filter(|(_, name)| *name != ALL);
-        named.try_for_each(|(end, name)| self.among(&format!("{path}.{end}"), name, self.lanes()))
+        named.try_for_each(|(end, name)| self.check_name(&format!("{path}.{end}"), name, self.lanes()))
     }
 
-    fn among(&self, path: &str, name: &str, lanes: Range<usize>) -> Checked {
+    fn check_name(&self, path: &str, name: &str, lanes: Range<usize>) -> Checked {
         let names = &self.names()[lanes];
         let expected = match names {
             [] => "a name from `clients`".to_owned(),
@@ -147,7 +147,7 @@ impl Threat {
     }
 }
 
-fn within<T: PartialOrd + Display>(path: &str, value: T, range: RangeInclusive<T>) -> Checked {
+fn check_range<T: PartialOrd + Display>(path: &str, value: T, range: RangeInclusive<T>) -> Checked {
     require(path, range.contains(&value), format!("expected {} to {}, not {value}", range.start(), range.end()))
 }
 

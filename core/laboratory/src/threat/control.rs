@@ -3,8 +3,8 @@
 //! A crashed node never returns, so nothing is written to a disk.
 
 use super::audit::AuditLog;
-use super::letter::{Body, Command, Refusal};
-use super::scheduler::{Order, Scheduler};
+use super::envelope::{Body, Command, Refusal};
+use super::scheduler::{LogEntry, Scheduler};
 use super::sim::{Event, Origin, Packet, Sim, TIMEOUT};
 use super::{Action, Defence};
 use std::collections::BTreeMap;
@@ -17,15 +17,15 @@ use switchyard_consensus::{
 };
 use switchyard_diagram::{Severity, text};
 
-pub(super) type Replica = Raft<Order, ()>;
-pub(super) type RaftMessage = raft::Message<Order, ()>;
+pub(super) type Replica = Raft<LogEntry, ()>;
+pub(super) type RaftMessage = raft::Message<LogEntry, ()>;
 
 pub(super) struct Node {
     pub raft: Replica,
     pub scheduler: Scheduler,
     pub log: AuditLog,
     /// When each worker's last heartbeat came, or this node became the leader.
-    heard: BTreeMap<usize, u64>,
+    last_heartbeats: BTreeMap<usize, u64>,
 }
 
 impl Sim<'_> {
@@ -38,7 +38,7 @@ impl Sim<'_> {
             let mut out = Outbox::without_notes();
             let boot = Boot { id: self.replica_id(lane), params, membership, storage: raft::Storage::default() };
             let (raft, log) = (Replica::start(boot, &mut out), AuditLog::new(self.threat.has(Defence::AuditChain)));
-            let node = Node { raft, scheduler: Scheduler::default(), log, heard: BTreeMap::new() };
+            let node = Node { raft, scheduler: Scheduler::default(), log, last_heartbeats: BTreeMap::new() };
             self.nodes.insert(lane, node);
             self.perform(lane, Origin::Honest, out);
         }
@@ -47,11 +47,11 @@ impl Sim<'_> {
 
     /// Where clients and workers send: the running leader of the latest term, or n1 without one.
     pub fn leader(&self) -> usize {
-        let leaders = self.threat.control_lanes().filter(|lane| self.leads(*lane));
+        let leaders = self.threat.control_lanes().filter(|lane| self.is_leader(*lane));
         leaders.max_by_key(|lane| self.nodes[lane].raft.term()).unwrap_or(self.threat.control_lanes().start)
     }
 
-    pub fn leads(&self, lane: usize) -> bool {
+    pub fn is_leader(&self, lane: usize) -> bool {
         !self.crashed.contains_key(&lane) && self.nodes.get(&lane).is_some_and(|node| node.raft.role() == Role::Leader)
     }
 
@@ -63,20 +63,22 @@ impl Sim<'_> {
         let (now, attack_step) =
             (self.now, if let Origin::AttackStep(attack_step) = origin { Some(attack_step) } else { None });
         match body {
-            Body::Command(_) | Body::Heartbeat | Body::Done(_) if !self.leads(lane) => return Err(Refusal::NotLeader),
+            Body::Command(_) | Body::Heartbeat | Body::Done(_) if !self.is_leader(lane) => {
+                return Err(Refusal::NotLeader);
+            }
             Body::Command(command) => {
                 // Its fate is known when it is applied.
-                self.propose(lane, Order::Command { command: command.clone(), attack_step });
+                self.propose(lane, LogEntry::Command { command: command.clone(), attack_step });
                 return Ok(());
             }
             Body::Heartbeat => {
-                self.node_mut(lane).heard.insert(from, now);
-                self.on_heard(lane, from);
+                self.node_mut(lane).last_heartbeats.insert(from, now);
+                self.on_heartbeat(lane, from);
                 if self.nodes[&lane].scheduler.suspected.contains(&from) {
-                    self.propose(lane, Order::Trust(from));
+                    self.propose(lane, LogEntry::Trust(from));
                 }
             }
-            Body::Done(task) => self.propose(lane, Order::Done(*task)),
+            Body::Done(task) => self.propose(lane, LogEntry::Done(*task)),
             Body::Assign(task, command) => self.on_assign(lane, *task, command),
             Body::Stop(task) if self.runs(lane, *task) => self.stop_task(lane),
             Body::Raft(message) if self.keeps_commits(lane, message) => {
@@ -93,28 +95,28 @@ impl Sim<'_> {
     pub fn detect(&mut self, lane: usize) {
         for worker in self.threat.worker_lanes() {
             let node = &self.nodes[&lane];
-            let is_silent = node.heard.get(&worker).is_some_and(|heard| self.now >= heard + TIMEOUT);
-            if self.leads(lane) && is_silent && !node.scheduler.suspected.contains(&worker) {
-                self.propose(lane, Order::Suspect(worker));
+            let is_silent = node.last_heartbeats.get(&worker).is_some_and(|heard| self.now >= heard + TIMEOUT);
+            if self.is_leader(lane) && is_silent && !node.scheduler.suspected.contains(&worker) {
+                self.propose(lane, LogEntry::Suspect(worker));
             }
         }
     }
 
     /// Calls a handler of a node's replica. `answer` is the origin of its acknowledgements.
     pub fn step(&mut self, lane: usize, answer: Origin, handler: impl FnOnce(&mut Replica, &mut Outbox<Replica>)) {
-        let (mut out, led) = (Outbox::without_notes(), self.leads(lane));
+        let (mut out, led) = (Outbox::without_notes(), self.is_leader(lane));
         handler(&mut self.node_mut(lane).raft, &mut out);
-        if !led && self.leads(lane) {
-            self.node_mut(lane).heard = self.threat.worker_lanes().map(|worker| (worker, self.now)).gather();
+        if !led && self.is_leader(lane) {
+            self.node_mut(lane).last_heartbeats = self.threat.worker_lanes().map(|worker| (worker, self.now)).gather();
             self.on_elected(lane);
-        } else if led && !self.leads(lane) {
+        } else if led && !self.is_leader(lane) {
             self.mark(lane, Severity::Fault, text!("steps down", "退位"));
         }
         self.perform(lane, answer, out);
     }
 
-    fn propose(&mut self, lane: usize, command: Order) {
-        let proposal = Proposal { id: RequestId(self.events.fresh()), stamp: Stamp::default(), command };
+    fn propose(&mut self, lane: usize, command: LogEntry) {
+        let proposal = Proposal { id: RequestId(self.events.next_number()), stamp: Stamp::default(), command };
         self.step(lane, Origin::Honest, |raft, out| raft.on_request(Request::Propose(proposal), out));
     }
 
@@ -153,13 +155,13 @@ impl Sim<'_> {
     }
 
     /// Every replica applies an order; the first to do so is a leader, and acts on it.
-    fn apply(&mut self, lane: usize, index: Index, order: &Order) {
+    fn apply(&mut self, lane: usize, index: Index, order: &LogEntry) {
         let (threat, is_first) = (self.threat, index > self.ledger.applied);
         self.ledger.applied = self.ledger.applied.max(index);
         let scheduler = &mut self.node_mut(lane).scheduler;
         match *order {
-            Order::Command { ref command, attack_step } => self.apply_command(lane, command, attack_step, is_first),
-            Order::Suspect(worker) => {
+            LogEntry::Command { ref command, attack_step } => self.apply_command(lane, command, attack_step, is_first),
+            LogEntry::Suspect(worker) => {
                 let is_news = !scheduler.suspected.contains(&worker);
                 scheduler.suspect(worker);
                 if is_first && is_news {
@@ -167,8 +169,8 @@ impl Sim<'_> {
                     self.mark(lane, Severity::Plain, text!("suspects {worker}", "怀疑 {worker} 已失效"));
                 }
             }
-            Order::Trust(worker) => _ = scheduler.suspected.remove(&worker),
-            Order::Done(task) => _ = scheduler.end(task),
+            LogEntry::Trust(worker) => _ = scheduler.suspected.remove(&worker),
+            LogEntry::Done(task) => _ = scheduler.end(task),
         }
         while let Some((worker, task, command)) = self.node_mut(lane).scheduler.place(threat) {
             if is_first {

@@ -1,7 +1,7 @@
 //! The checker of security and safety properties. It sees the whole run and takes no part in it.
 
 use super::control::RaftMessage;
-use super::letter::{Command, Refusal};
+use super::envelope::{Command, Refusal};
 use super::sim::{Sim, TIMEOUT};
 use std::collections::BTreeMap;
 use switchyard_consensus::{Index, Protocol as _, Term, raft};
@@ -32,7 +32,7 @@ pub(super) struct Ledger {
     pub applied: Index,
     leaders: BTreeMap<Term, usize>,
     /// The control nodes whose logs failed the audit.
-    pub exposed: Vec<usize>,
+    pub failed_audits: Vec<usize>,
 }
 
 impl Guarantee {
@@ -75,7 +75,7 @@ impl Sim<'_> {
         let (first, second) = (self.name(other.min(lane)), self.name(other.max(lane)));
         let sentence =
             text!("{first} and {second} both lead in term {term}.", "{first} 和 {second} 都是任期 {term} 的领导者。");
-        self.breach(
+        self.record_violation(
             Guarantee::ElectionSafety,
             lane,
             text!("also leads in term {term}", "也成为任期 {term} 的领导者"),
@@ -98,7 +98,7 @@ impl Sim<'_> {
         }
         let sentence =
             text!("The leader of term {term} lacks a committed entry.", "任期 {term} 的领导者缺少一个已提交的条目。");
-        self.breach(
+        self.record_violation(
             Guarantee::LeaderCompleteness,
             lane,
             text!("would lose a committed entry", "已提交的条目将被覆盖"),
@@ -115,13 +115,23 @@ impl Sim<'_> {
                 "“{label}” takes effect in the name of {client}, who never sent it.",
                 "“{label}”以 {client} 的名义生效，而 {client} 从未发出过它。"
             );
-            self.breach(Guarantee::Authenticity, lane, text!("obeys a forged command", "执行了伪造的命令"), sentence);
+            self.record_violation(
+                Guarantee::Authenticity,
+                lane,
+                text!("obeys a forged command", "执行了伪造的命令"),
+                sentence,
+            );
         } else if self.ledger.executed.contains(command) {
             let sentence = text!(
                 "{client} sent “{label}” once, and it takes effect twice.",
                 "{client} 只发出一次“{label}”，它却生效了两次。"
             );
-            self.breach(Guarantee::Authenticity, lane, text!("obeys a second time", "再次执行同一命令"), sentence);
+            self.record_violation(
+                Guarantee::Authenticity,
+                lane,
+                text!("obeys a second time", "再次执行同一命令"),
+                sentence,
+            );
         }
         self.ledger.executed.push(command.clone());
     }
@@ -132,7 +142,7 @@ impl Sim<'_> {
             "The attacker knows the secret input of a task of {client}.",
             "攻击者得知了 {client} 的任务的机密输入。"
         );
-        self.breach(
+        self.record_violation(
             Guarantee::Confidentiality,
             self.attacker(),
             text!("reads a secret input", "读到机密输入"),
@@ -147,7 +157,7 @@ impl Sim<'_> {
         let (client, patience, leader) = (self.name(command.client), self.threat.patience, self.leader());
         let Text { en, zh } = if self.refusals.iter().any(|(_, refusal)| *refusal == Refusal::CertificateExpired) {
             text!(": certificates have expired", "：证书已经过期")
-        } else if !self.leads(leader) {
+        } else if !self.is_leader(leader) {
             text!(": no control node leads", "：没有领导者")
         } else if !self.threat.worker_lanes().any(|worker| self.nodes[&leader].scheduler.is_in_service(worker)) {
             text!(": no worker is in service", "：没有可用的工作节点")
@@ -158,11 +168,11 @@ impl Sim<'_> {
             "A task of {client} does not start within {patience}{en}.",
             "{client} 的任务在 {patience} 内没有开始{zh}。"
         );
-        self.breach(Guarantee::Availability, command.client, text!("still waits", "仍在等待"), sentence);
+        self.record_violation(Guarantee::Availability, command.client, text!("still waits", "仍在等待"), sentence);
     }
 
     /// A leader believes a heartbeat. A whole timeout after the crash none of the worker's own is on its way.
-    pub fn on_heard(&mut self, lane: usize, worker: usize) {
+    pub fn on_heartbeat(&mut self, lane: usize, worker: usize) {
         let is_long_dead = self.crashed.get(&worker).is_some_and(|crash| self.now > crash + TIMEOUT);
         if is_long_dead && !self.ledger.broken.contains_key(&Guarantee::Detection) {
             let (leader, worker) = (self.name(lane), self.name(worker));
@@ -170,7 +180,7 @@ impl Sim<'_> {
                 "{worker} is dead, and {leader} believes it is alive.",
                 "{worker} 已经崩溃，{leader} 却以为它还活着。"
             );
-            self.breach(
+            self.record_violation(
                 Guarantee::Detection,
                 lane,
                 text!("trusts the dead {worker}", "仍信任已崩溃的 {worker}"),
@@ -182,20 +192,25 @@ impl Sim<'_> {
     pub fn audit(&mut self) {
         for lane in self.threat.control_lanes() {
             let (log, node) = (&self.nodes[&lane].log, self.name(lane));
-            if !log.passes() {
-                self.ledger.exposed.push(lane);
+            if !log.verify() {
+                self.ledger.failed_audits.push(lane);
                 self.mark(lane, Severity::Good, text!("the audit finds the edit", "审计发现日志被改动"));
             } else if !log.is_whole() {
                 let sentence = text!(
                     "An entry is gone from the audit log of {node}, and the audit finds nothing.",
                     "{node} 的审计日志少了一条记录，审计却毫无察觉。"
                 );
-                self.breach(Guarantee::TamperEvidence, lane, text!("passes the audit", "通过了审计"), sentence);
+                self.record_violation(
+                    Guarantee::TamperEvidence,
+                    lane,
+                    text!("passes the audit", "通过了审计"),
+                    sentence,
+                );
             }
         }
     }
 
-    fn breach(&mut self, promise: Guarantee, lane: usize, mark: Text, text: Text) {
+    fn record_violation(&mut self, promise: Guarantee, lane: usize, mark: Text, text: Text) {
         self.mark(lane, Severity::Bad, mark);
         self.ledger.broken.entry(promise).or_insert(ViolatedProperty {
             promise: promise.key(),

@@ -28,20 +28,22 @@ impl Knowledge {
             while let Some(term) = open.pop() {
                 self.analyse(&term, &mut open);
             }
-            if let Some(place) = self.locked.iter().position(|(key, _)| self.derives(key)) {
+            if let Some(place) = self.locked.iter().position(|(key, _)| self.can_derive(key)) {
                 open = self.locked.remove(place).1;
             }
         }
         &self.terms[before..]
     }
 
-    pub fn derives(&self, term: &Term) -> bool {
+    pub fn can_derive(&self, term: &Term) -> bool {
         let is_built = match term {
-            Term::Nothing | Term::Name(_) | Term::Number(_) | Term::Says(_) | Term::PublicKey(_) => true,
+            Term::Nothing | Term::Name(_) | Term::Number(_) | Term::Payload(_) | Term::PublicKey(_) => true,
             Term::PrivateKey(_) | Term::Nonce(_) => false,
-            Term::Pair(first, second) | Term::Encrypted(first, second) => self.derives(first) && self.derives(second),
-            Term::Signed(key, content) => self.derives(&Term::PrivateKey(*key)) && self.derives(content),
-            Term::Hash(content) => self.derives(content),
+            Term::Pair(first, second) | Term::Encrypted(first, second) => {
+                self.can_derive(first) && self.can_derive(second)
+            }
+            Term::Signed(key, content) => self.can_derive(&Term::PrivateKey(*key)) && self.can_derive(content),
+            Term::Hash(content) => self.can_derive(content),
         };
         is_built || self.index.contains(term)
     }

@@ -1,7 +1,7 @@
 //! The facts under the picture: what the attacker knows and has done, and the race of the switches.
 
 use super::attacker::AttackOutcome;
-use super::channel::Cost;
+use super::channel::HandshakeCost;
 use super::sim::Sim;
 use super::term::{Key, Nonce, Term};
 use super::{Defence, Threat};
@@ -12,8 +12,8 @@ use switchyard_scenario::is_default;
 /// Runs the scenario, and again with each switch the other way under the same seed.
 pub(super) fn race(threat: &Threat, seed: u64) -> Recording {
     let sim = Sim::run(threat, seed);
-    let mut facts = vec![sim.known()];
-    facts.extend(sim.done());
+    let mut facts = vec![sim.knowledge_text()];
+    facts.extend(sim.attack_facts());
     facts.extend(sim.ledger.broken.values().skip(1).map(|broken| broken.text.clone()));
     let (mut cost, mut idle) = (sim.cost, Vec::new());
     for defence in Defence::ALL {
@@ -28,7 +28,7 @@ pub(super) fn race(threat: &Threat, seed: u64) -> Recording {
         }
     }
     if !idle.is_empty() {
-        let Text { en, zh } = joined(idle, [", ", "、"]);
+        let Text { en, zh } = join_texts(idle, [", ", "、"]);
         facts.push(text!(
             "Switched alone, these leave the outcome as it is: {en}.",
             "单独切换下列开关不会改变结果：{zh}。"
@@ -43,18 +43,18 @@ pub(super) fn race(threat: &Threat, seed: u64) -> Recording {
 }
 
 impl Sim<'_> {
-    fn known(&self) -> Text {
-        let secrets = tally(self.intruder.knowledge.terms().iter().filter_map(|term| self.secret(term)));
+    fn knowledge_text(&self) -> Text {
+        let secrets = tally(self.attacker_state.knowledge.terms().iter().filter_map(|term| self.secret_label(term)));
         if secrets.is_empty() {
             return text!("The attacker knows no secret.", "攻击者不知道任何秘密。");
         }
-        let Text { en, zh } = joined(secrets, ["; ", "；"]);
+        let Text { en, zh } = join_texts(secrets, ["; ", "；"]);
         text!("The attacker knows: {en}.", "攻击者掌握了：{zh}。")
     }
 
-    fn secret(&self, term: &Term) -> Option<Text> {
+    fn secret_label(&self, term: &Term) -> Option<Text> {
         let (Text { en, zh }, owner) = match *term {
-            Term::PrivateKey(Key::Of { lane, .. }) => (text!("the private key", "私钥"), lane),
+            Term::PrivateKey(Key::Identity { lane, .. }) => (text!("the private key", "私钥"), lane),
             Term::Nonce(Nonce::Token { client, .. }) => (text!("the token", "令牌"), client),
             Term::Nonce(Nonce::Input { client, .. }) => (text!("a secret input", "机密输入"), client),
             Term::Nonce(Nonce::Session { ends, .. }) => {
@@ -67,19 +67,18 @@ impl Sim<'_> {
         Some(text!("{en} of {owner}", "{owner} 的{zh}"))
     }
 
-    fn done(&self) -> Vec<Text> {
-        let (read, dropped) = (self.intruder.read, self.intruder.dropped);
+    fn attack_facts(&self) -> Vec<Text> {
+        let (read, dropped) = (self.attacker_state.read, self.attacker_state.dropped);
         let traffic = text!(
             "Of the cluster's messages it reads {read} and drops {dropped}.",
             "集群的消息中，它读取了 {read} 条，拦下了 {dropped} 条。"
         );
-        let deeds = self
-            .intruder
-            .deeds
-            .iter()
-            .map(|attack_step| joined([attack_step.what.clone(), outcome(attack_step.outcome)], [": ", "："]));
+        let deeds =
+            self.attacker_state.attack_steps.iter().map(|attack_step| {
+                join_texts([attack_step.what.clone(), outcome_text(attack_step.outcome)], [": ", "："])
+            });
         let deeds = tally(deeds).into_iter().map(|Text { en, zh }| text!("It {en}.", "它{zh}。"));
-        let audits = self.ledger.exposed.iter().map(|lane| self.name(*lane)).map(|node| {
+        let audits = self.ledger.failed_audits.iter().map(|lane| self.name(*lane)).map(|node| {
             text!("The log of {node} does not lead to the auditor's hash.", "{node} 的日志与审计方保存的哈希值不符。")
         });
         (!is_default(&self.threat.attacker)).then_some(traffic).into_iter().chain(deeds).chain(audits).collect()
@@ -95,7 +94,7 @@ impl Sim<'_> {
         if changes.is_empty() {
             return None;
         }
-        let (Text { en: name, zh: name_zh }, Text { en, zh }) = (defence.title(), joined(changes, ["; ", "；"]));
+        let (Text { en: name, zh: name_zh }, Text { en, zh }) = (defence.title(), join_texts(changes, ["; ", "；"]));
         Some(match other.threat.has(defence) {
             true => text!("With {name} on, {en}.", "开启{name_zh}后，{zh}。"),
             false => text!("With {name} off, {en}.", "关闭{name_zh}后，{zh}。"),
@@ -103,17 +102,17 @@ impl Sim<'_> {
     }
 }
 
-fn outcome(outcome: AttackOutcome) -> Text {
+fn outcome_text(outcome: AttackOutcome) -> Text {
     match outcome {
         AttackOutcome::Open => text!("nothing comes of it", "没有结果"),
         AttackOutcome::Succeeded => text!("it succeeds", "成功"),
-        AttackOutcome::Refused(refusal) => joined([text!("it is refused", "被拒绝"), refusal.text()], [", ", "，"]),
+        AttackOutcome::Refused(refusal) => join_texts([text!("it is refused", "被拒绝"), refusal.text()], [", ", "，"]),
         AttackOutcome::NotCapable => text!("it lacks the power", "它没有这种能力"),
         AttackOutcome::MissingInput => text!("it has nothing to work with", "它无从得到所需的内容"),
     }
 }
 
-fn encryption_cost(Cost { handshakes, held, longest_wait }: Cost, threat: &Threat) -> Text {
+fn encryption_cost(HandshakeCost { handshakes, held, longest_wait }: HandshakeCost, threat: &Threat) -> Text {
     let wait = longest_wait.div_ceil(1000);
     let Text { en, zh } = match threat.has(Defence::Encryption) {
         true => text!("costs", "的代价是"),
@@ -142,7 +141,7 @@ fn tally(texts: impl Iterator<Item = Text>) -> Vec<Text> {
     counted.into_iter().map(with_count).collect()
 }
 
-fn joined(texts: impl IntoIterator<Item = Text>, [in_english, in_chinese]: [&str; 2]) -> Text {
+fn join_texts(texts: impl IntoIterator<Item = Text>, [in_english, in_chinese]: [&str; 2]) -> Text {
     let (en, zh): (Vec<_>, Vec<_>) = texts.into_iter().map(|text| (text.en, text.zh)).unzip();
     Text { en: en.join(in_english), zh: zh.join(in_chinese) }
 }

@@ -1,12 +1,12 @@
 //! The replicated state machine: tasks, workers, and the authorization of commands.
 
-use super::letter::{Command, Refusal};
+use super::envelope::{Command, Refusal};
 use super::{Action, Defence, Policy, Role, Threat};
 use std::collections::BTreeSet;
 
 /// What Raft's log holds.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
-pub(super) enum Order {
+pub(super) enum LogEntry {
     /// `attack_step` is for the report alone: the attacker's deed that brought the command.
     Command {
         command: Command,
@@ -31,8 +31,8 @@ pub(super) struct Scheduler {
 #[derive(Clone, Copy, PartialEq, Eq)]
 enum State {
     Waiting,
-    On(usize),
-    Over,
+    RunningOn(usize),
+    Finished,
 }
 
 impl Scheduler {
@@ -50,7 +50,7 @@ impl Scheduler {
             return Err(Refusal::Role);
         }
         let unfinished =
-            self.tasks.iter().filter(|(task, state)| task.client == command.client && *state != State::Over);
+            self.tasks.iter().filter(|(task, state)| task.client == command.client && *state != State::Finished);
         let is_submit = matches!(command.action, Action::Submit { .. });
         if threat.has(Defence::Quotas) && is_submit && unfinished.count() >= threat.quota.into() {
             return Err(Refusal::Quota);
@@ -73,26 +73,26 @@ impl Scheduler {
     /// Returns the worker that had the task.
     pub fn end(&mut self, task: u32) -> Option<usize> {
         let (_, state) = self.tasks.get_mut((task as usize).checked_sub(1)?)?;
-        if let State::On(worker) = std::mem::replace(state, State::Over) { Some(worker) } else { None }
+        if let State::RunningOn(worker) = std::mem::replace(state, State::Finished) { Some(worker) } else { None }
     }
 
     pub fn suspect(&mut self, worker: usize) {
         self.suspected.insert(worker);
-        for (_, state) in self.tasks.iter_mut().filter(|(_, state)| *state == State::On(worker)) {
+        for (_, state) in self.tasks.iter_mut().filter(|(_, state)| *state == State::RunningOn(worker)) {
             *state = State::Waiting;
         }
     }
 
     /// Gives a waiting task to a free worker, and returns the worker, the task's number and its command.
     pub fn place(&mut self, threat: &Threat) -> Option<(usize, u32, Command)> {
-        let is_free = |worker| self.tasks.iter().all(|(_, state)| *state != State::On(worker));
+        let is_free = |worker| self.tasks.iter().all(|(_, state)| *state != State::RunningOn(worker));
         let worker = threat.worker_lanes().find(|worker| self.is_in_service(*worker) && is_free(*worker))?;
         let mut waiting = self.tasks.iter_mut().enumerate().filter(|(_, (_, state))| *state == State::Waiting);
         let (place, (command, state)) = match self.policy {
             Policy::Fifo => waiting.next(),
             Policy::Lifo => waiting.next_back(),
         }?;
-        *state = State::On(worker);
+        *state = State::RunningOn(worker);
         Some((worker, place as u32 + 1, command.clone()))
     }
 

@@ -1,13 +1,13 @@
 //! The event loop, the wire, and the clients and workers.
 
-use super::attacker::Intruder;
-use super::channel::{Cost, Endpoint};
+use super::attacker::AttackerState;
+use super::channel::{Endpoint, HandshakeCost};
 use super::control::Node;
+use super::envelope::{Body, Command, Refusal};
 use super::guarantee::Ledger;
-use super::letter::{Body, Command, Refusal};
 use super::term::Term;
 use super::{Action, Threat};
-use crate::timed::{EventQueue, USUAL};
+use crate::timed::{DEFAULT_RANK, EventQueue};
 use std::collections::{BTreeMap, BTreeSet};
 use switchyard_base::clock::{Duration, Time};
 use switchyard_base::rng::Rng;
@@ -36,9 +36,9 @@ pub(super) struct Sim<'a> {
     pub nodes: BTreeMap<usize, Node>,
     /// The task of each busy worker, and its place among the spans.
     running: BTreeMap<usize, (u32, usize)>,
-    pub intruder: Intruder,
+    pub attacker_state: AttackerState,
     pub ledger: Ledger,
-    pub cost: Cost,
+    pub cost: HandshakeCost,
     /// Each receiver's reasons so far: only the first refusal of the cluster's own messages is marked.
     pub refusals: BTreeSet<(usize, Refusal)>,
     pub recording: Recording,
@@ -92,9 +92,9 @@ impl<'a> Sim<'a> {
             endpoints,
             nodes: BTreeMap::new(),
             running: BTreeMap::new(),
-            intruder: Intruder::default(),
+            attacker_state: AttackerState::default(),
             ledger: Ledger::default(),
-            cost: Cost::default(),
+            cost: HandshakeCost::default(),
             refusals: BTreeSet::new(),
             recording: Recording { scale: Scale::Microseconds, lanes, ..Recording::default() },
         };
@@ -118,7 +118,7 @@ impl<'a> Sim<'a> {
 
     fn begin(&mut self) {
         let threat = self.threat;
-        self.arm_attacker();
+        self.init_attacker();
         self.boot();
         for (place, step) in threat.script.iter().enumerate() {
             self.after(step.at.0, self.lane(&step.who), Event::Step(place));
@@ -136,7 +136,7 @@ impl<'a> Sim<'a> {
                 if let Some(place) = drawn {
                     self.recording.messages[place].arrived = Some(self.now as i64);
                 }
-                if lane == self.attacker() { self.on_taken(&packet) } else { self.on_packet(&packet) }
+                if lane == self.attacker() { self.on_intercepted(&packet) } else { self.on_packet(&packet) }
             }
             Event::Tick => {
                 self.after(HEARTBEAT, lane, Event::Tick);
@@ -220,7 +220,7 @@ impl<'a> Sim<'a> {
     }
 
     pub fn after(&mut self, delay: u64, lane: usize, event: Event) {
-        self.events.push(Time(self.now + delay), USUAL, lane, event);
+        self.events.push(Time(self.now + delay), DEFAULT_RANK, lane, event);
     }
 
     pub fn timer_rng(&self, lane: usize) -> Rng {

@@ -1,6 +1,6 @@
 //! Symbolic messages. Terms are equal only if they are built alike: hashes never collide, and keys are never guessed.
 
-use super::letter::Body;
+use super::envelope::Body;
 use std::rc::Rc;
 
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
@@ -11,7 +11,7 @@ pub(super) enum Term {
     Name(usize),
     Number(u64),
     /// Words of the protocol, which hold no secret.
-    Says(Rc<Body>),
+    Payload(Rc<Body>),
     PublicKey(Key),
     PrivateKey(Key),
     Nonce(Nonce),
@@ -28,7 +28,7 @@ pub(super) enum Term {
 pub(super) enum Key {
     /// Signs certificates and tokens.
     Authority,
-    Of {
+    Identity {
         lane: usize,
         generation: u64,
     },

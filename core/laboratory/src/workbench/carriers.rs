@@ -3,9 +3,9 @@
 //! Bodies between nodes are free, so a message is taken to carry a value when the value occurs anywhere in its body, outside the
 //! reserved fields, after it was broadcast. A counter that happens to equal the value is mistaken for it.
 
-use super::journal::{Address, Delivery, Sent};
+use super::journal::{Address, Delivery, SentMessage};
 use super::nemesis::Effect;
-use super::{Run, seconds};
+use super::{Run, format_seconds};
 use serde_json::Value;
 use std::collections::BTreeSet;
 use switchyard_base::clock::Time;
@@ -51,13 +51,13 @@ impl Run {
             Some(learned) => {
                 let is_killed = |fault: usize| self.script.faults[fault].effect == Effect::Kill(node);
                 let (_, down) = self.outages.iter().find(|(fault, time)| is_killed(*fault) && time.start >= learned)?;
-                let (got, killed) = (seconds(learned), seconds(down.start));
+                let (got, killed) = (format_seconds(learned), format_seconds(down.start));
                 (down.start, format!("{name} forgot {value}: it got it at {got}, and was killed at {killed}"))
             }
             // The nodes talk, and spell their values in some other way.
             None if carriers.is_empty() && later().any(|(_, sent)| sent.to == Address::Node(node)) => return None,
             None => {
-                let is_news = |sent: &&Sent| matches!(sent.to, Address::Node(to) if !informed.contains(&to));
+                let is_news = |sent: &&SentMessage| matches!(sent.to, Address::Node(to) if !informed.contains(&to));
                 let failed: Vec<_> = carriers.iter().map(|id| &messages[*id]).filter(is_news).collect();
                 let direct: Vec<_> = failed.iter().copied().filter(|sent| sent.to == Address::Node(node)).collect();
                 let (failed, whither) = match informed.len() {
@@ -84,8 +84,8 @@ fn occurs(value: &Value, within: &Value) -> bool {
 }
 
 /// Such as "both messages that carried it there were cut at 4.2 s".
-fn deliveries(failed: &[&Sent], whither: &str) -> Option<String> {
-    let (first, last) = (seconds(failed.first()?.at), seconds(failed.last()?.at));
+fn deliveries(failed: &[&SentMessage], whither: &str) -> Option<String> {
+    let (first, last) = (format_seconds(failed.first()?.at), format_seconds(failed.last()?.at));
     let (subject, verb) = match failed.len() {
         1 => ("the only message".to_owned(), "was"),
         2 => ("both messages".to_owned(), "were"),

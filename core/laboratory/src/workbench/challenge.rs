@@ -15,23 +15,31 @@ pub struct Challenge {
 
 /// All of them, in their order.
 pub const CHALLENGES: [Challenge; 14] = [
-    Challenge { name: "1", tests: || vec![Test { time_limit: Duration::from_secs(10), ..on(Workload::Echo, 1, 5) }] },
-    Challenge { name: "2", tests: || vec![partitioned(available(unique_ids()))] },
-    Challenge { name: "3a", tests: || vec![on(Workload::Broadcast, 1, 10)] },
-    Challenge { name: "3b", tests: || vec![on(Workload::Broadcast, 5, 10)] },
-    Challenge { name: "3c", tests: || vec![partitioned(on(Workload::Broadcast, 5, 10))] },
-    Challenge { name: "3d", tests: || efficient(30, 400, 600) },
-    Challenge { name: "3e", tests: || efficient(20, 1_000, 2_000) },
-    Challenge { name: "4", tests: || vec![partitioned(on(Workload::GCounter, 3, 100))] },
-    Challenge { name: "5a", tests: || vec![busy(Workload::Kafka, 1)] },
-    Challenge { name: "5b", tests: || vec![busy(Workload::Kafka, 2)] },
-    Challenge { name: "5c", tests: || vec![busy(Workload::Kafka, 2)] },
-    Challenge { name: "6a", tests: || vec![available(isolated("read-uncommitted", 1))] },
+    Challenge {
+        name: "1",
+        tests: || vec![Test { time_limit: Duration::from_secs(10), ..base_test(Workload::Echo, 1, 5) }],
+    },
+    Challenge { name: "2", tests: || vec![with_partitions(with_availability(unique_ids()))] },
+    Challenge { name: "3a", tests: || vec![base_test(Workload::Broadcast, 1, 10)] },
+    Challenge { name: "3b", tests: || vec![base_test(Workload::Broadcast, 5, 10)] },
+    Challenge { name: "3c", tests: || vec![with_partitions(base_test(Workload::Broadcast, 5, 10))] },
+    Challenge { name: "3d", tests: || efficiency_tests(30, 400, 600) },
+    Challenge { name: "3e", tests: || efficiency_tests(20, 1_000, 2_000) },
+    Challenge { name: "4", tests: || vec![with_partitions(base_test(Workload::GCounter, 3, 100))] },
+    Challenge { name: "5a", tests: || vec![high_rate_test(Workload::Kafka, 1)] },
+    Challenge { name: "5b", tests: || vec![high_rate_test(Workload::Kafka, 2)] },
+    Challenge { name: "5c", tests: || vec![high_rate_test(Workload::Kafka, 2)] },
+    Challenge { name: "6a", tests: || vec![with_availability(isolation_test("read-uncommitted", 1))] },
     Challenge {
         name: "6b",
-        tests: || vec![isolated("read-uncommitted", 2), partitioned(available(isolated("read-uncommitted", 2)))],
+        tests: || {
+            vec![
+                isolation_test("read-uncommitted", 2),
+                with_partitions(with_availability(isolation_test("read-uncommitted", 2))),
+            ]
+        },
     },
-    Challenge { name: "6c", tests: || vec![partitioned(available(isolated("read-committed", 2)))] },
+    Challenge { name: "6c", tests: || vec![with_partitions(with_availability(isolation_test("read-committed", 2)))] },
 ];
 
 impl Challenge {
@@ -50,38 +58,38 @@ impl Challenge {
     }
 }
 
-fn on(workload: Workload, nodes: usize, rate: u32) -> Test {
+fn base_test(workload: Workload, nodes: usize, rate: u32) -> Test {
     let (time_limit, rate) = (Duration::from_secs(20), rate.into());
-    Test { nodes: Test::numbered(nodes), concurrency: nodes, time_limit, rate, ..Test::new(workload) }
+    Test { nodes: Test::node_names(nodes), concurrency: nodes, time_limit, rate, ..Test::new(workload) }
 }
 
 fn unique_ids() -> Test {
-    Test { time_limit: Duration::from_secs(30), ..on(Workload::UniqueIds, 3, 1_000) }
+    Test { time_limit: Duration::from_secs(30), ..base_test(Workload::UniqueIds, 3, 1_000) }
 }
 
-fn busy(workload: Workload, nodes: usize) -> Test {
-    Test { concurrency: 2 * nodes, ..on(workload, nodes, 1_000) }
+fn high_rate_test(workload: Workload, nodes: usize) -> Test {
+    Test { concurrency: 2 * nodes, ..base_test(workload, nodes, 1_000) }
 }
 
-fn isolated(model: &str, nodes: usize) -> Test {
-    let mut test = busy(Workload::TxnRwRegister, nodes);
+fn isolation_test(model: &str, nodes: usize) -> Test {
+    let mut test = high_rate_test(Workload::TxnRwRegister, nodes);
     test.checks.consistency_models = vec![Options::consistency_model(model).expect("the table names known models")];
     test.needs_replication = nodes > 1;
     test
 }
 
 /// The thresholds hold without faults; under partitions the run only has to be valid.
-fn efficient(messages_per_operation: u64, median_ms: u64, maximum_ms: u64) -> Vec<Test> {
-    let test = Test { latency: Duration::from_millis(100), ..on(Workload::Broadcast, 25, 100) };
+fn efficiency_tests(messages_per_operation: u64, median_ms: u64, maximum_ms: u64) -> Vec<Test> {
+    let test = Test { latency: Duration::from_millis(100), ..base_test(Workload::Broadcast, 25, 100) };
     let thresholds = Some(Thresholds { messages_per_operation, median_ms, maximum_ms });
-    vec![Test { thresholds, ..test.clone() }, partitioned(test)]
+    vec![Test { thresholds, ..test.clone() }, with_partitions(test)]
 }
 
-fn partitioned(test: Test) -> Test {
+fn with_partitions(test: Test) -> Test {
     Test { nemeses: vec![Nemesis::Partition], ..test }
 }
 
-fn available(mut test: Test) -> Test {
+fn with_availability(mut test: Test) -> Test {
     test.checks.availability = Some(1.0);
     test
 }

@@ -4,9 +4,9 @@
 //! take effect.
 
 use super::generator::{Call, Operation};
-use super::host::{Event, Host, LAST, Phase};
+use super::host::{Event, Host, LAST_RANK, Phase};
 use super::journal::Address;
-use super::run::Sign;
+use super::run::Symptom;
 use super::{Abort, Test, answers};
 use serde_json::{Value, json};
 use std::collections::{BTreeMap, BTreeSet, VecDeque};
@@ -84,7 +84,7 @@ impl Host<'_> {
     }
 
     /// In an order that the seed draws: Maelstrom's rule for sets looks only at the read that is invoked last.
-    pub fn read_finally(&mut self) {
+    pub fn start_final_reads(&mut self) {
         let operations: &[_] = match self.test.workload {
             Workload::Kafka => &[Operation::Crash, Operation::Rewind, Operation::Poll],
             _ => &[Operation::Read],
@@ -110,7 +110,7 @@ impl Host<'_> {
             Operation::Add(value) if workload == Workload::GSet => ("add", json!(value), json!({"element": value})),
             Operation::Add(delta) => ("add", json!(delta), json!({"delta": delta})),
             Operation::Read => ("read", Value::Null, json!({})),
-            Operation::Register { from, to } => match (self.register(worker), from) {
+            Operation::Register { from, to } => match (self.register_key(worker), from) {
                 ((key, true), _) => ("read", json!([key, null]), json!({"key": key})),
                 ((key, _), None) => ("write", json!([key, to]), json!({"key": key, "value": to})),
                 ((key, _), Some(from)) => {
@@ -140,7 +140,7 @@ impl Host<'_> {
     }
 
     /// The key of a worker of `lin-kv`, and whether it is one of those that read.
-    fn register(&mut self, worker: usize) -> (u64, bool) {
+    fn register_key(&mut self, worker: usize) -> (u64, bool) {
         let (nodes, process) = (self.members.len(), self.workers[worker].process);
         let (place, fresh) = (worker - nodes, self.groups.iter().map(|group| group.key + 1).fold(0, u64::max));
         let group = &mut self.groups[place / (2 * nodes)];
@@ -167,20 +167,20 @@ impl Host<'_> {
         let Worker { node, client, msg_id, .. } = *worker;
         (body["type"], body["msg_id"]) = (request.into(), msg_id.into());
         self.post(Address::Client(client), Address::Node(node), &body);
-        self.schedule(self.now + client_timeout, LAST, Event::Timeout(client, msg_id));
+        self.schedule(self.now + client_timeout, LAST_RANK, Event::Timeout(client, msg_id));
     }
 
     /// An answer that nobody waits for any more is dropped.
     pub fn on_answer(&mut self, client: usize, body: Value, line: &str) -> Result<(), Abort> {
         if !body["in_reply_to"].is_u64() {
-            self.run.note(Sign::NoReplyId, |_| {
+            self.run.note_symptom(Symptom::NoReplyId, |_| {
                 format!(
                     "An answer was dropped, because its in_reply_to is not the msg_id of a request: {}",
                     cut(line, 300)
                 )
             });
         } else if body.get("msg_id").is_some_and(|id| !id.is_i64()) {
-            self.run.note(Sign::WrongMessageId, |_| {
+            self.run.note_symptom(Symptom::WrongMessageId, |_| {
                 format!("Maelstrom rejects an answer whose msg_id is not an integer: {}", cut(line, 300))
             });
         }

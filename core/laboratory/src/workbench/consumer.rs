@@ -4,14 +4,14 @@
 
 use super::generator::Operation;
 use super::host::{Event, Host, Phase};
-use crate::timed::USUAL;
+use crate::timed::DEFAULT_RANK;
 use serde_json::{Map, Value, json};
 use std::collections::{BTreeMap, BTreeSet};
 use switchyard_base::clock::Duration;
 use switchyard_history::workload::Kind;
 
 /// How long the final polls go on, and the time between 2 of a worker.
-const FINAL_POLLS: Duration = Duration::from_secs(10);
+const FINAL_POLL_DURATION: Duration = Duration::from_secs(10);
 const POLL_INTERVAL: Duration = Duration::from_millis(200);
 
 /// What all clients together know of each key.
@@ -100,13 +100,13 @@ impl Host<'_> {
         let is_behind = |(key, log): (&String, &Log)| {
             log.sent.max(log.polled).is_some_and(|last| worker.positions.get(key).is_none_or(|next| *next <= last))
         };
-        if self.now + POLL_INTERVAL > began + FINAL_POLLS || !self.logs.0.iter().any(is_behind) {
+        if self.now + POLL_INTERVAL > began + FINAL_POLL_DURATION || !self.logs.0.iter().any(is_behind) {
             return false;
         }
         // A poll without an answer has cost the worker its client, and the keys with it.
         worker.queue.extend(worker.positions.is_empty().then_some((None, Operation::Rewind)));
         worker.queue.push_back((None, Operation::Poll));
-        self.schedule(self.now + POLL_INTERVAL, USUAL, Event::Proceed(place));
+        self.schedule(self.now + POLL_INTERVAL, DEFAULT_RANK, Event::Proceed(place));
         true
     }
 }

@@ -2,7 +2,7 @@
 //! pause of a node that is down, does nothing.
 
 use super::clients::Worker;
-use super::host::{Event, FIRST, Host, Phase};
+use super::host::{Event, FIRST_RANK, Host, Phase};
 use super::journal::{Address, Delivery};
 use super::nemesis::Effect;
 use super::{Abort, Input, Topology};
@@ -20,9 +20,9 @@ pub(super) struct Member {
     /// The latest second in which it sent messages, and how many.
     pub sent: (u64, u32),
     /// How often it was started.
-    starts: u64,
+    start_count: u64,
     /// The `id` of its latest `init`.
-    init: usize,
+    init_id: usize,
 }
 
 #[derive(Clone, Copy, Default, PartialEq, Eq)]
@@ -38,9 +38,9 @@ pub(super) enum Health {
 impl Host<'_> {
     pub fn start(&mut self, node: usize) -> Result<(), Abort> {
         let member = &mut self.members[node];
-        (member.health, member.starts) = (Health::Starting, member.starts + 1);
-        member.init = self.run.journal.messages.len();
-        let seed = Rng::at(self.script.seed, [u64::MAX - member.starts, node as u64]).bits();
+        (member.health, member.start_count) = (Health::Starting, member.start_count + 1);
+        member.init_id = self.run.journal.messages.len();
+        let seed = Rng::at(self.script.seed, [u64::MAX - member.start_count, node as u64]).bits();
         self.nodes.send_input(self.now, node, Input::Start(seed))?;
         self.request(node, "init", json!({"node_id": self.test.nodes[node], "node_ids": self.test.nodes}));
         Ok(())
@@ -48,7 +48,7 @@ impl Host<'_> {
 
     /// Takes the answer to `init` or `topology`, in `line`.
     pub fn on_setup(&mut self, node: usize, request: &str, failure: Option<Failure>, line: &str) -> Result<(), Abort> {
-        let refusal = |why: String| Abort::by(node, format!("answered {request} wrongly: {why}")).in_line(line);
+        let refusal = |why: String| Abort::by(node, format!("answered {request} wrongly: {why}")).with_line(line);
         match failure {
             Some(Failure::Malformed(why)) => Err(refusal(why)),
             Some(Failure::Error(code, _)) => Err(refusal(format!("expected {request}_ok, but found error {code}"))),
@@ -93,7 +93,7 @@ impl Host<'_> {
             (Some(Health::Starting), Event::Deliver(id, line) | Event::Duplicate(id, line)) => {
                 let messages = &self.run.journal.messages;
                 let is_setup = messages[*id].from == Address::Client(lane);
-                let has_init = messages[self.members[lane].init].delivery != Delivery::Pending;
+                let has_init = messages[self.members[lane].init_id].delivery != Delivery::Pending;
                 let is_wanted = self.phase == Phase::Initialising || line.contains("\"in_reply_to\"");
                 !(is_setup || has_init && is_wanted)
             }
@@ -104,11 +104,11 @@ impl Host<'_> {
     fn wake(&mut self, node: usize) {
         self.members[node].health = Health::Up;
         for event in std::mem::take(&mut self.members[node].deferred) {
-            self.events.push(self.now, FIRST, node, event);
+            self.events.push(self.now, FIRST_RANK, node, event);
         }
     }
 
-    pub fn begin(&mut self, fault: usize) -> Result<(), Abort> {
+    pub fn begin_fault(&mut self, fault: usize) -> Result<(), Abort> {
         let effect = &self.script.faults[fault].effect;
         match *effect {
             Effect::Kill(node) if self.members[node].health != Health::Down => self.kill(node)?,
@@ -121,7 +121,7 @@ impl Host<'_> {
         }
         self.faults.push(fault);
         self.run.outages.push((fault, self.now..Time::NEVER));
-        self.note(effect, effect.names()[0]);
+        self.record_fault(effect, effect.names()[0]);
         Ok(())
     }
 
@@ -131,7 +131,7 @@ impl Host<'_> {
         let outage = self.run.outages.iter_mut().rfind(|outage| outage.0 == fault);
         outage.expect("it was entered when it began").1.end = self.now;
         let effect = &self.script.faults[fault].effect;
-        self.note(effect, effect.names()[1]);
+        self.record_fault(effect, effect.names()[1]);
         match *effect {
             Effect::Kill(node) => self.start(node),
             Effect::Pause(node) if self.members[node].health == Health::Paused => {
@@ -152,7 +152,7 @@ impl Host<'_> {
         waiting.into_iter().try_for_each(|event| self.on_event(node, event))
     }
 
-    fn note(&mut self, effect: &Effect, f: &'static str) {
+    fn record_fault(&mut self, effect: &Effect, f: &'static str) {
         let names = &self.test.nodes;
         let value = match effect {
             Effect::Cut(links) => {

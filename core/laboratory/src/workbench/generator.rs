@@ -78,20 +78,20 @@ impl Operation {
 
 /// In the order of time.
 pub(super) fn calls(test: &Test, seed: u64) -> Vec<Call> {
-    let mut generator = Generator { test, rng: Rng::stream(seed, "operations"), values: 0 };
+    let mut generator = Generator { test, rng: Rng::stream(seed, "operations"), value_count: 0 };
     let call = |at, operation| Call { at, worker: None, operation };
     let mut calls: Vec<_> =
-        moments(test, test.rate, Rng::stream(seed, "gaps")).map(|at| call(at, generator.next())).collect();
+        arrival_times(test, test.rate, Rng::stream(seed, "gaps")).map(|at| call(at, generator.next())).collect();
     if test.workload == Workload::Kafka && test.rate > 0.0 {
         let rate = (test.concurrency as f64 / CLIENT_MTBF.as_secs_f64()).min(test.rate);
-        calls.extend(moments(test, rate, Rng::stream(seed, "crashes")).map(|at| call(at, Operation::Crash)));
+        calls.extend(arrival_times(test, rate, Rng::stream(seed, "crashes")).map(|at| call(at, Operation::Crash)));
         calls.sort_by_key(|call| call.at);
     }
     calls
 }
 
 /// Gaps are uniform from 0 to twice their mean.
-fn moments(test: &Test, rate: f64, mut rng: Rng) -> impl Iterator<Item = Time> {
+fn arrival_times(test: &Test, rate: f64, mut rng: Rng) -> impl Iterator<Item = Time> {
     let (limit, mut seconds) = (test.time_limit.as_secs_f64(), 0.0);
     std::iter::from_fn(move || {
         seconds += rng.unit() * 2.0 / rate;
@@ -103,7 +103,7 @@ struct Generator<'t> {
     test: &'t Test,
     rng: Rng,
     /// How many values were broadcast or added to the set.
-    values: i64,
+    value_count: i64,
 }
 
 impl Generator<'_> {
@@ -115,25 +115,25 @@ impl Generator<'_> {
                 let from = (self.rng.below(3) > 0).then(|| self.rng.below(5));
                 Operation::Register { from, to: self.rng.below(5) }
             }
-            Workload::Kafka => self.of_kafka(),
+            Workload::Kafka => self.kafka_operation(),
             Workload::TxnRwRegister | Workload::TxnListAppend => {
                 let length = 1 + self.rng.below(self.test.max_txn_length as u64);
                 Operation::Txn((0..length).map(|_| self.step()).collect())
             }
             Workload::GCounter if self.rng.below(3) == 0 => Operation::Add(self.rng.below(5) as i64),
             Workload::PnCounter if self.rng.below(2) == 0 => Operation::Add(self.rng.below(10) as i64 - 5),
-            Workload::Broadcast if self.rng.below(2) == 0 => Operation::Broadcast(self.value()),
-            Workload::GSet if self.rng.below(2) == 0 => Operation::Add(self.value()),
+            Workload::Broadcast if self.rng.below(2) == 0 => Operation::Broadcast(self.next_value()),
+            Workload::GSet if self.rng.below(2) == 0 => Operation::Add(self.next_value()),
             _ => Operation::Read,
         }
     }
 
-    fn value(&mut self) -> i64 {
-        self.values += 1;
-        self.values - 1
+    fn next_value(&mut self) -> i64 {
+        self.value_count += 1;
+        self.value_count - 1
     }
 
-    fn of_kafka(&mut self) -> Operation {
+    fn kafka_operation(&mut self) -> Operation {
         if self.rng.below(64) == 0 {
             let keys = (0..=self.rng.below(ASSIGNED_MAX)).map(|_| self.slot()).collect();
             return Operation::Assign { keys, unpolled: self.rng.below(3) == 0 };

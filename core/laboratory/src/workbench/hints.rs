@@ -1,6 +1,6 @@
 //! What a run shows beside its verdict: likely mistakes of the node, and doubts that come from the machine.
 
-use super::run::Sign;
+use super::run::Symptom;
 use super::{Reason, Run, count};
 use serde_json::Value;
 use std::collections::{BTreeMap, BTreeSet};
@@ -8,13 +8,13 @@ use switchyard_base::clock::Duration;
 use switchyard_history::workload::{Entry, Failure, Kind, Workload, operations};
 
 /// The findings that say only that something had not happened in time. All others hold however slow the machine is.
-const LATE: [&str; 8] =
+const TIMING_FINDINGS: [&str; 8] =
     ["lost", "missing", "wrong-sum", "unseen", "no-final-read", "never-ok", "unavailable", "not-replicated"];
 
 impl Run {
     /// Sentences about likely mistakes. Some are only of interest when the run `has_failed`.
     pub(super) fn hints(&self, has_failed: bool) -> Vec<String> {
-        let signs = self.signs.iter().filter(|(sign, _)| has_failed || **sign != Sign::StaleRead);
+        let signs = self.symptoms.iter().filter(|(sign, _)| has_failed || **sign != Symptom::StaleRead);
         let mut hints: Vec<_> = signs.map(|(_, sentence)| sentence.clone()).collect();
         if has_failed {
             hints.extend(self.lost_append());
@@ -25,7 +25,7 @@ impl Run {
     }
 
     /// Why a failure in real time may be the machine's, as a clause.
-    pub(super) fn doubt(&self, reason: &Reason) -> Option<String> {
+    pub(super) fn timing_caveat(&self, reason: &Reason) -> Option<String> {
         let lag = self.lag?;
         match reason.name.as_str() {
             // Latencies add up over hops, and messages on a timer are spread over fewer operations.
@@ -34,9 +34,10 @@ impl Run {
                     (lag.wait > Duration::from_millis(1)).then(|| format!("nodes waited {} for a processor", lag.wait))
                 })
                 .or_else(|| {
-                    (2 * self.script.calls.len() < self.planned).then(|| "most operations were dropped".to_owned())
+                    (2 * self.script.calls.len() < self.planned_count)
+                        .then(|| "most operations were dropped".to_owned())
                 }),
-            name => self.overload().filter(|_| LATE.contains(&name)),
+            name => self.overload().filter(|_| TIMING_FINDINGS.contains(&name)),
         }
     }
 

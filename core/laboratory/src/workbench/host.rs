@@ -8,10 +8,10 @@ use super::faults::{Health, Member};
 use super::generator::{Call, Keys};
 use super::journal::Journal;
 use super::nemesis::Effect;
-use super::network::HOP;
+use super::network::LATENCY_MIN;
 use super::services::Services;
 use super::{Abort, Input, Nodes, Notice, Output, Run, Script, Test};
-use crate::timed::{EventQueue, USUAL};
+use crate::timed::{DEFAULT_RANK, EventQueue};
 use std::collections::BTreeMap;
 use std::sync::Arc;
 use switchyard_base::clock::{Duration, Time};
@@ -22,8 +22,8 @@ use switchyard_history::workload::Workload;
 /// The time between the last operation and the final reads.
 const RECOVERY: Duration = Duration::from_secs(10);
 /// The ranks within an instant. A fault precedes the messages of its instant, and an answer the end of the wait for it.
-pub(super) const FIRST: u8 = USUAL - 1;
-pub(super) const LAST: u8 = USUAL + 1;
+pub(super) const FIRST_RANK: u8 = DEFAULT_RANK - 1;
+pub(super) const LAST_RANK: u8 = DEFAULT_RANK + 1;
 
 #[derive(Clone)]
 pub(super) enum Event {
@@ -38,7 +38,7 @@ pub(super) enum Event {
     /// A place in the script's calls.
     Call(usize),
     /// A place in the script's faults.
-    Begin(usize),
+    BeginFault(usize),
     End(usize),
     TimeLimit,
     FinalReads,
@@ -108,7 +108,7 @@ impl<'a> Host<'a> {
             phase: Phase::Initialising,
             members: vec![Member::default(); count],
             faults: Vec::new(),
-            latency: Sampler::new(&test.latency_distribution.about(test.latency)).expect("the test was checked"),
+            latency: Sampler::new(&test.latency_distribution.with_mean(test.latency)).expect("the test was checked"),
             links: BTreeMap::new(),
             services: Services::new(script.seed),
             in_flight: 0,
@@ -125,8 +125,8 @@ impl<'a> Host<'a> {
                 began: None,
                 ended: Time::ZERO,
                 lag: None,
-                planned: script.calls.len(),
-                signs: BTreeMap::new(),
+                planned_count: script.calls.len(),
+                symptoms: BTreeMap::new(),
                 journal: Journal::default(),
                 invocations: Vec::new(),
                 outages: Vec::new(),
@@ -156,7 +156,7 @@ impl<'a> Host<'a> {
             Output::Alarm(None) => self.events.cancel_timer(node, ()),
             Output::Alarm(Some(at)) => {
                 // An alarm that is due at once would keep time from passing.
-                let delay = Duration(at.0.saturating_sub(self.now.0).clamp(HOP.0, Duration::LONGEST.0));
+                let delay = Duration(at.0.saturating_sub(self.now.0).clamp(LATENCY_MIN.0, Duration::LONGEST.0));
                 self.events.set_timer(self.now, (node, ()), [delay; 2], Rng::at(0, [0; 2]), |(), _| Event::Alarm);
             }
         }
@@ -175,12 +175,12 @@ impl<'a> Host<'a> {
             Event::Alarm => self.nodes.send_input(self.now, lane, Input::Alarm)?,
             Event::Timeout(client, msg_id) => self.on_timeout(client, msg_id)?,
             Event::Call(place) => self.on_call(place),
-            Event::Begin(fault) => self.begin(fault)?,
+            Event::BeginFault(fault) => self.begin_fault(fault)?,
             Event::End(fault) => self.end(fault)?,
             Event::TimeLimit => self.phase = Phase::Draining,
             Event::FinalReads => {
                 self.phase = Phase::Final(self.now);
-                self.read_finally();
+                self.start_final_reads();
             }
             Event::Proceed(worker) => self.proceed(worker),
         }
@@ -204,7 +204,7 @@ impl<'a> Host<'a> {
 
     fn schedule_call(&mut self, place: usize) {
         if let Some(call) = self.script.calls.get(place) {
-            self.schedule(self.scripted(call.at), USUAL, Event::Call(place));
+            self.schedule(self.absolute_time(call.at), DEFAULT_RANK, Event::Call(place));
         }
     }
 
@@ -216,15 +216,15 @@ impl<'a> Host<'a> {
         );
         match self.phase {
             Phase::Initialising if self.members.iter().all(|member| member.health == Health::Up) => {
-                self.operate();
-                self.nodes.notice(Notice::Operating)?;
+                self.start_operations();
+                self.nodes.notify(Notice::Operating)?;
             }
             Phase::Draining if has_final_reads && are_free() => {
                 self.phase = Phase::Recovering;
                 for fault in self.faults.clone() {
-                    self.schedule(self.now, FIRST, Event::End(fault));
+                    self.schedule(self.now, FIRST_RANK, Event::End(fault));
                 }
-                self.schedule(self.now + RECOVERY, LAST, Event::FinalReads);
+                self.schedule(self.now + RECOVERY, LAST_RANK, Event::FinalReads);
             }
             Phase::Draining | Phase::Final(_) if are_free() => self.phase = Phase::Over,
             _ => {}
@@ -232,20 +232,20 @@ impl<'a> Host<'a> {
         Ok(())
     }
 
-    fn operate(&mut self) {
+    fn start_operations(&mut self) {
         (self.phase, self.run.began) = (Phase::Operating, Some(self.now));
         for (place, fault) in self.script.faults.iter().enumerate() {
-            self.schedule(self.scripted(fault.from), FIRST, Event::Begin(place));
+            self.schedule(self.absolute_time(fault.from), FIRST_RANK, Event::BeginFault(place));
             // The last cut outlasts the open operations, as in Maelstrom: a node that waits for its end is not available.
             if fault.until.0 < self.test.time_limit.0 || !matches!(fault.effect, Effect::Cut(_)) {
-                self.schedule(self.scripted(fault.until), FIRST, Event::End(place));
+                self.schedule(self.absolute_time(fault.until), FIRST_RANK, Event::End(place));
             }
         }
         self.schedule_call(0);
-        self.schedule(self.now + self.test.time_limit, LAST, Event::TimeLimit);
+        self.schedule(self.now + self.test.time_limit, LAST_RANK, Event::TimeLimit);
     }
 
-    fn scripted(&self, at: Time) -> Time {
+    fn absolute_time(&self, at: Time) -> Time {
         self.run.began.unwrap_or_default() + Duration(at.0)
     }
 

@@ -1,7 +1,7 @@
 //! The journal: every message of a run with its fate, and the counts that Maelstrom reports of them.
 
 use super::services::SERVICES;
-use super::{Test, seconds};
+use super::{Test, format_seconds};
 use serde_json::Value;
 use std::sync::Arc;
 use switchyard_base::clock::Time;
@@ -50,7 +50,7 @@ impl Delivery {
     pub fn describe(self) -> String {
         match self {
             Self::Pending => "on its way at the end".to_owned(),
-            Self::Arrived(at) => format!("arrives at {}", seconds(at)),
+            Self::Arrived(at) => format!("arrives at {}", format_seconds(at)),
             Self::Cut => "cut".to_owned(),
             Self::Lost => "lost".to_owned(),
             Self::Dropped => "its receiver is down".to_owned(),
@@ -59,7 +59,7 @@ impl Delivery {
 }
 
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub(super) struct Sent {
+pub(super) struct SentMessage {
     pub at: Time,
     /// Who printed it. A node that forwards a request may give the client as `src`.
     pub from: Address,
@@ -70,7 +70,7 @@ pub(super) struct Sent {
     pub line: Option<Arc<str>>,
 }
 
-impl Sent {
+impl SentMessage {
     /// Null when the text was not kept.
     pub fn body(&self) -> Value {
         let message = self.line.as_ref().and_then(|line| serde_json::from_str::<Value>(line).ok());
@@ -79,33 +79,33 @@ impl Sent {
 
     pub fn describe(&self, test: &Test) -> String {
         let line = cut(self.line.as_deref().unwrap_or("a message"), 300);
-        format!("at {} {} sends {line}", seconds(self.at), self.from.name(test))
+        format!("at {} {} sends {line}", format_seconds(self.at), self.from.name(test))
     }
 }
 
 /// In the order of sending. A message's place is its `id`.
 #[derive(Clone, Debug, Default)]
 pub(super) struct Journal {
-    pub messages: Vec<Sent>,
+    pub messages: Vec<SentMessage>,
     /// The first is the place of a message that arrived twice, and the second the time of its second arrival.
     pub duplicates: Vec<(usize, Time)>,
     bytes: usize,
 }
 
 impl Journal {
-    pub fn enter(&mut self, mut sent: Sent) {
+    pub fn record(&mut self, mut sent: SentMessage) {
         self.bytes = self.bytes.saturating_add(sent.line.as_ref().map_or(0, |line| line.len()));
         sent.line = sent.line.filter(|_| self.bytes <= BYTES_MAX);
         self.messages.push(sent);
     }
 
-    pub fn between_servers(&self) -> usize {
+    pub fn server_message_count(&self) -> usize {
         self.messages.iter().filter(|sent| sent.is_between_servers).count()
     }
 
     /// The part `net` of the result, for a history of so many operations.
     pub fn statistics(&self, operations: usize) -> Edn {
-        let part = |is_counted: fn(&Sent) -> bool, operations: usize| {
+        let part = |is_counted: fn(&SentMessage) -> bool, operations: usize| {
             let counted = || self.messages.iter().filter(|sent| is_counted(sent));
             let twice = self.duplicates.iter().filter(|(id, _)| is_counted(&self.messages[*id])).count();
             let (sent, received) =

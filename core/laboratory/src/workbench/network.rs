@@ -6,12 +6,12 @@
 use super::answers::quote_long_integers;
 use super::faults::Health;
 use super::host::{Event, Host, Phase};
-use super::journal::{Address, Delivery, MESSAGES_MAX, Sent};
+use super::journal::{Address, Delivery, MESSAGES_MAX, SentMessage};
 use super::nemesis::Effect;
-use super::run::Sign;
+use super::run::Symptom;
 use super::services::SERVICES;
-use super::{Abort, Input, Notice, seconds};
-use crate::timed::USUAL;
+use super::{Abort, Input, Notice, format_seconds};
+use crate::timed::DEFAULT_RANK;
 use serde_json::Value;
 use std::collections::BTreeMap;
 use std::sync::Arc;
@@ -21,9 +21,9 @@ use switchyard_base::rng::Rng;
 use switchyard_history::workload::Workload;
 
 /// The least time between servers. Without it, a node that asks a service until something changes would stop virtual time.
-pub(super) const HOP: Duration = Duration(100);
+pub(super) const LATENCY_MIN: Duration = Duration(100);
 /// The most messages of a node within a second.
-const FLOOD: u32 = 50_000;
+const MESSAGE_RATE_MAX: u32 = 50_000;
 /// A node's messages are searched for a storm whenever it has sent so many more within a second.
 const STORM_SAMPLE: usize = 2_000;
 /// The most bytes of messages that have not arrived.
@@ -31,11 +31,11 @@ const IN_FLIGHT_MAX: usize = 256_000_000;
 
 impl Host<'_> {
     pub fn on_line(&mut self, node: usize, line: &str) -> Result<(), Abort> {
-        let abort = |what: &str| Abort::by(node, what).in_line(line);
+        let abort = |what: &str| Abort::by(node, what).with_line(line);
         let (second, member) = (self.now.0 / SECOND, &mut self.members[node]);
         member.sent = (second, if member.sent.0 == second { member.sent.1 + 1 } else { 1 });
-        if member.sent.1 > FLOOD {
-            return Err(abort(&format!("floods the network with more than {FLOOD} messages in a second")));
+        if member.sent.1 > MESSAGE_RATE_MAX {
+            return Err(abort(&format!("floods the network with more than {MESSAGE_RATE_MAX} messages in a second")));
         }
         if self.in_flight > IN_FLIGHT_MAX || self.run.journal.messages.len() >= MESSAGES_MAX {
             let megabytes = IN_FLIGHT_MAX / 1_000_000;
@@ -43,7 +43,7 @@ impl Host<'_> {
         }
         let mut message: Value = serde_json::from_str(line)
             .map_err(|_| abort("printed a line that is not JSON (a log belongs on standard error)"))?;
-        let ends = self.ends(&message).map_err(|what| abort(&what))?;
+        let ends = self.parse_endpoints(&message).map_err(|what| abort(&what))?;
         let id = self.run.journal.messages.len();
         let line = match message.get_mut("id") {
             Some(own) => {
@@ -54,10 +54,11 @@ impl Host<'_> {
         };
         self.send(Address::Node(node), ends, line.into());
         let is_busy = (self.members[node].sent.1 as usize).is_multiple_of(STORM_SAMPLE);
-        if let Some(storm) = (is_busy && !self.run.signs.contains_key(&Sign::Storm)).then(|| self.storm(node)).flatten()
+        if let Some(storm) =
+            (is_busy && !self.run.symptoms.contains_key(&Symptom::Storm)).then(|| self.storm(node)).flatten()
         {
-            self.nodes.notice(Notice::Storm(node, &storm))?;
-            self.run.signs.insert(Sign::Storm, storm);
+            self.nodes.notify(Notice::Storm(node, &storm))?;
+            self.run.symptoms.insert(Symptom::Storm, storm);
         }
         Ok(())
     }
@@ -78,7 +79,7 @@ impl Host<'_> {
             }
         }
         let ((to, body), count) = repeats.into_iter().max_by_key(|(_, count)| *count)?;
-        let (names, at, body) = (&self.test.nodes, seconds(self.now), cut(&body, 200));
+        let (names, at, body) = (&self.test.nodes, format_seconds(self.now), cut(&body, 200));
         (count >= (STORM_SAMPLE / 20).max(20 * asked)).then(|| {
             format!(
                 "A message storm: by {at}, {count} of the latest {own} messages of {} were {body}, to {}. A node should pass a \
@@ -89,7 +90,7 @@ impl Host<'_> {
     }
 
     /// `src` and `dest`, or what the node did wrong.
-    fn ends(&self, message: &Value) -> Result<[Address; 2], String> {
+    fn parse_endpoints(&self, message: &Value) -> Result<[Address; 2], String> {
         let fields = message.as_object().filter(|_| message["body"].is_object());
         let fields = fields.ok_or("printed a line that is not a message, which is an object with a body")?;
         if let Some(key) = fields.keys().find(|key| !["id", "src", "dest", "body"].contains(&key.as_str())) {
@@ -120,7 +121,7 @@ impl Host<'_> {
 
     fn send(&mut self, from: Address, [src, to]: [Address; 2], line: Arc<str>) {
         let (id, is_between_servers) = (self.run.journal.messages.len(), !src.is_client() && !to.is_client());
-        let mut rng = self.dice(src, to);
+        let mut rng = self.rng_for(src, to);
         let (mut delivery, mut is_duplicated) = (Delivery::Pending, false);
         if let (Address::Node(src), Address::Node(to)) = (src, to) {
             for fault in self.faults.iter().filter(|_| src != to) {
@@ -133,7 +134,14 @@ impl Host<'_> {
                 }
             }
         }
-        self.run.journal.enter(Sent { at: self.now, from, to, is_between_servers, delivery, line: Some(line.clone()) });
+        self.run.journal.record(SentMessage {
+            at: self.now,
+            from,
+            to,
+            is_between_servers,
+            delivery,
+            line: Some(line.clone()),
+        });
         if delivery != Delivery::Pending {
             return;
         }
@@ -142,19 +150,19 @@ impl Host<'_> {
         let (mut arrival, length) = (self.now, line.len());
         for event in [Event::Deliver(id, line)].into_iter().chain(copy) {
             if is_between_servers {
-                arrival = arrival + Duration::from_millis(self.latency.sample(&mut rng).0 / 1_000).max(HOP);
+                arrival = arrival + Duration::from_millis(self.latency.sample(&mut rng).0 / 1_000).max(LATENCY_MIN);
             } else if !from.is_client() && !to.is_client() {
                 // A request that is forwarded under its client's name may go round in a circle.
-                arrival = arrival + HOP;
+                arrival = arrival + LATENCY_MIN;
             }
             self.in_flight += length;
-            self.events.push(arrival, USUAL, lane, event);
+            self.events.push(arrival, DEFAULT_RANK, lane, event);
         }
     }
 
     /// The draws for a message depend on its link, its time and how many the link has had in that instant. So they stay as they
     /// are when a shrinker removes other operations.
-    fn dice(&mut self, src: Address, to: Address) -> Rng {
+    fn rng_for(&mut self, src: Address, to: Address) -> Rng {
         let number = |address| match address {
             Address::Node(node) => node as u64,
             Address::Service(service) => 0xff - service as u64,
@@ -198,13 +206,13 @@ impl Host<'_> {
         let Some(mut answer) = self.services.answer(self.now, service, src, request) else {
             let (name, kind) = (SERVICES[service], short(&request["type"].to_string()));
             let known = if name == "lin-tso" { "only ts" } else { "read, write and cas" };
-            return self.run.note(Sign::UnknownRequest, |_| {
+            return self.run.note_symptom(Symptom::UnknownRequest, |_| {
                 format!("{name} does not answer the request {kind} of {src}: it has {known}.")
             });
         };
-        if let Some(newest) = self.services.take_passed_over().filter(|_| matches!(self.phase, Phase::Final(_))) {
+        if let Some(newest) = self.services.take_missed_value().filter(|_| matches!(self.phase, Phase::Final(_))) {
             let (key, newest) = (short(&request["key"].to_string()), short(&newest.to_string()));
-            self.run.note(Sign::StaleRead, |_| {
+            self.run.note_symptom(Symptom::StaleRead, |_| {
                 format!(
                     "During the final reads, seq-kv gave {src} an old state of {key}, whose value was {newest} by then. It may \
                      do so until the node has written something."

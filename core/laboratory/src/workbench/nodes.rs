@@ -13,7 +13,7 @@ pub trait Nodes {
     fn listen(&mut self, until: Time) -> Result<Option<(Time, usize, Output)>, Abort>;
 
     /// Tells of a turn in the run while it lasts.
-    fn notice(&mut self, _notice: Notice) -> Result<(), Abort> {
+    fn notify(&mut self, _notice: Notice) -> Result<(), Abort> {
         Ok(())
     }
 }
@@ -76,7 +76,7 @@ impl Abort {
 
     /// The same with its line.
     #[must_use]
-    pub fn in_line(self, line: &str) -> Self {
+    pub fn with_line(self, line: &str) -> Self {
         Self { line: Some(switchyard_base::hint::cut(line, 300)), ..self }
     }
 }

@@ -2,10 +2,10 @@
 
 use super::answers::RESERVED;
 use super::carriers::Loss;
-use super::journal::{Address, Delivery, Sent};
+use super::journal::{Address, Delivery, SentMessage};
 use super::nemesis::Effect;
 use super::services::SERVICES;
-use super::{Reason, Run, seconds};
+use super::{Reason, Run, format_seconds};
 use std::collections::BTreeMap;
 use std::ops::Range;
 use switchyard_base::clock::Time;
@@ -25,8 +25,8 @@ impl Run {
         let ids: Vec<_> = (0..messages.len()).filter(|id| !messages[*id].to.is_client()).collect();
         let ids: Vec<_> = ids.into_iter().filter(|id| !messages[*id].from.is_client()).collect();
         let operations = operations(&self.history);
-        let kept_ids = around(&ids, |id| messages[*id].at <= focus);
-        let kept_operations = around(&operations, |(call, _)| self.history[*call].time / 1_000 <= focus.0);
+        let kept_ids = window_around(&ids, |id| messages[*id].at <= focus);
+        let kept_operations = window_around(&operations, |(call, _)| self.history[*call].time / 1_000 <= focus.0);
         let mut recording = self.recording_of(kept_ids, kept_operations, reason);
         if kept_ids.len() < ids.len() || kept_operations.len() < operations.len() {
             recording.facts.push(text!(
@@ -45,7 +45,7 @@ impl Run {
         let mut operations = operations(&self.history);
         operations.retain(|(call, _)| *call == missing.invoked || self.history[*call].is_final);
         let (mut recording, value) =
-            (self.recording_of(around(carriers, |_| false), &operations, reason), &missing.value);
+            (self.recording_of(window_around(carriers, |_| false), &operations, reason), &missing.value);
         recording.facts.push(text!(
             "Only messages that carried {value} to a node without it are shown.",
             "图中只画出把 {value} 带给尚无此值的节点的消息。"
@@ -71,7 +71,7 @@ impl Run {
         recording.broken = reason.filter(|reason| reason.holds == Holds::No).map(|reason| ViolatedProperty {
             promise: "workload",
             at: reason.at.0 as i64,
-            text: Text::same(format!("{}.", reason.sentence)),
+            text: Text::untranslated(format!("{}.", reason.sentence)),
         });
         recording
     }
@@ -82,14 +82,14 @@ impl Run {
         let (call, outcome) = (&self.history[call], outcome.map(|index| &self.history[index]));
         let lost = reason.and_then(|it| it.loss.as_ref()).map(|loss| &loss.missing.value);
         let finally_read = outcome.filter(|it| it.is_final).and_then(|it| it.value.as_array());
-        let at = seconds(Time(call.time / 1_000));
+        let at = format_seconds(Time(call.time / 1_000));
         let (text, tone) = match (lost, finally_read) {
             (Some(value), Some(read)) if read.contains(value) => {
                 (text!("read at {at} has {value}", "{at} 的读取包含 {value}"), Severity::Plain)
             }
             (Some(value), Some(_)) => (text!("read at {at} lacks {value}", "{at} 的读取缺少 {value}"), Severity::Bad),
-            (None, _) if is_cited => (operation(call, outcome), Severity::Bad),
-            _ => (operation(call, outcome), Severity::Plain),
+            (None, _) if is_cited => (operation_label(call, outcome), Severity::Bad),
+            _ => (operation_label(call, outcome), Severity::Plain),
         };
         let lane = self.test.nodes.iter().position(|name| *name == call.node).unwrap_or_default();
         Mark { lane, at: (call.time / 1_000) as i64, text, tone }
@@ -122,13 +122,13 @@ impl Run {
 }
 
 /// At most [`EVENTS_MAX`] items, most of them from before the point at which `is_before` turns false.
-fn around<T>(items: &[T], is_before: impl Fn(&T) -> bool) -> &[T] {
+fn window_around<T>(items: &[T], is_before: impl Fn(&T) -> bool) -> &[T] {
     let end = (items.partition_point(is_before) + EVENTS_MAX / 5).max(EVENTS_MAX).min(items.len());
     &items[end.saturating_sub(EVENTS_MAX)..end]
 }
 
 /// A service gets its lane with its first message.
-fn message(sent: &Sent, lanes: &mut Vec<String>) -> Message {
+fn message(sent: &SentMessage, lanes: &mut Vec<String>) -> Message {
     let [from, to] = [sent.from, sent.to].map(|address| match address {
         Address::Service(service) => lanes.iter().position(|name| name == SERVICES[service]).unwrap_or_else(|| {
             lanes.push(SERVICES[service].to_owned());
@@ -148,12 +148,12 @@ fn message(sent: &Sent, lanes: &mut Vec<String>) -> Message {
 }
 
 /// Such as `read → [1,2]`.
-fn operation(call: &Entry, outcome: Option<&Entry>) -> Text {
+fn operation_label(call: &Entry, outcome: Option<&Entry>) -> Text {
     let asked = if call.value.is_null() { String::new() } else { format!(" {}", short(&call.value.to_string())) };
     let answer = match outcome {
         Some(Entry { error: Some(failure), .. }) => format!(" → {}", failure.name()),
         Some(Entry { value, .. }) if *value != call.value => format!(" → {}", short(&value.to_string())),
         _ => String::new(),
     };
-    Text::same(format!("{}{asked}{answer}", call.f))
+    Text::untranslated(format!("{}{asked}{answer}", call.f))
 }

@@ -1,7 +1,7 @@
 //! A finished run, and what its journal tells without a checker.
 
 use super::journal::{Address, Journal};
-use super::{Abort, Script, Test, seconds};
+use super::{Abort, Script, Test, format_seconds};
 use std::collections::BTreeMap;
 use std::ops::Range;
 use switchyard_base::clock::{Duration, Time};
@@ -26,9 +26,9 @@ pub struct Run {
     /// How far the machine fell behind; none in virtual time.
     pub lag: Option<Lag>,
     /// The number of calls in the script that was played, of which some may have found no free worker.
-    pub(super) planned: usize,
+    pub(super) planned_count: usize,
     /// The first sign of each kind of mistake, as a sentence.
-    pub(super) signs: BTreeMap<Sign, String>,
+    pub(super) symptoms: BTreeMap<Symptom, String>,
     pub(super) journal: Journal,
     /// For each call of the script, the index of its invocation in the history.
     pub(super) invocations: Vec<usize>,
@@ -50,7 +50,7 @@ pub struct Lag {
 
 /// Something in the messages that points at a mistake.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
-pub(super) enum Sign {
+pub(super) enum Symptom {
     Storm,
     NoReplyId,
     WrongMessageId,
@@ -59,20 +59,20 @@ pub(super) enum Sign {
 }
 
 impl Run {
-    pub(super) fn note(&mut self, sign: Sign, sentence: impl FnOnce(&Self) -> String) {
-        if !self.signs.contains_key(&sign) {
-            self.signs.insert(sign, sentence(self));
+    pub(super) fn note_symptom(&mut self, sign: Symptom, sentence: impl FnOnce(&Self) -> String) {
+        if !self.symptoms.contains_key(&sign) {
+            self.symptoms.insert(sign, sentence(self));
         }
     }
 
     /// Where this run and another of the same script part; none if all their messages are the same.
-    pub fn parts_from(&self, other: &Self) -> Option<String> {
+    pub fn divergence_from(&self, other: &Self) -> Option<String> {
         let runs = [self, other].map(|run| &run.journal.messages);
         let sent = |id: usize| runs.map(|run| run.get(id).map(|sent| (sent.at, sent.from, sent.to, &sent.line)));
         let id = (0..runs[0].len().max(runs[1].len())).find(|id| sent(*id)[0] != sent(*id)[1])?;
         let [first, second] = [self, other].map(|run| match run.journal.messages.get(id) {
             Some(sent) => sent.describe(&run.test),
-            None => format!("at {} it is over", seconds(run.ended)),
+            None => format!("at {} it is over", format_seconds(run.ended)),
         });
         Some(format!(
             "2 runs of seed {} part at message {id}: in one, {first}; in the other, {second}",

@@ -63,11 +63,11 @@ impl Script {
 
     /// JSON with a line for each fault and each call.
     pub fn to_json(&self) -> String {
-        fn lines(items: &[impl Serialize]) -> String {
+        fn json_lines(items: &[impl Serialize]) -> String {
             let line = |item| format!("\n  {}", serde_json::to_string(item).expect("a script has no map"));
             items.iter().map(line).collect::<Vec<_>>().join(",")
         }
-        let (seed, faults, calls) = (self.seed, lines(&self.faults), lines(&self.calls));
+        let (seed, faults, calls) = (self.seed, json_lines(&self.faults), json_lines(&self.calls));
         format!("{{\"version\":{VERSION},\"seed\":{seed},\"faults\":[{faults}\n],\"calls\":[{calls}\n]}}\n")
     }
 

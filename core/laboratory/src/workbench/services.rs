@@ -10,7 +10,7 @@ use switchyard_base::rng::Rng;
 /// Their names; a service is a place in this list.
 pub(super) const SERVICES: [&str; 4] = ["lin-kv", "seq-kv", "lww-kv", "lin-tso"];
 /// How many states of `seq-kv` can be read, the newest among them.
-const STATES: usize = 32;
+const STATES_MAX: usize = 32;
 const REPLICAS: u64 = 5;
 const MERGE_INTERVAL: Duration = Duration::from_millis(50);
 
@@ -30,19 +30,19 @@ struct Sequential {
     newest: Map,
     /// The number of the newest state.
     version: usize,
-    /// For the latest changes, the oldest first: the key, and its value before. Invariant: shorter than [`STATES`].
+    /// For the latest changes, the oldest first: the key, and its value before. Invariant: shorter than [`STATES_MAX`].
     undo: VecDeque<(String, Option<Value>)>,
     /// The state that each sender has seen last.
     positions: BTreeMap<String, usize>,
     /// The newest value of the key, if the latest answer was made from another.
-    passed_over: Option<Value>,
+    missed_value: Option<Value>,
 }
 
 #[derive(Default)]
 struct Replicated {
     merged: Map,
     /// The writes since the last merge, each with the only replica that has it, in the order of their timestamps.
-    fresh: BTreeMap<String, Vec<(u64, Value)>>,
+    unmerged: BTreeMap<String, Vec<(u64, Value)>>,
     next_merge: Time,
 }
 
@@ -57,7 +57,7 @@ impl Services {
         let key = request["key"].to_string();
         match SERVICES[service] {
             "lin-kv" => {
-                let (answer, written) = apply(request, self.linearizable.get(&key), creates(request))?;
+                let (answer, written) = apply(request, self.linearizable.get(&key), creates_if_missing(request))?;
                 self.linearizable.extend(written.map(|value| (key, value.clone())));
                 Some(answer)
             }
@@ -71,8 +71,8 @@ impl Services {
     }
 
     /// The value that the latest answer of `seq-kv` would have had, if that answer was stale.
-    pub fn take_passed_over(&mut self) -> Option<Value> {
-        self.sequential.passed_over.take()
+    pub fn take_missed_value(&mut self) -> Option<Value> {
+        self.sequential.missed_value.take()
     }
 }
 
@@ -83,19 +83,19 @@ impl Sequential {
         let age = rng.below((self.version - *position).min(self.undo.len()) as u64 + 1) as usize;
         let undone = self.undo.iter().skip(self.undo.len() - age).find(|(changed, _)| *changed == key);
         let old = undone.map_or(self.newest.get(&key), |(_, before)| before.as_ref());
-        let (answer, written) = apply(request, old, creates(request))?;
+        let (answer, written) = apply(request, old, creates_if_missing(request))?;
         if written.is_none() || written == old {
             *position = self.version - age;
-            self.passed_over = self.newest.get(&key).filter(|newest| old != Some(newest)).cloned();
+            self.missed_value = self.newest.get(&key).filter(|newest| old != Some(newest)).cloned();
             return Some(answer);
         }
-        let (answer, written) = apply(request, self.newest.get(&key), creates(request))?;
+        let (answer, written) = apply(request, self.newest.get(&key), creates_if_missing(request))?;
         let before = match written {
             Some(value) => self.newest.insert(key.clone(), value.clone()),
             None => self.newest.get(&key).cloned(),
         };
         self.undo.push_back((key, before));
-        if self.undo.len() == STATES {
+        if self.undo.len() == STATES_MAX {
             self.undo.pop_front();
         }
         self.version += 1;
@@ -107,14 +107,14 @@ impl Sequential {
 impl Replicated {
     fn answer(&mut self, now: Time, replica: u64, key: String, request: &Value) -> Option<Value> {
         if now >= self.next_merge {
-            let fresh = std::mem::take(&mut self.fresh).into_iter();
+            let fresh = std::mem::take(&mut self.unmerged).into_iter();
             self.merged.extend(fresh.filter_map(|(key, mut writes)| Some((key, writes.pop()?.1))));
             self.next_merge = now + MERGE_INTERVAL;
         }
-        let own = self.fresh.get(&key).and_then(|writes| writes.iter().find(|(owner, _)| *owner == replica));
+        let own = self.unmerged.get(&key).and_then(|writes| writes.iter().find(|(owner, _)| *owner == replica));
         let (answer, written) = apply(request, own.map(|(_, value)| value).or(self.merged.get(&key)), false)?;
         if let Some(value) = written {
-            let writes = self.fresh.entry(key).or_default();
+            let writes = self.unmerged.entry(key).or_default();
             writes.retain(|(owner, _)| *owner != replica);
             writes.push((replica, value.clone()));
         }
@@ -122,7 +122,7 @@ impl Replicated {
     }
 }
 
-fn creates(request: &Value) -> bool {
+fn creates_if_missing(request: &Value) -> bool {
     request["create_if_not_exists"] == true
 }
 

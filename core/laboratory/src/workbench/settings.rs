@@ -87,7 +87,7 @@ impl Latency {
     pub const ALL: [(&str, Self); 3] =
         [("constant", Self::Constant), ("uniform", Self::Uniform), ("exponential", Self::Exponential)];
 
-    pub(super) fn about(self, mean: Duration) -> Distribution {
+    pub(super) fn with_mean(self, mean: Duration) -> Distribution {
         match self {
             Self::Uniform if !mean.is_zero() => {
                 Distribution::Uniform { low: Duration::ZERO, high: Duration(2 * mean.0 - 1) }
@@ -124,7 +124,7 @@ impl Test {
     }
 
     /// The names that `--node-count` gives.
-    pub fn numbered(count: usize) -> Vec<String> {
+    pub fn node_names(count: usize) -> Vec<String> {
         (0..count).map(|number| format!("n{number}")).collect()
     }
 

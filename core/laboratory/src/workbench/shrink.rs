@@ -57,7 +57,7 @@ impl Shrinker<'_> {
         let mut candidate = self.run.script.clone();
         let (whole, mut tried) = (list(&mut candidate).clone(), Vec::new());
         delta_debug((0..whole.len()).collect(), &mut |kept: &[usize]| {
-            if self.is_spent() || tried.iter().any(|known| known == kept) {
+            if self.is_budget_spent() || tried.iter().any(|known| known == kept) {
                 return false;
             }
             tried.push(kept.to_vec());
@@ -66,7 +66,7 @@ impl Shrinker<'_> {
         });
     }
 
-    fn is_spent(&self) -> bool {
+    fn is_budget_spent(&self) -> bool {
         self.trials >= TRIALS_MAX || self.messages >= MESSAGES_MAX
     }
 

@@ -65,7 +65,7 @@ fn the_messages_and_the_latency_of_flooding_follow_from_the_topology() {
     for (topology, links, diameter) in [(Topology::Line, 24, 24), (Topology::Grid, 40, 8), (Topology::Tree(4), 24, 5)] {
         let run = run(&Test { topology, time_limit: Duration::from_secs(4), ..challenge("3d") });
         let values = run.history.iter().filter(|entry| entry.f == "broadcast").count() / 2;
-        assert_eq!(run.journal.between_servers(), values * (2 * links - 24));
+        assert_eq!(run.journal.server_message_count(), values * (2 * links - 24));
         let report = switchyard_history::workload::check(run.test.workload, &run.history, &run.test.checks);
         assert_eq!(report.stable_latencies.unwrap().max.div_ceil(100), diameter, "{topology:?}");
         let missed = run.judge().sentence(Rules::Maelstrom).contains("is not below 600 ms");

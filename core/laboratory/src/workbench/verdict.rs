@@ -64,10 +64,11 @@ impl Run {
     pub fn judge(&self) -> Verdict {
         let mut report = check(self.test.workload, &self.history, &self.test.checks);
         let operations = self.history.iter().filter(|entry| entry.kind == Kind::Invoke).count();
-        let messages_per_operation = self.journal.between_servers() as f64 / operations.max(1) as f64;
-        let missed = self.test.thresholds.and_then(|it| it.missed(messages_per_operation, report.stable_latencies));
+        let messages_per_operation = self.journal.server_message_count() as f64 / operations.max(1) as f64;
+        let missed =
+            self.test.thresholds.and_then(|it| it.missed_text(messages_per_operation, report.stable_latencies));
         let mut parts = vec![("net", self.journal.statistics(operations)), ("exceptions", self.exceptions())];
-        parts.extend(self.test.thresholds.map(|it| ("thresholds", it.part(missed.as_deref()))));
+        parts.extend(self.test.thresholds.map(|it| ("thresholds", it.result_edn(missed.as_deref()))));
         let whole = |name: &str, sentence| Reason {
             name: name.to_owned(),
             holds: Holds::No,
@@ -99,7 +100,7 @@ impl Run {
     }
 
     fn unless_host_was_slow(&self, reason: Reason) -> Reason {
-        let Some(doubt) = self.doubt(&reason).filter(|_| reason.holds == Holds::No) else { return reason };
+        let Some(doubt) = self.timing_caveat(&reason).filter(|_| reason.holds == Holds::No) else { return reason };
         let sentence = format!("{}. The machine may be the cause: {doubt}", reason.sentence);
         Reason { holds: Holds::Unknown, sentence, ..reason }
     }
@@ -116,12 +117,13 @@ impl Run {
     fn facts(&self, report: &Report, operations: usize, ratio: f64) -> Vec<String> {
         let [ok, failed, open] =
             [Kind::Ok, Kind::Fail, Kind::Info].map(|kind| self.outcomes().filter(|it| it.kind == kind).count());
-        let (operations, messages) = (count(operations, "operation"), count(self.journal.between_servers(), "message"));
+        let (operations, messages) =
+            (count(operations, "operation"), count(self.journal.server_message_count(), "message"));
         let mut facts = vec![
             format!("{operations}: {ok} ok, {failed} failed, {open} unknown."),
             format!("{messages} between servers, {ratio:.2} per operation."),
         ];
-        let (made, planned) = (self.script.calls.len(), self.planned);
+        let (made, planned) = (self.script.calls.len(), self.planned_count);
         facts.extend((10 * made < 9 * planned).then(|| {
             format!("Only {made} of {planned} planned operations were made: the others found no free client.")
         }));
@@ -188,7 +190,7 @@ impl Run {
 
 impl Thresholds {
     /// The figures that are not below their thresholds, as a sentence.
-    fn missed(self, ratio: f64, latencies: Option<Latencies>) -> Option<String> {
+    fn missed_text(self, ratio: f64, latencies: Option<Latencies>) -> Option<String> {
         let Self { messages_per_operation: most, median_ms, maximum_ms } = self;
         let (median, max) = latencies.map_or((0, 0), |latencies| (latencies.median, latencies.max));
         let clauses = [
@@ -199,7 +201,7 @@ impl Thresholds {
         Some(clauses.into_iter().flatten().collect::<Vec<_>>().join("; ")).filter(|sentence| !sentence.is_empty())
     }
 
-    fn part(self, missed: Option<&str>) -> Edn {
+    fn result_edn(self, missed: Option<&str>) -> Edn {
         let fields = [
             ("valid?", missed.is_none().into()),
             ("msgs-per-op", self.messages_per_operation.into()),

@@ -4,7 +4,7 @@
 //! known headings begins another table, as the next sheet of a workbook does.
 
 use super::Student;
-use super::headings::{Field, exact, field};
+use super::headings::{Field, exact_field, field};
 use super::pasted;
 use std::cmp::Reverse;
 use switchyard_import::table::records;
@@ -13,7 +13,7 @@ use switchyard_import::table::records;
 type Record = (usize, Vec<String>);
 
 /// What stands for a student in rows that are none, and in forms without a login.
-const NOBODY: [&str; 5] = ["anonymous", "匿名", "overall average", "总平均分", "points possible"];
+const NON_STUDENTS: [&str; 5] = ["anonymous", "匿名", "overall average", "总平均分", "points possible"];
 
 /// One attempt of one student.
 pub struct Attempt {
@@ -30,22 +30,22 @@ pub struct Attempt {
 /// The rows of a table; `None` for any other text.
 pub fn attempts(text: &str) -> Option<Vec<Attempt>> {
     let rank = |rows: &[Record]| match header(rows) {
-        Some(index) => 1_000 * known(&rows[index].1) + rows[index].1.len().min(999),
+        Some(index) => 1_000 * known_heading_count(&rows[index].1) + rows[index].1.len().min(999),
         None => usize::from(has_lines_in_a_cell(rows)),
     };
     let rows = records(Some(text).filter(|text| !pasted::is_mail(text))?, rank)?;
     let Some(first) = header(&rows) else { return Some(read(&[], &rows)) };
-    let tables = rows[first..].chunk_by(|_, (_, next)| known(next) < 2 || has_code(next));
+    let tables = rows[first..].chunk_by(|_, (_, next)| known_heading_count(next) < 2 || has_code(next));
     Some(tables.flat_map(|table| read(&table[0].1, &table[1..])).collect())
 }
 
 /// True for a line of a list of students that is its header.
 pub fn is_header(line: &str) -> bool {
-    line.split(['\t', ',', ';', '|', '，']).any(|cell| exact(cell).is_some())
+    line.split(['\t', ',', ';', '|', '，']).any(|cell| exact_field(cell).is_some())
 }
 
-fn known(cells: &[String]) -> usize {
-    cells.iter().filter(|cell| exact(cell).is_some()).count()
+fn known_heading_count(cells: &[String]) -> usize {
+    cells.iter().filter(|cell| exact_field(cell).is_some()).count()
 }
 
 fn has_code(cells: &[String]) -> bool {
@@ -54,11 +54,11 @@ fn has_code(cells: &[String]) -> bool {
 
 fn header(rows: &[Record]) -> Option<usize> {
     let above = rows.iter().take_while(|(_, cells)| !has_code(cells)).enumerate();
-    let (index, (_, head)) = above.min_by_key(|(_, (_, cells))| Reverse(known(cells)))?;
+    let (index, (_, head)) = above.min_by_key(|(_, (_, cells))| Reverse(known_heading_count(cells)))?;
     let below = || rows[index + 1..].iter().map(|(_, cells)| cells);
     // "student" may be a role, which then comes again.
     let is_heading = |(column, cell): (usize, &String)| {
-        exact(cell).is_some() && !below().any(|cells| cells.get(column) == Some(cell) && cells != head)
+        exact_field(cell).is_some() && !below().any(|cells| cells.get(column) == Some(cell) && cells != head)
     };
     let wider = below().filter(|cells| cells.iter().skip(head.len()).any(|cell| !cell.is_empty())).count();
     (head.len() > 1 && head.iter().enumerate().any(is_heading) && 2 * wider <= below().count()).then_some(index)
@@ -78,7 +78,7 @@ fn read(head: &[String], rows: &[Record]) -> Vec<Attempt> {
     }
     let cell = |cells: &[String], column: usize| {
         let text = pasted::name(&pasted::without_codes(cells.get(column).map_or("", String::as_str)));
-        if NOBODY.contains(&&*text.to_lowercase()) { String::new() } else { text }
+        if NON_STUDENTS.contains(&&*text.to_lowercase()) { String::new() } else { text }
     };
     let columns = |wanted: Field| {
         let is_used = |column: &usize| rows.iter().any(|(_, cells)| !cell(cells, *column).is_empty());
@@ -116,8 +116,9 @@ fn read(head: &[String], rows: &[Record]) -> Vec<Attempt> {
             let field = |column: usize| fields.get(column).map_or(Field::Answer, |(field, _)| *field);
             cells.iter().enumerate().filter(move |(column, text)| wanted(field(*column)) && !text.is_empty())
         };
-        let answers: Vec<_> = of(|it| !matches!(it, Field::Skipped | Field::Unread)).map(|it| it.1.clone()).collect();
-        let unread = of(|it| it == Field::Unread).next().map(|it| it.1.clone());
+        let answers: Vec<_> =
+            of(|it| !matches!(it, Field::Skipped | Field::ReadFailure)).map(|it| it.1.clone()).collect();
+        let unread = of(|it| it == Field::ReadFailure).next().map(|it| it.1.clone());
         let student = Student { name, id, mail, aliases: [all(&ids), all(&accounts), all(&mails)].concat() };
         let is_summary =
             student.label().is_empty() && !answers.iter().any(|it| it.contains("SY1.") || it.contains('{'));

@@ -11,7 +11,7 @@ pub enum Field {
     LastName,
     Mail,
     /// Why a file could not be read.
-    Unread,
+    ReadFailure,
     /// Neither the student nor an answer.
     Skipped,
     Answer,
@@ -28,7 +28,7 @@ const HEADINGS: [(Field, &str); 9] = [
     (Field::FirstName, "first name|firstname|given name|名|名字"),
     (Field::LastName, "last name|lastname|surname|family name|姓|姓氏"),
     (Field::Mail, "email address|email|e mail|mail|email1|email2|电子邮件地址|电子邮件|电子邮箱|邮箱|email地址"),
-    (Field::Unread, "not read"),
+    (Field::ReadFailure, "not read"),
     (
         Field::Skipped,
         "timestamp|start time|completion time|started on|completed|time taken|submitted|state|status|section|attempt|\
@@ -37,7 +37,7 @@ const HEADINGS: [(Field, &str); 9] = [
     (Field::Answer, "code|codes|completion code|answer|response|script|完成码"),
 ];
 
-fn words(heading: &str) -> String {
+fn normalise(heading: &str) -> String {
     let heading = heading.split(['(', '（']).next().unwrap_or_default().to_lowercase();
     heading
         .split(|letter: char| !letter.is_alphanumeric())
@@ -47,14 +47,14 @@ fn words(heading: &str) -> String {
 }
 
 /// The field of a heading that is known word for word, and its rank among those of the field.
-pub fn exact(heading: &str) -> Option<(Field, usize)> {
-    let heading = words(Some(heading).filter(|heading| heading.len() < 200)?);
+pub fn exact_field(heading: &str) -> Option<(Field, usize)> {
+    let heading = normalise(Some(heading).filter(|heading| heading.len() < 200)?);
     HEADINGS.iter().find_map(|(field, all)| Some((*field, all.split('|').position(|known| known == heading)?)))
 }
 
 /// The same for any heading. That of a form is a question, such as "What is your student ID?".
 pub fn field(heading: &str) -> (Field, usize) {
-    let text = words(heading);
+    let text = normalise(heading);
     let has = |word: &str| text.split(' ').any(|own| own == word);
     // Moodle repeats each question and its model answer in every row.
     let is_numbered = |start: &str| text.strip_prefix(start).is_some_and(|rest| rest.trim().parse::<u32>().is_ok());
@@ -68,5 +68,5 @@ pub fn field(heading: &str) -> (Field, usize) {
         () if text.contains("姓名") || has("name") && (has("your") || has("full") || has("first")) => Field::Name,
         () => Field::Answer,
     };
-    exact(heading).unwrap_or((asked, usize::MAX))
+    exact_field(heading).unwrap_or((asked, usize::MAX))
 }

@@ -7,7 +7,7 @@
 use switchyard_session::exercise::{is_intact, name_in};
 
 /// What every code begins with.
-const START: &str = "SY1.";
+const CODE_PREFIX: &str = "SY1.";
 /// The most lines that a wrapped code continues in.
 const WRAPS_MAX: usize = 60;
 /// The longest name and the longest code that are kept, in characters.
@@ -50,7 +50,7 @@ pub fn read(text: &str) -> Vec<PastedCode> {
             continue;
         }
         if let Some(last) = codes.last_mut().filter(|last| line.trim_end().trim_end_matches('=').ends_with(&**last)) {
-            next += unwrap(last, &lines[next..]);
+            next += join_wrapped(last, &lines[next..]);
         }
         let is_label = |own: &String| name_in(&codes[0]).is_some_and(|exercise| exercise.eq_ignore_ascii_case(own));
         let own = Some(name(&rest)).filter(|own| !in_mail && !is_label(own)).unwrap_or_default();
@@ -67,7 +67,7 @@ pub fn read(text: &str) -> Vec<PastedCode> {
 
 /// The codes in a cell or a file. One that is wrapped is joined, also where its line breaks have become blanks.
 pub fn codes(text: &str) -> Vec<String> {
-    if !text.contains(START) {
+    if !text.contains(CODE_PREFIX) {
         return Vec::new();
     }
     let text = text.replace(INVISIBLE, "").replace("<br>", " ").replace("<br />", " ").replace("</p><p>", " ");
@@ -76,7 +76,7 @@ pub fn codes(text: &str) -> Vec<String> {
     let of_word = |(index, word): (usize, &&str)| {
         let mut codes = split(word).0;
         if let Some(last) = codes.last_mut() {
-            unwrap(last, &words[index + 1..]);
+            join_wrapped(last, &words[index + 1..]);
         }
         codes
     };
@@ -92,16 +92,16 @@ pub fn without_codes(text: &str) -> String {
 
 /// True when a sender stands above the first code.
 pub fn is_mail(text: &str) -> bool {
-    text.lines().take_while(|line| !line.contains(START)).any(|line| sender(line).is_some())
+    text.lines().take_while(|line| !line.contains(CODE_PREFIX)).any(|line| sender(line).is_some())
 }
 
 /// The codes of a line, and the text before the first one or else after the last.
 fn split(line: &str) -> (Vec<String>, String) {
     let (mut codes, mut before, mut rest) = (Vec::new(), None, line);
-    while let Some(start) = rest.find(START) {
+    while let Some(start) = rest.find(CODE_PREFIX) {
         before.get_or_insert(&rest[..start]);
-        let exercise = start + START.len() + word(&rest[start + START.len()..]).len();
-        let end = exercise + rest[exercise..].strip_prefix('.').map_or(0, |content| 1 + word(content).len());
+        let exercise = start + CODE_PREFIX.len() + base64_prefix(&rest[start + CODE_PREFIX.len()..]).len();
+        let end = exercise + rest[exercise..].strip_prefix('.').map_or(0, |content| 1 + base64_prefix(content).len());
         codes.push(rest[start..end.min(start + CODE_MAX)].to_owned());
         rest = &rest[end..];
     }
@@ -109,20 +109,20 @@ fn split(line: &str) -> (Vec<String>, String) {
 }
 
 /// The characters of base64url that a text begins with.
-fn word(text: &str) -> &str {
+fn base64_prefix(text: &str) -> &str {
     let end = text.find(|letter: char| !letter.is_ascii_alphanumeric() && letter != '-' && letter != '_');
     &text[..end.unwrap_or(text.len())]
 }
 
 /// Completes a wrapped code from the lines below, and tells how many it took.
-fn unwrap(code: &mut String, below: &[&str]) -> usize {
+fn join_wrapped(code: &mut String, below: &[&str]) -> usize {
     let mut joined = code.clone();
     for taken in 0..=WRAPS_MAX {
         if is_intact(&joined) {
             *code = joined;
             return taken;
         }
-        match below.get(taken).map(|line| word(line)) {
+        match below.get(taken).map(|line| base64_prefix(line)) {
             Some(more) if !more.is_empty() && joined.len() + more.len() <= CODE_MAX => joined += more,
             _ => break,
         }

@@ -11,7 +11,7 @@ const EXERCISES_MAX: usize = 200;
 /// A heading in both languages, and the cell of an entry.
 type Column = (&'static str, &'static str, fn(&ClassEntry) -> &str);
 
-const FURTHER: [Column; 4] = [
+const EXTRA_COLUMNS: [Column; 4] = [
     ("Code", "完成码", |entry| &entry.code),
     ("ID", "学号", |entry| &entry.id),
     ("Email", "邮箱", |entry| &entry.mail),
@@ -37,11 +37,11 @@ impl Class {
 
     /// The number of entries that could not be checked: files that were not read, damaged codes, and those of unknown exercises.
     pub fn unread(&self) -> usize {
-        self.entries.iter().filter(|entry| entry.is_unread()).count()
+        self.entries.iter().filter(|entry| entry.is_unreadable()).count()
     }
 
     /// Those of `columns` in which an entry has something. They come last, so that the others keep their places.
-    fn further(&self, columns: &[Column]) -> (Vec<String>, impl Fn(&ClassEntry) -> Vec<String>) {
+    fn extra_columns(&self, columns: &[Column]) -> (Vec<String>, impl Fn(&ClassEntry) -> Vec<String>) {
         let is_used = |(.., cell): &Column| self.entries.iter().any(|entry| !cell(entry).is_empty());
         let used: Vec<_> = columns.iter().copied().filter(is_used).collect();
         let head = used.iter().map(|(english, chinese, _)| self.lang.pick(*english, *chinese).to_owned()).collect();
@@ -50,11 +50,11 @@ impl Class {
 
     /// The header, and a row for each entry.
     pub fn rows(&self) -> Vec<Vec<String>> {
-        self.rows_with(&FURTHER[1..])
+        self.rows_with(&EXTRA_COLUMNS[1..])
     }
 
     fn rows_with(&self, columns: &[Column]) -> Vec<Vec<String>> {
-        let (further_head, further) = self.further(columns);
+        let (further_head, further) = self.extra_columns(columns);
         let lang = self.lang;
         let head = lang
             .pick(["Student", "Exercise", "Result", "Identical", "Line"], ["学生", "练习", "结果", "相同的码", "行"]);
@@ -119,7 +119,7 @@ impl Class {
 
     /// The rows as CSV, each with its code.
     pub fn csv(&self) -> String {
-        csv(&self.rows_with(&FURTHER))
+        csv(&self.rows_with(&EXTRA_COLUMNS))
     }
 
     /// CSV with a row for each student and a column for each exercise: 1 for solved, nothing where what was handed in could not
@@ -136,14 +136,14 @@ impl Class {
             }
             students.entry(entry.student).or_default().push(entry);
         }
-        let (further_head, further) = self.further(&FURTHER[1..3]);
+        let (further_head, further) = self.extra_columns(&EXTRA_COLUMNS[1..3]);
         let labels = exercises.iter().map(|entry| entry.label());
         let head =
             [self.lang.pick("Student", "学生")].into_iter().chain(labels).chain([self.lang.pick("Solved", "通过数")]);
         let row = |entries: &Vec<&ClassEntry>| {
             let mark = |column: &&ClassEntry| {
                 let mut own = entries.iter().filter(|it| it.exercise == column.exercise || it.exercise.is_empty());
-                let otherwise = if own.clone().any(|entry| entry.is_unread()) { "" } else { "0" };
+                let otherwise = if own.clone().any(|entry| entry.is_unreadable()) { "" } else { "0" };
                 if own.any(|entry| entry.verdict.is_solved()) { "1" } else { otherwise }.to_owned()
             };
             let marks: Vec<_> = exercises.iter().map(mark).collect();
@@ -158,7 +158,7 @@ impl Class {
 }
 
 impl ClassEntry {
-    fn is_unread(&self) -> bool {
+    fn is_unreadable(&self) -> bool {
         matches!(self.verdict, CodeVerdict::NotRead | CodeVerdict::Damaged | CodeVerdict::UnknownExercise)
     }
 

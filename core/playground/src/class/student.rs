@@ -26,33 +26,33 @@ impl Student {
         let words = self.name.split([' ', '<', '>', '(', ')']);
         let parts = [&self.name, &self.id, &self.mail].into_iter().chain(&self.aliases).map(String::as_str);
         let with_account = parts.chain(words).flat_map(|part| [part, part.split('@').next().unwrap_or(part)]);
-        with_account.map(fold).filter(|key| !key.is_empty())
+        with_account.map(normalise_id).filter(|key| !key.is_empty())
     }
 }
 
 /// Course systems change the case of an id, and Excel drops its leading zeros.
-fn fold(key: &str) -> String {
+fn normalise_id(key: &str) -> String {
     let key = key.trim();
     Some(key.trim_start_matches('0')).filter(|rest| !rest.is_empty()).unwrap_or(key).to_lowercase()
 }
 
 /// The students of a class, numbered from 0 in the order in which they appear.
 #[derive(Clone, Debug, Default)]
-pub struct Roll {
+pub struct Roster {
     students: Vec<Student>,
     /// By id, by mail, and by name for those who have neither.
     numbers: [BTreeMap<String, usize>; 3],
     owners: BTreeMap<String, BTreeSet<usize>>,
 }
 
-impl Roll {
+impl Roster {
     /// The number of a student, who is added unless known. Namesakes with different ids or mails are different students.
     pub fn add(&mut self, student: Student) -> usize {
         let is_only_named = student.id.is_empty() && student.mail.is_empty();
-        let keys = [&*student.id, &student.mail, if is_only_named { &student.name } else { "" }].map(fold);
+        let keys = [&*student.id, &student.mail, if is_only_named { &student.name } else { "" }].map(normalise_id);
         let has_no_other_id = |number: &usize| {
             let known = &self.students[*number].id;
-            known.is_empty() || keys[0].is_empty() || fold(known) == keys[0]
+            known.is_empty() || keys[0].is_empty() || normalise_id(known) == keys[0]
         };
         let mut known = keys.iter().zip(&self.numbers).filter_map(|(key, numbers)| numbers.get(key).copied());
         let number = known.find(has_no_other_id).unwrap_or(self.students.len());
@@ -79,7 +79,7 @@ impl Roll {
     }
 
     /// True when `id` is that of another student of the class. An id that is nobody's may be mistyped, and wrongs nobody.
-    pub fn is_anothers(&self, number: usize, id: &str) -> bool {
-        self.owners.get(&fold(id)).is_some_and(|owners| !owners.contains(&number))
+    pub fn belongs_to_other(&self, number: usize, id: &str) -> bool {
+        self.owners.get(&normalise_id(id)).is_some_and(|owners| !owners.contains(&number))
     }
 }

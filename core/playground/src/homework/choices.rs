@@ -22,7 +22,7 @@ impl Method {
             let mut moment = Some(bar.start);
             while let Some(at) = moment {
                 let ready = (0..jobs.len()).filter(|job| jobs[*job].arrival <= at && at < schedule.times[*job].end);
-                let ready = ready.map(|job| (job, self.rank(&jobs[job], at, run_until(schedule, job, at))));
+                let ready = ready.map(|job| (job, self.rank(&jobs[job], at, run_time_before(schedule, job, at))));
                 choices.push(Choice { at, chosen: bar.job, ready: ready.collect() });
                 moment = jobs
                     .iter()
@@ -47,7 +47,7 @@ impl Method {
     }
 
     /// How often a rule for ties decides. In round robin that is an arrival just as a quantum ends.
-    pub(super) fn ties(self, jobs: &[Job], rules: Rules, schedule: &Schedule) -> usize {
+    pub(super) fn tie_count(self, jobs: &[Job], rules: Rules, schedule: &Schedule) -> usize {
         if self == Self::Feedback {
             return 0;
         }
@@ -73,7 +73,7 @@ impl Choice {
 }
 
 /// How long a job has run before a moment, in microseconds.
-fn run_until(schedule: &Schedule, job: usize, at: Time) -> u64 {
+fn run_time_before(schedule: &Schedule, job: usize, at: Time) -> u64 {
     let before = schedule.bars.iter().filter(|bar| bar.job == job && bar.start < at);
     before.map(|bar| bar.end.min(at).since(bar.start).0).sum()
 }

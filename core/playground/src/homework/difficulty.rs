@@ -77,7 +77,7 @@ impl Part {
             overtakes: (0..jobs.len()).any(|a| (0..jobs.len()).any(|b| overtakes(a, b))),
             late: if method == Method::Of(Discipline::Edf) { (0..jobs.len()).filter(is_late).count() } else { 0 },
         };
-        Some(Self { method, shape, ties: method.ties(jobs, rules, &schedule), schedule })
+        Some(Self { method, shape, ties: method.tie_count(jobs, rules, &schedule), schedule })
     }
 }
 

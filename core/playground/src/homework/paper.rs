@@ -1,7 +1,7 @@
 //! The pages of homework: a student's sheet with blanks, and the same page with the answers and their working.
 
 use super::choices::Choice;
-use super::{Homework, Sheet, mean_weighted, walk, weighted};
+use super::{Homework, Sheet, mean_weighted_turnaround, walk, weighted_turnaround};
 use crate::jobs::table::{Column, number, rows_of};
 use crate::jobs::{Discipline, Job, JobSet, Level, Method, Schedule, Times};
 use crate::markup::{Lang, Markup, element, row, table, text};
@@ -26,7 +26,7 @@ pub fn heading(column: Column, lang: Lang) -> &'static str {
 /// The page that a student gets.
 pub fn questions(homework: &Homework, sheet: &Sheet) -> Markup {
     let lang = homework.lang;
-    let (task, formulas) = (task(lang, &sheet.set), formulas(lang, &sheet.set));
+    let (task, formulas) = (instructions(lang, &sheet.set), formulas(lang, &sheet.set));
     let part = |method: &Method| {
         let blank = |name: &str| [name, "", "", "", ""].map(str::to_owned);
         let mut rows: Vec<_> = sheet.set.jobs.iter().map(|job| row("tr", &blank(&job.name))).collect();
@@ -51,7 +51,7 @@ pub fn answers(homework: &Homework, sheet: &Sheet) -> Markup {
         let mut content = vec![gantt(lang, jobs, schedule)];
         let is_plain = !sheet.set.has_io() && homework.settings.context_switch.is_zero();
         content.extend(choices(lang, *method, jobs, schedule).filter(|_| is_plain));
-        content.push(results(lang, working(lang, &sheet.set, schedule)));
+        content.push(results(lang, worked_solution(lang, &sheet.set, schedule)));
         part(homework, *method, content)
     };
     let title = format!("{}{}", lang.pick("Answers: ", "参考答案："), homework.title);
@@ -64,7 +64,7 @@ pub fn answers(homework: &Homework, sheet: &Sheet) -> Markup {
     )
 }
 
-fn task(lang: Lang, set: &JobSet) -> String {
+fn instructions(lang: Lang, set: &JobSet) -> String {
     let switch = match number(set.settings.context_switch.0) {
         time if time == "0" => lang.pick("Switching takes no time.", "切换开销不计。").to_owned(),
         time => lang.pick(
@@ -151,7 +151,7 @@ fn part(homework: &Homework, method: Method, content: Vec<Markup>) -> Markup {
             lang.pick("Jobs are compared by their next CPU burst.", "按下一段 CPU 时间比较作业的长短。").to_owned(),
         ),
         Method::Feedback => {
-            let levels = Level::text_of_all(&settings.levels).replace(' ', lang.pick(", ", "、"));
+            let levels = Level::format_all(&settings.levels).replace(' ', lang.pick(", ", "、"));
             let [english, chinese] = match settings.preempted_to_back {
                 true => {
                     ["goes to the back of its level, and gets a fresh quantum", "回到本级队尾，下次得到完整的时间片"]
@@ -214,7 +214,7 @@ fn choices(lang: Lang, method: Method, jobs: &[Job], schedule: &Schedule) -> Opt
     let figure = |&(job, [above, below]): &(usize, [u64; 2])| match method {
         Method::Hrrn => {
             let (waited, burst, ratio) = (number(above - below), number(below), above as f64 / below as f64);
-            format!("{} ({waited} + {burst}) ÷ {burst} {}", jobs[job].name, equals(ratio, HUNDREDTH))
+            format!("{} ({waited} + {burst}) ÷ {burst} {}", jobs[job].name, format_result(ratio, HUNDREDTH))
         }
         _ => format!("{} = {}", jobs[job].name, number(above)),
     };
@@ -232,7 +232,7 @@ fn choices(lang: Lang, method: Method, jobs: &[Job], schedule: &Schedule) -> Opt
 }
 
 /// Each job's figures as the sums that give them, and their means.
-fn working(lang: Lang, set: &JobSet, schedule: &Schedule) -> Vec<Markup> {
+fn worked_solution(lang: Lang, set: &JobSet, schedule: &Schedule) -> Vec<Markup> {
     let jobs = &set.jobs;
     let of_job = |(job, times): (&Job, &Times)| {
         let [arrival, burst, end, turnaround, wait] =
@@ -241,7 +241,7 @@ fn working(lang: Lang, set: &JobSet, schedule: &Schedule) -> Vec<Markup> {
         let io = if io.is_zero() { String::new() } else { format!(" − {}", number(io.0)) };
         let sums = [
             format!("{end} − {arrival} = {turnaround}"),
-            format!("{turnaround} ÷ {burst} {}", equals(weighted(job, times), HUNDREDTH)),
+            format!("{turnaround} ÷ {burst} {}", format_result(weighted_turnaround(job, times), HUNDREDTH)),
             format!("{turnaround} − {burst}{io} = {wait}"),
         ];
         row("tr", &[&[job.name.clone(), end][..], &sums].concat())
@@ -251,9 +251,9 @@ fn working(lang: Lang, set: &JobSet, schedule: &Schedule) -> Vec<Markup> {
     let unit = (10_u64.pow(walk::step(set).ilog10()) / 100).max(1);
     let mean = |of: fn(&Times) -> Duration| {
         let sum = schedule.times.iter().map(|times| of(times).0).sum();
-        format!("{} ÷ {count} {}", number(sum), equals(schedule.mean(of), unit))
+        format!("{} ÷ {count} {}", number(sum), format_result(schedule.mean(of), unit))
     };
-    let weighted = mean_weighted(jobs, schedule);
+    let weighted = mean_weighted_turnaround(jobs, schedule);
     let means = [
         lang.pick("Mean", "平均").to_owned(),
         "–".to_owned(),
@@ -261,7 +261,7 @@ fn working(lang: Lang, set: &JobSet, schedule: &Schedule) -> Vec<Markup> {
         format!(
             "{} ÷ {count} {}",
             number(rounded(weighted * count as f64, HUNDREDTH / 10)),
-            equals(weighted, HUNDREDTH)
+            format_result(weighted, HUNDREDTH)
         ),
         mean(|times| times.waiting),
     ];
@@ -269,7 +269,7 @@ fn working(lang: Lang, set: &JobSet, schedule: &Schedule) -> Vec<Markup> {
 }
 
 /// `= 2.5` or `≈ 2.33`, rounded to `unit` millionths.
-fn equals(value: f64, unit: u64) -> String {
+fn format_result(value: f64, unit: u64) -> String {
     let shown = rounded(value, unit);
     format!("{} {}", if (shown as f64 - value * 1e6).abs() < 1e-3 { '=' } else { '≈' }, number(shown))
 }

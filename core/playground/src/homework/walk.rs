@@ -77,7 +77,7 @@ impl Walk {
     }
 
     fn try_a_change(&mut self) {
-        let jobs = self.changed();
+        let jobs = self.mutate_jobs();
         let work = jobs.iter().map(|job| job.burst.0).sum::<u64>() / self.ranges.step;
         if jobs != self.jobs
             && self.ranges.work.contains(&work)
@@ -100,7 +100,7 @@ impl Walk {
         Some(set)
     }
 
-    fn changed(&mut self) -> Vec<Job> {
+    fn mutate_jobs(&mut self) -> Vec<Job> {
         let Self { rng, ranges, jobs: before, .. } = self;
         let mut jobs = before.clone();
         let [a, b, kind] = [jobs.len(), jobs.len(), 6].map(|count| rng.below(count as u64) as usize);

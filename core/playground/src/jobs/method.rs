@@ -70,7 +70,7 @@ impl Level {
     }
 
     /// Writes them.
-    pub fn text_of_all(levels: &[Self]) -> String {
+    pub fn format_all(levels: &[Self]) -> String {
         let word = |level: &Self| match level {
             Self::Quantum(quantum) => number(quantum.0),
             Self::Fcfs => "FCFS".to_owned(),
@@ -82,15 +82,15 @@ impl Level {
 
 impl Settings {
     /// As a word of a link's view, such as `3;after;back;levels=1 2`. What it has no room for, only the scenario tells.
-    pub fn word(&self) -> String {
+    pub fn to_link_word(&self) -> String {
         let flags = [(self.next_burst, ";burst"), (self.preempted_to_back, ";back")];
         let word = table::rules_text(&self.rules) + &flags.iter().filter(|it| it.0).map(|it| it.1).collect::<String>();
-        let whole = format!("{word};levels={}", Level::text_of_all(&self.levels));
+        let whole = format!("{word};levels={}", Level::format_all(&self.levels));
         if whole.len() > WORD_MAX || self.levels == Self::from(self.rules).levels { word } else { whole }
     }
 
     /// Reads the word; what is not understood is as by default.
-    pub fn of_word(word: &str) -> Self {
+    pub fn from_link_word(word: &str) -> Self {
         let (usual, has) = (Self::from(table::rules_of(word)), |flag| word.split(';').any(|part| part == flag));
         let levels = word.split(';').find_map(|part| Level::parse_all(part.strip_prefix("levels=")?));
         Self {
@@ -102,7 +102,7 @@ impl Settings {
     }
 
     /// Takes over what a queue policy says of itself.
-    pub(super) fn follow(&mut self, queue: &QueuePolicy) {
+    pub(super) fn adopt_policy(&mut self, queue: &QueuePolicy) {
         let values = queue.values();
         match queue.key() {
             "round_robin" => (self.rules.quantum, self.rules.arrival_first) = (values.duration(0), values.flag(2)),

@@ -1,6 +1,6 @@
 //! Jobs with their I/O bursts and settings: their scenario, and the schedule that the world makes of it.
 
-use super::{Bar, Job, LAST, Method, STEPS_MAX, Schedule, Settings, Times};
+use super::{Bar, Job, LOWEST_PRIORITY, Method, STEPS_MAX, Schedule, Settings, Times};
 use switchyard_base::clock::{Duration, Time};
 use switchyard_base::order::Sort as _;
 use switchyard_scenario::{
@@ -50,7 +50,7 @@ impl JobSet {
             arrival: job.arrival,
             work: job.burst,
             // Negated here and not by the policy's `larger_first`, as released links have it.
-            priority: Some(job.priority.map_or(LAST, |priority| self.signed(priority))),
+            priority: Some(job.priority.map_or(LOWEST_PRIORITY, |priority| self.signed_priority(priority))),
             deadline: job.deadline.map(|deadline| deadline.since(job.arrival)),
             ..TaskSpec::default()
         };
@@ -68,19 +68,20 @@ impl JobSet {
         RunConfig::new(scenario, additions)
     }
 
-    fn signed(&self, priority: i32) -> i32 {
+    fn signed_priority(&self, priority: i32) -> i32 {
         if self.settings.rules.larger_first { priority.saturating_neg() } else { priority }
     }
 
     /// The jobs and the method that became this run, when any did. What the run does not tell is taken from `settings`.
     pub fn of(config: &RunConfig, mut settings: Settings) -> Option<(Self, Method)> {
         let ([source], queue) = (&config.scenario.workload[..], &config.scenario.policies.queue) else { return None };
-        settings.follow(queue);
+        settings.adopt_policy(queue);
         settings.context_switch = config.additions.context_switch;
         let method = Method::ALL.into_iter().find(|method| method.policy(&settings) == *queue)?;
         let io = (0..source.tasks.len()).map(|task| config.additions.io_bursts(0, task).to_vec()).collect();
         let mut set = Self { jobs: Vec::new(), io, settings };
-        let priority = |task: &TaskSpec| task.priority.filter(|it| *it != LAST).map(|it| set.signed(it));
+        let priority =
+            |task: &TaskSpec| task.priority.filter(|it| *it != LOWEST_PRIORITY).map(|it| set.signed_priority(it));
         set.jobs = source.tasks.iter().map(|task| Job { priority: priority(task), ..Job::of(task) }).collect();
         // Whatever else a scenario says would be lost.
         (set.config(method) == *config).then_some((set, method))

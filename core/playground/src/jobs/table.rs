@@ -3,7 +3,7 @@
 //! Text that makes no sense yet stays where it was typed, with the reason beside it; rows without a burst wait until they
 //! have one.
 
-use super::{Job, JobSet, LONGEST_NAME, Plan, Rules};
+use super::{Job, JobSet, NAME_MAX, Plan, Rules};
 use switchyard_base::clock::{Duration, Time};
 use switchyard_import::table::{ColumnMap, TableError};
 use switchyard_scenario::{Bursts, IoBurst};
@@ -86,7 +86,7 @@ fn read_rows(rows: &[Row], listed: fn(&str) -> Option<Bursts>) -> (Reading, Vec<
         let burst = bursts.as_ref().map_or_else(|| time(Column::Burst), |bursts| Some(bursts.work.0));
         let deadline = time(Column::Deadline);
         let arrival = Time(arrival.unwrap_or(0));
-        let priority = match whole(text(Column::Priority)) {
+        let priority = match parse_priority(text(Column::Priority)) {
             None if !text(Column::Priority).is_empty() => {
                 fault(Column::Priority, Fault::NotWhole);
                 None
@@ -103,7 +103,7 @@ fn read_rows(rows: &[Row], listed: fn(&str) -> Option<Bursts>) -> (Reading, Vec<
         let Some(burst) = burst.filter(|burst| *burst > 0) else { continue };
         let name = match text(Column::Name) {
             "" => format!("P{}", place + 1),
-            name => name.chars().take(LONGEST_NAME).collect(),
+            name => name.chars().take(NAME_MAX).collect(),
         };
         let deadline = deadline.filter(|deadline| *deadline > arrival);
         jobs.push((place, Job { name, arrival, burst: Duration(burst), priority, deadline }));
@@ -143,20 +143,20 @@ pub fn number(micros: u64) -> String {
 /// A time that was typed: digits, with a point or a comma before the decimals.
 pub fn micros(text: &str) -> Option<u64> {
     /// The largest number of a table: a run of so many seconds takes no longer than one of ten.
-    const MOST: f64 = 1e9;
+    const NUMBER_MAX: f64 = 1e9;
     let text = text.trim().replace(',', ".");
     let plain = !text.is_empty() && text.bytes().all(|byte| byte.is_ascii_digit() || byte == b'.');
     let value: f64 = text.parse().ok().filter(|_| plain)?;
-    (value <= MOST).then_some((value * 1e6 + 0.5) as u64)
+    (value <= NUMBER_MAX).then_some((value * 1e6 + 0.5) as u64)
 }
 
 /// A priority: a whole number, as spreadsheets write them, too.
-fn whole(text: &str) -> Option<i32> {
+fn parse_priority(text: &str) -> Option<i32> {
     let text = text.replace(',', ".");
     let digits = text
         .split_once('.')
         .map_or(text.as_str(), |(whole, rest)| if rest.bytes().all(|byte| byte == b'0') { whole } else { "" });
-    digits.trim().parse().ok().filter(|number: &i32| number.abs() < super::LAST)
+    digits.trim().parse().ok().filter(|number: &i32| number.abs() < super::LOWEST_PRIORITY)
 }
 
 /// The rows of a text that was pasted: from a spreadsheet, a table of a page, an exercise's text.
@@ -165,7 +165,7 @@ fn whole(text: &str) -> Option<i32> {
 /// rows, and so are `P1 0 8, P2 1 4` and `P1 0 8; P2 1 4` in a single line; the columns have the order of the table, and
 /// jobs that are only numbers have no names.
 pub fn pasted(text: &str) -> Vec<Row> {
-    if let Ok(rows) = imported(text, &ColumnMap::default()) {
+    if let Ok(rows) = import_rows(text, &ColumnMap::default()) {
         return rows;
     }
     let lines: Vec<Vec<&str>> = split_lines(text).into_iter().map(cells).filter(|cells| !cells.is_empty()).collect();
@@ -182,11 +182,11 @@ pub fn pasted(text: &str) -> Vec<Row> {
 
 /// A table whose headings the user has mapped, as lines that [`pasted`] reads without a header.
 #[doc(hidden)]
-pub fn mapped(text: &str, map: &ColumnMap) -> Result<String, TableError> {
-    Ok(imported(text, map)?.iter().map(|row| row.join("\t") + "\n").collect())
+pub fn apply_column_map(text: &str, map: &ColumnMap) -> Result<String, TableError> {
+    Ok(import_rows(text, map)?.iter().map(|row| row.join("\t") + "\n").collect())
 }
 
-fn imported(text: &str, map: &ColumnMap) -> Result<Vec<Row>, TableError> {
+fn import_rows(text: &str, map: &ColumnMap) -> Result<Vec<Row>, TableError> {
     let (table, additions) = switchyard_import::table::read_mapped(text, map)?;
     Ok(table.tasks.iter().enumerate().map(|(index, task)| row(&Job::of(task), additions.io_bursts(0, index))).collect())
 }

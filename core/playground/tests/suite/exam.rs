@@ -12,7 +12,11 @@ const SRTF: Method = Method::Of(Discipline::Srtf);
 fn job_set(rows: &[Row], settings: &str) -> JobSet {
     let (reading, io) = table::read_with_io(rows);
     assert_eq!(reading.faults, []);
-    JobSet { jobs: reading.jobs.into_iter().map(|(_, job)| job).collect(), io, settings: Settings::of_word(settings) }
+    JobSet {
+        jobs: reading.jobs.into_iter().map(|(_, job)| job).collect(),
+        io,
+        settings: Settings::from_link_word(settings),
+    }
 }
 
 fn schedule(text: &str, settings: &str, method: Method) -> Schedule {

@@ -218,7 +218,7 @@ fn a_thousand_random_tables_with_bursts_devices_and_switches_equal_the_model() {
             differences.push(format!(
                 "seed {seed}, {} {} {context_switch}: {rows:?}\n{own}\n{expected}",
                 method.key(),
-                settings.word()
+                settings.to_link_word()
             ));
         }
     }

@@ -25,19 +25,19 @@ pub(super) const ENTRY: Entry<dyn Admitter> = Entry {
 pub struct Gcra {
     interval: Duration,
     tolerance: Duration,
-    pub theoretical: Time,
+    pub theoretical_arrival: Time,
 }
 
 impl Gcra {
     pub fn new(values: &Values) -> Self {
-        Self { interval: values.duration(0), tolerance: values.duration(1), theoretical: Time::ZERO }
+        Self { interval: values.duration(0), tolerance: values.duration(1), theoretical_arrival: Time::ZERO }
     }
 
     /// By how much an arrival is too early; it passes if that is zero.
     pub fn arrive(&mut self, now: Time) -> Duration {
-        let early = self.theoretical.since(now + self.tolerance);
+        let early = self.theoretical_arrival.since(now + self.tolerance);
         if early.is_zero() {
-            self.theoretical = self.theoretical.max(now) + self.interval;
+            self.theoretical_arrival = self.theoretical_arrival.max(now) + self.interval;
         }
         early
     }
@@ -50,7 +50,7 @@ impl Admitter for Gcra {
 
     fn level(&self, arrival: &Arrival) -> Option<[f64; 2]> {
         let bucket = self.interval + self.tolerance;
-        let left = bucket.saturating_sub(self.theoretical.since(arrival.now));
+        let left = bucket.saturating_sub(self.theoretical_arrival.since(arrival.now));
         Some([left, bucket].map(|span| span.0 as f64 / self.interval.0.max(1) as f64))
     }
 }

@@ -14,7 +14,7 @@ pub(super) const ENTRY: Entry<dyn Admitter> = Entry {
     source: "Turner: New Directions in Communications (1986)",
     measure: Measure::Count,
     params: &[RATE, Param::integer("queue", 0, 1_000_000, 10, "Maximum number of delayed attempts.")],
-    build: |values| Box::new(Bucket { gap: 1e6 / values.real(0), queue: values.count(1).into(), free: 0.0 }),
+    build: |values| Box::new(Bucket { gap: 1e6 / values.real(0), queue: values.count(1).into(), next_departure: 0.0 }),
 };
 
 /// Times are microseconds.
@@ -23,22 +23,22 @@ struct Bucket {
     gap: f64,
     queue: f64,
     /// When the next attempt may leave.
-    free: f64,
+    next_departure: f64,
 }
 
 impl Admitter for Bucket {
     fn admit(&mut self, arrival: &Arrival) -> Result<f64, Failure> {
         let now = arrival.now.0 as f64;
-        let delay = (self.free - now).max(0.0);
+        let delay = (self.next_departure - now).max(0.0);
         if delay / self.gap > self.queue + 1e-9 {
             return Err(Failure::RateLimited);
         }
-        self.free = now + delay + self.gap;
+        self.next_departure = now + delay + self.gap;
         Ok(delay)
     }
 
     fn level(&self, arrival: &Arrival) -> Option<[f64; 2]> {
-        let gaps = (self.free - arrival.now.0 as f64) / self.gap;
+        let gaps = (self.next_departure - arrival.now.0 as f64) / self.gap;
         Some([(gaps - 1e-9).max(0.0).floor(), self.queue])
     }
 }

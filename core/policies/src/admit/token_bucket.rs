@@ -22,19 +22,19 @@ pub(super) const ENTRY: Entry<dyn Admitter> = Entry {
 pub struct Bucket {
     rate: f64,
     burst: f64,
-    filled: Time,
+    refilled_at: Time,
     pub tokens: f64,
 }
 
 impl Bucket {
     pub fn new(values: &Values) -> Self {
-        Self { rate: values.real(0), burst: values.real(1), filled: Time::ZERO, tokens: values.real(1) }
+        Self { rate: values.real(0), burst: values.real(1), refilled_at: Time::ZERO, tokens: values.real(1) }
     }
 
     /// Takes `cost` tokens, or says in how many microseconds they are there, if ever.
     pub fn take(&mut self, now: Time, cost: f64) -> Result<(), Option<f64>> {
         self.tokens = self.tokens_at(now);
-        self.filled = now;
+        self.refilled_at = now;
         // Ten tenths of a token add up to a little less than one.
         if self.tokens + 1e-9 < cost {
             return Err((cost <= self.burst).then(|| (cost - self.tokens) * 1e6 / self.rate));
@@ -44,7 +44,7 @@ impl Bucket {
     }
 
     fn tokens_at(&self, now: Time) -> f64 {
-        self.burst.min(self.tokens + now.since(self.filled).0 as f64 * self.rate / 1e6)
+        self.burst.min(self.tokens + now.since(self.refilled_at).0 as f64 * self.rate / 1e6)
     }
 }
 

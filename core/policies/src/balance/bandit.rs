@@ -79,7 +79,7 @@ pub(super) const ENTRY: Entry<dyn Balancer> = Entry {
             algorithm: values.choice(0),
             epsilon: values.real(5),
             discount: values.real(6),
-            asked: vec![0; balancers.len()],
+            ask_counts: vec![0; balancers.len()],
             arms: Arms::new(balancers.len()),
             open: BTreeMap::new(),
             balancers,
@@ -93,7 +93,7 @@ struct Bandit {
     discount: f64,
     balancers: Vec<Box<dyn Balancer>>,
     /// How often each was asked.
-    asked: Vec<u64>,
+    ask_counts: Vec<u64>,
     arms: Arms,
     /// Who chose for tasks that are not done, and how much work they are.
     open: BTreeMap<TaskId, (usize, Duration)>,
@@ -127,7 +127,7 @@ impl Arms {
     }
 
     /// The arm with the largest `score`; ties go to the first.
-    fn largest(&self, mut score: impl FnMut(usize) -> f64) -> usize {
+    fn argmax(&self, mut score: impl FnMut(usize) -> f64) -> usize {
         let mut best = (0, score(0));
         for arm in 1..self.plays.len() {
             let score = score(arm);
@@ -145,11 +145,11 @@ impl Arms {
         }
         let all: f64 = self.plays.iter().sum();
         let bonus = 2.0 * libm::log(all.max(1.0));
-        self.largest(|arm| self.mean(arm) + (bonus / self.plays[arm]).sqrt())
+        self.argmax(|arm| self.mean(arm) + (bonus / self.plays[arm]).sqrt())
     }
 
     fn thompson(&self, rng: &mut Rng) -> usize {
-        self.largest(|arm| {
+        self.argmax(|arm| {
             let (won, missed) = (self.sums[arm], self.plays[arm] - self.sums[arm]);
             let [a, b] = [won, missed].map(|count| gamma(1.0 + count.max(0.0), rng));
             a / (a + b)
@@ -159,7 +159,7 @@ impl Arms {
     fn epsilon_greedy(&self, epsilon: f64, rng: &mut Rng) -> usize {
         match rng.unit() < epsilon {
             true => rng.below(self.plays.len() as u64) as usize,
-            false => self.largest(|arm| self.mean(arm)),
+            false => self.argmax(|arm| self.mean(arm)),
         }
     }
 }
@@ -192,8 +192,8 @@ fn normal(rng: &mut Rng) -> f64 {
 
 impl Bandit {
     fn next(&self, rng: &mut Rng) -> usize {
-        let unknown = (0..self.asked.len()).filter(|arm| self.arms.plays[*arm] == 0.0);
-        if let Some(least) = unknown.min_by_key(|arm| self.asked[*arm]) {
+        let unknown = (0..self.ask_counts.len()).filter(|arm| self.arms.plays[*arm] == 0.0);
+        if let Some(least) = unknown.min_by_key(|arm| self.ask_counts[*arm]) {
             return least;
         }
         match self.algorithm {
@@ -211,7 +211,7 @@ impl Balancer for Bandit {
             Context { now: cx.now, rng: &mut *cx.rng, distance: cx.distance, kilometres: cx.kilometres, why: None };
         let node = self.balancers[arm].pick(&mut quiet, request, nodes)?;
         cx.note(node, arm as i64 + 1);
-        self.asked[arm] += 1;
+        self.ask_counts[arm] += 1;
         self.open.insert(request.task, (arm, request.work));
         Some(node)
     }
@@ -227,7 +227,7 @@ impl Balancer for Bandit {
     fn boxed_clone(&self) -> Box<dyn Balancer> {
         Box::new(Self {
             balancers: self.balancers.iter().map(|balancer| balancer.boxed_clone()).collect(),
-            asked: self.asked.clone(),
+            ask_counts: self.ask_counts.clone(),
             arms: self.arms.clone(),
             open: self.open.clone(),
             ..*self
@@ -238,7 +238,7 @@ impl Balancer for Bandit {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::balance::drive::{Driver, nodes, request};
+    use crate::balance::test_driver::{Driver, nodes, request};
 
     #[test]
     fn every_arm_is_a_balancer() {

@@ -47,7 +47,7 @@ pub(super) fn factor(values: &Values) -> u64 {
 }
 
 /// The most tasks a node may have that has `weight` of the `total` weight, when there are so many in all.
-pub(super) fn bound(factor: u64, tasks: u64, weight: u32, total: u64) -> u64 {
+pub(super) fn load_bound(factor: u64, tasks: u64, weight: u32, total: u64) -> u64 {
     let all = u128::from(factor) * u128::from(tasks) * u128::from(weight);
     all.div_ceil(1_000 * u128::from(total)) as u64
 }
@@ -57,7 +57,7 @@ impl Balancer for BoundedLoad {
         let eligible = || nodes.iter().filter(|node| node.eligible);
         let tasks = eligible().map(|node| u64::from(node.active)).sum::<u64>() + 1;
         let weight = eligible().map(|node| u64::from(node.weight.max(1))).sum::<u64>();
-        let bound = |node: &NodeState| bound(self.factor, tasks, node.weight.max(1), weight);
+        let bound = |node: &NodeState| load_bound(self.factor, tasks, node.weight.max(1), weight);
         let room = |node: &NodeState| u64::from(node.active) < bound(node);
         let mut seen = vec![false; nodes.len()];
         for id in self.ring.walk(request, nodes) {
@@ -84,7 +84,7 @@ impl Balancer for BoundedLoad {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::balance::drive::{Driver, about, nodes};
+    use crate::balance::test_driver::{Driver, keyed_request, nodes};
 
     #[test]
     fn bounds_are_the_papers() {
@@ -96,10 +96,10 @@ mod tests {
             (2_000, 10, 4, 5),
             (1_100, 10, 1, 11),
         ] {
-            assert_eq!(bound(factor, tasks, 1, n), expected, "{factor} {tasks} {n}");
+            assert_eq!(load_bound(factor, tasks, 1, n), expected, "{factor} {tasks} {n}");
         }
-        assert_eq!(bound(1_000, 9, 2, 3), 6);
-        assert_eq!(bound(1_000_000, u64::from(u32::MAX) * 5_000, 1_000_000, 1_000_000), 21_474_836_475_000_000);
+        assert_eq!(load_bound(1_000, 9, 2, 3), 6);
+        assert_eq!(load_bound(1_000_000, u64::from(u32::MAX) * 5_000, 1_000_000, 1_000_000), 21_474_836_475_000_000);
     }
 
     /// However popular one key is, at every moment no node has more than its bound.
@@ -109,7 +109,7 @@ mod tests {
             let mut driver = Driver::new(&format!("bounded_load: {{load_factor: {factor}}}"));
             let mut nodes = nodes(&[1; 8]);
             for tasks in 1..=400_u64 {
-                let chosen = driver.pick(&about(if tasks % 4 == 0 { "cold" } else { "hot" }), &nodes).unwrap();
+                let chosen = driver.pick(&keyed_request(if tasks % 4 == 0 { "cold" } else { "hot" }), &nodes).unwrap();
                 nodes[chosen.index()].active += 1;
                 let most = nodes.iter().map(|node| u64::from(node.active)).max().unwrap();
                 let bound = ((factor * 1_000.0) as u64 * tasks).div_ceil(8_000);
@@ -123,8 +123,8 @@ mod tests {
         let (mut bounded, mut plain) = (Driver::new("bounded_load: {load_factor: 1000}"), Driver::new("ring_hash"));
         let mut nodes = nodes(&[1, 2, 3]);
         for key in (0..300).map(|key| format!("key-{key}")) {
-            let chosen = bounded.pick(&about(&key), &nodes);
-            assert_eq!(chosen, plain.pick(&about(&key), &nodes));
+            let chosen = bounded.pick(&keyed_request(&key), &nodes);
+            assert_eq!(chosen, plain.pick(&keyed_request(&key), &nodes));
             nodes[chosen.unwrap().index()].active += 1;
         }
     }

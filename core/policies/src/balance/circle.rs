@@ -31,25 +31,25 @@ impl Circle {
     /// The points, clockwise.
     pub fn points(&self) -> impl Iterator<Item = (f64, NodeId)> {
         let shift = if self.hash.is_some() { 0 } else { 32 };
-        self.ring.points().iter().map(move |point| (turn(point.at << shift), point.node))
+        self.ring.points().iter().map(move |point| (turn_fraction(point.at << shift), point.node))
     }
 
     /// The place of a key.
     pub fn place(&self, key: Key) -> f64 {
         let key = key.to_string();
-        turn(
+        turn_fraction(
             self.hash.map_or_else(|| u64::from(CRC32.checksum(key.as_bytes())) << 32, |hash| hash.hash(key.as_bytes())),
         )
     }
 }
 
 /// A hash of 64 bits as a fraction of a turn.
-pub fn turn(hash: u64) -> f64 {
+pub fn turn_fraction(hash: u64) -> f64 {
     hash as f64 / u64::MAX as f64
 }
 
 /// With bounded loads, the most tasks that a node of `weight` may have, when `tasks` are on nodes of the `total` weight.
 pub fn bound(policy: &BalancePolicy, tasks: u64, weight: u32, total: u64) -> Option<u64> {
     (policy.key() == bounded_load::ENTRY.key && total > 0)
-        .then(|| bounded_load::bound(bounded_load::factor(policy.values()), tasks, weight, total))
+        .then(|| bounded_load::load_bound(bounded_load::factor(policy.values()), tasks, weight, total))
 }

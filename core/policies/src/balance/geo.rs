@@ -43,7 +43,7 @@ impl Balancer for Geo {
 #[cfg(test)]
 mod tests {
     use crate::balance::Request;
-    use crate::balance::drive::{Driver, nodes, request};
+    use crate::balance::test_driver::{Driver, nodes, request};
     use switchyard_base::ids::RegionId;
 
     /// The driver's regions lie on a line, one unit apart.

@@ -64,7 +64,7 @@ pub fn central_angle(a: [f64; 2], b: [f64; 2]) -> f64 {
 mod tests {
     use super::central_angle;
     use crate::balance::Request;
-    use crate::balance::drive::{Driver, nodes, request};
+    use crate::balance::test_driver::{Driver, nodes, request};
     use switchyard_base::ids::RegionId;
 
     /// Nashville to Los Angeles; poles; the date line.

@@ -53,7 +53,7 @@ fn expected_micros(request: &Request, node: &NodeState) -> i64 {
 
 #[cfg(test)]
 mod tests {
-    use crate::balance::drive::{Driver, nodes, request};
+    use crate::balance::test_driver::{Driver, nodes, request};
     use switchyard_base::clock::Duration;
 
     #[test]

@@ -1,6 +1,6 @@
 //! The cost of a balancer's decision while the tasks that it gave out wait at their nodes: see [`switchyard_support::growth`].
 
-use super::drive::{nodes, request};
+use super::test_driver::{nodes, request};
 use super::{Balance, BalancePolicy, Balancer, Context, Key, NodeState, Request};
 use std::collections::VecDeque;
 use switchyard_base::clock::{Duration, Time};
@@ -14,7 +14,7 @@ const TURNS: u64 = 200;
 struct Busy {
     balancer: Box<dyn Balancer>,
     nodes: Vec<NodeState>,
-    given: VecDeque<(NodeId, TaskId)>,
+    assigned: VecDeque<(NodeId, TaskId)>,
     rng: Rng,
     next: u32,
 }
@@ -32,12 +32,12 @@ impl Busy {
         let request = Request { task, key: Key::Task(task), ..request(1_000) };
         let node = self.balancer.pick(&mut cx, &request, &self.nodes).expect("all nodes are eligible");
         self.nodes[node.index()].active += 1;
-        self.given.push_back((node, task));
+        self.assigned.push_back((node, task));
     }
 
     /// The oldest task ends, and another arrives.
     fn turn(&mut self) {
-        let (node, task) = self.given.pop_front().expect("tasks wait");
+        let (node, task) = self.assigned.pop_front().expect("tasks wait");
         self.nodes[node.index()].active -= 1;
         self.balancer.finished(self.now(), node, task, Some(Duration::SECOND));
         self.arrive();
@@ -49,9 +49,9 @@ fn decides() {
     for entry in Balance::TABLE {
         let balancer = BalancePolicy::new(entry.key).expect("it is in the table").build();
         let (nodes, rng) = (nodes(&[1, 2, 3]), Rng::stream(1, "growth"));
-        let mut busy = Busy { balancer, nodes, given: VecDeque::new(), rng, next: 0 };
+        let mut busy = Busy { balancer, nodes, assigned: VecDeque::new(), rng, next: 0 };
         for &size in sizes() {
-            (busy.given.len()..size as usize).for_each(|_| busy.arrive());
+            (busy.assigned.len()..size as usize).for_each(|_| busy.arrive());
             counted(TURNS, &mut || busy.turn());
             assert_eq!(busy.nodes.iter().map(|node| node.active).sum::<u32>(), size, "{}", entry.key);
         }

@@ -8,7 +8,7 @@
 //! next bucket that can be chosen. Weights are ignored.
 
 use super::hash::xxhash64;
-use super::walk::{first, in_service};
+use super::walk::{first_eligible, in_service};
 use super::{Balancer, Context, NodeState, Request};
 use switchyard_base::ids::NodeId;
 use switchyard_base::policy::{Entry, Measure};
@@ -39,7 +39,7 @@ impl Balancer for JumpHash {
         let bucket = |seed| jump(xxhash64(key.as_bytes(), seed), buckets) as usize;
         let tries = (0..TRIES).map(bucket);
         let onward = (bucket(0)..members.len()).chain(0..bucket(0));
-        first(cx, nodes, tries.chain(onward).map(|bucket| members[bucket].id))
+        first_eligible(cx, nodes, tries.chain(onward).map(|bucket| members[bucket].id))
     }
 
     fn boxed_clone(&self) -> Box<dyn Balancer> {
@@ -62,7 +62,7 @@ pub fn jump(mut key: u64, buckets: u32) -> u32 {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::balance::drive::{Driver, about, nodes};
+    use crate::balance::test_driver::{Driver, keyed_request, nodes};
 
     /// The vectors of go-jump, made by the paper's C++, and of ClickHouse.
     #[test]
@@ -88,8 +88,9 @@ mod tests {
         let mut driver = Driver::new("jump_hash");
         let mut nodes = nodes(&[1; 5]);
         let keys: Vec<_> = (0..1_000).map(|key| format!("key-{key}")).collect();
-        let mut picks =
-            |nodes: &[NodeState]| keys.iter().map(|key| driver.pick(&about(key), nodes).unwrap().0).collect::<Vec<_>>();
+        let mut picks = |nodes: &[NodeState]| {
+            keys.iter().map(|key| driver.pick(&keyed_request(key), nodes).unwrap().0).collect::<Vec<_>>()
+        };
         let before = picks(&nodes);
         let others_moved = |node: u16, after: Vec<u16>| {
             assert!(!after.contains(&node));

@@ -9,7 +9,7 @@
 
 use super::hash::CRC32;
 use super::ring::{POINTS_MAX, Point, Ring};
-use super::walk::{Members, first, in_service};
+use super::walk::{Members, first_eligible, in_service};
 use super::{Balancer, Context, NodeState, Request};
 use switchyard_base::ids::NodeId;
 use switchyard_base::policy::{Entry, Measure};
@@ -39,7 +39,7 @@ impl Balancer for Ketama {
         if self.members.change(&members) {
             self.ring = ring(&members);
         }
-        first(cx, nodes, self.ring.walk(CRC32.checksum(request.key.to_string().as_bytes()).into()))
+        first_eligible(cx, nodes, self.ring.walk(CRC32.checksum(request.key.to_string().as_bytes()).into()))
     }
 
     fn boxed_clone(&self) -> Box<dyn Balancer> {
@@ -53,13 +53,13 @@ pub(super) fn ring(members: &[&NodeState]) -> Ring {
     let mut ring = Vec::new();
     for node in members {
         let count = if all <= POINTS_MAX { points(node) } else { (points(node) * POINTS_MAX / all).max(1) };
-        ring.extend(places(&node.name, count).map(|at| Point { at, node: node.id }));
+        ring.extend(point_hashes(&node.name, count).map(|at| Point { at, node: node.id }));
     }
     Ring::without_collisions(ring)
 }
 
 /// Where the points of a server lie.
-fn places(server: &str, count: u64) -> impl Iterator<Item = u64> {
+fn point_hashes(server: &str, count: u64) -> impl Iterator<Item = u64> {
     let (host, port) = address(server);
     let mut base = CRC32.digest();
     base.update(host.as_bytes());
@@ -88,7 +88,7 @@ fn address(server: &str) -> (&str, &str) {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::balance::drive::{Driver, about, nodes};
+    use crate::balance::test_driver::{Driver, keyed_request, nodes};
 
     fn servers(count: usize) -> Vec<NodeState> {
         let mut nodes = nodes(&vec![1; count]);
@@ -100,7 +100,7 @@ mod tests {
 
     fn picks(nodes: &[NodeState]) -> Vec<u16> {
         let mut driver = Driver::new("ketama");
-        (0..200).map(|key| driver.pick(&about(&format!("key-{key:03}")), nodes).unwrap().0).collect()
+        (0..200).map(|key| driver.pick(&keyed_request(&format!("key-{key:03}")), nodes).unwrap().0).collect()
     }
 
     /// A run of nginx with three servers, the first of 200 keys, and how many moved between four and three or five.

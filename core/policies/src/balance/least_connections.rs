@@ -5,7 +5,7 @@
 //! tied nodes alone taking part; its credits are kept between picks. A single best node does not touch them.
 //! nginx's lowering of a weight after errors is left out.
 
-use super::smooth_weighted_round_robin::Turns;
+use super::smooth_weighted_round_robin::RoundRobinState;
 use super::tiers::{self, Tiers};
 use super::{Balancer, Context, NodeState, Request};
 use std::cmp::Ordering;
@@ -28,7 +28,7 @@ const INDEX_AFTER: u32 = 32;
 
 #[derive(Clone, Default)]
 struct LeastConnections {
-    turns: Turns,
+    round_robin: RoundRobinState,
     /// While there is an index, it has the credits.
     index: Option<Tiers>,
     passes: u32,
@@ -36,11 +36,11 @@ struct LeastConnections {
 
 impl LeastConnections {
     /// Chooses by a pass over all nodes.
-    fn pass(&mut self, cx: &mut Context, nodes: &[NodeState]) -> Option<NodeId> {
+    fn pick_by_scan(&mut self, cx: &mut Context, nodes: &[NodeState]) -> Option<NodeId> {
         let mut best: Option<&NodeState> = None;
         let mut tied = false;
         for node in nodes.iter().filter(|node| node.eligible) {
-            note(cx, node);
+            note_load(cx, node);
             match best.map_or(Ordering::Less, |best| compare(node, best)) {
                 Ordering::Less => (best, tied) = (Some(node), false),
                 Ordering::Equal => tied = true,
@@ -51,7 +51,7 @@ impl LeastConnections {
         if !tied {
             return Some(best.id);
         }
-        self.turns.pick(nodes, |node| node.eligible && compare(node, best).is_eq(), |_, _| {})
+        self.round_robin.pick(nodes, |node| node.eligible && compare(node, best).is_eq(), |_, _| {})
     }
 }
 
@@ -59,24 +59,24 @@ impl Balancer for LeastConnections {
     fn pick(&mut self, cx: &mut Context, _request: &Request, nodes: &[NodeState]) -> Option<NodeId> {
         self.passes = 0;
         if let Some(index) = self.index.take() {
-            self.turns.credits = index.into_credits();
+            self.round_robin.credits = index.into_credits();
         }
-        self.pass(cx, nodes)
+        self.pick_by_scan(cx, nodes)
     }
 
     fn pick_after(&mut self, cx: &mut Context, _: &Request, nodes: &[NodeState], changed: &[NodeId]) -> Option<NodeId> {
         if self.passes < INDEX_AFTER {
             self.passes += 1;
-            return self.pass(cx, nodes);
+            return self.pick_by_scan(cx, nodes);
         }
-        let index = self.index.get_or_insert_with(|| Tiers::new(nodes, &self.turns.credits));
+        let index = self.index.get_or_insert_with(|| Tiers::new(nodes, &self.round_robin.credits));
         changed.iter().for_each(|node| index.update(&nodes[node.index()]));
         let chosen = &nodes[index.pick()?.index()];
         // Of all that a pass notes, an event keeps the first few and the chosen one.
         let first = nodes.iter().filter(|node| node.eligible).take(CANDIDATES);
-        let is_among = first.inspect(|node| note(cx, node)).filter(|node| node.id == chosen.id).count() > 0;
+        let is_among = first.inspect(|node| note_load(cx, node)).filter(|node| node.id == chosen.id).count() > 0;
         if !is_among {
-            note(cx, chosen);
+            note_load(cx, chosen);
         }
         Some(chosen.id)
     }
@@ -86,7 +86,7 @@ impl Balancer for LeastConnections {
     }
 }
 
-fn note(cx: &mut Context, node: &NodeState) {
+fn note_load(cx: &mut Context, node: &NodeState) {
     cx.note(node.id, i64::from(node.active) * 1_000 / i64::from(node.weight.max(1)));
 }
 
@@ -97,7 +97,7 @@ pub(super) fn compare(a: &NodeState, b: &NodeState) -> Ordering {
 
 #[cfg(test)]
 mod tests {
-    use crate::balance::drive::{Driver, nodes};
+    use crate::balance::test_driver::{Driver, nodes};
 
     #[test]
     fn held_requests_go_where_nginx_sends_them() {

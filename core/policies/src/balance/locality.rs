@@ -32,7 +32,7 @@ pub(super) struct Locality {
     /// The sum of their weights.
     pub weight: u64,
     /// True when one of them can be chosen.
-    pub has_room: bool,
+    pub has_capacity: bool,
 }
 
 /// The regions with nodes in service, in the order of their ids.
@@ -47,7 +47,7 @@ pub(super) fn localities(nodes: &[NodeState]) -> Vec<Locality> {
         locality.nodes += 1;
         locality.up += u64::from(node.up);
         locality.weight += u64::from(node.weight);
-        locality.has_room |= node.eligible;
+        locality.has_capacity |= node.eligible;
     }
     found
 }

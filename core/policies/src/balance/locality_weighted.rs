@@ -43,7 +43,7 @@ impl LocalityWeighted {
 
     /// A region among those that have room.
     fn draw(&self, cx: &mut Context, localities: &[Locality]) -> Option<RegionId> {
-        let with_room = || localities.iter().filter(|locality| locality.has_room);
+        let with_room = || localities.iter().filter(|locality| locality.has_capacity);
         let share = |region: &Locality| region.weight * health(region.up, region.nodes, self.factor);
         let total: u64 = with_room().map(share).sum();
         let mut left = if total > 0 { cx.rng.below(total) } else { 0 };
@@ -76,7 +76,7 @@ impl Balancer for LocalityWeighted {
 #[cfg(test)]
 mod tests {
     use crate::balance::NodeState;
-    use crate::balance::drive::{nodes, shares};
+    use crate::balance::test_driver::{nodes, shares};
     use switchyard_base::ids::RegionId;
 
     /// A hundred nodes of weight 1 in X, so many of them up, and a hundred of weight 2 in Y.

@@ -63,7 +63,7 @@ fn greatest_common_divisor(a: u32, b: u32) -> u32 {
 
 #[cfg(test)]
 mod tests {
-    use crate::balance::drive::{Driver, nodes};
+    use crate::balance::test_driver::{Driver, nodes};
 
     #[test]
     fn rounds_go_as_in_linux_virtual_server() {

@@ -10,7 +10,7 @@
 //! the next slot.
 
 use super::hash::xxhash64;
-use super::walk::{Members, first};
+use super::walk::{Members, first_eligible};
 use super::{Balancer, Context, NodeState, Request};
 use std::cmp::Reverse;
 use std::collections::BinaryHeap;
@@ -54,7 +54,7 @@ impl Balancer for Maglev {
             return None;
         }
         let slot = (xxhash64(request.key.to_string().as_bytes(), 0) % self.slots) as usize;
-        first(cx, nodes, self.table[slot..].iter().chain(&self.table[..slot]).copied())
+        first_eligible(cx, nodes, self.table[slot..].iter().chain(&self.table[..slot]).copied())
     }
 
     fn boxed_clone(&self) -> Box<dyn Balancer> {
@@ -116,7 +116,7 @@ pub fn table(fillers: &[TableMember], slots: u64) -> Vec<usize> {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::balance::drive::{Driver, about, nodes};
+    use crate::balance::test_driver::{Driver, keyed_request, nodes};
 
     fn filled(hosts: &[(&str, u32)], slots: u64) -> Vec<usize> {
         table(&by_name(hosts, slots), slots)
@@ -171,8 +171,9 @@ mod tests {
         let mut driver = Driver::new("maglev: {table_size: 1009}");
         let mut nodes = nodes(&[1; 5]);
         let keys: Vec<_> = (0..500).map(|key| format!("key-{key}")).collect();
-        let mut picks =
-            |nodes: &[NodeState]| keys.iter().map(|key| driver.pick(&about(key), nodes).unwrap().0).collect::<Vec<_>>();
+        let mut picks = |nodes: &[NodeState]| {
+            keys.iter().map(|key| driver.pick(&keyed_request(key), nodes).unwrap().0).collect::<Vec<_>>()
+        };
         let before = picks(&nodes);
         nodes[2].eligible = false;
         let full = picks(&nodes);

@@ -7,7 +7,7 @@
 //! then nodes have turns as in `smooth_weighted_round_robin`.
 
 use super::hash::CRC32;
-use super::smooth_weighted_round_robin::Turns;
+use super::smooth_weighted_round_robin::RoundRobinState;
 use super::walk::in_service;
 use super::{Balancer, Context, NodeState, Request};
 use switchyard_base::ids::NodeId;
@@ -27,7 +27,7 @@ pub(super) const ENTRY: Entry<dyn Balancer> = Entry {
 
 #[derive(Clone, Default)]
 struct ModuloHash {
-    turns: Turns,
+    round_robin: RoundRobinState,
 }
 
 impl Balancer for ModuloHash {
@@ -41,13 +41,13 @@ impl Balancer for ModuloHash {
         let mut sum = 0;
         for turn in 0..=TRIES {
             sum += u64::from(hash(turn, &key));
-            let chosen = stretch(&members, sum % total)?;
+            let chosen = node_at_weight(&members, sum % total)?;
             if chosen.eligible {
                 cx.note(chosen.id, turn.into());
                 return Some(chosen.id);
             }
         }
-        self.turns.pick(nodes, |node| node.eligible, |node, _| cx.note(node, (TRIES + 1).into()))
+        self.round_robin.pick(nodes, |node| node.eligible, |node, _| cx.note(node, (TRIES + 1).into()))
     }
 
     fn boxed_clone(&self) -> Box<dyn Balancer> {
@@ -66,7 +66,7 @@ fn hash(turn: u32, key: &str) -> u32 {
 }
 
 /// The node in whose stretch the `place`-th unit of weight lies.
-fn stretch<'a>(members: &[&'a NodeState], mut place: u64) -> Option<&'a NodeState> {
+fn node_at_weight<'a>(members: &[&'a NodeState], mut place: u64) -> Option<&'a NodeState> {
     members.iter().copied().find(|node| match place.checked_sub(node.weight.into()) {
         Some(rest) => {
             place = rest;
@@ -79,11 +79,11 @@ fn stretch<'a>(members: &[&'a NodeState], mut place: u64) -> Option<&'a NodeStat
 #[cfg(test)]
 mod tests {
     use crate::balance::NodeState;
-    use crate::balance::drive::{Driver, about, nodes};
+    use crate::balance::test_driver::{Driver, keyed_request, nodes};
 
     fn picks(nodes: &[NodeState]) -> String {
         let mut driver = Driver::new("modulo_hash");
-        let pick = |key| driver.pick(&about(&format!("key-{key:03}")), nodes).unwrap().0 as u8;
+        let pick = |key| driver.pick(&keyed_request(&format!("key-{key:03}")), nodes).unwrap().0 as u8;
         (0..200).map(pick).map(|node| char::from(b'a' + node)).collect()
     }
 

@@ -11,7 +11,7 @@
 //! are compared, in the order of their ids. A response is the time from giving a task out until its completion is
 //! recorded, waiting in the node's queue and messages included. Tasks taken away count as no response.
 
-use super::power_of_d_choices::{CHOICES_MAX, distinct};
+use super::power_of_d_choices::{CHOICES_MAX, sample_distinct};
 use super::{Balancer, Context, NodeState, Request};
 use switchyard_base::clock::{Duration, Time};
 use switchyard_base::ids::{NodeId, TaskId};
@@ -111,7 +111,7 @@ impl Balancer for PeakEwma {
     fn pick(&mut self, cx: &mut Context, _request: &Request, nodes: &[NodeState]) -> Option<NodeId> {
         let places = match self.choices {
             0 => (0..nodes.len()).filter(|place| nodes[*place].eligible).collect(),
-            choices => distinct(cx.rng, nodes, choices),
+            choices => sample_distinct(cx.rng, nodes, choices),
         };
         let mut best: Option<(f64, NodeId)> = None;
         for place in places {
@@ -140,7 +140,7 @@ impl Balancer for PeakEwma {
 #[cfg(test)]
 mod tests {
     use super::Average;
-    use crate::balance::drive::{Driver, nodes};
+    use crate::balance::test_driver::{Driver, nodes};
     use switchyard_base::clock::{Duration, SECOND, Time};
     use switchyard_base::ids::NodeId;
 

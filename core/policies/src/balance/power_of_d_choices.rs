@@ -46,8 +46,8 @@ struct PowerOfDChoices {
 impl Balancer for PowerOfDChoices {
     fn pick(&mut self, cx: &mut Context, _request: &Request, nodes: &[NodeState]) -> Option<NodeId> {
         let drawn = match self.replacement {
-            true => with_replacement(cx.rng, nodes, self.choices),
-            false => distinct(cx.rng, nodes, self.choices),
+            true => sample_with_replacement(cx.rng, nodes, self.choices),
+            false => sample_distinct(cx.rng, nodes, self.choices),
         };
         let mut best: Option<&NodeState> = None;
         for (turn, place) in drawn.iter().enumerate() {
@@ -67,29 +67,29 @@ impl Balancer for PowerOfDChoices {
     }
 }
 
-fn count(nodes: &[NodeState]) -> usize {
+fn eligible_count(nodes: &[NodeState]) -> usize {
     nodes.iter().filter(|node| node.eligible).count()
 }
 
 /// The place of the `rank`-th node that can be chosen.
-fn eligible(nodes: &[NodeState], count: usize, rank: usize) -> Option<usize> {
+fn nth_eligible(nodes: &[NodeState], count: usize, rank: usize) -> Option<usize> {
     if count == nodes.len() {
         return Some(rank);
     }
     nodes.iter().enumerate().filter(|(_, node)| node.eligible).nth(rank).map(|(place, _)| place)
 }
 
-fn with_replacement(rng: &mut Rng, nodes: &[NodeState], choices: usize) -> Vec<usize> {
-    let count = count(nodes);
+fn sample_with_replacement(rng: &mut Rng, nodes: &[NodeState], choices: usize) -> Vec<usize> {
+    let count = eligible_count(nodes);
     match count {
-        0 | 1 => eligible(nodes, count, 0).into_iter().take(count).collect(),
-        _ => (0..choices).filter_map(|_| eligible(nodes, count, rng.below(count as u64) as usize)).collect(),
+        0 | 1 => nth_eligible(nodes, count, 0).into_iter().take(count).collect(),
+        _ => (0..choices).filter_map(|_| nth_eligible(nodes, count, rng.below(count as u64) as usize)).collect(),
     }
 }
 
 /// The places of so many different nodes that can be chosen, or of all of them, in the order in which they were drawn.
-pub(super) fn distinct(rng: &mut Rng, nodes: &[NodeState], choices: usize) -> Vec<usize> {
-    let count = count(nodes);
+pub(super) fn sample_distinct(rng: &mut Rng, nodes: &[NodeState], choices: usize) -> Vec<usize> {
+    let count = eligible_count(nodes);
     let mut drawn = Vec::with_capacity(choices.min(count));
     // Ranks drawn so far, ascending: a draw among the others skips over them.
     let mut ranks: Vec<usize> = Vec::with_capacity(choices.min(count));
@@ -101,7 +101,7 @@ pub(super) fn distinct(rng: &mut Rng, nodes: &[NodeState], choices: usize) -> Ve
             place += 1;
         }
         ranks.insert(place, rank);
-        drawn.extend(eligible(nodes, count, rank));
+        drawn.extend(nth_eligible(nodes, count, rank));
     }
     drawn
 }
@@ -109,7 +109,7 @@ pub(super) fn distinct(rng: &mut Rng, nodes: &[NodeState], choices: usize) -> Ve
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::balance::drive::{Driver, nodes, request, shares};
+    use crate::balance::test_driver::{Driver, nodes, request, shares};
 
     #[test]
     fn the_less_loaded_of_two_is_chosen_and_the_most_loaded_never() {
@@ -140,7 +140,7 @@ mod tests {
         nodes[4].eligible = false;
         let mut firsts = [0; 9];
         for _ in 0..8_000 {
-            let drawn = distinct(&mut rng, &nodes, 20);
+            let drawn = sample_distinct(&mut rng, &nodes, 20);
             firsts[drawn[0]] += 1;
             let mut sorted = drawn;
             sorted.sort_unstable();

@@ -77,8 +77,8 @@ impl Balancer for PriorityFailover {
             }
             None => true,
         })?;
-        let level = Some(&levels[drawn]).filter(|level| level.has_room);
-        let region = level.or_else(|| levels.iter().find(|level| level.has_room))?.region;
+        let level = Some(&levels[drawn]).filter(|level| level.has_capacity);
+        let region = level.or_else(|| levels.iter().find(|level| level.has_capacity))?.region;
         least_loaded(cx, nodes, |node| node.region == region)
     }
 
@@ -92,7 +92,7 @@ mod tests {
     use super::loads;
     use crate::balance::NodeState;
     use crate::balance::Request;
-    use crate::balance::drive::{Driver, nodes, request};
+    use crate::balance::test_driver::{Driver, nodes, request};
     use switchyard_base::ids::RegionId;
 
     /// Envoy's tables, by health.

@@ -46,7 +46,7 @@ impl Balancer for Random {
 
 #[cfg(test)]
 mod tests {
-    use crate::balance::drive::{nodes, shares};
+    use crate::balance::test_driver::{nodes, shares};
 
     #[test]
     fn every_eligible_node_has_the_same_chance() {

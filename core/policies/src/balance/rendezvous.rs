@@ -54,7 +54,7 @@ fn score(name: &str, weight: u32, key: &str) -> f64 {
 #[cfg(test)]
 mod tests {
     use crate::balance::NodeState;
-    use crate::balance::drive::{Driver, about, nodes};
+    use crate::balance::test_driver::{Driver, keyed_request, nodes};
 
     fn numbered(count: usize) -> Vec<NodeState> {
         let mut nodes = nodes(&vec![1; count]);
@@ -64,7 +64,7 @@ mod tests {
 
     fn picks(nodes: &[NodeState], keys: &[&str]) -> Vec<u16> {
         let mut driver = Driver::new("rendezvous");
-        keys.iter().map(|key| driver.pick(&about(key), nodes).unwrap().0).collect()
+        keys.iter().map(|key| driver.pick(&keyed_request(key), nodes).unwrap().0).collect()
     }
 
     #[test]

@@ -9,7 +9,7 @@
 
 use super::hash::{HASHES, RingHash};
 use super::ring::{POINTS_MAX, Point, Ring};
-use super::walk::{Members, first, in_service};
+use super::walk::{Members, first_eligible, in_service};
 use super::{Balancer, Context, NodeState, Request};
 use switchyard_base::ids::NodeId;
 use switchyard_base::policy::{Entry, Measure, Param, ParamKind};
@@ -64,7 +64,7 @@ impl RingHashing {
 
 impl Balancer for RingHashing {
     fn pick(&mut self, cx: &mut Context, request: &Request, nodes: &[NodeState]) -> Option<NodeId> {
-        first(cx, nodes, self.walk(request, nodes))
+        first_eligible(cx, nodes, self.walk(request, nodes))
     }
 
     fn boxed_clone(&self) -> Box<dyn Balancer> {
@@ -101,7 +101,7 @@ pub fn ring(hash: RingHash, hosts: &[(NodeId, &str, u32)], minimum: u64, maximum
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::balance::drive::{Driver, about, nodes};
+    use crate::balance::test_driver::{Driver, keyed_request, nodes};
 
     fn places(hash: RingHash, hosts: &[(&str, u32)], minimum: u64) -> Vec<(u64, u16)> {
         let hosts: Vec<_> = (0..).map(NodeId).zip(hosts).map(|(id, (name, weight))| (id, *name, *weight)).collect();
@@ -144,8 +144,9 @@ mod tests {
         let mut driver = Driver::new("ring_hash");
         let mut nodes = nodes(&[1; 5]);
         let keys: Vec<_> = (0..500).map(|key| format!("key-{key}")).collect();
-        let mut picks =
-            |nodes: &[NodeState]| keys.iter().map(|key| driver.pick(&about(key), nodes).unwrap().0).collect::<Vec<_>>();
+        let mut picks = |nodes: &[NodeState]| {
+            keys.iter().map(|key| driver.pick(&keyed_request(key), nodes).unwrap().0).collect::<Vec<_>>()
+        };
         let before = picks(&nodes);
         assert_eq!(picks(&nodes), before);
         nodes[2].eligible = false;

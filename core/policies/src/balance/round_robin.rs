@@ -40,7 +40,7 @@ impl Balancer for RoundRobin {
 
 #[cfg(test)]
 mod tests {
-    use crate::balance::drive::{Driver, nodes};
+    use crate::balance::test_driver::{Driver, nodes};
 
     #[test]
     fn each_node_has_its_turn_and_the_absent_are_passed_over() {

@@ -22,17 +22,17 @@ pub(super) const ENTRY: Entry<dyn Balancer> = Entry {
 
 #[derive(Clone, Default)]
 struct SmoothWeightedRoundRobin {
-    turns: Turns,
+    round_robin: RoundRobinState,
 }
 
 /// The credits, by node: the state of a smooth weighted round robin, which others use to settle ties.
 #[derive(Clone, Default)]
-pub(super) struct Turns {
+pub(super) struct RoundRobinState {
     /// Invariant: the credits of nodes that always took part together sum to 0 between picks.
     pub(super) credits: Vec<i64>,
 }
 
-impl Turns {
+impl RoundRobinState {
     /// One pick among the nodes for which `takes_part` holds, the credits shown to `note` as they were compared.
     pub(super) fn pick(
         &mut self,
@@ -62,7 +62,7 @@ impl Turns {
 
 impl Balancer for SmoothWeightedRoundRobin {
     fn pick(&mut self, cx: &mut Context, _request: &Request, nodes: &[NodeState]) -> Option<NodeId> {
-        self.turns.pick(nodes, |node| node.eligible, |node, credit| cx.note(node, credit))
+        self.round_robin.pick(nodes, |node| node.eligible, |node, credit| cx.note(node, credit))
     }
 
     fn boxed_clone(&self) -> Box<dyn Balancer> {
@@ -72,7 +72,7 @@ impl Balancer for SmoothWeightedRoundRobin {
 
 #[cfg(test)]
 mod tests {
-    use crate::balance::drive::{Driver, nodes};
+    use crate::balance::test_driver::{Driver, nodes};
 
     #[test]
     fn turns_are_spread_as_nginx_spreads_them() {
@@ -91,7 +91,7 @@ mod tests {
         nodes[1].eligible = false;
         assert_eq!(driver.picks(&nodes, 4), "ccac");
         nodes[1].eligible = true;
-        nodes.extend(crate::balance::drive::nodes(&[1, 1, 1, 3]).split_off(3));
+        nodes.extend(crate::balance::test_driver::nodes(&[1, 1, 1, 3]).split_off(3));
         assert_eq!(driver.picks(&nodes, 6), "dbadcd");
     }
 }

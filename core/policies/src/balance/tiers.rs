@@ -25,20 +25,20 @@ pub(super) struct Tiers {
     /// Invariant: none is empty.
     tiers: Vec<Tier>,
     /// By node: its tier and its debt there, or its credit while it is not eligible.
-    places: Vec<(Option<Load>, i64)>,
+    node_states: Vec<(Option<Load>, i64)>,
 }
 
 impl Tiers {
     pub fn new(nodes: &[NodeState], credits: &[i64]) -> Self {
-        let places = (0..nodes.len()).map(|place| (None, credits.get(place).copied().unwrap_or(0))).collect();
-        let mut tiers = Self { tiers: Vec::new(), places };
+        let node_states = (0..nodes.len()).map(|place| (None, credits.get(place).copied().unwrap_or(0))).collect();
+        let mut tiers = Self { tiers: Vec::new(), node_states };
         nodes.iter().for_each(|node| tiers.update(node));
         tiers
     }
 
     /// The credits, by node.
     pub fn into_credits(mut self) -> Vec<i64> {
-        (0..self.places.len() as u16).map(|node| self.take_out(NodeId(node))).collect()
+        (0..self.node_states.len() as u16).map(|node| self.take_out(NodeId(node))).collect()
     }
 
     /// Moves a node to the tier that it belongs to now.
@@ -65,7 +65,7 @@ impl Tiers {
 
     /// Returns the node's credit.
     fn take_out(&mut self, node: NodeId) -> i64 {
-        let (load, amount) = self.places[node.index()];
+        let (load, amount) = self.node_states[node.index()];
         let Some(place) = self.tiers.iter().position(|tier| Some(tier.load) == load) else { return amount };
         let tier = &mut self.tiers[place];
         tier.members.remove(&(amount, node));
@@ -77,14 +77,14 @@ impl Tiers {
     }
 
     fn put(&mut self, node: NodeId, load: Option<Load>, credit: i64) {
-        self.places[node.index()] = (load, credit);
+        self.node_states[node.index()] = (load, credit);
         let Some(load) = load else { return };
         let place = self.tiers.iter().position(|tier| tier.load == load).unwrap_or_else(|| {
             self.tiers.push(Tier { load, gained: 0, members: BTreeSet::new() });
             self.tiers.len() - 1
         });
         let tier = &mut self.tiers[place];
-        self.places[node.index()].1 = tier.gained - credit;
+        self.node_states[node.index()].1 = tier.gained - credit;
         tier.members.insert((tier.gained - credit, node));
     }
 }

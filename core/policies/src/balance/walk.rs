@@ -5,7 +5,7 @@ use super::{Context, NodeState};
 use switchyard_base::ids::NodeId;
 
 /// The most other nodes that are noted beside the chosen one, and how far they are looked for.
-const NOTED: usize = 3;
+const NOTED_MAX: usize = 3;
 const VISITED_MAX: usize = 64;
 
 /// The nodes that a table was made of, to see when it has to be made anew.
@@ -31,7 +31,11 @@ pub(super) fn in_service(nodes: &[NodeState]) -> Vec<&NodeState> {
 
 /// The first node in `order` that can be chosen, or the first of all where the order leaves it out. Notes how many
 /// places were passed until it, and until those that would come next.
-pub(super) fn first(cx: &mut Context, nodes: &[NodeState], order: impl Iterator<Item = NodeId>) -> Option<NodeId> {
+pub(super) fn first_eligible(
+    cx: &mut Context,
+    nodes: &[NodeState],
+    order: impl Iterator<Item = NodeId>,
+) -> Option<NodeId> {
     let mut order = order.enumerate();
     let found = order.find(|(_, node)| nodes[node.index()].eligible);
     let (turn, chosen) = found.or_else(|| nodes.iter().find(|node| node.eligible).map(|node| (0, node.id)))?;
@@ -43,7 +47,7 @@ pub(super) fn first(cx: &mut Context, nodes: &[NodeState], order: impl Iterator<
                 cx.note(next, turn as i64);
                 seen.push(next);
             }
-            if seen.len() > NOTED {
+            if seen.len() > NOTED_MAX {
                 break;
             }
         }

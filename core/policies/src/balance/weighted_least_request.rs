@@ -82,7 +82,7 @@ impl Balancer for WeightedLeastRequest {
 
 #[cfg(test)]
 mod tests {
-    use crate::balance::drive::{Driver, nodes};
+    use crate::balance::test_driver::{Driver, nodes};
 
     /// Deadlines of a at 1/2, 1, 3/2, ...; of b at 1, 2, ...: a alone, then both at once, a having its turn later.
     #[test]

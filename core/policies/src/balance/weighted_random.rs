@@ -49,7 +49,7 @@ impl Balancer for WeightedRandom {
 
 #[cfg(test)]
 mod tests {
-    use crate::balance::drive::{nodes, shares};
+    use crate::balance::test_driver::{nodes, shares};
 
     #[test]
     fn chances_follow_the_weights_of_those_that_can_be_chosen() {

@@ -24,7 +24,7 @@ pub(super) const ENTRY: Entry<Detector> = Entry {
         ),
     ],
     build: |values| {
-        let gossip = Gossip { fail: values.duration(1), tables: Vec::new(), status_logs: Vec::new() };
+        let gossip = Gossip { fail_timeout: values.duration(1), tables: Vec::new(), status_logs: Vec::new() };
         Box::new(Detector { period: values.duration(0), method: Method::Peers(Box::new(gossip)) })
     },
 };
@@ -50,7 +50,7 @@ impl Row {
 
 #[derive(Clone)]
 struct Gossip {
-    fail: Duration,
+    fail_timeout: Duration,
     tables: Vec<Vec<Row>>,
     /// The failures that each member has taken back.
     status_logs: Vec<StatusLog>,
@@ -66,7 +66,7 @@ impl Gossip {
 
 impl Membership for Gossip {
     fn on_period(&mut self, cx: &mut Context) {
-        let (fail, target) = (self.fail, cx.other());
+        let (fail, target) = (self.fail_timeout, cx.random_peer());
         let table = self.table(cx);
         table[cx.me] = Row { counter: table[cx.me].counter + 1, renewed: cx.now };
         let alive = table.iter().enumerate().filter(|(_, row)| row.is_alive(cx.now, fail));
@@ -75,16 +75,16 @@ impl Membership for Gossip {
     }
 
     fn on_message(&mut self, cx: &mut Context, _from: usize, message: &Message) {
-        let forget = self.fail + self.fail;
+        let forget = self.fail_timeout + self.fail_timeout;
         self.table(cx);
         self.status_logs.resize_with(cx.members, StatusLog::default);
         let (table, status_log) = (&mut self.tables[cx.me], &mut self.status_logs[cx.me]);
         for &(member, counter) in message.news.iter().filter(|news| news.0 != cx.me) {
             let old = table[member];
             table[member].merge(counter, cx.now, forget);
-            if !old.is_alive(cx.now, self.fail) && table[member].renewed > old.renewed {
+            if !old.is_alive(cx.now, self.fail_timeout) && table[member].renewed > old.renewed {
                 status_log.note(member, old.renewed, Status::Suspect);
-                status_log.note(member, old.renewed + self.fail, Status::Confirm);
+                status_log.note(member, old.renewed + self.fail_timeout, Status::Confirm);
                 status_log.note(member, cx.now, Status::Alive);
             }
         }
@@ -92,16 +92,22 @@ impl Membership for Gossip {
 
     fn suspicion(&self, member: usize, now: Time) -> f64 {
         let row = self.tables.get(OBSERVER).and_then(|table| table.get(member));
-        row.map_or(0.0, |row| now.since(row.renewed).0 as f64 / self.fail.0 as f64)
+        row.map_or(0.0, |row| now.since(row.renewed).0 as f64 / self.fail_timeout.0 as f64)
     }
 
     /// Gossip has no suspicion of its own: that status stands for a counter that has not risen since.
     fn opinion(&self, me: usize, member: usize, now: Time) -> Opinion {
         let Some(row) = self.tables.get(me).and_then(|table| table.get(member)) else { return Opinion::default() };
-        let mut changes = self.status_logs.get(me).map_or_else(Vec::new, |status_log| status_log.about(member));
+        let mut changes = self.status_logs.get(me).map_or_else(Vec::new, |status_log| status_log.changes_of(member));
         changes.push((row.renewed, Status::Suspect));
-        changes.extend((!row.is_alive(now, self.fail)).then_some((row.renewed + self.fail, Status::Confirm)));
-        Opinion { changes, doubt: now.since(row.renewed).0 as f64 / self.fail.0 as f64, counter: Some(row.counter) }
+        changes.extend(
+            (!row.is_alive(now, self.fail_timeout)).then_some((row.renewed + self.fail_timeout, Status::Confirm)),
+        );
+        Opinion {
+            changes,
+            timeout_fraction: now.since(row.renewed).0 as f64 / self.fail_timeout.0 as f64,
+            counter: Some(row.counter),
+        }
     }
 }
 

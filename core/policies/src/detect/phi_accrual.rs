@@ -128,14 +128,15 @@ impl Monitor for Accrual {
 mod tests {
     use crate::{
         detect::{Detection, Method},
-        testing::built,
+        testing::build_policy,
     };
     use switchyard_base::clock::Time;
 
     #[test]
     fn the_silence_until_phi_is_8() {
         for (formula, ms) in [("akka", 1_522.6), ("exact_normal", 1_561.2), ("cassandra", 18_420.68)] {
-            let detector = built::<Detection>(&format!("phi_accrual: {{formula: {formula}, pause: 0, window: 5}}"));
+            let detector =
+                build_policy::<Detection>(&format!("phi_accrual: {{formula: {formula}, pause: 0, window: 5}}"));
             let Method::Heartbeats(mut monitor) = detector.method else { panic!("it reads heartbeats") };
             assert!((0..10).all(|second| monitor.on_heartbeat(Time::ZERO, Time(second * 1_000_000))));
             assert!((monitor.deadline() / 1e3 - 9_000.0 - ms).abs() < 0.01, "{formula}");

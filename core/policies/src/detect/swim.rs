@@ -100,12 +100,12 @@ struct Member {
 }
 
 impl Member {
-    fn of(&self, member: usize) -> Belief {
+    fn belief_of(&self, member: usize) -> Belief {
         self.table.get(&member).map_or_else(Belief::default, |known| known.0)
     }
 
     fn adopt(&mut self, cx: &Context, member: usize, belief: Belief) {
-        if belief.overrides(self.of(member)) {
+        if belief.overrides(self.belief_of(member)) {
             self.table.insert(member, (belief, cx.now));
             self.status_log.note(member, cx.now, belief.status);
             self.rumours.retain(|rumour| rumour.0 != member);
@@ -113,11 +113,11 @@ impl Member {
         }
     }
 
-    fn hear(&mut self, cx: &mut Context, member: usize, rumour: Belief) {
+    fn on_rumour(&mut self, cx: &mut Context, member: usize, rumour: Belief) {
         if member != cx.me {
             return self.adopt(cx, member, rumour);
         }
-        let Some(answer) = self.of(member).refutation(rumour) else { return };
+        let Some(answer) = self.belief_of(member).refutation(rumour) else { return };
         if rumour.status == Status::Confirm {
             self.forget_suspicions(cx.now);
         }
@@ -140,13 +140,15 @@ impl Member {
         let told: Vec<_> = self.rumours.drain(..self.rumours.len().min(PIGGYBACK)).collect();
         self.rumours.extend(told.iter().filter(|rumour| rumour.1 > 1).map(|&(member, left)| (member, left - 1)));
         let about = [cx.me, to].into_iter().chain(told.iter().map(|rumour| rumour.0));
-        let news = about.map(|member| (member, self.of(member).encode())).collect();
+        let news = about.map(|member| (member, self.belief_of(member).encode())).collect();
         cx.sends.push((to, Message { kind, origin, target, news }));
     }
 
     /// A member that is neither confirmed nor taken, if a few draws find one.
     fn pick(&self, cx: &mut Context, taken: &[usize]) -> Option<usize> {
-        (0..32).map(|_| cx.other()).find(|other| self.of(*other).status != Status::Confirm && !taken.contains(other))
+        (0..32)
+            .map(|_| cx.random_peer())
+            .find(|other| self.belief_of(*other).status != Status::Confirm && !taken.contains(other))
     }
 }
 
@@ -177,23 +179,23 @@ impl Membership for Swim {
         if cx.now.since(std::mem::replace(&mut me.period_began, cx.now)) > period {
             me.forget_suspicions(cx.now);
         }
-        if let Some(silent) = me.probe.filter(|target| me.of(*target).status == Status::Alive) {
+        if let Some(silent) = me.probe.filter(|target| me.belief_of(*target).status == Status::Alive) {
             cx.suspects = Some(silent);
-            me.adopt(cx, silent, Belief { status: Status::Suspect, ..me.of(silent) });
+            me.adopt(cx, silent, Belief { status: Status::Suspect, ..me.belief_of(silent) });
         }
         let is_due =
             |known: &(Belief, Time)| known.0.status == Status::Suspect && cx.now.since(known.1).0 as f64 >= timeout;
         let due: Vec<_> = me.table.iter().filter(|(_, known)| is_due(known)).map(|(member, _)| *member).collect();
         for member in due {
-            me.adopt(cx, member, Belief { status: Status::Confirm, ..me.of(member) });
+            me.adopt(cx, member, Belief { status: Status::Confirm, ..me.belief_of(member) });
         }
         let living = if cx.rng.below(PINGS_PER_BLIND) == 0 { None } else { me.pick(cx, &[]) };
-        let target = living.unwrap_or_else(|| cx.other());
-        me.probe = Some(target).filter(|target| me.of(*target).status != Status::Confirm);
+        let target = living.unwrap_or_else(|| cx.random_peer());
+        me.probe = Some(target).filter(|target| me.belief_of(*target).status != Status::Confirm);
         me.send(cx, target, Kind::Ping, [cx.me, target]);
     }
 
-    fn on_half(&mut self, cx: &mut Context) {
+    fn on_half_period(&mut self, cx: &mut Context) {
         let indirect = self.indirect;
         let me = self.member(cx);
         let Some(target) = me.probe else { return };
@@ -209,8 +211,8 @@ impl Membership for Swim {
         let me = self.member(cx);
         for &(member, bits) in &message.news {
             // A confirmed sender is believed only about itself and the receiver.
-            if member == from || member == cx.me || me.of(from).status != Status::Confirm {
-                me.hear(cx, member, Belief::decode(bits));
+            if member == from || member == cx.me || me.belief_of(from).status != Status::Confirm {
+                me.on_rumour(cx, member, Belief::decode(bits));
             }
         }
         let probe @ [origin, target] = [message.origin, message.target];
@@ -239,16 +241,16 @@ impl Membership for Swim {
     fn opinion(&self, me: usize, member: usize, now: Time) -> Opinion {
         let known = self.members.get(me).and_then(|me| Some((me, *me.table.get(&member)?)));
         let Some((me, (belief, since))) = known else { return Opinion::default() };
-        let mut changes = me.status_log.about(member);
+        let mut changes = me.status_log.changes_of(member);
         if changes.is_empty() {
             changes.push((since, belief.status));
         }
-        let doubt = match belief.status {
+        let timeout_fraction = match belief.status {
             Status::Alive => 0.0,
             Status::Suspect => now.since(since).0 as f64 / self.timeout(),
             Status::Confirm => 1.0,
         };
-        Opinion { changes, doubt, counter: None }
+        Opinion { changes, timeout_fraction, counter: None }
     }
 }
 

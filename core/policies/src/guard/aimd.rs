@@ -23,7 +23,7 @@ pub(super) const ENTRY: Entry<dyn Gate> = Entry {
     ],
     build: |values| {
         let [limit, min, max] = [0, 1, 2].map(|place| values.count(place));
-        Box::new(Aimd { limit, min, max, backoff: values.real(3), slow: values.duration(4) })
+        Box::new(Aimd { limit, min, max, backoff: values.real(3), slow_threshold: values.duration(4) })
     },
 };
 
@@ -33,7 +33,7 @@ struct Aimd {
     min: u32,
     max: u32,
     backoff: f64,
-    slow: Duration,
+    slow_threshold: Duration,
 }
 
 impl Gate for Aimd {
@@ -42,7 +42,7 @@ impl Gate for Aimd {
     }
 
     fn on_ended(&mut self, ended: &Ended) {
-        let limit = match ended.ok && ended.now.since(ended.sent) <= self.slow {
+        let limit = match ended.ok && ended.now.since(ended.sent) <= self.slow_threshold {
             true => self.limit + u32::from(2 * ended.in_flight >= self.limit),
             false => floor(f64::from(self.limit) * self.backoff),
         };
@@ -60,7 +60,7 @@ mod tests {
 
     #[test]
     fn it_rises_by_one_and_falls_by_a_tenth() {
-        let mut aimd = Aimd { limit: 99, min: 85, max: 100, backoff: 0.9, slow: Duration::SECOND };
+        let mut aimd = Aimd { limit: 99, min: 85, max: 100, backoff: 0.9, slow_threshold: Duration::SECOND };
         let now = switchyard_base::clock::Time::ZERO;
         let limits = [true, true, false, false].map(|ok| {
             aimd.on_ended(&Ended { sent: now, now, ok, in_flight: 60 });

@@ -32,7 +32,7 @@ pub(super) const ENTRY: Entry<dyn Gate> = Entry {
             size: values.count(1),
             minimum: values.count(2),
             thresholds: [values.real(3), values.real(4)],
-            slow: values.duration(5),
+            slow_threshold: values.duration(5),
             wait: values.duration(6),
             trials: values.count(7),
             ..Breaker::default()
@@ -47,7 +47,7 @@ struct Breaker {
     minimum: u32,
     /// Percent of failed and of slow calls.
     thresholds: [f64; 2],
-    slow: Duration,
+    slow_threshold: Duration,
     wait: Duration,
     trials: u32,
     state: Circuit,
@@ -90,7 +90,7 @@ impl Gate for Breaker {
     }
 
     fn on_ended(&mut self, ended: &Ended) {
-        let call = [!ended.ok, ended.now.since(ended.sent) > self.slow, true].map(u32::from);
+        let call = [!ended.ok, ended.now.since(ended.sent) > self.slow_threshold, true].map(u32::from);
         let most = match self.state {
             Circuit::Closed => {
                 self.slide(ended.now, call);

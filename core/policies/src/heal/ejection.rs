@@ -18,7 +18,7 @@ pub(super) const SLOW: Param = Param::millis("slow", 0, 60_000, "An answer that 
 #[derive(Clone, Default)]
 pub(super) struct Host {
     /// The end of its ejection.
-    out: Option<Time>,
+    ejected_until: Option<Time>,
     multiplier: u64,
     pub answers: u32,
     pub errors: u32,
@@ -53,27 +53,27 @@ impl Ejections {
     /// `None` while it is ejected.
     pub fn host(&mut self, node: NodeId) -> Option<&mut Host> {
         self.hosts.resize(self.hosts.len().max(node.index() + 1), Host::default());
-        Some(&mut self.hosts[node.index()]).filter(|host| host.out.is_none())
+        Some(&mut self.hosts[node.index()]).filter(|host| host.ejected_until.is_none())
     }
 
     pub fn eject(&mut self, cx: &mut Context, node: NodeId) {
-        let out = 1 + self.hosts.iter().filter(|host| host.out.is_some()).count();
+        let out = 1 + self.hosts.iter().filter(|host| host.ejected_until.is_some()).count();
         if out as f64 * 100.0 > self.percent * cx.nodes as f64 {
             return cx.remedies.push(Remedy::Withheld { node });
         }
         let host = &mut self.hosts[node.index()];
         host.multiplier += 1;
         let length = Duration(self.base.0.saturating_mul(host.multiplier)).min(self.cap);
-        host.out = Some(cx.now + length);
+        host.ejected_until = Some(cx.now + length);
         cx.remedies.push(Remedy::Eject { node, length });
     }
 
     pub fn sweep(&mut self, cx: &mut Context) {
         self.next_sweep = cx.now + self.interval;
         for (host, node) in self.hosts.iter_mut().zip((0..).map(NodeId)) {
-            if host.out.is_none() {
+            if host.ejected_until.is_none() {
                 host.multiplier = host.multiplier.saturating_sub(1);
-            } else if host.out.take_if(|end| *end <= cx.now).is_some() {
+            } else if host.ejected_until.take_if(|end| *end <= cx.now).is_some() {
                 cx.remedies.push(Remedy::Return { node });
             }
         }

@@ -4,7 +4,7 @@
 //! without a search. Each pair that could be has its running time as its cost. What comes after, and that a node could take
 //! several, is left out; generalised assignment has that.
 
-use super::mapping::time;
+use super::mapping::run_time;
 use super::{Context, NodeState, Placement, Placer, Request};
 use switchyard_algorithms::optimize::assignment::assign;
 use switchyard_base::policy::{Entry, Measure, Param, ParamKind};
@@ -41,7 +41,7 @@ impl Placer for Assignment {
             nodes.iter().filter(|node| waiting.iter().any(|task| node.can_take(task))).collect();
         let tasks = &waiting[..waiting.len().min(open.len())];
         let cost = |task: &Request, node: &NodeState| match node.can_take(task) {
-            true => (time(task, node) as i64).min(FORBIDDEN / 1_024),
+            true => (run_time(task, node) as i64).min(FORBIDDEN / 1_024),
             false => FORBIDDEN,
         };
         let costs: Vec<Vec<i64>> =

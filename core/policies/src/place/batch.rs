@@ -57,7 +57,7 @@ impl Placer for Batched {
 #[derive(Clone, Debug, Default)]
 struct Batch {
     at: Option<Time>,
-    rest: VecDeque<(TaskId, NodeId)>,
+    remaining: VecDeque<(TaskId, NodeId)>,
     value: i64,
     bound: i64,
     proved: bool,
@@ -69,7 +69,7 @@ impl Batch {
         let known = if self.at == Some(cx.now) { self.pop(waiting, nodes) } else { None };
         let next = known.or_else(|| {
             let plan = solve(waiting, nodes)?;
-            self.rest = plan.pairs.iter().map(|(place, node)| (waiting[*place].task, *node)).collect();
+            self.remaining = plan.pairs.iter().map(|(place, node)| (waiting[*place].task, *node)).collect();
             (self.at, self.value, self.bound, self.proved) = (Some(cx.now), plan.value, plan.bound, plan.proved);
             self.pop(waiting, nodes)
         })?;
@@ -78,7 +78,7 @@ impl Batch {
     }
 
     fn pop(&mut self, waiting: &[Request], nodes: &[NodeState]) -> Option<Placement> {
-        let (id, node) = self.rest.pop_front()?;
+        let (id, node) = self.remaining.pop_front()?;
         let task = waiting.iter().position(|request| request.task == id)?;
         let has_room = |state: &NodeState| state.id == node && state.can_take(&waiting[task]);
         nodes.iter().any(has_room).then_some(Placement { task, node })

@@ -4,7 +4,7 @@
 //! et al. (2011) have it; of equals the first node. The bounds are those of first fit. Tasks that leave open gaps again,
 //! and the tightest of them is filled first, so that wide ones stay wide.
 
-use super::size::{Order, PARAMS, left};
+use super::size::{Order, PARAMS, free_share_after};
 use super::{Context, NodeState, Placement, Placer, Request};
 use switchyard_base::policy::{Entry, Measure};
 
@@ -32,7 +32,9 @@ impl Placer for BestFit {
         self.order.places(waiting, nodes).into_iter().find_map(|task| {
             let request = &waiting[task];
             let fitting = nodes.iter().filter(|node| node.can_take(request));
-            let node = fitting.map(|node| (left(node, request), node.id)).inspect(|(left, id)| cx.note(*id, *left));
+            let node = fitting
+                .map(|node| (free_share_after(node, request), node.id))
+                .inspect(|(left, id)| cx.note(*id, *left));
             Some(Placement { task, node: node.min()?.1 })
         })
     }

@@ -8,8 +8,8 @@
 //! assignment gives each node one task, this gives it several. What comes later is left out.
 
 use super::Placer;
+use super::assignment_problem::{PARAMS, Problem, Solution};
 use super::batch::{Batched, Plan};
-use super::running::{Answer, PARAMS, Question};
 use switchyard_algorithms::optimize::Budget;
 use switchyard_algorithms::optimize::generalized_assignment::search;
 use switchyard_base::policy::{Entry, Measure};
@@ -21,13 +21,13 @@ pub(super) const ENTRY: Entry<dyn Placer> = Entry {
     source: "Fisher, Jaikumar and Van Wassenhove 1986",
     measure: Measure::Duration,
     params: PARAMS,
-    build: |values| Box::new(Batched::new(values, |waiting, nodes| plan(&Question::new(waiting, nodes)?))),
+    build: |values| Box::new(Batched::new(values, |waiting, nodes| plan(&Problem::new(waiting, nodes)?))),
 };
 
 /// Steps of one plan: some milliseconds.
 const BUDGET: Budget = Budget(500_000);
 
-fn plan(question: &Question) -> Option<Plan> {
+fn plan(question: &Problem) -> Option<Plan> {
     let (tasks, nodes) = (question.tasks(), question.nodes());
     let load = |node: usize, task: usize| match question.time(task, node) {
         Some(_) => question.size(task),
@@ -41,7 +41,7 @@ fn plan(question: &Question) -> Option<Plan> {
     loads.push(vec![0; tasks]);
     let room: Vec<u64> = (0..nodes).map(|node| question.room(node)).chain([0]).collect();
     let found = search(&costs, &loads, &room, BUDGET);
-    let answer: Answer = found.best?.answer.iter().map(|&node| (node < nodes).then_some(node)).collect();
+    let answer: Solution = found.best?.answer.iter().map(|&node| (node < nodes).then_some(node)).collect();
     Some(question.plan(&answer, found.bound))
 }
 

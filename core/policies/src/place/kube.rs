@@ -59,13 +59,13 @@ impl Kube {
         let memory = (i64::from(whole.memory), i64::from(whole.memory - free.memory + asked.memory));
         let parts = || [cpu, memory].into_iter().filter(|(whole, _)| *whole > 0);
         let count = parts().count() as i64;
-        let fit: i64 = parts().map(|(whole, taken)| self.share(whole, taken)).sum();
+        let fit: i64 = parts().map(|(whole, taken)| self.resource_score(whole, taken)).sum();
         let is_asked = asked.cpu > 0 || asked.memory > 0;
         let balanced = if is_asked { balance(parts().map(|(whole, taken)| taken as f64 / whole as f64)) } else { 0 };
         self.fit * fit.checked_div(count).unwrap_or(0) + self.balanced * balanced
     }
 
-    fn share(self, whole: i64, taken: i64) -> i64 {
+    fn resource_score(self, whole: i64, taken: i64) -> i64 {
         (if self.packs { taken } else { whole - taken }) * SCORE_MAX / whole
     }
 }

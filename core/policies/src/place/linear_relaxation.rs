@@ -9,8 +9,8 @@
 //! plan may be from the best. Nothing is searched for, so it takes many tasks where the exact rule runs out of steps.
 
 use super::Placer;
+use super::assignment_problem::{PARAMS, Problem, Solution};
 use super::batch::{Batched, Plan};
-use super::running::{Answer, PARAMS, Question};
 use switchyard_algorithms::optimize::Budget;
 use switchyard_algorithms::optimize::transport::transport;
 use switchyard_base::order::Sort as _;
@@ -23,7 +23,7 @@ pub(super) const ENTRY: Entry<dyn Placer> = Entry {
     source: "Shmoys and Tardos 1993, section 2",
     measure: Measure::Duration,
     params: PARAMS,
-    build: |values| Box::new(Batched::new(values, |waiting, nodes| plan(&Question::new(waiting, nodes)?))),
+    build: |values| Box::new(Batched::new(values, |waiting, nodes| plan(&Problem::new(waiting, nodes)?))),
 };
 
 /// Far above what the largest window takes.
@@ -32,7 +32,7 @@ const BUDGET: Budget = Budget(100_000_000);
 /// The cost of a thousandth of a processor is counted in so many parts of a microsecond: 2 to this power.
 const PARTS: u32 = 20;
 
-fn plan(question: &Question) -> Option<Plan> {
+fn plan(question: &Problem) -> Option<Plan> {
     let (tasks, nodes) = (question.tasks(), question.nodes());
     let sizes: Vec<u64> = (0..tasks).map(|task| question.size(task)).collect();
     let unit = |task: usize, cost: i64| (cost << PARTS) / sizes[task] as i64;
@@ -46,7 +46,7 @@ fn plan(question: &Question) -> Option<Plan> {
     let relaxed = transport(&sizes, &room, &costs, BUDGET)?;
     // Units were rounded down, and the value of a plan is whole.
     let bound = (relaxed.cost + (1 << PARTS) - 1) >> PARTS;
-    let mut answer: Answer = vec![None; tasks];
+    let mut answer: Solution = vec![None; tasks];
     for task in 0..tasks {
         answer[task] = (0..nodes).find(|&node| relaxed.amount[task][node] == sizes[task]);
         if let Some(node) = answer[task] {

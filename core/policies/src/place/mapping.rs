@@ -50,8 +50,8 @@ fn next(rule: Rule, cx: &mut Context, waiting: &[Request], nodes: &[NodeState]) 
         return None;
     }
     let time: Vec<Vec<u64>> =
-        waiting.iter().map(|task| machines.iter().map(|node| time(task, node)).collect()).collect();
-    let ready: Vec<u64> = machines.iter().map(|node| ready(node)).collect();
+        waiting.iter().map(|task| machines.iter().map(|node| run_time(task, node)).collect()).collect();
+    let ready: Vec<u64> = machines.iter().map(|node| ready_time(node)).collect();
     let mapping = map(rule, &time, &ready);
     let start = |task: usize| mapping.finish[task] - time[task][mapping.machine[task]];
     // The first that is mapped to each machine; on a machine later tasks wait for it.
@@ -74,7 +74,7 @@ fn next(rule: Rule, cx: &mut Context, waiting: &[Request], nodes: &[NodeState]) 
 }
 
 /// How long a node needs for a task, alone.
-pub(super) fn time(task: &Request, node: &NodeState) -> u64 {
+pub(super) fn run_time(task: &Request, node: &NodeState) -> u64 {
     // What a node without tasks lacks is held by containers, and is not worth waiting for.
     let is_idle = node.active == 0 && node.backlog.is_zero();
     match if is_idle { node.free } else { node.capacity }.fits(&task.demand) {
@@ -84,7 +84,7 @@ pub(super) fn time(task: &Request, node: &NodeState) -> u64 {
 }
 
 /// When a node will have done what it has, as far as the dispatcher knows: what it has, on all its processors.
-fn ready(node: &NodeState) -> u64 {
+fn ready_time(node: &NodeState) -> u64 {
     node.time_for(node.backlog).0.min(NEVER) / u64::from((node.capacity.cpu / 1_000).max(1))
 }
 

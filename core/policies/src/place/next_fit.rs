@@ -15,14 +15,14 @@ pub(super) const ENTRY: Entry<dyn Placer> = Entry {
     source: "Johnson 1974; Garey and Johnson 1979, section 6.1",
     measure: Measure::Turn,
     params: PARAMS,
-    build: |values| Box::new(NextFit { order: Order::of(values), at: 0 }),
+    build: |values| Box::new(NextFit { order: Order::of(values), last_index: 0 }),
 };
 
 #[derive(Clone, Copy, Debug)]
 struct NextFit {
     order: Order,
     /// The place of the node that took the last task.
-    at: usize,
+    last_index: usize,
 }
 
 impl Placer for NextFit {
@@ -32,9 +32,9 @@ impl Placer for NextFit {
 
     fn place(&mut self, cx: &mut Context, waiting: &[Request], nodes: &[NodeState]) -> Option<Placement> {
         self.order.places(waiting, nodes).into_iter().find_map(|task| {
-            let turn = (0..nodes.len()).map(|step| (step, (self.at + step) % nodes.len()));
+            let turn = (0..nodes.len()).map(|step| (step, (self.last_index + step) % nodes.len()));
             let (step, place) = turn.into_iter().find(|(_, place)| nodes[*place].can_take(&waiting[task]))?;
-            self.at = place;
+            self.last_index = place;
             cx.note(nodes[place].id, step as i64);
             Some(Placement { task, node: nodes[place].id })
         })

@@ -5,7 +5,7 @@
 //! and the nodes are kept all the same. Tasks that are not part of the graph go to the first node with room. When nothing
 //! runs and the next of the schedule cannot come, as when one was not taken in, the schedule is not waited for.
 
-use super::mapping::time;
+use super::mapping::run_time;
 use super::{Context, NodeState, Outline, Placement, Placer, Request};
 use crate::balance::Key;
 use std::sync::Arc;
@@ -14,7 +14,7 @@ use switchyard_base::ids::{NodeId, RegionId, TaskId};
 use switchyard_base::order::Sort as _;
 
 /// A schedule is made for at most so many pairs of a task and a node.
-const PAIRS: usize = 4_000_000;
+const PAIRS_MAX: usize = 4_000_000;
 
 /// How many waiting tasks are looked at.
 const WINDOW: usize = 10_000;
@@ -57,7 +57,7 @@ struct Plan {
     nodes: Vec<NodeId>,
     schedule: Option<Arc<Order>>,
     /// By vertex: it was given out.
-    given: Vec<bool>,
+    is_dispatched: Vec<bool>,
 }
 
 #[derive(Debug)]
@@ -92,7 +92,7 @@ impl Plan {
         };
         let count = outline.graph.len();
         let tasks = Tasks { requests: (0..count).map(request).collect(), edges: (0..count).flat_map(edge).collect() };
-        *self = Self { tasks: Some(Arc::new(tasks)), given: vec![false; count], ..Self::default() };
+        *self = Self { tasks: Some(Arc::new(tasks)), is_dispatched: vec![false; count], ..Self::default() };
     }
 
     /// The next task to give out under the schedule that `rule` makes.
@@ -112,19 +112,19 @@ impl Plan {
         let planned = self.schedule.clone().and_then(|order| self.planned(&order, waiting, nodes));
         if let Some((start, placement)) = planned {
             cx.note(placement.node, start.min(i64::MAX as u64) as i64);
-            return Some(self.give(placement, waiting));
+            return Some(self.dispatch(placement, waiting));
         }
         let idle = nodes.iter().all(|node| !node.up || node.active == 0);
         let free = |request: &Request| idle || self.schedule.is_none() || request.vertex.is_none();
         let task =
             waiting.iter().position(|request| free(request) && nodes.iter().any(|node| node.can_take(request)))?;
         let node = nodes.iter().find(|node| node.can_take(&waiting[task]))?.id;
-        Some(self.give(Placement { task, node }, waiting))
+        Some(self.dispatch(Placement { task, node }, waiting))
     }
 
-    fn give(&mut self, placement: Placement, waiting: &[Request]) -> Placement {
+    fn dispatch(&mut self, placement: Placement, waiting: &[Request]) -> Placement {
         if let Some(vertex) = waiting[placement.task].vertex {
-            self.given[vertex as usize] = true;
+            self.is_dispatched[vertex as usize] = true;
         }
         placement
     }
@@ -132,12 +132,12 @@ impl Plan {
     /// Of the waiting tasks that are the next of their nodes, or were given out before, the one that is planned first.
     fn planned(&self, order: &Order, waiting: &[Request], nodes: &[NodeState]) -> Option<(u64, Placement)> {
         let next: Vec<Option<usize>> =
-            order.queues.iter().map(|queue| queue.iter().copied().find(|it| !self.given[*it])).collect();
+            order.queues.iter().map(|queue| queue.iter().copied().find(|it| !self.is_dispatched[*it])).collect();
         let can_go = |(task, request): (usize, &Request)| {
             let vertex = request.vertex? as usize;
             let node = order.node[vertex];
             let machine = self.nodes.iter().position(|known| *known == node)?;
-            let turn = self.given[vertex] || next[machine] == Some(vertex);
+            let turn = self.is_dispatched[vertex] || next[machine] == Some(vertex);
             let room = nodes.iter().any(|state| state.id == node && state.can_take(request));
             (turn && room).then_some((order.start[vertex], Placement { task, node }))
         };
@@ -147,10 +147,10 @@ impl Plan {
 
 impl Tasks {
     fn schedule(&self, rule: fn(&Dag) -> Schedule, nodes: &[&NodeState]) -> Option<Order> {
-        if nodes.is_empty() || self.requests.len().saturating_mul(nodes.len()) > PAIRS {
+        if nodes.is_empty() || self.requests.len().saturating_mul(nodes.len()) > PAIRS_MAX {
             return None;
         }
-        let times = self.requests.iter().map(|task| nodes.iter().map(|node| time(task, node)).collect()).collect();
+        let times = self.requests.iter().map(|task| nodes.iter().map(|node| run_time(task, node)).collect()).collect();
         let schedule = rule(&Dag::new(times, &self.edges).ok()?);
         let mut queues = vec![Vec::new(); nodes.len()];
         let mut vertices: Vec<usize> = (0..schedule.slots.len()).collect();

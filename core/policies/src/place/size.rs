@@ -6,12 +6,12 @@ use switchyard_base::order::Sort as _;
 use switchyard_base::policy::{Param, ParamKind, Values};
 
 /// Thousandths of a node that something takes: of every resource that the node has, the largest share.
-pub(super) fn dominant(amount: &Resources, capacity: &Resources) -> i64 {
+pub(super) fn dominant_share(amount: &Resources, capacity: &Resources) -> i64 {
     shares(amount, capacity).max().unwrap_or(0)
 }
 
 /// Thousandths of a node that something takes, over all resources that the node has.
-pub(super) fn sum(amount: &Resources, capacity: &Resources) -> i64 {
+pub(super) fn share_sum(amount: &Resources, capacity: &Resources) -> i64 {
     shares(amount, capacity).sum()
 }
 
@@ -63,15 +63,15 @@ impl Order {
                 memory: most(|it| it.memory).unwrap_or(0),
                 disk: most(|it| it.disk).unwrap_or(0),
             };
-            places.order_by_key(|place| std::cmp::Reverse(dominant(&waiting[*place].demand, &largest)));
+            places.order_by_key(|place| std::cmp::Reverse(dominant_share(&waiting[*place].demand, &largest)));
         }
         places
     }
 }
 
 /// What a node has left of itself, in thousandths over all resources, once it has taken a task.
-pub(super) fn left(node: &NodeState, request: &Request) -> i64 {
+pub(super) fn free_share_after(node: &NodeState, request: &Request) -> i64 {
     let mut free = node.free;
     free.take(&request.demand);
-    sum(&free, &node.capacity)
+    share_sum(&free, &node.capacity)
 }

@@ -9,7 +9,7 @@
 
 use super::Placer;
 use super::batch::Batched;
-use super::opening::{PARAMS, cheapest};
+use super::node_selection::{PARAMS, cheapest};
 use switchyard_base::policy::{Entry, Measure};
 
 pub(super) const ENTRY: Entry<dyn Placer> = Entry {

@@ -4,7 +4,7 @@
 //! sum of the shares of each resource; of equals the first node. It evens out the load of nodes, which is what it is for
 //! here.
 
-use super::size::{Order, PARAMS, left};
+use super::size::{Order, PARAMS, free_share_after};
 use super::{Context, NodeState, Placement, Placer, Request};
 use std::cmp::Reverse;
 use switchyard_base::policy::{Entry, Measure};
@@ -33,7 +33,9 @@ impl Placer for WorstFit {
         self.order.places(waiting, nodes).into_iter().find_map(|task| {
             let request = &waiting[task];
             let fitting = nodes.iter().filter(|node| node.can_take(request));
-            let node = fitting.map(|node| (left(node, request), node.id)).inspect(|(left, id)| cx.note(*id, *left));
+            let node = fitting
+                .map(|node| (free_share_after(node, request), node.id))
+                .inspect(|(left, id)| cx.note(*id, *left));
             Some(Placement { task, node: node.max_by_key(|(left, id)| (*left, Reverse(*id)))?.1 })
         })
     }

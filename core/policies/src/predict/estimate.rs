@@ -5,7 +5,7 @@
 //! Backfilling* (2001), found that backfilling gains from estimates twice as long, which is what `factor` is for. A task
 //! whose owner says nothing is taken for what it really is. Correcting owners by what they said before is left out.
 
-use super::{Features, Predictor, length};
+use super::{Features, Predictor, to_duration};
 use switchyard_base::clock::Duration;
 use switchyard_base::policy::{Entry, Measure, Param, ParamKind};
 
@@ -30,7 +30,7 @@ struct Estimate {
 
 impl Predictor for Estimate {
     fn predict(&self, task: &Features) -> Option<Duration> {
-        task.estimate.map(|estimate| length(estimate.0 as f64 * self.factor))
+        task.estimate.map(|estimate| to_duration(estimate.0 as f64 * self.factor))
     }
 
     fn boxed_clone(&self) -> Box<dyn Predictor> {

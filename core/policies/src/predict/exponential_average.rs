@@ -4,8 +4,8 @@
 //! task that was just done and τ what was predicted before, τ₀ at the start. α = 0 keeps τ₀ for ever, α = 1 repeats the last
 //! length. There is one τ for each class (or tenant, or one for all). What tasks tell of themselves is not used.
 
-use super::each::{Each, PER};
-use super::{Features, Predictor, length};
+use super::per_scope::{PER, PerScope};
+use super::{Features, Predictor, to_duration};
 use switchyard_base::clock::{Duration, LONGEST};
 use switchyard_base::policy::{Entry, Measure, Param, ParamKind};
 
@@ -30,7 +30,7 @@ pub(super) const ENTRY: Entry<dyn Predictor> = Entry {
     ],
     build: |values| {
         let (alpha, initial) = (values.real(0), values.duration(1));
-        Box::new(ExponentialAverage { alpha, initial, averages: Each::new(values.choice(2)) })
+        Box::new(ExponentialAverage { alpha, initial, averages: PerScope::new(values.choice(2)) })
     },
 };
 
@@ -39,7 +39,7 @@ struct ExponentialAverage {
     alpha: f64,
     initial: Duration,
     /// In microseconds; `None` before the first.
-    averages: Each<Option<f64>>,
+    averages: PerScope<Option<f64>>,
 }
 
 /// What comes after `before` when so much was observed.
@@ -55,11 +55,11 @@ impl ExponentialAverage {
 
 impl Predictor for ExponentialAverage {
     fn predict(&self, task: &Features) -> Option<Duration> {
-        Some(length(self.average(task)))
+        Some(to_duration(self.average(task)))
     }
 
     fn learn(&mut self, task: &Features, work: Duration) {
-        *self.averages.of_mut(task) = Some(next(self.alpha, self.average(task), work.0 as f64));
+        *self.averages.get_mut(task) = Some(next(self.alpha, self.average(task), work.0 as f64));
     }
 
     fn boxed_clone(&self) -> Box<dyn Predictor> {

@@ -9,8 +9,8 @@
 //! Until as many tasks were done as there are unknowns, the line says little: `initial` is used for the first, and no
 //! prediction is longer than twice the longest task seen, or shorter than half the shortest. Times are in seconds.
 
-use super::each::{Each, PER};
-use super::{Features, Predictor, length};
+use super::per_scope::{PER, PerScope};
+use super::{Features, Predictor, to_duration};
 use switchyard_base::clock::{Duration, LONGEST};
 use switchyard_base::policy::{Entry, Measure, Param, ParamKind};
 
@@ -35,23 +35,23 @@ pub(super) const ENTRY: Entry<dyn Predictor> = Entry {
     ],
     build: |values| {
         let (forgetting, initial) = (values.real(0), values.duration(1));
-        Box::new(LeastSquares { forgetting, initial, pasts: Each::new(values.choice(2)) })
+        Box::new(LeastSquares { forgetting, initial, observations: PerScope::new(values.choice(2)) })
     },
 };
 
 /// How many numbers tell of a task.
-const N: usize = 7;
+const FEATURE_COUNT: usize = 7;
 #[derive(Clone)]
 struct LeastSquares {
     forgetting: f64,
     initial: Duration,
-    pasts: Each<Option<Observations>>,
+    observations: PerScope<Option<Observations>>,
 }
 
 /// What was learnt of some tasks.
 #[derive(Clone)]
 struct Observations {
-    line: Line<N>,
+    line: Line<FEATURE_COUNT>,
     shortest: f64,
     longest: f64,
 }
@@ -65,9 +65,9 @@ pub struct Line<const N: usize> {
 }
 
 /// What a triangle begins with: so little that it pulls on nothing, and what was never seen has no part.
-const START: f64 = 1e-8;
+const INITIAL_DIAGONAL: f64 = 1e-8;
 /// Less than this is nothing: forgotten, or never seen.
-const NOTHING: f64 = 1e-150;
+const NEGLIGIBLE: f64 = 1e-150;
 
 impl<const N: usize> Line<N> {
     /// A line that begins with so little of nothing; with 0 it is that of ordinary least squares.
@@ -103,13 +103,13 @@ impl<const N: usize> Line<N> {
         for row in (0..N).rev() {
             let known: f64 = (row + 1..N).map(|column| self.r[row][column] * theta[column]).sum();
             let whole = self.r[row][row];
-            theta[row] = if whole.abs() > NOTHING { (self.z[row] - known) / whole } else { 0.0 };
+            theta[row] = if whole.abs() > NEGLIGIBLE { (self.z[row] - known) / whole } else { 0.0 };
         }
         theta
     }
 }
 
-fn numbers(task: &Features) -> [f64; N] {
+fn feature_vector(task: &Features) -> [f64; FEATURE_COUNT] {
     let amount = |thousandths: u32| f64::from(thousandths) / 1_000.0;
     let estimate = task.estimate.map_or(0.0, |estimate| estimate.0 as f64 / 1e6);
     let told = f64::from(u8::from(task.estimate.is_some()));
@@ -119,16 +119,16 @@ fn numbers(task: &Features) -> [f64; N] {
 
 impl Predictor for LeastSquares {
     fn predict(&self, task: &Features) -> Option<Duration> {
-        let Some(Some(past)) = self.pasts.of(task) else { return Some(self.initial) };
-        let seconds: f64 = past.line.theta().iter().zip(numbers(task)).map(|(theta, x)| theta * x).sum();
-        Some(length(seconds.clamp(past.shortest / 2.0, past.longest * 2.0) * 1e6))
+        let Some(Some(past)) = self.observations.of(task) else { return Some(self.initial) };
+        let seconds: f64 = past.line.theta().iter().zip(feature_vector(task)).map(|(theta, x)| theta * x).sum();
+        Some(to_duration(seconds.clamp(past.shortest / 2.0, past.longest * 2.0) * 1e6))
     }
 
     fn learn(&mut self, task: &Features, work: Duration) {
         let (seconds, forgetting) = (work.0 as f64 / 1e6, self.forgetting);
-        let new = || Observations { line: Line::new(START), shortest: seconds, longest: seconds };
-        let past = self.pasts.of_mut(task).get_or_insert_with(new);
-        past.line.learn(numbers(task), seconds, forgetting);
+        let new = || Observations { line: Line::new(INITIAL_DIAGONAL), shortest: seconds, longest: seconds };
+        let past = self.observations.get_mut(task).get_or_insert_with(new);
+        past.line.learn(feature_vector(task), seconds, forgetting);
         past.shortest = past.shortest.min(seconds);
         past.longest = past.longest.max(seconds);
     }

@@ -5,7 +5,7 @@
 //! tenant, or of all), `initial` while there are none. 50 is the median, which no single long task can move; higher
 //! percentiles are late only for few, and too long for most.
 
-use super::each::{Each, PER};
+use super::per_scope::{PER, PerScope};
 use super::{Features, Predictor};
 use std::collections::VecDeque;
 use switchyard_base::clock::{Duration, LONGEST};
@@ -41,7 +41,7 @@ pub(super) const ENTRY: Entry<dyn Predictor> = Entry {
             percent: values.integer(0) as u64,
             window: values.integer(1) as usize,
             initial: values.duration(2),
-            recent: Each::new(values.choice(3)),
+            recent: PerScope::new(values.choice(3)),
         })
     },
 };
@@ -51,7 +51,7 @@ struct Percentile {
     percent: u64,
     window: usize,
     initial: Duration,
-    recent: Each<VecDeque<Duration>>,
+    recent: PerScope<VecDeque<Duration>>,
 }
 
 impl Predictor for Percentile {
@@ -65,7 +65,7 @@ impl Predictor for Percentile {
 
     fn learn(&mut self, task: &Features, work: Duration) {
         let window = self.window;
-        let recent = self.recent.of_mut(task);
+        let recent = self.recent.get_mut(task);
         if recent.len() == window {
             recent.pop_front();
         }

@@ -13,28 +13,28 @@
 //! somewhere since it last looked: after a task that ended as predicted no task looks, and after one that ended early those
 //! that are small enough.
 
-mod course;
-mod line;
+mod profile;
+mod wait_list;
 mod plan;
 #[cfg(test)]
-mod plain;
+mod reference;
 
 use super::{Cluster, EnqueueReason, Item, QueueDiscipline};
-use course::{Amounts, fits};
-use line::{Line, Waiting};
 use plan::{Plan, Slot};
+use profile::{Amounts, fits};
 use std::collections::BTreeSet;
 use switchyard_base::clock::Time;
 use switchyard_base::ids::{NodeId, TaskId};
+use wait_list::{WaitList, Waiting};
 
 #[derive(Clone)]
 pub(super) struct Backfill {
     /// In the order in which they came. The item's mark is the start of its room, counted from 1; 0 while it has none.
-    waiting: Line,
+    waiting: WaitList,
     /// How many of the first have room set aside.
     reservations: usize,
     /// How many looked for room, and the place behind the last of them: all before it did.
-    promised: usize,
+    reserved_count: usize,
     front: usize,
     /// The starts of all room that is set aside, with the places of its tasks.
     starts: BTreeSet<(Time, usize)>,
@@ -46,9 +46,9 @@ pub(super) struct Backfill {
 impl Backfill {
     pub(super) fn boxed(reservations: usize) -> Box<dyn QueueDiscipline> {
         Box::new(Self {
-            waiting: Line::default(),
+            waiting: WaitList::default(),
             reservations,
-            promised: 0,
+            reserved_count: 0,
             front: 0,
             starts: BTreeSet::new(),
             plan: Plan::default(),
@@ -57,7 +57,7 @@ impl Backfill {
     }
 
     /// Gives a task other room than it had, or none.
-    fn settle(&mut self, place: usize, slot: Option<Slot>) {
+    fn set_slot(&mut self, place: usize, slot: Option<Slot>) {
         let Some(Waiting { item, slot: had }) = self.waiting.get_mut(place) else { return };
         if let Some(had) = had.take() {
             self.starts.remove(&(had.start, place));
@@ -68,38 +68,38 @@ impl Backfill {
     }
 
     /// Lets room that should have been taken by now begin now.
-    fn put_off(&mut self, now: Time) {
+    fn postpone_overdue(&mut self, now: Time) {
         while let Some((_, place)) = self.starts.first().copied().filter(|(start, _)| *start < now) {
             let Some(Waiting { item, slot: Some(slot) }) = self.waiting.get(place).cloned() else { return };
             self.plan.remove(slot, &item);
             let slot = Slot { start: now, ..slot };
             self.plan.insert(slot, &item);
-            self.settle(place, Some(slot));
+            self.set_slot(place, Some(slot));
         }
     }
 
     /// Sets all room aside that was set aside before; false when not all of it is there.
-    fn keep(&mut self, now: Time) -> bool {
+    fn restore_reservations(&mut self, now: Time) -> bool {
         let places: Vec<usize> = self.starts.iter().map(|(_, place)| *place).collect();
         places.into_iter().all(|place| {
             let Some(Waiting { item, slot: Some(slot) }) = self.waiting.get(place).cloned() else { return true };
             let slot = Slot { start: slot.start.max(now), ..slot };
-            self.settle(place, Some(slot));
+            self.set_slot(place, Some(slot));
             self.plan.insert(slot, &item)
         })
     }
 
     /// Takes all promises back.
-    fn forget(&mut self) {
+    fn clear_reservations(&mut self) {
         for (_, place) in std::mem::take(&mut self.starts) {
-            self.settle(place, None);
+            self.set_slot(place, None);
         }
-        (self.promised, self.front) = (0, 0);
-        self.plan.begin();
+        (self.reserved_count, self.front) = (0, 0);
+        self.plan.reset();
     }
 
     /// Lets each task move to the earliest room there is for it.
-    fn promise(&mut self) {
+    fn reserve(&mut self) {
         if let Some(mut freed) = self.plan.freed.take() {
             let mut from = 0;
             while let Some(place) = self.waiting.find(from, |least| fits(&freed, &least.need())) {
@@ -107,14 +107,14 @@ impl Backfill {
                     break;
                 }
                 self.find_gap(place);
-                freed = more(freed, self.plan.freed);
+                freed = max_amounts(freed, self.plan.freed);
                 from = place + 1;
             }
         }
-        while self.promised < self.reservations.min(self.waiting.len()) {
+        while self.reserved_count < self.reservations.min(self.waiting.len()) {
             if self.waiting.get(self.front).is_some() {
                 self.find_gap(self.front);
-                self.promised += 1;
+                self.reserved_count += 1;
             }
             self.front += 1;
         }
@@ -127,11 +127,11 @@ impl Backfill {
             Some(slot) => self.plan.shift(slot, earlier, item),
             None => drop(self.plan.insert(earlier, item)),
         }
-        self.settle(place, Some(earlier));
+        self.set_slot(place, Some(earlier));
     }
 
     /// The first of those without room that can run now and be done before that delays a reservation.
-    fn filler(&self) -> Option<(usize, NodeId)> {
+    fn backfill_candidate(&self) -> Option<(usize, NodeId)> {
         let gaps = self.plan.gaps(&self.waiting.least().need());
         let place = self.waiting.find(self.front, |least| gaps.node(&least.need(), least.work).is_some())?;
         let item = &self.waiting.get(place)?.item;
@@ -140,7 +140,7 @@ impl Backfill {
 
     fn take(&mut self, place: usize) -> Option<Waiting> {
         let waiting = self.waiting.take(place)?;
-        self.promised -= usize::from(place < self.front);
+        self.reserved_count -= usize::from(place < self.front);
         if let Some(slot) = waiting.slot {
             self.starts.remove(&(slot.start, place));
         }
@@ -148,23 +148,23 @@ impl Backfill {
     }
 
     /// Makes place for one more.
-    fn close_up(&mut self) {
+    fn compact(&mut self) {
         self.front = self.waiting.before(self.front);
         self.next = self.next.map(|(place, node)| (self.waiting.before(place), node));
-        self.waiting.close_up();
+        self.waiting.compact();
         let slots = self.waiting.iter().enumerate();
         self.starts = slots.filter_map(|(place, waiting)| Some((waiting.slot?.start, place))).collect();
     }
 }
 
-fn more(freed: Amounts, also: Option<Amounts>) -> Amounts {
+fn max_amounts(freed: Amounts, also: Option<Amounts>) -> Amounts {
     also.map_or(freed, |also| [0, 1, 2].map(|resource| freed[resource].max(also[resource])))
 }
 
 impl QueueDiscipline for Backfill {
     fn enqueue(&mut self, _now: Time, item: Item, _entrance: EnqueueReason) {
-        if !self.waiting.has_place() {
-            self.close_up();
+        if !self.waiting.has_space() {
+            self.compact();
         }
         self.waiting.push(Waiting { item: Item { mark: 0, ..item }, slot: None });
     }
@@ -211,20 +211,20 @@ impl QueueDiscipline for Backfill {
     }
 
     fn watch(&mut self, now: Time, cluster: &Cluster) {
-        let kept = match self.plan.look(now, cluster) {
+        let kept = match self.plan.observe(now, cluster) {
             true => {
-                self.put_off(now);
+                self.postpone_overdue(now);
                 true
             }
-            false => self.keep(now),
+            false => self.restore_reservations(now),
         };
         if !kept || self.plan.is_overdrawn() {
-            self.forget();
+            self.clear_reservations();
         }
-        self.promise();
+        self.reserve();
         let due = self.starts.first().filter(|(start, _)| *start <= now).map(|(_, place)| *place);
         let due = due.and_then(|place| Some((place, self.waiting.get(place)?.slot?.node)));
-        self.next = due.or_else(|| self.filler());
+        self.next = due.or_else(|| self.backfill_candidate());
     }
 
     fn place(&self) -> Option<NodeId> {

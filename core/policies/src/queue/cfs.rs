@@ -142,7 +142,7 @@ impl QueueDiscipline for Cfs {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::queue::one_worker::{item, read, run, shown};
+    use crate::queue::one_worker::{format_bars, item, read, run};
 
     fn weighted(jobs: &[(u64, u64, u32)]) -> Vec<Item> {
         let jobs = jobs.iter().zip(0..);
@@ -153,7 +153,7 @@ mod tests {
     #[test]
     fn slices_are_shares_of_the_latency() {
         let bars = run(&mut *read("cfs").build(), &weighted(&[(0, 36_142, 3_121), (0, 11_858, 1_024)]));
-        assert_eq!(shown(&bars), "P1 0-36141 P2 36141-47999 P1 47999-48000");
+        assert_eq!(format_bars(&bars), "P1 0-36141 P2 36141-47999 P1 47999-48000");
     }
 
     #[test]
@@ -167,6 +167,6 @@ mod tests {
     fn an_arrival_starts_where_the_others_are() {
         let policy = r#"{"cfs": {"sched_latency": "2us", "min_granularity": "1us"}}"#;
         let bars = run(&mut *read(policy).build(), &weighted(&[(0, 14, 1_024), (10, 3, 1_024)]));
-        assert_eq!(shown(&bars), "P1 0-10 P2 10-12 P1 12-13 P2 13-14 P1 14-17");
+        assert_eq!(format_bars(&bars), "P1 0-10 P2 10-12 P1 12-13 P2 13-14 P1 14-17");
     }
 }

@@ -27,10 +27,10 @@ pub(super) const ENTRY: Entry<dyn QueueDiscipline> = Entry {
         },
         RECLAIM,
     ],
-    build: |values| Tenants::boxed(dominant, values),
+    build: |values| Tenants::boxed(dominant_share, values),
 };
 
-fn dominant(held: &Amounts, total: &Amounts) -> Share {
+fn dominant_share(held: &Amounts, total: &Amounts) -> Share {
     let mut most = Share { part: 0, of: 1 };
     for (held, total) in held.iter().zip(total).filter(|(_, total)| **total > 0) {
         let share = Share { part: *held, of: u128::from(*total) };
@@ -43,14 +43,14 @@ fn dominant(held: &Amounts, total: &Amounts) -> Share {
 
 #[cfg(test)]
 mod tests {
-    use crate::queue::one_machine::on;
+    use crate::queue::one_machine::gantt_with_memory;
 
     /// Section 4.1: 9 processors and 18 GB; tasks of A need <1, 4>, those of B <3, 1>.
     #[test]
     fn the_example_of_the_paper() {
         let jobs = ["0,9,c1,m4,u0"; 5].into_iter().chain(["0,9,c3,m1,u1"; 5]).collect::<Vec<_>>().join(" ");
         let started = |policy| {
-            let chart = on(policy, 9, 18, &jobs);
+            let chart = gantt_with_memory(policy, 9, 18, &jobs);
             chart.split(' ').step_by(2).take(5).map(|job| if job < "J6" { 'A' } else { 'B' }).collect::<String>()
         };
         // A tie at the start goes to A; in the order of their starts A B A B A, three and two.
@@ -63,7 +63,7 @@ mod tests {
     fn a_tenant_of_twice_the_weight_has_twice_the_share() {
         let jobs = ["0,9,c1,u0"; 9].into_iter().chain(["0,9,c1,u1,w2"; 9]).collect::<Vec<_>>().join(" ");
         let of_second = |policy| {
-            let chart = on(policy, 6, 0, &jobs);
+            let chart = gantt_with_memory(policy, 6, 0, &jobs);
             let started = chart.split(' ').step_by(2).take(6);
             started.filter(|job| job[1..].parse::<u32>().unwrap() > 9).count()
         };
@@ -73,6 +73,9 @@ mod tests {
 
     #[test]
     fn a_tenant_whose_task_does_not_fit_is_passed_over() {
-        assert_eq!(on("drf", 4, 0, "0,2,c3,u0 0,2,c3,u0 0,3,c1,u1 0,3,c1,u1"), "J1 0-2 J3 0-3 J2 2-4 J4 3-6");
+        assert_eq!(
+            gantt_with_memory("drf", 4, 0, "0,2,c3,u0 0,2,c3,u0 0,3,c1,u1 0,3,c1,u1"),
+            "J1 0-2 J3 0-3 J2 2-4 J4 3-6"
+        );
     }
 }

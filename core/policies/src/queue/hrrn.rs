@@ -32,7 +32,7 @@ struct Hrrn {
 struct Ratio;
 
 impl Order for Ratio {
-    fn before(&self, now: Time, a: &Item, b: &Item) -> (bool, Time) {
+    fn precedes(&self, now: Time, a: &Item, b: &Item) -> (bool, Time) {
         let first = compare(now, a, b).is_lt();
         (first, if first { overtakes(now, b, a) } else { overtakes(now, a, b) })
     }

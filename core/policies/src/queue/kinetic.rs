@@ -11,7 +11,7 @@ use switchyard_base::ids::TaskId;
 /// What decides a match.
 pub(super) trait Order: Clone + Send {
     /// Whether `a` goes before `b` at `now`, and a later moment until which that surely stays so.
-    fn before(&self, now: Time, a: &Item, b: &Item) -> (bool, Time);
+    fn precedes(&self, now: Time, a: &Item, b: &Item) -> (bool, Time);
 }
 
 #[derive(Clone)]
@@ -101,7 +101,7 @@ impl<O: Order> Kinetic<O> {
         let (winner, until) = match self.play(now, 2 * at + 2, first + half, half) {
             None => (a, a_until),
             Some((b, b_until)) => {
-                let (first, until) = self.order.before(now, &self.waiting[a], &self.waiting[b]);
+                let (first, until) = self.order.precedes(now, &self.waiting[a], &self.waiting[b]);
                 (if first { a } else { b }, until.min(a_until).min(b_until))
             }
         };

@@ -45,14 +45,14 @@ pub(super) const ENTRY: Entry<dyn QueueDiscipline> = Entry {
 
 #[derive(Clone)]
 struct LeastLaxity {
-    /// A task's mark is 0 when it waits, [`RUNS`] when it runs, and [`ran_until`] a moment when a tick ended then.
+    /// A task's mark is 0 when it waits, [`RUNS`] when it runs, and [`ran_until_mark`] a moment when a tick ended then.
     waiting: Kinetic<Laxity>,
     tick: Duration,
 }
 
 const RUNS: i64 = 1;
 
-fn ran_until(now: Time) -> i64 {
+fn ran_until_mark(now: Time) -> i64 {
     -1 - time_key(now)
 }
 
@@ -69,28 +69,28 @@ impl Laxity {
             return i64::MAX;
         }
         let laxity = time_key(item.deadline).saturating_sub(time_key(now)).saturating_sub(item.remaining.0 as i64);
-        match item.mark == RUNS || item.mark == ran_until(now) {
+        match item.mark == RUNS || item.mark == ran_until_mark(now) {
             true => laxity.saturating_sub(self.hysteresis.0 as i64),
             false => laxity,
         }
     }
 
-    fn claim(&self, now: Time, item: &Item) -> (i64, bool, Time, TaskId) {
-        (self.key(now, item), item.mark != ran_until(now), item.arrival, item.task)
+    fn sort_key(&self, now: Time, item: &Item) -> (i64, bool, Time, TaskId) {
+        (self.key(now, item), item.mark != ran_until_mark(now), item.arrival, item.task)
     }
 }
 
 impl Order for Laxity {
-    fn before(&self, now: Time, a: &Item, b: &Item) -> (bool, Time) {
-        let fresh = [a, b].iter().any(|item| item.mark == ran_until(now));
+    fn precedes(&self, now: Time, a: &Item, b: &Item) -> (bool, Time) {
+        let fresh = [a, b].iter().any(|item| item.mark == ran_until_mark(now));
         let until = if fresh { now + Duration(1) } else { Time::NEVER };
-        (self.claim(now, a) < self.claim(now, b), until)
+        (self.sort_key(now, a) < self.sort_key(now, b), until)
     }
 }
 
 impl QueueDiscipline for LeastLaxity {
     fn enqueue(&mut self, now: Time, item: Item, reason: EnqueueReason) {
-        let mark = if reason == EnqueueReason::Expired { ran_until(now) } else { 0 };
+        let mark = if reason == EnqueueReason::Expired { ran_until_mark(now) } else { 0 };
         self.waiting.push(Item { mark, ..item });
     }
 
@@ -168,7 +168,7 @@ mod tests {
         for seed in 0..20 {
             let order = Laxity { hysteresis: Duration(seed * 10) };
             let plain = |now: Time, items: &[Item]| {
-                items.iter().min_by_key(|item| order.claim(now, item)).map(|item| item.task)
+                items.iter().min_by_key(|item| order.sort_key(now, item)).map(|item| item.task)
             };
             let mut queue = LeastLaxity { waiting: Kinetic::new(order.clone()), tick: Duration(1) };
             agrees_with_a_search(seed, &mut queue, any_item, plain, |item| Some(item.task));

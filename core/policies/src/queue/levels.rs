@@ -18,7 +18,7 @@ const SPENT_BITS: u32 = 16;
 
 /// Where a task stands.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(super) struct Place {
+pub(super) struct Position {
     /// 0 is the highest.
     pub level: usize,
     /// How many slices it has used up on this level.
@@ -27,7 +27,7 @@ pub(super) struct Place {
     pub turn: i64,
 }
 
-impl Place {
+impl Position {
     pub fn of(item: &Item) -> Self {
         let fields = item.mark >> TURN_BITS;
         Self {
@@ -79,21 +79,21 @@ impl Levels {
     pub fn push_back(&mut self, level: usize, spent: i64, item: Item) {
         let Level { waiting, tail, .. } = &mut self.levels[level];
         *tail += 1;
-        waiting.push_back(Item { mark: Place { level, spent, turn: *tail }.mark(), ..item });
+        waiting.push_back(Item { mark: Position { level, spent, turn: *tail }.mark(), ..item });
     }
 
     pub fn push_front(&mut self, level: usize, spent: i64, item: Item) {
         let Level { waiting, head, .. } = &mut self.levels[level];
-        waiting.push_front(Item { mark: Place { level, spent, turn: *head }.mark(), ..item });
+        waiting.push_front(Item { mark: Position { level, spent, turn: *head }.mark(), ..item });
         *head -= 1;
     }
 
     /// Puts a task back where its mark says.
     pub fn put_back(&mut self, item: Item) {
-        let Place { level, turn, .. } = Place::of(&item);
+        let Position { level, turn, .. } = Position::of(&item);
         let Level { waiting, head, tail } = &mut self.levels[level];
         (*head, *tail) = ((*head).min(turn - 1), (*tail).max(turn));
-        let place = waiting.iter().position(|other| Place::of(other).turn > turn).unwrap_or(waiting.len());
+        let place = waiting.iter().position(|other| Position::of(other).turn > turn).unwrap_or(waiting.len());
         waiting.insert(place, item);
     }
 
@@ -146,8 +146,8 @@ impl Levels {
 
 /// The task at the highest level, with a fresh slice.
 pub(super) fn raised(item: &Item, shift: i64) -> Item {
-    let turn = Place::of(item).turn + shift;
-    Item { mark: Place { level: 0, spent: 0, turn }.mark(), unspent: Duration::ZERO, ..*item }
+    let turn = Position::of(item).turn + shift;
+    Item { mark: Position { level: 0, spent: 0, turn }.mark(), unspent: Duration::ZERO, ..*item }
 }
 
 #[cfg(test)]
@@ -158,16 +158,16 @@ mod tests {
     #[test]
     fn a_mark_holds_a_place() {
         for place in [
-            Place { level: 0, spent: 0, turn: 0 },
-            Place { level: 63, spent: SPENT_MAX, turn: -(1 << 39) },
-            Place { level: 1, spent: 7, turn: (1 << 39) - 1 },
-            Place { level: 0, spent: 0, turn: -1 },
+            Position { level: 0, spent: 0, turn: 0 },
+            Position { level: 63, spent: SPENT_MAX, turn: -(1 << 39) },
+            Position { level: 1, spent: 7, turn: (1 << 39) - 1 },
+            Position { level: 0, spent: 0, turn: -1 },
         ] {
             let marked = Item { mark: place.mark(), ..item(0, 0, 1, 0) };
-            assert_eq!(Place::of(&marked), place);
+            assert_eq!(Position::of(&marked), place);
             assert_eq!(level_of(place.key()), place.level as i64);
         }
-        assert_eq!(Place::of(&item(0, 0, 1, 0)), Place { level: 0, spent: 0, turn: 0 });
+        assert_eq!(Position::of(&item(0, 0, 1, 0)), Position { level: 0, spent: 0, turn: 0 });
     }
 
     #[test]

@@ -41,7 +41,7 @@ pub(super) const ENTRY: Entry<dyn QueueDiscipline> = Entry {
             quantum: values.duration(0),
             recorded: values.integers(1).into(),
             used: 0,
-            chance: Rng::stream(0, "lottery"),
+            rng: Rng::stream(0, "lottery"),
             draw: None,
         })
     },
@@ -56,7 +56,7 @@ struct Lottery {
     recorded: Arc<[i64]>,
     /// How many of the recorded draws are used.
     used: usize,
-    chance: Rng,
+    rng: Rng,
     /// The draw for the next quantum, once it has been made.
     draw: Option<u64>,
 }
@@ -74,7 +74,7 @@ impl Lottery {
                     self.used += 1;
                     draw as u64
                 }
-                None => self.chance.bits(),
+                None => self.rng.bits(),
             },
         };
         self.draw = Some(draw);
@@ -125,7 +125,7 @@ impl QueueDiscipline for Lottery {
     }
 
     fn set_chance(&mut self, chance: Rng) {
-        self.chance = chance;
+        self.rng = chance;
     }
 
     fn slice(&self, _item: &Item) -> Option<Duration> {
@@ -158,7 +158,7 @@ mod tests {
         let policy = r#"{"lottery": {"quantum": "1us", "draws": [651593, 788724, 93859, 28347, 835765, 432767, 762280,
             2106, 445387, 721540, 228762, 945271]}}"#;
         let bars = run(&mut *read(policy).build(), &weighted(&[(1, 84), (7, 25), (4, 44)]));
-        assert_eq!(one_worker::shown(&bars), "P3 0-1 P1 1-2 P2 2-3 P3 3-6 P2 6-12");
+        assert_eq!(one_worker::format_bars(&bars), "P3 0-1 P1 1-2 P2 2-3 P3 3-6 P2 6-12");
     }
 
     #[test]

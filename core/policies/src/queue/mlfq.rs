@@ -22,7 +22,7 @@
 //! the default, and entries beyond the levels say nothing. With late binding
 //! a task that runs feels a boost when it comes back.
 
-use super::levels::{LEVELS_MAX, Levels, Place, SPENT_MAX, TURN_MAX, raised};
+use super::levels::{LEVELS_MAX, Levels, Position, SPENT_MAX, TURN_MAX, raised};
 use super::{EnqueueReason, Item, QueueDiscipline};
 use switchyard_base::clock::{Duration, LONGEST, Time};
 use switchyard_base::ids::TaskId;
@@ -87,8 +87,8 @@ pub(super) const ENTRY: Entry<dyn QueueDiscipline> = Entry {
             order: (0..levels).map(|level| LevelDiscipline::of(level, &values.0)).collect(),
             preempted_to_back: values.flag(6),
             waiting: Levels::new(levels),
-            quantum: of_each_level(levels, values.durations(1), Duration::SECOND),
-            allotment: of_each_level(levels, values.integers(2), 1),
+            quantum: per_level(levels, values.durations(1), Duration::SECOND),
+            allotment: per_level(levels, values.integers(2), 1),
             period: values.duration(3),
             stay: values.flag(4),
             bump: values.flag(5),
@@ -97,7 +97,7 @@ pub(super) const ENTRY: Entry<dyn QueueDiscipline> = Entry {
     },
 };
 
-fn of_each_level<T: Copy>(levels: usize, list: &[T], none: T) -> Vec<T> {
+fn per_level<T: Copy>(levels: usize, list: &[T], none: T) -> Vec<T> {
     let last = list.last().copied().unwrap_or(none);
     list.iter().copied().chain(std::iter::repeat(last)).take(levels).collect()
 }
@@ -147,7 +147,7 @@ struct Mlfq {
 
 impl Mlfq {
     /// Level and slices spent of a task that has used up one more slice.
-    fn charged(&self, Place { level, spent, .. }: Place) -> (usize, i64) {
+    fn charged(&self, Position { level, spent, .. }: Position) -> (usize, i64) {
         match spent + 1 >= self.allotment[level] {
             true => ((level + 1).min(self.waiting.lowest()), 0),
             false => (level, spent + 1),
@@ -156,21 +156,21 @@ impl Mlfq {
 
     /// The task that runs next, if that is on a level of shortest first.
     fn shortest(&self) -> Option<&Item> {
-        let level = self.index_of(self.waiting.first()?).level;
+        let level = self.position_of(self.waiting.first()?).level;
         let tasks = (self.order[level] == LevelDiscipline::Sjf).then(|| self.waiting.on_level(level))?;
         tasks.min_by_key(|item| (item.remaining, item.arrival, item.task))
     }
 
     /// A level that there is: a mark may be of another leader's making.
-    fn index_of(&self, item: &Item) -> Place {
-        let place = Place::of(item);
-        Place { level: place.level.min(self.waiting.lowest()), ..place }
+    fn position_of(&self, item: &Item) -> Position {
+        let place = Position::of(item);
+        Position { level: place.level.min(self.waiting.lowest()), ..place }
     }
 }
 
 impl QueueDiscipline for Mlfq {
     fn enqueue(&mut self, _now: Time, item: Item, reason: EnqueueReason) {
-        let mut place = self.index_of(&item);
+        let mut place = self.position_of(&item);
         if self.order[place.level] != LevelDiscipline::RoundRobin {
             place.spent = 0;
         }
@@ -196,7 +196,7 @@ impl QueueDiscipline for Mlfq {
     fn dequeue(&mut self, _now: Time) -> Option<Item> {
         let Some(task) = self.shortest().map(|item| item.task) else { return self.waiting.pop() };
         let item = self.waiting.remove(task)?;
-        Some(Item { mark: Place { spent: RUNNING, ..Place::of(&item) }.mark(), ..item })
+        Some(Item { mark: Position { spent: RUNNING, ..Position::of(&item) }.mark(), ..item })
     }
 
     fn remove(&mut self, task: TaskId) -> Option<Item> {
@@ -212,11 +212,11 @@ impl QueueDiscipline for Mlfq {
     }
 
     fn key(&self, _now: Time, item: &Item) -> i64 {
-        let place = self.index_of(item);
+        let place = self.position_of(item);
         match self.order[place.level] {
             // No task of its own level has a smaller key than one that runs.
-            LevelDiscipline::Sjf if place.spent == RUNNING => Place { turn: 0, ..place }.key(),
-            LevelDiscipline::Sjf => Place { turn: (item.remaining.0 as i64).min(TURN_MAX), ..place }.key(),
+            LevelDiscipline::Sjf if place.spent == RUNNING => Position { turn: 0, ..place }.key(),
+            LevelDiscipline::Sjf => Position { turn: (item.remaining.0 as i64).min(TURN_MAX), ..place }.key(),
             _ => place.key(),
         }
     }
@@ -226,7 +226,7 @@ impl QueueDiscipline for Mlfq {
     }
 
     fn slice(&self, item: &Item) -> Option<Duration> {
-        let level = self.index_of(item).level;
+        let level = self.position_of(item).level;
         let slice = if item.unspent.is_zero() { self.quantum[level] } else { item.unspent };
         (self.order[level] == LevelDiscipline::RoundRobin).then_some(slice)
     }
@@ -240,7 +240,7 @@ impl QueueDiscipline for Mlfq {
     }
 
     fn block(&self, item: &mut Item) {
-        let mut place = self.index_of(item);
+        let mut place = self.position_of(item);
         let over = item.unspent.is_zero() && self.order[place.level] == LevelDiscipline::RoundRobin;
         if self.stay {
             place.spent = 0;
@@ -262,7 +262,7 @@ impl QueueDiscipline for Mlfq {
     }
 
     fn boosted(&self, item: &mut Item) {
-        let shift = self.shifts.get(self.index_of(item).level).copied().unwrap_or(0);
+        let shift = self.shifts.get(self.position_of(item).level).copied().unwrap_or(0);
         *item = raised(item, shift);
     }
 

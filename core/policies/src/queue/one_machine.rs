@@ -12,11 +12,11 @@ use switchyard_base::ids::{NodeId, Resources, TenantId};
 
 /// The chart of `jobs` on so many processors.
 pub(crate) fn gantt(policy: &str, processors: u32, jobs: &str) -> String {
-    on(policy, processors, 0, jobs)
+    gantt_with_memory(policy, processors, 0, jobs)
 }
 
 /// The chart of `jobs` on so many processors and so much memory.
-pub(crate) fn on(policy: &str, processors: u32, memory: u32, jobs: &str) -> String {
+pub(crate) fn gantt_with_memory(policy: &str, processors: u32, memory: u32, jobs: &str) -> String {
     let mut bench = Harness::new(policy, processors, memory, jobs);
     while bench.turn() {}
     let shown = bench.done.iter().map(|(job, start, end)| format!("J{} {start}-{end}", job + 1));

@@ -31,10 +31,10 @@ pub(crate) fn gantt(policy: &str, jobs: &str) -> String {
         items.push(item);
         ios.push(io);
     }
-    shown(&run_with_io(&mut *read(policy).build(), &items, &ios))
+    format_bars(&run_with_io(&mut *read(policy).build(), &items, &ios))
 }
 
-pub(crate) fn shown(bars: &[Bar]) -> String {
+pub(crate) fn format_bars(bars: &[Bar]) -> String {
     let shown = bars.iter().map(|(task, start, end)| format!("P{} {start}-{end}", task.0 + 1));
     shown.collect::<Vec<_>>().join(" ")
 }
@@ -116,12 +116,12 @@ struct Running {
 }
 
 impl Running {
-    fn left(&self, now: u64) -> u64 {
+    fn work_left(&self, now: u64) -> u64 {
         self.item.remaining.0 - Time(now).since(self.item.queued).0
     }
 
-    fn shown(&self, now: u64) -> Item {
-        let left = Duration(self.left(now));
+    fn current_item(&self, now: u64) -> Item {
+        let left = Duration(self.work_left(now));
         Item { remaining: left, done: self.item.work - left, left: RemainingWork::new(left), ..self.item }
     }
 
@@ -196,7 +196,7 @@ impl Worker<'_> {
     fn end_slice(&mut self, now: u64) {
         let Some(run) = self.running.as_mut().filter(|run| run.slice_end <= now) else { return };
         if self.queue.is_empty() && !self.queue.requeues_alone() {
-            let item = Item { unspent: Duration::ZERO, ..run.shown(now) };
+            let item = Item { unspent: Duration::ZERO, ..run.current_item(now) };
             run.slice_end = self.queue.renew(Time(now), &item).map_or(u64::MAX, |slice| now + slice.0);
             return;
         }
@@ -206,7 +206,9 @@ impl Worker<'_> {
 
     fn preempt(&mut self, now: u64) {
         let (Some(run), Some(&head)) = (&self.running, self.queue.peek(Time(now))) else { return };
-        if self.queue.preemptive() && self.queue.key(Time(now), &head) < self.queue.key(Time(now), &run.shown(now)) {
+        if self.queue.preemptive()
+            && self.queue.key(Time(now), &head) < self.queue.key(Time(now), &run.current_item(now))
+        {
             let item = self.stop(now);
             self.queue.enqueue(Time(now), item, EnqueueReason::Preempted);
         }
@@ -234,6 +236,6 @@ impl Worker<'_> {
             _ => self.bars.push((run.item.task, start.min(now), now)),
         }
         let unspent = if run.slice_end == u64::MAX { 0 } else { run.slice_end - now.max(start) };
-        Item { queued: Time(now), unspent: Duration(unspent), ..run.shown(now) }
+        Item { queued: Time(now), unspent: Duration(unspent), ..run.current_item(now) }
     }
 }

@@ -143,7 +143,7 @@ impl QueueDiscipline for Priority {
             Waiting::Fixed(waiting) => waiting.pop(),
             Waiting::Aging(waiting) => {
                 let item = waiting.pop(now)?;
-                Some(Item { mark: waiting.fallen(now, &item).saturating_add(1), ..item })
+                Some(Item { mark: waiting.aging_credit(now, &item).saturating_add(1), ..item })
             }
         }
     }
@@ -174,7 +174,7 @@ impl QueueDiscipline for Priority {
     fn key(&self, now: Time, item: &Item) -> i64 {
         let fallen = match (&self.waiting, item.mark) {
             (Waiting::Fixed(_), 0) => 0,
-            (Waiting::Aging(waiting), 0) => waiting.fallen(now, item),
+            (Waiting::Aging(waiting), 0) => waiting.aging_credit(now, item),
             (_, mark) => mark - 1,
         };
         (self.sign * i64::from(item.priority)).saturating_sub(fallen)

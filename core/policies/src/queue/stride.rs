@@ -32,7 +32,12 @@ pub(super) const ENTRY: Entry<dyn QueueDiscipline> = Entry {
         },
     ],
     build: |values| {
-        Box::new(Stride { waiting: Ordered::default(), quantum: values.duration(0), big: values.integer(1), pass: 0 })
+        Box::new(Stride {
+            waiting: Ordered::default(),
+            quantum: values.duration(0),
+            stride_numerator: values.integer(1),
+            pass: 0,
+        })
     },
 };
 
@@ -43,15 +48,15 @@ const VIRTUAL_TIME_MAX: i64 = i64::MAX / 8;
 struct Stride {
     waiting: Ordered,
     quantum: Duration,
-    big: i64,
+    stride_numerator: i64,
     /// The highest pass at which a task was put to run.
     pass: i64,
 }
 
 impl Stride {
     /// How far its own work has moved a task's pass.
-    fn moved(&self, item: &Item) -> i64 {
-        let stride = (self.big / i64::from(item.weight.max(1))).max(1);
+    fn pass_advance(&self, item: &Item) -> i64 {
+        let stride = (self.stride_numerator / i64::from(item.weight.max(1))).max(1);
         let moved = i128::from(item.done.0) * i128::from(stride) / i128::from(self.quantum.0);
         moved.min(VIRTUAL_TIME_MAX.into()) as i64
     }
@@ -59,7 +64,7 @@ impl Stride {
     /// The mark of a task whose pass is this now: where the pass would be without its own work, which stays the same as
     /// long as the task only runs. Twice that and one more, since 0 means no task.
     fn mark(&self, pass: i64, item: &Item) -> i64 {
-        2 * (pass.min(VIRTUAL_TIME_MAX) - self.moved(item)) + 1
+        2 * (pass.min(VIRTUAL_TIME_MAX) - self.pass_advance(item)) + 1
     }
 }
 
@@ -100,7 +105,7 @@ impl QueueDiscipline for Stride {
 
     /// The pass.
     fn key(&self, _now: Time, item: &Item) -> i64 {
-        (item.mark >> 1) + self.moved(item)
+        (item.mark >> 1) + self.pass_advance(item)
     }
 
     fn slice(&self, _item: &Item) -> Option<Duration> {
@@ -120,7 +125,7 @@ impl QueueDiscipline for Stride {
 #[cfg(test)]
 mod tests {
     use crate::queue::Item;
-    use crate::queue::one_worker::{item, read, run, shown};
+    use crate::queue::one_worker::{format_bars, item, read, run};
 
     fn weighted(jobs: &[(u64, u64, u32)]) -> Vec<Item> {
         let jobs = jobs.iter().zip(0..);
@@ -133,12 +138,12 @@ mod tests {
     #[test]
     fn who_has_come_least_far_runs_next() {
         let bars = run(&mut *read(POLICY).build(), &weighted(&[(0, 2, 100), (0, 1, 50), (0, 5, 250)]));
-        assert_eq!(shown(&bars), "P1 0-1 P2 1-2 P3 2-5 P1 5-6 P3 6-8");
+        assert_eq!(format_bars(&bars), "P1 0-1 P2 1-2 P3 2-5 P1 5-6 P3 6-8");
     }
 
     #[test]
     fn a_late_arrival_does_not_make_up_for_the_time_before() {
         let bars = run(&mut *read(POLICY).build(), &weighted(&[(0, 6, 1), (4, 4, 1)]));
-        assert_eq!(shown(&bars), "P1 0-4 P2 4-5 P1 5-6 P2 6-7 P1 7-8 P2 8-10");
+        assert_eq!(format_bars(&bars), "P1 0-4 P2 4-5 P1 5-6 P2 6-7 P1 7-8 P2 8-10");
     }
 }

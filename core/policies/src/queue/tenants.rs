@@ -110,7 +110,7 @@ impl Tenants {
     }
 
     /// The tasks that make way for the tenant with the smallest share that has a claim, if it goes before the chosen one.
-    fn claimed(&self, cluster: &Cluster) -> Vec<Held> {
+    fn reclaim_victims(&self, cluster: &Cluster) -> Vec<Held> {
         let heads = self.tenants.iter().filter_map(|tenant| tenant.queue.front());
         let mut heads: Vec<_> = heads.map(|head| (self.share(head), head)).collect();
         heads.order_by(|(a, _), (b, _)| b.is_less_than(a).cmp(&a.is_less_than(b)));
@@ -198,7 +198,7 @@ impl QueueDiscipline for Tenants {
         self.machines.extend_from_slice(cluster.machines);
         self.next = self.choose();
         if self.reclaims {
-            self.victims = self.claimed(cluster);
+            self.victims = self.reclaim_victims(cluster);
             self.next = self.next.filter(|_| self.victims.is_empty());
         }
     }

@@ -22,13 +22,13 @@ pub(super) const ENTRY: Entry<dyn QueueDiscipline> = Entry {
         kind: ParamKind::Flag { default: false },
     }],
     build: |values| match values.flag(0) {
-        true => ByKey::boxed(|item| for_weight(item.remaining, item), true),
-        false => ByKey::boxed(|item| for_weight(item.work, item), false),
+        true => ByKey::boxed(|item| per_weight(item.remaining, item), true),
+        false => ByKey::boxed(|item| per_weight(item.work, item), false),
     },
 };
 
 /// In thousandths of a microsecond, so that only ratios closer than that are taken for equal.
-fn for_weight(work: Duration, item: &Item) -> i64 {
+fn per_weight(work: Duration, item: &Item) -> i64 {
     i64::try_from(u128::from(work.0) * 1_000 / u128::from(item.weight.max(1))).unwrap_or(i64::MAX)
 }
 

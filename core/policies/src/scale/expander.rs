@@ -34,7 +34,7 @@ pub enum Expander {
 #[derive(Clone, Debug)]
 pub struct Packing {
     size: Size,
-    room: usize,
+    nodes_max: usize,
     /// By node.
     free: Vec<Size>,
     pods: u64,
@@ -42,8 +42,8 @@ pub struct Packing {
 
 impl Packing {
     /// At most `room` nodes of this size.
-    pub fn new(size: Size, room: usize) -> Self {
-        Self { size, room, free: Vec::new(), pods: 0 }
+    pub fn new(size: Size, nodes_max: usize) -> Self {
+        Self { size, nodes_max, free: Vec::new(), pods: 0 }
     }
 
     /// Packs so many equal pods, and returns how many of them are left.
@@ -51,7 +51,7 @@ impl Packing {
         let fitting =
             |free: &Size| (0..3).filter_map(|kind| free[kind].checked_div(pod[kind])).min().unwrap_or(u64::MAX);
         let mut node = 0;
-        while count > 0 && node < self.room && fitting(&self.size) > 0 {
+        while count > 0 && node < self.nodes_max && fitting(&self.size) > 0 {
             if node == self.free.len() {
                 self.free.push(self.size);
             }

@@ -5,14 +5,14 @@
 //! Athanasopoulos, *Forecasting: Principles and Practice*, describe both. Left out: seasons within seasons, and intervals.
 
 /// How many of the latest samples the line goes through.
-const FITTED: usize = 8;
+const FIT_SAMPLES: usize = 8;
 
 /// The samples that a forecast needs.
 #[derive(Clone, Debug)]
 pub struct Forecast {
     lead: usize,
     season: Option<usize>,
-    /// From old to new. Invariant: no more than a season and one, or [`FITTED`] if that is more.
+    /// From old to new. Invariant: no more than a season and one, or [`FIT_SAMPLES`] if that is more.
     samples: Vec<f64>,
 }
 
@@ -24,26 +24,26 @@ impl Forecast {
 
     /// Takes the present load and returns the one to come, which is at least 0.
     pub fn next(&mut self, load: f64) -> f64 {
-        if self.samples.len() >= self.season.map_or(0, |season| season + 1).max(FITTED) {
+        if self.samples.len() >= self.season.map_or(0, |season| season + 1).max(FIT_SAMPLES) {
             self.samples.remove(0);
         }
         self.samples.push(load);
         match self.season.and_then(|season| self.samples.len().checked_sub(season + 1)) {
             Some(then) => self.samples[then..].iter().take(self.lead + 1).copied().fold(0.0, f64::max),
-            None if self.samples.len() < FITTED => load,
-            None => self.line().max(0.0),
+            None if self.samples.len() < FIT_SAMPLES => load,
+            None => self.linear_forecast().max(0.0),
         }
     }
 
-    fn line(&self) -> f64 {
-        let latest = &self.samples[self.samples.len() - FITTED..];
-        let middle = (FITTED - 1) as f64 / 2.0;
+    fn linear_forecast(&self) -> f64 {
+        let latest = &self.samples[self.samples.len() - FIT_SAMPLES..];
+        let middle = (FIT_SAMPLES - 1) as f64 / 2.0;
         let (mut sum, mut moment, mut spread) = (0.0, 0.0, 0.0);
         for (place, load) in latest.iter().enumerate() {
             let offset = place as f64 - middle;
             (sum, moment, spread) = (sum + load, moment + offset * load, spread + offset * offset);
         }
-        sum / FITTED as f64 + moment / spread * (middle + self.lead as f64)
+        sum / FIT_SAMPLES as f64 + moment / spread * (middle + self.lead as f64)
     }
 }
 

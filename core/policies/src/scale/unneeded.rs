@@ -34,7 +34,7 @@ pub struct Unneeded(Option<Time>);
 
 impl Rule {
     /// Looks at a node; true when it may go. `is_movable` is asked only of a node below the threshold.
-    pub fn look(
+    pub fn observe(
         &self,
         since: &mut Unneeded,
         (now, last_add): (Time, Option<Time>),

@@ -29,7 +29,7 @@ impl Balancer for ScriptedBalancer {
     fn pick(&mut self, cx: &mut Context, request: &Request, nodes: &[NodeState]) -> Option<NodeId> {
         let offered = || nodes.iter().filter(|node| node.eligible);
         offered().next()?;
-        let task = records::requested(&self.runner.script, request, self.shown.as_ref(), cx.now);
+        let task = records::request_record(&self.runner.script, request, self.shown.as_ref(), cx.now);
         let arguments = vec![task, Datum::List(offered().map(records::node).collect())];
         let name = match self.runner.call("pick", arguments, cx.rng.bits())?.value {
             Datum::Record(Record::Node, mut fields) => fields.swap_remove(0),

@@ -44,7 +44,7 @@ pub fn stop(at: Time) -> Reading {
 }
 
 /// Meters what only looks at a run, apart from any step that is under way.
-pub fn aside<T>(allowed: u64, look: impl FnOnce() -> T) -> T {
+pub fn meter_separately<T>(allowed: u64, look: impl FnOnce() -> T) -> T {
     let outer = METER.replace(Some(Meter { allowed, spent: 0, failed: None, printed: None }));
     let seen = look();
     METER.set(outer);

@@ -27,7 +27,7 @@ impl Placer for ScriptedPlacer {
 
     fn place(&mut self, cx: &mut Context, waiting: &[Request], nodes: &[NodeState]) -> Option<Placement> {
         let request = waiting.first()?;
-        let task = records::requested(&self.runner.script, request, self.shown.as_ref(), cx.now);
+        let task = records::request_record(&self.runner.script, request, self.shown.as_ref(), cx.now);
         let mut best = None;
         for node in nodes.iter().filter(|node| node.can_take(request)) {
             let value = self.runner.call("score", vec![task.clone(), records::node(node)], cx.rng.bits())?.value;

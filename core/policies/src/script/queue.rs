@@ -23,7 +23,7 @@ pub(crate) const SCRIPTED: Scripted<dyn QueueDiscipline> = Scripted {
     build: |script| Box::new(ScriptedQueue::new(script)),
 };
 
-/// The numbers of a key, each [`flipped`]. Those that a shorter list lacks are the smallest.
+/// The numbers of a key, each [`total_order_bits`]. Those that a shorter list lacks are the smallest.
 type Key = [i64; 4];
 
 #[derive(Clone)]
@@ -43,7 +43,7 @@ struct ScriptedQueue {
 }
 
 /// Maps the bits of a real number to a whole number of the same order, as `f64::total_cmp` does, and back.
-fn flipped(bits: i64) -> i64 {
+fn total_order_bits(bits: i64) -> i64 {
     if bits < 0 { bits ^ i64::MAX } else { bits }
 }
 
@@ -68,10 +68,10 @@ impl ScriptedQueue {
 
     /// The key of a task, and the call that tells what it depends on.
     fn compute(&self, now: Time, item: &Item) -> Option<(Key, Returned)> {
-        let returned = self.runner.ask("key", self.arguments(now, item))?;
+        let returned = self.runner.call_pure("key", self.arguments(now, item))?;
         let ordered = |value: &Datum, expected: &str| {
             let number = self.runner.number("key", value, f64::NEG_INFINITY, expected)?;
-            Some(flipped(number.to_bits().cast_signed()))
+            Some(total_order_bits(number.to_bits().cast_signed()))
         };
         let mut key = [i64::MIN; 4];
         match &returned.value {
@@ -116,7 +116,10 @@ impl ScriptedQueue {
     fn notify(&mut self, function: &str, item: &Item) {
         if self.runner.has(function)
             && let Some(returned) = self.runner.call(function, self.arguments(self.latest, item), self.rng.bits())
-            && self.readers.as_ref().is_some_and(|readers| returned.edits.iter().any(|edit| readers.see(edit)))
+            && self
+                .readers
+                .as_ref()
+                .is_some_and(|readers| returned.edits.iter().any(|edit| readers.is_affected_by(edit)))
         {
             self.keyed_at = None;
         }
@@ -177,7 +180,7 @@ impl QueueDiscipline for ScriptedQueue {
             .find(|waiting| waiting.item.mark == item.mark && waiting.item.task == item.task);
         let known = waiting.filter(|_| self.is_current(now)).map(|waiting| waiting.key);
         let key = known.unwrap_or_else(|| self.compute(now, item).map(|(key, _)| key).unwrap_or_default());
-        score(f64::from_bits(flipped(key[0]).cast_unsigned()))
+        score(f64::from_bits(total_order_bits(key[0]).cast_unsigned()))
     }
 
     fn set_chance(&mut self, chance: Rng) {
@@ -185,7 +188,7 @@ impl QueueDiscipline for ScriptedQueue {
     }
 
     fn preemptive(&self) -> bool {
-        let answer = self.runner.has("preemptive").then(|| self.runner.ask("preemptive", Vec::new())).flatten();
+        let answer = self.runner.has("preemptive").then(|| self.runner.call_pure("preemptive", Vec::new())).flatten();
         match answer.map(|returned| returned.value) {
             Some(Datum::Flag(flag)) => flag,
             other => other.and_then(|value| self.runner.refuse("preemptive", &value, "true or false")).unwrap_or(false),
@@ -194,7 +197,7 @@ impl QueueDiscipline for ScriptedQueue {
 
     fn slice(&self, item: &Item) -> Option<Duration> {
         let task = self.runner.has("quantum").then(|| records::task(&self.runner.script, item, item.mark))?;
-        let value = Some(self.runner.ask("quantum", vec![task])?.value).filter(|value| *value != Datum::Unit)?;
+        let value = Some(self.runner.call_pure("quantum", vec![task])?.value).filter(|value| *value != Datum::Unit)?;
         let seconds = self.runner.number("quantum", &value, 1e-6, "seconds above 0, or ()")?;
         Some(Duration((score(seconds) as u64).min(LONGEST)))
     }

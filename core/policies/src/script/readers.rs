@@ -29,7 +29,7 @@ impl Readers {
     }
 
     /// True when the edit changes what one of them has read.
-    pub fn see(&self, edit: &Edit) -> bool {
+    pub fn is_affected_by(&self, edit: &Edit) -> bool {
         edit.cells().any(|cell| self.counts.contains_key(&cell))
     }
 }

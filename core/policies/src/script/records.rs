@@ -45,7 +45,7 @@ fn keyed_task(script: &Script, item: &Item, turn: i64, key: Datum) -> Datum {
 }
 
 /// The task of a request: as it was `shown`, or else with what a request tells.
-pub(super) fn requested(script: &Script, request: &Request, shown: Option<&Item>, now: Time) -> Datum {
+pub(super) fn request_record(script: &Script, request: &Request, shown: Option<&Item>, now: Time) -> Datum {
     let bare = Item {
         task: request.task,
         arrival: now,

@@ -8,7 +8,7 @@ use switchyard_base::hint::{nearest, short};
 use switchyard_base::interpreter::{self, Call, Datum, Function, Outline, Reply, Request, Returned, State};
 
 /// The most operations of one call, and what each entry of a list among its arguments adds.
-const OPERATIONS: u64 = 100_000;
+const OPERATIONS_MAX: u64 = 100_000;
 const OPERATIONS_PER_ENTRY: u64 = 200;
 
 #[derive(Clone)]
@@ -84,7 +84,7 @@ impl Runner {
     }
 
     /// Calls a function that may do neither.
-    pub fn ask(&self, function: &str, arguments: Vec<Datum>) -> Option<Returned> {
+    pub fn call_pure(&self, function: &str, arguments: Vec<Datum>) -> Option<Returned> {
         self.run(function, arguments, self.state.clone().filter(|_| !meter::has_failed())?, None)
     }
 
@@ -95,7 +95,7 @@ impl Runner {
             Err(fault) => return self.fail(function, fault.clone()),
         }
         let entries = arguments.iter().map(|it| if let Datum::List(list) = it { list.len() as u64 } else { 0 });
-        let operations = OPERATIONS + OPERATIONS_PER_ENTRY * entries.sum::<u64>();
+        let operations = OPERATIONS_MAX + OPERATIONS_PER_ENTRY * entries.sum::<u64>();
         let call = Call { function, arguments, state, chance, operations };
         let reply = interpreter::ask(request(&self.script, Some(call)));
         if let Reply::Returned(Returned { printed, .. }) | Reply::Aborted(_, printed) = &reply {

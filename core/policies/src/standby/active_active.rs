@@ -18,12 +18,12 @@ pub(super) const ENTRY: Entry<Spare> = Entry {
 
 #[cfg(test)]
 mod tests {
-    use crate::{standby::Standby, testing::built};
+    use crate::{standby::Standby, testing::build_policy};
     use switchyard_base::clock::Time;
 
     #[test]
     fn spares_serve() {
-        let spare = built::<Standby>("active_active");
+        let spare = build_policy::<Standby>("active_active");
         assert_eq!((spare.lacks(Time(4_000_000_000)).as_secs_f64(), spare.wear, spare.serves), (0.0, 1.0, true));
     }
 }

@@ -30,12 +30,12 @@ pub(super) const ENTRY: Entry<Spare> = Entry {
 
 #[cfg(test)]
 mod tests {
-    use crate::{standby::Standby, testing::built};
+    use crate::{standby::Standby, testing::build_policy};
     use switchyard_base::clock::Time;
 
     #[test]
     fn it_lacks_the_writes_since_the_full_hour() {
-        let spare = built::<Standby>("cold");
+        let spare = build_policy::<Standby>("cold");
         assert_eq!((spare.lacks(Time(4_000_000_000)).as_secs_f64(), spare.wear, spare.serves), (400.0, 0.0, false));
     }
 }

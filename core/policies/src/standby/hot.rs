@@ -18,12 +18,12 @@ pub(super) const ENTRY: Entry<Spare> = Entry {
 
 #[cfg(test)]
 mod tests {
-    use crate::{standby::Standby, testing::built};
+    use crate::{standby::Standby, testing::build_policy};
     use switchyard_base::clock::Time;
 
     #[test]
     fn it_lacks_nothing() {
-        let spare = built::<Standby>("hot");
+        let spare = build_policy::<Standby>("hot");
         assert_eq!((spare.lacks(Time(4_000_000_000)).as_secs_f64(), spare.wear, spare.serves), (0.0, 1.0, false));
     }
 }

@@ -31,12 +31,12 @@ pub(super) const ENTRY: Entry<Spare> = Entry {
 
 #[cfg(test)]
 mod tests {
-    use crate::{standby::Standby, testing::built};
+    use crate::{standby::Standby, testing::build_policy};
     use switchyard_base::clock::Time;
 
     #[test]
     fn it_lacks_its_lag() {
-        let spare = built::<Standby>("warm");
+        let spare = build_policy::<Standby>("warm");
         assert_eq!((spare.lacks(Time(4_000_000_000)).as_secs_f64(), spare.wear, spare.serves), (5.0, 0.2, false));
     }
 }

@@ -5,7 +5,7 @@ use crate::{Additions, Binding, IoBurst, Scenario, TaskSpec};
 use switchyard_base::clock::{Duration, LONGEST};
 
 pub(crate) fn check(additions: &Additions, scenario: &Scenario) -> Checked {
-    not_too_long("context_switch", additions.context_switch)?;
+    check_duration("context_switch", additions.context_switch)?;
     for (source, own) in additions.workload.iter().enumerate() {
         for (index, own) in own.tasks.iter().enumerate().filter(|(_, own)| !own.io_bursts.is_empty()) {
             let task = scenario.workload.get(source).and_then(|source| source.tasks.get(index));
@@ -33,11 +33,11 @@ fn check_bursts(bursts: &[IoBurst], task: &TaskSpec, binding: Binding) -> Checke
         if binding == Binding::Late && (after.is_zero() || after == task.work) {
             return Err(Problem::new(path, "a task begins or ends with I/O only under early binding"));
         }
-        not_too_long(&format!("io_bursts.{index}.length"), length)?;
+        check_duration(&format!("io_bursts.{index}.length"), length)?;
     }
     Ok(())
 }
 
-fn not_too_long(path: &str, length: Duration) -> Checked {
+fn check_duration(path: &str, length: Duration) -> Checked {
     if length.0 > LONGEST { Err(Problem::new(path, "a time beyond 285 years")) } else { Ok(()) }
 }

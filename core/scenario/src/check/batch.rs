@@ -1,16 +1,16 @@
 //! Checks of batch jobs and their queues.
 
-use super::parts::{LargestNodes, Regions, check_traits, named, positive, range};
+use super::parts::{LargestNodes, Regions, check_name, check_positive, check_range, check_traits};
 use super::{Checked, Problem};
 use crate::{Batch, BatchJob, BatchStage, Binding, Scenario};
 use switchyard_base::clock::LONGEST;
 use switchyard_base::hint::hint;
 
-const JOBS: f64 = 2_000.0;
-const STAGES: f64 = 32.0;
-const QUEUES: f64 = 200.0;
+const JOBS_MAX: f64 = 2_000.0;
+const STAGES_MAX: f64 = 32.0;
+const QUEUES_MAX: f64 = 200.0;
 /// The most tasks of all jobs together.
-const TASKS: f64 = 1_000_000.0;
+const TASKS_MAX: f64 = 1_000_000.0;
 
 pub(super) fn check(scenario: &Scenario, batch: &Batch, largest: &LargestNodes, regions: &Regions) -> Checked {
     if scenario.policies.binding != Binding::Late {
@@ -23,38 +23,38 @@ pub(super) fn check(scenario: &Scenario, batch: &Batch, largest: &LargestNodes, 
 }
 
 fn check_rules(batch: &Batch) -> Checked {
-    range("queues", batch.queues.len() as f64, 0.0, QUEUES)?;
+    check_range("queues", batch.queues.len() as f64, 0.0, QUEUES_MAX)?;
     for (place, queue) in batch.queues.iter().enumerate() {
         let check = || {
-            named("name", Some(&queue.name))?;
+            check_name("name", Some(&queue.name))?;
             if batch.queue(Some(&queue.name)) != Some(place) {
                 return Err(Problem::new("name", "another queue has this name"));
             }
             if queue.parent.is_some() && batch.queue(queue.parent.as_deref()).is_none_or(|parent| parent >= place) {
                 return Err(Problem::new("parent", "expected a queue listed before this one"));
             }
-            range("weight", queue.weight.into(), 1.0, 1e6).and(range("max", queue.max, 0.0, 1.0))
+            check_range("weight", queue.weight.into(), 1.0, 1e6).and(check_range("max", queue.max, 0.0, 1.0))
         };
         check().map_err(|problem| problem.within(place).within("queues"))?;
     }
-    range("late.every", batch.late.every.as_secs_f64(), 0.1, 1e6)?;
-    range("late.slow", batch.late.slow, 0.0, 1.0)?;
-    range("late.copies", batch.late.copies, 0.0, 1.0)?;
-    range("locality_wait", batch.locality_wait.as_secs_f64(), 0.0, 1e6)?;
+    check_range("late.every", batch.late.every.as_secs_f64(), 0.1, 1e6)?;
+    check_range("late.slow", batch.late.slow, 0.0, 1.0)?;
+    check_range("late.copies", batch.late.copies, 0.0, 1.0)?;
+    check_range("locality_wait", batch.locality_wait.as_secs_f64(), 0.0, 1e6)?;
     let Some(stragglers) = batch.stragglers else { return Ok(()) };
-    range("stragglers.share", stragglers.share, 0.0, 1.0)?;
-    range("stragglers.slowdown", stragglers.slowdown, 1.0, 1_000.0)
+    check_range("stragglers.share", stragglers.share, 0.0, 1.0)?;
+    check_range("stragglers.slowdown", stragglers.slowdown, 1.0, 1_000.0)
 }
 
 fn check_jobs(scenario: &Scenario, batch: &Batch, largest: &LargestNodes, regions: &Regions) -> Checked {
-    range("jobs", batch.jobs.len() as f64, 1.0, JOBS)?;
+    check_range("jobs", batch.jobs.len() as f64, 1.0, JOBS_MAX)?;
     let mut tasks = 0.0;
     for (place, job) in batch.jobs.iter().enumerate() {
         let within = |problem: Problem| problem.within(place).within("jobs");
         check_job(batch, job, &batch.jobs[..place]).map_err(within)?;
         for (place, stage) in job.stages.iter().enumerate() {
             let traits = job.traits_of(stage);
-            range("tasks", stage.tasks.into(), 1.0, TASKS - tasks)
+            check_range("tasks", stage.tasks.into(), 1.0, TASKS_MAX - tasks)
                 .and_then(|()| check_traits(&traits, regions))
                 .and_then(|()| largest.check(&traits))
                 .and_then(|()| check_stage(scenario, stage))
@@ -66,15 +66,15 @@ fn check_jobs(scenario: &Scenario, batch: &Batch, largest: &LargestNodes, region
 }
 
 fn check_job(batch: &Batch, job: &BatchJob, before: &[BatchJob]) -> Checked {
-    named("name", Some(&job.name))?;
+    check_name("name", Some(&job.name))?;
     if before.iter().any(|other| other.name == job.name) {
         return Err(Problem::new("name", "another job has this name"));
     }
     if job.arrival.0 > LONGEST {
         return Err(Problem::new("arrival", "a time beyond 285 years"));
     }
-    range("priority", job.priority.into(), -1e6, 1e6)?;
-    range("stages", job.stages.len() as f64, 1.0, STAGES)?;
+    check_range("priority", job.priority.into(), -1e6, 1e6)?;
+    check_range("stages", job.stages.len() as f64, 1.0, STAGES_MAX)?;
     let Some(name) = job.queue.as_deref() else {
         return match batch.queues.is_empty() {
             true => Ok(()),
@@ -92,22 +92,22 @@ fn check_job(batch: &Batch, job: &BatchJob, before: &[BatchJob]) -> Checked {
 }
 
 fn check_stage(scenario: &Scenario, stage: &BatchStage) -> Checked {
-    named("name", stage.name.as_deref())?;
+    check_name("name", stage.name.as_deref())?;
     super::parts::check_distribution("service", &stage.service)?;
-    range("cpu", stage.cpu, 0.001, f64::MAX)?;
-    range("gang", stage.gang.into(), 1.0, stage.tasks.into())?;
-    range("skew", stage.skew, 0.0, 10.0)?;
-    range("output", stage.output, 0.0, 1e9)?;
+    check_range("cpu", stage.cpu, 0.001, f64::MAX)?;
+    check_range("gang", stage.gang.into(), 1.0, stage.tasks.into())?;
+    check_range("skew", stage.skew, 0.0, 10.0)?;
+    check_range("output", stage.output, 0.0, 1e9)?;
     if let Some(input) = stage.input {
-        range("input.size", input.size, 0.0, 1e9)?;
-        range("input.replicas", input.replicas.into(), 1.0, 10.0)?;
+        check_range("input.size", input.size, 0.0, 1e9)?;
+        check_range("input.replicas", input.replicas.into(), 1.0, 10.0)?;
     }
     if let Some(checkpoint) = stage.checkpoint {
-        positive("checkpoint.every", checkpoint.every)?;
-        range("checkpoint.cost", checkpoint.cost.as_secs_f64(), 0.0, checkpoint.every.as_secs_f64())?;
+        check_positive("checkpoint.every", checkpoint.every)?;
+        check_range("checkpoint.cost", checkpoint.cost.as_secs_f64(), 0.0, checkpoint.every.as_secs_f64())?;
     }
     // A hair above the quotient, so that 0.3 holds three of 0.1.
-    let fit = |has: f64, needs: f64| if needs > 0.0 { (has / needs + 1e-9).floor() } else { TASKS };
+    let fit = |has: f64, needs: f64| if needs > 0.0 { (has / needs + 1e-9).floor() } else { TASKS_MAX };
     let on_nodes = scenario
         .nodes
         .iter()

@@ -6,7 +6,7 @@ use crate::{Compare, Scenario};
 use switchyard_consensus::ControlPolicy;
 
 /// The most protocols beside the scenario's own. A race has at most six lanes.
-const OTHERS: usize = 5;
+const OTHERS_MAX: usize = 5;
 
 pub(super) fn check(scenario: &Scenario) -> Checked {
     let abilities = scenario.control.as_ref().and_then(ControlPolicy::abilities);
@@ -34,14 +34,14 @@ fn check_lanes(scenario: &Scenario, compare: &Compare, is_replicated: bool) -> C
     if !is_replicated || compare.with.iter().any(|other| other.abilities().is_none()) {
         return Err(Problem::new("compare", "expected a replicated control plane in every lane"));
     }
-    if compare.with.len() > OTHERS {
+    if compare.with.len() > OTHERS_MAX {
         let len = compare.with.len();
-        return Err(Problem::new("compare.with", format!("{len} entries: expected at most {OTHERS}")));
+        return Err(Problem::new("compare.with", format!("{len} entries: expected at most {OTHERS_MAX}")));
     }
     if !compare.probe.is_zero() {
-        parts::range("compare.probe", compare.probe.as_secs_f64(), 0.001, 3_600.0)?;
+        parts::check_range("compare.probe", compare.probe.as_secs_f64(), 0.001, 3_600.0)?;
     }
-    parts::range("compare.timeout", compare.timeout.as_secs_f64(), 0.001, 3_600.0)?;
+    parts::check_range("compare.timeout", compare.timeout.as_secs_f64(), 0.001, 3_600.0)?;
     for (place, other) in scenario.compared().iter().skip(1).enumerate() {
         let fault = |(param, why)| Problem::new(param, why).within(other.key()).within(place).within("compare.with");
         other.build().check().map_err(fault)?;

@@ -1,6 +1,6 @@
 //! Checks of autoscalers, node pools and data.
 
-use super::parts::{named, positive, range};
+use super::parts::{check_name, check_positive, check_range};
 use super::{CONTAINERS, Checked, NODES, Problem};
 use crate::{
     Autoscale, Binding, Data, HOSTNAME, Horizontal, NodeScaling, NodeSpec, Pace, PacePolicy, Pool, Portion, REGION,
@@ -11,9 +11,9 @@ use switchyard_base::clock::Duration;
 /// The most nodes that hold data; nodes that join beyond that get none.
 pub const DATA_NODES: usize = 256;
 /// The most pools, autoscalers, policies of a direction, or entries of a schedule.
-const LISTED: usize = 100;
+const LIST_MAX: usize = 100;
 /// The most looks of an autoscaler in a window, a period or a season: it remembers them all.
-const LOOKS: f64 = 100_000.0;
+const SAMPLES_MAX: f64 = 100_000.0;
 
 pub(super) fn check(scenario: &Scenario, workers: usize) -> Checked {
     if scenario.until.is_none() {
@@ -27,17 +27,17 @@ pub(super) fn check(scenario: &Scenario, workers: usize) -> Checked {
 }
 
 /// Checks each place of a list.
-fn each(path: &str, length: usize, check: &dyn Fn(usize) -> Checked) -> Checked {
-    if length > LISTED {
-        return Err(Problem::new(path, format!("{length} entries: expected at most {LISTED}")));
+fn check_each(path: &str, length: usize, check: &dyn Fn(usize) -> Checked) -> Checked {
+    if length > LIST_MAX {
+        return Err(Problem::new(path, format!("{length} entries: expected at most {LIST_MAX}")));
     }
     (0..length).try_for_each(|place| check(place).map_err(|problem| problem.within(place).within(path)))
 }
 
 fn check_autoscale(scenario: &Scenario, autoscale: &Autoscale, workers: usize) -> Checked {
     let Autoscale { services, pools, nodes } = autoscale;
-    each("services", services.len(), &|place| check_horizontal(scenario, &services[place], &services[..place]))?;
-    each("pools", pools.len(), &|place| check_pool(&pools[place], &pools[..place], workers))?;
+    check_each("services", services.len(), &|place| check_horizontal(scenario, &services[place], &services[..place]))?;
+    check_each("pools", pools.len(), &|place| check_pool(&pools[place], &pools[..place], workers))?;
     check_nodes(nodes).map_err(|problem| problem.within("nodes"))
 }
 
@@ -49,7 +49,7 @@ fn check_horizontal(scenario: &Scenario, scaler: &Horizontal, before: &[Horizont
     if service.kind != ServiceKind::Service {
         return Err(Problem::new("service", "jobs and daemons are not scaled"));
     }
-    routed(scenario, &scaler.class).map_err(|problem| problem.within("class"))?;
+    check_routed(scenario, &scaler.class).map_err(|problem| problem.within("class"))?;
     if before.iter().any(|other| other.service == *name || other.class == scaler.class) {
         return Err(Problem::new("", "a service has one autoscaler, and a class one service"));
     }
@@ -58,41 +58,41 @@ fn check_horizontal(scenario: &Scenario, scaler: &Horizontal, before: &[Horizont
     }
     let others = scenario.services.iter().filter(|other| other.name != *name).map(|other| other.replicas);
     let taken: f64 = others.chain(before.iter().map(|other| other.max)).map(f64::from).sum();
-    range("max", scaler.max.into(), 1.0, (CONTAINERS as f64 - taken).max(1.0))?;
-    range("min", scaler.min.into(), 1.0, scaler.max.into())?;
-    range("target", scaler.target, if scaler.metric == ScaleMetric::Cpu { 1.0 } else { 0.001 }, 1e6)?;
-    range("tolerance", scaler.tolerance, 0.0, 1.0)?;
-    range("every", every.as_secs_f64(), 0.1, 1e6)?;
+    check_range("max", scaler.max.into(), 1.0, (CONTAINERS as f64 - taken).max(1.0))?;
+    check_range("min", scaler.min.into(), 1.0, scaler.max.into())?;
+    check_range("target", scaler.target, if scaler.metric == ScaleMetric::Cpu { 1.0 } else { 0.001 }, 1e6)?;
+    check_range("tolerance", scaler.tolerance, 0.0, 1.0)?;
+    check_range("every", every.as_secs_f64(), 0.1, 1e6)?;
     check_pace(&scaler.up, *every, u8::MAX).map_err(|problem| problem.within("up"))?;
     check_pace(&scaler.down, *every, 100).map_err(|problem| problem.within("down"))?;
-    each("schedule", schedule.len(), &|place| {
+    check_each("schedule", schedule.len(), &|place| {
         let entry = &schedule[place];
-        positive("for", entry.length)?;
-        positive("every", entry.every.unwrap_or(entry.length))?;
-        range("min", entry.min.into(), 1.0, scaler.max.into())
+        check_positive("for", entry.length)?;
+        check_positive("every", entry.every.unwrap_or(entry.length))?;
+        check_range("min", entry.min.into(), 1.0, scaler.max.into())
     })?;
     let Some(predict) = scaler.predict else { return Ok(()) };
-    remembered("predict.lead", predict.lead, *every)?;
-    remembered("predict.season", predict.season.unwrap_or(*every), *every)
+    check_window("predict.lead", predict.lead, *every)?;
+    check_window("predict.season", predict.season.unwrap_or(*every), *every)
 }
 
 fn check_pace(pace: &Pace, every: Duration, percent_max: u8) -> Checked {
-    remembered("window", pace.window.unwrap_or_default(), every)?;
-    each("policies", pace.policies.len(), &|place| {
+    check_window("window", pace.window.unwrap_or_default(), every)?;
+    check_each("policies", pace.policies.len(), &|place| {
         let PacePolicy { by, per } = pace.policies[place];
         if let Portion::Percent(percent) = by {
-            range("by", percent.into(), 0.0, percent_max.into())?;
+            check_range("by", percent.into(), 0.0, percent_max.into())?;
         }
-        positive("per", per).and(remembered("per", per, every))
+        check_positive("per", per).and(check_window("per", per, every))
     })
 }
 
-fn remembered(path: &str, length: Duration, every: Duration) -> Checked {
-    range(path, length.as_secs_f64(), 0.0, every.as_secs_f64() * LOOKS)
+fn check_window(path: &str, length: Duration, every: Duration) -> Checked {
+    check_range(path, length.as_secs_f64(), 0.0, every.as_secs_f64() * SAMPLES_MAX)
 }
 
 /// A class whose tasks run only on some nodes.
-fn routed(scenario: &Scenario, class: &str) -> Checked {
+fn check_routed(scenario: &Scenario, class: &str) -> Checked {
     match () {
         () if !scenario.classes().contains(&class) => Err(Problem::new("", format!("there is no class {class:?}"))),
         () if scenario.policies.binding == Binding::Late => {
@@ -103,7 +103,7 @@ fn routed(scenario: &Scenario, class: &str) -> Checked {
 }
 
 fn check_pool(pool: &Pool, before: &[Pool], workers: usize) -> Checked {
-    named("name", Some(&pool.name))?;
+    check_name("name", Some(&pool.name))?;
     if before.iter().any(|other| other.name == pool.name) {
         return Err(Problem::new("name", "another pool has this name"));
     }
@@ -112,23 +112,23 @@ fn check_pool(pool: &Pool, before: &[Pool], workers: usize) -> Checked {
     }
     pool.node.check().map_err(|problem| problem.within("node"))?;
     let taken = workers + before.iter().map(|other| usize::from(other.max)).sum::<usize>();
-    range("max", pool.max.into(), 0.0, NODES.saturating_sub(taken) as f64)?;
-    range("min", pool.min.into(), 0.0, pool.max.into())?;
-    pool.spot.map_or(Ok(()), |spot| positive("spot.lifetime", spot.lifetime))
+    check_range("max", pool.max.into(), 0.0, NODES.saturating_sub(taken) as f64)?;
+    check_range("min", pool.min.into(), 0.0, pool.max.into())?;
+    pool.spot.map_or(Ok(()), |spot| check_positive("spot.lifetime", spot.lifetime))
 }
 
 fn check_nodes(nodes: &NodeScaling) -> Checked {
-    range("every", nodes.every.as_secs_f64(), 0.1, 1e6)?;
-    range("threshold", nodes.threshold, 0.0, 1.0)?;
-    range("at_once", nodes.at_once, 0.0, 1.0)
+    check_range("every", nodes.every.as_secs_f64(), 0.1, 1e6)?;
+    check_range("threshold", nodes.threshold, 0.0, 1.0)?;
+    check_range("at_once", nodes.at_once, 0.0, 1.0)
 }
 
 fn check_data(scenario: &Scenario, data: &Data, workers: usize) -> Checked {
     if workers > DATA_NODES {
         return Err(Problem::new("", format!("more than {DATA_NODES} nodes")));
     }
-    range("shards", data.shards.into(), 1.0, 100_000.0)?;
-    range("replicas", data.replicas.into(), 1.0, workers.min(7) as f64)?;
+    check_range("shards", data.shards.into(), 1.0, 100_000.0)?;
+    check_range("replicas", data.replicas.into(), 1.0, workers.min(7) as f64)?;
     let has_label = |label: &String| {
         let is_implied = |node: &NodeSpec| label == HOSTNAME || label == REGION && node.region.is_some();
         scenario.nodes.iter().any(|node| node.labels.contains_key(label) || is_implied(node))
@@ -136,8 +136,8 @@ fn check_data(scenario: &Scenario, data: &Data, workers: usize) -> Checked {
     if let Some(label) = data.spread_by.as_ref().filter(|label| !has_label(label)) {
         return Err(Problem::new("spread_by", format!("no node has the label {label:?}")));
     }
-    range("points", data.points.into(), 1.0, 4_096.0)?;
-    range("size", data.size, 0.001, 1e12)?;
-    range("rate", data.rate, 0.001, scenario.network.bandwidth.unwrap_or(1e12))?;
-    each("read_by", data.read_by.len(), &|place| routed(scenario, &data.read_by[place]))
+    check_range("points", data.points.into(), 1.0, 4_096.0)?;
+    check_range("size", data.size, 0.001, 1e12)?;
+    check_range("rate", data.rate, 0.001, scenario.network.bandwidth.unwrap_or(1e12))?;
+    check_each("read_by", data.read_by.len(), &|place| check_routed(scenario, &data.read_by[place]))
 }

@@ -1,6 +1,6 @@
 //! Checks that several sections share: nodes, sources, distributions, task attributes, regions.
 
-use super::{Checked, NAME, Problem, TASKS};
+use super::{Checked, NAME_MAX, Problem, TASKS};
 use crate::{Distribution, Input, NodeSpec, Scenario, Source, Step, TaskTraits};
 use std::collections::BTreeSet;
 use switchyard_base::clock::{Duration, LONGEST, Time};
@@ -8,50 +8,52 @@ use switchyard_base::dist::Fault;
 use switchyard_base::hint::hint;
 
 /// The most of one resource, and the most of it that a task needs: the world counts thousandths in 32 bits.
-pub(super) const AMOUNT: f64 = 4_000_000.0;
+pub(super) const AMOUNT_MAX: f64 = 4_000_000.0;
 /// The most keys of one source.
-const KEYS: f64 = 100_000.0;
+const KEYS_MAX: f64 = 100_000.0;
 /// Priorities lie between minus this and this.
-const PRIORITY: i32 = 1_000_000;
+const PRIORITY_MAX: i32 = 1_000_000;
 /// Weights of tasks lie between 1 and this.
-const WEIGHT: u32 = 1_000_000;
+const WEIGHT_MAX: u32 = 1_000_000;
 
-pub(super) fn range(path: &str, value: f64, min: f64, max: f64) -> Checked {
+pub(super) fn check_range(path: &str, value: f64, min: f64, max: f64) -> Checked {
     match (min..=max).contains(&value) {
         true => Ok(()),
         false => Err(Problem::new(path, format!("{value} is out of range: expected {min} to {max}"))),
     }
 }
 
-pub(super) fn positive(path: &str, value: Duration) -> Checked {
+pub(super) fn check_positive(path: &str, value: Duration) -> Checked {
     match (1..=LONGEST).contains(&value.0) {
         true => Ok(()),
         false => Err(Problem::new(path, format!("{value} is out of range: expected a length of time above 0"))),
     }
 }
 
-pub(super) fn named(path: &str, name: Option<&str>) -> Checked {
+pub(super) fn check_name(path: &str, name: Option<&str>) -> Checked {
     let Some(name) = name else { return Ok(()) };
-    match name.is_empty() || name.chars().nth(NAME).is_some() || name.chars().any(char::is_control) {
-        true => Err(Problem::new(path, format!("a name has 1 to {NAME} characters, none of them a control character"))),
+    match name.is_empty() || name.chars().nth(NAME_MAX).is_some() || name.chars().any(char::is_control) {
+        true => {
+            Err(Problem::new(path, format!("a name has 1 to {NAME_MAX} characters, none of them a control character")))
+        }
         false => Ok(()),
     }
 }
 
 impl NodeSpec {
     pub(super) fn check(&self) -> Checked {
-        named("name", self.name.as_deref())?;
-        named("region", self.region.as_deref())?;
+        check_name("name", self.name.as_deref())?;
+        check_name("region", self.region.as_deref())?;
         if self.count == 0 {
             return Err(Problem::new("count", "0 nodes: expected at least 1, or leave the entry out"));
         }
-        range("cpu", self.cpu, 0.001, AMOUNT)?;
-        range("memory", self.memory, 0.0, AMOUNT)?;
-        range("disk", self.disk, 0.0, AMOUNT)?;
+        check_range("cpu", self.cpu, 0.001, AMOUNT_MAX)?;
+        check_range("memory", self.memory, 0.0, AMOUNT_MAX)?;
+        check_range("disk", self.disk, 0.0, AMOUNT_MAX)?;
         super::placement::check_node(self)?;
-        range("speed", self.speed, 0.001, 1_000.0)?;
-        range("weight", self.weight.into(), 1.0, 1_000_000.0)?;
-        range("price", self.price.unwrap_or(0.0), 0.0, 1_000_000.0)
+        check_range("speed", self.speed, 0.001, 1_000.0)?;
+        check_range("weight", self.weight.into(), 1.0, 1_000_000.0)?;
+        check_range("price", self.price.unwrap_or(0.0), 0.0, 1_000_000.0)
     }
 }
 
@@ -64,7 +66,7 @@ impl Source {
         regions: &Regions,
         tasks: &mut usize,
     ) -> Checked {
-        named("class", Some(&self.class))?;
+        check_name("class", Some(&self.class))?;
         let defaults = self.traits();
         check_traits(&defaults, regions)?;
         let is_called = || scenario.workload.iter().any(|other| other.calls.as_ref() == Some(&self.class));
@@ -73,23 +75,23 @@ impl Source {
                 largest.check(&defaults)?;
                 self.check_keys()?;
                 // A class that is only called ends with its callers.
-                self.check_drawn(if self.think.is_some() { scenario.until } else { Some(Time::NEVER) })
+                self.check_generated(if self.think.is_some() { scenario.until } else { Some(Time::NEVER) })
             }
             (None, true) => Err(Problem::new("", "a source has tasks, or arrivals and service: this one has neither")),
             (Some(_), false) => {
                 Err(Problem::new("arrivals", "a source has tasks or arrivals, not both: write two sources"))
             }
-            (None, false) => self.check_written(&defaults, largest, regions, tasks),
+            (None, false) => self.check_listed(&defaults, largest, regions, tasks),
             (Some(arrivals), true) => {
                 largest.check(&defaults)?;
                 self.check_keys()?;
                 arrivals.check().map_err(|fault| distribution_problem(fault, arrivals.kind()).within("arrivals"))?;
-                self.check_drawn(scenario.until)
+                self.check_generated(scenario.until)
             }
         }
     }
 
-    fn check_written(
+    fn check_listed(
         &self,
         defaults: &TaskTraits,
         largest: &LargestNodes,
@@ -116,12 +118,12 @@ impl Source {
         let mut last = None;
         for (place, task) in self.tasks.iter().enumerate() {
             let fault = |problem: Problem| problem.within(place).within("tasks");
-            named("name", task.name.as_deref()).map_err(fault)?;
-            named("class", task.class.as_deref()).map_err(fault)?;
+            check_name("name", task.name.as_deref()).map_err(fault)?;
+            check_name("class", task.class.as_deref()).map_err(fault)?;
             if task.arrival.0 > LONGEST || task.work.0 > LONGEST {
                 return Err(fault(Problem::new("", "a time beyond 285 years")));
             }
-            range("output", task.output, 0.0, 1e12).map_err(fault)?;
+            check_range("output", task.output, 0.0, 1e12).map_err(fault)?;
             let traits = task.traits();
             check_traits(&traits, regions).map_err(fault)?;
             let traits = traits.or(*defaults);
@@ -142,11 +144,11 @@ impl Source {
                 "each task draws one of keys, or all have the same key: write one of the two",
             ));
         }
-        range("keys.count", keys.count.into(), 1.0, KEYS)?;
-        range("keys.skew", keys.skew, 0.0, 10.0)
+        check_range("keys.count", keys.count.into(), 1.0, KEYS_MAX)?;
+        check_range("keys.skew", keys.skew, 0.0, 10.0)
     }
 
-    fn check_drawn(&self, until: Option<Time>) -> Checked {
+    fn check_generated(&self, until: Option<Time>) -> Checked {
         let Some(service) = &self.service else {
             return Err(Problem::new(
                 "",
@@ -181,22 +183,22 @@ fn distribution_problem((param, message): Fault, kind: &str) -> Problem {
 /// Checks what is said of tasks; whether a node can hold them is [`LargestNodes::check`].
 pub(super) fn check_traits(traits: &TaskTraits, regions: &Regions) -> Checked {
     for (path, amount) in [("cpu", traits.cpu), ("memory", traits.memory), ("disk", traits.disk)] {
-        range(path, amount.unwrap_or(0.0), 0.0, AMOUNT)?;
+        check_range(path, amount.unwrap_or(0.0), 0.0, AMOUNT_MAX)?;
     }
     let priority = traits.priority.unwrap_or(0);
-    range("priority", priority.into(), (-PRIORITY).into(), PRIORITY.into())?;
-    positive("deadline", traits.deadline.unwrap_or(Duration::SECOND))?;
-    positive("estimate", traits.estimate.unwrap_or(Duration::SECOND))?;
-    positive("period", traits.period.unwrap_or(Duration::SECOND))?;
+    check_range("priority", priority.into(), (-PRIORITY_MAX).into(), PRIORITY_MAX.into())?;
+    check_positive("deadline", traits.deadline.unwrap_or(Duration::SECOND))?;
+    check_positive("estimate", traits.estimate.unwrap_or(Duration::SECOND))?;
+    check_positive("period", traits.period.unwrap_or(Duration::SECOND))?;
     if let Some(io) = traits.io {
-        positive("io.every", io.every)?;
+        check_positive("io.every", io.every)?;
         if io.length.0 > LONGEST {
             return Err(Problem::new("io.length", "a time beyond 285 years"));
         }
     }
-    range("weight", traits.weight.unwrap_or(1).into(), 1.0, WEIGHT.into())?;
-    named("tenant", traits.tenant)?;
-    named("key", traits.key)?;
+    check_range("weight", traits.weight.unwrap_or(1).into(), 1.0, WEIGHT_MAX.into())?;
+    check_name("tenant", traits.tenant)?;
+    check_name("key", traits.key)?;
     regions.check("region", traits.region, Region::Known)
 }
 
@@ -241,10 +243,10 @@ fn holds(size: &[f64; 3], need: &[f64; 3]) -> bool {
 
 fn all_nodes(scenario: &Scenario) -> impl Iterator<Item = &NodeSpec> {
     let pools = scenario.pools().iter().map(|pool| &pool.node);
-    scenario.nodes.iter().chain(scenario.script.iter().filter_map(added)).chain(pools)
+    scenario.nodes.iter().chain(scenario.script.iter().filter_map(added_node)).chain(pools)
 }
 
-fn added(step: &Step) -> Option<&NodeSpec> {
+fn added_node(step: &Step) -> Option<&NodeSpec> {
     match &step.input {
         Input::AddNode(spec) => Some(spec),
         _ => None,
@@ -291,7 +293,7 @@ impl Regions {
 
     /// Whether `region` may stand at `path`.
     pub fn check(&self, path: &str, region: Option<&str>, which: Region) -> Checked {
-        named(path, region)?;
+        check_name(path, region)?;
         match (region, which) {
             (Some(region), Region::Known) if !self.known.contains(region) => Err(unknown(path, region, &self.known)),
             _ => Ok(()),

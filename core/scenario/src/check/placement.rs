@@ -1,40 +1,40 @@
 //! Checks of labels, taints, tolerations, affinities and spreads.
 
-use super::parts::named;
+use super::parts::check_name;
 use super::{Checked, Problem};
 use crate::{Expression, NodeSpec, Operator, PodAffinity, ServiceSpec, Toleration, TolerationOperator, Unsatisfied};
 use std::collections::BTreeMap;
 
 /// The most entries of one list.
-const ENTRIES: usize = 200;
+const ENTRIES_MAX: usize = 200;
 /// The most of an extended resource: huge pages are counted in bytes.
-const COUNT: u64 = 1 << 50;
+const EXTENDED_MAX: u64 = 1 << 50;
 /// What has a field of its own.
 const RESOURCES: [&str; 5] = ["cpu", "memory", "disk", "ephemeral-storage", "pods"];
 
 pub(super) fn check_node(node: &NodeSpec) -> Checked {
     check_labels("labels", &node.labels)?;
-    each("taints", &node.taints, |taint| named("key", Some(&taint.key)))?;
-    each("images", &node.images, |image| named("", Some(image)))?;
+    each("taints", &node.taints, |taint| check_name("key", Some(&taint.key)))?;
+    each("images", &node.images, |image| check_name("", Some(image)))?;
     check_extended(&node.extended)
 }
 
 /// Amounts of what nodes have a number of, by names that are not those of the three resources.
 pub(super) fn check_extended(amounts: &BTreeMap<String, u64>) -> Checked {
     let check = |(name, amount): (&String, &u64)| {
-        named("", Some(name))?;
+        check_name("", Some(name))?;
         match () {
             () if RESOURCES.contains(&name.as_str()) => {
                 Err(Problem::new(name, "this is no extended resource: it has a field of its own"))
             }
-            () if *amount > COUNT => {
-                Err(Problem::new(name, format!("{amount} is out of range: expected 0 to {COUNT}")))
+            () if *amount > EXTENDED_MAX => {
+                Err(Problem::new(name, format!("{amount} is out of range: expected 0 to {EXTENDED_MAX}")))
             }
             () => Ok(()),
         }
     };
-    if amounts.len() > ENTRIES {
-        return Err(Problem::new("extended", format!("{} resources: expected at most {ENTRIES}", amounts.len())));
+    if amounts.len() > ENTRIES_MAX {
+        return Err(Problem::new("extended", format!("{} resources: expected at most {ENTRIES_MAX}", amounts.len())));
     }
     amounts.iter().try_for_each(check).map_err(|problem| problem.within("extended"))
 }
@@ -52,10 +52,10 @@ pub(super) fn check_service(service: &ServiceSpec) -> Checked {
     })
     .map_err(within)?;
     for (path, affinity) in [("pod", &service.affinity.pod), ("anti", &service.affinity.anti)] {
-        check_neighbours(affinity).map_err(|problem| problem.within(path).within("affinity"))?;
+        check_pod_affinity(affinity).map_err(|problem| problem.within(path).within("affinity"))?;
     }
     each("spread", &service.spread, |spread| {
-        named("topology", Some(&spread.topology))?;
+        check_name("topology", Some(&spread.topology))?;
         match (spread.max_skew, spread.min_domains) {
             (0, _) => Err(Problem::new("max_skew", "expected at least 1")),
             (_, Some(0)) => Err(Problem::new("min_domains", "expected at least 1, or leave it out")),
@@ -70,16 +70,16 @@ pub(super) fn check_service(service: &ServiceSpec) -> Checked {
     })
 }
 
-fn check_neighbours(affinity: &PodAffinity) -> Checked {
+fn check_pod_affinity(affinity: &PodAffinity) -> Checked {
     each("required", &affinity.required, |term| {
-        named("topology", Some(&term.topology))?;
+        check_name("topology", Some(&term.topology))?;
         check_keys("match_label_keys", &term.match_label_keys)?;
         check_keys("mismatch_label_keys", &term.mismatch_label_keys)?;
         check_match("labels", &term.labels, false)
     })?;
     each("preferred", &affinity.preferred, |preference| {
         check_weight(preference.weight)?;
-        named("topology", Some(&preference.topology))?;
+        check_name("topology", Some(&preference.topology))?;
         check_keys("match_label_keys", &preference.match_label_keys)?;
         check_keys("mismatch_label_keys", &preference.mismatch_label_keys)?;
         check_match("labels", &preference.labels, false)
@@ -112,7 +112,7 @@ fn check_match(path: &str, labels: &[Expression], numbers: bool) -> Checked {
 }
 
 fn check_expression(expression: &Expression, numbers: bool) -> Checked {
-    named("key", Some(&expression.key))?;
+    check_name("key", Some(&expression.key))?;
     let fault = |message: String| Err(Problem::new("values", message));
     let values = &expression.values;
     match expression.operator {
@@ -127,21 +127,21 @@ fn check_expression(expression: &Expression, numbers: bool) -> Checked {
         Operator::Gt | Operator::Lt if values.len() != 1 || values[0].parse::<i64>().is_err() => {
             fault("expected one whole number, in quotes".to_owned())
         }
-        _ if values.len() > ENTRIES => fault(format!("{} values: expected at most {ENTRIES}", values.len())),
+        _ if values.len() > ENTRIES_MAX => fault(format!("{} values: expected at most {ENTRIES_MAX}", values.len())),
         _ => Ok(()),
     }
 }
 
 /// The names of labels.
 fn check_keys(path: &str, keys: &[String]) -> Checked {
-    each(path, keys, |key| named("", Some(key)))
+    each(path, keys, |key| check_name("", Some(key)))
 }
 
 fn check_labels(path: &str, labels: &BTreeMap<String, String>) -> Checked {
-    if labels.len() > ENTRIES {
-        return Err(Problem::new(path, format!("{} labels: expected at most {ENTRIES}", labels.len())));
+    if labels.len() > ENTRIES_MAX {
+        return Err(Problem::new(path, format!("{} labels: expected at most {ENTRIES_MAX}", labels.len())));
     }
-    labels.keys().try_for_each(|key| named("", Some(key))).map_err(|problem| problem.within(path))
+    labels.keys().try_for_each(|key| check_name("", Some(key))).map_err(|problem| problem.within(path))
 }
 
 fn each<T>(path: &str, items: &[T], check: impl Fn(&T) -> Checked) -> Checked {
@@ -149,8 +149,8 @@ fn each<T>(path: &str, items: &[T], check: impl Fn(&T) -> Checked) -> Checked {
 }
 
 fn each_in<T>(items: &[T], check: impl Fn(&T) -> Checked) -> Checked {
-    if items.len() > ENTRIES {
-        return Err(Problem::new("", format!("{} entries: expected at most {ENTRIES}", items.len())));
+    if items.len() > ENTRIES_MAX {
+        return Err(Problem::new("", format!("{} entries: expected at most {ENTRIES_MAX}", items.len())));
     }
     items.iter().enumerate().try_for_each(|(place, item)| check(item).map_err(|problem| problem.within(place)))
 }

@@ -1,24 +1,24 @@
 //! Checks of clients, chains, errors, detectors, alarms and redundancy.
 
-use super::parts::{named, positive, range};
+use super::parts::{check_name, check_positive, check_range};
 use super::{Checked, Problem};
 use crate::{AlarmMetric, AlarmRule, Binding, Client, Errors, Input, Redundancy, Scenario, Source};
 use switchyard_base::clock::Duration;
 use switchyard_policies::detect::{Method, PEERS_MAX};
 
 /// The most clients of all sources together.
-const CLIENTS: f64 = 100_000.0;
+const CLIENTS_MAX: f64 = 100_000.0;
 /// The most layers of a chain.
-const LAYERS: usize = 32;
+const LAYERS_MAX: usize = 32;
 /// The most units of a redundant service.
-const UNITS: f64 = 1_000.0;
+const UNITS_MAX: f64 = 1_000.0;
 const ENDLESS: &str = "detectors, healing, alarms and redundancy never stop: set until to end the run";
 const DEPENDENT: &str = "clients cannot repeat tasks that wait for each other";
 
 /// What decides whether a run takes an input about resilience.
 #[doc(hidden)]
 pub struct Setting<'a> {
-    pub ends: bool,
+    pub has_end: bool,
     pub has_graph: bool,
     pub is_redundant: bool,
     pub workers: usize,
@@ -27,10 +27,10 @@ pub struct Setting<'a> {
 
 impl Setting<'_> {
     /// The path of a problem is that within the input.
-    pub fn takes(&self, input: &Input) -> Checked {
+    pub fn check_input(&self, input: &Input) -> Checked {
         match input {
             _ if self.has_graph && input.needs_clients() => Err(Problem::new("", DEPENDENT)),
-            Input::SetDetect(_) | Input::SetHeal(_) if !self.ends => Err(Problem::new("", ENDLESS)),
+            Input::SetDetect(_) | Input::SetHeal(_) if !self.has_end => Err(Problem::new("", ENDLESS)),
             Input::SetDetect(policy)
                 if self.workers > PEERS_MAX && matches!(policy.build().method, Method::Peers(_)) =>
             {
@@ -40,21 +40,23 @@ impl Setting<'_> {
                 Err(Problem::new("", "there are no spares without redundancy"))
             }
             Input::SetClient(Client { timeout, deadline, .. }) => {
-                optional("timeout", *timeout).and(optional("deadline", *deadline))
+                check_optional("timeout", *timeout).and(check_optional("deadline", *deadline))
             }
             Input::SetErrors(Errors { rate, nodes, .. }) => {
-                let one = |(name, rate): (&String, &f64)| self.worker(name, name).and(range(name, *rate, 0.0, 1.0));
-                range("rate", *rate, 0.0, 1.0)
+                let one = |(name, rate): (&String, &f64)| {
+                    self.check_worker(name, name).and(check_range(name, *rate, 0.0, 1.0))
+                };
+                check_range("rate", *rate, 0.0, 1.0)
                     .and(nodes.iter().try_for_each(one).map_err(|problem| problem.within("nodes")))
             }
             Input::Stall(spell) | Input::Warn(spell) => {
-                self.worker("node", &spell.node).and(positive("for", spell.length))
+                self.check_worker("node", &spell.node).and(check_positive("for", spell.length))
             }
             _ => Ok(()),
         }
     }
 
-    fn worker(&self, path: &str, name: &str) -> Checked {
+    fn check_worker(&self, path: &str, name: &str) -> Checked {
         if (self.is_worker)(name) { Ok(()) } else { Err(Problem::new(path, format!("there is no node {name:?}"))) }
     }
 }
@@ -62,14 +64,20 @@ impl Setting<'_> {
 impl Scenario {
     pub(super) fn setting<'a>(&self, workers: usize, is_worker: &'a dyn Fn(&str) -> bool) -> Setting<'a> {
         let has_graph = self.workload.iter().flat_map(|source| &source.tasks).any(|task| !task.after.is_empty());
-        Setting { ends: self.until.is_some(), has_graph, is_redundant: self.redundancy.is_some(), workers, is_worker }
+        Setting {
+            has_end: self.until.is_some(),
+            has_graph,
+            is_redundant: self.redundancy.is_some(),
+            workers,
+            is_worker,
+        }
     }
 }
 
 pub(super) fn check(scenario: &Scenario, workers: &[String]) -> Checked {
     let is_worker = |name: &str| workers.iter().any(|worker| worker == name);
     let (setting, policies) = (scenario.setting(workers.len(), &is_worker), &scenario.policies);
-    if scenario.is_supervised() && !setting.ends {
+    if scenario.is_supervised() && !setting.has_end {
         return Err(Problem::new("until", ENDLESS));
     }
     if scenario.has_clients() && setting.has_graph {
@@ -81,13 +89,13 @@ pub(super) fn check(scenario: &Scenario, workers: &[String]) -> Checked {
         ("policies.standby", policies.standby.clone().map(Input::SetStandby)),
         ("errors", scenario.errors.clone().map(Input::SetErrors)),
     ] {
-        input.map_or(Ok(()), |input| setting.takes(&input)).map_err(|problem| problem.within(path))?;
+        input.map_or(Ok(()), |input| setting.check_input(&input)).map_err(|problem| problem.within(path))?;
     }
-    let mut largest = CLIENTS;
+    let mut largest = CLIENTS_MAX;
     for (place, source) in scenario.workload.iter().enumerate() {
         let clients = f64::from(source.clients.unwrap_or(1));
-        let checked =
-            range("clients", clients, 1.0, largest.max(1.0)).and_then(|()| check_source(scenario, source, &setting));
+        let checked = check_range("clients", clients, 1.0, largest.max(1.0))
+            .and_then(|()| check_source(scenario, source, &setting));
         checked.map_err(|problem| problem.within(place).within("workload"))?;
         largest -= clients;
     }
@@ -101,9 +109,9 @@ pub(super) fn check(scenario: &Scenario, workers: &[String]) -> Checked {
 }
 
 fn check_source(scenario: &Scenario, source: &Source, setting: &Setting) -> Checked {
-    optional("timeout", source.timeout)?;
-    range("poison", source.poison, 0.0, 1.0)?;
-    source.nodes.iter().try_for_each(|name| setting.worker("nodes", name))?;
+    check_optional("timeout", source.timeout)?;
+    check_range("poison", source.poison, 0.0, 1.0)?;
+    source.nodes.iter().try_for_each(|name| setting.check_worker("nodes", name))?;
     if !source.nodes.is_empty() && scenario.policies.binding == Binding::Late {
         return Err(Problem::new("nodes", "a source has workers of its own only with binding: early"));
     }
@@ -122,38 +130,38 @@ fn check_source(scenario: &Scenario, source: &Source, setting: &Setting) -> Chec
         (_, Some(callee)) if callee.service.is_none() => {
             Err(Problem::new("calls", "a class that is called needs a service"))
         }
-        _ if std::iter::successors(Some(source), next).nth(LAYERS).is_some() => {
-            Err(Problem::new("calls", format!("a chain has at most {LAYERS} layers, and no cycle")))
+        _ if std::iter::successors(Some(source), next).nth(LAYERS_MAX).is_some() => {
+            Err(Problem::new("calls", format!("a chain has at most {LAYERS_MAX} layers, and no cycle")))
         }
         _ => Ok(()),
     }
 }
 
 fn check_alarm(alarm: &AlarmRule) -> Checked {
-    named("name", Some(&alarm.name))?;
-    range("over", alarm.over.as_secs_f64(), 0.06, 1e9)?;
+    check_name("name", Some(&alarm.name))?;
+    check_range("over", alarm.over.as_secs_f64(), 0.06, 1e9)?;
     match (alarm.above, alarm.below) {
-        (Some(above), None) => range("above", above, 0.0, 1e12),
-        (None, Some(below)) => range("below", below, 0.0, 1e12),
+        (Some(above), None) => check_range("above", above, 0.0, 1e12),
+        (None, Some(below)) => check_range("below", below, 0.0, 1e12),
         _ => Err(Problem::new("", "expected either above or below")),
     }?;
     match alarm.objective.is_some() == (alarm.metric == AlarmMetric::BurnRate) {
-        true => range("objective", alarm.objective.unwrap_or(0.0), 0.0, 0.999_999_999),
+        true => check_range("objective", alarm.objective.unwrap_or(0.0), 0.0, 0.999_999_999),
         false => Err(Problem::new("objective", "burn_rate needs an objective, and no other metric takes one")),
     }
 }
 
 fn check_redundancy(redundancy: &Redundancy, workers: usize) -> Checked {
-    if workers as f64 > UNITS {
-        return Err(Problem::new("", format!("more than {UNITS} nodes")));
+    if workers as f64 > UNITS_MAX {
+        return Err(Problem::new("", format!("more than {UNITS_MAX} nodes")));
     }
-    range("needed", redundancy.needed.into(), 1.0, workers as f64)?;
-    range("crews", redundancy.crews.into(), 1.0, UNITS)?;
-    range("common_cause", redundancy.common_cause, 0.0, 1.0)?;
-    positive("mttf", redundancy.mttf).and(positive("repair", redundancy.repair))?;
-    optional("zone_mttf", redundancy.zone_mttf).and(optional("region_mttf", redundancy.region_mttf))
+    check_range("needed", redundancy.needed.into(), 1.0, workers as f64)?;
+    check_range("crews", redundancy.crews.into(), 1.0, UNITS_MAX)?;
+    check_range("common_cause", redundancy.common_cause, 0.0, 1.0)?;
+    check_positive("mttf", redundancy.mttf).and(check_positive("repair", redundancy.repair))?;
+    check_optional("zone_mttf", redundancy.zone_mttf).and(check_optional("region_mttf", redundancy.region_mttf))
 }
 
-fn optional(path: &str, length: Option<Duration>) -> Checked {
-    length.map_or(Ok(()), |length| positive(path, length))
+fn check_optional(path: &str, length: Option<Duration>) -> Checked {
+    length.map_or(Ok(()), |length| check_positive(path, length))
 }

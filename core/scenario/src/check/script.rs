@@ -1,6 +1,6 @@
 //! Checks of the script: every step names a node that is there at that time, and a class that the scenario has.
 
-use super::parts::{LargestNodes, Regions, check_traits, range};
+use super::parts::{LargestNodes, Regions, check_range, check_traits};
 use super::services::{check_rollout, check_scale, service_named};
 use super::{Checked, NODES, Problem, TASKS};
 use crate::{
@@ -37,19 +37,19 @@ pub(super) fn check(
     tasks: usize,
 ) -> Checked {
     let classes = scenario.classes().into_iter().map(str::to_owned).collect();
-    let stems = open_stems(scenario);
+    let stems = dynamic_prefixes(scenario);
     let specs = scenario.nodes.iter().flat_map(|spec| repeat_n(spec, spec.count.into())).collect();
     let mut roster = Roster {
         names,
         controls,
         classes,
-        lives: BTreeMap::new(),
-        stems: stems.clone(),
+        lifetimes: BTreeMap::new(),
+        prefixes: stems.clone(),
         specs,
         pools: scenario.pools(),
     };
     for name in &roster.names {
-        roster.lives.insert(name.clone(), NodeLifetime { joined: Time::ZERO, removed: None });
+        roster.lifetimes.insert(name.clone(), NodeLifetime { joined: Time::ZERO, removed: None });
     }
     let mut order: Vec<(usize, &Step)> = steps.iter().enumerate().collect();
     sort_by_key(&mut order, |(_, step)| (step.at.0, 0));
@@ -59,8 +59,8 @@ pub(super) fn check(
             return Err(fault(Problem::new("at", "a time beyond 285 years")));
         }
         match &step.input {
-            Input::SetReplicas { voters, .. } => roster.grow(voters),
-            Input::AddLearner(name) => roster.grow(std::slice::from_ref(name)),
+            Input::SetReplicas { voters, .. } => roster.add_voters(voters),
+            Input::AddLearner(name) => roster.add_voters(std::slice::from_ref(name)),
             _ => {}
         }
         if let Input::AddNode(spec) = &step.input {
@@ -69,7 +69,7 @@ pub(super) fn check(
     }
     let mut tasks = tasks;
     let workers: BTreeSet<_> = roster.names.iter().cloned().collect();
-    let is_worker = |name: &str| workers.contains(name) || has_stem(name, &stems);
+    let is_worker = |name: &str| workers.contains(name) || has_prefix(name, &stems);
     let setting = scenario.setting(workers.len(), &is_worker);
     for (place, step) in order {
         match &step.input {
@@ -89,14 +89,14 @@ pub(super) fn check(
             Input::Impair(impair) => check_impair(&roster, impair, step.at).map_err(|problem| problem.within("impair")),
             Input::Drift { node, rate } => roster
                 .check_control("node", node)
-                .and_then(|()| range("rate", *rate, 0.1, 10.0))
+                .and_then(|()| check_range("rate", *rate, 0.1, 10.0))
                 .map_err(|problem| problem.within("drift")),
             Input::SlowDisk { node, .. } => {
                 roster.check_control("node", node).map_err(|problem| problem.within("slow_disk"))
             }
             Input::LyingDisk { node, writes } => roster
                 .check_control("node", node)
-                .and_then(|()| range("writes", f64::from(*writes), 0.0, LIES_MAX))
+                .and_then(|()| check_range("writes", f64::from(*writes), 0.0, LIES_MAX))
                 .map_err(|problem| problem.within("lying_disk")),
             Input::CorruptDisk { node, .. } => {
                 roster.check_control("node", node).map_err(|problem| problem.within("corrupt_disk"))
@@ -140,16 +140,20 @@ pub(super) fn check(
             Input::Submit(submit) => {
                 check_submit(submit, scenario, largest, regions, &mut tasks).map_err(|problem| problem.within("submit"))
             }
-            Input::SetPlace(policy) => scenario.policies.takes(policy).map_err(|problem| problem.within("set_place")),
+            Input::SetPlace(policy) => {
+                scenario.policies.check_place_policy(policy).map_err(|problem| problem.within("set_place"))
+            }
             Input::AddNode(_) | Input::SetQueue(_) | Input::SetBalance(_) | Input::SetPredict(_) => Ok(()),
             Input::Cancel(class) if !roster.classes.contains(class) => {
                 Err(Problem::new("cancel", format!("there is no class {class:?}")))
             }
             input @ (Input::Stall(spell) | Input::Warn(spell)) if roster.label(&spell.node).is_some() => roster
                 .check("node", &spell.node, step.at)
-                .and_then(|()| scenario.setting(workers.len(), &|_| true).takes(input))
+                .and_then(|()| scenario.setting(workers.len(), &|_| true).check_input(input))
                 .map_err(|problem| problem.within(input.resilience_key().unwrap_or_default())),
-            input => setting.takes(input).map_err(|problem| problem.within(input.resilience_key().unwrap_or_default())),
+            input => {
+                setting.check_input(input).map_err(|problem| problem.within(input.resilience_key().unwrap_or_default()))
+            }
         }
         .map_err(|problem| problem.within(place))?;
     }
@@ -158,7 +162,7 @@ pub(super) fn check(
 
 /// The beginnings of the names that only a run can tell: those of the pools' nodes, and `w` where nodes are added without a
 /// name, whose numbers then depend on how far the pools have grown, or where healing replaces nodes.
-fn open_stems(scenario: &Scenario) -> Vec<String> {
+fn dynamic_prefixes(scenario: &Scenario) -> Vec<String> {
     let mut stems: Vec<_> = scenario.pools().iter().map(|pool| format!("{}-", pool.name)).collect();
     let is_unnamed = |step: &Step| matches!(&step.input, Input::AddNode(NodeSpec { name: None, .. }));
     let replaces = |rules: &Stack<Heal>| rules.0.iter().any(|rule| rule.key() == "replace");
@@ -170,7 +174,7 @@ fn open_stems(scenario: &Scenario) -> Vec<String> {
     stems
 }
 
-fn has_stem(name: &str, stems: &[String]) -> bool {
+fn has_prefix(name: &str, stems: &[String]) -> bool {
     stems.iter().any(|stem| name.strip_prefix(stem.as_str()).is_some_and(|number| number.parse::<usize>().is_ok()))
 }
 
@@ -180,9 +184,9 @@ struct Roster<'a> {
     /// The control nodes.
     controls: Vec<String>,
     classes: Vec<String>,
-    lives: BTreeMap<String, NodeLifetime>,
+    lifetimes: BTreeMap<String, NodeLifetime>,
     /// A step about a node with one of these stems is taken; the run skips it if the node is not there.
-    stems: Vec<String>,
+    prefixes: Vec<String>,
     /// What each of `names` was made from.
     specs: Vec<&'a NodeSpec>,
     pools: &'a [Pool],
@@ -191,12 +195,13 @@ struct Roster<'a> {
 impl<'a> Roster<'a> {
     /// The label that a text is, unless a node has it as its name.
     fn label<'b>(&self, text: &'b str) -> Option<Label<'b>> {
-        Label::parse(text).filter(|_| !self.lives.contains_key(text))
+        Label::parse(text).filter(|_| !self.lifetimes.contains_key(text))
     }
 
     /// The nodes in service at that time that have a label.
     fn labelled(&self, label: Label, at: Time) -> impl Iterator<Item = &String> {
-        let is_there = move |name: &&String| self.lives[*name].joined <= at && self.lives[*name].removed.is_none();
+        let is_there =
+            move |name: &&String| self.lifetimes[*name].joined <= at && self.lifetimes[*name].removed.is_none();
         let nodes = self.names.iter().zip(&self.specs).filter(move |(name, spec)| label.is_on(name, spec));
         nodes.map(|(name, _)| name).filter(is_there)
     }
@@ -222,7 +227,7 @@ impl<'a> Roster<'a> {
 
     /// Whether `name` stands for this role among the control nodes.
     fn is_role(&self, name: &str, role: &str) -> bool {
-        name == role && !self.controls.is_empty() && !self.lives.contains_key(name)
+        name == role && !self.controls.is_empty() && !self.lifetimes.contains_key(name)
     }
 
     /// Whether `name` is a node at that time.
@@ -230,8 +235,8 @@ impl<'a> Roster<'a> {
         if let Some(label) = self.label(name) {
             return self.check_label(path, name, label, at);
         }
-        let message = match self.lives.get(name) {
-            _ if has_stem(name, &self.stems) => return Ok(()),
+        let message = match self.lifetimes.get(name) {
+            _ if has_prefix(name, &self.prefixes) => return Ok(()),
             Some(NodeLifetime { removed: Some(removed), .. }) => {
                 format!("{name} was taken out of service at {removed}")
             }
@@ -250,7 +255,7 @@ impl<'a> Roster<'a> {
     }
 
     /// Takes in the control nodes that a change of members makes.
-    fn grow(&mut self, voters: &[String]) {
+    fn add_voters(&mut self, voters: &[String]) {
         let place = |name: &String| name.strip_prefix('n').and_then(|place| place.parse::<usize>().ok());
         let most = voters.iter().filter_map(place).max().unwrap_or(0).min(CONTROL_NODES as usize);
         if !self.controls.is_empty() {
@@ -319,7 +324,7 @@ impl<'a> Roster<'a> {
             return match (factor, delay) {
                 (Some(_), _) => expected("factor", "workers have a factor; a control node has a delay"),
                 (None, None) => expected("delay", "expected how long the control node takes over each message"),
-                (None, Some(delay)) => range("delay", delay.as_secs_f64(), 0.0, 3_600.0),
+                (None, Some(delay)) => check_range("delay", delay.as_secs_f64(), 0.0, 3_600.0),
             };
         }
         self.check("node", node, at)?;
@@ -328,7 +333,7 @@ impl<'a> Roster<'a> {
             (None, None) => {
                 expected("factor", "expected the worker's new speed, as a factor of the one it was made with")
             }
-            (Some(factor), None) => range("factor", *factor, 0.001, 100.0),
+            (Some(factor), None) => check_range("factor", *factor, 0.001, 100.0),
         }
     }
 
@@ -365,7 +370,7 @@ impl<'a> Roster<'a> {
         spec.name_into(&mut self.names);
         self.specs.resize(self.names.len(), spec);
         for name in &self.names[first..] {
-            if self.lives.insert(name.clone(), NodeLifetime { joined: at, removed: None }).is_some() {
+            if self.lifetimes.insert(name.clone(), NodeLifetime { joined: at, removed: None }).is_some() {
                 return Err(Problem::new("name", format!("there is already a node called {name:?}")));
             }
         }
@@ -376,7 +381,7 @@ impl<'a> Roster<'a> {
         self.check("remove_node", name, at)?;
         let labelled = self.label(name).map(|label| self.labelled(label, at).cloned().collect());
         for name in labelled.unwrap_or_else(|| vec![name.to_owned()]) {
-            if let Some(life) = self.lives.get_mut(&name) {
+            if let Some(life) = self.lifetimes.get_mut(&name) {
                 life.removed = Some(at);
             }
         }
@@ -406,8 +411,8 @@ fn check_impair(roster: &Roster, impair: &Impair, at: Time) -> Checked {
             }
         }
     }
-    range("loss", impair.loss, 0.0, 1.0)?;
-    range("duplicate", impair.duplicate, 0.0, 1.0)
+    check_range("loss", impair.loss, 0.0, 1.0)?;
+    check_range("duplicate", impair.duplicate, 0.0, 1.0)
 }
 
 fn check_submit(
@@ -424,7 +429,7 @@ fn check_submit(
         let message = format!("there is no class {:?}: the classes are {listed}{hint}", submit.class);
         return Err(Problem::new("class", message));
     }
-    range("count", submit.count.into(), 1.0, 100_000.0)?;
+    check_range("count", submit.count.into(), 1.0, 100_000.0)?;
     *tasks += submit.count as usize;
     if *tasks > TASKS {
         return Err(Problem::new("count", format!("more than {TASKS} tasks in all")));

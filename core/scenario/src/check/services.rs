@@ -1,6 +1,6 @@
 //! Checks of services: their own fields, their dependencies, and limits on all of them together.
 
-use super::parts::{AMOUNT, named, positive, range};
+use super::parts::{AMOUNT_MAX, check_name, check_positive, check_range};
 use super::{CONTAINERS, Checked, Problem, placement};
 use crate::{
     Amounts, Budget, Condition, EvictionDelay, Fails, Health, Image, Restart, RestartPolicy, Rollout, Scenario,
@@ -25,7 +25,7 @@ pub(super) fn check(scenario: &Scenario) -> Checked {
     for (place, service) in services.iter().enumerate() {
         let fault = |problem: Problem| problem.within(place).within("services");
         service.check().map_err(fault)?;
-        service.check_places(&names).map_err(fault)?;
+        service.check_placement(&names).map_err(fault)?;
         containers += match service.kind {
             ServiceKind::Daemon => nodes.len(),
             _ => usize::from(service.replicas),
@@ -86,17 +86,19 @@ pub(super) fn check_scale(service: &ServiceSpec, replicas: u16) -> Checked {
     if service.kind == ServiceKind::Daemon {
         return Err(Problem::new("service", format!("{} has one container on each node that takes it", service.name)));
     }
-    range("replicas", replicas.into(), 0.0, CONTAINERS as f64)
+    check_range("replicas", replicas.into(), 0.0, CONTAINERS as f64)
 }
 
 impl ServiceSpec {
     fn check(&self) -> Checked {
-        named("name", Some(&self.name))?;
+        check_name("name", Some(&self.name))?;
         self.image.check().map_err(|problem| problem.within("image"))?;
         self.check_kind()?;
         self.requests.check().map_err(|problem| problem.within("requests"))?;
         self.limits.check().map_err(|problem| problem.within("limits"))?;
-        for ((resource, request), (_, limit)) in self.requests.named().into_iter().zip(self.limits.named()) {
+        for ((resource, request), (_, limit)) in
+            self.requests.named_amounts().into_iter().zip(self.limits.named_amounts())
+        {
             if let (Some(request), Some(limit)) = (request, limit)
                 && request > limit
             {
@@ -142,7 +144,7 @@ impl ServiceSpec {
     }
 
     /// Whether its containers may be on the nodes that they are said to be on.
-    fn check_places(&self, nodes: &BTreeSet<&str>) -> Checked {
+    fn check_placement(&self, nodes: &BTreeSet<&str>) -> Checked {
         let fault = |place: usize, message: String| Err(Problem::new("", message).within(place).within("placed_on"));
         if self.kind != ServiceKind::Daemon && self.placed_on.len() > usize::from(self.replicas) {
             let message = format!("{} places for {} containers", self.placed_on.len(), self.replicas);
@@ -195,35 +197,37 @@ impl ServiceSpec {
 impl Image {
     pub(super) fn check(&self) -> Checked {
         if !self.name.is_empty() {
-            named("name", Some(&self.name))?;
+            check_name("name", Some(&self.name))?;
         }
-        range("size", self.size, 0.0, 1e12)
+        check_range("size", self.size, 0.0, 1e12)
     }
 }
 
 impl Amounts {
-    fn named(&self) -> [(&'static str, Option<f64>); 3] {
+    fn named_amounts(&self) -> [(&'static str, Option<f64>); 3] {
         [("cpu", self.cpu), ("memory", self.memory), ("disk", self.disk)]
     }
 
     fn check(&self) -> Checked {
-        self.named().into_iter().try_for_each(|(path, amount)| range(path, amount.unwrap_or(0.0), 0.0, AMOUNT))?;
+        self.named_amounts()
+            .into_iter()
+            .try_for_each(|(path, amount)| check_range(path, amount.unwrap_or(0.0), 0.0, AMOUNT_MAX))?;
         placement::check_extended(&self.extended)
     }
 }
 
 impl Health {
     fn check(&self) -> Checked {
-        positive("interval", self.interval)?;
-        positive("timeout", self.timeout)?;
-        positive("start_interval", self.start_interval.unwrap_or(self.interval))?;
+        check_positive("interval", self.interval)?;
+        check_positive("timeout", self.timeout)?;
+        check_positive("start_interval", self.start_interval.unwrap_or(self.interval))?;
         for (path, time) in [("start_period", self.start_period), ("delay", self.delay.unwrap_or_default())] {
             if time.0 > LONGEST {
                 return Err(Problem::new(path, "a time beyond 285 years"));
             }
         }
-        range("successes", self.successes.into(), 1.0, 1_000_000.0)?;
-        range("retries", self.retries.into(), 1.0, 1_000_000.0)
+        check_range("successes", self.successes.into(), 1.0, 1_000_000.0)?;
+        check_range("retries", self.retries.into(), 1.0, 1_000_000.0)
     }
 }
 
@@ -235,14 +239,14 @@ impl Fails {
 
 impl Restart {
     fn check(&self) -> Checked {
-        positive("backoff", self.backoff)?;
-        positive("reset", self.reset)?;
+        check_positive("backoff", self.backoff)?;
+        check_positive("reset", self.reset)?;
         if self.first.is_some_and(|first| first.0 > LONGEST) {
             return Err(Problem::new("first", "a time beyond 285 years"));
         }
         match self.max < self.backoff {
             true => Err(Problem::new("max", format!("{} is less than the backoff of {}", self.max, self.backoff))),
-            false => positive("max", self.max),
+            false => check_positive("max", self.max),
         }
     }
 }

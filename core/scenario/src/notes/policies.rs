@@ -6,13 +6,15 @@ use crate::{Binding, Input, Policies, Scenario};
 use switchyard_base::policy::{Family, Param, ParamKind, Policy, Stack, Value};
 
 /// Why a policy decides nothing, if that is so.
-fn idle(cx: &Context, used: &Use) -> Option<&'static str> {
+fn idle_reason(cx: &Context, used: &Use) -> Option<&'static str> {
     Some(match (used.family, used.key) {
         ("queue", _) if !(cx.has_tasks || cx.scenario.batch.is_some() && cx.uses.iter().any(Use::affects_jobs)) => {
             NO_TASKS
         }
         // Containers are always placed by these rules.
-        ("place", "kube") if !cx.has_tasks && !cx.scenario.services.is_empty() && used.changed().count() == 0 => {
+        ("place", "kube")
+            if !cx.has_tasks && !cx.scenario.services.is_empty() && used.changed_params().count() == 0 =>
+        {
             return None;
         }
         ("balance" | "place" | "predict" | "retry" | "guard" | "admit", _) if !cx.has_tasks => NO_TASKS,
@@ -30,7 +32,7 @@ fn idle(cx: &Context, used: &Use) -> Option<&'static str> {
 }
 
 /// Why a policy does not read a parameter, if that is so.
-fn unread(cx: &Context, used: &Use, param: &str) -> Option<String> {
+fn unread_reason(cx: &Context, used: &Use, param: &str) -> Option<String> {
     let (other, values): (_, &[_]) = match (used.key, param) {
         ("max_min" | "drf", "reclaim") if cx.policies.binding == Binding::Early => {
             return Some("only the central queue of late binding reclaims".to_owned());
@@ -51,7 +53,7 @@ fn unread(cx: &Context, used: &Use, param: &str) -> Option<String> {
 }
 
 /// Why the scenario's own cost of a context switch is never charged, if that is so.
-fn uncharged(cx: &Context) -> Option<&'static str> {
+fn uncharged_reason(cx: &Context) -> Option<&'static str> {
     if !cx.has_tasks && cx.scenario.batch.is_none() {
         return Some(NO_TASKS);
     }
@@ -61,15 +63,15 @@ fn uncharged(cx: &Context) -> Option<&'static str> {
 
 pub(super) fn notes(cx: &Context, notes: &mut Vec<Note>) {
     if !cx.additions.context_switch.is_zero() {
-        notes.extend(uncharged(cx).map(|cause| Note::no_effect("context_switch".to_owned(), cause)));
+        notes.extend(uncharged_reason(cx).map(|cause| Note::no_effect("context_switch".to_owned(), cause)));
     }
     for used in cx.uses.iter().filter(|used| !used.is_default()) {
-        if let Some(cause) = idle(cx, used) {
+        if let Some(cause) = idle_reason(cx, used) {
             notes.push(Note::no_effect(used.path.clone(), cause));
             continue;
         }
-        for param in used.changed() {
-            if let Some(cause) = unread(cx, used, param) {
+        for param in used.changed_params() {
+            if let Some(cause) = unread_reason(cx, used, param) {
                 notes.push(Note::no_effect(format!("{}.{}.{param}", used.path, used.key), &cause));
             }
         }
@@ -108,11 +110,11 @@ impl<'a> Use<'a> {
 
     /// Of a queue discipline, batch jobs take only the sharing of processors and the cost of a context switch.
     fn affects_jobs(&self) -> bool {
-        self.key == "processor_sharing" || self.changed().any(|param| param == "context_switch")
+        self.key == "processor_sharing" || self.changed_params().any(|param| param == "context_switch")
     }
 
     /// The parameters that differ from their defaults.
-    fn changed(&self) -> impl Iterator<Item = &'static str> {
+    fn changed_params(&self) -> impl Iterator<Item = &'static str> {
         self.params().filter(|(param, value)| **value != param.kind.default()).map(|(param, _)| param.key)
     }
 

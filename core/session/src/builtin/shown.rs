@@ -96,7 +96,7 @@ pub fn outcome(scenario: &Scenario, sets: &[(&str, &str)]) -> Option<Vec<Claim>>
         ([], _) => scenario.clone(),
         // Another protocol gets the same size, timers and disks.
         ([(Consensus::PATH, key)], Some(own)) => {
-            Scenario { control: Some(Policy::new(key)?.set_like(own)), ..scenario.clone() }
+            Scenario { control: Some(Policy::new(key)?.with_settings_of(own)), ..scenario.clone() }
         }
         _ => scenario.with(sets).ok()?,
     };
@@ -106,7 +106,7 @@ pub fn outcome(scenario: &Scenario, sets: &[(&str, &str)]) -> Option<Vec<Claim>>
 }
 
 /// How many of `others` would break what the scenario says, in place of its own policy.
-fn broken<F: Slot>(scenario: &Scenario, others: &[&str]) -> usize {
+fn failing_count<F: Slot>(scenario: &Scenario, others: &[&str]) -> usize {
     let is_what_it_says = |other: &str| {
         let claims = outcome(scenario, &[(F::PATH, other)]);
         claims.is_some_and(|claims| claims.iter().all(Claim::is_met))
@@ -116,11 +116,11 @@ fn broken<F: Slot>(scenario: &Scenario, others: &[&str]) -> usize {
 
 /// Whether the built-in scenario `name` has the policy `key`, and would not be what it says under any of `others`.
 pub fn shows<F: Slot>(name: &str, key: &str, others: &[&str]) -> bool {
-    matching::<F>(name, key).is_some_and(|(own, _)| broken::<F>(&own, others) == others.len())
+    matching::<F>(name, key).is_some_and(|(own, _)| failing_count::<F>(&own, others) == others.len())
 }
 
 /// How many families have another policy in force than the first of their table, which is the plainest.
-fn unusual(scenario: &Scenario) -> usize {
+fn non_default_count(scenario: &Scenario) -> usize {
     fn is<F: Slot>(scenario: &Scenario) -> usize {
         usize::from(F::key_in(scenario) != F::TABLE[0].key)
     }
@@ -143,12 +143,12 @@ pub fn shown<F: Slot>(place: usize, names: impl IntoIterator<Item = &'static str
     let key = F::TABLE.get(place)?.key;
     let others: Vec<_> = beside::<F>(place).map(|entry| entry.key).collect();
     let found = names.into_iter().filter_map(|name| Some((name, matching::<F>(name, key)?)));
-    let mut found: Vec<_> = found.map(|(name, (own, length))| (unusual(&own), own, length, name)).collect();
+    let mut found: Vec<_> = found.map(|(name, (own, length))| (non_default_count(&own), own, length, name)).collect();
     found.order_by_key(|candidate| candidate.0);
     // The plainest are run first, and the others only if none of those shows it.
     found.chunk_by(|a, b| a.0 == b.0).find_map(|alike| {
         let ranks =
-            alike.iter().map(|(_, own, length, name)| (others.len() - broken::<F>(own, &others), length, *name));
+            alike.iter().map(|(_, own, length, name)| (others.len() - failing_count::<F>(own, &others), length, *name));
         ranks.filter(|rank| rank.0 < others.len()).min().map(|rank| rank.2)
     })
 }

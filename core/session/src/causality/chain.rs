@@ -6,9 +6,9 @@
 //! a cause as well. What only helped stands beside a link and is not followed. Left out: which of two inputs of the same
 //! microsecond it was, when both could have been.
 
-use super::cone::sent_as;
-use super::kinds::{fits, is_arrival, is_fault, may_be_input, sent_by_nobody};
-use super::silence::{Reason, before, of_campaign, of_loss, of_node};
+use super::cone::send_seq;
+use super::kinds::{can_cause, is_arrival, is_fault, is_not_in_transit, may_be_input};
+use super::silence::{Reason, before, explain_campaign, explain_death, explain_loss};
 use crate::session::Session;
 use serde::Serialize;
 use switchyard_base::ids::{ContainerId, Seq, TaskId};
@@ -89,21 +89,21 @@ pub struct Chain {
 
 /// Why the event `of` of the present branch happened; `None` when it is not known any more.
 pub fn chain(session: &Session, of: Seq) -> Option<Chain> {
-    Past::of(session).chain(of)
+    CausalHistory::of(session).chain(of)
 }
 
 /// What the event `of` followed from, which is the first step of its [`chain`]; `None` when it came from outside.
 pub fn cause(session: &Session, of: Seq) -> Option<(EdgeKind, Seq)> {
-    let past = Past::of(session);
+    let past = CausalHistory::of(session);
     let (how, cause, _) = past.step(past.trace.get(of)?).ok()?;
     Some((how, cause))
 }
 
 /// What a chain is looked up in.
-struct Past<'a> {
+struct CausalHistory<'a> {
     trace: &'a Trace,
     script: &'a [Step],
-    by_hand: &'a [Step],
+    user_inputs: &'a [Step],
 }
 
 /// What a task's or a container's events have in common.
@@ -113,9 +113,9 @@ enum Entity {
     Container(ContainerId),
 }
 
-impl<'a> Past<'a> {
+impl<'a> CausalHistory<'a> {
     fn of(session: &'a Session) -> Self {
-        Self { trace: session.trace(), script: &session.scenario().script, by_hand: session.inputs() }
+        Self { trace: session.trace(), script: &session.scenario().script, user_inputs: session.inputs() }
     }
 
     fn chain(&self, of: Seq) -> Option<Chain> {
@@ -140,7 +140,7 @@ impl<'a> Past<'a> {
     /// What an event follows from, or where it comes from.
     fn step(&self, event: &Event) -> Result<Reason, Origin> {
         if event.cause.is_none()
-            && let Some(origin) = self.outside(event)
+            && let Some(origin) = self.external_origin(event)
         {
             return Err(origin);
         }
@@ -149,13 +149,13 @@ impl<'a> Past<'a> {
     }
 
     /// Where an event without a cause comes from, if it comes from outside.
-    fn outside(&self, event: &Event) -> Option<Origin> {
+    fn external_origin(&self, event: &Event) -> Option<Origin> {
         if !may_be_input(event) {
             return None;
         }
-        let did = |steps: &[Step]| steps.iter().any(|step| step.at == event.at && fits(&step.input, &event.kind));
+        let did = |steps: &[Step]| steps.iter().any(|step| step.at == event.at && can_cause(&step.input, &event.kind));
         match () {
-            () if did(self.by_hand) => Some(Origin::Hand),
+            () if did(self.user_inputs) => Some(Origin::Hand),
             () if did(self.script) => Some(Origin::Script),
             () if is_arrival(&event.kind) => Some(Origin::Workload),
             () if is_fault(&event.kind) => Some(Origin::Fault),
@@ -167,30 +167,30 @@ impl<'a> Past<'a> {
     fn reason(&self, event: &Event) -> Option<Reason> {
         let trace = self.trace;
         if let Some(cause) = event.cause {
-            let absence = of_loss(trace, event).or_else(|| of_node(trace, event));
-            return Some(absence.unwrap_or((EdgeKind::Cause, cause, self.beside(event, cause))));
+            let absence = explain_loss(trace, event).or_else(|| explain_death(trace, event));
+            return Some(absence.unwrap_or((EdgeKind::Cause, cause, self.implicit_cause(event, cause))));
         }
-        let absence = of_campaign(trace, event).or_else(|| of_node(trace, event));
-        absence.or_else(|| self.activity(event)).or_else(|| {
-            let earlier = self.same_before(event, self.subject(event)?)?;
-            Some((EdgeKind::Before, earlier, self.room(event)))
+        let absence = explain_campaign(trace, event).or_else(|| explain_death(trace, event));
+        absence.or_else(|| self.periodic_cause(event)).or_else(|| {
+            let earlier = self.previous_event(event, self.subject(event)?)?;
+            Some((EdgeKind::Before, earlier, self.freed_by(event)))
         })
     }
 
     /// What a recorded cause does not tell: a task is given out because of another that ended, and is itself there because
     /// of what happened to it before.
-    fn beside(&self, event: &Event, cause: Seq) -> Option<(EdgeKind, Seq)> {
+    fn implicit_cause(&self, event: &Event, cause: Seq) -> Option<(EdgeKind, Seq)> {
         let EventKind::TaskAssigned { .. } = event.kind else { return None };
         let subject = self.subject(event)?;
         let cause = self.trace.get(cause)?;
         if self.subject(cause) == Some(subject) {
             return None;
         }
-        self.same_before(event, subject).map(|earlier| (EdgeKind::Before, earlier))
+        self.previous_event(event, subject).map(|earlier| (EdgeKind::Before, earlier))
     }
 
     /// The task that left a processor at the moment when this one got it.
-    fn room(&self, event: &Event) -> Option<(EdgeKind, Seq)> {
+    fn freed_by(&self, event: &Event) -> Option<(EdgeKind, Seq)> {
         let EventKind::TaskStarted { .. } = event.kind else { return None };
         let now = before(self.trace, event.seq).take_while(|earlier| earlier.at == event.at);
         let mut here = now.filter(|earlier| earlier.site == event.site);
@@ -204,7 +204,7 @@ impl<'a> Past<'a> {
     }
 
     /// What is done again and again, by a timer that nothing but the state of the node keeps going.
-    fn activity(&self, event: &Event) -> Option<Reason> {
+    fn periodic_cause(&self, event: &Event) -> Option<Reason> {
         let here = |wanted: fn(&EventKind) -> bool| {
             let mut earlier = before(self.trace, event.seq);
             let found = earlier.find(|earlier| earlier.site == event.site && wanted(&earlier.kind))?;
@@ -219,7 +219,7 @@ impl<'a> Past<'a> {
         match (&event.kind, event.site) {
             (EventKind::MessageSent { task: None, .. }, Site::Worker(_)) => here(joined),
             (EventKind::MessageSent { task: Some(task), .. }, _) => {
-                let earlier = self.same_before(event, Entity::Task(*task))?;
+                let earlier = self.previous_event(event, Entity::Task(*task))?;
                 Some((EdgeKind::Again, earlier, None))
             }
             (
@@ -231,8 +231,8 @@ impl<'a> Past<'a> {
     }
 
     /// What happened last to the same task or container, here if anything did.
-    fn same_before(&self, event: &Event, subject: Entity) -> Option<Seq> {
-        let about = |earlier: &&Event| self.subject(earlier) == Some(subject) && sent_by_nobody(earlier);
+    fn previous_event(&self, event: &Event, subject: Entity) -> Option<Seq> {
+        let about = |earlier: &&Event| self.subject(earlier) == Some(subject) && is_not_in_transit(earlier);
         let found = before(self.trace, event.seq).filter(about);
         let (mut here, mut anywhere) = (None, None);
         for earlier in found.take(16) {
@@ -243,7 +243,7 @@ impl<'a> Past<'a> {
     }
 
     fn subject(&self, event: &Event) -> Option<Entity> {
-        if let Some(sent) = sent_as(&event.kind) {
+        if let Some(sent) = send_seq(&event.kind) {
             let sent = self.trace.get(sent)?;
             return sent.kind.task().map(Entity::Task);
         }

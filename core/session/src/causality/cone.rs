@@ -28,7 +28,7 @@ impl Cone {
 
     /// True when the cone's event can have led to `event`.
     pub fn has_future(&self, event: &Event, trace: &Trace) -> bool {
-        match sent_as(&event.kind).filter(|_| is_loss(&event.kind)).and_then(|sent| trace.get(sent)) {
+        match send_seq(&event.kind).filter(|_| is_loss(&event.kind)).and_then(|sent| trace.get(sent)) {
             Some(sent) => sent.seq == self.of || self.has_future(sent, trace),
             None => self.future.get(&event.site).is_some_and(|first| event.seq >= *first),
         }
@@ -46,7 +46,7 @@ pub fn cone(trace: &Trace, of: Seq, within: Range<Seq>) -> Option<Cone> {
 
     let mut past = BTreeMap::new();
     let mark_causes = |event: &Event, marked: &mut [bool]| {
-        for earlier in [event.cause, sent_as(&event.kind)].into_iter().flatten().filter_map(place) {
+        for earlier in [event.cause, send_seq(&event.kind)].into_iter().flatten().filter_map(place) {
             marked[earlier] = true;
         }
     };
@@ -69,7 +69,7 @@ pub fn cone(trace: &Trace, of: Seq, within: Range<Seq>) -> Option<Cone> {
         future.insert(event.site, of);
         let later = trace.since(Seq(of.0 + 1)).take((within.end.0 - of.0 - 1) as usize);
         for later in later.filter(|later| !is_loss(&later.kind)) {
-            let causes = [later.cause, sent_as(&later.kind)];
+            let causes = [later.cause, send_seq(&later.kind)];
             let led = causes.into_iter().flatten().filter_map(place).any(|cause| marked[cause]);
             if led || future.contains_key(&later.site) {
                 future.entry(later.site).or_insert(later.seq);
@@ -81,7 +81,7 @@ pub fn cone(trace: &Trace, of: Seq, within: Range<Seq>) -> Option<Cone> {
 }
 
 /// The sending of the message that an event is the end of.
-pub(super) fn sent_as(kind: &EventKind) -> Option<Seq> {
+pub(super) fn send_seq(kind: &EventKind) -> Option<Seq> {
     match *kind {
         EventKind::MessageDelivered { message, .. } | EventKind::MessageDropped { message, .. } => Some(message),
         _ => None,

@@ -5,7 +5,7 @@ use switchyard_scenario::Input;
 use switchyard_trace::trace::{DiskEvent, Event, EventKind, Incident, JobEvent, MessageKind};
 
 /// A message on its way is nothing that happened to its task, unless it arrived.
-pub(super) fn sent_by_nobody(event: &Event) -> bool {
+pub(super) fn is_not_in_transit(event: &Event) -> bool {
     !matches!(event.kind, EventKind::MessageSent { .. } | EventKind::MessageDropped { .. })
 }
 
@@ -67,11 +67,11 @@ pub(super) fn is_fault(kind: &EventKind) -> bool {
 }
 
 /// Whether such an event can be the first thing that an input leads to.
-pub(super) fn fits(input: &Input, kind: &EventKind) -> bool {
+pub(super) fn can_cause(input: &Input, kind: &EventKind) -> bool {
     if kind.milestone().is_none() {
         return is_arrival(kind) == matches!(input, Input::Submit(_));
     }
-    match wants_to_lead(kind) {
+    match is_candidacy(kind) {
         true => {
             matches!(input, Input::Timeout(_) | Input::SplitVote(_) | Input::AlignTimers(_) | Input::SpreadTimers(_))
         }
@@ -80,7 +80,7 @@ pub(super) fn fits(input: &Input, kind: &EventKind) -> bool {
 }
 
 /// Whether a control node asks to lead, or would if it might.
-pub(super) fn wants_to_lead(kind: &EventKind) -> bool {
+pub(super) fn is_candidacy(kind: &EventKind) -> bool {
     let milestone = kind.milestone();
     matches!(milestone, Some(Milestone::Became(Role::PreCandidate | Role::Candidate, _) | Milestone::Barred))
 }

@@ -2,30 +2,30 @@
 //! heard any more, a node was declared dead since its heartbeats stopped, a message was lost since something stood in its way.
 
 use super::chain::EdgeKind;
-use super::cone::sent_as;
-use super::kinds::wants_to_lead;
+use super::cone::send_seq;
+use super::kinds::is_candidacy;
 use switchyard_base::ids::Seq;
 use switchyard_consensus::{Milestone, Purpose, Role};
 use switchyard_trace::trace::{DropReason, Event, EventKind, Site, Trace};
 
 /// How far back one question looks, in events.
-pub(super) const LOOK_BACK: usize = 50_000;
+pub(super) const LOOK_BACK_MAX: usize = 50_000;
 
 /// The events before `seq`, the newest first.
 pub(super) fn before(trace: &Trace, seq: Seq) -> impl Iterator<Item = &Event> {
-    trace.until(seq).rev().take(LOOK_BACK)
+    trace.until(seq).rev().take(LOOK_BACK_MAX)
 }
 
 /// What an absence is explained by: the thing itself, and what else belongs to it.
 pub(super) type Reason = (EdgeKind, Seq, Option<(EdgeKind, Seq)>);
 
 /// Why a message did not arrive: what stood in its way, and that it was sent.
-pub(super) fn of_loss(trace: &Trace, event: &Event) -> Option<Reason> {
+pub(super) fn explain_loss(trace: &Trace, event: &Event) -> Option<Reason> {
     let EventKind::MessageDropped { message, reason, .. } = event.kind else { return None };
     let sent = trace.get(message)?;
     let stood = before(trace, event.seq).find(|earlier| match reason {
         DropReason::Cut => matches!(earlier.kind, EventKind::NetworkCut { .. }),
-        DropReason::ReceiverDown => earlier.site == event.site && stops(&earlier.kind),
+        DropReason::ReceiverDown => earlier.site == event.site && is_node_stop(&earlier.kind),
         DropReason::Lost => {
             matches!(earlier.kind, EventKind::LinkImpaired { to } if to == event.site && earlier.site == sent.site)
         }
@@ -35,27 +35,27 @@ pub(super) fn of_loss(trace: &Trace, event: &Event) -> Option<Reason> {
 }
 
 /// Why a node was declared dead.
-pub(super) fn of_node(trace: &Trace, event: &Event) -> Option<Reason> {
+pub(super) fn explain_death(trace: &Trace, event: &Event) -> Option<Reason> {
     let EventKind::NodeDown { node, .. } = event.kind else { return None };
     let heard = before(trace, event.seq).find(|earlier| {
-        let sent = matches!(earlier.site, Site::Control(_)).then(|| sent_as(&earlier.kind)).flatten();
+        let sent = matches!(earlier.site, Site::Control(_)).then(|| send_seq(&earlier.kind)).flatten();
         matches!(earlier.kind, EventKind::MessageDelivered { .. })
             && sent.and_then(|sent| trace.get(sent)).is_some_and(|sent| sent.site == Site::Worker(node))
     });
-    after_last_word(trace, event, Site::Worker(node), heard)
+    explain_silence(trace, event, Site::Worker(node), heard)
 }
 
 /// Why a control node campaigns.
-pub(super) fn of_campaign(trace: &Trace, event: &Event) -> Option<Reason> {
-    if !wants_to_lead(&event.kind) {
+pub(super) fn explain_campaign(trace: &Trace, event: &Event) -> Option<Reason> {
+    if !is_candidacy(&event.kind) {
         return None;
     }
     let set = before(trace, event.seq).find(|earlier| earlier.site == event.site && sets_timer(&earlier.kind))?;
     let by_message = |event: &&Event| is_from_leader(&event.kind);
     let heard =
         Some(set).filter(by_message).or_else(|| set.cause.and_then(|cause| trace.get(cause)).filter(by_message));
-    if let Some(leader) = heard.and_then(|heard| trace.get(sent_as(&heard.kind)?)) {
-        return after_last_word(trace, event, leader.site, heard);
+    if let Some(leader) = heard.and_then(|heard| trace.get(send_seq(&heard.kind)?)) {
+        return explain_silence(trace, event, leader.site, heard);
     }
     let again = matches!(set.kind.milestone(), Some(Milestone::Became(Role::PreCandidate | Role::Candidate, _)));
     Some((if again { EdgeKind::Undecided } else { EdgeKind::Timer }, set.seq, None))
@@ -63,17 +63,17 @@ pub(super) fn of_campaign(trace: &Trace, event: &Event) -> Option<Reason> {
 
 /// What made `whom` fall silent after it was last heard; when nothing did, a message of its that was lost since, or that
 /// it was heard then and not again.
-fn after_last_word(trace: &Trace, event: &Event, whom: Site, heard: Option<&Event>) -> Option<Reason> {
-    let sent = heard.and_then(|heard| sent_as(&heard.kind));
+fn explain_silence(trace: &Trace, event: &Event, whom: Site, heard: Option<&Event>) -> Option<Reason> {
+    let sent = heard.and_then(|heard| send_seq(&heard.kind));
     let from = sent.map_or(trace.first(), |sent| Seq(sent.0 + 1));
-    let since = || trace.until(event.seq).rev().take_while(|later| later.seq >= from).take(LOOK_BACK);
+    let since = || trace.until(event.seq).rev().take_while(|later| later.seq >= from).take(LOOK_BACK_MAX);
     let silences = |later: &&Event| match later.kind {
         EventKind::NetworkCut { .. } => true,
         EventKind::LinkImpaired { to } => later.site == whom && to == event.site,
         EventKind::NodeSlowed { .. } | EventKind::ReplicaSlowed { .. } | EventKind::DiskChanged { full: true } => {
             later.site == whom
         }
-        ref kind => later.site == whom && stops(kind),
+        ref kind => later.site == whom && is_node_stop(kind),
     };
     let beside = heard.map(|heard| (EdgeKind::LastHeard, heard.seq));
     if let Some(silencer) = since().filter(silences).last() {
@@ -91,7 +91,7 @@ fn after_last_word(trace: &Trace, event: &Event, whom: Site, heard: Option<&Even
 }
 
 /// Events after which a node hears and says nothing.
-fn stops(kind: &EventKind) -> bool {
+fn is_node_stop(kind: &EventKind) -> bool {
     matches!(
         kind,
         EventKind::NodeCrashed { .. }

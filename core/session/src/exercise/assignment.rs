@@ -3,7 +3,7 @@
 //! The link is `e1.` and the file as JSON, packed like the link of a run. A teacher's exercise is named `own-` and 12 digits of a
 //! hash of its rules, so its codes name it, and hold when its words are improved.
 
-use super::file::{ExerciseFile, INPUTS, sentences};
+use super::file::{ExerciseFile, INPUTS, parse_goals};
 use super::{CODE_EXERCISES, Coding, EXERCISES, Exercise, Refused, Solved, code};
 use crate::session::{Advanced, Session, Watch};
 use crate::{builtin, link};
@@ -15,9 +15,9 @@ use switchyard_trace::predicate::Predicate;
 use xxhash_rust::xxh64::xxh64;
 
 /// What a link begins with.
-const LINK: &str = "e1.";
+const LINK_PREFIX: &str = "e1.";
 /// The key of every teacher's exercise.
-const OWN: &str = "own";
+const CUSTOM_KEY: &str = "own";
 /// The longest file or link, in bytes.
 const TEXT_MAX: usize = 1_000_000;
 /// The most goals, choices, hints, replaced values, inputs or tests.
@@ -76,7 +76,8 @@ impl Assignment {
         if text.len() > TEXT_MAX {
             return Err(format!("an exercise has at most {TEXT_MAX} bytes"));
         }
-        let linked = word.rsplit("exercise=").next().and_then(|rest| rest.split(['&', '#']).next()?.strip_prefix(LINK));
+        let linked =
+            word.rsplit("exercise=").next().and_then(|rest| rest.split(['&', '#']).next()?.strip_prefix(LINK_PREFIX));
         match linked.filter(|_| !word.contains('\n')) {
             Some(packed) => {
                 let json = link::unpack(packed).ok().filter(|json| json.len() <= TEXT_MAX);
@@ -124,14 +125,14 @@ impl Assignment {
         if !is_exercise && file.write.is_none() && (counts[0] > 0 || counts[1] < 2) {
             return Err("expected a goal with may and inputs_max, or 2 or more choices and no goal".to_owned());
         }
-        let exercise = file.rules(OWN, builtin::SCENARIOS)?;
+        let exercise = file.rules(CUSTOM_KEY, builtin::SCENARIOS)?;
         let coding = file.write.map(|role| Coding::new(role, &file, &exercise.scenario)).transpose()?;
         let mut world = crate::start::world(&exercise.scenario).map_err(|problem| problem.to_string())?;
         if !world.run_some(Time::NEVER, STEPS_MAX, &mut ()) {
             return Err(format!("the run of an exercise has at most {STEPS_MAX} steps: let it end earlier"));
         }
         world.check_scripts().map_err(|problem| problem.to_string())?;
-        let choices = sentences(&file.choices, &exercise.scenario)?;
+        let choices = parse_goals(&file.choices, &exercise.scenario)?;
         let whens =
             [&file.reach, &file.never, &file.end].map(|goals| goals.iter().map(|goal| &goal.when).collect::<Vec<_>>());
         let mut rules = serde_json::json!([file.scenario, file.set, file.may, file.inputs_max, whens]);
@@ -145,7 +146,7 @@ impl Assignment {
             rules = serde_json::json!([rules, file.variants, file.student_seeds, guards]);
         }
         rules.sort_all_objects();
-        let name = format!("{OWN}-{:012x}", xxh64(rules.to_string().as_bytes(), 0) >> 16);
+        let name = format!("{CUSTOM_KEY}-{:012x}", xxh64(rules.to_string().as_bytes(), 0) >> 16);
         let assignment = Self { name, choices, coding, ..Self::of(exercise, file) };
         match is_exercise || assignment.coding.is_some() || assignment.answer().is_some() {
             true => Ok(assignment),
@@ -160,7 +161,7 @@ impl Assignment {
 
     /// Whether it is a teacher's own.
     pub fn is_own(&self) -> bool {
-        self.exercise.key == OWN
+        self.exercise.key == CUSTOM_KEY
     }
 
     /// Its rules.
@@ -181,7 +182,9 @@ impl Assignment {
     /// What stands after `exercise=` in an address.
     pub fn link(&self) -> String {
         match self.is_own() {
-            true => LINK.to_owned() + &link::pack(&serde_json::to_vec(&self.file).expect("a file has text keys")),
+            true => {
+                LINK_PREFIX.to_owned() + &link::pack(&serde_json::to_vec(&self.file).expect("a file has text keys"))
+            }
             false => self.exercise.key.to_owned(),
         }
     }
@@ -231,7 +234,7 @@ impl Assignment {
         if self.coding.is_some() {
             return Err(Refused::Unknown(self.name.clone()));
         }
-        code::code_named(&self.name, &self.exercise, self.student(), inputs)
+        code::make_code(&self.name, &self.exercise, self.student(), inputs)
     }
 
     /// Replays a code of this exercise, or of an earlier version of a built-in one.
@@ -241,7 +244,8 @@ impl Assignment {
     /// exercise.
     pub fn verify(&self, text: &str) -> Result<Solved, Refused> {
         let rules = || (self.clone().for_student("").exercise, self.file.student_seeds.clone());
-        let earlier = |name: &str| code::named(name).filter(|(of, _)| !self.is_own() && of.key == self.exercise.key);
+        let earlier =
+            |name: &str| code::find_exercise(name).filter(|(of, _)| !self.is_own() && of.key == self.exercise.key);
         code::verify_among(text, |name| if name == self.name { self.has_codes().then(rules) } else { earlier(name) })
     }
 }

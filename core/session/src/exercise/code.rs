@@ -20,7 +20,7 @@ pub const CODE_LIMIT: usize = 4_000;
 const INPUTS_LIMIT: usize = 65_536;
 
 /// How many runs that are near are looked at for a code of an earlier program.
-const NEAR: u64 = 48;
+const NEARBY_RUNS_MAX: u64 = 48;
 
 /// A code that holds.
 #[derive(Clone, Debug)]
@@ -91,7 +91,7 @@ pub fn is_code(text: &str) -> bool {
 pub fn is_intact(code: &str) -> bool {
     let content = code.trim().splitn(3, '.').nth(2).filter(|content| content.len() <= CODE_LIMIT);
     let bytes = content.and_then(|content| URL_SAFE_NO_PAD.decode(content).ok()).unwrap_or_default();
-    name_in(code).zip(bytes.split_last_chunk::<4>()).is_some_and(|(name, (body, sum))| *sum == check(name, body))
+    name_in(code).zip(bytes.split_last_chunk::<4>()).is_some_and(|(name, (body, sum))| *sum == checksum(name, body))
 }
 
 /// The code for inputs that solve an exercise.
@@ -99,7 +99,7 @@ pub fn is_intact(code: &str) -> bool {
 /// # Errors
 /// How far the inputs come, when they do not solve it, or why they do not count.
 pub fn code(exercise: &Exercise, inputs: &[Step]) -> Result<String, Refused> {
-    code_named(&name(exercise), exercise, None, inputs)
+    make_code(&name(exercise), exercise, None, inputs)
 }
 
 /// What codes call a built-in exercise.
@@ -125,7 +125,7 @@ pub(super) fn seed_of(student: &str, seeds: &[u64]) -> Option<u64> {
     Some(seeds[xxh64(student.to_lowercase().as_bytes(), 0).checked_rem(seeds.len() as u64)? as usize])
 }
 
-pub(super) fn code_named(
+pub(super) fn make_code(
     name: &str,
     exercise: &Exercise,
     student: Option<&str>,
@@ -137,14 +137,14 @@ pub(super) fn code_named(
     }
     let json = serde_json::to_string(inputs).expect("inputs have text keys and finite numbers");
     let json = student.map(|student| format!("@{student}\n")).unwrap_or_default() + &json;
-    let mut content = word(grade.fingerprint).to_vec();
+    let mut content = low_bytes(grade.fingerprint).to_vec();
     content.extend(compress_to_vec(json.as_bytes(), 9));
-    content.extend(check(name, &content));
+    content.extend(checksum(name, &content));
     Ok(format!("{FORMAT}.{name}.{}", URL_SAFE_NO_PAD.encode(content)))
 }
 
 /// The version of an exercise that a code names, with its students' seeds.
-pub(super) fn named(name: &str) -> Option<(Exercise, Vec<u64>)> {
+pub(super) fn find_exercise(name: &str) -> Option<(Exercise, Vec<u64>)> {
     let later = |(key, version): (&str, &str)| Some((key.to_owned(), version.parse().ok().filter(|it| *it > 1)?));
     let (key, version) = name.rsplit_once('-').and_then(later).unwrap_or_else(|| (name.to_owned(), 1));
     released::version(&key, version)
@@ -155,7 +155,7 @@ pub(super) fn named(name: &str) -> Option<(Exercise, Vec<u64>)> {
 /// # Errors
 /// Why it is no proof.
 pub fn verify(text: &str) -> Result<Solved, Refused> {
-    verify_among(text, named)
+    verify_among(text, find_exercise)
 }
 
 /// The same among the exercises that `named` finds.
@@ -172,7 +172,7 @@ pub(super) fn verify_among(
     let Content { fingerprint, student, inputs } = unpack(name, content).ok_or(Refused::Changed)?;
     exercise.scenario.seed = student.and_then(|student| seed_of(&student, &seeds)).unwrap_or(exercise.scenario.seed);
     let grade = exercise.grade(&inputs).map_err(Refused::Foul)?;
-    let same = word(grade.fingerprint) == fingerprint;
+    let same = low_bytes(grade.fingerprint) == fingerprint;
     let (grade, replayed) = match (grade.is_solved(&exercise), same) {
         (true, true) => (grade, Replayed::Same),
         (true, false) => (grade, Replayed::Changed),
@@ -185,7 +185,7 @@ pub(super) fn verify_among(
 /// The first run near the exercise's own that these inputs solve, and that does not solve itself: one with other random draws, then
 /// one with the inputs moved by a hundredth of their time, one with yet other draws, and so on to a tenth.
 fn solved_nearby(exercise: &Exercise, inputs: &[Step]) -> Option<Grade> {
-    (1..=NEAR).find_map(|place| {
+    (1..=NEARBY_RUNS_MAX).find_map(|place| {
         let chance = place.div_ceil(2);
         let later = chance % 10 + 1;
         let hundredths = match (place % 2, chance / 10 % 2) {
@@ -216,7 +216,7 @@ fn unpack(name: &str, content: &str) -> Option<Content> {
     }
     let bytes = URL_SAFE_NO_PAD.decode(content).ok()?;
     let (body, sum) = bytes.split_last_chunk::<4>()?;
-    if *sum != check(name, body) {
+    if *sum != checksum(name, body) {
         return None;
     }
     let (fingerprint, packed) = body.split_first_chunk::<4>()?;
@@ -227,12 +227,12 @@ fn unpack(name: &str, content: &str) -> Option<Content> {
     Some(Content { fingerprint: *fingerprint, student: student.map(str::to_owned), inputs })
 }
 
-pub(super) fn check(name: &str, body: &[u8]) -> [u8; 4] {
-    word(xxh64(body, xxh64(name.as_bytes(), 0)))
+pub(super) fn checksum(name: &str, body: &[u8]) -> [u8; 4] {
+    low_bytes(xxh64(body, xxh64(name.as_bytes(), 0)))
 }
 
 /// The low four bytes.
-fn word(hash: u64) -> [u8; 4] {
+fn low_bytes(hash: u64) -> [u8; 4] {
     (hash as u32).to_le_bytes()
 }
 
@@ -242,15 +242,15 @@ mod tests {
     use crate::exercise::exercise;
     use crate::link::{Link, decode};
     use crate::session::Session;
-    use crate::start::OTHER_CHANCE;
+    use crate::start::SEED_PERTURBATION;
 
     const RELEASED: &str = include_str!("../../../../tests/released/1/codes.txt");
 
     /// Does something in a program whose runs are all others than those of this one.
     fn in_another_program<T>(what: impl FnOnce() -> T) -> T {
-        OTHER_CHANCE.set(4_711);
+        SEED_PERTURBATION.set(4_711);
         let result = what();
-        OTHER_CHANCE.set(0);
+        SEED_PERTURBATION.set(0);
         result
     }
 
@@ -258,7 +258,7 @@ mod tests {
     fn forged(key: &str, inputs: &str) -> String {
         let mut content = vec![1, 2, 3, 4];
         content.extend(compress_to_vec(inputs.as_bytes(), 9));
-        content.extend(check(key, &content));
+        content.extend(checksum(key, &content));
         format!("{FORMAT}.{key}.{}", URL_SAFE_NO_PAD.encode(content))
     }
 

@@ -9,7 +9,7 @@ use switchyard_policies::script::{Role, Script};
 use switchyard_scenario::{Bounds, Scenario};
 
 /// The seeds of an exercise that does not say how many, and the most.
-const SEEDS: u32 = 5;
+const DEFAULT_SEEDS: u32 = 5;
 const SEEDS_MAX: u32 = 20;
 /// The reference that means the scenario's own policy.
 const AS_IS: &str = "as-is";
@@ -83,7 +83,7 @@ impl Coding {
         };
         let variants = [&[][..]].into_iter().chain(file.variants.iter().map(Vec::as_slice));
         let variants: Vec<_> = variants.map(variant).collect::<Result<_, String>>()?;
-        let seeds = if file.seeds == 0 { SEEDS } else { file.seeds };
+        let seeds = if file.seeds == 0 { DEFAULT_SEEDS } else { file.seeds };
         if variants.len() > seeds as usize {
             return Err("a code exercise has more seeds than variants, so that each is run".to_owned());
         }

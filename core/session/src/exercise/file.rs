@@ -116,7 +116,7 @@ pub struct Test {
 impl Test {
     /// Its words in the language with this tag; the metric where it has none.
     pub fn said(&self, tag: &str) -> &str {
-        self.say.say_or(tag, &self.metric)
+        self.say.translate_or(tag, &self.metric)
     }
 }
 
@@ -129,7 +129,7 @@ pub struct Words {
 }
 
 impl Words {
-    fn say_or<'a>(&'a self, tag: &str, fallback: &'a str) -> &'a str {
+    fn translate_or<'a>(&'a self, tag: &str, fallback: &'a str) -> &'a str {
         Some(self.say(tag)).filter(|words| !words.is_empty()).unwrap_or(fallback)
     }
 
@@ -189,7 +189,7 @@ impl Goal {
 
     /// Its words in the language with this tag; the sentence where it has none.
     pub fn said(&self, tag: &str) -> &str {
-        self.say.say_or(tag, &self.when)
+        self.say.translate_or(tag, &self.when)
     }
 }
 
@@ -232,14 +232,14 @@ impl ExerciseFile {
         if scenario.until.is_none() || sets.len() < self.set.len() {
             return Err("an exercise ends, and replaces values by path=value".to_owned());
         }
-        let [reach, never, end] = [&self.reach, &self.never, &self.end].map(|goals| sentences(goals, &scenario));
+        let [reach, never, end] = [&self.reach, &self.never, &self.end].map(|goals| parse_goals(goals, &scenario));
         let (version, may, inputs_max) = (self.version.unwrap_or(1), self.may.clone(), self.inputs_max);
         Ok(Exercise { key, version, may, inputs_max, reach: reach?, never: never?, end: end?, scenario })
     }
 }
 
 /// The sentences of goals, checked against the names of a scenario.
-pub(super) fn sentences(goals: &[Goal], scenario: &Scenario) -> Result<Vec<Predicate>, String> {
+pub(super) fn parse_goals(goals: &[Goal], scenario: &Scenario) -> Result<Vec<Predicate>, String> {
     let sentence = |Goal { when: text, .. }: &Goal| {
         let read = Predicate::parse(text).and_then(|read| read.check(&scenario.names()).map(|()| read));
         read.map_err(|mistake| format!("{text:?}: {mistake}"))

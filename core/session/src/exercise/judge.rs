@@ -64,7 +64,7 @@ struct Trial {
 }
 
 /// What a run ended with.
-struct Measured {
+struct Measurement {
     done: f64,
     /// The metric of each test.
     values: Vec<Option<f64>>,
@@ -98,12 +98,12 @@ impl Judge {
         let values = match trial.advance(&self.coding, judging, steps).transpose()? {
             Ok(values) => values,
             Err(fault) => {
-                let failed = |place| Judged { fault: Some(fault.clone()), ..trial.judged(place, None) };
+                let failed = |place| Judged { fault: Some(fault.clone()), ..trial.judge_value(place, None) };
                 return Some((0..trial.bounds.len()).map(failed).collect());
             }
         };
         for (place, value) in values.into_iter().enumerate() {
-            let judged = trial.judged(place, value);
+            let judged = trial.judge_value(place, value);
             match judging.worst.get_mut(place) {
                 Some(known) if judged.slack() < known.slack() => *known = judged,
                 Some(_) => {}
@@ -133,7 +133,7 @@ impl Judging {
 
 impl Trial {
     fn new(coding: &Coding, seed: u64) -> Self {
-        let (variant, mut runs) = (coding.variant(seed), Vec::<(&Scenario, Option<Measured>)>::new());
+        let (variant, mut runs) = (coding.variant(seed), Vec::<(&Scenario, Option<Measurement>)>::new());
         for scenario in [&variant.plain].into_iter().chain(variant.references.iter().flatten()) {
             if runs.iter().all(|(known, _)| *known != scenario) {
                 let world = World::new(&Scenario { seed, ..scenario.clone() }).ok();
@@ -156,7 +156,7 @@ impl Trial {
                 .map_err(|problem| Fault::new(0, problem.to_string()))
         };
         let mut world = judging.world.take().map_or_else(begun, Ok)?;
-        let Some(Measured { done, values }) = measure(coding, &mut world, steps)? else {
+        let Some(Measurement { done, values }) = measure(coding, &mut world, steps)? else {
             judging.world = Some(world);
             return Ok(None);
         };
@@ -167,7 +167,7 @@ impl Trial {
         Ok(Some(values))
     }
 
-    fn judged(&self, place: usize, value: Option<f64>) -> Judged {
+    fn judge_value(&self, place: usize, value: Option<f64>) -> Judged {
         let Bounds { min, max } = self.bounds[place].unwrap_or(Bounds { min: None, max: None });
         let value = value.filter(|value| !value.is_nan() && self.bounds[place].is_some());
         let judged = Judged { passed: false, seed: self.seed, value, min, max, fault: None };
@@ -176,7 +176,7 @@ impl Trial {
 }
 
 /// `None` while the run goes on.
-fn measure(coding: &Coding, world: &mut World, steps: u64) -> Result<Option<Measured>, Fault> {
+fn measure(coding: &Coding, world: &mut World, steps: u64) -> Result<Option<Measurement>, Fault> {
     let has_ended = world.run_some(Time::NEVER, steps.min(STEPS_MAX - world.steps()), &mut ());
     if let Some(halt) = world.script_fault() {
         return Err(halt.fault.clone());
@@ -191,5 +191,5 @@ fn measure(coding: &Coding, world: &mut World, steps: u64) -> Result<Option<Meas
     // With clients a task is an attempt, and a request is done when it is answered.
     let done = expect::figure(&view, "clients.answered").unwrap_or(view.tally.completed as f64);
     let values = coding.tests.iter().map(|test| expect::value(&view, world, &test.metric)).collect();
-    Ok(Some(Measured { done, values }))
+    Ok(Some(Measurement { done, values }))
 }

@@ -4,7 +4,7 @@
 //! build judges every combination, and stops when the list differs. The content of a code is base64url of the choices, a byte
 //! each, and the four bytes that check any code.
 
-use super::code::{FORMAT, check};
+use super::code::{FORMAT, checksum};
 use super::{Grade, Refused};
 use base64::Engine as _;
 use base64::engine::general_purpose::URL_SAFE_NO_PAD;
@@ -32,11 +32,11 @@ pub fn solutions(key: &str) -> Option<&'static [&'static [u8]]> {
 
 /// The completion code for choices that solve a puzzle.
 pub fn code(key: &str, choices: &[u8]) -> Option<String> {
-    solutions(key)?.contains(&choices).then(|| written(key, choices))
+    solutions(key)?.contains(&choices).then(|| encode_code(key, choices))
 }
 
-fn written(key: &str, choices: &[u8]) -> String {
-    format!("{FORMAT}.{key}.{}", URL_SAFE_NO_PAD.encode([choices, &check(key, choices)].concat()))
+fn encode_code(key: &str, choices: &[u8]) -> String {
+    format!("{FORMAT}.{key}.{}", URL_SAFE_NO_PAD.encode([choices, &checksum(key, choices)].concat()))
 }
 
 /// The key of the puzzle that a code solves.
@@ -51,7 +51,7 @@ pub fn verify(text: &str) -> Result<&'static str, Refused> {
     let &(key, solutions) =
         SOLUTIONS.iter().find(|(key, _)| *key == name).ok_or_else(|| Refused::Unknown(short(name)))?;
     let bytes = URL_SAFE_NO_PAD.decode(content).unwrap_or_default();
-    let checked = bytes.split_last_chunk::<4>().filter(|(choices, sum)| **sum == check(key, choices));
+    let checked = bytes.split_last_chunk::<4>().filter(|(choices, sum)| **sum == checksum(key, choices));
     match solutions.contains(&checked.ok_or(Refused::Changed)?.0) {
         true => Ok(key),
         false => Err(Refused::Unsolved(Grade { reached: Vec::new(), broken: None, end: vec![false], fingerprint: 0 })),
@@ -70,6 +70,6 @@ mod tests {
         assert_eq!(verify(&solved[..solved.len() - 1]), Err(Refused::Changed));
         assert_eq!(verify("SY1.queues.AAAA"), Err(Refused::Unknown("queues".to_owned())));
         assert_eq!(code("clocks", &[0, 0, 0]), None);
-        assert!(matches!(verify(&written("clocks", &[0, 0, 0])), Err(Refused::Unsolved(_))));
+        assert!(matches!(verify(&encode_code("clocks", &[0, 0, 0])), Err(Refused::Unsolved(_))));
     }
 }

@@ -46,7 +46,7 @@ pub(super) fn all() -> impl Iterator<Item = (Exercise, Vec<u64>)> {
 }
 
 /// The present version of every exercise, likewise.
-pub(super) fn present() -> impl Iterator<Item = (Exercise, Vec<u64>)> {
+pub(super) fn current() -> impl Iterator<Item = (Exercise, Vec<u64>)> {
     EXERCISES.iter().map(|(key, text)| read(key, text, builtin::SCENARIOS))
 }
 

@@ -20,7 +20,7 @@ const HEAD: &str = "\
 pub fn text(alarms: &[AlarmRule]) -> String {
     let group = |(place, alarm): (usize, &AlarmRule)| {
         let [name, expr] = [alarm.name.clone(), expression(alarm)].map(Value::String);
-        let (interval, lasting) = (length(Duration(alarm.over.0 / 60)), length(alarm.lasting));
+        let (interval, lasting) = (format_duration(Duration(alarm.over.0 / 60)), format_duration(alarm.lasting));
         format!(
             "  - name: switchyard-{place}\n    interval: {interval}\n    rules:\n      - alert: {name}\n        expr: {expr}\n        for: {lasting}\n"
         )
@@ -55,15 +55,15 @@ fn expression(alarm: &AlarmRule) -> String {
 
 /// `rate` has no value in a window with fewer than 2 samples, such as the 5 s of a burn rate under any usual scrape interval.
 fn rate_over(series: &str, window: Duration) -> String {
-    let rate = format!("rate(switchyard_{series}[{}])", length(window));
+    let rate = format!("rate(switchyard_{series}[{}])", format_duration(window));
     match window < LOOKBACK {
-        true => format!("sum({rate} or irate(switchyard_{series}[{}]))", length(LOOKBACK)),
+        true => format!("sum({rate} or irate(switchyard_{series}[{}]))", format_duration(LOOKBACK)),
         false => format!("sum({rate})"),
     }
 }
 
 /// Prometheus takes whole numbers of a unit, a millisecond at least.
-fn length(length: Duration) -> String {
+fn format_duration(length: Duration) -> String {
     let millis = length.0.div_ceil(1_000);
     let fits = |unit: &(u64, &str)| millis >= unit.0 && millis.is_multiple_of(unit.0);
     let (size, name) = [(3_600_000, "h"), (60_000, "m"), (1_000, "s")].into_iter().find(fits).unwrap_or((1, "ms"));

@@ -1,33 +1,39 @@
 //! Batch jobs and their queues in a summary.
 
-use super::summary::seconds;
+use super::summary::format_seconds;
 use std::fmt::{Result, Write as _};
 use switchyard_text::count;
 use switchyard_world::view::{BatchQueueView, BatchStatus, BatchView, View};
 
 /// The most jobs that get a line of their own.
-const JOBS: usize = 32;
+const JOBS_MAX: usize = 32;
 
 pub(super) fn batch(out: &mut String, view: &View) -> Result {
     let Some(all) = view.metrics.batch.as_deref() else { return Ok(()) };
     writeln!(out, "{:<20}{:>16}{:>12}{:>12}", "job", "tasks done", "wait", "turnaround")?;
-    for job in all.jobs.iter().take(JOBS) {
+    for job in all.jobs.iter().take(JOBS_MAX) {
         let [done, tasks] = job.stages.iter().fold([0; 2], |[done, tasks], it| [done + it.done, tasks + it.tasks]);
         let end = match (job.status, job.turnaround) {
             (BatchStatus::Failed, _) => "failed".to_owned(),
-            (_, Some(turnaround)) => seconds(turnaround),
+            (_, Some(turnaround)) => format_seconds(turnaround),
             (BatchStatus::Expected, _) => "not arrived".to_owned(),
             (BatchStatus::Running, _) => "running".to_owned(),
             _ => "waiting".to_owned(),
         };
-        write!(out, "{:<20.19}{:>16}{:>12}{end:>12}", job.name, format!("{done} of {tasks}"), seconds(job.wait))?;
+        write!(
+            out,
+            "{:<20.19}{:>16}{:>12}{end:>12}",
+            job.name,
+            format!("{done} of {tasks}"),
+            format_seconds(job.wait)
+        )?;
         if job.held > 0 {
             write!(out, "  capacity reserved for {}", count(job.held, "task"))?;
         }
         writeln!(out)?;
     }
-    if all.jobs.len() > JOBS {
-        writeln!(out, "and {} more; jobs completed: {}", all.jobs.len() - JOBS, all.done)?;
+    if all.jobs.len() > JOBS_MAX {
+        writeln!(out, "and {} more; jobs completed: {}", all.jobs.len() - JOBS_MAX, all.done)?;
     }
     if !all.queues.is_empty() {
         writeln!(out, "\n{:<20}{:>16}{:>12}{:>24}", "queue", "guaranteed", "in use", "longest starvation")?;
@@ -35,7 +41,7 @@ pub(super) fn batch(out: &mut String, view: &View) -> Result {
     for BatchQueueView { name, depth, guaranteed, share, starved } in &all.queues {
         let name = "  ".repeat((*depth).min(4) as usize) + name;
         let [guaranteed, share] = [guaranteed, share].map(|share| format!("{:.1} %", share * 100.0));
-        writeln!(out, "{name:<20.19}{guaranteed:>16}{share:>12}{:>24}", seconds(*starved))?;
+        writeln!(out, "{name:<20.19}{guaranteed:>16}{share:>12}{:>24}", format_seconds(*starved))?;
     }
     let BatchView { preempted, wasted, copies, copies_won, .. } = all;
     write!(

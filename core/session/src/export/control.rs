@@ -1,6 +1,6 @@
 //! The control plane in a summary: its metrics, an injected mistake, a safety violation, and the probe's measurements.
 
-use super::summary::seconds;
+use super::summary::format_seconds;
 use std::fmt::{Result, Write as _};
 use switchyard_consensus::{ControlPolicy, Invariant, Term, term_noun};
 use switchyard_scenario::{Input, Scenario};
@@ -8,7 +8,7 @@ use switchyard_text::count;
 use switchyard_world::progress::Progress;
 use switchyard_world::view::{ControlTally, ProbeFigures, View};
 
-pub(super) fn mistake(out: &mut String, scenario: &Scenario) -> Result {
+pub(super) fn write_mistake(out: &mut String, scenario: &Scenario) -> Result {
     let broken = scenario.control.as_ref().and_then(|control| Some((control.entry().name, control.mistake()?)));
     broken.map_or(Ok(()), |(protocol, mistake)| writeln!(out, "{protocol} runs with a deliberate mistake: {mistake}"))
 }
@@ -17,19 +17,19 @@ pub(super) fn control(out: &mut String, scenario: &Scenario, view: &View, progre
     let length = out.len();
     if let (Some(control), Some(_)) = (&scenario.control, view.protocol) {
         let ControlTally { term, offices, entries, leaderless_us, .. } = view.control_tally;
-        let (protocol, leaderless) = (control.entry().name, seconds(leaderless_us as f64 / 1e6));
+        let (protocol, leaderless) = (control.entry().name, format_seconds(leaderless_us as f64 / 1e6));
         let (leaders, term) = (count(offices, "leader"), describe_term(control, Term(term)));
         let noun = if entries == 1 { "entry" } else { "entries" };
         writeln!(out, "{protocol}: {leaders}, {term}, {leaderless} without a leader, {entries} {noun} committed")?;
         if progress.unavailable_us > leaderless_us {
-            let outage = seconds(progress.unavailable_us as f64 / 1e6);
+            let outage = format_seconds(progress.unavailable_us as f64 / 1e6);
             writeln!(out, "nothing could be committed for {outage}: no leader, or one without a quorum")?;
         }
         if progress.renewals > 0 {
             writeln!(out, "a primary lost its lease and regained it {}", count(progress.renewals, "time"))?;
         }
     }
-    mistake(out, scenario)?;
+    write_mistake(out, scenario)?;
     if let Some(violation) = view.broken {
         let event = view.broken_at.map_or_else(String::new, |seq| format!(", event {seq}"));
         writeln!(
@@ -46,7 +46,7 @@ pub(super) fn control(out: &mut String, scenario: &Scenario, view: &View, progre
         }
     }
     if let Some(probe @ ProbeFigures { answered, lost, messages, disk_writes, round_trips, .. }) = view.metrics.probe {
-        let [longest, total] = [probe.longest_outage, probe.total_outage].map(seconds);
+        let [longest, total] = [probe.longest_outage, probe.total_outage].map(format_seconds);
         let writes = count(answered, "write");
         writeln!(out, "{writes} acknowledged, {lost} lost; total outage {total}, longest outage {longest}")?;
         if let Some(compare) = scenario.compare.as_ref().filter(|_| probe.total_outage > 0.0) {

@@ -1,6 +1,6 @@
 //! Autoscalers, data and the bill in a summary.
 
-use super::summary::seconds;
+use super::summary::format_seconds;
 use std::fmt::{Result, Write as _};
 use switchyard_world::view::{AutoscalerView, BillLine, DataFigures, PoolFigures, RequestAdvice, View};
 
@@ -40,7 +40,7 @@ pub(super) fn elastic(out: &mut String, view: &View) -> Result {
     }
     write!(out, "{:<20}{:>12.4}{:>28.2}", "total", all.bill.node_hours, all.bill.total)?;
     if let Some(p99) = view.metrics.p99() {
-        write!(out, "  at a p99 of {}", seconds(p99))?;
+        write!(out, "  at a p99 of {}", format_seconds(p99))?;
     }
     writeln!(out, "\n")
 }

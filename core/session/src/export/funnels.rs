@@ -12,22 +12,22 @@ use switchyard_world::view::{FunnelNode, FunnelView};
 use switchyard_world::world::World;
 
 /// The most nodes of one decision that get a line of their own, and the most that are named behind a filter.
-const NODES: usize = 20;
-const NAMED: usize = 6;
+const NODES_MAX: usize = 20;
+const NAMED_MAX: usize = 6;
 
 /// Gathers decisions, and tells each once.
 #[derive(Default)]
 pub struct Funnels {
     /// Decisions that may have a funnel and were not told yet.
-    made: Vec<Event>,
-    told: u64,
-    forgotten: u64,
+    unwritten: Vec<Event>,
+    written_count: u64,
+    evicted_count: u64,
 }
 
 impl Sink for Funnels {
     fn emit(&mut self, event: Event, _candidates: &[Candidate]) {
         if of(&event.kind).is_some() {
-            self.made.push(event);
+            self.unwritten.push(event);
         }
     }
 }
@@ -53,16 +53,16 @@ impl Funnels {
     /// What `out` says.
     pub fn tell(&mut self, world: &World, out: &mut impl Write) -> io::Result<()> {
         let first = world.funnels().next();
-        for event in std::mem::take(&mut self.made) {
+        for event in std::mem::take(&mut self.unwritten) {
             match world.funnel(event.seq) {
                 Some(funnel) => {
-                    if self.told > 0 {
+                    if self.written_count > 0 {
                         writeln!(out)?;
                     }
-                    self.told += 1;
+                    self.written_count += 1;
                     write_funnel(world, &event, &funnel, out)?;
                 }
-                None => self.forgotten += u64::from(first.is_some_and(|first: Seq| event.seq < first)),
+                None => self.evicted_count += u64::from(first.is_some_and(|first: Seq| event.seq < first)),
             }
         }
         Ok(())
@@ -73,7 +73,7 @@ impl Funnels {
     /// # Errors
     /// What `out` says.
     pub fn finish(&self, out: &mut impl Write) -> io::Result<()> {
-        match (self.told, self.forgotten) {
+        match (self.written_count, self.evicted_count) {
             (0, 0) => writeln!(out, "no placement by the kube-scheduler's rules"),
             (_, 0) => Ok(()),
             (_, count) => writeln!(out, "\n{count} more: too many at one moment to keep them all"),
@@ -104,12 +104,12 @@ fn write_funnel(world: &World, event: &Event, funnel: &FunnelView, out: &mut imp
             _ => false,
         };
         let mut said: Vec<String> = Vec::new();
-        for known in funnel.nodes.iter().filter(out_by).take(NAMED) {
+        for known in funnel.nodes.iter().filter(out_by).take(NAMED_MAX) {
             let Outcome::Rejected(reasons) = &known.outcome else { continue };
             said.extend(reasons.first().map(|first| format!("{}: {}", node(known.node), reason(first))));
         }
-        if stage.out as usize > NAMED {
-            said.push(format!("and {} more", stage.out as usize - NAMED));
+        if stage.out as usize > NAMED_MAX {
+            said.push(format!("and {} more", stage.out as usize - NAMED_MAX));
         }
         line(out, &format!("{:?}", stage.filter), stage.left, &format!("-{}  {}", stage.out, said.join("; ")))?;
     }
@@ -134,7 +134,7 @@ fn scores(world: &World, funnel: &FunnelView, out: &mut impl Write) -> io::Resul
     let heads: Vec<String> = funnel.plugins.iter().map(|(plugin, weight)| format!("{plugin:?} x{weight}")).collect();
     let head: String = heads.iter().map(|head| format!("  {head:>16}")).collect();
     writeln!(out, "  {:<20}{:>6}{head}", "scored", "total")?;
-    for (node, plugins, total) in rows.iter().take(NODES) {
+    for (node, plugins, total) in rows.iter().take(NODES_MAX) {
         let cell = |(head, (plugin, _)): (&String, &(switchyard_algorithms::kube::Plugin, i64))| {
             let score = plugins.iter().find(|score| score.plugin == *plugin);
             let words = score.map_or_else(|| "0".to_owned(), |it| format!("{} -> {}", it.normalized, it.weighted));
@@ -144,8 +144,8 @@ fn scores(world: &World, funnel: &FunnelView, out: &mut impl Write) -> io::Resul
         let mark = if Some(*node) == funnel.chosen { "*" } else { "" };
         writeln!(out, "    {:<18}{total:>6}{cells}", format!("{}{mark}", world.node_name(*node)))?;
     }
-    if rows.len() > NODES {
-        writeln!(out, "    and {} more", rows.len() - NODES)?;
+    if rows.len() > NODES_MAX {
+        writeln!(out, "    and {} more", rows.len() - NODES_MAX)?;
     }
     if funnel.ties > 1 {
         writeln!(out, "    {} have the largest total", funnel.ties)?;

@@ -68,7 +68,7 @@ pub struct Lives {
     open: BTreeMap<TaskId, Box<Life>>,
     ended: Vec<Life>,
     /// Tasks below this number have their names.
-    named: TaskId,
+    named_below: TaskId,
 }
 
 impl Lives {
@@ -117,9 +117,9 @@ impl Lives {
 
     /// Those that ended since the last call. It has to come often: the world forgets the names of tasks that are long done.
     pub fn take_ended(&mut self, world: &World) -> impl Iterator<Item = Life> {
-        for (task, life) in self.open.range_mut(self.named..) {
+        for (task, life) in self.open.range_mut(self.named_below..) {
             life.name = world.task_name(*task);
-            self.named = TaskId(task.0.saturating_add(1));
+            self.named_below = TaskId(task.0.saturating_add(1));
         }
         for life in self.ended.iter_mut().filter(|life| life.name.is_empty()) {
             life.name = world.task_name(life.task);

@@ -1,8 +1,8 @@
 //! The results of a race: as text, as CSV with a row for each lane, as JSON.
 
-use super::summary::seconds;
+use super::summary::format_seconds;
 use super::{io_error, text_cell};
-use crate::race::{Estimate, FIGURES, Figure, FirstDifference, Paired, Row, Table, Unit, WORK, Work};
+use crate::race::{Estimate, FIGURES, Figure, FirstDifference, Paired, Row, Table, Unit, WORK_START, Work};
 use serde_json::{Map, Value, json};
 use std::fmt::Write as _;
 use std::io::{self, Write};
@@ -10,9 +10,9 @@ use switchyard_base::order::Gather as _;
 use switchyard_scenario::Scenario;
 
 /// The width of the column with the figures' names.
-const NAMES: usize = 18;
+const NAME_WIDTH: usize = 18;
 /// The narrowest column of a lane, and one that has room for intervals.
-const COLUMN: [usize; 2] = [13, 19];
+const COLUMN_WIDTHS: [usize; 2] = [13, 19];
 
 /// What the utilisation is called where containers reserve processors, and what is said of it.
 const RESERVED: [&str; 2] = ["CPU requested", "the utilisation includes the CPU requests of containers, used or not"];
@@ -22,11 +22,11 @@ pub fn text(scenario: &Scenario, table: &Table) -> String {
     let mut out = String::new();
     // Writing to a text cannot fail.
     let _ = page(&mut out, scenario, table);
-    trimmed(&out)
+    trim_lines(&out)
 }
 
 /// The same without blanks at the ends of lines.
-pub(super) fn trimmed(page: &str) -> String {
+pub(super) fn trim_lines(page: &str) -> String {
     page.lines().map(|line| line.trim_end().to_owned() + "\n").collect()
 }
 
@@ -34,29 +34,29 @@ fn page(out: &mut String, scenario: &Scenario, table: &Table) -> std::fmt::Resul
     if !scenario.title.is_empty() {
         writeln!(out, "{}", scenario.title)?;
     }
-    super::control::mistake(out, scenario)?;
+    super::control::write_mistake(out, scenario)?;
     writeln!(out, "the same tasks in {} lanes, {}\n", table.lanes.len(), seeds(scenario.seed, table.seeds))?;
     // Where clients wait, what counts is what they saw, not what the servers did.
     let has_tasks = !scenario.has_clients()
         && (scenario.compare.is_none() && !scenario.is_supervised() || !scenario.workload.is_empty());
     let names: Vec<_> = table.lanes.iter().map(|lane| lane.setting.name.as_str()).collect();
-    let width = COLUMN[usize::from(table.seeds > 1)];
-    let heads = heads(out, &names, width)?;
-    write!(out, "{:<NAMES$}", "")?;
+    let width = COLUMN_WIDTHS[usize::from(table.seeds > 1)];
+    let heads = column_headings(out, &names, width)?;
+    write!(out, "{:<NAME_WIDTH$}", "")?;
     for head in &heads {
         write!(out, "{head:>width$}  ")?;
     }
     let (shortfalls, reserves) = (table.shortfalls(), has_tasks && scenario.reserves_cpu());
     for (place, figure) in metrics(&table.lanes) {
-        if is_worth_a_line(table, place) && (has_tasks || figure.is_optional()) {
+        if is_row_shown(table, place) && (has_tasks || figure.is_optional()) {
             write!(
                 out,
-                "\n{:<NAMES$}",
+                "\n{:<NAME_WIDTH$}",
                 if reserves && figure.key == "utilisation" { RESERVED[0] } else { figure.name }
             )?;
             for (lane, shortfall) in table.lanes.iter().zip(&shortfalls) {
                 let mark = mark(lane.best[place], figure.bars(*shortfall) && lane.figures[place].is_some());
-                write!(out, "{:>width$}{mark} ", cell(figure.unit, lane.figures[place]))?;
+                write!(out, "{:>width$}{mark} ", format_cell(figure.unit, lane.figures[place]))?;
             }
         }
     }
@@ -65,7 +65,7 @@ fn page(out: &mut String, scenario: &Scenario, table: &Table) -> std::fmt::Resul
         "\n\n* best{}",
         if table.seeds > 1 { "; ± is the 95 % confidence interval of the mean" } else { "" }
     )?;
-    undone(out, table, &heads)?;
+    write_shortfalls(out, table, &heads)?;
     if let Some(compare) = scenario.compare.as_ref().filter(|compare| !compare.probe.is_zero()) {
         writeln!(out, "outage: writes took over {} (compare.timeout)", compare.timeout)?;
     }
@@ -111,8 +111,8 @@ pub(super) fn mark(is_best: bool, is_barred: bool) -> char {
 }
 
 /// A line for each lane that falls short.
-fn undone(out: &mut String, table: &Table, heads: &[String]) -> std::fmt::Result {
-    let count = |mean: f64| cell(Unit::Count, Some(Estimate { mean, interval: None }));
+fn write_shortfalls(out: &mut String, table: &Table, heads: &[String]) -> std::fmt::Result {
+    let count = |mean: f64| format_cell(Unit::Count, Some(Estimate { mean, interval: None }));
     for ((lane, head), shortfall) in table.lanes.iter().zip(heads).zip(table.shortfalls()) {
         let Some(work) = shortfall else { continue };
         let (undone, offered) = (count(work.undone), count(work.offered));
@@ -139,10 +139,10 @@ fn cost_against_p99(out: &mut String, table: &Table, heads: &[String]) -> std::f
     // The bits of numbers that are not negative are in their order.
     switchyard_base::order::sort_by_key(&mut rows, |([cost, _], ..)| (cost.abs().to_bits(), 0));
     if !rows.is_empty() {
-        writeln!(out, "\n{:<NAMES$}{:>13}{:>13}", "cost against p99", "cost", "p99")?;
+        writeln!(out, "\n{:<NAME_WIDTH$}{:>13}{:>13}", "cost against p99", "cost", "p99")?;
     }
     for ([cost, p99], head, standing) in rows {
-        writeln!(out, "{head:<NAMES$}{cost:>13.2}{:>13}  {standing}", seconds(p99))?;
+        writeln!(out, "{head:<NAME_WIDTH$}{cost:>13.2}{:>13}  {standing}", format_seconds(p99))?;
     }
     Ok(())
 }
@@ -155,7 +155,7 @@ pub(super) fn seeds(first: u64, count: u32) -> String {
 }
 
 /// The column headings: the lanes' names, or letters when a name is too long. The letters' legend is written to `out`.
-pub(super) fn heads(out: &mut String, names: &[&str], width: usize) -> Result<Vec<String>, std::fmt::Error> {
+pub(super) fn column_headings(out: &mut String, names: &[&str], width: usize) -> Result<Vec<String>, std::fmt::Error> {
     if names.iter().all(|name| name.chars().count() < width) {
         return Ok(names.iter().map(|name| (*name).to_owned()).collect());
     }
@@ -169,25 +169,25 @@ pub(super) fn heads(out: &mut String, names: &[&str], width: usize) -> Result<Ve
 
 /// The figures with their places: optional ones only where a lane has them.
 fn metrics(lanes: &[Row]) -> impl Iterator<Item = (usize, &'static Figure)> {
-    FIGURES[..WORK]
+    FIGURES[..WORK_START]
         .iter()
         .enumerate()
         .filter(|(place, figure)| !figure.is_optional() || lanes.iter().any(|lane| lane.figures[*place].is_some()))
 }
 
 /// False for what never happened in any lane, where its absence is no surprise.
-fn is_worth_a_line(table: &Table, place: usize) -> bool {
+fn is_row_shown(table: &Table, place: usize) -> bool {
     let happened = |lane: &Row| lane.figures[place].is_some_and(|estimate| estimate.mean != 0.0);
     !["missed", "rejected"].contains(&FIGURES[place].key) || table.lanes.iter().any(happened)
 }
 
 /// A figure with its unit, and half of its interval.
-pub(super) fn cell(unit: Unit, estimate: Option<Estimate>) -> String {
+pub(super) fn format_cell(unit: Unit, estimate: Option<Estimate>) -> String {
     let Some(Estimate { mean, interval }) = estimate else { return "-".to_owned() };
     let value = match unit {
         Unit::Count if mean as u64 as f64 == mean => format!("{mean}"),
         Unit::Count => format!("{mean:.1}"),
-        Unit::Seconds => seconds(mean),
+        Unit::Seconds => format_seconds(mean),
         Unit::Ratio => format!("{mean:.3}"),
         Unit::Share => format!("{:.1} %", mean * 100.0),
         Unit::Money => format!("{mean:.4}"),
@@ -203,13 +203,13 @@ pub(super) fn cell(unit: Unit, estimate: Option<Estimate>) -> String {
                 Unit::Seconds if mean > 0.0 && mean < 1.0 => half * 1e3,
                 _ => half * scale,
             };
-            format!("{value} ±{}", short(half))
+            format!("{value} ±{}", format_short(half))
         }
     }
 }
 
 /// About 2 significant digits.
-fn short(value: f64) -> String {
+fn format_short(value: f64) -> String {
     match value {
         0.0 => "0".to_owned(),
         ..0.0095 => format!("{value:.4}"),
@@ -221,7 +221,7 @@ fn short(value: f64) -> String {
 
 fn describe_paired(paired: &Paired) -> String {
     let Estimate { mean, interval } = paired.difference;
-    let sign = |value: f64| format!("{}{}", if value < 0.0 { "-" } else { "+" }, seconds(value.abs()));
+    let sign = |value: f64| format!("{}{}", if value < 0.0 { "-" } else { "+" }, format_seconds(value.abs()));
     let sure = interval.map(|[low, high]| format!(" (95 %: {} to {})", sign(low), sign(high))).unwrap_or_default();
     let Paired { faster, alike, slower, .. } = paired;
     format!("{}{sure}; {faster} sooner, {slower} later, {alike} equal", sign(mean))
@@ -261,7 +261,7 @@ pub fn csv(table: &Table, out: impl Write) -> io::Result<()> {
             .map(|(place, _)| lane.figures[place])
             .chain([lane.paired.map(|paired| paired.difference)]);
         let mut row = vec![text_cell(&lane.setting.name).into_owned(), table.seeds.to_string()];
-        row.extend(estimates.flat_map(spread));
+        row.extend(estimates.flat_map(interval_cells));
         let counts = lane.paired.map(|paired| [paired.faster, paired.alike, paired.slower]);
         row.extend(
             counts.map_or_else(|| [(); 3].map(|()| String::new()), |counts| counts.map(|count| count.to_string())),
@@ -280,7 +280,7 @@ pub(super) fn share_undone(shortfall: Option<Work>) -> String {
 }
 
 /// A mean and the ends of its interval as cells, empty where there is none.
-pub(super) fn spread(estimate: Option<Estimate>) -> [String; 3] {
+pub(super) fn interval_cells(estimate: Option<Estimate>) -> [String; 3] {
     let cell = |value: Option<f64>| value.map_or_else(String::new, |value| value.to_string());
     let ends = estimate.and_then(|it| it.interval);
     [cell(estimate.map(|it| it.mean)), cell(ends.map(|it| it[0])), cell(ends.map(|it| it[1]))]

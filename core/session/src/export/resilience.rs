@@ -1,6 +1,6 @@
 //! Clients, failure detection, self-healing, alerts and availability in a summary.
 
-use super::summary::seconds;
+use super::summary::format_seconds;
 use std::fmt::{Result, Write as _};
 use switchyard_base::failure::Failure;
 use switchyard_text::count;
@@ -12,8 +12,11 @@ pub(super) fn resilience(out: &mut String, view: &View) -> Result {
         clients(out, view, figures)?;
     }
     if let Some(it @ DetectorFigures { detected, false_alarms, messages, .. }) = &all.detector {
-        let after =
-            if *detected > 0 { format!(" after {} on average", seconds(it.time_to_detect)) } else { String::new() };
+        let after = if *detected > 0 {
+            format!(" after {} on average", format_seconds(it.time_to_detect))
+        } else {
+            String::new()
+        };
         writeln!(
             out,
             "failures detected: {detected}{after}; false alarms: {false_alarms}; {messages:.2} messages per node per second\n"
@@ -54,7 +57,7 @@ fn clients(out: &mut String, view: &View, figures: &ClientFigures) -> Result {
         )?;
     }
     let ClientFigures { goodput, latency, outage, wasted, .. } = figures;
-    let [p50, p99] = [latency.p50, latency.p99].map(seconds);
+    let [p50, p99] = [latency.p50, latency.p99].map(format_seconds);
     writeln!(
         out,
         "\ngoodput {goodput:.2} per second, latency p50 {p50}, p99 {p99}; {:.1} % of the work wasted",
@@ -82,7 +85,7 @@ fn availability(out: &mut String, figures: &AvailabilityFigures) -> Result {
         out,
         "availability {measured:.6}{nines}, by formula {formula:.6}; {downtime:.1} minutes of downtime per year"
     )?;
-    let [mttr, rpo] = [figures.mttr, figures.rpo].map(seconds);
+    let [mttr, rpo] = [figures.mttr, figures.rpo].map(format_seconds);
     writeln!(
         out,
         "outages: {outages}, mean time to recover {mttr}; failovers: {failovers}, data lost at most {rpo}\n"

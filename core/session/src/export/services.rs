@@ -1,13 +1,13 @@
 //! Services and containers in a summary.
 
-use super::summary::seconds;
+use super::summary::format_seconds;
 use std::fmt::Write;
 use switchyard_scenario::ServiceKind;
 use switchyard_trace::trace::Verdict;
 use switchyard_world::view::{ContainerView, ServiceView, View};
 
 /// The most services, and the most containers, that get a line of their own.
-const LINES: usize = 40;
+const LINES_MAX: usize = 40;
 
 /// A line for each service, and one for each container that is pending or blocks a drain.
 pub(super) fn services(out: &mut String, view: &View) -> std::fmt::Result {
@@ -15,9 +15,9 @@ pub(super) fn services(out: &mut String, view: &View) -> std::fmt::Result {
         return Ok(());
     }
     writeln!(out, "{:<24}{:>6}{:>10}{:>10}{:>14}  image", "service", "wave", "ready", "restarts", "ready after")?;
-    view.services.iter().take(LINES).try_for_each(|service| line(out, service))?;
-    if view.services.len() > LINES {
-        writeln!(out, "and {} more", view.services.len() - LINES)?;
+    view.services.iter().take(LINES_MAX).try_for_each(|service| line(out, service))?;
+    if view.services.len() > LINES_MAX {
+        writeln!(out, "and {} more", view.services.len() - LINES_MAX)?;
     }
     let tally = &view.container_tally;
     write!(out, "\n{} of {} containers ready", tally.ready, tally.desired)?;
@@ -35,10 +35,10 @@ pub(super) fn services(out: &mut String, view: &View) -> std::fmt::Result {
         }
     }
     writeln!(out)?;
-    for container in view.containers.iter().filter(|it| !it.ruled_out.is_empty()).take(LINES) {
+    for container in view.containers.iter().filter(|it| !it.ruled_out.is_empty()).take(LINES_MAX) {
         writeln!(out, "{} is pending; nodes ruled out: {}", container.name, reasons(container))?;
     }
-    for blocked in view.protected.iter().take(LINES) {
+    for blocked in view.protected.iter().take(LINES_MAX) {
         let container = view.containers.iter().find(|it| it.id == blocked.container).map_or("", |it| &it.name);
         let (ready, must_stay) = (blocked.ready, blocked.must_stay);
         writeln!(out, "{container} cannot be evicted: ready replicas {ready}, disruption budget needs {must_stay}")?;
@@ -52,7 +52,7 @@ fn line(out: &mut String, service: &ServiceView) -> std::fmt::Result {
         ServiceKind::Job => service.completed,
     };
     let ready = format!("{done}/{}", service.desired);
-    let after = service.time_to_ready.map_or_else(|| "-".to_owned(), seconds);
+    let after = service.time_to_ready.map_or_else(|| "-".to_owned(), format_seconds);
     let name: String = service.name.chars().take(23).collect();
     let image: String = service.image.chars().take(34).collect();
     writeln!(out, "{name:<24}{:>6}{ready:>10}{:>10}{after:>14}  {image}", service.wave, service.restarts)

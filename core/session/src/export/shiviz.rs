@@ -12,7 +12,7 @@ use switchyard_trace::trace::{Candidate, Event, EventKind, Sink, Site};
 use switchyard_world::world::World;
 
 /// The most parts that all clocks together have: 32 MB. Later events are left out; ShiViz draws far fewer.
-const PARTS: usize = 8_000_000;
+const COMPONENTS_MAX: usize = 8_000_000;
 
 /// ShiViz's default expression allows an empty event. It would find one at the end of each clock, and take the next line,
 /// `2ms {"event":…}`, for its host and clock.
@@ -31,8 +31,8 @@ pub struct Clocks {
     latest: Vec<Vec<u32>>,
     entries: Vec<Entry>,
     first: Seq,
-    parts: usize,
-    left_out: u64,
+    component_count: usize,
+    dropped_count: u64,
 }
 
 struct Entry {
@@ -45,7 +45,7 @@ struct Entry {
 impl Clocks {
     /// How many events came when there was no more room.
     pub fn left_out(&self) -> u64 {
-        self.left_out
+        self.dropped_count
     }
 
     /// Writes the log.
@@ -94,8 +94,8 @@ impl Clocks {
 
 impl Sink for Clocks {
     fn emit(&mut self, event: Event, _candidates: &[Candidate]) {
-        if self.left_out > 0 || self.parts >= PARTS {
-            self.left_out += 1;
+        if self.dropped_count > 0 || self.component_count >= COMPONENTS_MAX {
+            self.dropped_count += 1;
             return;
         }
         if self.entries.is_empty() {
@@ -112,13 +112,13 @@ impl Sink for Clocks {
             _ => None,
         };
         for from in [event.cause, message].into_iter().flatten() {
-            take_in(&mut clock, self.clock_of(from));
+            merge_clock(&mut clock, self.clock_of(from));
         }
         if clock.len() <= host {
             clock.resize(host + 1, 0);
         }
         clock[host] += 1;
-        self.parts += clock.len();
+        self.component_count += clock.len();
         self.latest[host].clone_from(&clock);
         let kind = serde_json::to_string(&event.kind).unwrap_or_default();
         self.entries.push(Entry { host, event: format!("{} {kind}", event.at), clock });
@@ -126,7 +126,7 @@ impl Sink for Clocks {
 }
 
 /// The larger of both, part by part.
-fn take_in(clock: &mut Vec<u32>, other: &[u32]) {
+fn merge_clock(clock: &mut Vec<u32>, other: &[u32]) {
     if clock.len() < other.len() {
         clock.resize(other.len(), 0);
     }

@@ -15,7 +15,7 @@ use switchyard_world::progress::Progress;
 use switchyard_world::view::{PolicyView, Series, Summary, Tally, View, WorkerView};
 
 /// The most workers that get a line of their own.
-const WORKERS: usize = 32;
+const WORKERS_MAX: usize = 32;
 /// The width of bars and sparklines, in characters.
 const WIDTH: usize = 60;
 
@@ -28,7 +28,7 @@ pub fn text(scenario: &Scenario, view: &View, report: &Report) -> String {
 pub fn with_progress(scenario: &Scenario, view: &View, report: &Report, progress: &Progress) -> String {
     let mut out = String::new();
     // Writing to a text cannot fail.
-    let _ = head(&mut out, scenario, view);
+    let _ = write_header(&mut out, scenario, view);
     let _ = super::control::control(&mut out, scenario, view, progress);
     let _ = super::resilience::resilience(&mut out, view);
     let _ = super::elastic::elastic(&mut out, view);
@@ -47,11 +47,11 @@ pub fn with_progress(scenario: &Scenario, view: &View, report: &Report, progress
     if !alone {
         let _ = queue(&mut out, &view.metrics.series);
     }
-    let _ = foot(&mut out, view, report);
+    let _ = write_footer(&mut out, view, report);
     out
 }
 
-fn head(out: &mut String, scenario: &Scenario, view: &View) -> std::fmt::Result {
+fn write_header(out: &mut String, scenario: &Scenario, view: &View) -> std::fmt::Result {
     if !scenario.title.is_empty() {
         writeln!(out, "{}", scenario.title)?;
     }
@@ -77,7 +77,7 @@ fn policy<F: Family>(policy: &PolicyView) -> String {
     let kinds = entry.into_iter().flat_map(|entry| entry.params).map(|param| param.kind);
     let shown = kinds.zip(&policy.params).map(|(kind, (key, value))| match (kind, value) {
         (ParamKind::Choice { options, .. }, Value::Choice(place)) => format!("{key} {}", options[*place]),
-        _ => format!("{key} {}", plain(value)),
+        _ => format!("{key} {}", format_value(value)),
     });
     let params: Vec<_> = shown.collect();
     match params.is_empty() {
@@ -86,7 +86,7 @@ fn policy<F: Family>(policy: &PolicyView) -> String {
     }
 }
 
-fn plain(value: &impl serde::Serialize) -> String {
+fn format_value(value: &impl serde::Serialize) -> String {
     serde_json::to_value(value).map_or_else(|_| String::new(), |value| unquoted(&value))
 }
 
@@ -138,7 +138,7 @@ fn tasks(out: &mut String, view: &View, progress: &Progress) -> std::fmt::Result
         }
     }
     let metrics = &view.metrics;
-    let (makespan, throughput) = (seconds(metrics.makespan), metrics.throughput);
+    let (makespan, throughput) = (format_seconds(metrics.makespan), metrics.throughput);
     writeln!(
         out,
         "\nmakespan {makespan}, {throughput:.3} tasks per second, {:.2} tasks in the system on average",
@@ -147,7 +147,7 @@ fn tasks(out: &mut String, view: &View, progress: &Progress) -> std::fmt::Result
     let Summary { due, late, max_lateness, mean_tardiness, .. } = metrics.all;
     if due > 0 || metrics.missed > 0 {
         let early = if max_lateness < 0.0 { "-" } else { "" };
-        let (lateness, tardiness) = (seconds(max_lateness.abs()), seconds(mean_tardiness));
+        let (lateness, tardiness) = (format_seconds(max_lateness.abs()), format_seconds(mean_tardiness));
         let missed = count(metrics.missed, "deadline");
         // The lateness of an unfinished task is a lower bound.
         let (undone, least) = match metrics.missed - late {
@@ -158,7 +158,7 @@ fn tasks(out: &mut String, view: &View, progress: &Progress) -> std::fmt::Result
         writeln!(out, "{missed} missed{undone}, {lateness}, mean tardiness {least}{tardiness}")?;
     }
     if view.predict_policy.key != "exact" {
-        let error = seconds(metrics.prediction_error);
+        let error = format_seconds(metrics.prediction_error);
         writeln!(out, "work predicted by {}, mean error {error}", policy::<Predict>(&view.predict_policy))?;
     }
     Ok(())
@@ -167,9 +167,9 @@ fn tasks(out: &mut String, view: &View, progress: &Progress) -> std::fmt::Result
 fn summary(out: &mut String, name: &str, summary: &Summary) -> std::fmt::Result {
     let name: String = name.chars().take(19).collect();
     let rows = [
-        ("response", &summary.response, seconds as fn(f64) -> String),
-        ("wait", &summary.wait, seconds),
-        ("turnaround", &summary.turnaround, seconds),
+        ("response", &summary.response, format_seconds as fn(f64) -> String),
+        ("wait", &summary.wait, format_seconds),
+        ("turnaround", &summary.turnaround, format_seconds),
         ("slowdown", &summary.slowdown, |ratio| format!("{ratio:.2}")),
     ];
     for (place, (what, stat, shown)) in rows.into_iter().enumerate() {
@@ -181,7 +181,7 @@ fn summary(out: &mut String, name: &str, summary: &Summary) -> std::fmt::Result 
 }
 
 /// Seconds with about four digits.
-pub(super) fn seconds(seconds: f64) -> String {
+pub(super) fn format_seconds(seconds: f64) -> String {
     match seconds {
         0.0 => "0".to_owned(),
         ..0.001 => format!("{:.1} us", seconds * 1e6),
@@ -194,15 +194,15 @@ pub(super) fn seconds(seconds: f64) -> String {
 fn workers(out: &mut String, scenario: &Scenario, workers: &[WorkerView]) -> std::fmt::Result {
     let note = if scenario.reserves_cpu() { "includes the CPU requests of containers, used or not" } else { "" };
     writeln!(out, "\n{:<20}{note:<WIDTH$}  {:>6}{:>9}", "utilisation", "", "tasks")?;
-    for worker in workers.iter().take(WORKERS) {
+    for worker in workers.iter().take(WORKERS_MAX) {
         let share = worker.utilisation.clamp(0.0, 1.0);
         let full = (share * WIDTH as f64 + 0.5) as usize;
         let bar = "█".repeat(full) + &"░".repeat(WIDTH - full);
         let name: String = worker.name.chars().take(19).collect();
         writeln!(out, "{name:<20}{bar}  {:>5.1}%{:>9}", share * 100.0, worker.finished)?;
     }
-    if workers.len() > WORKERS {
-        let rest = &workers[WORKERS..];
+    if workers.len() > WORKERS_MAX {
+        let rest = &workers[WORKERS_MAX..];
         let mean = rest.iter().map(|worker| worker.utilisation).sum::<f64>() / rest.len() as f64;
         writeln!(out, "and {} more, {:.1}% on average", rest.len(), mean * 100.0)?;
     }
@@ -232,7 +232,7 @@ fn queue(out: &mut String, series: &Series) -> std::fmt::Result {
 
 const LEVELS: [char; 9] = [' ', '▁', '▂', '▃', '▄', '▅', '▆', '▇', '█'];
 
-fn foot(out: &mut String, view: &View, report: &Report) -> std::fmt::Result {
+fn write_footer(out: &mut String, view: &View, report: &Report) -> std::fmt::Result {
     writeln!(out, "\nfingerprint {} of {} events", report.fingerprint, view.next.0)?;
     for claim in &report.claims {
         writeln!(out, "{} {claim}", if Claim::is_met(claim) { "✓" } else { "✗" })?;

@@ -1,6 +1,6 @@
 //! The curves of a sweep: as text, as CSV with a row for each load and lane, as JSON.
 
-use super::race::{cell, estimate, heads, mark, seeds, share_undone, spread, trimmed};
+use super::race::{column_headings, estimate, format_cell, interval_cells, mark, seeds, share_undone, trim_lines};
 use super::{io_error, text_cell};
 use crate::race::{Cell, Crossing, Curves, MEASURES, Measure, Point, Unit, Work};
 use serde_json::{Value, json};
@@ -9,9 +9,9 @@ use std::io::{self, Write};
 use switchyard_scenario::Scenario;
 
 /// The width of the column with the loads.
-const LOADS: usize = 8;
+const LOAD_WIDTH: usize = 8;
 /// The width of a lane's column, without and with intervals.
-const COLUMN: [usize; 2] = [13, 19];
+const COLUMN_WIDTHS: [usize; 2] = [13, 19];
 
 /// The curves for a terminal: a table for each measure with a row for each load, `*` beside the best, and below it where
 /// the winner changes.
@@ -19,7 +19,7 @@ pub fn text(scenario: &Scenario, curves: &Curves) -> String {
     let mut out = String::new();
     // Writing to a text cannot fail.
     let _ = page(&mut out, scenario, curves);
-    trimmed(&out)
+    trim_lines(&out)
 }
 
 fn page(out: &mut String, scenario: &Scenario, curves: &Curves) -> std::fmt::Result {
@@ -29,19 +29,19 @@ fn page(out: &mut String, scenario: &Scenario, curves: &Curves) -> std::fmt::Res
     let lanes = curves.lanes.len();
     writeln!(out, "the same tasks in {lanes} lanes at rising load, {}\n", seeds(scenario.seed, curves.seeds))?;
     let names: Vec<_> = curves.lanes.iter().map(String::as_str).collect();
-    let width = COLUMN[usize::from(curves.seeds > 1)];
-    let heads = heads(out, &names, width)?;
+    let width = COLUMN_WIDTHS[usize::from(curves.seeds > 1)];
+    let heads = column_headings(out, &names, width)?;
     for measure in MEASURES {
         writeln!(out, "turnaround {}", measure.key())?;
-        write!(out, "{:>LOADS$}  ", "rho")?;
+        write!(out, "{:>LOAD_WIDTH$}  ", "rho")?;
         for head in &heads {
             write!(out, "{head:>width$}  ")?;
         }
         for (point, winner) in curves.points.iter().zip(curves.clear_winners(measure)) {
-            write!(out, "\n{:>LOADS$}  ", point.rho)?;
+            write!(out, "\n{:>LOAD_WIDTH$}  ", point.rho)?;
             for (place, (lane, shortfall)) in point.lanes.iter().zip(point.shortfalls()).enumerate() {
                 let mark = mark(winner == Some(place), shortfall.is_some());
-                write!(out, "{:>width$}{mark} ", cell(Unit::Seconds, lane.estimate(measure)))?;
+                write!(out, "{:>width$}{mark} ", format_cell(Unit::Seconds, lane.estimate(measure)))?;
             }
         }
         writeln!(out)?;
@@ -66,7 +66,7 @@ fn page(out: &mut String, scenario: &Scenario, curves: &Curves) -> std::fmt::Res
 fn crossings(curves: &Curves, measure: Measure, heads: &[String]) -> Vec<String> {
     let crossings = curves.crossings(measure);
     if !crossings.is_empty() {
-        return crossings.iter().map(|crossing| change(crossing, curves.seeds, heads)).collect();
+        return crossings.iter().map(|crossing| describe_crossing(crossing, curves.seeds, heads)).collect();
     }
     let winners: Vec<_> = curves.clear_winners(measure).into_iter().flatten().collect();
     match (winners.first(), curves.are_clear(measure)) {
@@ -85,7 +85,7 @@ fn crossings(curves: &Curves, measure: Measure, heads: &[String]) -> Vec<String>
     }
 }
 
-fn change(crossing: &Crossing, seeds: u32, heads: &[String]) -> String {
+fn describe_crossing(crossing: &Crossing, seeds: u32, heads: &[String]) -> String {
     let Crossing { rho, between: [low, high], from, to, clear } = *crossing;
     let (from, to) = (&heads[from], &heads[to]);
     match clear {
@@ -125,7 +125,7 @@ pub fn csv(curves: &Curves, out: impl Write) -> io::Result<()> {
                 lane.completed.to_string(),
             ];
             for measure in MEASURES {
-                row.extend(spread(lane.estimate(measure)));
+                row.extend(interval_cells(lane.estimate(measure)));
                 row.push((winners[measure as usize][at] == Some(place)).to_string());
             }
             row.extend(has_undone.then(|| share_undone(shortfalls[place])));

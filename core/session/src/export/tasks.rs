@@ -183,17 +183,17 @@ impl Row {
         cells.word(class);
         cells.write(self.priority);
         cells.time(Some(self.arrival));
-        cells.length(Some(self.work));
+        cells.duration(Some(self.work));
         cells.word(outcome);
         cells.word(node);
         cells.write(self.attempts);
         cells.time(self.first_run);
         cells.time(completed);
-        cells.length(self.first_run.map(|at| at.since(self.arrival)));
-        cells.length(completed.map(|at| at.since(self.arrival).saturating_sub(self.busy.until(at))));
-        cells.length(turnaround);
-        cells.any(slowdown);
-        cells.any(self.completed.map(|(_, late)| late));
+        cells.duration(self.first_run.map(|at| at.since(self.arrival)));
+        cells.duration(completed.map(|at| at.since(self.arrival).saturating_sub(self.busy.until(at))));
+        cells.duration(turnaround);
+        cells.optional(slowdown);
+        cells.optional(self.completed.map(|(_, late)| late));
     }
 }
 
@@ -217,7 +217,7 @@ impl Cells {
     }
 
     /// Empty for what is not there.
-    fn any(&mut self, value: Option<impl fmt::Display>) {
+    fn optional(&mut self, value: Option<impl fmt::Display>) {
         match value {
             Some(value) => self.write(value),
             None => self.word(""),
@@ -228,11 +228,11 @@ impl Cells {
         let mut room = [0; 16];
         match at.and_then(|at| Seconds(at).digits(&mut room)) {
             Some(digits) => self.record.push_field(digits),
-            None => self.any(at.map(Seconds)),
+            None => self.optional(at.map(Seconds)),
         }
     }
 
-    fn length(&mut self, length: Option<Duration>) {
+    fn duration(&mut self, length: Option<Duration>) {
         self.time(length.map(|length| Time(length.0)));
     }
 }

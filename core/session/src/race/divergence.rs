@@ -70,7 +70,7 @@ impl Divergence {
             let [here, there] = &self.pending;
             let next = here.front().into_iter().chain(there.front()).map(|(at, _)| *at).min();
             let Some(at) = next.filter(|at| *at < end) else { return };
-            let [here, there] = [0, 1].map(|lane| self.instant(lane, at));
+            let [here, there] = [0, 1].map(|lane| self.take_instant(lane, at));
             if here != there {
                 let only = |these: &[Move], those: &[Move]| these.iter().copied().find(|one| !those.contains(one));
                 self.found = Some(Difference { at, here: only(&here, &there), there: only(&there, &here) });
@@ -85,7 +85,7 @@ impl Divergence {
     }
 
     /// Takes out what a lane does at one instant, starts first.
-    fn instant(&mut self, lane: usize, at: Time) -> Vec<Move> {
+    fn take_instant(&mut self, lane: usize, at: Time) -> Vec<Move> {
         let moves = &mut self.pending[lane];
         let count = moves.iter().take_while(|(then, _)| *then == at).count();
         let mut moves: Vec<_> = moves.drain(..count).map(|(_, one)| one).collect();

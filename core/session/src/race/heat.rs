@@ -4,7 +4,7 @@
 //! lies between the lanes and not whole runs.
 
 use super::divergence::{Difference, Divergence};
-use super::figure::{FIGURES, WORK};
+use super::metric::{FIGURES, WORK_START};
 use super::pairs::{Pairs, Sum};
 use super::setting::{LaneConfig, Refused};
 use super::work::Work;
@@ -19,13 +19,13 @@ pub(super) struct Heat {
     /// By lane but the first: where it parts from the first one.
     divergences: Vec<Divergence>,
     /// The names of what the first differences are about, while they are still known.
-    parted: Vec<Option<NamedDifference>>,
+    first_differences: Vec<Option<NamedDifference>>,
 }
 
 struct Runner {
     world: World,
     fingerprint: Fingerprint,
-    over: bool,
+    is_finished: bool,
 }
 
 /// A first difference in names.
@@ -52,31 +52,31 @@ impl Heat {
             let scenario = Scenario { seed, ..lane.config.scenario.clone() };
             let world = World::from_config(&lane.config.with_scenario(scenario))
                 .map_err(|problem| Refused::of(lane, problem))?;
-            Ok(Runner { world, fingerprint: Fingerprint::default(), over: false })
+            Ok(Runner { world, fingerprint: Fingerprint::default(), is_finished: false })
         };
         Ok(Self {
             runners: lanes.iter().map(runner).collect::<Result<_, _>>()?,
             pairs: Pairs::new(lanes.len()),
             divergences: vec![Divergence::default(); lanes.len() - 1],
-            parted: vec![None; lanes.len()],
+            first_differences: vec![None; lanes.len()],
         })
     }
 
     /// Goes on for about so many steps of each lane; true when all lanes are over.
     pub fn advance(&mut self, lanes: &[LaneConfig], steps: u64) -> Result<bool, Refused> {
-        let Some(leader) = self.runners.iter().position(|runner| !runner.over) else { return Ok(true) };
+        let Some(leader) = self.runners.iter().position(|runner| !runner.is_finished) else { return Ok(true) };
         let over = self.run(leader, Time::NEVER, steps.max(1));
-        self.runners[leader].over = over;
+        self.runners[leader].is_finished = over;
         let now = self.runners[leader].world.now();
         for lane in leader + 1..self.runners.len() {
-            self.follow(lane, now);
+            self.catch_up(lane, now);
         }
         for (runner, lane) in self.runners.iter().zip(lanes) {
             runner.world.check_scripts().map_err(|problem| Refused::of(lane, problem))?;
         }
-        let over = self.runners.iter().all(|runner| runner.over);
+        let over = self.runners.iter().all(|runner| runner.is_finished);
         self.compare(if over { Time::NEVER } else { now });
-        let unlike = if over { self.pairs.unlike_in_the_end() } else { self.pairs.unlike() };
+        let unlike = if over { self.pairs.final_mismatch() } else { self.pairs.mismatch() };
         match unlike {
             None => Ok(over),
             Some((lane, task)) => {
@@ -90,12 +90,12 @@ impl Heat {
 
     /// Brings a lane to the leader's moment. Its clock stays at what happened last: when that was all, a run by itself would
     /// end there, or at the end of the scenario.
-    fn follow(&mut self, lane: usize, now: Time) {
-        while !self.runners[lane].over {
+    fn catch_up(&mut self, lane: usize, now: Time) {
+        while !self.runners[lane].is_finished {
             match self.runners[lane].world.next_time() {
                 Some(next) if next <= now => drop(self.run(lane, next, u64::MAX)),
                 Some(_) => return,
-                None => self.runners[lane].over = self.run(lane, Time::NEVER, u64::MAX),
+                None => self.runners[lane].is_finished = self.run(lane, Time::NEVER, u64::MAX),
             }
         }
     }
@@ -107,7 +107,7 @@ impl Heat {
             0 => &mut self.divergences[..],
             _ => &mut self.divergences[lane - 1..lane],
         };
-        let mut watch = Watch { lane, pairs: &mut self.pairs, divergences, fingerprint: &mut runner.fingerprint };
+        let mut watch = LaneSink { lane, pairs: &mut self.pairs, divergences, fingerprint: &mut runner.fingerprint };
         runner.world.run_some(until, steps, &mut watch)
     }
 
@@ -116,21 +116,23 @@ impl Heat {
         for lane in 1..self.runners.len() {
             let divergence = &mut self.divergences[lane - 1];
             divergence.settle(end);
-            let Some(difference) = divergence.found().filter(|_| self.parted[lane].is_none()) else { continue };
+            let Some(difference) = divergence.found().filter(|_| self.first_differences[lane].is_none()) else {
+                continue;
+            };
             let name = |lane: usize, one: Option<super::Move>| {
                 let world = &self.runners[lane].world;
                 one.map(|one| (world.node_name(one.node), world.task_name(one.task)))
             };
             let names = [name(lane, difference.there), name(0, difference.here)];
-            self.parted[lane] = Some(NamedDifference { difference, names });
+            self.first_differences[lane] = Some(NamedDifference { difference, names });
         }
     }
 
     /// How much of it is over, 0 to 1.
     pub fn progress(&self, lanes: &[LaneConfig]) -> f64 {
-        let shares = self.runners.iter().zip(lanes).map(|(runner, lane)| match runner.over {
+        let shares = self.runners.iter().zip(lanes).map(|(runner, lane)| match runner.is_finished {
             true => 1.0,
-            false => share(&runner.world, &lane.config.scenario),
+            false => progress_of(&runner.world, &lane.config.scenario),
         });
         shares.sum::<f64>() / lanes.len() as f64
     }
@@ -141,19 +143,19 @@ impl Heat {
             let Work { offered, undone, in_flight, stuck, .. } =
                 Work::at_end(&metrics, &tally, lane.config.scenario.until);
             let work = [offered, undone, in_flight, stuck].map(Some);
-            FIGURES[..WORK].iter().map(|figure| figure.of(&metrics, &tally)).chain(work).collect()
+            FIGURES[..WORK_START].iter().map(|figure| figure.of(&metrics, &tally)).chain(work).collect()
         };
         Outcome {
             figures: self.runners.iter().zip(lanes).map(figures).collect(),
             fingerprints: self.runners.iter().map(|runner| runner.fingerprint).collect(),
             sums: self.pairs.sums(),
-            parted: self.parted.clone(),
+            parted: self.first_differences.clone(),
         }
     }
 }
 
 /// About how much of a run is over: of its time, or of its tasks when it ends with them.
-pub(super) fn share(world: &World, scenario: &Scenario) -> f64 {
+pub(super) fn progress_of(world: &World, scenario: &Scenario) -> f64 {
     let share = match scenario.until {
         Some(until) => world.now().0 as f64 / until.0.max(1) as f64,
         None => {
@@ -166,7 +168,7 @@ pub(super) fn share(world: &World, scenario: &Scenario) -> f64 {
 }
 
 /// Sees the events of one lane.
-struct Watch<'a> {
+struct LaneSink<'a> {
     lane: usize,
     pairs: &'a mut Pairs,
     /// All for the first lane, its own for another.
@@ -174,7 +176,7 @@ struct Watch<'a> {
     fingerprint: &'a mut Fingerprint,
 }
 
-impl Sink for Watch<'_> {
+impl Sink for LaneSink<'_> {
     fn emit(&mut self, event: Event, candidates: &[Candidate]) {
         self.fingerprint.take(&event, candidates);
         self.pairs.take(self.lane, &event);

@@ -42,11 +42,11 @@ pub fn load(scenario: &Scenario) -> Result<f64, Problem> {
 /// # Errors
 /// As for [`load`], and when arrivals come out of bounds.
 pub fn at_load(scenario: &Scenario, rho: f64) -> Result<Scenario, Problem> {
-    scaled(scenario, rho / load(scenario)?)
+    scale_arrivals(scenario, rho / load(scenario)?)
 }
 
 /// The scenario with `factor` times as many arrivals.
-pub(super) fn scaled(scenario: &Scenario, factor: f64) -> Result<Scenario, Problem> {
+pub(super) fn scale_arrivals(scenario: &Scenario, factor: f64) -> Result<Scenario, Problem> {
     let mut scaled = scenario.clone();
     for (place, source) in scaled.workload.iter_mut().enumerate() {
         if let Some(arrivals) = &mut source.arrivals {

@@ -27,7 +27,7 @@ struct Pair {
 #[derive(Clone, Copy, PartialEq, Eq)]
 enum End {
     Open,
-    TurnedAway,
+    Rejected,
     Done(Duration),
 }
 
@@ -38,9 +38,9 @@ pub(super) struct Pairs {
     first: u32,
     sums: Vec<Sum>,
     /// The first lane and task that is not like in the lane before.
-    unlike: Option<(usize, TaskId)>,
+    mismatch: Option<(usize, TaskId)>,
     /// True once a lane has clients or jobs. Attempts, later stages and copies differ between lanes by design.
-    off: bool,
+    is_disabled: bool,
 }
 
 /// Differences in turnaround between a lane and the first one, over the tasks that both have done.
@@ -55,38 +55,38 @@ pub(super) struct Sum {
 
 impl Pairs {
     pub fn new(lanes: usize) -> Self {
-        Self { open: VecDeque::new(), first: 0, sums: vec![Sum::default(); lanes], unlike: None, off: false }
+        Self { open: VecDeque::new(), first: 0, sums: vec![Sum::default(); lanes], mismatch: None, is_disabled: false }
     }
 
     pub fn take(&mut self, lane: usize, event: &Event) {
         match event.kind {
             EventKind::Resilience(ref incident)
-                if matches!(**incident, Incident::RequestStarted { .. } | Incident::Batch(_)) && !self.off =>
+                if matches!(**incident, Incident::RequestStarted { .. } | Incident::Batch(_)) && !self.is_disabled =>
             {
-                *self = Self { off: true, ..Self::new(self.sums.len()) };
+                *self = Self { is_disabled: true, ..Self::new(self.sums.len()) };
             }
-            _ if self.off => {}
+            _ if self.is_disabled => {}
             EventKind::TaskArrived { task, class, work, priority } => {
                 self.arrive(lane, task, TaskIdentity { arrival: event.at, class, work, priority });
             }
             EventKind::TaskCompleted { task, turnaround, .. } => self.end(lane, task, End::Done(turnaround)),
-            EventKind::TaskRejected { task, .. } => self.end(lane, task, End::TurnedAway),
+            EventKind::TaskRejected { task, .. } => self.end(lane, task, End::Rejected),
             _ => {}
         }
     }
 
     /// A lane whose tasks are not those of the others, once that is known.
-    pub fn unlike(&self) -> Option<(usize, TaskId)> {
-        self.unlike
+    pub fn mismatch(&self) -> Option<(usize, TaskId)> {
+        self.mismatch
     }
 
     /// The same at the end of the race, when every lane must have had every task.
-    pub fn unlike_in_the_end(&self) -> Option<(usize, TaskId)> {
+    pub fn final_mismatch(&self) -> Option<(usize, TaskId)> {
         let missing = |(place, pair): (usize, &Pair)| {
             let lane = pair.lanes.iter().position(|(arrived, _)| !arrived)?;
             Some((lane, TaskId(self.first + place as u32)))
         };
-        self.unlike.or_else(|| self.open.iter().enumerate().find_map(missing))
+        self.mismatch.or_else(|| self.open.iter().enumerate().find_map(missing))
     }
 
     /// By lane, over the tasks that have ended in all lanes.
@@ -104,7 +104,7 @@ impl Pairs {
         }
         match place.and_then(|place| self.open.get_mut(place)) {
             Some(pair) if pair.task == likeness => pair.lanes[lane].0 = true,
-            _ => self.unlike = self.unlike.or(Some((lane, task))),
+            _ => self.mismatch = self.mismatch.or(Some((lane, task))),
         }
     }
 
@@ -166,7 +166,7 @@ mod tests {
         let sum = Sum { difference: 2 - 5, faster: 1, alike: 0, slower: 1 };
         assert_eq!(pairs.sums(), [Sum { alike: 3, ..Sum::default() }, sum]);
         assert_eq!((pairs.first, pairs.open.len()), (2, 2), "what has ended everywhere is forgotten");
-        assert_eq!(pairs.unlike_in_the_end(), None);
+        assert_eq!(pairs.final_mismatch(), None);
     }
 
     #[test]
@@ -174,9 +174,9 @@ mod tests {
         let mut pairs = Pairs::new(2);
         pairs.take(0, &arrives(0, 5));
         pairs.take(1, &arrives(0, 6));
-        assert_eq!(pairs.unlike(), Some((1, TaskId(0))));
+        assert_eq!(pairs.mismatch(), Some((1, TaskId(0))));
         let mut pairs = Pairs::new(2);
         pairs.take(0, &arrives(0, 5));
-        assert_eq!((pairs.unlike(), pairs.unlike_in_the_end()), (None, Some((1, TaskId(0)))));
+        assert_eq!((pairs.mismatch(), pairs.final_mismatch()), (None, Some((1, TaskId(0)))));
     }
 }

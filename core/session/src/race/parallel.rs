@@ -8,7 +8,7 @@ use switchyard_base::order::Sort as _;
 
 /// Does so many runs and gives what came of them, or the error of the first that failed. A run tells how much of it is
 /// over, 0 to 1, and `tell` hears the same of all together.
-pub(super) fn all<T: Send, E: Send>(
+pub(super) fn run_all<T: Send, E: Send>(
     count: usize,
     run: impl Fn(usize, &dyn Fn(f64)) -> Result<T, E> + Sync,
     tell: &(dyn Fn(f64) + Sync),
@@ -56,10 +56,10 @@ mod tests {
     fn results_come_in_order_and_the_first_error_counts() {
         let told = Mutex::new(Vec::new());
         let tell = |share: f64| told.lock().unwrap().push(share);
-        assert_eq!(all(50, |place, _| Ok::<_, ()>(place * 2), &tell), Ok((0..50).map(|place| place * 2).collect()));
+        assert_eq!(run_all(50, |place, _| Ok::<_, ()>(place * 2), &tell), Ok((0..50).map(|place| place * 2).collect()));
         let told = told.into_inner().unwrap();
         assert!(told.len() == 50 && told.is_sorted() && (told[49] - 1.0).abs() < 1e-9, "{told:?}");
         let run = |place: usize, _: &dyn Fn(f64)| if place % 7 == 3 { Err(place) } else { Ok(()) };
-        assert_eq!(all(1_000, run, &|_| ()), Err(3));
+        assert_eq!(run_all(1_000, run, &|_| ()), Err(3));
     }
 }

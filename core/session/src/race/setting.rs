@@ -156,64 +156,64 @@ fn jobs(scenario: &Scenario) -> Option<&[BatchJob]> {
 const REPLACEABLE: [Replaceable; 11] = [
     Replaceable {
         path: "policies.queue",
-        is_alike: |a, b| a.queue == b.queue,
+        is_equal: |a, b| a.queue == b.queue,
         is_replaced: |input| matches!(input, Input::SetQueue(_)),
     },
     Replaceable {
         path: "policies.balance",
-        is_alike: |a, b| a.balance == b.balance,
+        is_equal: |a, b| a.balance == b.balance,
         is_replaced: |input| matches!(input, Input::SetBalance(_)),
     },
     Replaceable {
         path: "policies.place",
-        is_alike: |a, b| a.place == b.place,
+        is_equal: |a, b| a.place == b.place,
         is_replaced: |input| matches!(input, Input::SetPlace(_)),
     },
     Replaceable {
         path: "policies.predict",
-        is_alike: |a, b| a.predict == b.predict,
+        is_equal: |a, b| a.predict == b.predict,
         is_replaced: |input| matches!(input, Input::SetPredict(_)),
     },
     Replaceable {
         path: "policies.detect",
-        is_alike: |a, b| a.detector == b.detector,
+        is_equal: |a, b| a.detector == b.detector,
         is_replaced: |input| matches!(input, Input::SetDetect(_)),
     },
     Replaceable {
         path: "policies.client",
-        is_alike: |a, b| a.client == b.client,
+        is_equal: |a, b| a.client == b.client,
         is_replaced: |input| matches!(input, Input::SetClient(_)),
     },
     Replaceable {
         path: "policies.retry",
-        is_alike: |a, b| a.retry == b.retry,
+        is_equal: |a, b| a.retry == b.retry,
         is_replaced: |input| matches!(input, Input::SetRetry(_)),
     },
     Replaceable {
         path: "policies.guard",
-        is_alike: |a, b| a.guard == b.guard,
+        is_equal: |a, b| a.guard == b.guard,
         is_replaced: |input| matches!(input, Input::SetGuard(_)),
     },
     Replaceable {
         path: "policies.admit",
-        is_alike: |a, b| a.admit == b.admit,
+        is_equal: |a, b| a.admit == b.admit,
         is_replaced: |input| matches!(input, Input::SetAdmit(_)),
     },
     Replaceable {
         path: "policies.heal",
-        is_alike: |a, b| a.heal == b.heal,
+        is_equal: |a, b| a.heal == b.heal,
         is_replaced: |input| matches!(input, Input::SetHeal(_)),
     },
     Replaceable {
         path: "policies.standby",
-        is_alike: |a, b| a.standby == b.standby,
+        is_equal: |a, b| a.standby == b.standby,
         is_replaced: |input| matches!(input, Input::SetStandby(_)),
     },
 ];
 
 struct Replaceable {
     path: &'static str,
-    is_alike: fn(&Policies, &Policies) -> bool,
+    is_equal: fn(&Policies, &Policies) -> bool,
     is_replaced: fn(&Input) -> bool,
 }
 
@@ -231,9 +231,9 @@ impl Setting {
 }
 
 fn keep_policies(lanes: &mut [LaneConfig]) {
-    for Replaceable { path, is_alike, is_replaced } in REPLACEABLE {
+    for Replaceable { path, is_equal, is_replaced } in REPLACEABLE {
         let first = &lanes[0].config.scenario.policies;
-        let differs = lanes.iter().any(|lane| !is_alike(first, &lane.config.scenario.policies));
+        let differs = lanes.iter().any(|lane| !is_equal(first, &lane.config.scenario.policies));
         for LaneConfig { setting, config } in &mut *lanes {
             if setting.sets(path) || (differs && setting.sets_all_policies()) {
                 config.scenario.script.retain(|Step { input, .. }| !is_replaced(input));
@@ -264,7 +264,7 @@ pub struct Axis {
 pub fn axis(text: &str) -> Result<Axis, String> {
     let wrong = || "expected a path and its values, such as queue=fcfs,sjf".to_owned();
     let (path, values) = text.split_once('=').ok_or_else(wrong)?;
-    let values = parts(values);
+    let values = split_commas(values);
     match path.trim().is_empty() || values.iter().any(String::is_empty) {
         true => Err(wrong()),
         false => Ok(Axis { path: path.trim().to_owned(), values }),
@@ -304,7 +304,7 @@ pub fn setting(text: &str) -> Result<Setting, String> {
         }
         _ => Err(format!("expected paths and values, such as queue=sjf,balance=geo, or {AS_IS}")),
     };
-    Ok(named(parts(text).into_iter().map(pair).collect::<Result<_, _>>()?))
+    Ok(named(split_commas(text).into_iter().map(pair).collect::<Result<_, _>>()?))
 }
 
 /// The settings of lanes that have these policies, as a link carries them: each is called by what sets it apart.
@@ -391,7 +391,7 @@ pub fn full_path(path: &str) -> String {
 }
 
 /// What stands between the commas that are not within brackets or quotes.
-fn parts(text: &str) -> Vec<String> {
+fn split_commas(text: &str) -> Vec<String> {
     let mut parts = vec![String::new()];
     let (mut depth, mut quote) = (0_u32, None);
     for c in text.chars() {

@@ -5,8 +5,8 @@
 //! the load is; one that ends with its tasks waits for all of them.
 
 use super::estimate::Estimate;
-use super::heat::share;
-use super::load::{load, scaled};
+use super::heat::progress_of;
+use super::load::{load, scale_arrivals};
 use super::setting::{self, LaneConfig, Refused, Setting};
 use super::work::{Work, shortfalls};
 use serde::{Deserialize, Serialize};
@@ -96,7 +96,7 @@ pub struct Crossing {
 pub struct Sweep {
     lanes: Vec<LaneConfig>,
     /// The first lane's load as its scenario is written.
-    own: f64,
+    base_load: f64,
     rhos: Vec<f64>,
     curves: Curves,
     /// The number of the run that goes on: by load, then by seed, then by lane.
@@ -174,12 +174,12 @@ impl Sweep {
     pub fn from_config(base: &RunConfig, settings: &[Setting], rhos: Vec<f64>, seeds: u32) -> Result<Self, Refused> {
         setting::check_seeds(seeds)?;
         let lanes = setting::lane_configs(base, settings)?;
-        let own = load(&lanes[0].config.scenario).map_err(|problem| Refused { lane: String::new(), problem })?;
+        let base_load = load(&lanes[0].config.scenario).map_err(|problem| Refused { lane: String::new(), problem })?;
         let rhos = check(rhos)?;
         let names = lanes.iter().map(|lane| lane.setting.name.clone()).collect();
         let curves = Curves { lanes: names, seeds, points: Vec::new() };
-        let world = Some(world(&lanes, own, &rhos, seeds, 0)?);
-        Ok(Self { lanes, own, rhos, curves, run: 0, world })
+        let world = Some(world(&lanes, base_load, &rhos, seeds, 0)?);
+        Ok(Self { lanes, base_load, rhos, curves, run: 0, world })
     }
 
     /// Goes on for about so many steps; true when the sweep is over.
@@ -190,10 +190,10 @@ impl Sweep {
         let Some(current) = &mut self.world else { return Ok(true) };
         if current.run_some(Time::NEVER, steps.max(1), &mut ()) {
             let outcome = outcome(current, &self.lanes[self.run % self.lanes.len()])?;
-            self.note(outcome);
-            let Self { lanes, own, rhos, curves, run, .. } = self;
+            self.record_outcome(outcome);
+            let Self { lanes, base_load, rhos, curves, run, .. } = self;
             let more = *run < rhos.len() * curves.seeds as usize * lanes.len();
-            self.world = more.then(|| world(lanes, *own, rhos, curves.seeds, *run)).transpose()?;
+            self.world = more.then(|| world(lanes, *base_load, rhos, curves.seeds, *run)).transpose()?;
         }
         Ok(self.world.is_none())
     }
@@ -205,25 +205,25 @@ impl Sweep {
     /// As for [`Sweep::advance`].
     #[cfg(not(target_arch = "wasm32"))]
     pub fn finish(mut self, tell: &(dyn Fn(f64) + Sync)) -> Result<Curves, Refused> {
-        let (lanes, own, rhos, seeds) = (&self.lanes, self.own, &self.rhos, self.curves.seeds);
+        let (lanes, own, rhos, seeds) = (&self.lanes, self.base_load, &self.rhos, self.curves.seeds);
         let one = |run: usize, tell: &dyn Fn(f64)| {
             let mut world = world(lanes, own, rhos, seeds, run)?;
-            while !world.run_some(Time::NEVER, super::STEPS, &mut ()) {
-                tell(share(&world, &lanes[run % lanes.len()].config.scenario));
+            while !world.run_some(Time::NEVER, super::PROGRESS_STEPS, &mut ()) {
+                tell(progress_of(&world, &lanes[run % lanes.len()].config.scenario));
             }
             outcome(&world, &lanes[run % lanes.len()])
         };
-        let outcomes = super::parallel::all(rhos.len() * seeds as usize * lanes.len(), one, tell)?;
+        let outcomes = super::parallel::run_all(rhos.len() * seeds as usize * lanes.len(), one, tell)?;
         self.run = 0;
         self.curves.points.clear();
-        outcomes.into_iter().for_each(|outcome| self.note(outcome));
+        outcomes.into_iter().for_each(|outcome| self.record_outcome(outcome));
         Ok(self.curves())
     }
 
     /// How much of the sweep is over, 0 to 1.
     pub fn progress(&self) -> f64 {
         let lane = &self.lanes[self.run % self.lanes.len()];
-        let current = self.world.as_ref().map_or(0.0, |world| share(world, &lane.config.scenario));
+        let current = self.world.as_ref().map_or(0.0, |world| progress_of(world, &lane.config.scenario));
         (self.run as f64 + current) / (self.rhos.len() * self.curves.seeds as usize * self.lanes.len()) as f64
     }
 
@@ -234,7 +234,7 @@ impl Sweep {
     }
 
     /// Notes what came of a run, and goes on to the next.
-    fn note(&mut self, (completed, values, work): Outcome) {
+    fn record_outcome(&mut self, (completed, values, work): Outcome) {
         let (lane, load) = (self.run % self.lanes.len(), self.run / (self.curves.seeds as usize * self.lanes.len()));
         if self.curves.points.len() == load {
             self.curves.points.push(Point { rho: self.rhos[load], lanes: vec![Cell::default(); self.lanes.len()] });
@@ -256,7 +256,7 @@ fn world(lanes: &[LaneConfig], own: f64, rhos: &[f64], seeds: u32, run: usize) -
     let at_rho = |problem: Problem| {
         Refused::of(lane, Problem { message: format!("at load {rho}: {}", problem.message), ..problem })
     };
-    let mut scenario = scaled(&lane.config.scenario, rho / own).map_err(at_rho)?;
+    let mut scenario = scale_arrivals(&lane.config.scenario, rho / own).map_err(at_rho)?;
     scenario.seed = scenario.seed.wrapping_add(seed as u64);
     World::from_config(&lane.config.with_scenario(scenario)).map_err(at_rho)
 }

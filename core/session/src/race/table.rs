@@ -2,8 +2,8 @@
 
 use super::divergence::{Difference, WorkerAction};
 use super::estimate::Estimate;
-use super::figure::FIGURES;
 use super::heat::{NamedDifference, Outcome};
+use super::metric::FIGURES;
 use super::setting::{LaneConfig, Setting};
 use super::work::{Work, shortfalls};
 

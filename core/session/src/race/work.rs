@@ -17,7 +17,7 @@ const TOLERANCE: f64 = 0.01;
 /// Where both runs leave much undone, they have to differ by this part of it.
 const MARGIN: f64 = 0.25;
 /// How many times as many tasks one order of a queue may leave waiting as another, with the same amount of work.
-const ORDER: f64 = 10.0;
+const ORDER_FACTOR: f64 = 10.0;
 /// A run stalls when nothing was completed in the last of so many parts of it.
 const PARTS: usize = 10;
 
@@ -116,7 +116,7 @@ impl Work {
         // Runs that were equally busy did the same amount of work. Shortest job first leaves it in a few long tasks, and
         // first come, first served in many.
         let is_as_busy = (self.utilisation - other.utilisation).abs() <= TOLERANCE * other.utilisation;
-        let excused = self.in_flight.min(stable + if is_as_busy { ORDER * other.in_flight } else { 0.0 });
+        let excused = self.in_flight.min(stable + if is_as_busy { ORDER_FACTOR * other.in_flight } else { 0.0 });
         let allowed = share + MARGIN * share.min(1.0 - share) + TOLERANCE;
         other.offered > 0.0 && self.undone - excused > allowed * self.offered
     }

@@ -1,6 +1,6 @@
 //! One branch of a session: its inputs, its trace, and checkpoints to go back to.
 
-use super::history::Place;
+use super::history::Position;
 use super::shared::{Mark, Marks};
 use super::spans::Spans;
 use super::tree::BranchId;
@@ -13,7 +13,7 @@ use switchyard_world::view::{Span, View};
 use switchyard_world::world::World;
 
 /// The most checkpoints of a branch ...
-const CHECKPOINTS: usize = 56;
+const CHECKPOINTS_MAX: usize = 56;
 /// ... and the fewest that are its most, however large the world is.
 const CHECKPOINTS_MAX_FLOOR: usize = 12;
 /// About how many bytes all of them may take.
@@ -24,19 +24,19 @@ const FIRST_SPACING: u64 = 500;
 
 /// A world with the hash of what led to it.
 #[derive(Clone)]
-pub(super) struct Moment {
+pub(super) struct Snapshot {
     pub world: World,
     pub fingerprint: Fingerprint,
 }
 
-impl Moment {
+impl Snapshot {
     /// The start of a scenario.
     pub fn start(config: &RunConfig) -> Result<Self, Problem> {
         Ok(Self { world: crate::start::world_of_config(config)?, fingerprint: Fingerprint::default() })
     }
 
-    pub fn place(&self) -> Place {
-        Place { steps: self.world.steps(), now: self.world.now() }
+    pub fn place(&self) -> Position {
+        Position { steps: self.world.steps(), now: self.world.now() }
     }
 }
 
@@ -56,9 +56,9 @@ pub(super) struct Branch {
 }
 
 struct Checkpoint {
-    moment: Moment,
+    snapshot: Snapshot,
     /// How many of the branch's inputs it has taken in.
-    inputs: usize,
+    input_count: usize,
 }
 
 /// What is kept of the events of a branch.
@@ -90,7 +90,7 @@ impl Sink for Recorder<'_> {
 }
 
 impl Branch {
-    pub fn new(id: BranchId, edition: u64, start: Moment, events: usize) -> Self {
+    pub fn new(id: BranchId, edition: u64, start: Snapshot, events: usize) -> Self {
         let frontier = start.world.next_seq();
         let record = Record { trace: Trace::new(events), spans: Spans::default(), marks: Marks::default(), frontier };
         Self {
@@ -100,27 +100,28 @@ impl Branch {
             parent: None,
             inputs: Vec::new(),
             record,
-            checkpoints: vec![Rc::new(Checkpoint { moment: start, inputs: 0 })],
+            checkpoints: vec![Rc::new(Checkpoint { snapshot: start, input_count: 0 })],
             spacing: FIRST_SPACING,
             known_until: Time::ZERO,
         }
     }
 
     /// For how many of `inputs` this branch is the same.
-    pub fn shared_with(&self, inputs: &[Step]) -> usize {
+    pub fn common_prefix_len(&self, inputs: &[Step]) -> usize {
         self.inputs.iter().zip(inputs).take_while(|(own, other)| own == other).count()
     }
 
     /// A branch with these inputs, which knows what this one knows of the time until `until`, as far as its inputs are the
     /// same; with the last moment that it knows.
-    pub fn with_inputs(&self, id: BranchId, edition: u64, inputs: Vec<Step>, until: Time) -> (Self, Moment) {
-        let shared = self.shared_with(&inputs);
+    pub fn with_inputs(&self, id: BranchId, edition: u64, inputs: Vec<Step>, until: Time) -> (Self, Snapshot) {
+        let shared = self.common_prefix_len(&inputs);
         let others = self.inputs.get(shared).into_iter().chain(inputs.get(shared));
         let until = others.map(|step| Time(step.at.0 - 1)).fold(until.min(self.known_until), Time::min);
-        let is_past = |point: &&Rc<Checkpoint>| point.inputs <= shared && point.moment.world.now() <= until;
+        let is_past = |point: &&Rc<Checkpoint>| point.input_count <= shared && point.snapshot.world.now() <= until;
         let checkpoints = self.checkpoints.iter().filter(is_past).cloned().collect();
         let parent = Some((self.id, until));
-        let mut branch = Self { id, edition, parent, inputs, checkpoints, record: self.record.clone(), ..self.twin() };
+        let mut branch =
+            Self { id, edition, parent, inputs, checkpoints, record: self.record.clone(), ..self.empty_copy() };
         let mut moment = branch.restore(|_| true);
         branch.advance(&mut moment, until, u64::MAX);
         let next = moment.world.next_seq();
@@ -133,13 +134,13 @@ impl Branch {
     }
 
     /// A branch with the same past up to `now`, and nothing done or known after it; with its moment.
-    pub fn fork(&self, id: BranchId, edition: u64, now: Time) -> (Self, Moment) {
+    pub fn fork(&self, id: BranchId, edition: u64, now: Time) -> (Self, Snapshot) {
         let inputs = self.inputs.iter().filter(|step| step.at <= now).cloned().collect();
         self.with_inputs(id, edition, inputs, now)
     }
 
     /// Does something just after `moment`, the last that is known; the number of the first event that comes of it.
-    pub fn act(&mut self, moment: &mut Moment, step: Step) -> Seq {
+    pub fn act(&mut self, moment: &mut Snapshot, step: Step) -> Seq {
         let at = step.at;
         self.inputs.push(step);
         if moment.world.is_lull() {
@@ -153,7 +154,7 @@ impl Branch {
     }
 
     /// Simulates up to a moment that was known once, unless that takes more than so many steps.
-    pub fn know_until(&mut self, to: Time, steps: u64) {
+    pub fn simulate_until(&mut self, to: Time, steps: u64) {
         if self.known_until < to {
             let mut moment = self.restore(|_| true);
             self.advance(&mut moment, to, steps);
@@ -161,17 +162,17 @@ impl Branch {
     }
 
     /// A branch that begins at a moment of this one and knows nothing before it.
-    pub fn beginning_at(&self, moment: &Moment, events: usize) -> Self {
+    pub fn beginning_at(&self, moment: &Snapshot, events: usize) -> Self {
         let frontier = moment.world.next_seq();
         let record = Record { trace: Trace::new(events), spans: Spans::default(), marks: Marks::default(), frontier };
-        let inputs = moment.world.scheduled();
-        let checkpoints = vec![Rc::new(Checkpoint { moment: moment.clone(), inputs })];
+        let input_count = moment.world.scheduled();
+        let checkpoints = vec![Rc::new(Checkpoint { snapshot: moment.clone(), input_count })];
         // No checkpoints but this one: this run is never rewound.
-        Self { record, checkpoints, spacing: u64::MAX / 2, inputs: self.inputs.clone(), ..self.twin() }
+        Self { record, checkpoints, spacing: u64::MAX / 2, inputs: self.inputs.clone(), ..self.empty_copy() }
     }
 
     /// A branch that is called the same and has nothing.
-    fn twin(&self) -> Self {
+    fn empty_copy(&self) -> Self {
         let (spans, marks) = (Spans::default(), Marks::default());
         let record = Record { trace: Trace::new(1), spans, marks, frontier: Seq(0) };
         Self {
@@ -209,21 +210,21 @@ impl Branch {
     }
 
     /// The latest checkpoint that `is_early` enough; the start always is.
-    pub fn restore(&self, is_early: impl Fn(&Moment) -> bool) -> Moment {
-        let found = self.checkpoints.iter().rev().find(|checkpoint| is_early(&checkpoint.moment));
-        found.unwrap_or(&self.checkpoints[0]).moment.clone()
+    pub fn restore(&self, is_early: impl Fn(&Snapshot) -> bool) -> Snapshot {
+        let found = self.checkpoints.iter().rev().find(|checkpoint| is_early(&checkpoint.snapshot));
+        found.unwrap_or(&self.checkpoints[0]).snapshot.clone()
     }
 
     /// A moment that is known already, not after `to` and much nearer to it than `here`.
-    pub fn nearer(&self, here: &Moment, to: Time) -> Option<Moment> {
-        let last = self.checkpoints.iter().rev().find(|checkpoint| checkpoint.moment.world.now() <= to)?;
-        let ahead = last.moment.world.steps().checked_sub(here.world.steps())?;
-        (ahead >= self.spacing / 2).then(|| last.moment.clone())
+    pub fn nearer_snapshot(&self, here: &Snapshot, to: Time) -> Option<Snapshot> {
+        let last = self.checkpoints.iter().rev().find(|checkpoint| checkpoint.snapshot.world.now() <= to)?;
+        let ahead = last.snapshot.world.steps().checked_sub(here.world.steps())?;
+        (ahead >= self.spacing / 2).then(|| last.snapshot.clone())
     }
 
     /// Takes one step from `moment`; false when nothing is left to happen.
-    pub fn step(&mut self, moment: &mut Moment) -> bool {
-        self.tell(moment);
+    pub fn step(&mut self, moment: &mut Snapshot) -> bool {
+        self.signal_pending_input(moment);
         let next = self.next_input(moment);
         let next = next.filter(|step| moment.world.next_time().is_none_or(|due| due >= step.at)).cloned();
         if let Some(next) = next {
@@ -231,27 +232,27 @@ impl Branch {
             let mut recorder = Recorder { record: &mut self.record, fingerprint: &mut moment.fingerprint };
             moment.world.run(Time(next.at.0 - 1), &mut recorder);
             moment.world.schedule(next);
-            self.tell(moment);
+            self.signal_pending_input(moment);
         }
         let mut recorder = Recorder { record: &mut self.record, fingerprint: &mut moment.fingerprint };
         let stepped = moment.world.step(&mut recorder);
         if stepped {
-            self.arrived(moment);
+            self.record_progress(moment);
         }
         stepped
     }
 
     /// Takes every step due until and at `to`, at most `steps` of them; true when it arrived.
-    pub fn advance(&mut self, moment: &mut Moment, to: Time, mut steps: u64) -> bool {
+    pub fn advance(&mut self, moment: &mut Snapshot, to: Time, mut steps: u64) -> bool {
         loop {
-            self.tell(moment);
+            self.signal_pending_input(moment);
             let input = self.next_input(moment).filter(|step| step.at <= to).cloned();
             let goal = input.as_ref().map_or(to, |step| Time(step.at.0 - 1));
             let chunk = steps.min(self.spacing);
             let taken = moment.world.steps();
             let mut recorder = Recorder { record: &mut self.record, fingerprint: &mut moment.fingerprint };
             let there = moment.world.run_some(goal, chunk, &mut recorder);
-            self.arrived(moment);
+            self.record_progress(moment);
             steps = steps.saturating_sub(moment.world.steps() - taken);
             match (there, input) {
                 (true, Some(input)) => moment.world.schedule(input),
@@ -263,7 +264,7 @@ impl Branch {
     }
 
     /// The moment of this branch at a place that it once was at.
-    pub fn moment_at(&mut self, place: Place) -> Moment {
+    pub fn snapshot_at(&mut self, place: Position) -> Snapshot {
         let mut moment = self.restore(|moment| moment.world.steps() <= place.steps && moment.world.now() <= place.now);
         while moment.world.steps() < place.steps && self.step(&mut moment) {}
         if moment.world.now() < place.now {
@@ -273,17 +274,17 @@ impl Branch {
     }
 
     /// True when nothing is left to happen: a quiet world may still be waiting for an input.
-    pub fn is_over(&self, moment: &Moment) -> bool {
+    pub fn is_over(&self, moment: &Snapshot) -> bool {
         let input = self.next_input(moment).is_some_and(|step| step.at <= moment.world.until());
         !input && moment.world.is_over() || moment.world.script_fault().is_some()
     }
 
-    pub fn view(&self, moment: &Moment) -> View {
+    pub fn view(&self, moment: &Snapshot) -> View {
         View { over: self.is_over(moment), ..moment.world.view() }
     }
 
     /// When the next thing happens in `moment`; `None` when nothing is left.
-    pub fn next_due(&self, moment: &mut Moment) -> Option<Time> {
+    pub fn next_due(&self, moment: &mut Snapshot) -> Option<Time> {
         let input = self.next_input(moment).map(|step| step.at);
         let due = moment.world.next_time();
         due.into_iter().chain(input).min()
@@ -305,28 +306,28 @@ impl Branch {
     }
 
     /// Says to the world of `moment` whether more is to come.
-    fn tell(&self, moment: &mut Moment) {
+    fn signal_pending_input(&self, moment: &mut Snapshot) {
         let awaits = self.next_input(moment).is_some();
         moment.world.await_input(awaits);
     }
 
     /// The first input that the world of `moment` has not taken in.
-    fn next_input(&self, moment: &Moment) -> Option<&Step> {
+    fn next_input(&self, moment: &Snapshot) -> Option<&Step> {
         self.inputs.get(moment.world.scheduled())
     }
 
     /// Takes note of a moment: how far the branch is known, and a checkpoint when it is time for one.
-    fn arrived(&mut self, moment: &Moment) {
+    fn record_progress(&mut self, moment: &Snapshot) {
         self.known_until = self.known_until.max(moment.world.now());
         let steps = moment.world.steps();
-        let last = self.checkpoints.last().map_or(0, |checkpoint| checkpoint.moment.world.steps());
+        let last = self.checkpoints.last().map_or(0, |checkpoint| checkpoint.snapshot.world.steps());
         // A world at rest goes on or stays as it is, depending on what is done later.
         if steps < last + self.spacing || moment.world.is_lull() {
             return;
         }
-        let checkpoint = Checkpoint { moment: moment.clone(), inputs: moment.world.scheduled() };
+        let checkpoint = Checkpoint { snapshot: moment.clone(), input_count: moment.world.scheduled() };
         self.checkpoints.push(Rc::new(checkpoint));
-        let most = (CHECKPOINT_BYTES / moment.world.weight().max(1)).clamp(CHECKPOINTS_MAX_FLOOR, CHECKPOINTS);
+        let most = (CHECKPOINT_BYTES / moment.world.weight().max(1)).clamp(CHECKPOINTS_MAX_FLOOR, CHECKPOINTS_MAX);
         if self.checkpoints.len() > most {
             self.spacing *= 2;
             let mut place = 0;

@@ -40,7 +40,7 @@ impl Contrast {
 type Read = fn(&View) -> f64;
 
 /// The figures that are compared, in the order in which they are told.
-const FIGURES: [(&str, Read); 15] = [
+const METRICS: [(&str, Read); 15] = [
     ("control.term", |view| view.control_tally.term as f64),
     ("control.offices", |view| view.control_tally.offices as f64),
     ("control.entries", |view| view.control_tally.entries as f64),
@@ -70,12 +70,12 @@ pub fn contrast(here: &View, there: &View) -> Contrast {
         (Some(here), Some(there)) => !same_control(here, there),
         _ => true,
     };
-    let (mine, theirs) = (places(here), places(there));
+    let (mine, theirs) = (task_locations(here), task_locations(there));
     let mut tasks: Vec<_> = mine.iter().filter(|(task, place)| theirs.get(task) != Some(place)).collect();
     tasks.extend(theirs.iter().filter(|(task, _)| !mine.contains_key(task)));
     let mut tasks: Vec<_> = tasks.into_iter().map(|(task, _)| *task).collect();
     tasks.sort_unstable();
-    let figures = FIGURES.iter().map(|(figure, value)| Differs { figure, here: value(here), there: value(there) });
+    let figures = METRICS.iter().map(|(figure, value)| Differs { figure, here: value(here), there: value(there) });
     Contrast {
         workers: (0..workers).filter(other_worker).map(|place| NodeId(place as u16)).collect(),
         control: (0..control).filter(other_control).map(|place| ReplicaId(place as u8)).collect(),
@@ -102,7 +102,7 @@ fn same_control(here: &ControlView, there: &ControlView) -> bool {
 }
 
 /// Where each task is that a view shows: at which worker, and whether it runs.
-fn places(view: &View) -> BTreeMap<TaskId, (Option<NodeId>, bool)> {
+fn task_locations(view: &View) -> BTreeMap<TaskId, (Option<NodeId>, bool)> {
     let central = view.central.tasks.iter().map(|task| (task.id, (None, false)));
     let local = view.workers.iter().flat_map(|worker| {
         let running = worker.running.iter().map(|task| (task.id, (Some(worker.id), true)));

@@ -4,7 +4,7 @@
 //! outline takes the branches that are still as they were, and makes the others anew from those that share their past.
 //! So a hundred things can be undone, and the memory of it is small whatever the length of the run.
 
-use super::branch::{Branch, Moment};
+use super::branch::{Branch, Snapshot};
 use super::tree::BranchId;
 use super::{EVENTS_MAX, Session};
 use std::collections::VecDeque;
@@ -19,7 +19,7 @@ pub const UNDO_MAX: usize = 100;
 const UNDO_BRANCHES_MAX: usize = 6;
 
 /// The most steps that are taken to know the future of a branch again that came back.
-const STEPS: u64 = 200_000;
+const REPLAY_STEPS_MAX: u64 = 200_000;
 
 /// An action that can be undone.
 #[derive(Clone, Debug, PartialEq)]
@@ -40,37 +40,37 @@ pub enum UserAction {
 
 #[derive(Default)]
 pub(super) struct History {
-    undo: VecDeque<(UserAction, Outline)>,
-    redo: Vec<(UserAction, Outline)>,
+    undo: VecDeque<(UserAction, SessionSpec)>,
+    redo: Vec<(UserAction, SessionSpec)>,
     /// Branches that are no more, of the run with this number, oldest first: what is known of them may be wanted again.
-    shelf: VecDeque<(u32, Branch)>,
+    retired_branches: VecDeque<(u32, Branch)>,
 }
 
 impl History {
     /// Keeps branches for a while.
     pub fn keep_for_undo(&mut self, run: u32, branches: Vec<Branch>) {
-        self.shelf.extend(branches.into_iter().map(|branch| (run, branch)));
+        self.retired_branches.extend(branches.into_iter().map(|branch| (run, branch)));
         let events =
             |shelf: &VecDeque<(u32, Branch)>| shelf.iter().map(|(_, branch)| branch.trace().len()).sum::<usize>();
-        while self.shelf.len() > UNDO_BRANCHES_MAX || events(&self.shelf) > EVENTS_MAX {
-            self.shelf.pop_front();
+        while self.retired_branches.len() > UNDO_BRANCHES_MAX || events(&self.retired_branches) > EVENTS_MAX {
+            self.retired_branches.pop_front();
         }
     }
 }
 
 /// What decides a session: everything else follows from it.
 #[derive(Clone)]
-pub(super) struct Outline {
+pub(super) struct SessionSpec {
     pub run: u32,
     pub config: Rc<RunConfig>,
-    pub lines: Vec<Line>,
+    pub lines: Vec<BranchSpec>,
     pub current: BranchId,
-    pub place: Place,
+    pub place: Position,
 }
 
 /// What decides a branch.
 #[derive(Clone)]
-pub(super) struct Line {
+pub(super) struct BranchSpec {
     pub id: BranchId,
     pub name: Option<Rc<str>>,
     pub parent: Option<(BranchId, Time)>,
@@ -80,7 +80,7 @@ pub(super) struct Line {
 
 /// A moment of a branch.
 #[derive(Clone, Copy)]
-pub(super) struct Place {
+pub(super) struct Position {
     pub steps: u64,
     pub now: Time,
 }
@@ -89,16 +89,16 @@ impl Session {
     /// Goes back to before the last thing that was done, and to the moment in which it was; what that was, or `None`.
     pub fn undo(&mut self) -> Option<UserAction> {
         let (action, outline) = self.history.undo.pop_back()?;
-        self.history.redo.push((action.clone(), self.outline()));
-        self.become_again(outline);
+        self.history.redo.push((action.clone(), self.to_spec()));
+        self.restore_spec(outline);
         Some(action)
     }
 
     /// Goes to where the last undo was called; what is done again, or `None`.
     pub fn redo(&mut self) -> Option<UserAction> {
         let (action, outline) = self.history.redo.pop()?;
-        self.history.undo.push_back((action.clone(), self.outline()));
-        self.become_again(outline);
+        self.history.undo.push_back((action.clone(), self.to_spec()));
+        self.restore_spec(outline);
         Some(action)
     }
 
@@ -113,8 +113,8 @@ impl Session {
     }
 
     /// Takes note of how things are just before something is done.
-    pub(super) fn remember(&mut self, action: UserAction) {
-        let outline = self.outline();
+    pub(super) fn push_undo(&mut self, action: UserAction) {
+        let outline = self.to_spec();
         self.history.undo.push_back((action, outline));
         if self.history.undo.len() > UNDO_MAX {
             self.history.undo.pop_front();
@@ -122,31 +122,31 @@ impl Session {
         self.history.redo.clear();
     }
 
-    fn outline(&self) -> Outline {
-        let line = |branch: &Branch| Line {
+    fn to_spec(&self) -> SessionSpec {
+        let line = |branch: &Branch| BranchSpec {
             id: branch.id,
             name: branch.name.clone(),
             parent: branch.parent,
             inputs: branch.inputs.clone(),
             known_until: branch.known_until(),
         };
-        Outline {
+        SessionSpec {
             run: self.run,
             config: Rc::clone(&self.config),
             lines: self.branches.iter().map(line).collect(),
             current: self.branch(),
-            place: self.moment.place(),
+            place: self.snapshot.place(),
         }
     }
 
-    pub(super) fn become_again(&mut self, outline: Outline) {
+    pub(super) fn restore_spec(&mut self, outline: SessionSpec) {
         let old = std::mem::take(&mut self.branches);
-        let mut known: Vec<_> = self.history.shelf.drain(..).collect();
+        let mut known: Vec<_> = self.history.retired_branches.drain(..).collect();
         known.extend(old.into_iter().map(|branch| (self.run, branch)));
         self.run = outline.run;
         self.config = outline.config;
         // First those that are as they were, so that none of them is given away.
-        let mut take = |line: &Line| {
+        let mut take = |line: &BranchSpec| {
             let same = |(run, branch): &(u32, Branch)| {
                 *run == outline.run && branch.id == line.id && branch.inputs == line.inputs
             };
@@ -156,31 +156,31 @@ impl Session {
         for (line, found) in outline.lines.iter().zip(found) {
             let mut branch = match found {
                 Some(branch) => branch,
-                None => self.make(line, &known),
+                None => self.rebuild_branch(line, &known),
             };
             branch.name.clone_from(&line.name);
             branch.parent = line.parent;
-            branch.know_until(line.known_until, STEPS);
+            branch.simulate_until(line.known_until, REPLAY_STEPS_MAX);
             self.branches.push(branch);
         }
         for (run, branch) in known {
             self.history.keep_for_undo(run, vec![branch]);
         }
         self.current = self.index_of(outline.current).unwrap_or(0);
-        self.moment = self.branches[self.current].moment_at(outline.place);
-        self.keep_beside();
+        self.snapshot = self.branches[self.current].snapshot_at(outline.place);
+        self.refresh_comparison();
     }
 
     /// A branch with this outline, from what is known of its past.
-    fn make(&mut self, line: &Line, known: &[(u32, Branch)]) -> Branch {
+    fn rebuild_branch(&mut self, line: &BranchSpec, known: &[(u32, Branch)]) -> Branch {
         let kin = known.iter().filter(|(run, _)| *run == self.run).map(|(_, branch)| branch);
-        let nearest = kin.chain(&self.branches).max_by_key(|branch| branch.shared_with(&line.inputs));
+        let nearest = kin.chain(&self.branches).max_by_key(|branch| branch.common_prefix_len(&line.inputs));
         let edition = self.next.edition();
         match nearest {
             Some(nearest) => nearest.with_inputs(line.id, edition, line.inputs.clone(), Time::NEVER).0,
             None => {
-                let start = Moment::start(&self.config).expect("it ran before");
-                let mut branch = Branch::new(line.id, edition, start, self.events);
+                let start = Snapshot::start(&self.config).expect("it ran before");
+                let mut branch = Branch::new(line.id, edition, start, self.events_max);
                 branch.inputs.clone_from(&line.inputs);
                 branch
             }

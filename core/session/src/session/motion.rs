@@ -7,12 +7,12 @@ use switchyard_world::world::World;
 impl Session {
     /// The present moment: [`World::messages`], [`World::done`] and the like.
     pub fn world(&self) -> &World {
-        &self.moment.world
+        &self.snapshot.world
     }
 
     /// The same moment in the branch beside.
     pub fn beside_world(&self) -> Option<&World> {
-        self.beside.as_ref().map(|beside| &beside.moment.world)
+        self.comparison.as_ref().map(|beside| &beside.snapshot.world)
     }
 }
 

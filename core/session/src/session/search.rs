@@ -3,19 +3,19 @@
 //! Up to the first input that they do not have in common they are the same run. From there on both are simulated once
 //! more, side by side, until an event of one is not that of the other. Neither goes further than both branches are known.
 
-use super::beside::BranchPoint;
-use super::branch::{Branch, Moment};
+use super::branch::{Branch, Snapshot};
+use super::comparison::BranchPoint;
 use switchyard_base::clock::Time;
 use switchyard_base::ids::Seq;
 use switchyard_scenario::Step;
 use switchyard_trace::trace::Event;
 
 /// The most events that come of one step, and then some.
-const KEPT: usize = 65_536;
+const EVENTS_MAX: usize = 65_536;
 
 pub(super) struct Search {
     /// What the branches were when it began: their editions and how many inputs they had.
-    of: [(u64, usize); 2],
+    revisions: [(u64, usize); 2],
     inputs: [Option<Step>; 2],
     /// `None` when the branches have the same inputs: then they are the same.
     sides: Option<Box<[Side; 2]>>,
@@ -26,17 +26,17 @@ pub(super) struct Search {
 
 struct Side {
     branch: Branch,
-    moment: Moment,
+    snapshot: Snapshot,
 }
 
 impl Side {
     /// Goes on until event `seq` is known, but not beyond `until`.
     fn event(&mut self, seq: Seq, until: Time) -> Option<Event> {
-        while self.moment.world.next_seq() <= seq {
-            if self.branch.next_due(&mut self.moment).is_none_or(|due| due > until) {
+        while self.snapshot.world.next_seq() <= seq {
+            if self.branch.next_due(&mut self.snapshot).is_none_or(|due| due > until) {
                 return None;
             }
-            self.branch.step(&mut self.moment);
+            self.branch.step(&mut self.snapshot);
         }
         self.branch.trace().get(seq).cloned()
     }
@@ -44,25 +44,25 @@ impl Side {
 
 impl Search {
     pub fn between(own: &Branch, other: &Branch) -> Self {
-        let of = [own, other].map(|branch| (branch.edition, branch.inputs.len()));
-        let shared = own.shared_with(&other.inputs);
+        let revisions = [own, other].map(|branch| (branch.edition, branch.inputs.len()));
+        let shared = own.common_prefix_len(&other.inputs);
         let first = [own, other].map(|branch| branch.inputs.get(shared).cloned());
         let at = first.iter().flatten().map(|step| step.at).min();
         let inputs = first.map(|step| step.filter(|step| Some(step.at) == at));
         let Some(at) = at else {
-            return Self { of, inputs, sides: None, next: Seq(0), found: None };
+            return Self { revisions, inputs, sides: None, next: Seq(0), found: None };
         };
-        let is_past = |moment: &Moment| moment.world.now() < at && moment.world.scheduled() <= shared;
+        let is_past = |moment: &Snapshot| moment.world.now() < at && moment.world.scheduled() <= shared;
         let [here, there] = [own, other].map(|branch| branch.restore(is_past));
         let start = if here.world.steps() < there.world.steps() { there } else { here };
         let next = start.world.next_seq();
-        let side = |branch: &Branch| Side { branch: branch.beginning_at(&start, KEPT), moment: start.clone() };
-        Self { of, inputs, sides: Some(Box::new([side(own), side(other)])), next, found: None }
+        let side = |branch: &Branch| Side { branch: branch.beginning_at(&start, EVENTS_MAX), snapshot: start.clone() };
+        Self { revisions, inputs, sides: Some(Box::new([side(own), side(other)])), next, found: None }
     }
 
     /// Looks as far as both branches are known now; begins anew when they are others than before.
     pub fn follow(&mut self, own: &Branch, other: &Branch) {
-        if self.of != [own, other].map(|branch| (branch.edition, branch.inputs.len())) {
+        if self.revisions != [own, other].map(|branch| (branch.edition, branch.inputs.len())) {
             *self = Self::between(own, other);
         }
         let until = own.known_until().min(other.known_until());

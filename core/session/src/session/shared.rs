@@ -1,9 +1,9 @@
 //! The shareable part of a session: its branches, and hashes along the present one by which a receiver sees whether,
 //! and from where on, the run there is another.
 
-use super::history::{Line, Outline, Place};
+use super::history::{BranchSpec, Position, SessionSpec};
 use super::tree::BranchId;
-use super::{Numbers, Session};
+use super::{NextIds, Session};
 use std::fmt;
 use std::rc::Rc;
 use switchyard_base::clock::Time;
@@ -17,7 +17,7 @@ pub const MARKS_MAX: usize = 8;
 const FIRST_SPACING: u64 = 128;
 
 /// The most steps that are taken to reach a shared moment: a link is untrusted input.
-const OPENING_STEPS: u64 = 5_000_000;
+const OPENING_STEPS_MAX: u64 = 5_000_000;
 
 /// The branches of a session, as plain data.
 #[derive(Clone, Debug, PartialEq)]
@@ -160,7 +160,7 @@ impl Session {
         let id = |place: usize| BranchId(u32::try_from(place).unwrap_or(u32::MAX));
         let lines = tree.branches.into_iter().enumerate().map(|(place, mut branch)| {
             Step::sort_by_time(&mut branch.inputs);
-            Line {
+            BranchSpec {
                 id: id(place),
                 name: branch.name.map(Rc::from),
                 parent: branch.parent.map(|(parent, at)| (id(parent), at)),
@@ -169,12 +169,12 @@ impl Session {
             }
         });
         let lines = lines.collect::<Vec<_>>();
-        session.next = Numbers { branch: id(lines.len()).0, ..session.next };
+        session.next = NextIds { branch: id(lines.len()).0, ..session.next };
         let config = Rc::clone(&session.config);
-        let place = Place { steps: 0, now: Time::ZERO };
-        session.become_again(Outline { run: session.run, config, lines, current: id(tree.present), place });
-        if !session.advance(at.min(session.until()), OPENING_STEPS) {
-            let message = format!("{at} takes more than {} million steps to reach", OPENING_STEPS / 1_000_000);
+        let place = Position { steps: 0, now: Time::ZERO };
+        session.restore_spec(SessionSpec { run: session.run, config, lines, current: id(tree.present), place });
+        if !session.advance(at.min(session.until()), OPENING_STEPS_MAX) {
+            let message = format!("{at} takes more than {} million steps to reach", OPENING_STEPS_MAX / 1_000_000);
             return Err(Problem { path: "at".to_owned(), message });
         }
         session.compare(tree.beside.map(id));
@@ -183,7 +183,7 @@ impl Session {
 
     /// Hashes along the present branch, none of them after this moment.
     pub fn marks(&self) -> Vec<Mark> {
-        let next = self.moment.world.next_seq();
+        let next = self.snapshot.world.next_seq();
         self.branches[self.current].marks().iter().copied().filter(|mark| mark.seq < next).collect()
     }
 

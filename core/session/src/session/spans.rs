@@ -23,13 +23,13 @@ pub(super) struct Spans {
     io: Vec<usize>,
     /// Classes by task; the first is of task `forgotten`.
     classes: VecDeque<ClassId>,
-    forgotten: u32,
+    first_task: u32,
 }
 
 impl Spans {
     /// The bars as they were before event `next`, from what is kept.
     pub fn of(trace: &Trace, all: &Self, next: Seq) -> Self {
-        let mut spans = Self { classes: all.classes.clone(), forgotten: all.forgotten, ..Self::default() };
+        let mut spans = Self { classes: all.classes.clone(), first_task: all.first_task, ..Self::default() };
         // Bars older than the trace are taken over; the trace tells the rest anew.
         let first = trace.first();
         for bar in all.bars.iter().filter(|bar| bar.started < first && bar.started < next) {
@@ -86,20 +86,20 @@ impl Spans {
     }
 
     fn arrive(&mut self, task: TaskId, class: ClassId) {
-        if task.0 != self.forgotten + self.classes.len() as u32 {
+        if task.0 != self.first_task + self.classes.len() as u32 {
             return; // told anew
         }
         self.classes.push_back(class);
         if self.classes.len() > CLASSES_MAX {
             self.classes.pop_front();
-            self.forgotten += 1;
+            self.first_task += 1;
         }
     }
 
     /// A task begins an I/O: a bar in the first of the node's lanes for I/O that is free.
     fn block(&mut self, task: TaskId, node: NodeId, attempt: u32, until: Time, event: &Event) {
         if self.bars.len() == SPANS_MAX {
-            self.forget();
+            self.evict_oldest();
         }
         self.io.retain(|place| self.bars[*place].end > Some(event.at));
         let taken =
@@ -113,7 +113,7 @@ impl Spans {
 
     /// A bar that begins.
     fn bar(&self, task: TaskId, node: NodeId, attempt: u32, event: &Event) -> Span {
-        let class = task.0.checked_sub(self.forgotten).and_then(|place| self.classes.get(place as usize).copied());
+        let class = task.0.checked_sub(self.first_task).and_then(|place| self.classes.get(place as usize).copied());
         Span {
             node,
             task,
@@ -130,7 +130,7 @@ impl Spans {
 
     fn start(&mut self, task: TaskId, node: NodeId, attempt: u32, event: &Event) {
         if self.bars.len() == SPANS_MAX {
-            self.forget();
+            self.evict_oldest();
         }
         debug_assert_eq!(event.site, Site::Worker(node));
         let here = std::mem::take(self.open_on(node));
@@ -165,7 +165,7 @@ impl Spans {
     }
 
     /// Lets go of the oldest quarter, except bars that have no end yet.
-    fn forget(&mut self) {
+    fn evict_oldest(&mut self) {
         let cut = SPANS_MAX / 4;
         let mut place = 0;
         self.bars.retain(|bar| {

@@ -1,6 +1,6 @@
 //! The branches of a session: acting in the past opens one, the old future stays.
 
-use super::branch::{Branch, Moment};
+use super::branch::{Branch, Snapshot};
 use super::history::UserAction;
 use super::{Rejected, Session};
 use std::rc::Rc;
@@ -16,7 +16,7 @@ pub const BRANCHES_MAX: usize = 16;
 pub const NAME_MAX: usize = 60;
 
 /// The most characters of why something is not done: it may quote a name of any length.
-const REASON: usize = 600;
+const REASON_MAX: usize = 600;
 
 /// One line of history: the scenario with some inputs.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
@@ -45,30 +45,30 @@ impl Session {
     /// Why it cannot be done now; nothing changed then.
     pub fn act(&mut self, input: Input) -> Result<Seq, Rejected> {
         let now = self.now();
-        let mut ahead = self.moment.clone();
+        let mut ahead = self.snapshot.clone();
         self.branches[self.current].advance(&mut ahead, now, u64::MAX);
-        ahead.world.allows(&input).map_err(|why| Rejected(hint::cut(&why, REASON)))?;
+        ahead.world.allows(&input).map_err(|why| Rejected(hint::cut(&why, REASON_MAX)))?;
         let at = now + Duration(1);
         if at > ahead.world.until() {
             return Err(Rejected("the run is over".to_owned()));
         }
-        self.remember(UserAction::Acted(Box::new(input.clone())));
-        self.moment = ahead;
-        if self.moment.world.next_seq() < self.branches[self.current].frontier() || self.has_later_inputs() {
+        self.push_undo(UserAction::Acted(Box::new(input.clone())));
+        self.snapshot = ahead;
+        if self.snapshot.world.next_seq() < self.branches[self.current].frontier() || self.has_later_inputs() {
             self.open_branch();
         }
-        let seq = self.branches[self.current].act(&mut self.moment, Step { at, input });
-        self.follow();
+        let seq = self.branches[self.current].act(&mut self.snapshot, Step { at, input });
+        self.sync_playhead();
         Ok(seq)
     }
 
     /// Opens a branch at this moment and goes there: the same past, and nothing done by hand after it.
     pub fn fork(&mut self) -> BranchId {
-        self.remember(UserAction::Opened);
+        self.push_undo(UserAction::Opened);
         let now = self.now();
-        self.branches[self.current].advance(&mut self.moment, now, u64::MAX);
+        self.branches[self.current].advance(&mut self.snapshot, now, u64::MAX);
         self.open_branch();
-        self.follow();
+        self.sync_playhead();
         self.branch()
     }
 
@@ -95,9 +95,9 @@ impl Session {
         if place == self.current {
             return;
         }
-        self.remember(UserAction::Switched);
+        self.push_undo(UserAction::Switched);
         let left = self.branch();
-        self.go(place);
+        self.switch_to_index(place);
         // Who compares goes over to the other side.
         if self.beside() == Some(branch) {
             self.compare(Some(left));
@@ -116,7 +116,7 @@ impl Session {
         }
         let name = (!name.is_empty()).then(|| Rc::from(name));
         if self.branches[place].name != name {
-            self.remember(UserAction::Renamed);
+            self.push_undo(UserAction::Renamed);
             self.branches[place].name = name;
         }
         Ok(())
@@ -131,9 +131,9 @@ impl Session {
         let Some((parent, _)) = self.branches[place].parent else {
             return Err(Rejected("all other branches hang on the first one".to_owned()));
         };
-        self.remember(UserAction::Deleted);
+        self.push_undo(UserAction::Deleted);
         if place == self.current {
-            self.go(self.index_of(parent).unwrap_or(0));
+            self.switch_to_index(self.index_of(parent).unwrap_or(0));
         }
         if self.beside() == Some(branch) || self.beside() == Some(self.branch()) {
             self.compare(None);
@@ -155,10 +155,10 @@ impl Session {
     /// # Errors
     /// As for [`Session::replace`].
     pub fn replace_config(&mut self, config: RunConfig) -> Result<(), Problem> {
-        let moment = Moment::start(&config)?;
-        self.remember(UserAction::Edited);
+        let moment = Snapshot::start(&config)?;
+        self.push_undo(UserAction::Edited);
         self.compare(None);
-        let first = Branch::new(BranchId(0), self.next.edition(), moment.clone(), self.events);
+        let first = Branch::new(BranchId(0), self.next.edition(), moment.clone(), self.events_max);
         let old = std::mem::replace(&mut self.branches, vec![first]);
         self.history.keep_for_undo(self.run, old);
         self.run = self.next.run;
@@ -166,7 +166,7 @@ impl Session {
         self.next.branch = self.next.branch.max(1);
         self.config = Rc::new(config);
         self.current = 0;
-        self.moment = moment;
+        self.snapshot = moment;
         Ok(())
     }
 
@@ -175,10 +175,10 @@ impl Session {
     }
 
     /// Goes to the branch at `place`.
-    fn go(&mut self, place: usize) {
+    fn switch_to_index(&mut self, place: usize) {
         let to = self.now().min(self.branches[place].known_until());
         self.current = place;
-        self.moment = self.branches[place].restore(|moment| moment.world.now() <= to);
+        self.snapshot = self.branches[place].restore(|moment| moment.world.now() <= to);
         self.seek(to);
     }
 
@@ -191,19 +191,19 @@ impl Session {
     /// Opens a branch here: the same past, another future.
     fn open_branch(&mut self) {
         if self.branches.len() == BRANCHES_MAX {
-            self.drop_a_branch();
+            self.evict_branch();
         }
         let id = BranchId(self.next.branch);
         self.next.branch += 1;
         let edition = self.next.edition();
         let (branch, moment) = self.branches[self.current].fork(id, edition, self.now());
-        self.moment = moment;
+        self.snapshot = moment;
         self.branches.push(branch);
         self.current = self.branches.len() - 1;
     }
 
     /// Lets go of the oldest branch that is neither the first, the present nor the compared one.
-    fn drop_a_branch(&mut self) {
+    fn evict_branch(&mut self) {
         let kept = [Some(self.branch()), self.beside()];
         let place = self.branches.iter().skip(1).position(|branch| !kept.contains(&Some(branch.id)));
         if let Some(place) = place {

@@ -9,11 +9,11 @@ use switchyard_trace::trace::{Event, EventKind};
 /// Sentences that stop the run when they become true.
 #[derive(Clone, Debug, Default)]
 pub struct Watch {
-    sentences: Vec<Sentence>,
+    conditions: Vec<WatchedCondition>,
 }
 
 #[derive(Clone, Debug)]
-struct Sentence {
+struct WatchedCondition {
     predicate: Predicate,
     /// Whether it held at the last moment that was looked at.
     held: bool,
@@ -42,17 +42,19 @@ pub enum Advanced {
 impl Watch {
     /// Watches these.
     pub fn new(predicates: impl IntoIterator<Item = Predicate>) -> Self {
-        Self { sentences: predicates.into_iter().map(|predicate| Sentence { predicate, held: true }).collect() }
+        Self {
+            conditions: predicates.into_iter().map(|predicate| WatchedCondition { predicate, held: true }).collect(),
+        }
     }
 
     /// True when nothing is watched.
     pub fn is_empty(&self) -> bool {
-        self.sentences.is_empty()
+        self.conditions.is_empty()
     }
 
     /// The sentences.
     pub fn predicates(&self) -> impl Iterator<Item = &Predicate> {
-        self.sentences.iter().map(|sentence| &sentence.predicate)
+        self.conditions.iter().map(|sentence| &sentence.predicate)
     }
 }
 
@@ -60,38 +62,38 @@ impl Session {
     /// Goes on to `to` as [`Session::advance`] does, but stops as soon as a sentence that was not true becomes true: right
     /// after the step in which it does. At most `steps` steps are taken.
     pub fn advance_until(&mut self, to: Time, steps: u64, watch: &mut Watch) -> Advanced {
-        let to = if to == Time::NEVER { self.moment.world.until() } else { to };
-        for sentence in &mut watch.sentences {
-            sentence.held = sentence.predicate.holds(&self.moment.world, EventCategories::default());
+        let to = if to == Time::NEVER { self.snapshot.world.until() } else { to };
+        for sentence in &mut watch.conditions {
+            sentence.held = sentence.predicate.holds(&self.snapshot.world, EventCategories::default());
         }
         for _ in 0..steps {
             let branch = &mut self.branches[self.current];
-            if branch.next_due(&mut self.moment).is_none_or(|due| due > to) {
+            if branch.next_due(&mut self.snapshot).is_none_or(|due| due > to) {
                 self.advance(to, u64::MAX);
                 return Advanced::Arrived;
             }
-            let first = self.moment.world.next_seq();
-            branch.step(&mut self.moment);
+            let first = self.snapshot.world.next_seq();
+            branch.step(&mut self.snapshot);
             if let Some(hit) = self.hit(first, watch) {
-                self.follow();
+                self.sync_playhead();
                 return Advanced::Stopped(hit);
             }
         }
-        self.follow();
+        self.sync_playhead();
         Advanced::Paused
     }
 
     /// The first sentence that became true in the step that began with event `first`.
     fn hit(&self, first: Seq, watch: &mut Watch) -> Option<Hit> {
-        let next = self.moment.world.next_seq();
+        let next = self.snapshot.world.next_seq();
         if first == next {
             return None;
         }
         let told = || self.trace().since(first).take_while(move |event| event.seq < next);
         let happened = told().map(EventCategories::of).fold(EventCategories::default(), EventCategories::and);
         let mut hit = None;
-        for (place, sentence) in watch.sentences.iter_mut().enumerate() {
-            let holds = sentence.predicate.holds(&self.moment.world, happened);
+        for (place, sentence) in watch.conditions.iter_mut().enumerate() {
+            let holds = sentence.predicate.holds(&self.snapshot.world, happened);
             // What happens happens anew each time; what holds has to begin to.
             let begins = holds && (!sentence.held || sentence.predicate.happening().is_some());
             sentence.held = holds;
@@ -118,29 +120,29 @@ impl Session {
     /// Goes to the moment right after an event, which must be known or lie in the past.
     pub fn visit(&mut self, event: Seq) {
         let branch = &mut self.branches[self.current];
-        if self.moment.world.next_seq() > event {
-            self.moment = branch.restore(|moment| moment.world.next_seq() <= event);
+        if self.snapshot.world.next_seq() > event {
+            self.snapshot = branch.restore(|moment| moment.world.next_seq() <= event);
         } else {
             // Nearer than where we are, perhaps.
             let nearer = branch.restore(|moment| moment.world.next_seq() <= event);
-            if nearer.world.steps() > self.moment.world.steps() {
-                self.moment = nearer;
+            if nearer.world.steps() > self.snapshot.world.steps() {
+                self.snapshot = nearer;
             }
         }
-        while self.moment.world.next_seq() <= event && branch.step(&mut self.moment) {}
-        self.follow();
+        while self.snapshot.world.next_seq() <= event && branch.step(&mut self.snapshot) {}
+        self.sync_playhead();
     }
 
     /// The next event of this kind that is known, after this moment.
     pub fn next_known(&self, kind: EventCategory) -> Option<Seq> {
-        let next = self.moment.world.next_seq();
+        let next = self.snapshot.world.next_seq();
         self.trace().since(next).find(|event| event.seq >= next && kind.is(event)).map(|event| event.seq)
     }
 
     /// The last event of this kind before the one that this moment follows.
     pub fn last_known(&self, kind: EventCategory) -> Option<Seq> {
         // The event that was gone to last is the last that happened, or one of its step.
-        let next = self.moment.world.next_seq();
+        let next = self.snapshot.world.next_seq();
         let mut past = self.trace().iter().rev().skip_while(|event| event.seq >= next);
         past.find(|event| kind.is(event) && event.at < self.now()).map(|event| event.seq)
     }

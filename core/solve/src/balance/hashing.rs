@@ -50,8 +50,8 @@ pub(in super::super) fn modulo_hash(case: &JsonInput) -> Result<Answer, Problem>
 /// The place of the server of each key.
 fn picks(case: &JsonInput, policy: &str, servers: &[&str], weights: &[u32]) -> Result<Answer, Problem> {
     let keys = texts(case, "keys", 0, KEYS_MAX)?;
-    bounded(case, "keys", servers.len(), keys.len() as u64)?;
-    let nodes = named(servers, weights);
+    check_steps(case, "keys", servers.len(), keys.len() as u64)?;
+    let nodes = named_nodes(servers, weights);
     let mut bench = Bench::new(policy);
     let pick = |key: &&str| number(bench.pick_by(key, &nodes).index());
     let picks = keys.iter().map(pick).collect();
@@ -64,12 +64,12 @@ pub(in super::super) fn ring_hash(case: &JsonInput) -> Result<Answer, Problem> {
     let hash = case.field("hash", "a text")?;
     let name = hash.as_text()?;
     let place = HASHES.iter().position(|known| *known == name);
-    let function = RingHash::at(place.ok_or_else(|| hash.not(&format!("one of {}", HASHES.join(", "))))?);
+    let function = RingHash::at(place.ok_or_else(|| hash.mismatch(&format!("one of {}", HASHES.join(", "))))?);
     let hosts = texts(case, "hosts", 1, HOSTS_MAX)?;
     let weights = weights(case, hosts.len())?;
-    let minimum = case.whole("minimum_ring_size", 1, POINTS_MAX as i64)?;
+    let minimum = case.integer("minimum_ring_size", 1, POINTS_MAX as i64)?;
     let maximum = case.optional("maximum_ring_size")?;
-    let maximum = maximum.map(|given| given.as_whole(minimum, POINTS_MAX as i64)).transpose()?;
+    let maximum = maximum.map(|given| given.as_integer(minimum, POINTS_MAX as i64)).transpose()?;
     let size = ring_hash::scale(weights.iter().copied(), minimum as u64, maximum.map_or(u64::MAX, |max| max as u64));
     if size > POINTS_MAX as f64 {
         let message = format!("so uneven weights make a ring of {size:.0} points: expected at most {POINTS_MAX}");
@@ -91,9 +91,9 @@ pub(in super::super) fn ring_hash(case: &JsonInput) -> Result<Answer, Problem> {
 
 /// `hosts`, `weights`, `M` or `offset_skip`, `M` → `table`: the place of the host of each slot.
 pub(in super::super) fn maglev(case: &JsonInput) -> Result<Answer, Problem> {
-    let slots = case.whole("M", 2, SLOTS_MAX)? as u64;
+    let slots = case.integer("M", 2, SLOTS_MAX)? as u64;
     if !is_prime(slots) {
-        return Err(case.field("M", "a prime")?.not("a prime: in others not every skip comes to every slot"));
+        return Err(case.field("M", "a prime")?.mismatch("a prime: in others not every skip comes to every slot"));
     }
     let fillers = match case.optional("offset_skip")? {
         Some(rows) => permutations(case, &rows, slots)?,
@@ -103,19 +103,19 @@ pub(in super::super) fn maglev(case: &JsonInput) -> Result<Answer, Problem> {
             by_name(&hosts.into_iter().zip(weights).collect::<Vec<_>>(), slots)
         }
     };
-    bounded(case, "M", fillers.len(), slots)?;
+    check_steps(case, "M", fillers.len(), slots)?;
     let table = maglev::table(&fillers, slots).into_iter().map(number).collect();
     Ok(Answer::Record(vec![("table", Answer::List(table))]))
 }
 
 fn permutations(case: &JsonInput, rows: &JsonInput, slots: u64) -> Result<Vec<TableMember>, Problem> {
-    let rows = within(case, "offset_skip", rows.items()?, 1, HOSTS_MAX)?;
+    let rows = check_length(case, "offset_skip", rows.items()?, 1, HOSTS_MAX)?;
     let weights = weights(case, rows.len())?;
     let row = |(host, row): (usize, &JsonInput)| {
         let parts = row.items()?;
-        let [offset, skip] = &parts[..] else { return Err(row.not("[offset, skip]")) };
+        let [offset, skip] = &parts[..] else { return Err(row.mismatch("[offset, skip]")) };
         let last = slots as i64 - 1;
-        let (offset, skip) = (offset.as_whole(0, last)? as u64, skip.as_whole(1, last)? as u64);
+        let (offset, skip) = (offset.as_integer(0, last)? as u64, skip.as_integer(1, last)? as u64);
         Ok(TableMember { host, weight: weights[host], offset, skip })
     };
     let fillers = rows.iter().enumerate().map(row).collect::<Result<Vec<_>, _>>()?;
@@ -125,7 +125,7 @@ fn permutations(case: &JsonInput, rows: &JsonInput, slots: u64) -> Result<Vec<Ta
 /// `key`, `buckets` → `bucket`.
 pub(in super::super) fn jump_hash(case: &JsonInput) -> Result<Answer, Problem> {
     let key = case.field("key", "a whole number of 64 bits, as a text or a number")?.as_u64()?;
-    let buckets = case.whole("buckets", 1, i64::from(i32::MAX))? as u32;
+    let buckets = case.integer("buckets", 1, i64::from(i32::MAX))? as u32;
     Ok(Answer::Record(vec![("bucket", number(jump(key, buckets) as usize))]))
 }
 
@@ -133,8 +133,8 @@ pub(in super::super) fn jump_hash(case: &JsonInput) -> Result<Answer, Problem> {
 pub(in super::super) fn rendezvous(case: &JsonInput) -> Result<Answer, Problem> {
     let names = texts(case, "nodes", 1, HOSTS_MAX)?;
     let keys = texts(case, "keys", 0, KEYS_MAX)?;
-    bounded(case, "keys", names.len() * 10, keys.len() as u64)?;
-    let nodes = named(&names, &vec![1; names.len()]);
+    check_steps(case, "keys", names.len() * 10, keys.len() as u64)?;
+    let nodes = named_nodes(&names, &vec![1; names.len()]);
     let mut bench = Bench::new("rendezvous");
     let pick = |key: &&str| ((*key).to_owned(), Value::from(names[bench.pick_by(key, &nodes).index()]));
     let picks = keys.iter().map(pick).gather();
@@ -146,7 +146,7 @@ fn number(number: usize) -> Answer {
 }
 
 /// Nodes with these names and weights. Those of weight 0 take no part.
-fn named(names: &[&str], weights: &[u32]) -> Vec<NodeState> {
+fn named_nodes(names: &[&str], weights: &[u32]) -> Vec<NodeState> {
     let mut nodes = Bench::nodes(weights);
     for (node, name) in nodes.iter_mut().zip(names) {
         node.name = (*name).into();
@@ -166,10 +166,10 @@ fn weights(case: &JsonInput, count: usize) -> Result<Vec<u32>, Problem> {
 }
 
 fn list<'a>(case: &JsonInput<'a>, key: &str, least: usize, max: usize) -> Result<Vec<JsonInput<'a>>, Problem> {
-    within(case, key, case.list(key)?, least, max)
+    check_length(case, key, case.list(key)?, least, max)
 }
 
-fn within<'a>(
+fn check_length<'a>(
     case: &JsonInput,
     key: &str,
     items: Vec<JsonInput<'a>>,
@@ -187,7 +187,7 @@ fn texts<'a>(case: &JsonInput<'a>, key: &str, least: usize, max: usize) -> Resul
 }
 
 /// Whether so many times so many are few enough to be looked at.
-fn bounded(case: &JsonInput, key: &str, hosts: usize, times: u64) -> Result<(), Problem> {
+fn check_steps(case: &JsonInput, key: &str, hosts: usize, times: u64) -> Result<(), Problem> {
     match hosts as u64 * times <= STEPS_MAX {
         true => Ok(()),
         false => Err(case.problem_at(key, format!("{times} are too many for so many hosts"))),

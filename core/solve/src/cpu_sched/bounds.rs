@@ -1,7 +1,7 @@
 //! Bounds on exercises, so that each is solved soon or refused at once.
 
 use super::Job;
-use super::timeshare::taken;
+use super::timeshare::held_time;
 use crate::Problem;
 use crate::json_input::JsonInput;
 use switchyard_base::clock::{Duration, LONGEST};
@@ -14,7 +14,7 @@ const SEARCHED_JOBS_MAX: usize = 5_000;
 const SLICES_MAX: u64 = 2_000_000;
 
 /// The most decisions times the most tasks that each may look at.
-const LOOKS_MAX: u64 = 500_000_000;
+const SCAN_STEPS_MAX: u64 = 500_000_000;
 
 /// Refuses what would take for ever, or would not end before the end of time.
 pub(super) fn check_bounds(
@@ -25,7 +25,7 @@ pub(super) fn check_bounds(
 ) -> Result<(), Problem> {
     let count = jobs.len() as u64;
     let ticks = check_slices(case, policy, count, jobs.iter().map(|job| job.length))?;
-    if searches(policy) && jobs.len() > SEARCHED_JOBS_MAX {
+    if scans_queue(policy) && jobs.len() > SEARCHED_JOBS_MAX {
         let message = format!(
             "{count} jobs are too many to be searched for every decision: expected at most {SEARCHED_JOBS_MAX}"
         );
@@ -46,10 +46,10 @@ pub(super) fn check_bounds(
     // An arrival may cut one switch short and cause another.
     let switches = context_switch.0.saturating_mul(slices + ticks + count);
     let lengths =
-        jobs.iter().map(|job| taken(policy, job.length).0).chain([io_time, switches]).fold(0, u64::saturating_add);
+        jobs.iter().map(|job| held_time(policy, job.length).0).chain([io_time, switches]).fold(0, u64::saturating_add);
     if policy.key() == "mlfq" && !policy.values().duration(3).is_zero() {
         let boosts = lengths / policy.values().duration(3).0;
-        if boosts > SLICES_MAX || boosts.saturating_mul(count) > LOOKS_MAX {
+        if boosts > SLICES_MAX || boosts.saturating_mul(count) > SCAN_STEPS_MAX {
             return Err(case.problem_at("params.boost_period", format!("{boosts} boosts are too many: expected fewer")));
         }
     }
@@ -63,7 +63,7 @@ pub(super) fn check_bounds(
 }
 
 /// Whether each decision looks at all that wait.
-fn searches(policy: &QueuePolicy) -> bool {
+fn scans_queue(policy: &QueuePolicy) -> bool {
     match policy.key() {
         "priority" => !policy.values().duration(1).is_zero(),
         "mlfq" => (0..policy.values().integer(0) as usize)
@@ -104,7 +104,7 @@ fn check_draws(case: &JsonInput, policy: &QueuePolicy, slices: u64, jobs: u64) -
         let message = format!("{draws} draws are too few: {slices} quanta are run");
         return Err(case.problem_at("params.random_draws", message));
     }
-    match slices.saturating_mul(jobs) <= LOOKS_MAX {
+    match slices.saturating_mul(jobs) <= SCAN_STEPS_MAX {
         true => Ok(()),
         false => Err(case.problem_at("params.quantum", format!("{slices} draws among {jobs} jobs are too many"))),
     }
@@ -122,7 +122,7 @@ pub(super) fn check_slices(
     }
     let tick = policy.values().duration(0).0;
     let ticks: u64 = lengths.map(|length| length.0.div_ceil(tick)).fold(jobs, u64::saturating_add);
-    match ticks <= SLICES_MAX && ticks.saturating_mul(jobs) <= LOOKS_MAX {
+    match ticks <= SLICES_MAX && ticks.saturating_mul(jobs) <= SCAN_STEPS_MAX {
         true => Ok(ticks),
         false => {
             let message = format!("{ticks} ticks of {jobs} jobs are too many: expected fewer, or a longer tick");

@@ -23,7 +23,7 @@ pub(super) struct Bar {
 /// What is drawn so far.
 pub(super) struct Chart {
     /// What was left of each task when it was put to run; zero while it does not run.
-    left: Vec<Duration>,
+    remaining: Vec<Duration>,
     bars: Vec<Bar>,
     /// Which task was put to run, each time.
     pub starts: Vec<TaskId>,
@@ -50,7 +50,7 @@ pub(super) enum Kind {
 impl Chart {
     pub fn new(tasks: usize) -> Self {
         Self {
-            left: vec![Duration::ZERO; tasks],
+            remaining: vec![Duration::ZERO; tasks],
             bars: Vec::new(),
             starts: Vec::new(),
             io: vec![Default::default(); tasks],
@@ -61,7 +61,7 @@ impl Chart {
     }
 
     fn start(&mut self, task: TaskId, at: Time, remaining: Duration, candidates: &[Candidate]) {
-        self.left[task.index()] = remaining;
+        self.remaining[task.index()] = remaining;
         self.starts.push(task);
         if self.kind == Kind::Levels {
             self.level[task.index()] = Candidate::chosen_score(candidates).map_or(0, level_of);
@@ -73,7 +73,7 @@ impl Chart {
 
     fn stop(&mut self, task: TaskId, end: Time, remaining: Duration) {
         // A task that is preempted during the switch to it has not started.
-        let done = std::mem::take(&mut self.left[task.index()]).saturating_sub(remaining);
+        let done = std::mem::take(&mut self.remaining[task.index()]).saturating_sub(remaining);
         let known = self.running.iter().position(|(other, _)| *other == task);
         let since = known.map(|place| self.running.swap_remove(place).1);
         let start = since.filter(|_| self.kind == Kind::Shared).unwrap_or(Time(end.0 - done.0));
@@ -85,9 +85,9 @@ impl Chart {
     /// Whatever runs is on the highest level from now on.
     fn boost(&mut self, at: Time) {
         for (task, since) in std::mem::take(&mut self.running) {
-            let left = self.left[task.index()].saturating_sub(at.since(since));
+            let left = self.remaining[task.index()].saturating_sub(at.since(since));
             self.stop(task, at, left);
-            self.left[task.index()] = left;
+            self.remaining[task.index()] = left;
             self.level[task.index()] = 0;
             self.running.push((task, at));
         }
@@ -98,7 +98,7 @@ impl Chart {
         let mut bars = self.bars.clone();
         bars.order_by_key(|bar| (bar.start, bar.end, bar.task));
         let mut merged: Vec<Bar> = Vec::new();
-        let mut last: Vec<Option<usize>> = vec![None; self.left.len()];
+        let mut last: Vec<Option<usize>> = vec![None; self.remaining.len()];
         for bar in bars {
             let before = last[bar.task.index()].map(|place| &mut merged[place]);
             match before.filter(|before| before.end == bar.start && before.level == bar.level) {

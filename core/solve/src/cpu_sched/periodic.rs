@@ -6,11 +6,11 @@
 
 use super::bounds::check_slices;
 use super::chart::{Bar, Chart};
-use super::{JOBS_MAX, above_zero, number, run, ticks};
+use super::{JOBS_MAX, number, positive_ticks, run, ticks};
 use crate::Problem;
 use crate::answer::Answer;
 use crate::json_input::JsonInput;
-use crate::setting;
+use crate::scenarios;
 use std::cmp::Reverse;
 use std::collections::BinaryHeap;
 use switchyard_base::clock::{Duration, LONGEST, Time};
@@ -44,7 +44,7 @@ pub(super) fn solve(case: &JsonInput, policy: &QueuePolicy, context_switch: Dura
     // It follows from the tasks, and exercises quote it.
     params.allow(&["utilisation"]);
     let horizon = params.field("horizon", "a number of ticks above 0")?;
-    let horizon = Time(above_zero(&horizon)?.0);
+    let horizon = Time(positive_ticks(&horizon)?.0);
     let tasks = case.list("tasks")?.iter().map(read_task).collect::<Result<Vec<_>, _>>()?;
     if tasks.is_empty() || tasks.len() > 1_000 {
         return Err(case.problem_at("tasks", format!("expected 1 to 1000 tasks, not {}", tasks.len())));
@@ -59,19 +59,19 @@ pub(super) fn solve(case: &JsonInput, policy: &QueuePolicy, context_switch: Dura
     }
     let spec = |job: &Job| {
         let Task { period, wcet, deadline, .. } = tasks[job.task];
-        TaskSpec { deadline: Some(deadline), period: Some(period), ..setting::task(job.release, wcet, None) }
+        TaskSpec { deadline: Some(deadline), period: Some(period), ..scenarios::task(job.release, wcet, None) }
     };
-    let source = Source { tasks: jobs.iter().map(spec).collect(), ..setting::source("jobs") };
-    let scenario = setting::scenario(1, policy.clone(), vec![source]);
+    let source = Source { tasks: jobs.iter().map(spec).collect(), ..scenarios::source("jobs") };
+    let scenario = scenarios::scenario(1, policy.clone(), vec![source]);
     let mut chart = Chart::new(jobs.len());
     run(case, scenario.into(), context_switch, &mut chart)?;
     Ok(answer(&tasks, &jobs, &chart.merged(), horizon))
 }
 
 fn read_task(task: &JsonInput) -> Result<Task, Problem> {
-    let period = above_zero(&task.field("period", "a number of ticks above 0")?)?;
-    let wcet = above_zero(&task.field("wcet", "a number of ticks above 0")?)?;
-    let deadline = task.optional("deadline")?.map_or(Ok(period), |deadline| above_zero(&deadline))?;
+    let period = positive_ticks(&task.field("period", "a number of ticks above 0")?)?;
+    let wcet = positive_ticks(&task.field("wcet", "a number of ticks above 0")?)?;
+    let deadline = task.optional("deadline")?.map_or(Ok(period), |deadline| positive_ticks(&deadline))?;
     let offset = task.optional("offset")?.map_or(Ok(Duration::ZERO), |offset| ticks(&offset))?;
     Ok(Task { period, wcet, deadline, offset: Time(offset.0) })
 }
@@ -109,7 +109,7 @@ fn answer(tasks: &[Task], jobs: &[Job], bars: &[Bar], horizon: Time) -> Answer {
         let job = jobs[*place];
         let deadline = job.release + tasks[job.task].deadline;
         let finish = Some(finishes[*place]).filter(|finish| *finish <= horizon);
-        let or_null = |time: Option<Time>| time.map_or(Answer::Nothing, number);
+        let or_null = |time: Option<Time>| time.map_or(Answer::Null, number);
         Answer::Record(vec![
             ("task", whole(job.task)),
             ("job", whole(job.number as usize)),

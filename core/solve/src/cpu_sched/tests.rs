@@ -6,7 +6,7 @@
 mod one_worker;
 
 use super::chart::Chart;
-use crate::setting;
+use crate::scenarios;
 use switchyard_base::clock::{Duration, Time};
 use switchyard_base::ids::TaskId;
 use switchyard_base::rng::Rng;
@@ -56,10 +56,10 @@ fn world(policy: &str, binding: Binding, jobs: &[Job]) -> Vec<(TaskId, u64, u64)
         deadline: Some(job.deadline().since(Time(job.arrival))),
         period: Some(job.period()),
         io: (job.io.0 > 0).then_some(Io { every: Duration(job.io.0), length: Duration(job.io.1) }),
-        ..setting::task(Time(job.arrival), Duration(job.work), Some(job.priority))
+        ..scenarios::task(Time(job.arrival), Duration(job.work), Some(job.priority))
     };
-    let tasks = Source { tasks: jobs.iter().map(task).collect(), ..setting::source("jobs") };
-    let mut scenario: Scenario = setting::scenario(1, one_worker::read(policy), vec![tasks]);
+    let tasks = Source { tasks: jobs.iter().map(task).collect(), ..scenarios::source("jobs") };
+    let mut scenario: Scenario = scenarios::scenario(1, one_worker::read(policy), vec![tasks]);
     scenario.policies.binding = binding;
     let mut chart = Chart::new(jobs.len());
     World::new(&scenario).expect("a good scenario").run(Time::NEVER, &mut chart);

@@ -2,10 +2,10 @@
 //! reported of a lottery.
 
 use super::chart::Chart;
-use super::{Job, above_zero, number, one_or_many, ticks, with_params};
+use super::{Job, number, one_or_many, positive_ticks, ticks, with_params};
 use crate::Problem;
 use crate::answer::Answer;
-use crate::json_input::{JsonInput, short};
+use crate::json_input::{JsonInput, quote_truncated};
 use switchyard_base::clock::{Duration, LONGEST};
 use switchyard_base::policy::{ParamKind, Value};
 use switchyard_policies::queue::QueuePolicy;
@@ -26,13 +26,13 @@ pub(super) fn policy(key: &str, params: &JsonInput) -> Result<Option<QueuePolicy
         "lottery" => lottery(new(), params)?,
         "stride" => {
             let big = match params.optional("big")? {
-                Some(big) => big.as_whole(1, 1_000_000_000_000)?,
+                Some(big) => big.as_integer(1, 1_000_000_000_000)?,
                 None => 10_000,
             };
             new().with("quantum", quantum(params)?).with("big", Value::Integer(big))
         }
         "cfs" => {
-            let time = |name| above_zero(&params.field(name, "a number of ticks above 0")?).map(Value::Duration);
+            let time = |name| positive_ticks(&params.field(name, "a number of ticks above 0")?).map(Value::Duration);
             new().with("sched_latency", time("sched_latency")?).with("min_granularity", time("min_granularity")?)
         }
         _ => return Ok(None),
@@ -40,11 +40,11 @@ pub(super) fn policy(key: &str, params: &JsonInput) -> Result<Option<QueuePolicy
 }
 
 fn quantum(params: &JsonInput) -> Result<Value, Problem> {
-    above_zero(&params.field("quantum", "a number of ticks above 0")?).map(Value::Duration)
+    positive_ticks(&params.field("quantum", "a number of ticks above 0")?).map(Value::Duration)
 }
 
 /// The parameter under the name that cases give it, or under that of scenarios.
-fn either<'a>(params: &JsonInput<'a>, name: &str, plain: &str) -> Result<Option<JsonInput<'a>>, Problem> {
+fn aliased_param<'a>(params: &JsonInput<'a>, name: &str, plain: &str) -> Result<Option<JsonInput<'a>>, Problem> {
     params.optional(name)?.map_or_else(|| params.optional(plain), |given| Ok(Some(given)))
 }
 
@@ -52,21 +52,22 @@ fn mlfq(policy: QueuePolicy, params: &JsonInput) -> Result<QueuePolicy, Problem>
     let ParamKind::Integer { max: most, .. } = policy.entry().params[0].kind else {
         unreachable!("levels are a number")
     };
-    let required = |name: &str, plain: &str, expected: &str| match either(params, name, plain)? {
+    let required = |name: &str, plain: &str, expected: &str| match aliased_param(params, name, plain)? {
         Some(given) => Ok(given),
         None => Err(params.problem_at(name, format!("missing: expected {expected}"))),
     };
-    let levels = required("levels", "num_queues", "the number of levels")?.as_whole(1, most)?;
+    let levels = required("levels", "num_queues", "the number of levels")?.as_integer(1, most)?;
     let quanta = required("quantum_per_level_high_to_low", "quantum", "a list of lengths, the highest level first")?;
-    let quanta = of_each(&quanta, levels)?.iter().map(above_zero).collect::<Result<Vec<_>, _>>()?;
+    let quanta = per_level(&quanta, levels)?.iter().map(positive_ticks).collect::<Result<Vec<_>, _>>()?;
     let slices =
         required("allotment_slices_per_level_high_to_low", "allotment", "a list of slices, the highest level first")?;
-    let slices = of_each(&slices, levels)?;
+    let slices = per_level(&slices, levels)?;
     // No job sinks from the lowest level, so what it allots does not matter.
     let least = |place: usize| i64::from(place + 1 < levels as usize);
-    let allotment = slices.iter().enumerate().map(|(place, given)| Ok(given.as_whole(least(place), 65_535)?.max(1)));
-    let boost = either(params, "boost_period", "boost")?.map_or(Ok(Duration::ZERO), |given| ticks(&given))?;
-    let flag = |name, plain| either(params, name, plain)?.map_or(Ok(false), |given| given.as_flag()).map(Value::Flag);
+    let allotment = slices.iter().enumerate().map(|(place, given)| Ok(given.as_integer(least(place), 65_535)?.max(1)));
+    let boost = aliased_param(params, "boost_period", "boost")?.map_or(Ok(Duration::ZERO), |given| ticks(&given))?;
+    let flag =
+        |name, plain| aliased_param(params, name, plain)?.map_or(Ok(false), |given| given.as_flag()).map(Value::Flag);
     let known = vec![
         ("num_queues", Value::Integer(levels)),
         ("quantum", Value::Durations(quanta)),
@@ -79,7 +80,7 @@ fn mlfq(policy: QueuePolicy, params: &JsonInput) -> Result<QueuePolicy, Problem>
 }
 
 /// One entry for all levels, or as many as there are.
-fn of_each<'a>(given: &JsonInput<'a>, levels: i64) -> Result<Vec<JsonInput<'a>>, Problem> {
+fn per_level<'a>(given: &JsonInput<'a>, levels: i64) -> Result<Vec<JsonInput<'a>>, Problem> {
     let list = one_or_many(given)?;
     match !given.value().is_array() || list.len() == levels as usize {
         true => Ok(list),
@@ -93,30 +94,30 @@ fn feedback(policy: QueuePolicy, params: &JsonInput) -> Result<QueuePolicy, Prob
     params.allow(&["rule"]);
     let given = params.field("quantum", "a number of ticks, or words such as \"2^i at level i\"")?;
     let (quantum, mut growth) = match given.value().as_str() {
-        None => (above_zero(&given)?, 1),
-        Some(text) => in_words(text).ok_or_else(|| {
+        None => (positive_ticks(&given)?, 1),
+        Some(text) => parse_quantum(text).ok_or_else(|| {
             given.problem(format!(
                 "expected a number of ticks, or words such as \"1 at every level\" or \"2^i at level i\", not {}",
-                short(text)
+                quote_truncated(text)
             ))
         })?,
     };
     if let Some(given) = params.optional("growth")? {
-        growth = given.as_whole(1, 16)?;
+        growth = given.as_integer(1, 16)?;
     }
-    if let Some(levels) = either(params, "levels", "num_queues")? {
-        let levels = Value::Integer(levels.as_whole(1, 64)?);
-        return Ok(grown(policy, quantum, growth).with("num_queues", levels));
+    if let Some(levels) = aliased_param(params, "levels", "num_queues")? {
+        let levels = Value::Integer(levels.as_integer(1, 64)?);
+        return Ok(with_growth(policy, quantum, growth).with("num_queues", levels));
     }
-    Ok(grown(policy, quantum, growth))
+    Ok(with_growth(policy, quantum, growth))
 }
 
-fn grown(policy: QueuePolicy, quantum: Duration, growth: i64) -> QueuePolicy {
+fn with_growth(policy: QueuePolicy, quantum: Duration, growth: i64) -> QueuePolicy {
     policy.with("quantum", Value::Duration(quantum)).with("growth", Value::Integer(growth))
 }
 
 /// `q`, `b^i` or `q*b^i`, and whatever else is said behind it: the first quantum, and how many times as long the next is.
-fn in_words(text: &str) -> Option<(Duration, i64)> {
+fn parse_quantum(text: &str) -> Option<(Duration, i64)> {
     let numbers = |text: &str| {
         let numbers = text.split(|c: char| !c.is_ascii_digit() && c != '.').filter(|word| !word.is_empty());
         numbers.map(|word| word.parse::<f64>().ok()).collect::<Option<Vec<f64>>>()
@@ -135,7 +136,8 @@ fn in_words(text: &str) -> Option<(Duration, i64)> {
 }
 
 fn lottery(policy: QueuePolicy, params: &JsonInput) -> Result<QueuePolicy, Problem> {
-    let draws = params.list("random_draws")?.iter().map(|draw| draw.as_whole(0, DRAW_MAX)).collect::<Result<_, _>>()?;
+    let draws =
+        params.list("random_draws")?.iter().map(|draw| draw.as_integer(0, DRAW_MAX)).collect::<Result<_, _>>()?;
     let mut policy = policy.with("quantum", quantum(params)?);
     policy.set("draws", Value::Integers(draws)).map_err(|message| params.problem_at("random_draws", message))?;
     Ok(policy)
@@ -148,7 +150,7 @@ pub(super) fn share(job: &JsonInput, policy: &QueuePolicy) -> Result<Option<u32>
         "cfs" => "weight",
         _ => return Ok(None),
     };
-    job.whole(key, 1, SHARE_MAX).map(|share| Some(share as u32))
+    job.integer(key, 1, SHARE_MAX).map(|share| Some(share as u32))
 }
 
 /// Reads the I/O of every job.
@@ -165,7 +167,7 @@ pub(super) fn read_io(params: &JsonInput, given: &[JsonInput], jobs: &mut [Job])
 }
 
 /// How long a job keeps the processor: in a lottery, whole quanta.
-pub(super) fn taken(policy: &QueuePolicy, length: Duration) -> Duration {
+pub(super) fn held_time(policy: &QueuePolicy, length: Duration) -> Duration {
     match policy.key() {
         "lottery" => {
             let quantum = policy.values().duration(0).0;
@@ -178,11 +180,11 @@ pub(super) fn taken(policy: &QueuePolicy, length: Duration) -> Duration {
 /// By how much the world's times are longer than the case's. Jobs that share a processor end between ticks, and more
 /// so the more there are: they are given a thousand times as many.
 pub(super) fn scale(policy: &QueuePolicy, jobs: &[Job]) -> u64 {
-    const FINE: u64 = 1_000;
+    const TIME_SCALE: u64 = 1_000;
     let last = jobs.iter().map(|job| job.arrival.0).max().unwrap_or(0);
     let end = jobs.iter().map(|job| job.length.0).fold(last, u64::saturating_add);
-    let fits = policy.key() == "processor_sharing" && end <= LONGEST / FINE;
-    if fits { FINE } else { 1 }
+    let fits = policy.key() == "processor_sharing" && end <= LONGEST / TIME_SCALE;
+    if fits { TIME_SCALE } else { 1 }
 }
 
 /// `winner_sequence`, `finish`.

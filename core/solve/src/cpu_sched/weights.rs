@@ -27,7 +27,7 @@ pub(super) fn read_weights(given: &[JsonInput], jobs: &mut [Job]) -> Result<(), 
     let fits = |scale: &f64| jobs.iter().all(|job| whole(job.weight.given, *scale).is_some());
     let Some(scale) = scales.find(fits) else {
         let odd = jobs.iter().position(|job| whole(job.weight.given, 1.0).is_none()).unwrap_or(0);
-        return Err(given[odd].field("weight", "a number above 0")?.not(EXPECTED));
+        return Err(given[odd].field("weight", "a number above 0")?.mismatch(EXPECTED));
     };
     for job in jobs {
         job.weight.whole = whole(job.weight.given, scale).unwrap_or(1);

@@ -71,7 +71,7 @@ fn order(picks: &[usize]) -> Answer {
 
 /// Nothing where the numbers have too many digits, or nothing bounds the tasks.
 fn fluid(tasks: Option<Vec<Fraction>>) -> Answer {
-    tasks.map_or(Answer::Nothing, |tasks| Answer::List(tasks.iter().map(text).collect()))
+    tasks.map_or(Answer::Null, |tasks| Answer::List(tasks.iter().map(text).collect()))
 }
 
 fn read(case: &JsonInput) -> Result<Users, Problem> {

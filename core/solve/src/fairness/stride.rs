@@ -22,7 +22,7 @@ const PICKS_MAX: i64 = 100_000;
 /// equal again, or for `picks`.
 pub(crate) fn solve(case: &JsonInput) -> Result<Answer, Problem> {
     let strides = read_strides(case)?;
-    let picks = case.optional("picks")?.map_or(Ok(None), |picks| picks.as_whole(1, PICKS_MAX).map(Some))?;
+    let picks = case.optional("picks")?.map_or(Ok(None), |picks| picks.as_integer(1, PICKS_MAX).map(Some))?;
     let policy = QueuePolicy::new("stride").expect("the table has it");
     let policy = policy.with("big", Value::Integer(BIG)).with("quantum", Value::Duration(QUANTUM));
     let mut queue = policy.build();
@@ -64,11 +64,11 @@ fn read_strides(case: &JsonInput) -> Result<Vec<i64>, Problem> {
         return Err(case.problem_at(path, format!("expected 1 to {CLIENTS_MAX} entries, not {}", given.len())));
     }
     if tickets.is_none() {
-        return given.iter().map(|stride| stride.as_whole(1, STRIDE_MAX)).collect();
+        return given.iter().map(|stride| stride.as_integer(1, STRIDE_MAX)).collect();
     }
-    let big = case.optional("big")?.map_or(Ok(10_000), |big| big.as_whole(1, 1_000_000_000_000))?;
+    let big = case.optional("big")?.map_or(Ok(10_000), |big| big.as_integer(1, 1_000_000_000_000))?;
     let stride = |tickets: &JsonInput| {
-        let stride = big / tickets.as_whole(1, big)?;
+        let stride = big / tickets.as_integer(1, big)?;
         match stride <= STRIDE_MAX {
             true => Ok(stride),
             false => Err(tickets.problem(format!("its stride would be {stride}: expected at most {STRIDE_MAX}"))),

@@ -12,7 +12,7 @@ use crate::json_input::JsonInput;
 
 const ITERATIONS: usize = 25;
 /// Hadoop counts in 64 bits; so far a double tells whole numbers apart.
-const MOST: i64 = 1_000_000_000_000;
+const AMOUNT_MAX: i64 = 1_000_000_000_000;
 
 struct Queue {
     min: i64,
@@ -38,7 +38,7 @@ impl Queue {
 
 /// `total`, `queues` with `min`, `max` (null for none) and `weight` → `shares`.
 pub(crate) fn solve(case: &JsonInput) -> Result<Answer, Problem> {
-    let total = case.whole("total", 0, MOST)?;
+    let total = case.integer("total", 0, AMOUNT_MAX)?;
     let queues = case.list("queues")?;
     if queues.len() > USERS_MAX {
         return Err(case.problem_at("queues", format!("expected at most {USERS_MAX} queues, not {}", queues.len())));
@@ -53,12 +53,13 @@ pub(crate) fn solve(case: &JsonInput) -> Result<Answer, Problem> {
 }
 
 fn read(queue: &JsonInput) -> Result<Queue, Problem> {
-    let min = queue.optional("min")?.map_or(Ok(0), |min| min.as_whole(0, MOST))?;
-    let max = queue.optional("max")?.map_or(Ok(i64::from(i32::MAX).max(MOST)), |max| max.as_whole(0, MOST))?;
+    let min = queue.optional("min")?.map_or(Ok(0), |min| min.as_integer(0, AMOUNT_MAX))?;
+    let max =
+        queue.optional("max")?.map_or(Ok(i64::from(i32::MAX).max(AMOUNT_MAX)), |max| max.as_integer(0, AMOUNT_MAX))?;
     let weight = queue.field("weight", "a number from 0 up")?;
     match weight.as_number()? {
         number if (0.0..=1e9).contains(&number) => Ok(Queue { min, max, weight: number }),
-        _ => Err(weight.not("a number from 0 to 1000000000")),
+        _ => Err(weight.mismatch("a number from 0 to 1000000000")),
     }
 }
 

@@ -1,6 +1,6 @@
 //! The horizontal autoscaler: how many pods the metrics ask for.
 
-use super::{expect, found, read};
+use super::{expect_record, read, to_problem};
 use crate::Problem;
 use crate::answer::Answer;
 use crate::json_input::JsonInput;
@@ -17,14 +17,14 @@ pub(crate) fn hpa(case: &JsonInput) -> Result<Answer, Problem> {
     let tolerance = tolerance(case)?;
     let desired = match metric.as_text()? {
         "cpu utilization" => {
-            let target = case.whole("target_percent", 1, i64::from(u32::MAX))? as u32;
-            let pods = case.list("pods")?.iter().map(measured).collect::<Result<Vec<_>, _>>()?;
-            hpa::by_utilization(current, target, &pods, tolerance).map_err(|invalid| found(case, &invalid))?
+            let target = case.integer("target_percent", 1, i64::from(u32::MAX))? as u32;
+            let pods = case.list("pods")?.iter().map(read_measured).collect::<Result<Vec<_>, _>>()?;
+            hpa::by_utilization(current, target, &pods, tolerance).map_err(|invalid| to_problem(case, &invalid))?
         }
         "pods value" => {
             let value = |given: &JsonInput| match given.value().is_null() {
                 true => Ok(Usage::Ready(None)),
-                false => Ok(Usage::Ready(Some(given.as_whole(0, AMOUNT_MAX)?))),
+                false => Ok(Usage::Ready(Some(given.as_integer(0, AMOUNT_MAX)?))),
             };
             let values = case.list("values")?.iter().map(value).collect::<Result<Vec<_>, _>>()?;
             hpa::by_pod_value(current, target(case)?, &values, tolerance)
@@ -32,12 +32,12 @@ pub(crate) fn hpa(case: &JsonInput) -> Result<Answer, Problem> {
         }
         "object value" => hpa::by_value(current, count(case, "ready_replicas")?, sum(case)?, target(case)?, tolerance),
         "per-pod value" => hpa::by_value_per_pod(current, sum(case)?, target(case)?, tolerance),
-        _ => return Err(metric.not(r#""cpu utilization", "pods value", "object value" or "per-pod value""#)),
+        _ => return Err(metric.mismatch(r#""cpu utilization", "pods value", "object value" or "per-pod value""#)),
     };
-    Ok(expect(Answer::Number(f64::from(desired))))
+    Ok(expect_record(Answer::Number(f64::from(desired))))
 }
 
-fn measured(given: &JsonInput) -> Result<Measured, Problem> {
+fn read_measured(given: &JsonInput) -> Result<Measured, Problem> {
     #[derive(Clone, Copy)]
     enum State {
         Ready,
@@ -57,8 +57,8 @@ fn measured(given: &JsonInput) -> Result<Measured, Problem> {
         ("terminating", State::Ignored),
         ("ignored", State::Ignored),
     ];
-    let request = given.whole("request", 0, AMOUNT_MAX)?;
-    let usage = given.optional("usage")?.map(|usage| usage.as_whole(0, AMOUNT_MAX)).transpose()?;
+    let request = given.integer("request", 0, AMOUNT_MAX)?;
+    let usage = given.optional("usage")?.map(|usage| usage.as_integer(0, AMOUNT_MAX)).transpose()?;
     let usage = match read::choice(&given.field("state", "a text")?, &states)? {
         State::Ready => Usage::Ready(usage),
         State::Unready => Usage::Unready,
@@ -68,16 +68,17 @@ fn measured(given: &JsonInput) -> Result<Measured, Problem> {
 }
 
 fn count(case: &JsonInput, key: &str) -> Result<u32, Problem> {
-    Ok(case.whole(key, 0, i64::from(i32::MAX))? as u32)
+    Ok(case.integer(key, 0, i64::from(i32::MAX))? as u32)
 }
 
 fn target(case: &JsonInput) -> Result<u64, Problem> {
-    Ok(case.whole("target", 1, AMOUNT_MAX)? as u64)
+    Ok(case.integer("target", 1, AMOUNT_MAX)? as u64)
 }
 
 fn sum(case: &JsonInput) -> Result<u64, Problem> {
     let values = case.list("values")?;
-    let values = values.iter().map(|value| Ok(value.as_whole(0, AMOUNT_MAX)? as u64)).collect::<Result<Vec<_>, _>>()?;
+    let values =
+        values.iter().map(|value| Ok(value.as_integer(0, AMOUNT_MAX)? as u64)).collect::<Result<Vec<_>, _>>()?;
     match values.is_empty() {
         true => Err(case.problem_at("values", "expected at least one value, not 0")),
         false => Ok(values.into_iter().fold(0, u64::saturating_add)),
@@ -88,6 +89,6 @@ fn tolerance(case: &JsonInput) -> Result<Tolerance, Problem> {
     let Some(given) = case.optional("tolerance")? else { return Ok(Tolerance::default()) };
     match given.as_number()? {
         both if (0.0..1.0).contains(&both) => Ok(Tolerance { up: both, down: both }),
-        _ => Err(given.not("a number from 0 up to 1")),
+        _ => Err(given.mismatch("a number from 0 up to 1")),
     }
 }

@@ -1,6 +1,6 @@
 //! Pod affinity and topology spread.
 
-use super::{Bench, all_but, found, read};
+use super::{Bench, all_but, read, to_problem};
 use crate::Problem;
 use crate::answer::Answer;
 use crate::json_input::JsonInput;
@@ -15,10 +15,10 @@ pub(crate) fn interpod_affinity(case: &JsonInput) -> Result<Answer, Problem> {
     let is_score = match plugin.as_text()? {
         "InterPodAffinity score" => true,
         "InterPodAffinity filter" => false,
-        _ => return Err(plugin.not(r#""InterPodAffinity score" or "InterPodAffinity filter""#)),
+        _ => return Err(plugin.mismatch(r#""InterPodAffinity score" or "InterPodAffinity filter""#)),
     };
     let hard = match is_score {
-        true => case.whole("hard_pod_affinity_weight", 0, 100)?,
+        true => case.integer("hard_pod_affinity_weight", 0, 100)?,
         false => 1,
     };
     let mut bench = Bench::new(case, Profile { hard_pod_affinity_weight: hard as i32, ..Profile::default() })?;
@@ -52,7 +52,7 @@ pub(crate) fn topology_spread(case: &JsonInput) -> Result<Answer, Problem> {
     let is_score = match plugin.as_text()? {
         "PodTopologySpread score" => true,
         "PodTopologySpread filter" => false,
-        _ => return Err(plugin.not(r#""PodTopologySpread score" or "PodTopologySpread filter""#)),
+        _ => return Err(plugin.mismatch(r#""PodTopologySpread score" or "PodTopologySpread filter""#)),
     };
     let mut bench = Bench::new(case, Profile::default())?;
     let nodes = match is_score {
@@ -78,7 +78,7 @@ pub(crate) fn topology_spread(case: &JsonInput) -> Result<Answer, Problem> {
     let excluded = excluded.map_or_else(|| Ok(Vec::new()), |given| read::texts(&given))?;
     let required = match excluded.is_empty() {
         true => None,
-        false => Some(vec![all_but(excluded).map_err(|invalid| found(case, &invalid))?]),
+        false => Some(vec![all_but(excluded).map_err(|invalid| to_problem(case, &invalid))?]),
     };
     let when = match is_score {
         true => WhenUnsatisfiable::ScheduleAnyway,
@@ -104,9 +104,9 @@ fn constraint(given: &JsonInput, when_unsatisfiable: WhenUnsatisfiable) -> Resul
     let policy =
         |key, default| given.optional(key)?.map_or(Ok(default), |policy: JsonInput| read::choice(&policy, &policies));
     let min_domains =
-        given.optional("min_domains")?.map(|domains| domains.as_whole(1, i64::from(u32::MAX))).transpose()?;
+        given.optional("min_domains")?.map(|domains| domains.as_integer(1, i64::from(u32::MAX))).transpose()?;
     Ok(SpreadConstraint {
-        max_skew: given.whole("max_skew", 1, i64::from(u32::MAX))? as u32,
+        max_skew: given.integer("max_skew", 1, i64::from(u32::MAX))? as u32,
         topology_key: read::topology(given)?,
         when_unsatisfiable,
         selector: given.optional("selector")?.map(|selector| read::selector(&selector)).transpose()?,

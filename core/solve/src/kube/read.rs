@@ -30,7 +30,7 @@ fn requirement(given: &JsonInput) -> Result<Requirement, Problem> {
     let (key, operator, values) = match &parts[..] {
         [key, operator] => (key, operator, Vec::new()),
         [key, operator, values] => (key, operator, texts(values)?),
-        _ => return Err(given.not("[key, operator, values]")),
+        _ => return Err(given.mismatch("[key, operator, values]")),
     };
     let operator = choice(operator, &Operator::ALL)?;
     Requirement::new(key.as_text()?, operator, values).map_err(|invalid| given.problem(invalid.to_string()))
@@ -46,14 +46,14 @@ pub(super) fn choice<T: Copy>(given: &JsonInput, known: &[(&str, T)]) -> Result<
     let found = known.iter().find(|(name, _)| *name == word);
     found.map(|(_, what)| *what).ok_or_else(|| {
         let names: Vec<&str> = known.iter().map(|(name, _)| *name).collect();
-        given.not(&format!("one of {}", names.join(", ")))
+        given.mismatch(&format!("one of {}", names.join(", ")))
     })
 }
 
 pub(super) fn taints(given: &JsonInput) -> Result<Vec<Taint>, Problem> {
     let taint = |given: &JsonInput| {
         let key = given.text("key")?.to_owned();
-        let value = text_or_nothing(given, "value")?;
+        let value = text_or_empty(given, "value")?;
         Ok(Taint { key, value, effect: choice(&given.field("effect", "a text")?, &Effect::ALL)? })
     };
     given.items()?.iter().map(taint).collect()
@@ -66,9 +66,9 @@ pub(super) fn tolerations(given: &JsonInput) -> Result<Vec<Toleration>, Problem>
         let operators = [("Equal", Equal), ("Exists", Exists), ("Lt", Lt), ("Gt", Gt), ("", Equal)];
         let effect = given.optional("effect")?.filter(|effect| effect.value() != "");
         let toleration = Toleration {
-            key: text_or_nothing(given, "key")?,
+            key: text_or_empty(given, "key")?,
             operator: operator.map_or(Ok(Equal), |operator| choice(&operator, &operators))?,
-            value: text_or_nothing(given, "value")?,
+            value: text_or_empty(given, "value")?,
             effect: effect.map(|effect| choice(&effect, &Effect::ALL)).transpose()?,
         };
         match toleration.key.is_empty() && toleration.operator != Exists {
@@ -79,7 +79,7 @@ pub(super) fn tolerations(given: &JsonInput) -> Result<Vec<Toleration>, Problem>
     given.items()?.iter().map(toleration).collect()
 }
 
-fn text_or_nothing(given: &JsonInput, key: &str) -> Result<String, Problem> {
+fn text_or_empty(given: &JsonInput, key: &str) -> Result<String, Problem> {
     given.optional(key)?.map_or_else(|| Ok(String::new()), |text| Ok(text.as_text()?.to_owned()))
 }
 
@@ -99,7 +99,7 @@ pub(super) fn node_terms(given: &JsonInput) -> Result<Vec<NodeTerm>, Problem> {
 }
 
 fn weight(given: &JsonInput) -> Result<i32, Problem> {
-    Ok(given.whole("weight", 0, 100)? as i32)
+    Ok(given.integer("weight", 0, 100)? as i32)
 }
 
 /// Terms of a pod: required ones are called so, or have no weight.
@@ -138,7 +138,7 @@ pub(super) fn terms(given: &JsonInput) -> Result<Terms, Problem> {
 pub(super) fn topology(given: &JsonInput) -> Result<String, Problem> {
     let topology = given.field("topology", "the name of a label")?;
     match topology.as_text()? {
-        "" => Err(topology.not("the name of a label")),
+        "" => Err(topology.mismatch("the name of a label")),
         name => Ok(name.to_owned()),
     }
 }
@@ -151,7 +151,7 @@ fn kind(given: &JsonInput) -> Result<(bool, bool), Problem> {
     let required = given.optional("required")?.map_or(Ok(false), |required| required.as_flag())?;
     match is(&["affinity", "anti", "required", "hard"]) {
         true => Ok((is(&["anti"]), required || is(&["required", "hard"]))),
-        false => Err(kind.not(r#""affinity", "anti", "required_affinity" or "required_anti""#)),
+        false => Err(kind.mismatch(r#""affinity", "anti", "required_affinity" or "required_anti""#)),
     }
 }
 
@@ -166,14 +166,18 @@ pub(super) fn containers(given: &JsonInput) -> Result<Vec<Container>, Problem> {
 }
 
 pub(super) fn quantities(given: &JsonInput) -> Result<Quantities, Problem> {
-    given.fields()?.into_iter().map(|(resource, amount)| Ok((resource, amount.as_whole(0, QUANTITY_MAX)?))).try_gather()
+    given
+        .fields()?
+        .into_iter()
+        .map(|(resource, amount)| Ok((resource, amount.as_integer(0, QUANTITY_MAX)?)))
+        .try_gather()
 }
 
 /// A list of points, each two numbers.
 pub(super) fn points(given: &JsonInput) -> Result<Vec<(i64, i64)>, Problem> {
     let point = |given: &JsonInput| match &given.items()?[..] {
-        [x, y] => Ok((x.as_whole(-1_000_000, 1_000_000)?, y.as_whole(-1_000_000, 1_000_000)?)),
-        _ => Err(given.not("[utilization, score]")),
+        [x, y] => Ok((x.as_integer(-1_000_000, 1_000_000)?, y.as_integer(-1_000_000, 1_000_000)?)),
+        _ => Err(given.mismatch("[utilization, score]")),
     };
     given.items()?.iter().map(point).collect()
 }
@@ -181,8 +185,8 @@ pub(super) fn points(given: &JsonInput) -> Result<Vec<(i64, i64)>, Problem> {
 /// A list of `[resource, weight]`.
 pub(super) fn weighted_resources(given: &JsonInput) -> Result<Vec<(String, i64)>, Problem> {
     let resource = |given: &JsonInput| match &given.items()?[..] {
-        [resource, weight] => Ok((resource.as_text()?.to_owned(), weight.as_whole(1, 100)?)),
-        _ => Err(given.not("[resource, weight]")),
+        [resource, weight] => Ok((resource.as_text()?.to_owned(), weight.as_integer(1, 100)?)),
+        _ => Err(given.mismatch("[resource, weight]")),
     };
     given.items()?.iter().map(resource).collect()
 }

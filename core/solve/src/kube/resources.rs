@@ -1,6 +1,6 @@
 //! Resources: allocation scores, fit, and the victims of preemption.
 
-use super::{Bench, found, read};
+use super::{Bench, read, to_problem};
 use crate::Problem;
 use crate::answer::Answer;
 use crate::json_input::JsonInput;
@@ -24,7 +24,7 @@ pub(crate) fn noderesources(case: &JsonInput) -> Result<Answer, Problem> {
             Strategy::LeastAllocated
         }
         _ => {
-            return Err(plugin.not(
+            return Err(plugin.mismatch(
                 "NodeResourcesFit/LeastAllocated, NodeResourcesFit/MostAllocated, \
                  NodeResourcesFit/RequestedToCapacityRatio, NodeResourcesBalancedAllocation or NodeResourcesFit filter",
             ));
@@ -54,7 +54,7 @@ pub(crate) fn noderesources(case: &JsonInput) -> Result<Answer, Problem> {
 /// `pod`, `node_capacity_cpu`, `nodes` with their pods → `node`, and `victims` by name, the most important first. When
 /// there is no such node, it is null.
 pub(crate) fn preemption(case: &JsonInput) -> Result<Answer, Problem> {
-    let capacity = case.field("node_capacity_cpu", "a whole number")?.as_whole(0, 1 << 53)?;
+    let capacity = case.field("node_capacity_cpu", "a whole number")?.as_integer(0, 1 << 53)?;
     let mut bench = Bench::new(case, Profile::default())?;
     let mut names = Vec::new();
     for (name, pods) in case.field("nodes", "an object of nodes with their pods")?.fields()? {
@@ -64,16 +64,16 @@ pub(crate) fn preemption(case: &JsonInput) -> Result<Answer, Problem> {
             let name = given.text("name")?.to_owned();
             // Who has not started yet counts as started last.
             let start = given.optional("start_time")?;
-            let start = start.map_or(Ok(i64::MAX), |start| start.as_whole(i64::MIN, i64::MAX))?;
-            let template = bench.scheduler.template(pod(&given)?).map_err(|invalid| found(&given, &invalid))?;
-            let pod = bench.scheduler.bind(template, node, start).map_err(|invalid| found(&given, &invalid))?;
+            let start = start.map_or(Ok(i64::MAX), |start| start.as_integer(i64::MIN, i64::MAX))?;
+            let template = bench.scheduler.template(pod(&given)?).map_err(|invalid| to_problem(&given, &invalid))?;
+            let pod = bench.scheduler.bind(template, node, start).map_err(|invalid| to_problem(&given, &invalid))?;
             names.push((pod, name));
         }
     }
     let preemptor = bench.template(pod(&case.field("pod", "an object")?)?)?;
     let found = bench.scheduler.preempt(preemptor, &[]);
     let name = |node| bench.scheduler.cluster().node(node).map(|node| Answer::Text(node.name.clone()));
-    let node = found.as_ref().and_then(|found| name(found.node)).unwrap_or(Answer::Nothing);
+    let node = found.as_ref().and_then(|found| name(found.node)).unwrap_or(Answer::Null);
     let victims = found.into_iter().flat_map(|found| found.victims);
     let name = |pod| names.iter().find(|(known, _)| *known == pod).map(|(_, name)| Answer::Text(name.clone()));
     Ok(Answer::Record(vec![("node", node), ("victims", Answer::List(victims.filter_map(name).collect()))]))
@@ -81,8 +81,8 @@ pub(crate) fn preemption(case: &JsonInput) -> Result<Answer, Problem> {
 
 /// A pod with a priority that takes some CPU.
 fn pod(given: &JsonInput) -> Result<PodTemplate, Problem> {
-    let priority = given.whole("priority", i64::from(i32::MIN), i64::from(i32::MAX))? as i32;
-    let cpu = given.whole("cpu", 0, 1 << 53)?;
+    let priority = given.integer("priority", i64::from(i32::MIN), i64::from(i32::MAX))? as i32;
+    let cpu = given.integer("cpu", 0, 1 << 53)?;
     let requests = [("cpu".to_owned(), cpu)].into();
     let containers =
         vec![switchyard_algorithms::kube::Container { requests, ..switchyard_algorithms::kube::Container::default() }];

@@ -15,8 +15,8 @@ const JOBS_MAX: i64 = 400;
 /// `agents`, `jobs` (how many), `profit_or_cost`, `consumption` (lists by agent), `capacity` → `optimum_min`,
 /// `optimum_max`: the least cost and the most profit; `null` when the jobs do not fit.
 pub(in super::super) fn generalized_assignment(case: &JsonInput) -> Result<Answer, Problem> {
-    let agents = case.whole("agents", 1, AGENTS_MAX)? as usize;
-    let jobs = case.whole("jobs", 0, JOBS_MAX)? as usize;
+    let agents = case.integer("agents", 1, AGENTS_MAX)? as usize;
+    let jobs = case.integer("jobs", 0, JOBS_MAX)? as usize;
     let worth = rows(case, "profit_or_cost", agents, jobs)?;
     let load = rows(case, "consumption", agents, jobs)?;
     let capacity = numbers(case, "capacity", AGENTS_MAX as usize)?;
@@ -42,6 +42,6 @@ pub(in super::super) fn generalized_assignment(case: &JsonInput) -> Result<Answe
     };
     let least = best(&cost(&|it| it))?;
     let greatest = best(&cost(&|it| most - it))?.map(|value| (most * jobs as u64) as i64 - value);
-    let show = |value: Option<i64>| value.map_or(Answer::Nothing, |value| money.show(value as f64));
+    let show = |value: Option<i64>| value.map_or(Answer::Null, |value| money.show(value as f64));
     Ok(Answer::Record(vec![("optimum_min", show(least)), ("optimum_max", show(greatest))]))
 }

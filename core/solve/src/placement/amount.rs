@@ -10,7 +10,7 @@ const WHOLE_MAX: i64 = 1 << 53;
 /// The largest amount with decimals.
 const DECIMAL_MAX: f64 = 9e9;
 
-const DECIMALS: f64 = 1e6;
+const DECIMAL_SCALE: f64 = 1e6;
 
 /// What amounts of one case are counted in.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -29,14 +29,14 @@ impl Unit {
     /// An amount, not below 0.
     pub(super) fn read(self, given: &JsonInput) -> Result<u64, Problem> {
         match self {
-            Self::One => Ok(given.as_whole(0, WHOLE_MAX)? as u64),
+            Self::One => Ok(given.as_integer(0, WHOLE_MAX)? as u64),
             Self::Millionth => {
                 let number = given.as_number()?;
-                let millionths = (number * DECIMALS).round();
-                let exact = (millionths / DECIMALS - number).abs() <= f64::EPSILON * number;
+                let millionths = (number * DECIMAL_SCALE).round();
+                let exact = (millionths / DECIMAL_SCALE - number).abs() <= f64::EPSILON * number;
                 match exact && (0.0..=DECIMAL_MAX).contains(&number) {
                     true => Ok(millionths as u64),
-                    false => Err(given.not("a number from 0 to 9000000000 with at most six decimals")),
+                    false => Err(given.mismatch("a number from 0 to 9000000000 with at most six decimals")),
                 }
             }
         }
@@ -50,7 +50,7 @@ impl Unit {
     pub(super) fn show(self, amount: f64) -> Answer {
         Answer::Number(match self {
             Self::One => amount,
-            Self::Millionth => amount / DECIMALS,
+            Self::Millionth => amount / DECIMAL_SCALE,
         })
     }
 }

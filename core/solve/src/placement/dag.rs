@@ -2,9 +2,9 @@
 
 use super::super::Problem;
 use super::super::answer::Answer;
-use super::super::json_input::{JsonInput, short};
+use super::super::json_input::{JsonInput, quote_truncated};
 use super::amount::Unit;
-use super::{ITEMS_MAX, PLACES_MAX, list, row};
+use super::{DIMENSION_MAX, ITEMS_MAX, list, row};
 use serde_json::{Map, json};
 use std::collections::BTreeMap;
 use switchyard_algorithms::optimize::heft::{Dag, Slot};
@@ -24,8 +24,8 @@ pub(in super::super) fn heft(case: &JsonInput) -> Result<Answer, Problem> {
     let times = computation.iter().map(row).collect::<Result<Vec<_>, _>>()?;
     let processors = times.first().map_or(0, Vec::len);
     for (row, given) in times.iter().zip(&computation) {
-        if row.is_empty() || row.len() > PLACES_MAX || row.len() != processors {
-            let expected = processors.clamp(1, PLACES_MAX);
+        if row.is_empty() || row.len() > DIMENSION_MAX || row.len() != processors {
+            let expected = processors.clamp(1, DIMENSION_MAX);
             return Err(given.problem(format!("expected {expected} numbers, one a processor, not {}", row.len())));
         }
     }
@@ -42,7 +42,7 @@ pub(in super::super) fn heft(case: &JsonInput) -> Result<Answer, Problem> {
     }
     let dag = Dag::new(time, &data).map_err(|Cycle(tasks)| {
         let tasks: Vec<_> = tasks.iter().map(|task| (task + 1).to_string()).collect();
-        case.problem_at("edges", format!("a cycle, these tasks need each other: {}", around(&tasks)))
+        case.problem_at("edges", format!("a cycle, these tasks need each other: {}", format_cycle(&tasks)))
     })?;
     let schedule = dag.heft();
     let shown = |amount: u64| unit.show(amount as f64);
@@ -51,7 +51,7 @@ pub(in super::super) fn heft(case: &JsonInput) -> Result<Answer, Problem> {
     let order: Vec<usize> = schedule.order.iter().map(|task| task + 1).collect();
     Ok(Answer::Record(vec![
         ("rank_u", Answer::List(dag.upward_ranks().into_iter().map(|rank| unit.show(rank)).collect())),
-        ("order", super::places(&order)),
+        ("order", super::indices(&order)),
         ("schedule", Answer::Given(slots.gather::<Map<_, _>>().into())),
         ("makespan", shown(schedule.makespan())),
     ]))
@@ -60,10 +60,10 @@ pub(in super::super) fn heft(case: &JsonInput) -> Result<Answer, Problem> {
 /// From, to, counted from 0, and the data.
 fn edge_parts<'a>(edge: &JsonInput<'a>, tasks: usize) -> Result<(usize, usize, JsonInput<'a>), Problem> {
     let parts = edge.items()?;
-    let [from, to, data] = &parts[..] else { return Err(edge.not("[from, to, data]")) };
+    let [from, to, data] = &parts[..] else { return Err(edge.mismatch("[from, to, data]")) };
     let task = |given: &JsonInput| match tasks {
         0 => Err(given.problem("there are no tasks")),
-        tasks => Ok(given.as_whole(1, tasks as i64)? as usize - 1),
+        tasks => Ok(given.as_integer(1, tasks as i64)? as usize - 1),
     };
     Ok((task(from)?, task(to)?, data.clone()))
 }
@@ -75,7 +75,7 @@ pub(in super::super) fn start_order(case: &JsonInput) -> Result<Answer, Problem>
     let mut names = BTreeMap::new();
     for service in &services {
         if names.insert(service.as_text()?, 0).is_some() {
-            return Err(service.problem(format!("there are two services {}", short(service.as_text()?))));
+            return Err(service.problem(format!("there are two services {}", quote_truncated(service.as_text()?))));
         }
     }
     // In the order of their names, so that ties go by name.
@@ -83,7 +83,7 @@ pub(in super::super) fn start_order(case: &JsonInput) -> Result<Answer, Problem>
         *number = place;
     }
     let known = |given: &JsonInput, name: &str| {
-        names.get(name).copied().ok_or_else(|| given.problem(format!("there is no service {}", short(name))))
+        names.get(name).copied().ok_or_else(|| given.problem(format!("there is no service {}", quote_truncated(name))))
     };
     let mut needs = vec![Vec::new(); names.len()];
     for (name, needed) in fields(case, "depends_on")? {
@@ -96,18 +96,18 @@ pub(in super::super) fn start_order(case: &JsonInput) -> Result<Answer, Problem>
         let service = known(&conditions, &name)?;
         for (needed, condition) in conditions.fields()? {
             if !needs[service].contains(&known(&condition, &needed)?) {
-                let message = format!("{} does not depend on {}", short(&name), short(&needed));
+                let message = format!("{} does not depend on {}", quote_truncated(&name), quote_truncated(&needed));
                 return Err(condition.problem(message));
             }
             if !CONDITIONS.contains(&condition.as_text()?) {
-                return Err(condition.not(&format!("one of {}", CONDITIONS.join(", "))));
+                return Err(condition.mismatch(&format!("one of {}", CONDITIONS.join(", "))));
             }
         }
     }
     let names: Vec<&str> = names.into_keys().collect();
     let found = order(&needs).map_err(|Cycle(services)| {
         let services: Vec<_> = services.iter().map(|&service| names[service].to_owned()).collect();
-        case.problem_at("depends_on", format!("a cycle, these services need each other: {}", around(&services)))
+        case.problem_at("depends_on", format!("a cycle, these services need each other: {}", format_cycle(&services)))
     })?;
     let named = |services: &[usize]| {
         Answer::List(services.iter().map(|&service| Answer::Text(names[service].to_owned())).collect())
@@ -123,11 +123,11 @@ fn fields<'a>(case: &JsonInput<'a>, key: &str) -> Result<Vec<(String, JsonInput<
 }
 
 /// `a → b → a`.
-fn around(names: &[String]) -> String {
-    const SHOWN: usize = 20;
+fn format_cycle(names: &[String]) -> String {
+    const SHOWN_MAX: usize = 20;
     let first = names.first().map_or("", |name| name);
-    match names.len() > SHOWN {
-        true => format!("{} → ... ({} in all) → {first}", names[..SHOWN].join(" → "), names.len()),
+    match names.len() > SHOWN_MAX {
+        true => format!("{} → ... ({} in all) → {first}", names[..SHOWN_MAX].join(" → "), names.len()),
         false => format!("{} → {first}", names.join(" → ")),
     }
 }

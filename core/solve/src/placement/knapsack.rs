@@ -20,6 +20,6 @@ pub(in super::super) fn knapsack(case: &JsonInput) -> Result<Answer, Problem> {
     let found =
         search::knapsack(size.read(&capacity)?, &size.read_all(&weights)?, &worth.read_all(&profits)?, Budget::SECONDS);
     let best = found.optimum().ok_or_else(|| super::gave_up(case))?;
-    let selection = best.answer.iter().map(|&taken| super::whole(usize::from(taken))).collect();
+    let selection = best.answer.iter().map(|&taken| super::integer(usize::from(taken))).collect();
     Ok(Answer::Record(vec![("optimum", worth.show(best.value as f64)), ("selection", Answer::List(selection))]))
 }

@@ -3,7 +3,7 @@
 use super::super::Problem;
 use super::super::answer::Answer;
 use super::super::json_input::JsonInput;
-use super::{PLACES_MAX, list, rows};
+use super::{DIMENSION_MAX, list, rows};
 use serde_json::Value;
 use switchyard_algorithms::optimize::linear::{self, Illconditioned, Program, Relation, Row, Sense};
 
@@ -17,9 +17,9 @@ pub(in super::super) fn program(case: &JsonInput) -> Result<Answer, Problem> {
     let sense = match sense.as_text()? {
         "max" => Sense::Maximise,
         "min" => Sense::Minimise,
-        _ => return Err(sense.not(r#""max" or "min""#)),
+        _ => return Err(sense.mismatch(r#""max" or "min""#)),
     };
-    let objective = numbers(&list(case, "c", PLACES_MAX)?)?;
+    let objective = numbers(&list(case, "c", DIMENSION_MAX)?)?;
     let mut constraints = constraints(case, "A_ub", "b_ub", Relation::AtMost, objective.len())?;
     if case.optional("A_eq")?.is_some() {
         constraints.extend(self::constraints(case, "A_eq", "b_eq", Relation::Equal, objective.len())?);
@@ -49,7 +49,7 @@ fn constraints(
     relation: Relation,
     variables: usize,
 ) -> Result<Vec<Row>, Problem> {
-    let limits = numbers(&list(case, right, PLACES_MAX)?)?;
+    let limits = numbers(&list(case, right, DIMENSION_MAX)?)?;
     let rows = rows(case, left, limits.len(), variables)?;
     let rows = rows.iter().zip(limits);
     rows.map(|(row, limit)| Ok(Row { coefficients: numbers(row)?, relation, limit })).collect()
@@ -60,7 +60,7 @@ fn bounds(case: &JsonInput, variables: usize) -> Result<Vec<(f64, f64)>, Problem
     if let Some(text) = bounds.value().as_str() {
         return match text.replace(' ', "").as_str() {
             "x>=0" => Ok(vec![(0.0, f64::INFINITY); variables]),
-            _ => Err(bounds.not(r#""x>=0" or a list of [low, high]"#)),
+            _ => Err(bounds.mismatch(r#""x>=0" or a list of [low, high]"#)),
         };
     }
     let items = bounds.items()?;
@@ -78,7 +78,7 @@ fn bounds(case: &JsonInput, variables: usize) -> Result<Vec<(f64, f64)>, Problem
 /// `[low, high]`, null for none.
 fn pair(given: &JsonInput) -> Result<(f64, f64), Problem> {
     let ends = given.items()?;
-    let [low, high] = &ends[..] else { return Err(given.not("[low, high]")) };
+    let [low, high] = &ends[..] else { return Err(given.mismatch("[low, high]")) };
     let end = |end: &JsonInput, none: f64| if end.value().is_null() { Ok(none) } else { end.as_number() };
     Ok((end(low, f64::NEG_INFINITY)?, end(high, f64::INFINITY)?))
 }

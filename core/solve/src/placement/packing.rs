@@ -4,7 +4,7 @@ use super::super::Problem;
 use super::super::answer::Answer;
 use super::super::json_input::JsonInput;
 use super::amount::Unit;
-use super::{ITEMS_MAX, list, numbers, places, row, whole};
+use super::{ITEMS_MAX, indices, integer, list, numbers, row};
 use serde_json::Value;
 use switchyard_algorithms::optimize::fit::{Fit, Order, bins, pack};
 use switchyard_algorithms::optimize::min_cost::{self, Node};
@@ -68,7 +68,7 @@ pub(in super::super) fn vector_bin_packing(case: &JsonInput) -> Result<Answer, P
     let best = found.optimum().ok_or_else(|| super::gave_up(case))?;
     Ok(Answer::Record(vec![
         ("optimum", Answer::Number(best.value as f64)),
-        ("assignment", places(&best.answer)),
+        ("assignment", indices(&best.answer)),
         (
             "heuristics",
             heuristics(
@@ -88,7 +88,7 @@ pub(in super::super) fn vector_bin_packing(case: &JsonInput) -> Result<Answer, P
 /// How many bins each rule needs.
 fn heuristics(items: &[Vec<u64>], capacity: &[u64], rules: &[(&'static str, Fit, Order)]) -> Answer {
     let needed = |&(_, fit, order): &(_, Fit, Order)| {
-        whole(bins(&pack(items, capacity, fit, order).expect("items that are too large were found before")))
+        integer(bins(&pack(items, capacity, fit, order).expect("items that are too large were found before")))
     };
     Answer::Record(rules.iter().map(|rule| (rule.0, needed(rule))).collect())
 }
@@ -120,7 +120,7 @@ pub(in super::super) fn heterogeneous_min_cost(case: &JsonInput) -> Result<Answe
     let nodes = nodes.map(|(capacity, cost)| Ok(Node { capacity, cost: unit.read(cost)? }));
     let nodes = nodes.collect::<Result<Vec<_>, Problem>>()?;
     let pairs = case.list("anti_affinity_pairs")?;
-    let pairs = pairs.iter().map(|pair| apart(pair, items.len())).collect::<Result<Vec<_>, _>>()?;
+    let pairs = pairs.iter().map(|pair| read_anti_affinity(pair, items.len())).collect::<Result<Vec<_>, _>>()?;
     let found = min_cost::search(&nodes, &items, &pairs, Budget::SECONDS);
     if !found.proved {
         return Err(super::gave_up(case));
@@ -130,7 +130,7 @@ pub(in super::super) fn heterogeneous_min_cost(case: &JsonInput) -> Result<Answe
     Ok(Answer::Record(vec![
         ("min_cost", best.map_or_else(none, |best| unit.show(best.value as f64))),
         ("feasible", Answer::Flag(best.is_some())),
-        ("assignment", best.map_or_else(none, |best| places(&best.answer))),
+        ("assignment", best.map_or_else(none, |best| indices(&best.answer))),
     ]))
 }
 
@@ -140,12 +140,12 @@ fn column<'a>(of: &[JsonInput<'a>], key: &str) -> Result<Vec<JsonInput<'a>>, Pro
 }
 
 /// Two items that may not share a node.
-fn apart(pair: &JsonInput, items: usize) -> Result<(usize, usize), Problem> {
+fn read_anti_affinity(pair: &JsonInput, items: usize) -> Result<(usize, usize), Problem> {
     let ends = pair.items()?;
-    let [a, b] = &ends[..] else { return Err(pair.not("two items")) };
+    let [a, b] = &ends[..] else { return Err(pair.mismatch("two items")) };
     let item = |given: &JsonInput| match items {
         0 => Err(given.problem("there are no items")),
-        items => Ok(given.as_whole(0, items as i64 - 1)? as usize),
+        items => Ok(given.as_integer(0, items as i64 - 1)? as usize),
     };
     let (a, b) = (item(a)?, item(b)?);
     if a == b { Err(pair.problem("an item cannot be apart from itself")) } else { Ok((a, b)) }

@@ -4,7 +4,7 @@ use super::super::Problem;
 use super::super::answer::Answer;
 use super::super::json_input::JsonInput;
 use super::amount::Unit;
-use super::{ITEMS_MAX, PLACES_MAX, list};
+use super::{DIMENSION_MAX, ITEMS_MAX, list};
 use switchyard_algorithms::optimize::Budget;
 use switchyard_algorithms::optimize::job_shop::{Operation, solve};
 
@@ -13,7 +13,7 @@ const OPERATIONS_MAX: usize = 2_000;
 
 /// `machines` (how many), `jobs` (lists of `[machine, time]`) → `optimum` (the best makespan found), `proved`.
 pub(in super::super) fn job_shop(case: &JsonInput) -> Result<Answer, Problem> {
-    let machines = case.whole("machines", 1, PLACES_MAX as i64)? as usize;
+    let machines = case.integer("machines", 1, DIMENSION_MAX as i64)? as usize;
     let jobs = list(case, "jobs", ITEMS_MAX)?;
     let jobs = jobs.iter().map(JsonInput::items).collect::<Result<Vec<_>, _>>()?;
     let operations: usize = jobs.iter().map(Vec::len).sum();
@@ -41,6 +41,6 @@ pub(in super::super) fn job_shop(case: &JsonInput) -> Result<Answer, Problem> {
 
 fn parts<'a>(operation: &JsonInput<'a>, machines: usize) -> Result<(usize, JsonInput<'a>), Problem> {
     let parts = operation.items()?;
-    let [machine, time] = &parts[..] else { return Err(operation.not("[machine, time]")) };
-    Ok((machine.as_whole(0, machines as i64 - 1)? as usize, time.clone()))
+    let [machine, time] = &parts[..] else { return Err(operation.mismatch("[machine, time]")) };
+    Ok((machine.as_integer(0, machines as i64 - 1)? as usize, time.clone()))
 }

@@ -10,7 +10,7 @@ const ROLES: [(&str, Role); 3] =
     [("follower", Role::Follower), ("candidate", Role::Candidate), ("leader", Role::Leader)];
 
 /// The most instances after those that are compacted: each hole takes room.
-const INSTANCES: u64 = 10_000;
+const INSTANCES_MAX: u64 = 10_000;
 
 /// What reading a case takes.
 struct Case {
@@ -19,13 +19,13 @@ struct Case {
     max: u64,
 }
 
-pub(crate) fn vector(case: &JsonInput) -> Read<Answer> {
+pub(crate) fn solve_vector(case: &JsonInput) -> Read<Answer> {
     let given = case.field("given", "an object")?;
     let compacted = Index(given.count_or("compacted", 0)?);
-    let reader = Case { servers: Servers::voters(case)?, max: compacted.0 + INSTANCES };
+    let reader = Case { servers: Servers::voters(case)?, max: compacted.0 + INSTANCES_MAX };
     let servers = &reader.servers;
     let mut disk = Storage::default();
-    disk.write(Write::Promise(given.or("promised", Ballot::NONE, |ballot| servers.as_ballot(ballot))?));
+    disk.write(Write::Promise(given.field_or("promised", Ballot::NONE, |ballot| servers.as_ballot(ballot))?));
     disk.write(Write::Compact(Checkpoint { index: compacted, term: Term(0), state: () }));
     for (index, ballot, entry) in reader.accepted(&given)? {
         disk.write(Write::Accept(ballot, index, Entries::one(entry)));
@@ -34,7 +34,7 @@ pub(crate) fn vector(case: &JsonInput) -> Read<Answer> {
     for (index, value) in reader.instances(&given, "chosen")? {
         server.replica.state.learn(index, entry(value.as_text()?));
     }
-    let role = given.word("role", &ROLES)?;
+    let role = given.choice("role", &ROLES)?;
     server.step(|replica, out| replica.assume(role, out));
     for event in case.events("when")? {
         match event.text("type")? {
@@ -56,11 +56,11 @@ pub(crate) fn vector(case: &JsonInput) -> Read<Answer> {
     let chosen = server.replica.state.from(Index::ZERO).filter(|(_, instance)| instance.chosen);
     Ok(answer(&json!({
         "role": word_of(&ROLES, &status.role),
-        "promised": servers.shown(disk.promised),
+        "promised": servers.ballot_json(disk.promised),
         "accepted": reader.proposals(disk.from(Index::ZERO).map(|(index, it)| (index, it.ballot, it.entry))),
         "chosen": chosen.map(|(index, it)| (index.to_string(), command(it.entry))).collect::<Value>(),
         "commit": status.commit,
-        "sends": server.sends(servers, |message| reader.shown(message)),
+        "sends": server.sent_json(servers, |message| reader.message_json(message)),
     })))
 }
 
@@ -70,7 +70,7 @@ impl Case {
             Ok(index) if (1..=self.max).contains(&index) => Ok((Index(index), value)),
             _ => Err(value.problem(format!("expected an instance from 1 to {} as the key", self.max))),
         };
-        given.or(key, Vec::new(), JsonInput::fields)?.into_iter().map(instance).collect()
+        given.field_or(key, Vec::new(), JsonInput::fields)?.into_iter().map(instance).collect()
     }
 
     fn accepted(&self, given: &JsonInput) -> Read<Vec<Accepted<String>>> {
@@ -82,7 +82,7 @@ impl Case {
 
     fn message(&self, event: &JsonInput) -> Read<Message<String, ()>> {
         let ballot = self.servers.ballot(event, "ballot");
-        let instance = || event.whole("instance", 1, self.max as i64).map(|index| Index(index as u64));
+        let instance = || event.integer("instance", 1, self.max as i64).map(|index| Index(index as u64));
         Ok(match event.text("type")? {
             "Prepare" => Message::Prepare { ballot: ballot?, first: event.index("first")? },
             "Promise" => {
@@ -106,8 +106,8 @@ impl Case {
         accepted.map(|(index, ballot, entry)| (index.to_string(), shown(ballot, entry))).collect()
     }
 
-    fn shown(&self, message: &Message<String, ()>) -> Vec<Value> {
-        let show = |ballot: &Ballot| self.servers.shown(*ballot);
+    fn message_json(&self, message: &Message<String, ()>) -> Vec<Value> {
+        let show = |ballot: &Ballot| self.servers.ballot_json(*ballot);
         vec![match message {
             Message::Prepare { ballot, first } => json!({"type": "Prepare", "ballot": show(ballot), "first": first}),
             Message::Promise { ballot, report } => {

@@ -7,13 +7,13 @@ use switchyard_consensus::group::Group;
 use switchyard_consensus::paxos::decree::{Decree, Step};
 use switchyard_consensus::paxos::{Acceptor, Synod};
 
-pub(crate) fn vector(case: &JsonInput) -> Read<Answer> {
+pub(crate) fn solve_vector(case: &JsonInput) -> Read<Answer> {
     let (servers, given) = (Servers::voters(case)?, case.field("given", "an object")?);
     let group = Group { id: servers.at(case, "self")?, all: servers.all() };
-    let promised = given.or("promised", Ballot::NONE, |ballot| servers.as_ballot(ballot))?;
+    let promised = given.field_or("promised", Ballot::NONE, |ballot| servers.as_ballot(ballot))?;
     let mut disk = Acceptor { promised, accepted: accepted(&servers, &given)? };
     let mut decree = Decree::new(group, None, disk.clone());
-    decree.chosen = given.or("chosen", None, |value| value.as_text().map(Some))?;
+    decree.chosen = given.field_or("chosen", None, |value| value.as_text().map(Some))?;
     let mut sends = Vec::new();
     for event in case.events("when")? {
         let mut steps = Vec::new();
@@ -31,18 +31,19 @@ pub(crate) fn vector(case: &JsonInput) -> Read<Answer> {
             match step {
                 Step::Persist(acceptor) => disk = acceptor,
                 Step::Send(to, message) => {
-                    sends.extend(to.iter().map(|to| servers.addressed(to, shown(&servers, &message))))
+                    sends.extend(to.iter().map(|to| servers.with_receiver(to, message_json(&servers, &message))))
                 }
                 Step::Note(_) | Step::BackOff => {}
             }
         }
     }
-    let (promised, accepted) = (servers.shown(disk.promised), proposal(&servers, disk.accepted));
+    let (promised, accepted) = (servers.ballot_json(disk.promised), proposal(&servers, disk.accepted));
     Ok(answer(&json!({"promised": promised, "accepted": accepted, "chosen": decree.chosen, "sends": sends})))
 }
 
 fn accepted<'a>(servers: &Servers, given: &JsonInput<'a>) -> Read<Option<(Ballot, &'a str)>> {
-    given.or("accepted", None, |accepted| Ok(Some((servers.ballot(accepted, "ballot")?, accepted.text("value")?))))
+    given
+        .field_or("accepted", None, |accepted| Ok(Some((servers.ballot(accepted, "ballot")?, accepted.text("value")?))))
 }
 
 fn message<'a>(servers: &Servers, event: &JsonInput<'a>) -> Read<Synod<&'a str>> {
@@ -59,11 +60,11 @@ fn message<'a>(servers: &Servers, event: &JsonInput<'a>) -> Read<Synod<&'a str>>
 }
 
 pub(super) fn proposal(servers: &Servers, accepted: Option<(Ballot, &str)>) -> Value {
-    accepted.map_or(Value::Null, |(ballot, value)| json!({"ballot": servers.shown(ballot), "value": value}))
+    accepted.map_or(Value::Null, |(ballot, value)| json!({"ballot": servers.ballot_json(ballot), "value": value}))
 }
 
-fn shown(servers: &Servers, message: &Synod<&str>) -> Value {
-    let show = |ballot| servers.shown(ballot);
+fn message_json(servers: &Servers, message: &Synod<&str>) -> Value {
+    let show = |ballot| servers.ballot_json(ballot);
     match *message {
         Synod::Prepare { ballot } => json!({"type": "Prepare", "ballot": show(ballot)}),
         Synod::Promise { ballot, accepted } => {

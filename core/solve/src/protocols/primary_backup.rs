@@ -16,10 +16,10 @@ use switchyard_consensus::{Effect, Entries, Index, Request, RequestId, Response,
 const DRIFT_MAX: i64 = 999_999;
 
 pub(crate) fn lease(case: &JsonInput) -> Read<Answer> {
-    let lease = Duration(case.whole("leaseMs", 1, NUMBER_MAX)? as u64);
-    let hold = Params { lease, drift_ppm: case.whole("driftPpm", 0, DRIFT_MAX)? as u32, ..Params::default() }.hold();
+    let lease = Duration(case.integer("leaseMs", 1, NUMBER_MAX)? as u64);
+    let hold = Params { lease, drift_ppm: case.integer("driftPpm", 0, DRIFT_MAX)? as u32, ..Params::default() }.hold();
     let real = |span: Duration, clock| {
-        case.whole(clock, -DRIFT_MAX, NUMBER_MAX).map(|ppm| span.0 as f64 * 1e6 / (1e6 + ppm as f64))
+        case.integer(clock, -DRIFT_MAX, NUMBER_MAX).map(|ppm| span.0 as f64 * 1e6 / (1e6 + ppm as f64))
     };
     let overlap = real(hold, "holderPpm")? - real(lease, "servicePpm")?;
     Ok(numbers([("holdMs", hold.0 as f64), ("overlapMs", overlap.max(0.0))]))
@@ -34,20 +34,20 @@ struct Host {
     /// The numbers of pings, by when they were sent.
     pings: BTreeMap<u64, u64>,
     /// The places of writes that wait for their answer.
-    open: Vec<u64>,
+    pending_writes: Vec<u64>,
 }
 
-pub(crate) fn vector(case: &JsonInput) -> Read<Answer> {
+pub(crate) fn solve_vector(case: &JsonInput) -> Read<Answer> {
     let mut host = Host::new(case)?;
     let mut responds = Vec::new();
     for event in case.events("when")? {
         host.step(&event)?;
-        responds = host.responds();
+        responds = host.responses();
     }
     let Host { servers, server, due, .. } = &host;
     let (Durable { view, complete, .. }, id) = (server.boot.storage.0, server.boot.id);
-    let sends = server.sends(servers, |message| host.shown(message));
-    let mut shown = json!({"view": host.shown_view(view), "sends": sends, "responds": responds});
+    let sends = server.sent_json(servers, |message| host.message_json(message));
+    let mut shown = json!({"view": host.view_json(view), "sends": sends, "responds": responds});
     let (role, lease) = if servers.number(id) == 0 {
         let heard =
             |id| Some((servers.number(id).to_string(), due.get(&Timer::Silent(id))? - server.boot.params.lease.0));
@@ -66,7 +66,7 @@ pub(crate) fn vector(case: &JsonInput) -> Read<Answer> {
 }
 
 fn view(servers: &Servers, given: &JsonInput) -> Read<View> {
-    given.or("view", View::default(), |view| {
+    given.field_or("view", View::default(), |view| {
         let (primary, backups) = (Some(servers.at(view, "primary")?), servers.set(view, "backups")?);
         Ok(View { number: Term(view.count("number")?), primary, backups })
     })
@@ -78,8 +78,9 @@ impl Host {
         // Server 0 is the service, which is the last replica.
         servers.0.retain(|number| *number != 0);
         servers.0.push(0);
-        let option =
-            |key, default, most| case.or("options", default, |all| all.or(key, default, |it| it.as_whole(0, most)));
+        let option = |key, default, most| {
+            case.field_or("options", default, |all| all.field_or(key, default, |it| it.as_integer(0, most)))
+        };
         let params = Params {
             lease: Duration(option("leaseMs", 100, NUMBER_MAX)? as u64),
             drift_ppm: option("driftPpm", 0, DRIFT_MAX)? as u32,
@@ -89,10 +90,11 @@ impl Host {
         let (id, view) = (servers.at(case, "self")?, view(&servers, &given)?);
         let is_service = servers.number(id) == 0;
         let is_complete =
-            if is_service { given.or("acked", false, JsonInput::as_flag)? } else { view.members().contains(id) };
+            if is_service { given.field_or("acked", false, JsonInput::as_flag)? } else { view.members().contains(id) };
         let durable = Durable { view, complete: if is_complete { view.number } else { Term(0) }, starts: 0 };
         let server = Server::new(id, &servers, params, (durable, journal(given.commands("log")?)));
-        let mut host = Self { servers, server, now: 0, due: BTreeMap::new(), pings: BTreeMap::new(), open: Vec::new() };
+        let mut host =
+            Self { servers, server, now: 0, due: BTreeMap::new(), pings: BTreeMap::new(), pending_writes: Vec::new() };
         let (commit, lease_until) = (Index(given.count_or("commit", 0)?), given.count_or("leaseUntil", 0)?);
         if !is_service {
             host.server.fire(Timer::Ping);
@@ -101,10 +103,10 @@ impl Host {
         host.server.step(|replica, out| _ = replica.log.execute(commit, out));
         let replica = &mut host.server.replica;
         if view.primary == Some(id) {
-            host.open.extend(commit.next().0..=replica.log.last().0);
+            host.pending_writes.extend(commit.next().0..=replica.log.last().0);
         }
         host.due.insert(if is_service { Timer::Lease } else { Timer::Hold(replica.lease.granted) }, lease_until);
-        for (number, when) in given.or("lastPing", Vec::new(), JsonInput::fields)? {
+        for (number, when) in given.field_or("lastPing", Vec::new(), JsonInput::fields)? {
             let known = number.parse().ok().and_then(|number| host.servers.find(number));
             let id = known.ok_or_else(|| when.problem("expected one of the servers as the key"))?;
             replica.service.alive = replica.service.alive.with(id);
@@ -114,7 +116,7 @@ impl Host {
     }
 
     /// Takes note of the timers that the last step set, at `now`.
-    fn keep_timers(&mut self, now: u64) {
+    fn record_timers(&mut self, now: u64) {
         for effect in &self.server.effects {
             if let Effect::SetTimer { timer: timer @ (Timer::Hold(_) | Timer::Lease | Timer::Silent(_)), min, .. } =
                 *effect
@@ -126,7 +128,7 @@ impl Host {
 
     fn ping(&mut self, now: u64) {
         self.server.fire(Timer::Ping);
-        self.keep_timers(now);
+        self.record_timers(now);
         self.pings.insert(now, self.server.replica.lease.sent);
     }
 
@@ -148,22 +150,22 @@ impl Host {
             "Tick" => self.server.fire(Timer::Tick),
             "PingTimeout" => self.ping(self.now),
             "Request" => self.server.propose(event.text("op")?, Stamp::default()),
-            "Read" => self.server.ask(Request::Read(RequestId(0))),
+            "Read" => self.server.submit(Request::Read(RequestId(0))),
             "Restart" => {
-                (self.due, self.open) = Default::default();
+                (self.due, self.pending_writes) = Default::default();
                 self.server.restart();
             }
             _ => self.server.receive(self.message(event)?, self.servers.at(event, "from")?),
         }
-        self.keep_timers(self.now);
+        self.record_timers(self.now);
         Ok(())
     }
 
-    fn responds(&mut self) -> Vec<Value> {
+    fn responses(&mut self) -> Vec<Value> {
         let mut responds = Vec::new();
         for effect in &self.server.effects {
             match effect {
-                Effect::Respond(Response::Proposed { index, .. }) => self.open.push(index.0),
+                Effect::Respond(Response::Proposed { index, .. }) => self.pending_writes.push(index.0),
                 Effect::Respond(Response::ReadAt { index, .. }) => {
                     responds.push(json!({"type": "Value", "commit": index}))
                 }
@@ -172,9 +174,9 @@ impl Host {
             }
         }
         if self.server.boot.storage.0.view.primary != Some(self.server.boot.id) {
-            self.open.clear();
+            self.pending_writes.clear();
         }
-        let done = self.server.applied().filter(|(index, _)| self.open.contains(index));
+        let done = self.server.applied().filter(|(index, _)| self.pending_writes.contains(index));
         responds.extend(done.map(|(index, _)| json!({"type": "Done", "index": index})));
         responds
     }
@@ -185,7 +187,7 @@ impl Host {
             "Ping" => Message::Ping { view: number?, ping: event.count("sent")? },
             "View" => Message::View {
                 view: view(&self.servers, event)?,
-                lease: event.or("lease", false, JsonInput::as_flag)?,
+                lease: event.field_or("lease", false, JsonInput::as_flag)?,
                 ping: self.pings.get(&event.count("sent")?).copied().unwrap_or(0),
             },
             "Sync" => {
@@ -203,20 +205,20 @@ impl Host {
         })
     }
 
-    fn shown_view(&self, view: View) -> Value {
+    fn view_json(&self, view: View) -> Value {
         let number = |id: ReplicaId| self.servers.number(id);
         let backups: Vec<_> = view.backups.iter().map(number).collect();
         view.primary.map_or(Value::Null, |id| json!({"number": view.number, "primary": number(id), "backups": backups}))
     }
 
-    fn shown(&self, message: &Message<String, ()>) -> Vec<Value> {
+    fn message_json(&self, message: &Message<String, ()>) -> Vec<Value> {
         vec![match message {
             Message::Ping { view, .. } => json!({"type": "Ping", "view": view, "sent": self.now}),
             Message::View { view, lease, ping } => {
-                json!({"type": "View", "view": self.shown_view(*view), "lease": lease, "sent": ping})
+                json!({"type": "View", "view": self.view_json(*view), "lease": lease, "sent": ping})
             }
             Message::Sync { view, log, commit } => {
-                json!({"type": "Sync", "view": self.shown_view(*view), "log": commands(log), "commit": commit})
+                json!({"type": "Sync", "view": self.view_json(*view), "log": commands(log), "commit": commit})
             }
             Message::Synced { view } => json!({"type": "Synced", "view": view}),
             Message::Replicate { view, first, entries, .. } => {

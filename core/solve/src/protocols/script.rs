@@ -55,7 +55,7 @@ impl<P: Protocol<Command = String>> Cluster<P> {
             if before.role == Role::Leader {
                 resign(&mut self.servers[id.index()], is_behind);
             }
-            self.act(id, |server| server.ask(Request::Campaign));
+            self.act(id, |server| server.submit(Request::Campaign));
             self.flow(with);
             let after = self.status(id);
             if after.role == Role::Leader || !is_behind || after.term == before.term {
@@ -78,12 +78,12 @@ pub(crate) fn solve(case: &JsonInput) -> Read<Answer> {
                 server.fire(vr::Timer::Failure);
             }
         }),
-        _ => Err(case.field("protocol", "a text")?.not("one of raft, multi_paxos, zab, vr")),
+        _ => Err(case.field("protocol", "a text")?.mismatch("one of raft, multi_paxos, zab, vr")),
     }
 }
 
 fn run<P: Protocol<Command = String>>(case: &JsonInput, params: P::Params, resign: Resign<P>) -> Read<Answer> {
-    let servers = Servers((1..=case.whole("servers", 1, CONTROL_NODES)? as u64).collect());
+    let servers = Servers((1..=case.integer("servers", 1, CONTROL_NODES)? as u64).collect());
     let mut cluster = Cluster::new(&servers, params);
     let mut elected = Vec::new();
     for step in case.events("steps")? {

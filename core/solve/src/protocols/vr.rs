@@ -34,20 +34,20 @@ impl Clients {
     }
 }
 
-pub(crate) fn vector(case: &JsonInput) -> Read<Answer> {
+pub(crate) fn solve_vector(case: &JsonInput) -> Read<Answer> {
     let (servers, given) = (Servers::voters(case)?, case.field("given", "an object")?);
     let mut server =
         Server::<Vr<_, _>>::new(servers.at(case, "self")?, &servers, Params::default(), Storage::default());
     let (view, commit) = (given.count_or("view", 0)?, Index(given.count_or("commit", 0)?));
     let numbers = Numbers { starts: 1, view, last_normal_view: given.count_or("lastNormalView", view)? };
     (server.replica.numbers, server.boot.storage.0, server.replica.mode) =
-        (numbers, numbers, given.word("status", &MODES)?);
+        (numbers, numbers, given.choice("status", &MODES)?);
     server.replica.log.append(given.commands("log")?);
     server.step(|replica, out| _ = replica.log.execute(commit, out));
     let mut clients = Clients::default();
-    for (name, last) in given.or("clients", Vec::new(), JsonInput::fields)? {
+    for (name, last) in given.field_or("clients", Vec::new(), JsonInput::fields)? {
         let (stamp, _) = clients.stamp(&name, last.count("request")?);
-        if last.or("done", false, JsonInput::as_flag)? {
+        if last.field_or("done", false, JsonInput::as_flag)? {
             clients.executed.record(stamp, ());
         }
     }
@@ -62,7 +62,7 @@ pub(crate) fn vector(case: &JsonInput) -> Read<Answer> {
         "lastNormalView": replica.numbers.last_normal_view,
         "log": commands(&replica.log.after(Index::ZERO)),
         "commit": replica.log.commit(),
-        "sends": server.sends(&servers, |message| vec![shown(message)]),
+        "sends": server.sent_json(&servers, |message| vec![message_json(message)]),
         "responds": responds,
     })))
 }
@@ -129,14 +129,14 @@ fn message(event: &JsonInput) -> Read<Message<String, ()>> {
         "NewState" => Message::NewState { view: view?, state: state(event.index("first")?.previous())? },
         "Recovery" => Message::Recovery { view: event.count_or("view", 0)?, nonce: nonce? + NONCE },
         "RecoveryResponse" => {
-            let state = event.or("log", None, |_| state(Index::ZERO).map(Some))?;
+            let state = event.field_or("log", None, |_| state(Index::ZERO).map(Some))?;
             Message::RecoveryResponse { view: view?, nonce: nonce? + NONCE, state }
         }
         _ => return event.unknown_event(),
     })
 }
 
-fn shown(message: &Message<String, ()>) -> Value {
+fn message_json(message: &Message<String, ()>) -> Value {
     let with = |state: Option<&State<String, ()>>, mut message: Value| {
         message["log"] = json!(state.map(|state| commands(&state.log)));
         message["commit"] = json!(state.map(|state| state.commit));

@@ -15,7 +15,7 @@ const PHASES: [(&str, Phase); 4] = [
 /// Whether the server's leader is the server itself.
 const ROLES: [(&str, Option<bool>); 3] = [("looking", None), ("following", Some(false)), ("leading", Some(true))];
 
-pub(crate) fn vector(case: &JsonInput) -> Read<Answer> {
+pub(crate) fn solve_vector(case: &JsonInput) -> Read<Answer> {
     let (servers, given) = (Servers::voters(case)?, case.field("given", "an object")?);
     let (id, History { log, last }) = (servers.at(case, "self")?, history(&given)?);
     let disk = Storage {
@@ -25,8 +25,8 @@ pub(crate) fn vector(case: &JsonInput) -> Read<Answer> {
         last_zxid: last,
     };
     let mut server = Server::<Zab<_, _>>::new(id, &servers, Params::default(), disk);
-    let leader = given.word("role", &ROLES)?.map(|leads| if leads { Ok(id) } else { servers.at(&given, "leader") });
-    let (phase, commit) = (given.word("phase", &PHASES)?, Index(given.count_or("commit", 0)?));
+    let leader = given.choice("role", &ROLES)?.map(|leads| if leads { Ok(id) } else { servers.at(&given, "leader") });
+    let (phase, commit) = (given.choice("phase", &PHASES)?, Index(given.count_or("commit", 0)?));
     server.replica.assume(leader.transpose()?, phase, commit, servers.set(&given, "followers")?);
     // A case's AckNewLeader does not say which history it means: it is the one that the follower was sent.
     let mut offered = vec![Index::ZERO; servers.0.len()];
@@ -61,7 +61,7 @@ pub(crate) fn vector(case: &JsonInput) -> Read<Answer> {
         "currentEpoch": disk.current_epoch,
         "history": zxids(disk.history.log.iter()),
         "commit": status.commit,
-        "sends": server.sends(&servers, |message| shown(message, server.applied().map(|(_, entry)| entry))),
+        "sends": server.sent_json(&servers, |message| message_json(message, server.applied().map(|(_, entry)| entry))),
     })))
 }
 
@@ -72,7 +72,7 @@ pub(crate) fn election(case: &JsonInput) -> Read<Answer> {
     let mut cluster = Cluster::<Zab<_, ()>>::new(&servers, Params::default());
     for given in &list {
         let (id, epoch) = (servers.at(given, "id")?, Term(given.count("currentEpoch")?));
-        let last_zxid = given.or("lastZxid", Zxid::default(), zxid)?;
+        let last_zxid = given.field_or("lastZxid", Zxid::default(), zxid)?;
         let disk = Storage { accepted_epoch: epoch, current_epoch: epoch, last_zxid, ..Storage::default() };
         cluster.servers[id.index()] = Server::new(id, &servers, Params::default(), disk);
     }
@@ -102,7 +102,7 @@ fn zxids<'a>(entries: impl Iterator<Item = &'a Entry<String>>) -> Vec<Value> {
 }
 
 fn history(given: &JsonInput) -> Read<History<String, ()>> {
-    let all = given.or("history", Vec::new(), JsonInput::items)?.iter().map(zxid).collect::<Read<Vec<_>>>()?;
+    let all = given.field_or("history", Vec::new(), JsonInput::items)?.iter().map(zxid).collect::<Read<Vec<_>>>()?;
     let last = all.last().copied().unwrap_or_default();
     Ok(History { log: suffix(Index::ZERO, all.into_iter().map(transaction).collect()), last })
 }
@@ -129,7 +129,7 @@ fn message(event: &JsonInput, offered: Index) -> Read<Message<String, ()>> {
 }
 
 /// `delivered` is what the step committed.
-fn shown<'a>(message: &Message<String, ()>, delivered: impl Iterator<Item = &'a Entry<String>>) -> Vec<Value> {
+fn message_json<'a>(message: &Message<String, ()>, delivered: impl Iterator<Item = &'a Entry<String>>) -> Vec<Value> {
     let whole = |history: &History<String, ()>| zxids(history.log.entries.iter());
     vec![match message {
         Message::FollowerInfo { accepted_epoch } => json!({"type": "FollowerInfo", "acceptedEpoch": accepted_epoch}),

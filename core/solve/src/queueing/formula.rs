@@ -105,10 +105,10 @@ fn shortest_remaining(arrival_rate: f64, service: &Service) -> f64 {
     }
     let idle = |x: f64| 1.0 - arrival_rate * service.first_moment_up_to(x);
     let wait = service.integrate(|x| {
-        let work = service.second_moment_up_to(x) + x * x * service.beyond(x);
+        let work = service.second_moment_up_to(x) + x * x * service.survival(x);
         service.density(x) * arrival_rate * work / (2.0 * idle(x) * idle(x))
     });
-    let residence = service.start() + service.integrate(|x| service.beyond(x) / idle(x));
+    let residence = service.start() + service.integrate(|x| service.survival(x) / idle(x));
     wait + residence
 }
 

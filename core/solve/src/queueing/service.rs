@@ -1,7 +1,7 @@
 //! Service times as theory needs them: moments, partial moments, and integrals over all sizes.
 
 use crate::Problem;
-use crate::json_input::{JsonInput, short};
+use crate::json_input::{JsonInput, quote_truncated};
 use std::f64::consts::{FRAC_PI_2, SQRT_2, TAU};
 
 /// The most phases of an Erlang service time.
@@ -60,7 +60,7 @@ impl Service {
             "hyperexponential" => {
                 let p = given.field("p", "a probability from 0 to 1")?;
                 if !(0.0..=1.0).contains(&p.as_number()?) {
-                    return Err(p.not("a probability from 0 to 1"));
+                    return Err(p.mismatch("a probability from 0 to 1"));
                 }
                 Self::Hyperexponential {
                     p: p.as_number()?,
@@ -70,7 +70,7 @@ impl Service {
             }
             "erlang" => {
                 let named = ["k", "shape", "phases", "stages"].into_iter().find(|key| given.value().get(key).is_some());
-                let phases = given.whole(named.unwrap_or("k"), 1, PHASES_MAX)?;
+                let phases = given.integer(named.unwrap_or("k"), 1, PHASES_MAX)?;
                 Self::Erlang { phases, mean: given.positive("mean")? }
             }
             "lognormal" => {
@@ -84,7 +84,7 @@ impl Service {
             "pareto" => {
                 let shape = given.field("shape", "a number above 1")?;
                 if shape.as_number()? <= 1.0 {
-                    return Err(shape.not("a number above 1, else there is no mean"));
+                    return Err(shape.mismatch("a number above 1, else there is no mean"));
                 }
                 Self::Pareto { scale: given.positive("scale")?, shape: shape.as_number()? }
             }
@@ -92,7 +92,7 @@ impl Service {
             _ => {
                 let known =
                     "deterministic, exponential, uniform, hyperexponential, erlang, lognormal, pareto, bounded_pareto";
-                let message = format!("there is no service {}: expected one of {known}", short(kind));
+                let message = format!("there is no service {}: expected one of {known}", quote_truncated(kind));
                 return Err(given.problem_at("kind", message));
             }
         })
@@ -167,14 +167,14 @@ impl Service {
     }
 
     /// 1 − F(x), for x from the smallest size up.
-    pub fn beyond(&self, x: f64) -> f64 {
+    pub fn survival(&self, x: f64) -> f64 {
         match *self {
             Self::Deterministic { .. } => 0.0,
             Self::Exponential { mean } => libm::exp(-x / mean),
             Self::Uniform { low, high } => (high - x) / (high - low),
             Self::Hyperexponential { p, mean1, mean2 } => p * libm::exp(-x / mean1) + (1.0 - p) * libm::exp(-x / mean2),
-            Self::Erlang { phases, mean } => 1.0 - erlang_up_to(phases, x * phases as f64 / mean),
-            Self::Lognormal { .. } => normal_up_to(-self.standardised(x, 0.0)),
+            Self::Erlang { phases, mean } => 1.0 - erlang_cdf(phases, x * phases as f64 / mean),
+            Self::Lognormal { .. } => normal_cdf(-self.standardised(x, 0.0)),
             Self::Pareto { scale, shape } => libm::pow(scale / x, shape),
             Self::BoundedPareto { low, high, shape } => {
                 (libm::pow(low / x, shape) - libm::pow(low / high, shape)) / bounded_share(low, high, shape)
@@ -186,13 +186,13 @@ impl Service {
     pub fn first_moment_up_to(&self, x: f64) -> f64 {
         match *self {
             Self::Deterministic { mean } => mean,
-            Self::Exponential { mean } => mean * erlang_up_to(2, x / mean),
+            Self::Exponential { mean } => mean * erlang_cdf(2, x / mean),
             Self::Uniform { low, high } => (x * x - low * low) / (2.0 * (high - low)),
             Self::Hyperexponential { p, mean1, mean2 } => {
-                p * mean1 * erlang_up_to(2, x / mean1) + (1.0 - p) * mean2 * erlang_up_to(2, x / mean2)
+                p * mean1 * erlang_cdf(2, x / mean1) + (1.0 - p) * mean2 * erlang_cdf(2, x / mean2)
             }
-            Self::Erlang { phases, mean } => mean * erlang_up_to(phases + 1, x * phases as f64 / mean),
-            Self::Lognormal { mean, .. } => mean * normal_up_to(self.standardised(x, 1.0)),
+            Self::Erlang { phases, mean } => mean * erlang_cdf(phases + 1, x * phases as f64 / mean),
+            Self::Lognormal { mean, .. } => mean * normal_cdf(self.standardised(x, 1.0)),
             Self::Pareto { scale, shape } => self.mean() * (1.0 - libm::pow(scale / x, shape - 1.0)),
             Self::BoundedPareto { low, high, shape } => bounded_moment(1.0, low, high, shape, x),
         }
@@ -202,18 +202,18 @@ impl Service {
     pub fn second_moment_up_to(&self, x: f64) -> f64 {
         match *self {
             Self::Deterministic { mean } => mean * mean,
-            Self::Exponential { mean } => 2.0 * mean * mean * erlang_up_to(3, x / mean),
+            Self::Exponential { mean } => 2.0 * mean * mean * erlang_cdf(3, x / mean),
             Self::Uniform { low, high } => (x * x * x - low * low * low) / (3.0 * (high - low)),
             Self::Hyperexponential { p, mean1, mean2 } => {
-                let part = |mean: f64| 2.0 * mean * mean * erlang_up_to(3, x / mean);
+                let part = |mean: f64| 2.0 * mean * mean * erlang_cdf(3, x / mean);
                 p * part(mean1) + (1.0 - p) * part(mean2)
             }
             Self::Erlang { phases, mean } => {
                 let scale = mean / phases as f64;
-                mean * (mean + scale) * erlang_up_to(phases + 2, x / scale)
+                mean * (mean + scale) * erlang_cdf(phases + 2, x / scale)
             }
             Self::Lognormal { mean, sigma } => {
-                mean * mean * libm::exp(sigma * sigma) * normal_up_to(self.standardised(x, 2.0))
+                mean * mean * libm::exp(sigma * sigma) * normal_cdf(self.standardised(x, 2.0))
             }
             // Also right for a shape below 2, where both parts are negative.
             Self::Pareto { scale, shape: 2.0 } => 2.0 * scale * scale * libm::log(x / scale),
@@ -287,8 +287,8 @@ impl Service {
 fn read_uniform(given: &JsonInput) -> Result<Service, Problem> {
     let (low, high) = (given.field("low", "a number from 0 up")?, given.positive("high")?);
     match low.as_number()? {
-        bound if bound < 0.0 => Err(low.not("a number from 0 up")),
-        bound if bound > high => Err(low.not("at most high")),
+        bound if bound < 0.0 => Err(low.mismatch("a number from 0 up")),
+        bound if bound > high => Err(low.mismatch("at most high")),
         bound if bound == high => Ok(Service::Deterministic { mean: high }),
         bound => Ok(Service::Uniform { low: bound, high }),
     }
@@ -335,7 +335,7 @@ fn exponential_density(mean: f64, x: f64) -> f64 {
     libm::exp(-x / mean) / mean
 }
 
-fn normal_up_to(z: f64) -> f64 {
+fn normal_cdf(z: f64) -> f64 {
     libm::erfc(-z / SQRT_2) / 2.0
 }
 
@@ -349,7 +349,7 @@ fn poisson(mean: f64, count: i64) -> f64 {
 
 /// The chance that the sum of `phases` exponentials of mean 1 is at most x: that a Poisson variable of mean x is at
 /// least `phases`. Summed on the side where it is small.
-fn erlang_up_to(phases: i64, x: f64) -> f64 {
+fn erlang_cdf(phases: i64, x: f64) -> f64 {
     if x > phases as f64 {
         return 1.0 - (0..phases).map(|count| poisson(x, count)).sum::<f64>();
     }

@@ -7,7 +7,7 @@ use super::service::Service;
 use super::{Order, Station};
 use crate::answer::{Answer, numbers};
 use crate::json_input::JsonInput;
-use crate::{Problem, setting};
+use crate::{Problem, scenarios};
 use switchyard_base::clock::{Duration, Time};
 use switchyard_base::dist::{ArrivalSampler, Sampler};
 use switchyard_base::ids::ClassId;
@@ -28,7 +28,7 @@ const SERVERS_MAX: i64 = 1_000;
 const STEPS_PER_JOB: u64 = 500;
 
 pub(super) fn measure(case: &JsonInput, station: &Station, run: &JsonInput) -> Result<Answer, Problem> {
-    let samples = run.whole("samples", 10, SAMPLES_MAX)? as u64;
+    let samples = run.integer("samples", 10, SAMPLES_MAX)? as u64;
     let seed = read_seed(&run.field("seed", "a whole number from 0 up")?)?;
     let plan = Plan { samples, seed };
     match station {
@@ -76,7 +76,7 @@ pub(super) fn measure(case: &JsonInput, station: &Station, run: &JsonInput) -> R
 fn read_seed(given: &JsonInput) -> Result<u64, Problem> {
     let value = given.value();
     let seed = value.as_u64().or_else(|| value.as_str()?.parse().ok());
-    seed.ok_or_else(|| given.not("a whole number from 0 up, at most 64 bits"))
+    seed.ok_or_else(|| given.mismatch("a whole number from 0 up, at most 64 bits"))
 }
 
 struct Plan {
@@ -103,7 +103,7 @@ impl Plan {
         });
         let workload =
             workload.collect::<Result<Vec<_>, String>>().map_err(|message| case.problem_at("params", message))?;
-        let scenario = Scenario { seed: self.seed, ..setting::scenario(servers, queue(policy), workload) };
+        let scenario = Scenario { seed: self.seed, ..scenarios::scenario(servers, queue(policy), workload) };
         let mut world = World::new(&scenario).map_err(|problem| case.problem_at("params", problem.to_string()))?;
         let mut meter = Meter { jobs: Vec::with_capacity(self.samples as usize), scale, servers };
         match world.run_some(Time::NEVER, self.samples.saturating_mul(STEPS_PER_JOB), &mut meter) {
@@ -126,13 +126,13 @@ impl Plan {
             Service::Pareto { scale, shape } => Distribution::Pareto { scale: length(scale)?, shape },
             Service::Erlang { phases, mean } => {
                 let phase = Sampler::new(&Distribution::Exponential { mean: length(mean / phases as f64)? })?;
-                return self.written_out(place, rate, |rng| (0..phases).map(|_| phase.sample(rng)).sum());
+                return self.listed_source(place, rate, |rng| (0..phases).map(|_| phase.sample(rng)).sum());
             }
             // By its inverse: low (1 − u · share)^(−1/α).
             Service::BoundedPareto { low, high, shape } => {
                 let longest = length(high)?;
                 let share = 1.0 - libm::pow(low / high, shape);
-                return self.written_out(place, rate, |rng| {
+                return self.listed_source(place, rate, |rng| {
                     let size = low * libm::pow(1.0 - rng.unit() * share, -1.0 / shape);
                     length(size).unwrap_or(longest)
                 });
@@ -143,20 +143,20 @@ impl Plan {
             service: Some(drawn),
             limit: Some(self.samples),
             priority: Some(place as i32),
-            ..setting::source(&format!("class {}", place + 1))
+            ..scenarios::source(&format!("class {}", place + 1))
         })
     }
 
     /// A service that scenarios do not have: its tasks are written out one by one.
-    fn written_out(&self, place: usize, rate: f64, work: impl Fn(&mut Rng) -> Duration) -> Result<Source, String> {
+    fn listed_source(&self, place: usize, rate: f64, work: impl Fn(&mut Rng) -> Duration) -> Result<Source, String> {
         let mut rng = Rng::stream(self.seed, &format!("phases/{place}"));
         let mut arrivals = ArrivalSampler::new(&Arrivals::Poisson { rate })?;
         let mut now = Time::ZERO;
         let tasks = (0..self.samples).map(|_| {
             now = arrivals.next(now, &mut rng);
-            setting::task(now, work(&mut rng), Some(place as i32))
+            scenarios::task(now, work(&mut rng), Some(place as i32))
         });
-        Ok(Source { tasks: tasks.collect(), ..setting::source(&format!("class {}", place + 1)) })
+        Ok(Source { tasks: tasks.collect(), ..scenarios::source(&format!("class {}", place + 1)) })
     }
 }
 

@@ -16,7 +16,7 @@ const EVENTS: &str = "RequestVote, RequestVoteReply, AppendEntries, AppendEntrie
 impl Bench {
     pub(super) fn on_event(&mut self, event: &JsonInput) -> Result<(), Problem> {
         self.sent.clear();
-        self.asked_by = None;
+        self.last_sender = None;
         let kind = event.text("type")?;
         match kind {
             "ElectionTimeout" => {
@@ -41,8 +41,8 @@ impl Bench {
                 self.on_request(Request::Transfer { id: RequestId(0), to });
             }
             "ReadIndex" => {
-                let id = RequestId(self.asked.len() as u64);
-                self.asked.push(event.optional("ctx")?.map(|ctx| ctx.value().clone()).unwrap_or_default());
+                let id = RequestId(self.read_contexts.len() as u64);
+                self.read_contexts.push(event.optional("ctx")?.map(|ctx| ctx.value().clone()).unwrap_or_default());
                 self.on_request(Request::Read(id));
             }
             "HeartbeatRoundAck" => {
@@ -178,7 +178,7 @@ impl Bench {
                 Membership { voters, outgoing: ReplicaSet::EMPTY, learners }
             }
         };
-        let offset = event.optional("offset")?.map_or(Ok(0), |offset| offset.as_whole(0, super::NUMBER_MAX))? as u64;
+        let offset = event.optional("offset")?.map_or(Ok(0), |offset| offset.as_integer(0, super::NUMBER_MAX))? as u64;
         let done = event.optional("done")?.map_or(Ok(true), |done| done.as_flag())?;
         Ok(Message::InstallSnapshot {
             term: term_of_leader,

@@ -1,6 +1,6 @@
 //! Exercises about gangs, borrowed quota and speculative copies.
 
-use super::{Answer, JsonInput, Problem, Solved, list, moment, record, word};
+use super::{Answer, JsonInput, Problem, Solved, list, record, time, word};
 use switchyard_base::clock::{Duration, Time};
 use switchyard_policies::batch::gang::{self, Admission, Gang};
 use switchyard_policies::batch::reclaim::{Cohort, Preempts, Workload};
@@ -16,7 +16,7 @@ pub(crate) fn gang_admit(case: &JsonInput) -> Solved {
         }
         names.push(name);
         gangs.push(Gang {
-            members: given.read("members", JsonInput::as_count_of_some)?,
+            members: given.read("members", JsonInput::as_positive_count)?,
             runs: given.read("runs", JsonInput::as_millis)?,
             arrives: Time::ZERO + given.read_or("arrives", JsonInput::as_millis, Duration::ZERO)?,
         });
@@ -28,7 +28,7 @@ pub(crate) fn gang_admit(case: &JsonInput) -> Solved {
         _ => {
             let mut left: Vec<_> = gangs.iter().map(|gang| gang.members).collect();
             for pod in case.short_list("pods")? {
-                let place = named(&pod, &names, "the name of a gang")?;
+                let place = name_index(&pod, &names, "the name of a gang")?;
                 left[place] = left[place].checked_sub(1).ok_or_else(|| pod.problem("its gang has no more members"))?;
                 order.push(place);
             }
@@ -36,13 +36,13 @@ pub(crate) fn gang_admit(case: &JsonInput) -> Solved {
         }
     };
     let starts = gang::starts(case.read("slots", JsonInput::as_quantity)?, &gangs, admission);
-    let starts = names.iter().zip(starts).map(|(name, at)| ((*name).to_owned(), at.map_or(Answer::Nothing, moment)));
+    let starts = names.iter().zip(starts).map(|(name, at)| ((*name).to_owned(), at.map_or(Answer::Null, time)));
     record([("starts", Answer::Map(starts.collect()))])
 }
 
-fn named(given: &JsonInput, names: &[&str], expected: &str) -> Result<usize, Problem> {
+fn name_index(given: &JsonInput, names: &[&str], expected: &str) -> Result<usize, Problem> {
     let name = given.as_text()?;
-    names.iter().position(|known| *known == name).ok_or_else(|| given.not(expected))
+    names.iter().position(|known| *known == name).ok_or_else(|| given.mismatch(expected))
 }
 
 /// `queues`, `running`, `incoming`, `reclaimWithinCohort`, `withinClusterQueue` → the `outcome`, and what is `preempted`.
@@ -51,7 +51,7 @@ pub(crate) fn reclaim(case: &JsonInput) -> Solved {
     let size = |given: &JsonInput| Ok::<_, Problem>((given.as_within(0.0, 1e9)? * 1e3).round() as u64);
     let queues = case.field("queues", "an object")?.fields()?;
     let queue_names: Vec<_> = queues.iter().map(|(name, _)| name.as_str()).collect();
-    let queue = |given: &JsonInput| named(given, &queue_names, "the name of a queue");
+    let queue = |given: &JsonInput| name_index(given, &queue_names, "the name of a queue");
     let quotas = queues.iter().map(|(_, quota)| size(quota)).collect::<Result<Vec<_>, _>>()?;
     let (mut names, mut running) = (Vec::new(), Vec::new());
     for given in case.short_list("running")? {
@@ -98,7 +98,7 @@ pub(crate) fn late(case: &JsonInput) -> Solved {
     }
     let is_asker_slow = case.read_or("askerSlow", JsonInput::as_flag, false)?;
     let copy = rule.copy(&tasks, case.read_or("copies", JsonInput::as_quantity, 0)?).filter(|_| !is_asker_slow);
-    let left = |task: &Running| if task.progress > 0.0 { super::number(task.left()) } else { Answer::Nothing };
+    let left = |task: &Running| if task.progress > 0.0 { super::number(task.left()) } else { Answer::Null };
     let left = fields.iter().zip(&tasks).map(|((name, _), task)| (name.clone(), left(task)));
-    record([("leftS", Answer::Map(left.collect())), ("copy", copy.map_or(Answer::Nothing, |at| word(&fields[at].0)))])
+    record([("leftS", Answer::Map(left.collect())), ("copy", copy.map_or(Answer::Null, |at| word(&fields[at].0)))])
 }

@@ -1,6 +1,6 @@
 //! Failure detectors.
 
-use super::{Answer, JsonInput, Problem, Solved, list, millis, moment, number, policy, record, word};
+use super::{Answer, JsonInput, Problem, Solved, list, millis, number, policy, record, time, word};
 use std::collections::BTreeMap;
 use switchyard_base::clock::{LONGEST, Time};
 use switchyard_policies::detect::gossip::Row;
@@ -28,7 +28,7 @@ pub(crate) fn script(case: &JsonInput) -> Solved {
     let (mut clock, mut values) = (Time::ZERO, Vec::new());
     for op in case.list("ops")? {
         let op = op.as_row(2)?;
-        let now = op[0].as_next(&mut clock)?;
+        let now = op[0].advance_clock(&mut clock)?;
         match op[1].as_one_of(&["heartbeat", "phi", "available"])? {
             0 => drop(monitor.on_heartbeat(now, now)),
             1 => values.push(phi_value(monitor.phi(now))),
@@ -46,25 +46,24 @@ pub(crate) fn chen(case: &JsonInput) -> Solved {
     let mut from = f64::MAX;
     let deadlines = case.each("heartbeats", |heartbeat| {
         let row = heartbeat.as_row(2)?;
-        let sent = Time(row[0].as_whole(0, (LONGEST / detector.period.0) as i64)? as u64 * detector.period.0);
-        let now = row[1].as_next(&mut clock)?;
+        let sent = Time(row[0].as_integer(0, (LONGEST / detector.period.0) as i64)? as u64 * detector.period.0);
+        let now = row[1].advance_clock(&mut clock)?;
         if !monitor.on_heartbeat(sent, now) {
-            return Ok(Answer::Nothing);
+            return Ok(Answer::Null);
         }
-        suspected.extend((from < now.0 as f64).then(|| vec![millis(from), moment(now)]));
+        suspected.extend((from < now.0 as f64).then(|| vec![millis(from), time(now)]));
         from = monitor.deadline().max(now.0 as f64);
         Ok(millis(monitor.deadline()))
     })?;
-    suspected.extend(
-        (from < case.read("untilMs", JsonInput::as_amount)? * 1e3).then(|| vec![millis(from), Answer::Nothing]),
-    );
+    suspected
+        .extend((from < case.read("untilMs", JsonInput::as_amount)? * 1e3).then(|| vec![millis(from), Answer::Null]));
     record([("deadlinesMs", Answer::List(deadlines)), ("suspected", list(suspected, Answer::List))])
 }
 
 pub(crate) fn first_detection(case: &JsonInput) -> Solved {
     record([(
         "first_detection_expected_periods",
-        Answer::Number(swim::first_detection(case.whole("n", 2, 1_000_000_000)? as f64)),
+        Answer::Number(swim::first_detection(case.integer("n", 2, 1_000_000_000)? as f64)),
     )])
 }
 
@@ -108,7 +107,7 @@ pub(crate) fn gossip(case: &JsonInput) -> Solved {
     let (mut clock, mut table, mut looks) = (Time::ZERO, BTreeMap::<String, Row>::new(), Vec::new());
     for event in case.list("events")? {
         let event = event.as_row(2)?;
-        let now = event[0].as_next(&mut clock)?;
+        let now = event[0].advance_clock(&mut clock)?;
         if event[1].value() == "look" {
             looks.push(list(table.iter().filter(|(_, row)| row.is_alive(now, fail.min(forget))), |(name, _)| {
                 word(name)

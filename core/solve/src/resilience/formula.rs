@@ -1,11 +1,12 @@
 //! What formulas say of amplification, closed loops and availability. Tests hold runs against them.
 
-use super::{JsonInput, MOST, Problem, Solved, list, number, record};
+use super::{COUNT_MAX, JsonInput, Problem, Solved, list, number, record};
 use switchyard_policies::standby::markov::{Chain, YEAR_MINUTES};
 
 /// Layers that retry at once make calls until one succeeds, as one layer with the product of their attempts would.
 pub(crate) fn amplification(case: &JsonInput) -> Solved {
-    let worst: f64 = case.each("attempts", |layer| Ok(layer.as_whole(1, MOST.into())? as f64))?.into_iter().product();
+    let worst: f64 =
+        case.each("attempts", |layer| Ok(layer.as_integer(1, COUNT_MAX.into())? as f64))?.into_iter().product();
     let one = case.read("failure", JsonInput::as_share)?;
     let all = libm::pow(one, worst);
     record([
@@ -22,7 +23,7 @@ pub(crate) fn closed(case: &JsonInput) -> Solved {
     })?;
     let think = case.read_or("thinkTime", JsonInput::as_amount, 0.0)?;
     let (mut queues, mut response, mut throughput) = (vec![0.0; stations.len()], 0.0, 0.0);
-    for clients in 1..=case.whole("clients", 1, 100 * i64::from(MOST) / stations.len().max(100) as i64)? {
+    for clients in 1..=case.integer("clients", 1, 100 * i64::from(COUNT_MAX) / stations.len().max(100) as i64)? {
         for (queue, (demand, delay)) in queues.iter_mut().zip(&stations) {
             *queue = demand * if *delay { 1.0 } else { 1.0 + *queue };
         }
@@ -36,13 +37,13 @@ pub(crate) fn closed(case: &JsonInput) -> Solved {
         ("throughput", number(throughput)),
         ("responseTime", number(response)),
         ("queues", list(queues, number)),
-        ("saturation", bottleneck.map_or(super::Answer::Nothing, |demand| number(cycle / demand))),
+        ("saturation", bottleneck.map_or(super::Answer::Null, |demand| number(cycle / demand))),
     ])
 }
 
 fn chain(case: &JsonInput, [failure, repair]: [&str; 2]) -> Result<Chain, Problem> {
     Ok(Chain {
-        needed: case.whole("needed", 1, MOST.into())? as u32,
+        needed: case.integer("needed", 1, COUNT_MAX.into())? as u32,
         spares: case.read("spares", JsonInput::as_quantity)?,
         failure: case.positive(failure)?,
         spare_failure: 0.0,
@@ -73,8 +74,8 @@ pub(crate) fn n_plus_m(case: &JsonInput) -> Solved {
 
 /// Independent units are a chain with hot spares and a crew for each.
 pub(crate) fn k_of_n(case: &JsonInput) -> Solved {
-    let (units, up) = (case.whole("n", 1, MOST.into())? as u32, case.read("A", JsonInput::as_share)?);
-    let needed = case.whole("k", 1, units.into())? as u32;
+    let (units, up) = (case.integer("n", 1, COUNT_MAX.into())? as u32, case.read("A", JsonInput::as_share)?);
+    let needed = case.integer("k", 1, units.into())? as u32;
     let chain = Chain {
         needed,
         spares: units - needed,

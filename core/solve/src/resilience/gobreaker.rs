@@ -3,7 +3,7 @@
 //! An entry is a text (`fail`, `succeed x5`, `succeed and fail`, `advance 60 s + 1 ns`), a list that begins with one, or
 //! `[second, text]`.
 
-use super::guard::sends;
+use super::guard::try_send;
 use super::{Answer, JsonInput, Problem, Solved, list, record, word};
 use crate::answer::numbers;
 use switchyard_base::clock::{Duration, Time, unit};
@@ -12,10 +12,10 @@ use switchyard_policies::guard::consecutive_breaker::Breaker;
 use switchyard_policies::guard::{Ended, Gate as _, Guard};
 
 /// The most times that one entry repeats.
-const REPEATS: u32 = 10_000;
+const REPEATS_MAX: u32 = 10_000;
 
 pub(crate) fn solve(case: &JsonInput) -> Solved {
-    let mut breaker = Breaker::new(configured(&case.field("config", "an object")?)?.values());
+    let mut breaker = Breaker::new(read_policy(&case.field("config", "an object")?)?.values());
     let (mut now, mut states) = (Time::ZERO, Vec::new());
     let key = if case.optional("calls")?.is_none() && case.optional("steps")?.is_some() { "steps" } else { "calls" };
     let counts = case.each(key, |entry| {
@@ -23,7 +23,7 @@ pub(crate) fn solve(case: &JsonInput) -> Solved {
         if row.len() > 1 && row[0].value().is_number() {
             now = now.max(Time::ZERO + seconds(&row.remove(0))?);
         }
-        let expected = || row[0].not("a step such as \"fail x5\", \"succeed\" or \"advance 60 s\"");
+        let expected = || row[0].mismatch("a step such as \"fail x5\", \"succeed\" or \"advance 60 s\"");
         step(&mut breaker, &mut now, row[0].as_text()?).ok_or_else(expected)?;
         states.push(["closed", "half-open", "open"][breaker.state as usize]);
         let counts = breaker.counts;
@@ -42,12 +42,12 @@ fn seconds(given: &JsonInput) -> Result<Duration, Problem> {
     Ok(Duration((given.as_within(0.0, 1e9)? * 1e6).round() as u64))
 }
 
-fn configured(config: &JsonInput) -> Result<Policy<Guard>, Problem> {
+fn read_policy(config: &JsonInput) -> Result<Policy<Guard>, Problem> {
     let mut policy = super::policy::<Guard>("consecutive_breaker", Some(config), "max_requests_half_open:trials")?
         .with("wait", Value::Duration(config.read_or("timeout", seconds, Duration::from_secs(60))?))
         .with("interval", Value::Duration(config.read_or("interval", seconds, Duration::ZERO)?));
     let Some(rule) = config.optional("ready_to_trip")? else { return Ok(policy) };
-    let wrong = || rule.not("\"consecutive failures > 5\" or \"requests >= 3 and failure ratio >= 0.6\"");
+    let wrong = || rule.mismatch("\"consecutive failures > 5\" or \"requests >= 3 and failure ratio >= 0.6\"");
     let bounds: Vec<_> = rule.as_text()?.split('>').skip(1).collect();
     for (place, bound) in Some(&bounds).filter(|it| (1..=2).contains(&it.len())).ok_or_else(wrong)?.iter().enumerate() {
         let value: f64 = bound.split([' ', '=', ',', '&', ')']).find_map(|word| word.parse().ok()).ok_or_else(wrong)?;
@@ -78,9 +78,9 @@ fn step(breaker: &mut Breaker, now: &mut Time, text: &str) -> Option<()> {
     let outcome = |word| ["fail", "failure", "succeed", "success", "ok"].iter().position(|known| *known == word);
     let outcomes: Vec<_> = words().filter_map(outcome).map(|place| place >= 2).take(100).collect();
     let times = words().find_map(|word| word.strip_prefix('x')?.parse().ok()).unwrap_or(1);
-    (times <= REPEATS && !outcomes.is_empty()).then_some(())?;
+    (times <= REPEATS_MAX && !outcomes.is_empty()).then_some(())?;
     for ok in outcomes.repeat(times as usize) {
-        if sends(breaker, *now, false) {
+        if try_send(breaker, *now, false) {
             breaker.on_ended(&Ended { sent: *now, now: *now, ok, in_flight: 1 });
         }
     }

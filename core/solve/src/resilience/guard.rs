@@ -1,15 +1,15 @@
 //! Retry budgets, resilience4j's breaker, and adaptive concurrency.
 
-use super::{Answer, JsonInput, Solved, list, moment, number, policy, record, word};
+use super::{Answer, JsonInput, Solved, list, number, policy, record, time, word};
 use std::collections::BTreeSet;
 use switchyard_base::clock::{Duration, Time};
 use switchyard_policies::guard::{Call, Circuit, Ended, Gate, Guard, Permit, envoy_budget, gradient, grpc_budget};
 
 /// The most requests and retries of one case.
-const CALLS: u32 = 10_000_000;
+const CALLS_MAX: u32 = 10_000_000;
 
 /// Asks a guard, and charges it if it permits.
-pub(super) fn sends(gate: &mut dyn Gate, now: Time, retry: bool) -> bool {
+pub(super) fn try_send(gate: &mut dyn Gate, now: Time, retry: bool) -> bool {
     let call = Call { now, retry, ..Call::default() };
     let permitted = gate.permit(&call) == Permit::Send;
     if permitted {
@@ -26,13 +26,16 @@ fn finagle(case: &JsonInput) -> Solved {
     let mut gate =
         policy::<Guard>("finagle_budget", Some(case), "ttlMs:ttl minRetriesPerSec:reserve percentCanRetry:share")?
             .build();
-    let (mut clock, mut granted, mut left) = (Time::ZERO, Vec::new(), i64::from(CALLS));
+    let (mut clock, mut granted, mut left) = (Time::ZERO, Vec::new(), i64::from(CALLS_MAX));
     for op in case.list("ops")? {
         let op = op.as_row(3)?;
-        let (now, retry, calls) =
-            (op[0].as_next(&mut clock)?, op[1].as_one_of(&["request", "retry"])? == 1, op[2].as_whole(0, left)?);
+        let (now, retry, calls) = (
+            op[0].advance_clock(&mut clock)?,
+            op[1].as_one_of(&["request", "retry"])? == 1,
+            op[2].as_integer(0, left)?,
+        );
         left -= calls;
-        let sent = (0..calls).take_while(|_| sends(&mut *gate, now, retry)).count();
+        let sent = (0..calls).take_while(|_| try_send(&mut *gate, now, retry)).count();
         granted.extend(retry.then_some(sent as f64));
     }
     record([("granted", list(granted, number))])
@@ -46,7 +49,7 @@ fn grpc(case: &JsonInput) -> Solved {
     let tokens = case.each("outcomes", |outcome| {
         let ok = outcome.as_one_of(&["ok", "fail"])? == 0;
         gate.on_ended(&Ended { sent: now, now, ok, in_flight: 1 });
-        may.extend((!ok).then(|| sends(&mut gate, now, true)));
+        may.extend((!ok).then(|| try_send(&mut gate, now, true)));
         Ok(f64::from(gate.tokens) / 1e3)
     })?;
     record([("tokens", list(tokens, number)), ("mayRetry", list(may, Answer::Flag))])
@@ -69,7 +72,7 @@ pub(crate) fn breaker(case: &JsonInput) -> Solved {
     let calls = case.each("calls", |call| {
         let call = call.as_row(2)?;
         Ok((
-            call[0].as_next(&mut clock)?,
+            call[0].advance_clock(&mut clock)?,
             call[1].as_one_of(&["ok", "fail"])? == 0,
             call.get(2).map_or(Ok(Duration::ZERO), JsonInput::as_millis)?,
         ))
@@ -80,14 +83,14 @@ pub(crate) fn breaker(case: &JsonInput) -> Solved {
     while let Some((now, starts, place)) = due.pop_first() {
         let (sent, ok, took) = calls[place];
         if starts {
-            permitted.push(sends(&mut *gate, now, false));
+            permitted.push(try_send(&mut *gate, now, false));
             due.extend(permitted[place].then_some((now + took, false, place)));
         } else {
             gate.on_ended(&Ended { sent, now, ok, in_flight: 1 });
         }
         if let Some(new) = gate.circuit().filter(|new| *new != state) {
             state = new;
-            changes.push(vec![moment(now), word(["closed", "half_open", "open"][state as usize])]);
+            changes.push(vec![time(now), word(["closed", "half_open", "open"][state as usize])]);
         }
     }
     record([("permitted", list(permitted, Answer::Flag)), ("changes", list(changes, Answer::List))])

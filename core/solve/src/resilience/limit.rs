@@ -1,12 +1,12 @@
 //! Rate limits and the management of queues.
 
-use super::{Answer, JsonInput, Problem, Solved, list, millis, moment, number, policy, record};
+use super::{Answer, JsonInput, Problem, Solved, list, millis, number, policy, record, time};
 use switchyard_base::clock::Time;
 use switchyard_policies::admit::{Admit, Admitter as _, Arrival, Head, gcra::Gcra, red::Red, token_bucket::Bucket};
 
 fn times(case: &JsonInput, key: &str) -> Result<Vec<Time>, Problem> {
     let mut clock = Time::ZERO;
-    case.each(key, |time| time.as_next(&mut clock))
+    case.each(key, |time| time.advance_clock(&mut clock))
 }
 
 pub(crate) fn token_bucket(case: &JsonInput) -> Solved {
@@ -15,11 +15,11 @@ pub(crate) fn token_bucket(case: &JsonInput) -> Solved {
     let mut clock = Time::ZERO;
     let taken = case.each("arrivals", |arrival| {
         let row = if arrival.value().is_array() { arrival.as_row(1)? } else { vec![arrival.clone()] };
-        Ok(bucket.take(row[0].as_next(&mut clock)?, row.get(1).map_or(Ok(1.0), JsonInput::as_amount)?))
+        Ok(bucket.take(row[0].advance_clock(&mut clock)?, row.get(1).map_or(Ok(1.0), JsonInput::as_amount)?))
     })?;
     record([
         ("allowed", list(&taken, |taken| Answer::Flag(taken.is_ok()))),
-        ("waitMs", list(&taken, |taken| taken.err().unwrap_or(Some(0.0)).map_or(Answer::Nothing, millis))),
+        ("waitMs", list(&taken, |taken| taken.err().unwrap_or(Some(0.0)).map_or(Answer::Null, millis))),
         ("tokens", number((bucket.tokens * 1e9).round() / 1e9)),
     ])
 }
@@ -27,9 +27,7 @@ pub(crate) fn token_bucket(case: &JsonInput) -> Solved {
 pub(crate) fn leaky_bucket(case: &JsonInput) -> Solved {
     let mut bucket = policy::<Admit>("leaky_bucket", Some(case), "!ratePerSec:rate !queue:queue")?.build();
     let leaves = |now| {
-        bucket
-            .admit(&Arrival { now, ..Arrival::default() })
-            .map_or(Answer::Nothing, |delay| millis(now.0 as f64 + delay))
+        bucket.admit(&Arrival { now, ..Arrival::default() }).map_or(Answer::Null, |delay| millis(now.0 as f64 + delay))
     };
     record([("leavesMs", list(times(case, "arrivals")?, leaves))])
 }
@@ -41,7 +39,7 @@ pub(crate) fn gcra(case: &JsonInput) -> Solved {
     record([
         ("allowed", list(&early, |early| Answer::Flag(*early == 0.0))),
         ("retryAfterMs", list(early, millis)),
-        ("theoreticalArrivalMs", moment(gcra.theoretical)),
+        ("theoreticalArrivalMs", time(gcra.theoretical_arrival)),
     ])
 }
 
@@ -80,7 +78,7 @@ pub(crate) fn codel(case: &JsonInput) -> Solved {
             }
             dropped.push(head as f64);
         }
-        Answer::Nothing
+        Answer::Null
     });
     record([("served", served), ("dropped", list(dropped, number))])
 }

@@ -1,33 +1,33 @@
 //! Outlier ejection.
 
-use super::{Answer, JsonInput, Solved, list, moment, number, policy, record, word};
+use super::{Answer, JsonInput, Solved, list, number, policy, record, time, word};
 use switchyard_base::clock::{Duration, Time};
 use switchyard_base::ids::NodeId;
 use switchyard_base::policy::Value;
 use switchyard_policies::heal::{Heal, Remedy, Signal, replay, success_rate::SuccessRate};
 
 /// The most sweeps times hosts.
-const EFFORT: u64 = 10_000_000;
+const EFFORT_MAX: u64 = 10_000_000;
 
 pub(crate) fn script(case: &JsonInput) -> Solved {
     let names = "consecutive5xx:errors intervalMs:interval baseEjectionMs:base maxEjectionMs:cap maxEjectionPercent:max_percent";
     let policy = policy::<Heal>("consecutive_errors", case.optional("config")?.as_ref(), names)?;
     let (hosts, until, mut clock) =
-        (case.whole("hosts", 1, 10_000)?, case.read("untilMs", JsonInput::as_millis)?, Time::ZERO);
-    if until.0 / policy.values().duration(0).0 > EFFORT / hosts as u64 {
-        return Err(case.problem_at("untilMs", format!("expected at most {} sweeps", EFFORT / hosts as u64)));
+        (case.integer("hosts", 1, 10_000)?, case.read("untilMs", JsonInput::as_millis)?, Time::ZERO);
+    if until.0 / policy.values().duration(0).0 > EFFORT_MAX / hosts as u64 {
+        return Err(case.problem_at("untilMs", format!("expected at most {} sweeps", EFFORT_MAX / hosts as u64)));
     }
     let signals = case.each("answers", |answer| {
         let row = answer.as_row(3)?;
-        let (node, ok) = (NodeId(row[1].as_whole(0, hosts - 1)? as u16), row[2].as_one_of(&["ok", "5xx"])? == 0);
-        Ok((row[0].as_next(&mut clock)?, Signal::Answer { node, ok, took: Duration::ZERO, canary: false }))
+        let (node, ok) = (NodeId(row[1].as_integer(0, hosts - 1)? as u16), row[2].as_one_of(&["ok", "5xx"])? == 0);
+        Ok((row[0].advance_clock(&mut clock)?, Signal::Answer { node, ok, took: Duration::ZERO, canary: false }))
     })?;
     let loads: Vec<_> = (0..hosts as u16).map(|node| (NodeId(node), 0)).collect();
     let changes =
         replay(&mut *policy.build(), &loads, &signals, Time::ZERO + until).into_iter().filter_map(|(at, remedy)| {
             match remedy {
-                Remedy::Eject { node, .. } => Some(vec![moment(at), number(node.0), word("eject")]),
-                Remedy::Return { node } => Some(vec![moment(at), number(node.0), word("return")]),
+                Remedy::Eject { node, .. } => Some(vec![time(at), number(node.0), word("eject")]),
+                Remedy::Return { node } => Some(vec![time(at), number(node.0), word("return")]),
                 _ => None,
             }
         });
@@ -40,12 +40,12 @@ pub(crate) fn success_rate(case: &JsonInput) -> Solved {
         .with("deviations", Value::Real(deviations));
     let counts = case.each("hosts", |host| {
         let row = host.as_row(2)?;
-        let all = row[0].as_whole(0, u32::MAX.into())?;
-        Ok((all as u32, (all - row[1].as_whole(0, all)?) as u32))
+        let all = row[0].as_integer(0, u32::MAX.into())?;
+        Ok((all as u32, (all - row[1].as_integer(0, all)?) as u32))
     })?;
     let (threshold, ejected) = SuccessRate::new(policy.values()).outliers(&counts).unzip();
     record([
-        ("threshold", threshold.map_or(Answer::Nothing, number)),
+        ("threshold", threshold.map_or(Answer::Null, number)),
         ("ejected", list(ejected.unwrap_or_default(), |host| number(host as f64))),
     ])
 }

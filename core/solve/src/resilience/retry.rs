@@ -1,6 +1,6 @@
 //! Schedules of retries, hedged copies, and a deadline along a chain.
 
-use super::{Answer, JsonInput, Problem, Solved, list, millis, moment, number, policy, record};
+use super::{Answer, JsonInput, Problem, Solved, list, millis, number, policy, record, time};
 use switchyard_base::clock::{Duration, Time};
 use switchyard_base::policy::Value;
 use switchyard_policies::retry::{Retry, Turn};
@@ -76,9 +76,9 @@ pub(crate) fn hedge(case: &JsonInput) -> Solved {
     let wasted: Duration =
         losers.map(|copy| copies[copy].0.min(won.map_or(Time::NEVER, |won| won.0).since(sent[copy]))).sum();
     record([
-        ("sentMs", list(sent, moment)),
-        ("answeredMs", won.map_or(Answer::Nothing, |won| moment(won.0))),
-        ("winner", won.map_or(Answer::Nothing, |won| number(won.2 as f64))),
+        ("sentMs", list(sent, time)),
+        ("answeredMs", won.map_or(Answer::Null, |won| time(won.0))),
+        ("winner", won.map_or(Answer::Null, |won| number(won.2 as f64))),
         ("wastedMs", millis(wasted.0 as f64)),
     ])
 }
@@ -100,10 +100,7 @@ pub(crate) fn deadline(case: &JsonInput) -> Solved {
     }
     let clients = world.metrics().resilience.and_then(|view| view.clients).unwrap_or_default();
     record([
-        (
-            "answeredMs",
-            if clients.answered > 0 { millis((clients.latency.max * 1e6).round()) } else { Answer::Nothing },
-        ),
+        ("answeredMs", if clients.answered > 0 { millis((clients.latency.max * 1e6).round()) } else { Answer::Null }),
         ("workedMs", millis(worked)),
         ("wastedMs", millis(worked * clients.wasted)),
         ("servers", number(servers)),

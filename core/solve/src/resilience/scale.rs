@@ -1,6 +1,6 @@
 //! Exercises about autoscalers, and about the data that moves when nodes come and go.
 
-use super::{Answer, JsonInput, MOST, Problem, Solved, list, number, record, word};
+use super::{Answer, COUNT_MAX, JsonInput, Problem, Solved, list, number, record, word};
 use switchyard_algorithms::kube::hpa::{Autoscaler, Behavior, Policy, PolicyKind, Select};
 use switchyard_base::clock::{Duration, Time};
 use switchyard_base::rng::Rng;
@@ -10,26 +10,26 @@ use switchyard_policies::scale::unneeded::{self, Rule, Unneeded};
 use switchyard_policies::scale::vertical;
 
 /// The most recommendations, pools or policies of a case.
-const LISTED: usize = 10_000;
+const LIST_MAX: usize = 10_000;
 
 impl JsonInput<'_> {
     fn as_seconds(&self) -> Result<Duration, Problem> {
         Ok(Duration((self.as_within(0.0, 1e8)? * 1e6).round() as u64))
     }
 
-    pub(super) fn as_count_of_some(&self) -> Result<u32, Problem> {
-        Ok(self.as_whole(1, MOST.into())? as u32)
+    pub(super) fn as_positive_count(&self) -> Result<u32, Problem> {
+        Ok(self.as_integer(1, COUNT_MAX.into())? as u32)
     }
 
     pub(super) fn as_priority(&self) -> Result<i32, Problem> {
-        Ok(self.as_whole(i32::MIN.into(), i32::MAX.into())? as i32)
+        Ok(self.as_integer(i32::MIN.into(), i32::MAX.into())? as i32)
     }
 
     /// A list of a length that every rule gets through quickly.
     pub(super) fn short_list(&self, key: &str) -> Result<Vec<Self>, Problem> {
         Some(self.list(key)?)
-            .filter(|list| list.len() <= LISTED)
-            .ok_or_else(|| self.problem_at(key, format!("expected at most {LISTED} entries")))
+            .filter(|list| list.len() <= LIST_MAX)
+            .ok_or_else(|| self.problem_at(key, format!("expected at most {LIST_MAX} entries")))
     }
 }
 
@@ -37,7 +37,7 @@ impl JsonInput<'_> {
 pub(crate) fn hpa_over_time(case: &JsonInput) -> Solved {
     let (mut replicas, min) =
         (case.read("replicas", JsonInput::as_quantity)?, case.read_or("min", JsonInput::as_quantity, 1)?);
-    let max = case.whole("max", min.into(), MOST.into())? as u32;
+    let max = case.integer("max", min.into(), COUNT_MAX.into())? as u32;
     let sync = case.read_or("syncS", JsonInput::as_seconds, Duration::from_secs(15))?;
     let behaviors = [behavior(case, "up", Behavior::up())?, behavior(case, "down", Behavior::down())?];
     let (mut autoscaler, mut now) = (Autoscaler::starting(replicas, [min, max], behaviors), Time::ZERO);
@@ -73,7 +73,7 @@ pub(crate) fn vpa(case: &JsonInput) -> Solved {
     let usage = |key| case.read(key, JsonInput::as_amount);
     let confidence = vertical::confidence(case.positive("historyDays")?, case.positive("samples")?);
     let margin = case.read_or("marginFraction", JsonInput::as_amount, vertical::MARGIN)?;
-    let containers = case.read_or("containers", JsonInput::as_count_of_some, 1)?;
+    let containers = case.read_or("containers", JsonInput::as_positive_count, 1)?;
     let minimum = case.read_or("minimum", JsonInput::as_amount, 0.0)? / f64::from(containers);
     let found = vertical::recommend([usage("p50")?, usage("p90")?, usage("p95")?], confidence, margin, minimum);
     let [target, lower, upper] = [found.target, found.lower, found.upper].map(Answer::Exact);
@@ -91,14 +91,14 @@ pub(crate) fn nodes_up(case: &JsonInput) -> Solved {
     let expander =
         [LeastWaste, MostPods, LeastNodes, Priority, Price][case.field("expander", "a text")?.as_one_of(&names)?];
     let pods = case.field("pods", "an object")?;
-    let (pod, count) = (size(&pods)?, pods.whole("count", 0, LISTED as i64)?);
+    let (pod, count) = (size(&pods)?, pods.integer("count", 0, LIST_MAX as i64)?);
     let pools = case.list("pools")?;
     if pools.len() > 100 {
         return Err(case.problem_at("pools", "expected at most 100 entries"));
     }
     let (mut offers, mut nodes) = (Vec::new(), Vec::new());
     for pool in &pools {
-        let mut packing = Packing::new(size(pool)?, pool.read_or("room", JsonInput::as_quantity, MOST)? as usize);
+        let mut packing = Packing::new(size(pool)?, pool.read_or("room", JsonInput::as_quantity, COUNT_MAX)? as usize);
         packing.add(pod, count as u64);
         if packing.nodes() > 0 {
             nodes.push((pool.text("name")?.to_owned(), number(packing.nodes() as u32)));
@@ -107,7 +107,7 @@ pub(crate) fn nodes_up(case: &JsonInput) -> Solved {
         offers.push(Offer { packing, priority: pool.read_or("priority", JsonInput::as_priority, 0)?, price });
     }
     let pick = expander.pick(&offers, &mut Rng::stream(0, "expander")).map(|place| pools[place].text("name"));
-    record([("nodes", Answer::Map(nodes)), ("pick", pick.transpose()?.map_or(Answer::Nothing, word))])
+    record([("nodes", Answer::Map(nodes)), ("pick", pick.transpose()?.map_or(Answer::Null, word))])
 }
 
 /// `looks`, `threshold`, `unneededS`, `delayAfterAddS`, `lastAddS` → which nodes are `removed`, and when.
@@ -126,7 +126,7 @@ pub(crate) fn nodes_down(case: &JsonInput) -> Solved {
         let row = look.as_row(2)?;
         let now = Time::ZERO + row[0].as_seconds()?;
         if now < std::mem::replace(&mut clock, now) {
-            return Err(row[0].not("a time not before the last one"));
+            return Err(row[0].mismatch("a time not before the last one"));
         }
         let before = std::mem::take(&mut known);
         for (name, node) in row[1].fields()? {
@@ -138,7 +138,7 @@ pub(crate) fn nodes_down(case: &JsonInput) -> Solved {
             let movable = node.read_or("movable", JsonInput::as_flag, true)?;
             let mut since =
                 before.binary_search_by(|it| it.0.cmp(&name)).map_or(Unneeded::default(), |at| before[at].1);
-            if rule.look(&mut since, (now, last_add), utilisation, || movable)
+            if rule.observe(&mut since, (now, last_add), utilisation, || movable)
                 && let Err(place) = gone.binary_search(&name)
             {
                 removed.push(Answer::List(vec![number(now.as_secs_f64()), word(&name)]));
@@ -152,14 +152,14 @@ pub(crate) fn nodes_down(case: &JsonInput) -> Solved {
 
 /// `scheme`, `from`, `to`, and `slots` for that scheme → the share of keys that is `moved`.
 pub(crate) fn data_moved(case: &JsonInput) -> Solved {
-    let (from, to) = (case.read("from", JsonInput::as_count_of_some)?, case.read("to", JsonInput::as_count_of_some)?);
+    let (from, to) = (case.read("from", JsonInput::as_positive_count)?, case.read("to", JsonInput::as_positive_count)?);
     let schemes = ["modulo", "ring", "rendezvous", "jump", "ranges_even", "range_split", "slots"];
     let share = match schemes[case.field("scheme", "a text")?.as_one_of(&schemes)?] {
         "modulo" => moved::modulo(from, to),
         "ranges_even" => moved::even_ranges(from, to),
         "range_split" => moved::split_ranges(from, to)
             .ok_or_else(|| case.problem_at("to", "each range is split at most once: expected at most twice `from`"))?,
-        "slots" => moved::slots(from, to, case.read("slots", JsonInput::as_count_of_some)?),
+        "slots" => moved::slots(from, to, case.read("slots", JsonInput::as_positive_count)?),
         _ => moved::consistent(from, to),
     };
     record([("moved", number(share))])

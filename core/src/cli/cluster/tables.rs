@@ -24,11 +24,11 @@ pub fn all_explanations(all: &[Explanation]) -> String {
     if all.is_empty() {
         "No pod is pending.\n".to_owned()
     } else {
-        all.iter().map(why).collect::<Vec<_>>().join("\n\n")
+        all.iter().map(explanation).collect::<Vec<_>>().join("\n\n")
     }
 }
 
-pub fn why(why: &Explanation) -> String {
+pub fn explanation(why: &Explanation) -> String {
     let rows = why.rows.iter().enumerate().map(|(place, row)| {
         let bars = why.zones.iter().flat_map(|zone| zone.bars.iter().map(move |bar| (zone, bar)));
         let out = bars.filter(|(_, bar)| bar.passed == place).map(|(zone, bar)| {

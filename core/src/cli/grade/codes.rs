@@ -99,7 +99,9 @@ fn best_code(text: &str, attempt: &Attempt, verify: impl Fn(&str) -> Result<()>)
     for code in intact.into_iter().take(CODES_MAX) {
         let given_to = exercise::student_in(&code).unwrap_or_default();
         let mark = match verify(&code) {
-            Ok(()) if (attempt.is_anothers)(&given_to) => Mark::failed(format!("the code was given to {given_to}")),
+            Ok(()) if (attempt.is_other_student)(&given_to) => {
+                Mark::failed(format!("the code was given to {given_to}"))
+            }
             Ok(()) => solved(),
             Err(wrong) => Mark::failed(wrong.to_string()),
         };

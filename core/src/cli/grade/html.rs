@@ -5,8 +5,8 @@ use html5ever::tokenizer::{BufferQueue, TagKind, Token, TokenSink, TokenSinkResu
 use std::cell::{Cell, RefCell};
 
 /// What is not the answer. Canvas names the assignment in a heading.
-const SKIPPED: [&str; 4] = ["title", "style", "script", "h1"];
-const LINES: [&str; 6] = ["br", "p", "div", "li", "pre", "tr"];
+const SKIPPED_TAGS: [&str; 4] = ["title", "style", "script", "h1"];
+const LINE_BREAK_TAGS: [&str; 6] = ["br", "p", "div", "li", "pre", "tr"];
 
 #[derive(Default)]
 struct Text {
@@ -20,13 +20,13 @@ impl TokenSink for Text {
     fn process_token(&self, token: Token, _: u64) -> TokenSinkResult<()> {
         let mut text = self.text.borrow_mut();
         match token {
-            Token::TagToken(tag) if SKIPPED.contains(&&*tag.name) => {
+            Token::TagToken(tag) if SKIPPED_TAGS.contains(&&*tag.name) => {
                 self.is_skipped.set(tag.kind == TagKind::StartTag);
                 if self.is_skipped.get() {
                     return TokenSinkResult::RawData(RawKind::Rawtext);
                 }
             }
-            Token::TagToken(tag) if LINES.contains(&&*tag.name) && !text.ends_with('\n') => text.push('\n'),
+            Token::TagToken(tag) if LINE_BREAK_TAGS.contains(&&*tag.name) && !text.ends_with('\n') => text.push('\n'),
             Token::TagToken(tag) => {
                 let links = tag.attrs.iter().filter(|it| &*it.name.local == "href" && it.value.contains('#'));
                 text.extend(links.map(|link| format!("\n{}\n", link.value)));

@@ -6,7 +6,8 @@ use switchyard_diagram::escaped;
 
 pub fn xml(report: &Report) -> String {
     let tests = report.tests.len() * report.graded.len();
-    let (failures, errors) = (report.graded.iter().map(failures).sum::<usize>(), report.tests.len() * report.unread());
+    let (failures, errors) =
+        (report.graded.iter().map(failures).sum::<usize>(), report.tests.len() * report.unread_count());
     let suites: String = report.graded.iter().map(|graded| suite(report, graded)).collect();
     format!(
         "<?xml version=\"1.0\" encoding=\"UTF-8\"?>\n\

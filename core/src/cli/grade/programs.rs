@@ -25,7 +25,7 @@ impl Grader for Programs {
 
     fn is_submission(&self, file: &File) -> bool {
         let begins = |bytes: &Vec<u8>| MAGIC.iter().any(|magic| bytes.starts_with(magic));
-        file.has_ending(&["py", "js", "mjs", "cjs"]) || file.bytes.as_ref().is_ok_and(begins)
+        file.has_extension(&["py", "js", "mjs", "cjs"]) || file.bytes.as_ref().is_ok_and(begins)
     }
 
     /// A cell holds no program.
@@ -33,10 +33,10 @@ impl Grader for Programs {
         false
     }
 
-    fn grade(&self, &Attempt { file, beside, .. }: &Attempt) -> Result<Work> {
+    fn grade(&self, &Attempt { file, all_files, .. }: &Attempt) -> Result<Work> {
         file.bytes.as_ref().map_err(|error| anyhow!("{error}"))?;
         let path = Path::new(&file.path);
-        let unpacked = (!path.is_file()).then(|| unpack(path.parent().unwrap_or(path), beside)).transpose()?;
+        let unpacked = (!path.is_file()).then(|| unpack(path.parent().unwrap_or(path), all_files)).transpose()?;
         let program = unpacked.as_ref().map_or_else(|| path.to_owned(), |folder| folder.path().join(file.name()));
         let test::Grade { is_passed, sentence } = test::grade(&program, self.challenge, self.seed.into())?;
         Ok(Work::of(vec![Mark { passed: is_passed, found: sentence, run: None }]))

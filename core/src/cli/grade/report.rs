@@ -85,19 +85,19 @@ pub struct Report {
 }
 
 impl Report {
-    pub fn unread(&self) -> usize {
+    pub fn unread_count(&self) -> usize {
         self.graded.iter().filter(|graded| graded.work.is_err()).count()
     }
 
     /// For each submission that others are equal to, the number of their group, from 1.
-    fn groups(&self) -> Vec<Option<usize>> {
+    fn duplicate_groups(&self) -> Vec<Option<usize>> {
         let contents = self.graded.iter().map(|it| it.work.as_ref().map_or("", |work| &work.content));
         identical_groups(&contents.collect::<Vec<_>>())
     }
 
     /// A row for each submission, then the failed tests, then a summary.
     pub fn table(&self) -> String {
-        let groups = self.groups();
+        let groups = self.duplicate_groups();
         let numbers = (1..=self.tests.len()).map(|number| format!("test {number}"));
         let identical = groups.iter().any(Option::is_some).then(|| "identical".to_owned());
         let head = ["submission", "score"].map(str::to_owned).into_iter().chain(numbers).chain(identical).collect();
@@ -125,7 +125,7 @@ impl Report {
             }
         }
         let passed = self.graded.iter().filter(|graded| graded.has_passed()).count();
-        format!("{text}\n{}: {passed} of {} passed every test.{}\n", self.exercise, self.graded.len(), self.repeat())
+        format!("{text}\n{}: {passed} of {} passed every test.{}\n", self.exercise, self.graded.len(), self.seed_hint())
     }
 
     /// A row for each submission: its score, 1 or 0 for each test, its first failure, and its student. One that was not read has
@@ -136,7 +136,7 @@ impl Report {
         let ends = ["seed", "failure", "link", "state", "student", "id", "email", "code_given_to", "identical"];
         let head = ["submission", "score", "max_score"].into_iter().chain(tests).chain(ends);
         writer.write_record(head.map(|cell| text_cell(cell).into_owned()))?;
-        for (graded, group) in self.graded.iter().zip(self.groups()) {
+        for (graded, group) in self.graded.iter().zip(self.duplicate_groups()) {
             let (work, failed) = (graded.work.as_ref(), graded.marks().iter().find(|mark| !mark.passed));
             let score = work.map(|work| work.score().to_string()).unwrap_or_default();
             let mut row = vec![graded.name.clone(), score, self.tests.len().to_string()];
@@ -175,7 +175,7 @@ impl Report {
             })
         };
         let tests: Vec<_> = self.tests.iter().zip(self.graded.iter().flat_map(Graded::marks)).map(test).collect();
-        let said = format!("Exercise {}.{}", self.exercise, self.repeat());
+        let said = format!("Exercise {}.{}", self.exercise, self.seed_hint());
         let mut results = json!({ "output": said, "output_format": "text", "tests": tests });
         // Gradescope shows no results that lack a score.
         if let Some(reason) = self.graded.iter().find_map(|graded| graded.work.as_ref().err()) {
@@ -185,7 +185,7 @@ impl Report {
         Ok(output::json(&results)? + "\n")
     }
 
-    fn repeat(&self) -> String {
+    fn seed_hint(&self) -> String {
         self.seed.map(|seed| format!(" Repeat with --seed {seed}.")).unwrap_or_default()
     }
 }

@@ -36,7 +36,7 @@ impl<'a> Scripts<'a> {
         };
         let script = link.map_or_else(|| Ok(Script::new(text)), linked)?;
         let compiled = |script: Script| script::sliders(role, &script).map(|_| script);
-        Ok(compiled(script).or_else(|fault| compiled(Script::new(&as_typed(text))).map_err(|_| fault))?)
+        Ok(compiled(script).or_else(|fault| compiled(Script::new(&normalise_typography(text))).map_err(|_| fault))?)
     }
 
     fn mark(&self, script: &Script, test: &Test, judged: &Judged) -> Mark {
@@ -56,7 +56,8 @@ impl Grader for Scripts<'_> {
     }
 
     fn is_submission(&self, file: &File) -> bool {
-        file.has_ending(&["rhai"]) || !file.has_ending(&["md"]) && text(file).is_ok_and(|text| self.is_answer(&text))
+        file.has_extension(&["rhai"])
+            || !file.has_extension(&["md"]) && text(file).is_ok_and(|text| self.is_answer(&text))
     }
 
     fn is_answer(&self, text: &str) -> bool {
@@ -87,7 +88,7 @@ fn has_function(text: &str) -> bool {
 }
 
 /// A text without what word processors, pages and Chinese keyboards put in place of ASCII.
-fn as_typed(text: &str) -> String {
+fn normalise_typography(text: &str) -> String {
     let plain = |letter: char| match letter {
         _ if INVISIBLE.contains(&letter) => None,
         '“' | '”' | '„' => Some('"'),

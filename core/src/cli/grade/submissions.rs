@@ -5,10 +5,10 @@ use crate::cli::input;
 use anyhow::Result;
 use std::collections::BTreeMap;
 use std::path::Path;
-use switchyard::class::{self, Roll, Student};
+use switchyard::class::{self, Roster, Student};
 use switchyard::link::{self, Link};
 use switchyard::{exercise, hint};
-use switchyard_office::{File, Handin, by_student};
+use switchyard_office::{File, StudentFiles, by_student};
 
 /// What may be the export of a quiz or a form.
 const TABLES: [&str; 3] = ["csv", "tsv", "xlsx"];
@@ -24,10 +24,10 @@ pub struct Submission {
 }
 
 /// The students in the order of the arguments. With `is_one`, a folder or an archive is one student's.
-pub fn read(arguments: &[String], grader: &dyn Grader, is_one: bool) -> (Vec<Submission>, Roll) {
-    let (mut submissions, mut roll, mut indices) = (Vec::<Submission>::new(), Roll::default(), BTreeMap::new());
+pub fn read(arguments: &[String], grader: &dyn Grader, is_one: bool) -> (Vec<Submission>, Roster) {
+    let (mut submissions, mut roll, mut indices) = (Vec::<Submission>::new(), Roster::default(), BTreeMap::new());
     for argument in arguments {
-        for (name, student, files) in handed_in(argument, grader, is_one) {
+        for (name, student, files) in read_submissions(argument, grader, is_one) {
             // Two arguments are one student only by what a course system says.
             let is_known = !student.id.is_empty() || !student.mail.is_empty() || name == student.name;
             let student = roll.add(student);
@@ -41,7 +41,7 @@ pub fn read(arguments: &[String], grader: &dyn Grader, is_one: bool) -> (Vec<Sub
     (submissions, roll)
 }
 
-fn handed_in(argument: &str, grader: &dyn Grader, is_one: bool) -> Vec<(String, Student, Vec<File>)> {
+fn read_submissions(argument: &str, grader: &dyn Grader, is_one: bool) -> Vec<(String, Student, Vec<File>)> {
     let of_text = |text: String| File { path: String::new(), bytes: Ok(text.into_bytes()) };
     if !Path::new(argument).exists() && (link::is_link(argument) || exercise::name_in(argument).is_some()) {
         return vec![(hint::cut(argument, 60), Student::default(), vec![of_text(argument.to_owned())])];
@@ -58,8 +58,8 @@ fn handed_in(argument: &str, grader: &dyn Grader, is_one: bool) -> Vec<(String, 
     let all: Vec<_> = files.iter().collect();
     let handins = by_student(&all);
     let is_whole = is_one || !is_plain && is_own_folder(&handins, grader);
-    let handins = if is_whole { vec![Handin::whole(argument, all)] } else { handins };
-    let of_handin = |Handin { path, name, id, files }| {
+    let handins = if is_whole { vec![StudentFiles::whole(argument, all)] } else { handins };
+    let of_handin = |StudentFiles { path, name, id, files }| {
         (
             if is_plain { argument.to_owned() } else { path },
             Student { name, id, ..Student::default() },
@@ -70,22 +70,22 @@ fn handed_in(argument: &str, grader: &dyn Grader, is_one: bool) -> Vec<(String, 
 }
 
 /// True for one submission with notes beside it, and false for a folder with a file of each student.
-fn is_own_folder(handins: &[Handin], grader: &dyn Grader) -> bool {
+fn is_own_folder(handins: &[StudentFiles], grader: &dyn Grader) -> bool {
     let submissions = handins.iter().filter(|it| it.files.iter().any(|file| grader.is_submission(file)));
-    handins.iter().all(Handin::is_loose) && (handins.len() == 1 || submissions.take(2).count() == 1)
+    handins.iter().all(StudentFiles::is_loose) && (handins.len() == 1 || submissions.take(2).count() == 1)
 }
 
 /// The rows of a file that is a table. Excel saves one with tabs as `.txt`, which a script has only to indent.
 fn table(file: &File) -> Option<Vec<class::Attempt>> {
-    let text = file.text().ok()?;
-    let has_tabs = !file.has_ending(&["rhai"]) && text.lines().take(5).any(|line| line.trim().contains('\t'));
-    class::attempts(Some(&text).filter(|_| has_tabs || file.has_ending(&TABLES))?)
+    let text = file.decode_text().ok()?;
+    let has_tabs = !file.has_extension(&["rhai"]) && text.lines().take(5).any(|line| line.trim().contains('\t'));
+    class::attempts(Some(&text).filter(|_| has_tabs || file.has_extension(&TABLES))?)
 }
 
 /// The text of a file, without its markup if it is a page.
 pub fn text(file: &File) -> Result<String> {
-    let text = file.text()?;
-    Ok(if file.has_ending(&["html", "htm"]) { html::text(&text) } else { text })
+    let text = file.decode_text()?;
+    Ok(if file.has_extension(&["html", "htm"]) { html::text(&text) } else { text })
 }
 
 /// The link of a run in a text, which may have other words around it: as it is written, and its run or why it has none.

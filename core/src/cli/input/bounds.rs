@@ -8,21 +8,21 @@ use std::io;
 use switchyard::import::Incoming;
 
 /// Bytes of the limit for each line of a log, and for each task of a scenario.
-const TASK: u64 = 500;
+const TASK_BYTES: u64 = 500;
 /// What reading a text takes, in times its length: a tree of YAML is the most.
-const PARSED: u64 = 8;
+const PARSE_FACTOR: u64 = 8;
 
 /// A log or a table, loaded.
 pub fn log(incoming: Incoming) -> io::Result<Incoming> {
     let limit = memory::limit().0;
     let (mut size, mut line) = (Length { read: 0, max: limit / 4 }, 0);
     let (mut line_feeds, mut returns) = (0, 0);
-    incoming.loaded(|block| {
+    incoming.load(|block| {
         size.add(block)?;
         let count = |end: u8| block.iter().filter(|byte| **byte == end).count() as u64;
         (line_feeds, returns) = (line_feeds + count(b'\n'), returns + count(b'\r'));
-        if line_feeds.max(returns) > limit / TASK {
-            return Err(too_much(format_args!("more than {} lines", limit / TASK)));
+        if line_feeds.max(returns) > limit / TASK_BYTES {
+            return Err(too_much(format_args!("more than {} lines", limit / TASK_BYTES)));
         }
         let last = block.iter().rev().position(|byte| matches!(byte, b'\n' | b'\r'));
         line = last.unwrap_or(line + block.len());
@@ -37,11 +37,11 @@ pub fn log(incoming: Incoming) -> io::Result<Incoming> {
 pub fn scenario(incoming: Incoming) -> io::Result<Vec<u8>> {
     let limit = memory::limit().0;
     let (mut size, mut tasks) = (Length { read: 0, max: limit / 2 }, 0);
-    let loaded = incoming.loaded(|block| {
+    let loaded = incoming.load(|block| {
         // Every task has this key.
         tasks += String::from_utf8_lossy(block).matches("work:").count() as u64;
-        match tasks > limit / TASK {
-            true => Err(too_much(format_args!("more than {} tasks", limit / TASK))),
+        match tasks > limit / TASK_BYTES {
+            true => Err(too_much(format_args!("more than {} tasks", limit / TASK_BYTES))),
             false => size.add(block),
         }
     });
@@ -56,7 +56,7 @@ struct Length {
 impl Length {
     fn add(&mut self, block: &[u8]) -> io::Result<()> {
         self.read += block.len() as u64;
-        memory::allow(block.len() as u64 * PARSED);
+        memory::allow(block.len() as u64 * PARSE_FACTOR);
         match self.read > self.max {
             true => Err(too_much(format_args!("more than {}", Size(self.max)))),
             false => Ok(()),

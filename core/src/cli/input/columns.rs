@@ -1,6 +1,6 @@
 //! `--column`: the headings of a table that are not known by their names.
 
-use super::{LoadedScenario, bounds, name, open, several};
+use super::{LoadedScenario, bounds, multi_file, name, open};
 use crate::cli::memory;
 use anyhow::{Context as _, Error, Result, anyhow, ensure};
 use clap::Args;
@@ -13,11 +13,11 @@ use switchyard::jobs;
 pub struct Columns {
     /// Read a column of a table from this heading, such as work=Dauer or arrival='Sent (ms)'; priority= ignores a column.
     /// Repeatable
-    #[arg(long = "column", value_name = "COLUMN=HEADING", value_parser = pair)]
+    #[arg(long = "column", value_name = "COLUMN=HEADING", value_parser = parse_pair)]
     pub pairs: Vec<(String, String)>,
 }
 
-fn pair(text: &str) -> Result<(String, String), String> {
+fn parse_pair(text: &str) -> Result<(String, String), String> {
     let (column, heading) = text.split_once('=').ok_or("expected column=heading, such as work=Dauer")?;
     ColumnMap::default().set(column, heading)?;
     Ok((column.to_owned(), heading.to_owned()))
@@ -48,7 +48,7 @@ impl Columns {
             return self.scenario(source, sets);
         }
         ensure!(self.is_empty(), "--column applies to a table, which is run alone");
-        LoadedScenario::imported(several::import(sources)?, sets)
+        LoadedScenario::imported(multi_file::import(sources)?, sets)
     }
 
     /// What a file becomes, which has to be a table if there is any column.
@@ -69,12 +69,12 @@ impl Columns {
 
     /// The text of a table of jobs, in a form that needs no columns.
     pub fn jobs(&self, file: &str) -> Result<String> {
-        let text = super::saved_text(file)?;
+        let text = super::decoded_text(file)?;
         let is_refused = || import::table::Chooser::of(&text).is_some_and(|chooser| chooser.is_refused());
         if self.is_empty() && !is_refused() {
             return Ok(text);
         }
-        jobs::table::mapped(&text, &self.map()?).map_err(with_advice).with_context(|| name(file))
+        jobs::table::apply_column_map(&text, &self.map()?).map_err(with_advice).with_context(|| name(file))
     }
 }
 

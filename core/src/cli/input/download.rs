@@ -14,14 +14,14 @@ pub fn download(path: &str) -> Vec<File> {
 fn files(path: &str) -> Result<Vec<File>> {
     let (mut budget, mut files) = (Budget::default(), Vec::new());
     if !Path::new(path).is_dir() {
-        let bytes = if path == "-" { start(io::stdin().lock())? } else { read(Path::new(path))? };
+        let bytes = if path == "-" { read_bounded(io::stdin().lock())? } else { read(Path::new(path))? };
         if !is_archive(&bytes) {
             return Ok(vec![File { path: path.to_owned(), bytes: Ok(bytes) }]);
         }
         files = unpack(path, &bytes, &mut budget)?;
     }
     let walk = WalkDir::new(path).min_depth(1).sort_by_file_name().into_iter();
-    let walk = walk.filter_entry(|entry| !Budget::skips(&entry.file_name().to_string_lossy()));
+    let walk = walk.filter_entry(|entry| !Budget::is_ignored(&entry.file_name().to_string_lossy()));
     // A link could lead to the teacher's own files.
     for entry in
         walk.take_while(|_| path != "-").filter(|entry| entry.as_ref().map_or(true, |it| it.file_type().is_file()))
@@ -38,11 +38,11 @@ fn files(path: &str) -> Result<Vec<File>> {
 }
 
 fn read(path: &Path) -> Result<Vec<u8>> {
-    start(std::fs::File::open(path).context("the file cannot be opened")?)
+    read_bounded(std::fs::File::open(path).context("the file cannot be opened")?)
 }
 
 /// All of a file, or enough to see that it is too long for its kind.
-fn start(mut source: impl Read) -> Result<Vec<u8>> {
+fn read_bounded(mut source: impl Read) -> Result<Vec<u8>> {
     let mut bytes = Vec::new();
     source.by_ref().take(TEXT_MAX as u64 + 1).read_to_end(&mut bytes).context("the file cannot be read")?;
     if bytes.starts_with(b"PK") {

@@ -2,7 +2,7 @@
 
 use super::{Source, format_output, open};
 use crate::cli::made_by::MadeBy;
-use crate::cli::{NO, check, output};
+use crate::cli::{EXIT_NO, check, output};
 use anyhow::{Context as _, Error, Result};
 use clap::Args;
 use serde::de::DeserializeOwned;
@@ -19,10 +19,10 @@ pub struct Draw {
     #[command(flatten)]
     source: Source,
     /// The diagram: operations or messages [default: chosen from the input]
-    #[arg(long, value_parser = word::<View>)]
+    #[arg(long, value_parser = parse_variant::<View>)]
     view: Option<View>,
     /// The consistency model that a history is checked against, as for `check`
-    #[arg(long, value_parser = check::criterion)]
+    #[arg(long, value_parser = check::parse_criterion)]
     consistency: Option<Criterion>,
     /// The key whose operations are shown [default: that of the violation]
     #[arg(long)]
@@ -37,10 +37,10 @@ pub struct Draw {
     #[arg(long, value_name = "REGEX")]
     pattern: Option<String>,
     /// The colour theme: light, dark or print
-    #[arg(long, default_value = "light", value_parser = word::<Theme>)]
+    #[arg(long, default_value = "light", value_parser = parse_variant::<Theme>)]
     theme: Theme,
     /// The language of the labels: en or zh
-    #[arg(long, default_value = "en", value_parser = word::<Language>)]
+    #[arg(long, default_value = "en", value_parser = parse_variant::<Language>)]
     language: Language,
     /// The width in pixels, 280 to 4000
     #[arg(long, default_value_t = 700, value_parser = clap::value_parser!(u32).range(280..=4_000))]
@@ -50,11 +50,11 @@ pub struct Draw {
     output: Option<PathBuf>,
 }
 
-fn word<T: DeserializeOwned>(text: &str) -> Result<T, String> {
+fn parse_variant<T: DeserializeOwned>(text: &str) -> Result<T, String> {
     serde_json::from_value(text.into()).map_err(|error| error.to_string())
 }
 
-fn judged(subject: &LabInput, consistency: Option<Criterion>) -> Result<Judged> {
+fn judge_recording(subject: &LabInput, consistency: Option<Criterion>) -> Result<Judged> {
     let recording = subject.recording().map_err(Error::msg)?;
     let recording = recording.context("this is a scenario of the scheduler: the playground draws it")?;
     Ok(Judged::under(recording, consistency)?)
@@ -65,7 +65,7 @@ impl Draw {
         let mut sets = self.source.overrides.pairs();
         let own = [("execution", &self.execution), ("pattern", &self.pattern)];
         sets.extend(own.into_iter().filter_map(|(key, value)| Some((key, value.as_deref()?))));
-        let judged = judged(&open(&self.source.subject, &sets)?, self.consistency)?;
+        let judged = judge_recording(&open(&self.source.subject, &sets)?, self.consistency)?;
         let view = self.view.or_else(|| judged.views().first().copied()).context("there are no events to draw")?;
         let (width, language, theme, key) = (self.width, self.language, self.theme, self.key.clone());
         let options = Options { view, width, language, theme, key, window: None };
@@ -89,7 +89,7 @@ impl Draw {
 
 /// Runs an experiment and tells its story; as JSON, with all that was recorded.
 pub fn report(subject: &LabInput, made_by: &MadeBy, as_json: bool, file: Option<&Path>) -> Result<ExitCode> {
-    let judged = judged(subject, None)?;
+    let judged = judge_recording(subject, None)?;
     let story = judged.story(Language::En);
     let verdict = as_json.then(|| verdict(&judged)).flatten();
     let data =
@@ -101,7 +101,7 @@ pub fn report(subject: &LabInput, made_by: &MadeBy, as_json: bool, file: Option<
         head.into_iter().chain(reasons).chain(foot).filter(|line| !line.is_empty()).collect()
     })?;
     output::write(file, &text)?;
-    Ok(if story.holds == Some(false) { ExitCode::from(NO) } else { ExitCode::SUCCESS })
+    Ok(if story.holds == Some(false) { ExitCode::from(EXIT_NO) } else { ExitCode::SUCCESS })
 }
 
 /// Eventual consistency has no misfit of its own. Its verdict carries the first operation that is not linearizable, which the

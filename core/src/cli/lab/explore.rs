@@ -1,8 +1,8 @@
 //! `switchyard explore`: model checking of a small configuration.
 
 use super::{Source, print, save, threads};
-use crate::cli::wall::Stopwatch;
-use crate::cli::{NO, UNKNOWN, progress};
+use crate::cli::wall_clock::Stopwatch;
+use crate::cli::{EXIT_NO, EXIT_UNKNOWN, progress};
 use anyhow::{Error, Result};
 use clap::Args;
 use std::num::NonZero;
@@ -61,8 +61,8 @@ impl Explore {
             [head].into_iter().chain(found.properties.iter().map(line)).collect()
         })?;
         Ok(match () {
-            () if refuted().next().is_some() => ExitCode::from(NO),
-            () if found.properties.iter().any(|outcome| outcome.holds.is_none()) => ExitCode::from(UNKNOWN),
+            () if refuted().next().is_some() => ExitCode::from(EXIT_NO),
+            () if found.properties.iter().any(|outcome| outcome.holds.is_none()) => ExitCode::from(EXIT_UNKNOWN),
             () => ExitCode::SUCCESS,
         })
     }

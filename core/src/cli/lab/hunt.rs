@@ -1,8 +1,8 @@
 //! `switchyard hunt`: a parallel search over seeds for a run that meets a condition.
 
 use super::{Source, condition, print, save, threads};
-use crate::cli::wall::Stopwatch;
-use crate::cli::{NO, output, progress};
+use crate::cli::wall_clock::Stopwatch;
+use crate::cli::{EXIT_NO, output, progress};
 use anyhow::{Error, Result};
 use clap::Args;
 use std::num::NonZero;
@@ -37,7 +37,7 @@ pub struct Hunt {
     #[arg(long)]
     seeds: Option<u64>,
     /// Start no new seed after this much real time, such as 60s or 5m [default: no limit]
-    #[arg(long, value_name = "TIME", aliases = ["time", "timeout", "max-time", "seconds"], value_parser = time)]
+    #[arg(long, value_name = "TIME", aliases = ["time", "timeout", "max-time", "seconds"], value_parser = parse_duration)]
     time_limit: Option<Duration>,
     /// Keep the protocol's parameters fixed. By default, later seeds vary those that are not set
     #[arg(long)]
@@ -53,7 +53,7 @@ pub struct Hunt {
     json: bool,
 }
 
-fn time(text: &str) -> Result<Duration, String> {
+fn parse_duration(text: &str) -> Result<Duration, String> {
     text.parse::<Duration>().map_err(|error| error.to_string())
 }
 
@@ -86,7 +86,7 @@ impl Hunt {
             let page = if found.on_playground { "play" } else { "lab" };
             [head, String::new()].into_iter().chain(story).chain([String::new(), format!("{page}/#{link}")]).collect()
         })?;
-        Ok(ExitCode::from(NO))
+        Ok(ExitCode::from(EXIT_NO))
     }
 
     fn seeds(&self) -> u64 {

@@ -13,7 +13,7 @@ use switchyard::trace::{Candidate, Event, Fingerprint, Sink};
 use switchyard::world::World;
 
 /// Steps between two looks at the progress bar; fewer than the world keeps names of tasks for.
-const STEPS: u64 = 1_000;
+const PROGRESS_STEPS: u64 = 1_000;
 
 pub struct Run {
     pub world: World,
@@ -37,7 +37,7 @@ impl Run {
         mut pause: impl FnMut(&World, &mut S) -> io::Result<()>,
     ) -> Result<()> {
         if let Some(Shared { at, hash, link }) = self.shared.take() {
-            self.go_watched(at, sink, &mut pause)?;
+            self.run_watched(at, sink, &mut pause)?;
             if !self.stopped && self.fingerprint.value() != hash {
                 let departure = link.open().ok().and_then(|(_, departure)| departure);
                 let since = departure.map(|departure| format!(": {departure}")).unwrap_or_default();
@@ -45,7 +45,7 @@ impl Run {
                     .suspend(|| output::note(format_args!("this version runs the shared scenario differently{since}")));
             }
         }
-        self.go_watched(Time::NEVER, sink, &mut pause)?;
+        self.run_watched(Time::NEVER, sink, &mut pause)?;
         self.watch.finish(&self.world);
         self.progress.finish_and_clear();
         crate::cli::scripts::show_output(&self.world, None);
@@ -62,32 +62,32 @@ impl Run {
     }
 
     /// Goes to a moment, by way of those at which the run is looked at.
-    fn go_watched<S: Sink>(
+    fn run_watched<S: Sink>(
         &mut self,
         to: Time,
         sink: &mut S,
         pause: &mut impl FnMut(&World, &mut S) -> io::Result<()>,
     ) -> Result<()> {
-        while let Some(look) = self.watch.next_look().filter(|look| *look < to.min(self.world.until())) {
+        while let Some(look) = self.watch.next_sample().filter(|look| *look < to.min(self.world.until())) {
             // The clock must not pass the last step of a run that has no set end: its figures are over its length.
             while !self.stopped
                 && let Some(next) = self.world.next_time().filter(|next| *next <= look)
             {
-                self.go(next, sink, pause)?;
+                self.run_until(next, sink, pause)?;
             }
             if self.stopped || (self.world.next_time().is_none() && self.world.until() == Time::NEVER) {
                 break;
             }
-            self.go(look, sink, pause)?;
+            self.run_until(look, sink, pause)?;
             if self.world.script_fault().is_some() {
                 return Ok(());
             }
             self.watch.sample(&self.world);
         }
-        self.go(to, sink, pause)
+        self.run_until(to, sink, pause)
     }
 
-    fn go<S: Sink>(
+    fn run_until<S: Sink>(
         &mut self,
         to: Time,
         sink: &mut S,
@@ -98,15 +98,15 @@ impl Run {
                 return Ok(());
             }
             pause(&self.world, sink)?;
-            if self.world.steps().is_multiple_of(STEPS) {
+            if self.world.steps().is_multiple_of(PROGRESS_STEPS) {
                 self.show_progress();
             }
         }
         while !self.stopped {
             // Formatting an event costs many times as much as simulating it.
             let arrived = match output::is_pipe_closed() {
-                true => self.advance(to, STEPS, &mut ())?,
-                false => self.advance(to, STEPS, sink)?,
+                true => self.advance(to, PROGRESS_STEPS, &mut ())?,
+                false => self.advance(to, PROGRESS_STEPS, sink)?,
             };
             pause(&self.world, sink)?;
             self.stopped = self.is_abandoned();
@@ -120,7 +120,7 @@ impl Run {
 
     /// One step, and a look at whether the run ends here; true when nothing was left to do until `to`.
     fn step<S: Sink>(&mut self, to: Time, sink: &mut S) -> Result<bool> {
-        let (before, mut seen) = (self.world.next_seq(), Seen::default());
+        let (before, mut seen) = (self.world.next_seq(), CategorySink::default());
         let arrived = self.advance(to, 1, &mut (&mut seen, &mut *sink))?;
         let stop = self.stop.as_ref().filter(|_| self.world.next_seq() > before);
         self.stopped = stop.is_some_and(|sentence| sentence.holds(&self.world, seen.0));
@@ -141,9 +141,9 @@ impl Run {
 
 /// Takes note of what kinds of events there were.
 #[derive(Default)]
-struct Seen(EventCategories);
+struct CategorySink(EventCategories);
 
-impl Sink for Seen {
+impl Sink for CategorySink {
     fn emit(&mut self, event: Event, _candidates: &[Candidate]) {
         self.0 = self.0.and(EventCategories::of(&event));
     }

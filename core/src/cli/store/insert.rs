@@ -8,7 +8,7 @@ use switchyard::export::database::{Batch, Cell, Origin, Reached, Table};
 use switchyard::scenario::Additions;
 
 /// Rows of one statement: SQLite then opens the table once for all of them.
-const AT_ONCE: usize = 32;
+const ROWS_PER_INSERT: usize = 32;
 
 /// Adds a run, as unfinished; its number.
 pub fn run(db: &mut Connection, origin: &Origin, additions: &Additions) -> Result<i64> {
@@ -39,8 +39,8 @@ pub fn batch(db: &mut Connection, run: i64, batch: &Batch, [before, now]: [&Reac
 fn tables(db: &Connection, run: i64, batch: &Batch) -> Result<()> {
     for table in Table::all() {
         let count = batch.cells(table).len() / table.width();
-        let many = count - count % AT_ONCE;
-        for (rows, at_once) in [(0..many, AT_ONCE), (many..count, 1)] {
+        let many = count - count % ROWS_PER_INSERT;
+        for (rows, at_once) in [(0..many, ROWS_PER_INSERT), (many..count, 1)] {
             if !rows.is_empty() {
                 Rows { batch, table, rows }.insert(db, run, at_once)?;
             }

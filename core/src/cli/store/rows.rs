@@ -63,6 +63,6 @@ pub fn target(db: &Connection, table: &str, columns: usize) -> Result<String> {
 }
 
 /// What follows `INTO` for one row, with a parameter for each of the table's first columns.
-pub fn one(db: &Connection, table: &str, columns: usize) -> Result<String> {
+pub fn single_row_sql(db: &Connection, table: &str, columns: usize) -> Result<String> {
     Ok(format!("{} VALUES ({})", target(db, table, columns)?, vec!["?"; columns].join(", ")))
 }

@@ -39,7 +39,7 @@ enum Format {
 }
 
 #[derive(Serialize)]
-struct Kept {
+struct StoredRun {
     run: i64,
     title: String,
     seed: String,
@@ -90,7 +90,7 @@ impl Options {
             let query = "SELECT content FROM documents WHERE run = ? AND format = ?";
             db.query_row(query, params![number, format], |row| row.get::<_, String>(0)).optional()
         };
-        let Kept { state, reached, events, tasks, version, .. } = run;
+        let StoredRun { state, reached, events, tasks, version, .. } = run;
         let head = format!(
             "run {number}, by version {version}: {state} at {reached}, after {events} events, with {tasks} tasks stored"
         );
@@ -102,7 +102,7 @@ impl Options {
     }
 }
 
-fn runs(db: &Connection, only: Option<u32>) -> rusqlite::Result<Vec<Kept>> {
+fn runs(db: &Connection, only: Option<u32>) -> rusqlite::Result<Vec<StoredRun>> {
     let mut query = db.prepare(
         "SELECT run, iif(title = '', source, title), seed, version, state, reached_us, events,
            (SELECT count(*) FROM task_rows WHERE run = runs.run), fingerprint, claims_met
@@ -111,13 +111,13 @@ fn runs(db: &Connection, only: Option<u32>) -> rusqlite::Result<Vec<Kept>> {
     let kept = |row: &rusqlite::Row| {
         let (run, title, seed, version, state, reached, events, tasks, fingerprint, claims_met) = row.try_into()?;
         let reached = Time(i64::unsigned_abs(reached));
-        Ok(Kept { run, title, seed, version, state, reached, events, tasks, fingerprint, claims_met })
+        Ok(StoredRun { run, title, seed, version, state, reached, events, tasks, fingerprint, claims_met })
     };
     query.query_map([only], kept)?.collect()
 }
 
-fn list(runs: &[Kept]) -> String {
-    let line = |it: &Kept| {
+fn list(runs: &[StoredRun]) -> String {
+    let line = |it: &StoredRun| {
         let claims = it.claims_met.map_or("", |met| if met { "met" } else { "unmet" });
         let cells: [&dyn ToString; 8] =
             [&it.run, &it.state, &it.reached, &it.tasks, &it.seed, &claims, &it.fingerprint, &it.title];

@@ -1,7 +1,7 @@
 //! Stores a run while it runs: events become rows on the run's thread, and another thread writes them.
 
 use super::insert;
-use crate::cli::wall::Stopwatch;
+use crate::cli::wall_clock::Stopwatch;
 use anyhow::{Context as _, Result, anyhow, ensure};
 use std::path::{Path, PathBuf};
 use std::sync::mpsc::{self, Receiver, SyncSender};
@@ -13,10 +13,10 @@ use switchyard::trace::{Candidate, Event, Fingerprint, Sink};
 use switchyard::world::World;
 
 /// A batch leaves when it is so large (3,000 tasks), or so old. The writer starts with the first and ends after the last.
-const BYTES: usize = 1 << 20;
-const AGE: Duration = Duration::from_millis(500);
+const BATCH_BYTES_MAX: usize = 1 << 20;
+const BATCH_AGE_MAX: Duration = Duration::from_millis(500);
 /// Batches that may wait for the writer. Beyond that the run waits.
-const BACKLOG: usize = 4;
+const BACKLOG_MAX: usize = 4;
 
 pub struct StoreWriter {
     file: PathBuf,
@@ -30,7 +30,7 @@ pub struct StoreWriter {
 struct Writer {
     batches: SyncSender<(Batch, Reached)>,
     /// Those that are written come back empty: new memory costs a page fault for every twelve tasks.
-    emptied: Receiver<Batch>,
+    recycled: Receiver<Batch>,
     thread: JoinHandle<Result<()>>,
 }
 
@@ -39,8 +39,8 @@ impl StoreWriter {
     pub fn begin(file: &Path, origin: &Origin, additions: &Additions) -> Result<Self> {
         let mut db = super::create(file)?;
         let run = insert::run(&mut db, origin, additions).with_context(|| file.display().to_string())?;
-        let (batches, waiting) = mpsc::sync_channel::<(Batch, Reached)>(BACKLOG);
-        let (back, emptied) = mpsc::channel();
+        let (batches, waiting) = mpsc::sync_channel::<(Batch, Reached)>(BACKLOG_MAX);
+        let (back, recycled) = mpsc::channel();
         let write = move || {
             let mut before = Reached::start();
             for (mut batch, reached) in waiting {
@@ -57,19 +57,19 @@ impl StoreWriter {
             run,
             recorder: Recorder::new(origin),
             since_metrics: Stopwatch::start(),
-            writer: Some(Writer { batches, emptied, thread: thread::Builder::new().spawn(write)? }),
+            writer: Some(Writer { batches, recycled, thread: thread::Builder::new().spawn(write)? }),
         })
     }
 
     /// To be called between steps, at least once in a thousand.
     pub fn pause(&mut self, world: &World, fingerprint: Fingerprint) -> Result<()> {
         self.recorder.gather(world);
-        let is_old = self.since_metrics.elapsed() >= AGE;
+        let is_old = self.since_metrics.elapsed() >= BATCH_AGE_MAX;
         if is_old {
             self.recorder.add_metrics(world);
             self.since_metrics = Stopwatch::start();
         }
-        if is_old || self.recorder.batch.bytes() >= BYTES {
+        if is_old || self.recorder.batch.bytes() >= BATCH_BYTES_MAX {
             self.send(Reached::of(world, fingerprint))?;
         }
         Ok(())
@@ -85,7 +85,7 @@ impl StoreWriter {
 
     fn send(&mut self, reached: Reached) -> Result<()> {
         let Some(writer) = &self.writer else { return Ok(()) };
-        let batch = std::mem::replace(&mut self.recorder.batch, writer.emptied.try_recv().unwrap_or_default());
+        let batch = std::mem::replace(&mut self.recorder.batch, writer.recycled.try_recv().unwrap_or_default());
         // The writer ends early only with an error.
         if writer.batches.send((batch, reached)).is_ok() { Ok(()) } else { self.join() }
     }

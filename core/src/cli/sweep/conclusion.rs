@@ -64,20 +64,20 @@ pub struct StoppingRule<'a> {
     design: &'a Design,
     seeds: usize,
     /// No trial is missing before this place.
-    whole: usize,
+    complete_count: usize,
 }
 
 impl<'a> StoppingRule<'a> {
     pub fn new(design: &'a Design) -> Self {
         let all = design.seeds as usize;
-        Self { design, seeds: if design.stop.is_some() { all.min(SEEDS_MIN) } else { all }, whole: 0 }
+        Self { design, seeds: if design.stop.is_some() { all.min(SEEDS_MIN) } else { all }, complete_count: 0 }
     }
 
     /// How many seeds count; `None` while trials are missing.
-    pub fn enough(&mut self, trials: &Trials) -> Option<usize> {
+    pub fn sufficient_seeds(&mut self, trials: &Trials) -> Option<usize> {
         let (all, settings) = (self.design.seeds as usize, self.design.settings.len());
-        self.whole += trials.all[self.whole..].iter().take_while(|trial| trial.is_some()).count();
-        while self.seeds * settings <= self.whole {
+        self.complete_count += trials.all[self.complete_count..].iter().take_while(|trial| trial.is_some()).count();
+        while self.seeds * settings <= self.complete_count {
             if self.seeds == all || (0..settings).all(|setting| self.is_narrow(trials, setting)) {
                 return Some(self.seeds);
             }
@@ -96,7 +96,7 @@ impl<'a> StoppingRule<'a> {
 
 /// `None` while trials are missing.
 pub fn of<'a>(design: &'a Design, trials: &Trials) -> Option<Conclusion<'a>> {
-    let seeds = StoppingRule::new(design).enough(trials)?;
+    let seeds = StoppingRule::new(design).sufficient_seeds(trials)?;
     let counted = trials.all[..seeds * design.settings.len()].iter().enumerate();
     let mut unmet = counted.filter_map(|(place, trial)| Some((trials.at(place), trial.as_ref()?.unmet.as_ref()?)));
     let work: Vec<_> = (0..design.settings.len()).map(|setting| trials.work(setting, seeds)).collect();
@@ -155,19 +155,20 @@ fn estimate(values: impl Iterator<Item = Option<f64>>) -> Option<Estimate> {
 
 impl Conclusion<'_> {
     /// The settings that fall short, by name, with the share of their work that they leave undone.
-    pub fn undone(&self) -> impl Iterator<Item = (&str, f64)> {
+    pub fn shortfalls(&self) -> impl Iterator<Item = (&str, f64)> {
         let settings = self.design.settings.iter().zip(&self.shortfalls);
         settings.filter_map(|(setting, work)| Some((setting.name.as_str(), work.as_ref()?.share_undone())))
     }
 
     /// Replaces the sweep's rows of `estimates` and `shortfalls`.
-    pub fn keep(&self, db: &mut Connection, sweep: i64) -> Result<()> {
+    pub fn save(&self, db: &mut Connection, sweep: i64) -> Result<()> {
         let change = db.transaction_with_behavior(TransactionBehavior::Immediate)?;
         change.execute_batch(WORK_TABLES)?;
-        let insert = |table, columns| rows::one(&change, table, columns).map(|into| format!("INSERT INTO {into}"));
+        let insert =
+            |table, columns| rows::single_row_sql(&change, table, columns).map(|into| format!("INSERT INTO {into}"));
         let (add_shortfall, add_estimate) = (insert("shortfalls", 3)?, insert("estimates", 12)?);
         change.execute("DELETE FROM shortfalls WHERE sweep = ?", [sweep])?;
-        for (setting, share) in self.undone() {
+        for (setting, share) in self.shortfalls() {
             change.execute(&add_shortfall, params![sweep, setting, share])?;
         }
         change.execute("DELETE FROM estimates WHERE sweep = ?", [sweep])?;

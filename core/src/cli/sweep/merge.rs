@@ -22,11 +22,11 @@ pub struct Options {
 pub fn merge(options: &Options) -> Result<ExitCode> {
     let mut db = store::create(&options.into)?;
     for part in &options.parts {
-        join(&mut db, part)?;
+        merge_file(&mut db, part)?;
     }
     for (number, design, _) in trials::sweeps(&db)? {
         if let Some(conclusion) = conclusion::of(&design, &Trials::read(&db, number, &design)?) {
-            conclusion.keep(&mut db, number)?;
+            conclusion.save(&mut db, number)?;
         }
     }
     output::print(&super::stored::table(&db)?)?;
@@ -34,7 +34,7 @@ pub fn merge(options: &Options) -> Result<ExitCode> {
 }
 
 /// Adds the trials of a file that the database lacks.
-pub(super) fn join(db: &mut Connection, file: &Path) -> Result<()> {
+pub(super) fn merge_file(db: &mut Connection, file: &Path) -> Result<()> {
     let part = store::open(file)?;
     let mut joined = || -> Result<()> {
         if part.query_row("SELECT count(*) > 0 FROM runs", [], |row| row.get(0))? {

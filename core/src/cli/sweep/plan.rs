@@ -14,7 +14,7 @@ use switchyard::race::{self, FIGURES, Figure, Setting};
 use switchyard::scenario::{self, RunConfig};
 
 /// The allowance for the result of a trial, and for a listed task in the scenario of a setting, in bytes.
-const KEPT: u64 = 1_000;
+const ITEM_BYTES: u64 = 1_000;
 
 #[derive(Clone, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
@@ -75,7 +75,7 @@ impl Sweep {
             if let Some(text) = plan.scripts.get(name) {
                 return Ok(text.clone());
             }
-            let text = input::saved_text(&folder.join(name).to_string_lossy())?;
+            let text = input::decoded_text(&folder.join(name).to_string_lossy())?;
             plan.scripts.insert(name.to_owned(), text.clone());
             Ok(text)
         };
@@ -102,13 +102,13 @@ impl Sweep {
         };
         design.check().map_err(anyhow::Error::msg)?;
         let tasks: usize = base.scenario.workload.iter().map(|source| source.tasks.len()).sum();
-        memory::allow((design.trials() as u64 + design.settings.len() as u64 * tasks as u64) * KEPT);
+        memory::allow((design.trials() as u64 + design.settings.len() as u64 * tasks as u64) * ITEM_BYTES);
         let figures = design.figures.iter().map(|key| figure(key)).collect::<Result<_>>()?;
-        let under = |setting: &Setting| under(&base, setting).with_context(|| format!("vary: {}", setting.name));
+        let under = |setting: &Setting| config_for(&base, setting).with_context(|| format!("vary: {}", setting.name));
         let configs = design.settings.iter().map(under).collect::<Result<Vec<_>>>()?;
         let scenarios = configs.iter().map(|config| &config.scenario);
-        notes.extend(scripts::replaced(files, scenarios.clone()));
-        notes.extend(scripts::silenced(scenarios));
+        notes.extend(scripts::unused_notes(files, scenarios.clone()));
+        notes.extend(scripts::silenced_note(scenarios));
         let notes = notes::of_lanes(&notes, design.settings.iter().map(|setting| &setting.name).zip(&configs));
         Ok(Self { design, scenario: base.to_yaml(), configs, figures, notes, plan })
     }
@@ -159,7 +159,7 @@ fn pairs(setting: &Setting) -> Vec<(&str, &str)> {
 }
 
 /// As in a race, the script does not replace a policy that the setting is about.
-fn under(base: &RunConfig, setting: &Setting) -> Result<RunConfig> {
+fn config_for(base: &RunConfig, setting: &Setting) -> Result<RunConfig> {
     let mut config = if setting.sets.is_empty() { base.clone() } else { base.clone().changed(&pairs(setting))? };
     let scenario = &mut config.scenario;
     let mut policies = setting.clone();

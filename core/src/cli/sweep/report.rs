@@ -22,7 +22,7 @@ pub fn text(conclusion: &Conclusion) -> String {
         let head = ["setting", "seeds", "mean", &format!("against {}", comparison.against), ""];
         text += &format!("\n{}\n{}", headline(comparison), output::table(head, comparison.rows.iter().map(line)));
     }
-    let undone = undone(conclusion);
+    let undone = shortfall_notes(conclusion);
     if !undone.is_empty() {
         text += &format!("\n{}\n", undone.join("\n"));
     }
@@ -33,11 +33,11 @@ pub fn text(conclusion: &Conclusion) -> String {
 }
 
 /// A sentence for each setting that falls short.
-pub fn undone(conclusion: &Conclusion) -> Vec<String> {
+pub fn shortfall_notes(conclusion: &Conclusion) -> Vec<String> {
     let describe = |(setting, share): (&str, f64)| {
         format!("{setting} leaves {:.1} % of its work undone, so it cannot win on times or cost.", share * 100.0)
     };
-    conclusion.undone().map(describe).collect()
+    conclusion.shortfalls().map(describe).collect()
 }
 
 /// What made the result.
@@ -72,7 +72,7 @@ pub fn headline(comparison: &Comparison) -> String {
 pub fn csv(conclusion: &Conclusion) -> Result<String> {
     let mut csv = csv::Writer::from_writer(Vec::new());
     let head = "figure,setting,seeds,mean,low,high,against,difference,difference_low,difference_high,winner";
-    let has_undone = conclusion.undone().next().is_some();
+    let has_undone = conclusion.shortfalls().next().is_some();
     csv.write_record(head.split(',').chain(has_undone.then_some("undone")))?;
     for Comparison { figure, against, winner, rows, .. } in &conclusion.comparisons {
         for (Row { setting, seeds, estimate, difference, .. }, shortfall) in rows.iter().zip(&conclusion.shortfalls) {

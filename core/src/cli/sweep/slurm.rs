@@ -28,11 +28,11 @@ pub(super) fn is_done(sweep: &Sweep, db: &mut Connection, options: &Options) -> 
             output::eprint_line(format_args!("{queued} parts of {name} wait or run: call this again later"));
             return Ok(false);
         }
-        gather(db, &folder)?;
+        merge_parts(db, &folder)?;
         Submitted::forget(&folder);
     }
     let trials = Trials::load(db, &sweep.design, &sweep.scenario)?;
-    if StoppingRule::new(&sweep.design).enough(&trials).is_some() {
+    if StoppingRule::new(&sweep.design).sufficient_seeds(&trials).is_some() {
         return Ok(true);
     }
     let missing = (0..trials.all.len()).filter(|place| trials.all[*place].is_none());
@@ -61,11 +61,11 @@ pub(super) fn is_done(sweep: &Sweep, db: &mut Connection, options: &Options) -> 
     Ok(false)
 }
 
-fn gather(db: &mut Connection, folder: &Path) -> Result<()> {
+fn merge_parts(db: &mut Connection, folder: &Path) -> Result<()> {
     for entry in fs::read_dir(folder)? {
         let file = entry?.path();
         if file.extension().is_some_and(|ending| ending == "db") {
-            merge::join(db, &file)?;
+            merge::merge_file(db, &file)?;
         }
     }
     Ok(())
@@ -76,7 +76,7 @@ fn log(folder: &Path, parts: &BTreeSet<usize>) -> String {
     let file = folder.join(format!("part-{}.log", parts.first().unwrap_or(&1)));
     let text = fs::read(&file).unwrap_or_default();
     match String::from_utf8_lossy(&text).trim_end().lines().next_back() {
-        Some(line) => format!("{} ends with: {}", file.display(), output::harmless(line)),
+        Some(line) => format!("{} ends with: {}", file.display(), output::escape_controls(line)),
         None => format!("nothing is in {}: ask sacct, and see that the nodes have this folder", file.display()),
     }
 }

@@ -47,7 +47,7 @@ pub(super) fn note_other_versions(db: &Connection, design: &Design, scenario: &s
     for (number, mut other, text) in trials::sweeps(db)? {
         let version = std::mem::replace(&mut other.version, design.version.clone());
         if version != design.version && other.identity(&text) == design.identity(scenario) {
-            output::note(output::harmless(&format!(
+            output::note(output::escape_controls(&format!(
                 "sweep {number} is the same plan under version {version}. Its trials are kept apart from those of {}",
                 design.version
             )));

@@ -62,7 +62,7 @@ impl Trials {
     /// Those that the database has of a sweep, which is entered there with this design.
     pub fn load(db: &mut Connection, design: &Design, scenario: &str) -> Result<Self> {
         let change = db.transaction_with_behavior(TransactionBehavior::Immediate)?;
-        let into = rows::one(&change, "sweeps", 4)?;
+        let into = rows::single_row_sql(&change, "sweeps", 4)?;
         let sweep = match find(&change, design, scenario)? {
             Some((number, _)) => number,
             None => Owner::Sweep.next_number(&change)?,
@@ -143,7 +143,7 @@ impl Trials {
         ensure!(is_kept, "sweep {} was deleted meanwhile", self.sweep);
         change.execute_batch(WORK_TABLES)?;
         let insert = |table, columns| {
-            change.prepare_cached(&format!("INSERT OR IGNORE INTO {}", rows::one(&change, table, columns)?))
+            change.prepare_cached(&format!("INSERT OR IGNORE INTO {}", rows::single_row_sql(&change, table, columns)?))
         };
         let mut inserts = [insert("trial_rows", 6)?, insert("trial_values", 5)?, insert("trial_work", 8)?];
         let [add_trial, add_value, add_work] = &mut inserts;

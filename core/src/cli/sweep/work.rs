@@ -18,7 +18,7 @@ use switchyard::trace::Fingerprint;
 use switchyard::world::World;
 
 /// How long trials gather for one transaction, and how many may wait for it.
-const GATHERING: Duration = Duration::from_millis(20);
+const BATCH_WINDOW: Duration = Duration::from_millis(20);
 const BACKLOG: usize = 4_096;
 /// Steps of a trial between two looks at whether it is still wanted.
 const STEPS: u64 = 20_000;
@@ -35,7 +35,7 @@ pub fn run(
     let design = &sweep.design;
     let mut looks = StoppingRule::new(design);
     // A part lacks the seeds of the others, so it cannot know when there are enough.
-    let mut is_enough = |trials: &Trials| part.is_none() && looks.enough(trials).is_some();
+    let mut is_enough = |trials: &Trials| part.is_none() && looks.sufficient_seeds(trials).is_some();
     if is_enough(trials) {
         return Ok(0);
     }
@@ -57,7 +57,7 @@ pub fn run(
         drop(sender);
         let mut keep = || -> Result<()> {
             while let Ok(first) = done.recv() {
-                thread::sleep(GATHERING);
+                thread::sleep(BATCH_WINDOW);
                 let new: Vec<_> = [first].into_iter().chain(done.try_iter().take(BACKLOG)).collect::<Result<_>>()?;
                 ran += new.len();
                 trials.add(db, design, new)?;

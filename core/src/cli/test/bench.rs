@@ -6,7 +6,7 @@ use super::preload::scratch_folder;
 use super::process::{Process, poll};
 use super::program::Program;
 use super::progress::Progress;
-use crate::cli::wall::Stopwatch;
+use crate::cli::wall_clock::Stopwatch;
 use anyhow::{Context as _, Result};
 use serde_json::json;
 use std::fs::File;
@@ -32,7 +32,7 @@ pub struct ProcessRun {
     /// Why the program cannot run in virtual time, if this run shows that.
     obstacle: Option<String>,
     /// Where a second run of the same script has parted from this one.
-    pub parting: Option<String>,
+    pub divergence: Option<String>,
 }
 
 impl Bench {
@@ -51,9 +51,9 @@ impl Bench {
         });
         let mut played = played?;
         if let Some(second) = second.transpose()?.filter(|_| played.obstacle.is_none()) {
-            played.parting = second.obstacle.or_else(|| played.run.parts_from(&second.run));
+            played.divergence = second.obstacle.or_else(|| played.run.divergence_from(&second.run));
         }
-        match played.obstacle.as_ref().or(played.parting.as_ref()) {
+        match played.obstacle.as_ref().or(played.divergence.as_ref()) {
             Some(why) if self.clock == Clock::Auto => {
                 fall_back(why);
                 self.clock = Clock::Real;
@@ -81,7 +81,7 @@ impl Bench {
         Ok((!is_healthy).then(|| {
             format!(
                 "in real time {name} does not answer when 2 lines arrive in one read: input has to be split at line breaks{}",
-                log.end()
+                log.tail_section()
             )
         }))
     }
@@ -113,8 +113,9 @@ impl Bench {
         let crash = run.abort.as_ref().map(|abort| {
             let (mut message, member) = (clause(abort), &cluster.members[abort.node]);
             message.extend(abort.line.iter().map(|line| format!("\n  the line: {line}")));
-            message
-                .extend(member.last_input.iter().map(|line| format!("\n  its last input: {line}{}", member.log.end())));
+            message.extend(
+                member.last_input.iter().map(|line| format!("\n  its last input: {line}{}", member.log.tail_section())),
+            );
             message
         });
         // The preload may be why a node that has started cannot be initialised.
@@ -123,11 +124,11 @@ impl Bench {
         };
         let obstacle = run.abort.as_ref().filter(|_| clock != Clock::Real).filter(is_obstacle).map(clause);
         let silent = run.silent_nodes().into_iter().take(3).map(|(node, request)| {
-            let (name, log) = (&test.nodes[node], cluster.members[node].log.end());
+            let (name, log) = (&test.nodes[node], cluster.members[node].log.tail_section());
             format!("{name} has hung or fallen silent: it has sent nothing since this request\n  {request}{log}")
         });
         let flooded = cluster.members.iter().zip(&test.nodes).filter(|(member, _)| member.log.is_cut());
         let notes = silent.chain(flooded.map(|(_, name)| format!("{name} floods its log, which is cut off"))).collect();
-        Ok(ProcessRun { run, crash, notes, obstacle, parting: None })
+        Ok(ProcessRun { run, crash, notes, obstacle, divergence: None })
     }
 }

@@ -9,7 +9,7 @@ use super::process::{Process, poll};
 use super::program::Program;
 use super::progress::Progress;
 use crate::cli::output;
-use crate::cli::wall::Stopwatch;
+use crate::cli::wall_clock::Stopwatch;
 use clap::ValueEnum;
 use serde_json::Value;
 use std::collections::VecDeque;
@@ -51,7 +51,7 @@ pub struct Cluster<'a> {
     /// The number of lines and alarms so far.
     inputs: u64,
     /// When the operations began, and the most by which the host has been late since.
-    operating: Option<Duration>,
+    operations_start: Option<Duration>,
     late: Duration,
     stopwatch: Stopwatch,
     /// When the latest input was written.
@@ -59,7 +59,7 @@ pub struct Cluster<'a> {
     pub members: Vec<Member>,
     /// In virtual time, the node that has not become idle after its input, and that input's time. In real time, the nodes that
     /// have lines, and when those were read.
-    speakers: VecDeque<(usize, Time)>,
+    nodes_to_read: VecDeque<(usize, Time)>,
     /// In real time, when the pipes were last read.
     polled: Option<Time>,
     /// True when the run was aborted for a reason that real time would not have.
@@ -91,12 +91,12 @@ impl<'a> Cluster<'a> {
         Self {
             setup,
             inputs: 0,
-            operating: None,
+            operations_start: None,
             late: Duration::ZERO,
             cores: crate::cli::cores(),
             stopwatch: Stopwatch::start(),
             members: logs.into_iter().map(member).collect(),
-            speakers: VecDeque::new(),
+            nodes_to_read: VecDeque::new(),
             polled: None,
             written: Duration::ZERO,
             needs_real_time: false,
@@ -105,7 +105,7 @@ impl<'a> Cluster<'a> {
 
     /// How far the machine has fallen behind in real time. The nodes must still run.
     pub fn lag(&self) -> Option<Lag> {
-        let length = self.stopwatch.elapsed() - self.operating.filter(|_| !self.is_virtual())?;
+        let length = self.stopwatch.elapsed() - self.operations_start.filter(|_| !self.is_virtual())?;
         let waits: Vec<_> = self.members.iter().map(|member| member.waits_now().since(member.waits)).collect();
         let (total, count) =
             waits.iter().fold((0, 0), |sum, it| (sum.0 + it.total.as_micros() as u64, sum.1 + it.count));
@@ -128,7 +128,7 @@ impl<'a> Cluster<'a> {
     /// The end of a node whose output is kept open by a child of its own.
     pub fn unnoticed_exit(&mut self) -> Option<Abort> {
         let mut members = self.members.iter_mut().enumerate();
-        members.find_map(|(node, member)| Some(Abort::by(node, member.process.as_mut()?.exit()?)))
+        members.find_map(|(node, member)| Some(Abort::by(node, member.process.as_mut()?.exit_status()?)))
     }
 
     fn prepare(&mut self, now: Time, node: usize, seed: u64) {
@@ -155,7 +155,7 @@ impl<'a> Cluster<'a> {
             self.needs_real_time = true;
             return Err(format!("and its peers wake more than {INPUTS_PER_SECOND_MAX} times a second"));
         }
-        self.speakers.extend(self.is_virtual().then_some((node, now)));
+        self.nodes_to_read.extend(self.is_virtual().then_some((node, now)));
         let member = &mut self.members[node];
         line.inspect(|line| member.last_input = Some(cut(line, 300)));
         self.written = self.stopwatch.elapsed();
@@ -169,15 +169,16 @@ impl<'a> Cluster<'a> {
 
     fn listen_in_real_time(&mut self, until: Time) -> Result<Option<(Time, usize, Output)>, Abort> {
         loop {
-            while let Some(&(node, at)) = self.speakers.front() {
+            while let Some(&(node, at)) = self.nodes_to_read.front() {
                 match self.members[node].next_line(node)? {
                     Some(line) => return Ok(Some((at, node, Output::Line(line)))),
-                    None => drop(self.speakers.pop_front()),
+                    None => drop(self.nodes_to_read.pop_front()),
                 }
             }
             if self.polled >= Some(until) {
-                let late =
-                    self.operating.map(|_| self.stopwatch.elapsed().saturating_sub(Duration::from_micros(until.0)));
+                let late = self
+                    .operations_start
+                    .map(|_| self.stopwatch.elapsed().saturating_sub(Duration::from_micros(until.0)));
                 self.late = self.late.max(late.unwrap_or_default());
                 return Ok(None);
             }
@@ -187,19 +188,19 @@ impl<'a> Cluster<'a> {
             let running = self.members.iter_mut().enumerate().filter(|(_, member)| member.process.is_some());
             for ((node, member), ready) in running.zip(ready).filter(|(_, ready)| ready.contains(&true)) {
                 member.exchange(node, ready)?;
-                self.speakers.push_back((node, now));
+                self.nodes_to_read.push_back((node, now));
             }
         }
     }
 
     fn listen_in_virtual_time(&mut self) -> Result<Option<(Time, usize, Output)>, Abort> {
         let deadline = self.written + Duration::from_micros(self.setup.hang_timeout.0);
-        while let Some(&(node, now)) = self.speakers.front() {
+        while let Some(&(node, now)) = self.nodes_to_read.front() {
             let member = &mut self.members[node];
             let Some(line) = member.next_line(node)? else {
                 let Some(timeout) = deadline.checked_sub(self.stopwatch.elapsed()) else {
                     let what = format!("did not become idle within {}", self.setup.hang_timeout);
-                    return Err(self.give_up(node, what));
+                    return Err(self.abort_virtual_time(node, what));
                 };
                 let ready = poll(member.process.iter(), timeout);
                 member.exchange(node, ready[0])?;
@@ -212,19 +213,19 @@ impl<'a> Cluster<'a> {
                 (Some("virtual"), _) => member.has_joined = true,
                 (Some(_), _) => {
                     let why = cut(control["why"].as_str().unwrap_or("it gives no reason"), 200);
-                    return Err(self.give_up(node, format!("asks for real time: {why}")));
+                    return Err(self.abort_virtual_time(node, format!("asks for real time: {why}")));
                 }
                 _ if !member.has_joined => {
                     let what = "does not ask for virtual time, as Python, Node and WASI modules do that wait for standard input";
-                    return Err(self.give_up(node, what.to_owned()));
+                    return Err(self.abort_virtual_time(node, what.to_owned()));
                 }
                 (_, Some(idle)) if idle.is_null() || idle.is_u64() => {
-                    self.speakers.pop_front();
+                    self.nodes_to_read.pop_front();
                     return Ok(Some((now, node, Output::Alarm(idle.as_u64().map(Time)))));
                 }
                 _ if runs_into_idle(&line) => {
                     return Err(
-                        Abort::by(node, "printed a message without a line break and a flush after it").in_line(&line)
+                        Abort::by(node, "printed a message without a line break and a flush after it").with_line(&line)
                     );
                 }
                 _ => return Ok(Some((now, node, Output::Line(line)))),
@@ -233,7 +234,7 @@ impl<'a> Cluster<'a> {
         Ok(None)
     }
 
-    fn give_up(&mut self, node: usize, what: String) -> Abort {
+    fn abort_virtual_time(&mut self, node: usize, what: String) -> Abort {
         self.needs_real_time = true;
         Abort::by(node, what)
     }
@@ -261,14 +262,14 @@ impl Nodes for Cluster<'_> {
         if self.is_virtual() { self.listen_in_virtual_time() } else { self.listen_in_real_time(until) }
     }
 
-    fn notice(&mut self, notice: Notice) -> Result<(), Abort> {
+    fn notify(&mut self, notice: Notice) -> Result<(), Abort> {
         match notice {
             Notice::Operating if !self.is_virtual() => {
-                self.operating = Some(self.stopwatch.elapsed());
+                self.operations_start = Some(self.stopwatch.elapsed());
                 self.members.iter_mut().for_each(|member| member.waits = member.waits_now());
             }
             Notice::Storm(node, _) if self.setup.clock == Clock::Auto => {
-                return Err(self.give_up(node, "takes part in a message storm".to_owned()));
+                return Err(self.abort_virtual_time(node, "takes part in a message storm".to_owned()));
             }
             Notice::Storm(_, sentence) if self.setup.progress.is_some() => output::note(sentence),
             _ => {}
@@ -290,7 +291,7 @@ impl Member {
     fn next_line(&mut self, node: usize) -> Result<Option<String>, Abort> {
         let Some(process) = &mut self.process else { return Ok(None) };
         if process.is_over() {
-            let what = process.ending();
+            let what = process.wait_for_exit();
             return Err(self.abort(node, what));
         }
         Ok(process.lines.pop_front())
@@ -303,7 +304,7 @@ impl Member {
 
     fn abort(&self, node: usize, what: String) -> Abort {
         let line = self.process.as_ref().and_then(Process::unfinished_line);
-        line.iter().fold(Abort::by(node, what), |abort, line| abort.in_line(line))
+        line.iter().fold(Abort::by(node, what), |abort, line| abort.with_line(line))
     }
 
     fn stop(&mut self) {

@@ -46,7 +46,7 @@ impl Log {
             output::note(format_args!("a node's log ends early: {error}"));
         }
         if let Some(name) = &self.console {
-            let text = output::harmless(&String::from_utf8_lossy(bytes));
+            let text = output::escape_controls(&String::from_utf8_lossy(bytes));
             text.lines().for_each(|line| output::eprint_line(format_args!("{name}: {line}")));
         }
     }
@@ -56,7 +56,7 @@ impl Log {
     }
 
     /// Its last lines under a heading, as a part of a message.
-    pub fn end(&self) -> String {
+    pub fn tail_section(&self) -> String {
         let text = String::from_utf8_lossy(&self.tail);
         let lines: Vec<_> = text.lines().map(|line| format!("\n    {}", cut(line, 300))).collect();
         match lines.is_empty() {

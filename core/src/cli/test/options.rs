@@ -22,7 +22,7 @@ pub struct Options {
     /// Arguments for the program; those that begin with a hyphen go after `--`
     pub arguments: Vec<OsString>,
     /// What the clients ask [default: lin-kv]
-    #[arg(short, long, value_parser = named(&Workload::ALL), conflicts_with = "challenge")]
+    #[arg(short, long, value_parser = name_parser(&Workload::ALL), conflicts_with = "challenge")]
     workload: Option<Workload>,
     /// A challenge of Gossip Glomers, such as 3c, with its flags and thresholds. Other flags override its own
     #[arg(long, value_name = "NAME", value_parser = Challenge::named)]
@@ -37,10 +37,10 @@ pub struct Options {
     #[arg(long, value_name = "FILE")]
     nodes_file: Option<String>,
     /// The number of clients; with n, as in 2n, for each node [default: 1n]
-    #[arg(long, value_name = "COUNT", value_parser = concurrency)]
+    #[arg(long, value_name = "COUNT", value_parser = parse_concurrency)]
     concurrency: Option<Concurrency>,
     /// How long operations are issued [default: 60]
-    #[arg(long, value_name = "SECONDS", value_parser = seconds)]
+    #[arg(long, value_name = "SECONDS", value_parser = parse_seconds)]
     time_limit: Option<Duration>,
     /// Operations a second [default: 5]
     #[arg(long)]
@@ -49,25 +49,25 @@ pub struct Options {
     #[arg(long, value_name = "MILLISECONDS")]
     latency: Option<u32>,
     /// The distribution of latencies [default: constant]
-    #[arg(long, value_name = "NAME", value_parser = named(&Latency::ALL))]
+    #[arg(long, value_name = "NAME", value_parser = name_parser(&Latency::ALL))]
     latency_dist: Option<Latency>,
     /// Kinds of faults, with commas
-    #[arg(long, value_name = "NAMES", value_delimiter = ',', value_parser = named(&Nemesis::ALL))]
+    #[arg(long, value_name = "NAMES", value_delimiter = ',', value_parser = name_parser(&Nemesis::ALL))]
     nemesis: Vec<Nemesis>,
     /// The mean length of a fault, and of the time between 2 of a kind [default: 10]
-    #[arg(long, value_name = "SECONDS", value_parser = seconds)]
+    #[arg(long, value_name = "SECONDS", value_parser = parse_seconds)]
     nemesis_interval: Option<Duration>,
     /// The share of messages that loss and duplicate affect while they last [default: 0.2]
     #[arg(long, value_name = "SHARE")]
     nemesis_probability: Option<f64>,
     /// The neighbours that broadcast suggests [default: grid]
-    #[arg(long, value_name = "NAME", value_parser = named(&Topology::ALL))]
+    #[arg(long, value_name = "NAME", value_parser = name_parser(&Topology::ALL))]
     topology: Option<Topology>,
     /// The least share of operations that must succeed: total, or 0 to 1
-    #[arg(long, value_name = "SHARE", value_parser = availability)]
+    #[arg(long, value_name = "SHARE", value_parser = parse_availability)]
     availability: Option<f64>,
     /// The isolation levels of transactions, with commas [default: strict-serializable]
-    #[arg(long, value_name = "NAMES", value_delimiter = ',', value_parser = consistency_model)]
+    #[arg(long, value_name = "NAMES", value_delimiter = ',', value_parser = parse_consistency_model)]
     consistency_models: Vec<Criterion>,
     /// How many keys transactions and kafka use at a time [default: 10]
     #[arg(long, value_name = "COUNT")]
@@ -97,7 +97,7 @@ pub struct Options {
     #[arg(long, value_enum, default_value_t = Clock::Auto)]
     pub clock: Clock,
     /// How long a node may take to answer init, or in virtual time to become idle [default: 10]
-    #[arg(long, value_name = "SECONDS", value_parser = seconds)]
+    #[arg(long, value_name = "SECONDS", value_parser = parse_seconds)]
     hang_timeout: Option<Duration>,
     /// The folder for the results
     #[arg(long, value_name = "FOLDER", default_value = "store")]
@@ -128,7 +128,7 @@ impl Options {
         let mut tests = self.challenge.map_or_else(plain, Challenge::tests);
         let listed = self.nodes_file.as_deref().map(input::text).transpose()?.unwrap_or_default();
         let names: Vec<_> = listed.split_whitespace().map(str::to_owned).chain(self.nodes.clone()).collect();
-        let names = self.node_count.map_or(names, |count| Test::numbered(count as usize));
+        let names = self.node_count.map_or(names, |count| Test::node_names(count as usize));
         for test in &mut tests {
             self.apply(test, &names);
             test.check().map_err(Error::msg)?;
@@ -179,16 +179,16 @@ impl Options {
     }
 }
 
-fn named<T: Copy + Send + Sync>(table: &'static [(&'static str, T)]) -> impl TypedValueParser<Value = T> {
+fn name_parser<T: Copy + Send + Sync>(table: &'static [(&'static str, T)]) -> impl TypedValueParser<Value = T> {
     let names = PossibleValuesParser::new(table.iter().map(|(name, _)| *name));
     names.map(|name| table.iter().find(|(known, _)| *known == name).expect("clap has checked the name").1)
 }
 
-fn seconds(text: &str) -> Result<Duration, &'static str> {
+fn parse_seconds(text: &str) -> Result<Duration, &'static str> {
     text.parse().ok().and_then(Duration::from_secs_f64).ok_or("expected a number of seconds")
 }
 
-fn concurrency(text: &str) -> Result<Concurrency, &'static str> {
+fn parse_concurrency(text: &str) -> Result<Concurrency, &'static str> {
     let parsed = match text.strip_suffix('n') {
         Some(count) => count.parse().map(Concurrency::PerNode),
         None => text.parse().map(Concurrency::Total),
@@ -196,11 +196,11 @@ fn concurrency(text: &str) -> Result<Concurrency, &'static str> {
     parsed.map_err(|_| "expected a number, such as 10, or a number for each node, such as 2n")
 }
 
-fn availability(text: &str) -> Result<f64, &'static str> {
+fn parse_availability(text: &str) -> Result<f64, &'static str> {
     if text == "total" { Ok(1.0) } else { text.parse().map_err(|_| "expected total, or a share from 0 to 1") }
 }
 
-fn consistency_model(name: &str) -> Result<Criterion, String> {
+fn parse_consistency_model(name: &str) -> Result<Criterion, String> {
     let known = || format!("expected one of {}", workload::Options::CONSISTENCY_MODELS.join(", "));
     workload::Options::consistency_model(name.trim()).ok_or_else(known)
 }

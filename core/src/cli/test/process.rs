@@ -119,15 +119,15 @@ impl Process {
     }
 
     /// How it has ended, in words; none while it runs.
-    pub fn exit(&mut self) -> Option<String> {
+    pub fn exit_status(&mut self) -> Option<String> {
         let status = self.child.try_wait().ok()??;
         Some(status.code().map_or(format!("was ended by {status}"), |code| format!("exited with status {code}")))
     }
 
     /// Why its output has ended. A process closes that a moment before it can be waited for.
-    pub fn ending(&mut self) -> String {
+    pub fn wait_for_exit(&mut self) -> String {
         for _ in 0..2_000 {
-            if let Some(exit) = self.exit() {
+            if let Some(exit) = self.exit_status() {
                 return exit;
             }
             std::thread::sleep(Duration::from_millis(1));

@@ -1,7 +1,7 @@
 //! A line on standard error every few seconds, so that a long test is not taken for a hung one.
 
 use crate::cli::output;
-use crate::cli::wall::Stopwatch;
+use crate::cli::wall_clock::Stopwatch;
 use std::sync::atomic::{AtomicU64, Ordering::Relaxed};
 
 const INTERVAL_S: u64 = 5;

@@ -1,6 +1,6 @@
 //! The files of a run, in `store/WORKLOAD/TIMESTAMP`, where Maelstrom has them.
 
-use crate::cli::{output, wall};
+use crate::cli::{output, wall_clock};
 use anyhow::{Context as _, Result};
 use std::path::{Path, PathBuf};
 use std::{fs, io};
@@ -18,7 +18,7 @@ impl Folder {
     /// A new one, to which `current` leads.
     pub fn create(store: &Path, workload: &str) -> Result<Self> {
         let (stamp, failure) =
-            (timestamp(wall::seconds_since_1970()), || format!("{} cannot be written", store.display()));
+            (timestamp(wall_clock::seconds_since_1970()), || format!("{} cannot be written", store.display()));
         fs::create_dir_all(store.join(workload)).with_context(failure)?;
         let mut name = Path::new(workload).join(&stamp);
         for number in 2.. {
@@ -47,7 +47,7 @@ impl Folder {
     }
 
     /// Writes all but the logs, and makes `latest` lead here. A run that was aborted has no verdict.
-    pub fn keep(&self, run: &Run, verdict: Option<(&Verdict, Option<&Reason>)>, console: &str) -> Result<()> {
+    pub fn save(&self, run: &Run, verdict: Option<(&Verdict, Option<&Reason>)>, console: &str) -> Result<()> {
         let write = |name: &str, text: &str| output::write(Some(&self.path().join(name)), text);
         let reason = verdict.and_then(|(_, reason)| reason);
         verdict.map_or(Ok(()), |(verdict, _)| write("results.edn", &results_edn(&verdict.results)))?;

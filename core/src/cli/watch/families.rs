@@ -60,9 +60,9 @@ pub const FAMILIES: &[Family] = &[
     gauge("control_leading", "1 while the control node is the serving leader.", |view| {
         view.control.iter().map(|node| (labels(&[("node", &node.name)]), node.serving.into())).collect()
     }),
-    counter("control_leader_changes", "Leaders elected.", |view| replicated(view, view.control_tally.offices)),
+    counter("control_leader_changes", "Leaders elected.", |view| if_replicated(view, view.control_tally.offices)),
     counter("control_entries_applied", "Entries of the log that were applied.", |view| {
-        replicated(view, view.control_tally.entries)
+        if_replicated(view, view.control_tally.entries)
     }),
     counter("requests_started", "Requests that clients began.", |view| {
         view.metrics.clients().map_or_else(Vec::new, |clients| one(clients.requests as f64))
@@ -126,7 +126,7 @@ fn one(value: f64) -> Samples {
     vec![(String::new(), value)]
 }
 
-fn replicated(view: &View, count: u64) -> Samples {
+fn if_replicated(view: &View, count: u64) -> Samples {
     view.protocol.map_or_else(Vec::new, |_| one(count as f64))
 }
 

@@ -8,13 +8,13 @@ use switchyard::clock::{Duration, Time};
 use switchyard::world::World;
 
 /// Beyond so many moments, or points of all series, every other moment is dropped.
-const MOMENTS_MAX: usize = 11_000;
+const SAMPLES_MAX: usize = 11_000;
 const POINTS_MAX: usize = 5_000_000;
 
 pub struct History {
     every: Duration,
     /// Multiples of `every`, but for the last: the end of the run, rounded up to a millisecond.
-    moments: Vec<Time>,
+    sample_times: Vec<Time>,
     /// By family, then by what follows its name.
     series: Vec<BTreeMap<String, Points>>,
 }
@@ -23,25 +23,26 @@ type Points = Vec<(Time, f64)>;
 
 impl History {
     pub fn new(every: Duration) -> Self {
-        Self { every, moments: Vec::new(), series: vec![BTreeMap::new(); FAMILIES.len()] }
+        Self { every, sample_times: Vec::new(), series: vec![BTreeMap::new(); FAMILIES.len()] }
     }
 
     pub fn next_sample(&self) -> Time {
-        Time(self.every.0.saturating_mul(self.moments.len() as u64))
+        Time(self.every.0.saturating_mul(self.sample_times.len() as u64))
     }
 
     pub fn add(&mut self, world: &World) {
         let points: usize = self.series.iter().flat_map(BTreeMap::values).map(Vec::len).sum();
         // With an even number of moments, the one that comes is among those that stay.
-        if (self.moments.len() >= MOMENTS_MAX || points >= POINTS_MAX) && self.moments.len().is_multiple_of(2) {
+        if (self.sample_times.len() >= SAMPLES_MAX || points >= POINTS_MAX) && self.sample_times.len().is_multiple_of(2)
+        {
             self.every = Duration(self.every.0.saturating_mul(2));
             let stays = |at: Time| at.0.is_multiple_of(self.every.0);
-            self.moments.retain(|at| stays(*at));
+            self.sample_times.retain(|at| stays(*at));
             self.series.iter_mut().flat_map(BTreeMap::values_mut).for_each(|points| points.retain(|it| stays(it.0)));
         }
         let (view, at) = (world.view(), Time(world.now().0.next_multiple_of(1_000)));
-        if self.moments.last() != Some(&at) {
-            self.moments.push(at);
+        if self.sample_times.last() != Some(&at) {
+            self.sample_times.push(at);
         }
         for (family, series) in FAMILIES.iter().zip(&mut self.series) {
             for (rest, value) in (family.samples)(&view) {
@@ -54,7 +55,7 @@ impl History {
 
     /// `epoch` is the start of the run, in microseconds since 1970.
     pub fn write(&self, origin: &str, epoch: u64, out: &mut impl Write) -> io::Result<()> {
-        let info = BTreeMap::from([(origin.to_owned(), self.moments.iter().map(|at| (*at, 1.0)).collect())]);
+        let info = BTreeMap::from([(origin.to_owned(), self.sample_times.iter().map(|at| (*at, 1.0)).collect())]);
         for (family, series) in FAMILIES.iter().zip(&self.series).chain([(&INFO, &info)]).filter(|it| !it.1.is_empty())
         {
             out.write_all(family.head(&format!("switchyard_{}", family.name)).as_bytes())?;

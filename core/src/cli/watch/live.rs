@@ -4,7 +4,7 @@
 
 use super::Options;
 use crate::cli::output;
-use crate::cli::wall::Stopwatch;
+use crate::cli::wall_clock::Stopwatch;
 use anyhow::{Context as _, Result};
 use std::io::{self, BufRead as _, BufReader, Read as _, Write as _};
 use std::net::{SocketAddr, TcpListener, TcpStream};
@@ -17,7 +17,7 @@ use switchyard::clock::Time;
 const REFRESH: f64 = 50_000.0;
 /// Connections that are served at once, how long each may be silent, and how long its request may be.
 const SERVERS: usize = 4;
-const SILENCE: Duration = Duration::from_secs(2);
+const READ_TIMEOUT: Duration = Duration::from_secs(2);
 const REQUEST_BYTES: u64 = 16_384;
 
 pub struct Live {
@@ -25,7 +25,7 @@ pub struct Live {
     clock: Stopwatch,
     speed: f64,
     linger: Duration,
-    looks: u64,
+    sample_count: u64,
 }
 
 impl Live {
@@ -43,11 +43,11 @@ impl Live {
         }
         output::eprint_line(format_args!("serving http://{}/metrics", listener.local_addr()?));
         let linger = Duration::from_micros(options.linger.0);
-        Ok(Self { latest, clock: Stopwatch::start(), speed: options.speed, linger, looks: 0 })
+        Ok(Self { latest, clock: Stopwatch::start(), speed: options.speed, linger, sample_count: 0 })
     }
 
     pub fn next_sample(&self) -> Time {
-        Time((self.looks as f64 * REFRESH * self.speed) as u64)
+        Time((self.sample_count as f64 * REFRESH * self.speed) as u64)
     }
 
     /// Sleeps until the host's clock has come to a moment of the run.
@@ -57,7 +57,7 @@ impl Live {
 
     pub fn publish(&mut self, text: String) {
         *self.latest.lock().unwrap_or_else(PoisonError::into_inner) = text;
-        self.looks += 1;
+        self.sample_count += 1;
     }
 
     pub fn linger(&self) {
@@ -66,8 +66,8 @@ impl Live {
 }
 
 fn answer(mut stream: &TcpStream, latest: &Mutex<String>) -> io::Result<()> {
-    stream.set_read_timeout(Some(SILENCE))?;
-    stream.set_write_timeout(Some(SILENCE))?;
+    stream.set_read_timeout(Some(READ_TIMEOUT))?;
+    stream.set_write_timeout(Some(READ_TIMEOUT))?;
     let mut lines = BufReader::new(stream.take(REQUEST_BYTES)).lines();
     let request = lines.next().transpose()?.unwrap_or_default();
     // A connection that is closed with headers unread is reset, and the answer may be lost.

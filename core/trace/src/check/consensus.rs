@@ -15,20 +15,20 @@ use switchyard_base::order::SliceQueue;
 use switchyard_consensus::{Index, Payload, Protocol, Role, Status, Term};
 
 /// How many of the last entries are remembered: far more than replicas are ever apart between two snapshots.
-const REMEMBERED: usize = 4_096;
+const ENTRIES_MAX: usize = 4_096;
 /// How many of the last terms' leaders are remembered.
-const LEADERS: usize = 256;
+const LEADERS_MAX: usize = 256;
 
 /// An entry by its term and a hash of what it says and of the entry before it.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
-struct Known {
+struct EntryDigest {
     term: Term,
     hash: u64,
 }
 
 /// What was last seen of a replica.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Hash)]
-struct Seen {
+struct ReplicaSnapshot {
     status: Status,
     /// The term of its last entry.
     last_term: Term,
@@ -37,13 +37,13 @@ struct Seen {
 /// Checks election safety, leader append-only, log matching, leader completeness and state machine safety.
 #[derive(Clone, Debug, Default, Hash)]
 pub struct LogChecker {
-    replicas: Vec<Seen>,
+    replicas: Vec<ReplicaSnapshot>,
     /// Who was elected in which term, ascending.
     leaders: SliceQueue<(Term, ReplicaId)>,
     /// Every entry that was seen in any log, by index and then by term, ascending.
-    entries: SliceQueue<(Index, Known)>,
+    entries: SliceQueue<(Index, EntryDigest)>,
     /// What was committed, from `committed_first` on.
-    committed: SliceQueue<Known>,
+    committed: SliceQueue<EntryDigest>,
     committed_first: Index,
     /// The term of the leader under which the last entry was committed first.
     committed_in: Term,
@@ -55,9 +55,9 @@ impl LogChecker {
     /// # Errors
     /// The invariant that the step violated.
     #[inline]
-    pub fn look<P: Protocol>(&mut self, id: ReplicaId, replica: &P) -> Result<(), Violation> {
+    pub fn check_replica<P: Protocol>(&mut self, id: ReplicaId, replica: &P) -> Result<(), Violation> {
         let status = replica.status();
-        let seen = Seen { status, last_term: replica.term_at(status.last).unwrap_or_default() };
+        let seen = ReplicaSnapshot { status, last_term: replica.term_at(status.last).unwrap_or_default() };
         // Most messages change neither a role nor a log.
         if self.replicas.get(usize::from(id.0)) != Some(&seen) {
             return self.check_change(id, replica, seen);
@@ -67,10 +67,10 @@ impl LogChecker {
     }
 
     #[inline(never)]
-    fn check_change(&mut self, id: ReplicaId, replica: &impl Protocol, seen: Seen) -> Result<(), Violation> {
+    fn check_change(&mut self, id: ReplicaId, replica: &impl Protocol, seen: ReplicaSnapshot) -> Result<(), Violation> {
         let (place, status) = (usize::from(id.0), seen.status);
         if self.replicas.len() <= place {
-            self.replicas.resize(place + 1, Seen::default());
+            self.replicas.resize(place + 1, ReplicaSnapshot::default());
         }
         let broken = |invariant, index| Violation { invariant, replica: id, term: status.term, index };
         let before = std::mem::replace(&mut self.replicas[place], seen);
@@ -106,7 +106,7 @@ impl LogChecker {
     /// Forgets what a replica was: it crashed, and its memory is gone.
     pub fn crashed(&mut self, id: ReplicaId) {
         if let Some(seen) = self.replicas.get_mut(usize::from(id.0)) {
-            *seen = Seen::default();
+            *seen = ReplicaSnapshot::default();
         }
     }
 
@@ -123,7 +123,7 @@ impl LogChecker {
             Some((known, leader)) if *known == term => return if *leader == id { Ok(()) } else { Err(()) },
             _ => self.leaders.insert(place, (term, id)),
         }
-        if self.leaders.len() > LEADERS {
+        if self.leaders.len() > LEADERS_MAX {
             self.leaders.advance();
         }
         Ok(())
@@ -138,7 +138,7 @@ impl LogChecker {
 
     /// Takes in the entries after `from`, and compares those that are known.
     fn remember(&mut self, replica: &impl Protocol, from: Index, last: Index) -> Result<(), Index> {
-        let mut index = from.max(Index(last.0.saturating_sub(REMEMBERED as u64)));
+        let mut index = from.max(Index(last.0.saturating_sub(ENTRIES_MAX as u64)));
         let mut previous = replica.term_at(index);
         while index < last {
             index = index.next();
@@ -147,14 +147,16 @@ impl LogChecker {
                 continue;
             };
             // The entry before is part of what two logs must share; after a cut it may not be known any more.
-            let known =
-                Known { term: entry.term, hash: hash_of(&(digest(&entry.payload), previous.replace(entry.term))) };
+            let known = EntryDigest {
+                term: entry.term,
+                hash: hash_of(&(digest(&entry.payload), previous.replace(entry.term))),
+            };
             match self.entries.last() {
                 Some(&(last, _)) if last >= index => self.compare(index, known, last.since(index) as usize)?,
                 _ => self.entries.push((index, known)),
             }
         }
-        while self.entries.len() > 2 * REMEMBERED {
+        while self.entries.len() > 2 * ENTRIES_MAX {
             self.entries.advance();
         }
         Ok(())
@@ -163,7 +165,7 @@ impl LogChecker {
     /// Compares an entry with the known one of its index and term, or takes it in. While no index has two terms, that one stands
     /// `back` places before the last.
     #[inline]
-    fn compare(&mut self, index: Index, known: Known, back: usize) -> Result<(), Index> {
+    fn compare(&mut self, index: Index, known: EntryDigest, back: usize) -> Result<(), Index> {
         match self.entries.len().checked_sub(back + 1).and_then(|place| self.entries.get(place))
             == Some(&(index, known))
         {
@@ -173,7 +175,7 @@ impl LogChecker {
     }
 
     #[cold]
-    fn search_and_compare(&mut self, index: Index, known: Known) -> Result<(), Index> {
+    fn search_and_compare(&mut self, index: Index, known: EntryDigest) -> Result<(), Index> {
         match self.entries.binary_search_by_key(&(index, known.term), |(at, other)| (*at, other.term)) {
             Ok(place) if self.entries[place].1 != known => return Err(index),
             Ok(_) => {}
@@ -187,7 +189,7 @@ impl LogChecker {
         let mut index = self.committed_first.max(now.base.next()).max(before.next());
         while index <= now.commit {
             let Some(entry) = replica.entry(index) else { break };
-            let known = Known { term: entry.term, hash: digest(&entry.payload) };
+            let known = EntryDigest { term: entry.term, hash: digest(&entry.payload) };
             let place = index.since(self.committed_first) as usize;
             match self.committed.get(place) {
                 Some(other) if *other != known => return Err(index),
@@ -204,7 +206,7 @@ impl LogChecker {
             }
             index = index.next();
         }
-        while self.committed.len() > REMEMBERED {
+        while self.committed.len() > ENTRIES_MAX {
             self.committed.advance();
             self.committed_first = self.committed_first.next();
         }
@@ -255,9 +257,9 @@ mod tests {
         let mut checker = LogChecker::default();
         let (last, others) = looks.split_last().expect("there are looks");
         for (id, replica) in others {
-            assert_eq!(checker.look(ReplicaId(*id), replica), Ok(()));
+            assert_eq!(checker.check_replica(ReplicaId(*id), replica), Ok(()));
         }
-        checker.look(ReplicaId(last.0), &last.1).err().map(|violation| violation.invariant)
+        checker.check_replica(ReplicaId(last.0), &last.1).err().map(|violation| violation.invariant)
     }
 
     #[test]
@@ -308,8 +310,8 @@ mod tests {
     #[test]
     fn after_a_crash_the_same_replica_may_have_less() {
         let mut checker = LogChecker::default();
-        assert_eq!(checker.look(ReplicaId(0), &replica(0, 2, true, &[(1, 1), (2, 2)], 1)), Ok(()));
+        assert_eq!(checker.check_replica(ReplicaId(0), &replica(0, 2, true, &[(1, 1), (2, 2)], 1)), Ok(()));
         checker.crashed(ReplicaId(0));
-        assert_eq!(checker.look(ReplicaId(0), &replica(0, 2, false, &[(1, 1)], 0)), Ok(()));
+        assert_eq!(checker.check_replica(ReplicaId(0), &replica(0, 2, false, &[(1, 1)], 0)), Ok(()));
     }
 }

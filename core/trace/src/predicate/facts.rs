@@ -17,7 +17,7 @@ pub trait Facts {
     /// Whether a task is so; `None` when it never arrived.
     fn task(&self, name: &str, state: TaskState) -> Option<bool>;
     /// A figure by the name that `expect` gives it.
-    fn figure(&self, name: &str) -> Option<f64>;
+    fn metric(&self, name: &str) -> Option<f64>;
 }
 
 /// Nodes of one kind.
@@ -143,7 +143,7 @@ impl Gauge {
     ];
 
     /// Whose number it is.
-    pub(super) fn who(self) -> NodeGroup {
+    pub(super) fn node_group(self) -> NodeGroup {
         match self {
             Self::Term | Self::Log | Self::Commit => NodeGroup::Control,
             _ => NodeGroup::Workers,

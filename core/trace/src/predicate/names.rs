@@ -50,12 +50,12 @@ impl Names<'_> {
 
     pub(super) fn check_quantity(&self, quantity: &Quantity) -> Result<(), ParseError> {
         match quantity {
-            Quantity::Gauge(gauge, name) => match gauge.who() {
+            Quantity::Gauge(gauge, name) => match gauge.node_group() {
                 NodeGroup::Workers => self.node(name, &self.workers, "worker"),
                 NodeGroup::Control => self.node(name, &self.control, "control node"),
             },
             Quantity::Figure(name) => match &self.figures {
-                Some(knows) => knows(&name.text).map_err(|message| mistake(name, message)),
+                Some(knows) => knows(&name.text).map_err(|message| error_at(name, message)),
                 None => Ok(()),
             },
             _ => Ok(()),
@@ -71,7 +71,7 @@ impl Names<'_> {
             true => "there is none".to_owned(),
             false => format!("expected one of {}{}", known.join(", "), hint(&name.text, &known)),
         };
-        Err(mistake(name, format!("there is no {what} {:?}: {there}", short(&name.text))))
+        Err(error_at(name, format!("there is no {what} {:?}: {there}", short(&name.text))))
     }
 
     fn task(&self, name: &Name) -> Result<(), ParseError> {
@@ -82,10 +82,10 @@ impl Names<'_> {
         let known: Vec<_> = self.tasks.iter().map(String::as_str).take(24).collect();
         let near = hint(&name.text, &known);
         let message = format!("there is no task {:?}: expected a name such as T7{near}", short(&name.text));
-        Err(mistake(name, message))
+        Err(error_at(name, message))
     }
 }
 
-fn mistake(name: &Name, message: String) -> ParseError {
+fn error_at(name: &Name, message: String) -> ParseError {
     ParseError { at: name.at, length: name.text.chars().count(), message }
 }

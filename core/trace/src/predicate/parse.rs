@@ -17,21 +17,21 @@ use super::{Comparison, Name, ParseError, Quantity, Test, released_name};
 use switchyard_base::hint::{hint, short};
 
 /// The deepest nesting of sentences.
-const DEPTH: usize = 64;
+const DEPTH_MAX: usize = 64;
 
 const NUMBERS: [&str; 11] = ["zero", "one", "two", "three", "four", "five", "six", "seven", "eight", "nine", "ten"];
 
-type Read<T> = Result<T, ParseError>;
+type ParseResult<T> = Result<T, ParseError>;
 
-pub(super) fn predicate(text: &str) -> Read<Test> {
-    whole(text, Parser::any)
+pub(super) fn predicate(text: &str) -> ParseResult<Test> {
+    parse_all(text, Parser::disjunction)
 }
 
-pub(super) fn quantity(text: &str) -> Read<Quantity> {
-    whole(text, Parser::quantity)
+pub(super) fn quantity(text: &str) -> ParseResult<Quantity> {
+    parse_all(text, Parser::quantity)
 }
 
-fn whole<T>(text: &str, read: impl FnOnce(&mut Parser) -> Read<T>) -> Read<T> {
+fn parse_all<T>(text: &str, read: impl FnOnce(&mut Parser) -> ParseResult<T>) -> ParseResult<T> {
     let mut parser = Parser { tokens: tokens(text)?, next: 0, end: text.trim_end().chars().count() + 1, depth: 0 };
     let read = read(&mut parser)?;
     match parser.tokens.get(parser.next) {
@@ -49,42 +49,42 @@ struct Parser {
 }
 
 impl Parser {
-    fn any(&mut self) -> Read<Test> {
+    fn disjunction(&mut self) -> ParseResult<Test> {
         self.depth += 1;
-        if self.depth > DEPTH {
-            return Err(self.mistake(format!("conditions are nested at most {DEPTH} deep")));
+        if self.depth > DEPTH_MAX {
+            return Err(self.error(format!("conditions are nested at most {DEPTH_MAX} deep")));
         }
-        let mut tests = vec![self.all()?];
+        let mut tests = vec![self.conjunction()?];
         while self.take("or") {
-            tests.push(self.all()?);
+            tests.push(self.conjunction()?);
         }
         self.depth -= 1;
         Ok(single(tests, Test::Any))
     }
 
-    fn all(&mut self) -> Read<Test> {
-        let mut tests = vec![self.one()?];
+    fn conjunction(&mut self) -> ParseResult<Test> {
+        let mut tests = vec![self.operand()?];
         while self.take("and") {
-            tests.push(self.one()?);
+            tests.push(self.operand()?);
         }
         Ok(single(tests, Test::All))
     }
 
-    fn one(&mut self) -> Read<Test> {
+    fn operand(&mut self) -> ParseResult<Test> {
         let mut negated = false;
         while self.take("not") {
             negated = !negated;
         }
         let test = if self.take("(") {
-            let test = self.any()?;
-            self.need(")")?;
+            let test = self.disjunction()?;
+            self.expect(")")?;
             test
         } else if self.take("task") {
             let name = self.name("the name of a task")?;
             self.take("is");
             Test::Task(name, self.choice("a state of a task", &TaskState::WORDS)?)
         } else if self.take("on") {
-            Test::On(self.happening()?)
+            Test::On(self.event_category()?)
         } else if let Some(test) = self.amount()? {
             test
         } else {
@@ -93,7 +93,7 @@ impl Parser {
         Ok(if negated { Test::Not(Box::new(test)) } else { test })
     }
 
-    fn happening(&mut self) -> Read<EventCategory> {
+    fn event_category(&mut self) -> ParseResult<EventCategory> {
         for happening in EventCategory::ALL {
             let start = self.next;
             if happening.name().split(' ').all(|word| self.take(word)) {
@@ -106,7 +106,7 @@ impl Parser {
     }
 
     /// So many of a kind; `None` when the text does not begin like that.
-    fn amount(&mut self) -> Read<Option<Test>> {
+    fn amount(&mut self) -> ParseResult<Option<Test>> {
         let start = self.next;
         let how = match () {
             () if self.phrase(["at", "least"]) => Some(Comparison::AtLeast),
@@ -132,7 +132,7 @@ impl Parser {
         Ok(Some(Test::Compare(kind, how, Quantity::Number(number))))
     }
 
-    fn sentence(&mut self) -> Read<Test> {
+    fn sentence(&mut self) -> ParseResult<Test> {
         // How a node is, when a name and a state follow one another.
         let start = self.next;
         let of_kind =
@@ -147,11 +147,11 @@ impl Parser {
             self.next = start;
         }
         let left = self.quantity()?;
-        let how = self.how()?;
+        let how = self.comparison()?;
         Ok(Test::Compare(left, how, self.quantity()?))
     }
 
-    fn how(&mut self) -> Read<Comparison> {
+    fn comparison(&mut self) -> ParseResult<Comparison> {
         let is = self.take("is");
         let how = match () {
             () if self.take("<")
@@ -171,7 +171,7 @@ impl Parser {
         Ok(how)
     }
 
-    fn quantity(&mut self) -> Read<Quantity> {
+    fn quantity(&mut self) -> ParseResult<Quantity> {
         if let Some(number) = self.number() {
             return Ok(Quantity::Number(number));
         }
@@ -230,7 +230,7 @@ impl Parser {
         Some(*meaning)
     }
 
-    fn choice<T: Copy>(&mut self, what: &str, words: &[(&str, T)]) -> Read<T> {
+    fn choice<T: Copy>(&mut self, what: &str, words: &[(&str, T)]) -> ParseResult<T> {
         self.word_of(words).ok_or_else(|| {
             let known: Vec<_> = words.iter().map(|(word, _)| *word).collect();
             let near = match self.tokens.get(self.next).map(|token| &token.what) {
@@ -249,7 +249,7 @@ impl Parser {
         Some(name)
     }
 
-    fn name(&mut self, what: &str) -> Read<Name> {
+    fn name(&mut self, what: &str) -> ParseResult<Name> {
         self.any_name().ok_or_else(|| self.unexpected(what))
     }
 
@@ -268,7 +268,7 @@ impl Parser {
         taken
     }
 
-    fn need(&mut self, sign: &str) -> Read<()> {
+    fn expect(&mut self, sign: &str) -> ParseResult<()> {
         if self.take(sign) { Ok(()) } else { Err(self.unexpected(&format!("{sign:?}"))) }
     }
 
@@ -279,10 +279,10 @@ impl Parser {
             TokenKind::Sign(sign) => format!("{sign:?} was found"),
         });
         let found = found.unwrap_or_else(|| "the text ends".to_owned());
-        self.mistake(format!("{found} where {expected} was expected"))
+        self.error(format!("{found} where {expected} was expected"))
     }
 
-    fn mistake(&self, message: String) -> ParseError {
+    fn error(&self, message: String) -> ParseError {
         match self.tokens.get(self.next) {
             Some(token) => ParseError { at: token.at, length: token.length, message },
             None => ParseError { at: self.end, length: 0, message },

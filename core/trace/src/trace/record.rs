@@ -34,7 +34,7 @@ struct Chunk {
 }
 
 impl Chunk {
-    fn of(&self, place: usize) -> &[Candidate] {
+    fn candidates_of(&self, place: usize) -> &[Candidate] {
         let start = place.checked_sub(1).map_or(0, |before| self.ends[before]);
         &self.candidates[start as usize..self.ends[place] as usize]
     }
@@ -109,7 +109,7 @@ impl Trace {
     pub fn candidates(&self, seq: Seq) -> impl Iterator<Item = &Candidate> {
         let found = self.index_of(seq).map(|place| {
             let (chunk, place) = self.chunk(place);
-            chunk.of(place)
+            chunk.candidates_of(place)
         });
         found.unwrap_or_default().iter()
     }

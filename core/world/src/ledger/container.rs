@@ -72,8 +72,8 @@ pub struct ServiceRecord {
     /// Its containers go to nodes that are being drained too.
     pub everywhere: bool,
     /// The number of the latest order about its size, and about its version.
-    pub(crate) scaled: u16,
-    pub(crate) updated: u16,
+    pub(crate) scale_order: u16,
+    pub(crate) update_order: u16,
 }
 
 /// All containers and services.
@@ -85,7 +85,7 @@ pub struct Containers {
     services: Vec<ServiceRecord>,
     down: bool,
     /// The number of the latest order to stop or start everything.
-    powered: u16,
+    power_order: u16,
 }
 
 /// How what a node tells stands to what is recorded.
@@ -112,7 +112,7 @@ impl Containers {
     }
 
     /// A node is believed to be down, or there after all: what stays bound to it is lost so long.
-    pub(super) fn lose(&mut self, node: NodeId, lost: bool) {
+    pub(super) fn set_lost(&mut self, node: NodeId, lost: bool) {
         let services = &self.services;
         for record in self.records.values_mut().filter(|record| record.holds() == Some(node)) {
             record.lost = lost && services[record.service.index()].stays;
@@ -279,10 +279,10 @@ impl Containers {
     }
 
     fn power(&mut self, up: bool, order: u16) -> Outcome {
-        if order <= self.powered {
+        if order <= self.power_order {
             return Outcome::Ignored;
         }
-        self.powered = order;
+        self.power_order = order;
         if self.down != up {
             return Outcome::Ignored;
         }
@@ -318,7 +318,7 @@ impl Ledger {
     }
 
     /// Whether a container can be given to a node now.
-    fn takes(&self, container: ContainerId, node: NodeId) -> bool {
+    fn can_place(&self, container: ContainerId, node: NodeId) -> bool {
         let record = self.containers.get(container);
         let everywhere = record.is_some_and(|record| self.containers.services[record.service.index()].everywhere);
         let node = self.node(node);
@@ -328,7 +328,7 @@ impl Ledger {
     /// Applies a change to the containers.
     pub(super) fn apply_container_command(&mut self, change: &ContainerCommand) -> Outcome {
         if let ContainerCommand::Place { container, node } = *change
-            && !self.takes(container, node)
+            && !self.can_place(container, node)
         {
             return Outcome::Ignored;
         }
@@ -346,23 +346,23 @@ impl Ledger {
             }
             ContainerCommand::Stop { container, reason } => containers.stop(container, reason),
             ContainerCommand::Scale { service, replicas, order } => containers.service(service, |record| {
-                let news = order > record.scaled;
+                let news = order > record.scale_order;
                 if news {
-                    (record.scaled, record.replicas) = (order, replicas);
+                    (record.scale_order, record.replicas) = (order, replicas);
                 }
                 news
             }),
             ContainerCommand::Update { service, version, order } => containers.service(service, |record| {
-                let news = order > record.updated;
+                let news = order > record.update_order;
                 if news {
-                    (record.updated, record.version) = (order, version);
+                    (record.update_order, record.version) = (order, version);
                 }
                 news
             }),
             ContainerCommand::Settle { service, version } => containers.service(service, |record| {
                 record.version == version && record.settled.replace(version) != Some(version)
             }),
-            ContainerCommand::Cordon { node, drain, order } => self.node_change(node, |record| {
+            ContainerCommand::Cordon { node, drain, order } => self.update_node(node, |record| {
                 if order <= record.ordered || record.removed {
                     return false;
                 }
@@ -371,7 +371,7 @@ impl Ledger {
                 std::mem::replace(&mut record.cordoned, drain) != drain
             }),
             ContainerCommand::Drained { node } => {
-                self.node_change(node, |record| record.cordoned && !std::mem::replace(&mut record.drained, true))
+                self.update_node(node, |record| record.cordoned && !std::mem::replace(&mut record.drained, true))
             }
             ContainerCommand::Power { up, order } => containers.power(up, order),
             ContainerCommand::Fit { service, replicas } => {
@@ -391,10 +391,10 @@ impl Ledger {
             ContainerCommand::Report { container, node, attempt, serial, .. } => {
                 self.containers.standing(container, node, attempt, serial) != ReportOrder::News
             }
-            ContainerCommand::Scale { service: which, order, .. } => service(which).scaled >= order,
-            ContainerCommand::Update { service: which, order, .. } => service(which).updated >= order,
+            ContainerCommand::Scale { service: which, order, .. } => service(which).scale_order >= order,
+            ContainerCommand::Update { service: which, order, .. } => service(which).update_order >= order,
             ContainerCommand::Cordon { node, order, .. } => self.node(node).ordered >= order || self.node(node).removed,
-            ContainerCommand::Power { order, .. } => self.containers.powered >= order,
+            ContainerCommand::Power { order, .. } => self.containers.power_order >= order,
             _ => false,
         }
     }

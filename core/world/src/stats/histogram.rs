@@ -44,7 +44,7 @@ impl Histogram {
     }
 
     /// The largest value of the bucket that holds the value of this rank, counted from 1.
-    pub fn ranked(&self, rank: u64) -> u64 {
+    pub fn value_at_rank(&self, rank: u64) -> u64 {
         let mut seen = 0;
         let bucket = self.counts.iter().position(|count| {
             seen += u64::from(*count);

@@ -36,7 +36,7 @@ pub struct Tails {
 struct Bucket {
     steps: Steps,
     /// Percentiles 50, 95 and 99, microseconds; 0 of nothing.
-    ranks: [u64; 3],
+    percentiles: [u64; 3],
 }
 
 impl Default for Tails {
@@ -54,8 +54,8 @@ impl Tails {
             self.close(now);
         }
         let step = Histogram::bucket(took.0);
-        count(&mut self.open, step / COARSE, 1);
-        count(&mut self.bars, step / BAR, 1);
+        add_count(&mut self.open, step / COARSE, 1);
+        add_count(&mut self.bars, step / BAR, 1);
     }
 
     #[cold]
@@ -79,7 +79,7 @@ impl Tails {
         if now.0 > tails.end.0 - tails.width.0 {
             tails.buckets.push(Bucket::of(&tails.open));
         }
-        let rank = |n: usize| tails.buckets.iter().map(|bucket| (bucket.ranks[n] as f64 / 1e6) as f32).collect();
+        let rank = |n: usize| tails.buckets.iter().map(|bucket| (bucket.percentiles[n] as f64 / 1e6) as f32).collect();
         let bars = tails.bars.iter().enumerate().filter(|(_, count)| **count > 0);
         let bars = bars.map(|(bar, count)| (Histogram::upper(bar * BAR + BAR - 1) as f64 / 1e6, *count));
         Latency { width: tails.width, p50: rank(0), p95: rank(1), p99: rank(2), bars: bars.collect() }
@@ -100,15 +100,15 @@ impl Bucket {
             });
             step.map_or(0, |(step, _)| Histogram::upper(usize::from(*step) * COARSE + COARSE - 1))
         };
-        let ranks = [50, 95, 99].map(ranked);
-        Self { steps, ranks }
+        let percentiles = [50, 95, 99].map(ranked);
+        Self { steps, percentiles }
     }
 
     /// This bucket and the one after it as one.
     fn joined(&self, next: &Self) -> Self {
         let mut counts = Vec::new();
         for (step, more) in self.steps.iter().chain(next.steps.iter()) {
-            count(&mut counts, usize::from(*step), *more);
+            add_count(&mut counts, usize::from(*step), *more);
         }
         Self::of(&counts)
     }
@@ -116,7 +116,7 @@ impl Bucket {
 
 /// So many more at a place.
 #[inline]
-fn count(counts: &mut Vec<u32>, place: usize, more: u32) {
+fn add_count(counts: &mut Vec<u32>, place: usize, more: u32) {
     if counts.len() <= place {
         counts.resize(place + 1, 0);
     }

@@ -23,7 +23,7 @@ impl TrendBuilder {
     /// Takes a value into a line, if there is such a line.
     pub fn add(&mut self, now: Time, line: usize, value: f32) {
         if line < self.trend.lines.len() {
-            let bucket = self.reach(now);
+            let bucket = self.extend_to(now);
             let line = &mut self.trend.lines[line];
             line[bucket] = (self.merge)(line[bucket], value);
         }
@@ -32,13 +32,13 @@ impl TrendBuilder {
     /// The buckets that are complete.
     pub fn until(&self, now: Time) -> Trend {
         let mut copy = self.clone();
-        let complete = copy.reach(now);
+        let complete = copy.extend_to(now);
         copy.trend.lines.iter_mut().for_each(|line| line.truncate(complete));
         copy.trend
     }
 
     /// Makes the bucket of a moment.
-    fn reach(&mut self, now: Time) -> usize {
+    fn extend_to(&mut self, now: Time) -> usize {
         let Trend { width, lines } = &mut self.trend;
         while now.0 / width.0 >= BUCKETS {
             width.0 *= 2;

@@ -7,7 +7,7 @@ use switchyard_base::ids::TaskId;
 #[non_exhaustive]
 pub struct JobTask {
     pub(crate) id: TaskId,
-    pub(crate) place: [usize; 3],
+    pub(crate) indices: [usize; 3],
     pub(crate) is_copy: bool,
     pub(crate) slowdown: f64,
 }
@@ -20,7 +20,7 @@ impl JobTask {
 
     /// The places of its job in the scenario, of its stage in the job, and its own in the stage. A copy has its original's.
     pub fn place(self) -> [usize; 3] {
-        self.place
+        self.indices
     }
 
     /// True for a speculative copy.

@@ -14,7 +14,7 @@
 //! | `execution` | a task on its worker: its input and its checkpoints |
 //! | `gangs` | the view of jobs that wait for room |
 //! | `speculation` | copies of slow tasks |
-//! | `figures` | the view |
+//! | `metrics` | the view |
 //! | `members` | the view of single tasks |
 
 mod plan;
@@ -25,7 +25,7 @@ mod reclaim;
 mod execution;
 mod gangs;
 mod speculation;
-mod figures;
+mod metrics;
 mod members;
 
 use super::{Timer, World};
@@ -53,7 +53,7 @@ pub(super) struct Batch {
     slow: Vec<bool>,
     /// When the scheduler looks again by itself.
     wake: TimerId,
-    counts: figures::Counts,
+    counts: metrics::Counts,
 }
 
 /// A task of a job.
@@ -102,7 +102,7 @@ impl World {
             cancelled: Vec::new(),
             slow: Vec::new(),
             wake: TimerId::NONE,
-            counts: figures::Counts::new(spec.queues.len()),
+            counts: metrics::Counts::new(spec.queues.len()),
             plan: Arc::new(plan),
         }));
         for (place, job) in (0..).zip(&spec.jobs) {
@@ -152,6 +152,6 @@ impl World {
     }
 
     fn emit_job(&mut self, sink: &mut AnySink<'_>, site: Site, cause: Option<Seq>, what: JobEvent) -> Option<Seq> {
-        self.incident(sink, site, cause, Incident::Batch(what))
+        self.emit_incident(sink, site, cause, Incident::Batch(what))
     }
 }

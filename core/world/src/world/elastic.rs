@@ -14,7 +14,7 @@
 //! | `store` | the copies of shards, and reads |
 //! | `migration` | from the copies that there are to those that there are to be |
 //! | `sharding` | the shards, for pictures |
-//! | `figures` | the bill, the trend and the view |
+//! | `metrics` | the bill, the trend and the view |
 
 mod endpoints;
 mod horizontal;
@@ -24,7 +24,7 @@ mod controllers;
 mod store;
 mod migration;
 mod sharding;
-mod figures;
+mod metrics;
 
 use super::{Timer, World};
 use crate::ledger::{Command, ContainerCommand};
@@ -64,13 +64,13 @@ impl World {
             scalers: spec.services.iter().filter_map(|scaler| self.scaler(scaler)).collect(),
             pools: pools::Pools::new(scenario.seed),
             store: scenario.data.clone().map(|data| self.init_store(data, scenario)),
-            trend: figures::trend(self.setup.until),
+            trend: metrics::trend(self.setup.until),
             spec: spec.clone(),
         };
         self.host_elastic(elastic);
         self.sync_endpoints();
         for (place, scaler) in (0..).zip(&spec.services) {
-            self.after(scaler.every, Timer::ScaleService(place));
+            self.set_timer_after(scaler.every, Timer::ScaleService(place));
         }
         if !spec.pools.is_empty() {
             self.set_timer_at(Time::ZERO, Timer::ScaleNodes);
@@ -97,7 +97,7 @@ impl World {
             Timer::SpotNotice(node) => self.on_spot_notice(node, sink),
             Timer::SpotEnd(node) => self.remove_member(node, sink),
             Timer::Rebalance => self.rebalance(sink),
-            Timer::Copied(node) => self.on_copied(node, sink),
+            Timer::ShardCopied(node) => self.on_copied(node, sink),
             Timer::Sample => self.sample(),
             _ => unreachable!("`on_timer` gives the others to their parts"),
         }
@@ -122,14 +122,14 @@ impl World {
         }
     }
 
-    fn after(&mut self, delay: Duration, timer: Timer) {
+    fn set_timer_after(&mut self, delay: Duration, timer: Timer) {
         self.set_timer_at(self.now + delay, timer);
     }
 
     /// Tells what a controller decided.
-    fn decided(&mut self, sink: &mut AnySink<'_>, cause: Option<Seq>, what: Adjustment) -> Option<Seq> {
+    fn emit_decision(&mut self, sink: &mut AnySink<'_>, cause: Option<Seq>, what: Adjustment) -> Option<Seq> {
         let site = self.serving_control().map_or(Site::Gateway, Site::Control);
-        self.incident(sink, site, cause, Incident::Elastic(what))
+        self.emit_incident(sink, site, cause, Incident::Elastic(what))
     }
 
     fn emit_adjustment(
@@ -139,7 +139,7 @@ impl World {
         cause: Option<Seq>,
         what: Adjustment,
     ) -> Option<Seq> {
-        self.incident(sink, Site::Worker(node), cause, Incident::Elastic(what))
+        self.emit_incident(sink, Site::Worker(node), cause, Incident::Elastic(what))
     }
 }
 

@@ -29,9 +29,9 @@ impl World {
     ) -> Option<Seq> {
         let Some(fingerprint) = sink.fingerprint() else { return self.emit(sink, site, cause, kind) };
         let mut hash = *fingerprint;
-        hash.take_head(self.next, self.now, site, cause);
-        hash.take_kind(kind);
-        hash.take_candidates(&self.why);
+        hash.hash_head(self.next, self.now, site, cause);
+        hash.hash_kind(kind);
+        hash.hash_candidates(&self.candidates);
         *fingerprint = hash;
         Some(self.count_event())
     }
@@ -40,15 +40,15 @@ impl World {
     #[cfg_attr(any(not(target_arch = "wasm32"), fast_wasm), inline(always))]
     pub(super) fn emit_note(&mut self, sink: &mut AnySink<'_>, site: Site, cause: Option<Seq>, note: &AnyNote) -> Seq {
         let Some(fingerprint) = sink.fingerprint() else { return self.emit_whole(sink, site, cause, (*note).into()) };
-        fingerprint.take_head(self.next, self.now, site, cause);
-        fingerprint.take_note(note);
-        fingerprint.take_candidates(&self.why);
+        fingerprint.hash_head(self.next, self.now, site, cause);
+        fingerprint.hash_note(note);
+        fingerprint.hash_candidates(&self.candidates);
         self.count_event()
     }
 
     #[cfg_attr(any(not(target_arch = "wasm32"), fast_wasm), inline(always))]
     fn emit_whole(&mut self, sink: &mut AnySink<'_>, site: Site, cause: Option<Seq>, kind: EventKind) -> Seq {
-        sink.emit(Event { seq: self.next, at: self.now, site, cause, kind }, &self.why);
+        sink.emit(Event { seq: self.next, at: self.now, site, cause, kind }, &self.candidates);
         self.count_event()
     }
 
@@ -57,8 +57,8 @@ impl World {
     fn count_event(&mut self) -> Seq {
         let seq = self.next;
         self.next.0 += 1;
-        self.why.clear();
-        if self.attempt.is_some() {
+        self.candidates.clear();
+        if self.decision.is_some() {
             self.keep_funnel(seq);
         }
         seq
@@ -66,7 +66,7 @@ impl World {
 
     #[cold]
     fn keep_funnel(&mut self, seq: Seq) {
-        if let Some(attempt) = self.attempt.take() {
+        if let Some(attempt) = self.decision.take() {
             self.funnels.keep(seq, attempt);
         }
     }

@@ -134,7 +134,7 @@ impl World {
             Cause::FalseAlarm
         } else if self.acting().is_some_and(|(leader, _)| self.is_congested(leader)) && is_long(oldest.arrival) {
             Cause::Congested
-        } else if has_backlog && 2 * self.abandoned() > tally.waiting + tally.running {
+        } else if has_backlog && 2 * self.abandoned_count() > tally.waiting + tally.running {
             Cause::Abandoned
         } else if has_backlog && tally.running > 0 && is_long(oldest.arrival) {
             Cause::Overload

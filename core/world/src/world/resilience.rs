@@ -58,7 +58,7 @@ pub(super) struct Resilience {
     layers: Vec<serving::Rules>,
     errors: Errors,
     /// Of tasks that have not ended.
-    marks: BTreeMap<TaskId, serving::Mark>,
+    flags: BTreeMap<TaskId, serving::TaskFlags>,
     detection: Option<detection::Detection>,
     healing: healing::Healing,
     alarms: Vec<alarms::Alarm>,
@@ -105,7 +105,7 @@ impl World {
     #[inline(never)]
     pub(super) fn on_resilience_timer(&mut self, due: Timer, sink: &mut AnySink<'_>) {
         match due {
-            Timer::Think(source, number) => self.on_thought(callers::ClientId { source, number }, sink),
+            Timer::Think(source, number) => self.on_think_end(callers::ClientId { source, number }, sink),
             Timer::Attempt(request) => self.try_attempt(request, sink),
             Timer::GiveUp(request, reason) => self.give_up(request, reason, sink),
             Timer::Timeout(task) => self.on_timeout(task, sink),
@@ -181,7 +181,7 @@ impl World {
         }))
     }
 
-    pub(super) fn incident(
+    pub(super) fn emit_incident(
         &mut self,
         sink: &mut AnySink<'_>,
         site: Site,
@@ -209,7 +209,7 @@ impl World {
     }
 
     /// An input about a worker.
-    fn about(&self, node: NodeId, input: fn(String) -> Input) -> inputs::Action {
+    fn worker_action(&self, node: NodeId, input: fn(String) -> Input) -> inputs::Action {
         inputs::Action::Input(input(self.node_name(node)).into())
     }
 }

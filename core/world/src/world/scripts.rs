@@ -27,18 +27,18 @@ const OPERATIONS_PER_VIEW: u64 = 500_000;
 #[derive(Clone, Default)]
 pub(super) struct Scripts {
     halt: Option<Halt>,
-    moment: Time,
+    instant: Time,
     /// Operations at that moment, and the tasks that had arrived before it.
-    spent: u64,
-    arrived: u64,
+    operation_count: u64,
+    arrived_count: u64,
     /// The first lines, and 1 more if there were more. Checkpoints share them.
     printed: Arc<Vec<Printed>>,
 }
 
 /// Tells the script of a policy the names of the classes and tenants.
 pub(super) fn share_names<F: Family>(policy: &mut Policy<F>, classes: &[String], tenants: &[String]) {
-    if let Some(script) = policy.slot_mut() {
-        *script = script.knowing(classes, tenants);
+    if let Some(script) = policy.script_slot_mut() {
+        *script = script.with_names(classes, tenants);
     }
 }
 
@@ -78,28 +78,30 @@ impl World {
     }
 
     /// Bounds the scripts that a view calls.
-    pub(super) fn viewing<T>(look: impl FnOnce() -> T) -> T {
-        meter::aside(OPERATIONS_PER_VIEW, look)
+    pub(super) fn with_view_budget<T>(look: impl FnOnce() -> T) -> T {
+        meter::meter_separately(OPERATIONS_PER_VIEW, look)
     }
 
     #[inline(never)]
-    pub(super) fn go_metered(&mut self, until: Time, most: u64, sink: &mut AnySink<'_>) -> u64 {
+    pub(super) fn run_metered(&mut self, until: Time, most: u64, sink: &mut AnySink<'_>) -> u64 {
         let Some(mut scripts) = self.scripts.take() else { return 0 };
         let start = self.steps;
         while self.steps - start < most && scripts.halt.is_none() {
-            let arrivals = self.counts.arrived - scripts.arrived;
-            meter::start((OPERATIONS_PER_INSTANT + OPERATIONS_PER_ARRIVAL * arrivals).saturating_sub(scripts.spent));
+            let arrivals = self.counts.arrived - scripts.arrived_count;
+            meter::start(
+                (OPERATIONS_PER_INSTANT + OPERATIONS_PER_ARRIVAL * arrivals).saturating_sub(scripts.operation_count),
+            );
             // With its scripts taken out, the world steps as any other.
-            let (before, stepped) = (self.counts.arrived, self.go(until, 1, sink) == 1);
+            let (before, stepped) = (self.counts.arrived, self.run_steps(until, 1, sink) == 1);
             let meter::Reading { spent, halt, printed } = meter::stop(self.now);
             self.scripts = None; // an alarm may have scheduled another script
-            if self.now != scripts.moment {
-                (scripts.moment, scripts.spent, scripts.arrived) = (self.now, 0, before);
+            if self.now != scripts.instant {
+                (scripts.instant, scripts.operation_count, scripts.arrived_count) = (self.now, 0, before);
             }
             for line in printed.into_iter().take(PRINTED_MAX + 1 - scripts.printed.len()) {
                 Arc::make_mut(&mut scripts.printed).push(line);
             }
-            scripts.spent += spent;
+            scripts.operation_count += spent;
             scripts.halt = halt;
             self.steps += spent / OPERATIONS_PER_STEP;
             if !stepped {
@@ -119,8 +121,8 @@ impl World {
             .script(role)
             .cloned()
             .unwrap_or_default()
-            .knowing(&self.setup.classes, &self.setup.tenants);
-        let task = Self::viewing(|| self.next_item()).map(|item| records::task(&script, &item, item.mark));
+            .with_names(&self.setup.classes, &self.setup.tenants);
+        let task = Self::with_view_budget(|| self.next_item()).map(|item| records::task(&script, &item, item.mark));
         let node = self.dispatcher().nodes.iter().find(|node| node.up).map(records::node);
         let shown: Vec<_> = task.into_iter().chain(node).chain(self.script_metrics()).collect();
         let value = |name: &str| match name.split_once('.') {

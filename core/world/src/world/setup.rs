@@ -35,7 +35,7 @@ pub(in crate::world) struct Setup {
     /// Latency added between two regions: `distances[a * regions.len() + b]`.
     pub distances: Vec<Duration>,
     /// By region: latitude and longitude.
-    places: Vec<Option<[f64; 2]>>,
+    coordinates: Vec<Option<[f64; 2]>>,
     pub sources: Vec<SourceSetup>,
     /// The I/O bursts of each task that lists some.
     pub bursts: Vec<Vec<IoBurst>>,
@@ -61,14 +61,14 @@ pub(in crate::world) struct Setup {
 
 pub(in crate::world) struct SourceSetup {
     pub class: ClassId,
-    pub drawn: Option<Drawn>,
+    pub generator: Option<TaskGenerator>,
     /// Tasks written out, in the order of their arrival.
-    pub listed: Vec<Listed>,
-    pub traits: Traits,
+    pub listed: Vec<ListedTask>,
+    pub traits: TaskAttributes,
 }
 
 /// How a source draws its tasks.
-pub(in crate::world) struct Drawn {
+pub(in crate::world) struct TaskGenerator {
     pub arrivals: ArrivalSampler,
     pub service: Sampler,
     pub keys: Option<KeySampler>,
@@ -78,12 +78,12 @@ pub(in crate::world) struct Drawn {
 }
 
 /// A task written out.
-pub(in crate::world) struct Listed {
+pub(in crate::world) struct ListedTask {
     pub name: Option<String>,
     pub class: ClassId,
     pub arrival: Time,
     pub work: Duration,
-    pub traits: Traits,
+    pub traits: TaskAttributes,
     /// Thousandths of data that each task after it needs.
     pub output: u64,
     /// Its number among all tasks written out, in the order of the scenario.
@@ -92,7 +92,7 @@ pub(in crate::world) struct Listed {
 
 /// What a task carries, in the world's units.
 #[derive(Clone, Copy, Debug)]
-pub(in crate::world) struct Traits {
+pub(in crate::world) struct TaskAttributes {
     pub priority: i32,
     pub demand: Resources,
     pub deadline: Option<Duration>,
@@ -119,7 +119,7 @@ impl Setup {
             keys: Arc::default(),
             home: RegionId(0),
             distances: Vec::new(),
-            places: Vec::new(),
+            coordinates: Vec::new(),
             sources: Vec::new(),
             bursts: Vec::new(),
             services: ServiceSetup::all(scenario)?,
@@ -135,14 +135,14 @@ impl Setup {
         };
         setup.read_regions(scenario);
         for source in &scenario.workload {
-            let source = setup.source(source, additions)?;
+            let source = setup.add_source(source, additions)?;
             setup.sources.push(source);
         }
         if let Some(batch) = &scenario.batch {
             setup.add_classes(batch);
         }
         if setup.graph.is_some() {
-            setup.vertices = setup.by_vertex();
+            setup.vertices = setup.vertex_sources();
             let predictor = scenario.policies.predict.build();
             let work = |vertex| {
                 let (class, listed) = setup.listed(vertex);
@@ -150,7 +150,7 @@ impl Setup {
             };
             setup.work = (0..setup.vertices.len()).map(work).collect();
             setup.demand = (0..setup.vertices.len()).map(|vertex| setup.listed(vertex).1.traits.demand).collect();
-            let fetch = |vertex| setup.crossing(setup.listed(vertex).1.output);
+            let fetch = |vertex| setup.transfer_time(setup.listed(vertex).1.output);
             setup.fetch = (0..setup.vertices.len()).map(fetch).collect();
         }
         share_names(&mut setup.policies.queue, &setup.classes, &setup.tenants);
@@ -172,14 +172,14 @@ impl Setup {
 
     /// How far apart two regions are as the crow flies, where the scenario says where they are.
     pub fn kilometres(&self, a: RegionId, b: RegionId) -> Option<f64> {
-        let place = |region: RegionId| self.places.get(region.index()).copied().flatten();
+        let place = |region: RegionId| self.coordinates.get(region.index()).copied().flatten();
         Some(central_angle(place(a)?, place(b)?) * EARTH_KM)
     }
 
     /// What tasks of a class carry when nothing else is said.
-    pub fn class_traits(&self, class: ClassId) -> Traits {
+    pub fn class_attributes(&self, class: ClassId) -> TaskAttributes {
         let source = self.sources.iter().find(|source| source.class == class);
-        source.map_or(Traits::NONE, |source| source.traits)
+        source.map_or(TaskAttributes::NONE, |source| source.traits)
     }
 
     /// The region with this name; unknown ones count as the unnamed one.
@@ -189,9 +189,9 @@ impl Setup {
     }
 
     /// `traits` in the world's units, over `defaults`. Tenants must be known by now.
-    pub fn traits(&self, traits: TaskTraits<'_>, defaults: Traits) -> Traits {
+    pub fn traits(&self, traits: TaskTraits<'_>, defaults: TaskAttributes) -> TaskAttributes {
         let tenant = traits.tenant.and_then(|name| self.tenant_ids.get(name).copied());
-        Traits {
+        TaskAttributes {
             priority: traits.priority.unwrap_or(defaults.priority),
             demand: Resources {
                 cpu: traits.cpu.map_or(defaults.demand.cpu, milli),
@@ -227,7 +227,7 @@ impl Setup {
             intern(&mut self.regions, name);
         }
         let place = |name: &String| network.places.get(name).map(|place| [place.latitude, place.longitude]);
-        self.places = self.regions.iter().map(place).collect();
+        self.coordinates = self.regions.iter().map(place).collect();
         let count = self.regions.len();
         self.home = self.region(network.region.as_deref());
         self.distances = vec![Duration::ZERO; count * count];
@@ -247,7 +247,7 @@ impl Setup {
     }
 
     /// How long so much data takes from one node to another.
-    pub fn crossing(&self, amount: u64) -> Duration {
+    pub fn transfer_time(&self, amount: u64) -> Duration {
         let Some(bandwidth) = self.bandwidth else { return Duration::ZERO };
         Duration((u128::from(amount) * 1_000_000).div_ceil(bandwidth.into()) as u64)
     }
@@ -257,7 +257,7 @@ impl Setup {
         self.sources[usize::from(source)].listed[place as usize].vertex as usize
     }
 
-    fn by_vertex(&self) -> Vec<(u16, u32)> {
+    fn vertex_sources(&self) -> Vec<(u16, u32)> {
         let mut vertices = vec![(0, 0); self.sources.iter().map(|source| source.listed.len()).sum()];
         for (number, source) in self.sources.iter().enumerate() {
             for (place, task) in source.listed.iter().enumerate() {
@@ -268,13 +268,13 @@ impl Setup {
     }
 
     /// The task written out that is a vertex of the graph, and its class.
-    pub fn listed(&self, vertex: usize) -> (ClassId, &Listed) {
+    pub fn listed(&self, vertex: usize) -> (ClassId, &ListedTask) {
         let (source, place) = self.vertices[vertex];
         let listed = &self.sources[usize::from(source)].listed[place as usize];
         (listed.class, listed)
     }
 
-    fn source(&mut self, source: &Source, additions: &Additions) -> Result<SourceSetup, String> {
+    fn add_source(&mut self, source: &Source, additions: &Additions) -> Result<SourceSetup, String> {
         let class = ClassId(intern(&mut self.classes, &source.class));
         for own in source.tasks.iter().filter_map(|task| task.class.as_ref()) {
             intern(&mut self.classes, own);
@@ -289,12 +289,12 @@ impl Setup {
         for key in std::iter::once(&source.key).chain(source.tasks.iter().map(|task| &task.key)).flatten() {
             Arc::make_mut(&mut self.keys).intern(key);
         }
-        let mut traits = self.traits(source.traits(), Traits::NONE);
+        let mut traits = self.traits(source.traits(), TaskAttributes::NONE);
         if let Some(Arrivals::Deterministic { every }) = source.arrivals {
             traits.period = traits.period.or(Some(every));
         }
-        let drawn = match (&source.arrivals, &source.service) {
-            (Some(arrivals), Some(service)) => Some(Drawn {
+        let generator = match (&source.arrivals, &source.service) {
+            (Some(arrivals), Some(service)) => Some(TaskGenerator {
                 arrivals: ArrivalSampler::new(arrivals)?,
                 service: Sampler::new(service)?,
                 keys: source.keys.as_ref().map(KeySampler::new),
@@ -317,23 +317,25 @@ impl Setup {
             own.map_or(class, |place| ClassId(place as u16))
         };
         let written = self.sources.iter().map(|source| source.listed.len()).sum::<usize>();
-        let listed = source.tasks.iter().enumerate().map(|(place, task)| Listed {
+        let listed = source.tasks.iter().enumerate().map(|(place, task)| ListedTask {
             vertex: (written + place) as u32,
             name: task.name.clone(),
             class: class_of(task),
             arrival: task.arrival,
             work: task.work,
-            traits: self
-                .traits(task.traits(), Traits { io: plans.get(&place).copied().unwrap_or(traits.io), ..traits }),
+            traits: self.traits(
+                task.traits(),
+                TaskAttributes { io: plans.get(&place).copied().unwrap_or(traits.io), ..traits },
+            ),
             output: (task.output * 1_000.0 + 0.5) as u64,
         });
         let mut listed: Vec<_> = listed.collect();
         sort_by_key(&mut listed, |task| (task.arrival.0, 0));
-        Ok(SourceSetup { class, drawn, listed, traits })
+        Ok(SourceSetup { class, generator, listed, traits })
     }
 }
 
-impl Traits {
+impl TaskAttributes {
     /// What a predictor sees of a task.
     pub fn features(&self, class: ClassId) -> Features {
         let Self { tenant, estimate, priority, demand, .. } = *self;

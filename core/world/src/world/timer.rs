@@ -14,7 +14,7 @@ pub(super) enum Timer {
     /// A timer of a control node's protocol is due.
     Replica {
         control: ReplicaId,
-        place: u16,
+        index: u16,
     },
     /// A message between control nodes arrives, or is lost.
     Packet(u32),
@@ -118,7 +118,7 @@ pub(super) enum Timer {
     SpotEnd(NodeId),
     Rebalance,
     /// A node has received the whole of a shard.
-    Copied(NodeId),
+    ShardCopied(NodeId),
     Sample,
     // Those of `batch`.
     /// The next stage of the job at this place begins.
@@ -146,7 +146,7 @@ impl World {
             Timer::Heartbeat(node) => self.on_heartbeat_due(node, sink),
             Timer::Suspect { control, node } => self.on_suspect(control, node, sink),
             Timer::Evict { control, node } => self.on_evict(control, node, sink),
-            Timer::Replica { control, place } => self.on_replica_timer(control, place, sink),
+            Timer::Replica { control, index } => self.on_replica_timer(control, index, sink),
             Timer::Packet(slot) => self.on_packet(slot, sink),
             Timer::InboxDone(control) => self.on_inbox_done(control, sink),
             Timer::Synced(control) => self.on_synced(control, sink),
@@ -156,8 +156,8 @@ impl World {
             Timer::Offer(control) => self.on_offer(control),
             Timer::GatewayTimeout(kind, number) => self.on_gateway_timeout((kind, number), sink),
             Timer::ResendReports(node) => self.on_resend_reports(node, sink),
-            Timer::Refuse(node) => self.must_recheck_fit(node),
-            Timer::Script(place) => self.on_step(place as usize, sink),
+            Timer::Refuse(node) => self.request_fit_check(node),
+            Timer::Script(index) => self.on_step(index as usize, sink),
             Timer::Stage(_) | Timer::Reschedule | Timer::Speculate => self.on_batch_timer(timer, sink),
             Timer::ScaleService(_)
             | Timer::ScaleNodes
@@ -165,7 +165,7 @@ impl World {
             | Timer::SpotNotice(_)
             | Timer::SpotEnd(_)
             | Timer::Rebalance
-            | Timer::Copied(_)
+            | Timer::ShardCopied(_)
             | Timer::Sample => self.on_elastic_timer(timer, sink),
             _ => self.on_resilience_timer(timer, sink),
         }

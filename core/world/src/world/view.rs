@@ -6,16 +6,16 @@
 //! | `control` | control nodes |
 //! | `log` | the log of one of them, in memory and on its disk |
 //! | `containers` | services and their containers |
-//! | `room` | who holds room, and reservations |
+//! | `reservations` | who holds room, and reservations |
 //! | `facts` | single figures by name |
-//! | `motion` | messages on their way |
-//! | `standing` | keys, slices and waits of single tasks |
+//! | `animation` | messages on their way |
+//! | `queue_state` | keys, slices and waits of single tasks |
 
 pub(super) mod summary;
 pub(super) mod control;
 pub(super) mod log;
 pub(super) mod containers;
-mod room;
+mod reservations;
 pub(super) mod facts;
-pub(super) mod motion;
-mod standing;
+pub(super) mod animation;
+mod queue_state;

@@ -2,8 +2,9 @@
 
 use super::record::{self, Encoding, Value};
 use super::{
-    APPLICATION_ID, CHANGES, Damaged, HEADER, MAGIC, PAGE_COUNT, PAGE_SIZE, RESERVED, TEXT_ENCODING, Tree,
-    USER_VERSION, VALID_FOR, log, page_header, u16_at, u32_at,
+    APPLICATION_ID_OFFSET, CHANGES_OFFSET, Damaged, HEADER, MAGIC, PAGE_COUNT_OFFSET, PAGE_SIZE_OFFSET,
+    RESERVED_OFFSET, TEXT_ENCODING_OFFSET, Tree, USER_VERSION_OFFSET, VALID_FOR_OFFSET, page_header, u16_at, u32_at,
+    wal,
 };
 use std::borrow::Cow;
 use std::collections::{BTreeMap, BTreeSet};
@@ -34,18 +35,18 @@ impl<'a> Reader<'a> {
     /// # Errors
     /// The header is not SQLite's, or the file is shorter than it says.
     pub fn new(file: &'a [u8], log: &'a [u8]) -> Result<Self, Damaged> {
-        let page_size = match u16_at(file, PAGE_SIZE)? {
+        let page_size = match u16_at(file, PAGE_SIZE_OFFSET)? {
             1 => 1 << 16,
             size => size,
         };
-        let usable = page_size.saturating_sub((*file.get(RESERVED).ok_or(Damaged)?).into());
+        let usable = page_size.saturating_sub((*file.get(RESERVED_OFFSET).ok_or(Damaged)?).into());
         if !is_database(file) || !page_size.is_power_of_two() || usable < 480 {
             return Err(Damaged);
         }
-        let reader = Self { file, logged: log::pages(log, page_size), page_size, usable };
+        let reader = Self { file, logged: wal::pages(log, page_size), page_size, usable };
         let header = reader.page(1)?;
-        let count = u32_at(header, PAGE_COUNT)?;
-        if count > 0 && u32_at(header, CHANGES) == u32_at(header, VALID_FOR) && reader.logged.is_empty() {
+        let count = u32_at(header, PAGE_COUNT_OFFSET)?;
+        if count > 0 && u32_at(header, CHANGES_OFFSET) == u32_at(header, VALID_FOR_OFFSET) && reader.logged.is_empty() {
             reader.page(count)?;
         }
         Ok(reader)
@@ -57,7 +58,7 @@ impl<'a> Reader<'a> {
     /// There is no first page.
     pub fn identity(&self) -> Result<(i32, i32), Damaged> {
         let header = self.page(1)?;
-        Ok((u32_at(header, APPLICATION_ID)?.cast_signed(), u32_at(header, USER_VERSION)?.cast_signed()))
+        Ok((u32_at(header, APPLICATION_ID_OFFSET)?.cast_signed(), u32_at(header, USER_VERSION_OFFSET)?.cast_signed()))
     }
 
     /// True when it has neither tables nor views.
@@ -93,7 +94,7 @@ impl<'a> Reader<'a> {
 
     fn walk(&self, root: u32, visit: &mut Visit) -> Result<(), Damaged> {
         let bytes_left = self.file.len().saturating_add(self.logged.len() * self.page_size);
-        let encoding = match u32_at(self.page(1)?, TEXT_ENCODING)? {
+        let encoding = match u32_at(self.page(1)?, TEXT_ENCODING_OFFSET)? {
             2 => Encoding::Utf16(u16::from_le_bytes),
             3 => Encoding::Utf16(u16::from_be_bytes),
             _ => Encoding::Utf8,
@@ -141,7 +142,7 @@ impl<'a> Walk<'a> {
 
     fn record(&mut self, tree: Tree, cell: &'a [u8], length: usize) -> Result<Cow<'a, [u8]>, Damaged> {
         self.bytes_left = self.bytes_left.checked_sub(length).ok_or(Damaged)?;
-        let (local, mut link) = cell.split_at_checked(tree.local(length, self.reader.usable)).ok_or(Damaged)?;
+        let (local, mut link) = cell.split_at_checked(tree.local_size(length, self.reader.usable)).ok_or(Damaged)?;
         let mut record = Cow::Borrowed(local);
         while record.len() < length {
             link = self.page(u32_at(link, 0)?)?;

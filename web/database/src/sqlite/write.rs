@@ -2,7 +2,8 @@
 
 use super::record::{self, Value, put_varint};
 use super::{
-    APPLICATION_ID, CHANGES, HEADER, MAGIC, PAGE_COUNT, PAGE_SIZE, Tree, USER_VERSION, VALID_FOR, page_header,
+    APPLICATION_ID_OFFSET, CHANGES_OFFSET, HEADER, MAGIC, PAGE_COUNT_OFFSET, PAGE_SIZE_OFFSET, Tree,
+    USER_VERSION_OFFSET, VALID_FOR_OFFSET, page_header,
 };
 
 const PAGE: usize = 4_096;
@@ -60,26 +61,26 @@ impl Writer {
 
     /// The file, with `PRAGMA application_id` and `PRAGMA user_version`; `None` from 1 GiB on.
     pub fn finish(mut self, (application, version): (i32, i32)) -> Option<Vec<u8>> {
-        const SCHEMA_COOKIE: usize = 40;
-        const SCHEMA_FORMAT: usize = 44;
-        const ENCODING: usize = 56;
+        const SCHEMA_COOKIE_OFFSET: usize = 40;
+        const SCHEMA_FORMAT_OFFSET: usize = 44;
+        const ENCODING_OFFSET: usize = 56;
         const UTF_8: u32 = 1;
         let schema = std::mem::take(&mut self.schema);
         self.tree(Tree::Table, schema, true);
         let mut file = Some(self.file).filter(|file| file.len() < LENGTH_MAX)?;
-        file[..PAGE_SIZE].copy_from_slice(MAGIC);
+        file[..PAGE_SIZE_OFFSET].copy_from_slice(MAGIC);
         let [high, low] = (PAGE as u16).to_be_bytes();
         // A rollback journal, no reserved bytes, and the three fixed fractions of a page that a record may take.
-        file[PAGE_SIZE..CHANGES].copy_from_slice(&[high, low, 1, 1, 0, 64, 32, 32]);
+        file[PAGE_SIZE_OFFSET..CHANGES_OFFSET].copy_from_slice(&[high, low, 1, 1, 0, 64, 32, 32]);
         for (at, word) in [
-            (CHANGES, 1),
-            (PAGE_COUNT, (file.len() / PAGE) as u32),
-            (SCHEMA_COOKIE, 1),
-            (SCHEMA_FORMAT, 4),
-            (ENCODING, UTF_8),
-            (USER_VERSION, version.cast_unsigned()),
-            (APPLICATION_ID, application.cast_unsigned()),
-            (VALID_FOR, 1),
+            (CHANGES_OFFSET, 1),
+            (PAGE_COUNT_OFFSET, (file.len() / PAGE) as u32),
+            (SCHEMA_COOKIE_OFFSET, 1),
+            (SCHEMA_FORMAT_OFFSET, 4),
+            (ENCODING_OFFSET, UTF_8),
+            (USER_VERSION_OFFSET, version.cast_unsigned()),
+            (APPLICATION_ID_OFFSET, application.cast_unsigned()),
+            (VALID_FOR_OFFSET, 1),
         ] {
             file[at..at + 4].copy_from_slice(&word.to_be_bytes());
         }
@@ -105,7 +106,7 @@ impl Writer {
     fn tree(&mut self, tree: Tree, records: Vec<Vec<u8>>, is_schema: bool) -> u32 {
         let cells = (1..).zip(records).map(|(rowid, record)| self.cell(tree, rowid, &record)).collect();
         let (mut level, start) = (Level { cells, right: None }, if is_schema { HEADER } else { 0 });
-        while fitting(&level.cells, level.right.is_none(), start) < level.cells.len() {
+        while fitting_count(&level.cells, level.right.is_none(), start) < level.cells.len() {
             level = self.parents(tree, &level);
         }
         let root = if is_schema { 1 } else { self.allocate() };
@@ -120,7 +121,7 @@ impl Writer {
         let keeps_all = is_leaf && tree == Tree::Table;
         let (mut rest, mut above) = (&cells[..], Vec::new());
         loop {
-            let (page, mut count) = (self.allocate(), fitting(rest, is_leaf, 0));
+            let (page, mut count) = (self.allocate(), fitting_count(rest, is_leaf, 0));
             if count == rest.len() {
                 self.fill(page, tree, rest, *right);
                 return Level { cells: above, right: Some(page.to_be_bytes()) };
@@ -144,7 +145,7 @@ impl Writer {
 
     /// The cell of a leaf. What it has no room for goes into overflow pages.
     fn cell(&mut self, tree: Tree, rowid: usize, record: &[u8]) -> Vec<u8> {
-        let (local, overflow) = record.split_at(tree.local(record.len(), PAGE));
+        let (local, overflow) = record.split_at(tree.local_size(record.len(), PAGE));
         let mut cell = Vec::with_capacity(local.len() + 12);
         put_varint(&mut cell, record.len());
         if tree == Tree::Table {
@@ -194,7 +195,7 @@ impl Writer {
 }
 
 /// How many of the first cells a page holds whose header is at `start`.
-fn fitting(cells: &[Vec<u8>], is_leaf: bool, start: usize) -> usize {
+fn fitting_count(cells: &[Vec<u8>], is_leaf: bool, start: usize) -> usize {
     let mut used = start + page_header(is_leaf);
     let fits = |cell: &&Vec<u8>| {
         used += 2 + cell.len().max(CELL_MIN);

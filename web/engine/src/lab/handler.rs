@@ -7,7 +7,7 @@ use switchyard_history::{Criterion, Question};
 use switchyard_lab::protocol::{About, Catalogue, ConsistencyModel, DrawOptions, Reply, Request, Shown};
 
 /// What the page opens with.
-const FIRST: &str = "lock-without-fencing";
+const DEFAULT_BUILTIN: &str = "lock-without-fencing";
 /// The most bytes that the editor takes: a browser lays a text field out within one frame.
 const EDITED_MAX: usize = 100_000;
 /// The longest link: the address is written again at each choice, and has to fit into a message.
@@ -35,15 +35,15 @@ pub fn catalogue() -> Catalogue {
 
 /// An open subject.
 pub struct Handler {
-    subject: LabInput,
+    input: LabInput,
     about: About,
     /// The model that was asked for last, with what came of it.
-    judged: Option<(Option<Criterion>, Judgement)>,
+    last_check: Option<(Option<Criterion>, CheckResult)>,
     /// The condition that was asked for last, with its curve.
     curve: Option<(String, Vec<Chance>, Scale)>,
 }
 
-enum Judgement {
+enum CheckResult {
     /// A scenario of the scheduler has no recording.
     Nothing,
     Judged(Box<Judged>),
@@ -54,10 +54,10 @@ enum Judgement {
 impl Handler {
     /// Opens a built-in's name, a link or a file's text; nothing at all stands for the first built-in.
     pub fn open(source: &str) -> Result<Self, String> {
-        let first = builtins().find(|builtin| builtin.name == FIRST).or_else(|| builtins().next());
+        let first = builtins().find(|builtin| builtin.name == DEFAULT_BUILTIN).or_else(|| builtins().next());
         let source = first.filter(|_| source.is_empty()).map_or(source, |builtin| builtin.name);
-        let subject = LabInput::open(source)?;
-        let known = subject.about();
+        let input = LabInput::open(source)?;
+        let known = input.about();
         let name = builtins().find(|builtin| builtin.name == source).map(|builtin| builtin.name.to_owned());
         let about = About {
             title: known.title,
@@ -68,7 +68,7 @@ impl Handler {
             conditions: known.conditions,
             explorable: known.explorable,
         };
-        Ok(Self { subject, about, judged: None, curve: None })
+        Ok(Self { input, about, last_check: None, curve: None })
     }
 
     /// The last reply to a request; `report` gets those before it.
@@ -76,16 +76,12 @@ impl Handler {
         Ok(match request {
             Request::Show(options) => Reply::Shown(Box::new(self.show(&options)?)),
             Request::Figure(options) => Reply::Figure(self.show(&options)?.drawing.ok_or("there is no picture")?.svg),
-            Request::Hunt { condition, seeds } => {
-                Reply::Hunted(search::hunt(&self.subject, &condition, seeds, report)?)
-            }
-            Request::Explore { depth, states } => {
-                Reply::Explored(search::explore(&self.subject, depth, states, report)?)
-            }
+            Request::Hunt { condition, seeds } => Reply::Hunted(search::hunt(&self.input, &condition, seeds, report)?),
+            Request::Explore { depth, states } => Reply::Explored(search::explore(&self.input, depth, states, report)?),
             Request::Futures { condition, options } => {
                 let (curve, scale) = match self.curve.take() {
                     Some((known, curve, scale)) if known == condition => (curve, scale),
-                    _ => self.subject.futures(&condition, SAMPLES)?,
+                    _ => self.input.futures(&condition, SAMPLES)?,
                 };
                 let options = Options { key: None, window: None, ..for_view(&options, View::Operations) };
                 let drawing = chances(&curve, scale, &options);
@@ -97,21 +93,21 @@ impl Handler {
 
     fn show(&mut self, options: &DrawOptions) -> Result<Shown, String> {
         let requested = options.consistency.as_deref().map(criterion).transpose()?;
-        let judgement = match self.judged.take() {
+        let judgement = match self.last_check.take() {
             Some((known, judgement)) if known == requested => judgement,
-            _ => self.judge(requested)?,
+            _ => self.check_history(requested)?,
         };
         let mut shown = Shown { about: self.about.clone(), ..Shown::default() };
         match &judgement {
-            Judgement::Nothing => {}
-            Judgement::Undefined(consistency, reason) => {
+            CheckResult::Nothing => {}
+            CheckResult::Undefined(consistency, reason) => {
                 shown.consistency = Some(consistency.words().0.to_owned());
                 let headline =
                     text!("This consistency model does not apply to this history.", "该一致性模型不适用于这段历史。");
                 let (headline, summary) = (headline.of(options.language).to_owned(), reason.clone());
                 shown.story = Some(Caption { holds: None, headline, summary, reasons: Vec::new(), facts: Vec::new() });
             }
-            Judgement::Judged(judged) => {
+            CheckResult::Judged(judged) => {
                 shown.consistency = judged.criterion().map(|it| it.words().0.to_owned());
                 shown.story = Some(judged.story(options.language));
                 shown.views = judged.views();
@@ -124,23 +120,23 @@ impl Handler {
                 }
             }
         }
-        self.judged = Some((requested, judgement));
+        self.last_check = Some((requested, judgement));
         Ok(shown)
     }
 
-    fn judge(&self, requested: Option<Criterion>) -> Result<Judgement, String> {
-        let Some(recording) = self.subject.recording()? else { return Ok(Judgement::Nothing) };
-        let asked = asked(&recording, requested);
+    fn check_history(&self, requested: Option<Criterion>) -> Result<CheckResult, String> {
+        let Some(recording) = self.input.recording()? else { return Ok(CheckResult::Nothing) };
+        let asked = effective_criterion(&recording, requested);
         match (Judged::under(recording, requested), asked) {
-            (Ok(judged), _) => Ok(Judgement::Judged(Box::new(judged))),
-            (Err(error), Some(asked)) => Ok(Judgement::Undefined(asked, error.to_string())),
+            (Ok(judged), _) => Ok(CheckResult::Judged(Box::new(judged))),
+            (Err(error), Some(asked)) => Ok(CheckResult::Undefined(asked, error.to_string())),
             (Err(error), None) => Err(error.to_string()),
         }
     }
 }
 
 /// The model that a recording's history is checked against.
-fn asked(recording: &switchyard_diagram::Recording, requested: Option<Criterion>) -> Option<Criterion> {
+fn effective_criterion(recording: &switchyard_diagram::Recording, requested: Option<Criterion>) -> Option<Criterion> {
     let history = recording.history.as_ref()?;
     requested
         .or_else(|| Some(Criterion::Plain(recording.question.unwrap_or_else(|| Question::about(history)).consistency)))

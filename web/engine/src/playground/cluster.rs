@@ -6,7 +6,7 @@ use switchyard_browser::read;
 use switchyard_picture::worker::cluster::{Answer, Question};
 
 thread_local! {
-    static READ: RefCell<Option<(Vec<File>, Snapshot)>> = const { RefCell::new(None) };
+    static LAST_SNAPSHOT: RefCell<Option<(Vec<File>, Snapshot)>> = const { RefCell::new(None) };
 }
 
 /// The answer to a question, in JSON.
@@ -18,7 +18,7 @@ pub async fn reply(question: Question, attached: Vec<web_sys::File>) -> Result<S
         Question::ReadExample => read(vec![File { name: "shop.yaml".to_owned(), bytes: cluster::EXAMPLE.into() }]),
         Question::ReadLink(link) => cluster::from_link(&link).and_then(|file| read(vec![file])),
         Question::ReadFiles => contents(attached).await.and_then(read),
-        question => READ.with_borrow(|read| {
+        question => LAST_SNAPSHOT.with_borrow(|read| {
             let (files, snapshot) = read.as_ref().ok_or("no cluster was read")?;
             Ok::<_, String>(answer(files, snapshot, &question))
         })?,
@@ -44,7 +44,7 @@ async fn contents(attached: Vec<web_sys::File>) -> Result<Vec<File>, Refusal> {
 fn read(files: Vec<File>) -> Result<Answer, Refusal> {
     let snapshot = Snapshot::read(&files)?;
     let overview = snapshot.overview();
-    READ.set(Some((files, snapshot)));
+    LAST_SNAPSHOT.set(Some((files, snapshot)));
     Ok(Answer::Read(overview))
 }
 

@@ -1,6 +1,6 @@
 //! The figure: headline, choices, picture and reasons.
 
-use super::{Lab, Message, Origin, Seen};
+use super::{Displayed, Lab, Message, Origin};
 use crate::address::{Query, view_key};
 use crate::browser;
 use crate::controls::{Select, icon_button, verdict_sign};
@@ -13,13 +13,13 @@ use switchyard_text::translate;
 use yew::{Context, Html, classes, html};
 
 /// A picture with no more stops than this needs no closer look.
-const FEW: usize = 40;
+const UNZOOMED_STOPS_MAX: usize = 40;
 
 impl Lab {
     /// The content of the main card.
     pub(super) fn figure(&self, cx: &Context<Self>) -> Html {
         let language = self.language;
-        let Some(seen) = &self.seen else {
+        let Some(seen) = &self.displayed else {
             let words = match self.error {
                 Some(_) => translate!(language, "There is nothing to show.", "没有可显示的内容。"),
                 None => translate!(language, "Loading the laboratory …", "正在加载实验室……"),
@@ -57,7 +57,7 @@ impl Lab {
     }
 
     /// In the place of a picture: a setting has no run before a search finds one, and the playground shows the scheduler's.
-    fn placeholder(&self, seen: &Seen) -> Html {
+    fn placeholder(&self, seen: &Displayed) -> Html {
         let (language, about) = (self.language, &seen.shown.about);
         let is_finding = seen.view_settings.origin == Origin::Search;
         let (headline, words) = match (&about.playground, is_finding) {
@@ -95,7 +95,7 @@ impl Lab {
         }
     }
 
-    fn choices(&self, cx: &Context<Self>, seen: &Seen) -> Html {
+    fn choices(&self, cx: &Context<Self>, seen: &Displayed) -> Html {
         let (language, shown) = (self.language, &seen.shown);
         // The address may have an alias, which the worker resolves.
         let model = [&self.requested.query.consistency, &shown.consistency]
@@ -105,7 +105,7 @@ impl Lab {
         // Under some models the summary is the definition.
         let summary = shown.story.as_ref().map_or("", |story| &story.summary);
         let definition = model.map(|it| it.definition.of(language)).filter(|definition| !summary.contains(definition));
-        let moves = seen.drawing.as_ref().and_then(|drawing| self.moves(cx, drawing));
+        let moves = seen.drawing.as_ref().and_then(|drawing| self.zoom_controls(cx, drawing));
         let pager = seen.drawing.as_ref().and_then(|it| Pager::new(&shown.pages, self.requested.window, it.window));
         if shown.views.len() < 2 && model.is_none() && moves.is_none() {
             return Html::default();
@@ -168,22 +168,22 @@ impl Lab {
         html! { <button data-testid={view_key(view)} aria-pressed={(shown == Some(view)).to_string()} {onclick}>{ name }</button> }
     }
 
-    fn moves(&self, cx: &Context<Self>, drawing: &Drawing) -> Option<Html> {
+    fn zoom_controls(&self, cx: &Context<Self>, drawing: &Drawing) -> Option<Html> {
         let language = self.language;
-        let is_whole = Move::Wider.of(drawing.window, drawing.whole).is_none();
-        if is_whole && drawing.stops.len() <= FEW && self.requested.window.is_none() {
+        let is_whole = Move::ZoomOut.apply(drawing.window, drawing.whole).is_none();
+        if is_whole && drawing.stops.len() <= UNZOOMED_STOPS_MAX && self.requested.window.is_none() {
             return None;
         }
         let button = |id, label, path, window: Option<Option<(i64, i64)>>| {
             icon_button(id, label, path, window.map(|window| cx.link().callback(move |_| Message::Window(window))))
         };
-        let after = |change: Move| change.of(drawing.window, drawing.whole).map(Some);
+        let after = |change: Move| change.apply(drawing.window, drawing.whole).map(Some);
         Some(html! {
             <div class="moves" role="group" aria-label={translate!(language, "Time", "时间")}>
                 { button("earlier", translate!(language, "Earlier", "更早"), "M7 4 3 8l4 4M3 8h10", after(Move::Earlier)) }
                 { button("later", translate!(language, "Later", "更晚"), "M9 4l4 4-4 4M13 8H3", after(Move::Later)) }
-                { button("wider", translate!(language, "Zoom out", "缩小"), "M3 8h10", after(Move::Wider)) }
-                { button("closer", translate!(language, "Zoom in", "放大"), "M3 8h10M8 3v10", after(Move::Closer)) }
+                { button("wider", translate!(language, "Zoom out", "缩小"), "M3 8h10", after(Move::ZoomOut)) }
+                { button("closer", translate!(language, "Zoom in", "放大"), "M3 8h10M8 3v10", after(Move::ZoomIn)) }
                 { button("reset", translate!(language, "Reset zoom", "恢复初始范围"), "M3 2.5V6h3.5M3.4 6A5 5 0 1 1 3.2 9.5", self.requested.window.map(|_| None)) }
             </div>
         })

@@ -1,6 +1,6 @@
 //! Files that are dropped or chosen, and files that are saved.
 
-use super::{Lab, Message, Origin, Seen};
+use super::{Displayed, Lab, Message, Origin};
 use crate::browser;
 use crate::connection::Source;
 use crate::protocol::{DrawOptions, Request};
@@ -16,21 +16,21 @@ use yew::Context;
 /// The largest file, in megabytes: the limit of the history reader in wasm. 100,000 list-append transactions take 28.
 const FILE_MB_MAX: u32 = 64;
 /// How many bytes of a file decide which program reads it.
-const HEAD: i32 = 131_072;
+const SNIFF_BYTES: i32 = 131_072;
 /// The width of a picture that is saved.
 const SAVED_WIDTH: u32 = 960;
 
 impl Lab {
-    pub(super) fn ask_for_figure(&mut self, cx: &Context<Self>) {
-        let Some(seen) = &self.seen else { return };
+    pub(super) fn request_figure(&mut self, cx: &Context<Self>) {
+        let Some(seen) = &self.displayed else { return };
         let theme = if browser::is_dark() { Theme::Dark } else { Theme::Light };
         let options = DrawOptions { theme, width: SAVED_WIDTH, ..self.draw_options(&seen.view_settings) };
         let source = seen.view_settings.source.clone();
-        self.connection(cx).ask(&Request::Figure(options), &source);
+        self.connection(cx).send(&Request::Figure(options), &source);
     }
 
     pub(super) fn save_text(&mut self) {
-        let Some(Seen { view_settings, shown, .. }) = &self.seen else { return };
+        let Some(Displayed { view_settings, shown, .. }) = &self.displayed else { return };
         let about = &shown.about;
         let is_scenario = about.playground.is_some() || about.explorable || !about.conditions.is_empty();
         let text = about.text.as_deref().map_or_else(|| view_settings.source.clone(), Source::from);
@@ -46,7 +46,7 @@ impl Lab {
 }
 
 /// The first file of a drop. A drag of files is kept from the browser, which would leave the page for them.
-pub(super) fn dragged(event: &Event) -> Option<File> {
+pub(super) fn dropped_file(event: &Event) -> Option<File> {
     let data = event.dyn_ref::<DragEvent>()?.data_transfer()?;
     if data.types().includes(&"Files".into(), 0) {
         event.prevent_default();
@@ -63,8 +63,8 @@ pub(super) async fn open(file: File, language: Language, embedded: bool) -> Opti
 }
 
 async fn hand_over(file: &File) -> Option<JsValue> {
-    let head = JsFuture::from(file.slice_with_i32_and_i32(0, HEAD).ok()?.array_buffer()).await.ok()?;
-    let place = Place::reading(&file.name(), &Uint8Array::new(&head).to_vec());
+    let head = JsFuture::from(file.slice_with_i32_and_i32(0, SNIFF_BYTES).ok()?.array_buffer()).await.ok()?;
+    let place = Place::for_file(&file.name(), &Uint8Array::new(&head).to_vec());
     let folder = place.filter(|place| *place == Place::Playground)?.folder();
     JsFuture::from(switchyard_browser::hand_over(&Array::of1(file), folder)?).await.ok()
 }

@@ -1,9 +1,9 @@
 //! The page's layout: the header, the subject, the figure, and the searches beside it.
 
-use super::{Lab, Message, Origin, Searched, Seen};
+use super::{Displayed, Lab, Message, Origin, SearchTarget};
 use crate::address::Query;
 use crate::browser;
-use crate::controls::{Select, icon, problem};
+use crate::controls::{Select, error_alert, icon};
 use crate::editor::Editor;
 use crate::explore::Explore;
 use crate::futures::Futures;
@@ -23,24 +23,24 @@ impl Lab {
             Some((Origin::Editor, error)) if self.editing => (Some(error.clone()), None),
             error => (None, error.as_ref().map(|(_, error)| error)),
         };
-        let text = self.seen.as_ref().and_then(|seen| seen.shown.about.text.clone()).unwrap_or_default();
+        let text = self.displayed.as_ref().and_then(|seen| seen.shown.about.text.clone()).unwrap_or_default();
         let run = cx.link().callback(|text: String| Message::Open(text.into(), Origin::Editor));
         html! {
             <>
-                { self.top(cx) }
+                { self.top_bar(cx) }
                 <main class="parts">
                     <div class="bench">
-                        { self.subject(cx) }
-                        if let Some(error) = elsewhere { { problem("error", error) } }
+                        { self.source_picker(cx) }
+                        if let Some(error) = elsewhere { { error_alert("error", error) } }
                         if self.editing { <Editor {text} error={in_editor} {language} {run} /> }
                         <section class="card" aria-labelledby="headline" aria-busy={self.pending.is_some().to_string()}>
-                            <div ref={&self.sheet}>{ self.figure(cx) }</div>
+                            <div ref={&self.picture_ref}>{ self.figure(cx) }</div>
                         </section>
-                        if let (Some(seen), Some(searched)) = (&self.seen, &self.searched) { { self.futures(seen, searched) } }
+                        if let (Some(seen), Some(searched)) = (&self.displayed, &self.search_target) { { self.futures(seen, searched) } }
                     </div>
                     <div class="side">
-                        if let Some(searched) = &self.searched { { self.searches(cx, searched) } }
-                        if let Some(seen) = &self.seen { { self.share(cx, seen) } }
+                        if let Some(searched) = &self.search_target { { self.searches(cx, searched) } }
+                        if let Some(seen) = &self.displayed { { self.share(cx, seen) } }
                         { self.files() }
                     </div>
                 </main>
@@ -52,8 +52,8 @@ impl Lab {
     pub(super) fn embedded_page(&self, cx: &Context<Self>) -> Html {
         html! {
             <main class="embedded">
-                <div ref={&self.sheet}>
-                    if let Some((_, error)) = &self.error { { problem("error", error) } }
+                <div ref={&self.picture_ref}>
+                    if let Some((_, error)) = &self.error { { error_alert("error", error) } }
                     { self.figure(cx) }
                     if let Some(address) = self.address() {
                         <p class="open"><a href={address} target="_blank" rel="noopener" data-testid="open-lab">
@@ -65,7 +65,7 @@ impl Lab {
         }
     }
 
-    fn top(&self, cx: &Context<Self>) -> Html {
+    fn top_bar(&self, cx: &Context<Self>) -> Html {
         let language = self.language;
         // The address belongs to the subject, so the focus moves without it.
         let skip = |event: MouseEvent| {
@@ -80,10 +80,10 @@ impl Lab {
                 { header::places("../", language, Some(Place::Laboratory)).view() }
                 { header::search(language).view() }
                 <div class="tools">
-                    <button data-testid="language" lang={language.other().tag()} onclick={cx.link().callback(|_| Message::SwitchLanguage)}>
+                    <button data-testid="language" lang={language.other().tag()} onclick={cx.link().callback(|_| Message::ToggleLanguage)}>
                         { translate!(language, "中文", "English") }
                     </button>
-                    <button data-testid="theme" title={theme.clone()} aria-label={theme} onclick={|_| browser::switch_theme()}>
+                    <button data-testid="theme" title={theme.clone()} aria-label={theme} onclick={|_| browser::toggle_theme()}>
                         <svg viewBox="0 0 16 16" aria-hidden="true"><path d="M8 2a6 6 0 1 0 0 12A6 6 0 0 0 8 2zm0 1.5v9a4.5 4.5 0 0 1 0-9z" /></svg>
                     </button>
                 </div>
@@ -92,7 +92,7 @@ impl Lab {
     }
 
     /// The chooser of built-ins, the buttons for files and text, and what the subject is about.
-    fn subject(&self, cx: &Context<Self>) -> Html {
+    fn source_picker(&self, cx: &Context<Self>) -> Html {
         let language = self.language;
         let line =
             |(name, title): &(String, Text)| html! { <option value={name.clone()}>{ title.of(language) }</option> };
@@ -113,9 +113,9 @@ impl Lab {
             input.set_value("");
             file.map(Message::OpenFile)
         });
-        let summary = self.seen.as_ref().map_or("", |seen| seen.shown.about.summary.of(language));
-        let is_finding = self.seen.as_ref().is_some_and(|seen| seen.view_settings.origin == Origin::Search);
-        let searched = self.searched.as_ref().filter(|_| is_finding);
+        let summary = self.displayed.as_ref().map_or("", |seen| seen.shown.about.summary.of(language));
+        let is_finding = self.displayed.as_ref().is_some_and(|seen| seen.view_settings.origin == Origin::Search);
+        let searched = self.search_target.as_ref().filter(|_| is_finding);
         html! {
             <div class="subject">
                 <div class="row">
@@ -128,7 +128,7 @@ impl Lab {
                         { icon("M2 12.5v-9h4l1.5 2H14v7z") }{ translate!(language, "Open a file", "打开文件") }
                         <input class="unseen" type="file" data-testid="open" {onchange} />
                     </label>
-                    <button data-testid="edit" aria-expanded={self.editing.to_string()} onclick={cx.link().callback(|_| Message::SwitchEditor)}>
+                    <button data-testid="edit" aria-expanded={self.editing.to_string()} onclick={cx.link().callback(|_| Message::ToggleEditor)}>
                         { icon("M2.5 13.5l.8-3.2 7.7-7.8 2.5 2.5-7.8 7.7z") }{ translate!(language, "Edit", "编辑") }
                     </button>
                 </div>
@@ -147,12 +147,16 @@ impl Lab {
         }
     }
 
-    fn searches(&self, cx: &Context<Self>, Searched { source, about, condition, typed, number }: &Searched) -> Html {
+    fn searches(
+        &self,
+        cx: &Context<Self>,
+        SearchTarget { source, about, condition, typed, generation }: &SearchTarget,
+    ) -> Html {
         let language = self.language;
         let show = cx.link().callback(|text: String| Message::Open(text.into(), Origin::Search));
         let choose = cx.link().callback(Message::Condition);
         html! {
-            <div key={*number} class="searches">
+            <div key={*generation} class="searches">
                 if !about.conditions.is_empty() {
                     <Hunt source={source.clone()} conditions={about.conditions.clone()} condition={condition.clone()} typed={*typed} {language} {choose} show={&show} />
                 }
@@ -163,7 +167,7 @@ impl Lab {
 
     /// Futures are sampled from a run that has randomness in it. The first condition is a violation, so a run without one
     /// has no curve for that one.
-    fn futures(&self, seen: &Seen, Searched { about, condition, .. }: &Searched) -> Html {
+    fn futures(&self, seen: &Displayed, SearchTarget { about, condition, .. }: &SearchTarget) -> Html {
         let holds =
             seen.shown.story.as_ref().map_or(seen.view_settings.origin != Origin::Search, |it| it.holds != Some(false));
         let is_first = about.conditions.first().is_some_and(|first| first.en == *condition);
@@ -171,14 +175,14 @@ impl Lab {
             return Html::default();
         }
         let suggested = about.conditions.iter().find(|it| it.en == *condition);
-        let worded = suggested.map_or(condition.as_str(), |it| it.of(self.language)).to_owned();
-        html! { <Futures source={seen.view_settings.source.clone()} condition={condition.clone()} {worded} options={self.draw_options(&seen.view_settings)} /> }
+        let condition_label = suggested.map_or(condition.as_str(), |it| it.of(self.language)).to_owned();
+        html! { <Futures source={seen.view_settings.source.clone()} condition={condition.clone()} {condition_label} options={self.draw_options(&seen.view_settings)} /> }
     }
 
-    fn share(&self, cx: &Context<Self>, seen: &Seen) -> Html {
+    fn share(&self, cx: &Context<Self>, seen: &Displayed) -> Html {
         let query = Query { view: seen.shown.view, ..seen.view_settings.query.clone() };
         let link = self.link().filter(|_| seen.drawing.is_some());
-        let snippet = link.map(|link| query.snippet(&browser::page(), link, self.title(), self.language));
+        let snippet = link.map(|link| query.snippet(&browser::page_url(), link, self.title(), self.language));
         let save_figure = seen.drawing.as_ref().map(|_| cx.link().callback(|_| Message::SaveFigure));
         let save_text = cx.link().callback(|_| Message::SaveText);
         html! { <Share address={self.address()} {snippet} {save_figure} {save_text} language={self.language} /> }

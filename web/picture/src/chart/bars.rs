@@ -1,7 +1,7 @@
 //! The bars of a Gantt chart, and their captions.
 
 use super::Scale;
-use crate::parts::inside;
+use crate::parts::centred_label;
 use std::fmt::Write as _;
 use switchyard::clock::Time;
 use switchyard_diagram::svg::{Area, Colour, Style, SvgBuilder, TextStyle, number};
@@ -37,5 +37,5 @@ impl Bars {
 
 /// The first of the texts that fits on a bar, in the largest size that its height allows.
 pub fn caption_bar(pen: &mut SvgBuilder, area: Area, colour: Colour, texts: &[&str]) {
-    inside(pen, area, TextStyle::new((area.height - 3.0).clamp(11.0, 14.0), colour).bold(), texts);
+    centred_label(pen, area, TextStyle::new((area.height - 3.0).clamp(11.0, 14.0), colour).bold(), texts);
 }

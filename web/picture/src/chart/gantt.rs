@@ -13,11 +13,11 @@ use switchyard::view::{Health, Outcome, Span, TaskPhase, WorkerView};
 use switchyard_diagram::svg::{Area, Colour, Element, Style, SvgBuilder};
 
 /// More bars than this in one window and the window becomes shorter: bars would be too short to read and point at.
-pub const BARS: usize = 400;
+pub const BARS_MAX: usize = 400;
 /// More workers than this and only those with bars have a row, so many at most.
-const ROWS: usize = 120;
+const ROWS_MAX: usize = 120;
 /// The most lanes of one row for tasks that run, and for tasks that do I/O.
-const LANES: u32 = 16;
+const LANES_MAX: u32 = 16;
 
 /// The stretch of time that the chart shows.
 #[derive(Clone, Copy, Debug, PartialEq)]
@@ -31,10 +31,10 @@ pub struct Window {
 impl Window {
     /// The whole timeline, or as much around now as holds a readable number of bars.
     pub fn of(now: Time, reach: Time, bars: usize) -> Self {
-        if bars <= BARS {
+        if bars <= BARS_MAX {
             return Self { from: Time::ZERO, to: reach };
         }
-        let wanted = reach.0 as f64 * BARS as f64 / bars as f64;
+        let wanted = reach.0 as f64 * BARS_MAX as f64 / bars as f64;
         let step = ticks::time_step(switchyard::clock::Duration(wanted as u64), 5).0;
         let last = (now.0 / step + 1) * step;
         Self { from: Time(last.saturating_sub(5 * step)), to: Time(last.max(5 * step)) }
@@ -53,8 +53,8 @@ impl Window {
 }
 
 /// The stretch of time to show, and the bars in it.
-pub fn shown<'a>(frame: &Frame, spans: &'a [Span]) -> (Window, Vec<&'a Span>) {
-    let reach = ticks::reach(frame.known_until).min(frame.reach);
+pub fn visible_spans<'a>(frame: &Frame, spans: &'a [Span]) -> (Window, Vec<&'a Span>) {
+    let reach = ticks::timeline_end(frame.known_until).min(frame.timeline_end);
     let window = Window::of(frame.view.now, reach, spans.len());
     (window, spans.iter().filter(|span| window.shows(span)).collect())
 }
@@ -66,16 +66,16 @@ pub struct Row {
     pub name: String,
     pub top: u32,
     pub lanes: u32,
-    runs: u32,
+    run_lanes: u32,
 }
 
 impl Row {
     /// Which of its lanes a bar is in.
     fn lane(&self, span: &Span) -> u32 {
-        let lane = u32::from(span.lane).min(LANES - 1);
+        let lane = u32::from(span.lane).min(LANES_MAX - 1);
         match span.stretch {
             TaskPhase::Run => lane,
-            TaskPhase::Io => self.runs + lane,
+            TaskPhase::Io => self.run_lanes + lane,
         }
     }
 }
@@ -88,7 +88,7 @@ fn lanes(shown: &[&Span]) -> Vec<[u32; 2]> {
             lanes.resize(span.node.index() + 1, [0; 2]);
         }
         let most = &mut lanes[span.node.index()][usize::from(span.stretch == TaskPhase::Io)];
-        *most = (u32::from(span.lane) + 1).min(LANES).max(*most);
+        *most = (u32::from(span.lane) + 1).min(LANES_MAX).max(*most);
     }
     lanes
 }
@@ -98,21 +98,21 @@ pub fn rows(workers: &[WorkerView], shown: &[&Span]) -> Vec<Row> {
     let mut top = 0;
     let taken = lanes(shown);
     // Of very many, those that have something to show.
-    let many = workers.len() > ROWS;
+    let many = workers.len() > ROWS_MAX;
     workers
         .iter()
         .filter_map(|worker| {
-            let [runs, blocked] = taken.get(worker.id.index()).copied().unwrap_or_default();
-            if runs == 0 && (many || worker.health == Health::Removed) {
+            let [run_lanes, blocked] = taken.get(worker.id.index()).copied().unwrap_or_default();
+            if run_lanes == 0 && (many || worker.health == Health::Removed) {
                 return None;
             }
-            let runs = runs.max(1);
-            let lanes = runs + blocked;
-            let row = Row { node: worker.id, name: worker.name.clone(), top, lanes, runs };
+            let run_lanes = run_lanes.max(1);
+            let lanes = run_lanes + blocked;
+            let row = Row { node: worker.id, name: worker.name.clone(), top, lanes, run_lanes };
             top += lanes;
             Some(row)
         })
-        .take(ROWS)
+        .take(ROWS_MAX)
         .collect()
 }
 
@@ -153,13 +153,13 @@ impl Gantt<'_> {
     /// Draws the grid, the time axis, the outages and the playhead around [`Self::draw_bars`]; true if there is an outage.
     pub fn draw(&self, pen: &mut SvgBuilder, frame: &Frame, spans: &[&Span]) -> bool {
         let (scale, line, ticks) = (self.scale, Style::line(Colour::Line, 1.0), self.scale.ticks());
-        ticks.iter().for_each(|(at, _)| scale.rule(pen, *at, line));
-        scale.axis(pen, &ticks);
+        ticks.iter().for_each(|(at, _)| scale.draw_rule(pen, *at, line));
+        scale.draw_axis(pen, &ticks);
         let mut has_outage = false;
         for row in self.rows {
             let area = self.row_area(row);
             pen.line([area.x, area.bottom(), area.right(), area.bottom()], line);
-            for (from, to) in frame.timeline.downs(row.node) {
+            for (from, to) in frame.timeline.down_intervals(row.node) {
                 let down = bar_area(scale, area.inset(0.0, 1.0), (from, to.unwrap_or(self.known_until)));
                 let first = pen.count();
                 if down.width > 0.5 {
@@ -172,7 +172,7 @@ impl Gantt<'_> {
             }
         }
         self.draw_bars(pen, spans);
-        scale.rule(pen, self.now, Style::line(Colour::Accent, 2.0));
+        scale.draw_rule(pen, self.now, Style::line(Colour::Accent, 2.0));
         has_outage
     }
 
@@ -237,7 +237,7 @@ mod tests {
 
     #[test]
     fn a_long_run_is_shown_in_steps_around_now() {
-        let at = |now| Window::of(Time(now), Time(600_000_000), 10 * BARS);
+        let at = |now| Window::of(Time(now), Time(600_000_000), 10 * BARS_MAX);
         assert_eq!(at(301_000_000), at(318_000_000));
         assert!(at(301_000_000).from <= Time(301_000_000) && at(301_000_000).to > Time(301_000_000));
         assert_eq!(at(0).from, Time(0));
@@ -250,7 +250,7 @@ mod tests {
             name: String::new(),
             top: 2 * u32::from(node),
             lanes: 2,
-            runs: 2,
+            run_lanes: 2,
         });
         let (scale, now) = (Scale::new(Area::new(0.0, 0.0, 100.0, 40.0), (Time(0), Time(100))), Time(50));
         let chart = Gantt { scale, rows: &rows, now, known_until: now, caption: &|_| String::new(), group: None };

@@ -41,7 +41,7 @@ impl<'a, X: Coordinate> LineChart<'a, X> {
 
     /// Draws into an area of at least 80 pixels in height.
     pub fn draw(&self, pen: &mut SvgBuilder, area: Area) -> Scale<X> {
-        let y = area.y + self.head(pen, area);
+        let y = area.y + self.draw_header(pen, area);
         let below = if self.x_name.is_empty() { 20.0 } else { 40.0 };
         let height = area.bottom() - below - y;
         // A low chart names only the ends of its axis.
@@ -58,20 +58,20 @@ impl<'a, X: Coordinate> LineChart<'a, X> {
             pen.text(inner.x - 6.0, y + 3.0, small().end(), text);
         }
         if self.x_ticks.is_empty() {
-            scale.round_axis(pen)
+            scale.draw_round_axis(pen)
         } else {
-            scale.axis(pen, self.x_ticks)
+            scale.draw_axis(pen, self.x_ticks)
         }
         pen.text(inner.middle().0, inner.bottom() + 36.0, heading().middle(), self.x_name);
         self.series.iter().for_each(|series| series.draw(pen, scale));
         for series in self.series {
-            series.points.iter().for_each(|(at, value)| series.mark(pen, (scale.x(*at), scale.y(*value))));
+            series.points.iter().for_each(|(at, value)| series.draw_marker(pen, (scale.x(*at), scale.y(*value))));
         }
         scale
     }
 
     /// Title and legend, in one row where both fit; returns their height.
-    fn head(&self, pen: &mut SvgBuilder, area: Area) -> f64 {
+    fn draw_header(&self, pen: &mut SvgBuilder, area: Area) -> f64 {
         label(pen, (area.x, area.y + 12.0), heading(), area.width, self.title);
         let named = || self.series.iter().filter(|series| !series.name.is_empty());
         let extent = |series: &Series<X>| width(small(), series.name) + 34.0;
@@ -85,7 +85,7 @@ impl<'a, X: Coordinate> LineChart<'a, X> {
                 (x, y) = (area.x, y + 16.0);
             }
             pen.line([x, y - 4.0, x + 16.0, y - 4.0], series.style);
-            series.mark(pen, (x + 8.0, y - 4.0));
+            series.draw_marker(pen, (x + 8.0, y - 4.0));
             label(pen, (x + 22.0, y), small(), area.width - 22.0, series.name);
             x += extent(series);
         }
@@ -141,7 +141,7 @@ impl<'a, X: Coordinate> Series<'a, X> {
     }
 
     /// Discs, squares and rings in turn, so that series differ without colour too.
-    fn mark(&self, pen: &mut SvgBuilder, (x, y): (f64, f64)) {
+    fn draw_marker(&self, pen: &mut SvgBuilder, (x, y): (f64, f64)) {
         let Some((shape, colour)) = self.marker else { return };
         match shape % 3 {
             0 => pen.circle(x, y, 4.5, Style::fill(colour)),

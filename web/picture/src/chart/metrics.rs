@@ -2,7 +2,7 @@
 
 use super::Scale;
 use super::line::{LineChart, Series};
-use crate::numbers::{percent, seconds, short};
+use crate::numbers::{format_percent, format_seconds, format_trimmed};
 use crate::text::{Lang, Text};
 use crate::ticks;
 use switchyard::clock::{Duration, Time};
@@ -10,8 +10,8 @@ use switchyard::view::{self, Metrics, Trend};
 use switchyard_diagram::svg::{Area, Colour, Style, SvgBuilder};
 
 /// The most buckets that a chart draws: of levels, and of rates, which say little in short buckets.
-const LEVELS: f64 = 96.0;
-const RATES: f64 = 32.0;
+const LEVEL_BUCKETS_MAX: f64 = 96.0;
+const RATE_BUCKETS_MAX: f64 = 32.0;
 
 /// A metric, with a value for each bucket: NaN where there is none.
 pub struct Line {
@@ -25,14 +25,14 @@ pub struct Chart {
     pub title: Text,
     pub lines: Vec<Line>,
     /// The length of a bucket.
-    pub width: Duration,
+    pub bucket_width: Duration,
     /// The end of the time axis.
-    pub reach: Time,
+    pub axis_end: Time,
     /// The top of the value axis, where that is fixed.
-    pub top: Option<f64>,
+    pub y_max: Option<f64>,
     pub format: fn(f64) -> String,
     /// The most buckets that are drawn; neighbours are joined by their mean.
-    pub columns: f64,
+    pub buckets_max: f64,
 }
 
 impl Line {
@@ -47,15 +47,25 @@ impl Line {
 }
 
 impl Chart {
-    pub fn new(title: Text, lines: Vec<Line>, width: Duration, reach: Time) -> Self {
-        Self { title, lines, width, reach, top: None, format: |value| short(value, 3), columns: LEVELS }
+    pub fn new(title: Text, lines: Vec<Line>, bucket_width: Duration, axis_end: Time) -> Self {
+        Self {
+            title,
+            lines,
+            bucket_width,
+            axis_end,
+            y_max: None,
+            format: |value| format_trimmed(value, 3),
+            buckets_max: LEVEL_BUCKETS_MAX,
+        }
     }
 
     pub fn draw(&self, pen: &mut SvgBuilder, lang: Lang, area: Area) -> Scale {
         let series = self.series(lang);
         // An empty chart has an axis of whole numbers.
-        let top = self.top.unwrap_or_else(|| Some(max(&series)).filter(|max| *max > 0.0).map_or(2.0, ticks::top));
-        LineChart::new(lang.translate(self.title), &series, (Time::ZERO, self.reach), top, self.format).draw(pen, area)
+        let top =
+            self.y_max.unwrap_or_else(|| Some(max(&series)).filter(|max| *max > 0.0).map_or(2.0, ticks::axis_max));
+        LineChart::new(lang.translate(self.title), &series, (Time::ZERO, self.axis_end), top, self.format)
+            .draw(pen, area)
     }
 
     /// Its value at `now` and its greatest, in words.
@@ -67,11 +77,11 @@ impl Chart {
     }
 
     fn series(&self, lang: Lang) -> Vec<Series<'static>> {
-        let joined = ((self.reach.0 as f64 / self.width.0.max(1) as f64 / self.columns) as usize).max(1);
+        let joined = ((self.axis_end.0 as f64 / self.bucket_width.0.max(1) as f64 / self.buckets_max) as usize).max(1);
         let solid = Style::line(Colour::Accent, 2.0);
         let styles = [solid, solid.edge(Colour::Class1, 1.8).dash("5 2"), solid.edge(Colour::Class2, 1.8).dash("2 2")];
         let series = |line: &Line| {
-            let points = buckets(join(&line.values, joined), Duration(self.width.0 * joined as u64));
+            let points = buckets(downsample(&line.values, joined), Duration(self.bucket_width.0 * joined as u64));
             Series::stepped(line.name.map_or("", |name| lang.translate(name)), points, styles[line.style])
         };
         self.lines.iter().map(series).collect()
@@ -88,7 +98,7 @@ fn max(series: &[Series]) -> f64 {
 }
 
 /// The means of so many neighbours each; a group that is not yet full is left out, unless it is the only one.
-pub(crate) fn join(values: &[f64], count: usize) -> Vec<f64> {
+pub(crate) fn downsample(values: &[f64], count: usize) -> Vec<f64> {
     let mean = |group: &[f64]| {
         let known = || group.iter().filter(|value| !value.is_nan());
         known().sum::<f64>() / known().count() as f64
@@ -113,9 +123,17 @@ pub fn metrics_charts(series: &view::Series, reach: Time) -> [Chart; 4] {
     let done = vec![done.per_second(series.width)];
     [
         chart(Text::OverTime, tasks),
-        Chart { width: latency.width, format: seconds, ..chart(Text::LatencyOverTime, tails) },
-        Chart { top: Some(1.0), format: |share| format!("{} %", percent(share)), ..chart(Text::UseOverTime, busy) },
-        Chart { format: |value| short(value, 2), columns: RATES, ..chart(Text::DoneOverTime, done) },
+        Chart { bucket_width: latency.width, format: format_seconds, ..chart(Text::LatencyOverTime, tails) },
+        Chart {
+            y_max: Some(1.0),
+            format: |share| format!("{} %", format_percent(share)),
+            ..chart(Text::UseOverTime, busy)
+        },
+        Chart {
+            format: |value| format_trimmed(value, 2),
+            buckets_max: RATE_BUCKETS_MAX,
+            ..chart(Text::DoneOverTime, done)
+        },
     ]
 }
 
@@ -123,7 +141,7 @@ pub fn metrics_charts(series: &view::Series, reach: Time) -> [Chart; 4] {
 pub(crate) fn resilience_charts(metrics: &Metrics, reach: Time) -> Vec<Chart> {
     let suspicion = |trend: &Trend| {
         let lines = trend.lines.iter().map(|line| Line::of(0, None, line)).collect();
-        Chart { top: Some(1.0), columns: 128.0, ..Chart::new(Text::Suspicion, lines, trend.width, reach) }
+        Chart { y_max: Some(1.0), buckets_max: 128.0, ..Chart::new(Text::Suspicion, lines, trend.width, reach) }
     };
     let requests = metrics.clients().map(|figures| requests_chart(&figures.trend, reach));
     requests.into_iter().chain(metrics.detector().map(|figures| suspicion(&figures.trend))).collect()
@@ -132,7 +150,7 @@ pub(crate) fn resilience_charts(metrics: &Metrics, reach: Time) -> Vec<Chart> {
 pub fn requests_chart(trend: &Trend, reach: Time) -> Chart {
     let line = |style, name, index: usize| Line::of(style, Some(name), &trend.lines[index]).per_second(trend.width);
     let lines = vec![line(1, Text::Attempts, 1), line(2, Text::Served, 2), line(0, Text::InTime, 3)];
-    Chart { columns: 20.0, ..Chart::new(Text::PerSecond, lines, trend.width, reach) }
+    Chart { buckets_max: 20.0, ..Chart::new(Text::PerSecond, lines, trend.width, reach) }
 }
 
 #[cfg(test)]
@@ -141,8 +159,8 @@ mod tests {
 
     #[test]
     fn neighbours_are_joined() {
-        assert_eq!(join(&[1.0, 3.0, 5.0, 7.0, 9.0], 2), [2.0, 6.0]);
-        assert_eq!(join(&[1.0, 3.0], 4), [2.0]);
-        assert_eq!(format!("{:?}", join(&[f64::NAN, 4.0, f64::NAN, f64::NAN], 2)), "[4.0, NaN]");
+        assert_eq!(downsample(&[1.0, 3.0, 5.0, 7.0, 9.0], 2), [2.0, 6.0]);
+        assert_eq!(downsample(&[1.0, 3.0], 4), [2.0]);
+        assert_eq!(format!("{:?}", downsample(&[f64::NAN, 4.0, f64::NAN, f64::NAN], 2)), "[4.0, NaN]");
     }
 }

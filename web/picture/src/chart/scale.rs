@@ -1,6 +1,6 @@
 //! The mapping from a chart's coordinates to pixels, and its horizontal axis.
 
-use crate::numbers::short;
+use crate::numbers::format_trimmed;
 use crate::parts::{small, width};
 use crate::ticks;
 use switchyard::clock::Time;
@@ -30,9 +30,9 @@ impl Coordinate for f64 {
     }
 
     fn ticks((from, to): (Self, Self), count: u64) -> Vec<(Self, String)> {
-        let step = ticks::top((to - from) / count as f64);
+        let step = ticks::axis_max((to - from) / count as f64);
         let steps = (from / step).ceil() as i32..=(to / step + 1e-9) as i32;
-        steps.map(|steps| f64::from(steps) * step).map(|value| (value, short(value, 4))).collect()
+        steps.map(|steps| f64::from(steps) * step).map(|value| (value, format_trimmed(value, 4))).collect()
     }
 }
 
@@ -52,11 +52,11 @@ impl<X: Coordinate> Scale<X> {
     }
 
     pub fn x(self, at: X) -> f64 {
-        self.area.x + self.area.width * share(at.to_f64(), (self.span.0.to_f64(), self.span.1.to_f64()))
+        self.area.x + self.area.width * fraction(at.to_f64(), (self.span.0.to_f64(), self.span.1.to_f64()))
     }
 
     pub fn y(self, value: f64) -> f64 {
-        self.area.bottom() - self.area.height * share(value, self.range)
+        self.area.bottom() - self.area.height * fraction(value, self.range)
     }
 
     /// As many round coordinates as the width has room for.
@@ -65,7 +65,7 @@ impl<X: Coordinate> Scale<X> {
     }
 
     /// Draws ticks in the 20 pixels below the area. A label that would touch the one before is left out.
-    pub fn axis(self, pen: &mut SvgBuilder, ticks: &[(X, String)]) {
+    pub fn draw_axis(self, pen: &mut SvgBuilder, ticks: &[(X, String)]) {
         let (area, mut free_from) = (self.area, f64::MIN);
         for (at, text) in ticks {
             let (x, half) = (self.x(*at), width(small(), text) / 2.0);
@@ -79,18 +79,18 @@ impl<X: Coordinate> Scale<X> {
     }
 
     /// Draws [`Self::ticks`].
-    pub fn round_axis(self, pen: &mut SvgBuilder) {
-        self.axis(pen, &self.ticks());
+    pub fn draw_round_axis(self, pen: &mut SvgBuilder) {
+        self.draw_axis(pen, &self.ticks());
     }
 
     /// Draws an upright line through the area.
-    pub fn rule(self, pen: &mut SvgBuilder, at: X, style: Style) {
+    pub fn draw_rule(self, pen: &mut SvgBuilder, at: X, style: Style) {
         let x = self.x(at);
         pen.line([x, self.area.y, x, self.area.bottom()], style);
     }
 }
 
-fn share(value: f64, (from, to): (f64, f64)) -> f64 {
+fn fraction(value: f64, (from, to): (f64, f64)) -> f64 {
     ((value - from) / (to - from).max(f64::MIN_POSITIVE)).clamp(0.0, 1.0)
 }
 

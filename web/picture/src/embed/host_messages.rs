@@ -14,13 +14,13 @@ use switchyard::session::Session;
 use switchyard::trace::Sink;
 
 /// The longest text of an order, in bytes.
-const LONGEST: usize = 20_000;
+const COMMAND_BYTES_MAX: usize = 20_000;
 /// The most events that are told at once.
-const TOLD: u64 = 200;
+const EVENTS_MAX: u64 = 200;
 
 /// What the page around a figure may order.
 #[derive(Clone, Debug, PartialEq)]
-pub enum Order {
+pub enum HostCommand {
     /// Time passes.
     Play,
     /// It does not.
@@ -34,7 +34,7 @@ pub enum Order {
     /// The page around it has another theme.
     Theme(Theme),
     /// The run of this link takes the place of the present one.
-    Vary(String),
+    LoadVariant(String),
     /// Something is done to the run.
     Act(Box<Input>),
 }
@@ -43,19 +43,23 @@ pub enum Order {
 ///
 /// # Errors
 /// What is wrong with it.
-pub fn order(verb: &str, with: &str) -> Result<Order, String> {
-    if with.len() > LONGEST {
-        return Err(format!("with: more than {LONGEST} bytes"));
+pub fn parse_command(verb: &str, with: &str) -> Result<HostCommand, String> {
+    if with.len() > COMMAND_BYTES_MAX {
+        return Err(format!("with: more than {COMMAND_BYTES_MAX} bytes"));
     }
     match verb {
-        "play" => Ok(Order::Play),
-        "pause" => Ok(Order::Pause),
-        "reset" => Ok(Order::Reset),
-        "state" => Ok(Order::State),
-        "seek" => with.parse::<Duration>().map(|at| Order::Seek(Time(at.0))).map_err(|error| format!("seek: {error}")),
-        "vary" => Ok(Order::Vary(with.to_owned())),
-        "theme" => Ok(Order::Theme(Theme::of_key(with))),
-        "act" => from_text(with).map(|input| Order::Act(Box::new(input))).map_err(|error| format!("act: {error}")),
+        "play" => Ok(HostCommand::Play),
+        "pause" => Ok(HostCommand::Pause),
+        "reset" => Ok(HostCommand::Reset),
+        "state" => Ok(HostCommand::State),
+        "seek" => {
+            with.parse::<Duration>().map(|at| HostCommand::Seek(Time(at.0))).map_err(|error| format!("seek: {error}"))
+        }
+        "vary" => Ok(HostCommand::LoadVariant(with.to_owned())),
+        "theme" => Ok(HostCommand::Theme(Theme::of_key(with))),
+        "act" => {
+            from_text(with).map(|input| HostCommand::Act(Box::new(input))).map_err(|error| format!("act: {error}"))
+        }
         other => Err(format!(
             "there is no order {:?}: expected play, pause, reset, state, seek, act, vary or theme",
             switchyard::hint::short(other)
@@ -79,7 +83,7 @@ pub fn state(session: &Session, playing: bool) -> String {
 /// of the next.
 pub fn events(session: &Session, from: Seq) -> (String, Seq) {
     let next = session.world().next_seq();
-    let first = Seq(from.0.max(next.0.saturating_sub(TOLD)));
+    let first = Seq(from.0.max(next.0.saturating_sub(EVENTS_MAX)));
     let mut lines = Vec::new();
     let mut writer = Lines::new(&mut lines);
     for event in session.trace().since(first).take_while(|event| event.seq < next) {
@@ -94,12 +98,12 @@ mod tests {
 
     #[test]
     fn orders_are_read() {
-        assert_eq!(order("seek", "12.5s"), Ok(Order::Seek(Time(12_500_000))));
-        assert_eq!(order("act", "crash: w1"), Ok(Order::Act(Box::new(Input::Crash("w1".to_owned())))));
-        assert_eq!(order("act", "{\"crash\": \"w1\"}"), order("act", "crash: w1"));
-        assert!(order("act", "smash: w1").unwrap_err().starts_with("act: "));
-        assert!(order("fly", "").unwrap_err().contains("expected play, pause"));
-        assert_eq!(order("act", &"x".repeat(30_000)), Err("with: more than 20000 bytes".to_owned()));
+        assert_eq!(parse_command("seek", "12.5s"), Ok(HostCommand::Seek(Time(12_500_000))));
+        assert_eq!(parse_command("act", "crash: w1"), Ok(HostCommand::Act(Box::new(Input::Crash("w1".to_owned())))));
+        assert_eq!(parse_command("act", "{\"crash\": \"w1\"}"), parse_command("act", "crash: w1"));
+        assert!(parse_command("act", "smash: w1").unwrap_err().starts_with("act: "));
+        assert!(parse_command("fly", "").unwrap_err().contains("expected play, pause"));
+        assert_eq!(parse_command("act", &"x".repeat(30_000)), Err("with: more than 20000 bytes".to_owned()));
     }
 
     #[test]
@@ -107,7 +111,7 @@ mod tests {
         let mut session = Session::new(switchyard::builtin::scenario("playground").unwrap()).unwrap();
         session.seek(Time(500_000));
         let (lines, next) = events(&session, Seq(0));
-        assert!(lines.lines().count() as u64 <= TOLD && lines.starts_with('{'), "{lines}");
+        assert!(lines.lines().count() as u64 <= EVENTS_MAX && lines.starts_with('{'), "{lines}");
         assert_eq!((next, events(&session, next).0.as_str()), (session.view().next, ""));
     }
 }

@@ -6,7 +6,7 @@
 //! still picture and its words are what there is to read; the program takes their place.
 
 use super::EmbedOptions;
-use super::snippet::{attribute_value, inline};
+use super::snippet::{attribute_value, data_url};
 use crate::text::Lang;
 
 /// What the template is called, from the site's root.
@@ -18,7 +18,7 @@ const INTERPRETER: &str = "<script type=\"text/plain\" data-interpreter>";
 /// What fills the gaps.
 pub struct Offline<'a> {
     /// What is asked for.
-    pub wanted: &'a EmbedOptions,
+    pub options: &'a EmbedOptions,
     /// The language of the words around the picture.
     pub lang: Lang,
     /// What the figure is called.
@@ -35,7 +35,7 @@ impl Offline<'_> {
     /// # Errors
     /// When the template is not one of this version.
     pub fn fill(&self, template: &str) -> Result<String, String> {
-        let (query, picture) = (self.wanted.query(), inline(self.svg));
+        let (query, picture) = (self.options.query(), data_url(self.svg));
         // In the order of the template: no gap is looked for in what was filled in.
         let gaps = [
             ("{{LANG}}", self.lang.tag().to_owned()),
@@ -56,7 +56,7 @@ impl Offline<'_> {
             rest = after;
         }
         let lines = rest.split_inclusive('\n');
-        out.extend(lines.filter(|line| !line.starts_with(INTERPRETER) || self.wanted.has_script()));
+        out.extend(lines.filter(|line| !line.starts_with(INTERPRETER) || self.options.has_script()));
         Ok(out)
     }
 }
@@ -82,7 +82,7 @@ mod tests {
     fn only_a_figure_with_a_script_carries_the_interpreter() {
         let carries = |field: &str, value: &str| {
             let wanted = EmbedOptions::read(|key| (key == field).then(|| value.to_owned())).unwrap();
-            let offline = Offline { wanted: &wanted, lang: Lang::En, title: "", svg: "", site: "" };
+            let offline = Offline { options: &wanted, lang: Lang::En, title: "", svg: "", site: "" };
             offline.fill(&format!("{GAPS}\n{INTERPRETER}</script>\n")).unwrap().contains(INTERPRETER)
         };
         assert!(carries("exercise", "write-queues") && !carries("scenario", "convoy-fcfs"));
@@ -94,8 +94,13 @@ mod tests {
         let mut player = Player::new(Scenario::parse(text).unwrap()).unwrap();
         let svg = draw(&mut player, Time(1_000_000), &Request::default());
         let wanted = EmbedOptions::read(|key| (key == "scenario").then(|| text.to_owned())).unwrap();
-        let offline =
-            Offline { wanted: &wanted, lang: Lang::Zh, title: "</title><b>{{ALT}}\"", svg: &svg, site: "https://a.b/" };
+        let offline = Offline {
+            options: &wanted,
+            lang: Lang::Zh,
+            title: "</title><b>{{ALT}}\"",
+            svg: &svg,
+            site: "https://a.b/",
+        };
         let file = offline.fill(GAPS).unwrap();
         assert!(file.starts_with("<html lang=zh-CN data-embed=\"scenario=version%3A+1%0A"), "{file}");
         assert!(file.contains("<title>&lt;/title&gt;&lt;b&gt;{{ALT}}&quot;</title>"), "{file}");

@@ -53,7 +53,7 @@ pub struct Snippet<'a> {
     /// How it is put in.
     pub form: Form,
     /// What is asked for.
-    pub wanted: &'a EmbedOptions,
+    pub options: &'a EmbedOptions,
     /// How high it is, in CSS pixels; without it the element is as high as it needs to be.
     pub height: Option<u32>,
     /// Where the site is: an absolute address with a slash at its end.
@@ -63,9 +63,9 @@ pub struct Snippet<'a> {
     /// The address of the still picture.
     pub picture: &'a str,
     /// The run in the playground; empty where no link is short enough.
-    pub open: &'a str,
+    pub playground_url: &'a str,
     /// What starts the figure where the script does not run, and says that.
-    pub start: &'a str,
+    pub start_label: &'a str,
 }
 
 impl Snippet<'_> {
@@ -80,11 +80,11 @@ impl Snippet<'_> {
 
     /// The address of the frame. What is asked for stands after its `#`: no server sees it, and no server's limit cuts it.
     pub fn address(&self) -> String {
-        format!("{}embed/#{}", self.site, self.wanted.query())
+        format!("{}embed/#{}", self.site, self.options.query())
     }
 
     fn element(&self) -> String {
-        let asked = self.wanted.asked();
+        let asked = self.options.params();
         let scenario = asked.iter().find(|(name, _)| *name == "scenario").map_or("", |(_, value)| value.as_str());
         let others = asked.iter().filter(|(name, _)| *name != "scenario");
         let mut attributes = vec![("data-switchyard".to_owned(), scenario.to_owned())];
@@ -92,16 +92,18 @@ impl Snippet<'_> {
         attributes.extend(self.height.map(|height| ("data-height".to_owned(), height.to_string())));
         let attributes: Vec<_> = attributes.iter().map(|(name, value)| (name.as_str(), value.as_str())).collect();
         // A frame cannot fetch a file that lies beside the host page.
-        let frame = match self.wanted.scenario.starts_with("./") {
+        let frame = match self.options.scenario.starts_with("./") {
             true => String::new(),
-            false => format!("<details><summary>{}</summary>{}</details>\n", attribute_value(self.start), self.frame()),
+            false => {
+                format!("<details><summary>{}</summary>{}</details>\n", attribute_value(self.start_label), self.frame())
+            }
         };
         let script = format!("<script async src=\"{}embed.js\"></script>", attribute_value(self.site));
         format!("{}\n{}\n{frame}{script}\n</div>\n", tag("div", &attributes), self.picture())
     }
 
     fn frame(&self) -> String {
-        let height = self.height.unwrap_or_else(|| self.wanted.height(720.0, None, None)).to_string();
+        let height = self.height.unwrap_or_else(|| self.options.height(720.0, None, None)).to_string();
         let address = self.address();
         let attributes = [
             ("src", &*address),
@@ -112,19 +114,23 @@ impl Snippet<'_> {
             ("frameborder", "0"),
         ];
         // A student copies a code or a script.
-        let allowed = self.wanted.exercise.as_ref().map(|_| ("allow", "clipboard-write"));
+        let allowed = self.options.exercise.as_ref().map(|_| ("allow", "clipboard-write"));
         tag("iframe", &attributes.into_iter().chain(allowed).collect::<Vec<_>>()) + "</iframe>"
     }
 
     fn picture(&self) -> String {
         let picture = tag("img", &[("src", self.picture), ("alt", self.title), ("width", "100%")]);
         let picture = picture.trim_end_matches('>').to_owned() + " />";
-        if self.open.is_empty() { picture } else { format!("{}{picture}</a>", tag("a", &[("href", self.open)])) }
+        if self.playground_url.is_empty() {
+            picture
+        } else {
+            format!("{}{picture}</a>", tag("a", &[("href", self.playground_url)]))
+        }
     }
 }
 
 /// A picture as an address that holds it.
-pub fn inline(svg: &str) -> String {
+pub fn data_url(svg: &str) -> String {
     format!("data:image/svg+xml;base64,{}", STANDARD.encode(svg))
 }
 
@@ -209,13 +215,13 @@ mod tests {
         let wanted = wanted("leader-crash");
         let snippet = Snippet {
             form: Form::Element,
-            wanted: &wanted,
+            options: &wanted,
             height: None,
             site: "https://example.org/",
             title: "The leader crashes",
             picture: "figure.svg",
-            open: "https://example.org/play/#v2.3.abc",
-            start: "Start the figure",
+            playground_url: "https://example.org/play/#v2.3.abc",
+            start_label: "Start the figure",
         };
         let expected = "<div data-switchyard=\"leader-crash\">
 <a href=\"https://example.org/play/#v2.3.abc\"><img src=\"figure.svg\" alt=\"The leader crashes\" width=\"100%\" /></a>
@@ -224,12 +230,12 @@ mod tests {
 </div>
 ";
         assert_eq!(snippet.markup(), expected);
-        let picture = Snippet { form: Form::Picture, open: "", ..snippet.clone() };
+        let picture = Snippet { form: Form::Picture, playground_url: "", ..snippet.clone() };
         assert_eq!(picture.markup(), "<img src=\"figure.svg\" alt=\"The leader crashes\" width=\"100%\" />\n");
         let mut beside = wanted.clone();
         beside.scenario = "./run.txt".to_owned();
-        assert!(!Snippet { wanted: &beside, ..snippet }.markup().contains("iframe"));
-        assert_eq!(inline("<svg/>"), "data:image/svg+xml;base64,PHN2Zy8+");
+        assert!(!Snippet { options: &beside, ..snippet }.markup().contains("iframe"));
+        assert_eq!(data_url("<svg/>"), "data:image/svg+xml;base64,PHN2Zy8+");
     }
 
     fn hostile() -> impl Strategy<Value = String> {
@@ -270,8 +276,8 @@ mod tests {
                 _ => None,
             }).unwrap();
             let snippet = Snippet {
-                form, wanted: &wanted, height: more.then_some(480), site: "https://example.org/s/", title: &title,
-                picture: "figure.svg", open: &open, start: &title,
+                form, options: &wanted, height: more.then_some(480), site: "https://example.org/s/", title: &title,
+                picture: "figure.svg", playground_url: &open, start_label: &title,
             };
             let markup = snippet.markup();
             // An empty line would end the block in Markdown.

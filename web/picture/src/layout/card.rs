@@ -13,16 +13,16 @@ pub struct CardSpace {
     /// Slots for waiting tasks.
     pub slots: usize,
     /// Boxes for containers.
-    pub crates: usize,
+    pub containers: usize,
     /// Containers with their names, where there are no tasks.
     pub names: usize,
 }
 
 impl CardSpace {
     /// On one card of many.
-    pub const SMALL: Self = Self { bars: 4, slots: 6, crates: 14, names: 6 };
+    pub const SMALL: Self = Self { bars: 4, slots: 6, containers: 14, names: 6 };
     /// On one card of a few.
-    pub const LARGE: Self = Self { bars: 12, slots: 36, crates: 60, names: 12 };
+    pub const LARGE: Self = Self { bars: 12, slots: 36, containers: 60, names: 12 };
 }
 
 /// What can be seen of a task in a slot or a bar.
@@ -44,7 +44,7 @@ impl Chip {
 
     /// The same, as abandoned if it is.
     #[must_use]
-    pub fn marked(self, view: &View) -> Self {
+    pub fn mark_abandoned(self, view: &View) -> Self {
         let left = view.metrics.clients().is_some_and(|clients| clients.abandoned.binary_search(&self.id).is_ok());
         Self { age: if left { Self::ABANDONED } else { self.age }, ..self }
     }
@@ -68,7 +68,7 @@ pub struct ContainerModel {
 }
 
 /// How a container is drawn: its class in style sheets.
-pub fn crate_class(status: ContainerStatus) -> &'static str {
+pub fn container_class(status: ContainerStatus) -> &'static str {
     match status {
         ContainerStatus::Pending | ContainerStatus::Placed | ContainerStatus::Pulling => "coming",
         ContainerStatus::Started => "started",
@@ -102,13 +102,13 @@ pub struct WorkerModel {
     /// `None` when the run has no containers at all.
     pub container_count: Option<usize>,
     /// True when there is room for their names.
-    pub named: bool,
+    pub shows_names: bool,
     /// Percent of the time it was busy, in steps of five.
     pub busy: u8,
     /// Percent of processors and memory in use; `None` where it has none.
     pub used: [Option<u8>; 2],
     /// Which control nodes it does not reach, in words.
-    pub cut: Option<String>,
+    pub unreachable_label: Option<String>,
 }
 
 fn duty(view: &ResilienceView, node: NodeId) -> Option<Text> {
@@ -121,7 +121,7 @@ fn duty(view: &ResilienceView, node: NodeId) -> Option<Text> {
 
 impl WorkerModel {
     /// What can be seen of `worker` now.
-    pub fn of(worker: &WorkerView, view: &View, room: CardSpace, cut: Option<String>) -> Self {
+    pub fn of(worker: &WorkerView, view: &View, room: CardSpace, unreachable_label: Option<String>) -> Self {
         let now = view.now;
         let own = view.containers.iter().filter(|container| container.node == Some(worker.id));
         let used = |place: usize| {
@@ -141,17 +141,23 @@ impl WorkerModel {
                 .running
                 .iter()
                 .take(room.bars)
-                .map(|task| Chip { age: 0, ..Chip::of(task, now) }.marked(view))
+                .map(|task| Chip { age: 0, ..Chip::of(task, now) }.mark_abandoned(view))
                 .collect(),
             running_count: worker.running.len(),
-            waiting: worker.queue.tasks.iter().take(room.slots).map(|task| Chip::of(task, now).marked(view)).collect(),
+            waiting: worker
+                .queue
+                .tasks
+                .iter()
+                .take(room.slots)
+                .map(|task| Chip::of(task, now).mark_abandoned(view))
+                .collect(),
             waiting_count: worker.queue.length,
             blocked: blocked.map(|blocked| Chip { age: 0, ..Chip::of(&blocked.task, now) }).collect(),
             slots: limit.min(room.slots),
-            named: view.classes.is_empty() && own.clone().count() <= room.names,
+            shows_names: view.classes.is_empty() && own.clone().count() <= room.names,
             container_count: (!view.services.is_empty()).then(|| own.clone().count()),
             containers: own
-                .take(room.crates)
+                .take(room.containers)
                 .map(|container| ContainerModel {
                     id: container.id,
                     name: container.name.clone(),
@@ -161,11 +167,11 @@ impl WorkerModel {
                 .collect(),
             busy: (worker.utilisation * 20.0 + 0.5) as u8 * 5,
             used: [used(0), used(1)],
-            cut,
+            unreachable_label,
         }
     }
 
-    pub fn condition(&self) -> (&'static str, Text) {
+    pub fn health_label(&self) -> (&'static str, Text) {
         match self.health {
             Health::Crashed => ("crashed", Text::Crashed),
             Health::Removed => ("removed", Text::Removed),
@@ -181,17 +187,17 @@ impl WorkerModel {
     /// What it does, in a word or two.
     pub fn state(&self, lang: Lang) -> String {
         match (self.health, self.running.first()) {
-            _ if let ("barred", duty) = self.condition() => lang.translate(duty).to_owned(),
+            _ if let ("barred", duty) = self.health_label() => lang.translate(duty).to_owned(),
             (Health::Up | Health::Slow, Some(first)) if self.running_count > 1 => {
                 lang.fill(Text::RunningAnd, &[&first.name, &(self.running_count - 1).to_string()])
             }
             (Health::Up | Health::Slow, Some(first)) => first.name.clone(),
-            (Health::Up, None) if self.suspected || self.cordoned => lang.translate(self.condition().1).to_owned(),
+            (Health::Up, None) if self.suspected || self.cordoned => lang.translate(self.health_label().1).to_owned(),
             (Health::Up, None) => match self.container_count {
                 None | Some(0) => lang.translate(self.duty.unwrap_or(Text::Idle)).to_owned(),
                 Some(count) => lang.count(count as u64, Text::ContainerCountOne, Text::ContainerCount),
             },
-            _ => lang.translate(self.condition().1).to_owned(),
+            _ => lang.translate(self.health_label().1).to_owned(),
         }
     }
 }

@@ -33,7 +33,7 @@ impl Rect {
     }
 
     /// Where the line from the middle to `to` leaves the box.
-    pub fn rim(&self, to: Point) -> Point {
+    pub fn border_point(&self, to: Point) -> Point {
         let from = self.middle();
         let (dx, dy) = (to.x - from.x, to.y - from.y);
         let reach = |delta: f64, half: f64| if delta == 0.0 { f64::INFINITY } else { half / delta.abs() };
@@ -102,24 +102,24 @@ impl Track {
 
 /// From one box straight to another, rim to rim. `disc` is true where the second is drawn as a disc.
 pub fn straight(from: Rect, to: Rect) -> Track {
-    let (start, end) = (from.rim(to.middle()), to.disc_border(from.middle()));
+    let (start, end) = (from.border_point(to.middle()), to.disc_border(from.middle()));
     Track::new(vec![start, end])
 }
 
 /// How far messages between two control nodes keep to their side of the line, so that both ways are seen.
-const SIDE: f64 = 3.5;
+const SIDE_OFFSET: f64 = 3.5;
 
 /// Between two discs, on the right-hand side of the straight line.
 pub fn chord(from: Rect, to: Rect) -> Track {
     let (start, end) = (from.disc_border(to.middle()), to.disc_border(from.middle()));
     let far = distance(start, end).max(1e-9);
-    let (x, y) = (-(end.y - start.y) / far * SIDE, (end.x - start.x) / far * SIDE);
+    let (x, y) = (-(end.y - start.y) / far * SIDE_OFFSET, (end.x - start.x) / far * SIDE_OFFSET);
     Track::new([start, end].map(|point| Point { x: point.x + x, y: point.y + y }).to_vec())
 }
 
 /// From a client to the gateway. Clients that stand in a column above it have a siding beside them, so that messages do
 /// not run over names; others go straight, rim to rim.
-pub fn feeder(client: Rect, gateway: Rect, in_column: bool) -> Track {
+pub fn client_track(client: Rect, gateway: Rect, in_column: bool) -> Track {
     let siding = client.x - 8.0;
     let above = client.y + client.height <= gateway.y;
     if in_column && above && siding > gateway.x && siding < gateway.x + gateway.width {
@@ -130,7 +130,7 @@ pub fn feeder(client: Rect, gateway: Rect, in_column: bool) -> Track {
             Point { x: siding, y: gateway.y },
         ]);
     }
-    Track::new(vec![client.rim(gateway.middle()), gateway.rim(client.middle())])
+    Track::new(vec![client.border_point(gateway.middle()), gateway.border_point(client.middle())])
 }
 
 /// How far inside a card's left corner its track ends.
@@ -138,7 +138,7 @@ const INSET: f64 = 16.0;
 
 /// From the control disc to a worker's card in `grid`: out to the grid's edge, along the gap above the card's row, and
 /// down onto the card's rim. `gap` is the space between rows.
-pub fn spur(control: Rect, grid: Rect, card: Rect, gap: f64) -> Track {
+pub fn worker_track(control: Rect, grid: Rect, card: Rect, gap: f64) -> Track {
     let rail = card.y - gap / 2.0;
     let door = Point { x: card.x + INSET, y: card.y };
     let beside = grid.x > control.x + control.width;
@@ -170,7 +170,7 @@ mod tests {
     #[test]
     fn rims_are_on_the_edge() {
         let right = Point { x: 400.0, y: 150.0 };
-        assert_eq!(CONTROL.rim(right), Point { x: 200.0, y: 150.0 });
+        assert_eq!(CONTROL.border_point(right), Point { x: 200.0, y: 150.0 });
         assert_eq!(CONTROL.disc_border(right), Point { x: 200.0, y: 150.0 });
         let corner = CONTROL.disc_border(Point { x: 500.0, y: 500.0 });
         assert!((distance(corner, CONTROL.middle()) - 50.0).abs() < 1e-9);
@@ -203,22 +203,22 @@ mod tests {
     fn clients_in_a_column_have_a_siding() {
         let gateway = Rect { x: 0.0, y: 200.0, width: 136.0, height: 80.0 };
         let client = Rect { x: 40.0, y: 100.0, width: 60.0, height: 20.0 };
-        let siding = feeder(client, gateway, true);
+        let siding = client_track(client, gateway, true);
         assert_eq!((siding.points[1].x, siding.at(1.0)), (32.0, Point { x: 32.0, y: 200.0 }));
-        assert_eq!(feeder(client, gateway, false).points.len(), 2);
+        assert_eq!(client_track(client, gateway, false).points.len(), 2);
     }
 
     #[test]
     fn a_spur_runs_in_the_gap_above_the_card() {
         let grid = Rect { x: 300.0, y: 40.0, width: 300.0, height: 400.0 };
         let card = Rect { x: 456.0, y: 160.0, width: 144.0, height: 104.0 };
-        let track = spur(CONTROL, grid, card, 12.0);
+        let track = worker_track(CONTROL, grid, card, 12.0);
         assert_eq!(track.at(1.0), Point { x: 472.0, y: 160.0 });
         assert!(track.points[1..3].iter().all(|point| point.y == 154.0));
         let below = Rect { x: 20.0, y: 300.0, width: 300.0, height: 300.0 };
         let card = Rect { x: 20.0, y: 300.0, width: 144.0, height: 104.0 };
-        assert_eq!(spur(CONTROL, below, card, 12.0).points.len(), 4);
+        assert_eq!(worker_track(CONTROL, below, card, 12.0).points.len(), 4);
         let second = Rect { y: 416.0, ..card };
-        assert_eq!(spur(CONTROL, below, second, 12.0).points.len(), 6);
+        assert_eq!(worker_track(CONTROL, below, second, 12.0).points.len(), 6);
     }
 }

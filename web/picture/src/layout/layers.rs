@@ -7,10 +7,10 @@
 use std::collections::BTreeMap;
 
 /// The space around everything.
-const EDGE: u32 = 8;
+const MARGIN: u32 = 8;
 
 /// The height of a line's words.
-const WORDS: u32 = 12;
+const LABEL_HEIGHT: u32 = 12;
 
 /// What is to stand somewhere.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
@@ -27,7 +27,7 @@ pub struct Sizes {
     /// The width and height of a box.
     pub cell: (u32, u32),
     /// Between two layers.
-    pub between: u32,
+    pub layer_gap: u32,
     /// Between two boxes of a layer.
     pub gap: u32,
     /// The breadth of a lane.
@@ -35,12 +35,12 @@ pub struct Sizes {
     /// How many stand beside each other where nothing needs anything.
     pub rows: usize,
     /// True when layers stand below each other.
-    pub down: bool,
+    pub is_vertical: bool,
 }
 
 /// The corner of a box.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
-pub struct Place {
+pub struct Position {
     /// From the left.
     pub x: u32,
     /// From the top.
@@ -72,7 +72,7 @@ enum Slot {
 pub struct Layers {
     /// By layer, the boxes from first to last.
     layers: Vec<Vec<usize>>,
-    places: Vec<Place>,
+    positions: Vec<Position>,
     lines: Vec<Line>,
     sizes: Sizes,
     /// How large everything is.
@@ -98,8 +98,8 @@ impl Layers {
         let mut lanes: BTreeMap<(usize, usize), Vec<(u32, u32)>> = BTreeMap::new();
         for (number, layer) in slots.iter().enumerate() {
             // Short layers stand in the middle, unless nothing needs anything.
-            let start = EDGE + number as u32 * (along + sizes.between);
-            let mut at = EDGE + if loose { 0 } else { most.saturating_sub(of_layer(layer)) / 2 };
+            let start = MARGIN + number as u32 * (along + sizes.layer_gap);
+            let mut at = MARGIN + if loose { 0 } else { most.saturating_sub(of_layer(layer)) / 2 };
             for slot in layer {
                 match *slot {
                     Slot::Box(place) => corners[place] = (start, at),
@@ -108,20 +108,20 @@ impl Layers {
                 at += breadth(slot);
             }
         }
-        let length = EDGE * 2 + (slots.len().max(1) as u32 - 1) * (along + sizes.between) + along;
-        let (width, height) = sizes.turned((length, EDGE * 2 + most));
-        let only_boxes = |layer: &Vec<Slot>| layer.iter().filter_map(|slot| slot.of_box()).collect();
+        let length = MARGIN * 2 + (slots.len().max(1) as u32 - 1) * (along + sizes.layer_gap) + along;
+        let (width, height) = sizes.orient((length, MARGIN * 2 + most));
+        let only_boxes = |layer: &Vec<Slot>| layer.iter().filter_map(|slot| slot.box_index()).collect();
         let layers = slots.iter().map(only_boxes).collect();
         let lines = lines(items, &corners, &lanes, sizes);
         let place = |corner: &(u32, u32)| {
-            let (x, y) = sizes.turned(*corner);
-            Place { x, y }
+            let (x, y) = sizes.orient(*corner);
+            Position { x, y }
         };
-        Self { layers, places: corners.iter().map(place).collect(), lines, sizes, width, height }
+        Self { layers, positions: corners.iter().map(place).collect(), lines, sizes, width, height }
     }
 
     /// How many boxes and lanes there would be.
-    pub fn slots(items: &[Item]) -> usize {
+    pub fn slot_count(items: &[Item]) -> usize {
         let lanes = |item: &Item| {
             let passed = |from: &usize| item.layer.saturating_sub(items.get(*from).map_or(0, |from| from.layer) + 1);
             item.needs.iter().map(passed).sum::<usize>()
@@ -130,8 +130,8 @@ impl Layers {
     }
 
     /// The corner of a box.
-    pub fn place(&self, item: usize) -> Option<Place> {
-        self.places.get(item).copied()
+    pub fn position(&self, item: usize) -> Option<Position> {
+        self.positions.get(item).copied()
     }
 
     /// The lines between boxes.
@@ -142,10 +142,10 @@ impl Layers {
     /// Those left and right of one, above and below it.
     pub fn neighbours(&self, item: usize) -> [Option<usize>; 4] {
         let number = self.layers.iter().position(|layer| layer.contains(&item));
-        let Some((number, here)) = number.zip(self.place(item)) else { return [None; 4] };
+        let Some((number, here)) = number.zip(self.position(item)) else { return [None; 4] };
         let away = |other: &usize| {
-            let there = self.places[*other];
-            if self.sizes.down { there.x.abs_diff(here.x) } else { there.y.abs_diff(here.y) }
+            let there = self.positions[*other];
+            if self.sizes.is_vertical { there.x.abs_diff(here.x) } else { there.y.abs_diff(here.y) }
         };
         let nearest = |number: Option<usize>| self.layers.get(number?)?.iter().copied().min_by_key(away);
         let layer = &self.layers[number];
@@ -153,7 +153,7 @@ impl Layers {
         let beside = |row: Option<usize>| layer.get(row?).copied();
         let layers = [nearest(number.checked_sub(1)), nearest(Some(number + 1))];
         let rows = [beside(row.checked_sub(1)), beside(Some(row + 1))];
-        let [first, second] = if self.sizes.down { [rows, layers] } else { [layers, rows] };
+        let [first, second] = if self.sizes.is_vertical { [rows, layers] } else { [layers, rows] };
         [first[0], first[1], second[0], second[1]]
     }
 }
@@ -161,17 +161,17 @@ impl Layers {
 impl Sizes {
     /// The extent of a box along and across the layers.
     fn extents(self) -> (u32, u32) {
-        self.turned(self.cell)
+        self.orient(self.cell)
     }
 
     /// Along and across as x and y, or the other way round.
-    fn turned(self, (along, across): (u32, u32)) -> (u32, u32) {
-        if self.down { (across, along) } else { (along, across) }
+    fn orient(self, (along, across): (u32, u32)) -> (u32, u32) {
+        if self.is_vertical { (across, along) } else { (along, across) }
     }
 }
 
 impl Slot {
-    fn of_box(self) -> Option<usize> {
+    fn box_index(self) -> Option<usize> {
         match self {
             Self::Box(place) => Some(place),
             Self::Lane(..) => None,
@@ -248,9 +248,9 @@ fn lines(
                 points.extend([(lane.0, lane.1 + sizes.lane / 2), (lane.0 + along, lane.1 + sizes.lane / 2)]);
             }
             points.push(end);
-            let (x, y) = sizes.turned(end);
+            let (x, y) = sizes.orient(end);
             // Lines that come from above end beside each other: their words stand on a line each.
-            let raised = if sizes.down { WORDS * (count - 1 - row as u32) } else { 0 };
+            let raised = if sizes.is_vertical { LABEL_HEIGHT * (count - 1 - row as u32) } else { 0 };
             let label = (x.saturating_sub(8), y.saturating_sub(4 + raised));
             lines.push(Line { from, to, path: path(&points, sizes), label });
         }
@@ -261,7 +261,7 @@ fn lines(
 /// Curves between layers, straight lines through lanes.
 fn path(points: &[(u32, u32)], sizes: Sizes) -> String {
     let told = |point: (u32, u32)| {
-        let (x, y) = sizes.turned(point);
+        let (x, y) = sizes.orient(point);
         format!("{x} {y}")
     };
     let mut data = format!("M{}", told(points[0]));
@@ -278,7 +278,7 @@ fn path(points: &[(u32, u32)], sizes: Sizes) -> String {
 }
 
 /// A name cut to so many characters.
-pub fn fitted(name: &str, most: usize) -> String {
+pub fn truncate(name: &str, most: usize) -> String {
     match name.chars().nth(most) {
         Some(_) => name.chars().take(most - 1).chain(['…']).collect(),
         None => name.to_owned(),
@@ -289,7 +289,7 @@ pub fn fitted(name: &str, most: usize) -> String {
 mod tests {
     use super::*;
 
-    const SIZES: Sizes = Sizes { cell: (164, 58), between: 112, gap: 14, lane: 24, rows: 3, down: false };
+    const SIZES: Sizes = Sizes { cell: (164, 58), layer_gap: 112, gap: 14, lane: 24, rows: 3, is_vertical: false };
 
     /// `0:1,2 0 1`: for each its layer and what it needs.
     fn items(text: &str) -> Vec<Item> {
@@ -307,11 +307,11 @@ mod tests {
     fn things_stand_in_their_layer_beside_what_they_need() {
         let layers = Layers::of(&items(FOUR), SIZES);
         assert_eq!(layers.layers, [vec![1, 2], vec![0, 3]]);
-        assert_eq!(layers.place(3), Some(Place { x: EDGE + 276, y: EDGE + 58 + 14 }));
-        assert_eq!((layers.width, layers.height), (EDGE * 2 + 276 + 164, EDGE * 2 + 2 * 58 + 14));
-        let down = Layers::of(&items(FOUR), Sizes { down: true, ..SIZES });
-        assert_eq!(down.place(3), Some(Place { x: EDGE + 164 + 14, y: EDGE + 58 + 112 }));
-        assert_eq!((down.width, down.height), (EDGE * 2 + 2 * 164 + 14, EDGE * 2 + 2 * 58 + 112));
+        assert_eq!(layers.position(3), Some(Position { x: MARGIN + 276, y: MARGIN + 58 + 14 }));
+        assert_eq!((layers.width, layers.height), (MARGIN * 2 + 276 + 164, MARGIN * 2 + 2 * 58 + 14));
+        let down = Layers::of(&items(FOUR), Sizes { is_vertical: true, ..SIZES });
+        assert_eq!(down.position(3), Some(Position { x: MARGIN + 164 + 14, y: MARGIN + 58 + 112 }));
+        assert_eq!((down.width, down.height), (MARGIN * 2 + 2 * 164 + 14, MARGIN * 2 + 2 * 58 + 112));
     }
 
     #[test]
@@ -319,9 +319,9 @@ mod tests {
         let layers = Layers::of(&items(FOUR), SIZES);
         assert_eq!(layers.neighbours(1), [None, Some(0), None, Some(2)]);
         assert_eq!(layers.neighbours(3), [Some(2), None, Some(0), None]);
-        let down = Layers::of(&items(FOUR), Sizes { down: true, ..SIZES });
+        let down = Layers::of(&items(FOUR), Sizes { is_vertical: true, ..SIZES });
         let words: Vec<_> = down.lines().take(2).map(|line| line.label.1).collect();
-        assert_eq!(words[1] - words[0], WORDS, "words of two lines to one box do not run into each other");
+        assert_eq!(words[1] - words[0], LABEL_HEIGHT, "words of two lines to one box do not run into each other");
         assert_eq!(down.neighbours(1), [None, Some(2), None, Some(0)]);
         assert_eq!(down.neighbours(9), [None; 4]);
     }
@@ -329,11 +329,11 @@ mod tests {
     #[test]
     fn a_line_that_passes_a_layer_has_a_lane_beside_its_boxes() {
         let all = items("2:1,2 0 1:1");
-        assert_eq!(Layers::slots(&all), 4);
+        assert_eq!(Layers::slot_count(&all), 4);
         let layers = Layers::of(&all, SIZES);
         let line = layers.lines().find(|line| (line.from, line.to) == (1, 0)).unwrap();
-        let beside = layers.place(2).unwrap();
-        let (x, y) = (EDGE + 276, line.path.split('L').nth(1).unwrap().split(' ').nth(1).unwrap());
+        let beside = layers.position(2).unwrap();
+        let (x, y) = (MARGIN + 276, line.path.split('L').nth(1).unwrap().split(' ').nth(1).unwrap());
         let y: u32 = y.split(|c: char| !c.is_ascii_digit()).next().unwrap().parse().unwrap();
         assert!(y < beside.y || y > beside.y + 58, "{y} is beside the box at {beside:?}");
         assert!(line.path.contains(&format!("{x} {y}")));
@@ -344,12 +344,12 @@ mod tests {
         let layers = Layers::of(&items("0 0 0 0"), SIZES);
         assert_eq!(layers.layers.iter().map(Vec::len).collect::<Vec<_>>(), [3, 1]);
         assert_eq!(layers.lines().count(), 0);
-        assert_eq!(layers.place(3).map(|place| place.y), Some(EDGE), "from the top");
+        assert_eq!(layers.position(3).map(|place| place.y), Some(MARGIN), "from the top");
         assert_eq!(Layers::of(&[], SIZES).lines().count(), 0);
     }
 
     #[test]
     fn long_names_are_cut() {
-        assert_eq!((fitted("web", 4).as_str(), fitted("database", 4).as_str()), ("web", "dat…"));
+        assert_eq!((truncate("web", 4).as_str(), truncate("database", 4).as_str()), ("web", "dat…"));
     }
 }

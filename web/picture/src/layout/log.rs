@@ -6,12 +6,12 @@ use switchyard::view::ControlView;
 
 /// What stands at a place of a log.
 #[derive(Debug, PartialEq, Eq)]
-pub enum Shown {
+pub enum LogCell {
     /// With its letter, or else its period. It is open until it is known to be decided.
     Entry {
         term: u64,
         text: String,
-        open: bool,
+        is_uncommitted: bool,
     },
     /// Empty, before an entry.
     Hole,
@@ -21,7 +21,7 @@ pub enum Shown {
     Nothing,
 }
 
-pub fn entry(node: &ControlView, words: Vocabulary, index: u64) -> Shown {
+pub fn entry(node: &ControlView, words: Vocabulary, index: u64) -> LogCell {
     let replica = &node.replica;
     let shown = replica.log_terms.len() as u64;
     let last = replica.last_index.0;
@@ -29,16 +29,16 @@ pub fn entry(node: &ControlView, words: Vocabulary, index: u64) -> Shown {
         let place = index + shown - last - 1;
         let term = replica.log_terms[place as usize];
         if term == Term(0) {
-            return Shown::Hole;
+            return LogCell::Hole;
         }
         let letter = node.log.iter().find(|entry| entry.index.0 == index).and_then(|entry| entry.letter);
         let is_chosen = node.details.as_ref().is_some_and(|details| details.chosen.contains(&Index(index)));
-        let (text, open) =
+        let (text, is_uncommitted) =
             (letter.map_or_else(|| words.label(term), String::from), index > replica.commit_index.0 && !is_chosen);
-        return Shown::Entry { term: words.ordinal(term), text, open };
+        return LogCell::Entry { term: words.ordinal(term), text, is_uncommitted };
     }
     match replica.snapshot {
-        Some((until, term)) if index <= until.0 => Shown::Snapshot { term: words.ordinal(term) },
-        _ => Shown::Nothing,
+        Some((until, term)) if index <= until.0 => LogCell::Snapshot { term: words.ordinal(term) },
+        _ => LogCell::Nothing,
     }
 }

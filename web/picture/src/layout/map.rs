@@ -4,7 +4,7 @@ use switchyard::ids::{NodeId, RegionId};
 use switchyard::view::{Health, WorkerView};
 
 /// The height of a region's name.
-const NAME: f64 = 16.0;
+const NAME_HEIGHT: f64 = 16.0;
 
 /// A worker's square.
 #[derive(Clone, Copy, Debug, PartialEq)]
@@ -17,14 +17,14 @@ pub struct Tile {
 
 /// The map.
 #[derive(Clone, Debug, Default, PartialEq)]
-pub struct Plan {
+pub struct MapLayout {
     /// By worker.
     pub tiles: Vec<Tile>,
     /// The regions' names and where they stand; none where there is one region.
     pub names: Vec<(String, f64, f64)>,
 }
 
-impl Plan {
+impl MapLayout {
     /// The largest squares that fit, the workers of a region together, region under region.
     pub fn of<'a>(workers: impl Iterator<Item = (NodeId, RegionId, &'a str)>, width: f64, height: f64) -> Self {
         let workers: Vec<_> = workers.collect();
@@ -35,7 +35,7 @@ impl Plan {
                 None => regions.push((*region, name, vec![place])),
             }
         }
-        let named = if regions.len() > 1 { NAME } else { 0.0 };
+        let named = if regions.len() > 1 { NAME_HEIGHT } else { 0.0 };
         let tall = |size: f64| {
             let columns = (width / size).floor().max(1.0);
             regions.iter().map(|region| (region.2.len() as f64 / columns).ceil() * size + named).sum::<f64>()
@@ -50,7 +50,7 @@ impl Plan {
         let mut top = 0.0;
         for (_, name, places) in &regions {
             if named > 0.0 {
-                plan.names.push(((*name).to_owned(), 0.0, top + NAME - 5.0));
+                plan.names.push(((*name).to_owned(), 0.0, top + NAME_HEIGHT - 5.0));
             }
             top += named;
             for (n, place) in places.iter().enumerate() {
@@ -74,7 +74,7 @@ impl Plan {
     }
 
     /// The tile so many columns and rows away; the first one from nowhere.
-    pub fn beside(&self, here: Option<NodeId>, columns: i64, rows: i64) -> Option<NodeId> {
+    pub fn neighbour(&self, here: Option<NodeId>, columns: i64, rows: i64) -> Option<NodeId> {
         let Some(here) = here.and_then(|id| self.tile(id)) else { return self.tiles.first().map(|tile| tile.id) };
         let (x, y) = (here.x + columns as f64 * here.size, here.y + rows as f64 * here.size);
         let off = |tile: &Tile| (tile.x - x).abs() + (tile.y - y).abs();
@@ -140,11 +140,11 @@ impl Tile {
 mod tests {
     use super::*;
 
-    fn plan(counts: &[u16], width: f64, height: f64) -> Plan {
+    fn plan(counts: &[u16], width: f64, height: f64) -> MapLayout {
         let names = ["eu", "us", "ap"];
         let all = counts.iter().enumerate().flat_map(|(region, count)| (0..*count).map(move |n| (region, n)));
         let all = all.enumerate().map(|(id, (region, _))| (NodeId(id as u16), RegionId(region as u16), names[region]));
-        Plan::of(all, width, height)
+        MapLayout::of(all, width, height)
     }
 
     #[test]
@@ -166,8 +166,8 @@ mod tests {
     fn arrows_lead_to_the_tiles_beside() {
         let plan = plan(&[100], 100.0, 100.0);
         assert_eq!(plan.tiles[0].size, 10.0);
-        assert_eq!(plan.beside(None, 1, 0), Some(NodeId(0)));
-        let go = |from, columns, rows| plan.beside(Some(NodeId(from)), columns, rows).map(|id| id.0);
+        assert_eq!(plan.neighbour(None, 1, 0), Some(NodeId(0)));
+        let go = |from, columns, rows| plan.neighbour(Some(NodeId(from)), columns, rows).map(|id| id.0);
         assert_eq!([go(0, 1, 0), go(0, 0, 1), go(11, -1, 0), go(11, 0, -1)], [Some(1), Some(10), Some(10), Some(1)]);
         assert_eq!([go(0, -1, 0), go(99, 0, 1)], [Some(0), Some(99)]);
     }

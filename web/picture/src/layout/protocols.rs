@@ -1,10 +1,10 @@
 //! The text of the protocol comparison.
 
 use crate::frame::Frame;
-use crate::numbers::{self, decimal, length};
+use crate::numbers::{self, format_decimal, format_duration};
 use crate::race::letter;
 use crate::text::{Lang, Text, param_name, phrase, policy_name};
-use crate::wording::promise_text;
+use crate::wording::invariant_text;
 use crate::wording::vocabulary::{Vocabulary, profile};
 use switchyard::clock::Duration;
 use switchyard::consensus::{Consensus, Milestone, ROSETTA, Role};
@@ -36,7 +36,7 @@ pub struct Row {
 #[derive(Default)]
 pub struct Cell {
     pub text: String,
-    pub aside: String,
+    pub note: String,
     /// True for what has just happened.
     pub is_current: bool,
     pub is_bad: bool,
@@ -52,7 +52,8 @@ pub struct Interval {
 
 /// A time in whole milliseconds, or in seconds, that stays on one line.
 pub fn seconds(value: f64) -> String {
-    let said = if value < 1.0 { format!("{} ms", decimal(value * 1_000.0, 0)) } else { numbers::seconds(value) };
+    let said =
+        if value < 1.0 { format!("{} ms", format_decimal(value * 1_000.0, 0)) } else { numbers::format_seconds(value) };
     said.replace(' ', "\u{a0}")
 }
 
@@ -79,7 +80,7 @@ pub fn names(lanes: &[Frame], lang: Lang) -> Vec<String> {
 }
 
 /// How long a lane has not answered since its leader's fault; `None` once it does.
-fn waiting(lane: &Frame) -> Option<Duration> {
+fn unavailable_for(lane: &Frame) -> Option<Duration> {
     probe(lane).failover.filter(|it| it.answered.is_none()).map(|it| lane.view.now.since(it.fault))
 }
 
@@ -87,14 +88,14 @@ fn waiting(lane: &Frame) -> Option<Duration> {
 pub fn headline(lanes: &[Frame], lang: Lang) -> Option<String> {
     let names = names(lanes, lang);
     if let Some((name, broken)) = names.iter().zip(lanes).find_map(|(name, lane)| Some((name, lane.view.broken?))) {
-        return Some(lang.fill(Text::LaneBroke, &[name, lang.translate(promise_text(broken.invariant))]));
+        return Some(lang.fill(Text::LaneBroke, &[name, lang.translate(invariant_text(broken.invariant))]));
     }
     lanes.iter().find_map(|lane| probe(lane).failover)?;
     let those = |is: &dyn Fn(&Frame) -> bool| {
         let chosen = names.iter().zip(lanes).filter(|(_, lane)| is(lane));
         lang.list(&chosen.map(|(name, _)| name.clone()).collect::<Vec<_>>())
     };
-    let is_out = |lane: &Frame| waiting(lane).is_some() || probe(lane).unavailable;
+    let is_out = |lane: &Frame| unavailable_for(lane).is_some() || probe(lane).unavailable;
     let (back, out) = (those(&|lane| !is_out(lane)), those(&is_out));
     let outages = || lanes.iter().map(|lane| probe(lane).last_outage);
     let [least, most] = [outages().reduce(f64::min)?, outages().reduce(f64::max)?].map(seconds);
@@ -112,8 +113,8 @@ pub fn status(lane: &Frame, lang: Lang) -> Cell {
     let probe = probe(lane);
     let bad = |text, value: &str| Cell { is_bad: true, ..plain(format!("× {}", lang.fill(text, &[value]))) };
     let outage = seconds(probe.last_outage);
-    match (lane.view.broken, waiting(lane)) {
-        (Some(broken), _) => bad(Text::LaneBroken, lang.translate(promise_text(broken.invariant))),
+    match (lane.view.broken, unavailable_for(lane)) {
+        (Some(broken), _) => bad(Text::LaneBroken, lang.translate(invariant_text(broken.invariant))),
         _ if probe.unavailable => bad(Text::LaneSilent, &outage),
         (_, Some(waited)) => bad(Text::LaneSilent, &seconds(waited.as_secs_f64())),
         _ if !has_probe(lane) => Cell::default(),
@@ -141,9 +142,11 @@ pub fn failover(lane: &Frame, lang: Lang) -> Vec<Interval> {
 
 /// A length that holds the failover of every lane. It doubles, so that bars grow and do not shrink with every frame.
 pub fn scale(lanes: &[Frame]) -> Duration {
-    const LEAST: u64 = 400_000;
+    const SCALE_MIN_US: u64 = 400_000;
     let taken = |lane: &Frame| probe(lane).failover.map(|it| it.answered.unwrap_or(lane.view.now).since(it.fault).0);
-    Duration(lanes.iter().filter_map(taken).max().unwrap_or(0).div_ceil(LEAST).next_power_of_two() * LEAST)
+    Duration(
+        lanes.iter().filter_map(taken).max().unwrap_or(0).div_ceil(SCALE_MIN_US).next_power_of_two() * SCALE_MIN_US,
+    )
 }
 
 /// The leader, or else the node that is furthest ahead.
@@ -157,12 +160,12 @@ pub fn last_entries(node: &ControlView) -> &[EntryView] {
 }
 
 /// The letter that a script wrote, or a dash for a no-op.
-pub fn sign(entry: &EntryView) -> Option<char> {
+pub fn entry_letter(entry: &EntryView) -> Option<char> {
     entry.letter.or((entry.what == EntryKind::Noop).then_some('–'))
 }
 
 /// The row of what a lane has just done.
-fn current(lane: &Frame) -> Option<usize> {
+fn current_row(lane: &Frame) -> Option<usize> {
     let asks = |node: &ControlView| {
         node.health != Health::Crashed && matches!(node.replica.role, Role::PreCandidate | Role::Candidate)
     };
@@ -177,15 +180,15 @@ fn current(lane: &Frame) -> Option<usize> {
     }
 }
 
-fn word(lane: &Frame, lang: Lang, row: usize) -> &'static str {
+fn row_phrase(lane: &Frame, lang: Lang, row: usize) -> &'static str {
     profile(&lane.view).map_or("", |profile| phrase(lang, profile.rosetta[row]))
 }
 
 /// The rows of the Rosetta table that follow the run.
-pub fn rosetta(lanes: &[Frame], lang: Lang) -> Vec<Row> {
-    let currents: Vec<_> = lanes.iter().map(current).collect();
+pub fn live_rows(lanes: &[Frame], lang: Lang) -> Vec<Row> {
+    let currents: Vec<_> = lanes.iter().map(current_row).collect();
     let cell = |lane: &Frame, row, is_current| {
-        let (word, nodes) = (word(lane, lang, row), lane.view.control.iter().map(|node| &node.replica));
+        let (word, nodes) = (row_phrase(lane, lang, row), lane.view.control.iter().map(|node| &node.replica));
         let text = match row {
             PERIOD => {
                 let latest = nodes.map(|node| node.current_term).max().unwrap_or_default();
@@ -198,7 +201,7 @@ pub fn rosetta(lanes: &[Frame], lang: Lang) -> Vec<Row> {
             _ => word.to_owned(),
         };
         let aside = if is_current { lang.translate(Text::JustNow) } else { "" };
-        Cell { is_current, aside: aside.to_owned(), ..plain(text) }
+        Cell { is_current, note: aside.to_owned(), ..plain(text) }
     };
     let cells =
         |row| lanes.iter().zip(&currents).map(|(lane, current)| cell(lane, row, *current == Some(row))).collect();
@@ -206,7 +209,7 @@ pub fn rosetta(lanes: &[Frame], lang: Lang) -> Vec<Row> {
 }
 
 /// What the probe has measured, beside what the protocols' rules say; nothing without a probe.
-pub fn costs(lanes: &[Frame], lang: Lang) -> Vec<Row> {
+pub fn cost_rows(lanes: &[Frame], lang: Lang) -> Vec<Row> {
     if !lanes.iter().any(has_probe) {
         return Vec::new();
     }
@@ -215,14 +218,16 @@ pub fn costs(lanes: &[Frame], lang: Lang) -> Vec<Row> {
         cells: lanes.iter().map(probe).map(cell).collect(),
     };
     let ruled = |row: usize, read: fn(&Frame) -> f64| {
-        let cell =
-            |lane| Cell { aside: lang.fill(Text::ByRule, &[word(lane, lang, row)]), ..plain(decimal(read(lane), 1)) };
+        let cell = |lane| Cell {
+            note: lang.fill(Text::ByRule, &[row_phrase(lane, lang, row)]),
+            ..plain(format_decimal(read(lane), 1))
+        };
         Row { label: phrase(lang, ROSETTA[row]), cells: lanes.iter().map(cell).collect() }
     };
     let outage = |lane: &Frame| {
         let timeout = lane.session().scenario().compare.as_ref().map(|it| seconds(it.timeout.as_secs_f64()));
-        let aside = timeout.map(|timeout| lang.fill(Text::SlowerThan, &[&timeout])).unwrap_or_default();
-        Cell { aside, ..plain(seconds(probe(lane).total_outage)) }
+        let note = timeout.map(|timeout| lang.fill(Text::SlowerThan, &[&timeout])).unwrap_or_default();
+        Cell { note, ..plain(seconds(probe(lane).total_outage)) }
     };
     vec![
         found(Text::LongestOutage, |it| Cell { is_bad: it.unavailable, ..plain(seconds(it.longest_outage)) }),
@@ -235,10 +240,10 @@ pub fn costs(lanes: &[Frame], lang: Lang) -> Vec<Row> {
 }
 
 /// The other rows of the Rosetta table.
-pub fn more(lanes: &[Frame], lang: Lang) -> Vec<Row> {
+pub fn other_rows(lanes: &[Frame], lang: Lang) -> Vec<Row> {
     let is_measured = |row| (MESSAGES..=DISK_WRITES).contains(&row) && lanes.iter().any(has_probe);
     let rows = (0..ROSETTA.len()).filter(|row| !LIVE.contains(row) && !is_measured(*row));
-    let cells = |row| lanes.iter().map(|lane| plain(word(lane, lang, row))).collect();
+    let cells = |row| lanes.iter().map(|lane| plain(row_phrase(lane, lang, row))).collect();
     rows.map(|row| Row { label: phrase(lang, ROSETTA[row]), cells: cells(row) }).collect()
 }
 
@@ -247,14 +252,16 @@ pub fn conditions(run: &Frame, lang: Lang) -> String {
     let session = run.session();
     let scenario = session.scenario();
     let latency = scenario.network.latency.as_ref().map_or(Duration::from_millis(1), |latency| latency.mean());
-    let mut said = vec![lang.fill(Text::SameForAll, &[&length(latency)])];
+    let mut said = vec![lang.fill(Text::SameForAll, &[&format_duration(latency)])];
     let probed = scenario.compare.iter().filter(|compare| !compare.probe.is_zero());
-    said.extend(probed.map(|compare| lang.fill(Text::ProbeSaid, &[&length(compare.probe), &length(compare.timeout)])));
+    said.extend(probed.map(|compare| {
+        lang.fill(Text::ProbeSaid, &[&format_duration(compare.probe), &format_duration(compare.timeout)])
+    }));
     let mut times: Vec<(String, Vec<String>)> = Vec::new();
     for (control, name) in scenario.compared().iter().zip(names(&run.protocols, lang)) {
         for (param, value) in control.params() {
             let Value::Duration(time) = value else { continue };
-            let time = format!("{} {}", param_name(lang, control.key(), param), length(*time));
+            let time = format!("{} {}", param_name(lang, control.key(), param), format_duration(*time));
             match times.iter_mut().find(|(known, _)| *known == time) {
                 Some((_, lanes)) => lanes.push(name.clone()),
                 None => times.push((time, vec![name.clone()])),
@@ -291,7 +298,7 @@ mod tests {
     fn the_headline_and_the_marked_cells_follow_a_failover() {
         let told = |millis| {
             let lanes = lanes_at("protocols-crash", millis);
-            (headline(&lanes, Lang::En).unwrap_or_default(), lanes.iter().filter_map(current).collect::<Vec<_>>())
+            (headline(&lanes, Lang::En).unwrap_or_default(), lanes.iter().filter_map(current_row).collect::<Vec<_>>())
         };
         assert_eq!(told(500), (String::new(), vec![COMMITTED; 3]));
         assert_eq!(told(700), ("The leader is gone. Which lane answers first?".to_owned(), vec![LEADS; 3]));

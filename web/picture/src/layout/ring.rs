@@ -27,7 +27,7 @@ pub fn term_class(term: u64) -> String {
 /// A vote of a campaign, and where its voter sits.
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub struct Ballot {
-    pub place: usize,
+    pub seat_index: usize,
     pub kind: &'static str,
 }
 
@@ -38,15 +38,15 @@ pub struct ControlNodeModel {
     pub name: String,
     pub role: Role,
     pub learner: bool,
-    pub outside: bool,
+    pub is_non_member: bool,
     /// Its period: as it gives a colour, and as it is written.
     pub term: u64,
-    pub period: String,
+    pub term_label: String,
     /// What its role is called.
-    pub part: &'static str,
+    pub role_label: &'static str,
     pub leased: bool,
     pub stale: bool,
-    pub timed: bool,
+    pub has_timer: bool,
     pub health: Health,
     pub ballots: Vec<Ballot>,
 }
@@ -54,11 +54,11 @@ pub struct ControlNodeModel {
 impl ControlNodeModel {
     pub fn of(node: &ControlView, all: &[ControlView], words: Vocabulary) -> Self {
         let replica = &node.replica;
-        let place = |id: ReplicaId| all.iter().position(|other| other.id == id);
+        let seat_index = |id: ReplicaId| all.iter().position(|other| other.id == id);
         let campaign = matches!(replica.role, Role::Candidate | Role::PreCandidate) && node.health != Health::Crashed;
         let ballots = |set: ReplicaSet, kind| {
-            let peers = set.iter().filter(|id| *id != node.id && campaign).filter_map(place).collect::<Vec<_>>();
-            peers.into_iter().map(move |place| Ballot { place, kind })
+            let peers = set.iter().filter(|id| *id != node.id && campaign).filter_map(seat_index).collect::<Vec<_>>();
+            peers.into_iter().map(move |seat_index| Ballot { seat_index, kind })
         };
         let votes = &replica.votes;
         Self {
@@ -66,13 +66,13 @@ impl ControlNodeModel {
             name: node.name.clone(),
             role: replica.role,
             learner: replica.membership.learners.contains(node.id),
-            outside: !replica.membership.everybody().contains(node.id),
+            is_non_member: !replica.membership.everybody().contains(node.id),
             term: words.ordinal(replica.current_term),
-            period: words.label(replica.current_term),
-            part: words.role(node),
+            term_label: words.label(replica.current_term),
+            role_label: words.role(node),
             leased: node.lease.is_some(),
             stale: node.stale,
-            timed: node.election.is_some() && replica.role != Role::Leader || node.lease.is_some(),
+            has_timer: node.election.is_some() && replica.role != Role::Leader || node.lease.is_some(),
             health: node.health,
             ballots: ballots(votes.granted, "granted")
                 .chain(ballots(votes.refused, "refused"))
@@ -82,7 +82,7 @@ impl ControlNodeModel {
     }
 
     /// Its health as a class, and in words unless it is well.
-    pub fn condition(&self) -> (&'static str, Option<Text>) {
+    pub fn health_label(&self) -> (&'static str, Option<Text>) {
         match self.health {
             Health::Crashed => ("crashed", Some(Text::Crashed)),
             Health::Removed => ("removed", Some(Text::Removed)),
@@ -99,7 +99,7 @@ impl ControlNodeModel {
             Role::Leader => "leader",
             Role::Candidate => "candidate",
             Role::PreCandidate => "candidate asking",
-            Role::Follower if self.learner || self.outside => "learner",
+            Role::Follower if self.learner || self.is_non_member => "learner",
             Role::Follower => "follower",
         }
     }
@@ -126,7 +126,7 @@ pub fn side_of([x, y]: [f64; 2]) -> &'static str {
 
 /// Where in a glyph's box a vote stands, at the angle at which its voter sits.
 pub fn ballot_at(ballot: &Ballot, place: usize, count: usize) -> [f64; 2] {
-    let ([x0, y0], [x1, y1]) = (seat_at(place, count), seat_at(ballot.place, count));
+    let ([x0, y0], [x1, y1]) = (seat_at(place, count), seat_at(ballot.seat_index, count));
     let (dx, dy) = (x1 - x0, y1 - y0);
     let far = (dx * dx + dy * dy).sqrt().max(1e-9);
     [40.0 + 21.0 * dx / far, 40.0 + 21.0 * dy / far]
@@ -164,7 +164,7 @@ pub fn centre_label(frame: &Frame, lang: Lang) -> Option<[String; 3]> {
 }
 
 /// What stands in the ledger: a figure, and of what.
-pub fn recorded(view: &View) -> (String, Text) {
+pub fn ledger_count(view: &View) -> (String, Text) {
     let tally = &view.container_tally;
     match view.classes.is_empty() && !view.services.is_empty() {
         true => (format!("{}/{}", tally.ready + tally.completed, tally.desired), Text::ContainersReady),

@@ -7,16 +7,16 @@ use switchyard::queue::Queue;
 use switchyard::view::View;
 
 /// More workers than this are drawn as small cards, fewer than that as large ones.
-pub const MANY: usize = 24;
-pub const FEW: usize = 4;
+pub const MANY_WORKERS: usize = 24;
+pub const FEW_WORKERS: usize = 4;
 /// Waiting tasks drawn at the central queue.
-pub const CENTRAL: usize = 24;
+pub const CENTRAL_TASKS_MAX: usize = 24;
 
 /// More workers than this are a map.
-pub const CARDS: usize = 50;
+pub const CARDS_MAX: usize = 50;
 
 /// How many cards stand side by side, so that as few places as can be stay empty; and how many where four have no room.
-pub fn side_by_side(workers: usize) -> (usize, usize) {
+pub fn column_counts(workers: usize) -> (usize, usize) {
     let holes = |columns: usize| workers.next_multiple_of(columns) - workers;
     match workers {
         4 => (2, 2),

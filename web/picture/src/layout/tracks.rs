@@ -10,9 +10,9 @@ pub const GAP: f64 = 14.0;
 
 /// Where things stand.
 #[derive(Default)]
-pub struct Plan {
+pub struct StageLayout {
     /// Clients, gateway, control nodes and workers.
-    pub places: BTreeMap<Site, Rect>,
+    pub rects: BTreeMap<Site, Rect>,
     /// The control plane as a whole: the disc, or the ring.
     pub hub: Rect,
     /// The box of all workers.
@@ -21,18 +21,18 @@ pub struct Plan {
     pub in_column: bool,
 }
 
-impl Plan {
+impl StageLayout {
     /// The track of messages from one place to another; none where nothing stands.
     pub fn track(&self, from: Site, to: Site) -> Option<Track> {
         let at = |site: Site| {
-            self.places.get(&site).copied().or_else(|| matches!(site, Site::Control(_)).then_some(self.hub))
+            self.rects.get(&site).copied().or_else(|| matches!(site, Site::Control(_)).then_some(self.hub))
         };
         let (start, end) = (at(from)?, at(to)?);
         let (track, forward) = match (from, to) {
-            (Site::Client(_), _) => (geometry::feeder(start, end, self.in_column), true),
-            (_, Site::Client(_)) => (geometry::feeder(end, start, self.in_column), false),
-            (_, Site::Worker(_)) => (geometry::spur(start, self.grid, end, GAP), true),
-            (Site::Worker(_), _) => (geometry::spur(end, self.grid, start, GAP), false),
+            (Site::Client(_), _) => (geometry::client_track(start, end, self.in_column), true),
+            (_, Site::Client(_)) => (geometry::client_track(end, start, self.in_column), false),
+            (_, Site::Worker(_)) => (geometry::worker_track(start, self.grid, end, GAP), true),
+            (Site::Worker(_), _) => (geometry::worker_track(end, self.grid, start, GAP), false),
             (Site::Control(_), Site::Control(_)) => (geometry::chord(start, end), true),
             (Site::Gateway, _) => (geometry::straight(start, end), true),
             (Site::Control(_), Site::Gateway) => (geometry::straight(end, start), false),
@@ -42,15 +42,15 @@ impl Plan {
 
     /// The rails that are always there: from the clients to the gateway, on to the control plane, and to each worker.
     pub fn rails(&self) -> String {
-        let Plan { hub, grid, ref places, .. } = *self;
-        let gateway = places.get(&Site::Gateway);
+        let StageLayout { hub, grid, ref rects, .. } = *self;
+        let gateway = rects.get(&Site::Gateway);
         let mut rails = gateway.map_or_else(String::new, |gateway| geometry::straight(*gateway, hub).path());
-        for (site, place) in places {
+        for (site, place) in rects {
             match (site, gateway) {
                 (Site::Client(_), Some(gateway)) => {
-                    rails.push_str(&geometry::feeder(*place, *gateway, self.in_column).path());
+                    rails.push_str(&geometry::client_track(*place, *gateway, self.in_column).path());
                 }
-                (Site::Worker(_), _) => rails.push_str(&geometry::spur(hub, grid, *place, GAP).path()),
+                (Site::Worker(_), _) => rails.push_str(&geometry::worker_track(hub, grid, *place, GAP).path()),
                 _ => {}
             }
         }

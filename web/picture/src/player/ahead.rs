@@ -2,7 +2,7 @@
 //!
 //! It shares the page's thread. The worker is a download of its own, which a first visit would have to wait for.
 
-use super::{BATCH, Player, hurry::Highlights};
+use super::{BATCH, Player, fast_forward::Highlights};
 use crate::frame::Frame;
 use switchyard::clock::Time;
 use switchyard::scenario::{RunConfig, Step};
@@ -19,12 +19,18 @@ pub(super) struct Lookahead {
     inputs: Vec<Step>,
     player: Option<Box<Player>>,
     steps: u64,
-    pub ending: Option<(Frame, Highlights)>,
+    pub final_frame: Option<(Frame, Highlights)>,
 }
 
 impl Lookahead {
     fn new(config: RunConfig, run: u32, inputs: &[Step]) -> Self {
-        Self { run, inputs: inputs.to_vec(), player: Player::new(config).ok().map(Box::new), steps: 0, ending: None }
+        Self {
+            run,
+            inputs: inputs.to_vec(),
+            player: Player::new(config).ok().map(Box::new),
+            steps: 0,
+            final_frame: None,
+        }
     }
 
     /// True when it is over, or given up.
@@ -34,12 +40,12 @@ impl Lookahead {
             let mut session = player.session.borrow_mut();
             let is_over = session.advance(Time::NEVER, BATCH) || session.is_over();
             // The trace forgets, so its marks are read as they come.
-            player.timeline.follow(session.edition(), session.trace());
+            player.timeline.catch_up(session.edition(), session.trace());
             drop(session);
             self.steps += BATCH;
             if is_over {
                 let frame = player.frame();
-                self.ending = Some((frame.clone(), Highlights::of(&frame)));
+                self.final_frame = Some((frame.clone(), Highlights::of(&frame)));
             }
             if is_over || self.steps >= STEPS_MAX {
                 self.player = None;
@@ -51,7 +57,7 @@ impl Lookahead {
     }
 
     pub fn frame(&self) -> Option<Frame> {
-        self.ending.as_ref().map(|(frame, _)| frame.clone())
+        self.final_frame.as_ref().map(|(frame, _)| frame.clone())
     }
 }
 
@@ -102,7 +108,7 @@ impl Player {
 
     /// The frame after everything was computed ahead, however long that takes.
     #[cfg(test)]
-    pub(crate) fn foreseen(&mut self) -> Frame {
+    pub(crate) fn frame_after_lookahead(&mut self) -> Frame {
         self.look_ahead(true);
         while self.is_looking_ahead() {
             self.work_ahead(|| false);
@@ -121,17 +127,17 @@ mod tests {
     fn the_end_is_known_at_the_start_and_follows_what_is_done_by_hand() {
         let mut player = Player::new(builtin::scenario("leader-crash").unwrap()).unwrap();
         player.look_ahead(true);
-        assert!(!player.work_ahead(|| true) && player.frame().ending.is_none());
-        let untouched = player.foreseen().ending.clone().unwrap();
+        assert!(!player.work_ahead(|| true) && player.frame().final_frame.is_none());
+        let untouched = player.frame_after_lookahead().final_frame.clone().unwrap();
         assert!(player.view().now == Time::ZERO && untouched.view.over);
         player.seek(Time(2_000_000));
         player.act(Input::Crash("w1".to_owned())).unwrap();
-        let ending = player.foreseen().ending.clone().unwrap();
+        let ending = player.frame_after_lookahead().final_frame.clone().unwrap();
         player.seek(Time::NEVER);
         let fingerprints = [&untouched, &ending, &player.frame()].map(|frame| frame.session().fingerprint());
         assert!(fingerprints[0] != fingerprints[1] && fingerprints[1] == fingerprints[2]);
         player.look_ahead(false);
-        assert!(player.frame().ending.is_none());
+        assert!(player.frame().final_frame.is_none());
     }
 
     #[test]
@@ -139,10 +145,10 @@ mod tests {
         let origin = builtin::scenario("convoy-fcfs").unwrap();
         let mut player = Player::new(origin.clone()).unwrap();
         player.load_variant(origin.with(&[("policies.queue", "sjf")]).unwrap().into(), origin.clone().into()).unwrap();
-        assert_eq!(*player.foreseen().baseline.as_ref().unwrap().session().scenario(), origin);
+        assert_eq!(*player.frame_after_lookahead().baseline.as_ref().unwrap().session().scenario(), origin);
         assert!(player.load_variant(RunConfig::default(), origin.into()).is_err());
-        assert!(player.foreseen().baseline.is_some(), "a value that is refused leaves the comparison");
+        assert!(player.frame_after_lookahead().baseline.is_some(), "a value that is refused leaves the comparison");
         player.act(Input::Pause(player.view().workers[0].name.clone())).unwrap();
-        assert!(player.foreseen().baseline.is_none());
+        assert!(player.frame_after_lookahead().baseline.is_none());
     }
 }

@@ -1,7 +1,7 @@
 //! Navigation between cues, for a presenter's remote.
 
 use super::{BATCH, Player};
-use crate::cue::run_up;
+use crate::cue::playback_start;
 use crate::speed::TimeRemainder;
 use switchyard::clock::{Duration, Time};
 use switchyard::ids::Seq;
@@ -11,8 +11,8 @@ impl Player {
     /// Lets time pass to the next cue, or to the end of the run. A long way there is left out but for its end, and all of it
     /// where motion is unwelcome, or when this is asked for again on the way. False when nothing is left to happen, or
     /// nothing was found before `enough`.
-    pub fn go_on(&mut self, still: bool, enough: impl FnMut() -> bool) -> bool {
-        if let Some(goal) = self.goal.take() {
+    pub fn play_to_cue(&mut self, still: bool, enough: impl FnMut() -> bool) -> bool {
+        if let Some(goal) = self.target_cue.take() {
             self.pause_at(goal);
             return true;
         }
@@ -22,17 +22,17 @@ impl Player {
             self.pause_at(goal);
             return true;
         }
-        let from = run_up(now, goal, Duration(self.speed.simulated(1)));
+        let from = playback_start(now, goal, Duration(self.speed.simulated(1)));
         if from > now {
             self.seek(from);
         }
         self.set_playing(true);
-        self.goal = self.playing.then_some(goal);
+        self.target_cue = self.playing.then_some(goal);
         true
     }
 
     /// Goes back to the cue before, or to the start.
-    pub fn go_back(&mut self) {
+    pub fn back_to_cue(&mut self) {
         let now = self.session.borrow().now();
         let before = self.cues.as_ref().and_then(|cues| cues.before(now));
         self.pause_at(before.unwrap_or(Time::ZERO));
@@ -42,7 +42,7 @@ impl Player {
     pub fn note_stop(&mut self, sentence: &str, seq: Seq) {
         let now = self.session.borrow().now();
         if let Some(cues) = &mut self.cues {
-            cues.stop(sentence, now, seq);
+            cues.add_stop(sentence, now, seq);
         }
     }
 
@@ -57,7 +57,7 @@ impl Player {
         let mut session = self.session.borrow_mut();
         let mut watch = self.watch.clone();
         let found = loop {
-            cues.follow(session.edition(), session.trace());
+            cues.update(session.edition(), session.trace());
             let known = cues.after(now);
             if known.is_some() && watch.is_empty() {
                 break known;
@@ -65,14 +65,14 @@ impl Player {
             match session.advance_until(known.unwrap_or(Time::NEVER), BATCH, &mut watch) {
                 Advanced::Stopped(hit) => {
                     let sentence = watch.predicates().nth(hit.sentence).map(|sentence| sentence.text().to_owned());
-                    cues.follow(session.edition(), session.trace());
-                    cues.stop(&sentence.unwrap_or_default(), session.now(), hit.event);
+                    cues.update(session.edition(), session.trace());
+                    cues.add_stop(&sentence.unwrap_or_default(), session.now(), hit.event);
                     break cues.after(now);
                 }
                 Advanced::Paused if !enough() => {}
                 Advanced::Paused => break None,
                 Advanced::Arrived => {
-                    cues.follow(session.edition(), session.trace());
+                    cues.update(session.edition(), session.trace());
                     break cues.after(now).or(Some(session.now()).filter(|end| *end > now));
                 }
             }
@@ -86,7 +86,7 @@ impl Player {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::cue::About;
+    use crate::cue::CueTopic;
     use crate::library;
     use switchyard::scenario::Input;
 
@@ -101,23 +101,23 @@ mod tests {
     /// What stands at this moment: asked with a question mark, or decided.
     fn stands(player: &mut Player) -> String {
         let frame = player.frame();
-        let word = match frame.cues.as_ref().and_then(|cues| cues.last(frame.view.now)).map(|cue| &cue.about) {
+        let word = match frame.cues.as_ref().and_then(|cues| cues.last(frame.view.now)).map(|cue| &cue.topic) {
             None => "start",
-            Some(About::Leader(_)) => "leader?",
-            Some(About::Vote(_)) => "vote?",
-            Some(About::Tasks(_)) => "tasks?",
-            Some(About::Promises) => "promises?",
-            Some(About::Stop(_)) => "stop?",
-            Some(About::Next(_)) => "next?",
-            Some(About::Came(..)) => "stop",
-            Some(About::Event(_)) => "event",
+            Some(CueTopic::Leader(_)) => "leader?",
+            Some(CueTopic::Vote(_)) => "vote?",
+            Some(CueTopic::Tasks(_)) => "tasks?",
+            Some(CueTopic::Invariants) => "promises?",
+            Some(CueTopic::Stop(_)) => "stop?",
+            Some(CueTopic::Next(_)) => "next?",
+            Some(CueTopic::StopHit(..)) => "stop",
+            Some(CueTopic::Event(_)) => "event",
         };
         format!("{word} {}", frame.view.now.0 / 1_000_000)
     }
 
     fn course(player: &mut Player) -> Vec<String> {
         let mut course = vec![stands(player)];
-        while player.go_on(true, || false) {
+        while player.play_to_cue(true, || false) {
             course.push(stands(player));
         }
         course
@@ -130,7 +130,7 @@ mod tests {
         assert_eq!(there[..5], ["start 0", "event 0", "leader? 6", "event 6", "leader? 16"], "{there:?}");
         let mut back = vec![stands(&mut player)];
         while player.frame().view.now > Time::ZERO {
-            player.go_back();
+            player.back_to_cue();
             back.push(stands(&mut player));
         }
         back.reverse();
@@ -162,16 +162,16 @@ mod tests {
     #[test]
     fn the_way_to_a_cue_is_watched_and_a_second_wish_ends_it() {
         let mut player = presented("leader-crash");
-        assert!(player.go_on(false, || false) && player.playing());
+        assert!(player.play_to_cue(false, || false) && player.playing());
         let mut frames = 0;
         while player.playing() {
-            player.pass(Duration(16_667), || false);
+            player.advance(Duration(16_667), || false);
             frames += 1;
         }
         assert!(frames > 5 && stands(&mut player) == "event 0", "{frames} frames");
         // Six seconds are watched; of a longer way, the end.
-        assert!(player.go_on(false, || false) && player.frame().view.now < Time(1_000_000));
-        assert!(player.go_on(false, || false) && !player.playing());
+        assert!(player.play_to_cue(false, || false) && player.frame().view.now < Time(1_000_000));
+        assert!(player.play_to_cue(false, || false) && !player.playing());
         assert_eq!(stands(&mut player), "leader? 6");
     }
 }

@@ -1,6 +1,6 @@
 //! Slow motion during elections: an election of 180 ms is over before it can be seen.
 //!
-//! An election that does not end would hold the run for minutes, so slow motion ends after [`HOLD`] of watching.
+//! An election that does not end would hold the run for minutes, so slow motion ends after [`SLOW_MOTION_MAX`] of watching.
 
 use crate::quorum::can_elect;
 use crate::race::LaneState;
@@ -20,78 +20,78 @@ const VOTING_US: u64 = 12_000_000;
 const CAMPAIGN: Duration = Duration::from_millis(240);
 
 /// The longest that slow motion lasts, in real time.
-const HOLD: Duration = Duration::from_millis(8_000);
+const SLOW_MOTION_MAX: Duration = Duration::from_millis(8_000);
 /// After so much real time without an election, the next is a new one. Leaders that fall at once make one long election.
-const CALM: Duration = Duration::SECOND;
+const ELECTION_GAP: Duration = Duration::SECOND;
 
 /// What slows time down.
 #[derive(Clone, Copy, Debug, Default)]
 pub(super) struct Easing {
     /// Whether it is wished for.
-    pub wanted: bool,
+    pub enabled: bool,
     /// How slow it is now.
     slow: Option<Speed>,
     /// True when another speed was chosen during this election: that one counts.
-    overruled: bool,
+    overridden: bool,
     /// Real time that this election has been slowed down, and that has passed since there was one.
-    held: Duration,
-    calm: Duration,
+    slowed_for: Duration,
+    since_election: Duration,
 }
 
 impl Easing {
     /// The speed at which time runs when this one is chosen.
-    pub fn of(&self, chosen: Speed) -> Speed {
+    pub fn effective_speed(&self, chosen: Speed) -> Speed {
         match self.slow {
-            Some(slow) if self.wanted && !self.overruled && self.held < HOLD => slow.min(chosen),
+            Some(slow) if self.enabled && !self.overridden && self.slowed_for < SLOW_MOTION_MAX => slow.min(chosen),
             _ => chosen,
         }
     }
 
     /// Lets real time pass at a chosen speed.
-    pub fn spend(&mut self, elapsed: Duration, chosen: Speed) {
-        let speed = self.of(chosen);
-        self.calm = if self.slow.is_some() { Duration::ZERO } else { self.calm + elapsed };
+    pub fn advance(&mut self, elapsed: Duration, chosen: Speed) {
+        let speed = self.effective_speed(chosen);
+        self.since_election = if self.slow.is_some() { Duration::ZERO } else { self.since_election + elapsed };
         if speed < chosen {
-            self.held += elapsed;
-        } else if self.calm >= CALM {
-            self.renew();
+            self.slowed_for += elapsed;
+        } else if self.since_election >= ELECTION_GAP {
+            self.reset();
         }
     }
 
     /// What comes is new to the reader, who did something or went to another moment.
-    pub fn renew(&mut self) {
-        self.held = Duration::ZERO;
+    pub fn reset(&mut self) {
+        self.slowed_for = Duration::ZERO;
     }
 
     /// A speed was chosen by hand.
-    pub fn overrule(&mut self) {
-        self.overruled = self.slow.is_some();
+    pub fn override_speed(&mut self) {
+        self.overridden = self.slow.is_some();
     }
 
     /// Looks at protocols side by side: slow from the first campaign after a fault until all answer, if that is soon.
-    pub fn follow_lanes(&mut self, lanes: &[LaneState]) {
+    pub fn observe_lanes(&mut self, lanes: &[LaneState]) {
         let since_campaign = |lane: &LaneState| {
             let failover = lane.view.metrics.probe?.failover.filter(|failover| failover.answered.is_none())?;
             Some(lane.view.now.since(failover.phases.into_iter().flatten().next()?))
         };
         let elects = lanes.iter().filter_map(since_campaign).any(|taken| taken < CAMPAIGN);
-        self.slow = elects.then(|| Speed::taking(CAMPAIGN, VOTING_US));
-        self.overruled &= elects;
+        self.slow = elects.then(|| Speed::for_playback_time(CAMPAIGN, VOTING_US));
+        self.overridden &= elects;
     }
 
     /// Looks at a moment.
-    pub fn follow(&mut self, view: &View, timeline: &Timeline) {
-        self.slow = slow(view, timeline);
-        self.overruled &= self.slow.is_some();
+    pub fn observe(&mut self, view: &View, timeline: &Timeline) {
+        self.slow = slow_speed(view, timeline);
+        self.overridden &= self.slow.is_some();
     }
 }
 
 /// The speed at which this moment can be followed; `None` when nothing is decided.
-fn slow(view: &View, timeline: &Timeline) -> Option<Speed> {
+fn slow_speed(view: &View, timeline: &Timeline) -> Option<Speed> {
     let up = || view.control.iter().filter(|node| node.health != Health::Crashed);
     let led = up().any(|node| node.replica.role == Role::Leader && !node.stale);
     // Where tasks wait for the first leader, it is the tasks that a reader waits for.
-    let first = !timeline.notable().iter().any(|notable| notable.mark == Mark::Office && notable.seq < view.next);
+    let first = !timeline.notable().iter().any(|notable| notable.mark == Mark::Elected && notable.seq < view.next);
     if view.control.len() < 2 || led || (first && !view.classes.is_empty()) || !can_elect(view) {
         return None;
     }
@@ -100,12 +100,12 @@ fn slow(view: &View, timeline: &Timeline) -> Option<Speed> {
     let is_moving = up().any(|node| node.unsynced > 0)
         || view.messages.iter().any(|it| matches!((it.from, it.to), (Site::Control(_), Site::Control(_))));
     let votes = is_moving && up().any(|node| matches!(node.replica.role, Role::Candidate | Role::PreCandidate));
-    Some(Speed::taking(timeout, if votes { VOTING_US } else { WAITING_US }))
+    Some(Speed::for_playback_time(timeout, if votes { VOTING_US } else { WAITING_US }))
 }
 
 #[cfg(test)]
 mod tests {
-    use super::HOLD;
+    use super::SLOW_MOTION_MAX;
     use crate::library;
     use crate::player::Player;
     use switchyard::builtin;
@@ -120,7 +120,7 @@ mod tests {
         player.set_easing(true, true, false);
         let (mut slowed, mut elected, mut frame) = (Duration::ZERO, 0, player.frame());
         while player.playing() {
-            player.pass(FRAME, || false);
+            player.advance(FRAME, || false);
             let before = std::mem::replace(&mut frame, player.frame());
             if before.speed < before.chosen_speed {
                 slowed += FRAME;
@@ -135,9 +135,9 @@ mod tests {
     fn elections_that_cannot_succeed_do_not_hold_the_run() {
         // None can from 6 s to 8 s. Two do: when the network heals, and after the crash of the leader.
         let (slowed, elected) = watch(builtin::scenario("corrupt-disk").unwrap());
-        assert!(slowed <= HOLD + HOLD && elected == 2, "{elected} in {slowed}");
+        assert!(slowed <= SLOW_MOTION_MAX + SLOW_MOTION_MAX && elected == 2, "{elected} in {slowed}");
         let late_votes = "{version: 1, until: 10s, control: raft, nodes: [], network: {latency: {fixed: 400ms}}}";
-        assert_eq!(watch(Scenario::parse(late_votes).unwrap()), (HOLD, 0));
+        assert_eq!(watch(Scenario::parse(late_votes).unwrap()), (SLOW_MOTION_MAX, 0));
     }
 
     #[test]
@@ -159,7 +159,7 @@ mod tests {
         let mut frames = 0;
         while player.frame().leader().is_none_or(|leader| leader.stale) {
             assert!(player.frame().speed < chosen);
-            player.pass(Duration(16_667), || false);
+            player.advance(Duration(16_667), || false);
             frames += 1;
         }
         assert!((60..900).contains(&frames), "{frames} frames");

@@ -1,7 +1,7 @@
 //! The lanes of a scenario that compares protocols. They follow from the scenario and the inputs, so no command opens them.
 
 use super::Player;
-use crate::frame::{Frame, Moment, Side};
+use crate::frame::{Frame, FrameData, Side};
 use crate::race::{LaneState, Lanes};
 use crate::timeline::Timeline;
 use std::rc::Rc;
@@ -19,7 +19,7 @@ pub(super) struct Protocols {
 
 impl Player {
     /// Makes the lanes anew when the scenario or the inputs are others.
-    pub(super) fn follow_protocols(&mut self) {
+    pub(super) fn sync_protocols(&mut self) {
         let session = self.session.borrow();
         let known = self.protocols.as_ref().filter(|known| known.run == self.run);
         if known.is_some_and(|known| known.inputs == session.inputs()) {
@@ -29,7 +29,7 @@ impl Player {
         let lanes = if settings.is_empty() { None } else { Lanes::of(&session.to_config(), &settings).ok() };
         self.protocols = lanes.map(|lanes| Protocols {
             lanes: match known {
-                Some(known) => lanes.after(&known.lanes),
+                Some(known) => lanes.inherit_shown(&known.lanes),
                 None => lanes,
             },
             run: self.run,
@@ -47,16 +47,16 @@ impl Player {
 
 impl Protocols {
     /// Each lane as a frame of its own, so that what draws a run draws a lane.
-    pub fn frames(&self, run: &Moment) -> Vec<Frame> {
+    pub fn frames(&self, run: &FrameData) -> Vec<Frame> {
         let frame = |(place, lane): (u8, &LaneState)| {
             let branch = lane.session().branch();
-            let moment = run.beside(Side::Lane(place), lane.view.clone(), Timeline::new(0));
-            Frame(Rc::new(Moment { branch, session: Rc::clone(&lane.session), ..moment }))
+            let moment = run.for_side(Side::Lane(place), lane.view.clone(), Timeline::new(0));
+            Frame(Rc::new(FrameData { branch, session: Rc::clone(&lane.session), ..moment }))
         };
         (0..).zip(self.lanes.shown().iter()).map(frame).collect()
     }
 
-    pub fn is_broken(&self) -> bool {
+    pub fn has_violation(&self) -> bool {
         self.lanes.shown().iter().any(|lane| lane.view.broken.is_some())
     }
 }

@@ -8,10 +8,10 @@ use switchyard::link::RunLink;
 use switchyard::session::{Departure, Mark};
 
 /// The steps that a seek in parts takes at once.
-const AT_ONCE: u64 = 50_000;
+const SEEK_BATCH: u64 = 50_000;
 
 /// The fingerprints that a link has of its run, and the version that computed them.
-pub(super) struct Claim {
+pub(super) struct LinkFingerprints {
     at: Time,
     hash: u64,
     marks: Vec<Mark>,
@@ -23,18 +23,19 @@ impl Player {
     pub(crate) fn open(mut shared: RunLink) -> Result<Self, String> {
         let link = &mut shared.link;
         let (at, marks, engine) = (link.at, std::mem::take(&mut link.marks), hint::short(&link.engine));
-        let claim = link.fingerprint.take().map(|hash| Claim { at, hash, marks, engine });
+        let link_fingerprints = link.fingerprint.take().map(|hash| LinkFingerprints { at, hash, marks, engine });
         let later = link.has_script().then(|| std::mem::take(&mut link.at));
-        let mut player = Self::with(shared.open().map_err(|problem| problem.to_string())?.0);
+        let mut player = Self::from_session(shared.open().map_err(|problem| problem.to_string())?.0);
         if let Some(at) = later {
             player.seek(at);
         }
-        Ok(Self { claim, ..player })
+        Ok(Self { link_fingerprints, ..player })
     }
 
     /// Once, on arriving at the moment of its link: where the run differs from the shared one, and the version that shared it.
-    pub fn take_departure(&mut self) -> Option<(Departure, String)> {
-        let Claim { at, hash, marks, engine } = self.claim.take_if(|_| self.seek_target.is_none())?;
+    pub fn take_divergence(&mut self) -> Option<(Departure, String)> {
+        let LinkFingerprints { at, hash, marks, engine } =
+            self.link_fingerprints.take_if(|_| self.seek_target.is_none())?;
         let session = self.session.borrow();
         let is_there = session.now() == at || session.now() < at && session.is_over();
         (is_there && hash != session.fingerprint().value()).then(|| (session.departure(&marks), engine))
@@ -46,12 +47,12 @@ impl Player {
             let session = self.session.borrow();
             session.scenario().has_script() || session.inputs().iter().any(|step| step.input.has_script())
         };
-        self.seek_within(to, if has_script { AT_ONCE } else { u64::MAX });
+        self.seek_within(to, if has_script { SEEK_BATCH } else { u64::MAX });
     }
 
     /// Goes to a moment that may be far, a part in each frame.
     pub fn seek_gradually(&mut self, to: Time) {
-        self.seek_within(to, AT_ONCE);
+        self.seek_within(to, SEEK_BATCH);
     }
 
     /// Goes to the end of the run likewise, and stops.
@@ -68,8 +69,8 @@ impl Player {
 
     fn seek_within(&mut self, to: Time, steps: u64) {
         self.carry = TimeRemainder::default();
-        self.goal = None;
-        self.easing.renew();
+        self.target_cue = None;
+        self.easing.reset();
         let mut session = self.session.borrow_mut();
         self.seek_target = (!session.advance(to, steps) && !session.is_over()).then_some(to);
     }
@@ -82,7 +83,7 @@ impl Player {
     }
 
     /// Goes on with a seek as far as `enough` allows; true when it has arrived.
-    pub(super) fn seek_on(&mut self, to: Time, enough: &mut dyn FnMut() -> bool) -> bool {
+    pub(super) fn continue_seek(&mut self, to: Time, enough: &mut dyn FnMut() -> bool) -> bool {
         let mut session = self.session.borrow_mut();
         while !session.advance(to, BATCH) && !session.is_over() {
             if enough() {
@@ -105,7 +106,7 @@ mod tests {
     fn the_end_of_a_long_run_is_reached_in_parts() {
         let mut player = Player::new(builtin::scenario("two-choices").unwrap()).unwrap();
         player.seek_end();
-        assert!(player.lags() && !player.catch_up(|| true) && !player.frame().at_end());
+        assert!(player.is_lagging() && !player.catch_up(|| true) && !player.frame().at_end());
         assert!(player.catch_up(|| false) && player.frame().at_end() && !player.playing());
     }
 
@@ -118,10 +119,10 @@ mod tests {
         let mut player =
             crate::share::read(&Link { at, fingerprint: Some(1), ..Link::to(scenario) }.encode()).unwrap().player;
         let opened = player.view().now;
-        assert!(player.lags() && opened < at && player.destination() == at, "{opened}");
+        assert!(player.is_lagging() && opened < at && player.destination() == at, "{opened}");
         assert!(!player.catch_up(|| true) && player.view().now < at);
-        assert!(player.catch_up(|| false) && !player.lags());
+        assert!(player.catch_up(|| false) && !player.is_lagging());
         assert_eq!(player.view().now, at);
-        assert!(player.take_departure().is_some() && player.take_departure().is_none());
+        assert!(player.take_divergence().is_some() && player.take_divergence().is_none());
     }
 }

@@ -1,4 +1,4 @@
-//! What a key or a fix changes in a source. Ranges count bytes; [`to_bytes`] and [`to_units`] convert those of a text field.
+//! What a key or a fix changes in a source. Ranges count bytes; [`to_bytes`] and [`to_utf16`] convert those of a text field.
 
 use super::tokens::is_word;
 use std::ops::Range;
@@ -25,7 +25,7 @@ impl Edit {
     }
 
     /// The new source.
-    pub fn applied(&self, source: &str) -> String {
+    pub fn apply(&self, source: &str) -> String {
         [&source[..self.range.start], &self.text, &source[self.range.end..]].concat()
     }
 }
@@ -38,10 +38,10 @@ pub fn of_key(key: &str, source: &str, selection: Range<usize>) -> Option<Edit> 
     match key {
         "Enter" => Some(new_line(indent, before, &source[selection.end..], selection)),
         "Tab" if selection.is_empty() => Some(Edit::typed(selection, INDENT.to_owned())),
-        "Tab" => Some(shifted(source, start, selection, |line| [INDENT, line].concat())),
-        "Shift+Tab" => Some(shifted(source, start, selection, |line| outdented(line).to_owned())),
+        "Tab" => Some(shift_lines(source, start, selection, |line| [INDENT, line].concat())),
+        "Shift+Tab" => Some(shift_lines(source, start, selection, |line| outdent(line).to_owned())),
         "}" if indent == before && !indent.is_empty() => {
-            Some(Edit::typed(start..selection.end, [outdented(indent), "}"].concat()))
+            Some(Edit::typed(start..selection.end, [outdent(indent), "}"].concat()))
         }
         _ => None,
     }
@@ -57,7 +57,7 @@ fn new_line(indent: &str, before: &str, after: &str, selection: Range<usize>) ->
 }
 
 /// Changes each line that the selection touches; the first begins at `start`.
-fn shifted(source: &str, start: usize, selection: Range<usize>, shift: fn(&str) -> String) -> Edit {
+fn shift_lines(source: &str, start: usize, selection: Range<usize>, shift: fn(&str) -> String) -> Edit {
     let last = selection.end - usize::from(source[selection.clone()].ends_with('\n'));
     let end = source[last..].find('\n').map_or(source.len(), |end| last + end);
     let text = source[start..end].split('\n').map(shift).collect::<Vec<_>>().join("\n");
@@ -66,13 +66,13 @@ fn shifted(source: &str, start: usize, selection: Range<usize>, shift: fn(&str) 
     Edit { range: start..end, text, selection }
 }
 
-fn outdented(line: &str) -> &str {
+fn outdent(line: &str) -> &str {
     let spaces = line.bytes().take(INDENT.len()).take_while(|byte| *byte == b' ').count();
     line.strip_prefix('\t').unwrap_or(&line[spaces..])
 }
 
 /// What a fault points at: the word that it wants to fix, nearest to its column, or else the word or sign at its column.
-pub fn culprit(source: &str, fault: &Fault) -> Option<Range<usize>> {
+pub fn fault_range(source: &str, fault: &Fault) -> Option<Range<usize>> {
     let number = (fault.line as usize).checked_sub(1)?;
     let start: usize = source.split('\n').take(number).map(|line| line.len() + 1).sum();
     let line = source.split('\n').nth(number)?;
@@ -95,7 +95,7 @@ pub fn culprit(source: &str, fault: &Fault) -> Option<Range<usize>> {
 
 /// The edit that a fault proposes; `None` when it has none, or its word is no longer there.
 pub fn fix(source: &str, fault: &Fault) -> Option<Edit> {
-    Some(Edit::typed(culprit(source, fault)?, fault.fix.as_ref()?.1.clone()))
+    Some(Edit::typed(fault_range(source, fault)?, fault.fix.as_ref()?.1.clone()))
 }
 
 /// The byte offset of an offset in UTF-16 code units.
@@ -109,7 +109,7 @@ pub fn to_bytes(source: &str, units: u32) -> usize {
 }
 
 /// The offset in UTF-16 code units of a byte offset.
-pub fn to_units(source: &str, bytes: usize) -> u32 {
+pub fn to_utf16(source: &str, bytes: usize) -> u32 {
     source[..bytes].encode_utf16().count() as u32
 }
 
@@ -122,7 +122,7 @@ mod tests {
         let (source, from) = (marked.replace('|', ""), marked.find('|').unwrap());
         let to = marked.rfind('|').unwrap().saturating_sub(1).max(from);
         let Some(edit) = of_key(key, &source, from..to) else { return "as usual".to_owned() };
-        let mut new = edit.applied(&source);
+        let mut new = edit.apply(&source);
         new.insert(edit.selection.end, '|');
         if !edit.selection.is_empty() {
             new.insert(edit.selection.start, '|');
@@ -151,13 +151,13 @@ mod tests {
     fn a_fix_replaces_the_whole_word_on_its_line() {
         let fault = |line| Fault::new(line, "").fixing("wor", Some("work"));
         let source = "// 等 wor\nworth + task.wor";
-        assert_eq!(fix(source, &fault(2)).unwrap().applied(source), "// 等 wor\nworth + task.work");
+        assert_eq!(fix(source, &fault(2)).unwrap().apply(source), "// 等 wor\nworth + task.work");
         assert_eq!([fix("worth", &fault(1)), fix(source, &fault(3)), fix(source, &fault(0))], [None, None, None]);
     }
 
     #[test]
     fn offsets_of_a_text_field_count_utf_16() {
         assert_eq!([0, 1, 3, 4, 9].map(|units| to_bytes("等😀a", units)), [0, 3, 7, 8, 8]);
-        assert_eq!([0, 3, 7, 8].map(|bytes| to_units("等😀a", bytes)), [0, 1, 3, 4]);
+        assert_eq!([0, 3, 7, 8].map(|bytes| to_utf16("等😀a", bytes)), [0, 1, 3, 4]);
     }
 }

@@ -70,7 +70,7 @@ pub enum Outcome {
 #[derive(Clone, Debug)]
 pub struct Row {
     /// Whose it is.
-    pub who: ScheduleAuthor,
+    pub author: ScheduleAuthor,
     /// `None` until it is known.
     pub outcome: Option<Outcome>,
     config: Rc<RunConfig>,
@@ -139,7 +139,7 @@ pub fn keys(role: Role) -> &'static [&'static str] {
 }
 
 /// Policies with a built-in one in the place of a role's script.
-pub fn under(policies: &Policies, role: Role, key: &str) -> Option<Policies> {
+pub fn with_builtin(policies: &Policies, role: Role, key: &str) -> Option<Policies> {
     let mut written = serde_json::to_value(policies).ok()?;
     let fields = written.as_object_mut()?;
     fields.remove(role.key());
@@ -175,16 +175,16 @@ pub struct Rivals {
 impl Rivals {
     /// Begins a comparison. Rows of an `earlier` one are kept where their scenario is the same, so an edit costs 1 run.
     pub fn new(config: &RunConfig, role: Role, earlier: Option<&Self>) -> Self {
-        let known = |who: ScheduleAuthor, config: &RunConfig| {
+        let known = |author: ScheduleAuthor, config: &RunConfig| {
             let rows = &earlier.filter(|earlier| earlier.role == role)?.rows;
-            rows.iter().find(|row| row.who == who && *row.config == *config).cloned()
+            rows.iter().find(|row| row.author == author && *row.config == *config).cloned()
         };
-        let row = |who, config: RunConfig| {
-            known(who, &config).unwrap_or_else(|| Row { who, outcome: None, config: Rc::new(config) })
+        let row = |author, config: RunConfig| {
+            known(author, &config).unwrap_or_else(|| Row { author, outcome: None, config: Rc::new(config) })
         };
         let builtin = keys(role).iter().filter_map(|key| {
             let mut config = config.clone();
-            config.scenario.policies = under(&config.scenario.policies, role, key)?;
+            config.scenario.policies = with_builtin(&config.scenario.policies, role, key)?;
             Some(row(ScheduleAuthor::Builtin(key), config))
         });
         let mut rows: Vec<_> = [row(ScheduleAuthor::Own, config.clone())].into_iter().chain(builtin).collect();
@@ -204,9 +204,9 @@ impl Rivals {
             };
             if session.advance(Time::NEVER, BATCH) || session.is_over() {
                 let outcome = outcome(&session, self.role);
-                let is_plain = self.role == Role::Queue && self.rows[place].who == ScheduleAuthor::Builtin("fcfs");
+                let is_plain = self.role == Role::Queue && self.rows[place].author == ScheduleAuthor::Builtin("fcfs");
                 let best = is_plain.then(|| optimum(&session, &outcome)).flatten();
-                self.rows.extend(best.map(|best| Row { who: ScheduleAuthor::Optimum, outcome: Some(best), config }));
+                self.rows.extend(best.map(|best| Row { author: ScheduleAuthor::Optimum, outcome: Some(best), config }));
                 self.rows[place].outcome = Some(outcome);
             } else if steps >= STEPS_MAX {
                 self.rows[place].outcome = Some(Outcome::TooLong);

@@ -57,7 +57,7 @@ fn token(first: char, rest: &str, before: &str) -> (Kind, usize) {
     match first {
         '/' if rest.starts_with("//") => (Kind::Comment, run(|character| character != '\n')),
         '/' if rest.starts_with("/*") => (Kind::Comment, rest[2..].find("*/").map_or(rest.len(), |end| end + 4)),
-        '"' | '\'' | '`' => (Kind::Literal, quoted(first, rest)),
+        '"' | '\'' | '`' => (Kind::Literal, string_length(first, rest)),
         _ if first.is_whitespace() => (Kind::Plain, run(char::is_whitespace)),
         _ if is_word(first) => {
             let word = &rest[..run(is_word)];
@@ -79,7 +79,7 @@ fn token(first: char, rest: &str, before: &str) -> (Kind, usize) {
 }
 
 /// The length of a string. Only one in backticks goes on after its line.
-fn quoted(quote: char, rest: &str) -> usize {
+fn string_length(quote: char, rest: &str) -> usize {
     let mut is_escaped = false;
     for (place, character) in rest.char_indices().skip(1) {
         match character {

@@ -2,17 +2,17 @@
 
 use super::fault_sentence;
 use super::rivals::{Measure, Outcome, Rivals, Row, ScheduleAuthor, measures};
-use crate::numbers::short;
+use crate::numbers::format_trimmed;
 use crate::text::{Lang, Text};
 use switchyard::exercise::Judged;
 use switchyard::race::{Work, shortfalls};
 
 /// A value as it is shown. Values that look the same count as equal.
-pub fn shown(measure: &Measure, value: f64) -> String {
+pub fn format_value(measure: &Measure, value: f64) -> String {
     match value {
-        _ if !measure.is_time => short(value, 2),
-        1e-6..0.1 => format!("{} ms", short(value * 1e3, 1)),
-        _ => format!("{} s", short(value, if value < 2.0 { 2 } else { 1 })),
+        _ if !measure.is_time => format_trimmed(value, 2),
+        1e-6..0.1 => format!("{} ms", format_trimmed(value * 1e3, 1)),
+        _ => format!("{} s", format_trimmed(value, if value < 2.0 { 2 } else { 1 })),
     }
 }
 
@@ -23,11 +23,11 @@ pub fn judgement(lang: Lang, judged: &Judged) -> String {
     }
     // A value that misses its bound must not look equal to it.
     let is_apart = |digits: &u32| {
-        let looks = |value: Option<f64>| value.map(|value| short(value, *digits));
+        let looks = |value: Option<f64>| value.map(|value| format_trimmed(value, *digits));
         judged.passed || [judged.min, judged.max].into_iter().all(|bound| looks(bound) != looks(judged.value))
     };
     let digits = (3..9).find(is_apart).unwrap_or(3);
-    let [value, min, max] = [judged.value, judged.min, judged.max].map(|it| it.map(|it| short(it, digits)));
+    let [value, min, max] = [judged.value, judged.min, judged.max].map(|it| it.map(|it| format_trimmed(it, digits)));
     let bound = match (min, max) {
         (Some(min), Some(max)) if min == max => min,
         (Some(min), Some(max)) => lang.fill(Text::CodeBetween, &[&min, &max]),
@@ -59,7 +59,7 @@ impl Rivals {
 
     /// Whether a row has the best value of a measure, and some row a worse one.
     pub fn is_best(&self, row: &Row, place: usize) -> bool {
-        let text = |value| shown(&measures(self.role)[place], value);
+        let text = |value| format_value(&measures(self.role)[place], value);
         let sound = |row: &Row| row.value(place).filter(|_| self.shortfall(row).is_none());
         let best = self.rows.iter().filter_map(sound).reduce(f64::min).map(text);
         sound(row).is_some_and(|own| Some(text(own)) == best)
@@ -75,11 +75,13 @@ impl Rivals {
             _ => {}
         }
         if let Some(work) = self.shortfall(own) {
-            return Some(lang.fill(Text::RivalUndone, &[&short(work.undone, 0), &short(work.offered, 0)]));
+            return Some(
+                lang.fill(Text::RivalUndone, &[&format_trimmed(work.undone, 0), &format_trimmed(work.offered, 0)]),
+            );
         }
-        let name = |row: &Row| row.who.name(self.role, lang);
+        let name = |row: &Row| row.author.name(self.role, lang);
         let builtin =
-            || self.rows.iter().filter(|row| matches!(row.who, ScheduleAuthor::Builtin(_)) && row.work().is_some());
+            || self.rows.iter().filter(|row| matches!(row.author, ScheduleAuthor::Builtin(_)) && row.work().is_some());
         if let Some(twin) = builtin().find(|row| self.changes(lang, row, own).is_empty()) {
             return Some(lang.fill(Text::RivalSame, &[name(twin)]));
         }
@@ -92,7 +94,8 @@ impl Rivals {
     fn changes(&self, lang: Lang, from: &Row, to: &Row) -> Vec<String> {
         let change = |(place, measure): (usize, &Measure)| {
             let values = [from.value(place), to.value(place)];
-            let [old, new] = values.map(|value| value.map_or_else(|| "–".to_owned(), |value| shown(measure, value)));
+            let [old, new] =
+                values.map(|value| value.map_or_else(|| "–".to_owned(), |value| format_value(measure, value)));
             let text = if values[1] < values[0] { Text::RivalFalls } else { Text::RivalRises };
             (old != new).then(|| lang.fill(text, &[lang.translate(measure.label), &old, &new]))
         };
@@ -123,11 +126,11 @@ mod tests {
         let rivals = queue("task.work");
         let cell = |row: &Row, place| {
             let mark = if rivals.is_best(row, place) { "*" } else { "" };
-            format!("{mark}{}", shown(&measures(Role::Queue)[place], row.value(place).unwrap()))
+            format!("{mark}{}", format_value(&measures(Role::Queue)[place], row.value(place).unwrap()))
         };
         let rows: Vec<_> = rivals.rows.iter().map(|row| format!("{}, {}", cell(row, 0), cell(row, 1))).collect();
         assert_eq!(rows, ["5.6 s, 20 s", "10.3 s, *15 s", "5.6 s, 20 s", "*4.5 s, 20 s", "5.1 s, 21 s"]);
-        assert_eq!(rivals.rows[4].who, ScheduleAuthor::Optimum);
+        assert_eq!(rivals.rows[4].author, ScheduleAuthor::Optimum);
     }
 
     #[test]
@@ -164,8 +167,8 @@ mod tests {
             let rivals = finished(&sample(role).0, role, role.examples().next().unwrap().source);
             assert!(rivals.rows.len() > crate::script::rivals::keys(role).len(), "{role:?}");
             for row in &rivals.rows {
-                assert!(!row.who.name(role, Lang::Zh).is_ascii(), "{:?}", row.who);
-                assert!((0..measures(role).len()).all(|place| row.value(place).is_some()), "{:?}", row.who);
+                assert!(!row.author.name(role, Lang::Zh).is_ascii(), "{:?}", row.author);
+                assert!((0..measures(role).len()).all(|place| row.value(place).is_some()), "{:?}", row.author);
             }
         }
     }
@@ -185,7 +188,7 @@ mod tests {
         for (path, value) in [("nodes.0.cpu", "2"), ("script", "[{at: 2s, pause: cpu}, {at: 3s, resume: cpu}]")] {
             let scenario = sample(Role::Queue).0.with(&[(path, value)]).unwrap();
             let rivals = finished(&scenario, Role::Queue, "fn key(task, now) { 1 }");
-            assert!(rivals.rows.iter().all(|row| row.who != ScheduleAuthor::Optimum), "{path}");
+            assert!(rivals.rows.iter().all(|row| row.author != ScheduleAuthor::Optimum), "{path}");
         }
     }
 }

@@ -1,7 +1,7 @@
 //! A worker on a still stage: the page's card, drawn.
 
-use super::sample::{Legend, Sample, chip, container, mean};
-use super::words::{self, fitted};
+use super::legend::{Legend, Symbol, add_to_legend, chip, container};
+use super::text_fit::{self, truncate};
 use crate::layout::card::{Chip, WorkerModel};
 use crate::layout::geometry::Rect;
 use crate::text::{Lang, Text};
@@ -20,7 +20,7 @@ pub fn card(
 ) {
     let Rect { x, y, width, height } = at;
     let small = height < 70.0;
-    let (condition, _) = face.condition();
+    let (condition, _) = face.health_label();
     let off = matches!(condition, "crashed" | "suspected");
     pen.rect([x, y, width, height], 12.0, Style::fill(Colour::Panel));
     if face.busy > 0 {
@@ -30,7 +30,7 @@ pub fn card(
     match face.health {
         Health::Crashed => {
             pen.hatch(inner, 12.0, Style::line(Colour::Strong, 4.0).opacity(0.16));
-            mean(legend, lang, Sample::Down, Text::Crashed);
+            add_to_legend(legend, lang, Symbol::Down, Text::Crashed);
         }
         Health::Paused => {
             let mut left = x + 10.0;
@@ -56,7 +56,7 @@ pub fn card(
     }
     let edge = if off { Style::line(Colour::Strong, 1.0).dash("4 3") } else { Style::line(Colour::Line, 1.0) };
     pen.rect([x, y, width, height], 12.0, edge);
-    head(pen, lang, face, condition, at);
+    header(pen, lang, face, condition, at);
     let faded = if condition == "crashed" { 0.45 } else { 1.0 };
     let pad = if small { 8.0 } else { 12.0 };
     let (left, wide) = (x + pad, width - 2.0 * pad);
@@ -66,7 +66,7 @@ pub fn card(
     }
     let meters = face.used.iter().flatten().count() as f64 * 8.0;
     if taskless {
-        named(pen, lang, face, [left, y + 34.0, wide, height - 34.0 - meters - 12.0]);
+        container_list(pen, lang, face, [left, y + 34.0, wide, height - 34.0 - meters - 12.0]);
         return gauges(pen, face, [left, y + height - meters - 3.0, wide], faded);
     }
     let hosts = face.container_count.is_some_and(|count| count > 0);
@@ -74,9 +74,17 @@ pub fn card(
     let high = (height - 32.0 - below).clamp(8.0, 44.0);
     let top = y + 32.0 + ((height - 32.0 - below - high) / 2.0).max(0.0);
     bars(pen, face, worker, [left, top, wide, high], faded);
-    waiting(pen, lang, face, [left, y + height - meters - 20.0 - if hosts { 24.0 } else { 0.0 }], wide, faded, legend);
+    queue_slots(
+        pen,
+        lang,
+        face,
+        [left, y + height - meters - 20.0 - if hosts { 24.0 } else { 0.0 }],
+        wide,
+        faded,
+        legend,
+    );
     if hosts {
-        crates(pen, lang, face, [left, y + height - meters - 22.0], wide);
+        container_boxes(pen, lang, face, [left, y + height - meters - 22.0], wide);
     }
     gauges(pen, face, [left, y + height - meters - 3.0, wide], faded);
 }
@@ -95,12 +103,13 @@ fn gauges(pen: &mut SvgBuilder, face: &WorkerModel, [x, y, width]: [f64; 3], fad
 }
 
 /// Its name, and what it does or what ails it.
-fn head(pen: &mut SvgBuilder, lang: Lang, face: &WorkerModel, condition: &str, at: Rect) {
+fn header(pen: &mut SvgBuilder, lang: Lang, face: &WorkerModel, condition: &str, at: Rect) {
     let small = at.height < 70.0;
     let pad = if small { 8.0 } else { 12.0 };
     let (left, right, line) = (at.x + pad, at.x + at.width - pad, at.y + if small { 17.0 } else { 22.0 });
-    let name = fitted(&face.name, 13.0, (at.width - 2.0 * pad) * if small { 1.0 } else { 0.55 });
-    let room = right - left - words::width_of(&name, 13.0) - if face.cut.is_some() { 26.0 } else { 8.0 };
+    let name = truncate(&face.name, 13.0, (at.width - 2.0 * pad) * if small { 1.0 } else { 0.55 });
+    let room =
+        right - left - text_fit::width_of(&name, 13.0) - if face.unreachable_label.is_some() { 26.0 } else { 8.0 };
     pen.text(left, line, TextStyle::new(13.0, Colour::Text).bold(), &name);
     let off = matches!(condition, "crashed" | "suspected");
     let sign = match condition {
@@ -110,15 +119,15 @@ fn head(pen: &mut SvgBuilder, lang: Lang, face: &WorkerModel, condition: &str, a
     };
     let state = if small { sign.trim().to_owned() } else { format!("{sign}{}", face.state(lang)) };
     let kind = if off { TextStyle::new(12.0, Colour::Bad).bold() } else { TextStyle::new(12.0, Colour::Soft) };
-    let end = if face.cut.is_some() { right - 18.0 } else { right };
-    pen.text(end, line, kind.end(), &fitted(&state, 12.0, room));
-    if face.cut.is_some() {
-        cut(pen, [right - 7.0, line - 4.5]);
+    let end = if face.unreachable_label.is_some() { right - 18.0 } else { right };
+    pen.text(end, line, kind.end(), &truncate(&state, 12.0, room));
+    if face.unreachable_label.is_some() {
+        partition_mark(pen, [right - 7.0, line - 4.5]);
     }
 }
 
 /// The mark of a node that is cut off from a control node: a broken line.
-pub fn cut(pen: &mut SvgBuilder, [x, y]: [f64; 2]) {
+pub fn partition_mark(pen: &mut SvgBuilder, [x, y]: [f64; 2]) {
     pen.line([x - 7.0, y, x - 2.5, y], Style::line(Colour::Bad, 2.0));
     pen.line([x + 2.5, y, x + 7.0, y], Style::line(Colour::Bad, 2.0));
     pen.line([x - 2.0, y + 5.0, x + 2.0, y - 5.0], Style::line(Colour::Bad, 1.6));
@@ -147,7 +156,7 @@ fn bars(pen: &mut SvgBuilder, face: &WorkerModel, worker: &WorkerView, [x, y, wi
 }
 
 /// What waits, and places that are free.
-fn waiting(
+fn queue_slots(
     pen: &mut SvgBuilder,
     lang: Lang,
     face: &WorkerModel,
@@ -169,7 +178,7 @@ fn waiting(
         chip(pen, blocked.class, middle(place), 12.0, |colour| {
             Style::fill(colour).fill_opacity(0.25).edge(colour, 1.0).dash("2 1.5")
         });
-        mean(legend, lang, Sample::Hollow(blocked.class), Text::DoingIo);
+        add_to_legend(legend, lang, Symbol::Hollow(blocked.class), Text::DoingIo);
         place += 1;
     }
     let over = face.waiting_count + face.blocked.len() - place.min(face.waiting_count + face.blocked.len());
@@ -193,13 +202,13 @@ pub fn task(pen: &mut SvgBuilder, waiting: &Chip, [x, y]: [f64; 2], lang: Lang, 
         let (grow, line) = if waiting.age > 1 { (2.4, 2.2) } else { (2.0, 1.0) };
         let side = 12.0 + 2.0 * grow;
         pen.rect([x - side / 2.0, y - side / 2.0, side, side], 4.5, Style::line(Colour::Bad, line));
-        mean(legend, lang, Sample::Aged(waiting.class), Text::WaitsLong);
+        add_to_legend(legend, lang, Symbol::Aged(waiting.class), Text::WaitsLong);
     }
     chip(pen, waiting.class, [x, y], if waiting.age > 0 { 10.5 } else { 12.0 }, Style::fill);
 }
 
 /// Containers, by their service and their state.
-fn crates(pen: &mut SvgBuilder, lang: Lang, face: &WorkerModel, [x, y]: [f64; 2], width: f64) {
+fn container_boxes(pen: &mut SvgBuilder, lang: Lang, face: &WorkerModel, [x, y]: [f64; 2], width: f64) {
     let room = ((width / 17.0) as usize).saturating_sub(2).max(1);
     for (place, known) in face.containers.iter().take(room).enumerate() {
         container(pen, known.status, known.service, [x + place as f64 * 17.0, y]);
@@ -212,14 +221,14 @@ fn crates(pen: &mut SvgBuilder, lang: Lang, face: &WorkerModel, [x, y]: [f64; 2]
 }
 
 /// Containers with their names, a line each; those that have no line are counted.
-fn named(pen: &mut SvgBuilder, lang: Lang, face: &WorkerModel, [x, y, width, height]: [f64; 4]) {
+fn container_list(pen: &mut SvgBuilder, lang: Lang, face: &WorkerModel, [x, y, width, height]: [f64; 4]) {
     let rows = ((height / 17.0) as usize).max(1);
     let count = face.container_count.unwrap_or(0);
     let shown = if count > rows { rows - 1 } else { rows };
     for (place, known) in face.containers.iter().take(shown).enumerate() {
         let top = y + place as f64 * 17.0;
         container(pen, known.status, known.service, [x, top]);
-        pen.text(x + 19.0, top + 10.2, TextStyle::new(12.0, Colour::Text), &fitted(&known.name, 12.0, width - 19.0));
+        pen.text(x + 19.0, top + 10.2, TextStyle::new(12.0, Colour::Text), &truncate(&known.name, 12.0, width - 19.0));
     }
     let over = count.saturating_sub(shown.min(face.containers.len()));
     if over > 0 {

@@ -11,7 +11,7 @@ const ROW: f64 = 182.0;
 
 /// Draws the charts; returns their height.
 pub fn charts(pen: &mut SvgBuilder, frame: &Frame, lang: Lang, width: f64) -> f64 {
-    let (charts, columns) = (all(frame), if width < 640.0 { 1 } else { 2 });
+    let (charts, columns) = (charts_for(frame), if width < 640.0 { 1 } else { 2 });
     let rows = charts.len().div_ceil(columns);
     let area = Area::new(MARGIN, 14.0, width - 2.0 * MARGIN, rows as f64 * ROW - 14.0);
     for (index, chart) in charts.iter().enumerate() {
@@ -22,11 +22,11 @@ pub fn charts(pen: &mut SvgBuilder, frame: &Frame, lang: Lang, width: f64) -> f6
 
 /// What each chart says, in words.
 pub fn describe(frame: &Frame, lang: Lang) -> Vec<String> {
-    all(frame).iter().map(|chart| chart.describe(lang, frame.view.now)).collect()
+    charts_for(frame).iter().map(|chart| chart.describe(lang, frame.view.now)).collect()
 }
 
 /// In a run with clients or a detector, their charts and that of the queue.
-fn all(frame: &Frame) -> Vec<Chart> {
+fn charts_for(frame: &Frame) -> Vec<Chart> {
     let (metrics, reach) = (&frame.view.metrics, frame.view.now.max(Time(1)));
     let own = metrics::resilience_charts(metrics, reach);
     let usual = if own.is_empty() { usize::MAX } else { 1 };

@@ -1,9 +1,9 @@
 //! The still of the Gantt chart, up to the moment of the figure, with the nodes' names and a legend.
 
-use super::sample::{self, Legend, Sample, mean};
-use super::words::{fitted, width_of};
+use super::legend::{self, Legend, Symbol, add_to_legend};
+use super::text_fit::{truncate, width_of};
 use crate::chart::Scale;
-use crate::chart::gantt::{Gantt, lane_count, rows, shown};
+use crate::chart::gantt::{Gantt, lane_count, rows, visible_spans};
 use crate::frame::Frame;
 use crate::text::{Lang, Text};
 use switchyard::clock::Duration;
@@ -20,7 +20,7 @@ pub fn gantt(pen: &mut SvgBuilder, frame: &Frame, lang: Lang, width: f64) -> f64
         pen.text(MARGIN, TOP + 20.0, TextStyle::new(13.0, Colour::Soft), lang.translate(Text::NoSpans));
         return TOP + 40.0;
     }
-    let (window, mut shown) = shown(frame, session.spans());
+    let (window, mut shown) = visible_spans(frame, session.spans());
     let rows = rows(&frame.view.workers, &shown);
     shown.retain(|span| span.start < now);
     let lanes = f64::from(lane_count(&rows));
@@ -32,20 +32,20 @@ pub fn gantt(pen: &mut SvgBuilder, frame: &Frame, lang: Lang, width: f64) -> f64
     let chart = Gantt { scale, rows: &rows, now, known_until: now, caption, group: None };
     let mut legend = Legend::new();
     if chart.draw(pen, frame, &shown) {
-        mean(&mut legend, lang, Sample::Down, Text::Crashed);
+        add_to_legend(&mut legend, lang, Symbol::Down, Text::Crashed);
     }
     for row in &rows {
-        let (name, y) = (fitted(&row.name, 12.0, names - 8.0), chart.row_area(row).middle().1 + 4.2);
+        let (name, y) = (truncate(&row.name, 12.0, names - 8.0), chart.row_area(row).middle().1 + 4.2);
         pen.text(area.x - 10.0, y, TextStyle::new(12.0, Colour::Text).end(), &name);
     }
     for span in shown {
         if span.outcome == Outcome::Lost {
-            mean(&mut legend, lang, Sample::Stroke(Colour::Bad, "3 2"), Text::FigureLostRun);
+            add_to_legend(&mut legend, lang, Symbol::Stroke(Colour::Bad, "3 2"), Text::FigureLostRun);
         } else if span.stretch == TaskPhase::Io {
-            mean(&mut legend, lang, Sample::Hollow(span.class.0), Text::DoingIo);
+            add_to_legend(&mut legend, lang, Symbol::Hollow(span.class.0), Text::DoingIo);
         }
     }
-    let (mut all, y) = (sample::classes(frame, lang), area.bottom() + 30.0);
+    let (mut all, y) = (legend::classes(frame, lang), area.bottom() + 30.0);
     all.extend(legend);
-    y + sample::legend(pen, &all, [MARGIN, y], width - 2.0 * MARGIN, Colour::Panel)
+    y + legend::legend(pen, &all, [MARGIN, y], width - 2.0 * MARGIN, Colour::Panel)
 }

@@ -1,12 +1,12 @@
 //! The still space-time diagram: a lane for each participant, and a slanted line for each message. The rows, the messages and
 //! what lies behind them are those of the page's panel; the picture ends at the moment it is of.
 
-use super::sample::{self, Legend, Sample, mean};
-use super::words::fitted;
+use super::legend::{self, Legend, Symbol, add_to_legend};
+use super::text_fit::truncate;
 use crate::frame::Frame;
 use crate::layout::space_time::backdrop::{self, Classes, Interval, LaneState};
 use crate::layout::space_time::marks::{Dot, Line, Marks, Weight};
-use crate::layout::space_time::plan::{Owner, Rows, SPANS, Window, fitting};
+use crate::layout::space_time::plan::{Owner, Rows, SPANS, Window, best_span_index};
 use crate::text::{Lang, Text};
 use crate::ticks;
 use std::collections::BTreeMap;
@@ -16,10 +16,10 @@ use switchyard::trace::MessageKind;
 use switchyard_diagram::svg::{Colour, Style, SvgBuilder, TextStyle, number};
 
 const MARGIN: f64 = 20.0;
-const NAMES: f64 = 84.0;
+const NAMES_WIDTH: f64 = 84.0;
 const TOP: f64 = 36.0;
 /// The most messages of a picture.
-const LINES: usize = 260;
+const LINES_MAX: usize = 260;
 
 /// How the lines of one look are told apart: colour, quarters of a pixel, percent, dashed.
 type Stroke = (Colour, u8, u8, bool);
@@ -28,9 +28,9 @@ struct Picture<'a> {
     frame: &'a Frame,
     rows: Rows,
     window: Window,
-    stretches: Vec<Interval>,
+    intervals: Vec<Interval>,
     classes: Classes,
-    lane: f64,
+    lane_height: f64,
     left: f64,
     right: f64,
 }
@@ -46,42 +46,50 @@ pub fn lanes(pen: &mut SvgBuilder, frame: &Frame, lang: Lang, width: f64) -> f64
         (window, Marks::read(session.trace(), &window, &rows))
     };
     // A still picture has no tooltips: it has to be read as it is.
-    let places = (0..=fitting(session.trace())).rev();
-    let readable = places.map(ending).find(|(_, marks)| marks.lines.len() <= LINES);
+    let places = (0..=best_span_index(session.trace())).rev();
+    let readable = places.map(ending).find(|(_, marks)| marks.lines.len() <= LINES_MAX);
     let (window, marks) = readable.unwrap_or_else(|| ending(0));
     let mut classes = Classes::default();
-    classes.follow(frame);
-    let lane = (420.0 / rows.owners.len().max(1) as f64).clamp(14.0, 34.0);
-    let stretches = backdrop::stretches(frame, &rows, window);
-    let picture =
-        Picture { frame, rows, window, stretches, classes, lane, left: MARGIN + NAMES, right: width - MARGIN };
-    picture.ground(pen, lang);
+    classes.update(frame);
+    let lane_height = (420.0 / rows.owners.len().max(1) as f64).clamp(14.0, 34.0);
+    let intervals = backdrop::intervals(frame, &rows, window);
+    let picture = Picture {
+        frame,
+        rows,
+        window,
+        intervals,
+        classes,
+        lane_height,
+        left: MARGIN + NAMES_WIDTH,
+        right: width - MARGIN,
+    };
+    picture.background(pen, lang);
     let mut legend = Legend::new();
-    for stretch in &picture.stretches {
-        picture.stretch(pen, lang, stretch, &mut legend);
+    for stretch in &picture.intervals {
+        picture.interval(pen, lang, stretch, &mut legend);
     }
     picture.lines(pen, lang, &marks.lines, &mut legend);
     for dot in marks.dots.iter().filter(|dot| dot.at >= window.from && dot.at <= now) {
         picture.dot(pen, dot);
     }
-    let bottom = TOP + lane * picture.rows.owners.len() as f64;
+    let bottom = TOP + lane_height * picture.rows.owners.len() as f64;
     pen.line([picture.right, TOP, picture.right, bottom], Style::line(Colour::Accent, 1.5));
-    legend.extend(sample::classes(frame, lang));
-    bottom + 12.0 + sample::legend(pen, &legend, [MARGIN, bottom + 12.0], width - 2.0 * MARGIN, Colour::Panel)
+    legend.extend(legend::classes(frame, lang));
+    bottom + 12.0 + legend::legend(pen, &legend, [MARGIN, bottom + 12.0], width - 2.0 * MARGIN, Colour::Panel)
 }
 
 impl Picture<'_> {
     fn x(&self, at: Time) -> f64 {
-        self.left + self.window.share(at) * (self.right - self.left)
+        self.left + self.window.fraction(at) * (self.right - self.left)
     }
 
     fn y(&self, row: usize) -> f64 {
-        TOP + self.lane * (row as f64 + 0.5)
+        TOP + self.lane_height * (row as f64 + 0.5)
     }
 
     /// The time axis, the lanes and their names.
-    fn ground(&self, pen: &mut SvgBuilder, lang: Lang) {
-        let bottom = TOP + self.lane * self.rows.owners.len() as f64;
+    fn background(&self, pen: &mut SvgBuilder, lang: Lang) {
+        let bottom = TOP + self.lane_height * self.rows.owners.len() as f64;
         let most = ((self.right - self.left) / 110.0).max(2.0) as u64;
         for (at, label) in ticks::times(self.window.from, self.window.to(), most) {
             let x = self.x(at);
@@ -104,33 +112,34 @@ impl Picture<'_> {
                 self.left - 10.0,
                 y + 4.2,
                 TextStyle::new(12.0, Colour::Text).end(),
-                &fitted(&name, 12.0, NAMES - 12.0),
+                &truncate(&name, 12.0, NAMES_WIDTH - 12.0),
             );
         }
     }
 
-    fn stretch(&self, pen: &mut SvgBuilder, lang: Lang, stretch: &Interval, legend: &mut Legend) {
+    fn interval(&self, pen: &mut SvgBuilder, lang: Lang, stretch: &Interval, legend: &mut Legend) {
         let left = self.x(stretch.from).max(self.left);
         let right = self.x(stretch.to.min(self.window.to())).min(self.right);
         if right <= left {
             return;
         }
         let y = self.y(stretch.row);
-        let bar = |part: f64| [left, y - self.lane * part / 2.0, (right - left).max(1.0), self.lane * part];
-        match stretch.what {
+        let bar =
+            |part: f64| [left, y - self.lane_height * part / 2.0, (right - left).max(1.0), self.lane_height * part];
+        match stretch.state {
             LaneState::Role(term, Role::Leader) => {
                 pen.rect(bar(0.78), 3.0, Style::fill(Colour::term(term)).fill_opacity(0.3));
-                mean(legend, lang, Sample::Crown(term), Text::Leader);
+                add_to_legend(legend, lang, Symbol::Crown(term), Text::Leader);
             }
             LaneState::Role(term, Role::Candidate | Role::PreCandidate) => {
                 pen.hatch(bar(0.78), 6.0, Style::line(Colour::term(term), 2.5));
-                mean(legend, lang, Sample::Candidate(term), Text::Candidate);
+                add_to_legend(legend, lang, Symbol::Candidate(term), Text::Candidate);
             }
             LaneState::Role(_, Role::Follower) => {}
             LaneState::Down => {
                 pen.rect([left, y - 1.5, right - left, 3.0], 0.0, Style::fill(Colour::Panel));
                 pen.line([left, y, right, y], Style::line(Colour::Bad, 1.4).dash("4 3"));
-                mean(legend, lang, Sample::Stroke(Colour::Bad, "4 3"), Text::Crashed);
+                add_to_legend(legend, lang, Symbol::Stroke(Colour::Bad, "4 3"), Text::Crashed);
             }
             LaneState::Run(class, _) => {
                 pen.rect(bar(0.46), 2.0, Style::fill(Colour::class(class.0)).fill_opacity(0.32))
@@ -143,8 +152,8 @@ impl Picture<'_> {
         let mut heads: BTreeMap<Colour, String> = BTreeMap::new();
         let mut lost = Vec::new();
         for line in lines {
-            let Some(([x1, y1, x2, y2], ends_here)) = self.ends(line) else { continue };
-            let stroke = self.look(line);
+            let Some(([x1, y1, x2, y2], ends_here)) = self.clip_line(line) else { continue };
+            let stroke = self.stroke(line);
             strokes.entry(stroke).or_default().push_str(&format!(
                 "M{} {}L{} {}",
                 number(x1),
@@ -172,15 +181,15 @@ impl Picture<'_> {
             pen.path(data, Style::fill(*colour));
         }
         for at in &lost {
-            sample::cross(pen, *at, 3.6, 2.0);
+            legend::cross(pen, *at, 3.6, 2.0);
         }
         if !lost.is_empty() {
-            mean(legend, lang, Sample::Lost, Text::FigureLost);
+            add_to_legend(legend, lang, Symbol::Lost, Text::FigureLost);
         }
     }
 
     /// A line as far as it lies in the picture, and whether its end does.
-    fn ends(&self, line: &Line) -> Option<([f64; 4], bool)> {
+    fn clip_line(&self, line: &Line) -> Option<([f64; 4], bool)> {
         let (x1, y1) = (self.x(line.times.0), self.y(line.rows.0));
         let (x2, y2) = (self.x(line.times.1), self.y(line.rows.1));
         let part = if line.lost { 0.75 } else { 1.0 };
@@ -195,15 +204,15 @@ impl Picture<'_> {
         Some(([start[0], start[1], end[0], end[1]], x2 <= self.right))
     }
 
-    fn look(&self, line: &Line) -> Stroke {
+    fn stroke(&self, line: &Line) -> Stroke {
         let class = line.task.and_then(|task| self.classes.known.get(task.index()));
-        match (line.what, class) {
+        match (line.kind, class) {
             (MessageKind::Heartbeat | MessageKind::LeaderBeat | MessageKind::Ack | MessageKind::AppendReply, _) => {
                 (Colour::Soft, 3, 40, line.lost)
             }
             (_, Some(class)) => (Colour::class(class.0), 5, 90, line.lost),
             (_, None) => {
-                (backdrop::term_of(&self.stretches, line).map_or(Colour::Soft, Colour::term), 5, 80, line.lost)
+                (backdrop::term_of(&self.intervals, line).map_or(Colour::Soft, Colour::term), 5, 80, line.lost)
             }
         }
     }
@@ -216,12 +225,12 @@ impl Picture<'_> {
             Weight::Plain => {
                 pen.circle(x, y, 2.5, Style::fill(class.map_or(Colour::Text, |class| Colour::class(class.0))))
             }
-            Weight::Crown => {
+            Weight::Elected => {
                 let data = "M-6 4L-7 -4L-3 0L0 -6L3 0L7 -4L6 4Z";
                 pen.moved(x, y, 1.0, |pen| pen.path(data, Style::fill(Colour::Text)));
             }
-            Weight::Fault => sample::cross(pen, [x, y], 4.5, 2.75),
-            Weight::Back => pen.line([x, y - 5.0, x, y + 5.0], Style::line(Colour::Good, 2.75)),
+            Weight::Fault => legend::cross(pen, [x, y], 4.5, 2.75),
+            Weight::Recovery => pen.line([x, y - 5.0, x, y + 5.0], Style::line(Colour::Good, 2.75)),
         }
     }
 }

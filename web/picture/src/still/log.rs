@@ -1,17 +1,17 @@
 //! The logs of all control nodes in one table: a row for each node, a column for each index, the colour of a cell the term
 //! of its entry. The newest columns that fit are drawn.
 
-use super::sample::{self, Legend, Sample, mean};
-use super::words::fitted;
+use super::legend::{self, Legend, Symbol, add_to_legend};
+use super::text_fit::truncate;
 use crate::frame::Frame;
-use crate::layout::log::{Shown, entry};
+use crate::layout::log::{LogCell, entry};
 use crate::text::{Lang, Text};
 use crate::wording::vocabulary::Vocabulary;
 use switchyard::view::{ControlView, Health};
 use switchyard_diagram::svg::{Colour, Style, SvgBuilder, TextStyle};
 
 const MARGIN: f64 = 20.0;
-const NAMES: f64 = 84.0;
+const NAMES_WIDTH: f64 = 84.0;
 const TOP: f64 = 38.0;
 const COLUMN: f64 = 34.0;
 const ROW: f64 = 30.0;
@@ -23,7 +23,7 @@ pub fn log(pen: &mut SvgBuilder, frame: &Frame, lang: Lang, width: f64) -> f64 {
         pen.text(MARGIN, TOP, TextStyle::new(13.0, Colour::Soft), lang.translate(Text::NoLog));
         return TOP + 16.0;
     }
-    let columns = (((width - 2.0 * MARGIN - NAMES) / COLUMN) as u64).max(1);
+    let columns = (((width - 2.0 * MARGIN - NAMES_WIDTH) / COLUMN) as u64).max(1);
     let last = nodes.iter().map(|node| node.replica.last_index.0).max().unwrap_or(0);
     // One more than the last: where the leader writes next.
     let start = (last + 2).saturating_sub(columns).max(1);
@@ -31,7 +31,7 @@ pub fn log(pen: &mut SvgBuilder, frame: &Frame, lang: Lang, width: f64) -> f64 {
     let mut legend = Legend::new();
     pen.text(MARGIN, TOP - 12.0, TextStyle::new(11.0, Colour::Soft), lang.translate(Text::Node));
     for place in 0..columns {
-        let x = MARGIN + NAMES + place as f64 * COLUMN + COLUMN / 2.0;
+        let x = MARGIN + NAMES_WIDTH + place as f64 * COLUMN + COLUMN / 2.0;
         pen.text(x, TOP - 12.0, TextStyle::new(11.0, Colour::Soft).middle(), &(start + place).to_string());
     }
     for (row, node) in nodes.iter().enumerate() {
@@ -40,22 +40,22 @@ pub fn log(pen: &mut SvgBuilder, frame: &Frame, lang: Lang, width: f64) -> f64 {
         let believed = leader.and_then(|leader| leader.replica.peers.iter().find(|peer| peer.id == node.id));
         for place in 0..columns {
             let index = start + place;
-            let at = [MARGIN + NAMES + place as f64 * COLUMN + 2.0, y + 2.0, COLUMN - 4.0, ROW - 4.0];
+            let at = [MARGIN + NAMES_WIDTH + place as f64 * COLUMN + 2.0, y + 2.0, COLUMN - 4.0, ROW - 4.0];
             let drawn = cell(pen, words, node, index, at, &mut legend);
             if believed.is_some_and(|peer| peer.match_index.0 == index) {
                 let [x, y] = [at[0] + at[2] - 2.0, at[1] + 2.0];
                 pen.circle(x, y, 4.6, Style::fill(Colour::Panel));
                 pen.circle(x, y, 3.2, Style::fill(Colour::Text));
-                mean(&mut legend, lang, Sample::Glyph("●"), Text::FigureMatch);
+                add_to_legend(&mut legend, lang, Symbol::Glyph("●"), Text::FigureMatch);
             }
             if !drawn && believed.is_some_and(|peer| peer.next_index.0 == index) {
                 arrow(pen, at);
-                mean(&mut legend, lang, Sample::Glyph("↑"), Text::FigureNext);
+                add_to_legend(&mut legend, lang, Symbol::Glyph("↑"), Text::FigureNext);
             }
         }
     }
     let bottom = TOP + nodes.len() as f64 * ROW;
-    bottom + 14.0 + sample::legend(pen, &legend, [MARGIN, bottom + 14.0], width - 2.0 * MARGIN, Colour::Panel)
+    bottom + 14.0 + legend::legend(pen, &legend, [MARGIN, bottom + 14.0], width - 2.0 * MARGIN, Colour::Panel)
 }
 
 fn name(pen: &mut SvgBuilder, words: Vocabulary, node: &ControlView, leader: Option<&ControlView>, y: f64) {
@@ -70,7 +70,7 @@ fn name(pen: &mut SvgBuilder, words: Vocabulary, node: &ControlView, leader: Opt
         false => pen.circle(MARGIN + 7.0, middle, 5.0, look),
     }
     let kind = TextStyle::new(13.0, if faded { Colour::Soft } else { Colour::Text }).bold();
-    pen.text(MARGIN + 22.0, middle + 4.6, kind, &fitted(&node.name, 13.0, NAMES - 30.0));
+    pen.text(MARGIN + 22.0, middle + 4.6, kind, &truncate(&node.name, 13.0, NAMES_WIDTH - 30.0));
 }
 
 /// A cell of the table; false when nothing stands there.
@@ -86,32 +86,32 @@ fn cell(
     let [x, y, width, height] = at;
     let faded = if node.health == Health::Crashed { 0.45 } else { 1.0 };
     match entry(node, words, index) {
-        Shown::Hole => pen.circle(x + width / 2.0, y + height / 2.0, 4.0, Style::line(Colour::Soft, 1.2)),
-        Shown::Nothing => return false,
-        Shown::Snapshot { term } => {
+        LogCell::Hole => pen.circle(x + width / 2.0, y + height / 2.0, 4.0, Style::line(Colour::Soft, 1.2)),
+        LogCell::Nothing => return false,
+        LogCell::Snapshot { term } => {
             let colour = Colour::term(term);
             pen.rect(at, 6.0, Style::fill(colour).fill_opacity(0.3).opacity(faded));
             pen.hatch([x + 2.0, y + 2.0, width - 4.0, height - 4.0], 6.0, Style::line(colour, 1.6).opacity(faded));
-            mean(legend, lang, Sample::Down, Text::FigureSnapshot);
+            add_to_legend(legend, lang, Symbol::Down, Text::FigureSnapshot);
         }
-        Shown::Entry { term, text, open } => {
+        LogCell::Entry { term, text, is_uncommitted } => {
             let colour = Colour::term(term);
-            let look = match open {
+            let look = match is_uncommitted {
                 true => Style::fill(colour).fill_opacity(0.22).edge(colour, 1.2).dash("4 3"),
                 false => Style::fill(colour),
             };
             pen.rect(at, 6.0, look.opacity(faded));
-            let on = if open { Colour::Text } else { Colour::OnTerm };
+            let on = if is_uncommitted { Colour::Text } else { Colour::OnTerm };
             let kind = TextStyle::new(12.5, on).bold().middle();
             pen.text(x + width / 2.0, y + height / 2.0 + 4.4, kind, &text);
             if index <= replica.last_applied.0 {
                 let line = [x + 6.0, y + height - 4.0, x + width - 6.0, y + height - 4.0];
                 pen.line(line, Style::line(on, 2.0).opacity(0.6));
-                mean(legend, lang, Sample::Applied(term), Text::FigureApplied);
-            } else if open {
-                mean(legend, lang, Sample::Dashed(term), Text::FigureOpen);
+                add_to_legend(legend, lang, Symbol::Applied(term), Text::FigureApplied);
+            } else if is_uncommitted {
+                add_to_legend(legend, lang, Symbol::Dashed(term), Text::FigureOpen);
             } else {
-                mean(legend, lang, Sample::Term(term), Text::FigureCommitted);
+                add_to_legend(legend, lang, Symbol::Term(term), Text::FigureCommitted);
             }
         }
     }

@@ -1,11 +1,11 @@
 //! Protocols side by side: their rings, and the table of their words and costs.
 
-use super::words::{fitted, wrapped};
+use super::text_fit::{truncate, wrap};
 use super::{ring, stage};
 use crate::frame::Frame;
 use crate::layout::geometry::Rect;
 use crate::layout::protocols::{self, Cell, Row};
-use crate::layout::tracks::Plan;
+use crate::layout::tracks::StageLayout;
 use crate::text::{Lang, Text};
 use switchyard_diagram::svg::{Colour, Style, SvgBuilder, TextStyle};
 
@@ -23,9 +23,9 @@ pub fn protocols(pen: &mut SvgBuilder, run: &Frame, lang: Lang, width: f64) -> f
     let scale = (column / BOX[0]).min(1.0);
     for (place, (lane, name)) in lanes.iter().zip(protocols::names(lanes, lang)).enumerate() {
         let status = protocols::status(lane, lang);
-        pen.text(left(place), 34.0, TextStyle::new(15.0, Colour::Text).bold(), &fitted(&name, 15.0, column - 8.0));
+        pen.text(left(place), 34.0, TextStyle::new(15.0, Colour::Text).bold(), &truncate(&name, 15.0, column - 8.0));
         let colour = if status.is_bad { Colour::Bad } else { Colour::Good };
-        pen.text(left(place), 52.0, TextStyle::new(12.0, colour), &fitted(&status.text, 12.0, column - 8.0));
+        pen.text(left(place), 52.0, TextStyle::new(12.0, colour), &truncate(&status.text, 12.0, column - 8.0));
         pen.moved(left(place) - 20.0 * scale, 60.0, scale, |pen| control_plane(pen, lane, lang));
     }
     let mut y = 68.0 + BOX[1] * scale;
@@ -52,7 +52,7 @@ pub fn protocols(pen: &mut SvgBuilder, run: &Frame, lang: Lang, width: f64) -> f
 }
 
 /// The table in words.
-pub fn told(lanes: &[Frame], lang: Lang) -> Vec<String> {
+pub fn describe(lanes: &[Frame], lang: Lang) -> Vec<String> {
     let names = protocols::names(lanes, lang);
     let sentence = |row: Row| {
         let cells = names.iter().zip(&row.cells).map(|(name, cell)| format!("{name} {}", text(cell)));
@@ -69,11 +69,11 @@ fn rows(lanes: &[Frame], lang: Lang) -> impl Iterator<Item = Row> {
     };
     let log = Row { label: lang.translate(Text::LeadersLog), cells: lanes.iter().map(letters).collect() };
     let log = Some(log).filter(|log| log.cells.iter().any(|cell| !cell.text.is_empty()));
-    protocols::rosetta(lanes, lang).into_iter().chain(log).chain(protocols::costs(lanes, lang))
+    protocols::live_rows(lanes, lang).into_iter().chain(log).chain(protocols::cost_rows(lanes, lang))
 }
 
 fn text(cell: &Cell) -> String {
-    match cell.aside.as_str() {
+    match cell.note.as_str() {
         "" => cell.text.clone(),
         aside => format!("{} · {aside}", cell.text),
     }
@@ -81,7 +81,7 @@ fn text(cell: &Cell) -> String {
 
 /// Wrapped text below a point; tells how high it is.
 fn block(pen: &mut SvgBuilder, [x, y]: [f64; 2], width: f64, kind: TextStyle, text: &str) -> f64 {
-    wrapped(text, 12.0, width - 12.0, 8).iter().fold(0.0, |height, line| {
+    wrap(text, 12.0, width - 12.0, 8).iter().fold(0.0, |height, line| {
         pen.text(x, y + height + LINE, kind, line);
         height + LINE
     })
@@ -91,6 +91,9 @@ fn control_plane(pen: &mut SvgBuilder, lane: &Frame, lang: Lang) {
     let area = Rect { x: 60.0, y: 30.0, width: 250.0, height: 250.0 };
     ring::mesh(pen, lane, lang, area, &mut Vec::new());
     ring::glyphs(pen, lane, lang, area, &mut Vec::new());
-    let plan = Plan { places: ring::places(&lane.view.control, area).into_iter().collect(), ..Plan::default() };
-    lane.view.messages.iter().for_each(|message| stage::travel(pen, &lane.view, &plan, message));
+    let plan = StageLayout {
+        rects: ring::node_rects(&lane.view.control, area).into_iter().collect(),
+        ..StageLayout::default()
+    };
+    lane.view.messages.iter().for_each(|message| stage::message_in_flight(pen, &lane.view, &plan, message));
 }

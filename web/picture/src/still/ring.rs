@@ -1,10 +1,10 @@
 //! The control plane on a still stage: the ring with its glyphs, or one disc.
 
-use super::sample::{self, Legend, Sample, mean};
-use super::words::width_of;
+use super::legend::{self, Legend, Symbol, add_to_legend};
+use super::text_fit::width_of;
 use crate::frame::Frame;
-use crate::layout::cuts;
 use crate::layout::geometry::Rect;
+use crate::layout::partitions;
 use crate::layout::ring::{self, CROWN, ControlNodeModel, ballot_at, centre_label, seat_at, side_of};
 use crate::text::{Lang, Text};
 use crate::wording::vocabulary::Vocabulary;
@@ -15,7 +15,7 @@ use switchyard::view::{ControlView, Health};
 use switchyard_diagram::svg::{Colour, Style, SvgBuilder, TextStyle, number};
 
 /// The boxes of the nodes in a ring that fills `area`.
-pub fn places(nodes: &[ControlView], area: Rect) -> Vec<(Site, Rect)> {
+pub fn node_rects(nodes: &[ControlView], area: Rect) -> Vec<(Site, Rect)> {
     let count = nodes.len();
     let size = area.width * if count > 5 { 0.16 } else { 0.19 };
     let place = |(place, node): (usize, &ControlView)| {
@@ -37,7 +37,7 @@ pub fn mesh(pen: &mut SvgBuilder, frame: &Frame, lang: Lang, area: Rect, legend:
     let unit = area.width / 100.0;
     let [x, y] = point(area, [50.0, 50.0]);
     pen.circle(x, y, area.width * 0.36, Style::line(Colour::Line, 1.0));
-    let groups = cuts::groups(view);
+    let groups = partitions::groups(view);
     let cut =
         |from: usize, to: usize| view.cuts.contains(&(Site::Control(nodes[from].id), Site::Control(nodes[to].id)));
     let drawn = |line: [f64; 4]| {
@@ -58,21 +58,21 @@ pub fn mesh(pen: &mut SvgBuilder, frame: &Frame, lang: Lang, area: Rect, legend:
         };
         pen.line(drawn([x1, y1, x2, y2]), look);
         if ab || ba {
-            mean(legend, lang, Sample::Cut, Text::FigureCut);
+            add_to_legend(legend, lang, Symbol::Cut, Text::FigureCut);
         }
         if ab != ba {
             // The way that is open.
-            let (x, y, angle) = cuts::arrow(if ab { [x2, y2, x1, y1] } else { [x1, y1, x2, y2] });
+            let (x, y, angle) = partitions::arrow(if ab { [x2, y2, x1, y1] } else { [x1, y1, x2, y2] });
             let [x, y] = point(area, [x, y]);
-            head(pen, [x, y], angle, 7.0, Colour::Bad);
+            arrowhead(pen, [x, y], angle, 7.0, Colour::Bad);
         }
     }
-    for rift in cuts::partition_lines(&groups) {
-        let parts = if count < 3 { vec![rift] } else { cuts::spared(rift) };
+    for rift in partitions::partition_lines(&groups) {
+        let parts = if count < 3 { vec![rift] } else { partitions::clip_centre(rift) };
         for part in parts {
             pen.line(drawn(part), Style::line(Colour::Bad, 1.1 * unit).dash("13 7"));
         }
-        mean(legend, lang, Sample::Cut, Text::FigureCut);
+        add_to_legend(legend, lang, Symbol::Cut, Text::FigureCut);
     }
     let Some([term, said, committed]) = centre_label(frame, lang) else { return };
     // Between three discs that are near there is no room for the second.
@@ -88,7 +88,7 @@ pub fn mesh(pen: &mut SvgBuilder, frame: &Frame, lang: Lang, area: Rect, legend:
 }
 
 /// An arrowhead that points at an angle in degrees.
-pub fn head(pen: &mut SvgBuilder, [x, y]: [f64; 2], angle: f64, size: f64, colour: Colour) {
+pub fn arrowhead(pen: &mut SvgBuilder, [x, y]: [f64; 2], angle: f64, size: f64, colour: Colour) {
     let (sin, cos) = libm::sincos(angle * TAU / 360.0);
     let at = |along: f64, across: f64| {
         format!("{} {}", number(x + along * cos - across * sin), number(y + along * sin + across * cos))
@@ -101,19 +101,21 @@ pub fn head(pen: &mut SvgBuilder, [x, y]: [f64; 2], angle: f64, size: f64, colou
 pub fn glyphs(pen: &mut SvgBuilder, frame: &Frame, lang: Lang, area: Rect, legend: &mut Legend) {
     let nodes = &frame.view.control;
     let count = nodes.len();
-    for (place, (node, (_, at))) in nodes.iter().zip(places(nodes, area)).enumerate() {
+    for (place, (node, (_, at))) in nodes.iter().zip(node_rects(nodes, area)).enumerate() {
         let seat = ControlNodeModel::of(node, nodes, Vocabulary::of(&frame.view, lang));
         pen.moved(at.x, at.y, at.width / 80.0, |pen| glyph(pen, frame, node, &seat, place, count));
         name(pen, lang, &seat, side_of(seat_at(place, count)), at);
         let term = seat.term;
         match seat.role {
-            _ if seat.health == Health::Crashed => mean(legend, lang, Sample::Down, Text::Crashed),
-            Role::Leader => mean(legend, lang, Sample::Crown(term), Text::Leader),
-            Role::Candidate | Role::PreCandidate => mean(legend, lang, Sample::Candidate(term), Text::Candidate),
+            _ if seat.health == Health::Crashed => add_to_legend(legend, lang, Symbol::Down, Text::Crashed),
+            Role::Leader => add_to_legend(legend, lang, Symbol::Crown(term), Text::Leader),
+            Role::Candidate | Role::PreCandidate => {
+                add_to_legend(legend, lang, Symbol::Candidate(term), Text::Candidate)
+            }
             Role::Follower => {}
         }
-        if seat.timed && seat.health != Health::Crashed {
-            mean(legend, lang, Sample::Timer(term), if seat.leased { Text::Lease } else { Text::ElectionIn });
+        if seat.has_timer && seat.health != Health::Crashed {
+            add_to_legend(legend, lang, Symbol::Timer(term), if seat.leased { Text::Lease } else { Text::ElectionIn });
         }
     }
 }
@@ -132,7 +134,7 @@ fn glyph(pen: &mut SvgBuilder, frame: &Frame, node: &ControlView, seat: &Control
         _ => rim,
     };
     pen.circle(40.0, 40.0, 36.0, rim);
-    if let Some(timer) = node.election.as_ref().or(node.lease.as_ref()).filter(|_| seat.timed && !crashed) {
+    if let Some(timer) = node.election.as_ref().or(node.lease.as_ref()).filter(|_| seat.has_timer && !crashed) {
         let left = timer.due.since(frame.view.now).0 as f64 / timer.due.since(timer.set).0.max(1) as f64;
         arc(pen, left.clamp(0.0, 1.0), colour);
     }
@@ -163,7 +165,7 @@ fn glyph(pen: &mut SvgBuilder, frame: &Frame, node: &ControlView, seat: &Control
     }
     let size = if shape.starts_with("candidate") { 15.0 } else { 19.0 };
     let on = if crashed { Colour::Soft } else { on };
-    pen.text(40.0, 40.0 + size * 0.36, TextStyle::new(size, on).bold().middle(), &seat.period);
+    pen.text(40.0, 40.0 + size * 0.36, TextStyle::new(size, on).bold().middle(), &seat.term_label);
     if leads {
         pen.moved(0.0, -13.0, 1.0, |pen| {
             pen.path(CROWN, Style::line(Colour::Stage, 3.0));
@@ -175,7 +177,7 @@ fn glyph(pen: &mut SvgBuilder, frame: &Frame, node: &ControlView, seat: &Control
     }
     if crashed {
         pen.circle(64.0, 16.0, 10.0, Style::fill(Colour::Stage).edge(Colour::Bad, 2.0));
-        sample::cross(pen, [64.0, 16.0], 4.0, 2.4);
+        legend::cross(pen, [64.0, 16.0], 4.0, 2.4);
     }
 }
 
@@ -193,8 +195,8 @@ fn arc(pen: &mut SvgBuilder, left: f64, colour: Colour) {
 
 /// A node's name outside the ring, with what it is or what ails it.
 fn name(pen: &mut SvgBuilder, lang: Lang, seat: &ControlNodeModel, side: &str, at: Rect) {
-    let (_, condition) = seat.condition();
-    let said = condition.map_or(seat.part, |text| lang.translate(text));
+    let (_, condition) = seat.health_label();
+    let said = condition.map_or(seat.role_label, |text| lang.translate(text));
     let small = match seat.health {
         Health::Crashed => TextStyle::new(11.0, Colour::Bad).bold(),
         _ => TextStyle::new(11.0, Colour::Soft),
@@ -215,7 +217,7 @@ fn name(pen: &mut SvgBuilder, lang: Lang, seat: &ControlNodeModel, side: &str, a
 /// A control plane that is not replicated: the ledger as one disc.
 pub fn disc(pen: &mut SvgBuilder, frame: &Frame, lang: Lang, at: Rect) {
     let middle = at.middle();
-    let (big, small) = ring::recorded(&frame.view);
+    let (big, small) = ring::ledger_count(&frame.view);
     pen.circle(middle.x, middle.y, at.width / 2.0 + 6.5, Style::fill(Colour::Stage).edge(Colour::Line, 1.0));
     pen.circle(middle.x, middle.y, at.width / 2.0, Style::fill(Colour::Panel).edge(Colour::Line, 1.0));
     pen.text(

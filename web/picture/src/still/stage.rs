@@ -2,17 +2,17 @@
 //!
 //! Places are reckoned here where the page leaves them to its style sheet; tracks, glyphs and faces are the page's own.
 
-use super::sample::{self, Legend, Sample, chip, mean};
-use super::words::fitted;
+use super::legend::{self, Legend, Symbol, add_to_legend, chip};
+use super::text_fit::truncate;
 use super::{card, ring};
 use crate::frame::Frame;
 use crate::layout::card::{CardSpace, Chip, WorkerModel};
-use crate::layout::cuts;
 use crate::layout::geometry::Rect;
-use crate::layout::map::Plan as Map;
+use crate::layout::map::MapLayout as Map;
 use crate::layout::message::{self, hue_of, shape_of};
-use crate::layout::stage::{CARDS, CENTRAL, FEW, MANY, policies_label, side_by_side};
-use crate::layout::tracks::{GAP, Plan};
+use crate::layout::partitions;
+use crate::layout::stage::{CARDS_MAX, CENTRAL_TASKS_MAX, FEW_WORKERS, MANY_WORKERS, column_counts, policies_label};
+use crate::layout::tracks::{GAP, StageLayout};
 use crate::numbers;
 use crate::text::{Lang, Text};
 use crate::wording::container::status_text;
@@ -23,8 +23,8 @@ use switchyard_diagram::svg::{Colour, Style, SvgBuilder, TextStyle};
 
 const MARGIN: f64 = 24.0;
 /// The width of the column of clients and gateway.
-const SOURCES: f64 = 150.0;
-const BETWEEN: f64 = 28.0;
+const SOURCES_WIDTH: f64 = 150.0;
+const COLUMN_GAP: f64 = 28.0;
 /// Where columns begin, below their headings.
 const TOP: f64 = 46.0;
 /// Below this width workers stand under the control plane, as on a phone: beside it there is no room for them.
@@ -37,7 +37,7 @@ struct Cards {
     columns: usize,
     width: f64,
     height: f64,
-    room: CardSpace,
+    space: CardSpace,
 }
 
 /// Draws the stage; tells how high it is.
@@ -58,9 +58,9 @@ pub fn stage(pen: &mut SvgBuilder, frame: &Frame, lang: Lang, width: f64, with_l
         false => ring::mesh(pen, frame, lang, hub, &mut legend),
     }
     if !bare && view.binding == Binding::Late {
-        central(pen, frame, lang, &plan, &mut legend);
+        central_queue(pen, frame, lang, &plan, &mut legend);
     }
-    match workers.len() > CARDS {
+    match workers.len() > CARDS_MAX {
         true => map(pen, &plan, &workers),
         false => cards(pen, frame, lang, &plan, &workers, &mut legend),
     }
@@ -68,28 +68,28 @@ pub fn stage(pen: &mut SvgBuilder, frame: &Frame, lang: Lang, width: f64, with_l
         ring::glyphs(pen, frame, lang, hub, &mut legend);
     }
     for message in &view.messages {
-        travel(pen, view, &plan, message);
+        message_in_flight(pen, view, &plan, message);
     }
     if !with_legend {
         return bottom + 12.0;
     }
-    let mut all = messages(lang, &view.messages);
+    let mut all = message_legend(lang, &view.messages);
     all.extend(legend);
-    all.extend(sample::classes(frame, lang));
+    all.extend(legend::classes(frame, lang));
     if !view.services.is_empty() {
-        all.extend(containers(lang));
+        all.extend(container_legend(lang));
     }
-    bottom + 14.0 + sample::legend(pen, &all, [MARGIN, bottom + 14.0], width - 2.0 * MARGIN, Colour::Stage)
+    bottom + 14.0 + legend::legend(pen, &all, [MARGIN, bottom + 14.0], width - 2.0 * MARGIN, Colour::Stage)
 }
 
 /// The ring's box around its hub, which is inset by a seventh.
-fn ring_area(plan: &Plan) -> Rect {
+fn ring_area(plan: &StageLayout) -> Rect {
     let side = plan.hub.width / 0.72;
     Rect { x: plan.hub.x - side * 0.14, y: plan.hub.y - side * 0.14, width: side, height: side }
 }
 
 /// Where everything stands, and where all of it ends.
-fn lay_out(view: &View, workers: &[&WorkerView], width: f64, bare: bool) -> (Plan, f64) {
+fn lay_out(view: &View, workers: &[&WorkerView], width: f64, bare: bool) -> (StageLayout, f64) {
     let replicated = !view.control.is_empty();
     let inner = width - 2.0 * MARGIN;
     let below = !bare && width < SIDE_BY_SIDE_WIDTH;
@@ -97,13 +97,13 @@ fn lay_out(view: &View, workers: &[&WorkerView], width: f64, bare: bool) -> (Pla
     let entered = !view.classes.is_empty() || view.services.is_empty();
     let plane = match (bare, replicated) {
         (true, _) => inner.min(460.0),
-        _ if below => inner - if entered { SOURCES + BETWEEN } else { 0.0 },
-        (_, true) => ((inner - SOURCES - 2.0 * BETWEEN) * 0.52).clamp(220.0, 440.0),
+        _ if below => inner - if entered { SOURCES_WIDTH + COLUMN_GAP } else { 0.0 },
+        (_, true) => ((inner - SOURCES_WIDTH - 2.0 * COLUMN_GAP) * 0.52).clamp(220.0, 440.0),
         _ => 176.0,
     };
     let left = match (bare, entered) {
         (true, _) => (width - plane) / 2.0,
-        (_, true) => MARGIN + SOURCES + BETWEEN,
+        (_, true) => MARGIN + SOURCES_WIDTH + COLUMN_GAP,
         _ => MARGIN,
     };
     // Beside the discs stand names.
@@ -111,28 +111,28 @@ fn lay_out(view: &View, workers: &[&WorkerView], width: f64, bare: bool) -> (Pla
     let ring_top = TOP + if replicated { 34.0 } else { 0.0 };
     let ring_high =
         if !replicated { 152.0 } else { side * if view.control.len() % 2 == 1 { 0.92 } else { 0.96 } + 34.0 };
-    let grid_x = if below { MARGIN } else { left + plane + BETWEEN };
+    let grid_x = if below { MARGIN } else { left + plane + COLUMN_GAP };
     let grid_width = width - MARGIN - grid_x;
     let sizes = sizes(workers.len(), grid_width, ring_high, view, below);
     let rows = workers.len().div_ceil(sizes.columns.max(1)) as f64;
     let grid_high = match workers.len() {
         _ if bare => 0.0,
         0 => 0.0,
-        count if count > CARDS => ring_high.max(260.0),
+        count if count > CARDS_MAX => ring_high.max(260.0),
         _ => rows * (sizes.height + GAP) - GAP,
     };
     let queue = if view.binding == Binding::Late { 70.0 } else { 0.0 };
     let sources_high = view.classes.len().min(8) as f64 * 26.0 + 130.0;
     let beside = if below { 0.0 } else { grid_high };
     let body = (ring_high + queue).max(beside).max(if bare { 0.0 } else { sources_high });
-    let mut plan = Plan { in_column: true, ..Plan::default() };
+    let mut plan = StageLayout { in_column: true, ..StageLayout::default() };
     let down = ((body - queue - ring_high) / 2.0).clamp(0.0, 60.0);
     match replicated {
         true => {
             let area = Rect { x: left + (plane - side) / 2.0, y: ring_top + down, width: side, height: side };
             plan.hub =
                 Rect { x: area.x + side * 0.14, y: area.y + side * 0.14, width: side * 0.72, height: side * 0.72 };
-            plan.places.extend(ring::places(&view.control, area));
+            plan.rects.extend(ring::node_rects(&view.control, area));
         }
         false => plan.hub = Rect { x: left + (plane - side) / 2.0, y: TOP + down + 10.0, width: side, height: side },
     }
@@ -142,11 +142,11 @@ fn lay_out(view: &View, workers: &[&WorkerView], width: f64, bare: bool) -> (Pla
     let grid_top = if below { TOP + body + HEADING } else { TOP };
     let bottom = if below && grid_high > 0.0 { grid_top + grid_high } else { TOP + body };
     plan.grid = Rect { x: grid_x, y: grid_top, width: grid_width, height: grid_high };
-    if workers.len() <= CARDS {
+    if workers.len() <= CARDS_MAX {
         for (place, worker) in workers.iter().enumerate() {
             let (column, row) = ((place % sizes.columns) as f64, (place / sizes.columns) as f64);
             let (x, y) = (grid_x + column * (sizes.width + GAP), grid_top + row * (sizes.height + GAP));
-            plan.places.insert(Site::Worker(worker.id), Rect { x, y, width: sizes.width, height: sizes.height });
+            plan.rects.insert(Site::Worker(worker.id), Rect { x, y, width: sizes.width, height: sizes.height });
         }
     }
     if !entered {
@@ -157,38 +157,39 @@ fn lay_out(view: &View, workers: &[&WorkerView], width: f64, bare: bool) -> (Pla
     let pitch = ((gateway_y - TOP - 12.0) / clients.max(1.0)).min(44.0);
     for (place, class) in view.classes.iter().take(8).enumerate() {
         let y = TOP + place as f64 * pitch + (pitch - 20.0) / 2.0;
-        plan.places.insert(Site::Client(class.id), Rect { x: MARGIN + 30.0, y, width: SOURCES - 30.0, height: 20.0 });
+        plan.rects
+            .insert(Site::Client(class.id), Rect { x: MARGIN + 30.0, y, width: SOURCES_WIDTH - 30.0, height: 20.0 });
     }
-    plan.places.insert(Site::Gateway, Rect { x: MARGIN, y: gateway_y, width: SOURCES, height: 90.0 });
+    plan.rects.insert(Site::Gateway, Rect { x: MARGIN, y: gateway_y, width: SOURCES_WIDTH, height: 90.0 });
     (plan, bottom)
 }
 
 fn sizes(count: usize, width: f64, high: f64, view: &View, below: bool) -> Cards {
-    let mut room = if count < FEW { CardSpace::LARGE } else { CardSpace::SMALL };
+    let mut space = if count < FEW_WORKERS { CardSpace::LARGE } else { CardSpace::SMALL };
     if view.binding == Binding::Late {
-        room.slots = 0;
+        space.slots = 0;
     }
-    if count > MANY {
+    if count > MANY_WORKERS {
         let columns = (((width + GAP) / (84.0 + GAP)) as usize).max(1);
-        return Cards { columns, width: (width - (columns - 1) as f64 * GAP) / columns as f64, height: 46.0, room };
+        return Cards { columns, width: (width - (columns - 1) as f64 * GAP) / columns as f64, height: 46.0, space };
     }
     let fits = (((width + GAP) / (118.0 + GAP)) as usize).max(1);
     let wanted = match below {
         true => count.div_ceil(count.div_ceil(fits).max(1)),
-        false if count < FEW => 1,
-        false => side_by_side(count).0,
+        false if count < FEW_WORKERS => 1,
+        false => column_counts(count).0,
     };
     let columns = wanted.min(fits).max(1);
     let rows = count.div_ceil(columns).max(1) as f64;
     let least = if view.services.is_empty() { 104.0 } else { 122.0 };
     let height = ((high - (rows - 1.0) * GAP) / rows).clamp(least, 150.0);
-    Cards { columns, width: (width - (columns - 1) as f64 * GAP) / columns as f64, height, room }
+    Cards { columns, width: (width - (columns - 1) as f64 * GAP) / columns as f64, height, space }
 }
 
-fn headings(pen: &mut SvgBuilder, lang: Lang, plan: &Plan, width: f64) {
+fn headings(pen: &mut SvgBuilder, lang: Lang, plan: &StageLayout, width: f64) {
     let kind = TextStyle::new(12.0, Colour::Soft).bold().middle();
-    if plan.places.contains_key(&Site::Gateway) {
-        pen.text(MARGIN + SOURCES / 2.0, 28.0, kind, lang.translate(Text::Arrivals));
+    if plan.rects.contains_key(&Site::Gateway) {
+        pen.text(MARGIN + SOURCES_WIDTH / 2.0, 28.0, kind, lang.translate(Text::Arrivals));
     }
     pen.text(plan.hub.middle().x, 28.0, kind, lang.translate(Text::ControlPlane));
     if plan.grid.height > 0.0 {
@@ -201,37 +202,44 @@ fn headings(pen: &mut SvgBuilder, lang: Lang, plan: &Plan, width: f64) {
 }
 
 /// The clients, and the gateway with the policies in force.
-fn sources(pen: &mut SvgBuilder, frame: &Frame, lang: Lang, plan: &Plan) {
+fn sources(pen: &mut SvgBuilder, frame: &Frame, lang: Lang, plan: &StageLayout) {
     let view = &frame.view;
     for class in view.classes.iter().take(8) {
-        let Some(at) = plan.places.get(&Site::Client(class.id)) else { continue };
+        let Some(at) = plan.rects.get(&Site::Client(class.id)) else { continue };
         pen.rect([at.x, at.y, at.width, at.height], 0.0, Style::fill(Colour::Stage));
         chip(pen, class.id.0, [at.x + 10.0, at.y + 10.0], 12.0, Style::fill);
         pen.text(
             at.x + 24.0,
             at.y + 14.2,
             TextStyle::new(12.0, Colour::Soft),
-            &fitted(&frame.class_name(lang, class.id), 12.0, at.width - 24.0),
+            &truncate(&frame.class_name(lang, class.id), 12.0, at.width - 24.0),
         );
     }
-    let Some(at) = plan.places.get(&Site::Gateway) else { return };
+    let Some(at) = plan.rects.get(&Site::Gateway) else { return };
     let x = at.middle().x;
     pen.rect([at.x, at.y, at.width, at.height], 12.0, Style::fill(Colour::Panel).edge(Colour::Line, 1.0));
     pen.text(x, at.y + 22.0, TextStyle::new(13.5, Colour::Text).bold().middle(), lang.translate(Text::Gateway));
     let [balancer, queue] = policies_label(view, lang);
-    let rate = lang.fill(Text::RateDone, &[&numbers::rate(view.metrics.throughput)]);
+    let rate = lang.fill(Text::RateDone, &[&numbers::format_rate(view.metrics.throughput)]);
     for (place, line) in [balancer, queue, &rate].into_iter().enumerate() {
         let y = at.y + 41.0 + place as f64 * 18.0;
-        pen.text(x, y, TextStyle::new(12.0, Colour::Soft).middle(), &fitted(line, 12.0, at.width - 12.0));
+        pen.text(x, y, TextStyle::new(12.0, Colour::Soft).middle(), &truncate(line, 12.0, at.width - 12.0));
     }
-    if cuts::unreachable(view).contains_key(&Site::Gateway) {
-        card::cut(pen, [at.x + at.width - 16.0, at.y + 17.0]);
+    if partitions::unreachable(view).contains_key(&Site::Gateway) {
+        card::partition_mark(pen, [at.x + at.width - 16.0, at.y + 17.0]);
     }
 }
 
-fn cards(pen: &mut SvgBuilder, frame: &Frame, lang: Lang, plan: &Plan, workers: &[&WorkerView], legend: &mut Legend) {
-    let unreachable = cuts::unreachable(&frame.view);
-    let room = sizes(workers.len(), plan.grid.width, 0.0, &frame.view, false).room;
+fn cards(
+    pen: &mut SvgBuilder,
+    frame: &Frame,
+    lang: Lang,
+    plan: &StageLayout,
+    workers: &[&WorkerView],
+    legend: &mut Legend,
+) {
+    let unreachable = partitions::unreachable(&frame.view);
+    let room = sizes(workers.len(), plan.grid.width, 0.0, &frame.view, false).space;
     let taskless = frame.view.classes.is_empty() && !frame.view.services.is_empty();
     for worker in workers {
         let site = Site::Worker(worker.id);
@@ -239,14 +247,14 @@ fn cards(pen: &mut SvgBuilder, frame: &Frame, lang: Lang, plan: &Plan, workers: 
             let names: Vec<String> = ids.iter().map(|id| frame.replica_name(*id)).collect();
             lang.fill(Text::CutFrom, &[&names.join(" ")])
         });
-        if let Some(at) = plan.places.get(&site) {
+        if let Some(at) = plan.rects.get(&site) {
             card::card(pen, lang, &WorkerModel::of(worker, &frame.view, room, cut), worker, *at, taskless, legend);
         }
     }
 }
 
 /// Too many workers for cards: a tile each.
-fn map(pen: &mut SvgBuilder, plan: &Plan, workers: &[&WorkerView]) {
+fn map(pen: &mut SvgBuilder, plan: &StageLayout, workers: &[&WorkerView]) {
     use crate::layout::map::Heat;
     let grid = plan.grid;
     let regions = workers.iter().map(|worker| (worker.id, worker.region, worker.region_name.as_str()));
@@ -270,14 +278,15 @@ fn map(pen: &mut SvgBuilder, plan: &Plan, workers: &[&WorkerView]) {
 }
 
 /// The queue in the middle, where tasks are bound to nodes late.
-fn central(pen: &mut SvgBuilder, frame: &Frame, lang: Lang, plan: &Plan, legend: &mut Legend) {
+fn central_queue(pen: &mut SvgBuilder, frame: &Frame, lang: Lang, plan: &StageLayout, legend: &mut Legend) {
     let queue = &frame.view.central;
     let area = ring_area(plan);
     let (x, y) = match frame.view.control.is_empty() {
         true => (plan.hub.middle().x, plan.hub.y + plan.hub.height + 28.0),
         false => (area.middle().x, area.y + area.height * 0.92 + 14.0),
     };
-    let shown: Vec<Chip> = queue.tasks.iter().take(CENTRAL).map(|task| Chip::of(task, frame.view.now)).collect();
+    let shown: Vec<Chip> =
+        queue.tasks.iter().take(CENTRAL_TASKS_MAX).map(|task| Chip::of(task, frame.view.now)).collect();
     if plan.grid.y > TOP {
         // The way down to the workers goes behind it.
         pen.rect(
@@ -301,7 +310,7 @@ fn central(pen: &mut SvgBuilder, frame: &Frame, lang: Lang, plan: &Plan, legend:
 }
 
 /// A message where it is now, and which way it goes.
-pub fn travel(pen: &mut SvgBuilder, view: &View, plan: &Plan, message: &MessageView) {
+pub fn message_in_flight(pen: &mut SvgBuilder, view: &View, plan: &StageLayout, message: &MessageView) {
     let Some(track) = plan.track(message.from, message.to) else { return };
     let share = view.now.since(message.sent).0 as f64 / message.due.since(message.sent).0.max(1) as f64;
     let at = track.at(share);
@@ -315,21 +324,21 @@ pub fn travel(pen: &mut SvgBuilder, view: &View, plan: &Plan, message: &MessageV
             message::Hue::Class(class) => Colour::class(class),
             message::Hue::None => Colour::Soft,
         };
-        ring::head(pen, [at.x + dx / far * 10.0, at.y + dy / far * 10.0], angle, 4.5, colour);
+        ring::arrowhead(pen, [at.x + dx / far * 10.0, at.y + dy / far * 10.0], angle, 4.5, colour);
     }
     let (hue, granted) = (hue_of(message, view), message.granted);
-    sample::message(pen, message.what, hue, message.lost, granted, [at.x, at.y], Colour::Stage);
+    legend::message(pen, message.what, hue, message.lost, granted, [at.x, at.y], Colour::Stage);
 }
 
 /// What the boxes on the cards mean.
-fn containers(lang: Lang) -> Legend {
+fn container_legend(lang: Lang) -> Legend {
     use switchyard::view::ContainerStatus::{BackingOff, Pulling, Ready, Started};
-    let mean = |status| (Sample::Crate(status), lang.translate(status_text(status)).to_owned());
+    let mean = |status| (Symbol::Container(status), lang.translate(status_text(status)).to_owned());
     [Pulling, Started, Ready, BackingOff].into_iter().map(mean).collect()
 }
 
 /// What the messages that are on their way mean.
-fn messages(lang: Lang, messages: &[MessageView]) -> Legend {
+fn message_legend(lang: Lang, messages: &[MessageView]) -> Legend {
     let mut legend = Legend::new();
     for (shape, what, text) in [
         ("request", MessageKind::Submit, Text::Request),
@@ -337,12 +346,12 @@ fn messages(lang: Lang, messages: &[MessageView]) -> Legend {
         ("heartbeat", MessageKind::Heartbeat, Text::Heartbeat),
     ] {
         if messages.iter().any(|message| shape_of(message.what).starts_with(shape)) {
-            mean(&mut legend, lang, Sample::Message(what, None), text);
+            add_to_legend(&mut legend, lang, Symbol::Message(what, None), text);
         }
     }
     for (granted, text) in [(true, Text::Granted), (false, Text::Refused)] {
         if messages.iter().any(|message| message.granted == Some(granted)) {
-            mean(&mut legend, lang, Sample::Message(MessageKind::Reply, Some(granted)), text);
+            add_to_legend(&mut legend, lang, Symbol::Message(MessageKind::Reply, Some(granted)), text);
         }
     }
     legend
@@ -365,7 +374,7 @@ mod tests {
             let workers: Vec<_> = view.workers.iter().collect();
             for width in [*WIDTHS.start(), 560, 639, 640, 800, 1_200].map(f64::from) {
                 let (plan, bottom) = lay_out(view, &workers, width, false);
-                for (site, place) in &plan.places {
+                for (site, place) in &plan.rects {
                     let inside = place.x >= 0.0 && place.x + place.width <= width && place.y + place.height <= bottom;
                     assert!(inside, "{key} at {width}: {site:?} {place:?}, and the end is at {bottom}");
                 }

@@ -1,10 +1,10 @@
 //! A figure's transcript: its text alternative.
 
-use super::{Kind, Request, charts, protocols, story};
-use crate::chart::gantt::shown;
+use super::{Kind, Request, charts, protocols, storyboard};
+use crate::chart::gantt::visible_spans;
 use crate::frame::Frame;
 use crate::layout::card::{CardSpace, WorkerModel};
-use crate::numbers::stamp;
+use crate::numbers::format_time;
 use crate::player::Player;
 use crate::subject::Picture;
 use crate::text::{Lang, Text};
@@ -15,22 +15,22 @@ use switchyard::trace::EventKind;
 use switchyard::view::Health;
 
 /// The most items of one kind that are listed.
-const MOST: usize = 24;
+const ITEMS_MAX: usize = 24;
 
 /// The transcript, which begins with the caption's sentence.
 pub fn transcript(player: &mut Player, frame: &Frame, request: &Request, events: &[Seq], caption: String) -> String {
     let lang = request.lang;
     let mut said = vec![caption];
-    said.extend(super::mistakes(frame, lang));
+    said.extend(super::broken_rules(frame, lang));
     match request.kind {
-        Kind::Stage if !frame.protocols.is_empty() => said.extend(protocols::told(&frame.protocols, lang)),
+        Kind::Stage if !frame.protocols.is_empty() => said.extend(protocols::describe(&frame.protocols, lang)),
         Kind::Stage => {
             said.extend(control(frame, lang));
             said.extend(workers(frame, lang));
             said.extend(messages(frame, lang));
         }
         Kind::Subject => {
-            said.extend(Picture::of_subject(frame.subject).into_iter().flat_map(|it| (it.describe)(frame, lang)))
+            said.extend(Picture::of_kind(frame.picture_kind).into_iter().flat_map(|it| (it.describe)(frame, lang)))
         }
         Kind::Lanes => said.extend(latest(frame, lang)),
         Kind::Gantt => said.extend(bars(frame, lang)),
@@ -40,7 +40,11 @@ pub fn transcript(player: &mut Player, frame: &Frame, request: &Request, events:
             for event in events {
                 player.session().borrow_mut().visit(*event);
                 let frame = player.frame();
-                said.push(format!("{} {}", stamp(frame.view.now), story::words(&frame, lang, *event)));
+                said.push(format!(
+                    "{} {}",
+                    format_time(frame.view.now),
+                    storyboard::panel_caption(&frame, lang, *event)
+                ));
             }
         }
     }
@@ -68,11 +72,11 @@ fn control(frame: &Frame, lang: Lang) -> Vec<String> {
 fn workers(frame: &Frame, lang: Lang) -> Vec<String> {
     let workers = frame.view.workers.iter().filter(|worker| worker.health != Health::Removed);
     workers
-        .take(MOST)
+        .take(ITEMS_MAX)
         .map(|worker| {
             let face = WorkerModel::of(worker, &frame.view, CardSpace::SMALL, None);
             let counts = [worker.running.len(), worker.queue.length, usize::from(face.busy)].map(|n| n.to_string());
-            let state = lang.translate(face.condition().1);
+            let state = lang.translate(face.health_label().1);
             lang.fill(Text::WorkerLabel, &[&worker.name, state, &counts[0], &counts[1], &counts[2]])
         })
         .collect()
@@ -82,30 +86,30 @@ fn workers(frame: &Frame, lang: Lang) -> Vec<String> {
 fn messages(frame: &Frame, lang: Lang) -> Vec<String> {
     let session = frame.session();
     let sent = frame.view.messages.iter().filter_map(|message| session.trace().get(message.id));
-    sent.take(MOST).map(|event| wording::sentence(frame, lang, event)).collect()
+    sent.take(ITEMS_MAX).map(|event| wording::sentence(frame, lang, event)).collect()
 }
 
 /// The latest events, without messages, which have lines of their own.
 fn latest(frame: &Frame, lang: Lang) -> Vec<String> {
     let session = frame.session();
     let quiet = |kind: &EventKind| matches!(kind, EventKind::MessageSent { .. } | EventKind::MessageDelivered { .. });
-    let events = session.trace().until(frame.view.next).rev().filter(|event| !quiet(&event.kind)).take(MOST);
+    let events = session.trace().until(frame.view.next).rev().filter(|event| !quiet(&event.kind)).take(ITEMS_MAX);
     let mut said: Vec<String> =
-        events.map(|event| format!("{} {}", stamp(event.at), wording::sentence(frame, lang, event))).collect();
+        events.map(|event| format!("{} {}", format_time(event.at), wording::sentence(frame, lang, event))).collect();
     said.reverse();
     said
 }
 
 fn bars(frame: &Frame, lang: Lang) -> Vec<String> {
     let session = frame.session();
-    let (_, shown) = shown(frame, session.spans());
+    let (_, shown) = visible_spans(frame, session.spans());
     let told = |span: &&switchyard::view::Span| {
         let end = span.end.unwrap_or(frame.view.now).min(frame.view.now);
         let (task, node) = (frame.task_name(span.task), frame.node_name(span.node));
-        lang.fill(Text::GanttBar, &[&task, &node, &stamp(span.start), &stamp(end)])
+        lang.fill(Text::GanttBar, &[&task, &node, &format_time(span.start), &format_time(end)])
     };
     let begun: Vec<_> = shown.iter().filter(|span| span.start < frame.view.now).copied().collect();
-    begun[begun.len().saturating_sub(MOST)..].iter().map(told).collect()
+    begun[begun.len().saturating_sub(ITEMS_MAX)..].iter().map(told).collect()
 }
 
 /// The last index and the commit index of each log.

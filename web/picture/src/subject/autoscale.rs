@@ -6,8 +6,8 @@ mod model;
 mod cards;
 mod nodes;
 mod chart;
-mod lives;
-mod words;
+mod lifetimes;
+mod captions;
 mod knob;
 #[cfg(test)]
 mod tests;
@@ -21,15 +21,15 @@ pub const PICTURE: Picture = Picture {
     draw,
     main,
     main_height: super::MAIN_TALL,
-    caption: words::caption,
-    describe: words::describe,
+    caption: captions::caption,
+    describe: captions::describe,
     knob: knob::of,
 };
 
 fn draw(pen: &mut SvgBuilder, canvas: &Canvas) -> f64 {
     let session = canvas.frame.session();
     let (model, area) = (Model::new(canvas.frame, &session, canvas.lang), canvas.area);
-    let row = if model.scaler.is_some() { 100.0 + cards::RETURN } else { 100.0 };
+    let row = if model.scaler.is_some() { 100.0 + cards::RETURN_ARROW_HEIGHT } else { 100.0 };
     let (top, tiles, course) = match (canvas.is_narrow(), canvas.is_low()) {
         (true, is_low) => {
             let (top, rest) = area.split_top(if is_low { 66.0 } else { 80.0 }, 6.0);
@@ -51,20 +51,20 @@ fn draw(pen: &mut SvgBuilder, canvas: &Canvas) -> f64 {
     };
     cards::draw(pen, &model, top);
     nodes::draw(pen, &model, tiles);
-    draw_course(pen, canvas, &model, course);
+    draw_history(pen, canvas, &model, course);
     area.height
 }
 
 /// Load and replicas over time.
 fn main(pen: &mut SvgBuilder, canvas: &Canvas) -> f64 {
     let session = canvas.frame.session();
-    draw_course(pen, canvas, &Model::new(canvas.frame, &session, canvas.lang), canvas.area);
+    draw_history(pen, canvas, &Model::new(canvas.frame, &session, canvas.lang), canvas.area);
     canvas.area.height
 }
 
-fn draw_course(pen: &mut SvgBuilder, canvas: &Canvas, model: &Model, area: Area) {
+fn draw_history(pen: &mut SvgBuilder, canvas: &Canvas, model: &Model, area: Area) {
     match model.elastic {
         Some(elastic) => chart::draw(pen, canvas, model, elastic, area),
-        None => lives::draw(pen, model, area),
+        None => lifetimes::draw(pen, model, area),
     }
 }

@@ -5,11 +5,11 @@
 
 pub(super) mod recent;
 pub(super) mod reason;
-mod head;
+mod header;
 pub(super) mod columns;
 mod map;
 pub(super) mod charts;
-pub(super) mod words;
+pub(super) mod captions;
 pub(super) mod knob;
 #[cfg(test)]
 mod tests;
@@ -23,8 +23,8 @@ pub const PICTURE: Picture = Picture {
     draw,
     main,
     main_height: super::MAIN_TALL,
-    caption: words::caption,
-    describe: words::describe,
+    caption: captions::caption,
+    describe: captions::describe,
     knob: knob::knob,
 };
 
@@ -34,11 +34,11 @@ fn draw(pen: &mut SvgBuilder, canvas: &Canvas) -> f64 {
     let has_room = !canvas.is_low() && (map.is_none() || !canvas.is_narrow());
     let stage = if area.width >= 900.0 || !canvas.is_narrow() && canvas.is_low() && map.is_none() {
         let (stage, side) = area.split_left((area.width * 0.69).round(), 2.0 * GAP);
-        figures(pen, canvas, &recent, side);
+        metrics_card(pen, canvas, &recent, side);
         stage
     } else if has_room {
         let (stage, below) = area.split_top((area.height * 0.66).round(), GAP);
-        figures(pen, canvas, &recent, below);
+        metrics_card(pen, canvas, &recent, below);
         stage
     } else {
         let (stage, below) = area.split_top(area.height - 20.0, 4.0);
@@ -47,7 +47,7 @@ fn draw(pen: &mut SvgBuilder, canvas: &Canvas) -> f64 {
     };
     match map {
         None => {
-            let (source, rest) = head::draw(pen, canvas, &recent, stage);
+            let (source, rest) = header::draw(pen, canvas, &recent, stage);
             columns::draw(pen, canvas, &recent, rest, Some(source));
         }
         Some(map) if canvas.is_narrow() && canvas.is_low() => map.draw(pen, canvas, &recent, stage),
@@ -66,13 +66,13 @@ fn draw(pen: &mut SvgBuilder, canvas: &Canvas) -> f64 {
 /// The balancer and the queues of the workers.
 fn main(pen: &mut SvgBuilder, canvas: &Canvas) -> f64 {
     let recent = Recent::of(canvas.frame);
-    let (source, rest) = head::draw(pen, canvas, &recent, canvas.area);
+    let (source, rest) = header::draw(pen, canvas, &recent, canvas.area);
     columns::draw(pen, canvas, &recent, rest, Some(source));
     canvas.area.height
 }
 
 /// The card with the latencies and, where there is room, what led to them.
-fn figures(pen: &mut SvgBuilder, canvas: &Canvas, recent: &Recent, area: Area) {
+fn metrics_card(pen: &mut SvgBuilder, canvas: &Canvas, recent: &Recent, area: Area) {
     let inner = card(pen, area);
     let (first, second) = match () {
         () if inner.height >= 300.0 => inner.split_top(inner.height * 0.44, 18.0),

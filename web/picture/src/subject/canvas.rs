@@ -36,7 +36,7 @@ impl<'a> Canvas<'a> {
     /// Where a time axis ends.
     pub(super) fn end(&self) -> Time {
         let view = &self.frame.view;
-        if view.until == Time::NEVER { crate::ticks::reach(view.now) } else { view.until }
+        if view.until == Time::NEVER { crate::ticks::timeline_end(view.now) } else { view.until }
     }
 
     /// A line of the run before the knob was turned, as far as a chart reaches. It goes first among a chart's series.

@@ -11,9 +11,9 @@ use switchyard::subject::PictureKind;
 use switchyard_diagram::svg::{Area, Colour, Element, Font, SvgBuilder};
 
 /// The room on a desk, on a tablet, beside the inspector, on phones and in embeds.
-pub const DESK: [f64; 2] = [1344.0, 560.0];
+pub const DESKTOP_SIZE: [f64; 2] = [1344.0, 560.0];
 const SIZES: [[f64; 2]; 7] =
-    [DESK, [720.0, 620.0], [1000.0, 350.0], [358.0, 460.0], [288.0, 400.0], [680.0, 230.0], [334.0, 230.0]];
+    [DESKTOP_SIZE, [720.0, 620.0], [1000.0, 350.0], [358.0, 460.0], [288.0, 400.0], [680.0, 230.0], [334.0, 230.0]];
 /// More elements cannot be drawn 60 times a second.
 const ELEMENTS_MAX: usize = 1_500;
 
@@ -37,7 +37,7 @@ impl Drawn {
     }
 
     /// The items whose keys begin so: the rest of the key, and the point.
-    pub fn keyed(&self, prefix: &str) -> Vec<(&str, (f64, f64))> {
+    pub fn items_with_prefix(&self, prefix: &str) -> Vec<(&str, (f64, f64))> {
         self.items.iter().filter_map(|(key, at)| Some((key.strip_prefix(prefix)?, *at))).collect()
     }
 
@@ -66,7 +66,7 @@ impl Drawn {
         element.children.iter().for_each(|child| self.read(child, (x, y), own.unwrap_or(key)));
     }
 
-    fn faults(&self, [width, height]: [f64; 2]) -> Vec<String> {
+    fn layout_errors(&self, [width, height]: [f64; 2]) -> Vec<String> {
         let mut faults = Vec::new();
         for (place, (text, area, _)) in self.texts.iter().enumerate() {
             if area.x < 0.0 || area.y < 0.0 || area.right() > width || area.bottom() > self.height.max(height) {
@@ -90,7 +90,7 @@ pub fn player(scenario: &str) -> Player {
 }
 
 /// Frames of a run: its end, then earlier moments by rewinding, then its start.
-pub fn moments(player: &mut Player, count: u64, mut look: impl FnMut(&Frame)) {
+pub fn for_each_frame(player: &mut Player, count: u64, mut look: impl FnMut(&Frame)) {
     player.seek(Time::NEVER);
     let end = player.frame().view.now.0;
     look(&player.frame());
@@ -107,22 +107,22 @@ pub fn assert_is_sound(subject: PictureKind, others: &[&str]) {
     let mut faults = Vec::new();
     for key in keys.chain(others.iter().copied()) {
         let (mut player, mut found, mut turn) = (player(key), Vec::new(), 0);
-        let first = Drawn::of(&player.frame(), Lang::En, DESK);
-        found.extend(knob_faults(&player.frame(), subject));
-        moments(&mut player, 4, |frame| {
-            found.extend(word_faults(frame));
+        let first = Drawn::of(&player.frame(), Lang::En, DESKTOP_SIZE);
+        found.extend(knob_errors(&player.frame(), subject));
+        for_each_frame(&mut player, 4, |frame| {
+            found.extend(text_errors(frame));
             for size in SIZES {
                 turn += 1;
                 let lang = [Lang::En, Lang::En, Lang::Zh][turn % 3];
                 let place = |fault| format!("{} µs, {size:?}: {fault}", frame.view.now.0);
-                found.extend(Drawn::of(frame, lang, size).faults(size).into_iter().take(2).map(place));
+                found.extend(Drawn::of(frame, lang, size).layout_errors(size).into_iter().take(2).map(place));
             }
         });
         let mut fresh = self::player(key);
         fresh.seek(Time::ZERO);
-        let [rewound, fresh] = [player, fresh].map(|mut player| Drawn::of(&player.frame(), Lang::En, DESK));
+        let [rewound, fresh] = [player, fresh].map(|mut player| Drawn::of(&player.frame(), Lang::En, DESKTOP_SIZE));
         found.extend((rewound != fresh).then(|| "the start is drawn otherwise after rewinding".to_owned()));
-        found.extend(first.faults(DESK));
+        found.extend(first.layout_errors(DESKTOP_SIZE));
         let name = key.trim().lines().take(2).collect::<Vec<_>>().join(" ");
         faults.extend(found.into_iter().take(5).map(|fault| format!("{name}: {fault}")));
     }
@@ -133,7 +133,7 @@ fn picture(frame: &Frame) -> Picture {
     Picture::of(frame.session().scenario()).expect("the scenario has a picture")
 }
 
-fn word_faults(frame: &Frame) -> Vec<String> {
+fn text_errors(frame: &Frame) -> Vec<String> {
     let mut faults = Vec::new();
     for lang in [Lang::En, Lang::Zh] {
         let (caption, description) = ((picture(frame).caption)(frame, lang), (picture(frame).describe)(frame, lang));
@@ -146,13 +146,13 @@ fn word_faults(frame: &Frame) -> Vec<String> {
     faults
 }
 
-fn knob_faults(frame: &Frame, subject: PictureKind) -> Vec<String> {
+fn knob_errors(frame: &Frame, subject: PictureKind) -> Vec<String> {
     let session = frame.session();
     assert_eq!(PictureKind::of(session.scenario()), subject, "{}", session.scenario().title);
     let Some(knob) = (picture(frame).knob)(session.scenario(), Lang::En) else { return vec!["no knob".to_owned()] };
     assert!((2..=if knob.is_numeric { 80 } else { 9 }).contains(&knob.choices.len()));
-    assert!(knob.choices[knob.chosen].sets.is_empty(), "{knob:?}");
-    let fault = |choice: &super::Choice| match choice.applied(session.scenario()) {
+    assert!(knob.choices[knob.chosen].overrides.is_empty(), "{knob:?}");
+    let fault = |choice: &super::Choice| match choice.apply_to(session.scenario()) {
         Ok(turned) => (PictureKind::of(&turned) != subject).then(|| format!("{} changes the subject", choice.label)),
         Err(error) => Some(format!("{}: {error}", choice.label)),
     };

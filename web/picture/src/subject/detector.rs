@@ -12,10 +12,10 @@ mod words;
 mod tests;
 
 use super::canvas::item;
-use super::requests::setting::parameter;
+use super::requests::knob::parameter;
 use super::{Canvas, Choice, Knob, Picture};
-use crate::numbers::{decimal, seconds, short};
-use crate::parts::{GAP, card, figure, heading, label, small, width};
+use crate::numbers::{format_decimal, format_seconds, format_trimmed};
+use crate::parts::{GAP, card, heading, headline_metric, label, small, width};
 use crate::text::{Lang, Text, policy_name};
 use switchyard::scenario::Scenario;
 use switchyard::standby::{Standby, StandbyPolicy};
@@ -36,7 +36,7 @@ const KEY_PARAMS: [(&str, &str, &[f64]); 5] = [
 ];
 
 /// A name, a value and its colour.
-type Figure = (Text, String, Colour);
+type Metric = (Text, String, Colour);
 
 fn draw(pen: &mut SvgBuilder, canvas: &Canvas) -> f64 {
     if let Some(figures) = canvas.frame.view.metrics.availability() {
@@ -59,12 +59,12 @@ fn main(pen: &mut SvgBuilder, canvas: &Canvas) -> f64 {
 
 fn detection(pen: &mut SvgBuilder, canvas: &Canvas, watch: &Watch) {
     let Some(counts) = canvas.frame.view.metrics.detector() else { return };
-    let time = if counts.detected > 0 { seconds(counts.time_to_detect) } else { "–".to_owned() };
+    let time = if counts.detected > 0 { format_seconds(counts.time_to_detect) } else { "–".to_owned() };
     let colour = if counts.false_alarms > 0 { Colour::Bad } else { Colour::Text };
     let figures = [
         (Text::TimeToDetect, time, Colour::Text),
         (Text::FalseAlarms, counts.false_alarms.to_string(), colour),
-        (Text::DetectorMessages, short(counts.messages, 1), Colour::Text),
+        (Text::DetectorMessages, format_trimmed(counts.messages, 1), Colour::Text),
     ];
     let has_heartbeats = watch.method == Method::Heartbeats;
     let chart = if has_heartbeats { curve::draw } else { lanes::opinions };
@@ -96,7 +96,7 @@ fn detection(pen: &mut SvgBuilder, canvas: &Canvas, watch: &Watch) {
 }
 
 fn redundancy(pen: &mut SvgBuilder, canvas: &Canvas, counts: &AvailabilityFigures) {
-    let share = |share: f64| format!("{} %", decimal(share * 100.0, 3));
+    let share = |share: f64| format!("{} %", format_decimal(share * 100.0, 3));
     let figures = [
         (Text::DetectorAvailable, share(counts.measured), Colour::Text),
         (
@@ -128,7 +128,7 @@ fn redundancy(pen: &mut SvgBuilder, canvas: &Canvas, counts: &AvailabilityFigure
 }
 
 /// The figures at the top of an area, as cards or in a line; returns the room below them.
-fn head(pen: &mut SvgBuilder, canvas: &Canvas, figures: &[Figure; 3], area: Area) -> Area {
+fn head(pen: &mut SvgBuilder, canvas: &Canvas, figures: &[Metric; 3], area: Area) -> Area {
     let has_cards = canvas.area.height >= 480.0 && !canvas.is_narrow();
     let (row, rest) = area.split_top(if has_cards { 74.0 } else { 22.0 }, if has_cards { GAP } else { 4.0 });
     let mut x = row.x;
@@ -138,7 +138,7 @@ fn head(pen: &mut SvgBuilder, canvas: &Canvas, figures: &[Figure; 3], area: Area
         item(pen, &format!("figure-{place}"), (0.0, 0.0), |pen| {
             if has_cards {
                 let room = card(pen, row.cell(place, [3, 1], GAP));
-                return figure(pen, Area { y: room.y - 2.0, ..room }, *colour, [name, value, ""]);
+                return headline_metric(pen, Area { y: room.y - 2.0, ..room }, *colour, [name, value, ""]);
             }
             let middle = x + width(small(), name) + 5.0;
             if middle + width(big, value) <= row.right() {
@@ -152,7 +152,7 @@ fn head(pen: &mut SvgBuilder, canvas: &Canvas, figures: &[Figure; 3], area: Area
 }
 
 /// The name of a part; returns the room below it.
-fn titled(pen: &mut SvgBuilder, area: Area, title: &str) -> Area {
+fn draw_title(pen: &mut SvgBuilder, area: Area, title: &str) -> Area {
     label(pen, (area.x, area.y + 12.0), heading(), area.width, title);
     area.split_top(20.0, 0.0).1
 }
@@ -166,7 +166,8 @@ fn knob(scenario: &Scenario, lang: Lang) -> Option<Knob> {
     let (needed, count) =
         (f64::from(redundancy.needed), scenario.nodes.iter().map(|it| f64::from(it.count)).sum::<f64>());
     if scenario.nodes.len() == 1 && count >= needed + 2.0 && count < 900.0 && scenario.script.is_empty() {
-        let choice = |spares| Choice::new(short(spares, 0), "nodes.0.count", short(needed + spares, 0));
+        let choice =
+            |spares| Choice::new(format_trimmed(spares, 0), "nodes.0.count", format_trimmed(needed + spares, 0));
         return Some(Knob::numeric(
             lang.translate(Text::DetectorSpares),
             count - needed,
@@ -176,12 +177,17 @@ fn knob(scenario: &Scenario, lang: Lang) -> Option<Knob> {
     }
     if redundancy.zone_mttf.or(redundancy.region_mttf).is_some() && count > 1.0 {
         let usual: Vec<_> = (0..5).rev().map(|fewer| count - f64::from(fewer)).filter(|it| *it >= 1.0).collect();
-        let choice = |needed| Choice::new(short(needed, 0), "redundancy.needed", short(needed, 0));
+        let choice = |needed| Choice::new(format_trimmed(needed, 0), "redundancy.needed", format_trimmed(needed, 0));
         return Some(Knob::numeric(lang.translate(Text::DetectorNeeded), needed, &usual, choice));
     }
     let own = scenario.policies.standby.as_ref().map_or("", StandbyPolicy::key);
-    Some(Knob::among(lang.translate(Text::StandbyFamily), own, &["cold", "warm", "hot", "active_active"], |key| {
-        let name = StandbyPolicy::new(key).map(|policy| policy_name::<Standby>(lang, policy.entry()));
-        Choice::new(name.unwrap_or(lang.translate(Text::KnobOwn)), "policies.standby", key)
-    }))
+    Some(Knob::categorical(
+        lang.translate(Text::StandbyFamily),
+        own,
+        &["cold", "warm", "hot", "active_active"],
+        |key| {
+            let name = StandbyPolicy::new(key).map(|policy| policy_name::<Standby>(lang, policy.entry()));
+            Choice::new(name.unwrap_or(lang.translate(Text::KnobOwn)), "policies.standby", key)
+        },
+    ))
 }

@@ -1,6 +1,6 @@
 //! The knob of a picture: one setting with its values, each of which runs the same seed again.
 
-use crate::parts::without_aside;
+use crate::parts::strip_parenthetical;
 use crate::ticks;
 use switchyard::scenario::{Scenario, ScenarioError};
 
@@ -29,28 +29,28 @@ pub struct Choice {
     /// The value as it is shown, with its unit.
     pub label: String,
     /// Paths and values, as `--set` takes them; none for the scenario's own value.
-    pub sets: Vec<(String, String)>,
+    pub overrides: Vec<(String, String)>,
 }
 
 impl Choice {
     pub(super) fn new(label: impl Into<String>, path: &str, value: impl Into<String>) -> Self {
-        Self { label: label.into(), sets: vec![(path.to_owned(), value.into())] }
+        Self { label: label.into(), overrides: vec![(path.to_owned(), value.into())] }
     }
 
     /// The label of a segment: a long one loses its explanation in parentheses.
     pub fn short_label(&self) -> &str {
-        if self.label.len() > SEGMENT_BYTES { without_aside(&self.label) } else { &self.label }
+        if self.label.len() > SEGMENT_BYTES { strip_parenthetical(&self.label) } else { &self.label }
     }
 
     /// The scenario with this value. Its expectations and lanes were about the other value, and are left out.
     ///
     /// # Errors
     /// When the scenario cannot have the value.
-    pub fn applied(&self, scenario: &Scenario) -> Result<Scenario, ScenarioError> {
-        if self.sets.is_empty() {
+    pub fn apply_to(&self, scenario: &Scenario) -> Result<Scenario, ScenarioError> {
+        if self.overrides.is_empty() {
             return Ok(scenario.clone());
         }
-        let sets: Vec<_> = self.sets.iter().map(|(path, value)| (path.as_str(), value.as_str())).collect();
+        let sets: Vec<_> = self.overrides.iter().map(|(path, value)| (path.as_str(), value.as_str())).collect();
         let mut scenario = scenario.clone();
         scenario.expect.clear();
         scenario.lanes.clear();
@@ -71,26 +71,26 @@ impl Knob {
         let anchors = [below, &[own], above].concat();
         let is_whole = anchors.iter().all(|value| value.fract() == 0.0);
         let steps = anchors.windows(2).flat_map(|pair| between(pair[0], pair[1], is_whole).chain([pair[1]]));
-        let own_choice = Choice { sets: Vec::new(), ..choice(own) };
+        let own_choice = Choice { overrides: Vec::new(), ..choice(own) };
         let step = |value| Some(choice(value)).filter(|it| it.label != own_choice.label).unwrap_or(own_choice.clone());
         let mut choices: Vec<_> = [anchors[0]].into_iter().chain(steps).map(step).collect();
         choices.dedup_by(|one, other| one.label == other.label);
-        let chosen = choices.iter().position(|it| it.sets.is_empty()).unwrap_or_default();
+        let chosen = choices.iter().position(|it| it.overrides.is_empty()).unwrap_or_default();
         Self { label: label.to_owned(), choices, chosen, is_numeric: true }
     }
 
     /// A knob for alternatives, such as policies: the `usual` ones, and the scenario's `own` first if it is none of them.
-    pub(super) fn among(label: &str, own: &str, usual: &[&str], choice: impl Fn(&str) -> Choice) -> Self {
+    pub(super) fn categorical(label: &str, own: &str, usual: &[&str], choice: impl Fn(&str) -> Choice) -> Self {
         let mut choices: Vec<_> = usual.iter().filter(|key| **key != own).map(|key| choice(key)).collect();
         let chosen = usual.iter().position(|key| *key == own).unwrap_or(0);
-        choices.insert(chosen, Choice { sets: Vec::new(), ..choice(own) });
+        choices.insert(chosen, Choice { overrides: Vec::new(), ..choice(own) });
         Self { label: label.to_owned(), choices, chosen, is_numeric: false }
     }
 }
 
 /// Round values that lie strictly between two.
 fn between(low: f64, high: f64, is_whole: bool) -> impl Iterator<Item = f64> {
-    let step = ticks::top((high - low).max(1e-9) / f64::from(STEPS)).max(if is_whole { 1.0 } else { 0.0 });
+    let step = ticks::axis_max((high - low).max(1e-9) / f64::from(STEPS)).max(if is_whole { 1.0 } else { 0.0 });
     let first = (low / step + 1e-6).floor();
     let multiples = (1..=STEPS).map(move |count| ((first + f64::from(count)) * step * 1e9).round() / 1e9);
     multiples.filter(move |value| *value < high - 1e-6 * step)

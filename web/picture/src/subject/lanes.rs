@@ -6,11 +6,11 @@ use super::knob::{Choice, Knob};
 use crate::chart::Scale;
 use crate::chart::bars::bar_area;
 use crate::frame::Frame;
-use crate::numbers::{length, short};
+use crate::numbers::{format_duration, format_trimmed};
 use crate::parts::{heading, label, small, width};
 use crate::text::{Lang, Text, name_of_key, unfinished_sentence};
 use crate::ticks;
-use crate::wording::story::StageCaption;
+use crate::wording::caption::StageCaption;
 use switchyard::clock::{Duration, SECOND, Time};
 use switchyard::policy::Family;
 use switchyard::scenario::{Scenario, TaskSpec};
@@ -19,13 +19,13 @@ use switchyard::view::{Outcome, Span};
 use switchyard_diagram::svg::{Area, Colour, Style, SvgBuilder, TextStyle};
 
 /// How many bars and how many events are looked back over.
-const SPANS_REACH: usize = 5_000;
-const EVENTS_REACH: usize = 400;
+const SPANS_LOOK_BACK: usize = 5_000;
+const EVENTS_LOOK_BACK: usize = 400;
 /// Up to here times are told in seconds, as textbooks do.
 const SECONDS_MAX: u64 = 1_000 * SECOND;
 
 /// The latest bars of a run, as they are now.
-pub struct Past {
+pub struct RecentBars {
     /// In the order of their start. One that goes on has no end.
     pub bars: Vec<Span>,
     /// From when on they are complete.
@@ -34,12 +34,12 @@ pub struct Past {
     pub now: Time,
 }
 
-impl Past {
+impl RecentBars {
     /// About `most` bars of the first so many nodes.
     pub fn of(frame: &Frame, nodes: usize, most: usize) -> Self {
         let (session, view) = (frame.session(), &frame.view);
         let begun = &session.spans()[..session.spans().partition_point(|span| span.started < view.next)];
-        let (older, recent) = begun.split_at(begun.len().saturating_sub(SPANS_REACH));
+        let (older, recent) = begun.split_at(begun.len().saturating_sub(SPANS_LOOK_BACK));
         let (mut bars, mut from) = (Vec::new(), None);
         for span in recent.iter().rev().filter(|span| span.node.index() < nodes) {
             let is_open = span.end.is_none_or(|end| end > view.now);
@@ -76,7 +76,7 @@ impl Past {
 /// Times in the 20 pixels below `y`: now first, then those of `times` that have room.
 pub fn time_labels(pen: &mut SvgBuilder, scale: Scale, y: f64, now: Time, times: &[(Time, String)]) {
     let mut taken: Vec<(f64, f64)> = Vec::new();
-    let present = (now, time(now.since(Time::ZERO)));
+    let present = (now, duration_label(now.since(Time::ZERO)));
     for (place, (at, text)) in [&present].into_iter().chain(times).enumerate() {
         let kind = if place == 0 { TextStyle::new(12.0, Colour::Accent).bold() } else { small() };
         let (x, half) = (scale.x(*at), width(kind, text) / 2.0);
@@ -94,24 +94,24 @@ pub fn round_times(scale: Scale) -> Vec<(Time, String)> {
     let (from, to) = scale.span;
     let mut times = ticks::times(from, to, (scale.area.width / 70.0).max(2.0) as u64);
     if to.0 < SECONDS_MAX {
-        times.iter_mut().for_each(|(at, text)| *text = short(at.as_secs_f64(), 6));
+        times.iter_mut().for_each(|(at, text)| *text = format_trimmed(at.as_secs_f64(), 6));
     }
     times
 }
 
 /// A length of time.
-pub fn time(span: Duration) -> String {
+pub fn duration_label(span: Duration) -> String {
     match span.0 {
-        100_000..10_000_000 => format!("{} s", short(span.as_secs_f64(), 2)),
-        10_000_000..100_000_000 => format!("{} s", short(span.as_secs_f64(), 1)),
-        100_000_000..SECONDS_MAX => format!("{} s", short(span.as_secs_f64(), 0)),
-        _ => length(span),
+        100_000..10_000_000 => format!("{} s", format_trimmed(span.as_secs_f64(), 2)),
+        10_000_000..100_000_000 => format!("{} s", format_trimmed(span.as_secs_f64(), 1)),
+        100_000_000..SECONDS_MAX => format!("{} s", format_trimmed(span.as_secs_f64(), 0)),
+        _ => format_duration(span),
     }
 }
 
 /// The same of seconds, as the core's figures give them.
-pub fn seconds(value: f64) -> String {
-    time(Duration::from_secs_f64(value).unwrap_or_default())
+pub fn seconds_label(value: f64) -> String {
+    duration_label(Duration::from_secs_f64(value).unwrap_or_default())
 }
 
 /// A figure in one line of 18 pixels, where there is no room for [`crate::parts::figure`].
@@ -122,7 +122,7 @@ pub fn metric_line(pen: &mut SvgBuilder, area: Area, colour: Colour, [name, valu
 }
 
 /// All tasks of a scenario that lists them, if they are at most so many.
-pub fn listed(scenario: &Scenario, most: usize) -> Option<Vec<&TaskSpec>> {
+pub fn listed_tasks(scenario: &Scenario, most: usize) -> Option<Vec<&TaskSpec>> {
     let is_listed = scenario.workload.iter().all(|source| source.arrivals.is_none() && source.clients.is_none());
     let tasks: Vec<_> = scenario.workload.iter().flat_map(|source| &source.tasks).take(most + 1).collect();
     (is_listed && tasks.len() <= most).then_some(tasks)
@@ -141,24 +141,26 @@ pub fn latest(frame: &Frame, rank: fn(&EventKind) -> u8) -> Option<Event> {
         _ => rank(&event.kind),
     };
     let trace = frame.trace();
-    let mut told = trace.until(frame.view.next).rev().take(EVENTS_REACH).filter(|event| rank(event) > 0).peekable();
+    let mut told = trace.until(frame.view.next).rev().take(EVENTS_LOOK_BACK).filter(|event| rank(event) > 0).peekable();
     let at = told.peek()?.at;
     told.take_while(|event| event.at == at).min_by_key(|event| u8::MAX - rank(event)).cloned()
 }
 
 /// The result of a run. Work that is stuck takes the place of `more`.
-pub fn ending(frame: &Frame, lang: Lang, said: String, more: String) -> StageCaption {
+pub fn result_caption(frame: &Frame, lang: Lang, said: String, more: String) -> StageCaption {
     let stuck = frame.session().world().progress().unfinished.filter(|unfinished| unfinished.stuck > 0);
-    StageCaption { text: said, more: stuck.map_or(more, |stuck| unfinished_sentence(lang, &stuck)) }
+    StageCaption { text: said, detail: stuck.map_or(more, |stuck| unfinished_sentence(lang, &stuck)) }
 }
 
 /// A name, short enough for a sentence.
-pub fn shortened(name: &str) -> String {
-    crate::layout::layers::fitted(name, 24)
+pub fn truncate_name(name: &str) -> String {
+    crate::layout::layers::truncate(name, 24)
 }
 
 /// A knob for the policies of a family.
-pub fn policies<F: Family>(lang: Lang, label: Text, own: &str, usual: &[&str]) -> Knob {
+pub fn policy_knob<F: Family>(lang: Lang, label: Text, own: &str, usual: &[&str]) -> Knob {
     let name = |key: &str| name_of_key::<F>(lang, key);
-    Knob::among(lang.translate(label), own, usual, |key| Choice::new(name(key), &format!("policies.{}", F::NAME), key))
+    Knob::categorical(lang.translate(label), own, usual, |key| {
+        Choice::new(name(key), &format!("policies.{}", F::NAME), key)
+    })
 }

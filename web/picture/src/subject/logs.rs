@@ -31,7 +31,7 @@ fn knob(scenario: &Scenario, lang: Lang) -> Option<Knob> {
         Input::LyingDisk { node, writes } => {
             let path = format!("script.{place}.lying_disk.writes");
             let label = lang.fill(Text::LogsKnobLies, &[node]);
-            Some(counts(
+            Some(count_knob(
                 &label,
                 &path,
                 f64::from(*writes),
@@ -39,18 +39,18 @@ fn knob(scenario: &Scenario, lang: Lang) -> Option<Knob> {
                 lang.translate(Text::LogsKnobHonest),
             ))
         }
-        Input::CorruptDisk { .. } => Some(reactions(scenario.disks.unwrap_or_default().checksums, lang)),
+        Input::CorruptDisk { .. } => Some(checksums_knob(scenario.disks.unwrap_or_default().checksums, lang)),
         _ => None,
     });
-    of_disk.or_else(|| rule(scenario, control, lang)).or_else(|| {
+    of_disk.or_else(|| repair_knob(scenario, control, lang)).or_else(|| {
         let place = control.entry().params.iter().position(|param| param.key == "snapshot_entries")?;
         let (path, own) = (format!("control.{}.snapshot_entries", control.key()), control.values().integer(place));
         let (label, never) = (lang.translate(Text::LogsKnobSnapshot), lang.translate(Text::LogsKnobNever));
-        Some(counts(label, &path, own as f64, &[20.0, 60.0, 150.0, 600.0], never))
+        Some(count_knob(label, &path, own as f64, &[20.0, 60.0, 150.0, 600.0], never))
     })
 }
 
-fn counts(label: &str, path: &str, own: f64, usual: &[f64], zero: &str) -> Knob {
+fn count_knob(label: &str, path: &str, own: f64, usual: &[f64], zero: &str) -> Knob {
     Knob::numeric(label, own, usual, |count| {
         let digits = (count as u64).to_string();
         Choice::new(if count == 0.0 { zero } else { &digits }, path, &*digits)
@@ -58,13 +58,13 @@ fn counts(label: &str, path: &str, own: f64, usual: &[f64], zero: &str) -> Knob 
 }
 
 /// A knob for alternatives, each with its value and its name.
-fn named(label: Text, path: &str, own: &str, all: &[(&str, Text)], lang: Lang) -> Knob {
+fn choice_knob(label: Text, path: &str, own: &str, all: &[(&str, Text)], lang: Lang) -> Knob {
     let keys: Vec<_> = all.iter().map(|(key, _)| *key).collect();
     let name = |key: &str| all.iter().find(|(known, _)| *known == key).map_or("", |(_, text)| lang.translate(*text));
-    Knob::among(lang.translate(label), own, &keys, |key| Choice::new(name(key), path, key))
+    Knob::categorical(lang.translate(label), own, &keys, |key| Choice::new(name(key), path, key))
 }
 
-fn reactions(own: Checksums, lang: Lang) -> Knob {
+fn checksums_knob(own: Checksums, lang: Lang) -> Knob {
     let all = [
         ("none", Text::LogsKnobBelieve),
         ("crash", Text::LogsKnobCrash),
@@ -77,23 +77,23 @@ fn reactions(own: Checksums, lang: Lang) -> Knob {
         Checksums::Truncate => "truncate",
         Checksums::Repair => "repair",
     };
-    named(Text::LogsKnobCorrupt, "disks.checksums", own, &all, lang)
+    choice_knob(Text::LogsKnobCorrupt, "disks.checksums", own, &all, lang)
 }
 
 /// How entries of old terms are committed matters only if a leader falls; how fast logs are compared always does.
-fn rule(scenario: &Scenario, control: &ControlPolicy, lang: Lang) -> Option<Knob> {
-    const COUNTING: &str = "commit_old_term";
-    if let Some(mistake) = control.mistake().filter(|mistake| *mistake != COUNTING) {
+fn repair_knob(scenario: &Scenario, control: &ControlPolicy, lang: Lang) -> Option<Knob> {
+    const COMMIT_OLD_TERM: &str = "commit_old_term";
+    if let Some(mistake) = control.mistake().filter(|mistake| *mistake != COMMIT_OLD_TERM) {
         return Some(super::paxos::rule_knob(control.key(), mistake, lang));
     }
     let plan = (!scenario.logs.is_empty()).then(|| control.build())?;
     let Plan::Replicas { params: AnyParams::Raft(params), .. } = *plan else { return None };
     Some(if scenario.script.iter().any(|step| matches!(step.input, Input::Crash(_))) {
-        let all = [("none", Text::LogsKnobNo), (COUNTING, Text::LogsKnobYes)];
-        named(Text::LogsKnobCounting, "control.raft.mistake", control.mistake().unwrap_or("none"), &all, lang)
+        let all = [("none", Text::LogsKnobNo), (COMMIT_OLD_TERM, Text::LogsKnobYes)];
+        choice_knob(Text::LogsKnobCounting, "control.raft.mistake", control.mistake().unwrap_or("none"), &all, lang)
     } else {
         let all = [("false", Text::LogsKnobEntry), ("true", Text::LogsKnobTerm)];
         let own = all[usize::from(params.fast_backtracking)].0;
-        named(Text::LogsKnobBack, "control.raft.fast_backtracking", own, &all, lang)
+        choice_knob(Text::LogsKnobBack, "control.raft.fast_backtracking", own, &all, lang)
     })
 }

@@ -2,9 +2,9 @@
 
 use super::{paxos, ring};
 use crate::frame::Frame;
-use crate::numbers::{length, seconds, short};
+use crate::numbers::{format_duration, format_seconds, format_trimmed};
 use crate::text::{Lang, Text};
-use crate::wording::measures::{metric_label, shown};
+use crate::wording::metrics::{format_value, metric_label};
 use switchyard::clock::{Duration, Time};
 use switchyard::race::{FIGURES, Unit, Work, shortfalls};
 use switchyard::subject::PictureKind;
@@ -13,12 +13,12 @@ use switchyard::subject::PictureKind;
 const LOSSES: [Text; 4] = [Text::DisksBroken, Text::MeasureShardsLost, Text::Outage, Text::MeasureFailed];
 
 /// A label and a value as it is shown. Values that look the same count as equal.
-type Measure = (Text, String);
+type Metric = (Text, String);
 
 /// The measures of a run that is over, the most telling first.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Outcome {
-    measures: Vec<Measure>,
+    metrics: Vec<Metric>,
     work: Work,
     /// True when the outage lasts to the end of the run, and would have gone on. Two such cannot be compared.
     is_outage_open: bool,
@@ -37,25 +37,25 @@ impl Outcome {
     /// That of the run which has this end.
     pub fn of(ending: &Frame) -> Self {
         let work = Work::of(&ending.view);
-        let undone = (Text::MeasureUndone, short(work.undone, 0));
+        let undone = (Text::MeasureUndone, format_trimmed(work.undone, 0));
         let is_outage_open = ending.view.metrics.clients().is_some_and(|it| !it.has_recovered());
-        let measures = measures(ending, is_outage_open).into_iter().flatten().chain([undone]).collect();
-        Self { measures, work, is_outage_open }
+        let measures = metrics(ending, is_outage_open).into_iter().flatten().chain([undone]).collect();
+        Self { metrics: measures, work, is_outage_open }
     }
 
     /// Its value of a measure.
     pub fn value(&self, label: Text) -> Option<&str> {
-        self.measures.iter().find(|(own, _)| *own == label).map(|(_, value)| value.as_str())
+        self.metrics.iter().find(|(own, _)| *own == label).map(|(_, value)| value.as_str())
     }
 
-    fn comparable(&self, earlier: &Self) -> impl Iterator<Item = &Measure> {
+    fn comparable(&self, earlier: &Self) -> impl Iterator<Item = &Metric> {
         let are_open = self.is_outage_open && earlier.is_outage_open;
-        self.measures.iter().filter(move |(label, _)| !(are_open && *label == Text::Outage))
+        self.metrics.iter().filter(move |(label, _)| !(are_open && *label == Text::Outage))
     }
 
     /// Where it differs from an earlier outcome. Times are of finished work only, so a shortfall goes before them.
     pub fn differences(&self, earlier: &Self) -> Vec<Change> {
-        let differs = |(label, value): &Measure| {
+        let differs = |(label, value): &Metric| {
             let before = earlier.value(*label).filter(|before| before != value)?;
             Some(Change { label: *label, values: [value.clone(), before.to_owned()] })
         };
@@ -87,20 +87,20 @@ impl Outcome {
     }
 }
 
-fn measures(ending: &Frame, is_outage_open: bool) -> Vec<Option<Measure>> {
+fn metrics(ending: &Frame, is_outage_open: bool) -> Vec<Option<Metric>> {
     let (view, metrics) = (&ending.view, &ending.view.metrics);
     let named = |label: Text, key: &str| {
         let figure = FIGURES.iter().find(|figure| figure.key == key)?;
-        Some((label, shown(figure.unit, figure.of(metrics, &view.tally)?)))
+        Some((label, format_value(figure.unit, figure.of(metrics, &view.tally)?)))
     };
     let known = |key: &str| named(metric_label(key)?, key);
     let count = |label: Text, count: u64| Some((label, count.to_string()));
-    let time = |label: Text, value: f64| (metrics.all.tasks > 0).then(|| (label, seconds(value)));
+    let time = |label: Text, value: f64| (metrics.all.tasks > 0).then(|| (label, format_seconds(value)));
     let (wait, longest) = (known("wait_mean"), time(Text::MeasureLongestWait, metrics.all.wait.max));
     let (latency, tail) = (named(Text::MeasureLatency, "turnaround_mean"), named(Text::ClientP99, "turnaround_p99"));
     let (makespan, violations) =
         (named(Text::Makespan, "makespan"), count(Text::DisksBroken, view.control_tally.broken));
-    match ending.subject {
+    match ending.picture_kind {
         PictureKind::Queue => vec![
             named(Text::MeasureMissed, "missed").filter(|_| metrics.all.due > 0),
             longest.clone().filter(|_| view.queue_policy.key == "priority"),
@@ -113,7 +113,8 @@ fn measures(ending: &Frame, is_outage_open: bool) -> Vec<Option<Measure>> {
         PictureKind::Balance => vec![named(Text::MeasureFailed, "clients_failed"), latency, tail],
         PictureKind::Ring => vec![
             metrics.elastic.as_ref().and_then(|it| count(Text::MeasureShardsLost, it.data?.lost.into())),
-            known("elastic_moved").or_else(|| Some((Text::MeasureKeysMoved, shown(Unit::Share, ring::moved(ending)?)))),
+            known("elastic_moved")
+                .or_else(|| Some((Text::MeasureKeysMoved, format_value(Unit::Share, ring::moved_share(ending)?)))),
             known("elastic_imbalance"),
             latency,
             tail,
@@ -125,18 +126,18 @@ fn measures(ending: &Frame, is_outage_open: bool) -> Vec<Option<Measure>> {
         PictureKind::Autoscale => vec![
             known("elastic_reversals").filter(|_| view.tally.arrived > 0),
             tail,
-            metrics.elastic.as_ref().map(|it| (Text::MeasureBill, shown(Unit::Money, it.bill.total))),
+            metrics.elastic.as_ref().map(|it| (Text::MeasureBill, format_value(Unit::Money, it.bill.total))),
             count(Text::MeasureRestarts, view.container_tally.restarts),
             view.services
                 .iter()
                 .filter_map(|it| it.time_to_ready)
                 .reduce(f64::max)
-                .map(|it| (Text::MeasureReady, seconds(it))),
+                .map(|it| (Text::MeasureReady, format_seconds(it))),
         ],
         PictureKind::Requests => vec![
-            metrics
-                .clients()
-                .map(|it| (Text::Outage, [if is_outage_open { "≥ " } else { "" }, &seconds(it.outage)].concat())),
+            metrics.clients().map(|it| {
+                (Text::Outage, [if is_outage_open { "≥ " } else { "" }, &format_seconds(it.outage)].concat())
+            }),
             named(Text::MeasureFailed, "clients_failed"),
             known("clients_p99"),
             known("clients_amplification"),
@@ -148,13 +149,16 @@ fn measures(ending: &Frame, is_outage_open: bool) -> Vec<Option<Measure>> {
         }
         _ => vec![
             violations,
-            (ending.subject == PictureKind::Paxos).then(|| {
-                let never = || format!("> {}", length(view.now.since(Time::ZERO)));
-                (Text::MeasureChosen, paxos::chosen_at(ending).map_or_else(never, |at| length(at.since(Time::ZERO))))
+            (ending.picture_kind == PictureKind::Paxos).then(|| {
+                let never = || format!("> {}", format_duration(view.now.since(Time::ZERO)));
+                (
+                    Text::MeasureChosen,
+                    paxos::chosen_at(ending).map_or_else(never, |at| format_duration(at.since(Time::ZERO))),
+                )
             }),
             known("disks_down"),
             count(Text::MeasureDone, view.tally.completed).filter(|_| view.tally.arrived > 0),
-            Some((Text::MeasureLeaderless, length(Duration(view.control_tally.leaderless_us)))),
+            Some((Text::MeasureLeaderless, format_duration(Duration(view.control_tally.leaderless_us)))),
         ],
     }
 }
@@ -170,18 +174,18 @@ mod tests {
         let origin = player.frame().session().scenario().clone();
         let knob = (Picture::of(&origin).unwrap().knob)(&origin, Lang::En).unwrap();
         let choice = knob.choices.iter().find(|choice| choice.label == label).unwrap();
-        player.load_variant(choice.applied(&origin).unwrap().into(), origin.into()).unwrap();
-        let frame = player.foreseen();
-        let [own, earlier] = [&frame.ending, &frame.baseline].map(|end| Outcome::of(end.as_ref().unwrap()));
+        player.load_variant(choice.apply_to(&origin).unwrap().into(), origin.into()).unwrap();
+        let frame = player.frame_after_lookahead();
+        let [own, earlier] = [&frame.final_frame, &frame.baseline].map(|end| Outcome::of(end.as_ref().unwrap()));
         own.sentences(&earlier, Lang::En, [label, &knob.choices[knob.chosen].label]).map(|it| it.replace('\u{a0}', " "))
     }
 
     #[test]
     fn outages_that_do_not_end_are_neither_longer_nor_as_before() {
         let mut player = player("metastable");
-        let earlier = Outcome::of(player.foreseen().ending.as_ref().unwrap());
+        let earlier = Outcome::of(player.frame_after_lookahead().final_frame.as_ref().unwrap());
         let mut own = earlier.clone();
-        own.measures[0].1 = "≥ 1 s".to_owned();
+        own.metrics[0].1 = "≥ 1 s".to_owned();
         let [said, _] = own.sentences(&earlier, Lang::En, ["A", "B"]);
         assert_eq!(said, "A: failed requests 2400, as before.");
     }

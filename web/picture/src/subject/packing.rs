@@ -28,7 +28,7 @@ pub const PICTURE: Picture = Picture {
 };
 
 /// The least height in which both the bins and the schedule can be read.
-const TALL: f64 = 440.0;
+const TALL_HEIGHT_MIN: f64 = 440.0;
 
 fn draw(pen: &mut SvgBuilder, canvas: &Canvas) -> f64 {
     let session = canvas.frame.session();
@@ -49,9 +49,9 @@ fn main(pen: &mut SvgBuilder, canvas: &Canvas) -> f64 {
 }
 
 fn draw_wide(pen: &mut SvgBuilder, model: &Model, area: Area) {
-    let has_both = area.height >= TALL && schedule::is_readable(model);
+    let has_both = area.height >= TALL_HEIGHT_MIN && schedule::is_readable(model);
     let row = match has_both {
-        true if model.is_planned() => {
+        true if model.prefers_schedule() => {
             let (above, row) = area.split_top(0.56 * area.height, GAP);
             schedule::draw(pen, model, above);
             row
@@ -63,21 +63,21 @@ fn draw_wide(pen: &mut SvgBuilder, model: &Model, area: Area) {
         }
         false => area,
     };
-    let share = if model.is_shared() { 0.34 } else { 0.25 };
+    let share = if model.is_multi_tenant() { 0.34 } else { 0.25 };
     let (main, side) = row.split_left(row.width - (share * row.width).max(200.0), GAP);
-    draw_main(pen, model, main, !has_both && model.is_planned());
+    draw_main(pen, model, main, !has_both && model.prefers_schedule());
     bars::draw(pen, &bars::of(model), side);
 }
 
 fn draw_narrow(pen: &mut SvgBuilder, model: &Model, canvas: &Canvas) {
     let (area, bars) = (canvas.area, bars::of(model));
-    if canvas.is_low() && !model.is_shared() {
-        return draw_main(pen, model, area, model.is_planned());
+    if canvas.is_low() && !model.is_multi_tenant() {
+        return draw_main(pen, model, area, model.prefers_schedule());
     }
     let each = if canvas.is_low() { 18.0 } else { 26.0 };
     let height = (38.0 + each * bars.rows.len() as f64).min(0.48 * area.height);
     let (main, below) = area.split_top(area.height - height - 6.0, 6.0);
-    draw_main(pen, model, main, model.is_planned());
+    draw_main(pen, model, main, model.prefers_schedule());
     bars::draw(pen, &bars, below);
 }
 

@@ -25,7 +25,7 @@ pub struct Fault {
 
 pub fn world(frame: &Frame) -> Ref<'_, World> {
     Ref::map(frame.session(), |session| {
-        session.beside_world().filter(|_| frame.side == Side::There).unwrap_or_else(|| session.world())
+        session.beside_world().filter(|_| frame.side == Side::Compared).unwrap_or_else(|| session.world())
     })
 }
 
@@ -50,7 +50,7 @@ pub fn faults(frame: &Frame) -> Vec<Fault> {
     for event in early.filter(|event| event.at < horizon).chain(since(frame, &trace, horizon)) {
         if event.seq >= next {
             next = Seq(event.seq.0 + 1);
-            note(frame, &mut faults, event);
+            update_faults(frame, &mut faults, event);
         }
     }
     // The event does not say whether errors begin or end.
@@ -71,7 +71,7 @@ fn input_times(frame: &Frame, before: Time) -> Vec<Time> {
     moments
 }
 
-fn note(frame: &Frame, faults: &mut Vec<Fault>, event: &Event) {
+fn update_faults(frame: &Frame, faults: &mut Vec<Fault>, event: &Event) {
     let (node, kind) = match event.kind {
         EventKind::NodeCrashed { node, .. } => (Some(node), Some(Text::Crashed)),
         EventKind::NodePaused { node } => (Some(node), Some(Text::Paused)),

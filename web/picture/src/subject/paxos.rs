@@ -12,7 +12,7 @@ mod words;
 mod tests;
 
 use super::{Canvas, Choice, Knob, Picture};
-use crate::numbers::length;
+use crate::numbers::format_duration;
 use crate::parts::GAP;
 use crate::text::{Lang, Text};
 use decree::Decree;
@@ -34,7 +34,7 @@ fn draw(pen: &mut SvgBuilder, canvas: &Canvas) -> f64 {
     if area.width >= 900.0 {
         let (stage, side) = area.split_left(area.width - (0.26 * area.width).max(290.0) - 2.0 * GAP, 2.0 * GAP);
         stage::draw(pen, canvas, &decree, stage);
-        ladder::with_verdict(pen, canvas, &decree, side);
+        ladder::draw_with_verdict(pen, canvas, &decree, side);
         return area.height;
     }
     let (verdict, rest) = area.split_top(if area.height < 440.0 { 28.0 } else { 48.0 }, 6.0);
@@ -44,7 +44,7 @@ fn draw(pen: &mut SvgBuilder, canvas: &Canvas) -> f64 {
     } else {
         let (stage, below) = rest.split_top(rest.height - (0.4 * area.height - 92.0).max(86.0), 8.0);
         stage::draw(pen, canvas, &decree, stage);
-        ladder::alone(pen, canvas, &decree, below);
+        ladder::draw_alone(pen, canvas, &decree, below);
     }
     area.height
 }
@@ -76,7 +76,7 @@ fn knob(scenario: &Scenario, lang: Lang) -> Option<Knob> {
             usual.into_iter().filter(|at| scenario.until.is_none_or(|end| *at < end.0 as f64)).collect();
         let choice = |at: f64| {
             let at = Time(at as u64).since(Time::ZERO);
-            Choice::new(length(at), &format!("script.{place}.at"), at.to_string())
+            Choice::new(format_duration(at), &format!("script.{place}.at"), at.to_string())
         };
         if usual.len() > 1 {
             return Some(Knob::numeric(&lang.fill(Text::PaxosKnobStart, &[name]), own.0 as f64, &usual, choice));
@@ -84,7 +84,8 @@ fn knob(scenario: &Scenario, lang: Lang) -> Option<Knob> {
     }
     let choice = |wait: f64| {
         let wait = Duration(wait as u64);
-        let label = lang.fill(if wait.is_zero() { Text::PaxosKnobNone } else { Text::PaxosKnobUpTo }, &[&length(wait)]);
+        let label = lang
+            .fill(if wait.is_zero() { Text::PaxosKnobNone } else { Text::PaxosKnobUpTo }, &[&format_duration(wait)]);
         Choice::new(label, "control.paxos.election_timeout_max", (least + wait).to_string())
     };
     let usual = [0.0, 2_000.0, 5_000.0, 20_000.0, 100_000.0];
@@ -93,7 +94,7 @@ fn knob(scenario: &Scenario, lang: Lang) -> Option<Knob> {
 
 /// A knob that keeps a rule of a protocol, or breaks it by `mistake`.
 pub(super) fn rule_knob(protocol: &str, mistake: &str, lang: Lang) -> Knob {
-    Knob::among(lang.translate(Text::PaxosKnobRule), mistake, &["none", mistake], |key| {
+    Knob::categorical(lang.translate(Text::PaxosKnobRule), mistake, &["none", mistake], |key| {
         let label = lang.translate(if key == "none" { Text::PaxosKnobKept } else { Text::PaxosKnobBroken });
         Choice::new(label, &format!("control.{protocol}.mistake"), key)
     })

@@ -9,7 +9,7 @@ mod station;
 mod pipe;
 mod charts;
 pub(super) mod words;
-pub(super) mod setting;
+pub(super) mod knob;
 #[cfg(test)]
 mod tests;
 
@@ -26,7 +26,7 @@ pub const PICTURE: Picture = Picture {
     main_height: super::MAIN_ROW,
     caption: words::caption,
     describe: words::describe,
-    knob: setting::knob,
+    knob: knob::knob,
 };
 
 /// The height of a pipeline that is drawn alone.
@@ -46,7 +46,7 @@ fn draw(pen: &mut SvgBuilder, canvas: &Canvas) -> f64 {
         charts::draw(pen, canvas, &model, area);
         return canvas.area.height;
     }
-    if charts::has_alarms(canvas) && !charts::has_second(canvas) {
+    if charts::has_alarms(canvas) && !charts::has_second_chart(canvas) {
         let (rest, line) = area.split_top(area.height - 28.0, 4.0);
         charts::alarms_in_line(pen, canvas, line);
         area = rest;
@@ -86,5 +86,5 @@ fn goodput(pen: &mut SvgBuilder, canvas: &Canvas, model: &Model, area: Area) {
     pen.text(area.x, y, heading(), name);
     item(pen, "goodput", (0.0, 0.0), |pen| pen.text(x, y, big, &value));
     let x = x + width(big, &value) + 8.0;
-    label(pen, (x, y), small(), area.right() - x, &canvas.fill(Text::RequestsOfAsked, &[&per_second(layer.asked)]));
+    label(pen, (x, y), small(), area.right() - x, &canvas.fill(Text::RequestsOfAsked, &[&per_second(layer.requested)]));
 }

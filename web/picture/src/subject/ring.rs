@@ -36,7 +36,7 @@ fn owners_of(frame: &Frame) -> Option<Rc<Owners>> {
 }
 
 /// The share of keys that the last change of nodes has moved.
-pub fn moved(frame: &Frame) -> Option<f64> {
+pub fn moved_share(frame: &Frame) -> Option<f64> {
     Some(owners_of(frame).filter(|owners| owners.has_changed())?.share(owners::RingItem::has_moved))
 }
 
@@ -56,7 +56,7 @@ fn draw(pen: &mut SvgBuilder, canvas: &Canvas) -> f64 {
     };
     let (upper, lower): (Card, Card) = match () {
         () if owners.is_bounded() => (loads::draw, rows::draw),
-        () if owners.has_changed() => (rows::draw, grids::compared),
+        () if owners.has_changed() => (rows::draw, grids::draw_comparison),
         () => (rows::draw, loads::draw),
     };
     for (content, area) in [(upper, first), (lower, second)].into_iter().filter(|(_, area)| area.width > 0.0) {
@@ -103,8 +103,8 @@ fn knob(scenario: &Scenario, lang: Lang) -> Option<Knob> {
             choice,
         ));
     }
-    let (all, own) = (owners::PARTITIONERS, owners::named(data.partitioner).0);
+    let (all, own) = (owners::PARTITIONERS, owners::key_and_label(data.partitioner).0);
     let name = |key: &str| all.iter().find(|it| it.1 == key).map_or("", |it| lang.translate(it.2));
     let choice = |key: &str| Choice::new(name(key), "data.partitioner", key);
-    Some(Knob::among(lang.translate(Text::RingKnobPartitioner), own, &all.map(|it| it.1), choice))
+    Some(Knob::categorical(lang.translate(Text::RingKnobPartitioner), own, &all.map(|it| it.1), choice))
 }

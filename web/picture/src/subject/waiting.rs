@@ -4,7 +4,7 @@ use super::Canvas;
 use crate::chart::Scale;
 use crate::chart::line::{LineChart, Series};
 use crate::frame::Frame;
-use crate::numbers::short;
+use crate::numbers::format_trimmed;
 use crate::text::Text;
 use crate::ticks;
 use switchyard::clock::Time;
@@ -19,6 +19,7 @@ pub fn chart(pen: &mut SvgBuilder, canvas: &Canvas, title: Text, area: Area) -> 
     let end = canvas.end();
     let own = Series::new("", points(canvas.frame), Style::line(Colour::Class0, 1.5));
     let lines: Vec<_> = canvas.ghost(end, points).into_iter().chain([own]).collect();
-    let top = ticks::top(Series::peak(&lines, 2.0));
-    LineChart::new(canvas.translate(title), &lines, (Time::ZERO, end), top, |count| short(count, 1)).draw(pen, area)
+    let top = ticks::axis_max(Series::peak(&lines, 2.0));
+    LineChart::new(canvas.translate(title), &lines, (Time::ZERO, end), top, |count| format_trimmed(count, 1))
+        .draw(pen, area)
 }

@@ -77,7 +77,7 @@ const LINES: &[(&str, &str)] = &[
 
 /// Names that are the same in both languages.
 #[cfg(test)]
-const ALIKE: [&str; 5] = ["A", "B", "C", "nice-5", "nice-0"];
+const UNTRANSLATED: [&str; 5] = ["A", "B", "C", "nice-5", "nice-0"];
 
 /// A class of the scenario with this title, as this language names it.
 pub fn class_name<'a>(lang: Lang, title: &str, name: &'a str) -> &'a str {
@@ -105,7 +105,7 @@ mod tests {
             });
             for name in scenario.workload.iter().map(|source| source.class.as_str()).chain(of_jobs) {
                 let known = class_name(Lang::Zh, &scenario.title, name) != name;
-                assert!(known || ALIKE.contains(&name), "{key}: {name} has no Chinese");
+                assert!(known || UNTRANSLATED.contains(&name), "{key}: {name} has no Chinese");
             }
         }
     }

@@ -18,7 +18,7 @@ use super::Lang;
 const HINT: &str = " (did you mean \"";
 
 /// What stands around a message and says where it is, or how often.
-const PLACES: &[(&str, &str)] = &[
+const WRAPPERS: &[(&str, &str)] = &[
     ("{} ({} times)", "{0}（{1} 次）"),
     ("lane {}: {}", "赛道 {0}：{1}"),
     ("has no effect, because {}", "不起作用，因为{0}"),
@@ -59,8 +59,10 @@ fn chinese(message: &str) -> String {
         return format!("{}（是否应为“{word}”？）", chinese(rest));
     }
     // Where it is comes first, and may stand before any other: `nodes.0.cpu: the message`.
-    if let Some(((_, values), line)) = PLACES.iter().find_map(|(english, line)| Some((fit(english, message)?, line))) {
-        return filled(line, &values);
+    if let Some(((_, values), line)) =
+        WRAPPERS.iter().find_map(|(english, line)| Some((match_template(english, message)?, line)))
+    {
+        return fill_template(line, &values);
     }
     let is_path = |text: &str| text.chars().all(|letter| letter.is_alphanumeric() || "._-".contains(letter));
     let after = |mark: &str| message.split_once(mark).filter(|(name, _)| is_path(name));
@@ -71,10 +73,10 @@ fn chinese(message: &str) -> String {
         }
     }
     let lines = [WORDS, run::LINES, file::LINES, script::LINES, notes::LINES].into_iter().flatten();
-    let fits = lines.filter_map(|(english, chinese)| Some((fit(english, message)?, chinese)));
+    let fits = lines.filter_map(|(english, chinese)| Some((match_template(english, message)?, chinese)));
     // Of several, the one that says most itself.
     if let Some(((_, values), line)) = fits.max_by_key(|((own, _), _)| *own) {
-        return filled(line, &values);
+        return fill_template(line, &values);
     }
     // `w3 is down`.
     let said = after(" ").and_then(|(name, rest)| Some(format!("{name} {}", phrase(rest)?)));
@@ -115,7 +117,7 @@ fn parts(template: &str) -> (Vec<(String, &str)>, String) {
 type Value<'m> = (&'m str, bool);
 
 /// What stands in the holes of `template` when it is `message`, and how many bytes of it are the template's own.
-fn fit<'m>(template: &str, message: &'m str) -> Option<(usize, Vec<Value<'m>>)> {
+fn match_template<'m>(template: &str, message: &'m str) -> Option<(usize, Vec<Value<'m>>)> {
     let (holes, end) = parts(template);
     // `{:?}` writes a text in double quotes, and a single letter in single ones.
     let fits = |quote: &str| {
@@ -140,7 +142,7 @@ fn fit<'m>(template: &str, message: &'m str) -> Option<(usize, Vec<Value<'m>>)> 
 }
 
 /// The template with `values`, each in Chinese when it is a message itself, in its holes.
-fn filled(template: &str, values: &[Value]) -> String {
+fn fill_template(template: &str, values: &[Value]) -> String {
     let (holes, end) = parts(template);
     let value = |name: &str| match name.parse::<usize>().ok().and_then(|place| values.get(place)) {
         Some((text, false)) => chinese(text),

@@ -11,7 +11,7 @@ use super::{Lang, pseudo};
 /// The headline of the built-in scenario with this key.
 pub fn scenario_headline(lang: Lang, key: &str) -> Option<&'static str> {
     match lang {
-        Lang::En => english::of(key).map(pseudo::shown),
+        Lang::En => english::of(key).map(pseudo::apply),
         Lang::Zh => chinese::of(key),
     }
 }

@@ -51,7 +51,7 @@ mod inspector;
 #[macro_use]
 mod panels;
 #[macro_use]
-mod plane;
+mod control_plane;
 #[macro_use]
 mod disks;
 #[macro_use]

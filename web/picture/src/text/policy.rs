@@ -400,7 +400,7 @@ const PARAMS: &[Line] = &[
 
 /// The policy's name in this language.
 pub fn policy_name<F: Family>(lang: Lang, entry: &Entry<F::Object>) -> &'static str {
-    chinese::<F>(lang, entry.key).map_or_else(|| pseudo::shown(entry.name), |line| line.1)
+    chinese::<F>(lang, entry.key).map_or_else(|| pseudo::apply(entry.name), |line| line.1)
 }
 
 /// The name of the policy with this key; empty where the family has none.
@@ -410,7 +410,7 @@ pub fn name_of_key<F: Family>(lang: Lang, key: &str) -> &'static str {
 
 /// The policy's one sentence in this language.
 pub fn policy_summary<F: Family>(lang: Lang, entry: &Entry<F::Object>) -> &'static str {
-    chinese::<F>(lang, entry.key).map_or_else(|| pseudo::shown(entry.summary), |line| line.2)
+    chinese::<F>(lang, entry.key).map_or_else(|| pseudo::apply(entry.summary), |line| line.2)
 }
 
 /// What a parameter is called in this language; English is how scenarios spell it.
@@ -427,7 +427,7 @@ pub fn param_name(lang: Lang, policy: &str, param: &'static Param) -> String {
 
 /// What a parameter does, in this language.
 pub fn param_help(lang: Lang, policy: &str, param: &'static Param) -> &'static str {
-    param_line(lang, policy, param).map_or_else(|| pseudo::shown(param.help), |line| line.2)
+    param_line(lang, policy, param).map_or_else(|| pseudo::apply(param.help), |line| line.2)
 }
 
 fn param_line(lang: Lang, policy: &str, param: &Param) -> Option<&'static Line> {

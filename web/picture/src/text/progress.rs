@@ -1,17 +1,17 @@
 //! The sentence on unfinished work. The core has its English.
 
-use super::{Lang, filled};
-use crate::numbers::stamp;
+use super::{Lang, fill_template};
+use crate::numbers::format_time;
 use switchyard::progress::{Cause, Unfinished};
 
 /// How many tasks are unfinished, since when, and why.
 pub fn unfinished_sentence(lang: Lang, unfinished: &Unfinished) -> String {
     let Unfinished { tasks, stuck, .. } = *unfinished;
-    let since = stamp(unfinished.since);
+    let since = format_time(unfinished.since);
     if lang == Lang::En {
         return unfinished.worded(&since);
     }
-    let why = filled(chinese(unfinished.cause).unwrap_or(unfinished.cause.words()), &[&unfinished.subject]);
+    let why = fill_template(chinese(unfinished.cause).unwrap_or(unfinished.cause.words()), &[&unfinished.subject]);
     match stuck {
         0 if tasks == 0 => "所有任务都已完成，下一批周期作业在运行结束时刚刚释放。".to_owned(),
         0 => format!("还有 {tasks} 个任务没有完成，最早的在 {since} 到达：{why}。"),

@@ -214,7 +214,7 @@ const REASONS: &[(&str, &str)] = &[
 /// A phrase of a profile, or a role, in this language.
 pub fn phrase(lang: Lang, english: &'static str) -> &'static str {
     match lang {
-        Lang::En => pseudo::shown(english),
+        Lang::En => pseudo::apply(english),
         Lang::Zh => PHRASES.iter().find(|line| line.0 == english).map_or(english, |line| line.1),
     }
 }

@@ -18,24 +18,24 @@ thread_local! {
 }
 
 /// Switches it on where the page's language is this one.
-pub fn begin(tag: &str) {
+pub fn init(tag: &str) {
     ON.store(tag == TAG, Ordering::Relaxed);
 }
 
 /// The text, or its longer twin while this language is on.
-pub fn shown(text: &'static str) -> &'static str {
-    if ON.load(Ordering::Relaxed) { kept(text) } else { text }
+pub fn apply(text: &'static str) -> &'static str {
+    if ON.load(Ordering::Relaxed) { stretch_cached(text) } else { text }
 }
 
-fn kept(text: &'static str) -> &'static str {
-    STRETCHED.with_borrow_mut(|known| *known.entry(text).or_insert_with(|| String::leak(stretched(text))))
+fn stretch_cached(text: &'static str) -> &'static str {
+    STRETCHED.with_borrow_mut(|known| *known.entry(text).or_insert_with(|| String::leak(stretch(text))))
 }
 
 /// Letters that are as wide and higher or deeper, in the order of the alphabet.
 const ACCENTED: [&str; 2] = ["åƀćđéƒğĥíĵķĺɱñóþɋŕšţúṽŵẋýž", "ÅƁĆĐÉƑĞĤÍĴĶĹṀÑÓÞɊŔŠŢÚṼŴẊÝŽ"];
 
 /// `[Şţóṕ one two]`: every letter with an accent, placeholders as they are, and words for two fifths more.
-fn stretched(text: &str) -> String {
+fn stretch(text: &str) -> String {
     let mut out = String::from("[");
     let mut placeholder = false;
     for letter in text.chars() {
@@ -68,13 +68,13 @@ mod tests {
     #[test]
     fn every_string_is_two_fifths_longer_with_its_placeholders() {
         for text in Text::ALL {
-            let (plain, long) = (text.english(), stretched(text.english()));
+            let (plain, long) = (text.english(), stretch(text.english()));
             assert!(long.chars().count() * 10 >= plain.chars().count() * 14, "{long}");
             for place in 0..9 {
                 let placeholder = format!("{{{place}}}");
                 assert_eq!(long.matches(&placeholder).count(), plain.matches(&placeholder).count(), "{long}");
             }
         }
-        assert_eq!(stretched("Stop {0} now"), "[Šţóþ {0} ñóŵ one]");
+        assert_eq!(stretch("Stop {0} now"), "[Šţóþ {0} ñóŵ one]");
     }
 }

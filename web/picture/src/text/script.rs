@@ -69,15 +69,15 @@ const EXAMPLES: &[(&str, &str)] = &[
 
 /// What a name of a script is, in this language.
 pub fn name_help(lang: Lang, name: &Name) -> &'static str {
-    found(lang, NAMES, name.name).unwrap_or_else(|| pseudo::shown(name.help))
+    lookup(lang, NAMES, name.name).unwrap_or_else(|| pseudo::apply(name.help))
 }
 
 /// The title of an example in this language.
 pub fn example_title(lang: Lang, example: &Example) -> &'static str {
-    found(lang, EXAMPLES, example.key).unwrap_or_else(|| pseudo::shown(example.title))
+    lookup(lang, EXAMPLES, example.key).unwrap_or_else(|| pseudo::apply(example.title))
 }
 
-fn found(lang: Lang, table: &[(&str, &'static str)], key: &str) -> Option<&'static str> {
+fn lookup(lang: Lang, table: &[(&str, &'static str)], key: &str) -> Option<&'static str> {
     table.iter().find(|line| lang == Lang::Zh && line.0 == key).map(|line| line.1)
 }
 

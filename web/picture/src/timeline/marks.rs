@@ -1,6 +1,6 @@
 //! Which events leave a mark on the timeline, and its name.
 
-use super::Mark::{self, Back, Change, Crash, Down, Office};
+use super::Mark::{self, Change, Crash, Down, Elected, Recovered};
 use crate::text::Text;
 use switchyard::guard::Circuit;
 use switchyard::heal::Remedy;
@@ -17,18 +17,18 @@ pub fn of_event(kind: &EventKind) -> Option<(Mark, Text)> {
         }
         EventKind::Disk(DiskEvent::ChecksumFailed { .. }) => (Down, Text::MarkChecksum),
         EventKind::DiskLies { writes: 1.. } => (Down, Text::MarkLies),
-        EventKind::TookOffice { .. } => (Office, Text::MarkLeads),
+        EventKind::TookOffice { .. } => (Elected, Text::MarkLeads),
         EventKind::NodeDown { .. } => (Down, Text::MarkDetected),
-        EventKind::NodeRestarted { .. } | EventKind::ReplicaRestarted => (Back, Text::MarkRestarts),
+        EventKind::NodeRestarted { .. } | EventKind::ReplicaRestarted => (Recovered, Text::MarkRestarts),
         EventKind::NetworkCut { .. } => (Down, Text::MarkPartition),
-        EventKind::NetworkHealed => (Back, Text::MarkHealed),
+        EventKind::NetworkHealed => (Recovered, Text::MarkHealed),
         EventKind::NodePaused { .. } | EventKind::ReplicaPaused => (Down, Text::MarkStalls),
-        EventKind::NodeResumed { .. } | EventKind::ReplicaResumed => (Back, Text::MarkResumes),
+        EventKind::NodeResumed { .. } | EventKind::ReplicaResumed => (Recovered, Text::MarkResumes),
         EventKind::NodeSlowed { .. } => (Change, Text::MarkSpeed),
         EventKind::DrainBlocked { .. } => (Down, Text::MarkDrainBlocked),
         EventKind::ContainerGivenUp { .. } | EventKind::ServiceFailed { .. } => (Down, Text::MarkServiceFails),
-        EventKind::ServiceSettled { .. } => (Back, Text::MarkServiceReady),
-        EventKind::NodeDrained { .. } => (Back, Text::MarkDrained),
+        EventKind::ServiceSettled { .. } => (Recovered, Text::MarkServiceReady),
+        EventKind::NodeDrained { .. } => (Recovered, Text::MarkDrained),
         EventKind::NodeAdded { .. } | EventKind::NodeUncordoned { .. } => (Change, Text::MarkJoins),
         EventKind::NodeRemoved { .. } => (Change, Text::MarkLeaves),
         EventKind::NodeDraining { .. } => (Change, Text::MarkDrains),
@@ -42,10 +42,10 @@ pub fn of_event(kind: &EventKind) -> Option<(Mark, Text)> {
 fn of_incident(incident: &Incident) -> Option<(Mark, Text)> {
     Some(match incident {
         Incident::CircuitChanged { state: Circuit::Open, .. } => (Down, Text::MarkOpens),
-        Incident::CircuitChanged { state: Circuit::Closed, .. } => (Back, Text::MarkCloses),
+        Incident::CircuitChanged { state: Circuit::Closed, .. } => (Recovered, Text::MarkCloses),
         Incident::AlarmFired { .. } | Incident::FailurePredicted { .. } => (Down, Text::MarkAlarm),
-        Incident::AlarmResolved { .. } => (Back, Text::MarkAlarmEnds),
-        Incident::TookOver { .. } => (Back, Text::MarkFailover),
+        Incident::AlarmResolved { .. } => (Recovered, Text::MarkAlarmEnds),
+        Incident::TookOver { .. } => (Recovered, Text::MarkFailover),
         Incident::Healed { remedy: Remedy::Withheld { .. }, .. } => return None,
         Incident::Healed { .. } => (Change, Text::MarkHealing),
         Incident::Reconfigured { .. } => (Change, Text::MarkSetting),

@@ -1,13 +1,13 @@
 //! Events about autoscalers and data as sentences, and their marks on the timeline.
 
-use super::{filled, format_replicas};
+use super::{fill_text, format_replicas};
 use crate::frame::Frame;
 use crate::text::{Lang, Text};
 use switchyard::trace::{Adjustment, Retirement, ScaleBasis, ScaleLimit};
 
 /// `here` is the name of the event's site.
 pub(super) fn sentence(frame: &Frame, lang: Lang, here: &str, adjustment: Adjustment) -> String {
-    let fill = |text, values: &[&dyn ToString]| filled(lang, text, values);
+    let fill = |text, values: &[&dyn ToString]| fill_text(lang, text, values);
     let name = |node| frame.node_name(node);
     let pool_name = |pool: u8| {
         frame.session().scenario().pools().get(usize::from(pool)).map(|pool| pool.name.clone()).unwrap_or_default()

@@ -1,7 +1,7 @@
 //! Events about containers, services and drains, as sentences.
 
 use crate::frame::Frame;
-use crate::numbers::{length, stamp};
+use crate::numbers::{format_duration, format_time};
 use crate::text::{Lang, Text};
 use switchyard::ids::{ContainerId, NodeId, ServiceId};
 use switchyard::scenario::ServiceKind;
@@ -23,7 +23,7 @@ pub fn sentence(frame: &Frame, lang: Lang, kind: &EventKind) -> Option<String> {
         }
         EventKind::ContainerUnplaced { container: c, .. } => fill(Text::EvContainerUnplaced, &[&name(c)]),
         EventKind::ContainerPulling { container: c, node: n, due } => {
-            fill(Text::EvContainerPulling, &[&node(n), &name(c), &stamp(due)])
+            fill(Text::EvContainerPulling, &[&node(n), &name(c), &format_time(due)])
         }
         EventKind::ContainerStarted { container: c, node: n, restarts: 0 } => {
             fill(Text::EvContainerStarted, &[&name(c), &node(n)])
@@ -50,7 +50,7 @@ pub fn sentence(frame: &Frame, lang: Lang, kind: &EventKind) -> Option<String> {
             fill(text, &[&name(c), &node(n)])
         }
         EventKind::ContainerBackedOff { container: c, failures, delay, .. } => {
-            fill(Text::EvBackedOff, &[&name(c), &failures.to_string(), &length(delay)])
+            fill(Text::EvBackedOff, &[&name(c), &failures.to_string(), &format_duration(delay)])
         }
         EventKind::ContainerGivenUp { container: c, restarts, .. } => {
             fill(Text::EvGivenUp, &[&name(c), &restarts.to_string()])

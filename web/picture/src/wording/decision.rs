@@ -2,7 +2,7 @@
 
 use super::sentence;
 use crate::frame::Frame;
-use crate::numbers::{length, script_number, short, stamp};
+use crate::numbers::{format_duration, format_script_score, format_time, format_trimmed};
 use crate::text::{Lang, Text, policy_name};
 use switchyard::balance::Balance;
 use switchyard::clock::{Duration, Time};
@@ -14,7 +14,7 @@ use switchyard::script;
 use switchyard::trace::{CandidateId, DecisionReason, Event, EventKind, Rule, Verdict};
 
 /// The most candidates that are told in a line.
-const BRIEF: usize = 4;
+const BRIEF_CANDIDATES_MAX: usize = 4;
 
 /// The decision in an event, if it holds one.
 pub fn decision(kind: &EventKind) -> Option<DecisionReason> {
@@ -35,19 +35,19 @@ pub fn brief(frame: &Frame, lang: Lang, seq: Seq) -> Option<(String, String)> {
     let why = decision(&event.kind)?;
     let rule = RuleText::of(lang, why.rule);
     let weighed = session.trace().candidates(seq).filter(|it| matches!(it.verdict, Verdict::Chosen | Verdict::Passed));
-    let compared = weighed.take(BRIEF).filter_map(|candidate| {
+    let compared = weighed.take(BRIEF_CANDIDATES_MAX).filter_map(|candidate| {
         let sign = if candidate.verdict == Verdict::Chosen { " ✓" } else { "" };
-        let name = who(frame, lang, candidate.who);
-        Some(format!("{name} {}{sign}", rule.scale?.shown(candidate.score)))
+        let name = candidate_name(frame, lang, candidate.who);
+        Some(format!("{name} {}{sign}", rule.scale?.format(candidate.score)))
     });
     let compared = compared.collect::<Vec<_>>().join(" · ");
-    let parts = [format!("{}{}", rule.name, among(lang, why.among)), compared];
+    let parts = [format!("{}{}", rule.name, among_text(lang, why.among)), compared];
     let told = parts.into_iter().filter(|part| !part.is_empty()).collect::<Vec<_>>().join(": ");
     Some((title(frame, lang, event), told))
 }
 
 /// The name of a candidate.
-pub fn who(frame: &Frame, lang: Lang, who: CandidateId) -> String {
+pub fn candidate_name(frame: &Frame, lang: Lang, who: CandidateId) -> String {
     match who {
         CandidateId::Task(task) => frame.task_name(task),
         CandidateId::Node(node) => frame.node_name(node),
@@ -77,10 +77,10 @@ pub enum Scale {
 
 impl Scale {
     /// One of them, with its unit.
-    pub fn shown(self, number: i64) -> String {
+    pub fn format(self, number: i64) -> String {
         match self {
-            Self::Measured(measure) => score(measure, number),
-            Self::Scripted(_) => script_number(number),
+            Self::Measured(measure) => format_score(measure, number),
+            Self::Scripted(_) => format_script_score(number),
         }
     }
 
@@ -147,7 +147,7 @@ pub fn title(frame: &Frame, lang: Lang, event: &Event) -> String {
 }
 
 /// Among how many, to stand behind the name of a rule.
-pub fn among(lang: Lang, among: u32) -> String {
+pub fn among_text(lang: Lang, among: u32) -> String {
     let said = match among {
         0 => return String::new(),
         1 => lang.translate(Text::OnlyChoice).to_owned(),
@@ -157,20 +157,20 @@ pub fn among(lang: Lang, among: u32) -> String {
 }
 
 /// A compared number as its measure means it.
-pub fn score(measure: Measure, score: i64) -> String {
+pub fn format_score(measure: Measure, score: i64) -> String {
     match measure {
-        Measure::Time => stamp(Time(score.max(0) as u64)),
-        Measure::Duration => length(Duration(score.max(0) as u64)),
-        Measure::Longest | Measure::Wait => length(Duration(score.unsigned_abs())),
-        Measure::Laxity if score < 0 => format!("−{}", length(Duration(score.unsigned_abs()))),
-        Measure::Laxity => length(Duration(score.unsigned_abs())),
-        Measure::PerWeight => length(Duration(score.unsigned_abs() / 1_000)),
+        Measure::Time => format_time(Time(score.max(0) as u64)),
+        Measure::Duration => format_duration(Duration(score.max(0) as u64)),
+        Measure::Longest | Measure::Wait => format_duration(Duration(score.unsigned_abs())),
+        Measure::Laxity if score < 0 => format!("−{}", format_duration(Duration(score.unsigned_abs()))),
+        Measure::Laxity => format_duration(Duration(score.unsigned_abs())),
+        Measure::PerWeight => format_duration(Duration(score.unsigned_abs() / 1_000)),
         Measure::Count | Measure::Priority | Measure::Turn | Measure::Pass => score.to_string(),
         Measure::Level => (level_of(score) + 1).to_string(),
         Measure::Share => score.unsigned_abs().to_string(),
-        Measure::ResponseRatio => short(score.unsigned_abs() as f64 / 1_000.0, 3),
-        Measure::VirtualTime => length(Duration(score.max(0) as u64)),
-        Measure::Ratio => short(score as f64 / 1_000.0, 3),
+        Measure::ResponseRatio => format_trimmed(score.unsigned_abs() as f64 / 1_000.0, 3),
+        Measure::VirtualTime => format_duration(Duration(score.max(0) as u64)),
+        Measure::Ratio => format_trimmed(score as f64 / 1_000.0, 3),
         Measure::Distance => format!("{score} km"),
         Measure::Arm => format!("#{score}"),
     }
@@ -203,14 +203,14 @@ mod tests {
 
     #[test]
     fn scores_are_shown_in_their_measure() {
-        assert_eq!(score(Measure::Time, 12_413_000), "0:12.413");
-        assert_eq!(score(Measure::Duration, 213_000), "213 ms");
-        assert_eq!(score(Measure::Laxity, -213_000), "−213 ms");
-        assert_eq!(score(Measure::PerWeight, 213_000_000), "213 ms");
-        assert_eq!(score(Measure::Ratio, -1_500), "−1.5");
-        assert_eq!(score(Measure::Priority, -3), "-3");
-        assert_eq!(score(Measure::Level, 2 << 40 | 7), "3");
-        assert_eq!(score(Measure::Share, -84), "84");
-        assert_eq!(score(Measure::ResponseRatio, -2_333), "2.333");
+        assert_eq!(format_score(Measure::Time, 12_413_000), "0:12.413");
+        assert_eq!(format_score(Measure::Duration, 213_000), "213 ms");
+        assert_eq!(format_score(Measure::Laxity, -213_000), "−213 ms");
+        assert_eq!(format_score(Measure::PerWeight, 213_000_000), "213 ms");
+        assert_eq!(format_score(Measure::Ratio, -1_500), "−1.5");
+        assert_eq!(format_score(Measure::Priority, -3), "-3");
+        assert_eq!(format_score(Measure::Level, 2 << 40 | 7), "3");
+        assert_eq!(format_score(Measure::Share, -84), "84");
+        assert_eq!(format_score(Measure::ResponseRatio, -2_333), "2.333");
     }
 }

@@ -1,6 +1,6 @@
 //! The names of a placement's filters, score plugins and reasons.
 
-use crate::numbers::short;
+use crate::numbers::format_trimmed;
 use crate::text::{Lang, Text};
 use switchyard::kube::{Filter, Plugin, Reason};
 
@@ -32,7 +32,7 @@ pub fn filter_text(filter: Filter) -> Text {
 
 /// What was compared, in words.
 pub fn reason_text(lang: Lang, reason: &Reason) -> String {
-    let amount = |thousandths: i64| short(thousandths as f64 / 1_000.0, 3);
+    let amount = |thousandths: i64| format_trimmed(thousandths as f64 / 1_000.0, 3);
     match reason {
         Reason::Unschedulable => lang.translate(Text::ReasonUnschedulable).to_owned(),
         Reason::OtherNode { wanted } => lang.fill(Text::ReasonOtherNode, &[wanted]),

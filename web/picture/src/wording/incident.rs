@@ -1,8 +1,8 @@
 //! Events about resilience as sentences, with the rule behind each and its mark on the timeline.
 
-use super::{adjustment, filled, job, site};
+use super::{adjustment, fill_text, job, site_name};
 use crate::frame::Frame;
-use crate::numbers::{length, short};
+use crate::numbers::{format_duration, format_trimmed};
 use crate::text::{Lang, Text, policy_name};
 use switchyard::admit::Admit;
 use switchyard::failure::Failure;
@@ -13,11 +13,11 @@ use switchyard::trace::{Incident, Part, ResilienceMessage, Site};
 
 /// What happened at a site.
 pub fn sentence(frame: &Frame, lang: Lang, at: Site, incident: Incident) -> String {
-    let (here, why) = (site(frame, lang, at), |reason| lang.translate(failure_texts(reason)[1]));
+    let (here, why) = (site_name(frame, lang, at), |reason| lang.translate(failure_texts(reason)[1]));
     let alarm_name = |place: u16| {
         frame.session().scenario().alarms.get(usize::from(place)).map(|alarm| alarm.name.clone()).unwrap_or_default()
     };
-    let fill = |text, values: &[&dyn ToString]| filled(lang, text, values);
+    let fill = |text, values: &[&dyn ToString]| fill_text(lang, text, values);
     match incident {
         Incident::RequestStarted { request, .. } => fill(Text::EvRequest, &[&request, &here]),
         Incident::RequestHeld { request, .. } => fill(Text::EvRequestHeld, &[&request]),
@@ -25,27 +25,29 @@ pub fn sentence(frame: &Frame, lang: Lang, at: Site, incident: Incident) -> Stri
             fill(if hedged { Text::EvHedged } else { Text::EvRetried }, &[&request, &attempt])
         }
         Incident::AttemptFailed { request, reason, .. } => fill(Text::EvAttemptFailed, &[&request, &why(reason)]),
-        Incident::RequestAnswered { request, latency, .. } => fill(Text::EvAnswered, &[&request, &length(latency)]),
+        Incident::RequestAnswered { request, latency, .. } => {
+            fill(Text::EvAnswered, &[&request, &format_duration(latency)])
+        }
         Incident::RequestFailed { request, reason, .. } => fill(Text::EvRequestFailed, &[&request, &why(reason)]),
-        Incident::WorkWasted { task, work } => fill(Text::EvWasted, &[&frame.task_name(task), &length(work)]),
+        Incident::WorkWasted { task, work } => fill(Text::EvWasted, &[&frame.task_name(task), &format_duration(work)]),
         Incident::TaskDropped { task, reason, queue, .. } => {
             fill(Text::EvTaskDropped, &[&frame.task_name(task), &queue, &why(reason)])
         }
         Incident::CircuitChanged { state, .. } => fill(Text::EvCircuit, &[&here, &lang.translate(circuit_text(state))]),
         Incident::NodeSuspected { node } => fill(Text::EvSuspected, &[&here, &frame.node_name(node)]),
         Incident::SuspicionRefuted { incarnation } => fill(Text::EvRefuted, &[&here, &incarnation]),
-        Incident::FailurePredicted { after, .. } => fill(Text::EvPredicted, &[&here, &length(after)]),
+        Incident::FailurePredicted { after, .. } => fill(Text::EvPredicted, &[&here, &format_duration(after)]),
         Incident::Healed { remedy, .. } => remedy_sentence(frame, lang, remedy),
         Incident::AlarmFired { alarm, value } => {
-            fill(Text::EvAlarm, &[&alarm_name(alarm), &short(f64::from(value) / 1e3, 3)])
+            fill(Text::EvAlarm, &[&alarm_name(alarm), &format_trimmed(f64::from(value) / 1e3, 3)])
         }
         Incident::AlarmResolved { alarm } => fill(Text::EvAlarmOver, &[&alarm_name(alarm)]),
         Incident::CommonFailure { units } => fill(Text::EvCommonFailure, &[&units]),
         Incident::TookOver { lost, .. } => {
-            fill(if lost.is_zero() { Text::EvTookOver } else { Text::EvTookOverLost }, &[&here, &length(lost)])
+            fill(if lost.is_zero() { Text::EvTookOver } else { Text::EvTookOverLost }, &[&here, &format_duration(lost)])
         }
         Incident::OutageBegan { serving, needed } => fill(Text::EvOutage, &[&serving, &needed]),
-        Incident::OutageEnded { length: span } => fill(Text::EvOutageOver, &[&length(span)]),
+        Incident::OutageEnded { length: span } => fill(Text::EvOutageOver, &[&format_duration(span)]),
         Incident::Reconfigured { part } => fill(Text::EvReconfigured, &[&lang.translate(part_text(part))]),
         Incident::Batch(what) => job::sentence(frame, lang, &here, what),
         Incident::Elastic(what) => adjustment::sentence(frame, lang, &here, what),
@@ -53,19 +55,25 @@ pub fn sentence(frame: &Frame, lang: Lang, at: Site, incident: Incident) -> Stri
 }
 
 fn remedy_sentence(frame: &Frame, lang: Lang, remedy: Remedy) -> String {
-    let about = |text, node, detail: &dyn ToString| filled(lang, text, &[&frame.node_name(node), detail]);
+    let about = |text, node, detail: &dyn ToString| fill_text(lang, text, &[&frame.node_name(node), detail]);
     match remedy {
-        Remedy::Restart { node, after } => about(Text::EvHealRestart, node, &length(after)),
+        Remedy::Restart { node, after } => about(Text::EvHealRestart, node, &format_duration(after)),
         Remedy::Replace { node } => about(Text::EvHealReplace, node, &""),
         Remedy::Migrate { node, tasks } => about(Text::EvHealMigrate, node, &tasks),
-        Remedy::Eject { node, length: span } => about(Text::EvHealEject, node, &length(span)),
+        Remedy::Eject { node, length: span } => about(Text::EvHealEject, node, &format_duration(span)),
         Remedy::Return { node } | Remedy::Uncordon { node } => about(Text::EvHealReturn, node, &""),
         Remedy::Drain { node } => about(Text::EvHealDrain, node, &""),
         Remedy::Withheld { node } => about(Text::EvHealWithheld, node, &""),
-        Remedy::Quarantine { task, times } => filled(lang, Text::EvHealQuarantine, &[&frame.task_name(task), &times]),
-        Remedy::Trial { percent } => filled(lang, Text::EvHealTrial, &[&percent]),
-        Remedy::Promote { canary, baseline } => lang.fill(Text::EvHealPromote, &[&length(canary), &length(baseline)]),
-        Remedy::RollBack { canary, baseline } => lang.fill(Text::EvHealRollBack, &[&length(canary), &length(baseline)]),
+        Remedy::Quarantine { task, times } => {
+            fill_text(lang, Text::EvHealQuarantine, &[&frame.task_name(task), &times])
+        }
+        Remedy::Trial { percent } => fill_text(lang, Text::EvHealTrial, &[&percent]),
+        Remedy::Promote { canary, baseline } => {
+            lang.fill(Text::EvHealPromote, &[&format_duration(canary), &format_duration(baseline)])
+        }
+        Remedy::RollBack { canary, baseline } => {
+            lang.fill(Text::EvHealRollBack, &[&format_duration(canary), &format_duration(baseline)])
+        }
     }
 }
 
@@ -151,5 +159,5 @@ pub fn clients_caption(frame: &Frame, lang: Lang) -> Option<String> {
 /// What has become of the clients' requests, in a run with clients.
 pub(super) fn answers(frame: &Frame, lang: Lang) -> Option<String> {
     let figures = frame.view.metrics.clients()?;
-    Some(filled(lang, Text::ClientsStory, &[&figures.answered, &figures.requests, &figures.failed]))
+    Some(fill_text(lang, Text::ClientsStory, &[&figures.answered, &figures.requests, &figures.failed]))
 }

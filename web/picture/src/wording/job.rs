@@ -1,14 +1,14 @@
 //! Events about batch jobs as sentences, and their marks on the timeline.
 
-use super::filled;
+use super::fill_text;
 use crate::frame::Frame;
-use crate::numbers::length;
+use crate::numbers::format_duration;
 use crate::text::{Lang, Text, class_name};
 use switchyard::trace::JobEvent;
 
 /// `here` is the name of the event's site.
 pub(super) fn sentence(frame: &Frame, lang: Lang, here: &str, event: JobEvent) -> String {
-    let fill = |text, values: &[&dyn ToString]| filled(lang, text, values);
+    let fill = |text, values: &[&dyn ToString]| fill_text(lang, text, values);
     let session = frame.session();
     let (scenario, task_name) = (session.scenario(), |task| frame.task_name(task));
     let spec = |job: u16| scenario.batch.as_ref()?.jobs.get(usize::from(job));
@@ -26,21 +26,23 @@ pub(super) fn sentence(frame: &Frame, lang: Lang, here: &str, event: JobEvent) -
         JobEvent::GangStopped { job, members } => fill(Text::EvGangStopped, &[&name(job), &members]),
         JobEvent::ShareReclaimed { job, tasks } => fill(Text::EvShareReclaimed, &[&name(job), &tasks]),
         JobEvent::WorkLost { task, lost, kept } if kept.is_zero() => {
-            fill(Text::EvWorkLost, &[&task_name(task), &length(lost)])
+            fill(Text::EvWorkLost, &[&task_name(task), &format_duration(lost)])
         }
         JobEvent::WorkLost { task, lost, kept } => {
-            fill(Text::EvWorkKept, &[&task_name(task), &length(lost), &length(kept)])
+            fill(Text::EvWorkKept, &[&task_name(task), &format_duration(lost), &format_duration(kept)])
         }
-        JobEvent::InputFetching { task, shuffle, time } => {
-            fill(if shuffle { Text::EvShuffle } else { Text::EvBlockFetch }, &[&task_name(task), &here, &length(time)])
-        }
+        JobEvent::InputFetching { task, shuffle, time } => fill(
+            if shuffle { Text::EvShuffle } else { Text::EvBlockFetch },
+            &[&task_name(task), &here, &format_duration(time)],
+        ),
         JobEvent::CopyLaunched { task, progress } => fill(Text::EvCopyLaunched, &[&task_name(task), &progress]),
         JobEvent::TaskCancelled { task, winner: Some(winner) } => {
             fill(Text::EvOvertaken, &[&task_name(task), &task_name(winner)])
         }
         JobEvent::TaskCancelled { task, winner: None } => fill(Text::EvTaskOfFailedJob, &[&task_name(task)]),
-        JobEvent::JobEnded { job, turnaround, failed } => {
-            fill(if failed { Text::EvBatchJobFailed } else { Text::EvBatchJobDone }, &[&name(job), &length(turnaround)])
-        }
+        JobEvent::JobEnded { job, turnaround, failed } => fill(
+            if failed { Text::EvBatchJobFailed } else { Text::EvBatchJobDone },
+            &[&name(job), &format_duration(turnaround)],
+        ),
     }
 }

@@ -1,6 +1,6 @@
 //! Raft's reasons as sentences.
 
-use super::filled;
+use super::fill_text;
 use crate::frame::Frame;
 use crate::text::{Lang, Text};
 use switchyard::consensus::raft::{AppendRule, FollowReason, ReadRule, TransferStep, VoteRule, Why};
@@ -10,7 +10,8 @@ use switchyard::ids::ReplicaId;
 /// What a control node decided, and why, without the full stop.
 pub fn sentence(frame: &Frame, lang: Lang, at: ReplicaId, why: &Why) -> String {
     let name = |id: ReplicaId| frame.replica_name(id);
-    let fill = |text, values: &[&dyn ToString]| filled(lang, text, &[&[&name(at) as &dyn ToString], values].concat());
+    let fill =
+        |text, values: &[&dyn ToString]| fill_text(lang, text, &[&[&name(at) as &dyn ToString], values].concat());
     match *why {
         Why::BecameFollower { term, leader, reason } => {
             let leader = leader.map_or_else(String::new, name);
@@ -55,14 +56,15 @@ pub fn sentence(frame: &Frame, lang: Lang, at: ReplicaId, why: &Why) -> String {
             fill(Text::WhyHeldBack, &[&quorum_index, &entry_term, &term])
         }
         Why::CommitLearned { to, .. } => fill(Text::WhyLearned, &[&to]),
-        ref other => lesser(frame, lang, at, other),
+        ref other => secondary_sentence(frame, lang, at, other),
     }
 }
 
 /// The part of [`sentence`] about snapshots, reads, transfers and members.
-fn lesser(frame: &Frame, lang: Lang, at: ReplicaId, why: &Why) -> String {
+fn secondary_sentence(frame: &Frame, lang: Lang, at: ReplicaId, why: &Why) -> String {
     let name = |id: ReplicaId| frame.replica_name(id);
-    let fill = |text, values: &[&dyn ToString]| filled(lang, text, &[&[&name(at) as &dyn ToString], values].concat());
+    let fill =
+        |text, values: &[&dyn ToString]| fill_text(lang, text, &[&[&name(at) as &dyn ToString], values].concat());
     match *why {
         Why::LogCompacted { base, .. } => fill(Text::WhyCompacted, &[&base]),
         Why::SnapshotSent { peer, last_included_index, .. } => {

@@ -4,7 +4,7 @@
 //! word for a period, its own names for roles and its own sentences for reasons.
 
 use crate::frame::Frame;
-use crate::text::{Lang, Text, filled, phrase, reason_sentence};
+use crate::text::{Lang, Text, fill_template, phrase, reason_sentence};
 use std::borrow::Cow;
 use switchyard::consensus::{self, AnyNote, Datum, Numbering, Profile, Reason as _, Role, Term};
 use switchyard::ids::ReplicaId;
@@ -55,12 +55,12 @@ impl Vocabulary {
 
     /// As [`Lang::fill`]. The values are left as they are.
     pub fn fill(self, text: Text, values: &[&str]) -> String {
-        filled(&self.reword(self.lang.translate(text)), values)
+        fill_template(&self.reword(self.lang.translate(text)), values)
     }
 
     /// A text of the page with the protocol's word for a period.
     pub fn reword(self, text: &'static str) -> Cow<'static, str> {
-        self.period.map_or(text.into(), |period| renamed(text, phrase(self.lang, period)).into())
+        self.period.map_or(text.into(), |period| replace_term(text, phrase(self.lang, period)).into())
     }
 
     /// What a node is, or which phase it is in.
@@ -75,14 +75,14 @@ impl Vocabulary {
     }
 }
 
-fn renamed(template: &str, period: &str) -> String {
+fn replace_term(template: &str, period: &str) -> String {
     let mut capital = period.to_owned();
     capital.get_mut(..1).map(str::make_ascii_uppercase);
     template.replace("term", period).replace("Term", &capital).replace("任期", period)
 }
 
 /// The value of a field.
-pub fn datum(frame: &Frame, lang: Lang, datum: &Datum) -> String {
+pub fn format_datum(frame: &Frame, lang: Lang, datum: &Datum) -> String {
     match datum {
         Datum::Text(text) => text.clone(),
         Datum::Replicas(set) if set.is_empty() => lang.translate(Text::NobodyYet).to_owned(),
@@ -95,7 +95,7 @@ pub fn reason(frame: &Frame, lang: Lang, at: ReplicaId, note: &AnyNote) -> Strin
     let template = frame.view.protocol.and_then(|protocol| reason_sentence(lang, protocol.key, note.key()));
     let fields = note.fields().into_iter().chain([("node", at.into())]);
     fields.fold(template.unwrap_or_default().to_owned(), |sentence, (name, value)| {
-        sentence.replace(&format!("{{{name}}}"), &datum(frame, lang, &value))
+        sentence.replace(&format!("{{{name}}}"), &format_datum(frame, lang, &value))
     })
 }
 

@@ -3,7 +3,7 @@
 //! The page has the core's reader of scenarios anyway, but that one is for texts of up to 10 MB. So listed tasks, of which a log
 //! has millions, travel beside the scenario.
 
-use crate::library::{Contents, OpenError, Opened};
+use crate::library::{Contents, OpenError, OpenResult};
 use serde::{Deserialize, Serialize};
 use switchyard::scenario::{Additions, RunConfig, Scenario, TaskSpec, from_text};
 
@@ -18,20 +18,20 @@ struct Parts {
 }
 
 /// The worker's answer.
-pub fn encode(opened: Opened) -> String {
-    const PLAIN: &str = "the keys of a scenario are texts";
+pub fn encode(opened: OpenResult) -> String {
+    const KEYS_ARE_STRINGS: &str = "the keys of a scenario are texts";
     let parts = opened.map(|Contents { config: RunConfig { mut scenario, additions, .. }, ignored }| {
         let tasks = scenario.workload.iter_mut().map(|source| std::mem::take(&mut source.tasks)).collect();
-        Parts { scenario: serde_json::to_string(&scenario).expect(PLAIN), tasks, additions, ignored }
+        Parts { scenario: serde_json::to_string(&scenario).expect(KEYS_ARE_STRINGS), tasks, additions, ignored }
     });
-    serde_json::to_string(&parts).expect(PLAIN)
+    serde_json::to_string(&parts).expect(KEYS_ARE_STRINGS)
 }
 
 /// What the worker has read.
 ///
 /// # Errors
 /// Its refusal, or what is wrong with the answer.
-pub fn decode(answer: &str) -> Opened {
+pub fn decode(answer: &str) -> OpenResult {
     let parts: Result<Parts, OpenError> = serde_json::from_str(answer).map_err(|error| error.to_string())?;
     let Parts { scenario, tasks, additions, ignored } = parts?;
     let mut scenario: Scenario = from_text(&scenario)?;

@@ -12,7 +12,7 @@ pub fn list(items: &[BookItem], file: &str) -> String {
     let line = |chapter: &Chapter| {
         let here = address(chapter);
         let current = if here == file { " aria-current=\"page\"" } else { "" };
-        let open = holds(chapter, file) && !chapter.sub_items.is_empty();
+        let open = contains_file(chapter, file) && !chapter.sub_items.is_empty();
         let below = if open { list(&chapter.sub_items, file) } else { String::new() };
         format!("<li><a href=\"{here}\"{current}>{}</a>{below}</li>", escaped(&chapter.name))
     };
@@ -24,8 +24,8 @@ pub fn list(items: &[BookItem], file: &str) -> String {
     format!("<ol>{}</ol>", items.iter().map(item).collect::<String>())
 }
 
-fn holds(chapter: &Chapter, file: &str) -> bool {
-    address(chapter) == file || chapters(&chapter.sub_items).any(|below| holds(below, file))
+fn contains_file(chapter: &Chapter, file: &str) -> bool {
+    address(chapter) == file || chapters(&chapter.sub_items).any(|below| contains_file(below, file))
 }
 
 /// The chapters among the items.

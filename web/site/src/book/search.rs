@@ -25,21 +25,21 @@ pub fn sections(file: &str, html: &str) -> Vec<Section> {
     let main = main.split_once("</main>").map_or(main, |(main, _)| main);
     let main = main.split_once('>').map_or(main, |(_, rest)| rest);
     let page = main.split_once("<h1").and_then(|(_, rest)| rest.split_once("</h1>")).map_or("", |(title, _)| title);
-    let page = plain(&format!("<h1{page}"));
+    let page = plain_text(&format!("<h1{page}"));
     let section = |(number, part): (usize, &str)| {
         if number == 0 {
-            return Section { href: file.to_owned(), page: page.clone(), title: String::new(), text: plain(part) };
+            return Section { href: file.to_owned(), page: page.clone(), title: String::new(), text: plain_text(part) };
         }
         let (opening, rest) = part.split_once('>').unwrap_or_default();
         let id = opening.split_once("id=\"").and_then(|(_, rest)| rest.split_once('"')).map_or("", |(id, _)| id);
         let (title, text) = rest.split_once("</h2>").unwrap_or_default();
-        Section { href: format!("{file}#{id}"), page: page.clone(), title: plain(title), text: plain(text) }
+        Section { href: format!("{file}#{id}"), page: page.clone(), title: plain_text(title), text: plain_text(text) }
     };
     main.split("<h2").enumerate().map(section).collect()
 }
 
 /// The words of some HTML, without pictures, measured figures and the answers of questions.
-fn plain(html: &str) -> String {
+fn plain_text(html: &str) -> String {
     let mut out = String::new();
     let mut rest = html;
     while let Some((before, after)) = rest.split_once('<') {

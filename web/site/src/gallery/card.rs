@@ -104,7 +104,7 @@ impl Card {
     }
 
     /// As the search reads it.
-    pub fn searched(&self, lang: Lang) -> Value {
+    pub fn search_entry(&self, lang: Lang) -> Value {
         let kind = match self.place {
             Place::Laboratory => lang.pick("Experiment", "实验"),
             _ => lang.pick("Scenario", "场景"),

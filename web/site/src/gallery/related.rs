@@ -17,7 +17,7 @@ use switchyard_picture::text::{Lang, scenario_group};
 use switchyard_places::Place;
 
 /// A scenario that has the default policy of every family.
-const PLAIN: &str = "version: 1\nnodes: [{count: 1}]";
+const DEFAULT_SCENARIO: &str = "version: 1\nnodes: [{count: 1}]";
 
 /// A link, from the gallery's page.
 #[derive(Serialize)]
@@ -31,14 +31,14 @@ pub struct Related {
     lang: Lang,
     lessons: Lessons,
     policies: Vec<Policy>,
-    /// [`PLAIN`] with its defaults written out.
-    plain: Value,
+    /// [`DEFAULT_SCENARIO`] with its defaults written out.
+    defaults: Value,
 }
 
 impl Related {
     pub fn read(lang: Lang) -> Result<Self> {
-        let plain = serde_json::to_value(Scenario::parse(PLAIN)?)?;
-        Ok(Self { lang, lessons: Lessons::read(lang)?, policies: policies(lang), plain })
+        let defaults = serde_json::to_value(Scenario::parse(DEFAULT_SCENARIO)?)?;
+        Ok(Self { lang, lessons: Lessons::read(lang)?, policies: policies(lang), defaults })
     }
 
     /// The lesson that runs the scenario most, or else one that uses its policy, or that of its picture; and the page of that policy.
@@ -50,16 +50,15 @@ impl Related {
         };
         let of_topic = |lesson: &Lesson| {
             let topic = builtin::TITLES.iter().filter(|(other, _)| scenario_group(other) == scenario_group(key));
-            topic.map(|(other, _)| lesson.runs(other)).sum()
+            topic.map(|(other, _)| lesson.run_count(other)).sum()
         };
-        let lesson = most(&|lesson| lesson.runs(key)).or_else(|| {
+        let lesson = most(&|lesson| lesson.run_count(key)).or_else(|| {
             // A lesson may use the policy in passing, as the one on the two generals does with retries.
-            let first = self.lessons.with(policy?).next()?;
+            let first = self.lessons.using_policy(policy?).next()?;
             most(&of_topic).filter(|_| of_topic(first) == 0).or(Some(first))
         });
         let picture = PictureKind::of(&scenario);
-        let lesson =
-            lesson.or_else(|| Picture::of_subject(picture).and_then(|_| most(&|lesson| lesson.draws(picture))));
+        let lesson = lesson.or_else(|| Picture::of_kind(picture).and_then(|_| most(&|lesson| lesson.draws(picture))));
         let page = policy.map(|policy| {
             self.link(Place::Reference, &policy.file(), self.lang.pick("Reference: ", "参考："), &policy.name)
         });
@@ -91,11 +90,12 @@ impl Related {
             _ => (&["consensus", "heal", "place", "detect"], ""),
         };
         let own = serde_json::to_value(scenario)?;
-        let is_chosen =
-            |policy: &&Policy| policy.key != "none" && chooses(&own, policy) && !chooses(&self.plain, policy);
+        let is_chosen = |policy: &&Policy| {
+            policy.key != "none" && uses_policy(&own, policy) && !uses_policy(&self.defaults, policy)
+        };
         let of = |family| self.policies.iter().filter(move |policy| policy.family == family);
         let chosen = || families.iter().copied().flat_map(of).filter(is_chosen);
-        let is_shown = |policy: &&Policy| policy.shown_by() == Some(key);
+        let is_shown = |policy: &&Policy| policy.demo_scenario() == Some(key);
         let shown = || self.policies.iter().filter(is_chosen).find(is_shown);
         Ok(chosen().find(is_shown).or_else(shown).or_else(|| chosen().next()).or_else(|| of(default).next()))
     }
@@ -112,14 +112,14 @@ impl Related {
     }
 }
 
-fn chooses(scenario: &Value, policy: &Policy) -> bool {
-    scenario.pointer(&format!("/{}", policy.path.replace('.', "/"))).is_some_and(|choice| names(choice, policy.key))
+fn uses_policy(scenario: &Value, policy: &Policy) -> bool {
+    scenario.pointer(&format!("/{}", policy.path.replace('.', "/"))).is_some_and(|choice| has_key(choice, policy.key))
 }
 
 /// Whether a scenario's choice of policies has this key.
-fn names(choice: &Value, key: &str) -> bool {
+fn has_key(choice: &Value, key: &str) -> bool {
     match choice {
-        Value::Array(all) => all.iter().any(|one| names(one, key)),
+        Value::Array(all) => all.iter().any(|one| has_key(one, key)),
         one => one.as_str() == Some(key) || one.get(key).is_some(),
     }
 }

@@ -1,6 +1,6 @@
 //! A thumbnail of each scenario and experiment in each language: its picture at the telling moment, as a file that follows the theme.
 
-use crate::reference::moment::telling;
+use crate::reference::moment::busy_time;
 use crate::{LANGUAGES, book};
 use anyhow::{Context as _, Error, Result};
 use std::path::Path;
@@ -39,7 +39,7 @@ pub fn write_all(out: &Path) -> Result<()> {
             _ => of_scenario(builtin::scenario(key).context("a built-in scenario")?),
         };
         for ((_, folder), svg) in LANGUAGES.into_iter().zip(drawn.with_context(|| key.to_owned())?) {
-            fs::write(out.join(folder).join(file(place, key)), cut(&svg, &style).context("a picture has a size")?)?;
+            fs::write(out.join(folder).join(file(place, key)), crop(&svg, &style).context("a picture has a size")?)?;
         }
         Ok(())
     };
@@ -71,7 +71,7 @@ fn style() -> Result<String> {
 }
 
 /// The picture at 3 to 2: a lower one in the middle, a higher one without its bottom.
-fn cut(svg: &str, style: &str) -> Option<String> {
+fn crop(svg: &str, style: &str) -> Option<String> {
     let (width, height) = svg.split_once("viewBox=\"0 0 ")?.1.split_once('"')?.0.split_once(' ')?;
     let (width, height): (f64, f64) = (width.parse().ok()?, height.parse().ok()?);
     let room = (width / 1.5).round();
@@ -80,7 +80,7 @@ fn cut(svg: &str, style: &str) -> Option<String> {
 }
 
 fn of_scenario(scenario: Scenario) -> Result<[String; 2]> {
-    let at = telling(&scenario)?;
+    let at = busy_time(&scenario)?;
     let width = if Picture::of(&scenario).is_some() { WIDTH } else { STAGE_WIDTH };
     let mut player = Player::new(scenario).map_err(Error::msg)?;
     let request = |lang| Request { kind: Kind::Subject, lang, width, caption: false, ..Request::default() };

@@ -1,7 +1,7 @@
 //! One chapter: what it is made of, and its Markdown with everything filled in.
 
 use super::element::{Element, replace, replace_blocks};
-use super::exercise::Written;
+use super::exercise::ExerciseSpec;
 use super::history::prediction::{self, Prediction};
 use super::history::puzzle;
 use super::question::Question;
@@ -28,8 +28,8 @@ pub const FIGURES: &[(&str, Writer)] = &[
 ///
 /// # Errors
 /// The first part that cannot be written.
-pub fn filled(key: &str, markdown: &str, runs: &Runs, lang: Lang) -> Result<String> {
-    let (markdown, codes) = hidden(markdown);
+pub fn expand(key: &str, markdown: &str, runs: &Runs, lang: Lang) -> Result<String> {
+    let (markdown, codes) = mask_code(markdown);
     let mut count = 0;
     let mut place = || {
         count += 1;
@@ -47,8 +47,8 @@ pub fn filled(key: &str, markdown: &str, runs: &Runs, lang: Lang) -> Result<Stri
         .try_fold(text, |text, (name, html)| replace(&text, name, |element| html(element, &place(), runs, lang)))?;
     // Last, as an exercise is a figure of its own.
     let text = replace_blocks(&text, "exercise", |block| {
-        let written = Written::parse(block)?;
-        if puzzle::is(&written.exercise) { puzzle::html(&written.exercise, lang) } else { written.html(lang) }
+        let written = ExerciseSpec::parse(block)?;
+        if puzzle::is_puzzle(&written.exercise) { puzzle::html(&written.exercise, lang) } else { written.html(lang) }
     })?;
     Ok(codes.iter().enumerate().fold(text, |text, (number, code)| text.replace(&placeholder(number), code)))
 }
@@ -59,7 +59,7 @@ fn placeholder(number: usize) -> String {
 }
 
 /// The text without code that shows how figures and the like are written, and that code.
-fn hidden(text: &str) -> (String, Vec<String>) {
+fn mask_code(text: &str) -> (String, Vec<String>) {
     let mut codes = Vec::new();
     let mut hide = |code: String| {
         codes.push(code);
@@ -71,7 +71,7 @@ fn hidden(text: &str) -> (String, Vec<String>) {
         let fence: String = line.chars().take_while(|c| *c == '`').collect();
         let kind = line[fence.len()..].trim();
         if fence.len() < 3 {
-            out += &shown_inline(line, &mut hide);
+            out += &mask_inline_code(line, &mut hide);
             continue;
         }
         let mut block = line.to_owned();
@@ -87,7 +87,7 @@ fn hidden(text: &str) -> (String, Vec<String>) {
 }
 
 /// A line in which code between single backticks is hidden where it could be taken for something else.
-fn shown_inline(line: &str, hide: &mut impl FnMut(String) -> String) -> String {
+fn mask_inline_code(line: &str, hide: &mut impl FnMut(String) -> String) -> String {
     let parts: Vec<_> = line.split('`').collect();
     let last = parts.len() - 1;
     let part = |(place, part): (usize, &&str)| {
@@ -108,7 +108,7 @@ mod tests {
         let text = "a `{{nothing: b s}}` and {{convoy-fcfs: makespan s}}\n\n````markdown\n```question\nno: 1\n```\n````\n\n\
             ```html\n<switchyard-figure scenario=\"x\"></switchyard-figure>\n```\n\n`<switchyard-figure scenario=\"x\">`\n";
         let runs = Runs::new(sources().join("scenarios"));
-        let filled = filled("a", text, &runs, Lang::En).unwrap();
+        let filled = expand("a", text, &runs, Lang::En).unwrap();
         assert_eq!(filled, text.replace("{{convoy-fcfs: makespan s}}", "30\u{a0}s"));
     }
 }

@@ -7,9 +7,9 @@
 mod chart;
 
 use super::element::Element;
-use super::figure::{BROAD, PHONE, for_screens, framed, parts};
-use super::marker::sets_of;
-use super::runs::{Run, Runs, moment};
+use super::figure::{PHONE_WIDTH, WIDE_WIDTH, figure_frame, responsive_stills, split_list};
+use super::marker::parse_overrides;
+use super::runs::{Run, Runs, parse_time};
 use anyhow::{Context as _, Result, anyhow, ensure};
 use chart::{Axis, Chart, Series};
 use exmex::Express as _;
@@ -32,12 +32,17 @@ const PIECES: u32 = 100;
 /// What is wrong with it.
 pub fn html(element: &Element<'_>, runs: &Runs, lang: Lang) -> Result<String> {
     let chart = chart(element, runs)?;
-    Ok(framed(element, "", &for_screens([BROAD, PHONE].map(|width| chart.draw(width, lang))), lang))
+    Ok(figure_frame(
+        element,
+        "",
+        &responsive_stills([WIDE_WIDTH, PHONE_WIDTH].map(|width| chart.draw(width, lang))),
+        lang,
+    ))
 }
 
 fn chart<'a>(element: &Element<'a>, runs: &Runs) -> Result<Chart<'a>> {
-    element.only(&ATTRIBUTES)?;
-    let numbers = |name: &str| parts(element.get(name)).map(number).collect::<Result<Vec<_>>>();
+    element.check_attributes(&ATTRIBUTES)?;
+    let numbers = |name: &str| split_list(element.get(name)).map(parse_number).collect::<Result<Vec<_>>>();
     let is_measured = !element.get("scenario").is_empty();
     let places = numbers(if element.get("x").is_empty() { "values" } else { "x" })?;
     let ends = [places.as_slice(), &numbers("range")?].concat();
@@ -46,12 +51,12 @@ fn chart<'a>(element: &Element<'a>, runs: &Runs) -> Result<Chart<'a>> {
 
     let mut series = Vec::new();
     for line in element.get("lines").split('|').filter(|_| is_measured) {
-        series.push(Series { name: "", points: measured(element, line, &places, runs)?, is_measured: true });
+        series.push(Series { name: "", points: measure_points(element, line, &places, runs)?, is_measured: true });
     }
-    for formula in parts(element.get("formula")) {
-        series.push(Series { name: "", points: sampled(formula, from, to)?, is_measured: false });
+    for formula in split_list(element.get("formula")) {
+        series.push(Series { name: "", points: sample_formula(formula, from, to)?, is_measured: false });
     }
-    let names: Vec<_> = parts(element.get("names")).collect();
+    let names: Vec<_> = split_list(element.get("names")).collect();
     ensure!(names.len() == series.len() || names.is_empty() && series.len() == 1, "a name for each line and formula");
     series.iter_mut().zip(names).for_each(|(series, name)| series.name = name);
     let axis = |label, format| Axis { label: element.get(label), is_share: element.get(format) == "%" };
@@ -59,28 +64,30 @@ fn chart<'a>(element: &Element<'a>, runs: &Runs) -> Result<Chart<'a>> {
 }
 
 /// A number, or a length of time in seconds.
-fn number(text: &str) -> Result<f64> {
-    text.parse().or_else(|_| moment(text).map(|at| at.as_secs_f64())).with_context(|| format!("{text:?} is no number"))
+fn parse_number(text: &str) -> Result<f64> {
+    text.parse()
+        .or_else(|_| parse_time(text).map(|at| at.as_secs_f64()))
+        .with_context(|| format!("{text:?} is no number"))
 }
 
 /// One run for each value, with the settings of `line`.
-fn measured(element: &Element<'_>, line: &str, places: &[f64], runs: &Runs) -> Result<Vec<(f64, f64)>> {
-    let values: Vec<_> = parts(element.get("values")).collect();
+fn measure_points(element: &Element<'_>, line: &str, places: &[f64], runs: &Runs) -> Result<Vec<(f64, f64)>> {
+    let values: Vec<_> = split_list(element.get("values")).collect();
     ensure!(values.len() == places.len() && values.len() <= VALUES_MAX, "up to {VALUES_MAX} values, each with its x");
     let point = |(value, x): (&str, &f64)| {
-        let sets = [sets_of(element.get("set"))?, sets_of(line)?].concat();
-        let mut run = Run { scenario: element.get("scenario").to_owned(), sets, at: None };
+        let overrides = [parse_overrides(element.get("set"))?, parse_overrides(line)?].concat();
+        let mut run = Run { scenario: element.get("scenario").to_owned(), overrides, at: None };
         match element.get("knob") {
-            "@" => run.at = Some(moment(value)?),
-            knob => run.sets.push((knob.to_owned(), value.to_owned())),
+            "@" => run.at = Some(parse_time(value)?),
+            knob => run.overrides.push((knob.to_owned(), value.to_owned())),
         }
-        Ok((*x, runs.figure(&run, element.get("y"))?))
+        Ok((*x, runs.metric(&run, element.get("y"))?))
     };
     values.into_iter().zip(places).map(point).collect()
 }
 
 /// Points of a formula in `x`, where it is finite.
-fn sampled(formula: &str, from: f64, to: f64) -> Result<Vec<(f64, f64)>> {
+fn sample_formula(formula: &str, from: f64, to: f64) -> Result<Vec<(f64, f64)>> {
     let wrong = |error| anyhow!("{formula:?}: {error}");
     let parsed = exmex::parse::<f64>(formula).map_err(wrong)?;
     ensure!(parsed.var_names().iter().all(|name| name == "x"), "{formula:?} has another variable than x");

@@ -27,7 +27,7 @@ impl<'a> Element<'a> {
     ///
     /// # Errors
     /// The first of them.
-    pub fn only(&self, known: &[&str]) -> Result<()> {
+    pub fn check_attributes(&self, known: &[&str]) -> Result<()> {
         match self.attributes().find(|(name, _)| !known.contains(name)) {
             Some((name, _)) => bail!("there is no attribute {name:?}: expected one of {}", known.join(", ")),
             None => Ok(()),
@@ -46,7 +46,7 @@ pub fn replace(text: &str, name: &str, mut write: impl FnMut(&Element<'_>) -> Re
     while let Some((before, after)) = rest.split_once(&opening) {
         let (inside, after) = after.split_once(&closing).with_context(|| format!("{opening} without {closing}"))?;
         out.push_str(before);
-        let element = element(inside).with_context(|| format!("<{name} {inside}"))?;
+        let element = parse_element(inside).with_context(|| format!("<{name} {inside}"))?;
         out.push_str(&write(&element).with_context(|| format!("<{name} {inside}"))?);
         rest = after;
     }
@@ -73,7 +73,7 @@ pub fn replace_blocks(text: &str, kind: &str, mut write: impl FnMut(&str) -> Res
 }
 
 /// Attributes up to `>`, and what follows. Values have no escapes: chapters are trusted input.
-fn element(text: &str) -> Result<Element<'_>> {
+fn parse_element(text: &str) -> Result<Element<'_>> {
     let mut attributes = Vec::new();
     let mut rest = text.trim_start();
     loop {
@@ -95,7 +95,9 @@ mod tests {
     fn elements_are_found_with_their_attributes() {
         let text = "a <x-y scenario=\"one\"\n at=\"2s\">Some <b>words</b>.</x-y> b";
         let replaced = replace(text, "x-y", |element| {
-            assert!(element.only(&["scenario", "at"]).is_ok() && element.only(&["at"]).is_err());
+            assert!(
+                element.check_attributes(&["scenario", "at"]).is_ok() && element.check_attributes(&["at"]).is_err()
+            );
             Ok(format!("[{} {} {}{}]", element.get("scenario"), element.get("at"), element.get("no"), element.inner))
         });
         assert_eq!(replaced.unwrap(), "a [one 2s Some <b>words</b>.] b");

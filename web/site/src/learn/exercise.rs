@@ -14,7 +14,7 @@ use switchyard_picture::text::Lang;
 /// An exercise as chapters write it.
 #[derive(Clone, Debug, PartialEq, Deserialize)]
 #[serde(deny_unknown_fields)]
-pub struct Written {
+pub struct ExerciseSpec {
     /// The name of its file in `learn/exercises`.
     pub exercise: String,
 }
@@ -30,7 +30,7 @@ fn assignment(key: &str) -> Result<Assignment> {
 /// # Errors
 /// The solution is none, or doing nothing is one.
 pub fn check(key: &str) -> Result<()> {
-    if super::history::puzzle::is(key) {
+    if super::history::puzzle::is_puzzle(key) {
         return super::history::puzzle::check(key);
     }
     let assignment = assignment(key)?;
@@ -50,7 +50,7 @@ pub fn check(key: &str) -> Result<()> {
     Ok(())
 }
 
-impl Written {
+impl ExerciseSpec {
     /// Reads a block.
     ///
     /// # Errors

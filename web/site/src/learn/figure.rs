@@ -10,16 +10,16 @@
 
 use super::element::{Element, escaped};
 use super::funnel;
-use super::marker::{formatted, sets_of};
-use super::runs::{Run, Runs, moment};
+use super::marker::{format_value, parse_overrides};
+use super::runs::{Run, Runs, parse_time};
 use super::words::{Word, value_name};
 use anyhow::{Context as _, Result, ensure};
 use switchyard::clock::Time;
 use switchyard::link;
 use switchyard::session::Session;
-use switchyard_picture::numbers::stamp;
+use switchyard_picture::numbers::format_time;
 use switchyard_picture::player::Player;
-use switchyard_picture::share::until;
+use switchyard_picture::share::run_until_params;
 use switchyard_picture::speed::Speed;
 use switchyard_picture::still::{Kind, Request, draw};
 use switchyard_picture::text::Lang;
@@ -33,16 +33,16 @@ const ATTRIBUTES: [&str; 15] = [
 /// How many values a knob may have: as many as the style sheet can show one of.
 pub const VALUES_MAX: usize = 6;
 /// How many events the transcript tells.
-const TOLD: usize = 6;
+const TRANSCRIPT_EVENTS: usize = 6;
 
 /// The width at which stills for wide screens are drawn, unless a figure's `width` says another.
-pub const BROAD: u32 = 800;
+pub const WIDE_WIDTH: u32 = 800;
 /// The same for narrow ones.
-const NARROW: u32 = 480;
+const NARROW_WIDTH: u32 = 480;
 /// The width of a phone, to which the pictures of subjects and diagrams adapt.
-pub const PHONE: u32 = 380;
+pub const PHONE_WIDTH: u32 = 380;
 /// How long the way from `from` takes to watch, in microseconds.
-const WATCHED_US: u64 = 12_000_000;
+const PLAYBACK_US: u64 = 12_000_000;
 
 /// Pictures of a run at a moment, one for each of `views`, `broad` px wide for wide screens, and for narrow ones. Each has its
 /// transcript inside.
@@ -50,7 +50,7 @@ const WATCHED_US: u64 = 12_000_000;
 /// # Errors
 /// There is no such view.
 pub fn stills(session: Session, at: Time, views: &str, broad: u32, lang: Lang) -> Result<String> {
-    let mut player = Player::with(session);
+    let mut player = Player::from_session(session);
     let mut out = String::new();
     for view in views.split_whitespace() {
         if view == "funnel" {
@@ -64,8 +64,8 @@ pub fn stills(session: Session, at: Time, views: &str, broad: u32, lang: Lang) -
             _ => Kind::ALL.into_iter().find(|kind| kind.key() == view),
         };
         let (kind, main_only) = (kind.with_context(|| format!("there is no view {view:?}"))?, view == "main");
-        let narrow = if kind == Kind::Subject { PHONE } else { NARROW };
-        out += &for_screens([broad, narrow].map(|width| {
+        let narrow = if kind == Kind::Subject { PHONE_WIDTH } else { NARROW_WIDTH };
+        out += &responsive_stills([broad, narrow].map(|width| {
             draw(&mut player, at, &Request { kind, main_only, lang, width, caption: false, ..Request::default() })
         }));
     }
@@ -73,7 +73,7 @@ pub fn stills(session: Session, at: Time, views: &str, broad: u32, lang: Lang) -
 }
 
 /// A picture for wide screens and one for narrow ones, of which the style sheet shows one.
-pub(super) fn for_screens([broad, narrow]: [String; 2]) -> String {
+pub(super) fn responsive_stills([broad, narrow]: [String; 2]) -> String {
     // A blank line would end the HTML in Markdown.
     format!("<div class=\"still broad\">{broad}</div><div class=\"still narrow\">{narrow}</div>").replace('\n', " ")
 }
@@ -89,7 +89,7 @@ pub(super) fn live_views(views: &str) -> String {
 /// # Errors
 /// What is wrong with it.
 pub fn html(element: &Element<'_>, place: &str, runs: &Runs, lang: Lang) -> Result<String> {
-    element.only(&ATTRIBUTES)?;
+    element.check_attributes(&ATTRIBUTES)?;
     let variants = if element.get("steps").is_empty() { values(element, lang)? } else { steps(element)? };
     ensure!(variants.len() <= VALUES_MAX, "a figure has at most {VALUES_MAX} values or steps");
     let (mut choices, mut first, mut pictures, mut notes) = (String::new(), None, String::new(), String::new());
@@ -99,10 +99,10 @@ pub fn html(element: &Element<'_>, place: &str, runs: &Runs, lang: Lang) -> Resu
         if variants.len() > 1 {
             choices += &choice(place, number, &variant.name);
         }
-        if !variant.says.is_empty() {
-            sentences += &format!("<div class=\"variant v{number}\"><p class=\"said\">{}</p></div>", variant.says);
+        if !variant.caption.is_empty() {
+            sentences += &format!("<div class=\"variant v{number}\"><p class=\"said\">{}</p></div>", variant.caption);
         }
-        let (open, measured) = (Word::Open.translate(lang), measured(element, &variant.run, runs, lang)?);
+        let (open, measured) = (Word::Open.translate(lang), metrics_html(element, &variant.run, runs, lang)?);
         pictures += &format!("<div class=\"variant v{number}\">{picture}</div>");
         notes += &format!(
             "<div class=\"variant v{number}\">{measured}<p class=\"open\"><a href=\"{address}\">{open}</a></p></div>"
@@ -117,7 +117,7 @@ pub fn html(element: &Element<'_>, place: &str, runs: &Runs, lang: Lang) -> Resu
         live_views(element.get("views")),
         lang.tag(),
     );
-    Ok(framed(element, &choices, &(sentences + &figure + &notes), lang))
+    Ok(figure_frame(element, &choices, &(sentences + &figure + &notes), lang))
 }
 
 /// What one button of a figure shows.
@@ -126,40 +126,40 @@ struct Variant<'a> {
     run: Run,
     at: Time,
     /// The sentence of a step.
-    says: &'a str,
+    caption: &'a str,
 }
 
 fn run_of(element: &Element<'_>) -> Result<Run> {
-    Ok(Run { scenario: element.get("scenario").to_owned(), sets: sets_of(element.get("set"))?, at: None })
+    Ok(Run { scenario: element.get("scenario").to_owned(), overrides: parse_overrides(element.get("set"))?, at: None })
 }
 
 /// One for each value of the knob, or one where there is none.
 fn values<'a>(element: &Element<'a>, lang: Lang) -> Result<Vec<Variant<'a>>> {
-    let (run, at, knob) = (run_of(element)?, moment(element.get("at"))?, element.get("knob"));
-    let [values, names] = ["values", "names"].map(|list| parts(element.get(list)).collect::<Vec<_>>());
+    let (run, at, knob) = (run_of(element)?, parse_time(element.get("at"))?, element.get("knob"));
+    let [values, names] = ["values", "names"].map(|list| split_list(element.get(list)).collect::<Vec<_>>());
     ensure!(knob.is_empty() == values.is_empty() && values.len() != 1, "a knob has 2 values or more");
     ensure!(names.is_empty() || names.len() == values.len(), "as many names as values");
     if values.is_empty() {
-        return Ok(vec![Variant { name: String::new(), run, at, says: "" }]);
+        return Ok(vec![Variant { name: String::new(), run, at, caption: "" }]);
     }
     let variant = |(number, value): (usize, &&str)| {
         let mut run = run.clone();
-        run.sets.push((knob.to_owned(), (*value).to_owned()));
+        run.overrides.push((knob.to_owned(), (*value).to_owned()));
         let name = names.get(number).map_or_else(|| value_name(knob, value, lang), |name| (*name).to_owned());
-        Variant { name, run, at, says: "" }
+        Variant { name, run, at, caption: "" }
     };
     Ok(values.iter().enumerate().map(variant).collect())
 }
 
 /// One for each step.
 fn steps<'a>(element: &Element<'a>) -> Result<Vec<Variant<'a>>> {
-    element.only(&["scenario", "set", "views", "width", "steps", "says"])?;
-    let moments: Vec<_> = parts(element.get("steps")).map(moment).collect::<Result<_>>()?;
-    let (run, says): (_, Vec<_>) = (run_of(element)?, parts(element.get("says")).collect());
-    ensure!(moments.len() == says.len() && moments.is_sorted(), "steps in their order, each with a sentence");
+    element.check_attributes(&["scenario", "set", "views", "width", "steps", "says"])?;
+    let moments: Vec<_> = split_list(element.get("steps")).map(parse_time).collect::<Result<_>>()?;
+    let (run, caption): (_, Vec<_>) = (run_of(element)?, split_list(element.get("says")).collect());
+    ensure!(moments.len() == caption.len() && moments.is_sorted(), "steps in their order, each with a sentence");
     let step =
-        |(number, (at, says)): (usize, _)| Variant { name: (number + 1).to_string(), run: run.clone(), at, says };
-    Ok(moments.into_iter().zip(says).enumerate().map(step).collect())
+        |(number, (at, caption)): (usize, _)| Variant { name: (number + 1).to_string(), run: run.clone(), at, caption };
+    Ok(moments.into_iter().zip(caption).enumerate().map(step).collect())
 }
 
 /// One button of the knob of the figure at `place`.
@@ -169,7 +169,7 @@ pub(super) fn choice(place: &str, number: usize, name: &str) -> String {
 }
 
 /// The stills between their knob and their caption.
-pub(super) fn framed(element: &Element<'_>, choices: &str, stills: &str, lang: Lang) -> String {
+pub(super) fn figure_frame(element: &Element<'_>, choices: &str, stills: &str, lang: Lang) -> String {
     let usual = if element.get("says").is_empty() { Word::Knob } else { Word::Step };
     let label = if element.get("label").is_empty() { usual.translate(lang) } else { element.get("label") };
     let knob = match choices.is_empty() {
@@ -187,12 +187,12 @@ fn picture(element: &Element<'_>, variant: &Variant<'_>, runs: &Runs, lang: Lang
     let mut session = Session::from_config(scenario.clone()).context("the figure's scenario")?;
     let played = match element.get("from") {
         "" => None,
-        from => Some(played(&mut session, moment(from)?, at)?),
+        from => Some(playback_address(&mut session, parse_time(from)?, at)?),
     };
     session.seek(at);
     let address = played.unwrap_or_else(|| address(&session, at));
     let broad = match element.get("width") {
-        "" => BROAD,
+        "" => WIDE_WIDTH,
         width => width.parse().with_context(|| format!("width=\"{width}\""))?,
     };
     let stills = stills(Session::from_config(scenario)?, at, element.get("views"), broad, lang)?;
@@ -208,24 +208,26 @@ pub fn address(session: &Session, at: Time) -> String {
 }
 
 /// The address of the moment `from`, which runs on to `at` at a speed that can be followed.
-fn played(session: &mut Session, from: Time, at: Time) -> Result<String> {
+fn playback_address(session: &mut Session, from: Time, at: Time) -> Result<String> {
     ensure!(from < at, "a figure plays from a moment before that of its still");
     session.seek(from);
     let mut shared = link::RunLink::of(session);
-    shared.link.view = until(&format!("time >= {at}"), Speed::taking(at.since(from), WATCHED_US));
+    shared.link.view =
+        run_until_params(&format!("time >= {at}"), Speed::for_playback_time(at.since(from), PLAYBACK_US));
     Ok(format!("{PLAYGROUND}#{}", shared.encode()))
 }
 
 /// What happened up to this moment, in words.
 fn transcript(session: Session, lang: Lang) -> String {
-    let mut player = Player::with(session);
+    let mut player = Player::from_session(session);
     let frame = player.frame();
     let session = frame.session();
     let next = frame.view.next;
-    let told: Vec<_> = session.trace().iter().rev().skip_while(|event| event.seq >= next).take(TOLD).collect();
+    let told: Vec<_> =
+        session.trace().iter().rev().skip_while(|event| event.seq >= next).take(TRANSCRIPT_EVENTS).collect();
     let line = |event: &&switchyard::trace::Event| {
         let sentence = escaped(&wording::sentence(&frame, lang, event));
-        format!("<li><time>{}</time> {sentence}</li>", stamp(event.at))
+        format!("<li><time>{}</time> {sentence}</li>", format_time(event.at))
     };
     let lines: String = told.iter().rev().map(line).collect();
     format!(
@@ -235,25 +237,25 @@ fn transcript(session: Session, lang: Lang) -> String {
 }
 
 /// The figures that the run comes to.
-fn measured(element: &Element<'_>, run: &Run, runs: &Runs, lang: Lang) -> Result<String> {
-    let shown: Vec<_> = parts(element.get("show")).collect();
-    let labels: Vec<_> = parts(element.get("labels")).collect();
+fn metrics_html(element: &Element<'_>, run: &Run, runs: &Runs, lang: Lang) -> Result<String> {
+    let shown: Vec<_> = split_list(element.get("show")).collect();
+    let labels: Vec<_> = split_list(element.get("labels")).collect();
     ensure!(shown.len() == labels.len(), "as many labels as figures that are shown");
     let mut rows = String::new();
     for (shown, label) in shown.iter().zip(labels) {
         let (name, format) =
             shown.rsplit_once(' ').with_context(|| format!("expected FIGURE FORMAT, not {shown:?}"))?;
         let (name, at) = match name.rsplit_once('@') {
-            Some((name, at)) => (name, Some(moment(at)?)),
+            Some((name, at)) => (name, Some(parse_time(at)?)),
             None => (name, None),
         };
-        let value = formatted(runs.figure(&Run { at, ..run.clone() }, name)?, format, lang)?;
+        let value = format_value(runs.metric(&Run { at, ..run.clone() }, name)?, format, lang)?;
         rows += &format!("<div><dt>{}</dt><dd>{value}</dd></div>", escaped(label));
     }
     Ok(if rows.is_empty() { rows } else { format!("<dl class=\"measured\">{rows}</dl>") })
 }
 
 /// The parts of a list.
-pub(super) fn parts(text: &str) -> impl Iterator<Item = &str> {
+pub(super) fn split_list(text: &str) -> impl Iterator<Item = &str> {
     text.split('|').map(str::trim).filter(|part| !part.is_empty())
 }

@@ -8,9 +8,9 @@ use mdbook_driver::book::Book;
 ///
 /// # Errors
 /// The first formula that is wrong, with its chapter.
-pub fn in_all(mut book: Book) -> Result<Book> {
+pub fn typeset_book(mut book: Book) -> Result<Book> {
     let mut outcome = Ok(());
-    book.for_each_chapter_mut(|chapter| match set(&chapter.content) {
+    book.for_each_chapter_mut(|chapter| match typeset(&chapter.content) {
         Ok(text) => chapter.content = text,
         Err(error) => outcome = Err(error.context(chapter.name.clone())),
     });
@@ -21,11 +21,11 @@ pub fn in_all(mut book: Book) -> Result<Book> {
 ///
 /// # Errors
 /// The first formula that is wrong.
-pub fn set(markdown: &str) -> Result<String> {
+pub fn typeset(markdown: &str) -> Result<String> {
     let converter = LatexToMathML::new(MathCoreConfig::default()).map_err(|error| anyhow!("{error:?}"))?;
     replace(markdown, |latex, display| {
         let made = converter.convert_with_local_state(latex, display).map_err(|error| anyhow!("${latex}$: {error}"))?;
-        let mathml = inert(&made.mathml);
+        let mathml = escape_mathml(&made.mathml);
         Ok(match display {
             // A word joiner keeps punctuation on the formula's line.
             MathDisplay::Inline => mathml + "\u{2060}",
@@ -65,7 +65,7 @@ pub fn replace(markdown: &str, mut write: impl FnMut(&str, MathDisplay) -> Resul
 
 /// MathML that Markdown leaves as it is, and that the pages' policy allows: an inline style becomes an attribute, of which
 /// the style sheet reads the alignment.
-fn inert(mathml: &str) -> String {
+fn escape_mathml(mathml: &str) -> String {
     let escape = |c: char| match c {
         '*' | '_' | '[' | ']' | '\\' | '|' | '`' | '~' | '{' | '}' => format!("&#{};", u32::from(c)),
         '\n' => " ".to_owned(),
@@ -80,7 +80,7 @@ mod tests {
 
     #[test]
     fn a_formula_becomes_mathml_and_code_and_prices_stay() {
-        let text = set("$L = \\lambda |W|$ costs \\$3, `$a$`\n\n$$\\frac{1}{2}$$\n\n```text\n$b\n```\n").unwrap();
+        let text = typeset("$L = \\lambda |W|$ costs \\$3, `$a$`\n\n$$\\frac{1}{2}$$\n\n```text\n$b\n```\n").unwrap();
         assert!(text.starts_with("<math><mi>L</mi><mo>=</mo><mi>λ</mi>") && !text.contains('|'), "{text}");
         assert!(text.contains("costs \\$3, `$a$`") && text.ends_with("```text\n$b\n```\n"), "{text}");
         assert!(text.contains("<math display=\"block\"><mfrac><mn>1</mn><mn>2</mn></mfrac></math></div>"), "{text}");
@@ -88,6 +88,6 @@ mod tests {
 
     #[test]
     fn a_wrong_formula_stops_the_build() {
-        assert!(set("$\\nothing$").is_err() && set("$x").is_err());
+        assert!(typeset("$\\nothing$").is_err() && typeset("$x").is_err());
     }
 }

@@ -13,7 +13,7 @@ pub mod prediction;
 pub mod puzzle;
 
 use super::element::{Element, escaped};
-use super::figure::{VALUES_MAX, choice, framed, parts};
+use super::figure::{VALUES_MAX, choice, figure_frame, split_list};
 use super::words::Word;
 use anyhow::{Context as _, Result, ensure};
 use case::{Case, Source};
@@ -28,8 +28,8 @@ const ATTRIBUTES: [&str; 8] = ["history", "values", "consistency", "holds", "vie
 /// # Errors
 /// What is wrong with it, or a fact in `holds` that is none.
 pub fn html(element: &Element<'_>, place: &str, lang: Lang) -> Result<String> {
-    element.only(&ATTRIBUTES)?;
-    let names: Vec<_> = parts(element.get("names")).collect();
+    element.check_attributes(&ATTRIBUTES)?;
+    let names: Vec<_> = split_list(element.get("names")).collect();
     ensure!(names.len() != 1 && names.len() <= VALUES_MAX, "a knob has two to {VALUES_MAX} names");
     let choices: String = names.iter().enumerate().map(|(number, name)| choice(place, number, name)).collect();
     let steps = match element.get("steps") {
@@ -43,14 +43,14 @@ pub fn html(element: &Element<'_>, place: &str, lang: Lang) -> Result<String> {
     };
     let mut stills = String::new();
     for number in 0..names.len().max(1) {
-        let value = |attribute| parts(element.get(attribute)).take(number + 1).last().unwrap_or_default();
+        let value = |attribute| split_list(element.get(attribute)).take(number + 1).last().unwrap_or_default();
         let [history, values, consistency, view] = ["history", "values", "consistency", "view"].map(value);
         let case = Case::open(Source { history, values, consistency, view })?;
         case.expect(value("holds")).with_context(|| format!("{history} {values}"))?;
         // The laboratory's own figure would take the place of the picture that is stepped through.
         stills += &format!("<div class=\"variant v{number}\"{steps}>{}</div>", variant(&case, steps.is_empty(), lang));
     }
-    Ok(framed(element, &choices, &stills, lang))
+    Ok(figure_frame(element, &choices, &stills, lang))
 }
 
 fn variant(case: &Case, may_wake: bool, lang: Lang) -> String {

@@ -12,9 +12,9 @@
 //! A run is a scenario, replaced values in parentheses, and a moment after `@`: `queues(policies.queue=sjf)@12s`. Formats are
 //! `s` (a length of time), `%` and `.1%`, `n` (a count), `x` (how many times) and `.1` to `.3` (digits after the point).
 
-use super::runs::{Run, Runs, moment};
+use super::runs::{Run, Runs, parse_time};
 use anyhow::{Context as _, Result, anyhow, bail, ensure};
-use switchyard_picture::numbers::{decimal, percent, seconds, short};
+use switchyard_picture::numbers::{format_decimal, format_percent, format_seconds, format_trimmed};
 use switchyard_picture::text::Lang;
 
 /// `text` with every marker replaced, outside of code.
@@ -25,9 +25,9 @@ pub fn fill(text: &str, runs: &Runs, lang: Lang) -> Result<String> {
     let mut out = String::with_capacity(text.len());
     let mut rest = text;
     while let Some((before, after)) = rest.split_once("{{") {
-        let (marker, after) = closed(after).with_context(|| format!("{{{{ without }}}}: {after:.40}"))?;
+        let (marker, after) = split_marker(after).with_context(|| format!("{{{{ without }}}}: {after:.40}"))?;
         out.push_str(before);
-        out.push_str(&one(marker.trim(), runs, lang).with_context(|| format!("{{{{{marker}}}}}"))?);
+        out.push_str(&expand_marker(marker.trim(), runs, lang).with_context(|| format!("{{{{{marker}}}}}"))?);
         rest = after;
     }
     out.push_str(rest);
@@ -35,13 +35,13 @@ pub fn fill(text: &str, runs: &Runs, lang: Lang) -> Result<String> {
 }
 
 /// All markers in `text`, as they are written.
-pub fn all(text: &str) -> Vec<&str> {
-    text.split("{{").skip(1).filter_map(|part| Some(closed(part)?.0.trim())).collect()
+pub fn find_all(text: &str) -> Vec<&str> {
+    text.split("{{").skip(1).filter_map(|part| Some(split_marker(part)?.0.trim())).collect()
 }
 
 /// `text` without its markers, but with the words of those that only give them a colour.
-pub fn without(text: &str) -> String {
-    let kept = |part: &str| match closed(part) {
+pub fn strip(text: &str) -> String {
+    let kept = |part: &str| match split_marker(part) {
         Some((marker, rest)) if marker.starts_with("ink ") => {
             [marker.splitn(3, ' ').last().unwrap_or_default(), rest].concat()
         }
@@ -52,14 +52,14 @@ pub fn without(text: &str) -> String {
 }
 
 /// A marker and what follows its end. Values that it replaces may have braces of their own.
-fn closed(text: &str) -> Option<(&str, &str)> {
+fn split_marker(text: &str) -> Option<(&str, &str)> {
     let is_balanced = |marker: &str| marker.matches('{').count() == marker.matches('}').count();
     let mut ends = text.match_indices('}').map(|(place, _)| place);
     let end = ends.find(|end| text[*end..].starts_with("}}") && is_balanced(&text[..*end]))?;
     Some((&text[..end], &text[end + 2..]))
 }
 
-fn one(marker: &str, runs: &Runs, lang: Lang) -> Result<String> {
+fn expand_marker(marker: &str, runs: &Runs, lang: Lang) -> Result<String> {
     if let Some(name) = marker.strip_prefix("glyph ") {
         return super::glyph::svg(name.trim());
     }
@@ -71,7 +71,7 @@ fn one(marker: &str, runs: &Runs, lang: Lang) -> Result<String> {
         return Ok(String::new());
     }
     let (expression, format) = marker.rsplit_once(' ').context("expected RUN: FIGURE FORMAT")?;
-    formatted(value(expression.trim_start_matches("= "), runs)?, format, lang)
+    format_value(value(expression.trim_start_matches("= "), runs)?, format, lang)
 }
 
 fn colour(marker: &str) -> Result<String> {
@@ -151,8 +151,8 @@ fn term_value(text: &str, runs: &Runs) -> Result<f64> {
     };
     let (run, figure) = parted.with_context(|| format!("expected RUN: FIGURE, not {text:?}"))?;
     match setting {
-        Some(_) => runs.setting(&run_of(&run)?, figure.trim()),
-        None => runs.figure(&run_of(&run)?, figure.trim()),
+        Some(_) => runs.setting(&parse_run(&run)?, figure.trim()),
+        None => runs.metric(&parse_run(&run)?, figure.trim()),
     }
 }
 
@@ -160,23 +160,23 @@ fn term_value(text: &str, runs: &Runs) -> Result<f64> {
 ///
 /// # Errors
 /// What is wrong with it.
-pub fn run_of(text: &str) -> Result<Run> {
+pub fn parse_run(text: &str) -> Result<Run> {
     let (text, at) = match text.rsplit_once('@').filter(|(_, at)| !at.contains(')')) {
-        Some((text, at)) => (text, Some(moment(at)?)),
+        Some((text, at)) => (text, Some(parse_time(at)?)),
         None => (text, None),
     };
     let (scenario, sets) = match text.split_once('(') {
         Some((scenario, sets)) => (scenario, sets.trim().strip_suffix(')').context("( without )")?),
         None => (text, ""),
     };
-    Ok(Run { scenario: scenario.trim().to_owned(), sets: sets_of(sets)?, at })
+    Ok(Run { scenario: scenario.trim().to_owned(), overrides: parse_overrides(sets)?, at })
 }
 
 /// Replaced values as they are written: `policies.queue=sjf; until=20s`.
 ///
 /// # Errors
 /// A part without `=`.
-pub fn sets_of(text: &str) -> Result<Vec<(String, String)>> {
+pub fn parse_overrides(text: &str) -> Result<Vec<(String, String)>> {
     let parts = text.split(';').map(str::trim).filter(|part| !part.is_empty());
     let pair = |part: &str| {
         let (path, value) = part.split_once('=').ok_or_else(|| anyhow!("expected path=value, not {part:?}"))?;
@@ -189,29 +189,29 @@ pub fn sets_of(text: &str) -> Result<Vec<(String, String)>> {
 ///
 /// # Errors
 /// There is no such format.
-pub fn formatted(value: f64, format: &str, lang: Lang) -> Result<String> {
+pub fn format_value(value: f64, format: &str, lang: Lang) -> Result<String> {
     let spaced = |text: String| text.replace(' ', "\u{a0}");
     let per_cent = lang.pick("\u{a0}%", "%");
     Ok(match format {
         "s" if lang == Lang::Zh => {
             let units = [(" s", " 秒"), (" min", " 分"), (" ms", " 毫秒"), (" µs", " 微秒"), (" h", " 小时")];
-            spaced(units.iter().fold(length(value), |text, (english, chinese)| text.replace(english, chinese)))
+            spaced(units.iter().fold(format_duration(value), |text, (english, chinese)| text.replace(english, chinese)))
         }
-        "s" => spaced(length(value)),
-        "n" => decimal(value, 0),
-        "%" => percent(value) + per_cent,
-        ".1%" => decimal(value * 100.0, 1) + per_cent,
-        "x" => short(value, 1),
-        ".1" => decimal(value, 1),
-        ".2" => decimal(value, 2),
-        ".3" => decimal(value, 3),
+        "s" => spaced(format_duration(value)),
+        "n" => format_decimal(value, 0),
+        "%" => format_percent(value) + per_cent,
+        ".1%" => format_decimal(value * 100.0, 1) + per_cent,
+        "x" => format_trimmed(value, 1),
+        ".1" => format_decimal(value, 1),
+        ".2" => format_decimal(value, 2),
+        ".3" => format_decimal(value, 3),
         _ => bail!("there is no format {format:?}: expected s, n, %, .1%, x, .1, .2 or .3"),
     })
 }
 
 /// A length of time. Up to 1,000 s it stays in seconds, as in the pictures, so that two can be compared at a glance.
-fn length(value: f64) -> String {
-    if (60.0..1_000.0).contains(&value) { format!("{} s", decimal(value, 0)) } else { seconds(value) }
+fn format_duration(value: f64) -> String {
+    if (60.0..1_000.0).contains(&value) { format!("{} s", format_decimal(value, 0)) } else { format_seconds(value) }
 }
 
 #[cfg(test)]

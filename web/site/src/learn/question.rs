@@ -8,9 +8,9 @@
 //! least, or the most, of a figure. Why it came about is told by the causes that the trace holds.
 
 use super::element::escaped;
-use super::figure::{BROAD, PLAYGROUND, live_views, stills};
-use super::marker::{formatted, sets_of};
-use super::runs::{Run, Runs, moment, sentence};
+use super::figure::{PLAYGROUND, WIDE_WIDTH, live_views, stills};
+use super::marker::{format_value, parse_overrides};
+use super::runs::{Run, Runs, parse_predicate, parse_time};
 use super::words::Word;
 use anyhow::{Context as _, Result, bail, ensure};
 use serde::Deserialize;
@@ -22,9 +22,9 @@ use switchyard::predicate::EventCategories;
 use switchyard::scenario::from_text;
 use switchyard::session::{Advanced, Hit, Session, Watch};
 use switchyard::trace::{Event, EventKind};
-use switchyard_picture::numbers::stamp;
+use switchyard_picture::numbers::format_time;
 use switchyard_picture::player::Player;
-use switchyard_picture::share::{STOP_MAX, until};
+use switchyard_picture::share::{STOP_MAX, run_until_params};
 use switchyard_picture::speed::Speed;
 use switchyard_picture::subject::Picture;
 use switchyard_picture::text::Lang;
@@ -78,9 +78,9 @@ pub struct Choice {
 
 /// What the run tells.
 #[derive(Clone, Debug, PartialEq)]
-pub struct Truth {
+pub struct Solution {
     /// The place of the right choice.
-    pub right: usize,
+    pub correct_index: usize,
     /// What supports it, as HTML.
     pub reasons: String,
     /// When it came true, in a run that goes on from the moment.
@@ -88,7 +88,7 @@ pub struct Truth {
 }
 
 /// How long the way to an answer takes to watch at least, in microseconds.
-const WATCHED_US: u64 = 6_000_000;
+const PLAYBACK_US: u64 = 6_000_000;
 /// With how many seeds a question must have the same answer.
 const SEEDS: u64 = 5;
 /// By which share the right choice must beat the next, with each of them.
@@ -111,7 +111,7 @@ impl Question {
     ///
     /// # Errors
     /// The run does not decide, decided before it was asked, or decides otherwise or narrowly with another seed.
-    pub fn truth(&self, runs: &Runs, lang: Lang) -> Result<Truth> {
+    pub fn solve(&self, runs: &Runs, lang: Lang) -> Result<Solution> {
         let measure = match (self.least.as_str(), self.most.as_str()) {
             ("", "") => None,
             (figure, "") => Some((figure, 1.0)),
@@ -119,35 +119,37 @@ impl Question {
             _ => bail!("least or most, not both"),
         };
         let truth = match measure {
-            None => self.played(runs, lang)?,
-            Some((figure, sign)) => self.compared(figure, sign, runs, lang)?,
+            None => self.solve_by_playing(runs, lang)?,
+            Some((figure, sign)) => self.solve_by_comparing(figure, sign, runs, lang)?,
         };
         let own = runs.config(&self.run("")?)?.scenario.seed;
         for seed in own + 1..own + SEEDS {
             let other = Self { set: format!("{}; seed={seed}", self.set), ..self.clone() };
             let right = match measure {
                 None => other.first_true(runs).map(|(_, hit)| hit.sentence),
-                Some((figure, sign)) => other.compared(figure, sign, runs, lang).map(|truth| truth.right),
+                Some((figure, sign)) => {
+                    other.solve_by_comparing(figure, sign, runs, lang).map(|truth| truth.correct_index)
+                }
             };
             let right = right.with_context(|| format!("with seed {seed}"))?;
-            ensure!(right == truth.right, "with seed {seed} the answer is {:?}", self.choices[right].say);
+            ensure!(right == truth.correct_index, "with seed {seed} the answer is {:?}", self.choices[right].say);
         }
         Ok(truth)
     }
 
     fn run(&self, choice: &str) -> Result<Run> {
-        let mut sets = sets_of(&self.set)?;
-        sets.extend(sets_of(choice)?);
-        Ok(Run { scenario: self.scenario.clone(), sets, at: None })
+        let mut overrides = parse_overrides(&self.set)?;
+        overrides.extend(parse_overrides(choice)?);
+        Ok(Run { scenario: self.scenario.clone(), overrides, at: None })
     }
 
     /// The run at the moment when the first choice comes true.
     fn first_true(&self, runs: &Runs) -> Result<(Session, Hit)> {
         let config = runs.config(&self.run("")?)?;
-        let claims = self.choices.iter().map(|choice| sentence(&choice.when, &config.scenario));
+        let claims = self.choices.iter().map(|choice| parse_predicate(&choice.when, &config.scenario));
         let claims: Vec<_> = claims.collect::<Result<_>>()?;
         let mut session = Session::from_config(config)?;
-        session.seek(moment(&self.at)?);
+        session.seek(parse_time(&self.at)?);
         // Whatever holds already would not be a prediction.
         let holds = claims.iter().any(|claim| claim.holds(session.world(), EventCategories::default()));
         ensure!(!holds, "a choice is true at {} already", session.now());
@@ -157,10 +159,10 @@ impl Question {
         }
     }
 
-    fn played(&self, runs: &Runs, lang: Lang) -> Result<Truth> {
+    fn solve_by_playing(&self, runs: &Runs, lang: Lang) -> Result<Solution> {
         let (session, hit) = self.first_true(runs)?;
         let chain = chain(&session, hit.event).context("the event is kept")?;
-        let mut player = Player::with(session);
+        let mut player = Player::from_session(session);
         let frame = player.frame();
         let session = frame.session();
         let events = chain.links.iter().filter_map(|link| session.trace().get(link.seq));
@@ -175,45 +177,45 @@ impl Question {
             let compared = brief(&frame, lang, event.seq).filter(|_| is_choice);
             let compared =
                 compared.map(|(_, values)| format!("<small>{}</small>", escaped(&values))).unwrap_or_default();
-            format!("<li><time>{}</time> {sentence}{compared}</li>", stamp(event.at))
+            format!("<li><time>{}</time> {sentence}{compared}</li>", format_time(event.at))
         };
         let mut reasons: String = told.values().map(line).collect();
-        if let Some(picture) = Picture::of_subject(frame.subject) {
+        if let Some(picture) = Picture::of_kind(frame.picture_kind) {
             let state = escaped(&(picture.caption)(&frame, lang).text);
-            reasons += &format!("<li><time>{}</time> <b>{state}</b></li>", stamp(session.now()));
+            reasons += &format!("<li><time>{}</time> <b>{state}</b></li>", format_time(session.now()));
         }
         let at = Some(session.now());
-        Ok(Truth { right: hit.sentence, reasons: format!("<ol class=\"why\">{reasons}</ol>"), at })
+        Ok(Solution { correct_index: hit.sentence, reasons: format!("<ol class=\"why\">{reasons}</ol>"), at })
     }
 
     /// The right choice has the least of the figure times `sign`.
-    fn compared(&self, figure: &str, sign: f64, runs: &Runs, lang: Lang) -> Result<Truth> {
+    fn solve_by_comparing(&self, figure: &str, sign: f64, runs: &Runs, lang: Lang) -> Result<Solution> {
         let (name, format) = figure.rsplit_once(' ').context("expected FIGURE FORMAT")?;
-        let values = self.choices.iter().map(|choice| runs.figure(&self.run(&choice.set)?, name));
+        let values = self.choices.iter().map(|choice| runs.metric(&self.run(&choice.set)?, name));
         let values: Vec<_> = values.collect::<Result<_>>()?;
         let mut ranked: Vec<_> = (0..values.len()).collect();
         ranked.sort_by(|a, b| (sign * values[*a]).total_cmp(&(sign * values[*b])));
-        let [right, second, ..] = ranked[..] else { bail!("expected 2 choices or more") };
-        let (best, next) = (values[right], values[second]);
+        let [correct_index, second, ..] = ranked[..] else { bail!("expected 2 choices or more") };
+        let (best, next) = (values[correct_index], values[second]);
         ensure!(
             (best - next).abs() > MARGIN * best.abs().max(next.abs()),
             "{name} is {best} against {next}: too close"
         );
         let row = |(choice, value): (&Choice, &f64)| {
-            Ok(format!("<li>{}: {}</li>", escaped(&choice.say), formatted(*value, format, lang)?))
+            Ok(format!("<li>{}: {}</li>", escaped(&choice.say), format_value(*value, format, lang)?))
         };
         let reasons: String = self.choices.iter().zip(&values).map(row).collect::<Result<_>>()?;
-        Ok(Truth { right, reasons: format!("<ul class=\"why\">{reasons}</ul>"), at: None })
+        Ok(Solution { correct_index, reasons: format!("<ul class=\"why\">{reasons}</ul>"), at: None })
     }
 
     /// The address of the moment, from which the run goes on to the answer.
-    fn way(&self, session: &Session, truth: &Truth) -> String {
+    fn playback_address(&self, session: &Session, truth: &Solution) -> String {
         let mut shared = RunLink::of(session);
         if let Some(at) = truth.at {
-            let claim = &self.choices[truth.right].when;
+            let claim = &self.choices[truth.correct_index].when;
             let sentence = if claim.len() <= STOP_MAX { claim.clone() } else { format!("time >= {at}") };
-            let speed = Speed::taking(at.since(session.now()), WATCHED_US).min(Speed::default());
-            shared.link.view = until(&sentence, speed);
+            let speed = Speed::for_playback_time(at.since(session.now()), PLAYBACK_US).min(Speed::default());
+            shared.link.view = run_until_params(&sentence, speed);
         }
         format!("{PLAYGROUND}#{}", shared.encode())
     }
@@ -221,19 +223,19 @@ impl Question {
     /// The question as HTML. `lesson` is the key of its chapter.
     ///
     /// # Errors
-    /// As for [`Question::truth`].
+    /// As for [`Question::solve`].
     pub fn html(&self, lesson: &str, runs: &Runs, lang: Lang) -> Result<String> {
-        let (truth, place) = (self.truth(runs, lang)?, format!("{lesson}-{}", self.id));
+        let (truth, place) = (self.solve(runs, lang)?, format!("{lesson}-{}", self.id));
         let choices = radios(&place, self.choices.iter().map(|choice| &*choice.say));
         let link = match self.at.as_str() {
             "" => String::new(),
             at => {
-                let at: Time = moment(at)?;
+                let at: Time = parse_time(at)?;
                 let mut session = Session::from_config(runs.config(&self.run("")?)?)?;
                 session.seek(at);
-                let drawn = stills(Session::from_config(session.config().clone())?, at, &self.views, BROAD, lang)?;
-                let (stamp, open) = (stamp(at), Word::Open.translate(lang));
-                let link = self.way(&session, &truth);
+                let drawn = stills(Session::from_config(session.config().clone())?, at, &self.views, WIDE_WIDTH, lang)?;
+                let (stamp, open) = (format_time(at), Word::Open.translate(lang));
+                let link = self.playback_address(&session, &truth);
                 drawn + &format!("<p class=\"open\"><time>{stamp}</time> <a href=\"{link}\">{open}</a></p>")
             }
         };
@@ -245,14 +247,14 @@ impl Question {
             live_views(&self.views),
             Word::Predict.translate(lang),
             escaped(&self.ask),
-            truth.right,
+            truth.correct_index,
             Word::Reveal.translate(lang),
             Word::Answer.translate(lang),
-            escaped(&self.choices[truth.right].say),
+            escaped(&self.choices[truth.correct_index].say),
             escaped(&self.because),
             Word::Why.translate(lang),
             truth.reasons,
-            skip(lang),
+            skip_button(lang),
         ))
     }
 }
@@ -266,7 +268,7 @@ fn is_bookkeeping(kind: &EventKind) -> bool {
 }
 
 /// The button that shows what follows a question; the page's script offers it while that is folded.
-pub(super) fn skip(lang: Lang) -> String {
+pub(super) fn skip_button(lang: Lang) -> String {
     format!("<button type=\"button\" class=\"skip-question\" hidden>{}</button>", Word::Skip.translate(lang))
 }
 

@@ -18,7 +18,7 @@ pub struct Run {
     /// A lesson's own scenario, or a built-in one.
     pub scenario: String,
     /// Paths and values, as `switchyard run --set` takes them.
-    pub sets: Vec<(String, String)>,
+    pub overrides: Vec<(String, String)>,
     /// When.
     pub at: Option<Time>,
 }
@@ -45,7 +45,7 @@ impl Runs {
     ///
     /// # Errors
     /// The folder that cannot be read.
-    pub fn own(&self) -> Result<Vec<String>> {
+    pub fn own_names(&self) -> Result<Vec<String>> {
         // All lessons may do with scenarios that are built in.
         if !self.folder.is_dir() {
             return Ok(Vec::new());
@@ -79,7 +79,7 @@ impl Runs {
     /// There is none, or it does not fit what is replaced.
     pub fn config(&self, run: &Run) -> Result<RunConfig> {
         let name = &run.scenario;
-        let sets: Vec<_> = run.sets.iter().map(|(path, value)| (path.as_str(), value.as_str())).collect();
+        let sets: Vec<_> = run.overrides.iter().map(|(path, value)| (path.as_str(), value.as_str())).collect();
         let parse = |text: &str| RunConfig::parse_with(text, &sets).with_context(|| name.clone());
         if self.is_own(name) {
             return parse(&fs::read_to_string(self.folder.join(format!("{name}.yaml")))?);
@@ -94,7 +94,7 @@ impl Runs {
     ///
     /// # Errors
     /// The scenario does not run.
-    pub fn world<T>(&self, run: &Run, look: impl FnOnce(&World) -> T) -> Result<T> {
+    pub fn with_world<T>(&self, run: &Run, look: impl FnOnce(&World) -> T) -> Result<T> {
         if !self.worlds.borrow().contains_key(run) {
             let mut world = World::from_config(&self.config(run)?).with_context(|| run.scenario.clone())?;
             world.run(run.at.unwrap_or(Time::NEVER), &mut ());
@@ -107,8 +107,8 @@ impl Runs {
     ///
     /// # Errors
     /// The scenario does not run, or there is no such figure.
-    pub fn figure(&self, run: &Run, name: &str) -> Result<f64> {
-        let value = self.world(run, |world| {
+    pub fn metric(&self, run: &Run, name: &str) -> Result<f64> {
+        let value = self.with_world(run, |world| {
             let named = expect::figure(&world.view(), name);
             named.or_else(|| ExpectationTarget::parse(name).ok()?.value(world))
         })?;
@@ -122,8 +122,9 @@ impl Runs {
     pub fn setting(&self, run: &Run, path: &str) -> Result<f64> {
         let scenario = serde_json::to_value(self.config(run)?)?;
         let value = scenario.pointer(&format!("/{}", path.replace('.', "/")));
-        let number =
-            |value: &serde_json::Value| value.as_f64().or_else(|| Some(moment(value.as_str()?).ok()?.as_secs_f64()));
+        let number = |value: &serde_json::Value| {
+            value.as_f64().or_else(|| Some(parse_time(value.as_str()?).ok()?.as_secs_f64()))
+        };
         value.and_then(number).ok_or_else(|| anyhow!("{}: there is no setting {path:?} that is a number", run.scenario))
     }
 
@@ -134,7 +135,7 @@ impl Runs {
     pub fn claims(&self, name: &str) -> Result<Vec<Claim>> {
         let run = Run { scenario: name.to_owned(), ..Run::default() };
         let scenario = self.config(&run)?.scenario;
-        self.world(&run, |world| expect::claims(&scenario, &world.view(), world))
+        self.with_world(&run, |world| expect::claims(&scenario, &world.view(), world))
     }
 }
 
@@ -142,7 +143,7 @@ impl Runs {
 ///
 /// # Errors
 /// What is wrong with it.
-pub fn sentence(text: &str, scenario: &Scenario) -> Result<Predicate> {
+pub fn parse_predicate(text: &str, scenario: &Scenario) -> Result<Predicate> {
     let read = Predicate::parse(text).and_then(|sentence| sentence.check(&scenario.names()).map(|()| sentence));
     read.map_err(|mistake| anyhow!("{text:?}: {mistake}"))
 }
@@ -151,7 +152,7 @@ pub fn sentence(text: &str, scenario: &Scenario) -> Result<Predicate> {
 ///
 /// # Errors
 /// It is none.
-pub fn moment(text: &str) -> Result<Time> {
+pub fn parse_time(text: &str) -> Result<Time> {
     let length: Duration = text.trim().parse().map_err(|error| anyhow!("{text:?} is no moment: {error}"))?;
     Ok(Time::ZERO + length)
 }

@@ -1,7 +1,7 @@
 //! What figures, questions and exercises say, in both languages, and the names of what knobs turn.
 
-use super::marker::formatted;
-use super::runs::moment;
+use super::marker::format_value;
+use super::runs::parse_time;
 use switchyard::balance::Balance;
 use switchyard::place::Place;
 use switchyard::policy::Family;
@@ -69,7 +69,7 @@ pub fn value_name(path: &str, value: &str, lang: Lang) -> String {
         "policies.place" => {
             of(Place::TABLE.iter().find(|entry| entry.key == key).map(|entry| policy_name::<Place>(lang, entry)))
         }
-        _ if value.ends_with('s') => moment(value).and_then(|at| formatted(at.as_secs_f64(), "s", lang)).ok(),
+        _ if value.ends_with('s') => parse_time(value).and_then(|at| format_value(at.as_secs_f64(), "s", lang)).ok(),
         _ => None,
     };
     named.unwrap_or_else(|| value.to_owned())

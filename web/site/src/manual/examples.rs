@@ -33,7 +33,7 @@ pub struct Example {
 pub fn examples(runs: &Runs) -> Result<BTreeMap<String, Example>> {
     let built_in = builtin::SCENARIOS.iter().map(|&(key, text)| (key.to_owned(), key.to_owned(), text.to_owned()));
     let mut scenarios: Vec<_> = built_in.collect();
-    for name in runs.own()? {
+    for name in runs.own_names()? {
         let text = source(&format!("manual/scenarios/{name}.yaml"))?;
         let config = RunConfig::parse(&text).with_context(|| name.clone())?;
         scenarios.push((name, RunLink::to(config).encode(), text));

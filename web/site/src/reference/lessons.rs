@@ -5,7 +5,7 @@ use crate::book::read;
 use crate::learn;
 use crate::learn::chapter::FIGURE;
 use crate::learn::element::{replace, replace_blocks};
-use crate::learn::marker::sets_of;
+use crate::learn::marker::parse_overrides;
 use crate::learn::question::Question;
 use anyhow::Result;
 use mdbook_driver::book::Chapter;
@@ -32,7 +32,7 @@ pub struct Lesson {
 
 impl Lesson {
     /// How many of its figures and questions run the built-in scenario with this key.
-    pub fn runs(&self, key: &str) -> usize {
+    pub fn run_count(&self, key: &str) -> usize {
         self.scenarios.iter().filter(|scenario| *scenario == key).count()
     }
 
@@ -62,16 +62,16 @@ impl Lessons {
 
     /// Those that turn to a policy, or run a scenario that shows it. Of control planes all that have it: it is what they are
     /// about.
-    pub fn with<'a>(&'a self, policy: &'a Policy) -> impl Iterator<Item = &'a Lesson> {
+    pub fn using_policy<'a>(&'a self, policy: &'a Policy) -> impl Iterator<Item = &'a Lesson> {
         let key = |value: &str| {
             value.trim_start_matches('{').split([':', '}']).next().unwrap_or_default().trim() == policy.key
         };
         let control = policy.path == Consensus::PATH;
-        let shown = policy.shown_by().filter(|_| !control);
+        let shown = policy.demo_scenario().filter(|_| !control);
         self.0.iter().filter(move |lesson| {
             lesson.values.iter().any(|(path, value)| path == policy.path && key(value))
-                || shown.is_some_and(|shown| lesson.runs(shown) > 0)
-                || control && !policy.first && lesson.replicated
+                || shown.is_some_and(|shown| lesson.run_count(shown) > 0)
+                || control && !policy.is_default && lesson.replicated
         })
     }
 }
@@ -82,15 +82,15 @@ fn lesson(chapter: &Chapter) -> Result<Lesson> {
     let text = replace_blocks(&chapter.content, "question", |block| {
         let question = Question::parse(block)?;
         scenarios.push(question.scenario.clone());
-        values.extend(sets_of(&question.set)?);
+        values.extend(parse_overrides(&question.set)?);
         for choice in &question.choices {
-            values.extend(sets_of(&choice.set)?);
+            values.extend(parse_overrides(&choice.set)?);
         }
         Ok(String::new())
     })?;
     replace(&text, FIGURE, |element| {
         scenarios.push(element.get("scenario").to_owned());
-        values.extend(sets_of(element.get("set"))?);
+        values.extend(parse_overrides(element.get("set"))?);
         let turned = element.get("values").split('|').map(str::trim);
         values.extend(turned.map(|value| (element.get("knob").to_owned(), value.to_owned())));
         Ok(String::new())

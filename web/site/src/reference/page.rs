@@ -1,8 +1,8 @@
 //! A policy's page as Markdown, with a figure that the book fills in; and the table of a family.
 
-use super::figures::{bounds_text, metric_name, value_text};
 use super::lessons::Lessons;
-use super::moment::telling;
+use super::metrics::{bounds_text, metric_name, value_text};
+use super::moment::busy_time;
 use super::policy::Policy;
 use crate::learn::chapter::FIGURE;
 use crate::learn::element::escaped;
@@ -21,7 +21,7 @@ use switchyard::session::Session;
 use switchyard_picture::text::{Lang, param_help, param_name, scenario_summary, scenario_title};
 
 /// What stands above a policy.
-pub struct Above<'a> {
+pub struct FamilyInfo<'a> {
     /// What its family is called.
     pub family: &'a str,
     /// All of the family.
@@ -31,7 +31,7 @@ pub struct Above<'a> {
 /// A policy with the scenario that shows it, in a language.
 struct Page<'a> {
     policy: &'a Policy,
-    above: &'a Above<'a>,
+    family_info: &'a FamilyInfo<'a>,
     lang: Lang,
     /// The key of the scenario.
     key: &'static str,
@@ -42,10 +42,16 @@ struct Page<'a> {
 ///
 /// # Errors
 /// No scenario shows it, or that does not run.
-pub fn markdown(policy: &Policy, above: &Above<'_>, lang: Lang, runs: &Runs, lessons: &Lessons) -> Result<String> {
-    let key = policy.shown_by().context("no built-in scenario shows it")?;
+pub fn markdown(
+    policy: &Policy,
+    family_info: &FamilyInfo<'_>,
+    lang: Lang,
+    runs: &Runs,
+    lessons: &Lessons,
+) -> Result<String> {
+    let key = policy.demo_scenario().context("no built-in scenario shows it")?;
     let scenario = runs.scenario(&Run { scenario: key.to_owned(), ..Run::default() })?;
-    let page = Page { policy, above, lang, key, scenario };
+    let page = Page { policy, family_info, lang, key, scenario };
     Ok([
         format!("# {}\n\n{}\n", policy.name, policy.summary),
         page.facts(lessons),
@@ -53,7 +59,7 @@ pub fn markdown(policy: &Policy, above: &Above<'_>, lang: Lang, runs: &Runs, les
         page.comparison()?,
         super::protocol::sections(policy.key, lang)?,
         page.params(),
-        page.choosing()?,
+        page.usage()?,
         page.neighbours(),
     ]
     .join("\n"))
@@ -78,14 +84,17 @@ impl Page<'_> {
     }
 
     fn find(&self, key: &str) -> Option<&Policy> {
-        self.above.policies.iter().find(|policy| policy.key == key)
+        self.family_info.policies.iter().find(|policy| policy.key == key)
     }
 
     /// What it is, at a glance.
     fn facts(&self, lessons: &Lessons) -> String {
         let Policy { family, key, path, source, .. } = self.policy;
         let mut rows = vec![
-            (self.translate("Family", "类别"), format!("<a href=\"{family}.html\">{}</a>", escaped(self.above.family))),
+            (
+                self.translate("Family", "类别"),
+                format!("<a href=\"{family}.html\">{}</a>", escaped(self.family_info.family)),
+            ),
             (self.translate("Key", "键"), format!("<code>{path}: {key}</code>")),
         ];
         if !source.is_empty() {
@@ -95,7 +104,7 @@ impl Page<'_> {
         let link = |lesson: &super::lessons::Lesson| {
             format!("<a href=\"[[root]]learn/{folder}/{}\">{}</a>", lesson.file, escaped(&lesson.title))
         };
-        let used: Vec<_> = lessons.with(self.policy).map(link).collect();
+        let used: Vec<_> = lessons.using_policy(self.policy).map(link).collect();
         if !used.is_empty() {
             rows.push((self.translate("Lessons", "课程"), used.join("<br>")));
         }
@@ -105,7 +114,7 @@ impl Page<'_> {
 
     /// The run that shows it.
     fn figure(&self) -> Result<String> {
-        let at = telling(&self.scenario)?;
+        let at = busy_time(&self.scenario)?;
         let mut session = Session::new(self.scenario.clone())?;
         session.seek(at);
         // A placement by rules that filter and score is told by its funnel.
@@ -128,7 +137,7 @@ impl Page<'_> {
     /// The figures that its scenario makes claims about, and the same under the policies beside it.
     fn comparison(&self) -> Result<String> {
         let own = outcome(&self.scenario, &[]).context("the scenario runs")?;
-        let others: Vec<_> = self.policy.beside.iter().filter_map(|key| self.find(key)).collect();
+        let others: Vec<_> = self.policy.neighbours.iter().filter_map(|key| self.find(key)).collect();
         let found = others.iter().map(|other| outcome(&self.scenario, &[(other.path, other.key)]));
         let found: Vec<Option<Vec<Claim>>> = found.collect();
         let names = others.iter().map(|other| format!("<a href=\"{}\">{}</a>", other.file(), other.name));
@@ -198,7 +207,7 @@ impl Page<'_> {
                 "<tr><th scope=\"row\">{name}<code>{}</code></th><td>{}</td><td>{}</td><td>{}</td></tr>",
                 param.key,
                 default_text(param.kind, self.lang),
-                escaped(&takes(param.kind, self.lang)),
+                escaped(&describe_range(param.kind, self.lang)),
                 escaped(param_help(self.lang, self.policy.key, param)),
             )
         };
@@ -209,7 +218,7 @@ impl Page<'_> {
     }
 
     /// How a scenario and the command line choose it, and a race against those beside it.
-    fn choosing(&self) -> Result<String> {
+    fn usage(&self) -> Result<String> {
         let mut out = format!(
             "## {}\n\n{}\n\n```yaml\n{}```\n\n{}\n\n```sh\nswitchyard run {}\n",
             self.translate("How to choose it", "怎样选用"),
@@ -239,7 +248,7 @@ impl Page<'_> {
 
     /// The keys that can race under this scenario, its own first.
     fn lanes(&self) -> Vec<&'static str> {
-        let keys: Vec<_> = std::iter::once(self.policy.key).chain(self.policy.beside.iter().copied()).collect();
+        let keys: Vec<_> = std::iter::once(self.policy.key).chain(self.policy.neighbours.iter().copied()).collect();
         let fits = |key: &&str| {
             self.policy.path.starts_with("policies.") && self.scenario.with(&[(self.policy.path, key)]).is_ok()
         };
@@ -248,8 +257,8 @@ impl Page<'_> {
 
     fn neighbours(&self) -> String {
         let line = |policy: &Policy| format!("- [{}]({}.md): {}\n", policy.name, policy.stem(), policy.summary);
-        let lines: String = self.policy.beside.iter().filter_map(|key| self.find(key)).map(line).collect();
-        let all = format!("- [{}]({}.md)\n", self.above.family, self.policy.family);
+        let lines: String = self.policy.neighbours.iter().filter_map(|key| self.find(key)).map(line).collect();
+        let all = format!("- [{}]({}.md)\n", self.family_info.family, self.policy.family);
         format!("## {}\n\n{lines}{all}", self.translate("Beside it", "相邻的策略"))
     }
 }
@@ -285,7 +294,7 @@ pub fn snippet(policy: &Policy, shown: &Scenario) -> String {
         Value::Object(map) => {
             out += &format!("{indent}{last}:\n{indent}  {}:\n", policy.key);
             for (key, value) in map.values().filter_map(Value::as_object).flatten() {
-                out += &format!("{indent}    {key}: {}\n", plain(value));
+                out += &format!("{indent}    {key}: {}\n", inline_yaml(value));
             }
         }
         _ => out += &format!("{indent}{last}: {}\n", policy.key),
@@ -294,10 +303,10 @@ pub fn snippet(policy: &Policy, shown: &Scenario) -> String {
 }
 
 /// A value as YAML has it on one line.
-fn plain(value: &Value) -> String {
+fn inline_yaml(value: &Value) -> String {
     match value {
         Value::String(text) => text.clone(),
-        Value::Array(list) => format!("[{}]", list.iter().map(plain).collect::<Vec<_>>().join(", ")),
+        Value::Array(list) => format!("[{}]", list.iter().map(inline_yaml).collect::<Vec<_>>().join(", ")),
         other => other.to_string(),
     }
 }
@@ -311,7 +320,7 @@ fn default_text(kind: ParamKind, lang: Lang) -> String {
 }
 
 /// What values a parameter takes.
-pub fn takes(kind: ParamKind, lang: Lang) -> String {
+pub fn describe_range(kind: ParamKind, lang: Lang) -> String {
     if lang == Lang::En {
         return kind.to_string();
     }

@@ -29,7 +29,7 @@ pub struct Family {
     /// The views that tell most about it.
     pub views: &'static str,
     /// The scenarios that show its policies, by their keys.
-    shown: fn() -> BTreeMap<&'static str, &'static str>,
+    demo_scenarios: fn() -> BTreeMap<&'static str, &'static str>,
 }
 
 /// All families, in the order of the book.
@@ -48,7 +48,7 @@ pub const FAMILIES: [Family; 11] = [
 ];
 
 const fn family<F: Slot>(views: &'static str) -> Family {
-    Family { name: F::NAME, policies: policies::<F>, views, shown: all_shown::<F> }
+    Family { name: F::NAME, policies: policies::<F>, views, demo_scenarios: find_demo_scenarios::<F> }
 }
 
 /// A policy, with what a page says of it.
@@ -71,9 +71,9 @@ pub struct Policy {
     /// The same as a scenario writes it, every parameter with its default.
     pub value: Value,
     /// The keys of those beside it in the table.
-    pub beside: Vec<&'static str>,
+    pub neighbours: Vec<&'static str>,
     /// True for the first of the table, which scenarios have that choose none.
-    pub first: bool,
+    pub is_default: bool,
 }
 
 impl Policy {
@@ -88,8 +88,8 @@ impl Policy {
     }
 
     /// The built-in scenario that shows it.
-    pub fn shown_by(&self) -> Option<&'static str> {
-        SHOWN.get(&(self.family, self.key)).copied()
+    pub fn demo_scenario(&self) -> Option<&'static str> {
+        DEMO_SCENARIOS.get(&(self.family, self.key)).copied()
     }
 
     /// The views that tell most about it.
@@ -108,22 +108,22 @@ fn policies<F: Slot>(lang: Lang) -> Vec<Policy> {
         source: entry.source,
         params: entry.params,
         value: Chosen::<F>::new(entry.key).and_then(|policy| serde_json::to_value(policy).ok()).unwrap_or_default(),
-        beside: beside::<F>(place).map(|entry| entry.key).collect(),
-        first: place == 0,
+        neighbours: beside::<F>(place).map(|entry| entry.key).collect(),
+        is_default: place == 0,
     };
     F::TABLE.iter().enumerate().map(policy).collect()
 }
 
 /// Found once: it takes hundreds of runs.
-static SHOWN: LazyLock<BTreeMap<(&'static str, &'static str), &'static str>> = LazyLock::new(|| {
+static DEMO_SCENARIOS: LazyLock<BTreeMap<(&'static str, &'static str), &'static str>> = LazyLock::new(|| {
     let of = |family: &Family| {
         let name = family.name;
-        (family.shown)().into_iter().map(move |(key, scenario)| ((name, key), scenario))
+        (family.demo_scenarios)().into_iter().map(move |(key, scenario)| ((name, key), scenario))
     };
     FAMILIES.iter().flat_map(of).collect()
 });
 
-fn all_shown<F: Slot>() -> BTreeMap<&'static str, &'static str> {
+fn find_demo_scenarios<F: Slot>() -> BTreeMap<&'static str, &'static str> {
     let scenario = |place: usize| {
         let names = SCENARIOS.iter().map(|(name, _)| *name);
         Some((F::TABLE[place].key, shown::<F>(place, names)?))

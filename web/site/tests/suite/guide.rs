@@ -3,12 +3,12 @@
 use std::collections::BTreeSet;
 use std::fs;
 use switchyard::exercise::EXERCISES;
-use switchyard_picture::embed::host_messages::order;
+use switchyard_picture::embed::host_messages::parse_command;
 use switchyard_picture::panel::Tab;
-use switchyard_site::learn::chapter::{FIGURE, filled};
+use switchyard_site::learn::chapter::{FIGURE, expand};
 use switchyard_site::learn::element::replace;
+use switchyard_site::learn::lint::unmarked_number;
 use switchyard_site::learn::marker;
-use switchyard_site::learn::standard::unbacked;
 use switchyard_site::{LANGUAGES, guide, reference, sources};
 
 fn source(path: &str) -> String {
@@ -91,7 +91,7 @@ fn every_parameter_of_the_frame_is_named() {
 
 #[test]
 fn every_order_and_every_message_is_named_with_its_fields() {
-    let expected = order("fly", "").unwrap_err();
+    let expected = parse_command("fly", "").unwrap_err();
     let (_, verbs) = expected.split_once("expected ").expect("an unknown order is answered with those there are");
     let said = ["../web/src/app/embedding.rs", "../web/src/shell/keyboard.rs", "scripts/boot.js", "loader/start.js"]
         .map(source)
@@ -165,7 +165,7 @@ fn a_digit_in_prose_comes_from_a_run_or_is_code() {
                     let line = numbered.map_or(line, |(_, rest)| rest).split("](").next().unwrap_or_default();
                     let is_free = code || line.starts_with('<') || line.starts_with("{{");
                     loose.extend(
-                        (!is_free && unbacked(&marker::without(line).replace("SCORM 1.2", "")).is_some())
+                        (!is_free && unmarked_number(&marker::strip(line).replace("SCORM 1.2", "")).is_some())
                             .then(|| format!("{file}: {line}")),
                     );
                 }
@@ -199,7 +199,7 @@ fn both_languages_have_the_same_figures_and_the_same_code() {
 #[test]
 fn the_guides_own_scenario_is_what_it_says_and_every_chapter_is_filled() {
     let runs = guide::BOOK.runs();
-    let own = runs.own().unwrap();
+    let own = runs.own_names().unwrap();
     assert_eq!(own, ["two-cooks"]);
     for claim in runs.claims("two-cooks").unwrap() {
         assert!(claim.is_met(), "{claim}");
@@ -208,7 +208,7 @@ fn the_guides_own_scenario_is_what_it_says_and_every_chapter_is_filled() {
         let mut book = (guide::BOOK.chapters)(lang, &runs).unwrap();
         book.for_each_chapter_mut(|chapter| {
             let name = chapter.name.clone();
-            let text = filled("a", &chapter.content, &runs, lang)
+            let text = expand("a", &chapter.content, &runs, lang)
                 .unwrap_or_else(|error| panic!("{folder}: {name}: {error:#}"));
             chapter.content = text;
         });

@@ -6,9 +6,9 @@ use switchyard::exercise::{CODE_EXERCISES, EXERCISES};
 use switchyard_picture::text::Lang;
 use switchyard_site::LANGUAGES;
 use switchyard_site::book::read;
+use switchyard_site::learn::lint::{markdown, problems};
 use switchyard_site::learn::question::Question;
 use switchyard_site::learn::runs::Runs;
-use switchyard_site::learn::standard::{faults, markdown};
 use switchyard_site::learn::{exercise, sources};
 
 /// The lessons of released versions, whose addresses stay.
@@ -37,7 +37,7 @@ fn every_lesson_keeps_the_standard_in_both_languages() {
     let keys = keys(Lang::En);
     assert_eq!((keys.len(), &keys), (29, &self::keys(Lang::Zh)));
     assert!(RELEASED.iter().all(|key| keys.contains(&(*key).to_owned())));
-    let faults: Vec<_> = keys.iter().flat_map(|key| faults(key).unwrap()).collect();
+    let faults: Vec<_> = keys.iter().flat_map(|key| problems(key).unwrap()).collect();
     assert!(faults.is_empty(), "{}", faults.join("\n"));
 }
 
@@ -64,7 +64,7 @@ fn every_code_exercise_is_linked_from_its_lesson() {
 #[test]
 fn the_lessons_own_scenarios_meet_their_claims() {
     let runs = runs();
-    for scenario in runs.own().unwrap() {
+    for scenario in runs.own_names().unwrap() {
         for claim in runs.claims(&scenario).unwrap() {
             assert!(claim.is_met(), "{scenario}: {claim}");
         }
@@ -86,13 +86,13 @@ fn the_contents_name_every_lesson_by_its_title_and_a_path_leads_through_it() {
 
 #[test]
 fn questions_that_a_run_does_not_decide_are_refused() {
-    let ask = |text: &str| Question::parse(text).and_then(|question| question.truth(&runs(), Lang::En));
+    let ask = |text: &str| Question::parse(text).and_then(|question| question.solve(&runs(), Lang::En));
     let question = |first: &str, second: &str| {
         format!(
             "id: q\nscenario: convoy-fcfs\nat: 2s\nask: a\nbecause: b\nchoices:\n  - {{say: a, when: {first}}}\n  - {{say: b, when: {second}}}\n"
         )
     };
-    assert_eq!(ask(&question("task P2 finished", "task P1 finished")).unwrap().right, 1);
+    assert_eq!(ask(&question("task P2 finished", "task P1 finished")).unwrap().correct_index, 1);
     let cases = [
         (question("task P2 finished", "task P1 running"), "a choice is true at 2s already"),
         (question("two leaders", "tally.completed > 99"), "no choice ever comes true"),

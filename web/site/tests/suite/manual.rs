@@ -50,7 +50,7 @@ fn every_field_of_the_schema_has_its_entry_in_both_languages() {
 #[test]
 fn the_scenarios_of_the_examples_run_and_meet_their_expectations() {
     let runs = BOOK.runs();
-    let names = runs.own().unwrap();
+    let names = runs.own_names().unwrap();
     assert!(!names.is_empty());
     for name in names {
         assert!(switchyard::builtin::scenario(&name).is_none(), "{name} is also built in");

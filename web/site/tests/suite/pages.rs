@@ -62,7 +62,7 @@ fn each_language_has_pages_of_the_same_names() {
             pages.map(|file| file.file_name().unwrap().to_owned()).collect::<BTreeSet<_>>()
         });
         assert_eq!(english, chinese);
-        assert_eq!(english.contains(OsStr::new("print.html")), book.printed, "{}", book.place.folder());
+        assert_eq!(english.contains(OsStr::new("print.html")), book.is_printable, "{}", book.place.folder());
     }
     let lessons = pages().into_keys().filter(|file| file.starts_with(SITE.join("learn/en"))).count();
     assert_eq!(lessons, 31, "the start, 29 lessons, and all on one page");

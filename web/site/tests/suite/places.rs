@@ -27,6 +27,6 @@ fn a_file_is_sent_exactly_where_it_alone_can_be_read() {
             (false, true) => Some(Place::Laboratory),
             _ => None,
         };
-        assert_eq!(Place::reading(&name, text.as_bytes()), expected, "{}", file.display());
+        assert_eq!(Place::for_file(&name, text.as_bytes()), expected, "{}", file.display());
     }
 }

@@ -22,7 +22,7 @@ use switchyard::scenario::Scenario;
 use switchyard::standby::Standby;
 use switchyard_picture::text::Lang;
 use switchyard_site::LANGUAGES;
-use switchyard_site::learn::chapter::filled;
+use switchyard_site::learn::chapter::expand;
 use switchyard_site::reference::policy::Policy;
 use switchyard_site::reference::{BOOK, page, policies};
 
@@ -39,14 +39,14 @@ fn made(lang: Lang) -> BTreeMap<String, String> {
     let mut pages = BTreeMap::new();
     book.for_each_chapter_mut(|chapter| {
         let key = chapter.path.as_ref().and_then(|path| path.file_stem()).expect("a file").to_string_lossy();
-        let text = filled(&key, &chapter.content, &runs, lang).unwrap_or_else(|error| panic!("{key}: {error:#}"));
+        let text = expand(&key, &chapter.content, &runs, lang).unwrap_or_else(|error| panic!("{key}: {error:#}"));
         pages.insert(key.into_owned(), text);
     });
     pages
 }
 
 fn shown(policy: &Policy) -> (&'static str, Scenario) {
-    let key = policy.shown_by().unwrap_or_else(|| panic!("{}: no built-in scenario shows it", policy.stem()));
+    let key = policy.demo_scenario().unwrap_or_else(|| panic!("{}: no built-in scenario shows it", policy.stem()));
     (key, builtin::scenario(key).expect("it is built in"))
 }
 
@@ -91,7 +91,7 @@ fn every_policy_has_a_page_with_its_parts_in_both_languages() {
                 let rest = page.split_once(&format!("<code>{}</code></th>", param.key)).map(|(_, rest)| rest);
                 let row = rest.and_then(|rest| rest.split_once("</tr>")).map(|(row, _)| row);
                 let row = row.unwrap_or_else(|| panic!("{at}: {} is missing", param.key));
-                assert!(row.contains(&escaped(&page::takes(param.kind, lang))), "{at}: {}", param.key);
+                assert!(row.contains(&escaped(&page::describe_range(param.kind, lang))), "{at}: {}", param.key);
                 assert_eq!(row.contains(&escaped(param.help)), lang == Lang::En, "{at}: help of {}", param.key);
             }
             let family = &pages[policy.family];
@@ -144,7 +144,7 @@ fn the_scenario_that_shows_a_policy_runs_to_its_end_and_is_what_it_says() {
         for claim in claims {
             assert!(claim.is_met(), "{key}: {claim}");
         }
-        let noticed = policy.beside.iter().any(|other| {
+        let noticed = policy.neighbours.iter().any(|other| {
             let claims = outcome(&scenario, &[(policy.path, other)]);
             claims.is_none_or(|claims| !claims.iter().all(Claim::is_met))
         });
@@ -160,7 +160,7 @@ fn what_a_page_says_to_write_is_a_scenario_with_that_policy() {
         let scenario = Scenario::parse(&text).unwrap_or_else(|error| panic!("{}: {error}\n{text}", policy.stem()));
         let chosen = serde_json::to_value(&scenario).expect("plain data");
         let part = policy.path.split('.').fold(&chosen, |value, part| &value[part]);
-        let left_out = part.is_null() && policy.first;
+        let left_out = part.is_null() && policy.is_default;
         assert!(left_out || *part == policy.value, "{}: {part} is not {}", policy.stem(), policy.value);
     }
 }

@@ -1,6 +1,6 @@
 //! The clients' metrics and states.
 
-use super::{large_metrics, reach, table};
+use super::{axis_end, large_metrics, table};
 use crate::state::{Command, Scene};
 use crate::widgets::plot::plot;
 use switchyard::clock::SECOND;
@@ -8,16 +8,16 @@ use switchyard::guard::Circuit;
 use switchyard::ids::ClassId;
 use switchyard::view::{ClientFigures, ClientView, FailureCount, LayerFigures, Trend};
 use switchyard_picture::chart::metrics::requests_chart;
-use switchyard_picture::numbers::{decimal, percent, seconds, short};
+use switchyard_picture::numbers::{format_decimal, format_percent, format_seconds, format_trimmed};
 use switchyard_picture::text::Text;
 use switchyard_picture::wording::incident::{circuit_text, failure_texts};
 use yew::{Html, html};
 
 /// The most clients of a class that have a dot on the stage.
-const DOTS: usize = 24;
+const DOTS_MAX: usize = 24;
 
 /// Requests, attempts, attempts served and answers in time, each a second, over the last two seconds or the last bucket.
-pub(super) fn recent(trend: &Trend) -> [f64; 4] {
+pub(super) fn recent_rates(trend: &Trend) -> [f64; 4] {
     let buckets = (2 * SECOND / trend.width.0).max(1) as usize;
     [0, 1, 2, 3].map(|line| {
         let last = trend.lines[line].rchunks(buckets).next().unwrap_or(&[0.0]);
@@ -26,21 +26,22 @@ pub(super) fn recent(trend: &Trend) -> [f64; 4] {
 }
 
 pub(super) fn overview(scene: &Scene, figures: &ClientFigures) -> Html {
-    let [asked, _, served, answered] = recent(&figures.trend).map(|rate| short(rate, u32::from(rate < 10.0)));
+    let [asked, _, served, answered] =
+        recent_rates(&figures.trend).map(|rate| format_trimmed(rate, u32::from(rate < 10.0)));
     let shown = [
         ("asked", Text::AskedNow, asked),
         ("served", Text::ThroughputNow, served),
         ("goodput", Text::GoodputNow, answered),
-        ("amplification", Text::Amplification, decimal(figures.amplification, 2)),
-        ("wasted", Text::Wasted, format!("{} %", percent(figures.wasted))),
-        ("client-p99", Text::ClientP99, seconds(figures.latency.p99)),
+        ("amplification", Text::Amplification, format_decimal(figures.amplification, 2)),
+        ("wasted", Text::Wasted, format!("{} %", format_percent(figures.wasted))),
+        ("client-p99", Text::ClientP99, format_seconds(figures.latency.p99)),
     ];
-    html! { <div class="duo">{ large_metrics(scene, shown) }{ plot(scene, requests_chart(&figures.trend, reach(scene)), None) }</div> }
+    html! { <div class="duo">{ large_metrics(scene, shown) }{ plot(scene, requests_chart(&figures.trend, axis_end(scene)), None) }</div> }
 }
 
 /// The amplification of each layer, where there are several.
 pub(super) fn layers(scene: &Scene, figures: &ClientFigures) -> Option<Html> {
-    let layer = |it: &LayerFigures| html! { <span>{ format!("{} × {}", scene.frame.class_name(scene.ui.lang, it.class), decimal(it.amplification, 1)) }</span> };
+    let layer = |it: &LayerFigures| html! { <span>{ format!("{} × {}", scene.frame.class_name(scene.ui.lang, it.class), format_decimal(it.amplification, 1)) }</span> };
     (figures.layers.len() > 1).then(|| html! { <p class="row" data-testid="layers"><b>{ scene.translate(Text::Amplification) }</b>{ for figures.layers.iter().map(layer) }</p> })
 }
 
@@ -65,7 +66,7 @@ pub(crate) fn tables(scene: &Scene, figures: &ClientFigures) -> Html {
     let layer = |it: &LayerFigures| {
         let counts =
             [it.requests, it.answered, it.failed, it.requests - it.answered - it.failed].map(|count| count.to_string());
-        [&[name(it.class)], &counts[..], &[decimal(it.amplification, 2)]].concat()
+        [&[name(it.class)], &counts[..], &[format_decimal(it.amplification, 2)]].concat()
     };
     let client = |it: &ClientView| {
         let circuit = it.circuit.map_or("–", |state| scene.translate(circuit_text(state)));
@@ -106,7 +107,7 @@ pub fn marks(scene: &Scene, figures: &ClientFigures, class: ClassId) -> Html {
         ("retries", Text::ClientRetries, sum(|it| it.retrying)),
         ("gave-up", Text::ClientGaveUp, sum(|it| it.failed)),
     ];
-    let own: Vec<_> = figures.each.iter().filter(|client| client.class == class).take(DOTS).collect();
+    let own: Vec<_> = figures.each.iter().filter(|client| client.class == class).take(DOTS_MAX).collect();
     let circuit = own.iter().filter_map(|client| client.circuit).max().filter(|state| *state != Circuit::Closed);
     html! {
         <span class="patience" data-testid="patience">

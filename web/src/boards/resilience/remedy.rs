@@ -1,15 +1,15 @@
 //! Causing an outage and curing it. The cures are the lanes of the scenario's race, put in force in the one run.
 
-use super::clients::recent;
-use crate::state::action::doing;
+use super::clients::recent_rates;
+use crate::state::action::input_command;
 use crate::state::{Command, Scene};
 use crate::widgets::headline::{self, summary};
 use switchyard::clock::Duration;
 use switchyard::ids::Seq;
 use switchyard::scenario::{Input, Scenario, TimedCondition};
 use switchyard::view::Health;
-use switchyard_picture::numbers::{length, seconds};
-use switchyard_picture::race::Choice;
+use switchyard_picture::numbers::{format_duration, format_seconds};
+use switchyard_picture::race::LaneChoice;
 use switchyard_picture::text::Text;
 use switchyard_picture::wording::policy::name_of;
 use web_sys::HtmlInputElement;
@@ -24,8 +24,8 @@ struct Remedy {
 
 /// The lanes that differ from the scenario in one policy, if the scenario itself is the first lane.
 fn remedies(scenario: &Scenario) -> Vec<Remedy> {
-    let (own, lanes) = (&scenario.policies, Choice::named(scenario));
-    let cure = |Choice { policies: lane, .. }: &Choice| {
+    let (own, lanes) = (&scenario.policies, LaneChoice::declared_in(scenario));
+    let cure = |LaneChoice { policies: lane, .. }: &LaneChoice| {
         let [apply] = lane.inputs().filter(|input| own.is_changed_by(input)).collect::<Vec<_>>().try_into().ok()?;
         Some(Remedy { apply, undo: own.inputs().find(|input| lane.is_changed_by(input))? })
     };
@@ -35,8 +35,8 @@ fn remedies(scenario: &Scenario) -> Vec<Remedy> {
 /// Stalls the last worker that is in service, which in a chain is the innermost.
 fn stall(scene: &Scene, span: Duration) -> Option<(String, Option<Command>)> {
     let node = scene.frame.view.workers.iter().rfind(|worker| worker.health != Health::Removed)?.name.clone();
-    let label = scene.fill(Text::StallFor, &[&node, &length(span)]);
-    Some((label, doing(&scene.frame, scene.ui.lang, Input::Stall(TimedCondition { node, length: span })).ok()))
+    let label = scene.fill(Text::StallFor, &[&node, &format_duration(span)]);
+    Some((label, input_command(&scene.frame, scene.ui.lang, Input::Stall(TimedCondition { node, length: span })).ok()))
 }
 
 /// The slider and the cures.
@@ -60,7 +60,7 @@ pub(super) fn Controls(scene: &Scene) -> Html {
         <div class="levers">
             <p class="row stall">
                 <input type="range" min="100" max="3000" step="100" value={millis.to_string()} data-testid="stall-length"
-                    aria-label={scene.translate(Text::StallLength)} aria-valuetext={length(span)} {oninput} />
+                    aria-label={scene.translate(Text::StallLength)} aria-valuetext={format_duration(span)} {oninput} />
                 <button class="plain boxed" data-testid="stall" aria-disabled={command.is_none().to_string()} onclick={command.map(|command| scene.on(command))}>{ label }</button>
             </p>
             if !remedies.is_empty() { <p class="row"><b>{ scene.translate(Text::TryCure) }</b>{ for remedies.iter().map(switch) }</p> }
@@ -76,23 +76,23 @@ pub fn headline(scene: &Scene) -> Html {
 #[component]
 fn Headline(scene: &Scene) -> Html {
     let remedies = use_memo(scene.frame.run, |_| remedies(scene.frame.session().scenario()));
-    let (said, offer) = of_outage(scene, &remedies).unwrap_or_else(|| (summary(scene), None));
+    let (said, offer) = outage_headline(scene, &remedies).unwrap_or_else(|| (summary(scene), None));
     let play = if scene.frame.view.next == Seq(0) { Text::LeadRun } else { Text::LeadResume };
     let run = (!scene.frame.playing && !scene.frame.at_end())
         .then(|| (scene.translate(play).to_owned(), Some(Command::Play(true))));
     headline::line(scene, said, run.or(offer).or_else(|| headline::race(scene)))
 }
 
-type Said = (String, Option<(String, Option<Command>)>);
+type HeadlineParts = (String, Option<(String, Option<Command>)>);
 
 /// The story of a stall, for scenarios whose clients time out and that have cures.
-fn of_outage(scene: &Scene, remedies: &[Remedy]) -> Option<Said> {
+fn outage_headline(scene: &Scene, remedies: &[Remedy]) -> Option<HeadlineParts> {
     let (frame, view) = (&scene.frame, scene.frame.view.metrics.resilience.as_ref()?);
     let (clients, last, _) = (view.clients.as_ref()?, remedies.last()?, view.policies.client?.timeout?);
-    let offer = doing(frame, scene.ui.lang, last.apply.clone()).ok();
+    let offer = input_command(frame, scene.ui.lang, last.apply.clone()).ok();
     let cure =
         offer.map(|command| (scene.fill(Text::CureWith, &[&name_of(scene.ui.lang, &last.apply)]), Some(command)));
-    let [asked, attempts, served, answered] = recent(&clients.trend);
+    let [asked, attempts, served, answered] = recent_rates(&clients.trend);
     if let Some(worker) = frame.view.workers.iter().find(|worker| worker.health != Health::Up) {
         return (worker.health == Health::Paused)
             .then(|| (scene.fill(Text::LeadStalled, &[&worker.name]), stall(scene, Duration::SECOND)));
@@ -104,7 +104,7 @@ fn of_outage(scene: &Scene, remedies: &[Remedy]) -> Option<Said> {
         }
         () if failing => (scene.translate(Text::LeadFailing).to_owned(), cure),
         () if clients.outage > 0.0 => {
-            (scene.fill(Text::LeadCured, &[&seconds(clients.outage).replace(' ', "\u{a0}")]), None)
+            (scene.fill(Text::LeadCured, &[&format_seconds(clients.outage).replace(' ', "\u{a0}")]), None)
         }
         () => (
             summary(scene),

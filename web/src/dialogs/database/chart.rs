@@ -3,14 +3,14 @@
 //! The drawing repeats the numbers beside it, so a screen reader gets the table alone. Places on the axis are percentages: the
 //! drawing follows the sheet's width, and its letters keep their size.
 
-use super::clipped;
+use super::truncate;
 use crate::state::Scene;
 use switchyard::export::database::interval::{Axis, numbers, spread};
 use switchyard::race::{Better, FIGURES, Unit};
 use switchyard_database::{Comparison, Row, Sweep};
-use switchyard_picture::numbers::{decimal, short};
+use switchyard_picture::numbers::{format_decimal, format_trimmed};
 use switchyard_picture::text::Text;
-use switchyard_picture::wording::measures::metric_label;
+use switchyard_picture::wording::metrics::metric_label;
 use yew::{Html, classes, html};
 
 pub fn chart(scene: &Scene, sweep: &Sweep, Comparison { figure, rows }: &Comparison) -> Html {
@@ -19,7 +19,7 @@ pub fn chart(scene: &Scene, sweep: &Sweep, Comparison { figure, rows }: &Compari
     let (unit, better) = known.map_or((Unit::Ratio, Better::Neither), |known| (known.unit, known.better));
     let axis = Axis::of(rows.iter().map(|row| row.estimate));
     let verdict = match rows.iter().find(|row| row.wins) {
-        Some(winner) => Some(scene.fill(Text::DatabaseWinner, &[&clipped(&winner.setting)])),
+        Some(winner) => Some(scene.fill(Text::DatabaseWinner, &[&truncate(&winner.setting)])),
         None if axis.is_none() => Some(scene.translate(Text::DatabaseNoFigure).to_owned()),
         None if better == Better::Neither || rows.len() == 1 => None,
         None => Some(scene.translate(Text::DatabaseNoWinner).to_owned()),
@@ -35,9 +35,9 @@ pub fn chart(scene: &Scene, sweep: &Sweep, Comparison { figure, rows }: &Compari
     let bars = known.is_some_and(|known| known.favours_undone_work());
     let undone = |row: &Row| sweep.shortfalls.get(&row.setting).copied().filter(|_| bars);
     html! {
-        <figure class="db-chart" data-testid={format!("chart-{}", clipped(figure))}>
+        <figure class="db-chart" data-testid={format!("chart-{}", truncate(figure))}>
             <figcaption>
-                <code>{ clipped(figure) }</code>
+                <code>{ truncate(figure) }</code>
                 <span class="db-facts">{ for facts.into_iter().flatten().map(|text| html! { <span>{ scene.translate(text) }</span> }) }</span>
                 if let Some(verdict) = verdict { <strong>{ verdict }</strong> }
             </figcaption>
@@ -48,7 +48,7 @@ pub fn chart(scene: &Scene, sweep: &Sweep, Comparison { figure, rows }: &Compari
 
 /// `undone` has the share of its work that a row leaves undone, if it cannot win for that.
 fn table(scene: &Scene, rows: &[Row], axis: &Axis, undone: &dyn Fn(&Row) -> Option<f64>) -> Html {
-    let against = rows.first().map(|row| clipped(&row.against)).unwrap_or_default();
+    let against = rows.first().map(|row| truncate(&row.against)).unwrap_or_default();
     let label = |(tick, label): &(f64, String)| html! { <text x={percent(axis, *tick)} y="13">{ label.replace('-', "−") }</text> };
     html! {
         <table>
@@ -78,7 +78,7 @@ fn line(scene: &Scene, row: &Row, axis: &Axis, undone: Option<f64>) -> Html {
     let shown = |estimate: Option<_>| estimate.map_or_else(|| "–".to_owned(), |_| spread(estimate).replace('-', "−"));
     html! {
         <tr class={classes!(row.wins.then_some("db-winner"))}>
-            <th scope="row">{ clipped(&row.setting) }</th>
+            <th scope="row">{ truncate(&row.setting) }</th>
             <td class="db-plot" aria-hidden="true">
                 <svg>
                     { for axis.ticks().iter().map(grid) }
@@ -90,7 +90,7 @@ fn line(scene: &Scene, row: &Row, axis: &Axis, undone: Option<f64>) -> Html {
             <td class="soft">
                 { shown(row.difference) }
                 if let Some(share) = undone {
-                    <small class="bad">{ scene.fill(Text::DatabaseUndone, &[&short(share * 100.0, 1)]) }</small>
+                    <small class="bad">{ scene.fill(Text::DatabaseUndone, &[&format_trimmed(share * 100.0, 1)]) }</small>
                 } else if row.difference.is_some_and(|difference| !difference.is_clear()) {
                     <small>{ scene.translate(Text::DatabaseNoise) }</small>
                 }
@@ -103,5 +103,5 @@ fn line(scene: &Scene, row: &Row, axis: &Axis, undone: Option<f64>) -> Html {
 fn percent(axis: &Axis, value: f64) -> String {
     // Numbers near the end of what a float holds have no place.
     let share = Some(axis.share(value)).filter(|share| share.is_finite()).unwrap_or(0.0);
-    decimal(100.0 * share.clamp(0.0, 1.0), 2) + "%"
+    format_decimal(100.0 * share.clamp(0.0, 1.0), 2) + "%"
 }

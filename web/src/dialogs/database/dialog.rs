@@ -1,6 +1,6 @@
 //! The sheet of a database: its sweeps, of which one is unfolded, and its runs. The latest come first.
 
-use super::{chart, clipped, runs};
+use super::{chart, runs, truncate};
 use crate::state::Scene;
 use crate::widgets::dialog::Modal;
 use crate::widgets::form::chooser;
@@ -15,14 +15,14 @@ const ROWS_AT_ONCE: usize = 100;
 
 pub enum Msg {
     /// Unfolds the sweep with this number, or folds it.
-    Fold(i64),
+    Toggle(i64),
     /// Shows the figure at this place.
-    Figure(usize),
+    Metric(usize),
 }
 
 pub struct Listing {
-    unfolded: Option<i64>,
-    figure: usize,
+    expanded: Option<i64>,
+    metric_index: usize,
 }
 
 impl Component for Listing {
@@ -31,15 +31,15 @@ impl Component for Listing {
 
     fn create(cx: &Context<Self>) -> Self {
         let alone = cx.props().ui.database.as_ref().filter(|opened| opened.contents.runs.is_empty());
-        Self { unfolded: alone.and_then(|opened| opened.contents.sweeps.keys().next_back().copied()), figure: 0 }
+        Self { expanded: alone.and_then(|opened| opened.contents.sweeps.keys().next_back().copied()), metric_index: 0 }
     }
 
     fn update(&mut self, _: &Context<Self>, msg: Msg) -> bool {
         match msg {
-            Msg::Fold(number) => {
-                *self = Self { unfolded: (self.unfolded != Some(number)).then_some(number), figure: 0 }
+            Msg::Toggle(number) => {
+                *self = Self { expanded: (self.expanded != Some(number)).then_some(number), metric_index: 0 }
             }
-            Msg::Figure(place) => self.figure = place,
+            Msg::Metric(place) => self.metric_index = place,
         }
         true
     }
@@ -91,19 +91,19 @@ impl Component for Listing {
 
 impl Listing {
     fn sweep(&self, cx: &Context<Self>, number: i64, sweep: &Sweep) -> Html {
-        let (scene, design, is_unfolded) = (cx.props(), &sweep.design, self.unfolded == Some(number));
+        let (scene, design, is_unfolded) = (cx.props(), &sweep.design, self.expanded == Some(number));
         let trials = scene.fill(Text::DatabaseTrials, &[&sweep.trials.to_string(), &design.trials().to_string()]);
         html! {
             <li>
                 <button class="db-line" data-testid={format!("database-sweep-{number}")} aria-expanded={is_unfolded.to_string()}
-                    onclick={cx.link().callback(move |_| Msg::Fold(number))}>
+                    onclick={cx.link().callback(move |_| Msg::Toggle(number))}>
                     <span class="db-number">{ number }</span>
-                    <strong>{ clipped(&design.title) }</strong>
+                    <strong>{ truncate(&design.title) }</strong>
                     <span class="db-facts">
                         <span>{ scene.ui.lang.count(design.settings.len() as u64, Text::DatabaseSetting, Text::DatabaseSettings) }</span>
                         <span>{ trials }</span>
                         if sweep.unmet > 0 { <span class="bad">{ scene.fill(Text::DatabaseTrialsUnmet, &[&sweep.unmet.to_string()]) }</span> }
-                        <span>{ scene.fill(Text::DatabaseVersion, &[&clipped(&design.version)]) }</span>
+                        <span>{ scene.fill(Text::DatabaseVersion, &[&truncate(&design.version)]) }</span>
                     </span>
                     <span class="db-verb">{ icon(if is_unfolded { "up" } else { "down" }) }</span>
                 </button>
@@ -116,15 +116,15 @@ impl Listing {
 
     fn result(&self, cx: &Context<Self>, sweep: &Sweep) -> Html {
         let (scene, comparisons) = (cx.props(), &sweep.comparisons);
-        let Some(chosen) = comparisons.get(self.figure) else {
+        let Some(chosen) = comparisons.get(self.metric_index) else {
             return html! { <p class="soft">{ scene.translate(Text::DatabaseNoResult) }</p> };
         };
         let is_long = comparisons.len() > 1 && comparisons.len() * chosen.rows.len() > ROWS_AT_ONCE;
-        let figures: Vec<_> = comparisons.iter().map(|it| (it.figure.clone(), clipped(&it.figure))).collect();
+        let figures: Vec<_> = comparisons.iter().map(|it| (it.figure.clone(), truncate(&it.figure))).collect();
         html! {
             <>
                 if is_long {
-                    { chooser(scene, Text::DatabaseFigure, "database-figure", &figures, &chosen.figure, cx.link().callback(Msg::Figure)) }
+                    { chooser(scene, Text::DatabaseFigure, "database-figure", &figures, &chosen.figure, cx.link().callback(Msg::Metric)) }
                     { chart::chart(scene, sweep, chosen) }
                 } else {
                     { for comparisons.iter().map(|comparison| chart::chart(scene, sweep, comparison)) }

@@ -1,6 +1,6 @@
 //! A stored run as a row of the sheet: its origin, how far it got, and whether its expectations were met.
 
-use super::clipped;
+use super::truncate;
 use crate::state::database::Request;
 use crate::state::{Command, Scene};
 use crate::widgets::icons::icon;
@@ -10,7 +10,7 @@ use switchyard::place::Place;
 use switchyard::queue::Queue;
 use switchyard::scenario::{Policies, from_text};
 use switchyard_database::{Run, State};
-use switchyard_picture::numbers::stamp;
+use switchyard_picture::numbers::format_time;
 use switchyard_picture::text::{Lang, Text, policy_name, scenario_title};
 use yew::{Html, html};
 
@@ -32,11 +32,11 @@ pub fn line(scene: &Scene, number: i64, run: &Run) -> Html {
                 <span class="db-number">{ number }</span>
                 <strong>{ title(lang, run) }</strong>
                 <span class="db-facts">
-                    <span>{ scene.fill(state, &[&stamp(run.reached)]) }</span>
+                    <span>{ scene.fill(state, &[&format_time(run.reached)]) }</span>
                     { claims(lang, run) }
-                    <span>{ scene.fill(Text::DatabaseSeed, &[&clipped(&run.seed)]) }</span>
+                    <span>{ scene.fill(Text::DatabaseSeed, &[&truncate(&run.seed)]) }</span>
                     { for policies(lang, run).into_iter().flatten().map(|name| html! { <span>{ name }</span> }) }
-                    { for overrides.map(|(path, value)| html! { <code>{ clipped(&format!("{path}={value}")) }</code> }) }
+                    { for overrides.map(|(path, value)| html! { <code>{ truncate(&format!("{path}={value}")) }</code> }) }
                 </span>
                 <span class="db-verb">{ icon("play") }<span>{ scene.translate(Text::Open) }</span></span>
             </button>
@@ -47,7 +47,7 @@ pub fn line(scene: &Scene, number: i64, run: &Run) -> Html {
 /// That of a built-in scenario is in the reader's language.
 fn title(lang: Lang, run: &Run) -> String {
     let known = TITLES.iter().find(|(_, title)| *title == run.title).and_then(|(key, _)| scenario_title(lang, key));
-    clipped(known.unwrap_or(if run.title.is_empty() { &run.source } else { &run.title }))
+    truncate(known.unwrap_or(if run.title.is_empty() { &run.source } else { &run.title }))
 }
 
 /// The order of waiting tasks and the choice of a node; `None` for policies that this version does not have.
@@ -62,7 +62,7 @@ fn policies(lang: Lang, run: &Run) -> Option<[&'static str; 2]> {
 
 fn claims(lang: Lang, run: &Run) -> Html {
     let unmet: Vec<_> =
-        run.claims.iter().filter(|(_, holds)| !holds).take(NAMED_MAX).map(|it| clipped(&it.0)).collect();
+        run.claims.iter().filter(|(_, holds)| !holds).take(NAMED_MAX).map(|it| truncate(&it.0)).collect();
     match (run.claims.is_empty(), unmet.is_empty()) {
         (true, _) => html! {},
         (false, true) => html! { <span class="good">{ lang.translate(Text::DatabaseMet) }</span> },

@@ -4,14 +4,14 @@
 //! clock. Drawing comes first because the clip is as high as its highest frame.
 
 use crate::background::{Background, Job, WorkerMessage};
-use crate::state::{Scene, when};
+use crate::state::{Scene, filter_callback};
 use crate::widgets::draft::Draft;
 use crate::widgets::form::chooser;
 use js_sys::{Array, Function, Promise};
 use std::rc::{Rc, Weak};
 use switchyard::clock::{Duration, Time};
 use switchyard_browser::{download, encode_clip, error_message};
-use switchyard_picture::numbers::stamp;
+use switchyard_picture::numbers::format_time;
 use switchyard_picture::still::Order;
 use switchyard_picture::text::Text;
 use wasm_bindgen::{JsCast, JsValue};
@@ -20,13 +20,13 @@ use web_sys::HtmlInputElement;
 use yew::{Callback, Component, Context, Event, Html, Properties, TargetCast, html};
 
 /// Frames in a second, as in `static/clip/clip.js`.
-const RATE: u32 = 20;
+const FRAME_RATE: u32 = 20;
 /// How long a clip can play, in seconds. All frames are in memory at once.
 const LENGTHS: [u32; 4] = [2, 5, 10, 30];
 /// How wide it can be, in pixels.
 const WIDTHS: [u32; 3] = [640, 960, 1280];
 /// The stretch that is offered first, and how long it plays.
-const USUAL_SECS: u32 = 10;
+const DEFAULT_SECS: u32 = 10;
 
 #[derive(PartialEq, Properties)]
 pub struct Props {
@@ -51,7 +51,7 @@ pub enum Msg {
 
 /// A clip in the making. Dropping it cancels it.
 struct ClipJob {
-    ending: &'static str,
+    extension: &'static str,
     name: String,
     count: u32,
     frames: Array,
@@ -59,7 +59,7 @@ struct ClipJob {
     /// Until all frames are drawn.
     background: Option<Background>,
     /// The encoding goes on while this lives.
-    wanted: Rc<()>,
+    alive: Rc<()>,
 }
 
 pub struct Clip {
@@ -69,7 +69,7 @@ pub struct Clip {
     end: Time,
     length_secs: u32,
     width: u32,
-    making: Option<ClipJob>,
+    job: Option<ClipJob>,
     problem: Option<String>,
 }
 
@@ -80,10 +80,10 @@ impl Component for Clip {
     fn create(cx: &Context<Self>) -> Self {
         let session = cx.props().scene.frame.session();
         let end = session.scenario().until.unwrap_or(Time::NEVER);
-        let usual = Duration::from_secs(USUAL_SECS.into()).0;
+        let usual = Duration::from_secs(DEFAULT_SECS.into()).0;
         let from = Time(session.now().0.saturating_sub(usual) / 1_000 * 1_000);
         let to = Time(from.0 + usual).min(end);
-        Self { from, to, end, length_secs: USUAL_SECS, width: WIDTHS[0], making: None, problem: None }
+        Self { from, to, end, length_secs: DEFAULT_SECS, width: WIDTHS[0], job: None, problem: None }
     }
 
     fn update(&mut self, cx: &Context<Self>, msg: Msg) -> bool {
@@ -92,14 +92,14 @@ impl Component for Clip {
             Msg::To(to) => self.to = to.min(self.end),
             Msg::Length(secs) => self.length_secs = secs,
             Msg::Width(width) => self.width = width,
-            Msg::Save(_) if self.making.is_some() => return false,
+            Msg::Save(_) if self.job.is_some() => return false,
             Msg::Save(ending) => self.problem = self.begin(cx, ending).err(),
-            Msg::Cancel => self.making = None,
+            Msg::Cancel => self.job = None,
             Msg::FromWorker(WorkerMessage::Written(frame)) => self.on_frame(cx, &frame),
-            Msg::FromWorker(WorkerMessage::Failed(why)) => (self.making, self.problem) = (None, Some(why)),
+            Msg::FromWorker(WorkerMessage::Failed(why)) => (self.job, self.problem) = (None, Some(why)),
             Msg::FromWorker(_) => return false,
-            Msg::Encoded(count) => self.making.iter_mut().for_each(|making| making.encoded = count),
-            Msg::Ended(outcome) => (self.making, self.problem) = (None, outcome.err()),
+            Msg::Encoded(count) => self.job.iter_mut().for_each(|making| making.encoded = count),
+            Msg::Ended(outcome) => (self.job, self.problem) = (None, outcome.err()),
         }
         true
     }
@@ -112,10 +112,10 @@ impl Component for Clip {
         let of_width = link.callback(|place: usize| Msg::Width(WIDTHS[place]));
         // The button that was pressed becomes the one that cancels, so the focus stays where it is.
         let button = |(ending, label): (&'static str, Text)| {
-            let cancels = self.making.as_ref().is_some_and(|making| making.ending == ending);
+            let cancels = self.job.as_ref().is_some_and(|making| making.extension == ending);
             let onclick = link.callback(move |_| if cancels { Msg::Cancel } else { Msg::Save(ending) });
             html! {
-                <button class="plain boxed" data-testid={format!("save-{ending}")} disabled={self.making.is_some() && !cancels} {onclick}>
+                <button class="plain boxed" data-testid={format!("save-{ending}")} disabled={self.job.is_some() && !cancels} {onclick}>
                     { scene.translate(if cancels { Text::ClipCancel } else { label }) }
                 </button>
             }
@@ -124,13 +124,13 @@ impl Component for Clip {
             <>
                 <h3>{ scene.translate(Text::ClipTitle) }</h3>
                 <div class="export-pair">
-                    { moment(scene, Text::ClipFrom, "clip-from", self.from, &link.callback(Msg::From)) }
-                    { moment(scene, Text::ClipTo, "clip-to", self.to, &link.callback(Msg::To)) }
+                    { time_field(scene, Text::ClipFrom, "clip-from", self.from, &link.callback(Msg::From)) }
+                    { time_field(scene, Text::ClipTo, "clip-to", self.to, &link.callback(Msg::To)) }
                     { chooser(scene, Text::ClipLength, "clip-length", &lengths, &self.length_secs.to_string(), of_length) }
                     { chooser(scene, Text::ClipWidth, "clip-width", &widths, &self.width.to_string(), of_width) }
                 </div>
                 <div class="export-files">{ for [("webm", Text::SaveWebm), ("gif", Text::SaveGif)].map(button) }</div>
-                if let Some(making) = &self.making {
+                if let Some(making) = &self.job {
                     <div class="export-files">
                         <progress max={(2 * making.count).to_string()} value={(f64::from(making.frames.length()) + making.encoded).to_string()}
                             aria-label={scene.translate(Text::ClipTitle)} data-testid="clip-progress"></progress>
@@ -145,29 +145,36 @@ impl Component for Clip {
 }
 
 impl Clip {
-    fn begin(&mut self, cx: &Context<Self>, ending: &'static str) -> Result<(), String> {
+    fn begin(&mut self, cx: &Context<Self>, extension: &'static str) -> Result<(), String> {
         if self.to <= self.from {
             return Err(cx.props().scene.translate(Text::ClipBackwards).to_owned());
         }
         // A link cannot be followed in a video.
         let order = Order { width: self.width, link: None, ..cx.props().order.clone() };
-        let name = format!("switchyard-{}-{}.{ending}", order.what, stamp(self.from).replace(':', "-"));
-        let count = self.length_secs * RATE;
-        let job = Job::Frames { order, moments: moments(self.from, self.to, count) };
+        let name = format!("switchyard-{}-{}.{extension}", order.what, format_time(self.from).replace(':', "-"));
+        let count = self.length_secs * FRAME_RATE;
+        let job = Job::Frames { order, moments: frame_times(self.from, self.to, count) };
         let background = Some(Background::start(&job, &cx.link().callback(Msg::FromWorker))?);
-        self.making =
-            Some(ClipJob { ending, name, count, frames: Array::new(), encoded: 0.0, background, wanted: Rc::new(()) });
+        self.job = Some(ClipJob {
+            extension,
+            name,
+            count,
+            frames: Array::new(),
+            encoded: 0.0,
+            background,
+            alive: Rc::new(()),
+        });
         Ok(())
     }
 
     fn on_frame(&mut self, cx: &Context<Self>, frame: &str) {
-        let Some(making) = &mut self.making else { return };
+        let Some(making) = &mut self.job else { return };
         if making.frames.push(&frame.into()) < making.count {
             return;
         }
         making.background = None;
-        let started = encode_clip(&making.frames, making.ending);
-        let (name, wanted, tell) = (making.name.clone(), Rc::downgrade(&making.wanted), cx.link().callback(|msg| msg));
+        let started = encode_clip(&making.frames, making.extension);
+        let (name, wanted, tell) = (making.name.clone(), Rc::downgrade(&making.alive), cx.link().callback(|msg| msg));
         spawn_local(async move {
             let outcome = save(started, &name, &wanted, &tell).await;
             if wanted.strong_count() > 0 {
@@ -178,7 +185,7 @@ impl Clip {
 }
 
 /// `count` moments at equal distances, the first and the last included, in microseconds.
-fn moments(from: Time, to: Time, count: u32) -> Vec<u64> {
+fn frame_times(from: Time, to: Time, count: u32) -> Vec<u64> {
     let span = (to.0 - from.0) as f64;
     (0..count).map(|place| from.0 + (span * f64::from(place) / f64::from(count - 1)).round() as u64).collect()
 }
@@ -201,8 +208,8 @@ async fn save(started: Option<Promise>, name: &str, wanted: &Weak<()>, tell: &Ca
 }
 
 /// A field for a moment of the run, in seconds. What is no such moment is not taken.
-fn moment(scene: &Scene, label: Text, id: &'static str, at: Time, set: &Callback<Time>) -> Html {
-    let onchange = when(set, |event: Event| {
+fn time_field(scene: &Scene, label: Text, id: &'static str, at: Time, set: &Callback<Time>) -> Html {
+    let onchange = filter_callback(set, |event: Event| {
         let secs = event.target_dyn_into::<HtmlInputElement>()?.value().parse().ok()?;
         Some(Time(Duration::from_secs_f64(secs)?.0))
     });
@@ -222,6 +229,6 @@ mod tests {
 
     #[test]
     fn the_frames_reach_from_the_start_to_the_end() {
-        assert_eq!(moments(Time(1_000), Time(2_000), 4), [1_000, 1_333, 1_667, 2_000]);
+        assert_eq!(frame_times(Time(1_000), Time(2_000), 4), [1_000, 1_333, 1_667, 2_000]);
     }
 }

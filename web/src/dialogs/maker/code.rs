@@ -2,7 +2,7 @@
 //!
 //! The script on the screen is the teacher's solution. It is tried against the tests, and left out of the exercise.
 
-use super::words::in_both;
+use super::words::bilingual;
 use serde::{Deserialize, Serialize};
 use serde_json::Value;
 use switchyard::exercise::{ExerciseFile, Test};
@@ -62,7 +62,7 @@ impl Code {
         };
         let mut test = Test::default();
         (test.metric, test.max) = (measure.metric_in(scenario), Some(bound.max));
-        (test.reference, test.say) = (rival.map(Value::from), in_both(say));
+        (test.reference, test.say) = (rival.map(Value::from), bilingual(say));
         Some(test)
     }
 }

@@ -3,18 +3,18 @@
 use super::Maker;
 use super::code::{Bound, Code, SEEDS_MAX, references};
 use super::draft::Draft;
-use super::form::{editing, typing};
+use super::form::{edit_callback, text_callback};
 use crate::browser;
 use crate::widgets::form::chooser;
 use crate::widgets::icons::icon;
 use switchyard::script::Role;
 use switchyard_picture::script::rivals::{ScheduleAuthor, measures};
-use switchyard_picture::script::words;
+use switchyard_picture::script::role_texts;
 use switchyard_picture::text::Text;
 use yew::{Context, Html, html};
 
 /// A change of the code exercise, if the form still is one.
-fn of_code<T>(edit: impl Fn(&mut Code, T) + Clone) -> impl Fn(&mut Draft, T) + Clone {
+fn edit_code<T>(edit: impl Fn(&mut Code, T) + Clone) -> impl Fn(&mut Draft, T) + Clone {
     move |draft, given| {
         if let Some(code) = &mut draft.code {
             edit(code, given);
@@ -23,8 +23,8 @@ fn of_code<T>(edit: impl Fn(&mut Code, T) + Clone) -> impl Fn(&mut Draft, T) + C
 }
 
 /// The same for the test at a place; a second click may come after it has gone.
-fn of_bound<T>(place: usize, edit: fn(&mut Bound, T)) -> impl Fn(&mut Draft, T) + Clone {
-    of_code(move |code, given| {
+fn edit_bound<T>(place: usize, edit: fn(&mut Bound, T)) -> impl Fn(&mut Draft, T) + Clone {
+    edit_code(move |code, given| {
         if let Some(bound) = code.bounds.get_mut(place) {
             edit(bound, given);
         }
@@ -39,11 +39,13 @@ fn numbered<'a>(names: impl Iterator<Item = &'a str>) -> Vec<(String, String)> {
 pub fn fields(cx: &Context<Maker>, code: &Code, roles: &[Role]) -> Html {
     let (scene, all) = (cx.props(), roles.to_vec());
     let names: Vec<_> =
-        roles.iter().map(|role| (role.key().to_owned(), scene.translate(words(*role)[0]).to_owned())).collect();
-    let choose = editing(cx, of_code(move |code, place: usize| *code = Code::new(all[place])));
-    let seeds =
-        typing(cx, of_code(|code, text: String| code.seeds = text.parse().unwrap_or(code.seeds).clamp(1, SEEDS_MAX)));
-    let add = editing(cx, of_code(|code, _| code.bounds.extend(Code::new(code.role).bounds)));
+        roles.iter().map(|role| (role.key().to_owned(), scene.translate(role_texts(*role)[0]).to_owned())).collect();
+    let choose = edit_callback(cx, edit_code(move |code, place: usize| *code = Code::new(all[place])));
+    let seeds = text_callback(
+        cx,
+        edit_code(|code, text: String| code.seeds = text.parse().unwrap_or(code.seeds).clamp(1, SEEDS_MAX)),
+    );
+    let add = edit_callback(cx, edit_code(|code, _| code.bounds.extend(Code::new(code.role).bounds)));
     html! {
         <>
             <ol class="maker-lines"><li>
@@ -53,7 +55,7 @@ pub fn fields(cx: &Context<Maker>, code: &Code, roles: &[Role]) -> Html {
             </li></ol>
             <label class="field"><span>{ scene.translate(Text::MakeStart) }</span>
                 <textarea class="maker-start" rows="5" spellcheck="false" data-testid="make-start" value={code.start.clone()}
-                    onchange={typing(cx, of_code(|code, text| code.start = text))} /></label>
+                    onchange={text_callback(cx, edit_code(|code, text| code.start = text))} /></label>
             <fieldset>
                 <legend>{ scene.translate(Text::CodeTestsOnce) }</legend>
                 <ol class="maker-lines">{ for code.bounds.iter().enumerate().map(|(place, bound)| line(cx, code, place, bound)) }</ol>
@@ -70,17 +72,17 @@ fn line(cx: &Context<Maker>, code: &Code, place: usize, bound: &Bound) -> Html {
     let figures = numbered(measures(role).iter().map(|measure| scene.translate(measure.label)));
     let rivals = references(role).iter().map(|key| ScheduleAuthor::Builtin(key).name(role, scene.ui.lang));
     let rivals = numbered([scene.translate(Text::MakeNoReference)].into_iter().chain(rivals));
-    let measure = editing(cx, of_bound(place, |bound, chosen| bound.measure = chosen));
-    let rival = editing(cx, of_bound(place, |bound, chosen: usize| bound.rival = chosen.checked_sub(1)));
-    let max = typing(
+    let measure = edit_callback(cx, edit_bound(place, |bound, chosen| bound.measure = chosen));
+    let rival = edit_callback(cx, edit_bound(place, |bound, chosen: usize| bound.rival = chosen.checked_sub(1)));
+    let max = text_callback(
         cx,
-        of_bound(place, |bound, text: String| {
+        edit_bound(place, |bound, text: String| {
             bound.max = text.parse().ok().filter(|max| (0.0..=1e9).contains(max)).unwrap_or(bound.max);
         }),
     );
-    let remove = editing(
+    let remove = edit_callback(
         cx,
-        of_code(move |code, _| {
+        edit_code(move |code, _| {
             if place < code.bounds.len() {
                 code.bounds.remove(place);
             }

@@ -4,7 +4,7 @@
 //! class have to hold after that.
 
 use super::code::Code;
-use super::words::both;
+use super::words::fill_bilingual;
 use serde::{Deserialize, Serialize};
 use serde_json::{Value, json};
 use switchyard::clock::Time;
@@ -15,7 +15,7 @@ use switchyard::session::Session;
 use switchyard_picture::text::{Lang, Text, TranslateError as _};
 
 /// How long a run without an end goes on after the moment at which it is taken, in microseconds.
-const MORE_US: u64 = 60_000_000;
+const EXTRA_RUN_US: u64 = 60_000_000;
 
 /// When a condition has to hold.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
@@ -59,7 +59,7 @@ impl CapturedRun {
             scenario: serde_json::to_value(session.config()).expect("scenarios have text keys and finite numbers"),
             inputs: session.inputs().to_vec(),
             now,
-            until: end.unwrap_or(Time(now.0.next_multiple_of(1_000_000) + MORE_US)),
+            until: end.unwrap_or(Time(now.0.next_multiple_of(1_000_000) + EXTRA_RUN_US)),
         }
     }
 
@@ -133,7 +133,7 @@ impl Draft {
     }
 
     /// The exercise, or what keeps the form from being one.
-    pub fn made(&self, lang: Lang) -> Result<(Assignment, Finding), String> {
+    pub fn build(&self, lang: Lang) -> Result<(Assignment, Finding), String> {
         if let Some(code) = &self.code {
             return self.assignment_of(code, lang);
         }
@@ -159,7 +159,7 @@ impl Draft {
     fn assignment_of(&self, code: &Code, lang: Lang) -> Result<(Assignment, Finding), String> {
         let lacking = || lang.translate(Text::MakeNeedsTest).to_owned();
         let scenario = self.run.parsed().filter(|_| !code.bounds.is_empty()).ok_or_else(lacking)?;
-        let mut file = self.worded(Text::MakeUsualCode);
+        let mut file = self.base_file(Text::MakeUsualCode);
         code.fill(&mut file, &scenario);
         let assignment = Assignment::new(file).map_err(|detail| lang.translate_error(&detail))?;
         let coding = assignment.coding().ok_or_else(lacking)?;
@@ -176,10 +176,10 @@ impl Draft {
     }
 
     /// What every kind of exercise has; `usual` is the task where none was written.
-    fn worded(&self, usual: Text) -> ExerciseFile {
+    fn base_file(&self, usual: Text) -> ExerciseFile {
         let mut file = ExerciseFile::default();
         file.title = self.title.trim().into();
-        file.task = if self.task.trim().is_empty() { both(usual, "") } else { self.task.trim().into() };
+        file.task = if self.task.trim().is_empty() { fill_bilingual(usual, "") } else { self.task.trim().into() };
         file.scenario = self.scenario();
         if !self.is_prediction {
             file.hints = self.hints.lines().map(str::trim).filter(|hint| !hint.is_empty()).map(Words::from).collect();
@@ -190,7 +190,7 @@ impl Draft {
     fn file(&self) -> ExerciseFile {
         let written = || self.lines().iter().filter(|line| !line.goal.when.trim().is_empty());
         let of = |kind| written().filter(|line| line.kind == kind).map(|line| line.goal.clone()).collect();
-        let mut file = self.worded(if self.is_prediction { Text::MakeUsualQuestion } else { Text::MakeUsualTask });
+        let mut file = self.base_file(if self.is_prediction { Text::MakeUsualQuestion } else { Text::MakeUsualTask });
         if self.is_prediction {
             file.at = self.run.now;
             file.choices = written().map(|line| line.goal.clone()).collect();
@@ -239,7 +239,7 @@ mod tests {
 
     #[test]
     fn the_teacher_is_told_who_solves_it() {
-        let finding = |draft: &Draft| draft.made(Lang::En).unwrap().1;
+        let finding = |draft: &Draft| draft.build(Lang::En).unwrap().1;
         let mut session = leader_crash(Time(3_000_000));
         let scripted = without_leader(&session);
         assert_eq!(finding(&scripted), Finding::Idle, "the script crashes the leader");
@@ -254,7 +254,7 @@ mod tests {
     fn form_link_and_file_hold_the_same_exercise() {
         let draft = Draft { hints: "a: b\n\n第二".to_owned(), ..without_leader(&leader_crash(Time::ZERO)) };
         assert_eq!(from_text::<Draft>(&serde_json::to_string(&draft).unwrap()).unwrap(), draft);
-        let (made, _) = draft.made(Lang::En).unwrap();
+        let (made, _) = draft.build(Lang::En).unwrap();
         let yaml = to_yaml(made.file());
         assert!(Assignment::is_file(&yaml) && made.file().hints.len() == 2, "{yaml}");
         for text in [made.link(), yaml] {
@@ -268,7 +268,7 @@ mod tests {
         let answer = |seconds: u64| {
             let run = CapturedRun::of(&leader_crash(Time(seconds * 1_000_000)), String::new());
             let choices = vec![line("n2 is down"), line("n3 is down")];
-            Draft { is_prediction: true, choices, ..Draft::new(run) }.made(Lang::En).map(|(_, finding)| finding)
+            Draft { is_prediction: true, choices, ..Draft::new(run) }.build(Lang::En).map(|(_, finding)| finding)
         };
         assert_eq!(answer(3), Ok(Finding::Answer(1, Time(6_000_000))));
         assert_eq!(answer(12), Ok(Finding::Answer(0, Time(16_000_000))));
@@ -284,7 +284,7 @@ mod tests {
             let session = Session::new(switchyard_picture::script::sample(role).0.scripted(role, script)).unwrap();
             let mut code = Code::new(role);
             code.bounds[0].max = max;
-            Draft { code: Some(code), ..Draft::new(CapturedRun::of(&session, String::new())) }.made(Lang::En).unwrap()
+            Draft { code: Some(code), ..Draft::new(CapturedRun::of(&session, String::new())) }.build(Lang::En).unwrap()
         };
         let (assignment, finding) = made("task.work", 1.0);
         assert_eq!([finding, made("1", 1.0).1, made("1", 2.0).1], [Finding::Solved, Finding::Untried, Finding::Idle]);
@@ -300,13 +300,13 @@ mod tests {
         let mut code = Code { start: "fn key(task, now) { -task.work }".to_owned(), ..Code::new(role) };
         (code.bounds[0].rival, code.bounds[0].max) = (Some(0), 1.0);
         let run = CapturedRun::of(&Session::new(switchyard_picture::script::sample(role).0).unwrap(), String::new());
-        let (_, finding) = Draft { code: Some(code), ..Draft::new(run) }.made(Lang::En).unwrap();
+        let (_, finding) = Draft { code: Some(code), ..Draft::new(run) }.build(Lang::En).unwrap();
         assert_eq!(finding, Finding::Trivial("fn key(task, now) { 0 }".to_owned()));
     }
 
     #[test]
     fn a_wrong_condition_is_named() {
         let draft = Draft { goals: vec![line("n9 leads")], ..without_leader(&leader_crash(Time::ZERO)) };
-        assert!(draft.made(Lang::En).unwrap_err().contains("there is no node \"n9\""));
+        assert!(draft.build(Lang::En).unwrap_err().contains("there is no node \"n9\""));
     }
 }

@@ -4,11 +4,11 @@ use super::code::Code;
 use super::draft::{Draft, Kind, Line};
 use super::{Edit, Maker, Msg};
 use crate::browser;
-use crate::widgets::form::{chooser, tick};
+use crate::widgets::form::{checkbox, chooser};
 use crate::widgets::icons::icon;
 use switchyard::clock::Time;
 use switchyard::script::Role;
-use switchyard_picture::numbers::stamp;
+use switchyard_picture::numbers::format_time;
 use switchyard_picture::text::Text;
 use switchyard_picture::wording::exercise::label;
 use web_sys::{HtmlInputElement, HtmlTextAreaElement};
@@ -21,7 +21,7 @@ const KINDS: [(Kind, &str, Text); 3] = [
 ];
 
 /// A callback that changes the form by what it is given.
-pub fn editing<T: 'static>(cx: &Context<Maker>, edit: impl Fn(&mut Draft, T) + Clone + 'static) -> Callback<T> {
+pub fn edit_callback<T: 'static>(cx: &Context<Maker>, edit: impl Fn(&mut Draft, T) + Clone + 'static) -> Callback<T> {
     cx.link().callback(move |given| {
         let edit = edit.clone();
         Msg::Edit(Edit(Box::new(move |draft| edit(draft, given))))
@@ -29,15 +29,15 @@ pub fn editing<T: 'static>(cx: &Context<Maker>, edit: impl Fn(&mut Draft, T) + C
 }
 
 /// The same by the text of a field.
-pub fn typing(cx: &Context<Maker>, edit: impl Fn(&mut Draft, String) + Clone + 'static) -> Callback<Event> {
-    editing(cx, edit).reform(|event: Event| {
+pub fn text_callback(cx: &Context<Maker>, edit: impl Fn(&mut Draft, String) + Clone + 'static) -> Callback<Event> {
+    edit_callback(cx, edit).reform(|event: Event| {
         let line = event.target_dyn_into::<HtmlInputElement>().map(|field| field.value());
         line.or_else(|| event.target_dyn_into::<HtmlTextAreaElement>().map(|area| area.value())).unwrap_or_default()
     })
 }
 
 /// The same for the line at a place; a second click may come after the line has gone.
-fn of_line<T>(place: usize, edit: fn(&mut Line, T)) -> impl Fn(&mut Draft, T) + Clone {
+fn edit_line<T>(place: usize, edit: fn(&mut Line, T)) -> impl Fn(&mut Draft, T) + Clone {
     move |draft, given| {
         if let Some(line) = draft.lines_mut().get_mut(place) {
             edit(line, given);
@@ -50,7 +50,7 @@ impl Maker {
     pub(super) fn form(&self, cx: &Context<Self>, code: Option<Html>) -> Html {
         let (scene, draft) = (cx.props(), &self.draft);
         let mode = |is_prediction: bool, role: Option<Role>, text: Text, id: &'static str| {
-            let onclick = editing(cx, move |draft, _| {
+            let onclick = edit_callback(cx, move |draft, _| {
                 draft.is_prediction = is_prediction;
                 draft.code = role.map(|role| draft.code.take().unwrap_or_else(|| Code::new(role)));
             });
@@ -74,9 +74,9 @@ impl Maker {
                     { self.lines(cx) }
                 }
                 <label class="field"><span>{ scene.translate(Text::MakeName) }</span>
-                    <input type="text" data-testid="make-title" value={draft.title.clone()} onchange={typing(cx, |draft, text| draft.title = text)} /></label>
-                { area(task, "make-task", &draft.task, typing(cx, |draft, text| draft.task = text)) }
-                if !draft.is_prediction { { area(Text::MakeHints, "make-hints", &draft.hints, typing(cx, |draft, text| draft.hints = text)) } }
+                    <input type="text" data-testid="make-title" value={draft.title.clone()} onchange={text_callback(cx, |draft, text| draft.title = text)} /></label>
+                { area(task, "make-task", &draft.task, text_callback(cx, |draft, text| draft.task = text)) }
+                if !draft.is_prediction { { area(Text::MakeHints, "make-hints", &draft.hints, text_callback(cx, |draft, text| draft.hints = text)) } }
             </>
         }
     }
@@ -84,8 +84,8 @@ impl Maker {
     fn run(&self, cx: &Context<Self>) -> Html {
         let (scene, draft) = (cx.props(), &self.draft);
         let run = &draft.run;
-        let asked = draft.is_prediction.then(|| scene.fill(Text::MakeAskedAt, &[&run.title, &stamp(run.now)]));
-        let until = typing(cx, |draft, text| {
+        let asked = draft.is_prediction.then(|| scene.fill(Text::MakeAskedAt, &[&run.title, &format_time(run.now)]));
+        let until = text_callback(cx, |draft, text| {
             if let Some(seconds) = text.parse::<f64>().ok().filter(|seconds| (0.001..=1e6).contains(seconds)) {
                 draft.run.until = Time((seconds * 1e6).round() as u64);
             }
@@ -95,17 +95,17 @@ impl Maker {
                 <legend>{ scene.translate(Text::MakeRun) }</legend>
                 <div class="verbs">
                     <strong data-testid="make-run">{ asked.unwrap_or_else(|| run.title.clone()) }</strong>
-                    <button class="plain boxed" data-testid="make-take" onclick={cx.link().callback(|_| Msg::Take)}>{ scene.translate(Text::MakeTake) }</button>
+                    <button class="plain boxed" data-testid="make-take" onclick={cx.link().callback(|_| Msg::CaptureRun)}>{ scene.translate(Text::MakeTake) }</button>
                     <button class="plain boxed" data-testid="make-clear" onclick={cx.link().callback(|_| Msg::Clear)}>{ scene.translate(Text::MakeClear) }</button>
                 </div>
                 <div class="verbs">
                     <label class="tick">{ scene.translate(Text::MakeUntil) }
                         <input type="number" min="0" step="any" data-testid="make-until" value={(run.until.0 as f64 / 1e6).to_string()} onchange={until} /></label>
                     if !draft.is_prediction && !run.script().is_empty() {
-                        { tick(scene, Text::MakeKeepScript, "make-script", !draft.drops_script, editing(cx, |draft, keeps: bool| draft.drops_script = !keeps)) }
+                        { checkbox(scene, Text::MakeKeepScript, "make-script", !draft.drops_script, edit_callback(cx, |draft, keeps: bool| draft.drops_script = !keeps)) }
                     }
                     if !draft.is_prediction && !run.inputs.is_empty() {
-                        { tick(scene, Text::MakeKeepInputs, "make-inputs", draft.keeps_inputs, editing(cx, |draft, keeps| draft.keeps_inputs = keeps)) }
+                        { checkbox(scene, Text::MakeKeepInputs, "make-inputs", draft.keeps_inputs, edit_callback(cx, |draft, keeps| draft.keeps_inputs = keeps)) }
                     }
                 </div>
             </fieldset>
@@ -115,13 +115,13 @@ impl Maker {
     fn allowed(&self, cx: &Context<Self>) -> Html {
         let (scene, draft) = (cx.props(), &self.draft);
         let action = |name: &'static str| {
-            let set = editing(cx, move |draft, may: bool| {
+            let set = edit_callback(cx, move |draft, may: bool| {
                 draft.may.retain(|known| known != name);
                 draft.may.extend(may.then(|| name.to_owned()));
             });
-            Some(tick(scene, label(name)?, format!("may-{name}"), draft.may.iter().any(|known| known == name), set))
+            Some(checkbox(scene, label(name)?, format!("may-{name}"), draft.may.iter().any(|known| known == name), set))
         };
-        let times = typing(cx, |draft, text| draft.inputs_max = text.parse().unwrap_or(draft.inputs_max).max(1));
+        let times = text_callback(cx, |draft, text| draft.inputs_max = text.parse().unwrap_or(draft.inputs_max).max(1));
         html! {
             <fieldset data-testid="make-may">
                 <legend>{ scene.translate(Text::MakeMay) }</legend>
@@ -136,7 +136,7 @@ impl Maker {
         let (scene, draft) = (cx.props(), &self.draft);
         let offer = |line: &Line, words: &str| {
             let (id, line) = (format!("offer-{}", line.goal.when.replace(' ', "-")), line.clone());
-            let onclick = editing(cx, move |draft, _| draft.lines_mut().push(line.clone()));
+            let onclick = edit_callback(cx, move |draft, _| draft.lines_mut().push(line.clone()));
             html! { <button class="plain boxed" data-testid={id} {onclick}>{ words }</button> }
         };
         html! {
@@ -156,10 +156,10 @@ impl Maker {
         let scene = cx.props();
         let kinds = KINDS.map(|(_, key, text)| (key.to_owned(), scene.translate(text).to_owned()));
         let kind = KINDS.iter().find(|(kind, ..)| *kind == line.kind).map_or("", |(_, key, _)| key);
-        let choose = editing(cx, of_line(place, |line, chosen: usize| line.kind = KINDS[chosen].0));
-        let when = typing(cx, of_line(place, |line, text| line.goal.when = text));
-        let say = typing(cx, of_line(place, |line, text: String| line.goal.say = text.trim().into()));
-        let remove = editing(cx, move |draft, _| {
+        let choose = edit_callback(cx, edit_line(place, |line, chosen: usize| line.kind = KINDS[chosen].0));
+        let when = text_callback(cx, edit_line(place, |line, text| line.goal.when = text));
+        let say = text_callback(cx, edit_line(place, |line, text: String| line.goal.say = text.trim().into()));
+        let remove = edit_callback(cx, move |draft, _| {
             if place < draft.lines().len() {
                 draft.lines_mut().remove(place);
             }

@@ -1,7 +1,7 @@
 //! The actions and conditions that the form offers for a scenario, so that clicks are enough to make an exercise.
 
 use super::draft::{Kind, Line};
-use super::words::both;
+use super::words::fill_bilingual;
 use switchyard::exercise::{Goal, INPUTS};
 use switchyard::predicate::Names;
 use switchyard_picture::text::Text;
@@ -19,7 +19,7 @@ pub fn actions(names: &Names<'_>) -> Vec<&'static str> {
 pub fn conditions(names: &Names<'_>) -> Vec<Line> {
     let line = |kind, when: &str, text, name: &str| {
         let mut goal = Goal::new(when, "");
-        goal.say = both(text, name);
+        goal.say = fill_bilingual(text, name);
         Line { kind, goal }
     };
     let mut all = Vec::new();

@@ -5,12 +5,12 @@ use switchyard::exercise::Words;
 use switchyard_picture::text::{Lang, Text};
 
 /// A text with a name in its place.
-pub fn both(text: Text, name: &str) -> Words {
-    in_both(|lang| lang.fill(text, &[name]))
+pub fn fill_bilingual(text: Text, name: &str) -> Words {
+    bilingual(|lang| lang.fill(text, &[name]))
 }
 
 /// What `say` gives in each language.
-pub fn in_both(say: impl Fn(Lang) -> String) -> Words {
+pub fn bilingual(say: impl Fn(Lang) -> String) -> Words {
     let [en, zh] = [Lang::En, Lang::Zh].map(say);
     Words::try_from(json!({ "en": en, "zh": zh })).expect("these are texts under en and zh")
 }

@@ -13,12 +13,12 @@ use wasm_bindgen_futures::spawn_local;
 use yew::{AttrValue, Callback, Html, html};
 
 /// The most pictures: a sheet of more runs shows those further down without.
-const MOST: usize = 30;
+const PICTURES_MAX: usize = 30;
 /// How wide they are drawn; the sheet shows them smaller.
 const WIDTH: u32 = 960;
 
 /// What came of drawing.
-pub enum Drawn {
+pub enum PictureMsg {
     /// This is the link of the run whose turn it is; none when it is gone.
     Link(Option<String>),
     /// The worker says something.
@@ -29,54 +29,54 @@ pub enum Drawn {
 #[derive(Default)]
 pub struct Pictures {
     /// By the run's key; none for a run that cannot be drawn.
-    known: BTreeMap<String, Option<AttrValue>>,
+    cache: BTreeMap<String, Option<AttrValue>>,
     waiting: VecDeque<String>,
     /// The run whose turn it is.
-    turn: Option<String>,
+    current: Option<String>,
     background: Option<Background>,
 }
 
 impl Pictures {
     /// Draws these, as far as they are not drawn yet.
-    pub fn want(&mut self, entries: &[Entry], drawn: &Callback<Drawn>) {
-        let new = entries.iter().take(MOST).map(|entry| &entry.id).filter(|id| !self.known.contains_key(*id));
+    pub fn enqueue(&mut self, entries: &[Entry], drawn: &Callback<PictureMsg>) {
+        let new = entries.iter().take(PICTURES_MAX).map(|entry| &entry.id).filter(|id| !self.cache.contains_key(*id));
         self.waiting = new.cloned().collect();
-        if self.turn.is_none() {
+        if self.current.is_none() {
             self.next(drawn);
         }
     }
 
     /// Goes on to the next run.
-    fn next(&mut self, drawn: &Callback<Drawn>) {
-        self.turn = self.waiting.pop_front();
-        if let Some(id) = self.turn.clone() {
+    fn next(&mut self, drawn: &Callback<PictureMsg>) {
+        self.current = self.waiting.pop_front();
+        if let Some(id) = self.current.clone() {
             let drawn = drawn.clone();
-            spawn_local(async move { drawn.emit(Drawn::Link(store::link(&id).await.ok())) });
+            spawn_local(async move { drawn.emit(PictureMsg::Link(store::link(&id).await.ok())) });
         }
     }
 
     /// Hears what came of drawing. True when there is something new to show.
-    pub fn on_drawn(&mut self, what: Drawn, scene: &Scene, drawn: &Callback<Drawn>) -> bool {
+    pub fn on_drawn(&mut self, what: PictureMsg, scene: &Scene, drawn: &Callback<PictureMsg>) -> bool {
         let picture = match what {
-            Drawn::Link(Some(run)) if self.request(&run, scene, drawn) => return false,
-            Drawn::FromWorker(WorkerMessage::Written(svg)) => Some(save::address(&svg).into()),
-            Drawn::FromWorker(WorkerMessage::Failed(_)) => {
+            PictureMsg::Link(Some(run)) if self.request(&run, scene, drawn) => return false,
+            PictureMsg::FromWorker(WorkerMessage::Written(svg)) => Some(save::data_url(&svg).into()),
+            PictureMsg::FromWorker(WorkerMessage::Failed(_)) => {
                 // A worker that failed may be gone: the next run has a new one.
                 self.background = None;
                 None
             }
-            Drawn::Link(_) => None,
-            Drawn::FromWorker(_) => return false,
+            PictureMsg::Link(_) => None,
+            PictureMsg::FromWorker(_) => return false,
         };
-        if let Some(id) = self.turn.take() {
-            self.known.insert(id, picture);
+        if let Some(id) = self.current.take() {
+            self.cache.insert(id, picture);
         }
         self.next(drawn);
         true
     }
 
     /// Asks the worker for a picture. False when there is none to be had.
-    fn request(&mut self, run: &str, scene: &Scene, drawn: &Callback<Drawn>) -> bool {
+    fn request(&mut self, run: &str, scene: &Scene, drawn: &Callback<PictureMsg>) -> bool {
         let dark = match scene.ui.theme {
             Theme::Auto => browser::is_dark(),
             theme => theme == Theme::Dark,
@@ -90,12 +90,12 @@ impl Pictures {
             caption: false,
             link: None,
         });
-        Background::ask_in(&mut self.background, &job, &drawn.reform(Drawn::FromWorker)).is_ok()
+        Background::start_or_ask(&mut self.background, &job, &drawn.reform(PictureMsg::FromWorker)).is_ok()
     }
 
     /// The picture of a run, or its place.
     pub fn show(&self, id: &str) -> Html {
-        let picture = self.known.get(id).cloned().flatten();
+        let picture = self.cache.get(id).cloned().flatten();
         html! { <span class="picture">if let Some(src) = picture { <img {src} alt="" /> }</span> }
     }
 }

@@ -64,7 +64,7 @@ pub struct Choices {
     /// `None` for twice as many.
     pub replicas: Option<u32>,
     /// The workload of which more are to fit; empty for the pod of the manifest.
-    pub like: String,
+    pub fit_workload: String,
     pub manifest: String,
     pub names: Names,
     pub rows: usize,
@@ -79,7 +79,7 @@ pub enum Choice {
     Nodes(String),
     Workload(String),
     Replicas(Option<u32>),
-    Like(String),
+    FitWorkload(String),
     Manifest(String),
     Names(Names),
     MoreRows,
@@ -87,7 +87,7 @@ pub enum Choice {
 
 impl Choices {
     /// The first pending pod, the node with the most pods, the workload with the most replicas.
-    pub fn first(overview: &Overview) -> Self {
+    pub fn initial(overview: &Overview) -> Self {
         let [nodes, workload] = [&overview.nodes, &overview.workloads]
             .map(|all| all.iter().rev().max_by_key(|it| it.count).map(|it| it.name.clone()).unwrap_or_default());
         Self {
@@ -96,7 +96,7 @@ impl Choices {
             remedy: 0,
             verb: Verb::Drain,
             nodes,
-            like: workload.clone(),
+            fit_workload: workload.clone(),
             workload,
             replicas: None,
             manifest: MANIFEST.to_owned(),
@@ -117,7 +117,7 @@ impl Choices {
             Choice::Nodes(nodes) => self.nodes = nodes,
             Choice::Workload(workload) => (self.workload, self.replicas) = (workload, None),
             Choice::Replicas(replicas) => self.replicas = replicas,
-            Choice::Like(like) => self.like = like,
+            Choice::FitWorkload(like) => self.fit_workload = like,
             Choice::Manifest(text) => self.manifest = text,
             Choice::Names(names) => self.names = names,
             Choice::MoreRows => self.rows = (self.rows * 4).min(ROWS_MAX),
@@ -135,8 +135,8 @@ impl Choices {
                 Verb::Upgrade => Change::Upgrade(self.nodes.clone()),
                 Verb::Scale => Change::Scale(self.workload.clone(), self.replicas),
             }),
-            Tab::Fits if self.like.is_empty() => Question::Fits(self.manifest.clone()),
-            Tab::Fits => Question::FitsLike(self.like.clone()),
+            Tab::Fits if self.fit_workload.is_empty() => Question::Fits(self.manifest.clone()),
+            Tab::Fits => Question::FitsLike(self.fit_workload.clone()),
             Tab::Repack => Question::Repack,
         })
     }

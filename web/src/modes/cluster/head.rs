@@ -1,11 +1,11 @@
 //! The header of the cluster view: the tabs, the ways to another cluster and back to the run, the notes on the files.
 
 use super::choices::{Choice, TABS};
-use super::parts::Board;
+use super::parts::ViewContext;
 use crate::browser;
 use crate::shell::files;
 use crate::state::cluster::{Dump, Source};
-use crate::state::{Command, Scene, when};
+use crate::state::{Command, Scene, filter_callback};
 use crate::widgets::arrows::FocusMove;
 use crate::widgets::icons::icon;
 use switchyard_picture::text::Text;
@@ -15,11 +15,11 @@ use yew::{Event, Html, KeyboardEvent, classes, html};
 const KUBECTL: &str =
     "kubectl get nodes,ns,pods,deploy,sts,pdb,pc,quota,limits,pvc,pv,sc,runtimeclass -A -o yaml > dump.yaml";
 
-pub fn tabs(board: &Board) -> Html {
+pub fn tabs(board: &ViewContext) -> Html {
     let tab = |place: usize| {
         let (tab, id, label) = TABS[place];
         let is_current = tab == board.choices.tab;
-        let onkeydown = when(board.choose, move |event: KeyboardEvent| {
+        let onkeydown = filter_callback(board.choose, move |event: KeyboardEvent| {
             let to = match FocusMove::of_key(&event.key())? {
                 FocusMove::Left => place + TABS.len() - 1,
                 FocusMove::Right => place + 1,
@@ -42,7 +42,7 @@ pub fn tabs(board: &Board) -> Html {
 }
 
 /// The size of the cluster.
-pub fn size(board: &Board) -> String {
+pub fn size(board: &ViewContext) -> String {
     let overview = board.overview;
     let pending: usize = overview.pending.iter().map(|it| 1 + it.alike.len()).sum();
     let nodes = board.count(overview.nodes.len(), Text::NodeCountOne, Text::NodeCount);
@@ -52,7 +52,7 @@ pub fn size(board: &Board) -> String {
 
 pub fn buttons(scene: &Scene, dump: &Dump) -> Html {
     let emit = scene.emit.clone();
-    let onchange = move |event: Event| files::open_folder(files::picked(&event), &emit);
+    let onchange = move |event: Event| files::open_folder(files::take_picked_files(&event), &emit);
     let simulate = dump.only_file().cloned().map(|file| {
         let emit = scene.emit.clone();
         html! {
@@ -82,7 +82,7 @@ pub fn origin(scene: &Scene, dump: &Dump) -> &'static str {
 }
 
 /// `notes` say what the files lack.
-pub fn foot(scene: &Scene, notes: Vec<String>) -> Html {
+pub fn footer(scene: &Scene, notes: Vec<String>) -> Html {
     html! {
         <div class="kube-foot">
             { for notes.into_iter().map(|note| html! { <p>{ note }</p> }) }

@@ -3,13 +3,13 @@
 use super::chinese;
 use super::choices::{Choice, Choices, ROWS_MAX};
 use crate::browser;
-use crate::state::{Scene, when};
+use crate::state::{Scene, filter_callback};
 use switchyard::cluster::{Move, Overview, Refusal, Sentence, span};
 use switchyard_picture::text::{Lang, Text, TranslateError as _};
 use yew::{Callback, Event, Html, html};
 
 /// What every part of the view is a function of, and where choices go.
-pub struct Board<'a> {
+pub struct ViewContext<'a> {
     pub scene: &'a Scene,
     pub overview: &'a Overview,
     pub choices: &'a Choices,
@@ -23,7 +23,7 @@ pub fn translated(lang: Lang, sentence: &Sentence) -> String {
     }
 }
 
-pub fn refused(lang: Lang, refusal: &Refusal) -> String {
+pub fn format_refusal(lang: Lang, refusal: &Refusal) -> String {
     match refusal {
         Refusal::File { name, problem } => format!("{name}: {}", lang.translate_error(problem)),
         Refusal::Question(sentence) => translated(lang, sentence),
@@ -31,7 +31,7 @@ pub fn refused(lang: Lang, refusal: &Refusal) -> String {
 }
 
 /// A pod without its namespace.
-pub fn short(name: &str) -> &str {
+pub fn short_name(name: &str) -> &str {
     name.rsplit('/').next().unwrap_or(name)
 }
 
@@ -54,7 +54,7 @@ pub fn group(label: &'static str, options: Vec<Html>) -> Html {
     html! { if !options.is_empty() { <optgroup {label}>{ for options.into_iter() }</optgroup> } }
 }
 
-impl Board<'_> {
+impl ViewContext<'_> {
     pub fn translate(&self, text: Text) -> &'static str {
         self.scene.translate(text)
     }
@@ -74,7 +74,7 @@ impl Board<'_> {
 
     /// A labelled chooser. Its key makes it anew where another stood, whose selection the browser would keep.
     pub fn chooser(&self, id: &'static str, label: Text, options: Html, choice: fn(String) -> Option<Choice>) -> Html {
-        let onchange = when(self.choose, move |event: Event| choice(browser::choice(&event)?));
+        let onchange = filter_callback(self.choose, move |event: Event| choice(browser::selected_value(&event)?));
         html! { <label key={id}><span>{ self.translate(label) }</span><select data-testid={id} {onchange}>{ options }</select></label> }
     }
 
@@ -83,11 +83,11 @@ impl Board<'_> {
     }
 
     /// What stands under a list of `all` rows of which not all are shown.
-    pub fn more(&self, all: usize) -> Html {
-        self.more_than(self.choices.rows, all)
+    pub fn show_more(&self, all: usize) -> Html {
+        self.show_more_after(self.choices.rows, all)
     }
 
-    pub fn more_than(&self, shown: usize, all: usize) -> Html {
+    pub fn show_more_after(&self, shown: usize, all: usize) -> Html {
         if all <= shown {
             return html! {};
         }
@@ -137,7 +137,7 @@ impl Board<'_> {
                     <thead><tr>{ for heads.map(|head| html! { <th scope="col">{ self.translate(head) }</th> }) }</tr></thead>
                     <tbody>{ for shown.iter().map(row) }</tbody>
                 </table>
-                { self.more(moves.len()) }
+                { self.show_more(moves.len()) }
             </section>
         }
     }

@@ -1,12 +1,12 @@
 //! The sheet on which a cluster becomes a link or a file, with anonymous names unless the reader keeps them.
 
 use super::choices::Choice;
-use super::parts::{Board, refused};
+use super::parts::{ViewContext, format_refusal};
 use crate::address;
 use crate::background::cluster::Answer;
 use crate::widgets::dialog::Modal;
 use switchyard::cluster::Names;
-use switchyard_picture::share::LONGEST;
+use switchyard_picture::share::FRAGMENT_MAX;
 use switchyard_picture::text::Text;
 use yew::{Callback, Html, html};
 
@@ -17,15 +17,15 @@ pub enum Request {
 }
 
 /// `answer` is the worker's to the question for a link; `told` says what became of the last request.
-pub fn dialog(board: &Board, answer: Option<&Answer>, told: &str, request: &Callback<Request>) -> Html {
+pub fn dialog(board: &ViewContext, answer: Option<&Answer>, told: &str, request: &Callback<Request>) -> Html {
     let is_anonymous = board.choices.names == Names::Anonymous;
     let other = if is_anonymous { Names::Kept } else { Names::Anonymous };
     let (link, state) = match answer {
         None => (None, board.translate(Text::ClusterWorking).to_owned()),
-        Some(Answer::Link(Some(fragment))) if fragment.len() <= LONGEST => {
+        Some(Answer::Link(Some(fragment))) if fragment.len() <= FRAGMENT_MAX => {
             (Some(address::link(fragment)), String::new())
         }
-        Some(Answer::Refused(refusal)) => (None, refused(board.scene.ui.lang, refusal)),
+        Some(Answer::Refused(refusal)) => (None, format_refusal(board.scene.ui.lang, refusal)),
         Some(_) => (None, board.translate(Text::ClusterNoLink).to_owned()),
     };
     let copied = link.clone().unwrap_or_default();

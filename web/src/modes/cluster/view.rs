@@ -3,9 +3,9 @@
 //! One question is under way at a time. Choices made meanwhile are not queued: the next question is that of the latest.
 
 use super::choices::{Choice, Choices, TABS, Tab};
-use super::parts::{Board, refused, short};
+use super::parts::{ViewContext, format_refusal, short_name};
 use super::share::{self, Request};
-use super::{head, room, what_if, why};
+use super::{capacity, head, what_if, why};
 use crate::background::cluster::{Answer, Question};
 use crate::background::{Background, WorkerMessage};
 use crate::browser;
@@ -22,7 +22,7 @@ use yew::{Component, Context, Html, Properties, html};
 /// How many answers are remembered.
 const ANSWERS_MAX: usize = 16;
 /// What a shared cluster is saved as.
-const SAVED: &str = "cluster.json";
+const FILE_NAME: &str = "cluster.json";
 
 #[derive(PartialEq, Properties)]
 pub struct Props {
@@ -48,7 +48,7 @@ enum State {
 pub struct View {
     state: State,
     worker: Option<Background>,
-    asked: Option<Question>,
+    pending_question: Option<Question>,
     /// The latest last.
     answers: VecDeque<(Question, Answer)>,
     wants_file: bool,
@@ -62,7 +62,8 @@ impl Component for View {
 
     fn create(cx: &Context<Self>) -> Self {
         let (state, answers) = (State::Reading, VecDeque::new());
-        let mut view = Self { state, worker: None, asked: None, answers, wants_file: false, status: String::new() };
+        let mut view =
+            Self { state, worker: None, pending_question: None, answers, wants_file: false, status: String::new() };
         match &*cx.props().dump.0 {
             Source::Example => view.ask(cx, Question::ReadExample, &[]),
             Source::Link(link) => view.ask(cx, Question::ReadLink(link.clone()), &[]),
@@ -117,7 +118,7 @@ impl Component for View {
         let Props { scene, dump } = cx.props();
         let choose = cx.link().callback(Msg::Choose);
         let board = match &self.state {
-            State::Read(read) => Some(Board { scene, overview: &read.0, choices: &read.1, choose: &choose }),
+            State::Read(read) => Some(ViewContext { scene, overview: &read.0, choices: &read.1, choose: &choose }),
             _ => None,
         };
         let notes = board.iter().flat_map(|board| board.overview.notes.iter().map(|note| board.translated(note)));
@@ -136,11 +137,11 @@ impl Component for View {
                 </div>
                 { match (&self.state, &board) {
                     (_, Some(board)) => self.answers(cx, board),
-                    (State::Refused(refusal), _) => failed(refused(scene.ui.lang, refusal)),
+                    (State::Refused(refusal), _) => failed(format_refusal(scene.ui.lang, refusal)),
                     (State::Failed(why), _) => failed(why.clone()),
                     _ => html! { <div class="kube-lead" role="status"><h2 class="soft">{ scene.translate(Text::ClusterReading) }</h2></div> },
                 } }
-                { head::foot(scene, notes.collect()) }
+                { head::footer(scene, notes.collect()) }
             </section>
         }
     }
@@ -149,13 +150,13 @@ impl Component for View {
 impl View {
     fn ask(&mut self, cx: &Context<Self>, question: Question, files: &[web_sys::File]) {
         match Background::ask_about_cluster(&mut self.worker, &question, files, &cx.link().callback(Msg::FromWorker)) {
-            Ok(()) => self.asked = Some(question),
+            Ok(()) => self.pending_question = Some(question),
             Err(why) => self.state = State::Failed(why),
         }
     }
 
     fn ask_next(&mut self, cx: &Context<Self>) {
-        let (State::Read(read), None) = (&self.state, &self.asked) else { return };
+        let (State::Read(read), None) = (&self.state, &self.pending_question) else { return };
         let (choices, is_sharing) = (&read.1, cx.props().scene.ui.dialog == Dialog::Cluster);
         let list = std::mem::take(&mut self.wants_file).then_some(Question::List(choices.names));
         let mut wanted =
@@ -171,20 +172,20 @@ impl View {
 
     fn on_answer(&mut self, cx: &Context<Self>, answer: Answer) {
         let Props { scene, dump } = cx.props();
-        let Some(question) = self.asked.take() else { return };
+        let Some(question) = self.pending_question.take() else { return };
         if let Some(file) = dump.only_file().filter(|_| question == Question::ReadFiles && is_manifest(&answer)) {
             scene.send(Command::Cluster(None));
             return files::read(file.clone(), scene.emit.clone());
         }
         match answer {
             Answer::Read(overview) => {
-                let choices = Choices::first(&overview);
+                let choices = Choices::initial(&overview);
                 self.state = State::Read(Box::new((overview, choices)));
             }
             Answer::Refused(refusal) if matches!(self.state, State::Reading) => self.state = State::Refused(refusal),
             Answer::List(text) => {
-                self.status = match save::text(&text, SAVED) {
-                    Ok(()) => scene.fill(Text::FileSaved, &[SAVED]),
+                self.status = match save::text(&text, FILE_NAME) {
+                    Ok(()) => scene.fill(Text::FileSaved, &[FILE_NAME]),
                     Err(why) => scene.fill(Text::ExportFailed, &[&why]),
                 }
             }
@@ -197,13 +198,13 @@ impl View {
         }
     }
 
-    fn answers(&self, cx: &Context<Self>, board: &Board) -> Html {
+    fn answers(&self, cx: &Context<Self>, board: &ViewContext) -> Html {
         let (tab, question) = (board.choices.tab, board.choices.question());
         let answer = question.as_ref().and_then(|question| self.answer(question));
         let controls = match tab {
             Tab::Why => why::controls(board),
             Tab::WhatIf => what_if::controls(board),
-            Tab::Fits => room::controls(board),
+            Tab::Fits => capacity::controls(board),
             Tab::Repack => html! {},
         };
         let (above, headline, body): (Html, Html, Html) = match answer {
@@ -211,16 +212,18 @@ impl View {
                 (about(&it.pod, board.paragraph(&it.about)), board.translated(&it.cause).into(), why::body(board, it))
             }
             Some(Answer::WhatIf(it)) => (html! {}, lines(board, &it.summary), what_if::body(board, it)),
-            Some(Answer::Fits(it)) => {
-                (about(&it.pod, it.requests.join(", ")), board.translated(&it.summary).into(), room::fits(board, it))
-            }
+            Some(Answer::Fits(it)) => (
+                about(&it.pod, it.requests.join(", ")),
+                board.translated(&it.summary).into(),
+                capacity::fits(board, it),
+            ),
             Some(Answer::Repack(it)) => (
                 board.translate(Text::ClusterRepackHow).into(),
                 board.translated(&it.summary).into(),
-                room::repack(board, it),
+                capacity::repack(board, it),
             ),
             Some(Answer::Refused(it)) => {
-                let problem = html! { <p class="bad" role="alert">{ refused(board.scene.ui.lang, it) }</p> };
+                let problem = html! { <p class="bad" role="alert">{ format_refusal(board.scene.ui.lang, it) }</p> };
                 (html! {}, board.translate(Text::ClusterNoAnswer).into(), problem)
             }
             _ if question.is_none() => (html! {}, board.translate(Text::ClusterNonePending).into(), html! {}),
@@ -244,11 +247,11 @@ impl View {
 }
 
 fn about(pod: &str, status: String) -> Html {
-    html! { <><strong>{ short(pod) }</strong>if !status.is_empty() { { " · " }{ status } }</> }
+    html! { <><strong>{ short_name(pod) }</strong>if !status.is_empty() { { " · " }{ status } }</> }
 }
 
 /// Sentences between which a line breaks rather than within one.
-fn lines(board: &Board, sentences: &[Sentence]) -> Html {
+fn lines(board: &ViewContext, sentences: &[Sentence]) -> Html {
     sentences.iter().map(|it| html! { <><span>{ board.translated(it) }</span>{ " " }</> }).collect()
 }
 

@@ -1,17 +1,17 @@
 //! What-if analysis of a change: ready pods over time, problems, and pod moves.
 
 use super::choices::{Choice, VERBS, Verb};
-use super::parts::{Board, group, option};
-use crate::state::when;
+use super::parts::{ViewContext, group, option};
+use crate::state::filter_callback;
 use switchyard::cluster::{Group, Setback, SetbackKind, WhatIf, listed, span};
 use switchyard_picture::text::Text;
 use web_sys::HtmlInputElement;
 use yew::{Event, Html, TargetCast, html};
 
 /// The most corners of the curve: more would be finer than its pixels.
-const CORNERS_MAX: usize = 2_000;
+const POINTS_MAX: usize = 2_000;
 
-pub fn controls(board: &Board) -> Html {
+pub fn controls(board: &ViewContext) -> Html {
     let (choices, overview) = (board.choices, board.overview);
     let chosen = VERBS.iter().find(|(verb, ..)| *verb == choices.verb).map_or("", |(_, key, _)| key);
     let possible = VERBS.iter().filter(|(verb, ..)| *verb != Verb::Scale || !overview.workloads.is_empty());
@@ -29,7 +29,7 @@ pub fn controls(board: &Board) -> Html {
     all.into_iter().collect()
 }
 
-fn targets(board: &Board) -> Html {
+fn targets(board: &ViewContext) -> Html {
     let options = |prefix: &str, groups: &[Group], (one, many)| {
         let line = |it: &Group| {
             let value = format!("{prefix}{}", it.name);
@@ -47,10 +47,10 @@ fn targets(board: &Board) -> Html {
     }
 }
 
-fn replicas(board: &Board) -> Html {
+fn replicas(board: &ViewContext) -> Html {
     let own = board.overview.workloads.iter().find(|it| it.name == board.choices.workload).map_or(0, |it| it.count);
     let value = board.choices.replicas.map_or(own.saturating_mul(2), |replicas| replicas as usize);
-    let onchange = when(board.choose, |event: Event| {
+    let onchange = filter_callback(board.choose, |event: Event| {
         Some(Choice::Replicas(event.target_dyn_into::<HtmlInputElement>()?.value().parse().ok()))
     });
     html! {
@@ -61,14 +61,14 @@ fn replicas(board: &Board) -> Html {
     }
 }
 
-pub fn body(board: &Board, result: &WhatIf) -> Html {
+pub fn body(board: &ViewContext, result: &WhatIf) -> Html {
     // A few of each kind: hundreds of blocked evictions would hide the pending pods that block them.
     let few = board.choices.rows / 5;
     let of_kind = |kind| result.setbacks.iter().filter(move |it| it.kind == kind).take(few);
     let setbacks = [SetbackKind::Blocked, SetbackKind::Pending, SetbackKind::Lost].into_iter().flat_map(of_kind);
     let outages = result.outages.iter().take(few).map(|it| html! { <li>{ board.translated(it) }</li> });
     let cards: Vec<Html> = setbacks.map(|it| setback(board, it)).chain(outages).collect();
-    let more = board.more_than(cards.len(), result.setbacks.len() + result.outages.len());
+    let more = board.show_more_after(cards.len(), result.setbacks.len() + result.outages.len());
     html! {
         <div class="kube-columns">
             <div class="kube-stack">{ curve(board, result) }{ board.moves(&result.moves.iter().collect::<Vec<_>>()) }</div>
@@ -83,7 +83,7 @@ pub fn body(board: &Board, result: &WhatIf) -> Html {
     }
 }
 
-fn setback(board: &Board, setback: &Setback) -> Html {
+fn setback(board: &ViewContext, setback: &Setback) -> Html {
     let title = match setback.kind {
         SetbackKind::Blocked => Text::ClusterBlocked,
         SetbackKind::Pending => Text::ClusterStaysPending,
@@ -98,12 +98,12 @@ fn setback(board: &Board, setback: &Setback) -> Html {
 }
 
 /// The ready pods as steps, between their least and their most, with a dashed line where they were.
-fn curve(board: &Board, result: &WhatIf) -> Html {
+fn curve(board: &ViewContext, result: &WhatIf) -> Html {
     let [(_, first), .., (settled, last)] = result.ready[..] else { return html! {} };
     let (least, most) = result.ready.iter().fold((first, first), |(low, high), (_, it)| (low.min(*it), high.max(*it)));
     let end = result.seconds.max(settled).max(1);
     let y = |ready: usize| 100.0 * (most - ready) as f64 / (most - least).max(1) as f64;
-    let corners = result.ready.iter().step_by(result.ready.len().div_ceil(CORNERS_MAX)).chain(result.ready.last());
+    let corners = result.ready.iter().step_by(result.ready.len().div_ceil(POINTS_MAX)).chain(result.ready.last());
     let steps: String =
         corners.map(|(at, it)| format!("H{:.1}V{:.1}", 1_000.0 * *at as f64 / end as f64, y(*it))).collect();
     let line = format!("M-20 {:.1}{steps}H1020", y(first));

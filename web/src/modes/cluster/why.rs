@@ -3,7 +3,7 @@
 //! The rows say in words what the bars show. Narrow pages and screen readers get the words in the place of the bars.
 
 use super::choices::Choice;
-use super::parts::{Board, group, host, option, percent};
+use super::parts::{ViewContext, group, host, option, percent};
 use switchyard::cluster::{Bar, Explanation, Remedy, Row, Zone, listed};
 use switchyard_picture::text::Text;
 use yew::{Html, classes, html};
@@ -13,7 +13,7 @@ const BARS_MAX: usize = 18;
 /// Up to so many replicas on a bar's nodes are a mark each.
 const MARKS_MAX: usize = 3;
 
-pub fn controls(board: &Board) -> Html {
+pub fn controls(board: &ViewContext) -> Html {
     let chosen = &board.choices.pod;
     let pending = board.overview.pending.iter().map(|it| match it.alike.len() {
         0 => option(&it.pod, &it.pod, chosen),
@@ -32,7 +32,7 @@ pub fn controls(board: &Board) -> Html {
     }
 }
 
-pub fn body(board: &Board, why: &Explanation) -> Html {
+pub fn body(board: &ViewContext, why: &Explanation) -> Html {
     let remedies = why.remedies.iter().enumerate().map(|(place, it)| remedy(board, place, it));
     html! {
         <>
@@ -52,7 +52,7 @@ pub fn body(board: &Board, why: &Explanation) -> Html {
     }
 }
 
-fn remedy(board: &Board, place: usize, remedy: &Remedy) -> Html {
+fn remedy(board: &ViewContext, place: usize, remedy: &Remedy) -> Html {
     let onpointerenter = board.choose.reform(move |_| Choice::Remedy(place));
     let node = remedy.node.as_deref().map_or(board.translate(Text::ClusterNewNode), host);
     html! {
@@ -64,7 +64,7 @@ fn remedy(board: &Board, place: usize, remedy: &Remedy) -> Html {
     }
 }
 
-fn funnel(board: &Board, why: &Explanation) -> Html {
+fn funnel(board: &ViewContext, why: &Explanation) -> Html {
     let is_drawn = why.zones.iter().map(|zone| zone.bars.len()).sum::<usize>() <= BARS_MAX;
     html! {
         <section class={classes!("kube-funnel", is_drawn.then_some("kube-drawn"))} data-testid="cluster-funnel">
@@ -77,7 +77,7 @@ fn funnel(board: &Board, why: &Explanation) -> Html {
     }
 }
 
-fn row(board: &Board, why: &Explanation, place: usize, row: &Row) -> Html {
+fn row(board: &ViewContext, why: &Explanation, place: usize, row: &Row) -> Html {
     let bars = why.zones.iter().flat_map(|zone| zone.bars.iter().map(move |bar| (zone, bar)));
     let out = bars.filter(|(_, bar)| bar.passed == place).map(|(zone, bar)| {
         let nodes = match &bar.nodes[..] {
@@ -105,7 +105,7 @@ fn weight(why: &Explanation, bar: &Bar) -> f64 {
     1.0 + 4.0 * (bar.nodes.len() - 1) as f64 / why.nodes as f64
 }
 
-fn zone(board: &Board, why: &Explanation, zone: &Zone) -> Html {
+fn zone(board: &ViewContext, why: &Explanation, zone: &Zone) -> Html {
     let replicas: usize = zone.bars.iter().map(|bar| bar.replicas).sum();
     let has_replicas = why.zones.iter().flat_map(|zone| &zone.bars).any(|bar| bar.replicas > 0);
     html! {
@@ -119,7 +119,7 @@ fn zone(board: &Board, why: &Explanation, zone: &Zone) -> Html {
     }
 }
 
-fn bar(board: &Board, why: &Explanation, bar: &Bar) -> Html {
+fn bar(board: &ViewContext, why: &Explanation, bar: &Bar) -> Html {
     let (rows, fits) = (why.rows.len(), bar.passed >= why.rows.len());
     let is_farthest = why.zones.iter().flat_map(|zone| &zone.bars).all(|other| other.passed <= bar.passed);
     let marked = why.remedies.get(board.choices.remedy).map_or(&why.node, |remedy| &remedy.node);

@@ -2,16 +2,16 @@
 //! is pressed here. Nothing has to be typed, and a rule with its values counts as one action.
 
 use crate::browser;
-use crate::inspector::policies::{Chooser, viewed};
-use crate::state::action::{ActionContext, doing};
+use crate::inspector::policies::{Chooser, input_policy_view};
+use crate::state::action::{ActionContext, input_command};
 use crate::state::exercise::Task;
-use crate::state::{Command, Scene, Selected, when};
+use crate::state::{Command, Scene, Selected, filter_callback};
 use switchyard::scenario::{All, Input};
 use switchyard::subject::PictureKind;
 use switchyard::trace::PolicyFamily;
 use switchyard::view::PolicyView;
+use switchyard_picture::actions;
 use switchyard_picture::text::Text;
-use switchyard_picture::verbs;
 use switchyard_picture::wording::exercise::label;
 use yew::{Callback, Component, Context, Event, Html, Properties, html};
 
@@ -19,7 +19,7 @@ use yew::{Callback, Component, Context, Event, Html, Properties, html};
 const NODES_MAX: usize = 200;
 
 /// What is done to the selected node.
-fn to_node(name: &str) -> Option<fn(String) -> Input> {
+fn node_input(name: &str) -> Option<fn(String) -> Input> {
     Some(match name {
         "crash" => Input::Crash,
         "restart" => Input::Restart,
@@ -54,10 +54,10 @@ pub fn deeds(scene: &Scene, task: &Task) -> Html {
         _ => None,
     };
     let may = exercise.may.iter().map(String::as_str);
-    let wants_node = may.clone().any(|name| to_node(name).is_some());
+    let wants_node = may.clone().any(|name| node_input(name).is_some());
     let buttons = may.clone().filter(|name| family(name).is_none()).filter_map(|name| {
         // In Paxos no leader is elected: a node whose timer runs out proposes.
-        let is_proposal = name == "timeout" && scene.frame.subject == PictureKind::Paxos;
+        let is_proposal = name == "timeout" && scene.frame.picture_kind == PictureKind::Paxos;
         let text = scene.translate(if is_proposal { Text::TaskPropose } else { label(name)? });
         let wished = if left == 0 { Err(scene.translate(Text::TaskNoneLeft).to_owned()) } else { request(scene, name, node.as_ref()) };
         let disabled = wished.is_err();
@@ -69,7 +69,7 @@ pub fn deeds(scene: &Scene, task: &Task) -> Html {
     });
     html! {
         <div class="deeds">
-            { for may.filter_map(family).map(|of| html! { <Rule key={format!("{of:?}")} scene={scene.clone()} {of} {starts_over} /> }) }
+            { for may.filter_map(family).map(|family| html! { <Rule key={format!("{family:?}")} scene={scene.clone()} {family} {starts_over} /> }) }
             <div class="verbs">if wants_node { { nodes(scene) } }{ for buttons }</div>
             if wants_node || exercise.inputs_max > 1 {
                 <h3>{ scene.fill(Text::TaskLeft, &[&left.to_string(), &exercise.inputs_max.to_string()]) }</h3>
@@ -100,8 +100,8 @@ fn nodes(scene: &Scene) -> Html {
         .map(|(node, name)| html! { <option value={name.clone()} selected={*node == selected}>{ name }</option> })
         .collect();
     let is_chosen = all.iter().any(|(node, _)| *node == selected);
-    let onchange = when(&scene.emit, move |event: Event| {
-        let chosen = browser::choice(&event)?;
+    let onchange = filter_callback(&scene.emit, move |event: Event| {
+        let chosen = browser::selected_value(&event)?;
         all.iter().find(|(_, name)| *name == chosen).map(|(node, _)| Command::Select(*node))
     });
     html! {
@@ -113,17 +113,17 @@ fn nodes(scene: &Scene) -> Html {
 
 /// The command of a button, or why there is none.
 fn request(scene: &Scene, name: &str, node: Option<&String>) -> Result<Command, String> {
-    let input = match (to_node(name), node) {
+    let input = match (node_input(name), node) {
         (Some(make), Some(node)) => make(node.clone()),
         (Some(_), None) => return Err(scene.translate(Text::TaskSelect).to_owned()),
         _ if name == "heal" => Input::Heal(All::All),
         _ => {
             let halves =
-                verbs::action("halves").map(|action| ActionContext::of(&scene.frame, &scene.ui).command(action));
+                actions::action("halves").map(|action| ActionContext::of(&scene.frame, &scene.ui).command(action));
             return halves.unwrap_or_else(|| Err(String::new()));
         }
     };
-    doing(&scene.frame, scene.ui.lang, input)
+    input_command(&scene.frame, scene.ui.lang, input)
 }
 
 /// A rule that is put together first and then put in force: one action, whatever values it has.
@@ -137,7 +137,7 @@ struct Rule {
 #[derive(PartialEq, Properties)]
 struct Props {
     scene: Scene,
-    of: PolicyFamily,
+    family: PolicyFamily,
     /// Whether applying it begins the exercise again.
     starts_over: bool,
 }
@@ -153,14 +153,14 @@ impl Component for Rule {
     }
 
     fn update(&mut self, _: &Context<Self>, input: Input) -> bool {
-        self.chosen = viewed(&input).map(|view| (view, input));
+        self.chosen = input_policy_view(&input).map(|view| (view, input));
         true
     }
 
     fn view(&self, cx: &Context<Self>) -> Html {
-        let Props { scene, of, starts_over } = cx.props();
+        let Props { scene, family, starts_over } = cx.props();
         let view = &scene.frame.view;
-        let in_force = match of {
+        let in_force = match family {
             PolicyFamily::Queue => &view.queue_policy,
             PolicyFamily::Balance => &view.balance_policy,
             _ => &view.place_policy,
@@ -172,7 +172,7 @@ impl Component for Rule {
         let onclick = wished.map_or_else(Callback::noop, |input| scene.on(Command::TryPolicy(input)));
         html! {
             <div class="rule">
-                <Chooser of={*of} {policy} lang={scene.ui.lang} prefix="task-" picked=true pinned={self.pinned.clone()} emit={cx.link().callback(|input| input)} />
+                <Chooser family={*family} {policy} lang={scene.ui.lang} prefix="task-" uses_pickers=true pinned={self.pinned.clone()} emit={cx.link().callback(|input| input)} />
                 <button class="plain main" data-testid="task-apply" aria-disabled={disabled.to_string()} {onclick}>{ scene.translate(if *starts_over { Text::TaskApplyAgain } else { Text::TaskApply }) }</button>
             </div>
         }
@@ -187,7 +187,7 @@ mod tests {
     #[test]
     fn everything_that_an_exercise_may_allow_can_be_done_here() {
         for name in INPUTS {
-            let there = to_node(name).is_some() || family(name).is_some() || ["heal", "partition"].contains(&name);
+            let there = node_input(name).is_some() || family(name).is_some() || ["heal", "partition"].contains(&name);
             assert!(there && label(name).is_some(), "{name}");
         }
     }

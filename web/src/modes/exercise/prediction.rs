@@ -2,7 +2,7 @@
 
 use crate::state::{Command, Scene};
 use switchyard::clock::Time;
-use switchyard_picture::numbers::stamp;
+use switchyard_picture::numbers::format_time;
 use switchyard_picture::text::Text;
 use yew::{Component, Context, Html, classes, html};
 
@@ -66,7 +66,7 @@ impl Component for Prediction {
         let verdict =
             self.guess.map(|guess| scene.translate(if guess == right { Text::GuessRight } else { Text::GuessWrong }));
         let answer =
-            file.choices.get(right).map(|choice| scene.fill(Text::GuessAnswer, &[&stamp(at), choice.said(tag)]));
+            file.choices.get(right).map(|choice| scene.fill(Text::GuessAnswer, &[&format_time(at), choice.said(tag)]));
         html! {
             <section class="task" data-testid="prediction" aria-label={scene.translate(Text::GuessTitle)}>
                 <header>

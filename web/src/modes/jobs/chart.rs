@@ -1,6 +1,6 @@
 //! The Gantt chart of typed jobs: a row for each job with its waiting times, and all jobs in one strip.
 
-use super::{figure, names, rule_of};
+use super::{format_time, names, rule_of};
 use crate::state::Scene;
 use crate::widgets::drawing::drawing;
 use crate::widgets::glossary::term;
@@ -10,8 +10,8 @@ use switchyard::jobs::{Bar, JobSet, Method, Schedule, Solution, Times};
 use switchyard_diagram::svg::{Area, Colour, Style, TextStyle};
 use switchyard_picture::chart::Scale;
 use switchyard_picture::chart::bars::{Bars, bar_area, caption_bar};
-use switchyard_picture::numbers::short;
-use switchyard_picture::parts::{inside, small};
+use switchyard_picture::numbers::format_trimmed;
+use switchyard_picture::parts::{centred_label, small};
 use switchyard_picture::text::Text;
 use yew::{Html, classes, html};
 
@@ -59,7 +59,7 @@ pub(super) fn head(scene: &Scene, set: &JobSet, axis: Option<&Axis>) -> Html {
             <th scope="col"><span class="unseen">{ scene.translate(Text::JobsJob) }</span></th>
             <td class="jobs-axis">{ for axis.map(|axis| axis.labels()) }</td>
             <th scope="col" class="figure">{ scene.translate(Text::JobsEnd) }</th>
-            { figure(Text::JobsWaiting, waiting_is(set)) }
+            { figure(Text::JobsWaiting, waiting_formula(set)) }
             { figure(Text::JobsTurnaround, Text::JobsTurnaroundIs) }
             { figure(Text::JobsResponse, Text::JobsResponseIs) }
         </tr></thead>
@@ -67,14 +67,14 @@ pub(super) fn head(scene: &Scene, set: &JobSet, axis: Option<&Axis>) -> Html {
     }
 }
 
-fn waiting_is(set: &JobSet) -> Text {
+fn waiting_formula(set: &JobSet) -> Text {
     if set.has_io() { Text::JobsWaitingIoIs } else { Text::JobsWaitingIs }
 }
 
 /// The formulas, where there is no room for them in the heads of the columns.
 pub(super) fn formulas(scene: &Scene, set: &JobSet) -> Html {
     let all = [
-        (Text::JobsWaiting, waiting_is(set)),
+        (Text::JobsWaiting, waiting_formula(set)),
         (Text::JobsTurnaround, Text::JobsTurnaroundIs),
         (Text::JobsResponse, Text::JobsResponseIs),
     ];
@@ -100,14 +100,14 @@ pub(super) fn chart(
                 <th scope="row" title={job.name.clone()}>{ &job.name }</th>
                 <td class="jobs-bars">{ bars(scene, set, places, solution, axis, place) }</td>
                 <td data-testid={format!("job-end-{place}")} data-label={scene.translate(Text::JobsEnd)}>{ number(times.end.0) }</td>
-                <td class="main" data-label={scene.translate(Text::JobsWaiting)}>{ figure(times.waiting) }</td>
-                <td data-label={scene.translate(Text::JobsTurnaround)}>{ figure(times.turnaround) }
+                <td class="main" data-label={scene.translate(Text::JobsWaiting)}>{ format_time(times.waiting) }</td>
+                <td data-label={scene.translate(Text::JobsTurnaround)}>{ format_time(times.turnaround) }
                     if late { <small class="bad">{ scene.translate(Text::JobsLate) }</small> }</td>
-                <td data-label={scene.translate(Text::JobsResponse)}>{ figure(times.response) }</td>
+                <td data-label={scene.translate(Text::JobsResponse)}>{ format_time(times.response) }</td>
             </tr>
         }
     };
-    let mean = |of: fn(&Times) -> Duration| short(schedule.mean(of), 2);
+    let mean = |of: fn(&Times) -> Duration| format_trimmed(schedule.mean(of), 2);
     html! {
         <table class="jobs-table jobs-chart" data-testid="jobs-chart">
             <caption><strong>{ scene.translate(name) }</strong>
@@ -127,9 +127,9 @@ pub(super) fn chart(
 
 /// How the average waiting time comes about, as long as it can be read at a glance.
 fn sum(schedule: &Schedule) -> String {
-    const MOST: usize = 8;
+    const TERMS_MAX: usize = 8;
     let count = schedule.times.len();
-    if count > MOST {
+    if count > TERMS_MAX {
         let sum: u64 = schedule.times.iter().map(|times| times.waiting.0).sum();
         return format!("{} ÷ {count} =", number(sum));
     }
@@ -147,19 +147,19 @@ fn bars(scene: &Scene, set: &JobSet, places: &[usize], solution: &Solution, axis
     switchyard::order::sort_by_key(&mut runs, |(start, ..)| (start.0, 0));
     drawing(None, Some(40.0), move |pen, area| {
         let (scale, mut bars, mut idle_from) = (axis.scale(area), Bars::default(), arrival);
-        axis.ticks(area).into_iter().for_each(|(at, _)| scale.rule(pen, at, Style::line(Colour::Line, 1.0)));
+        axis.ticks(area).into_iter().for_each(|(at, _)| scale.draw_rule(pen, at, Style::line(Colour::Line, 1.0)));
         for &(start, end, is_io) in &runs {
             let wait = bar_area(scale, Area { y: 17.0, height: 7.0, ..area }, (idle_from, start));
             if wait.width > 0.0 {
                 let text = lang.fill(Text::JobsWaits, &[&number(start.since(idle_from).0)]);
                 pen.rect(wait, 0.0, Style::fill(colour).fill_opacity(0.28));
-                inside(pen, Area { y: 2.0, height: 14.0, ..wait }, TextStyle::new(11.0, Colour::Text), &[&text]);
+                centred_label(pen, Area { y: 2.0, height: 14.0, ..wait }, TextStyle::new(11.0, Colour::Text), &[&text]);
             }
             let run = bar_area(scale, area.inset(0.0, 6.0), (start, end));
             let length = number(end.since(start).0);
             if is_io {
                 pen.rect(run.inset(1.0, 3.0), 4.0, Style::line(colour, 1.5));
-                inside(pen, run, small(), &[&format!("I/O {length}"), "I/O"]);
+                centred_label(pen, run, small(), &[&format!("I/O {length}"), "I/O"]);
             } else {
                 bars.add(pen, run, Style::fill(colour));
                 caption_bar(pen, run, Colour::OnClass, &[&length]);
@@ -167,7 +167,7 @@ fn bars(scene: &Scene, set: &JobSet, places: &[usize], solution: &Solution, axis
             idle_from = end;
         }
         bars.finish(pen);
-        axis.scale(area.inset(0.0, 8.0)).rule(pen, arrival, Style::line(Colour::Text, 2.0));
+        axis.scale(area.inset(0.0, 8.0)).draw_rule(pen, arrival, Style::line(Colour::Text, 2.0));
     })
 }
 
@@ -185,6 +185,6 @@ pub(super) fn strip(set: &JobSet, places: &[usize], schedule: &Schedule, axis: &
         bars.finish(pen);
         let mut times: Vec<_> = runs.iter().flat_map(|((start, end), ..)| [*start, *end]).collect();
         times.dedup_by(|next, kept| scale.x(*next) - scale.x(*kept) < 4.0);
-        scale.axis(pen, &times.into_iter().map(|at| (at, number(at.0))).collect::<Vec<_>>());
+        scale.draw_axis(pen, &times.into_iter().map(|at| (at, number(at.0))).collect::<Vec<_>>());
     })
 }

@@ -3,7 +3,7 @@
 use super::fault;
 use crate::browser;
 use crate::state::jobs::{Jobs, JobsRequest};
-use crate::state::{Command, Scene, when};
+use crate::state::{Command, Scene, filter_callback};
 use crate::widgets::icons::icon;
 use switchyard::jobs::JOBS_MAX;
 use switchyard::jobs::table::{self, Column, Row};
@@ -35,7 +35,7 @@ pub(super) fn grid(scene: &Scene, jobs: &Jobs) -> Html {
         let said = wrong.map(|wrong| fault(scene.ui.lang, wrong));
         let name = scene.fill(Text::JobsCell, &[scene.translate(label(column)), &(place + 1).to_string()]);
         let placeholder = (column == Column::Name).then(|| format!("P{}", place + 1));
-        let oninput = when(&scene.emit, move |event: InputEvent| {
+        let oninput = filter_callback(&scene.emit, move |event: InputEvent| {
             let text = event.target_dyn_into::<HtmlInputElement>()?.value();
             Some(Command::Jobs(JobsRequest::Type(place, column, text)))
         });
@@ -44,7 +44,7 @@ pub(super) fn grid(scene: &Scene, jobs: &Jobs) -> Html {
                 <input type="text" id={id(place, column)} data-testid={id(place, column)} autocomplete="off" spellcheck="false"
                     inputmode={if [Column::Name, Column::Burst].contains(&column) { "text" } else { "decimal" }} {placeholder} aria-label={name}
                     aria-invalid={said.is_some().to_string()} title={said} value={text.to_owned()} {oninput}
-                    onpaste={paste(scene, place)} onkeydown={walk(place, column, rows)} />
+                    onpaste={paste(scene, place)} onkeydown={column_keys(place, column, rows)} />
             </td>
         }
     };
@@ -102,11 +102,11 @@ fn paste(scene: &Scene, place: usize) -> Callback<Event> {
 }
 
 /// Reads what is pasted out of its event.
-trait Pasted {
+trait PasteEventExt {
     fn dyn_ref_clipboard(&self) -> Option<String>;
 }
 
-impl Pasted for Event {
+impl PasteEventExt for Event {
     fn dyn_ref_clipboard(&self) -> Option<String> {
         use wasm_bindgen::JsCast;
         self.dyn_ref::<ClipboardEvent>()?.clipboard_data()?.get_data("text/plain").ok()
@@ -114,7 +114,7 @@ impl Pasted for Event {
 }
 
 /// Enter and the arrows lead up and down the column, as in a spreadsheet.
-fn walk(place: usize, column: Column, rows: usize) -> Callback<KeyboardEvent> {
+fn column_keys(place: usize, column: Column, rows: usize) -> Callback<KeyboardEvent> {
     Callback::from(move |event: KeyboardEvent| {
         let to = match event.key().as_str() {
             "Enter" | "ArrowDown" => (place + 1).min(rows - 1),

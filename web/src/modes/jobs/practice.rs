@@ -4,12 +4,12 @@ use super::{grid, names, settings};
 use crate::browser;
 use crate::state::jobs::{Jobs, JobsRequest};
 use crate::state::practice::{Practice, PracticeRequest};
-use crate::state::{Command, Scene, when};
+use crate::state::{Command, Scene, filter_callback};
 use switchyard::clock::Time;
 use switchyard::jobs::practice::{JOBS, Moment, Ranked, Slots};
 use switchyard::jobs::table::{Column, number};
 use switchyard::jobs::{Discipline, JobSet, Method};
-use switchyard_picture::numbers::short;
+use switchyard_picture::numbers::format_trimmed;
 use switchyard_picture::text::Text;
 use yew::{Event, Html, KeyboardEvent, classes, html};
 
@@ -21,8 +21,8 @@ pub(super) fn practice(scene: &Scene, jobs: &Jobs, practice: &Practice) -> Html 
     let (set, _) = jobs.job_set();
     let slots = set.solve(jobs.method).ok().flatten().as_ref().and_then(Slots::of);
     let Practice { seed, has_io, .. } = *practice;
-    let choose = when(&scene.emit, |event: Event| {
-        let key = browser::choice(&event)?;
+    let choose = filter_callback(&scene.emit, |event: Event| {
+        let key = browser::selected_value(&event)?;
         Method::ALL.into_iter().find(|method| method.key() == key).map(JobsRequest::Choose).map(Command::Jobs)
     });
     let option = |method: Method| {
@@ -77,7 +77,7 @@ fn board(scene: &Scene, set: &JobSet, method: Method, practice: &Practice, slots
     let is_solved = practice.is_checked && wrong.or(blank).is_none();
     let fill = move |job| PracticeRequest::Fill(job, last);
     let (erase, check) = (PracticeRequest::Erase, PracticeRequest::Check(wrong.or(blank).unwrap_or(cursor)));
-    let onkeydown = when(&scene.emit, move |event: KeyboardEvent| {
+    let onkeydown = filter_callback(&scene.emit, move |event: KeyboardEvent| {
         let request = match event.key().as_str() {
             _ if event.ctrl_key() || event.meta_key() || event.alt_key() => return None,
             "ArrowLeft" => PracticeRequest::MoveBy(-1, last),
@@ -140,9 +140,12 @@ fn board(scene: &Scene, set: &JobSet, method: Method, practice: &Practice, slots
 /// What runs at a moment, why the student's job does not, the ready queue, and the rule.
 fn explanation(scene: &Scene, set: &JobSet, method: Method, at: Time, [right, given]: [Option<usize>; 2]) -> Html {
     let Some(Moment { running, ready, in_io }) = Moment::of(set, method, at) else { return html! {} };
-    let (name, time, [measure, rule]) = (|job: usize| set.jobs[job].name.as_str(), number(at.0), words(set, method));
+    let (name, time, [measure, rule]) =
+        (|job: usize| set.jobs[job].name.as_str(), number(at.0), rule_texts(set, method));
     let ranked = |(job, value): &Ranked| match value {
-        Some(value) => scene.fill(Text::PracticeRanked, &[name(*job), scene.translate(measure), &short(*value, 2)]),
+        Some(value) => {
+            scene.fill(Text::PracticeRanked, &[name(*job), scene.translate(measure), &format_trimmed(*value, 2)])
+        }
         None => name(*job).to_owned(),
     };
     let truth = match (right, &running) {
@@ -173,7 +176,7 @@ fn explanation(scene: &Scene, set: &JobSet, method: Method, at: Time, [right, gi
 }
 
 /// What a method compares, and its rule.
-fn words(set: &JobSet, method: Method) -> [Text; 2] {
+fn rule_texts(set: &JobSet, method: Method) -> [Text; 2] {
     let by_burst = |whole| if set.settings.next_burst && set.has_io() { Text::PracticeNextBurst } else { whole };
     match method.discipline() {
         _ if method == Method::Hrrn => [Text::MeasureResponseRatio, Text::PracticeRuleHrrn],

@@ -2,7 +2,7 @@
 
 use crate::browser;
 use crate::state::jobs::{Field, Jobs, JobsRequest};
-use crate::state::{Command, Scene, when};
+use crate::state::{Command, Scene, filter_callback};
 use switchyard::jobs::{Discipline, JobSet, Method};
 use switchyard_picture::text::Text;
 use web_sys::HtmlInputElement;
@@ -44,11 +44,11 @@ fn field(scene: &Scene, jobs: &Jobs, field: Field) -> Html {
         Field::Levels => ("jobs-levels", Text::JobsLevels, Text::JobsNoLevels),
         Field::ContextSwitch => ("jobs-switch", Text::JobsSwitch, Text::JobsNoNumber),
     };
-    let oninput = when(&scene.emit, move |event: InputEvent| {
+    let oninput = filter_callback(&scene.emit, move |event: InputEvent| {
         Some(Command::Jobs(JobsRequest::Set(field, event.target_dyn_into::<HtmlInputElement>()?.value())))
     });
     let text = &jobs.typed[field as usize];
-    let is_wrong = field.read(text, &mut jobs.settings.clone()).is_none();
+    let is_wrong = field.parse_into(text, &mut jobs.settings.clone()).is_none();
     html! {
         <label class="jobs-rule">
             <span>{ scene.translate(label) }</span>
@@ -67,7 +67,9 @@ fn chooser(
     is_second: bool,
     request: fn(bool) -> JobsRequest,
 ) -> Html {
-    let onchange = when(&scene.emit, move |event: Event| Some(Command::Jobs(request(browser::choice(&event)? == "1"))));
+    let onchange = filter_callback(&scene.emit, move |event: Event| {
+        Some(Command::Jobs(request(browser::selected_value(&event)? == "1")))
+    });
     html! {
         <label class="jobs-rule">
             <span>{ scene.translate(texts[0]) }</span>

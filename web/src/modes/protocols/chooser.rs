@@ -6,7 +6,7 @@ use crate::widgets::stylesheet::Stylesheet;
 use switchyard::consensus::{BrokenRule, Consensus, ControlPolicy, MISTAKE, Plan, profile};
 use switchyard::policy::{Entry, Family as _, Value};
 use switchyard::scenario::Scenario;
-use switchyard_picture::race::MOST;
+use switchyard_picture::race::LANES_MAX;
 use switchyard_picture::text::{Lang, Text, phrase, policy_name, policy_summary};
 use yew::{Component, Context, Html, html};
 
@@ -65,7 +65,7 @@ impl Component for Chooser {
                 <p>{ scene.translate(Text::ProtocolsHint) }</p>
                 <ul class="protocol-list">{ for Consensus::TABLE.iter().filter_map(|entry| self.line(cx, entry)) }</ul>
                 <footer>
-                    <button class="plain main" data-testid="run-protocols" disabled={!(1..=MOST).contains(&count)} onclick={run}>
+                    <button class="plain main" data-testid="run-protocols" disabled={!(1..=LANES_MAX).contains(&count)} onclick={run}>
                         { lang.count(count.max(1) as u64, Text::ProtocolsRun, Text::ProtocolsCompare) }</button>
                 </footer>
             </Modal>

@@ -6,7 +6,7 @@ use switchyard::view::{ControlView, EntryView};
 use switchyard_picture::frame::Frame;
 use switchyard_picture::layout::protocols::{self, Interval};
 use switchyard_picture::layout::ring::term_class;
-use switchyard_picture::numbers::decimal;
+use switchyard_picture::numbers::format_decimal;
 use switchyard_picture::text::{Lang, Text};
 use switchyard_picture::wording::vocabulary::{Vocabulary, mistake};
 use yew::{Html, classes, html};
@@ -16,7 +16,7 @@ pub(super) fn card(scene: &Scene, place: usize, lane: &Frame, name: String) -> H
     let status = protocols::status(lane, lang);
     let open = {
         let (lane, name) = (lane.clone(), name.clone());
-        scene.emit.reform(move |_| alone(&lane, &name))
+        scene.emit.reform(move |_| open_lane(&lane, &name))
     };
     html! {
         <article class={classes!("protocol", status.is_bad.then_some("bad"))} data-testid={format!("protocol-{place}")}
@@ -41,7 +41,7 @@ pub(super) fn card(scene: &Scene, place: usize, lane: &Frame, name: String) -> H
 }
 
 /// Opens the lane by itself, at its moment. The probe stays, so it is the same run.
-pub(super) fn alone(lane: &Frame, name: &str) -> Command {
+pub(super) fn open_lane(lane: &Frame, name: &str) -> Command {
     let mut config = lane.session().to_config();
     let scenario = &mut config.scenario;
     (scenario.title, scenario.summary, scenario.expect) = (name.to_owned(), String::new(), Default::default());
@@ -53,7 +53,7 @@ pub(super) fn alone(lane: &Frame, name: &str) -> Command {
 fn failover(scene: &Scene, lane: &Frame) -> Html {
     let (stretches, scale) = (protocols::failover(lane, scene.ui.lang), protocols::scale(&scene.frame.protocols));
     let bar = |stretch: &Interval| {
-        let style = format!("width:{}%", decimal(stretch.length.0 as f64 / scale.0 as f64 * 100.0, 2));
+        let style = format!("width:{}%", format_decimal(stretch.length.0 as f64 / scale.0 as f64 * 100.0, 2));
         html! { <i class={format!("phase-{}", stretch.phase)} ~style={style}></i> }
     };
     let said = |stretch: &Interval| {
@@ -75,7 +75,7 @@ pub(super) fn log(lane: &Frame, lang: Lang, node: Option<&ControlView>) -> Html 
         let open = (entry.index > node.replica.commit_index).then_some("open");
         html! {
             <li class={classes!(term_class(words.ordinal(entry.term)), open)}>
-                if let Some(sign) = protocols::sign(entry) { <b>{ sign }</b>{ " " } }{ words.label(entry.term) }
+                if let Some(sign) = protocols::entry_letter(entry) { <b>{ sign }</b>{ " " } }{ words.label(entry.term) }
             </li>
         }
     };

@@ -1,9 +1,9 @@
 //! The line above every view of a run that breaks a rule on purpose. It cannot be dismissed.
 
 use crate::state::{Command, Scene};
-use switchyard_picture::numbers::stamp;
+use switchyard_picture::numbers::format_time;
 use switchyard_picture::text::Text;
-use switchyard_picture::wording::promise_text;
+use switchyard_picture::wording::invariant_text;
 use switchyard_picture::wording::vocabulary::mistake;
 use yew::{Html, html};
 
@@ -15,8 +15,8 @@ pub fn notice(scene: &Scene) -> Html {
 fn line(scene: &Scene, question: &str) -> Html {
     let view = &scene.frame.view;
     let harm = view.broken.zip(view.broken_at).and_then(|(violation, seq)| {
-        let at = stamp(scene.frame.trace().get(seq)?.at);
-        let said = scene.fill(Text::BrokenAt, &[scene.translate(promise_text(violation.invariant)), &at]);
+        let at = format_time(scene.frame.trace().get(seq)?.at);
+        let said = scene.fill(Text::BrokenAt, &[scene.translate(invariant_text(violation.invariant)), &at]);
         Some(html! { <button class="link" data-testid="harm" onclick={scene.on(Command::ExplainEvent(seq))}>{ "✕ " }{ said }</button> })
     });
     html! {

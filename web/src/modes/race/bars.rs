@@ -25,7 +25,7 @@ pub(super) fn running(lane: &LaneState, window: Window) -> Vec<Span> {
 
 pub(super) fn chart(lane: &LaneState, axes: &SharedAxes) -> Html {
     let height = f64::from((lane_count(&axes.rows) * ROW).min(ROWS_MAX[axes.lanes.saturating_sub(2).min(4)]));
-    let SharedAxes { window, now, deepest, .. } = *axes;
+    let SharedAxes { window, now, queue_max, .. } = *axes;
     let (spans, rows, series) = (running(lane, window), axes.rows.clone(), &lane.view.metrics.series);
     let waiting = buckets(series.waiting.iter().copied().map(f64::from), series.width);
     let waiting = waiting.into_iter().map(|(at, value)| (at.min(now), value)).collect();
@@ -41,6 +41,6 @@ pub(super) fn chart(lane: &LaneState, axes: &SharedAxes) -> Html {
         let scale = Scale::new(upper, (window.from, window.to));
         let chart = Gantt { scale, rows: &rows, now, known_until: now, caption: &|_| String::new(), group: None };
         chart.draw_bars(pen, &spans.iter().collect::<Vec<_>>());
-        queue.draw(pen, Scale { area: lower, range: (0.0, deepest.max(1.0)), ..scale });
+        queue.draw(pen, Scale { area: lower, range: (0.0, queue_max.max(1.0)), ..scale });
     })
 }

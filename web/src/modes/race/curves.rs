@@ -8,7 +8,7 @@ use switchyard::race::{Crossing, Curves, MEASURES, Measure, Point};
 use switchyard_diagram::svg::{Colour, Style, SvgBuilder, TextStyle};
 use switchyard_picture::chart::Scale;
 use switchyard_picture::chart::line::{LineChart, Series};
-use switchyard_picture::numbers::{percent, seconds, short};
+use switchyard_picture::numbers::{format_percent, format_seconds, format_trimmed};
 use switchyard_picture::race::letter;
 use switchyard_picture::text::Text;
 use switchyard_picture::ticks;
@@ -19,18 +19,19 @@ pub(super) fn curves(scene: &Scene, curves: &Curves, high: f64) -> Html {
     html! {
         <>
             <div class="curves">{ for MEASURES.map(|measure| chart(scene, curves, measure, high)) }</div>
-            { for (0..curves.lanes.len()).filter_map(|lane| undone(scene, curves, lane)) }
+            { for (0..curves.lanes.len()).filter_map(|lane| shortfall_note(scene, curves, lane)) }
             <details class="numbers-table"><summary>{ scene.translate(Text::SweepNumbers) }</summary>{ table(scene, curves) }</details>
         </>
     }
 }
 
 /// What a lane leaves undone, if it falls short at any load.
-fn undone(scene: &Scene, curves: &Curves, lane: usize) -> Option<Html> {
+fn shortfall_note(scene: &Scene, curves: &Curves, lane: usize) -> Option<Html> {
     let loads = curves.shortfalls(lane);
     let (first, _) = loads.first()?;
     let most = loads.iter().map(|(_, work)| work.share_undone()).fold(0.0, f64::max);
-    let told = scene.fill(Text::SweepUndone, &[&letter(lane).to_string(), &percent(most), &short(*first, 4)]);
+    let told =
+        scene.fill(Text::SweepUndone, &[&letter(lane).to_string(), &format_percent(most), &format_trimmed(*first, 4)]);
     Some(html! { <p class="bad" data-testid={format!("sweep-undone-{lane}")}>{ told }</p> })
 }
 
@@ -49,10 +50,10 @@ fn chart(scene: &Scene, curves: &Curves, measure: Measure, high: f64) -> Html {
     let drawing = drawing(Some(format!("{title}: {}", sentences.join(" "))), None, move |pen, area| {
         let names: Vec<_> = (0..curves.lanes.len()).map(|lane| letter(lane).to_string()).collect();
         let series: Vec<_> = names.iter().enumerate().map(|(lane, name)| line(&curves, measure, lane, name)).collect();
-        let top = top(series.iter().flat_map(|series| &series.points).map(|(_, mean)| *mean).fold(0.0, f64::max));
+        let top = axis_max(series.iter().flat_map(|series| &series.points).map(|(_, mean)| *mean).fold(0.0, f64::max));
         // From no load to the highest of the plan, so that the axis stays while curves grow.
         let span = (0.0, curves.points.last().map_or(high, |last| last.rho.max(high)));
-        let scale = LineChart { x_name, ..LineChart::new(title, &series, span, top, seconds) }.draw(pen, area);
+        let scale = LineChart { x_name, ..LineChart::new(title, &series, span, top, format_seconds) }.draw(pen, area);
         (0..names.len()).for_each(|lane| band(pen, scale, &curves, measure, lane));
         for crossing in &crossings {
             let style = if crossing.clear {
@@ -60,10 +61,12 @@ fn chart(scene: &Scene, curves: &Curves, measure: Measure, high: f64) -> Html {
             } else {
                 Style::line(Colour::Soft, 1.2).dash("3 3")
             };
-            scale.rule(pen, crossing.rho, style);
+            scale.draw_rule(pen, crossing.rho, style);
             if crossing.clear {
-                let (at, text) =
-                    ((scale.x(crossing.rho) - 5.0, scale.area.y + 14.0), format!("ρ {}", short(crossing.rho, 2)));
+                let (at, text) = (
+                    (scale.x(crossing.rho) - 5.0, scale.area.y + 14.0),
+                    format!("ρ {}", format_trimmed(crossing.rho, 2)),
+                );
                 pen.haloed(at, TextStyle::new(12.0, Colour::Text).bold().end(), Colour::Ground, &text);
             }
         }
@@ -97,8 +100,8 @@ fn band(pen: &mut SvgBuilder, scale: Scale<f64>, curves: &Curves, measure: Measu
 }
 
 /// A round number from `most` up for the top of an axis that is cut in halves.
-fn top(most: f64) -> f64 {
-    let ten = ticks::top(most) / 10.0;
+fn axis_max(most: f64) -> f64 {
+    let ten = ticks::axis_max(most) / 10.0;
     let round = [1.0, 1.2, 1.6, 2.0, 2.4, 3.0, 4.0, 5.0, 6.0, 8.0];
     let all = round.into_iter().map(|part| part * ten / 10.0).chain(round.into_iter().map(|part| part * ten));
     all.into_iter().find(|top| *top >= most && *top > 0.0).unwrap_or(ten * 10.0)
@@ -118,7 +121,7 @@ fn describe_curves(scene: &Scene, curves: &Curves, measure: Measure, crossings: 
     }
     let sentence = |crossing: &Crossing| {
         let text = if crossing.clear { Text::SweepCrossing } else { Text::SweepCrossingUnsure };
-        scene.fill(text, &[&short(crossing.rho, 3), &name(crossing.to), &name(crossing.from)])
+        scene.fill(text, &[&format_trimmed(crossing.rho, 3), &name(crossing.to), &name(crossing.from)])
     };
     crossings.iter().map(sentence).collect()
 }
@@ -130,7 +133,7 @@ fn table(scene: &Scene, curves: &Curves) -> Html {
         let best = winners[measure as usize][at] == Some(lane);
         let barred = point.shortfalls().get(lane).is_some_and(Option::is_some);
         html! {
-            <td class={classes!(best.then_some("best"), barred.then_some("barred"))}>{ estimate.map_or("–".to_owned(), |estimate| seconds(estimate.mean)) }
+            <td class={classes!(best.then_some("best"), barred.then_some("barred"))}>{ estimate.map_or("–".to_owned(), |estimate| format_seconds(estimate.mean)) }
                 if best { <span class="unseen">{ scene.translate(Text::BestOfLanes) }</span> }
                 if barred { <span class="unseen">{ scene.translate(Text::Barred) }</span> }</td>
         }
@@ -144,7 +147,7 @@ fn table(scene: &Scene, curves: &Curves) -> Html {
             </thead>
             <tbody>
                 { for curves.points.iter().enumerate().map(|(at, point)| html! {
-                    <tr><th scope="row">{ short(point.rho, 4) }</th>
+                    <tr><th scope="row">{ format_trimmed(point.rho, 4) }</th>
                         { for MEASURES.iter().flat_map(|measure| (0..curves.lanes.len()).map(|lane| cell(at, point, lane, *measure))) }</tr>
                 }) }
             </tbody>
@@ -159,9 +162,9 @@ mod tests {
     #[test]
     fn the_top_of_an_axis_is_round_and_near() {
         for (most, expected) in [(9.7, 10.0), (57.6, 60.0), (10.5, 12.0), (0.33, 0.4), (4.2, 5.0)] {
-            let top = top(most);
+            let top = axis_max(most);
             assert!((top - expected).abs() < 1e-9 && top >= most, "{most}: {top}");
         }
-        assert!(top(0.0) > 0.0);
+        assert!(axis_max(0.0) > 0.0);
     }
 }

@@ -4,7 +4,7 @@ use super::lane::letter_class;
 use crate::state::Scene;
 use crate::widgets::stylesheet::Stylesheet;
 use switchyard::race::{Work, frontier_without};
-use switchyard_picture::numbers::{decimal, seconds, short};
+use switchyard_picture::numbers::{format_decimal, format_seconds, format_trimmed};
 use switchyard_picture::race::{LaneState, letter};
 use switchyard_picture::text::Text;
 use yew::{Html, classes, html};
@@ -26,7 +26,8 @@ pub(super) fn chart(scene: &Scene, lanes: &[LaneState], shortfalls: &[Option<Wor
     let is_on = frontier_without(shortfalls, &points);
     let [bills, tails] = [0, 1].map(|axis| range(points.iter().flatten().map(|point| point[axis])));
     let share = |value: f64, [low, high]: [f64; 2]| (value - low) / (high - low) * 100.0;
-    let at = |[bill, tail]: [f64; 2]| [decimal(share(bill, bills), 2), decimal(100.0 - share(tail, tails), 2)];
+    let at =
+        |[bill, tail]: [f64; 2]| [format_decimal(share(bill, bills), 2), format_decimal(100.0 - share(tail, tails), 2)];
     let winners = || (0..lanes.len()).filter(|place| is_on[*place]);
     // There are six lanes at most: each goes to its place by price.
     let mut steps: Vec<[f64; 2]> = Vec::new();
@@ -58,12 +59,12 @@ pub(super) fn chart(scene: &Scene, lanes: &[LaneState], shortfalls: &[Option<Wor
             </p>
             // The figures of the lanes say the same.
             <div class="frontier" data-testid="frontier" aria-hidden="true">
-                <small class="frontier-y"><span>{ seconds(tails[1]) }</span><span>{ scene.translate(Text::P99) }</span><span>{ seconds(tails[0]) }</span></small>
+                <small class="frontier-y"><span>{ format_seconds(tails[1]) }</span><span>{ scene.translate(Text::P99) }</span><span>{ format_seconds(tails[0]) }</span></small>
                 <div>
                     <svg viewBox="0 0 100 100" preserveAspectRatio="none"><path d={line} /></svg>
                     { for points.iter().enumerate().filter_map(dot) }
                 </div>
-                <small class="frontier-x"><span>{ short(bills[0], 3) }</span><span>{ scene.translate(Text::ScalingBill) }</span><span>{ short(bills[1], 3) }</span></small>
+                <small class="frontier-x"><span>{ format_trimmed(bills[0], 3) }</span><span>{ scene.translate(Text::ScalingBill) }</span><span>{ format_trimmed(bills[1], 3) }</span></small>
             </div>
         </>
     })

@@ -2,10 +2,10 @@
 
 use super::{SharedAxes, bars};
 use crate::browser;
-use crate::inspector::policies::{Chooser, chosen};
+use crate::inspector::policies::{Chooser, policy_view};
 use crate::inspector::resilience::Form;
 use crate::state::race::LaneRequest;
-use crate::state::{Command, Scene, when};
+use crate::state::{Command, Scene, filter_callback};
 use crate::widgets::icons::icon;
 use crate::widgets::plot::left;
 use switchyard::clock::Time;
@@ -14,8 +14,8 @@ use switchyard::scenario::{Binding, Input};
 use switchyard::script::Role;
 use switchyard::trace::PolicyFamily;
 use switchyard::view::PolicyView;
-use switchyard_picture::numbers::{decimal, stamp};
-use switchyard_picture::race::{Choice, LaneState, letter};
+use switchyard_picture::numbers::{format_decimal, format_time};
+use switchyard_picture::race::{LaneChoice, LaneState, letter};
 use switchyard_picture::script::{halt_sentence, scripted_role};
 use switchyard_picture::text::Text;
 use switchyard_picture::wording::policy::name_of;
@@ -23,20 +23,20 @@ use web_sys::Element;
 use yew::{Callback, Event, Html, MouseEvent, TargetCast, html};
 
 /// The lane's letter and its policies.
-pub(super) fn head(scene: &Scene, place: usize, choices: &[Choice], may_go: bool) -> Html {
+pub(super) fn head(scene: &Scene, place: usize, choices: &[LaneChoice], may_go: bool) -> Html {
     let lang = scene.ui.lang;
     let emit: Callback<Input> =
         scene.emit.reform(move |input| Command::Lanes(LaneRequest::Set(place, Box::new(input))));
     let prefix = format!("lane-{place}-");
-    let binding = when(&scene.emit, move |event: Event| {
-        let late = browser::choice(&event)? == "late";
+    let binding = filter_callback(&scene.emit, move |event: Event| {
+        let late = browser::selected_value(&event)? == "late";
         Some(Command::Lanes(LaneRequest::Bind(place, if late { Binding::Late } else { Binding::Early })))
     });
     let policies = &choices[place].policies;
     let resilience = scene.frame.view.metrics.resilience.as_ref();
     let late = policies.binding == Binding::Late;
-    let chooser = |of: PolicyFamily, policy: PolicyView| {
-        html! { <Chooser {of} {policy} {lang} prefix={prefix.clone()} emit={emit.clone()} /> }
+    let chooser = |family: PolicyFamily, policy: PolicyView| {
+        html! { <Chooser {family} {policy} {lang} prefix={prefix.clone()} emit={emit.clone()} /> }
     };
     let name = scene.fill(Text::LaneName, &[&letter(place).to_string()]);
     let remove = scene.fill(Text::RemoveLane, &[&letter(place).to_string()]);
@@ -45,8 +45,8 @@ pub(super) fn head(scene: &Scene, place: usize, choices: &[Choice], may_go: bool
     let lacks_script = role.is_some_and(|role| choices.iter().all(|choice| choice.policies.script(role).is_none()));
     let scheduling = html! {
         <>
-            { chooser(PolicyFamily::Queue, chosen(&policies.queue)) }
-            { chooser(PolicyFamily::Balance, chosen(&policies.balance)) }
+            { chooser(PolicyFamily::Queue, policy_view(&policies.queue)) }
+            { chooser(PolicyFamily::Balance, policy_view(&policies.balance)) }
             <label class="field">
                 <span>{ scene.translate(Text::BindingChoice) }</span>
                 <select data-testid={format!("{prefix}binding")} onchange={binding}>
@@ -55,15 +55,15 @@ pub(super) fn head(scene: &Scene, place: usize, choices: &[Choice], may_go: bool
                 </select>
             </label>
             <details class="params"><summary>{ scene.translate(Text::More) }</summary>
-                if late { { chooser(PolicyFamily::Place, chosen(&policies.place)) } }
-                { chooser(PolicyFamily::Predict, chosen(&policies.predict)) }
+                if late { { chooser(PolicyFamily::Place, policy_view(&policies.place)) } }
+                { chooser(PolicyFamily::Predict, policy_view(&policies.predict)) }
             </details>
         </>
     };
     html! {
         <div class="racer-head" role="group" aria-label={name}>
             <span class={letter_class(place)} aria-hidden="true">{ letter(place) }</span>
-            if resilience.is_some() || role == Some(Role::Autoscaler) || choices.iter().any(|choice| !choice.sets.is_empty()) {
+            if resilience.is_some() || role == Some(Role::Autoscaler) || choices.iter().any(|choice| !choice.overrides.is_empty()) {
                 <strong class="racer-name" data-testid={format!("{prefix}name")}>{ distinction(scene, place, choices) }</strong>
                 <details class="params"><summary>{ scene.translate(Text::ChangePolicies) }</summary>
                     { resilience.map(|view| Form { lang, prefix: &prefix, emit: emit.clone() }.all(policies, view.availability.is_some())) }
@@ -109,7 +109,7 @@ pub(super) fn chart(scene: &Scene, place: usize, lane: &LaneState, course: &Shar
     html! {
         <div class="racer-chart" role="img" aria-label={label} {onclick}>
             { bars::chart(lane, course) }
-            if let Some(parted) = lane.parted.filter(|parted| parted.at >= course.window.from) {
+            if let Some(parted) = lane.first_difference.filter(|parted| parted.at >= course.window.from) {
                 <span class="parted-line" ~style={at(parted.at)} aria-hidden="true"></span>
             }
             <span class="racer-now" ~style={at(course.now)} aria-hidden="true"></span>
@@ -118,25 +118,25 @@ pub(super) fn chart(scene: &Scene, place: usize, lane: &LaneState, course: &Shar
 }
 
 /// How much a lane that falls short leaves undone.
-pub(super) fn undone(scene: &Scene, place: usize, lane: &LaneState, work: Work) -> Html {
+pub(super) fn shortfall_note(scene: &Scene, place: usize, lane: &LaneState, work: Work) -> Html {
     let text = if lane.view.metrics.clients().is_some() { Text::LaneUndoneRequests } else { Text::LaneUndoneTasks };
-    let [undone, offered] = [work.undone, work.offered].map(|count| decimal(count, 0));
+    let [undone, offered] = [work.undone, work.offered].map(|count| format_decimal(count, 0));
     html! { <p class="racer-undone bad" data-testid={format!("undone-{place}")}>{ scene.fill(text, &[&undone, &offered]) }</p> }
 }
 
 /// The line at which a script has stopped the lane, if one has.
-pub(super) fn halted(scene: &Scene, place: usize, lane: &LaneState) -> Option<Html> {
+pub(super) fn halt_notice(scene: &Scene, place: usize, lane: &LaneState) -> Option<Html> {
     let said = halt_sentence(scene.ui.lang, &lane.session())?;
     Some(html! { <p class="racer-undone bad" role="alert" data-testid={format!("halt-{place}")}>{ said }</p> })
 }
 
 /// The first difference from lane A, in words; a click leads there.
-pub(super) fn parted(scene: &Scene, place: usize, lanes: &[LaneState]) -> Html {
+pub(super) fn divergence(scene: &Scene, place: usize, lanes: &[LaneState]) -> Html {
     let (Some(first), Some(lane)) = (lanes.first(), lanes.get(place)) else { return html! {} };
     if place == 0 {
         return html! { <p class="parted soft">{ scene.translate(Text::FirstLane) }</p> };
     }
-    let Some(parted) = lane.parted else {
+    let Some(parted) = lane.first_difference else {
         return html! { <p class="parted soft" data-testid={format!("parted-{place}")}>{ scene.translate(Text::NotParted) }</p> };
     };
     let words = |lane: &LaneState, one: Move| {
@@ -155,20 +155,20 @@ pub(super) fn parted(scene: &Scene, place: usize, lanes: &[LaneState]) -> Html {
     html! {
         <p class="parted" data-testid={format!("parted-{place}")}>
             <button class="link" onclick={scene.on(Command::Seek(parted.at))} title={scene.translate(Text::PartedHint)}>
-                { scene.fill(Text::PartedAt, &[&stamp(parted.at)]) }</button>
+                { scene.fill(Text::PartedAt, &[&format_time(parted.at)]) }</button>
             <span>{ said }</span>
         </p>
     }
 }
 
 /// What a lane sets, and the policies by which it differs from the first. For the first, the one by which all others differ, if there is one.
-fn distinction(scene: &Scene, place: usize, choices: &[Choice]) -> String {
+fn distinction(scene: &Scene, place: usize, choices: &[LaneChoice]) -> String {
     let others = if place == 0 { &choices[1..] } else { &choices[..1] };
     let own =
         choices[place].policies.inputs().filter(|input| others.iter().all(|other| other.policies.is_changed_by(input)));
     let set = |(path, value): &(String, String)| format!("{}: {value}", path.rsplit('.').next().unwrap_or(path));
     let mut names: Vec<_> =
-        own.map(|input| name_of(scene.ui.lang, &input)).chain(choices[place].sets.iter().map(set)).collect();
+        own.map(|input| name_of(scene.ui.lang, &input)).chain(choices[place].overrides.iter().map(set)).collect();
     let is_scaled = choices[place].policies.script(Role::Autoscaler).is_some();
     names.extend(is_scaled.then(|| scene.translate(Text::ScriptYours).to_owned()));
     if names.is_empty() { scene.translate(Text::AsItIs).to_owned() } else { scene.ui.lang.list(&names) }

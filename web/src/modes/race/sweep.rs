@@ -3,10 +3,10 @@
 use super::curves;
 use crate::background::{Plan, Sweep};
 use crate::state::race::{Race, SweepRequest};
-use crate::state::{Command, Scene, when};
+use crate::state::{Command, Scene, filter_callback};
 use crate::widgets::draft::Draft;
 use switchyard::race::load;
-use switchyard_picture::numbers::{percent, short};
+use switchyard_picture::numbers::{format_percent, format_trimmed};
 use switchyard_picture::text::{Text, TranslateError as _};
 use web_sys::HtmlInputElement;
 use yew::{Event, Html, TargetCast, html};
@@ -24,7 +24,7 @@ pub(super) fn sweep(scene: &Scene, race: &Race) -> Html {
             { plan(scene, race, problem.is_some()) }
             <p class="soft">{ match (&problem, &own) {
                 (Some(problem), _) => html! { <span class="bad" data-testid="sweep-problem">{ scene.ui.lang.translate_error(problem) }</span> },
-                (None, Ok(own)) => html! { { scene.fill(Text::SweepHint, &[&short(*own, 3)]) } },
+                (None, Ok(own)) => html! { { scene.fill(Text::SweepHint, &[&format_trimmed(*own, 3)]) } },
                 _ => html! {},
             } }</p>
             if let Sweep::Failed(why) = &race.sweep {
@@ -41,7 +41,7 @@ fn plan(scene: &Scene, race: &Race, blocked: bool) -> Html {
     let running = matches!(race.sweep, Sweep::Running(..));
     let number = |id: &'static str, label: Text, value: String, step: &'static str, set: fn(&mut Plan, f64)| {
         let plan = plan.clone();
-        let onchange = when(&scene.emit, move |event: Event| {
+        let onchange = filter_callback(&scene.emit, move |event: Event| {
             let number = event.target_dyn_into::<HtmlInputElement>()?.value().trim().parse::<f64>().ok();
             let mut plan = plan.clone();
             set(&mut plan, number.filter(|number| number.is_finite())?);
@@ -55,14 +55,14 @@ fn plan(scene: &Scene, race: &Race, blocked: bool) -> Html {
     };
     html! {
         <div class="plan">
-            { number("sweep-low", Text::SweepLow, short(plan.low, 4), "0.05", |plan, value| plan.low = value) }
-            { number("sweep-high", Text::SweepHigh, short(plan.high, 4), "0.05", |plan, value| plan.high = value) }
+            { number("sweep-low", Text::SweepLow, format_trimmed(plan.low, 4), "0.05", |plan, value| plan.low = value) }
+            { number("sweep-high", Text::SweepHigh, format_trimmed(plan.high, 4), "0.05", |plan, value| plan.high = value) }
             { number("sweep-points", Text::SweepPoints, plan.points.to_string(), "1", |plan, value| plan.points = value as usize) }
             { number("sweep-seeds", Text::SweepSeeds, plan.seeds.to_string(), "1", |plan, value| plan.seeds = (value as u32).clamp(1, 1_000)) }
             if let Sweep::Running(share, _) = &race.sweep {
                 <button class="plain boxed" data-testid="sweep-cancel" onclick={scene.on(Command::Sweep(SweepRequest::Cancel))}>{ scene.translate(Text::Cancel) }</button>
                 <div class="sweep-progress"><progress max="1" value={share.to_string()} aria-label={scene.translate(Text::SweepProgress)} data-testid="sweep-progress"></progress>
-                    <span class="number">{ percent(*share) }{ " %" }</span></div>
+                    <span class="number">{ format_percent(*share) }{ " %" }</span></div>
             } else {
                 <button class="plain main" data-testid="sweep-start" disabled={blocked} onclick={scene.on(Command::Sweep(SweepRequest::Start))}>{ scene.translate(Text::SweepStart) }</button>
             }

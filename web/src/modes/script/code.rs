@@ -4,7 +4,7 @@
 //! which keeps the browser's undo, selection and input methods.
 
 use crate::browser;
-use crate::shell::keyboard::named;
+use crate::shell::keyboard::key_name;
 use crate::widgets::icons::icon;
 use gloo_timers::callback::Timeout;
 use js_sys::{Function, Reflect};
@@ -12,8 +12,8 @@ use std::ops::Range;
 use std::rc::Rc;
 use switchyard::clock::Time;
 use switchyard::script::Fault;
-use switchyard_picture::numbers::stamp;
-use switchyard_picture::script::edit::{self, Edit, to_bytes, to_units};
+use switchyard_picture::numbers::format_time;
+use switchyard_picture::script::edit::{self, Edit, to_bytes, to_utf16};
 use switchyard_picture::script::fault_sentence;
 use switchyard_picture::script::tokens::{self, Kind, Token};
 use switchyard_picture::text::{Lang, Text};
@@ -152,7 +152,7 @@ impl Code {
                 event.prevent_default();
                 return Some(Msg::Restore);
             }
-            let (key, area) = (named(&event.key(), event.shift_key()), area.cast::<HtmlTextAreaElement>()?);
+            let (key, area) = (key_name(&event.key(), event.shift_key()), area.cast::<HtmlTextAreaElement>()?);
             if event.is_composing() || event.ctrl_key() || event.meta_key() || event.key() == "Shift" {
                 return None;
             }
@@ -175,7 +175,7 @@ impl Code {
     fn lines(&self, props: &Props) -> Html {
         // While the text is being changed, the place of a fault is no longer known.
         let fault = props.fault.as_ref().filter(|_| self.text == props.source);
-        let culprit = fault.and_then(|fault| edit::culprit(&self.text, fault)).unwrap_or_default();
+        let culprit = fault.and_then(|fault| edit::fault_range(&self.text, fault)).unwrap_or_default();
         let mut at = 0;
         let line = |(place, tokens): (usize, Vec<Token>)| {
             let is_wrong = fault.is_some_and(|fault| fault.line as usize == place + 1);
@@ -189,7 +189,7 @@ impl Code {
     fn fault(&self, cx: &Context<Self>, fault: &Fault) -> Html {
         let Props { lang, stopped, .. } = cx.props();
         let said = fault_sentence(*lang, fault);
-        let said = stopped.map_or_else(|| said.clone(), |at| lang.fill(Text::ScriptHalted, &[&stamp(at), &said]));
+        let said = stopped.map_or_else(|| said.clone(), |at| lang.fill(Text::ScriptHalted, &[&format_time(at), &said]));
         html! {
             <div class="code-fault">
                 <p data-testid="script-fault">{ said }</p>
@@ -217,9 +217,9 @@ fn span(token: &Token, at: &mut usize, culprit: &Range<usize>) -> Html {
 
 fn apply(area: &HtmlTextAreaElement, edit: &Edit) {
     let (old, select) = (area.value(), |text: &str, range: &Range<usize>| {
-        let _ = area.set_selection_range(to_units(text, range.start), to_units(text, range.end));
+        let _ = area.set_selection_range(to_utf16(text, range.start), to_utf16(text, range.end));
     });
-    let new = edit.applied(&old);
+    let new = edit.apply(&old);
     let _ = area.focus();
     select(&old, &edit.range);
     insert_as_typed(&edit.text);

@@ -30,7 +30,7 @@ pub struct Props {
 
 pub enum Msg {
     /// The tests are wanted.
-    Ask,
+    RunTests,
     /// It is their turn to go on.
     Judge,
 }
@@ -40,7 +40,7 @@ pub struct Tests {
     /// Of the script in force; empty until they were run.
     judged: Vec<Judged>,
     running: Option<(Judge, Judging)>,
-    asked: Option<Timeout>,
+    timer: Option<Timeout>,
 }
 
 impl Component for Tests {
@@ -53,16 +53,16 @@ impl Component for Tests {
 
     fn update(&mut self, cx: &Context<Self>, msg: Msg) -> bool {
         let (Props { scene, task, script }, link) = (cx.props(), cx.link().clone());
-        if matches!(msg, Msg::Ask) {
+        if matches!(msg, Msg::RunTests) {
             // Leaving the editor puts what was typed last in force.
             browser::focus("run-tests");
-            self.asked = Some(Timeout::new(SETTLING_MS, move || link.send_message(Msg::Judge)));
+            self.timer = Some(Timeout::new(SETTLING_MS, move || link.send_message(Msg::Judge)));
             return true;
         }
         let Some((coding, script)) = task.assignment.coding().zip(script.as_ref()) else {
-            return self.asked.take().is_some();
+            return self.timer.take().is_some();
         };
-        self.asked = Some(Timeout::new(0, move || link.send_message(Msg::Judge)));
+        self.timer = Some(Timeout::new(0, move || link.send_message(Msg::Judge)));
         let (judge, judging) =
             self.running.get_or_insert_with(|| (Judge::new(coding, &[]), Judging::new(script.clone())));
         let Some(judged) = judge.advance(judging, STEPS) else { return false };
@@ -91,13 +91,13 @@ impl Component for Tests {
         };
         // Leaving the editor at the press would clear the results, and move the button from under the click.
         let onmousedown = |event: yew::MouseEvent| event.prevent_default();
-        let label = if self.asked.is_some() { Text::CodeRunning } else { Text::CodeRun };
+        let label = if self.timer.is_some() { Text::CodeRunning } else { Text::CodeRun };
         html! {
             <section class="desk-result code-tests" data-testid="exercise" aria-label={scene.translate(Text::TaskTitle)}>
                 <header>
                     <h3>{ title }</h3>
                     <button class="plain main" id="run-tests" data-testid="run-tests" {onmousedown} aria-disabled={script.is_none().to_string()}
-                        onclick={cx.link().callback(|_| Msg::Ask)}>{ scene.translate(label) }</button>
+                        onclick={cx.link().callback(|_| Msg::RunTests)}>{ scene.translate(label) }</button>
                 </header>
                 <ol class="goals">{ for file.tests.iter().enumerate().map(|(place, test)| line(scene, test, self.judged.get(place))) }</ol>
                 <div role="status" data-testid="tests-result">{ script.as_ref().map(|script| self.result(scene, script)) }</div>
@@ -135,7 +135,7 @@ impl Tests {
             <div class="solved">
                 <p><strong>{ scene.translate(Text::CodeSolved) }</strong></p>
                 <button class="plain boxed" data-testid="copy-script" onclick={copy}>{ scene.translate(Text::CodeCopy) }</button>
-                { scene.ui.writing.as_ref().map(|writing| super::download(scene, writing)) }
+                { scene.ui.editor.as_ref().map(|writing| super::download(scene, writing)) }
             </div>
         }
     }

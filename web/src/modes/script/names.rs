@@ -1,9 +1,9 @@
 //! What a script can use: its sliders, and the names of its role with their present values.
 
 use crate::state::script::ScriptRequest;
-use crate::state::{Command, Scene, when};
+use crate::state::{Command, Scene, filter_callback};
 use switchyard::script::{Role, Slider};
-use switchyard_picture::numbers::short;
+use switchyard_picture::numbers::format_trimmed;
 use switchyard_picture::text::{Text, name_help};
 use web_sys::HtmlInputElement;
 use yew::{Html, InputEvent, TargetCast, html};
@@ -22,7 +22,7 @@ const OPTIONAL: [(&str, Text); 4] = [
 pub fn sliders(scene: &Scene, sliders: &[Slider]) -> Html {
     let one = |slider: &Slider| {
         let name = slider.name.clone();
-        let oninput = when(&scene.emit, move |event: InputEvent| {
+        let oninput = filter_callback(&scene.emit, move |event: InputEvent| {
             let value = event.target_dyn_into::<HtmlInputElement>()?.value().parse().ok()?;
             Some(Command::Script(ScriptRequest::Slide(name.clone(), value)))
         });
@@ -34,7 +34,7 @@ pub fn sliders(scene: &Scene, sliders: &[Slider]) -> Html {
             <label key={slider.name.clone()} class="desk-slider">
                 <code>{ &slider.name }</code>
                 <input type="range" {min} {max} {step} {value} data-testid={format!("slider-{}", slider.name)} {oninput} />
-                <b aria-hidden="true">{ short(slider.value, 4) }</b>
+                <b aria-hidden="true">{ format_trimmed(slider.value, 4) }</b>
             </label>
         }
     };
@@ -54,7 +54,7 @@ pub fn names(scene: &Scene, role: Role, sliders: &[Slider]) -> Html {
         row(name.name, name_help(scene.ui.lang, &name), value)
     });
     let declared =
-        sliders.iter().map(|it| row(&it.name, scene.translate(Text::ScriptSlider), Some(short(it.value, 4))));
+        sliders.iter().map(|it| row(&it.name, scene.translate(Text::ScriptSlider), Some(format_trimmed(it.value, 4))));
     let optional = role.functions().iter().filter_map(|(name, arguments)| {
         let help = OPTIONAL.iter().find(|(known, _)| known == name)?.1;
         Some(row(&format!("fn {name}({})", arguments.join(", ")), scene.translate(help), None))

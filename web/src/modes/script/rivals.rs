@@ -6,14 +6,14 @@ use crate::widgets::icons::icon;
 use gloo_timers::callback::Timeout;
 use switchyard::clock::Time;
 use switchyard::script::Role;
-use switchyard_picture::numbers::{decimal, short};
+use switchyard_picture::numbers::{format_decimal, format_trimmed};
 use switchyard_picture::script::rivals::{Bar, Measure, Outcome, Rivals, Row, ScheduleAuthor, measures};
-use switchyard_picture::script::verdict::shown;
+use switchyard_picture::script::verdict::format_value;
 use switchyard_picture::text::Text;
 use yew::{Component, Context, Html, Properties, classes, html};
 
 /// How long a turn takes, in milliseconds.
-const TURN_MS: f64 = 12.0;
+const SLICE_MS: f64 = 12.0;
 
 #[derive(PartialEq, Properties)]
 pub struct Props {
@@ -24,7 +24,7 @@ pub struct Props {
 pub struct Comparison {
     /// `None` until a script is in force.
     rivals: Option<Rivals>,
-    turn: Option<Timeout>,
+    timer: Option<Timeout>,
 }
 
 impl Component for Comparison {
@@ -32,14 +32,14 @@ impl Component for Comparison {
     type Properties = Props;
 
     fn create(cx: &Context<Self>) -> Self {
-        let mut new = Self { rivals: None, turn: None };
+        let mut new = Self { rivals: None, timer: None };
         new.begin(cx);
         new
     }
 
     fn update(&mut self, cx: &Context<Self>, (): ()) -> bool {
         self.work(cx);
-        self.turn.is_none()
+        self.timer.is_none()
     }
 
     fn changed(&mut self, cx: &Context<Self>, old: &Props) -> bool {
@@ -76,8 +76,8 @@ impl Comparison {
 
     fn work(&mut self, cx: &Context<Self>) {
         let (began, link) = (browser::now_ms(), cx.link().clone());
-        let is_done = self.rivals.as_mut().is_none_or(|rivals| rivals.work(|| browser::now_ms() - began > TURN_MS));
-        self.turn = (!is_done).then(|| Timeout::new(0, move || link.send_message(())));
+        let is_done = self.rivals.as_mut().is_none_or(|rivals| rivals.work(|| browser::now_ms() - began > SLICE_MS));
+        self.timer = (!is_done).then(|| Timeout::new(0, move || link.send_message(())));
     }
 }
 
@@ -89,22 +89,22 @@ fn table(scene: &Scene, rivals: &Rivals) -> Html {
     let end = rivals.rows.iter().flat_map(bars).map(|bar| bar.end).max();
     let line = |(place, row): (usize, &Row)| {
         let note = match rivals.shortfall(row) {
-            Some(work) => Some(scene.fill(Text::RivalShort, &[&short(work.undone, 0)])),
-            None => (row.who == ScheduleAuthor::Optimum).then(|| scene.translate(Text::RivalOptimumNote).to_owned()),
+            Some(work) => Some(scene.fill(Text::RivalShort, &[&format_trimmed(work.undone, 0)])),
+            None => (row.author == ScheduleAuthor::Optimum).then(|| scene.translate(Text::RivalOptimumNote).to_owned()),
         };
         let cell = |(column, measure): (usize, &Measure)| {
             let is_best = rivals.is_best(row, column);
             let lacking = if row.outcome.is_some() { "–" } else { "…" };
             html! {
                 <td class={classes!("rival-value", is_best.then_some("good"))} data-testid={format!("rival-{place}-{column}")}>
-                    { row.value(column).map_or_else(|| lacking.to_owned(), |value| shown(measure, value)) }
+                    { row.value(column).map_or_else(|| lacking.to_owned(), |value| format_value(measure, value)) }
                     if is_best { <span class="unseen">{ scene.translate(Text::BestOfLanes) }</span> }
                 </td>
             }
         };
         html! {
-            <tr class={classes!((row.who == ScheduleAuthor::Own).then_some("own"))}>
-                <th scope="row">{ row.who.name(rivals.role, scene.ui.lang) }if let Some(note) = note { { " " }<small>{ note }</small> }</th>
+            <tr class={classes!((row.author == ScheduleAuthor::Own).then_some("own"))}>
+                <th scope="row">{ row.author.name(rivals.role, scene.ui.lang) }if let Some(note) = note { { " " }<small>{ note }</small> }</th>
                 if let Some(end) = end { <td class="rival-order">{ strip(bars(row), end) }</td> }
                 { for measures(rivals.role).iter().enumerate().map(cell) }
             </tr>
@@ -124,7 +124,7 @@ fn table(scene: &Scene, rivals: &Rivals) -> Html {
 
 /// A schedule in one line, in the colours that the picture gives its tasks.
 fn strip(bars: &[Bar], end: Time) -> Html {
-    let percent = |micros: u64| decimal(100.0 * micros as f64 / end.0.max(1) as f64, 2);
+    let percent = |micros: u64| format_decimal(100.0 * micros as f64 / end.0.max(1) as f64, 2);
     let mut sorted: Vec<_> = bars.iter().collect();
     switchyard::order::sort_by_key(&mut sorted, |bar| (bar.start.0, 0));
     let one = |bar: &Bar| {

@@ -1,23 +1,23 @@
 //! A graph with its lines: a box for each task, with its name where there is room for names.
 
-use super::{Mark, Props, State, fitted, room};
+use super::{Mark, Props, State, available_size, truncate_middle};
 use crate::browser;
 use switchyard::view::VertexView;
-use switchyard_picture::layout::layers::{Item, Layers, Place, Sizes};
+use switchyard_picture::layout::layers::{Item, Layers, Position, Sizes};
 use switchyard_picture::text;
 use yew::{Html, KeyboardEvent, classes, html};
 
 /// A box with a name in it.
-const NAMED: Sizes = Sizes { cell: (152, 28), between: 34, gap: 5, lane: 10, rows: 4, down: false };
+const NAMED: Sizes = Sizes { cell: (152, 28), layer_gap: 34, gap: 5, lane: 10, rows: 4, is_vertical: false };
 /// One below another has no room for its node.
-const BELOW: Sizes = Sizes { cell: (112, 28), between: 30, down: true, ..NAMED };
+const BELOW: Sizes = Sizes { cell: (112, 28), layer_gap: 30, is_vertical: true, ..NAMED };
 /// One without a name.
-const BARE: Sizes = Sizes { cell: (20, 20), between: 40, gap: 4, lane: 7, rows: 6, down: false };
+const BARE: Sizes = Sizes { cell: (20, 20), layer_gap: 40, gap: 4, lane: 7, rows: 6, is_vertical: false };
 /// How much larger a picture with names may become before one without is better.
-const NAMES_ARE_WORTH: f64 = 2.2;
+const NAMED_GROWTH_MAX: f64 = 2.2;
 /// Characters of a task's name, and of a node's.
-const NAME: usize = 9;
-const NODE: usize = 6;
+const TASK_NAME_MAX: usize = 9;
+const NODE_NAME_MAX: usize = 6;
 
 /// Where everything stands.
 pub(super) struct Boxes {
@@ -31,14 +31,14 @@ pub(super) struct Boxes {
 impl Boxes {
     /// Of the ways to draw a graph the one that fits its room best.
     pub fn of(vertices: &[VertexView], items: &[Item], narrow: bool) -> Self {
-        let (width, height) = room(narrow);
+        let (width, height) = available_size(narrow);
         let layout = |(sizes, named): (Sizes, bool)| {
             let layers = Layers::of(items, sizes);
             let over = f64::from(layers.width) / f64::from(width);
             let over = over.max(f64::from(layers.height) / f64::from(height)).max(1.0);
-            (if named { over } else { over * NAMES_ARE_WORTH }, layers, sizes.cell, named)
+            (if named { over } else { over * NAMED_GROWTH_MAX }, layers, sizes.cell, named)
         };
-        let ways = [(NAMED, true), (BELOW, true), (BARE, false), (Sizes { down: true, ..BARE }, false)];
+        let ways = [(NAMED, true), (BELOW, true), (BARE, false), (Sizes { is_vertical: true, ..BARE }, false)];
         let best = ways.into_iter().map(layout).min_by(|a, b| a.0.total_cmp(&b.0));
         let (_, layers, cell, named) = best.expect("there are four ways");
         let mut path: Vec<usize> = (0..vertices.len()).filter(|place| vertices[*place].critical).collect();
@@ -53,7 +53,7 @@ impl Boxes {
         html! {
             <div class="graph-picture" role="group" aria-label={props.lang.translate(text::Text::GraphHint)}>
                 <svg width={self.layers.width.to_string()} height={self.layers.height.to_string()}>
-                    { for [(false, false), (false, true), (true, false), (true, true)].map(|kind| self.ties(props, kind)) }
+                    { for [(false, false), (false, true), (true, false), (true, true)].map(|kind| self.edges(props, kind)) }
                     { for (0..props.marks.len()).map(|place| self.vertex(props, place, aim)) }
                 </svg>
             </div>
@@ -61,7 +61,7 @@ impl Boxes {
     }
 
     /// All lines of one kind as one path: on the critical path or not, open or met.
-    fn ties(&self, props: &Props, (critical, met): (bool, bool)) -> Html {
+    fn edges(&self, props: &Props, (critical, met): (bool, bool)) -> Html {
         let lines = self.layers.lines().zip(&self.critical);
         let wanted =
             lines.filter(|(line, way)| **way == critical && (props.marks[line.from].state == State::Done) == met);
@@ -72,9 +72,9 @@ impl Boxes {
     }
 
     fn vertex(&self, props: &Props, place: usize, aim: usize) -> Html {
-        let Some(Place { x, y }) = self.layers.place(place) else { return html! {} };
+        let Some(Position { x, y }) = self.layers.position(place) else { return html! {} };
         let (vertex, mark) = (&props.plan.vertices[place], &props.marks[place]);
-        let (state, ..) = mark.state.shown();
+        let (state, ..) = mark.state.appearance();
         let chosen = props.chosen == Some(place);
         let class = classes!(
             "vertex",
@@ -100,7 +100,7 @@ impl Boxes {
     }
 
     fn inside(&self, props: &Props, place: usize, mark: &Mark) -> Html {
-        let (_, sign, _) = mark.state.shown();
+        let (_, sign, _) = mark.state.appearance();
         let (width, height) = self.cell;
         if !self.named {
             return html! { <text class="tick" x={(width / 2).to_string()} y={(height / 2 + 4).to_string()} aria-hidden="true">{ sign }</text> };
@@ -109,9 +109,9 @@ impl Boxes {
         html! {
             <>
                 <text class="tick" x="13" y={baseline.clone()} aria-hidden="true">{ sign }</text>
-                <text class="name" x="24" y={baseline.clone()}>{ fitted(&props.plan.vertices[place].name, NAME) }</text>{ " " }
+                <text class="name" x="24" y={baseline.clone()}>{ truncate_middle(&props.plan.vertices[place].name, TASK_NAME_MAX) }</text>{ " " }
                 if let Some(node) = props.node(mark).filter(|_| width > BELOW.cell.0) {
-                    <text class="node" x={(width - 8).to_string()} y={baseline}>{ fitted(node, NODE) }</text>
+                    <text class="node" x={(width - 8).to_string()} y={baseline}>{ truncate_middle(node, NODE_NAME_MAX) }</text>
                 }
             </>
         }

@@ -1,7 +1,7 @@
 //! A graph too large for lines: a square for each task, in columns for each level. Beyond some thousands a square stands
 //! for several tasks of a level, and shows one that runs, or else the one that is least far.
 
-use super::{Mark, Props, State, room};
+use super::{Mark, Props, State, available_size};
 use crate::state::{Command, Selected};
 use std::collections::BTreeMap;
 use std::ops::Range;
@@ -12,13 +12,13 @@ use web_sys::Element;
 use yew::{Html, MouseEvent, classes, html};
 
 /// The most squares, and the most levels that stand apart.
-const SQUARES: usize = 5_000;
-const BANDS: usize = 250;
+const SQUARES_MAX: usize = 5_000;
+const BANDS_MAX: usize = 250;
 /// Between squares, and more between levels.
 const GAP: u32 = 2;
-const APART: u32 = 7;
+const LEVEL_GAP: u32 = 7;
 /// Running tasks that are named below.
-const NAMED: usize = 12;
+const NAMED_MAX: usize = 12;
 
 /// Where everything stands.
 pub(super) struct Squares {
@@ -35,7 +35,7 @@ struct Cell {
     x: u32,
     y: u32,
     /// Whom it stands for, among `order`.
-    of: Range<usize>,
+    range: Range<usize>,
 }
 
 impl Squares {
@@ -46,13 +46,13 @@ impl Squares {
             2_001..=4_000 => 6,
             _ => 5,
         };
-        let tall = room(narrow).1 - 44;
+        let tall = available_size(narrow).1 - 44;
         let rows = (tall / (side + GAP)).max(1) as usize;
         let mut order: Vec<usize> = (0..vertices.len()).collect();
         order.sort_by_key(|place| (vertices[*place].level, *place));
         let levels = vertices.iter().map(|vertex| vertex.level as usize + 1).max().unwrap_or(1);
-        let band = |place: usize| vertices[place].level as usize / levels.div_ceil(BANDS);
-        let each = vertices.len().div_ceil(SQUARES).max(1);
+        let band = |place: usize| vertices[place].level as usize / levels.div_ceil(BANDS_MAX);
+        let each = vertices.len().div_ceil(SQUARES_MAX).max(1);
         let (mut cells, mut x, mut start) = (Vec::new(), GAP, 0);
         while start < order.len() {
             let same = order[start..].iter().take_while(|place| band(**place) == band(order[start])).count();
@@ -63,10 +63,10 @@ impl Squares {
                 cells.push(Cell {
                     x: x + column * (side + GAP),
                     y: GAP + row * (side + GAP),
-                    of: first..(first + each).min(start + same),
+                    range: first..(first + each).min(start + same),
                 });
             }
-            x += squares.div_ceil(rows) as u32 * (side + GAP) + APART;
+            x += squares.div_ceil(rows) as u32 * (side + GAP) + LEVEL_GAP;
             start += same;
         }
         let height = cells.iter().map(|cell| cell.y + side + GAP).max().unwrap_or(0);
@@ -81,7 +81,7 @@ impl Squares {
                 let Some(svg) = target.and_then(|target| target.closest("svg").ok().flatten()) else { return };
                 let corner = svg.get_bounding_client_rect();
                 let at = (f64::from(event.client_x()) - corner.left(), f64::from(event.client_y()) - corner.top());
-                if let super::Drawn::Squares(squares) = &props.plan.picture
+                if let super::GraphLayout::Squares(squares) = &props.plan.picture
                     && let Some(place) = squares.hit(at, &props.marks)
                 {
                     props.on_select(place);
@@ -94,7 +94,7 @@ impl Squares {
                 <svg width={self.width.to_string()} height={self.height.to_string()} role="img" {onclick}
                     aria-label={props.lang.translate(Text::GraphSquares)} data-testid="graph-squares">
                     { for self.paths(props).into_iter().map(|((state, class), data)| html! {
-                        <path class={classes!("squares", state.shown().0, format!("c-{class}"))} d={data} />
+                        <path class={classes!("squares", state.appearance().0, format!("c-{class}"))} d={data} />
                     }) }
                     if let Some(cell) = ring {
                         <rect class="squares-ring" x={(cell.x - 1).to_string()} y={(cell.y - 1).to_string()} rx="2"
@@ -110,7 +110,7 @@ impl Squares {
     fn paths(&self, props: &Props) -> BTreeMap<(State, u16), String> {
         let mut paths: BTreeMap<(State, u16), String> = BTreeMap::new();
         for cell in &self.cells {
-            let place = self.shown(cell, &props.marks);
+            let place = self.shown_task(cell, &props.marks);
             let look = (props.marks[place].state, props.plan.vertices[place].class.0 % 8);
             let side = self.side;
             paths.entry(look).or_default().push_str(&format!("M{} {}h{side}v{side}h-{side}z", cell.x, cell.y));
@@ -119,8 +119,8 @@ impl Squares {
     }
 
     /// The task that a square shows.
-    fn shown(&self, cell: &Cell, marks: &[Mark]) -> usize {
-        let of = &self.order[cell.of.clone()];
+    fn shown_task(&self, cell: &Cell, marks: &[Mark]) -> usize {
+        let of = &self.order[cell.range.clone()];
         let runs = of.iter().find(|place| marks[**place].state == State::Runs);
         *runs.or_else(|| of.iter().min_by_key(|place| marks[**place].state)).unwrap_or(&0)
     }
@@ -129,19 +129,19 @@ impl Squares {
     fn hit(&self, (x, y): (f64, f64), marks: &[Mark]) -> Option<usize> {
         let within = |at: f64, from: u32| at >= f64::from(from) && at < f64::from(from + self.side + GAP);
         let cell = self.cells.iter().find(|cell| within(x, cell.x) && within(y, cell.y))?;
-        Some(self.shown(cell, marks))
+        Some(self.shown_task(cell, marks))
     }
 
     fn cell_of(&self, vertex: usize) -> Option<&Cell> {
         let at = self.order.iter().position(|place| *place == vertex)?;
-        self.cells.iter().find(|cell| cell.of.contains(&at))
+        self.cells.iter().find(|cell| cell.range.contains(&at))
     }
 }
 
 /// What runs now, by name: for the keyboard, and for readers who see no squares.
 fn running(props: &Props) -> Html {
     let all = || props.marks.iter().enumerate().filter(|(_, mark)| mark.state == State::Runs);
-    let more = all().count().saturating_sub(NAMED);
+    let more = all().count().saturating_sub(NAMED_MAX);
     let button = |(place, mark): (usize, &Mark)| {
         let task = mark.task?;
         let onclick = props.emit.reform(move |_| Command::Select(Selected::Task(task)));
@@ -151,7 +151,7 @@ fn running(props: &Props) -> Html {
     };
     html! {
         <ul class="graph-running" aria-label={props.lang.translate(Text::GraphRuns)}>
-            { for all().take(NAMED).filter_map(button) }
+            { for all().take(NAMED_MAX).filter_map(button) }
             if more > 0 { <li class="soft">{ props.lang.fill(Text::AndMore, &[&more.to_string()]) }</li> }
         </ul>
     }
@@ -196,14 +196,14 @@ mod tests {
     #[test]
     fn many_tasks_share_squares_and_the_one_that_runs_is_shown() {
         let many = Squares::of(&vertices(&[0; 12_000]), false);
-        assert!(many.cells.len() <= SQUARES);
-        assert_eq!(many.cells.iter().map(|cell| cell.of.len()).sum::<usize>(), 12_000);
+        assert!(many.cells.len() <= SQUARES_MAX);
+        assert_eq!(many.cells.iter().map(|cell| cell.range.len()).sum::<usize>(), 12_000);
         let mut states = [State::Done; 12_000];
-        assert_eq!(many.shown(&many.cells[0], &marks(&states)), 0);
+        assert_eq!(many.shown_task(&many.cells[0], &marks(&states)), 0);
         states[1] = State::Held;
-        assert_eq!(many.shown(&many.cells[0], &marks(&states)), 1);
+        assert_eq!(many.shown_task(&many.cells[0], &marks(&states)), 1);
         states[2] = State::Runs;
-        assert_eq!(many.shown(&many.cells[0], &marks(&states)), 2);
+        assert_eq!(many.shown_task(&many.cells[0], &marks(&states)), 2);
         let deep: Vec<u32> = (0..9_000).collect();
         assert!(Squares::of(&vertices(&deep), false).cells.len() <= 9_000);
         assert!(Squares::of(&[], false).cells.is_empty());

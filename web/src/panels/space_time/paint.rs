@@ -25,10 +25,10 @@ pub struct Picture<'a> {
     pub window: Window,
     pub now: Time,
     /// How far the run is known.
-    pub known: Time,
+    pub known_until: Time,
     pub rows: &'a Rows,
     pub marks: &'a Marks,
-    pub stretches: &'a [Interval],
+    pub intervals: &'a [Interval],
     pub trace: &'a Trace,
     /// Classes by task.
     pub classes: &'a [ClassId],
@@ -38,7 +38,7 @@ pub struct Picture<'a> {
     pub picked: Option<Seq>,
     /// What is pointed at, with its causes.
     pub cone: Option<&'a Cone>,
-    pub thread: &'a [Seq],
+    pub chain: &'a [Seq],
 }
 
 /// A canvas with its size in CSS pixels.
@@ -67,18 +67,18 @@ impl Canvas {
     }
 
     /// The height of a lane.
-    pub fn lane(&self, rows: &Rows) -> f64 {
+    pub fn lane_height(&self, rows: &Rows) -> f64 {
         (self.height - AXIS) / rows.owners.len().max(1) as f64
     }
 
     /// The middle of a lane.
     pub fn y(&self, rows: &Rows, row: usize) -> f64 {
-        AXIS + self.lane(rows) * (row as f64 + 0.5)
+        AXIS + self.lane_height(rows) * (row as f64 + 0.5)
     }
 
     /// The place of a moment.
     pub fn x(&self, window: &Window, at: Time) -> f64 {
-        window.share(at) * self.width
+        window.fraction(at) * self.width
     }
 
     /// Paints all of it.
@@ -90,9 +90,9 @@ impl Canvas {
         }
         pen.set_global_alpha(1.0);
         pen.clear_rect(0.0, 0.0, self.width, self.height);
-        self.ground(colours, picture);
-        for stretch in picture.stretches {
-            self.stretch(colours, picture, stretch);
+        self.background(colours, picture);
+        for stretch in picture.intervals {
+            self.interval(colours, picture, stretch);
         }
         if let Some(cone) = picture.cone {
             self.cone(colours, picture, cone);
@@ -101,13 +101,13 @@ impl Canvas {
         for dot in &picture.marks.dots {
             self.dot(colours, picture, dot);
         }
-        self.present(colours, picture);
-        self.thread(colours, picture);
+        self.playhead(colours, picture);
+        self.cause_chain(colours, picture);
     }
 
     /// The time axis, and the lanes under it.
-    fn ground(&self, colours: &Colours, picture: &Picture) {
-        let (pen, lane) = (&self.context, self.lane(picture.rows));
+    fn background(&self, colours: &Colours, picture: &Picture) {
+        let (pen, lane) = (&self.context, self.lane_height(picture.rows));
         if let Some(row) = picture.row {
             self.fill(&colours.accent, 0.09);
             pen.fill_rect(0.0, AXIS + row as f64 * lane, self.width, lane);
@@ -126,7 +126,7 @@ impl Canvas {
         }
         self.stroke((&colours.line, 4, 100, false));
         self.fill(&colours.soft, 1.0);
-        pen.set_font(&format!("11px {}", colours.face));
+        pen.set_font(&format!("11px {}", colours.font_family));
         pen.set_text_align("center");
         pen.set_text_baseline("middle");
         for (at, label) in &labels {
@@ -136,18 +136,18 @@ impl Canvas {
         }
     }
 
-    fn stretch(&self, colours: &Colours, picture: &Picture, stretch: &Interval) {
+    fn interval(&self, colours: &Colours, picture: &Picture, stretch: &Interval) {
         let pen = &self.context;
         let left = self.x(&picture.window, stretch.from).max(-4.0);
         // What has no end yet goes on as far as anything is known.
-        let to = if stretch.to == Time::NEVER { picture.known.max(picture.now) } else { stretch.to };
+        let to = if stretch.to == Time::NEVER { picture.known_until.max(picture.now) } else { stretch.to };
         let right = self.x(&picture.window, to).min(self.width + 4.0);
         if right <= left {
             return;
         }
-        let (lane, y) = (self.lane(picture.rows), self.y(picture.rows, stretch.row));
+        let (lane, y) = (self.lane_height(picture.rows), self.y(picture.rows, stretch.row));
         let bar = |part: f64| pen.fill_rect(left, y - lane * part / 2.0, (right - left).max(1.0), lane * part);
-        match stretch.what {
+        match stretch.state {
             LaneState::Role(term, Role::Leader) => {
                 self.fill(colours.term(term - 1), 0.34);
                 bar(0.78);
@@ -178,7 +178,7 @@ impl Canvas {
 
     /// The causal past and future as a light cone: on each lane everything up to a point, and everything from one on.
     fn cone(&self, colours: &Colours, picture: &Picture, cone: &Cone) {
-        let lane = self.lane(picture.rows);
+        let lane = self.lane_height(picture.rows);
         let mut past = BTreeMap::new();
         let mut future = BTreeMap::new();
         let at = |seq: &Seq| picture.trace.get(*seq).map(|event| event.at);
@@ -208,7 +208,7 @@ impl Canvas {
             if line.lost {
                 crosses.push((ends[2], ends[3]));
             }
-            looks.entry(self.look(colours, picture, line)).or_default().push(ends);
+            looks.entry(self.line_style(colours, picture, line)).or_default().push(ends);
         }
         for (look, ends) in looks {
             self.path(ends.into_iter().map(|[x1, y1, x2, y2]| (x1, y1, x2, y2)));
@@ -231,7 +231,7 @@ impl Canvas {
         [x1, y1, x1 + (x2 - x1) * part, y1 + (y2 - y1) * part]
     }
 
-    fn look<'a>(&self, colours: &'a Colours, picture: &Picture, line: &Line) -> Style<'a> {
+    fn line_style<'a>(&self, colours: &'a Colours, picture: &Picture, line: &Line) -> Style<'a> {
         if let Some(cone) = picture.cone {
             let event = |seq: Seq| picture.trace.get(seq);
             let arrived = line.end.filter(|_| !line.lost);
@@ -245,14 +245,14 @@ impl Canvas {
         }
         let chosen = picture.task.is_some() && line.task == picture.task;
         let faded = picture.task.is_some() && !chosen;
-        let (colour, width, opacity) = match line.what {
+        let (colour, width, opacity) = match line.kind {
             MessageKind::Heartbeat | MessageKind::LeaderBeat | MessageKind::Ack | MessageKind::AppendReply => {
                 (colours.soft.as_str(), 3, 34)
             }
             _ => match line.task.and_then(|task| picture.classes.get(task.index())) {
                 Some(class) => (colours.class(class.0), 5, 85),
                 None => (
-                    term_of(picture.stretches, line)
+                    term_of(picture.intervals, line)
                         .map_or(colours.soft.as_str(), |term| colours.term(term.saturating_sub(1))),
                     5,
                     75,
@@ -293,7 +293,7 @@ impl Canvas {
                 self.fill(class.map_or(&colours.text, |class| colours.class(class.0)), strength);
                 disc(2.5);
             }
-            Weight::Crown => {
+            Weight::Elected => {
                 self.fill(&colours.text, strength);
                 pen.begin_path();
                 for (place, (dx, dy)) in
@@ -311,7 +311,7 @@ impl Canvas {
                 self.path([(x - arm, y - arm, x + arm, y + arm), (x - arm, y + arm, x + arm, y - arm)]);
                 self.stroke((&colours.bad, 11, (strength * 100.0) as u8, false));
             }
-            Weight::Back => {
+            Weight::Recovery => {
                 self.path([(x, y - 5.0, x, y + 5.0)]);
                 self.stroke((&colours.good, 11, (strength * 100.0) as u8, false));
             }
@@ -319,7 +319,7 @@ impl Canvas {
     }
 
     /// What is only known to come is paler, and a line stands where it is now.
-    fn present(&self, colours: &Colours, picture: &Picture) {
+    fn playhead(&self, colours: &Colours, picture: &Picture) {
         let (x, height) = (self.x(&picture.window, picture.now), self.height - AXIS);
         if x < self.width {
             self.fill(&colours.panel, 0.55);
@@ -330,12 +330,12 @@ impl Canvas {
     }
 
     /// The thread of causes, ring by ring, and the event that was picked.
-    fn thread(&self, colours: &Colours, picture: &Picture) {
+    fn cause_chain(&self, colours: &Colours, picture: &Picture) {
         let place = |seq: Seq| {
             let event = picture.trace.get(seq)?;
             Some((self.x(&picture.window, event.at), self.y(picture.rows, picture.rows.of_site(event.site)?)))
         };
-        let points: Vec<_> = picture.thread.iter().filter_map(|seq| place(*seq)).collect();
+        let points: Vec<_> = picture.chain.iter().filter_map(|seq| place(*seq)).collect();
         self.path(points.windows(2).map(|pair| (pair[0].0, pair[0].1, pair[1].0, pair[1].1)));
         self.stroke((&colours.text, 6, 85, false));
         let ring = |(x, y): (f64, f64), radius: f64, look: Style| {

@@ -18,7 +18,7 @@ pub enum ArrowTarget {
     /// To the event before on the same lane.
     Back,
     /// To the next.
-    On,
+    Forward,
     /// To the lane above.
     Up,
     /// To the lane below.
@@ -30,7 +30,7 @@ impl ArrowTarget {
     pub fn of_key(key: &str) -> Option<Self> {
         Some(match key {
             "ArrowLeft" => Self::Back,
-            "ArrowRight" => Self::On,
+            "ArrowRight" => Self::Forward,
             "ArrowUp" => Self::Up,
             "ArrowDown" => Self::Down,
             _ => return None,
@@ -40,7 +40,7 @@ impl ArrowTarget {
 
 impl SpaceTime {
     /// The event under the pointer: one on a lane, else a message, by its end where that is nearer.
-    pub(super) fn at(&self, cx: &Context<Self>, x: f64, y: f64) -> Option<Seq> {
+    pub(super) fn event_at(&self, cx: &Context<Self>, x: f64, y: f64) -> Option<Seq> {
         let canvas = Canvas::of(&self.canvas.cast::<HtmlCanvasElement>()?)?;
         let session = cx.props().frame.session();
         let window = self.window(session.now());
@@ -60,7 +60,7 @@ impl SpaceTime {
     }
 
     /// Where the keyboard begins: at what was picked, else at what happened last.
-    pub(super) fn first_aim(&self, cx: &Context<Self>) -> Option<Seq> {
+    pub(super) fn initial_target(&self, cx: &Context<Self>) -> Option<Seq> {
         let scene = cx.props();
         let (first, end) = self.marks.range;
         let session = scene.frame.session();
@@ -72,7 +72,7 @@ impl SpaceTime {
     pub(super) fn next(&self, cx: &Context<Self>, way: ArrowTarget) -> Option<Seq> {
         let session = cx.props().frame.session();
         let trace = session.trace();
-        let here = trace.get(self.aim.as_ref()?.seq)?;
+        let here = trace.get(self.target.as_ref()?.seq)?;
         let (first, end) = self.marks.range;
         let row = self.rows.of_site(here.site)?;
         let shown = || trace.since(first).take((end.0 - first.0) as usize);
@@ -85,7 +85,9 @@ impl SpaceTime {
             ArrowTarget::Back => {
                 shown().rev().find(|event| event.seq < here.seq && in_row(event, row)).map(|event| event.seq)
             }
-            ArrowTarget::On => shown().find(|event| event.seq > here.seq && in_row(event, row)).map(|event| event.seq),
+            ArrowTarget::Forward => {
+                shown().find(|event| event.seq > here.seq && in_row(event, row)).map(|event| event.seq)
+            }
             ArrowTarget::Up => (0..row).rev().find_map(nearest),
             ArrowTarget::Down => (row + 1..self.rows.owners.len()).find_map(nearest),
         }

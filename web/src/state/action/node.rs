@@ -13,7 +13,7 @@ use switchyard_picture::text::{Lang, Text, TranslateError as _};
 /// The input for the selected worker, when the run would take it.
 pub(super) fn on_worker(s: &ActionContext, input: impl Fn(String) -> Input) -> Result<Command, String> {
     let worker = selected(s)?;
-    allowed(s, input(worker.name.clone()))
+    allowed_command(s, input(worker.name.clone()))
 }
 
 /// The input for the selected worker or control node, when the run would take it.
@@ -26,13 +26,13 @@ pub(super) fn on_node(s: &ActionContext, input: impl Fn(String) -> Input) -> Res
 
 /// The input for the selected control node, when the run would take it.
 pub(super) fn on_replica(s: &ActionContext, input: impl Fn(String) -> Input) -> Result<Command, String> {
-    allowed(s, input(selected_replica(s)?.name.clone()))
+    allowed_command(s, input(selected_replica(s)?.name.clone()))
 }
 
 /// How many writes a disk that lies may owe.
-pub(super) const LIES: u32 = 16;
+pub(super) const UNSYNCED_WRITES: u32 = 16;
 
-pub(super) fn lie(s: &ActionContext, writes: u32) -> Result<Command, String> {
+pub(super) fn lying_disk(s: &ActionContext, writes: u32) -> Result<Command, String> {
     on_replica(s, |node| Input::LyingDisk { node, writes })
 }
 
@@ -40,17 +40,20 @@ pub(super) fn lie(s: &ActionContext, writes: u32) -> Result<Command, String> {
 /// every site.
 pub(super) fn isolate(s: &ActionContext) -> Result<Command, String> {
     if !matches!(s.subject, Selected::Replica(_)) {
-        return allowed(s, Input::Isolate(selected_site(s)?));
+        return allowed_command(s, Input::Isolate(selected_site(s)?));
     }
     let own = selected_replica(s)?;
     let others = s.frame.view.control.iter().filter(|node| node.id != own.id).map(|node| node.name.clone()).collect();
-    allowed(s, Input::Partition(vec![vec![own.name.clone()], others]))
+    allowed_command(s, Input::Partition(vec![vec![own.name.clone()], others]))
 }
 
 /// What the selected site sends is lost, doubled or late from now on.
 pub(super) fn impair(s: &ActionContext) -> Result<Command, String> {
     let (from, to) = (selected_site(s)?, ALL.to_owned());
-    allowed(s, Input::Impair(Impair { from, to, loss: 0.25, duplicate: 0.25, delay: Duration::from_millis(80) }))
+    allowed_command(
+        s,
+        Input::Impair(Impair { from, to, loss: 0.25, duplicate: 0.25, delay: Duration::from_millis(80) }),
+    )
 }
 
 /// What inputs call the selected worker, control node or gateway.
@@ -63,19 +66,19 @@ pub(super) fn selected_site(s: &ActionContext) -> Result<String, String> {
 }
 
 /// Cuts the control nodes into two groups: the leader with the smaller one.
-pub(super) fn halves(s: &ActionContext) -> Result<Command, String> {
+pub(super) fn partition_halves(s: &ActionContext) -> Result<Command, String> {
     let mut names: Vec<_> = s.frame.view.control.iter().map(|node| node.name.clone()).collect();
     if let Some(leader) = s.frame.leader() {
         names.rotate_left(leader.id.index());
     }
     let others = names.split_off(names.len() / 2);
-    allowed(s, Input::Partition(vec![names, others]))
+    allowed_command(s, Input::Partition(vec![names, others]))
 }
 
 pub(super) fn crash_leader(s: &ActionContext) -> Result<Command, String> {
     let leader = s.frame.leader().ok_or_else(|| s.lang.translate(Text::RingNobody).to_owned())?;
     // Each lane has a leader of its own.
-    allowed(s, Input::Crash(if s.frame.protocols.is_empty() { &leader.name } else { LEADER }.to_owned()))
+    allowed_command(s, Input::Crash(if s.frame.protocols.is_empty() { &leader.name } else { LEADER }.to_owned()))
 }
 
 pub(super) fn selected_replica<'a>(s: &ActionContext<'a>) -> Result<&'a ControlView, String> {
@@ -92,7 +95,7 @@ pub(super) fn slow(s: &ActionContext) -> Result<Command, String> {
         Selected::Replica(_) => Slow::control(selected_replica(s)?.name.clone(), Duration::from_millis(20)),
         _ => Slow::worker(selected(s)?.name.clone(), 0.5),
     };
-    allowed(s, Input::Slow(slow))
+    allowed_command(s, Input::Slow(slow))
 }
 
 pub(super) fn full_speed(s: &ActionContext) -> Result<Command, String> {
@@ -103,7 +106,7 @@ pub(super) fn full_speed(s: &ActionContext) -> Result<Command, String> {
     if worker.health != Health::Slow {
         return refuse(s, Text::FastestAlready);
     }
-    allowed(s, Input::Slow(Slow::worker(worker.name.clone(), 1.0)))
+    allowed_command(s, Input::Slow(Slow::worker(worker.name.clone(), 1.0)))
 }
 
 pub(super) fn selected<'a>(s: &ActionContext<'a>) -> Result<&'a WorkerView, String> {
@@ -114,15 +117,15 @@ pub(super) fn selected<'a>(s: &ActionContext<'a>) -> Result<&'a WorkerView, Stri
     worker.ok_or_else(|| s.lang.translate(Text::SelectWorkerFirst).to_owned())
 }
 
-pub(super) fn allowed(s: &ActionContext, input: Input) -> Result<Command, String> {
-    doing(s.frame, s.lang, input)
+pub(super) fn allowed_command(s: &ActionContext, input: Input) -> Result<Command, String> {
+    input_command(s.frame, s.lang, input)
 }
 
 /// The input as a command, where the run takes it now.
 ///
 /// # Errors
 /// Why it does not.
-pub fn doing(frame: &Frame, lang: Lang, input: Input) -> Result<Command, String> {
+pub fn input_command(frame: &Frame, lang: Lang, input: Input) -> Result<Command, String> {
     match frame.session().allows(&input) {
         Ok(()) => Ok(Command::ApplyInput(input)),
         Err(rejected) => Err(lang.translate_error(&rejected.0)),
@@ -143,11 +146,11 @@ pub(super) fn add_worker(s: &ActionContext) -> Result<Command, String> {
         region: like.map(|worker| worker.region_name.clone()).filter(|name| !name.is_empty()),
         ..NodeSpec::default()
     };
-    allowed(s, Input::AddNode(spec))
+    allowed_command(s, Input::AddNode(spec))
 }
 
 /// The members as the leader has them, and the selected control node changed among its voters, all at once.
-pub(super) fn jointly(
+pub(super) fn joint_change(
     s: &ActionContext,
     change: fn(ReplicaSet, &ControlView) -> ReplicaSet,
 ) -> Result<Command, String> {
@@ -159,10 +162,10 @@ pub(super) fn jointly(
         return refuse(s, Text::ChangesNothing);
     }
     let voters = after.iter().map(|id| s.frame.replica_name(id)).collect();
-    allowed(s, Input::SetReplicas { voters, way: ChangeWay::Joint })
+    allowed_command(s, Input::SetReplicas { voters, way: ChangeWay::Joint })
 }
 
 /// One more control node, which learns.
 pub(super) fn add_control(s: &ActionContext) -> Result<Command, String> {
-    allowed(s, Input::AddLearner(format!("n{}", s.frame.view.control.len() + 1)))
+    allowed_command(s, Input::AddLearner(format!("n{}", s.frame.view.control.len() + 1)))
 }

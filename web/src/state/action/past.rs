@@ -7,14 +7,14 @@ use switchyard::session::BranchId;
 use switchyard_picture::text::Text;
 
 pub(super) fn undo(s: &ActionContext) -> Result<Command, String> {
-    match s.frame.deeds[0] {
+    match s.frame.undo_redo[0] {
         Some(_) => Ok(Command::Undo),
         None => Err(s.lang.translate(Text::NothingToUndo).to_owned()),
     }
 }
 
 pub(super) fn redo(s: &ActionContext) -> Result<Command, String> {
-    match s.frame.deeds[1] {
+    match s.frame.undo_redo[1] {
         Some(_) => Ok(Command::Redo),
         None => Err(s.lang.translate(Text::NothingToRedo).to_owned()),
     }
@@ -22,7 +22,7 @@ pub(super) fn redo(s: &ActionContext) -> Result<Command, String> {
 
 /// Compares with the branch that the present one left, or else with the newest other one; a second time, no longer.
 pub(super) fn compare(s: &ActionContext) -> Result<Command, String> {
-    if s.frame.beside.is_some() {
+    if s.frame.compared.is_some() {
         return Ok(Command::Compare(None));
     }
     let other = |branch: &BranchId| *branch != s.frame.branch;
@@ -37,5 +37,5 @@ pub(super) fn compare(s: &ActionContext) -> Result<Command, String> {
 }
 
 pub(super) fn jump(s: &ActionContext, way: Direction) -> Result<Command, String> {
-    Ok(Command::Jump(s.aim, way))
+    Ok(Command::Jump(s.jump_target, way))
 }

@@ -1,6 +1,6 @@
 //! The rules of verbs on services.
 
-use super::node::allowed;
+use super::node::allowed_command;
 use super::{ActionContext, refuse};
 use crate::state::command::Command;
 use crate::state::selection::Selected;
@@ -20,7 +20,7 @@ fn selected_service<'a>(s: &ActionContext<'a>) -> Result<&'a ServiceView, String
 pub(super) fn scale(s: &ActionContext, by: i16) -> Result<Command, String> {
     let service = selected_service(s)?;
     match service.desired.checked_add_signed(by) {
-        Some(replicas) => allowed(s, Input::Scale { service: service.name.clone(), replicas }),
+        Some(replicas) => allowed_command(s, Input::Scale { service: service.name.clone(), replicas }),
         None => refuse(s, Text::NoContainers),
     }
 }
@@ -29,5 +29,5 @@ pub(super) fn scale(s: &ActionContext, by: i16) -> Result<Command, String> {
 pub(super) fn roll_out(s: &ActionContext) -> Result<Command, String> {
     let service = selected_service(s)?;
     let image = Image { name: service.image.clone(), size: 0.0 };
-    allowed(s, Input::Update(Rollout { service: service.name.clone(), image, fails: None }))
+    allowed_command(s, Input::Update(Rollout { service: service.name.clone(), image, fails: None }))
 }

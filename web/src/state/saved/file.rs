@@ -1,16 +1,16 @@
 //! Kept runs as files. One is the text of its link, which the page and the command line open like any link; several are
 //! a list in JSON, each with its name, its moment of saving and its link.
 
-use super::{Entry, NAME_MAX, RUNS_MAX, clipped};
+use super::{Entry, NAME_MAX, RUNS_MAX, truncate};
 use serde::{Deserialize, Serialize};
 use switchyard::import;
 use switchyard::link::RunLink;
-use switchyard_picture::library::{self, OpenError, Opened};
+use switchyard_picture::library::{self, OpenError, OpenResult};
 
 /// The ending of both.
-const ENDING: &str = ".switchyard";
+const EXTENSION: &str = ".switchyard";
 /// The key that a list of runs begins with: no other file of those that are opened has it.
-const MARK: &str = "switchyard-runs";
+const FORMAT_KEY: &str = "switchyard-runs";
 /// The version of the list's format.
 const VERSION: u32 = 1;
 
@@ -50,9 +50,9 @@ pub fn name_of(name: &str) -> String {
         '/' | '\\' | ':' | '*' | '?' | '"' | '<' | '>' | '|' => '-',
         letter => letter,
     });
-    let plain = clipped(&plain.collect::<String>(), NAME_MAX);
+    let plain = truncate(&plain.collect::<String>(), NAME_MAX);
     let plain = plain.trim_matches(['.', ' ']);
-    format!("{}{ENDING}", if plain.is_empty() { "run" } else { plain })
+    format!("{}{EXTENSION}", if plain.is_empty() { "run" } else { plain })
 }
 
 /// Several runs and their links as one file.
@@ -69,7 +69,9 @@ pub fn list(runs: &[(Entry, String)]) -> String {
 /// True when these bytes look like a list of runs.
 pub fn is_list(bytes: &[u8]) -> bool {
     let head = import::text(&bytes[..bytes.len().min(200)]).unwrap_or_default();
-    head.trim_start().strip_prefix('{').is_some_and(|rest| rest.trim_start().trim_start_matches('"').starts_with(MARK))
+    head.trim_start()
+        .strip_prefix('{')
+        .is_some_and(|rest| rest.trim_start().trim_start_matches('"').starts_with(FORMAT_KEY))
 }
 
 /// The runs of a file, and in sentences what of it cannot be read.
@@ -78,14 +80,14 @@ pub type Runs = (Vec<ImportedRun>, Vec<String>);
 /// Those of a list or a link; `None` for another file.
 pub fn read_links(name: &str, bytes: &[u8]) -> Option<Runs> {
     if is_list(bytes) {
-        return Some(about(name, read_list(bytes)));
+        return Some(prefix_problems(name, read_list(bytes)));
     }
-    let run = followed(stem(name), None, &library::link_in(bytes)?);
-    Some(about(name, run.map(|run| (vec![run], Vec::new()))))
+    let run = decode_run(stem(name), None, &library::link_in(bytes)?);
+    Some(prefix_problems(name, run.map(|run| (vec![run], Vec::new()))))
 }
 
 /// The run of a scenario in any format that is opened elsewhere.
-pub fn of_scenario(name: &str, opened: Opened) -> Runs {
+pub fn of_scenario(name: &str, opened: OpenResult) -> Runs {
     let run = opened.map(|contents| {
         let link = RunLink::to(contents.config);
         (vec![ImportedRun { name: stem(name).to_owned(), saved_ms: None, text: link.encode(), link }], Vec::new())
@@ -94,14 +96,14 @@ pub fn of_scenario(name: &str, opened: Opened) -> Runs {
         "" => refusal.message,
         path => format!("{path}: {}", refusal.message),
     };
-    about(name, run.map_err(told))
+    prefix_problems(name, run.map_err(told))
 }
 
 fn stem(name: &str) -> &str {
-    name.strip_suffix(ENDING).or_else(|| Some(name.rsplit_once('.')?.0)).unwrap_or(name)
+    name.strip_suffix(EXTENSION).or_else(|| Some(name.rsplit_once('.')?.0)).unwrap_or(name)
 }
 
-fn about(name: &str, read: Result<Runs, String>) -> Runs {
+fn prefix_problems(name: &str, read: Result<Runs, String>) -> Runs {
     let (runs, problems) = read.unwrap_or_else(|problem| (Vec::new(), vec![problem]));
     (runs, problems.iter().map(|problem| format!("{name}: {problem}")).collect())
 }
@@ -110,12 +112,12 @@ fn read_list(bytes: &[u8]) -> Result<Runs, String> {
     let text = import::text(bytes).map_err(|error| error.to_string())?;
     let list: List = serde_json::from_str(&text).map_err(|error| error.to_string())?;
     if list.version != VERSION {
-        return Err(format!("{MARK}: {} was written by another version: expected {VERSION}", list.version));
+        return Err(format!("{FORMAT_KEY}: {} was written by another version: expected {VERSION}", list.version));
     }
     let (runs, more) = list.runs.split_at(list.runs.len().min(RUNS_MAX));
     let (mut brought, mut problems) = (Vec::new(), Vec::new());
     for run in runs {
-        match followed(&run.name, Some(run.saved_ms), &run.link) {
+        match decode_run(&run.name, Some(run.saved_ms), &run.link) {
             Ok(run) => brought.push(run),
             Err(problem) => problems.push(format!("{:?}: {problem}", switchyard::hint::short(&run.name))),
         }
@@ -126,7 +128,7 @@ fn read_list(bytes: &[u8]) -> Result<Runs, String> {
     Ok((brought, problems))
 }
 
-fn followed(name: &str, saved_ms: Option<u64>, text: &str) -> Result<ImportedRun, String> {
+fn decode_run(name: &str, saved_ms: Option<u64>, text: &str) -> Result<ImportedRun, String> {
     let link = RunLink::decode(text).map_err(|error| error.to_string())?;
     let text = text.trim().rsplit('#').next().unwrap_or_default().to_owned();
     Ok(ImportedRun { name: name.to_owned(), saved_ms, link, text })

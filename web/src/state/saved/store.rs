@@ -29,11 +29,11 @@ pub enum StorageError {
     /// There is no room.
     Full,
     /// As many are saved as may be.
-    Many,
+    TooMany,
     /// The run makes a text of so many characters.
-    Long(usize),
+    TooLong(usize),
     /// It is not there any more.
-    Gone,
+    NotFound,
     /// Anything else, in the browser's words.
     Failed(String),
 }
@@ -44,9 +44,9 @@ impl StorageError {
         match self {
             Self::Forbidden => lang.translate(Text::StoreForbidden).to_owned(),
             Self::Full => lang.translate(Text::StoreFull).to_owned(),
-            Self::Many => lang.fill(Text::StoreMany, &[&RUNS_MAX.to_string()]),
-            Self::Long(length) => lang.fill(Text::StoreLong, &[&length.to_string(), &LINK_LIMIT.to_string()]),
-            Self::Gone => lang.translate(Text::StoreGone).to_owned(),
+            Self::TooMany => lang.fill(Text::StoreMany, &[&RUNS_MAX.to_string()]),
+            Self::TooLong(length) => lang.fill(Text::StoreLong, &[&length.to_string(), &LINK_LIMIT.to_string()]),
+            Self::NotFound => lang.translate(Text::StoreGone).to_owned(),
             Self::Failed(words) => lang.fill(Text::StoreFailed, &[words]),
         }
     }
@@ -81,7 +81,7 @@ pub struct Listing {
     /// The newest first.
     pub entries: Vec<Entry>,
     /// How many could not be read.
-    pub unread: usize,
+    pub unreadable_count: usize,
 }
 
 /// Milliseconds since 1970.
@@ -105,9 +105,9 @@ pub async fn entries() -> Result<Listing, StorageError> {
     database.close();
     let mut listing = Listing::default();
     for value in values {
-        match value.as_string().as_deref().and_then(Entry::read) {
+        match value.as_string().as_deref().and_then(Entry::parse) {
             Some(entry) => listing.entries.push(entry),
-            None => listing.unread += 1,
+            None => listing.unreadable_count += 1,
         }
     }
     listing.entries.sort_by(|a, b| (b.kept_ms, &b.id).cmp(&(a.kept_ms, &a.id)));
@@ -123,7 +123,7 @@ pub async fn link(id: &str) -> Result<String, StorageError> {
     let transaction = database.transaction(&[LINKS], TransactionMode::ReadOnly)?;
     let value = transaction.object_store(LINKS)?.get(JsValue::from_str(id))?.await?;
     database.close();
-    value.and_then(|value| value.as_string()).ok_or(StorageError::Gone)
+    value.and_then(|value| value.as_string()).ok_or(StorageError::NotFound)
 }
 
 /// Keeps runs, or what has changed of them: an entry without a link keeps the link that it has.
@@ -131,10 +131,10 @@ pub async fn link(id: &str) -> Result<String, StorageError> {
 /// # Errors
 /// What the browser has against it; then nothing has changed.
 pub async fn put(runs: &[(Entry, Option<&str>)]) -> Result<(), StorageError> {
-    change(|entries, links| {
+    transact(|entries, links| {
         for (entry, link) in runs {
             let id = JsValue::from_str(&entry.id);
-            entries.put(&JsValue::from_str(&entry.written()), Some(&id))?;
+            entries.put(&JsValue::from_str(&entry.serialise()), Some(&id))?;
             if let Some(link) = link {
                 links.put(&JsValue::from_str(link), Some(&id))?;
             }
@@ -149,7 +149,7 @@ pub async fn put(runs: &[(Entry, Option<&str>)]) -> Result<(), StorageError> {
 /// # Errors
 /// What the browser has against it.
 pub async fn delete(ids: &[String]) -> Result<(), StorageError> {
-    change(|entries, links| {
+    transact(|entries, links| {
         for id in ids {
             let id = JsValue::from_str(id);
             entries.delete(id.clone())?;
@@ -166,11 +166,11 @@ pub async fn delete(ids: &[String]) -> Result<(), StorageError> {
 /// Why it was not saved.
 pub async fn save(link: &RunLink, text: &str, name: &str) -> Result<String, StorageError> {
     if text.len() > LINK_LIMIT {
-        return Err(StorageError::Long(text.len()));
+        return Err(StorageError::TooLong(text.len()));
     }
     let known = entries().await?.entries;
     if known.iter().filter(|entry| entry.left.is_none()).count() >= RUNS_MAX {
-        return Err(StorageError::Many);
+        return Err(StorageError::TooMany);
     }
     let entry = Entry::of(link, new_id(), &free_name(name, &known), now_ms());
     let name = entry.name.clone();
@@ -199,7 +199,7 @@ pub async fn import_runs(runs: Vec<ImportedRun>) -> Result<usize, StorageError> 
         }
     }
     if known.len() + fresh.len() > RUNS_MAX {
-        return Err(StorageError::Many);
+        return Err(StorageError::TooMany);
     }
     for (entry, _) in &mut fresh {
         entry.name = free_name(&entry.name, &known);
@@ -225,7 +225,7 @@ async fn open() -> Result<Database, StorageError> {
 }
 
 /// A change that is made as a whole or not at all.
-async fn change(ask: impl FnOnce(&ObjectStore, &ObjectStore) -> Result<(), Error>) -> Result<(), StorageError> {
+async fn transact(ask: impl FnOnce(&ObjectStore, &ObjectStore) -> Result<(), Error>) -> Result<(), StorageError> {
     let database = open().await?;
     let transaction = database.transaction(&[ENTRIES, LINKS], TransactionMode::ReadWrite)?;
     let (entries, links) = (transaction.object_store(ENTRIES)?, transaction.object_store(LINKS)?);
@@ -236,13 +236,13 @@ async fn change(ask: impl FnOnce(&ObjectStore, &ObjectStore) -> Result<(), Error
     match (result, entries.transaction().error()) {
         (Ok(TransactionResult::Committed), _) => Ok(()),
         (_, Some(exception)) => Err(StorageError::of(&exception)),
-        (Err(error), None) => Err(refused(&error)),
+        (Err(error), None) => Err(storage_error(&error)),
         (Ok(TransactionResult::Aborted), None) => Err(StorageError::Failed("aborted".to_owned())),
     }
 }
 
 /// A request that fails tells its transaction, in whose stead the library meets the request.
-fn refused(error: &Error) -> StorageError {
+fn storage_error(error: &Error) -> StorageError {
     let exception = match error {
         Error::UnexpectedJsType(_, request) => {
             request.dyn_ref::<web_sys::IdbRequest>().and_then(|request| request.error().ok().flatten())

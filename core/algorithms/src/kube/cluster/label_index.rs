@@ -43,13 +43,13 @@ impl LabelIndex {
 
     /// The templates that a selector may match, ascending.
     pub(super) fn candidates(&self, selector: &Selector) -> &[TemplateId] {
-        self.rarest(selector).map_or(&self.all, |value| under(&self.labelled, value))
+        self.rarest(selector).map_or(&self.all, |value| templates_with(&self.labelled, value))
     }
 
     /// The templates that a pod may select or be selected by, ascending.
     pub(super) fn related(&self, pod: &PodTemplate) -> Vec<TemplateId> {
         let mut related = self.selecting_any.clone();
-        pod.labels.values().for_each(|value| related.extend(under(&self.selecting, value)));
+        pod.labels.values().for_each(|value| related.extend(templates_with(&self.selecting, value)));
         pod.selectors().for_each(|selector| related.extend(self.candidates(selector)));
         if !related.is_sorted() {
             order::sort_by_key(&mut related, |id| (0, id.0));
@@ -59,10 +59,10 @@ impl LabelIndex {
     }
 
     fn rarest<'a>(&self, selector: &'a Selector) -> Option<&'a str> {
-        selector.required_values().min_by_key(|value| under(&self.labelled, value).len())
+        selector.required_values().min_by_key(|value| templates_with(&self.labelled, value).len())
     }
 }
 
-fn under<'a>(lists: &'a ByValue, value: &str) -> &'a [TemplateId] {
+fn templates_with<'a>(lists: &'a ByValue, value: &str) -> &'a [TemplateId] {
     lists.get(value).map_or(&[], Vec::as_slice)
 }

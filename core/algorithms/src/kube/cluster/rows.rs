@@ -89,31 +89,31 @@ impl Cluster {
         &self,
         range: Range<usize>,
     ) -> impl Iterator<Item = (NodeId, NodeStatus, &NodeCapacity)> {
-        let rows = self.marks[range.clone()].iter().zip(&self.capacities[range.clone()]);
+        let rows = self.statuses[range.clone()].iter().zip(&self.capacities[range.clone()]);
         range.zip(rows).map(|(index, (mark, room))| (NodeId(index as u32), *mark, room))
     }
 
-    pub(in crate::kube) fn mark(&self, node: NodeId) -> NodeStatus {
-        self.marks[node.index()]
+    pub(in crate::kube) fn status(&self, node: NodeId) -> NodeStatus {
+        self.statuses[node.index()]
     }
 
     pub(in crate::kube) fn capacity_of(&self, node: NodeId) -> &NodeCapacity {
         &self.capacities[node.index()]
     }
 
-    pub(in crate::kube) fn share(&self, resource: ResourceId, node: NodeId) -> &ResourceUsage {
+    pub(in crate::kube) fn usage(&self, resource: ResourceId, node: NodeId) -> &ResourceUsage {
         match resource {
             CPU => &self.capacities[node.index()].cpu,
             MEMORY => &self.capacities[node.index()].memory,
-            other => &self.others[other - 2][node.index()],
+            other => &self.other_usage[other - 2][node.index()],
         }
     }
 
-    pub(super) fn share_mut(&mut self, resource: ResourceId, index: usize) -> &mut ResourceUsage {
+    pub(super) fn usage_mut(&mut self, resource: ResourceId, index: usize) -> &mut ResourceUsage {
         match resource {
             CPU => &mut self.capacities[index].cpu,
             MEMORY => &mut self.capacities[index].memory,
-            other => &mut self.others[other - 2][index],
+            other => &mut self.other_usage[other - 2][index],
         }
     }
 

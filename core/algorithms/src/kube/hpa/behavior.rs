@@ -71,7 +71,7 @@ impl Behavior {
         Self { stabilization: Duration::from_secs(300), select: Select::Max, policies }
     }
 
-    fn memory(&self) -> Duration {
+    fn window_max(&self) -> Duration {
         self.policies.iter().map(|policy| policy.period).max().unwrap_or(Duration::ZERO)
     }
 }
@@ -119,7 +119,7 @@ impl Autoscaler {
         if desired != current {
             self.changes.push_back((now, i64::from(desired) - i64::from(current)));
         }
-        let memory = self.up.memory().max(self.down.memory());
+        let memory = self.up.window_max().max(self.down.window_max());
         while self.changes.front().is_some_and(|(at, _)| now.since(*at) > memory) {
             self.changes.pop_front();
         }
@@ -147,15 +147,19 @@ impl Autoscaler {
     fn limit(&self, now: Time, current: u32, desired: u32) -> u32 {
         let clamp = |limit: i64| u32::try_from(limit.max(0)).unwrap_or(u32::MAX);
         match desired.cmp(&current) {
-            std::cmp::Ordering::Greater => desired.min(clamp(self.highest(now, current)).max(current)).min(self.max),
-            std::cmp::Ordering::Less => desired.max(clamp(self.lowest(now, current)).min(current)).max(self.min),
+            std::cmp::Ordering::Greater => {
+                desired.min(clamp(self.scale_up_limit(now, current)).max(current)).min(self.max)
+            }
+            std::cmp::Ordering::Less => {
+                desired.max(clamp(self.scale_down_limit(now, current)).min(current)).max(self.min)
+            }
             std::cmp::Ordering::Equal => desired.clamp(self.min, self.max.max(self.min)),
         }
     }
 
-    fn highest(&self, now: Time, current: u32) -> i64 {
+    fn scale_up_limit(&self, now: Time, current: u32) -> i64 {
         let limits = self.up.policies.iter().map(|policy| {
-            let start = self.at_start(now, current, policy);
+            let start = self.period_start_replicas(now, current, policy);
             match policy.kind {
                 PolicyKind::Pods => start + i64::from(policy.value),
                 PolicyKind::Percent => (start * (100 + i64::from(policy.value)) + 99) / 100,
@@ -169,9 +173,9 @@ impl Autoscaler {
         limit.unwrap_or(i64::from(current))
     }
 
-    fn lowest(&self, now: Time, current: u32) -> i64 {
+    fn scale_down_limit(&self, now: Time, current: u32) -> i64 {
         let limits = self.down.policies.iter().map(|policy| {
-            let start = self.at_start(now, current, policy);
+            let start = self.period_start_replicas(now, current, policy);
             match policy.kind {
                 PolicyKind::Pods => start - i64::from(policy.value),
                 PolicyKind::Percent => start * (100 - i64::from(policy.value)) / 100,
@@ -186,7 +190,7 @@ impl Autoscaler {
     }
 
     /// How many pods there were at the start of the policy's period.
-    fn at_start(&self, now: Time, current: u32, policy: &Policy) -> i64 {
+    fn period_start_replicas(&self, now: Time, current: u32, policy: &Policy) -> i64 {
         let within = self.changes.iter().filter(|(at, _)| now.since(*at) < policy.period);
         i64::from(current) - within.map(|(_, change)| change).sum::<i64>()
     }

@@ -115,18 +115,18 @@ fn relax(kinds: &ItemKinds, pool: &mut Pool, meter: &mut Meter) -> Option<Relaxa
         if !meter.spend(rows * rows) {
             return None;
         }
-        if let Some(known) = program.missing_most_of(pool, meter) {
+        if let Some(known) = program.best_pooled_pattern(pool, meter) {
             program.enter(known);
             continue;
         }
         let prices: Vec<u64> = program.prices.iter().map(|&price| (price.max(0.0) * PRICE) as u64).collect();
-        let (value, column) = program.missing_most(&prices, meter)?;
-        bound = bound.max(program.farley(&prices, value));
-        let bins: f64 = program.times.iter().sum();
+        let (value, column) = program.best_pattern(&prices, meter)?;
+        bound = bound.max(program.farley_bound(&prices, value));
+        let bins: f64 = program.multiplicities.iter().sum();
         if value as f64 <= PRICE * (1.0 + 1e-7) || bins <= bound as f64 + 1e-9 {
             break;
         }
-        pool.push(program.spread(&column));
+        pool.push(program.expand_pattern(&column));
         program.enter(column);
     }
     Some(Relaxation { used: program.used(), bound })
@@ -139,7 +139,7 @@ struct Program<'a> {
     rows: Vec<usize>,
     /// The patterns in the basis, by row, and how many bins are filled like each.
     basis: Vec<Pattern>,
-    times: Vec<f64>,
+    multiplicities: Vec<f64>,
     inverse: Vec<Vec<f64>>,
     /// What an item of each row is worth in bins.
     prices: Vec<f64>,
@@ -158,16 +158,17 @@ impl<'a> Program<'a> {
         });
         let basis = basis.collect();
         let prices: Vec<f64> = held.iter().map(|&held| 1.0 / f64::from(held)).collect();
-        let times = rows.iter().zip(&prices).map(|(&kind, price)| f64::from(kinds.count[kind]) * price).collect();
+        let multiplicities =
+            rows.iter().zip(&prices).map(|(&kind, price)| f64::from(kinds.count[kind]) * price).collect();
         let mut inverse = vec![vec![0.0; rows.len()]; rows.len()];
         for (row, &price) in prices.iter().enumerate() {
             inverse[row][row] = price;
         }
-        Self { kinds, rows, basis, times, inverse, prices }
+        Self { kinds, rows, basis, multiplicities, inverse, prices }
     }
 
     /// Of the patterns in the pool that can be filled, the one that is worth most, if that is more than a bin.
-    fn missing_most_of(&self, pool: &Pool, meter: &mut Meter) -> Option<Pattern> {
+    fn best_pooled_pattern(&self, pool: &Pool, meter: &mut Meter) -> Option<Pattern> {
         meter.spend((pool.len() * self.rows.len()) as u64 / 4);
         let worth = |pattern: &&Pattern| {
             let held = self.rows.iter().map(|&kind| f64::from(pattern[kind]));
@@ -181,7 +182,7 @@ impl<'a> Program<'a> {
     }
 
     /// The pattern that is worth most at these prices, and how much; `None` when that takes too long to find.
-    fn missing_most(&self, prices: &[u64], meter: &mut Meter) -> Option<(u64, Pattern)> {
+    fn best_pattern(&self, prices: &[u64], meter: &mut Meter) -> Option<(u64, Pattern)> {
         let (mut weights, mut profits, mut row_of) = (Vec::new(), Vec::new(), Vec::new());
         for (row, &kind) in self.rows.iter().enumerate() {
             let size = self.kinds.size[kind];
@@ -203,7 +204,7 @@ impl<'a> Program<'a> {
     }
 
     /// If no pattern is worth more than `value`, so many bins are needed at least to hold what all items are worth.
-    fn farley(&self, prices: &[u64], value: u64) -> usize {
+    fn farley_bound(&self, prices: &[u64], value: u64) -> usize {
         let counts = self.rows.iter().map(|&kind| u128::from(self.kinds.count[kind]));
         let worth: u128 = counts.zip(prices).map(|(count, &price)| count * u128::from(price)).sum();
         if value == 0 { 0 } else { worth.div_ceil(u128::from(value)) as usize }
@@ -213,17 +214,17 @@ impl<'a> Program<'a> {
     fn enter(&mut self, column: Pattern) {
         let weighed = |inverse: &Vec<f64>| inverse.iter().zip(&column).map(|(a, &held)| a * f64::from(held)).sum();
         let change: Vec<f64> = self.inverse.iter().map(weighed).collect();
-        let ratio = |row: &usize| self.times[*row] / change[*row];
+        let ratio = |row: &usize| self.multiplicities[*row] / change[*row];
         let leaving = (0..self.rows.len())
             .filter(|&row| change[row] > 1e-9)
             .min_by(|a, b| ratio(a).total_cmp(&ratio(b)).then(change[*b].total_cmp(&change[*a])));
         let Some(leaving) = leaving else { return };
         let pivot = change[leaving];
-        self.times[leaving] /= pivot;
+        self.multiplicities[leaving] /= pivot;
         self.inverse[leaving].iter_mut().for_each(|value| *value /= pivot);
-        let (times, pivot_row) = (self.times[leaving], self.inverse[leaving].clone());
+        let (times, pivot_row) = (self.multiplicities[leaving], self.inverse[leaving].clone());
         for row in (0..self.rows.len()).filter(|&row| row != leaving && change[row] != 0.0) {
-            self.times[row] = (self.times[row] - change[row] * times).max(0.0);
+            self.multiplicities[row] = (self.multiplicities[row] - change[row] * times).max(0.0);
             for (value, pivot) in self.inverse[row].iter_mut().zip(&pivot_row) {
                 *value -= change[row] * pivot;
             }
@@ -235,7 +236,7 @@ impl<'a> Program<'a> {
     }
 
     /// A pattern with a place for every kind.
-    fn spread(&self, pattern: &Pattern) -> Pattern {
+    fn expand_pattern(&self, pattern: &Pattern) -> Pattern {
         let mut wide = vec![0; self.kinds.size.len()];
         for (&kind, &held) in self.rows.iter().zip(pattern) {
             wide[kind] = held;
@@ -245,7 +246,7 @@ impl<'a> Program<'a> {
 
     /// The patterns that are used, with a place for every kind, and how often.
     fn used(&self) -> Vec<(Pattern, f64)> {
-        let used = self.basis.iter().zip(&self.times).filter(|(_, times)| **times > 1e-6);
-        used.map(|(pattern, &times)| (self.spread(pattern), times)).collect()
+        let used = self.basis.iter().zip(&self.multiplicities).filter(|(_, times)| **times > 1e-6);
+        used.map(|(pattern, &times)| (self.expand_pattern(pattern), times)).collect()
     }
 }

@@ -11,7 +11,7 @@ use crate::optimize::Meter;
 use std::collections::BTreeSet;
 
 /// The most ways to fill one bin that are looked at. Beyond that, nothing is refuted any more.
-const WAYS_MAX: usize = 20_000;
+const FILLINGS_MAX: usize = 20_000;
 
 /// The most failures that are remembered.
 const FAILURES_MAX: usize = 200_000;
@@ -51,7 +51,7 @@ impl Completion<'_> {
         if bins_left == 0 || kinds_bound(self.kinds, &self.left) > bins_left || self.failures.contains(&state) {
             return false;
         }
-        for (waste, pattern) in self.ways(largest, spare, meter) {
+        for (waste, pattern) in self.fillings(largest, spare, meter) {
             self.left.iter_mut().zip(&pattern).for_each(|(left, held)| *left -= held);
             self.bins.push(pattern);
             if self.fill(bins_left - 1, spare - waste, meter) {
@@ -72,7 +72,7 @@ impl Completion<'_> {
 
     /// The ways to fill a bin with this kind and smaller ones, with what they waste: the fullest first, and of those
     /// the one with the largest items.
-    fn ways(&mut self, largest: usize, spare: i64, meter: &mut Meter) -> Vec<(i64, Pattern)> {
+    fn fillings(&mut self, largest: usize, spare: i64, meter: &mut Meter) -> Vec<(i64, Pattern)> {
         let sizes = &self.kinds.size;
         let mut below = vec![0; sizes.len() + 1];
         for kind in (0..sizes.len()).rev() {
@@ -80,10 +80,10 @@ impl Completion<'_> {
         }
         let mut held = vec![0; sizes.len()];
         held[largest] = 1;
-        let mut filling = OpenBin { sizes, left: &self.left, below, spare, held, ways: Vec::new() };
-        filling.go_on(largest, self.kinds.capacity - sizes[largest], meter);
-        let mut ways = filling.ways;
-        if ways.len() > WAYS_MAX {
+        let mut filling = OpenBin { sizes, left: &self.left, below, spare, held, fillings: Vec::new() };
+        filling.extend(largest, self.kinds.capacity - sizes[largest], meter);
+        let mut ways = filling.fillings;
+        if ways.len() > FILLINGS_MAX {
             self.is_complete = false;
         }
         ways.sort_by(|a, b| a.0.cmp(&b.0).then_with(|| b.1.cmp(&a.1)));
@@ -99,19 +99,19 @@ struct OpenBin<'a> {
     below: Vec<i128>,
     spare: i64,
     held: Pattern,
-    ways: Vec<(i64, Pattern)>,
+    fillings: Vec<(i64, Pattern)>,
 }
 
 impl OpenBin<'_> {
     /// Adds kinds from this one on to a bin with so much room.
-    fn go_on(&mut self, from: usize, room: i64, meter: &mut Meter) {
-        if self.ways.len() > WAYS_MAX || !meter.spend(6) {
+    fn extend(&mut self, from: usize, room: i64, meter: &mut Meter) {
+        if self.fillings.len() > FILLINGS_MAX || !meter.spend(6) {
             return;
         }
         let kind = from + self.sizes[from..].partition_point(|&size| size > room);
         if kind == self.sizes.len() {
             if room <= self.spare && !self.is_dominated(room) {
-                self.ways.push((room, self.held.clone()));
+                self.fillings.push((room, self.held.clone()));
             }
             return;
         }
@@ -122,7 +122,7 @@ impl OpenBin<'_> {
         let most = (room / self.sizes[kind]).min((self.left[kind] - before).into()) as u32;
         for more in (0..=most).rev() {
             self.held[kind] = before + more;
-            self.go_on(kind + 1, room - i64::from(more) * self.sizes[kind], meter);
+            self.extend(kind + 1, room - i64::from(more) * self.sizes[kind], meter);
         }
         self.held[kind] = before;
     }

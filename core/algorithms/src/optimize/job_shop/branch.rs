@@ -25,7 +25,7 @@ pub(super) struct Branch {
 }
 
 /// One order was tried; the other is left.
-struct Open {
+struct ChoicePoint {
     mark: Mark,
     first: usize,
     second: usize,
@@ -33,7 +33,7 @@ struct Open {
 
 impl Branch {
     pub(super) fn new(shop: &Shop) -> Self {
-        Self { weight: vec![1.0; shop.load.len()], turns: 0 }
+        Self { weight: vec![1.0; shop.by_machine.len()], turns: 0 }
     }
 
     /// Looks for something better than `best`, for so many steps.
@@ -41,15 +41,15 @@ impl Branch {
         self.turns += 1;
         let until = meter.steps + steps;
         let root = windows.mark();
-        let mut fits = windows.suppose(best.makespan(windows.shop) - 1, meter);
-        let mut open: Vec<Open> = Vec::new();
+        let mut fits = windows.try_horizon(best.makespan(windows.shop) - 1, meter);
+        let mut open: Vec<ChoicePoint> = Vec::new();
         let verdict = loop {
             if !fits {
                 if let Some(machine) = windows.blamed {
                     self.weight[machine] += 1.0;
                 }
-                let Some(Open { mark, first, second }) = open.pop() else { break Verdict::Refuted };
-                windows.back_to(mark);
+                let Some(ChoicePoint { mark, first, second }) = open.pop() else { break Verdict::Refuted };
+                windows.undo_to(mark);
                 fits = windows.decide(second, first, meter);
                 continue;
             }
@@ -59,17 +59,17 @@ impl Branch {
             if !meter.has_left() || meter.steps > until {
                 break Verdict::Undecided;
             }
-            open.push(Open { mark: windows.mark(), first, second });
+            open.push(ChoicePoint { mark: windows.mark(), first, second });
             fits = windows.decide(first, second, meter);
         };
-        windows.back_to(root);
+        windows.undo_to(root);
         verdict
     }
 
     /// The pair to decide, in the order to try first.
     fn next_pair(&self, windows: &Windows, best: &Schedule, meter: &mut Meter) -> Option<(usize, usize)> {
         let mut chosen: Option<(f64, usize, usize)> = None;
-        for (load, weight) in windows.shop.load.iter().zip(&self.weight) {
+        for (load, weight) in windows.shop.by_machine.iter().zip(&self.weight) {
             meter.spend((load.len() * load.len()) as u64 / 2);
             for (place, &a) in load.iter().enumerate() {
                 for &b in &load[place + 1..] {

@@ -16,7 +16,7 @@ pub(super) struct Sequence<'a> {
     pub(super) tail: Vec<i64>,
     pub(super) makespan: i64,
     sorted: Vec<usize>,
-    waits: Vec<u8>,
+    in_degree: Vec<u8>,
 }
 
 /// Operations that could be next on one machine, in a schedule that is being made.
@@ -44,20 +44,20 @@ impl<'a> Sequence<'a> {
             tail: vec![0; operations],
             makespan: 0,
             sorted: Vec::with_capacity(operations),
-            waits: vec![0; operations],
+            in_degree: vec![0; operations],
         };
         for order in &sequence.order {
             for (position, &operation) in order.iter().enumerate() {
                 sequence.position[operation] = position;
             }
         }
-        sequence.measure();
+        sequence.compute_paths();
         sequence
     }
 
     /// The order in which a schedule starts the operations.
-    pub(super) fn like(shop: &'a Shop, schedule: &Schedule) -> Self {
-        let mut order = shop.load.clone();
+    pub(super) fn from_schedule(shop: &'a Shop, schedule: &Schedule) -> Self {
+        let mut order = shop.by_machine.clone();
         for order in &mut order {
             order.order_by_key(|&operation| schedule.starts[operation]);
         }
@@ -71,8 +71,8 @@ impl<'a> Sequence<'a> {
         for operation in (0..shop.len()).rev() {
             work_left[operation] += shop.next(operation).map_or(0, |next| work_left[next]);
         }
-        let mut order = vec![Vec::new(); shop.load.len()];
-        let mut free = vec![0; shop.load.len()];
+        let mut order = vec![Vec::new(); shop.by_machine.len()];
+        let mut free = vec![0; shop.by_machine.len()];
         let mut arrival = vec![0; shop.len()];
         let mut ready: Vec<usize> = (0..shop.len()).filter(|&operation| shop.first[operation]).collect();
         loop {
@@ -138,12 +138,12 @@ impl<'a> Sequence<'a> {
     }
 
     /// Computes all longest ways. False when the order has a cycle; then they mean nothing.
-    pub(super) fn measure(&mut self) -> bool {
+    pub(super) fn compute_paths(&mut self) -> bool {
         self.sorted.clear();
         for operation in 0..self.shop.len() {
             let previous = self.shop.previous(operation).is_some();
-            self.waits[operation] = u8::from(previous) + u8::from(self.before(operation).is_some());
-            if self.waits[operation] == 0 {
+            self.in_degree[operation] = u8::from(previous) + u8::from(self.before(operation).is_some());
+            if self.in_degree[operation] == 0 {
                 self.sorted.push(operation);
             }
         }
@@ -154,8 +154,8 @@ impl<'a> Sequence<'a> {
             self.head[operation] = self.end(self.shop.previous(operation)).max(self.end(self.before(operation)));
             self.makespan = self.makespan.max(self.head[operation] + self.shop.time[operation]);
             for next in [self.shop.next(operation), self.after(operation)].into_iter().flatten() {
-                self.waits[next] -= 1;
-                if self.waits[next] == 0 {
+                self.in_degree[next] -= 1;
+                if self.in_degree[next] == 0 {
                     self.sorted.push(next);
                 }
             }

@@ -15,7 +15,7 @@ use switchyard_base::rng::Rng;
 const STAGNATION_MAX: u32 = 5_000;
 
 /// Every so many walks one starts from a schedule that has nothing to do with the best.
-const FAR_EVERY: u32 = 4;
+const RESTART_EVERY: u32 = 4;
 
 /// An order is forbidden for so many moves, and up to as many more.
 const TENURE: u32 = 5;
@@ -47,33 +47,33 @@ impl<'a> Tabu<'a> {
         while best.makespan(self.shop) > bound && meter.has_left() && meter.steps < until {
             self.walks += 1;
             let mut sequence = if self.walks == 1 {
-                Sequence::like(self.shop, best)
-            } else if self.walks.is_multiple_of(FAR_EVERY) {
+                Sequence::from_schedule(self.shop, best)
+            } else if self.walks.is_multiple_of(RESTART_EVERY) {
                 let rng = &mut self.rng;
                 Sequence::dispatched(self.shop, &mut |ready| {
                     ready.operations[rng.below(ready.operations.len() as u64) as usize]
                 })
             } else {
-                self.near(best)
+                self.perturb(best)
             };
             self.walk(&mut sequence, best, bound, meter, until);
         }
     }
 
     /// The best schedule with some neighbours on machines exchanged.
-    fn near(&mut self, best: &Schedule) -> Sequence<'a> {
-        let mut sequence = Sequence::like(self.shop, best);
+    fn perturb(&mut self, best: &Schedule) -> Sequence<'a> {
+        let mut sequence = Sequence::from_schedule(self.shop, best);
         for _ in 0..10 + self.rng.below(20) {
             let operation = self.rng.below(self.shop.len() as u64) as usize;
             if sequence.after(operation).is_some() {
                 let (machine, position) = (self.shop.machine[operation], sequence.position[operation]);
                 sequence.shift(machine, position, position + 1);
-                if !sequence.measure() {
+                if !sequence.compute_paths() {
                     sequence.shift(machine, position, position + 1);
                 }
             }
         }
-        sequence.measure();
+        sequence.compute_paths();
         sequence
     }
 
@@ -94,7 +94,7 @@ impl<'a> Tabu<'a> {
             let Some(next) = self.next_move(sequence, best_makespan, moves) else { return };
             self.forbid_return(sequence, next, moves);
             sequence.shift(next.machine, next.from, next.to);
-            assert!(sequence.measure(), "moves that could close a cycle are not made");
+            assert!(sequence.compute_paths(), "moves that could close a cycle are not made");
             if sequence.makespan < lowest {
                 (lowest, lowest_at) = (sequence.makespan, moves);
             }
@@ -152,20 +152,20 @@ impl<'a> Tabu<'a> {
     }
 
     fn is_forbidden(&self, sequence: &Sequence, next: Move, now: u32) -> bool {
-        passed(sequence, next).any(|(first, second)| self.forbidden[first * self.shop.len() + second] > now)
+        swapped_pairs(sequence, next).any(|(first, second)| self.forbidden[first * self.shop.len() + second] > now)
     }
 
     /// What is turned over now may not be turned back for a while.
     fn forbid_return(&mut self, sequence: &Sequence, next: Move, now: u32) {
         let until = now + TENURE + self.rng.below(u64::from(TENURE) + 1) as u32;
-        for (first, second) in passed(sequence, next) {
+        for (first, second) in swapped_pairs(sequence, next) {
             self.forbidden[second * self.shop.len() + first] = until;
         }
     }
 }
 
 /// The pairs that a move brings into this order.
-fn passed(sequence: &Sequence, next: Move) -> impl Iterator<Item = (usize, usize)> {
+fn swapped_pairs(sequence: &Sequence, next: Move) -> impl Iterator<Item = (usize, usize)> {
     let order = &sequence.order[next.machine];
     let moved = order[next.from];
     let forward = next.from < next.to;

@@ -13,7 +13,7 @@ use crate::optimize::Meter;
 enum Change {
     Head(usize, i64),
     Tail(usize, i64),
-    Behind(usize, u64),
+    Successors(usize, u64),
 }
 
 pub(super) struct Windows<'a> {
@@ -23,7 +23,7 @@ pub(super) struct Windows<'a> {
     pub(super) head: Vec<i64>,
     pub(super) tail: Vec<i64>,
     /// What is decided to come after each operation on its machine, as a set of places in the machine's load.
-    behind: Vec<u64>,
+    successors: Vec<u64>,
     /// The place of each operation in the load of its machine.
     position: Vec<usize>,
     changes: Vec<Change>,
@@ -41,18 +41,18 @@ pub(super) struct Mark(usize);
 impl<'a> Windows<'a> {
     /// Windows without a horizon; `None` when a machine has too much to do.
     pub(super) fn new(shop: &'a Shop) -> Option<Self> {
-        if shop.load.iter().any(|load| load.len() > ON_MACHINE_MAX) {
+        if shop.by_machine.iter().any(|load| load.len() > ON_MACHINE_MAX) {
             return None;
         }
         let mut position = vec![0; shop.len()];
-        let mut behind = vec![0; shop.len()];
-        for load in &shop.load {
+        let mut successors = vec![0; shop.len()];
+        for load in &shop.by_machine {
             for (at, &operation) in load.iter().enumerate() {
                 position[operation] = at;
                 // A job that comes twice to a machine comes in its order. The load has the operations by number.
                 for (later, &other) in load.iter().enumerate().skip(at + 1) {
                     if (operation..other).all(|step| !shop.last[step]) {
-                        behind[operation] |= 1 << later;
+                        successors[operation] |= 1 << later;
                     }
                 }
             }
@@ -63,11 +63,11 @@ impl<'a> Windows<'a> {
             horizon: i64::MAX / 8,
             head,
             tail,
-            behind,
+            successors,
             position,
             changes: Vec::new(),
             pending: Vec::new(),
-            is_pending: vec![false; shop.load.len()],
+            is_pending: vec![false; shop.by_machine.len()],
             blamed: None,
         })
     }
@@ -78,11 +78,11 @@ impl<'a> Windows<'a> {
         while low < high {
             let middle = low + (high - low) / 2;
             let mark = self.mark();
-            match self.suppose(middle, meter) {
+            match self.try_horizon(middle, meter) {
                 true => high = middle,
                 false => low = middle + 1,
             }
-            self.back_to(mark);
+            self.undo_to(mark);
         }
         low
     }
@@ -92,37 +92,37 @@ impl<'a> Windows<'a> {
     }
 
     /// Takes back every change since.
-    pub(super) fn back_to(&mut self, mark: Mark) {
+    pub(super) fn undo_to(&mut self, mark: Mark) {
         for change in self.changes.drain(mark.0..).rev() {
             match change {
                 Change::Head(operation, head) => self.head[operation] = head,
                 Change::Tail(operation, tail) => self.tail[operation] = tail,
-                Change::Behind(operation, behind) => self.behind[operation] = behind,
+                Change::Successors(operation, behind) => self.successors[operation] = behind,
             }
         }
     }
 
     /// Sets the horizon and draws every conclusion; false when it cannot be met.
-    pub(super) fn suppose(&mut self, horizon: i64, meter: &mut Meter) -> bool {
+    pub(super) fn try_horizon(&mut self, horizon: i64, meter: &mut Meter) -> bool {
         self.horizon = horizon;
-        for machine in 0..self.shop.load.len() {
-            self.ask_for(machine);
+        for machine in 0..self.shop.by_machine.len() {
+            self.enqueue(machine);
         }
         let fits =
             (0..self.shop.len()).all(|operation| self.fits(operation, self.head[operation], self.tail[operation]));
-        self.conclude(fits, meter)
+        self.propagate(fits, meter)
     }
 
     /// Decides that one operation comes before another on their machine; false when that contradicts the horizon.
     pub(super) fn decide(&mut self, first: usize, second: usize, meter: &mut Meter) -> bool {
-        self.put_behind(first, 1 << self.position[second]);
-        self.ask_for(self.shop.machine[first]);
+        self.add_successors(first, 1 << self.position[second]);
+        self.enqueue(self.shop.machine[first]);
         let fits = self.raise_head(second, self.head[first] + self.shop.time[first])
             && self.raise_tail(first, self.tail[second] + self.shop.time[second]);
         if !fits {
             self.blamed = Some(self.shop.machine[first]);
         }
-        self.conclude(fits, meter)
+        self.propagate(fits, meter)
     }
 
     /// How much room the horizon leaves when one operation comes before the other; negative when it does not fit.
@@ -134,10 +134,10 @@ impl<'a> Windows<'a> {
     /// Whether the order of two operations of one machine is decided.
     #[inline]
     pub(super) fn is_decided(&self, a: usize, b: usize) -> bool {
-        self.behind[a] >> self.position[b] & 1 == 1 || self.behind[b] >> self.position[a] & 1 == 1
+        self.successors[a] >> self.position[b] & 1 == 1 || self.successors[b] >> self.position[a] & 1 == 1
     }
 
-    fn ask_for(&mut self, machine: usize) {
+    fn enqueue(&mut self, machine: usize) {
         if !std::mem::replace(&mut self.is_pending[machine], true) {
             self.pending.push(machine);
         }
@@ -147,9 +147,9 @@ impl<'a> Windows<'a> {
         head + self.shop.time[operation] + tail <= self.horizon
     }
 
-    fn put_behind(&mut self, operation: usize, others: u64) {
-        self.changes.push(Change::Behind(operation, self.behind[operation]));
-        self.behind[operation] |= others;
+    fn add_successors(&mut self, operation: usize, others: u64) {
+        self.changes.push(Change::Successors(operation, self.successors[operation]));
+        self.successors[operation] |= others;
     }
 
     fn raise_head(&mut self, operation: usize, head: i64) -> bool {
@@ -160,7 +160,7 @@ impl<'a> Windows<'a> {
             }
             self.changes.push(Change::Head(operation, self.head[operation]));
             self.head[operation] = head;
-            self.ask_for(self.shop.machine[operation]);
+            self.enqueue(self.shop.machine[operation]);
             head += self.shop.time[operation];
             at = self.shop.next(operation);
         }
@@ -175,7 +175,7 @@ impl<'a> Windows<'a> {
             }
             self.changes.push(Change::Tail(operation, self.tail[operation]));
             self.tail[operation] = tail;
-            self.ask_for(self.shop.machine[operation]);
+            self.enqueue(self.shop.machine[operation]);
             tail += self.shop.time[operation];
             at = self.shop.previous(operation);
         }
@@ -183,13 +183,13 @@ impl<'a> Windows<'a> {
     }
 
     /// Looks at machines until nothing changes any more; false on a contradiction.
-    fn conclude(&mut self, mut fits: bool, meter: &mut Meter) -> bool {
+    fn propagate(&mut self, mut fits: bool, meter: &mut Meter) -> bool {
         while let Some(machine) = self.pending.pop() {
             self.is_pending[machine] = false;
             if fits {
-                let load = self.shop.load[machine].len() as u64;
+                let load = self.shop.by_machine[machine].len() as u64;
                 meter.spend(4 * load * load + 40);
-                fits = self.look_at(machine);
+                fits = self.propagate_machine(machine);
                 if !fits {
                     self.blamed = Some(machine);
                 }
@@ -198,9 +198,9 @@ impl<'a> Windows<'a> {
         fits
     }
 
-    fn look_at(&mut self, machine: usize) -> bool {
+    fn propagate_machine(&mut self, machine: usize) -> bool {
         let shop = self.shop;
-        let load = &shop.load[machine];
+        let load = &shop.by_machine[machine];
         if !self.order_pairs(load) {
             return false;
         }
@@ -211,18 +211,20 @@ impl<'a> Windows<'a> {
             (head[position], tail[position]) = (self.head[operation], self.tail[operation]);
             time[position] = shop.time[operation];
             (deadline[position], release[position]) = (self.horizon - tail[position], self.horizon - head[position]);
-            let mut behind = self.behind[operation];
+            let mut behind = self.successors[operation];
             while behind != 0 {
                 before[behind.trailing_zeros() as usize] |= 1 << position;
                 behind &= behind - 1;
             }
         }
         let (mut by_head, mut by_tail) = ([0; ON_MACHINE_MAX], [0; ON_MACHINE_MAX]);
-        let (by_head, by_tail) = (sorted(&mut by_head, &head, load.len()), sorted(&mut by_tail, &tail, load.len()));
+        let (by_head, by_tail) =
+            (sorted_indices(&mut by_head, &head, load.len()), sorted_indices(&mut by_tail, &tail, load.len()));
         let (mut raised_head, mut raised_tail) = (head, tail);
         for (position, &operation) in load.iter().enumerate() {
-            raised_head[position] = head[position].max(way(by_head, before[position], &head, &time));
-            raised_tail[position] = tail[position].max(way(by_tail, self.behind[operation], &tail, &time));
+            raised_head[position] = head[position].max(earliest_completion(by_head, before[position], &head, &time));
+            raised_tail[position] =
+                tail[position].max(earliest_completion(by_tail, self.successors[operation], &tail, &time));
         }
         raise_heads(by_head, &head, &deadline, &time, &mut raised_head)
             && raise_heads(by_tail, &tail, &release, &time, &mut raised_tail)
@@ -240,8 +242,8 @@ impl<'a> Windows<'a> {
                 }
                 match (self.slack(a, b) >= 0, self.slack(b, a) >= 0) {
                     (true, true) => {}
-                    (true, false) => self.put_behind(a, 1 << self.position[b]),
-                    (false, true) => self.put_behind(b, 1 << self.position[a]),
+                    (true, false) => self.add_successors(a, 1 << self.position[b]),
+                    (false, true) => self.add_successors(b, 1 << self.position[a]),
                     (false, false) => return false,
                 }
             }
@@ -251,7 +253,7 @@ impl<'a> Windows<'a> {
 }
 
 /// The places 0 to `count` by rising key.
-fn sorted<'a>(places: &'a mut [usize; ON_MACHINE_MAX], key: &Row, count: usize) -> &'a [usize] {
+fn sorted_indices<'a>(places: &'a mut [usize; ON_MACHINE_MAX], key: &Row, count: usize) -> &'a [usize] {
     for position in 0..count {
         let mut at = position;
         while at > 0 && key[places[at - 1]] > key[position] {
@@ -264,7 +266,7 @@ fn sorted<'a>(places: &'a mut [usize; ON_MACHINE_MAX], key: &Row, count: usize) 
 }
 
 /// When all of a set can be done, one after the other.
-fn way(by_head: &[usize], set: u64, head: &Row, time: &Row) -> i64 {
+fn earliest_completion(by_head: &[usize], set: u64, head: &Row, time: &Row) -> i64 {
     let members = by_head.iter().filter(|&&position| set >> position & 1 == 1);
     if set == 0 { 0 } else { members.fold(0, |end: i64, &position| end.max(head[position]) + time[position]) }
 }
@@ -285,7 +287,7 @@ fn job_heads_and_tails(shop: &Shop) -> (Vec<i64>, Vec<i64>) {
 pub(super) fn trivial_bound(shop: &Shop) -> i64 {
     let (head, tail) = job_heads_and_tails(shop);
     let jobs = (0..shop.len()).map(|operation| head[operation] + shop.time[operation] + tail[operation]);
-    let machines = shop.load.iter().map(|load| {
+    let machines = shop.by_machine.iter().map(|load| {
         let least = |ways: &[i64]| load.iter().map(|&operation| ways[operation]).min().unwrap_or(0);
         least(&head) + load.iter().map(|&operation| shop.time[operation]).sum::<i64>() + least(&tail)
     });

@@ -28,12 +28,12 @@ pub(super) struct Packing {
     capacity: Vec<Amounts>,
     /// The items, largest first, and which of the given ones each is.
     items: Vec<Amounts>,
-    given: Vec<usize>,
+    input_index: Vec<usize>,
     /// The items that may not share a node with each.
-    apart: Vec<Items>,
+    conflicts: Vec<Items>,
     /// The items that take at least as much of everything as each, and of something more. Those that must be apart from
     /// others are not among them, and have none.
-    above: Vec<Items>,
+    dominators: Vec<Items>,
     /// The nodes by rising size.
     order: Vec<usize>,
 }
@@ -43,23 +43,24 @@ impl Packing {
         let capacity: Vec<Amounts> = nodes.iter().map(|node| amounts(&node.capacity)).collect();
         let all = capacity.iter().fold([0; RESOURCES_MAX], |all, capacity| plus(&all, capacity));
         let shares = Shares::new(all);
-        let mut given: Vec<usize> = (0..items.len()).collect();
-        given.order_by_key(|&item| (Reverse(shares.sum(&items[item], &all)), item));
-        let mut apart = vec![0; items.len()];
-        let place_of = |item: usize| given.iter().position(|&other| other == item).expect("every item has its place");
+        let mut input_index: Vec<usize> = (0..items.len()).collect();
+        input_index.order_by_key(|&item| (Reverse(shares.sum(&items[item], &all)), item));
+        let mut conflicts = vec![0; items.len()];
+        let place_of =
+            |item: usize| input_index.iter().position(|&other| other == item).expect("every item has its place");
         for &(a, b) in pairs.iter().filter(|(a, b)| a != b) {
             let (a, b) = (place_of(a), place_of(b));
-            apart[a] |= 1 << b;
-            apart[b] |= 1 << a;
+            conflicts[a] |= 1 << b;
+            conflicts[b] |= 1 << a;
         }
         let mut order: Vec<usize> = (0..nodes.len()).collect();
         order.order_by_key(|&node| shares.sum(&capacity[node], &all));
-        let items: Vec<Amounts> = given.iter().map(|&item| amounts(&items[item])).collect();
+        let items: Vec<Amounts> = input_index.iter().map(|&item| amounts(&items[item])).collect();
         let is_above =
-            |a: usize, b: usize| items[a] != items[b] && fits(&items[b], &items[a]) && apart[a] | apart[b] == 0;
-        let above = |b: usize| (0..items.len()).filter(|&a| is_above(a, b)).fold(0, |set, a| set | 1 << a);
-        let above = (0..items.len()).map(above).collect();
-        Self { capacity, items, given, apart, above, order }
+            |a: usize, b: usize| items[a] != items[b] && fits(&items[b], &items[a]) && conflicts[a] | conflicts[b] == 0;
+        let dominators = |b: usize| (0..items.len()).filter(|&a| is_above(a, b)).fold(0, |set, a| set | 1 << a);
+        let dominators = (0..items.len()).map(dominators).collect();
+        Self { capacity, items, input_index, conflicts, dominators, order }
     }
 
     /// `Some` when it is known whether all items fit into a set of nodes, with the node of each given item when they do.
@@ -108,7 +109,7 @@ impl Packing {
         let mut held = vec![0; nodes.len()];
         let mut room: Vec<Amounts> = nodes.iter().map(|&node| self.capacity[node]).collect();
         for (item, demand) in self.items.iter().enumerate() {
-            let takes = |place: &usize| fits(demand, &room[*place]) && self.apart[item] & held[*place] == 0;
+            let takes = |place: &usize| fits(demand, &room[*place]) && self.conflicts[item] & held[*place] == 0;
             let place = (0..nodes.len()).find(takes)?;
             room[place] = minus(&room[place], demand);
             held[place] |= 1 << item;
@@ -120,7 +121,7 @@ impl Packing {
     /// wherever the larger would have been.
     fn could_hold_more(&self, held: Items, left: Items, room: &Amounts) -> bool {
         members(held).any(|out| {
-            let mut larger = members(left & self.above[out]);
+            let mut larger = members(left & self.dominators[out]);
             larger.any(|item| fits(&minus(&self.items[item], &self.items[out]), room))
         })
     }
@@ -129,7 +130,7 @@ impl Packing {
     fn node_of(&self, nodes: &[usize], held: &[Items]) -> Vec<usize> {
         let mut node_of = vec![0; self.items.len()];
         for (&node, &held) in nodes.iter().zip(held) {
-            members(held).for_each(|item| node_of[self.given[item]] = node);
+            members(held).for_each(|item| node_of[self.input_index[item]] = node);
         }
         node_of
     }
@@ -181,7 +182,7 @@ impl Attempt<'_> {
             return false;
         }
         let packing = self.packing;
-        let takes = |item: &usize| packing.apart[*item] & held == 0 && fits(&packing.items[*item], &room);
+        let takes = |item: &usize| packing.conflicts[*item] & held == 0 && fits(&packing.items[*item], &room);
         let (mut fitting, mut all): (Items, Amounts) = (0, [0; RESOURCES_MAX]);
         for item in members(candidates).filter(takes) {
             fitting |= 1 << item;
@@ -210,11 +211,12 @@ impl Attempt<'_> {
         if self.choose(fitting & !bit, held | bit, left & !bit, minus(&room, demand), spare, meter) {
             return true;
         }
-        if self.gave_up || (packing.apart[next] == 0 && fits(demand, &free)) {
+        if self.gave_up || (packing.conflicts[next] == 0 && fits(demand, &free)) {
             return false;
         }
         // Without this one, without those like it too: which of them come in makes no difference.
-        let alike = |item: &usize| packing.items[*item] == *demand && packing.apart[*item] == packing.apart[next];
+        let alike =
+            |item: &usize| packing.items[*item] == *demand && packing.conflicts[*item] == packing.conflicts[next];
         let others = members(fitting).filter(|item| !alike(item)).fold(0, |others, item| others | 1 << item);
         self.choose(others, held, left, room, spare, meter)
     }

@@ -7,8 +7,8 @@ use switchyard_base::yaml::{Node, ReadError};
 use switchyard_import::kubernetes::object::Object;
 use switchyard_import::kubernetes::objects;
 use switchyard_import::kubernetes::placement::{node_terms, selector};
-use switchyard_import::kubernetes::value::{annotation, at, invalid, list, own_labels, quantities, word};
-use switchyard_import::tree::{need, read, text};
+use switchyard_import::kubernetes::value::{annotation, at, invalid, list, own_labels, quantities, text_at};
+use switchyard_import::tree::{read, required, text};
 
 /// A claim that a pod mounts.
 #[derive(Clone, Debug, PartialEq)]
@@ -24,7 +24,7 @@ impl MountedClaim {
     /// `None` for a volume without a claim.
     pub fn of(pod: &str, volume: &Node) -> Result<Option<Self>, ReadError> {
         if let Some(template) = at(volume, &["ephemeral", "volumeClaimTemplate"]) {
-            let name = format!("{pod}-{}", word(volume, &["name"]).unwrap_or_default());
+            let name = format!("{pod}-{}", text_at(volume, &["name"]).unwrap_or_default());
             return Ok(Some(Self { name, template: Some(Claim::template(template)?), is_ephemeral: true }));
         }
         let name = at(volume, &["persistentVolumeClaim", "claimName"]).map(text).transpose()?;
@@ -56,8 +56,8 @@ impl Claim {
         let size = read(node, "spec", |spec| read(spec, "resources", |it| quantities(it, "requests")))?.flatten();
         Ok(Self {
             exists: true,
-            volume: word(node, &["spec", "volumeName"]).unwrap_or_default().to_owned(),
-            is_bound: word(node, &["status", "phase"]).is_none_or(|phase| phase == "Bound"),
+            volume: text_at(node, &["spec", "volumeName"]).unwrap_or_default().to_owned(),
+            is_bound: text_at(node, &["status", "phase"]).is_none_or(|phase| phase == "Bound"),
             is_deleted: at(node, &["metadata", "deletionTimestamp"]).is_some(),
             class: class(node).map(str::to_owned),
             selected_node: annotation(node, SELECTED_NODE).map(str::to_owned),
@@ -98,12 +98,12 @@ impl Volume {
     pub fn of(node: &Node) -> Result<Self, ReadError> {
         let affinity = read(node, "spec", |spec| read(spec, "nodeAffinity", |it| read(it, "required", node_terms)))?;
         let (labels, size) = (own_labels(node)?, read(node, "spec", |spec| quantities(spec, "capacity"))?);
-        let reserved = |key| word(node, &["spec", "claimRef", key]);
+        let reserved = |key| text_at(node, &["spec", "claimRef", key]);
         Ok(Self {
             affinity: affinity.flatten().flatten(),
             zones: zones(&labels),
             claim: reserved("name").map(|name| format!("{}/{name}", reserved("namespace").unwrap_or("default"))),
-            is_available: word(node, &["status", "phase"]).is_none_or(|phase| phase == "Available")
+            is_available: text_at(node, &["status", "phase"]).is_none_or(|phase| phase == "Available")
                 && at(node, &["metadata", "deletionTimestamp"]).is_none(),
             class: class(node).unwrap_or_default().to_owned(),
             size: size.and_then(|it| it.get("storage").copied()).unwrap_or(0),
@@ -127,7 +127,7 @@ pub struct Class {
     pub name: String,
     pub is_default: bool,
     /// `WaitForFirstConsumer`.
-    pub waits: bool,
+    pub waits_for_consumer: bool,
     pub provisions: bool,
     /// Where it provisions; none for everywhere.
     pub topologies: Vec<NodeTerm>,
@@ -137,21 +137,21 @@ impl Class {
     pub fn of(object: &Object) -> Result<Self, ReadError> {
         let node = object.node;
         let expression = |it: &Node| {
-            Requirement::new(need(it, "key", text)?, Operator::In, objects(it, "values", text)?).map_err(invalid)
+            Requirement::new(required(it, "key", text)?, Operator::In, objects(it, "values", text)?).map_err(invalid)
         };
         let topology = |it: &Node| Ok(term(objects(it, "matchLabelExpressions", expression)?));
         Ok(Self {
             name: object.name()?,
             is_default: annotation(node, DEFAULT_CLASS) == Some("true"),
-            waits: word(node, &["volumeBindingMode"]) == Some("WaitForFirstConsumer"),
-            provisions: word(node, &["provisioner"]) != Some(NO_PROVISIONER),
+            waits_for_consumer: text_at(node, &["volumeBindingMode"]) == Some("WaitForFirstConsumer"),
+            provisions: text_at(node, &["provisioner"]) != Some(NO_PROVISIONER),
             topologies: objects(node, "allowedTopologies", topology)?,
         })
     }
 }
 
 fn class<'n>(node: &'n Node) -> Option<&'n str> {
-    annotation(node, BETA_CLASS).or_else(|| word(node, &["spec", "storageClassName"]))
+    annotation(node, BETA_CLASS).or_else(|| text_at(node, &["spec", "storageClassName"]))
 }
 
 fn modes(node: &Node) -> Vec<String> {
@@ -159,7 +159,7 @@ fn modes(node: &Node) -> Vec<String> {
 }
 
 fn is_block(node: &Node) -> bool {
-    word(node, &["spec", "volumeMode"]) == Some("Block")
+    text_at(node, &["spec", "volumeMode"]) == Some("Block")
 }
 
 fn term(requirements: Vec<Requirement>) -> NodeTerm {

@@ -23,7 +23,7 @@ impl Run<'_> {
         nodes.iter().for_each(|id| node::edit(&mut self.scheduler, *id, node::cordon));
         self.draining = nodes.to_vec();
         self.queue.on_taints(self.scheduler.cluster());
-        let leaving: Vec<usize> = nodes.iter().flat_map(|id| self.movers(*id)).collect();
+        let leaving: Vec<usize> = nodes.iter().flat_map(|id| self.movable_pods(*id)).collect();
         self.evicting.extend(&leaving);
         self.advance(&|run| leaving.iter().all(|place| run.pods[*place].pod.bound.is_none()))
     }
@@ -32,13 +32,13 @@ impl Run<'_> {
     pub fn upgrade(&mut self, id: NodeId) -> bool {
         self.drain(&[id]) && {
             let back = self.now + RESTART;
-            self.events.push(Reverse((back, Event::Back(id))));
+            self.events.push(Reverse((back, Event::Restarted(id))));
             self.advance(&|run| run.now >= back)
         }
     }
 
     /// A node that was cordoned before its upgrade stays so.
-    pub(super) fn on_back(&mut self, id: NodeId) {
+    pub(super) fn on_restarted(&mut self, id: NodeId) {
         self.scheduler.update_node(id, self.snapshot.node(id).clone()).expect("it was so");
         self.draining.clear();
         self.queue.on_taints(self.scheduler.cluster());
@@ -57,10 +57,10 @@ impl Run<'_> {
             let before = before.entry(node::zone(self.snapshot.node(*id)).unwrap_or_default()).or_default();
             let tainted = MONITOR_GRACE + EVICTION_INTERVAL * u64::from(*before);
             *before += 1;
-            for place in self.movers(*id) {
+            for place in self.movable_pods(*id) {
                 self.pods[place].is_cut_off = true;
                 self.set_phase(place, Phase::Unready);
-                match self.pods[place].pod.tolerates_loss {
+                match self.pods[place].pod.toleration_seconds {
                     Some(seconds) => self.events.push(Reverse((tainted + u64::from(seconds), Event::Expired(place)))),
                     None => self.setbacks.push((SetbackKind::Lost, place, Phrase::ToleratesLoss.with(&[]))),
                 }
@@ -88,7 +88,7 @@ impl Run<'_> {
         own.iter().skip(replicas).for_each(|place| self.delete(*place));
         let is_free = |ordinal: &u32| own.binary_search_by_key(&Some(*ordinal), |place| pods[*place].ordinal).is_err();
         let mut ordinals = next.ordinal.into_iter().flat_map(|first| first..).filter(is_free);
-        for (number, pod) in (own.len()..replicas).zip(workload.coming()) {
+        for (number, pod) in (own.len()..replicas).zip(workload.future_pods()) {
             let name = format!("{}/{} #{}", next.namespace(), node::short_key(&next.name), number + 1);
             let place = self.track(Pod { name, ordinal: ordinals.next(), ..pod.clone() });
             self.uncreated.push(place);
@@ -96,8 +96,8 @@ impl Run<'_> {
     }
 
     /// The pods that have to leave a node.
-    fn movers(&self, id: NodeId) -> Vec<usize> {
-        let positions = self.scheduler.cluster().pods_on(id).iter().map(|pod| self.positions[pod.0 as usize]);
+    fn movable_pods(&self, id: NodeId) -> Vec<usize> {
+        let positions = self.scheduler.cluster().pods_on(id).iter().map(|pod| self.pod_indices[pod.0 as usize]);
         let moves = |pod: &Pod| pod.controller != Controller::Daemon && pod.phase != Phase::Terminating;
         positions.filter(|place| moves(&self.pods[*place].pod)).collect()
     }

@@ -93,9 +93,10 @@ impl Run<'_> {
     }
 
     /// Why a pod does not reach the scheduler.
-    fn hold(&self, pod: &Pod) -> Option<Sentence> {
-        let order = self.ahead_of(pod).map(|it| not_created().and(Detail::AwaitsOrdinal, &[&short_key(&it.name)]));
-        order.or_else(|| pod.hold.clone()).or_else(|| quota::hold(&self.quotas, pod))
+    fn hold_reason(&self, pod: &Pod) -> Option<Sentence> {
+        let order =
+            self.ahead_of(pod).map(|it| not_created().with_detail(Detail::AwaitsOrdinal, &[&short_key(&it.name)]));
+        order.or_else(|| pod.hold.clone()).or_else(|| quota::first_refusal(&self.quotas, pod))
     }
 
     fn setbacks(&self) -> Vec<Setback> {
@@ -105,7 +106,9 @@ impl Run<'_> {
             .iter()
             .map(|place| (SetbackKind::Blocked, *place, budget::refusal(&self.budgets, pod(place))))
             .collect();
-        all.extend(self.uncreated.iter().filter_map(|it| Some((SetbackKind::Pending, *it, self.hold(pod(it))?))));
+        all.extend(
+            self.uncreated.iter().filter_map(|it| Some((SetbackKind::Pending, *it, self.hold_reason(pod(it))?))),
+        );
         // A pod that was pending before is no setback, unless the change asks for it.
         let is_wanted = |place: &&usize| {
             let is_scaled = self.availability.scaled.is_some() && pod(place).workload == self.availability.scaled;
@@ -113,7 +116,7 @@ impl Run<'_> {
         };
         let held = (0..self.snapshot.pods.len()).filter(|it| is_wanted(&it) && !self.snapshot.is_uncreated(pod(it)));
         all.extend(held.filter_map(|place| Some((SetbackKind::Pending, place, pod(&place).hold.clone()?))));
-        let name = |id: PodId| pod(&self.positions[id.0 as usize]).name.as_str();
+        let name = |id: PodId| pod(&self.pod_indices[id.0 as usize]).name.as_str();
         for (template, line) in self.queue.lines().filter(|(_, line)| line.iter().any(|place| is_wanted(&place))) {
             let obstacles = Obstacles { cluster: self.scheduler.cluster(), pod: pod(&line[0]), name: &name };
             let cause = obstacles.cause(&Verdict::all(&self.scheduler, *template));

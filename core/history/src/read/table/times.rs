@@ -22,15 +22,15 @@ enum Form {
 }
 
 /// Rewrites the cells that are times, and leaves the others for the caller to refuse.
-pub(super) fn make_plain(cells: &mut [&mut Cell]) -> Result<(), Error> {
+pub(super) fn normalise(cells: &mut [&mut Cell]) -> Result<(), Error> {
     for cell in cells.iter_mut() {
-        cell.text = cell.text.chars().map(narrow).collect();
+        cell.text = cell.text.chars().map(to_half_width).collect();
     }
     ungroup(cells);
     check_thousands(cells)?;
     let (mut first, mut instants) = (None, Vec::new());
     for (place, cell) in cells.iter_mut().enumerate() {
-        let (form, text) = match (instant(&cell.text), number(&cell.text)) {
+        let (form, text) = match (parse_instant(&cell.text), parse_number(&cell.text)) {
             (Some((form, seconds, fraction)), _) => {
                 instants.push((place, seconds));
                 (form, fraction.to_owned())
@@ -60,7 +60,7 @@ pub(super) fn make_plain(cells: &mut [&mut Cell]) -> Result<(), Error> {
 }
 
 /// A letter in its usual width: Chinese and Japanese keyboards have wide ones too.
-pub(super) fn narrow(letter: char) -> char {
+pub(super) fn to_half_width(letter: char) -> char {
     match letter {
         '！'..='～' => char::from_u32(u32::from(letter) - 0xfee0).unwrap_or(letter),
         _ => letter,
@@ -108,7 +108,7 @@ fn check_thousands(cells: &[&mut Cell]) -> Result<(), Error> {
 }
 
 /// A number without its exponent and its unit.
-fn number(text: &str) -> Option<(Form, String)> {
+fn parse_number(text: &str) -> Option<(Form, String)> {
     let unit = UNITS.iter().find_map(|(name, power)| Some((text.strip_suffix(name)?.trim_end(), *power)));
     let (text, power) = unit.unwrap_or((text, 0));
     let (mantissa, exponent) = text.split_once(['e', 'E']).unwrap_or((text, "0"));
@@ -134,7 +134,7 @@ fn with_point(sign: &str, digits: &str, point: usize) -> String {
 }
 
 /// The whole seconds of a clock since midnight, or of a date since 1970, and the digits of their fraction.
-fn instant(text: &str) -> Option<(Form, i64, &str)> {
+fn parse_instant(text: &str) -> Option<(Form, i64, &str)> {
     let (day, clock) =
         text[..text.find(':')?].rfind(['T', ' ']).map_or(("", text), |at| (&text[..at], &text[at + 1..]));
     let clock = clock.trim_end_matches("UTC").trim_end_matches(['Z', ' ']);
@@ -150,7 +150,7 @@ fn instant(text: &str) -> Option<(Form, i64, &str)> {
         let ahead = i64::from(format!("{:0<4}", digits.replace(':', "")).parse::<u16>().ok()?);
         seconds += (ahead / 100 * 3_600 + ahead % 100 * 60) * if zone.starts_with('+') { -1 } else { 1 };
     }
-    let (form, days) = if day.is_empty() { (Form::Clock, 0) } else { (Form::Date, days(day)?) };
+    let (form, days) = if day.is_empty() { (Form::Clock, 0) } else { (Form::Date, parse_date(day)?) };
     is_digits(fraction).then_some((form, days * DAY + seconds, fraction))
 }
 
@@ -159,7 +159,7 @@ fn numbers(text: &str, marks: &[char]) -> Option<Vec<i64>> {
 }
 
 /// Days since 1970 of `2026-03-01`, `2026/03/01` or `01.03.2026`.
-fn days(text: &str) -> Option<i64> {
+fn parse_date(text: &str) -> Option<i64> {
     let (year, month, day) = match *numbers(text, &['-', '/', '.'])? {
         [year @ 1970..=9999, month @ 1..=12, day @ 1..=31] => (year, month, day),
         [day @ 1..=31, month @ 1..=12, year @ 1970..=9999] if text.contains('.') => (year, month, day),

@@ -16,7 +16,7 @@ pub(super) fn check(steps: &Steps, logs: &Logs, errors: &mut Errors) {
         match *step {
             Step::Send { key, offset: Some(offset), .. } => {
                 if let Some((before, earlier)) = sent.insert(key, (offset, call)).filter(|(it, _)| *it > offset) {
-                    errors.note("nonmonotonic-send", &[earlier, call], || {
+                    errors.add("nonmonotonic-send", &[earlier, call], || {
                         let (key, source) = (name(key), source(call));
                         format!("a client's send to key {key} got offset {offset} from {source}, after one at {before}")
                     });
@@ -44,8 +44,8 @@ fn check_move(logs: &Logs, key: &str, [(from, earlier), (to, call)]: [(i64, &Cal
     };
     let moved = || format!("{scope}, {} went from offset {from} of key {} to {to}", source(call), name(key));
     if to <= from {
-        errors.note(back, &[earlier, call], || format!("{}, which is not forward", moved()));
+        errors.add(back, &[earlier, call], || format!("{}, which is not forward", moved()));
     } else if let Some(next) = logs.next(key, from).filter(|next| *next < to) {
-        errors.note(skip, &[earlier, call], || format!("{}, and skipped {next}", moved()));
+        errors.add(skip, &[earlier, call], || format!("{}, and skipped {next}", moved()));
     }
 }

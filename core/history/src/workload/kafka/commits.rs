@@ -57,13 +57,13 @@ impl<'c> Commits<'c> {
         let end = listed.and_then(|offset| self.ends.get(&offset).copied());
         // Many nodes list 0 for a key without a commit, from which a client starts all the same.
         if end.is_none() && listed.is_some_and(|offset| offset != 0) {
-            return errors.note("unexpected-commit", &[assign], || format!("{}, which no client committed", said()));
+            return errors.add("unexpected-commit", &[assign], || format!("{}, which no client committed", said()));
         }
         let supersedes = |(offset, commit): &&(i64, &Call)| {
             commit.ended < assign.invoked && Some(*offset) > listed && Some(commit.invoked) > end
         };
         if let Some((offset, commit)) = self.acknowledged.iter().rev().take(RECENT_COMMITS_MAX).find(supersedes) {
-            errors.note("lost-commit", &[commit, assign], || {
+            errors.add("lost-commit", &[commit, assign], || {
                 format!("{}, though {} had acknowledged the commit of {offset}", said(), source(commit))
             });
         }

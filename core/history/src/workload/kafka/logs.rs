@@ -3,7 +3,7 @@
 use super::Errors;
 use super::steps::{Record, Step, Steps};
 use crate::Value;
-use crate::workload::calls::{Call, comparable, shown};
+use crate::workload::calls::{Call, comparable, format_json};
 use crate::workload::{Edn, Kind};
 use serde_json::Value as Json;
 use std::collections::{BTreeMap, BTreeSet};
@@ -30,13 +30,13 @@ impl<'c> Logs<'c> {
         for &(call, ref step) in steps {
             match *step {
                 Step::Send { key, message, offset: Some(offset) } => {
-                    logs.entry(key).or_default().show(call, key, (offset, message), errors);
+                    logs.entry(key).or_default().add_record(call, key, (offset, message), errors);
                 }
                 Step::Poll(ref polled) => {
                     for &(key, ref records) in polled {
                         let log = logs.entry(key).or_default();
                         for &(offset, message) in records {
-                            log.show(call, key, (offset, message), errors);
+                            log.add_record(call, key, (offset, message), errors);
                             log.polled.entry(comparable(message)).or_insert((message, call));
                             log.highest_polled = log.highest_polled.max(Some(offset));
                         }
@@ -66,18 +66,18 @@ impl<'c> Logs<'c> {
         for &(send, ref step) in steps {
             let Step::Send { key, message, offset } = *step else { continue };
             let Some(log) = self.0.get(key) else { continue };
-            let named = || format!("message {} of key {}", shown(message), name(key));
+            let named = || format!("message {} of key {}", format_json(message), name(key));
             match (log.polled.get(&comparable(message)), offset) {
-                (Some((_, poll)), _) if send.outcome() == Kind::Fail => errors.note("G1a", &[send, poll], || {
+                (Some((_, poll)), _) if send.outcome() == Kind::Fail => errors.add("G1a", &[send, poll], || {
                     format!("{} was polled from {}, though {} to its send", named(), poll.node(), send.failure())
                 }),
                 (None, Some(offset)) => {
                     let never =
                         || format!("{} got offset {offset} from {}, and was never polled", named(), source(send));
                     if let Some(later) = log.highest_polled.filter(|later| *later > offset) {
-                        errors.note("lost-write", &[send], || format!("{}, though offset {later} was", never()));
+                        errors.add("lost-write", &[send], || format!("{}, though offset {later} was", never()));
                     }
-                    errors.note("unseen", &[send], never);
+                    errors.add("unseen", &[send], never);
                 }
                 _ => {}
             }
@@ -85,11 +85,11 @@ impl<'c> Logs<'c> {
         }
         for (key, log) in &self.0 {
             for (_, (message, poll)) in log.polled.iter().filter(|(it, _)| !sent.contains(&(key, (*it).clone()))) {
-                errors.note("unexpected", &[poll], || {
+                errors.add("unexpected", &[poll], || {
                     format!(
                         "{} returned message {} of key {}, which nobody sent",
                         source(poll),
-                        shown(message),
+                        format_json(message),
                         name(key)
                     )
                 });
@@ -115,29 +115,29 @@ impl<'c> Logs<'c> {
 }
 
 impl<'c> Log<'c> {
-    fn show(&mut self, call: &'c Call<'c>, key: &str, (offset, message): Record<'c>, errors: &mut Errors) {
+    fn add_record(&mut self, call: &'c Call<'c>, key: &str, (offset, message): Record<'c>, errors: &mut Errors) {
         let known = self.known_from.entry(offset).or_insert(u64::MAX);
         *known = call.end.time.min(*known);
         let (other, first) = *self.records.entry(offset).or_insert((message, call));
         if other != message {
-            errors.note("inconsistent-offsets", &[first, call], || {
+            errors.add("inconsistent-offsets", &[first, call], || {
                 let [one, two] =
-                    [(other, first), (message, call)].map(|(it, by)| format!("{} by {}", shown(it), source(by)));
+                    [(other, first), (message, call)].map(|(it, by)| format!("{} by {}", format_json(it), source(by)));
                 format!("offset {offset} of key {} has 2 messages: {one}, and {two}", name(key))
             });
         }
         let (other, first) = *self.offsets.entry(comparable(message)).or_insert((offset, call));
         if other != offset {
-            errors.note("duplicate", &[first, call], || {
+            errors.add("duplicate", &[first, call], || {
                 let [one, two] = [(other, first), (offset, call)].map(|(it, by)| format!("{it} by {}", source(by)));
-                format!("message {} of key {} has 2 offsets: {one}, and {two}", shown(message), name(key))
+                format!("message {} of key {} has 2 offsets: {one}, and {two}", format_json(message), name(key))
             });
         }
     }
 }
 
 pub(super) fn name(key: &str) -> String {
-    shown(&key.into())
+    format_json(&key.into())
 }
 
 /// Such as `n1 at 4.2 s`.

@@ -1,7 +1,7 @@
 //! The operations of `kafka`, parsed.
 
 use crate::workload::calls::{Call, items};
-use crate::workload::report::Part;
+use crate::workload::report::CheckResult;
 use serde_json::Value as Json;
 
 /// An offset, and the message there.
@@ -23,11 +23,11 @@ pub(super) enum Step<'c> {
 
 pub(super) type Steps<'c> = [(&'c Call<'c>, Step<'c>)];
 
-pub(super) fn parse<'c>(calls: &'c [Call<'c>], part: &mut Part) -> Vec<(&'c Call<'c>, Step<'c>)> {
+pub(super) fn parse<'c>(calls: &'c [Call<'c>], part: &mut CheckResult) -> Vec<(&'c Call<'c>, Step<'c>)> {
     let mut steps = Vec::new();
     for call in calls {
         let step = step(call, &call.end.value).or_else(|| {
-            part.note("malformed", || {
+            part.add_finding("malformed", || {
                 call.malformed("keys that are strings, and offsets that are integers of 64 bits")
             });
             step(call, &call.invoke.value)

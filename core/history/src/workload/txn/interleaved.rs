@@ -47,5 +47,5 @@ fn finding([x, y]: [&Value; 2], calls: [&Call; 3]) -> Finding {
          and #{y} on {}, and line {reader} then read #{x} from the one and #{y} from the other",
         calls[2].node(),
     );
-    Finding::new("G0", sentence, calls.map(|call| call.ended)).under(Rules::Strict)
+    Finding::new("G0", sentence, calls.map(|call| call.ended)).with_rules(Rules::Strict)
 }

@@ -1,8 +1,8 @@
 //! Each attack against its defence.
 
 use super::super::attacker::AttackOutcome;
+use super::super::envelope::Refusal;
 use super::super::guarantee::Guarantee;
-use super::super::letter::Refusal;
 use super::super::sim::Sim;
 use super::super::{Attacker, BUILTINS, Defence, Power, Role, Threat};
 use super::{builtin, parsed};
@@ -14,7 +14,7 @@ fn breaks(threat: &Threat, seed: u64, promise: Guarantee) -> bool {
 
 fn fates(threat: &Threat) -> Vec<AttackOutcome> {
     threat.check().expect("it is valid");
-    Sim::run(threat, 1).intruder.deeds.iter().map(|attack_step| attack_step.outcome).collect()
+    Sim::run(threat, 1).attacker_state.attack_steps.iter().map(|attack_step| attack_step.outcome).collect()
 }
 
 /// The built-in violates the property, keeps it with the defence on, and then the attacker's last step has this fate.
@@ -104,7 +104,7 @@ fn an_altered_command_fails_on_signatures() {
 #[test]
 fn an_edit_of_the_audit_log_shows_in_a_hash_chain() {
     duel("edited-audit-log", Guarantee::TamperEvidence, Defence::AuditChain, Some(AttackOutcome::Succeeded));
-    assert_eq!(Sim::run(&builtin("edited-audit-log").switched(Defence::AuditChain), 1).ledger.exposed, [1]);
+    assert_eq!(Sim::run(&builtin("edited-audit-log").switched(Defence::AuditChain), 1).ledger.failed_audits, [1]);
 }
 
 #[test]

@@ -132,7 +132,7 @@ fn the_closure_equals_a_naive_fixpoint() {
         let mut knowledge = Knowledge::default();
         seen.iter().for_each(|term| _ = knowledge.learn(term.clone()));
         for (term, is_derivable) in Fixpoint::new(&seen, &asked).0 {
-            assert_eq!(knowledge.derives(&term), is_derivable, "seed {seed}: {term:?}");
+            assert_eq!(knowledge.can_derive(&term), is_derivable, "seed {seed}: {term:?}");
             answers[usize::from(is_derivable)] += 1;
         }
     }
@@ -146,7 +146,7 @@ fn in_no_run_is_anything_learned_or_sent_that_cannot_be_derived_from_what_was_se
         let threat = random_threat(seed);
         threat.check().expect("it is valid");
         let sim = Sim::run(&threat, seed);
-        let (intruder, fixpoint) = (&sim.intruder, Fixpoint::new(&sim.intruder.seen, &[]));
+        let (intruder, fixpoint) = (&sim.attacker_state, Fixpoint::new(&sim.attacker_state.seen, &[]));
         assert!(intruder.knowledge.terms().iter().all(|term| fixpoint.has(term)), "seed {seed}");
         assert!(!fixpoint.has(&Term::PrivateKey(Key::Authority)));
         let leaked = fixpoint.has(&Term::Nonce(Nonce::Input { client: 0, serial: 1 }));

@@ -7,7 +7,7 @@
 //! The plan is kept from one look to the next. A look compares what runs with what ran, and only changes what is not as it
 //! was planned: a task that ends as predicted changes nothing.
 
-use super::course::{Amounts, AvailabilityProfile, FreeSpan};
+use super::profile::{Amounts, AvailabilityProfile, FreeSpan};
 use crate::queue::{Cluster, Item};
 use switchyard_base::clock::{Duration, Time};
 use switchyard_base::ids::{NodeId, TaskId};
@@ -22,9 +22,9 @@ pub(super) struct Slot {
 #[derive(Clone, Default)]
 pub(super) struct Plan {
     /// Of the machines that are up, in the order of their ids.
-    courses: Vec<AvailabilityProfile>,
+    profiles: Vec<AvailabilityProfile>,
     /// By course: what is free when nothing runs.
-    whole: Vec<Amounts>,
+    capacities: Vec<Amounts>,
     held: Vec<Held>,
     now: Time,
     /// The most that became free anywhere since this was last taken; `None` when nothing did.
@@ -46,53 +46,53 @@ struct Held {
 impl Plan {
     /// Looks at what runs. False when the machines are others than before: then the plan begins anew, with nothing set
     /// aside.
-    pub fn look(&mut self, now: Time, cluster: &Cluster) -> bool {
-        let mut whole = Vec::with_capacity(self.courses.len());
+    pub fn observe(&mut self, now: Time, cluster: &Cluster) -> bool {
+        let mut whole = Vec::with_capacity(self.profiles.len());
         let mut same = true;
         for machine in cluster.machines.iter().filter(|machine| machine.up) {
-            let course = self.courses.get(whole.len());
+            let course = self.profiles.get(whole.len());
             same &= course.is_some_and(|course| (course.node, course.speed) == (machine.node, machine.speed));
             whole.push(machine.free.amounts());
         }
-        same &= whole.len() == self.courses.len();
+        same &= whole.len() == self.profiles.len();
         if !same {
             let up = cluster.machines.iter().filter(|machine| machine.up);
-            self.courses =
+            self.profiles =
                 up.map(|machine| AvailabilityProfile::new(machine.node, machine.speed, now, [0; 3])).collect();
         }
         let mut held = Vec::with_capacity(cluster.held.len());
         for running in cluster.held {
-            let Some(place) = self.place(running.node) else { continue };
+            let Some(place) = self.index_of(running.node) else { continue };
             let need = running.item.demand.amounts();
             (0..3).for_each(|resource| whole[place][resource] += need[resource]);
-            let end = running.since + self.courses[place].time_for(running.item.remaining);
+            let end = running.since + self.profiles[place].time_for(running.item.remaining);
             held.push(Held { task: running.item.task, node: running.node, end: end.max(now + Duration(1)), need });
         }
         self.now = now;
-        if !same || whole != self.whole {
-            self.whole = whole;
+        if !same || whole != self.capacities {
+            self.capacities = whole;
             self.held = held;
-            self.begin();
+            self.reset();
             return false;
         }
-        self.courses.iter_mut().for_each(|course| course.advance(now));
-        self.compare(held);
+        self.profiles.iter_mut().for_each(|course| course.advance(now));
+        self.sync_running(held);
         true
     }
 
     /// Begins anew, with nothing set aside.
-    pub fn begin(&mut self) {
-        for (course, whole) in self.courses.iter_mut().zip(&self.whole) {
+    pub fn reset(&mut self) {
+        for (course, whole) in self.profiles.iter_mut().zip(&self.capacities) {
             *course = AvailabilityProfile::new(course.node, course.speed, self.now, *whole);
         }
         for held in self.held.clone() {
-            self.take(held.node, self.now, held.end, &held.need);
+            self.reserve(held.node, self.now, held.end, &held.need);
         }
         self.freed = Some(EVERYTHING);
     }
 
     /// Brings the plan from what ran at the last look to what runs now. Tasks mostly keep their order.
-    fn compare(&mut self, held: Vec<Held>) {
+    fn sync_running(&mut self, held: Vec<Held>) {
         let before = std::mem::replace(&mut self.held, held);
         let mut before = before.into_iter().peekable();
         for place in 0..self.held.len() {
@@ -100,32 +100,32 @@ impl Plan {
             let same =
                 |other: &Held| (other.task, other.node, other.need) == (running.task, running.node, running.need);
             while let Some(ended) = before.next_if(|other| !same(other)) {
-                self.give(ended.node, self.now, ended.end, &ended.need);
+                self.release(ended.node, self.now, ended.end, &ended.need);
             }
             let planned = before.next().map_or(self.now, |other| other.end.max(self.now));
-            self.take(running.node, planned, running.end, &running.need);
-            self.give(running.node, running.end, planned, &running.need);
+            self.reserve(running.node, planned, running.end, &running.need);
+            self.release(running.node, running.end, planned, &running.need);
         }
         for ended in before {
-            self.give(ended.node, self.now, ended.end, &ended.need);
+            self.release(ended.node, self.now, ended.end, &ended.need);
         }
     }
 
-    fn place(&self, node: NodeId) -> Option<usize> {
-        self.courses.binary_search_by_key(&node, |course| course.node).ok()
+    fn index_of(&self, node: NodeId) -> Option<usize> {
+        self.profiles.binary_search_by_key(&node, |course| course.node).ok()
     }
 
-    fn take(&mut self, node: NodeId, from: Time, to: Time, need: &Amounts) {
-        if let Some(place) = self.place(node) {
-            self.courses[place].change(from, to, &need.map(|need| -need));
+    fn reserve(&mut self, node: NodeId, from: Time, to: Time, need: &Amounts) {
+        if let Some(place) = self.index_of(node) {
+            self.profiles[place].change(from, to, &need.map(|need| -need));
         }
     }
 
-    fn give(&mut self, node: NodeId, from: Time, to: Time, need: &Amounts) {
+    fn release(&mut self, node: NodeId, from: Time, to: Time, need: &Amounts) {
         if from < to
-            && let Some(place) = self.place(node)
+            && let Some(place) = self.index_of(node)
         {
-            let most = self.courses[place].change(from, to, need);
+            let most = self.profiles[place].change(from, to, need);
             let freed = self.freed.unwrap_or(most);
             self.freed = Some([0, 1, 2].map(|resource| freed[resource].max(most[resource])));
         }
@@ -133,11 +133,11 @@ impl Plan {
 
     /// True when more is promised somewhere than there will be.
     pub fn is_overdrawn(&self) -> bool {
-        self.courses.iter().any(AvailabilityProfile::is_overdrawn)
+        self.profiles.iter().any(AvailabilityProfile::is_overdrawn)
     }
 
     fn end(&self, slot: Slot, item: &Item) -> Option<Time> {
-        Some(slot.start + self.courses[self.place(slot.node)?].time_for(item.remaining))
+        Some(slot.start + self.profiles[self.index_of(slot.node)?].time_for(item.remaining))
     }
 
     /// The earliest slot for a task; the lowest node on ties, `None` when no machine is large enough. With a slot that it
@@ -145,7 +145,7 @@ impl Plan {
     pub fn earliest(&mut self, item: &Item, has: Option<Slot>) -> Option<Slot> {
         let need = item.demand.amounts();
         let mut best = has;
-        for course in &mut self.courses {
+        for course in &mut self.profiles {
             let latest = best.map_or(Time::NEVER, |best| best.start);
             let own = has.filter(|slot| slot.node == course.node).map_or(Time::NEVER, |slot| slot.start);
             if let Some(start) = course.earliest(&need, course.time_for(item.remaining), latest, own) {
@@ -160,7 +160,7 @@ impl Plan {
     pub fn insert(&mut self, slot: Slot, item: &Item) -> bool {
         let end = self.end(slot, item);
         end.is_some_and(|end| {
-            self.take(slot.node, slot.start, end, &item.demand.amounts());
+            self.reserve(slot.node, slot.start, end, &item.demand.amounts());
             true
         })
     }
@@ -168,7 +168,7 @@ impl Plan {
     /// Gives room back that was set aside.
     pub fn remove(&mut self, slot: Slot, item: &Item) {
         if let Some(end) = self.end(slot, item) {
-            self.give(slot.node, slot.start.max(self.now), end, &item.demand.amounts());
+            self.release(slot.node, slot.start.max(self.now), end, &item.demand.amounts());
         }
     }
 
@@ -178,8 +178,8 @@ impl Plan {
         let need = item.demand.amounts();
         let overlap = from.node == to.node && from.start < new_end;
         let (taken_until, given_from) = if overlap { (from.start, new_end) } else { (new_end, from.start) };
-        self.take(to.node, to.start, taken_until, &need);
-        self.give(from.node, given_from, old_end, &need);
+        self.reserve(to.node, to.start, taken_until, &need);
+        self.release(from.node, given_from, old_end, &need);
     }
 
     /// A task begins to run in the room that was set aside for it.
@@ -191,7 +191,7 @@ impl Plan {
 
     /// What can run from now on, on each machine: for tasks that need at least `least`.
     pub fn gaps(&self, least: &Amounts) -> Gaps<'_> {
-        let gaps = self.courses.iter().map(|course| (course, course.room(least)));
+        let gaps = self.profiles.iter().map(|course| (course, course.room(least)));
         Gaps { now: self.now, gaps: gaps.filter(|(_, room)| room.fits(least, self.now + Duration(1))).collect() }
     }
 }

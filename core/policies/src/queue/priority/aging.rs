@@ -41,7 +41,7 @@ impl AgingQueue {
     }
 
     /// By how much the number of a waiting task has fallen.
-    pub fn fallen(&self, now: Time, item: &Item) -> i64 {
+    pub fn aging_credit(&self, now: Time, item: &Item) -> i64 {
         ((now.since(item.queued).0 / self.interval.0) as i64).saturating_mul(self.step)
     }
 
@@ -79,7 +79,7 @@ impl AgingQueue {
     }
 
     fn index_of_first(&self, now: Time) -> Option<usize> {
-        let passed = self.tree.least_until(key(now.0 % self.interval.0, u64::MAX));
+        let passed = self.tree.min_up_to(key(now.0 % self.interval.0, u64::MAX));
         let ((number, turn, task), key) = self.tree.least()?;
         let behind = ((number + i128::from(self.step), turn, task), key);
         let (_, first) = passed.map_or(behind, |passed| passed.min(behind));
@@ -142,7 +142,7 @@ mod tests {
                         assert_eq!(queue.remove(task), plain.remove(task));
                     }
                     _ => {
-                        let rank = |it: &&Waiting| (it.key - queue.fallen(now, &it.item), it.tie, it.item.task);
+                        let rank = |it: &&Waiting| (it.key - queue.aging_credit(now, &it.item), it.tie, it.item.task);
                         let first = plain.iter().min_by_key(rank).map(|waiting| waiting.item);
                         assert_eq!(queue.first(now), first.as_ref());
                         assert_eq!(queue.pop(now), first.and_then(|first| plain.remove(first.task)));

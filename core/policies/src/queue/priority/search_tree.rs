@@ -47,7 +47,7 @@ impl<R: Copy + Ord> SearchTree<R> {
         point(&self.root)
     }
 
-    pub fn least_until(&self, bound: u128) -> Option<Point<R>> {
+    pub fn min_up_to(&self, bound: u128) -> Option<Point<R>> {
         let (mut link, mut bit, mut least) = (&self.root, self.top, None);
         while let Some(node) = link {
             // A subtree left of the bound's path is within the bound as a whole, and its root is its least.

@@ -21,7 +21,9 @@ impl Tenants {
         let mut best: Option<Vec<usize>> = None;
         for machine in cluster.machines.iter().filter(|machine| machine.up) {
             let candidates = std::mem::take(&mut by_node[machine.node.index()]);
-            let Some(taken) = self.take_on(machine, candidates, (head, claim), cluster.held) else { continue };
+            let Some(taken) = self.victims_on_machine(machine, candidates, (head, claim), cluster.held) else {
+                continue;
+            };
             let is_better = |best: &Vec<usize>| match taken.len() == best.len() {
                 true => share(&cluster.held[best[0]]).is_less_than(&share(&cluster.held[taken[0]])),
                 false => taken.len() < best.len(),
@@ -34,7 +36,7 @@ impl Tenants {
     }
 
     /// Those of `candidates` that make room on one machine, for a task whose tenant will have the share `claim`.
-    fn take_on(
+    fn victims_on_machine(
         &self,
         machine: &Machine,
         mut candidates: Vec<usize>,
@@ -49,9 +51,9 @@ impl Tenants {
                 let item = &held[place].item;
                 let tenant = item.tenant.index();
                 let gone = taken.iter().map(|&place: &usize| &held[place].item).filter(|it| it.tenant == item.tenant);
-                let has = gone.fold(self.tenants[tenant].held, |has, gone| less(&has, gone));
+                let has = gone.fold(self.tenants[tenant].held, |has, gone| subtract_demand(&has, gone));
                 let share = self.share_with(tenant, &has);
-                let kept = self.share_with(tenant, &less(&has, item));
+                let kept = self.share_with(tenant, &subtract_demand(&has, item));
                 // With a share equal to the waiting tenant's, it could be the one that gets the room.
                 let keeps_enough = !kept.is_less_than(&claim) && self.share(head).is_less_than(&kept);
                 if keeps_enough && next.is_none_or(|(_, most)| most.is_less_than(&share)) {
@@ -74,7 +76,7 @@ impl Tenants {
     }
 }
 
-fn less(held: &Amounts, item: &Item) -> Amounts {
+fn subtract_demand(held: &Amounts, item: &Item) -> Amounts {
     let demand: Amounts = item.demand.amounts();
     [0, 1, 2].map(|resource| held[resource] - demand[resource])
 }

@@ -19,7 +19,7 @@ pub struct Outage {
 pub struct Outages {
     /// Those that began or ended and are not written yet.
     pub changed: Vec<Outage>,
-    lasting: BTreeMap<Option<Site>, Outage>,
+    ongoing: BTreeMap<Option<Site>, Outage>,
     leaders: BTreeSet<ReplicaId>,
     count: u32,
 }
@@ -48,34 +48,34 @@ impl Outages {
             }
             (EventKind::TookOffice { .. }, Site::Control(replica)) => {
                 self.leaders.insert(replica);
-                return self.find_leader(event.at);
+                return self.check_leader(event.at);
             }
             (EventKind::LeftOffice { .. }, Site::Control(replica)) => {
                 self.leaders.remove(&replica);
-                return self.find_leader(event.at);
+                return self.check_leader(event.at);
             }
             _ => return,
         };
         self.set(Some(site), cause, event.at);
         if matches!(site, Site::Control(_)) {
-            self.find_leader(event.at);
+            self.check_leader(event.at);
         }
     }
 
-    fn find_leader(&mut self, at: Time) {
-        let is_led = self.leaders.iter().any(|replica| !self.lasting.contains_key(&Some(Site::Control(*replica))));
+    fn check_leader(&mut self, at: Time) {
+        let is_led = self.leaders.iter().any(|replica| !self.ongoing.contains_key(&Some(Site::Control(*replica))));
         self.set(None, (!is_led).then_some("no_leader"), at);
     }
 
     fn set(&mut self, site: Option<Site>, cause: Option<&'static str>, at: Time) {
-        if self.lasting.get(&site).map(|outage| outage.cause) == cause {
+        if self.ongoing.get(&site).map(|outage| outage.cause) == cause {
             return;
         }
-        self.changed.extend(self.lasting.remove(&site).map(|outage| Outage { to: Some(at), ..outage }));
+        self.changed.extend(self.ongoing.remove(&site).map(|outage| Outage { to: Some(at), ..outage }));
         if let Some(cause) = cause {
             let outage = Outage { number: self.count, site, cause, from: at, to: None };
             self.count += 1;
-            self.lasting.insert(site, outage);
+            self.ongoing.insert(site, outage);
             self.changed.push(outage);
         }
     }

@@ -51,7 +51,7 @@ pub struct Recorder {
     /// The rows since it was last taken.
     pub batch: Batch,
     all_events: bool,
-    lives: Lives,
+    lifecycles: Lives,
     outages: Outages,
     /// Those whose names are rows.
     classes: BTreeSet<ClassId>,
@@ -104,7 +104,7 @@ impl Recorder {
         Self {
             batch: Batch::default(),
             all_events: origin.all_events,
-            lives: Lives::default(),
+            lifecycles: Lives::default(),
             outages: if origin.scenario.is_replicated() { Outages::without_leader() } else { Outages::default() },
             classes: BTreeSet::new(),
             nodes: BTreeSet::new(),
@@ -116,7 +116,7 @@ impl Recorder {
     /// Adds the last rows: the tasks that are open, the metrics, the reports and the claims.
     pub fn finish(&mut self, world: &World, fingerprint: Fingerprint, end: &End) -> Reached {
         self.gather(world);
-        for life in self.lives.take_open() {
+        for life in self.lifecycles.take_open() {
             self.add_task(world, &life);
         }
         self.add_metrics(world);
@@ -135,9 +135,9 @@ impl Recorder {
 
     /// Makes rows of what needs the world's names. To be called between steps, at least once in a thousand.
     pub fn gather(&mut self, world: &World) {
-        let mut lives = std::mem::take(&mut self.lives);
+        let mut lives = std::mem::take(&mut self.lifecycles);
         lives.take_ended(world).for_each(|life| self.add_task(world, &life));
-        self.lives = lives;
+        self.lifecycles = lives;
         for (seq, at, replica, role, term) in std::mem::take(&mut self.roles) {
             let node = self.replica_name(world, replica);
             self.batch.add(Table::RoleChanges, &row![seq.0, at, &node, role, term]);
@@ -194,7 +194,7 @@ impl Recorder {
 
 impl Sink for Recorder {
     fn emit(&mut self, event: Event, candidates: &[Candidate]) {
-        self.lives.follow(&event, candidates);
+        self.lifecycles.follow(&event, candidates);
         if !self.all_events && is_routine(&event.kind) {
             return;
         }

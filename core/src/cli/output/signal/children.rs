@@ -19,14 +19,14 @@ const ROUNDS_MAX: usize = 100;
 pub struct Group {
     id: i32,
     /// None when the table is full: then only dropping kills it.
-    place: Option<&'static AtomicI32>,
+    slot: Option<&'static AtomicI32>,
 }
 
 impl Group {
     /// The group that a child process leads.
     pub fn of(leader: u32) -> Self {
         let id = leader.cast_signed();
-        Self { id, place: GROUPS.iter().find(|place| place.compare_exchange(0, id, SeqCst, SeqCst).is_ok()) }
+        Self { id, slot: GROUPS.iter().find(|place| place.compare_exchange(0, id, SeqCst, SeqCst).is_ok()) }
     }
 
     pub fn signal(&self, signal: c_int) {
@@ -38,7 +38,7 @@ impl Group {
 impl Drop for Group {
     fn drop(&mut self) {
         kill(-self.id);
-        self.place.inspect(|place| place.store(0, SeqCst));
+        self.slot.inspect(|place| place.store(0, SeqCst));
     }
 }
 
@@ -56,7 +56,7 @@ pub fn supervise() {
             libc::atexit(on_exit);
         }
         let list = CString::new(format!("/proc/self/task/{}/children", std::process::id())).expect("it has no NUL");
-        let foreign = listed(&list, &mut [0; _]).collect();
+        let foreign = read_pids(&list, &mut [0; _]).collect();
         (list, foreign)
     });
 }
@@ -67,7 +67,7 @@ pub fn kill_groups() {
     let Some((list, foreign)) = ADOPTION.get() else { return };
     for _ in 0..ROUNDS_MAX {
         let mut buffer = [0; _];
-        let mut orphans = listed(list, &mut buffer).filter(|id| !foreign.contains(id)).peekable();
+        let mut orphans = read_pids(list, &mut buffer).filter(|id| !foreign.contains(id)).peekable();
         if orphans.peek().is_none() {
             return;
         }
@@ -82,7 +82,7 @@ fn kill(id: i32) {
 }
 
 /// The ids at the beginning of a file, without an allocation. Each is followed by a space, unless the buffer has cut it short.
-fn listed<'b>(file: &CStr, buffer: &'b mut [u8; 4_096]) -> impl Iterator<Item = i32> + use<'b> {
+fn read_pids<'b>(file: &CStr, buffer: &'b mut [u8; 4_096]) -> impl Iterator<Item = i32> + use<'b> {
     // SAFETY: the path ends in NUL, and the length is the buffer's. If `open` fails, so do the other calls.
     let length = unsafe {
         let descriptor = libc::open(file.as_ptr(), libc::O_RDONLY | libc::O_CLOEXEC);

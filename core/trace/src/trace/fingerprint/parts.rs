@@ -25,15 +25,15 @@ macro_rules! fold {
 impl Fingerprint {
     /// The fields of an event before its kind.
     #[cfg_attr(any(not(target_arch = "wasm32"), fast_wasm), inline(always))]
-    pub fn take_head(&mut self, seq: Seq, at: Time, site: Site, cause: Option<Seq>) {
+    pub fn hash_head(&mut self, seq: Seq, at: Time, site: Site, cause: Option<Seq>) {
         fold!(self: seq, at);
-        self.take_site(site);
+        self.hash_site(site);
         fold!(self: cause);
     }
 
     /// Any kind. Those that every task or message has are inlined.
     #[cfg_attr(any(not(target_arch = "wasm32"), fast_wasm), inline(always))]
-    pub fn take_kind(&mut self, kind: EventKind) {
+    pub fn hash_kind(&mut self, kind: EventKind) {
         let tag = discriminant(&kind);
         match kind {
             EventKind::TaskArrived { task, class, work, priority } => fold!(self: tag, task, class, work, priority),
@@ -49,14 +49,14 @@ impl Fingerprint {
             }
             EventKind::MessageSent { to, due, what, task } => {
                 fold!(self: tag);
-                self.take_site(to);
+                self.hash_site(to);
                 fold!(self: due);
-                self.take_message_kind(what);
+                self.hash_message_kind(what);
                 fold!(self: task);
             }
             EventKind::MessageDelivered { message, what } => {
                 fold!(self: tag, message);
-                self.take_message_kind(what);
+                self.hash_message_kind(what);
             }
             other => return *self = self.with(other),
         }
@@ -66,7 +66,7 @@ impl Fingerprint {
 
     /// The kind that tells of a protocol's decision, without its box.
     #[cfg_attr(any(not(target_arch = "wasm32"), fast_wasm), inline(always))]
-    pub fn take_note(&mut self, note: &AnyNote) {
+    pub fn hash_note(&mut self, note: &AnyNote) {
         match note {
             AnyNote::Raft(why) => fold!(self: CONSENSUS, why),
             other => fold!(self: PROTOCOL, other),
@@ -74,14 +74,14 @@ impl Fingerprint {
     }
 
     #[cfg_attr(any(not(target_arch = "wasm32"), fast_wasm), inline(always))]
-    pub fn take_candidates(&mut self, candidates: &[Candidate]) {
+    pub fn hash_candidates(&mut self, candidates: &[Candidate]) {
         if !candidates.is_empty() {
             *self = self.with_each(candidates);
         }
     }
 
     #[cfg_attr(any(not(target_arch = "wasm32"), fast_wasm), inline(always))]
-    fn take_site(&mut self, site: Site) {
+    fn hash_site(&mut self, site: Site) {
         let tag = discriminant(&site);
         match site {
             Site::Client(class) => fold!(self: tag, class),
@@ -92,7 +92,7 @@ impl Fingerprint {
     }
 
     #[cfg_attr(any(not(target_arch = "wasm32"), fast_wasm), inline(always))]
-    fn take_message_kind(&mut self, what: MessageKind) {
+    fn hash_message_kind(&mut self, what: MessageKind) {
         match what {
             MessageKind::Protocol(_) | MessageKind::Resilience(_) | MessageKind::Repair(_) => *self = self.with(what),
             _ => fold!(self: discriminant(&what)),

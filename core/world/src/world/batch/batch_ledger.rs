@@ -28,13 +28,13 @@ pub(super) struct BatchLedger {
 pub(super) struct JobLedger {
     /// With their places in the stage.
     pub waiting: VecDeque<(TaskId, usize)>,
-    pub given: Vec<Assignment>,
+    pub assignments: Vec<Assignment>,
     /// What those take together.
     pub used: Amounts,
     /// A node for each member that room is held for.
     pub holds: Vec<NodeId>,
     /// Since when it passes up nodes without its input.
-    pub passing: Option<Time>,
+    pub skipping_since: Option<Time>,
 }
 
 #[derive(Clone, Copy)]
@@ -75,7 +75,7 @@ impl Assignment {
 impl JobLedger {
     /// The originals of one stage that have a node.
     pub fn placed(&self, stage: usize) -> impl Iterator<Item = &Assignment> {
-        self.given.iter().filter(move |given| given.stage == stage && !given.is_copy)
+        self.assignments.iter().filter(move |given| given.stage == stage && !given.is_copy)
     }
 }
 
@@ -129,7 +129,7 @@ impl World {
         let (since, batch) = (self.now, self.batch_mut());
         let end = batch.expected_end(member, speed, since);
         let ledgers = &mut batch.batch_ledger_mut(control).jobs[member.job];
-        ledgers.given.push(Assignment {
+        ledgers.assignments.push(Assignment {
             task,
             node,
             need,
@@ -148,8 +148,8 @@ impl World {
         let Some(member) = self.batch().member(task) else { return };
         let BatchLedger { jobs, claim, .. } = self.batch_mut().batch_ledger_mut(control);
         let ledgers = &mut jobs[member.job];
-        if let Some(place) = ledgers.given.iter().position(|given| given.task == task) {
-            let need: Amounts = ledgers.given.remove(place).need.amounts();
+        if let Some(place) = ledgers.assignments.iter().position(|given| given.task == task) {
+            let need: Amounts = ledgers.assignments.remove(place).need.amounts();
             ledgers.used = std::array::from_fn(|resource| ledgers.used[resource] - need[resource]);
         }
         if let Some(claim) = claim {
@@ -163,7 +163,7 @@ impl World {
             let Some(member) = self.batch().member(task) else { continue };
             let BatchLedger { jobs, copies, .. } = self.batch_mut().batch_ledger_mut(control);
             let ledgers = &mut jobs[member.job];
-            ledgers.given.iter_mut().filter(|given| given.task == task).for_each(|given| given.stop(cause));
+            ledgers.assignments.iter_mut().filter(|given| given.task == task).for_each(|given| given.stop(cause));
             let place = ledgers.waiting.binary_search_by_key(&task, |(task, _)| *task).ok();
             let original = place.and_then(|place| ledgers.waiting.remove(place));
             let copy = copies.iter().position(|copy| *copy == task).map(|place| copies.remove(place));
@@ -187,7 +187,7 @@ impl World {
                 let stopped = JobEvent::GangStopped { job: job as u16, members };
                 let cause = self.emit_job(sink, Site::Control(control), None, stopped);
                 self.batch_mut().batch_ledger_mut(control).jobs[job]
-                    .given
+                    .assignments
                     .iter_mut()
                     .for_each(|given| given.stop(cause));
             }
@@ -199,8 +199,11 @@ impl World {
         let (now, mut next, mut due) = (self.now, Time::NEVER, Vec::new());
         let Some(batch) = &mut self.batch else { return next };
         let node = &mut self.controls[control.index()];
-        for given in
-            std::sync::Arc::make_mut(batch).batch_ledger_mut(control).jobs.iter_mut().flat_map(|job| &mut job.given)
+        for given in std::sync::Arc::make_mut(batch)
+            .batch_ledger_mut(control)
+            .jobs
+            .iter_mut()
+            .flat_map(|job| &mut job.assignments)
         {
             let Some(recall) = given.recall.as_mut().filter(|recall| recall.sent < RECALLS) else { continue };
             if recall.due <= now {

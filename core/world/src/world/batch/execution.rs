@@ -38,8 +38,8 @@ impl World {
             if is_local { 0.0 } else { input.size * weight }
         });
         let output = member.stage.checked_sub(1).map_or(0.0, |before| specs[before].output);
-        let shuffled = output * progress.remote(node) * weight / stage.tasks.len() as f64;
-        let time = self.setup.crossing(((block + shuffled) * 1_000.0).min(1e13) as u64).min(Duration::LONGEST);
+        let shuffled = output * progress.remote_share(node) * weight / stage.tasks.len() as f64;
+        let time = self.setup.transfer_time(((block + shuffled) * 1_000.0).min(1e13) as u64).min(Duration::LONGEST);
         if !time.is_zero() {
             self.emit_job(
                 sink,
@@ -61,7 +61,7 @@ impl World {
         sink: &mut AnySink<'_>,
     ) -> Item {
         let Some(member) = self.batch().member(item.task) else { return item };
-        let kept = self.save(&item);
+        let kept = self.save_checkpoint(&item);
         let lost = item.done.saturating_sub(kept);
         self.batch_mut().waste(member, lost);
         if !lost.is_zero() && self.batch().cancellation(item.task).is_none() {
@@ -71,7 +71,7 @@ impl World {
     }
 
     /// Notes the last checkpoint of a task that has come so far, and returns the work up to it.
-    fn save(&mut self, item: &Item) -> Duration {
+    fn save_checkpoint(&mut self, item: &Item) -> Duration {
         let batch = self.batch_mut();
         let Some(member) = batch.index_of(item.task).map(|place| &mut batch.members[place]) else { return item.done };
         let saved = batch.plan.stages[member.job][member.stage].saved(item.done);
@@ -87,7 +87,7 @@ impl World {
                 let running = worker.own.running.iter().find(|running| running.item.task == item.task)?;
                 Some(worker.own.progress(running, self.now))
             });
-            stray.map(|stray| self.save(&stray));
+            stray.map(|stray| self.save_checkpoint(&stray));
         }
         let (Some(member), Some(task)) = (self.batch().member(item.task), self.tasks.get(item.task)) else {
             return item;

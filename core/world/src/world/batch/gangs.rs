@@ -24,6 +24,6 @@ impl World {
             let holds = ledgers.jobs[ask.job].holds.clone();
             GangView { job: ask.job, members: ask.count, demand: amounts(&ask.need), holds, reservation }
         };
-        scheduler.asks().into_iter().take(SHOWN).map(view).collect()
+        scheduler.requests().into_iter().take(SHOWN).map(view).collect()
     }
 }

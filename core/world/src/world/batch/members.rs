@@ -22,6 +22,6 @@ impl Batch {
     fn job_task(&self, Member { task, job, stage, index, is_copy, .. }: Member) -> JobTask {
         let split = &self.plan.stages[job][stage].tasks[index];
         let slowdown = split.work[usize::from(is_copy)].0 as f64 / split.expected.0.max(1) as f64;
-        JobTask { id: task, place: [job, stage, index], is_copy, slowdown }
+        JobTask { id: task, indices: [job, stage, index], is_copy, slowdown }
     }
 }

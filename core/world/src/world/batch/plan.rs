@@ -2,7 +2,7 @@
 //!
 //! All of it is drawn here, a copy's luck included, so that lanes of a race with other rules have the same jobs.
 
-use crate::world::setup::{Setup, Traits};
+use crate::world::setup::{Setup, TaskAttributes};
 use switchyard_base::clock::{Duration, LONGEST};
 use switchyard_base::dist::Sampler;
 use switchyard_base::ids::{ClassId, NodeId};
@@ -25,7 +25,7 @@ pub(super) struct Plan {
 
 pub(super) struct Stage {
     pub class: ClassId,
-    pub traits: Traits,
+    pub traits: TaskAttributes,
     pub gang: usize,
     pub tasks: Vec<Split>,
     /// The work from one checkpoint's end to the next one's.
@@ -103,7 +103,7 @@ impl Stage {
         let class = setup.classes.iter().position(|class| class == job.class_of(spec));
         Ok(Self {
             class: ClassId(class.expect("the setup has the classes of jobs") as u16),
-            traits: setup.traits(job.traits_of(spec), Traits::NONE),
+            traits: setup.traits(job.traits_of(spec), TaskAttributes::NONE),
             gang: spec.gang as usize,
             period: spec.checkpoint.map(|checkpoint| checkpoint.every + checkpoint.cost),
             tasks,

@@ -54,7 +54,7 @@ impl Scheduler<'_> {
         for &job in &self.batch.plan.served[queue] {
             let (stage, progress) = (self.stage(job), &self.batch.jobs[job]);
             let mut running: Vec<_> =
-                self.ledgers.jobs[job].given.iter().filter(|it| it.recall.is_none()).copied().collect();
+                self.ledger.jobs[job].assignments.iter().filter(|it| it.recall.is_none()).copied().collect();
             // Two queues could take the same room from each other for ever without the clock moving.
             if running.iter().any(|given| given.since == self.now) {
                 self.wake = self.wake.min(self.now + Duration::SECOND);
@@ -88,7 +88,7 @@ impl World {
         batch.counts.preempted += claim.victims.len() as u64;
         claim.victims.order_by_key(|task| *task);
         let ledgers = batch.batch_ledger_mut(control);
-        let given = ledgers.jobs.iter_mut().flat_map(|job| &mut job.given);
+        let given = ledgers.jobs.iter_mut().flat_map(|job| &mut job.assignments);
         given.filter(|given| claim.victims.binary_search(&given.task).is_ok()).for_each(|given| given.stop(cause));
         ledgers.claim = Some(claim);
     }

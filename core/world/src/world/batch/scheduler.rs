@@ -28,14 +28,14 @@ const WINDOW: usize = 4_096;
 /// One look at the books.
 pub(super) struct Scheduler<'a> {
     pub batch: &'a Batch,
-    pub ledgers: &'a BatchLedger,
+    pub ledger: &'a BatchLedger,
     dispatcher: &'a Dispatcher,
     pub now: Time,
     /// What is free and not held for a gang.
     pub room: FreeCapacity,
     pub usage: Usage<'a>,
     /// Jobs that pass up nodes without their input.
-    passing: Vec<usize>,
+    skipping: Vec<usize>,
     /// When another look may decide otherwise, although nothing has happened.
     pub wake: Time,
 }
@@ -73,24 +73,25 @@ impl Batch {
 
 impl Dispatcher {
     /// What is free on the nodes that take tasks.
-    fn room(&self) -> FreeCapacity {
+    fn free_capacity(&self) -> FreeCapacity {
         let rule = self.rule(&Resources::default());
         FreeCapacity(self.nodes.iter().map(|node| rule.admits(node).then_some(node.free)).collect())
     }
 }
 
 impl<'a> Scheduler<'a> {
-    pub fn new(batch: &'a Batch, ledgers: &'a BatchLedger, dispatcher: &'a Dispatcher, now: Time) -> Self {
+    pub fn new(batch: &'a Batch, ledger: &'a BatchLedger, dispatcher: &'a Dispatcher, now: Time) -> Self {
         let up = dispatcher.nodes.iter().filter(|node| node.up).map(|node| node.capacity.amounts::<i64>());
         let total = up.fold([0; 3], |sum: Amounts, node| std::array::from_fn(|it| sum[it] + node[it]));
-        let room = dispatcher.room();
+        let room = dispatcher.free_capacity();
         let usage = batch.plan.queues.usage(total);
         let mut scheduler =
-            Self { batch, ledgers, dispatcher, now, room, usage, passing: Vec::new(), wake: Time::NEVER };
-        for (job, ledgers) in ledgers.jobs.iter().enumerate().filter(|(_, it)| it.given.len() + it.holds.len() > 0) {
-            scheduler.usage.add(batch.plan.queue_of[job], ledgers.used, 1);
+            Self { batch, ledger, dispatcher, now, room, usage, skipping: Vec::new(), wake: Time::NEVER };
+        for (job, ledger) in ledger.jobs.iter().enumerate().filter(|(_, it)| it.assignments.len() + it.holds.len() > 0)
+        {
+            scheduler.usage.add(batch.plan.queue_of[job], ledger.used, 1);
             let need = scheduler.need(job);
-            for node in &ledgers.holds {
+            for node in &ledger.holds {
                 scheduler.room.take(*node, &need);
             }
         }
@@ -106,8 +107,8 @@ impl<'a> Scheduler<'a> {
     }
 
     /// `None` for a job that has nothing to start.
-    pub fn ask(&self, job: usize) -> Option<TaskRequest> {
-        let (ledgers, progress) = (&self.ledgers.jobs[job], &self.batch.jobs[job]);
+    pub fn request(&self, job: usize) -> Option<TaskRequest> {
+        let (ledgers, progress) = (&self.ledger.jobs[job], &self.batch.jobs[job]);
         ledgers.waiting.front()?;
         let missing = self.stage(job).gang.saturating_sub(progress.done);
         let count = match if missing > 1 { ledgers.placed(progress.stage).count() } else { missing } {
@@ -120,10 +121,10 @@ impl<'a> Scheduler<'a> {
 
     /// What jobs ask for and their queues may hold, in the order in which they are served. A job that waits for its queue to
     /// fall below its `max` is not passed within that queue, unless every job may pass.
-    pub fn asks(&self) -> Vec<TaskRequest> {
+    pub fn requests(&self) -> Vec<TaskRequest> {
         let (plan, mut asks) = (&self.batch.plan, Vec::new());
         for queue in self.usage.order() {
-            for ask in plan.served[queue].iter().filter_map(|job| self.ask(*job)) {
+            for ask in plan.served[queue].iter().filter_map(|job| self.request(*job)) {
                 if self.usage.admits(queue, ask.total()) {
                     asks.push(ask);
                 } else if plan.spec.gangs != GangAdmission::Skip && self.usage.could_admit(queue, ask.total()) {
@@ -132,14 +133,14 @@ impl<'a> Scheduler<'a> {
             }
         }
         if self.batch.plan.spec.gangs == GangAdmission::OneByOne {
-            asks.order_by_key(|ask| self.ledgers.jobs[ask.job].holds.len());
+            asks.order_by_key(|ask| self.ledger.jobs[ask.job].holds.len());
         }
         asks
     }
 
     fn next(&mut self) -> Option<Step> {
-        let (spec, asks) = (&self.batch.plan.spec, self.asks());
-        if let Some(claim) = &self.ledgers.claim {
+        let (spec, asks) = (&self.batch.plan.spec, self.requests());
+        if let Some(claim) = &self.ledger.claim {
             let own = asks.iter().find(|ask| ask.job == claim.job);
             if let Some(places) = own.and_then(|ask| self.choose(*ask, None, false)) {
                 return Some(Step::Place(claim.job, places));
@@ -148,7 +149,7 @@ impl<'a> Scheduler<'a> {
                 claim.nodes.iter().for_each(|node| self.room.0[node.index()] = None);
             }
         }
-        let may_claim = spec.reclaim && self.ledgers.claim.as_ref().is_none_or(|claim| claim.victims.is_empty());
+        let may_claim = spec.reclaim && self.ledger.claim.as_ref().is_none_or(|claim| claim.victims.is_empty());
         let (mut blocked, mut reservation, mut claimed) = (Vec::new(), None, Vec::new());
         // Jobs that are alike are many, and each count goes over all nodes.
         let mut counted: Option<(Resources, u64)> = None;
@@ -182,7 +183,7 @@ impl<'a> Scheduler<'a> {
                 _ => {}
             }
         }
-        self.ledgers.copies.first()?;
+        self.ledger.copies.first()?;
         self.place_copy(reservation.or_else(|| self.reserve(&blocked)).as_ref())
     }
 
@@ -194,7 +195,7 @@ impl<'a> Scheduler<'a> {
     /// Room for the first of these that will ever have some.
     pub fn reserve(&self, blocked: &[TaskRequest]) -> Option<Reservation> {
         blocked.iter().find_map(|ask| {
-            let given = self.ledgers.jobs.iter().flat_map(|job| &job.given);
+            let given = self.ledger.jobs.iter().flat_map(|job| &job.assignments);
             let ending = given.map(|given| (given.end.max(self.now), given.node, given.need)).collect();
             Reservation::new(self.room.clone(), ending, ask.need, ask.count as u64)
         })
@@ -226,7 +227,7 @@ impl<'a> Scheduler<'a> {
         mut reservation: Option<Reservation>,
         may_pass: bool,
     ) -> Option<Vec<(TaskId, NodeId)>> {
-        let (stage, ledgers, need) = (self.stage(ask.job), &self.ledgers.jobs[ask.job], &ask.need);
+        let (stage, ledgers, need) = (self.stage(ask.job), &self.ledger.jobs[ask.job], &ask.need);
         let local = |(task, index): (TaskId, usize), room: &FreeCapacity, reservation: Option<&Reservation>| {
             self.node_for((task, need), &mut stage.holders(index).iter().copied(), room, reservation)
         };
@@ -236,9 +237,9 @@ impl<'a> Scheduler<'a> {
             if let Some(place) = ledgers.waiting.iter().take(WINDOW).find_map(found) {
                 return Some(vec![place]);
             }
-            let until = ledgers.passing.unwrap_or(self.now) + self.batch.plan.spec.locality_wait;
+            let until = ledgers.skipping_since.unwrap_or(self.now) + self.batch.plan.spec.locality_wait;
             if may_pass && self.now < until {
-                self.passing.push(ask.job);
+                self.skipping.push(ask.job);
                 self.wake = self.wake.min(until);
                 return None;
             }
@@ -258,7 +259,7 @@ impl<'a> Scheduler<'a> {
 
     /// A gang that is placed one by one holds one more place, or starts on those that it has.
     fn hold(&self, ask: TaskRequest) -> Option<Step> {
-        let ledgers = &self.ledgers.jobs[ask.job];
+        let ledgers = &self.ledger.jobs[ask.job];
         if ledgers.holds.len() < ask.count {
             return Some(Step::Hold(ask, self.room.widest(&mut self.room.nodes(), &ask.need)?));
         }
@@ -267,12 +268,15 @@ impl<'a> Scheduler<'a> {
 
     /// A copy goes to a node that is not slow and does not have its original.
     fn place_copy(&self, reservation: Option<&Reservation>) -> Option<Step> {
-        self.ledgers.copies.iter().filter_map(|copy| self.batch.member(*copy)).find_map(|copy| {
+        self.ledger.copies.iter().filter_map(|copy| self.batch.member(*copy)).find_map(|copy| {
             let need = self.need(copy.job);
             let is_original =
                 |task| self.batch.member(task).is_some_and(|it| (it.stage, it.index) == (copy.stage, copy.index));
-            let taken =
-                self.ledgers.jobs[copy.job].given.iter().find(|given| is_original(given.task)).map(|given| given.node);
+            let taken = self.ledger.jobs[copy.job]
+                .assignments
+                .iter()
+                .find(|given| is_original(given.task))
+                .map(|given| given.node);
             let is_fit = |node: &NodeId| Some(*node) != taken && self.batch.slow.get(node.index()) != Some(&true);
             let holders = self.stage(copy.job).holders(copy.index);
             let on = |among: &mut dyn Iterator<Item = NodeId>| {
@@ -296,7 +300,7 @@ impl World {
         let (control, dispatcher) = self.acting()?;
         let ledgers = self.batch().ledgers.get(control.index()).filter(|ledgers| !ledgers.jobs.is_empty())?;
         let scheduler = Scheduler::new(self.batch(), ledgers, dispatcher, self.now);
-        let is_asked = (0..ledgers.jobs.len()).any(|job| scheduler.ask(job).is_some());
+        let is_asked = (0..ledgers.jobs.len()).any(|job| scheduler.request(job).is_some());
         let is_short = |ask: &TaskRequest| {
             scheduler.room.count(&ask.need) < ask.count.saturating_sub(ledgers.jobs[ask.job].holds.len()) as u64
         };
@@ -304,7 +308,7 @@ impl World {
         let is_stuck = is_asked
             && dispatcher.central.is_empty()
             && dispatcher.nodes.iter().all(|node| node.active == 0)
-            && scheduler.asks().iter().all(is_short);
+            && scheduler.requests().iter().all(is_short);
         is_stuck.then_some(if holders > 1 { Cause::GangDeadlock } else { Cause::GangTooLarge })
     }
 
@@ -323,10 +327,10 @@ impl World {
         while self.controls[control.index()].dispatcher.recalled.is_empty() {
             let mut scheduler = self.scheduler(control);
             let step = scheduler.next();
-            let Scheduler { passing, wake: again, .. } = scheduler;
+            let Scheduler { skipping, wake: again, .. } = scheduler;
             let (now, ledgers) = (self.now, self.batch_mut().batch_ledger_mut(control));
-            for job in passing {
-                ledgers.jobs[job].passing.get_or_insert(now);
+            for job in skipping {
+                ledgers.jobs[job].skipping_since.get_or_insert(now);
             }
             ledgers.claim.take_if(|claim| claim.victims.is_empty());
             match step {
@@ -358,9 +362,9 @@ impl World {
         if self.batch().plan.spec.gangs != GangAdmission::OneByOne {
             return;
         }
-        let mut room = self.controls[control.index()].dispatcher.room();
+        let mut room = self.controls[control.index()].dispatcher.free_capacity();
         let scheduler = self.scheduler(control);
-        let asks: Vec<_> = (0..self.batch().jobs.len()).map(|job| scheduler.ask(job)).collect();
+        let asks: Vec<_> = (0..self.batch().jobs.len()).map(|job| scheduler.request(job)).collect();
         for (ledgers, ask) in self.batch_mut().batch_ledger_mut(control).jobs.iter_mut().zip(asks) {
             ledgers.holds.truncate(ask.filter(|ask| ask.count > 1).map_or(0, |ask| ask.count));
             ledgers.holds.retain(|node| ask.is_some_and(|ask| room.take(*node, &ask.need)));
@@ -381,7 +385,7 @@ impl World {
                 Err(_) => copies.retain(|copy| *copy != task),
             }
             ledgers.holds.clear();
-            ledgers.passing.take_if(|_| is_local || ledgers.waiting.is_empty());
+            ledgers.skipping_since.take_if(|_| is_local || ledgers.waiting.is_empty());
             claim.take_if(|claim| claim.job == job);
             let Some(item) = self.item(control, task).map(|item| self.resumed(item)) else { continue };
             if sink.on {
@@ -389,7 +393,7 @@ impl World {
             }
             let need = self.controls[control.index()].dispatcher.need(&item.demand);
             self.record_member(control, task, node, need);
-            self.settle(control, &item, node, Rule::Batch, cause, sink);
+            self.propose_assignment(control, &item, node, Rule::Batch, cause, sink);
         }
     }
 }

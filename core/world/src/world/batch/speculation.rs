@@ -36,7 +36,7 @@ impl World {
         batch.slow = slow;
         let ledgers = batch.batch_ledger_mut(control);
         let mut copies =
-            ledgers.copies.len() + ledgers.jobs.iter().flat_map(|job| &job.given).filter(|it| it.is_copy).count();
+            ledgers.copies.len() + ledgers.jobs.iter().flat_map(|job| &job.assignments).filter(|it| it.is_copy).count();
         // Which nodes are slow has changed for the copies that wait.
         let waits = !ledgers.copies.is_empty();
         self.controls[control.index()].dispatcher.undecided |= waits;
@@ -59,9 +59,9 @@ impl World {
     /// At most so many tasks of a job that are to be copied, with their progress. Takes room for them.
     fn slow_tasks(&self, scheduler: &mut Scheduler, job: usize, most: usize) -> Vec<(Member, f64)> {
         let (batch, need) = (scheduler.batch, scheduler.need(job));
-        let (ledgers, progress, late) = (&scheduler.ledgers.jobs[job], &batch.jobs[job], batch.plan.spec.late);
+        let (ledgers, progress, late) = (&scheduler.ledger.jobs[job], &batch.jobs[job], batch.plan.spec.late);
         let is_due =
-            most > 0 && ledgers.waiting.is_empty() && !ledgers.given.is_empty() && scheduler.stage(job).gang == 1;
+            most > 0 && ledgers.waiting.is_empty() && !ledgers.assignments.is_empty() && scheduler.stage(job).gang == 1;
         if !is_due || progress.slots.is_empty() || scheduler.room.count(&need) == 0 {
             return Vec::new();
         }

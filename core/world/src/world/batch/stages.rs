@@ -166,7 +166,7 @@ impl World {
 
 impl Progress {
     /// The part of the stage before's output that does not lie on this node.
-    pub fn remote(&self, node: NodeId) -> f64 {
+    pub fn remote_share(&self, node: NodeId) -> f64 {
         (self.inputs.iter().sum::<f64>() - self.inputs.get(node.index()).unwrap_or(&0.0)).max(0.0)
     }
 }

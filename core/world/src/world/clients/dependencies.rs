@@ -30,37 +30,37 @@ impl World {
 
     /// A task arrived: from here on its number is known.
     #[inline]
-    pub(in crate::world) fn know(&mut self, task: TaskId, listed: Option<(u16, u32)>) {
-        if let Some(listed) = listed.filter(|_| !self.depend.is_empty()) {
+    pub(in crate::world) fn register_vertex(&mut self, task: TaskId, listed: Option<(u16, u32)>) {
+        if let Some(listed) = listed.filter(|_| !self.dependencies.is_empty()) {
             let vertex = self.setup.vertex(listed);
-            self.depend[vertex].task = Some(task);
+            self.dependencies[vertex].task = Some(task);
         }
     }
 
     /// A task ended: it was done by a node, or not taken in. Noted once, across leader changes.
     #[inline]
     pub(in crate::world) fn note_end(&mut self, task: TaskId, done_on: Option<NodeId>) {
-        if !self.depend.is_empty()
+        if !self.dependencies.is_empty()
             && let Some(vertex) = self.vertex(task)
         {
-            self.depend[vertex].done_on = done_on;
-            self.depend[vertex].rejected = done_on.is_none();
+            self.dependencies[vertex].done_on = done_on;
+            self.dependencies[vertex].rejected = done_on.is_none();
         }
     }
 
     /// For how many tasks one waits that are not done, as a control node knows.
-    pub(in crate::world) fn waits_for(&self, control: ReplicaId, task: TaskId) -> u32 {
-        self.waits_in(&self.controls[control.index()].ledger, task)
+    pub(in crate::world) fn unmet_dependencies(&self, control: ReplicaId, task: TaskId) -> u32 {
+        self.unmet_dependencies_in(&self.controls[control.index()].ledger, task)
     }
 
-    pub(in crate::world) fn waits_in(&self, ledger: &Ledger, task: TaskId) -> u32 {
+    pub(in crate::world) fn unmet_dependencies_in(&self, ledger: &Ledger, task: TaskId) -> u32 {
         let (Some(graph), Some(vertex)) = (&self.setup.graph, self.vertex(task)) else { return 0 };
-        let open = |other: &&u32| !self.depend[**other as usize].is_done(ledger);
+        let open = |other: &&u32| !self.dependencies[**other as usize].is_done(ledger);
         graph.before(vertex).iter().filter(open).count() as u32
     }
 
     /// Rejects a task that waits for one that was rejected; true when it is such a task.
-    pub(in crate::world) fn rejects_dependent(
+    pub(in crate::world) fn reject_if_doomed(
         &mut self,
         control: ReplicaId,
         task: TaskId,
@@ -68,7 +68,7 @@ impl World {
         sink: &mut AnySink<'_>,
     ) -> bool {
         let (Some(graph), Some(vertex)) = (&self.setup.graph, self.vertex(task)) else { return false };
-        let is_doomed = graph.before(vertex).iter().any(|other| self.depend[*other as usize].rejected);
+        let is_doomed = graph.before(vertex).iter().any(|other| self.dependencies[*other as usize].rejected);
         if is_doomed {
             self.reject(control, task, RejectReason::DependencyRejected, cause, sink);
         }
@@ -83,10 +83,10 @@ impl World {
         cause: Option<Seq>,
         sink: &mut AnySink<'_>,
     ) -> bool {
-        if self.rejects_dependent(control, task, cause, sink) {
+        if self.reject_if_doomed(control, task, cause, sink) {
             return true;
         }
-        let unfinished = self.waits_for(control, task);
+        let unfinished = self.unmet_dependencies(control, task);
         if unfinished > 0 {
             self.emit(sink, Site::Control(control), cause, EventKind::TaskHeldBack { task, unfinished });
         }
@@ -102,7 +102,7 @@ impl World {
         sink: &mut AnySink<'_>,
     ) {
         for dependent in self.dependents(control, task) {
-            if self.waits_for(control, dependent) == 0 {
+            if self.unmet_dependencies(control, dependent) == 0 {
                 let kind = EventKind::TaskReleased { task: dependent };
                 let cause = self.emit(sink, Site::Control(control), cause, kind).or(cause);
                 self.dispatch_ready(control, dependent, cause, sink);
@@ -130,7 +130,7 @@ impl World {
         let waits = |task: &TaskId| {
             ledger.get(*task).is_some_and(|it| it.status == Some(TaskStatus::Waiting) && it.attempt == 0)
         };
-        let arrived = graph.after(vertex).iter().filter_map(|other| self.depend[*other as usize].task);
+        let arrived = graph.after(vertex).iter().filter_map(|other| self.dependencies[*other as usize].task);
         arrived.filter(waits).collect()
     }
 
@@ -138,7 +138,7 @@ impl World {
     pub(in crate::world) fn time_to_fetch(&self, task: TaskId, node: NodeId) -> Duration {
         let (Some(graph), Some(vertex)) = (&self.setup.graph, self.vertex(task)) else { return Duration::ZERO };
         let away = graph.before(vertex).iter().filter(|other| {
-            let done_on = self.depend[**other as usize].done_on;
+            let done_on = self.dependencies[**other as usize].done_on;
             done_on.is_some_and(|there| there != node)
         });
         away.map(|other| self.setup.fetch[*other as usize]).max().unwrap_or_default()
@@ -174,7 +174,7 @@ impl World {
     pub fn graph_progress(&self) -> Vec<VertexProgress> {
         let Some(graph) = &self.setup.graph else { return Vec::new() };
         let progress = |place: usize| {
-            let Vertex { task, done_on, rejected } = self.depend[place];
+            let Vertex { task, done_on, rejected } = self.dependencies[place];
             let record = task.and_then(|task| self.ledger().get(task));
             VertexProgress {
                 task,
@@ -184,7 +184,7 @@ impl World {
                     () => record.and_then(|record| record.status),
                 },
                 running: task.and_then(|task| self.tasks.get(task)).is_some_and(|task| task.runs > 0),
-                free: graph.before(place).iter().all(|other| self.depend[*other as usize].done_on.is_some()),
+                free: graph.before(place).iter().all(|other| self.dependencies[*other as usize].done_on.is_some()),
                 node: done_on.or_else(|| record.and_then(|record| record.node)),
             }
         };

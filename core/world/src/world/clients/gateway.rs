@@ -42,9 +42,9 @@ pub(in crate::world) struct Gateway {
     /// When something last came from each control node.
     heard: [Time; REPLICAS_MAX],
     /// Those that did not answer when they were asked, and have said nothing since.
-    mute: ReplicaSet,
+    unresponsive: ReplicaSet,
     /// What is not known to be recorded.
-    pub asks: AscendingMap<Number, Ask>,
+    pub requests: AscendingMap<RequestKey, PendingRequest>,
     /// Submissions that wait for room in the window, oldest first.
     backlog: VecDeque<(Command, ClassId, Option<Seq>)>,
     /// When a command was last recorded, or the first was asked for after that.
@@ -68,22 +68,22 @@ struct ClientSession {
 }
 
 /// What names something that is asked for: of which kind it is, and which.
-pub(in crate::world) type Number = (u8, u32);
+pub(in crate::world) type RequestKey = (u8, u32);
 
 /// The kind of [`Command::Register`].
 const REGISTER: u8 = u8::MAX;
 
 #[derive(Clone, Debug)]
-pub(in crate::world) struct Ask {
+pub(in crate::world) struct PendingRequest {
     command: Command,
     stamp: Stamp,
-    asked: ReplicaId,
+    target: ReplicaId,
     hops: u8,
     timer: TimerId,
     cause: Option<Seq>,
 }
 
-fn number_of(command: &Command) -> Option<Number> {
+fn key_of(command: &Command) -> Option<RequestKey> {
     match *command {
         Command::Submit { task, .. } => Some((0, task.0)),
         Command::RemoveNode { node } => Some((1, node.0.into())),
@@ -121,8 +121,8 @@ impl Gateway {
             leader: ReplicaId(0),
             term: 0,
             heard: [Time::ZERO; REPLICAS_MAX],
-            mute: ReplicaSet::EMPTY,
-            asks: AscendingMap::default(),
+            unresponsive: ReplicaSet::EMPTY,
+            requests: AscendingMap::default(),
             backlog: VecDeque::new(),
             answered_at: Time::ZERO,
             sessions,
@@ -132,27 +132,27 @@ impl Gateway {
 
     /// Since when it has had nothing recorded, if a task is among what it waits for.
     pub fn waits_since(&self, task: TaskId) -> Option<Time> {
-        (!self.backlog.is_empty() || self.asks.get((0, task.0)).is_some()).then_some(self.answered_at)
+        (!self.backlog.is_empty() || self.requests.get((0, task.0)).is_some()).then_some(self.answered_at)
     }
 
     /// True when the window has room for the next command of a class.
     fn has_capacity(&self, class: ClassId) -> bool {
         let span = |session: &ClientSession| Some(session.serial + 1 - session.unanswered.first_key()?);
-        self.asks.len() < WINDOW && (self.sessions.get(class.index()).and_then(span).unwrap_or(0) as usize) < WINDOW
+        self.requests.len() < WINDOW && (self.sessions.get(class.index()).and_then(span).unwrap_or(0) as usize) < WINDOW
     }
 
     fn on_message_from(&mut self, from: ReplicaId, now: Time) {
         self.heard[from.index()] = now;
-        self.mute = self.mute.without(from);
+        self.unresponsive = self.unresponsive.without(from);
     }
 
     /// Whom to ask after a control node that had [`TIMEOUT`] to answer.
-    fn after(&mut self, asked: ReplicaId, now: Time, nodes: u8) -> ReplicaId {
+    fn next_target(&mut self, asked: ReplicaId, now: Time, nodes: u8) -> ReplicaId {
         if self.heard[asked.index()] + TIMEOUT < now {
-            self.mute = self.mute.with(asked);
+            self.unresponsive = self.unresponsive.with(asked);
         }
         let next = |step| ReplicaId((asked.0 + step) % nodes);
-        (1..nodes).map(next).find(|node| !self.mute.contains(*node)).unwrap_or_else(|| next(1))
+        (1..nodes).map(next).find(|node| !self.unresponsive.contains(*node)).unwrap_or_else(|| next(1))
     }
 
     /// The sessions that are open before anything is asked for.
@@ -165,8 +165,8 @@ impl Gateway {
     }
 
     /// It is recorded: the gateway stops waiting for it.
-    fn answered(&mut self, number: Number) -> Option<Ask> {
-        let ask = self.asks.remove(number)?;
+    fn complete(&mut self, number: RequestKey) -> Option<PendingRequest> {
+        let ask = self.requests.remove(number)?;
         if let Some(session) = self.session(ask.stamp.session) {
             session.unanswered.remove(ask.stamp.serial);
         }
@@ -174,8 +174,8 @@ impl Gateway {
     }
 
     /// What is asked for within a session, in the order of its numbers.
-    fn asked_in(&self, id: SessionId) -> Vec<Number> {
-        let asks = self.asks.iter().filter(|(_, ask)| ask.stamp.session == id && ask.stamp.serial > 0);
+    fn requests_in(&self, id: SessionId) -> Vec<RequestKey> {
+        let asks = self.requests.iter().filter(|(_, ask)| ask.stamp.session == id && ask.stamp.serial > 0);
         let mut asks: Vec<_> = asks.map(|(number, ask)| (ask.stamp.serial, number)).collect();
         sort_by_key(&mut asks, |(serial, _)| (0, *serial));
         asks.into_iter().map(|(_, number)| number).collect()
@@ -183,14 +183,14 @@ impl Gateway {
 
     /// The ledger has closed a session: another takes its place, with everything that was asked for in it.
     fn renew(&mut self, closed: SessionId) -> Option<SessionId> {
-        let numbers = self.asked_in(closed);
+        let numbers = self.requests_in(closed);
         let id = self.last_session + 1;
         let session = self.session(closed).filter(|session| !session.opening)?;
         *session = ClientSession { opening: true, ..ClientSession::new(id) };
         let stamps: Vec<_> = numbers.iter().map(|_| session.next()).collect();
         self.last_session = id;
         for (number, stamp) in numbers.into_iter().zip(stamps) {
-            if let Some(ask) = self.asks.get_mut(number) {
+            if let Some(ask) = self.requests.get_mut(number) {
                 ask.stamp = stamp;
             }
         }
@@ -201,7 +201,7 @@ impl Gateway {
 impl World {
     /// Asks for something to be recorded.
     #[inline(never)]
-    pub(in crate::world) fn ask(&mut self, command: Command, cause: Option<Seq>, sink: &mut AnySink<'_>) {
+    pub(in crate::world) fn send_request(&mut self, command: Command, cause: Option<Seq>, sink: &mut AnySink<'_>) {
         let class = match command {
             Command::Submit { task, .. } => self.class_of(task),
             _ => None,
@@ -209,7 +209,7 @@ impl World {
         let Some(Plane { gateway, .. }) = self.plane.as_deref_mut() else { return };
         match class.filter(|class| !gateway.backlog.is_empty() || !gateway.has_capacity(*class)) {
             Some(class) => gateway.backlog.push_back((command, class, cause)),
-            None => self.open_ask(command, class, cause, sink),
+            None => self.open_request(command, class, cause, sink),
         }
     }
 
@@ -220,30 +220,33 @@ impl World {
             && gateway.has_capacity(class)
         {
             gateway.backlog.pop_front();
-            self.open_ask(command, Some(class), cause, sink);
+            self.open_request(command, Some(class), cause, sink);
         }
     }
 
-    fn open_ask(&mut self, command: Command, class: Option<ClassId>, cause: Option<Seq>, sink: &mut AnySink<'_>) {
+    fn open_request(&mut self, command: Command, class: Option<ClassId>, cause: Option<Seq>, sink: &mut AnySink<'_>) {
         let Some(plane) = &mut self.plane else { return };
-        let Some(number) = number_of(&command) else { return };
-        let Gateway { asks, sessions, leader, answered_at, .. } = &mut plane.gateway;
-        if asks.is_empty() {
+        let Some(number) = key_of(&command) else { return };
+        let Gateway { requests, sessions, leader, answered_at, .. } = &mut plane.gateway;
+        if requests.is_empty() {
             *answered_at = self.now;
         }
-        if asks.get(number).is_none() {
+        if requests.get(number).is_none() {
             let session = class.and_then(|class| sessions.get_mut(class.index()));
             let stamp = session.map_or_else(Stamp::default, ClientSession::next);
-            asks.insert(number, Ask { command, stamp, asked: *leader, hops: 0, timer: TimerId::NONE, cause });
+            requests.insert(
+                number,
+                PendingRequest { command, stamp, target: *leader, hops: 0, timer: TimerId::NONE, cause },
+            );
         }
-        self.ask_again(number, cause, sink);
+        self.resend_request(number, cause, sink);
     }
 
-    fn ask_again(&mut self, number: Number, cause: Option<Seq>, sink: &mut AnySink<'_>) {
+    fn resend_request(&mut self, number: RequestKey, cause: Option<Seq>, sink: &mut AnySink<'_>) {
         let Some(plane) = &mut self.plane else { return };
         let gateway = &mut plane.gateway;
         let leader = gateway.leader;
-        let Some(ask) = gateway.asks.get_mut(number) else { return };
+        let Some(ask) = gateway.requests.get_mut(number) else { return };
         self.pending.cancel(std::mem::replace(&mut ask.timer, TimerId::NONE));
         let mut stamp = ask.stamp;
         if let Some(session) = gateway.sessions.iter().find(|session| session.id == stamp.session) {
@@ -253,25 +256,25 @@ impl World {
             stamp.unanswered = session.unanswered.first_key().unwrap_or(stamp.serial);
         }
         ask.timer = self.pending.set(self.now + TIMEOUT, Rank::Timer, Timer::GatewayTimeout(number.0, number.1));
-        ask.asked = leader;
+        ask.target = leader;
         let command = ask.command;
         self.send(Site::Gateway, Site::Control(leader), Body::Ask { command, stamp }, cause, sink);
     }
 
     /// No answer for a while: the next control node is asked, unless another one is believed to lead by now.
     #[inline(never)]
-    pub(in crate::world) fn on_gateway_timeout(&mut self, number: Number, sink: &mut AnySink<'_>) {
+    pub(in crate::world) fn on_gateway_timeout(&mut self, number: RequestKey, sink: &mut AnySink<'_>) {
         let nodes = self.controls.len() as u8;
         let Some(plane) = &mut self.plane else { return };
-        let Some(ask) = plane.gateway.asks.get_mut(number) else { return };
+        let Some(ask) = plane.gateway.requests.get_mut(number) else { return };
         ask.hops = 0;
         ask.timer = TimerId::NONE;
         let cause = ask.cause;
-        if ask.asked == plane.gateway.leader {
-            let asked = ask.asked;
-            plane.gateway.leader = plane.gateway.after(asked, self.now, nodes);
+        if ask.target == plane.gateway.leader {
+            let asked = ask.target;
+            plane.gateway.leader = plane.gateway.next_target(asked, self.now, nodes);
         }
-        self.ask_again(number, cause, sink);
+        self.resend_request(number, cause, sink);
     }
 
     /// A control node has something to say to the gateway.
@@ -292,8 +295,8 @@ impl World {
                 self.probe().into_iter().for_each(|probe| probe.on_answer(sent, way, now));
             }
             Body::Recorded { command } => {
-                let number = number_of(&command);
-                if let Some(ask) = number.and_then(|number| gateway.answered(number)) {
+                let number = key_of(&command);
+                if let Some(ask) = number.and_then(|number| gateway.complete(number)) {
                     self.pending.cancel(ask.timer);
                     gateway.answered_at = self.now;
                 }
@@ -304,7 +307,7 @@ impl World {
             }
             Body::Expired { session } => {
                 if let Some(session) = gateway.renew(session) {
-                    self.ask(Command::Register { session }, cause, sink);
+                    self.send_request(Command::Register { session }, cause, sink);
                 }
             }
             Body::Reply { task } => {
@@ -315,21 +318,21 @@ impl World {
             }
             Body::Announce { term, .. } if term >= gateway.term => {
                 (gateway.term, gateway.leader) = (term, from);
-                let all: Vec<_> = gateway.asks.iter().map(|(number, _)| number).collect();
+                let all: Vec<_> = gateway.requests.iter().map(|(number, _)| number).collect();
                 for number in all {
-                    self.ask_again(number, cause, sink);
+                    self.resend_request(number, cause, sink);
                 }
                 if self.resilience.is_some() {
                     self.pass_lost_replies(cause, sink);
                 }
             }
             Body::Redirect { leader, about: Some(command) } => {
-                let Some(number) = number_of(&command) else { return };
-                let Some(ask) = gateway.asks.get_mut(number) else { return };
-                let Some(leader) = leader.filter(|_| ask.hops < HOPS && ask.asked == from) else { return };
+                let Some(number) = key_of(&command) else { return };
+                let Some(ask) = gateway.requests.get_mut(number) else { return };
+                let Some(leader) = leader.filter(|_| ask.hops < HOPS && ask.target == from) else { return };
                 ask.hops += 1;
                 gateway.leader = leader;
-                self.ask_again(number, cause, sink);
+                self.resend_request(number, cause, sink);
             }
             _ => {}
         }
@@ -340,8 +343,8 @@ impl World {
         let Some(plane) = &mut self.plane else { return };
         let Some(session) = plane.gateway.session(id).filter(|session| session.opening) else { return };
         session.opening = false;
-        for number in plane.gateway.asked_in(id) {
-            self.ask_again(number, cause, sink);
+        for number in plane.gateway.requests_in(id) {
+            self.resend_request(number, cause, sink);
         }
     }
 }

@@ -72,7 +72,7 @@ impl KeyTable {
     }
 
     /// A task of this key is given to `node`; true when the one before was given to another.
-    fn moves(&mut self, tier: usize, key: TaskKey, node: NodeId) -> bool {
+    fn record_placement(&mut self, tier: usize, key: TaskKey, node: NodeId) -> bool {
         self.last.resize_with(self.last.len().max(tier + 1), Default::default);
         let [numbered, named] = &mut self.last[tier];
         let (nodes, place) = match key {
@@ -92,6 +92,6 @@ impl World {
     pub(in crate::world) fn count_remapping(&mut self, id: TaskId, node: NodeId) {
         let Some(task) = self.tasks.get(id) else { return };
         let tier = if self.is_request(id) || !self.own_workers(id).is_empty() { task.class.index() + 1 } else { 0 };
-        self.counts.moved += u64::from(self.keys.moves(tier, task.traits.key, node));
+        self.counts.keys_moved += u64::from(self.keys.record_placement(tier, task.traits.key, node));
     }
 }

@@ -39,7 +39,7 @@ pub(in crate::world) struct Probe {
     late: Mean,
     outages: Outages,
     /// Answered writes by their places in the log, ascending.
-    promised: VecDeque<(Index, Term)>,
+    acknowledged: VecDeque<(Index, Term)>,
     lost: u64,
     /// With the leader that was struck, and its period.
     failover: Option<((ReplicaId, Term), Failover)>,
@@ -165,10 +165,10 @@ impl World {
     #[inline(never)]
     pub(in crate::world) fn note_answer(&mut self, place: (Index, Term)) {
         let Some(probe) = self.probe() else { return };
-        if probe.promised.len() == AUDITED {
-            probe.promised.pop_front();
+        if probe.acknowledged.len() == AUDITED {
+            probe.acknowledged.pop_front();
         }
-        probe.promised.push_back(place);
+        probe.acknowledged.push_back(place);
         self.audit_answers();
     }
 
@@ -183,7 +183,7 @@ impl World {
         let lacks = |(index, term): (Index, Term)| {
             term < status.term && index > status.base && leader.term_at(index) != Some(term)
         };
-        while probe.promised.pop_back_if(|place| lacks(*place)).is_some() {
+        while probe.acknowledged.pop_back_if(|place| lacks(*place)).is_some() {
             probe.lost += 1;
         }
     }

@@ -6,7 +6,7 @@
 use crate::ledger::RETAINED;
 use crate::world::clients::keys::TaskKey;
 use crate::world::network::message::Body;
-use crate::world::setup::{Setup, Traits};
+use crate::world::setup::{Setup, TaskAttributes};
 use crate::world::{Timer, World};
 use std::collections::VecDeque;
 use switchyard_base::clock::{Duration, Time};
@@ -23,7 +23,7 @@ pub(in crate::world) struct Task {
     pub class: ClassId,
     pub arrival: Time,
     pub work: Duration,
-    pub traits: Traits,
+    pub traits: TaskAttributes,
     /// Its place among the listed tasks of its source, for its name.
     pub listed: Option<(u16, u32)>,
     /// The attempt that was recorded last.
@@ -49,7 +49,7 @@ pub(in crate::world) struct Task {
     /// True once it was.
     pub forecast: bool,
     /// What it adds to the backlog of the node it is given to.
-    pub given: Duration,
+    pub backlog_work: Duration,
     /// When the dispatcher gave it to that node, or found it there; before that, when it was recorded.
     pub dispatched_at: Time,
     /// What the central queue's discipline remembers of it.
@@ -169,7 +169,7 @@ impl SourceState {
         let source = |(place, source): (usize, &crate::world::setup::SourceSetup)| {
             let stream = |what| Rng::stream(seed, &format!("{what}/{place}/{}", setup.classes[source.class.index()]));
             Self {
-                arrivals: source.drawn.as_ref().map(|drawn| drawn.arrivals.clone()),
+                arrivals: source.generator.as_ref().map(|drawn| drawn.arrivals.clone()),
                 gaps: stream("arrivals"),
                 services: stream("service"),
                 keys: stream("keys"),
@@ -190,19 +190,19 @@ impl World {
     pub(in crate::world) fn start_sources(&mut self) {
         for source in 0..self.sources.len() as u16 {
             let setup = &self.setup.sources[source as usize];
-            let at = match (&setup.drawn, setup.listed.first()) {
+            let at = match (&setup.generator, setup.listed.first()) {
                 (Some(drawn), _) => {
                     let state = &mut self.sources[source as usize];
                     state.arrivals.as_mut().map(|arrivals| arrivals.next(drawn.start, &mut state.gaps))
                 }
                 (None, first) => first.map(|task| task.arrival),
             };
-            self.expect_arrival(source, at);
+            self.schedule_arrival(source, at);
         }
     }
 
-    fn expect_arrival(&mut self, source: u16, at: Option<Time>) {
-        let end = self.setup.sources[source as usize].drawn.as_ref().map_or(Time::NEVER, |drawn| drawn.end);
+    fn schedule_arrival(&mut self, source: u16, at: Option<Time>) {
+        let end = self.setup.sources[source as usize].generator.as_ref().map_or(Time::NEVER, |drawn| drawn.end);
         if let Some(at) = at.filter(|at| *at <= end && *at < Time::NEVER) {
             self.pending.push(at, Rank::Arrival, Timer::Arrival(source));
         }
@@ -214,7 +214,7 @@ impl World {
         let setup = &self.setup.sources[place];
         let state = &mut self.sources[place];
         let class = setup.class;
-        if let Some(drawn) = &setup.drawn {
+        if let Some(drawn) = &setup.generator {
             let work = drawn.service.sample(&mut state.services);
             state.sent += 1;
             let more = state.sent < drawn.limit;
@@ -223,7 +223,7 @@ impl World {
             if let Some(keys) = &drawn.keys {
                 traits.key = TaskKey::Numbered(keys.sample(&mut state.keys));
             }
-            self.expect_arrival(source, next);
+            self.schedule_arrival(source, next);
             self.arrive(source, (class, work, traits), None, sink);
         } else {
             let cursor = state.cursor;
@@ -231,7 +231,7 @@ impl World {
             let (class, work, traits) = (listed.class, listed.work, listed.traits);
             state.cursor += 1;
             let next = setup.listed.get(cursor as usize + 1).map(|task| task.arrival);
-            self.expect_arrival(source, next);
+            self.schedule_arrival(source, next);
             self.arrive(source, (class, work, traits), Some((source, cursor)), sink);
         }
     }
@@ -241,7 +241,7 @@ impl World {
     pub(in crate::world) fn arrive(
         &mut self,
         source: u16,
-        task @ (class, work, traits): (ClassId, Duration, Traits),
+        task @ (class, work, traits): (ClassId, Duration, TaskAttributes),
         listed: Option<(u16, u32)>,
         sink: &mut AnySink<'_>,
     ) {
@@ -257,7 +257,7 @@ impl World {
         &mut self,
         class: ClassId,
         work: Duration,
-        traits: Traits,
+        traits: TaskAttributes,
         listed: Option<(u16, u32)>,
         cause: Option<Seq>,
         sink: &mut AnySink<'_>,
@@ -281,14 +281,14 @@ impl World {
             ended: None,
             predicted: None,
             forecast: false,
-            given: Duration::ZERO,
+            backlog_work: Duration::ZERO,
             dispatched_at: arrival,
             mark: 0,
             unspent: Duration::ZERO,
             io_until: Time::ZERO,
             held: Resources::default(),
         });
-        self.know(task, listed);
+        self.register_vertex(task, listed);
         self.counts.arrived += 1;
         self.first_arrival.get_or_insert(arrival);
         self.flow.wait(arrival);

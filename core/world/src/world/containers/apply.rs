@@ -22,7 +22,7 @@ impl World {
         proposal_contexts: ProposalContext,
         sink: &mut AnySink<'_>,
     ) -> Option<Seq> {
-        self.measure(change);
+        self.update_container_metrics(change);
         self.counts.last_change_at = self.now;
         let cause = proposal_contexts.cause;
         let site = Site::Control(control);
@@ -68,7 +68,7 @@ impl World {
     }
 
     /// Keeps the figures that a change is about.
-    fn measure(&mut self, change: &ContainerCommand) {
+    fn update_container_metrics(&mut self, change: &ContainerCommand) {
         let now = self.now;
         let services = &mut self.services;
         let container = match *change {
@@ -141,7 +141,7 @@ impl World {
         if let Some(container) = change.container() {
             self.sync_reservation(control, container);
         }
-        self.must_orchestrate(control, cause);
+        self.request_orchestration(control, cause);
         let Outcome::Applied { .. } = outcome else { return };
         match *change {
             ContainerCommand::Place { container, .. } | ContainerCommand::Stop { container, .. } => {
@@ -204,7 +204,7 @@ impl World {
     }
 
     /// A worker tells how far a container is.
-    pub(in crate::world) fn on_state(
+    pub(in crate::world) fn on_container_report(
         &mut self,
         control: ReplicaId,
         node: NodeId,
@@ -263,13 +263,13 @@ impl World {
             self.propose(control, command, ProposalContext::of(cause), sink);
         }
         if reason == Displaced::NodeLost {
-            self.expect_evictions(control, node, Time::ZERO);
+            self.schedule_evictions(control, node, Time::ZERO);
         }
-        self.must_orchestrate(control, cause);
+        self.request_orchestration(control, cause);
     }
 
     /// A node declared dead is alive after all: its stale containers are recalled.
-    pub(in crate::world) fn call_back(
+    pub(in crate::world) fn recall_containers(
         &mut self,
         control: ReplicaId,
         node: NodeId,
@@ -282,6 +282,6 @@ impl World {
             let body = Body::Halt { term, container, attempt };
             self.send(Site::Control(control), Site::Worker(node), body, cause, sink);
         }
-        self.must_orchestrate(control, cause);
+        self.request_orchestration(control, cause);
     }
 }

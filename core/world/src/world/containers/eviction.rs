@@ -19,19 +19,20 @@ pub(in crate::world) fn delay(spec: &ServiceSpec) -> EvictionDelay {
 
 impl World {
     /// A node is declared dead: looks at what stays bound to it when the next of that has to go, from a time on.
-    pub(in crate::world) fn expect_evictions(&mut self, control: ReplicaId, node: NodeId, from: Time) {
+    pub(in crate::world) fn schedule_evictions(&mut self, control: ReplicaId, node: NodeId, from: Time) {
         let now = self.now;
         let since = *self.services.declared_dead_at.entry(node).or_insert(now);
         let held = self.controls[control.index()].ledger.containers().iter();
         let held = held.filter(|(_, record)| record.holds() == Some(node));
-        let due = held.filter_map(|(_, record)| self.leaves_at(record.service, since)).filter(|due| *due >= from).min();
+        let due =
+            held.filter_map(|(_, record)| self.eviction_time(record.service, since)).filter(|due| *due >= from).min();
         if let Some(due) = due {
             self.pending.set(due.max(now), Rank::Timer, Timer::Evict { control, node });
         }
     }
 
     /// When containers of a service are taken away from a node that was declared dead then; `None` for never.
-    fn leaves_at(&self, service: ServiceId, since: Time) -> Option<Time> {
+    fn eviction_time(&self, service: ServiceId, since: Time) -> Option<Time> {
         match delay(&self.setup.services[service.index()].spec) {
             EvictionDelay::After(delay) => Some(since + delay),
             EvictionDelay::Never => None,
@@ -39,7 +40,7 @@ impl World {
     }
 
     /// The node is there again: what is bound to it goes on.
-    pub(in crate::world) fn forget_evictions(&mut self, node: NodeId) {
+    pub(in crate::world) fn cancel_evictions(&mut self, node: NodeId) {
         self.services.declared_dead_at.remove(&node);
     }
 
@@ -53,14 +54,15 @@ impl World {
         }
         let held = self.controls[control.index()].ledger.containers().iter();
         let held = held.filter(|(_, record)| record.holds() == Some(node));
-        let over = held.filter(|(_, record)| self.leaves_at(record.service, since).is_some_and(|due| due <= self.now));
+        let over =
+            held.filter(|(_, record)| self.eviction_time(record.service, since).is_some_and(|due| due <= self.now));
         let over: Vec<_> = over.map(|(container, record)| (container, record.attempt)).collect();
         for (container, attempt) in over {
             self.controls[control.index()].dispatcher.members[node.index()].lost.push((container, attempt));
             let change = ContainerCommand::Displace { container, node, attempt, reason: Displaced::NodeLost };
             self.propose(control, Command::Container(change), ProposalContext::default(), sink);
         }
-        self.expect_evictions(control, node, Time(self.now.0 + 1));
-        self.must_orchestrate(control, None);
+        self.schedule_evictions(control, node, Time(self.now.0 + 1));
+        self.request_orchestration(control, None);
     }
 }

@@ -12,16 +12,16 @@ mod gate;
 mod plan;
 pub(in crate::world) mod pod;
 mod rollout;
-mod spot;
+mod placement;
 
 use crate::ledger::{Command, ContainerCommand};
 use crate::view::ProtectedView;
 use crate::world::World;
 use crate::world::control::propose::ProposalContext;
-use crate::world::scheduler::explain::Attempt;
+use crate::world::scheduler::explain::Decision;
 pub(in crate::world) use gate::Census;
+pub(in crate::world) use placement::Round;
 use plan::{Plan, Step};
-pub(in crate::world) use spot::Round;
 use std::collections::BTreeMap;
 use std::sync::Arc;
 use switchyard_base::ids::{ContainerId, NodeId, ReplicaId, Resources, Seq};
@@ -55,7 +55,7 @@ impl Orchestrator {
 
 impl World {
     /// There may be something to decide.
-    pub(in crate::world) fn must_orchestrate(&mut self, control: ReplicaId, cause: Option<Seq>) {
+    pub(in crate::world) fn request_orchestration(&mut self, control: ReplicaId, cause: Option<Seq>) {
         if self.services.is_empty() {
             return;
         }
@@ -75,7 +75,7 @@ impl World {
             }
             orchestrator.due = false;
             let cause = orchestrator.cause;
-            self.sort_daemons();
+            self.match_daemons();
             let mut plan = self.plan(control);
             self.emit_obstacles(control, &mut plan, cause, sink);
             let steps = plan.steps;
@@ -96,8 +96,8 @@ impl World {
                     {
                         proposal_contexts.why =
                             Some(DecisionReason { rule: Rule::Kube, among: round.nodes().len() as u32 });
-                        self.why = round.compared(attempt);
-                        self.attempt = Some(Attempt::Container { round: Arc::clone(round), attempt });
+                        self.candidates = round.compared(attempt);
+                        self.decision = Some(Decision::Container { round: Arc::clone(round), attempt });
                     }
                 }
                 self.propose(control, Command::Container(change), proposal_contexts, sink);
@@ -143,13 +143,13 @@ impl World {
     }
 
     /// A new leader finds containers placed: they keep their room.
-    pub(in crate::world) fn keep_containers(&mut self, control: ReplicaId) {
+    pub(in crate::world) fn restore_reservations(&mut self, control: ReplicaId) {
         let containers = self.controls[control.index()].ledger.containers().iter();
         let all: Vec<_> = containers.map(|(container, _)| container).collect();
         for container in all {
             self.sync_reservation(control, container);
         }
-        self.must_orchestrate(control, None);
+        self.request_orchestration(control, None);
     }
 
     /// Tells what cannot be done for now and could be before, or could not for other reasons.
@@ -169,12 +169,12 @@ impl World {
         let mut now = BTreeMap::new();
         for (container, kin) in unplaced {
             let Some((attempt, compared)) = plan.ruled_out.get(&kin) else { continue };
-            let counts = spot::counts(compared);
+            let counts = placement::counts(compared);
             if sink.on && before.get(&container) != Some(&counts) {
-                self.why = compared.iter().copied().take(CANDIDATES).collect();
-                self.attempt = plan.round.as_ref().map(|round| {
+                self.candidates = compared.iter().copied().take(CANDIDATES).collect();
+                self.decision = plan.round.as_ref().map(|round| {
                     let round = Arc::clone(round);
-                    Attempt::Container { round, attempt: *attempt }
+                    Decision::Container { round, attempt: *attempt }
                 });
                 let why = DecisionReason { rule: Rule::Kube, among: compared.len() as u32 };
                 self.emit(sink, site, cause, EventKind::ContainerUnplaced { container, why });

@@ -87,12 +87,12 @@ pub(in crate::world) struct Version {
     pub image: u16,
     /// How long a node takes that does not have the image.
     pub pull: Duration,
-    pub fails: Option<Failing>,
+    pub fails: Option<FailureModel>,
 }
 
 /// When containers fail by themselves.
 #[derive(Clone, Debug)]
-pub(in crate::world) struct Failing {
+pub(in crate::world) struct FailureModel {
     pub after: Sampler,
     pub how: Failure,
     pub times: u32,
@@ -110,7 +110,7 @@ pub(in crate::world) struct ContainerInfo {
 }
 
 #[derive(Clone, Debug, Default)]
-pub(in crate::world) struct Measured {
+pub(in crate::world) struct ServiceMetrics {
     pub restarts: u64,
     /// When all containers were ready, or had completed, for the first time.
     pub ready_at: Option<Time>,
@@ -125,14 +125,14 @@ pub(in crate::world) struct Services {
     /// By container.
     pub known: Vec<ContainerInfo>,
     /// By service.
-    pub measured: Vec<Measured>,
+    pub measured: Vec<ServiceMetrics>,
     pub displaced: u64,
     pub evicted: u64,
     /// When each node was declared dead.
     pub declared_dead_at: BTreeMap<NodeId, Time>,
     /// The nodes that each daemon goes to by their names, labels and taints, among the first so many.
     pub daemons: BTreeMap<ServiceId, Vec<NodeId>>,
-    sorted: usize,
+    matched_count: usize,
     /// The number of the latest order of a person or an autoscaler.
     orders: u16,
     /// How much data a node fetches in a second; `None` when fetching takes no time.
@@ -146,7 +146,7 @@ impl Services {
         for spec in &scenario.services {
             let version = services.version(&spec.image, spec.fails.as_ref())?;
             services.versions.push(vec![version]);
-            services.measured.push(Measured::default());
+            services.measured.push(ServiceMetrics::default());
         }
         Ok(services)
     }
@@ -179,7 +179,7 @@ impl Services {
         let seconds = self.bandwidth.map_or(0.0, |rate| image.size / rate);
         let failing = |fails: &Fails| {
             let times = fails.times.unwrap_or(u32::MAX);
-            Ok::<_, String>(Failing { after: Sampler::new(&fails.after)?, how: fails.how, times })
+            Ok::<_, String>(FailureModel { after: Sampler::new(&fails.after)?, how: fails.how, times })
         };
         let number = self.image(&image.name);
         let size = &mut self.images[usize::from(number)].1;
@@ -254,9 +254,9 @@ impl World {
     }
 
     /// Notes which daemons go to nodes that were added since.
-    pub(in crate::world) fn sort_daemons(&mut self) {
+    pub(in crate::world) fn match_daemons(&mut self) {
         let daemons = (0..).map(ServiceId).zip(&self.setup.services).filter(|(_, setup)| setup.is_daemon());
-        for (place, worker) in self.workers.iter().enumerate().skip(self.services.sorted) {
+        for (place, worker) in self.workers.iter().enumerate().skip(self.services.matched_count) {
             let mut seen = None;
             for (service, setup) in daemons.clone() {
                 let seen = seen.get_or_insert_with(|| kube::Node {
@@ -271,7 +271,7 @@ impl World {
                 }
             }
         }
-        self.services.sorted = self.workers.len();
+        self.services.matched_count = self.workers.len();
     }
 
     /// Takes the services into the ledger of a world that begins, with the containers that are there already.
@@ -279,7 +279,7 @@ impl World {
         if self.services.is_empty() {
             return;
         }
-        self.sort_daemons();
+        self.match_daemons();
         let record = |(place, setup): (u16, &ServiceSetup)| ServiceRecord {
             replicas: match self.services.daemons.get(&ServiceId(place)) {
                 Some(nodes) => nodes.len() as u16,
@@ -294,7 +294,7 @@ impl World {
         if self.setup.services.iter().any(|setup| !setup.spec.placed_on.is_empty()) {
             self.adopt_all();
         }
-        self.must_orchestrate(ReplicaId(0), None);
+        self.request_orchestration(ReplicaId(0), None);
     }
 
     /// Puts the containers where the scenario says that they are. One that has no room there waits for a node.
@@ -315,7 +315,7 @@ impl World {
                 let status = if node.is_some() { ContainerStatus::Ready } else { ContainerStatus::Pending };
                 self.services.known.push(ContainerInfo { service, replica, status, since: self.now, restarts: 0 });
                 if let Some(node) = node {
-                    self.settle_in(node, container, (service, replica));
+                    self.host_initial(node, container, (service, replica));
                     self.sync_reservation(ReplicaId(0), container);
                 }
             }
@@ -372,7 +372,7 @@ impl World {
             _ => return false,
         };
         self.services.orders = order;
-        self.operate(Command::Container(change), None, sink);
+        self.propose_for_input(Command::Container(change), None, sink);
         true
     }
 

@@ -5,9 +5,9 @@
 //! of the record has its reason and its cause, whichever node led by then.
 
 use crate::ledger::{Command, Ledger, Outcome};
-use crate::world::control::node::{Draft, Reason, Replica};
+use crate::world::control::node::{Draft, ProposalReason, Replica};
 use crate::world::control::propose::ProposalContext;
-use crate::world::faults::inject::READS;
+use crate::world::faults::inject::FIRST_READ_ID;
 use crate::world::{Timer, World};
 use std::sync::Arc;
 use switchyard_base::clock::Duration;
@@ -22,18 +22,15 @@ const REFUSED_RETRY: Duration = Duration::from_millis(20);
 impl Replica {
     /// The request for the drafts that the protocol has not been given, and the cause of the first.
     fn proposals(&self) -> (Request<Command, Arc<Ledger>>, Option<Seq>) {
-        let proposal = |(id, draft): (_, &Draft)| Proposal {
-            id,
-            stamp: draft.reason.proposal_contexts.stamp,
-            command: draft.command,
-        };
-        let mut drafts = self.drafts.iter_from(RequestId(self.given));
+        let proposal =
+            |(id, draft): (_, &Draft)| Proposal { id, stamp: draft.reason.context.stamp, command: draft.command };
+        let mut drafts = self.drafts.iter_from(RequestId(self.next_unproposed));
         let first = drafts.next();
         let request = match first.filter(|(id, _)| id.0 + 1 == self.next_draft) {
             Some(only) => Request::Propose(proposal(only)),
             None => Request::ProposeAll(first.into_iter().chain(drafts).map(proposal).collect()),
         };
-        (request, first.and_then(|(_, draft)| draft.reason.proposal_contexts.cause))
+        (request, first.and_then(|(_, draft)| draft.reason.context.cause))
     }
 }
 
@@ -60,13 +57,13 @@ impl World {
                         true => Outcome::Ignored,
                         false => node.ledger.record(stamp, index, command),
                     };
-                    if node.serving || self.is_news(index) {
+                    if node.serving || self.is_first_apply(index) {
                         self.on_applied(control, (index, entry.term, stamp), command, outcome, cause, sink);
                     }
                 }
-                Payload::Noop => self.pass_over(index),
+                Payload::Noop => self.skip_entry(index),
                 Payload::Membership(_) => {
-                    self.pass_over(index);
+                    self.skip_entry(index);
                     self.count_led_time();
                 }
             }
@@ -75,12 +72,12 @@ impl World {
 
     /// Whether an entry is applied for the first time anywhere.
     #[inline]
-    fn is_news(&self, index: Index) -> bool {
+    fn is_first_apply(&self, index: Index) -> bool {
         self.plane.as_ref().is_some_and(|plane| index > plane.observed)
     }
 
     /// An entry that holds no command is applied.
-    fn pass_over(&mut self, index: Index) {
+    fn skip_entry(&mut self, index: Index) {
         if let Some(plane) = &mut self.plane {
             plane.observed = plane.observed.max(index);
         }
@@ -88,7 +85,7 @@ impl World {
 
     /// If an entry is applied for the first time anywhere: why it was proposed.
     #[cfg_attr(any(not(target_arch = "wasm32"), fast_wasm), inline(always))]
-    fn observe(&mut self, index: Index, term: Term) -> Option<Reason> {
+    fn observe(&mut self, index: Index, term: Term) -> Option<ProposalReason> {
         let plane = self.plane.as_mut().filter(|plane| index > plane.observed)?;
         plane.observed = index;
         // Other proposals for this place are lost. Those of later terms go with the next entry.
@@ -116,33 +113,33 @@ impl World {
                     probe.costs.commands += 1;
                 }
                 // Where a disk lied, a task may be recorded anew whose first record is lost: it is told once.
-                if matches!(command, Command::Submit { .. }) && plane.ledgers.knows(command) {
+                if matches!(command, Command::Submit { .. }) && plane.ledger.knows(command) {
                     outcome = Outcome::Ignored;
                 }
-                if !plane.ledgers.repeats(command) {
-                    plane.ledgers.record(stamp, index, command);
+                if !plane.ledger.repeats(command) {
+                    plane.ledger.record(stamp, index, command);
                 }
             }
-            cause = reason.proposal_contexts.cause.or(cause);
-            proposal_contexts = ProposalContext { cause, stamp, ..reason.proposal_contexts };
+            cause = reason.context.cause.or(cause);
+            proposal_contexts = ProposalContext { cause, stamp, ..reason.context };
             if sink.on {
                 proposal_contexts.why =
                     proposal_contexts.why.or(Some(DecisionReason { rule: Rule::Inherited, among: 0 }));
-                self.recall_candidates(reason.compared);
-                self.attempt = reason.attempt;
+                self.restore_candidates(reason.compared);
+                self.decision = reason.attempt;
             }
-            cause = self.note(control, command, outcome, proposal_contexts, sink).or(cause);
+            cause = self.note_command(control, command, outcome, proposal_contexts, sink).or(cause);
         }
         if serving {
             if let Command::Write { .. } = command {
                 self.note_answer((index, term));
             }
-            self.follow(control, command, outcome, proposal_contexts, cause, sink);
+            self.follow_command(control, command, outcome, proposal_contexts, cause, sink);
             if let (Command::Assign { task, node }, Outcome::Ignored) = (*command, outcome) {
                 self.take_back(control, task, node, cause, sink);
             }
             match outcome {
-                Outcome::Expired => self.expire(control, stamp.session, cause, sink),
+                Outcome::Expired => self.send_expired(control, stamp.session, cause, sink),
                 Outcome::Busy => {}
                 _ => self.acknowledge(control, command, cause, sink),
             }
@@ -151,8 +148,8 @@ impl World {
 
     /// Something is to be recorded: it waits until everything of this instant has happened.
     #[inline(never)]
-    pub(in crate::world) fn draft(&mut self, control: ReplicaId, command: Command, proposal_contexts: ProposalContext) {
-        let reason = Reason { proposal_contexts, compared: self.take_candidates(), attempt: self.attempt.take() };
+    pub(in crate::world) fn draft(&mut self, control: ReplicaId, command: Command, context: ProposalContext) {
+        let reason = ProposalReason { context, compared: self.take_candidates(), attempt: self.decision.take() };
         let node = &mut self.controls[control.index()];
         let Some(replica) = node.replica.as_mut().filter(|_| node.serving) else { return };
         let id = RequestId(replica.next_draft);
@@ -165,8 +162,8 @@ impl World {
     #[inline]
     fn take_candidates(&mut self) -> Vec<Candidate> {
         match &mut self.plane {
-            Some(plane) if !self.why.is_empty() => {
-                std::mem::replace(&mut self.why, plane.spare_lists.pop().unwrap_or_default())
+            Some(plane) if !self.candidates.is_empty() => {
+                std::mem::replace(&mut self.candidates, plane.spare_lists.pop().unwrap_or_default())
             }
             _ => Vec::new(),
         }
@@ -174,10 +171,10 @@ impl World {
 
     /// Makes these the candidates of the next event.
     #[inline]
-    fn recall_candidates(&mut self, compared: Vec<Candidate>) {
-        self.why.clear();
+    fn restore_candidates(&mut self, compared: Vec<Candidate>) {
+        self.candidates.clear();
         if let Some(plane) = self.plane.as_mut().filter(|_| !compared.is_empty()) {
-            plane.spare_lists.push(std::mem::replace(&mut self.why, compared));
+            plane.spare_lists.push(std::mem::replace(&mut self.candidates, compared));
         }
     }
 
@@ -185,16 +182,16 @@ impl World {
     #[inline(never)]
     pub(in crate::world) fn flush(&mut self, control: ReplicaId, sink: &mut AnySink<'_>) {
         let Some(replica) = &self.controls[control.index()].replica else { return };
-        if !replica.is_ready() || replica.given == replica.next_draft {
+        if !replica.is_ready() || replica.next_unproposed == replica.next_draft {
             return;
         }
         let (request, cause) = replica.proposals();
         let Some(replica) = &mut self.controls[control.index()].replica else { return };
-        replica.given = replica.next_draft;
+        replica.next_unproposed = replica.next_draft;
         self.step_on_request(control, request, cause, sink);
         // What was refused, as during a transfer, is offered again later.
         let Some(replica) = &mut self.controls[control.index()].replica else { return };
-        if replica.given < replica.next_draft {
+        if replica.next_unproposed < replica.next_draft {
             self.pending.push(self.now + REFUSED_RETRY, Rank::Timer, Timer::Offer(control));
         }
     }
@@ -218,7 +215,7 @@ impl World {
             Response::ReadAt { id, .. } | Response::NotLeader { id, .. } | Response::Refused { id, .. } => id.0,
             _ => 0,
         };
-        if let Some(place) = read.checked_sub(READS) {
+        if let Some(place) = read.checked_sub(FIRST_READ_ID) {
             return self.on_read(control, place as usize, response, cause, sink);
         }
         let Some(plane) = &mut self.plane else { return };
@@ -230,7 +227,7 @@ impl World {
                 }
             }
             Response::Refused { id, .. } if replica.drafts.get(id).is_some() => {
-                replica.given = replica.given.min(id.0);
+                replica.next_unproposed = replica.next_unproposed.min(id.0);
             }
             _ => {}
         }

@@ -25,7 +25,7 @@ pub(super) type RaftStorage = raft::Storage<Command, Arc<Ledger>>;
 pub(in crate::world) type EntryId = (Index, Term);
 
 /// The last entry that the snapshot contains.
-pub(super) fn covered(storage: &RaftStorage) -> Index {
+pub(super) fn snapshot_index(storage: &RaftStorage) -> Index {
     storage.snapshot.as_ref().map_or(Index::ZERO, |snapshot| snapshot.last_included_index)
 }
 
@@ -44,7 +44,7 @@ impl Disk {
     /// The entry so many before the last, or the first after the snapshot; `None` when it cannot be corrupted.
     pub fn corruptible(&self, back: u32) -> Option<EntryId> {
         let storage = self.raft()?;
-        let index = Index(storage.log.last_index().0.saturating_sub(back.into())).max(covered(storage).next());
+        let index = Index(storage.log.last_index().0.saturating_sub(back.into())).max(snapshot_index(storage).next());
         let id = (index, storage.log.get(index)?.term);
         (self.damaged.len() < DAMAGED_MAX && !self.damaged.contains(&id)).then_some(id)
     }
@@ -53,7 +53,7 @@ impl Disk {
     #[inline(never)]
     pub(super) fn forget_replaced(&mut self) {
         let AnyStorage::Raft(storage) = &self.storage else { return self.damaged.clear() };
-        self.damaged.retain(|&(index, term)| index > covered(storage) && storage.log.matches(index, term));
+        self.damaged.retain(|&(index, term)| index > snapshot_index(storage) && storage.log.matches(index, term));
     }
 
     /// Puts what a read returns in the place of every damaged entry: a write that no client sent. The original is gone.
@@ -98,7 +98,7 @@ impl World {
         let plane = self.plane.as_ref().filter(|plane| plane.disks.is_some())?;
         let replicas = self.controls.iter().filter_map(|node| node.replica.as_ref());
         let down = replicas.filter(|replica| replica.halted).count() as u64;
-        Some(DiskFigures { down, broken: self.counts.broken, ..plane.disk_counts })
+        Some(DiskFigures { down, broken: self.counts.violations, ..plane.disk_counts })
     }
 
     #[inline(never)]
@@ -132,7 +132,9 @@ impl World {
         match reaction {
             Checksums::None | Checksums::Crash => {}
             Checksums::Truncate => {
-                self.change(control, |replica| replica.disk.truncated += replica.last().since(first.previous()));
+                self.update_replica(control, |replica| {
+                    replica.disk.truncated += replica.last().since(first.previous())
+                });
                 let cause = self.truncate_log(control, first, cause, sink);
                 self.start_replica(control, cause, sink);
             }

@@ -19,7 +19,7 @@ pub(in crate::world) struct Disk {
     pub full: bool,
     /// How long it takes to make a write durable, or to say so.
     pub sync: Duration,
-    lie: Option<Box<UnsyncedWrites>>,
+    unsynced: Option<Box<UnsyncedWrites>>,
     /// Writes that it had called durable, and lost.
     pub forgotten: u32,
     /// Entries that it has corrupted, ascending. `storage` changes when they are read.
@@ -47,7 +47,7 @@ impl Disk {
             storage: Storage::default(),
             full: false,
             sync,
-            lie: None,
+            unsynced: None,
             forgotten: 0,
             damaged: Vec::new(),
             misread: 0,
@@ -58,8 +58,8 @@ impl Disk {
     /// Takes a write, and says that it is durable.
     #[cfg_attr(any(not(target_arch = "wasm32"), fast_wasm), inline(always))]
     pub fn write(&mut self, write: Write) {
-        if let Some(lie) = &mut self.lie {
-            lie.claim(&write);
+        if let Some(lie) = &mut self.unsynced {
+            lie.buffer_write(&write);
         }
         Process::write(&mut self.storage, write);
         if !self.damaged.is_empty() {
@@ -69,7 +69,7 @@ impl Disk {
 
     /// Changes Raft's storage in place while its node is down, when the disk owes nothing.
     pub(super) fn rewrite(&mut self, change: &dyn Fn(&mut RaftStorage)) {
-        let durable = self.lie.as_mut().map(|lie| &mut lie.durable);
+        let durable = self.unsynced.as_mut().map(|lie| &mut lie.durable);
         for storage in std::iter::once(&mut self.storage).chain(durable) {
             if let AnyStorage::Raft(storage) = storage {
                 change(storage);
@@ -79,41 +79,41 @@ impl Disk {
     }
 
     /// From here on the last `writes` are never durable, whatever it says; with 0 it writes what it owes and is honest.
-    pub fn lie(&mut self, writes: u32) {
+    pub fn set_unsynced_max(&mut self, writes: u32) {
         let max = writes as usize;
-        match &mut self.lie {
+        match &mut self.unsynced {
             None if max > 0 => {
                 let durable = self.storage.clone();
-                self.lie = Some(Box::new(UnsyncedWrites { max, durable, claimed: VecDeque::new() }));
+                self.unsynced = Some(Box::new(UnsyncedWrites { max, durable, claimed: VecDeque::new() }));
             }
             None => {}
-            Some(_) if max == 0 => self.lie = None,
+            Some(_) if max == 0 => self.unsynced = None,
             Some(lie) => {
                 lie.max = max;
-                lie.settle();
+                lie.sync_excess();
             }
         }
     }
 
     /// What a crash would leave.
     pub fn durable(&self) -> &Storage {
-        self.lie.as_ref().map_or(&self.storage, |lie| &lie.durable)
+        self.unsynced.as_ref().map_or(&self.storage, |lie| &lie.durable)
     }
 
     /// How many writes it may owe; 0 while it is honest.
-    pub fn lies(&self) -> u32 {
-        self.lie.as_ref().map_or(0, |lie| lie.max as u32)
+    pub fn unsynced_max(&self) -> u32 {
+        self.unsynced.as_ref().map_or(0, |lie| lie.max as u32)
     }
 
     /// How many it owes now.
-    pub fn owes(&self) -> u32 {
-        self.lie.as_ref().map_or(0, |lie| lie.claimed.len() as u32)
+    pub fn unsynced_count(&self) -> u32 {
+        self.unsynced.as_ref().map_or(0, |lie| lie.claimed.len() as u32)
     }
 
     /// The node crashed: what was only said to be durable is gone. How many writes that are.
     pub fn crash(&mut self) -> u32 {
-        let owed = self.owes();
-        if let Some(lie) = self.lie.as_mut().filter(|_| owed > 0) {
+        let owed = self.unsynced_count();
+        if let Some(lie) = self.unsynced.as_mut().filter(|_| owed > 0) {
             lie.claimed.clear();
             self.storage = lie.durable.clone();
             self.forget_replaced();
@@ -125,13 +125,13 @@ impl Disk {
 
 impl UnsyncedWrites {
     #[cold]
-    fn claim(&mut self, write: &Write) {
+    fn buffer_write(&mut self, write: &Write) {
         self.claimed.push_back(write.clone());
-        self.settle();
+        self.sync_excess();
     }
 
     /// Makes the oldest durable, down to as many as it may owe.
-    fn settle(&mut self) {
+    fn sync_excess(&mut self) {
         while self.claimed.len() > self.max {
             let Some(write) = self.claimed.pop_front() else { return };
             Process::write(&mut self.durable, write);
@@ -163,11 +163,11 @@ mod tests {
         let mut disk = Disk::new(Duration::ZERO);
         disk.write(vote(1));
         disk.write(append(1));
-        disk.lie(2);
+        disk.set_unsynced_max(2);
         for write in [append(2), append(3), vote(2)] {
             disk.write(write);
         }
-        assert_eq!((term_and_last(&disk), disk.owes()), ((2, 3), 2));
+        assert_eq!((term_and_last(&disk), disk.unsynced_count()), ((2, 3), 2));
         assert_eq!((disk.crash(), term_and_last(&disk)), (2, (1, 2)));
         assert_eq!(disk.crash(), 0, "it owes nothing any more");
     }
@@ -176,16 +176,16 @@ mod tests {
     fn what_was_durable_before_it_lied_stays() {
         let mut disk = Disk::new(Duration::ZERO);
         disk.write(append(1));
-        disk.lie(8);
+        disk.set_unsynced_max(8);
         assert_eq!((disk.crash(), term_and_last(&disk)), (0, (0, 1)));
     }
 
     #[test]
     fn an_honest_disk_has_written_what_it_owed() {
         let mut disk = Disk::new(Duration::ZERO);
-        disk.lie(8);
+        disk.set_unsynced_max(8);
         disk.write(append(1));
-        disk.lie(0);
-        assert_eq!((disk.lies(), disk.crash(), term_and_last(&disk)), (0, 0, (0, 1)));
+        disk.set_unsynced_max(0);
+        assert_eq!((disk.unsynced_max(), disk.crash(), term_and_last(&disk)), (0, 0, (0, 1)));
     }
 }

@@ -24,12 +24,12 @@ use switchyard_consensus::{
 use switchyard_trace::trace::{AnySink, Site};
 
 /// A protocol over the ledger.
-pub(in crate::world) trait OfLedger:
+pub(in crate::world) trait LedgerProtocol:
     IntoAny<Any = Process, Command = Command, Snapshot = Arc<Ledger>>
 {
 }
 
-impl<P: IntoAny<Any = Process, Command = Command, Snapshot = Arc<Ledger>>> OfLedger for P {}
+impl<P: IntoAny<Any = Process, Command = Command, Snapshot = Arc<Ledger>>> LedgerProtocol for P {}
 
 /// One step of the replica of a control node.
 struct Step<'a, 'b> {
@@ -94,7 +94,7 @@ impl World {
 
     /// Performs the effects that a handler has left, and checks the invariants.
     #[inline(never)]
-    fn finish_step<P: Member + OfLedger>(
+    fn finish_step<P: Member + LedgerProtocol>(
         &mut self,
         control: ReplicaId,
         mut out: Box<Outbox<P>>,
@@ -109,8 +109,8 @@ impl World {
             probe.on_role(control, replica.status(), self.now);
         }
         let has_recovered = plane.recovering.contains(control) && !replica.is_recovering();
-        if let Err(violation) = plane.checker.look(control, replica) {
-            self.report(violation, cause, sink);
+        if let Err(violation) = plane.checker.check_replica(control, replica) {
+            self.report_violation(violation, cause, sink);
         }
         if has_recovered {
             self.count_led_time();
@@ -119,7 +119,7 @@ impl World {
 
     /// Empties an outbox: notes and timers at once; the rest now, or once what was written before it is durable.
     #[inline]
-    pub(super) fn perform<P: OfLedger>(
+    pub(super) fn perform<P: LedgerProtocol>(
         &mut self,
         control: ReplicaId,
         out: &mut Outbox<P>,
@@ -152,13 +152,13 @@ impl World {
         }
         if !replica.held.is_empty() || writes && (!replica.disk.sync.is_zero() || replica.disk.full) {
             let mut held = Held { due: self.now, effects: Outbox::without_notes(), cause };
-            P::pass_on(out, &mut held.effects);
+            P::forward_effects(out, &mut held.effects);
             return self.hold_for_disk(control, held);
         }
         if responds {
             self.respond(control, out, cause, sink);
         }
-        self.carry_out(control, out, cause, sink);
+        self.execute_effects(control, out, cause, sink);
     }
 
     /// One write comes after the other, and what comes after a write waits for it.
@@ -170,7 +170,7 @@ impl World {
             held.due = self.durable_at(held.due, replica.held.len(), replica.disk.sync);
         }
         let due = held.due.max(self.now);
-        self.change(control, |replica| replica.held.push_back(held));
+        self.update_replica(control, |replica| replica.held.push_back(held));
         self.pending.push(due, Rank::Timer, Timer::Synced(control));
     }
 
@@ -184,14 +184,14 @@ impl World {
             let writes = !replica.paused && !replica.disk.full;
             let Some(mut held) = replica.held.pop_front_if(|held| writes && held.due <= self.now) else { break };
             self.respond(control, &held.effects, held.cause, sink);
-            self.carry_out(control, &mut held.effects, held.cause, sink);
+            self.execute_effects(control, &mut held.effects, held.cause, sink);
         }
         if !was_ready && is_ready(self) {
             self.unblock(control, sink);
         }
     }
 
-    /// Responses come before [`World::carry_out`]: where proposals stand is known before what stands there is applied.
+    /// Responses come before [`World::execute_effects`]: where proposals stand is known before what stands there is applied.
     fn respond<P: Protocol>(
         &mut self,
         control: ReplicaId,
@@ -208,7 +208,7 @@ impl World {
 
     /// Empties an outbox. Passes over notes, timers and responses, which are done before.
     #[inline]
-    fn carry_out<P: OfLedger>(
+    fn execute_effects<P: LedgerProtocol>(
         &mut self,
         control: ReplicaId,
         out: &mut Outbox<P>,
@@ -242,7 +242,13 @@ impl World {
 
     /// Sets a timer, in place of a pending one of its name.
     #[inline(never)]
-    pub(super) fn set_timer<P: OfLedger>(&mut self, control: ReplicaId, timer: P::Timer, min: Duration, max: Duration) {
+    pub(super) fn set_timer<P: LedgerProtocol>(
+        &mut self,
+        control: ReplicaId,
+        timer: P::Timer,
+        min: Duration,
+        max: Duration,
+    ) {
         let timer = P::any_timer(timer);
         let Some(replica) = self.controls[control.index()].replica.as_deref_mut() else { return };
         // Protocols set their timers anew at different rates, so only a timeout that ran out moves a common draw on.
@@ -253,7 +259,7 @@ impl World {
             }
             _ => replica.rng.below(span),
         };
-        let after = Self::on_clock(Duration(min.0 + drawn), replica.clock_rate);
+        let after = Self::scale_by_clock(Duration(min.0 + drawn), replica.clock_rate);
         let due = self.now + after;
         let timers = &mut replica.timers;
         let place =
@@ -261,7 +267,7 @@ impl World {
                 timers.push(None);
                 timers.len() - 1
             });
-        let item = Timer::Replica { control, place: place as u16 };
+        let item = Timer::Replica { control, index: place as u16 };
         if let Some(set) = &mut timers[place] {
             (set.set, set.due, set.overdue) = (self.now, due, false);
             set.id = self.pending.reset(set.id, due, Rank::Timer, item);

@@ -6,7 +6,7 @@ use crate::ledger::{Command, Ledger};
 use crate::view::{DiskFigures, ProtocolView};
 use crate::world::World;
 use crate::world::clients::probe::Probe;
-use crate::world::control::node::{ControlNode, Reason};
+use crate::world::control::node::{ControlNode, ProposalReason};
 use std::collections::BTreeMap;
 use std::sync::Arc;
 use switchyard_base::clock::Duration;
@@ -46,11 +46,11 @@ pub(in crate::world) struct Plane {
     /// The ledger before the first entry.
     pub initial: Arc<Ledger>,
     /// The ledger that is furthest on: with every entry that was applied anywhere.
-    pub ledgers: Ledger,
+    pub ledger: Ledger,
     /// The last of these entries.
     pub observed: Index,
     /// Why entries were proposed, for when they are recorded, whichever node records them. By index and term.
-    pub reasons: AscendingMap<(Index, Term), Reason>,
+    pub reasons: AscendingMap<(Index, Term), ProposalReason>,
     /// Lists of candidates that reasons have given back, so that a decision allocates none.
     pub spare_lists: Vec<Vec<Candidate>>,
     /// Looks at every step of every replica.
@@ -64,7 +64,7 @@ pub(in crate::world) struct Plane {
     /// What was recorded when each read was asked, by its number.
     pub reads: Vec<Index>,
     /// By worker.
-    pub posts: Vec<crate::world::workers::reports::ReportOutbox>,
+    pub outboxes: Vec<crate::world::workers::reports::ReportOutbox>,
 }
 
 impl World {
@@ -86,7 +86,7 @@ impl World {
             disk_counts: DiskFigures::default(),
             seed,
             membership: Membership { voters, ..Membership::default() },
-            ledgers: (*initial).clone(),
+            ledger: (*initial).clone(),
             initial,
             observed: Index::ZERO,
             reasons: AscendingMap::default(),
@@ -97,7 +97,7 @@ impl World {
             recovering: ReplicaSet::EMPTY,
             goal: None,
             reads: Vec::new(),
-            posts: vec![crate::world::workers::reports::ReportOutbox::default(); self.workers.len()],
+            outboxes: vec![crate::world::workers::reports::ReportOutbox::default(); self.workers.len()],
         };
         self.plane = Some(Box::new(plane));
         self.network.common_seed = scenario.compare.as_ref().map(|_| seed);
@@ -116,7 +116,7 @@ impl World {
             for effect in out.drain() {
                 match effect {
                     Effect::SetTimer { timer, min, max } => self.set_timer::<Process>(control, timer, min, max),
-                    Effect::Persist(write) => self.change(control, |replica| replica.disk.write(write)),
+                    Effect::Persist(write) => self.update_replica(control, |replica| replica.disk.write(write)),
                     _ => {}
                 }
             }
@@ -172,11 +172,16 @@ impl World {
     }
 
     /// An invariant was violated.
-    pub(in crate::world) fn report(&mut self, violation: Violation, cause: Option<Seq>, sink: &mut AnySink<'_>) {
+    pub(in crate::world) fn report_violation(
+        &mut self,
+        violation: Violation,
+        cause: Option<Seq>,
+        sink: &mut AnySink<'_>,
+    ) {
         let told = self.emit(sink, Site::Control(violation.replica), cause, EventKind::Broken { violation });
-        self.counts.broken += 1;
-        if self.broken.is_none() {
-            (self.broken, self.broken_at) = (Some(violation), told);
+        self.counts.violations += 1;
+        if self.violation.is_none() {
+            (self.violation, self.violation_seq) = (Some(violation), told);
         }
     }
 

@@ -19,10 +19,10 @@ use switchyard_consensus::{Alarm, Named as _};
 use switchyard_trace::trace::{AnySink, EventKind, Site};
 
 /// The most messages that wait at one node to be read.
-pub(in crate::world) const INBOX: usize = 1_024;
+pub(in crate::world) const INBOX_MAX: usize = 1_024;
 
 /// The most handlers whose effects wait for a disk before its node reads no more.
-const BEHIND: usize = 1_024;
+const HELD_MAX: usize = 1_024;
 
 /// Something that a node will get to later.
 #[derive(Clone)]
@@ -40,7 +40,7 @@ pub(in crate::world) enum DeferredInput {
     },
     /// The timer in this place is due, if it is still this one.
     Timer {
-        place: u16,
+        index: u16,
         id: TimerId,
     },
 }
@@ -48,7 +48,7 @@ pub(in crate::world) enum DeferredInput {
 impl Replica {
     /// True when it can handle something.
     pub fn is_ready(&self) -> bool {
-        self.is_healthy() && self.held.len() < BEHIND
+        self.is_healthy() && self.held.len() < HELD_MAX
     }
 
     /// True when the timer in this place is still this one.
@@ -58,8 +58,8 @@ impl Replica {
 
     /// What was set anew while it waited costs no time.
     fn skip_stale_timers(&mut self) {
-        while let Some(&DeferredInput::Timer { place, id }) = self.inbox.front()
-            && !self.is_set(place, id)
+        while let Some(&DeferredInput::Timer { index, id }) = self.inbox.front()
+            && !self.is_set(index, id)
         {
             self.inbox.pop_front();
         }
@@ -78,9 +78,9 @@ impl World {
         match site {
             Site::Control(control) => {
                 let replica = self.controls[control.index()].replica.as_ref();
-                replica.is_some_and(|replica| replica.inbox.len() >= INBOX)
+                replica.is_some_and(|replica| replica.inbox.len() >= INBOX_MAX)
             }
-            Site::Worker(node) => self.workers[node.index()].inbox.len() >= INBOX,
+            Site::Worker(node) => self.workers[node.index()].inbox.len() >= INBOX_MAX,
             Site::Client(_) | Site::Gateway => false,
         }
     }
@@ -139,17 +139,17 @@ impl World {
                 self.step_on_message([from, control], message, cause, sink);
             }
             DeferredInput::Repair { from, repair, cause } => self.on_repair(control, from, *repair, cause, sink),
-            DeferredInput::Timer { place, id } => {
+            DeferredInput::Timer { index, id } => {
                 let replica = self.controls[control.index()].replica.as_ref();
-                if replica.is_some_and(|replica| replica.is_set(place, id)) {
-                    self.fire(control, place, sink);
+                if replica.is_some_and(|replica| replica.is_set(index, id)) {
+                    self.fire(control, index, sink);
                 }
             }
         }
     }
 
     /// A node that is neither frozen nor behind reads what waits; a slow one begins with the first.
-    pub(in crate::world) fn read_on(&mut self, control: ReplicaId, sink: &mut AnySink<'_>) {
+    pub(in crate::world) fn drain_inbox(&mut self, control: ReplicaId, sink: &mut AnySink<'_>) {
         while let Some(replica) = &mut self.controls[control.index()].replica {
             let ready = replica.is_ready() && replica.delay.is_zero();
             let Some(mail) = replica.inbox.pop_front_if(|_| ready) else { break };
@@ -189,27 +189,27 @@ impl World {
         replica.delay = delay;
         self.pending.cancel(std::mem::replace(&mut replica.busy_until, TimerId::NONE));
         self.emit(sink, Site::Control(control), None, EventKind::ReplicaSlowed { delay });
-        self.read_on(control, sink);
+        self.drain_inbox(control, sink);
     }
 
     /// A timer of a replica is due.
     #[inline(never)]
-    pub(in crate::world) fn on_replica_timer(&mut self, control: ReplicaId, place: u16, sink: &mut AnySink<'_>) {
+    pub(in crate::world) fn on_replica_timer(&mut self, control: ReplicaId, index: u16, sink: &mut AnySink<'_>) {
         let Some(replica) = &mut self.controls[control.index()].replica else { return };
         let ready = replica.is_ready();
-        let Some(Some(set)) = replica.timers.get_mut(place as usize) else { return };
+        let Some(Some(set)) = replica.timers.get_mut(index as usize) else { return };
         if set.timer.alarm() == Alarm::Expiry {
-            return self.fire(control, place, sink);
+            return self.fire(control, index, sink);
         }
         if !replica.delay.is_zero() {
-            replica.inbox.push_back(DeferredInput::Timer { place, id: set.id });
+            replica.inbox.push_back(DeferredInput::Timer { index, id: set.id });
             return self.process_inbox(control);
         }
         if !ready {
             set.overdue = true;
             return;
         }
-        self.fire(control, place, sink);
+        self.fire(control, index, sink);
     }
 
     fn fire(&mut self, control: ReplicaId, place: u16, sink: &mut AnySink<'_>) {
@@ -222,7 +222,7 @@ impl World {
     /// A node goes on that was frozen: it reads what waits, and then the timers fire that were due meanwhile and still
     /// are.
     pub(in crate::world) fn catch_up(&mut self, control: ReplicaId, sink: &mut AnySink<'_>) {
-        self.read_on(control, sink);
+        self.drain_inbox(control, sink);
         self.on_synced(control, sink);
         self.fire_overdue(control, sink);
         self.on_offer(control);
@@ -230,7 +230,7 @@ impl World {
 
     /// The disk of a node has caught up: so does the node.
     pub(in crate::world) fn unblock(&mut self, control: ReplicaId, sink: &mut AnySink<'_>) {
-        self.read_on(control, sink);
+        self.drain_inbox(control, sink);
         self.fire_overdue(control, sink);
         self.on_offer(control);
     }

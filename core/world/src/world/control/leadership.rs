@@ -101,7 +101,7 @@ impl World {
         let (choices, term) = (NotServing::choices(&node.ledger), replica.leadership);
         replica.not_serving = is_lapse.then(|| Box::new(NotServing { dispatcher, choices, term, since: self.now }));
         replica.drafts.remove_while(|_| true);
-        replica.given = replica.next_draft;
+        replica.next_unproposed = replica.next_draft;
         self.emit(sink, Site::Control(control), cause, EventKind::LeftOffice { term: term.0 });
     }
 
@@ -125,7 +125,7 @@ impl World {
         let is_renewal = self.counts.leadership.replace((control, term)) == Some((control, term));
         match is_renewal {
             true => self.counts.renewals += 1,
-            false => self.counts.offices += 1,
+            false => self.counts.leaderships += 1,
         }
         self.count_led_time();
         self.audit_answers();
@@ -133,7 +133,7 @@ impl World {
         let open = node.ledger.open().count() as u32;
         let kind = EventKind::TookOffice { term: term.0, open };
         let cause = self.emit(sink, Site::Control(control), cause, kind);
-        self.rebuild(control, cause, sink);
+        self.rebuild_dispatcher(control, cause, sink);
         let announcement = Body::Announce { term: self.serving_term(control), is_renewal };
         self.send(Site::Control(control), Site::Gateway, announcement, cause, sink);
         for node in (0..self.workers.len() as u16).map(NodeId) {
@@ -150,7 +150,7 @@ impl World {
     }
 
     /// Makes the dispatcher of a node from its ledger.
-    fn rebuild(&mut self, control: ReplicaId, cause: Option<Seq>, sink: &mut AnySink<'_>) {
+    fn rebuild_dispatcher(&mut self, control: ReplicaId, cause: Option<Seq>, sink: &mut AnySink<'_>) {
         self.controls[control.index()].dispatcher = self.new_dispatcher(control);
         if self.batch.is_some() {
             self.open_batch_ledger(control);
@@ -167,14 +167,14 @@ impl World {
             self.watch(control, node);
         }
         // With early binding a waiting task is bound at once, to the room that containers leave.
-        self.keep_containers(control);
+        self.restore_reservations(control);
         let open = self.controls[control.index()].ledger.open();
         let mut open: Vec<_> = open.map(|(task, record)| (task, *record)).collect();
         let arrival = |task: TaskId| self.tasks.get(task).map_or(0, |task| task.arrival.0);
         sort_by_key(&mut open, |(task, _)| (arrival(*task), task.0));
         for (task, record) in open {
             match (record.status, record.node) {
-                (Some(TaskStatus::Assigned), Some(node)) => self.keep(control, task, node),
+                (Some(TaskStatus::Assigned), Some(node)) => self.restore_assignment(control, task, node),
                 _ => self.dispatch_returned(control, task, RequeueReason::NodeLost, cause, sink),
             }
         }
@@ -188,7 +188,7 @@ impl World {
         for (task, attempt, node) in given {
             let record = self.controls[control.index()].ledger.node(node);
             if record.serves() {
-                self.give(control, task, attempt, node, cause, sink);
+                self.follow_assignment(control, task, attempt, node, cause, sink);
                 continue;
             }
             let reason = if record.removed { RequeueReason::NodeRemoved } else { RequeueReason::NodeLost };
@@ -283,7 +283,9 @@ impl World {
             return;
         }
         match (from, *body) {
-            (Site::Gateway, Body::Ask { command, stamp }) => self.on_ask(control, command, stamp, cause, sink),
+            (Site::Gateway, Body::Ask { command, stamp }) => {
+                self.on_gateway_request(control, command, stamp, cause, sink)
+            }
             (Site::Worker(node), Body::Heartbeat { sent }) => {
                 self.on_heard_from(control, node, Some(sent), cause, sink);
                 let answer = Body::Announce { term: self.serving_term(control), is_renewal: false };
@@ -298,7 +300,7 @@ impl World {
                 self.record_or_ack(control, Command::Finish { task, node, attempt }, proposal_contexts, sink);
             }
             (Site::Worker(node), Body::State { container, attempt, state }) => {
-                self.on_state(control, node, (container, attempt, state), cause, sink);
+                self.on_container_report(control, node, (container, attempt, state), cause, sink);
             }
             (Site::Worker(node), Body::Returned { task, attempt, remaining, stopped }) => {
                 let command = Command::Return { task, node, attempt, remaining };
@@ -309,7 +311,7 @@ impl World {
     }
 
     /// The gateway wants something recorded: what it asked for before is answered as the first time.
-    fn on_ask(
+    fn on_gateway_request(
         &mut self,
         control: ReplicaId,
         command: Command,
@@ -331,14 +333,14 @@ impl World {
                 let cause = self.note_repeated(control, &command, stamp, cause, sink);
                 self.acknowledge(control, &command, cause, sink);
             }
-            Admission::Unknown => self.expire(control, stamp.session, cause, sink),
+            Admission::Unknown => self.send_expired(control, stamp.session, cause, sink),
             // The client has its answer, or will ask again when it has others.
             Admission::Stale | Admission::Full => {}
         }
     }
 
     /// Tells the gateway that its session is closed.
-    pub(in crate::world) fn expire(
+    pub(in crate::world) fn send_expired(
         &mut self,
         control: ReplicaId,
         session: SessionId,

@@ -11,7 +11,7 @@ use switchyard_scenario::{ChangeWay, Input};
 use switchyard_trace::trace::{AnySink, EventKind, Site};
 
 /// How often the operator looks how far a change of members has come, and asks for the next step.
-const OPERATOR: Duration = Duration::from_millis(100);
+const OPERATOR_INTERVAL: Duration = Duration::from_millis(100);
 
 impl World {
     /// Whether an input is about members, and then whether it would be taken.
@@ -35,7 +35,7 @@ impl World {
                 Err("there are no control nodes".to_owned())
             }
             Input::SetReplicas { voters, .. } if voters.is_empty() => Err("no voting member would be left".to_owned()),
-            Input::SetReplicas { voters, .. } => voters.iter().try_for_each(|name| place(name).map(drop)),
+            Input::SetReplicas { voters, .. } => voters.iter().try_for_each(|name| control_index(name).map(drop)),
             Input::AddLearner(name) => {
                 asked(name, |members, id| !members.everybody().contains(id), "is a member already")
             }
@@ -74,7 +74,7 @@ impl World {
 
     /// The control node with this name, there or not.
     fn member(&self, name: &str) -> Result<ReplicaId, String> {
-        self.control(name).map_or_else(|| place(name).map(ReplicaId), Ok)
+        self.control(name).map_or_else(|| control_index(name).map(ReplicaId), Ok)
     }
 
     /// The members as the leader has them.
@@ -95,7 +95,7 @@ impl World {
 
     /// Makes the control nodes that are not there, and lets the operator see to the rest.
     fn set_replicas(&mut self, voters: &[String], way: ChangeWay, sink: &mut AnySink<'_>) -> bool {
-        let goal: ReplicaSet = voters.iter().filter_map(|name| place(name).ok()).map(ReplicaId).collect();
+        let goal: ReplicaSet = voters.iter().filter_map(|name| control_index(name).ok()).map(ReplicaId).collect();
         self.make_controls(goal.iter().last().map_or(0, |last| last.index() + 1), sink);
         if let Some(plane) = &mut self.plane {
             let idle = plane.goal.replace((goal, way)).is_none();
@@ -126,12 +126,12 @@ impl World {
                 self.step_on_request(leader, request, None, sink);
             }
         }
-        self.pending.push(self.now + OPERATOR, Rank::Timer, Timer::Operator);
+        self.pending.push(self.now + OPERATOR_INTERVAL, Rank::Timer, Timer::Operator);
     }
 }
 
 /// The place of the control node with this name, there or not.
-fn place(name: &str) -> Result<u8, String> {
+fn control_index(name: &str) -> Result<u8, String> {
     let place = name.strip_prefix('n').and_then(|place| place.parse::<u8>().ok());
     let place = place.filter(|place| (1..=CONTROL_NODES as u8).contains(place));
     place.map(|place| place - 1).ok_or_else(|| format!("{name:?} is no control node: expected n1 to n{CONTROL_NODES}"))

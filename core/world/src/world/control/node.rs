@@ -68,7 +68,7 @@ pub(in crate::world) struct Replica {
     pub drafts: AscendingMap<RequestId, Draft>,
     /// The number of the next draft, and of the first that was not yet given to the protocol.
     pub next_draft: u64,
-    pub given: u64,
+    pub next_unproposed: u64,
     /// The last entry that its ledger contains.
     pub applied: Index,
 }
@@ -102,17 +102,17 @@ pub(in crate::world) struct SetTimer {
 #[derive(Clone)]
 pub(in crate::world) struct Draft {
     pub command: Command,
-    pub reason: Reason,
+    pub reason: ProposalReason,
 }
 
 /// Why a command was proposed.
 #[derive(Clone, Default)]
-pub(in crate::world) struct Reason {
-    pub proposal_contexts: crate::world::control::propose::ProposalContext,
+pub(in crate::world) struct ProposalReason {
+    pub context: crate::world::control::propose::ProposalContext,
     /// What the decision compared.
     pub compared: Vec<Candidate>,
     /// What it takes to explain it in full.
-    pub attempt: Option<crate::world::scheduler::explain::Attempt>,
+    pub attempt: Option<crate::world::scheduler::explain::Decision>,
 }
 
 impl ControlNode {
@@ -143,7 +143,7 @@ impl ControlNode {
             not_serving: None,
             drafts: AscendingMap::default(),
             next_draft: 1,
-            given: 1,
+            next_unproposed: 1,
             applied: Index::ZERO,
         };
         Self { ledger: Ledger::default(), dispatcher, serving: false, replica: Some(Box::new(replica)) }

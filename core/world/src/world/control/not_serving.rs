@@ -13,7 +13,7 @@ use switchyard_consensus::{Protocol as _, Term};
 use switchyard_trace::trace::PolicyFamily;
 
 /// In a longer lapse the primary may have been cut off itself, so the silence of workers during it is no evidence.
-const LONG: Duration = Duration::SECOND;
+const LONG_LAPSE: Duration = Duration::SECOND;
 
 #[derive(Clone)]
 pub(in crate::world) struct NotServing {
@@ -70,7 +70,7 @@ impl ControlNode {
         let Some(not_serving) = replica.not_serving.take() else { return };
         let NotServing { dispatcher: before, choices, term, since } = *not_serving;
         let dispatcher = &mut self.dispatcher;
-        let deaf = Some(now.since(since)).filter(|length| *length > LONG).unwrap_or_default();
+        let deaf = Some(now.since(since)).filter(|length| *length > LONG_LAPSE).unwrap_or_default();
         for (member, before) in dispatcher.members.iter_mut().zip(&before.members) {
             member.last_heard = (before.last_heard + deaf).min(now);
         }

@@ -27,7 +27,7 @@ pub(in crate::world) struct ProposalContext {
     /// Why it was decided so; what was compared waits in [`World::why`].
     pub why: Option<DecisionReason>,
     /// Why the task is not taken in.
-    pub rejects: Option<RejectReason>,
+    pub reject_reason: Option<RejectReason>,
     /// Why the worker sent it back.
     pub stopped: Stopped,
     /// Which client asked for it, and as which of its own.
@@ -46,7 +46,7 @@ impl World {
     /// The ledger that readers see: the only one, or the one that is furthest on.
     #[inline]
     pub(in crate::world) fn ledger(&self) -> &Ledger {
-        self.plane.as_ref().map_or(&self.controls[0].ledger, |plane| &plane.ledgers)
+        self.plane.as_ref().map_or(&self.controls[0].ledger, |plane| &plane.ledger)
     }
 
     /// The dispatcher that readers see.
@@ -69,13 +69,13 @@ impl World {
             return self.draft(control, command, proposal_contexts);
         }
         let outcome = self.controls[control.index()].ledger.apply(&command);
-        let cause = self.note(control, &command, outcome, proposal_contexts, sink);
-        self.follow(control, &command, outcome, proposal_contexts, cause, sink);
+        let cause = self.note_command(control, &command, outcome, proposal_contexts, sink);
+        self.follow_command(control, &command, outcome, proposal_contexts, cause, sink);
     }
 
     /// A command was recorded for the first time: takes note, and returns the cause of what follows.
     #[inline(always)]
-    pub(in crate::world) fn note(
+    pub(in crate::world) fn note_command(
         &mut self,
         control: ReplicaId,
         command: &Command,
@@ -90,7 +90,7 @@ impl World {
             Outcome::Fenced { current } => return self.note_fenced(control, command, current, cause, sink),
             Outcome::Repeated => return self.note_repeated(control, command, proposal_contexts.stamp, cause, sink),
             Outcome::Ignored | Outcome::Busy | Outcome::Expired => {
-                self.why.clear();
+                self.candidates.clear();
                 return cause;
             }
         };
@@ -126,7 +126,7 @@ impl World {
             }
             Command::Return { task, .. } => {
                 self.counts.returned_at = self.now;
-                let reason = returned(proposal_contexts);
+                let reason = requeue_reason(proposal_contexts);
                 self.emit(sink, site, cause, EventKind::TaskRequeued { task, attempt, reason })
             }
             Command::Requeue { task, reason, .. } => {
@@ -161,7 +161,7 @@ impl World {
 
     /// A command was recorded at the serving control node: does what is to be done about it.
     #[inline(always)]
-    pub(in crate::world) fn follow(
+    pub(in crate::world) fn follow_command(
         &mut self,
         control: ReplicaId,
         command: &Command,
@@ -184,20 +184,20 @@ impl World {
                 self.reject_dependents(control, task, cause, sink);
             }
             Command::Register { .. } | Command::Write { .. } => {}
-            Command::Assign { task, node } => self.give(control, task, attempt, node, cause, sink),
+            Command::Assign { task, node } => self.follow_assignment(control, task, attempt, node, cause, sink),
             Command::Finish { task, node, .. } => {
-                let response = self.response(task);
+                let response = self.response_time(task);
                 self.release(control, node, task, response);
-                self.forget_central_boost(control);
+                self.cancel_central_boost(control);
                 self.learn(control, task);
                 self.reply(task, cause, sink);
-                if !self.depend.is_empty() {
+                if !self.dependencies.is_empty() {
                     self.release_dependents(control, task, cause, sink);
                 }
             }
             Command::Return { task, node, .. } => {
                 self.release(control, node, task, None);
-                self.dispatch_returned(control, task, returned(proposal_contexts), cause, sink);
+                self.dispatch_returned(control, task, requeue_reason(proposal_contexts), cause, sink);
             }
             Command::Requeue { task, reason, .. } => self.follow_requeue(control, task, reason, cause, sink),
             Command::Join { node, boot } => self.follow_join(control, node, boot, cause, sink),
@@ -219,15 +219,15 @@ impl World {
     ) {
         let Some(work) = self.tasks.get(task).map(|task| task.work) else { return };
         if self.plane.is_some() {
-            return self.ask(Command::Submit { task, work }, cause, sink);
+            return self.send_request(Command::Submit { task, work }, cause, sink);
         }
         self.propose(control, Command::Submit { task, work }, ProposalContext::of(cause), sink);
     }
 
     /// Proposes a command on behalf of an input.
-    pub(in crate::world) fn operate(&mut self, command: Command, cause: Option<Seq>, sink: &mut AnySink<'_>) {
+    pub(in crate::world) fn propose_for_input(&mut self, command: Command, cause: Option<Seq>, sink: &mut AnySink<'_>) {
         match self.plane.is_some() {
-            true => self.ask(command, cause, sink),
+            true => self.send_request(command, cause, sink),
             false => self.propose(ReplicaId(0), command, ProposalContext::of(cause), sink),
         }
     }
@@ -250,7 +250,7 @@ impl World {
                 self.propose(control, command, ProposalContext { stopped, ..proposal_contexts }, sink);
             }
             Body::State { container, attempt, state } => {
-                self.on_state(control, node, (container, attempt, state), cause, sink);
+                self.on_container_report(control, node, (container, attempt, state), cause, sink);
             }
             Body::Heartbeat { sent } => self.on_heard_from(control, node, Some(sent), cause, sink),
             Body::Hello { boot } => {
@@ -280,7 +280,7 @@ impl World {
         };
         if let Some(invariant) = promise {
             let violation = Violation { invariant, replica: control, term: Term(0), index: Index::ZERO };
-            self.report(violation, cause, sink);
+            self.report_violation(violation, cause, sink);
             return cause;
         }
         task.end(&mut self.flow, now);
@@ -295,7 +295,7 @@ impl World {
         let predicted = task.predicted.unwrap_or(task.work);
         let share = &mut self.shares[task.traits.tenant.index()];
         *share = (share.0 + 1, share.1 + u128::from(sample.slowdown));
-        self.counts.missed += u64::from(late);
+        self.counts.deadlines_missed += u64::from(late);
         self.prediction_error.record(Duration(predicted.0.abs_diff(task.work.0)));
         self.counts.completed += 1;
         self.last_completion = now;
@@ -310,7 +310,7 @@ impl World {
     fn reply(&mut self, task: TaskId, cause: Option<Seq>, sink: &mut AnySink<'_>) {
         if self.plane.is_none()
             && !(self.resilience.is_some() && self.pass_reply(task, cause, sink))
-            && self.network.takes_time()
+            && self.network.has_latency()
             && let Some(class) = self.class_of(task)
         {
             self.send(Site::Gateway, Site::Client(class), Body::Reply { task }, cause, sink);
@@ -360,7 +360,7 @@ impl World {
         cause: Option<Seq>,
         sink: &mut AnySink<'_>,
     ) {
-        let proposal_contexts = ProposalContext { rejects: Some(reason), ..ProposalContext::of(cause) };
+        let proposal_contexts = ProposalContext { reject_reason: Some(reason), ..ProposalContext::of(cause) };
         self.propose(control, Command::Reject { task }, proposal_contexts, sink);
     }
 
@@ -376,12 +376,12 @@ impl World {
             return proposal_contexts.cause; // recorded anew after a disk had lost it
         }
         task.end(&mut self.flow, self.now);
-        self.counts.missed += u64::from(task.traits.deadline.is_some());
+        self.counts.deadlines_missed += u64::from(task.traits.deadline.is_some());
         self.counts.rejected += 1;
         self.flow.leave(self.now);
         self.note_end(id, None);
         self.counts.cancelled += u64::from(self.is_cancelled(id) || self.is_cancelled_member(id));
-        let reason = proposal_contexts.rejects.unwrap_or(RejectReason::QueueFull);
+        let reason = proposal_contexts.reject_reason.unwrap_or(RejectReason::QueueFull);
         self.emit(sink, Site::Control(control), proposal_contexts.cause, EventKind::TaskRejected { task: id, reason })
     }
 
@@ -394,7 +394,7 @@ impl World {
         cause: Option<Seq>,
         sink: &mut AnySink<'_>,
     ) -> Option<Seq> {
-        self.why.clear();
+        self.candidates.clear();
         let Admission::Duplicate(&index) = self.controls[control.index()].ledger.admit(stamp) else { return cause };
         let Command::Submit { task, .. } = *command else { return cause };
         let Stamp { session, serial, .. } = stamp;
@@ -421,7 +421,7 @@ impl World {
 }
 
 /// Why a task came back that its worker stopped.
-fn returned(proposal_contexts: ProposalContext) -> RequeueReason {
+fn requeue_reason(proposal_contexts: ProposalContext) -> RequeueReason {
     match proposal_contexts.stopped {
         Stopped::Recalled => RequeueReason::Preempted,
         Stopped::SliceOver => RequeueReason::SliceOver,

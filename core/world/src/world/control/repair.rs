@@ -11,7 +11,7 @@
 //! Nodes under repair answer from their intact entries, so a cluster recovers in which every log is damaged somewhere else.
 
 use crate::ledger::{Command, Ledger};
-use crate::world::control::corruption::{EntryId, RaftStorage, covered, overwrite};
+use crate::world::control::corruption::{EntryId, RaftStorage, overwrite, snapshot_index};
 use crate::world::control::node::Replica;
 use crate::world::network::datagram::Content;
 use crate::world::{Timer, World};
@@ -63,7 +63,7 @@ impl Replica {
         if let Some(entry) = entry.filter(|entry| entry.term == term) {
             return Some(Answer::Copy(entry.clone()));
         }
-        if index <= covered(storage) {
+        if index <= snapshot_index(storage) {
             return storage.snapshot.clone().map(Answer::Snapshot);
         }
         let status = self.process.as_ref()?.status();

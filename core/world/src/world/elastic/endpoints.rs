@@ -22,7 +22,7 @@ pub(in crate::world) struct Endpoints {
     /// A container's limits, or else its requests.
     size: Resources,
     /// The most that a request of the class needs.
-    widest: Resources,
+    request_max: Resources,
     entries: Vec<Endpoint>,
     /// So many nodes have their first entry.
     nodes: usize,
@@ -52,18 +52,19 @@ impl Endpoints {
         let drawn = setup.sources.iter().map(|source| (source.class, source.traits));
         let listed = setup.sources.iter().flat_map(|source| &source.listed).map(|task| (task.class, task.traits));
         let demands = drawn.chain(listed).filter(|(of, _)| *of == class).map(|(_, traits)| traits.demand);
-        let widest = demands.fold(Resources::default(), |widest, demand| combine(&widest, &demand, u32::max));
+        let request_max =
+            demands.fold(Resources::default(), |request_max, demand| combine(&request_max, &demand, u32::max));
         let (limits, requests) = (&setup.services[service.index()].spec.limits, setup.services[service.index()].demand);
         // Memory and disk that a container does not state are those of its node.
         let stated = |limit: Option<f64>, request| limit.map_or(if request > 0 { request } else { u32::MAX }, milli);
         let (memory, disk) = (stated(limits.memory, requests.memory), stated(limits.disk, requests.disk));
         let size = Resources { cpu: limits.cpu.map_or(requests.cpu, milli), memory, disk };
-        Self { service, class, size, widest, entries: Vec::new(), nodes: 0, backlog: Gauge::default() }
+        Self { service, class, size, request_max, entries: Vec::new(), nodes: 0, backlog: Gauge::default() }
     }
 
     /// The room for requests in a replica on a node of this capacity. Any one request fits.
     pub fn capacity_on(&self, node: &Resources) -> Resources {
-        combine(&combine(&self.size, node, u32::min), &self.widest, u32::max)
+        combine(&combine(&self.size, node, u32::min), &self.request_max, u32::max)
     }
 
     pub(super) fn ready(&self) -> impl Iterator<Item = &Endpoint> {
@@ -170,7 +171,7 @@ impl World {
         let Some(endpoints) = state!(self).endpoints_mut(task.class) else { return };
         endpoints.backlog.set(self.now, endpoints.backlog.count.saturating_add_signed(change));
         // An input may submit a request that is too wide for a replica: it takes a whole one.
-        if !endpoints.widest.fits(&task.traits.demand) {
+        if !endpoints.request_max.fits(&task.traits.demand) {
             let rooms = self.workers.iter().map(|worker| endpoints.capacity_on(&worker.own.capacity));
             task.traits.demand = rooms.fold(task.traits.demand, |demand, room| combine(&demand, &room, u32::min));
         }

@@ -25,7 +25,7 @@ use switchyard_scenario::{Horizontal, Pace, PacePolicy, PaceSelect, Portion, Sca
 use switchyard_trace::trace::{Adjustment, AnySink, ScaleBasis, ScaleLimit};
 
 /// The most loads that are kept; then every other one is left out.
-const LOADS: usize = 128;
+const LOADS_MAX: usize = 128;
 
 /// The autoscaler of one service.
 #[derive(Clone)]
@@ -55,7 +55,7 @@ impl World {
     pub(super) fn scaler(&self, spec: &Horizontal) -> Option<Scaler> {
         let (service, class) = (self.service(&spec.service).ok()?, self.class(&spec.class)?);
         let setup = &self.setup.services[service.index()];
-        let (task, request) = (self.setup.class_traits(class).demand.cpu, setup.demand.cpu);
+        let (task, request) = (self.setup.class_attributes(class).demand.cpu, setup.demand.cpu);
         let most = setup.spec.limits.cpu.map_or(request, milli);
         let behaviors = [behavior(&spec.up, Behavior::up()), behavior(&spec.down, Behavior::down())];
         let looks = |length: Duration| length.0.div_ceil(spec.every.0) as usize;
@@ -88,7 +88,7 @@ impl World {
         let (all, now) = (self.elastic().spec.clone(), self.now);
         let (spec, service) =
             (&all.services[usize::from(place)], self.elastic().scalers[usize::from(place)].endpoints.service);
-        self.after(spec.every, Timer::ScaleService(place));
+        self.set_timer_after(spec.every, Timer::ScaleService(place));
         let containers = self.ledger().containers();
         let record = containers.services()[service.index()];
         let target_replicas =
@@ -103,7 +103,7 @@ impl World {
         let (asked, replicas) = ((recommended, basis), (from, from));
         let turn = ScalingTurn { at: now, measured, by_metric, recommended: asked, replicas, limit: None };
         scaler.turn = Some(turn);
-        if !may_act || scaler.last.is_some_and(|(order, _)| order > record.scaled) {
+        if !may_act || scaler.last.is_some_and(|(order, _)| order > record.scale_order) {
             return; // a second order would count from a number that is about to change
         }
         let step = scaler.rule.step(now, from.into(), recommended);
@@ -117,11 +117,15 @@ impl World {
             if spec.metric == ScaleMetric::Backlog { from.into() } else { scaler.endpoints.ready().count().max(1) };
         let load = (demand / sharing as f64 * 100.0).round() as u32;
         let decision = Adjustment::ReplicasDecided { service, from, to, recommended, load, basis, limit };
-        let cause = self.decided(sink, None, decision);
+        let cause = self.emit_decision(sink, None, decision);
         if to != from {
             let order = self.services.next_order();
             state!(self).scalers[usize::from(place)].count_change(order, from, to);
-            self.operate(Command::Container(ContainerCommand::Scale { service, replicas: to, order }), cause, sink);
+            self.propose_for_input(
+                Command::Container(ContainerCommand::Scale { service, replicas: to, order }),
+                cause,
+                sink,
+            );
         }
     }
 }
@@ -203,7 +207,7 @@ impl Scaler {
     }
 
     fn note_load(&mut self, now: Time, load: f64) {
-        if self.loads.len() == LOADS {
+        if self.loads.len() == LOADS_MAX {
             self.loads = self.loads.iter().copied().step_by(2).collect();
         }
         self.loads.push((now, load));

@@ -22,7 +22,7 @@ const ROUND: Duration = Duration::from_secs(1);
 /// How many shards without a free source a node passes over before it waits.
 const LOOKAHEAD: usize = 32;
 /// The least share of its speed that transfers leave a node.
-const LEFT: f64 = 0.05;
+const SPEED_SHARE_MIN: f64 = 0.05;
 
 /// What a node receives and sends.
 #[derive(Clone, Default)]
@@ -65,7 +65,7 @@ impl World {
     }
 
     pub(super) fn rebalance(&mut self, sink: &mut AnySink<'_>) {
-        self.after(ROUND, Timer::Rebalance);
+        self.set_timer_after(ROUND, Timer::Rebalance);
         store!(self).add_new_workers(&self.workers);
         let Some(control) = self.serving_control() else { return };
         if !std::mem::take(&mut store!(self).missed).is_empty() {
@@ -117,7 +117,7 @@ impl World {
             }
         }
         let nodes = store.layout.members().len() as u16;
-        store!(self).plan = self.decided(sink, None, Adjustment::RebalancePlanned { nodes, copies });
+        store!(self).plan = self.emit_decision(sink, None, Adjustment::RebalancePlanned { nodes, copies });
     }
 
     /// Has each copy outside the map recorded if it is wanted, else drops it when that is safe. A proposal that went down with
@@ -176,7 +176,7 @@ impl World {
     ) -> Option<Seq> {
         let from = Some(from).filter(|from| *from != ShardMap::VACANT);
         store!(self).unmapped.extend(from.map(|from| (shard, from)));
-        self.decided(sink, cause, Adjustment::ShardMoved { shard, from, to })
+        self.emit_decision(sink, cause, Adjustment::ShardMoved { shard, from, to })
     }
 
     fn is_connected(&self, from: NodeId, to: NodeId) -> bool {
@@ -218,7 +218,7 @@ impl World {
         let Some(from) = (0..store.held.len() as u16).map(NodeId).find(is_source) else { return false };
         let takes = Duration(((store.spec.size / store.spec.rate * 1e6).round() as u64).max(1));
         let cause = self.emit_adjustment(sink, to, store.plan, Adjustment::ShardCopying { shard, from, to });
-        let timer = self.set_timer_at(self.now + takes, Timer::Copied(to));
+        let timer = self.set_timer_at(self.now + takes, Timer::ShardCopied(to));
         let transfers = &mut store!(self).transfers;
         transfers[to.index()].receives = Some(Transfer { shard, from, timer, cause });
         transfers[from.index()].sends = true;
@@ -268,13 +268,13 @@ impl World {
         let transfers = &mut store.transfers[node.index()];
         let own = transfers.speeds.filter(|[_, set]| *set == worker.speed).map_or(worker.speed, |[own, _]| own);
         let count = u8::from(transfers.sends) + u8::from(transfers.receives.is_some());
-        let left = (1.0 - store.transfer_load * f64::from(count)).max(LEFT);
+        let left = (1.0 - store.transfer_load * f64::from(count)).max(SPEED_SHARE_MIN);
         let speed = Speed(((f64::from(own.0) * left).round() as u32).max(1));
         transfers.speeds = (speed != own).then_some([own, speed]);
         if speed != worker.speed {
-            self.hold(node);
+            self.hold_worker(node);
             self.workers[node.index()].speed = speed;
-            self.go_on(node);
+            self.resume_worker(node);
         }
     }
 }

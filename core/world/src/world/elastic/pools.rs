@@ -10,7 +10,7 @@ use crate::view::PoolFigures;
 use crate::world::containers::orchestrate::pod;
 use crate::world::containers::services::ServiceSetup;
 use crate::world::scheduler::dispatch::capacity;
-use crate::world::workers::worker::Marks;
+use crate::world::workers::worker::NodeAttributes;
 use crate::world::{Timer, World};
 use switchyard_algorithms::kube;
 use switchyard_base::clock::{Duration, Time};
@@ -69,7 +69,7 @@ impl Pools {
 impl World {
     pub(super) fn scale_nodes(&mut self, sink: &mut AnySink<'_>) {
         let spec = self.elastic().spec.clone();
-        self.after(spec.nodes.every, Timer::ScaleNodes);
+        self.set_timer_after(spec.nodes.every, Timer::ScaleNodes);
         let Some(control) = self.serving_control().filter(|_| self.services.has_orders_left()) else { return };
         self.finish_retirements(control, sink);
         for (place, pool) in spec.pools.iter().enumerate() {
@@ -153,7 +153,7 @@ impl World {
 
     /// Packs what is pending into at most so many empty nodes of a pool, beside their daemons, and leaves the rest.
     pub(super) fn pack(&self, pool: &Pool, room: usize, pending: &mut [Pending]) -> Packing {
-        let Marks { labels, taints, extended, .. } = Marks::of(&pool.name, &pool.node);
+        let NodeAttributes { labels, taints, extended, .. } = NodeAttributes::of(&pool.name, &pool.node);
         let taints = taints.iter().map(pod::taint).collect();
         let node = kube::Node { name: pool.name.clone(), labels, taints, ..kube::Node::default() };
         let suits = |setup: &ServiceSetup| {
@@ -178,7 +178,7 @@ impl World {
         let left = NODES.saturating_sub(self.workers.len() + self.elastic().pools.orders.len());
         let nodes = nodes.min(self.pool_headroom(pool)).min(left) as u16;
         if nodes > 0 {
-            let cause = self.decided(sink, None, Adjustment::NodesOrdered { pool: pool as u8, nodes, pending });
+            let cause = self.emit_decision(sink, None, Adjustment::NodesOrdered { pool: pool as u8, nodes, pending });
             (0..nodes).for_each(|_| self.provision(pool, Vec::new(), cause));
         }
     }
@@ -208,7 +208,7 @@ impl World {
         (pools.figures.added, pools.figures.peak) = (pools.figures.added + 1, pools.figures.peak.max(in_service));
         if let Some(spot) = spec.pools[pool].spot {
             let life = spot.lifetime.0 as f64 * -libm::log(1.0 - pools.rng.unit());
-            self.after(Duration(life as u64), Timer::SpotNotice(node));
+            self.set_timer_after(Duration(life as u64), Timer::SpotNotice(node));
         }
         replaces.into_iter().for_each(|old| self.retire(old, Retirement::Replaced, cause, sink));
     }
@@ -217,7 +217,7 @@ impl World {
         let pool = self.pool_members().find(|member| member.node == node).map(|member| member.pool);
         let Some(spot) = pool.and_then(|pool| self.elastic().spec.pools[pool].spot) else { return };
         self.retire(node, Retirement::SpotNotice, None, sink);
-        self.after(spot.notice, Timer::SpotEnd(node));
+        self.set_timer_after(spot.notice, Timer::SpotEnd(node));
     }
 }
 

@@ -35,14 +35,14 @@ impl World {
                 continue;
             }
             let is_consolidated = consolidate && !self.holds_tasks(member.node);
-            let utilisation = if is_consolidated { f64::MIN } else { self.requested(member.node) };
+            let utilisation = if is_consolidated { f64::MIN } else { self.requested_share(member.node) };
             let may_leave = self.may_leave(&[member], leaving.len());
             let mut fits_elsewhere = || {
                 trials += 1;
                 trials <= TRIALS && self.unplaced_services(control, &[&leaving[..], &[member.node]].concat()).is_empty()
             };
             let is_movable = || may_leave && (!self.has_containers(member.node) || fits_elsewhere());
-            let goes = rule.look(&mut member.unneeded, (self.now, last_add), utilisation, is_movable);
+            let goes = rule.observe(&mut member.unneeded, (self.now, last_add), utilisation, is_movable);
             state!(self).pools.members[place] = member;
             if goes && is_settled && leaving.len() < most {
                 leaving.push(member.node);
@@ -52,12 +52,12 @@ impl World {
             }
         }
         if is_settled && leaving.is_empty() && most > 0 && rule.is_calm(self.now, last_add) {
-            sort_by_key(&mut needed, |member| ((self.requested(member.node) * 1e6) as u64, 0));
+            sort_by_key(&mut needed, |member| ((self.requested_share(member.node) * 1e6) as u64, 0));
             let several = (2..=needed.len().min(most).min(TRIALS)).rev().map(|count| &needed[..count]);
             let mut sets = several.chain(needed.chunks(1).take(TRIALS));
             if let Some((pool, replaces)) = sets.find_map(|set| self.replacement(control, set)) {
                 let order = Adjustment::ReplacementOrdered { pool: pool as u8, replaces: replaces.len() as u16 };
-                let cause = self.decided(sink, None, order);
+                let cause = self.emit_decision(sink, None, order);
                 self.provision(pool, replaces, cause);
             }
         }
@@ -123,7 +123,7 @@ impl World {
         self.workers[node.index()].own.has_tasks()
     }
 
-    fn requested(&self, node: NodeId) -> f64 {
+    fn requested_share(&self, node: NodeId) -> f64 {
         let worker = &self.workers[node.index()];
         let (all, free) = (worker.own.capacity, worker.own.free);
         unneeded::utilisation(
@@ -136,7 +136,7 @@ impl World {
         let is_new =
             |member: &Member| member.node == node && (member.retiring.is_none() || reason == Retirement::SpotNotice);
         if self.pool_members().any(is_new) {
-            let cause = self.decided(sink, cause, Adjustment::NodeRetiring { node, reason });
+            let cause = self.emit_decision(sink, cause, Adjustment::NodeRetiring { node, reason });
             self.pool_member(node).retiring = Some((self.now, reason, cause));
             self.cordon(node, true, cause, sink);
         }
@@ -149,7 +149,7 @@ impl World {
     fn cordon(&mut self, node: NodeId, drain: bool, cause: Option<Seq>, sink: &mut AnySink<'_>) {
         if self.services.has_orders_left() {
             let order = self.services.next_order();
-            self.operate(Command::Container(ContainerCommand::Cordon { node, drain, order }), cause, sink);
+            self.propose_for_input(Command::Container(ContainerCommand::Cordon { node, drain, order }), cause, sink);
         }
     }
 
@@ -169,7 +169,7 @@ impl World {
             } else if !is_cleared && reason != Retirement::SpotNotice && self.now.since(since) >= DRAIN_TIMEOUT {
                 let member = self.pool_member(node);
                 (member.retiring, member.unneeded) = Default::default();
-                let cause = self.decided(sink, cause, Adjustment::NodeKept { node });
+                let cause = self.emit_decision(sink, cause, Adjustment::NodeKept { node });
                 self.cordon(node, false, cause, sink);
             }
         }

@@ -64,11 +64,11 @@ impl World {
             Input::Crash(name) => self.with_control(name, |world, node| world.crash_replica(node, sink)),
             Input::Restart(name) => self.with_control(name, |world, node| world.restart_replica(node, sink)),
             Input::Pause(name) => self.with_control(name, |world, node| {
-                world.change(node, |replica| replica.paused = true);
+                world.update_replica(node, |replica| replica.paused = true);
                 world.emit(sink, Site::Control(node), None, EventKind::ReplicaPaused);
             }),
             Input::Resume(name) => self.with_control(name, |world, node| {
-                world.change(node, |replica| replica.paused = false);
+                world.update_replica(node, |replica| replica.paused = false);
                 world.emit(sink, Site::Control(node), None, EventKind::ReplicaResumed);
                 world.catch_up(node, sink);
             }),
@@ -170,13 +170,13 @@ impl World {
 
     /// A node starts from a disk that it takes for intact.
     pub(in crate::world) fn start_replica(&mut self, control: ReplicaId, cause: Option<Seq>, sink: &mut AnySink<'_>) {
-        self.change(control, |replica| replica.halted = false);
+        self.update_replica(control, |replica| replica.halted = false);
         let cause = self.emit(sink, Site::Control(control), cause, EventKind::ReplicaRestarted);
         self.boot(control, cause, sink);
         self.count_led_time();
     }
 
-    pub(in crate::world) fn change(&mut self, control: ReplicaId, change: impl FnOnce(&mut Replica)) {
+    pub(in crate::world) fn update_replica(&mut self, control: ReplicaId, change: impl FnOnce(&mut Replica)) {
         if let Some(replica) = &mut self.controls[control.index()].replica {
             change(replica);
         }
@@ -211,7 +211,7 @@ impl World {
     }
 
     /// How long a length of time is on a clock of this rate.
-    pub(in crate::world) fn on_clock(time: Duration, rate: u32) -> Duration {
+    pub(in crate::world) fn scale_by_clock(time: Duration, rate: u32) -> Duration {
         if rate == 1_000 {
             return time;
         }

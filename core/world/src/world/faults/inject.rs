@@ -14,10 +14,10 @@ use switchyard_scenario::{Impair, Input, ReadWay};
 use switchyard_trace::trace::{AnySink, EventKind, Site};
 
 /// The number of the first read; drafts have smaller ones.
-pub(in crate::world) const READS: u64 = 1 << 48;
+pub(in crate::world) const FIRST_READ_ID: u64 = 1 << 48;
 
 impl World {
-    pub(in crate::world) fn check_nudge(&self, input: &Input) -> Option<Result<(), String>> {
+    pub(in crate::world) fn check_injection(&self, input: &Input) -> Option<Result<(), String>> {
         let known = |name: &str| match self.control(name) {
             Some(_) => Ok(()),
             None => Err(format!("there is no control node {name:?}")),
@@ -41,7 +41,7 @@ impl World {
         };
         match input {
             Input::Isolate(name) => Some(self.site(name).map(drop)),
-            Input::Impair(Impair { from, to, .. }) => Some(self.ways(from, to).map(drop)),
+            Input::Impair(Impair { from, to, .. }) => Some(self.links_between(from, to).map(drop)),
             Input::Drift { node, rate } if !(0.1..=10.0).contains(rate) => {
                 Some(Err(format!("a rate of {rate} for {node}: expected 0.1 to 10")))
             }
@@ -70,7 +70,7 @@ impl World {
     }
 
     /// Does what such an input says; false when it is about something else.
-    pub(in crate::world) fn on_nudge(&mut self, input: &Input, sink: &mut AnySink<'_>) -> bool {
+    pub(in crate::world) fn on_injection(&mut self, input: &Input, sink: &mut AnySink<'_>) -> bool {
         match input {
             Input::Isolate(name) => {
                 if let Ok(site) = self.site(name) {
@@ -79,7 +79,7 @@ impl World {
                 true
             }
             Input::Impair(Impair { from, to, loss, duplicate, delay }) => {
-                for (from, to) in self.ways(from, to).unwrap_or_default() {
+                for (from, to) in self.links_between(from, to).unwrap_or_default() {
                     self.network.impair(Impaired { from, to, loss: *loss, duplicate: *duplicate, delay: *delay });
                     self.emit(sink, from, None, EventKind::LinkImpaired { to });
                 }
@@ -87,15 +87,15 @@ impl World {
             }
             Input::Drift { node, rate } => self.with_control(node, |world, node| {
                 let rate = ((rate * 1_000.0 + 0.5) as u32).max(1);
-                world.change(node, |replica| replica.clock_rate = rate);
+                world.update_replica(node, |replica| replica.clock_rate = rate);
                 world.emit(sink, Site::Control(node), None, EventKind::ClockChanged { rate });
             }),
             Input::SlowDisk { node, sync } => self.with_control(node, |world, node| {
-                world.change(node, |replica| replica.disk.sync = *sync);
+                world.update_replica(node, |replica| replica.disk.sync = *sync);
                 world.emit(sink, Site::Control(node), None, EventKind::DiskSlowed { sync: *sync });
             }),
             Input::LyingDisk { node, writes } => self.with_control(node, |world, node| {
-                world.change(node, |replica| replica.disk.lie(*writes));
+                world.update_replica(node, |replica| replica.disk.set_unsynced_max(*writes));
                 world.emit(sink, Site::Control(node), None, EventKind::DiskLies { writes: *writes });
             }),
             Input::CorruptDisk { node, back } => {
@@ -103,11 +103,11 @@ impl World {
             }
             Input::CorruptResults(name) => self.node(name).map(|node| self.corrupt_results(node, sink)).is_ok(),
             Input::FillDisk(name) => self.with_control(name, |world, node| {
-                world.change(node, |replica| replica.disk.full = true);
+                world.update_replica(node, |replica| replica.disk.full = true);
                 world.emit(sink, Site::Control(node), None, EventKind::DiskChanged { full: true });
             }),
             Input::FreeDisk(name) => self.with_control(name, |world, node| {
-                world.change(node, |replica| replica.disk.full = false);
+                world.update_replica(node, |replica| replica.disk.full = false);
                 world.emit(sink, Site::Control(node), None, EventKind::DiskChanged { full: false });
                 world.on_synced(node, sink);
             }),
@@ -131,19 +131,19 @@ impl World {
                 self.write_once(Some(*letter), sink);
                 true
             }
-            Input::SplitVote(_) => self.set_elections(|world, _| world.now),
+            Input::SplitVote(_) => self.set_election_timers(|world, _| world.now),
             Input::AlignTimers(_) => {
-                let latest = self.elections().into_iter().map(|(_, due)| due).max();
-                self.set_elections(|world, _| latest.unwrap_or(world.now))
+                let latest = self.election_timers().into_iter().map(|(_, due)| due).max();
+                self.set_election_timers(|world, _| latest.unwrap_or(world.now))
             }
             Input::SpreadTimers(_) => {
                 let Some([min, max]) = self.plane.as_ref().map(|plane| plane.params.patience()) else { return true };
                 let step = Duration(max.0 / 2);
-                self.set_elections(|world, place| world.now + min + Duration(step.0 * place as u64))
+                self.set_election_timers(|world, place| world.now + min + Duration(step.0 * place as u64))
             }
             Input::Drop(message) | Input::Hold(message) | Input::Deliver(message) => {
                 if !self.intercept_message(Seq(*message), input) {
-                    self.catch_packet(Seq(*message), input);
+                    self.intercept_packet(Seq(*message), input);
                 }
                 true
             }
@@ -163,14 +163,14 @@ impl World {
         sink: &mut AnySink<'_>,
     ) {
         let Some(plane) = &mut self.plane else { return };
-        let id = RequestId(READS + plane.reads.len() as u64);
+        let id = RequestId(FIRST_READ_ID + plane.reads.len() as u64);
         plane.reads.push(plane.observed);
         self.step_on_request(node, request(id), None, sink);
     }
 
     fn check_lie(&self, name: &str, writes: u32) -> Result<(), String> {
         let replica = self.control(name).and_then(|id| self.controls[id.index()].replica.as_ref());
-        match replica.map(|replica| replica.disk.lies()) {
+        match replica.map(|replica| replica.disk.unsynced_max()) {
             None => Err(format!("there is no control node {name:?}")),
             Some(lies) if lies == writes && writes == 0 => Err(format!("the disk of {name} tells the truth already")),
             Some(lies) if lies == writes => Err(format!("the disk of {name} lies already")),
@@ -190,14 +190,14 @@ impl World {
     /// Cuts every way between a site and those it talks to.
     fn isolate(&mut self, here: Site, sink: &mut AnySink<'_>) {
         let mut ways = 0;
-        for other in self.partners(here) {
+        for other in self.peers_of(here) {
             ways += u32::from(self.network.cut(here, other)) + u32::from(self.network.cut(other, here));
         }
         self.emit(sink, here, None, EventKind::NetworkCut { ways });
     }
 
     /// The election timers that are set, with their nodes.
-    fn elections(&self) -> Vec<(ReplicaId, Time)> {
+    fn election_timers(&self) -> Vec<(ReplicaId, Time)> {
         let due = |replica: &Replica| {
             let mut set = replica.timers.iter().flatten();
             set.find(|set| set.timer.alarm() == Alarm::Election).map(|set| set.due)
@@ -207,15 +207,15 @@ impl World {
     }
 
     /// Sets every election timer that is set to another moment; which one depends on its place among them.
-    fn set_elections(&mut self, due: impl Fn(&Self, usize) -> Time) -> bool {
-        for (place, (control, _)) in self.elections().into_iter().enumerate() {
+    fn set_election_timers(&mut self, due: impl Fn(&Self, usize) -> Time) -> bool {
+        for (place, (control, _)) in self.election_timers().into_iter().enumerate() {
             let due = due(self, place).max(self.now);
             let Some(replica) = &mut self.controls[control.index()].replica else { continue };
             for (slot, set) in replica.timers.iter_mut().enumerate() {
                 let Some(set) = set.as_mut().filter(|set| set.timer.alarm() == Alarm::Election) else { continue };
                 self.pending.cancel(set.id);
                 set.due = due;
-                set.id = self.pending.set(due, Rank::Timer, Timer::Replica { control, place: slot as u16 });
+                set.id = self.pending.set(due, Rank::Timer, Timer::Replica { control, index: slot as u16 });
             }
         }
         true

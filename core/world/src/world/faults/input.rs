@@ -34,7 +34,7 @@ impl World {
         sink: &mut AnySink<'_>,
     ) -> Result<(), String> {
         if self.has_label(input) {
-            let each = self.by_name(input)?.into_iter().map(|one| self.try_input(&one, cause, sink));
+            let each = self.expand_label(input)?.into_iter().map(|one| self.try_input(&one, cause, sink));
             return each.reduce(Result::or).unwrap_or(Ok(()));
         }
         self.check_input(input)?;
@@ -51,7 +51,7 @@ impl World {
         }
         let strikes = matches!(input, Input::Crash(_) | Input::Pause(_) | Input::Partition(_) | Input::Isolate(_));
         let leader = self.leader().filter(|_| strikes);
-        if self.on_outage(input, sink) || self.on_nudge(input, sink) {
+        if self.on_outage(input, sink) || self.on_injection(input, sink) {
             if let Some(leader) = leader {
                 self.note_fault(leader);
             }
@@ -100,7 +100,7 @@ impl World {
         if input.resilience_key().is_some() {
             return self.check_resilience(input);
         }
-        let verdict = self.check_outage(input).or_else(|| self.check_nudge(input));
+        let verdict = self.check_outage(input).or_else(|| self.check_injection(input));
         let verdict = verdict.or_else(|| self.check_services(input)).or_else(|| self.check_members(input));
         if let Some(verdict) = verdict {
             return verdict;
@@ -150,7 +150,9 @@ impl World {
             Input::SetPlace(policy) if *policy == self.active_policies.policies.place => {
                 Err("this placement rule is in force already".to_owned())
             }
-            Input::SetPlace(policy) => self.active_policies.policies.takes(policy).map_err(|problem| problem.message),
+            Input::SetPlace(policy) => {
+                self.active_policies.policies.check_place_policy(policy).map_err(|problem| problem.message)
+            }
             Input::SetPredict(policy) if *policy == self.active_policies.policies.predict => {
                 Err("this predictor is in force already".to_owned())
             }
@@ -163,7 +165,7 @@ impl World {
         if submit.count == 0 || submit.count > SUBMIT_MAX {
             return Err(format!("{} tasks: expected 1 to {SUBMIT_MAX}", submit.count));
         }
-        let traits = self.setup.traits(submit.traits(), self.setup.class_traits(class));
+        let traits = self.setup.traits(submit.traits(), self.setup.class_attributes(class));
         let fits = |worker: &Worker| !worker.removed && worker.own.capacity.fits(&traits.demand);
         if !self.workers.iter().any(fits) {
             return Err("no node is large enough for such a task".to_owned());
@@ -210,9 +212,9 @@ impl World {
             let image = self.services.image(image);
             self.workers[node.index()].agent.images.push((image, self.now));
         }
-        self.first_beat(node);
+        self.schedule_first_heartbeat(node);
         if let Some(plane) = &mut self.plane {
-            plane.posts.push(ReportOutbox::default());
+            plane.outboxes.push(ReportOutbox::default());
         } else {
             // No event is emitted, so there is no need to carry all that may follow a command into this place.
             self.controls[0].ledger.apply(&Command::Join { node, boot: 1 });
@@ -234,20 +236,20 @@ impl World {
         let worker = &mut self.workers[node.index()];
         worker.up = true;
         worker.boot += 1;
-        worker.speed = worker.nominal;
+        worker.speed = worker.nominal_speed;
         let boot = worker.boot;
-        self.go_on(node);
+        self.resume_worker(node);
         let cause = self.emit(sink, Site::Worker(node), cause, EventKind::NodeRestarted { node });
         self.on_health_changed(node, cause, sink);
         if !self.results_of(node).is_empty() {
             self.read_results(node, cause, sink);
         }
         self.send_report(node, Body::Hello { boot }, cause, sink);
-        self.start_beating(node);
+        self.start_heartbeats(node);
     }
 
     fn pause(&mut self, node: NodeId, cause: Option<Seq>, sink: &mut AnySink<'_>) {
-        self.hold(node);
+        self.hold_worker(node);
         self.workers[node.index()].paused = true;
         let cause = self.emit(sink, Site::Worker(node), cause, EventKind::NodePaused { node });
         self.on_health_changed(node, cause, sink);
@@ -259,34 +261,34 @@ impl World {
         let inbox = std::mem::take(&mut worker.inbox);
         let cause = self.emit(sink, Site::Worker(node), cause, EventKind::NodeResumed { node });
         self.on_health_changed(node, cause, sink);
-        self.go_on(node);
+        self.resume_worker(node);
         for envelope in inbox {
             self.on_control_message(node, &envelope, sink);
         }
-        self.start_beating(node);
-        self.must_schedule(node);
+        self.start_heartbeats(node);
+        self.request_scheduling(node);
     }
 
     /// Nodes made together do not all speak at once.
-    pub(in crate::world) fn first_beat(&mut self, node: NodeId) {
+    pub(in crate::world) fn schedule_first_heartbeat(&mut self, node: NodeId) {
         if let Some(heartbeat) = self.active_policies.heartbeat {
-            self.beat(node, Duration((heartbeat.0 * u64::from(node.0 % 16 + 1) / 16).max(1)));
+            self.arm_heartbeat(node, Duration((heartbeat.0 * u64::from(node.0 % 16 + 1) / 16).max(1)));
         }
     }
 
-    fn start_beating(&mut self, node: NodeId) {
+    fn start_heartbeats(&mut self, node: NodeId) {
         if let Some(heartbeat) = self.active_policies.heartbeat {
-            self.beat(node, Duration(heartbeat.0.min(1_000)));
+            self.arm_heartbeat(node, Duration(heartbeat.0.min(1_000)));
         }
     }
 
     fn slow(&mut self, node: NodeId, factor: f64, sink: &mut AnySink<'_>) {
-        self.hold(node);
+        self.hold_worker(node);
         let worker = &mut self.workers[node.index()];
-        let speed = Speed(((f64::from(worker.nominal.0) * factor + 0.5) as u32).max(1));
+        let speed = Speed(((f64::from(worker.nominal_speed.0) * factor + 0.5) as u32).max(1));
         worker.speed = speed;
         if worker.is_healthy() {
-            self.go_on(node);
+            self.resume_worker(node);
         }
         self.emit(sink, Site::Worker(node), None, EventKind::NodeSlowed { node, speed: speed.0 });
     }
@@ -299,12 +301,12 @@ impl World {
         worker.left = Some(now);
         let cause = self.emit(sink, Site::Worker(node), cause, EventKind::NodeRemoved { node });
         self.on_health_changed(node, cause, sink);
-        self.operate(Command::RemoveNode { node }, cause, sink);
+        self.propose_for_input(Command::RemoveNode { node }, cause, sink);
     }
 
     fn submit_by_hand(&mut self, submit: &Submit, sink: &mut AnySink<'_>) {
         let Some(class) = self.class(&submit.class) else { return };
-        let mut traits = self.setup.traits(submit.traits(), self.setup.class_traits(class));
+        let mut traits = self.setup.traits(submit.traits(), self.setup.class_attributes(class));
         if let Some(key) = &submit.key {
             traits.key = self.keys.intern(key);
         }

@@ -15,7 +15,7 @@ impl World {
 
     /// The inputs that one with a label stands for. The error tells of a label that no worker in service has.
     #[inline(never)]
-    pub(super) fn by_name(&self, input: &Input) -> Result<Vec<Input>, String> {
+    pub(super) fn expand_label(&self, input: &Input) -> Result<Vec<Input>, String> {
         if let Input::Partition(groups) = input {
             let mut named = vec![Vec::new(); groups.len()];
             for (names, group) in named.iter_mut().zip(groups) {
@@ -38,7 +38,7 @@ impl World {
     #[inline(never)]
     pub(super) fn check_labelled(&self, input: &Input) -> Result<(), String> {
         let mut verdict = Ok(());
-        for one in self.by_name(input)? {
+        for one in self.expand_label(input)? {
             verdict = self.check_input(&one);
             if verdict.is_ok() {
                 break;

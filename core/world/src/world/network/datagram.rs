@@ -87,7 +87,7 @@ struct Route {
     due: Time,
     lost: Option<DropReason>,
     /// When a duplicate is due.
-    twin: Option<Time>,
+    duplicate_due: Option<Time>,
 }
 
 impl World {
@@ -112,7 +112,7 @@ impl World {
         cause: Option<Seq>,
         sink: &mut AnySink<'_>,
     ) {
-        let Some(Route { link_index, due, lost, twin }) = self.route(from, to) else { return };
+        let Some(Route { link_index, due, lost, duplicate_due }) = self.route(from, to) else { return };
         let kind = EventKind::MessageSent { to: Site::Control(to), due, what, task: None };
         let sent_as = self.emit_routine(sink, Site::Control(from), cause, kind);
         if self.network.link(link_index).in_flight_count >= LINK_MESSAGES_MAX {
@@ -121,10 +121,10 @@ impl World {
             return;
         }
         // A duplicate is put on its way first.
-        let (sent, first) = (self.now, twin.unwrap_or(due));
-        let Some(vacancy) = self.expect_packet(link_index, first) else { return };
+        let (sent, first) = (self.now, duplicate_due.unwrap_or(due));
+        let Some(vacancy) = self.schedule_packet(link_index, first) else { return };
         let slot = vacancy.fill(Packet { from, to, link_index, content, kind: what, sent_as, sent, due: first, lost });
-        if twin.is_some() {
+        if duplicate_due.is_some() {
             self.repeat_packet(slot, due);
         }
     }
@@ -132,7 +132,7 @@ impl World {
     #[cold]
     fn repeat_packet(&mut self, slot: u32, due: Time) {
         if let Some(packet) = self.plane.as_mut().and_then(|plane| plane.packets.slots.get(slot)).cloned()
-            && let Some(vacancy) = self.expect_packet(packet.link_index, due)
+            && let Some(vacancy) = self.schedule_packet(packet.link_index, due)
         {
             vacancy.fill(Packet { due, ..packet });
         }
@@ -140,10 +140,10 @@ impl World {
 
     /// Counts one more packet on `link_index`, schedules its arrival, and returns the slot for it.
     #[cfg_attr(any(not(target_arch = "wasm32"), fast_wasm), inline(always))]
-    fn expect_packet(&mut self, link_index: u32, due: Time) -> Option<VacantSlot<'_, Packet>> {
+    fn schedule_packet(&mut self, link_index: u32, due: Time) -> Option<VacantSlot<'_, Packet>> {
         let slots = &mut self.plane.as_mut()?.packets.slots;
         self.network.link(link_index).in_flight_count += 1;
-        let vacancy = slots.vacancy();
+        let vacancy = slots.vacant_slot();
         self.pending.push_in(Lane::Transit, due, Timer::Packet(vacancy.slot));
         Some(vacancy)
     }
@@ -157,7 +157,7 @@ impl World {
         let distance = self.distance(from, to, || None);
         let plane = self.plane.as_mut()?;
         let rng = &mut plane.packets.rng;
-        if let Some(common) = self.network.common_chance(ends, self.now) {
+        if let Some(common) = self.network.common_rng(ends, self.now) {
             *rng = common;
         }
         let mut due = self.now + self.network.transit(rng)? + distance;
@@ -165,8 +165,8 @@ impl World {
             probe.costs.messages += 1;
             probe.costs.transit += due.since(self.now);
         }
-        let mut lost = self.network.loses(rng).then_some(DropReason::Lost);
-        let mut twin = None;
+        let mut lost = self.network.draw_loss_with(rng).then_some(DropReason::Lost);
+        let mut duplicate_due = None;
         let link_index = self.network.link_index(ends);
         let link = self.network.link(link_index);
         if let Some(impaired) = &link.impaired {
@@ -174,16 +174,16 @@ impl World {
             let on_time = due;
             due = on_time + Duration(rng.below(impaired.delay.0 + 1));
             let again = on_time + Duration(rng.below(impaired.delay.0 + 1));
-            twin = (rng.unit() < impaired.duplicate).then_some(again);
+            duplicate_due = (rng.unit() < impaired.duplicate).then_some(again);
         }
         if plane.packets.is_ordered {
             if !link.is_dead && lost.take().is_some() {
                 due = due + RESEND;
             }
-            (due, twin) = (due.max(link.due), None);
+            (due, duplicate_due) = (due.max(link.due), None);
             link.due = due;
         }
-        Some(Route { link_index, due, lost: link.is_cut.then_some(DropReason::Cut).or(lost), twin })
+        Some(Route { link_index, due, lost: link.is_cut.then_some(DropReason::Cut).or(lost), duplicate_due })
     }
 
     /// Whether a message of any kind that was sent as this event is on its way.
@@ -195,7 +195,7 @@ impl World {
     }
 
     /// A person takes a packet out, holds it, or lets it arrive now.
-    pub(in crate::world) fn catch_packet(&mut self, sent_as: Seq, input: &Input) {
+    pub(in crate::world) fn intercept_packet(&mut self, sent_as: Seq, input: &Input) {
         let Some(plane) = &mut self.plane else { return };
         let Some((slot, packet)) = plane.packets.slots.iter_mut().find(|(_, it)| it.sent_as == Some(sent_as)) else {
             return;

@@ -45,7 +45,7 @@ pub(in crate::world) struct InFlight {
     /// How many more times it will be lost.
     pub losses: u8,
     /// Why this try will not arrive, when that is known already.
-    pub fate: Option<DropReason>,
+    pub drop_reason: Option<DropReason>,
     /// True while it is lost and not yet sent again.
     pub waiting: bool,
     /// True when its entry in the event queue counts as housekeeping: nothing comes of it by itself.
@@ -140,9 +140,9 @@ impl Network {
 
     /// The slot for one more message on `link_index`.
     #[cfg_attr(any(not(target_arch = "wasm32"), fast_wasm), inline(always))]
-    pub fn vacancy(&mut self, link_index: u32) -> VacantSlot<'_, InFlight> {
+    pub fn vacant_slot(&mut self, link_index: u32) -> VacantSlot<'_, InFlight> {
         self.link(link_index).in_flight_count += 1;
-        self.in_flight.vacancy()
+        self.in_flight.vacant_slot()
     }
 
     /// A message is on its way no more.
@@ -154,7 +154,7 @@ impl Network {
     }
 
     /// True when messages take time.
-    pub fn takes_time(&self) -> bool {
+    pub fn has_latency(&self) -> bool {
         self.latency.is_some()
     }
 
@@ -200,14 +200,14 @@ impl Network {
 
     /// The random stream of a message that leaves now, where runs are compared.
     #[inline]
-    pub fn common_chance(&self, ends: LinkKey, now: Time) -> Option<Rng> {
+    pub fn common_rng(&self, ends: LinkKey, now: Time) -> Option<Rng> {
         self.common_seed.map(|seed| Rng::at(seed, [ends.0, now.0 / 1_000]))
     }
 
     /// How long a message takes: the first draw for it from the network's random stream.
     #[cfg_attr(any(not(target_arch = "wasm32"), fast_wasm), inline(always))]
     pub fn draw_transit(&mut self, ends: LinkKey, now: Time) -> Duration {
-        if let Some(mut rng) = self.common_chance(ends, now) {
+        if let Some(mut rng) = self.common_rng(ends, now) {
             self.impairment_rng = Rng::stream(rng.bits(), "impaired");
             self.rng = rng;
         }
@@ -226,11 +226,11 @@ impl Network {
     }
 
     /// Whether such a message is lost.
-    pub fn loses(&self, rng: &mut Rng) -> bool {
+    pub fn draw_loss_with(&self, rng: &mut Rng) -> bool {
         self.is_lossy() && rng.unit() < self.loss
     }
 
-    pub fn lose(&mut self) -> bool {
+    pub fn draw_loss(&mut self) -> bool {
         self.is_lossy() && self.rng.unit() < self.loss
     }
 

@@ -28,17 +28,17 @@ impl World {
     }
 
     /// The ways between two names, one of which may stand for all.
-    pub(in crate::world) fn ways(&self, from: &str, to: &str) -> Result<Vec<(Site, Site)>, String> {
+    pub(in crate::world) fn links_between(&self, from: &str, to: &str) -> Result<Vec<(Site, Site)>, String> {
         match (from, to) {
             (ALL, ALL) => Err("expected one site at least: not all at both ends".to_owned()),
-            (ALL, to) => self.site(to).map(|to| self.partners(to).into_iter().map(|from| (from, to)).collect()),
-            (from, ALL) => self.site(from).map(|from| self.partners(from).into_iter().map(|to| (from, to)).collect()),
+            (ALL, to) => self.site(to).map(|to| self.peers_of(to).into_iter().map(|from| (from, to)).collect()),
+            (from, ALL) => self.site(from).map(|from| self.peers_of(from).into_iter().map(|to| (from, to)).collect()),
             (from, to) => Ok(vec![(self.site(from)?, self.site(to)?)]),
         }
     }
 
     /// The peers with which a site exchanges messages.
-    pub(in crate::world) fn partners(&self, site: Site) -> Vec<Site> {
+    pub(in crate::world) fn peers_of(&self, site: Site) -> Vec<Site> {
         let controls = (0..self.controls.len() as u8).map(ReplicaId).map(Site::Control);
         let workers = (0..self.workers.len() as u16).map(NodeId).map(Site::Worker);
         let clients = (0..self.setup.classes.len() as u16).map(ClassId).map(Site::Client);

@@ -20,14 +20,14 @@ enum Slot<T> {
 #[must_use]
 pub(in crate::world) struct VacantSlot<'a, T> {
     pub slot: u32,
-    place: &'a mut Slot<T>,
+    entry: &'a mut Slot<T>,
 }
 
 impl<T> VacantSlot<'_, T> {
     /// Returns the slot.
     #[cfg_attr(any(not(target_arch = "wasm32"), fast_wasm), inline(always))]
     pub fn fill(self, value: T) -> u32 {
-        *self.place = Slot::Taken(value);
+        *self.entry = Slot::Taken(value);
         self.slot
     }
 }
@@ -37,15 +37,15 @@ impl<T> Slots<T> {
 
     /// Takes a slot. A value that is built after this call is written to its place without a copy.
     #[cfg_attr(any(not(target_arch = "wasm32"), fast_wasm), inline(always))]
-    pub fn vacancy(&mut self) -> VacantSlot<'_, T> {
+    pub fn vacant_slot(&mut self) -> VacantSlot<'_, T> {
         let slot = self.free;
         if slot as usize == self.slots.len() {
             self.grow();
         }
-        let place = &mut self.slots[slot as usize];
-        let Slot::Free { next } = *place else { unreachable!("the list has only free slots") };
+        let entry = &mut self.slots[slot as usize];
+        let Slot::Free { next } = *entry else { unreachable!("the list has only free slots") };
         self.free = next;
-        VacantSlot { slot, place }
+        VacantSlot { slot, entry }
     }
 
     #[cold]

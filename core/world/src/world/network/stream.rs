@@ -32,7 +32,7 @@ struct Impairment {
     losses: u8,
     retries: Duration,
     /// How much later it arrives a second time.
-    again: Option<Duration>,
+    duplicate_delay: Option<Duration>,
 }
 
 impl World {
@@ -49,19 +49,20 @@ impl World {
         let envelope = Envelope { from, to, body, cause };
         match self.network.is_instant(from, to) {
             true => self.deliver(&envelope, sink),
-            false => self.send_far(&envelope, LinkKey::of(from, to), sink),
+            false => self.send_over_link(&envelope, LinkKey::of(from, to), sink),
         }
     }
 
-    fn send_far(&mut self, envelope: &Envelope, ends: LinkKey, sink: &mut AnySink<'_>) {
+    fn send_over_link(&mut self, envelope: &Envelope, ends: LinkKey, sink: &mut AnySink<'_>) {
         let Envelope { from, to, ref body, .. } = *envelope;
         let transit = self.network.draw_transit(ends, self.now) + self.distance(from, to, || body.task());
         let link_index = self.network.link_index(ends);
         let &mut Link { due, in_flight_count, is_dead, ref impaired, .. } = self.network.link(link_index);
-        let Impairment { transit, losses, retries, again } = match impaired.is_some() || self.network.is_lossy() {
-            true => self.draw_impairment(link_index, transit, !body.is_heartbeat()),
-            false => Impairment { transit, losses: 0, retries: Duration::ZERO, again: None },
-        };
+        let Impairment { transit, losses, retries, duplicate_delay } =
+            match impaired.is_some() || self.network.is_lossy() {
+                true => self.draw_impairment(link_index, transit, !body.is_heartbeat()),
+                false => Impairment { transit, losses: 0, retries: Duration::ZERO, duplicate_delay: None },
+            };
         // It also waits for what was sent before it on this connection.
         let soonest = self.now + transit;
         let arrives = (soonest + retries).max(due);
@@ -75,7 +76,7 @@ impl World {
         self.network.link(link_index).due = arrives + Duration(u64::from(!retries.is_zero()));
         let (due, idle) = (arrival_of(soonest, arrives, losses), body.is_heartbeat() || is_dead);
         let cause = self.emit_sent(envelope, due, sink);
-        let slot = self.network.vacancy(link_index).fill(InFlight {
+        let slot = self.network.vacant_slot(link_index).fill(InFlight {
             envelope: Envelope { cause, ..*envelope },
             link_index,
             sent: self.now,
@@ -83,12 +84,12 @@ impl World {
             transit,
             arrives,
             losses,
-            fate: None,
+            drop_reason: None,
             waiting: false,
             idle,
         });
-        self.expect_message(slot, due, idle);
-        if let Some(later) = again {
+        self.schedule_message(slot, due, idle);
+        if let Some(later) = duplicate_delay {
             self.duplicate(slot, later);
         }
     }
@@ -98,8 +99,8 @@ impl World {
     fn draw_impairment(&mut self, link_index: u32, mut transit: Duration, is_reliable: bool) -> Impairment {
         let network = &mut self.network;
         let most = if is_reliable { LOSSES_MAX } else { 1 };
-        let (mut losses, mut again) = (0, None);
-        while losses < most && network.lose() {
+        let (mut losses, mut duplicate_delay) = (0, None);
+        while losses < most && network.draw_loss() {
             losses += 1;
         }
         if let Some(link_index) = network.link(link_index).impaired {
@@ -110,10 +111,10 @@ impl World {
                 losses += 1;
             }
             let later = Duration(rng.below(link_index.delay.0 + 1));
-            again = (rng.unit() < link_index.duplicate).then_some(later);
+            duplicate_delay = (rng.unit() < link_index.duplicate).then_some(later);
         }
         let tries = if is_reliable { u64::from(losses) } else { 0 };
-        Impairment { transit, losses, retries: Duration((transit + RETRY).0 * tries), again }
+        Impairment { transit, losses, retries: Duration((transit + RETRY).0 * tries), duplicate_delay }
     }
 
     /// True when a way with `in_flight_count` messages on it takes one more of the gateway's, or for it. While it delivers, it holds a
@@ -129,9 +130,9 @@ impl World {
     fn duplicate(&mut self, slot: u32, later: Duration) {
         let Some((flight, _)) = self.network.flight(slot) else { return };
         let due = flight.arrives + later;
-        let fate = (!flight.envelope.body.is_heartbeat()).then_some(DropReason::Duplicate);
-        let twin = InFlight { due, fate, idle: true, losses: 0, ..flight.clone() };
-        let slot = self.network.vacancy(twin.link_index).fill(twin);
+        let drop_reason = (!flight.envelope.body.is_heartbeat()).then_some(DropReason::Duplicate);
+        let twin = InFlight { due, drop_reason, idle: true, losses: 0, ..flight.clone() };
+        let slot = self.network.vacant_slot(twin.link_index).fill(twin);
         self.periodic_timers += 1;
         self.pending.push(due, Rank::Arrival, Timer::Deliver(slot));
     }
@@ -151,7 +152,7 @@ impl World {
     }
 
     #[cfg_attr(any(not(target_arch = "wasm32"), fast_wasm), inline(always))]
-    fn expect_message(&mut self, slot: u32, due: Time, is_idle: bool) {
+    fn schedule_message(&mut self, slot: u32, due: Time, is_idle: bool) {
         self.periodic_timers += usize::from(is_idle);
         self.pending.push_in(Lane::Transit, due, Timer::Deliver(slot));
     }
@@ -165,7 +166,7 @@ impl World {
         let (what, message, is_reliable) = (body.kind(), cause.unwrap_or_default(), !body.is_heartbeat());
         self.periodic_timers -= usize::from(std::mem::take(&mut flight.idle));
         let reason = match () {
-            () if flight.fate.is_some() => flight.fate,
+            () if flight.drop_reason.is_some() => flight.drop_reason,
             () if flight.losses > 0 => Some(DropReason::Lost),
             () if link.is_cut => Some(DropReason::Cut),
             () if link.is_dead => Some(DropReason::Lost),
@@ -175,7 +176,7 @@ impl World {
         };
         if let Some(reason) = reason {
             match is_reliable && !matches!(reason, DropReason::ReceiverDown | DropReason::Duplicate) {
-                true => self.wait(slot),
+                true => self.schedule_resend(slot),
                 false => self.network.take(slot),
             }
             self.emit(sink, to, cause, EventKind::MessageDropped { message, what, reason });
@@ -190,7 +191,7 @@ impl World {
     }
 
     /// A try was lost: the sender waits, and sends it again.
-    fn wait(&mut self, slot: u32) {
+    fn schedule_resend(&mut self, slot: u32) {
         let is_final = self.now > self.network.repairs_end;
         let Some((flight, link)) = self.network.flight(slot) else { return };
         (flight.losses, flight.waiting, flight.idle) = (flight.losses.saturating_sub(1), true, link.is_dead);
@@ -224,17 +225,17 @@ impl World {
         let Some((flight, link)) = self.network.flight(slot) else { return };
         let due = arrival_of(self.now + flight.transit, flight.arrives, flight.losses);
         let (envelope, idle) = (flight.envelope, flight.envelope.body.is_heartbeat() || link.is_dead);
-        (flight.sent, flight.due, flight.fate, flight.waiting, flight.idle) = (self.now, due, None, false, idle);
+        (flight.sent, flight.due, flight.drop_reason, flight.waiting, flight.idle) = (self.now, due, None, false, idle);
         flight.envelope.cause = sink.on.then_some(self.next);
         self.emit_sent(&envelope, due, sink);
-        self.expect_message(slot, due, idle);
+        self.schedule_message(slot, due, idle);
     }
 
     /// A person takes a message out, holds it, or lets it arrive now; false when it is not on this kind of way.
     pub(in crate::world) fn intercept_message(&mut self, sent_as: Seq, input: &Input) -> bool {
         let Some((slot, flight)) = self.network.find(sent_as) else { return false };
         if let Input::Drop(_) = input {
-            flight.fate = Some(DropReason::Taken);
+            flight.drop_reason = Some(DropReason::Taken);
             return true;
         }
         flight.due = Time::NEVER;
@@ -242,7 +243,7 @@ impl World {
         self.pending.withdraw(Timer::Deliver(slot));
         if let Input::Deliver(_) = input {
             flight.losses = 0;
-            flight.fate = flight.fate.filter(|fate| *fate == DropReason::Taken);
+            flight.drop_reason = flight.drop_reason.filter(|fate| *fate == DropReason::Taken);
             flight.due = self.now;
             self.pending.push(self.now, Rank::Arrival, Timer::Deliver(slot));
         }

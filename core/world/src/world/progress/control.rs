@@ -37,7 +37,7 @@ impl World {
                 }
         };
         let can_commit = leaders.iter().any(commits);
-        self.counts.led.set(self.now, !leaders.is_empty());
+        self.counts.has_leader.set(self.now, !leaders.is_empty());
         self.counts.available.set(self.now, can_commit);
         self.plane.iter_mut().for_each(|plane| plane.recovering = recovering);
     }
@@ -75,7 +75,7 @@ impl World {
             () if plane.params.waits_for_all() && !can_commit && any(&|it| !it.is_healthy()) => Some(Cause::NoPrimary),
             () if any(&|replica| replica.disk.full) => Some(Cause::DiskFull),
             () if is_cut => Some(Cause::Partition),
-            () if self.broken.is_some() || plane.protocol.mistake.is_some() => Some(Cause::Unsafe),
+            () if self.violation.is_some() || plane.protocol.mistake.is_some() => Some(Cause::Unsafe),
             () => (any(&is_slow) || self.setup.loss >= LOSSY).then_some(Cause::TooSlow),
         }
     }

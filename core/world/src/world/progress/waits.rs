@@ -23,7 +23,7 @@ pub(super) enum Wait {
 
 /// Where a task is that a worker was given.
 #[derive(Clone, Copy, PartialEq)]
-enum Place {
+enum TaskLocation {
     Nowhere,
     Network,
     Server { advances: bool },
@@ -35,36 +35,44 @@ enum Place {
 pub(super) struct Survey<'a> {
     world: &'a World,
     /// By task, from `first` on.
-    places: Vec<Place>,
+    locations: Vec<TaskLocation>,
     first: u32,
     /// True when a task gets on at some worker.
     pub is_busy: bool,
     /// When one last did.
-    active: Time,
+    last_active: Time,
     /// True while the dispatcher takes a worker for down that is well.
     pub has_false_alarm: bool,
     lost_quorum: Option<Cause>,
-    gangs: Option<Cause>,
+    gang_obstacle: Option<Cause>,
     /// The last answer of [`World::placing_obstacle`] that went over all workers, for the many tasks that are alike.
-    known: Option<((ClassId, Resources), Option<Cause>)>,
+    cached_obstacle: Option<((ClassId, Resources), Option<Cause>)>,
 }
 
 impl<'a> Survey<'a> {
     pub fn new(world: &'a World) -> Self {
         let first = world.tasks.next_id().0 - world.tasks.len() as u32;
-        let mut places = vec![Place::Nowhere; world.tasks.len()];
+        let mut locations = vec![TaskLocation::Nowhere; world.tasks.len()];
         let mut put = |task: TaskId, place| {
-            if let Some(known) = task.0.checked_sub(first).and_then(|place| places.get_mut(place as usize)) {
+            if let Some(known) = task.0.checked_sub(first).and_then(|place| locations.get_mut(place as usize)) {
                 *known = place;
             }
         };
-        world.network.in_flight().filter_map(|it| it.envelope.body.task()).for_each(|task| put(task, Place::Network));
+        world
+            .network
+            .in_flight()
+            .filter_map(|it| it.envelope.body.task())
+            .for_each(|task| put(task, TaskLocation::Network));
         for (node, worker) in (0..).map(NodeId).zip(&world.workers) {
             let is_given = |task: &TaskId| world.ledger().get(*task).is_some_and(|record| record.node == Some(node));
-            let reported = world.plane.iter().flat_map(|plane| plane.posts[node.index()].reported());
-            reported.filter(is_given).for_each(|task| put(task, Place::Reported));
+            let reported = world.plane.iter().flat_map(|plane| plane.outboxes[node.index()].unacked_tasks());
+            reported.filter(is_given).for_each(|task| put(task, TaskLocation::Reported));
             for server in worker.servers() {
-                let place = if server.is_held { Place::Hung } else { Place::Server { advances: server.advances() } };
+                let place = if server.is_held {
+                    TaskLocation::Hung
+                } else {
+                    TaskLocation::Server { advances: server.has_pending_stop() }
+                };
                 server.find(|item| {
                     if is_given(&item.task) {
                         put(item.task, place);
@@ -73,22 +81,22 @@ impl<'a> Survey<'a> {
                 });
             }
         }
-        let is_busy = world.workers.iter().flat_map(|worker| worker.servers()).any(|server| server.advances());
-        let active = world.workers.iter().map(|worker| worker.last_active()).fold(world.last_report(), Time::max);
-        let gangs = world.batch.as_ref().filter(|_| !is_busy).and_then(|_| world.gang_obstacle());
+        let is_busy = world.workers.iter().flat_map(|worker| worker.servers()).any(|server| server.has_pending_stop());
+        let last_active = world.workers.iter().map(|worker| worker.last_active()).fold(world.last_report(), Time::max);
+        let gang_obstacle = world.batch.as_ref().filter(|_| !is_busy).and_then(|_| world.gang_obstacle());
         let members = world.acting().map_or(&[][..], |(_, dispatcher)| &dispatcher.members);
         let has_false_alarm =
             members.iter().zip(&world.workers).any(|(member, worker)| member.suspected && worker.is_healthy());
         Self {
             world,
-            places,
+            locations,
             first,
             is_busy,
-            active,
+            last_active,
             has_false_alarm,
             lost_quorum: world.lost_quorum(),
-            gangs,
-            known: None,
+            gang_obstacle,
+            cached_obstacle: None,
         }
     }
 
@@ -125,16 +133,16 @@ impl<'a> Survey<'a> {
     fn at_dispatcher(&mut self, id: TaskId, task: &Task) -> Wait {
         let world = self.world;
         let since = task.dispatched_at.max(task.io_until);
-        let wait = if world.waits_in(world.ledger(), id) > 0 {
+        let wait = if world.unmet_dependencies_in(world.ledger(), id) > 0 {
             Wait::Dependency
         } else if let Some(cause) = self.obstacle(id, task) {
             Wait::Blocked(cause, since.min(world.now))
-        } else if let Some(cause) = self.gangs.filter(|_| world.is_member(id)) {
-            Wait::Blocked(cause, since.max(self.active).min(world.now))
+        } else if let Some(cause) = self.gang_obstacle.filter(|_| world.is_member(id)) {
+            Wait::Blocked(cause, since.max(self.last_active).min(world.now))
         } else if self.is_busy {
             Wait::Turn
         } else {
-            Wait::Dispatch(since.max(self.active))
+            Wait::Dispatch(since.max(self.last_active))
         };
         self.for_commit(task, wait)
     }
@@ -143,7 +151,7 @@ impl<'a> Survey<'a> {
         let (world, worker) = (self.world, &self.world.workers[node.index()]);
         let since = task.dispatched_at.max(worker.last_active());
         let policies = &world.active_policies.policies;
-        match self.places[(id.0 - self.first) as usize] {
+        match self.locations[(id.0 - self.first) as usize] {
             _ if worker.removed => self.for_commit(task, Wait::Due(Cause::NoCommit, since)),
             _ if !worker.is_healthy() && policies.detect.is_none() && policies.detector.is_none() => {
                 Wait::Blocked(Cause::Undetected, worker.last_active().max(task.arrival))
@@ -151,12 +159,12 @@ impl<'a> Survey<'a> {
             _ if !worker.is_healthy() => {
                 self.for_commit(task, Wait::Due(Cause::Unnoticed, worker.last_active().max(task.arrival)))
             }
-            Place::Hung => Wait::Blocked(Cause::NoContainer, task.dispatched_at),
-            Place::Server { advances: true } => Wait::Turn,
-            Place::Network if world.network.is_whole() => Wait::Turn,
-            Place::Server { .. } | Place::Network => Wait::Due(Cause::Idle, since),
-            Place::Reported => self.for_commit(task, Wait::Due(Cause::NoCommit, since.max(world.last_report()))),
-            Place::Nowhere => self.for_commit(task, Wait::Due(Cause::Idle, task.dispatched_at)),
+            TaskLocation::Hung => Wait::Blocked(Cause::NoContainer, task.dispatched_at),
+            TaskLocation::Server { advances: true } => Wait::Turn,
+            TaskLocation::Network if world.network.is_whole() => Wait::Turn,
+            TaskLocation::Server { .. } | TaskLocation::Network => Wait::Due(Cause::Idle, since),
+            TaskLocation::Reported => self.for_commit(task, Wait::Due(Cause::NoCommit, since.max(world.last_report()))),
+            TaskLocation::Nowhere => self.for_commit(task, Wait::Due(Cause::Idle, task.dispatched_at)),
         }
     }
 
@@ -168,10 +176,10 @@ impl<'a> Survey<'a> {
             return cause.map(|cause| if cause == Cause::NoWorker { Cause::NoShard } else { cause });
         }
         let kind = (task.class, *demand);
-        let known = self.known.filter(|known| known.0 == kind).unwrap_or_else(|| {
+        let known = self.cached_obstacle.filter(|known| known.0 == kind).unwrap_or_else(|| {
             (kind, world.placing_obstacle(id, demand, &mut (0..world.workers.len() as u16).map(NodeId)))
         });
-        self.known.insert(known).1
+        self.cached_obstacle.insert(known).1
     }
 }
 
@@ -211,6 +219,6 @@ impl World {
     /// With early binding the dispatcher wants a task's whole demand beside the containers, also where processors are shared.
     fn is_given_capacity(&self, node: NodeId, demand: &Resources) -> bool {
         let state = self.acting().and_then(|(_, dispatcher)| dispatcher.nodes.get(node.index()));
-        self.active_policies.is_late() || state.is_none_or(|state| state.free.fits(demand))
+        self.active_policies.is_late_binding() || state.is_none_or(|state| state.free.fits(demand))
     }
 }

@@ -82,12 +82,12 @@ impl World {
         if firing && !fired {
             alarm.view.fired += 1;
             let value = (value.unwrap_or(0.0) * 1e3).round() as u32;
-            let cause = self.incident(sink, Site::Gateway, None, Incident::AlarmFired { alarm: place, value });
+            let cause = self.emit_incident(sink, Site::Gateway, None, Incident::AlarmFired { alarm: place, value });
             rule.then.iter().for_each(|step| {
                 self.defer(step.at.since(Time::ZERO), Action::Input(step.input.clone().into()), cause)
             });
         } else if fired && !firing {
-            self.incident(sink, Site::Gateway, None, Incident::AlarmResolved { alarm: place });
+            self.emit_incident(sink, Site::Gateway, None, Incident::AlarmResolved { alarm: place });
         }
         self.set_timer_at(now + Duration(rule.over.0 / EVALUATIONS as u64), Timer::Alarm(place));
     }

@@ -61,10 +61,10 @@ impl World {
             formula: 1.0 - units.unavailability(spares),
             nines: (down > 0.0).then(|| nines(down)),
             downtime: down * YEAR_MINUTES,
-            mttr: ratio(downtime.0, units.counted.outages) / 1e6,
+            mttr: ratio(downtime.0, units.metrics.outages) / 1e6,
             price: price(spares),
             options: (spares.saturating_sub(2)..).take(4).map(option).collect(),
-            ..units.counted
+            ..units.metrics
         }
     }
 }

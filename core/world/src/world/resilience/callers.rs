@@ -8,7 +8,7 @@ use super::{Resilience, Timer, state};
 use crate::view::{ClientView, LayerFigures};
 use crate::world::World;
 use crate::world::clients::keys::TaskKey;
-use crate::world::setup::Traits;
+use crate::world::setup::TaskAttributes;
 use std::collections::BTreeSet;
 use std::sync::Arc;
 use switchyard_base::clock::{Duration, Time};
@@ -170,7 +170,7 @@ impl World {
         if state!(self).groups.is_empty() {
             let setup = Arc::clone(&self.setup);
             for source in &setup.sources {
-                let service = source.drawn.as_ref().map(|drawn| drawn.service.clone());
+                let service = source.generator.as_ref().map(|drawn| drawn.service.clone());
                 self.add_group(Spec { seed: setup.seed, service, ..Spec::default() }, 1);
             }
             self.install_clients();
@@ -227,7 +227,7 @@ impl World {
         let circuit = guards.iter().filter_map(|guard| guard.1.circuit()).max();
         if let Some(state) = circuit.filter(|_| std::mem::replace(&mut view.circuit, circuit) != circuit) {
             let site = Site::Client(view.class);
-            self.incident(sink, site, cause, Incident::CircuitChanged { client: who.number, state });
+            self.emit_incident(sink, site, cause, Incident::CircuitChanged { client: who.number, state });
         }
     }
 
@@ -242,7 +242,7 @@ impl World {
     pub(in crate::world) fn request(
         &mut self,
         source: u16,
-        (class, work, traits): (ClassId, Duration, Traits),
+        (class, work, traits): (ClassId, Duration, TaskAttributes),
         listed: Option<(u16, u32)>,
         sink: &mut AnySink<'_>,
     ) {
@@ -270,13 +270,13 @@ impl World {
         }
     }
 
-    pub(super) fn on_thought(&mut self, who: ClientId, sink: &mut AnySink<'_>) {
+    pub(super) fn on_think_end(&mut self, who: ClientId, sink: &mut AnySink<'_>) {
         let state = state!(self);
         let key = state.next_key(who);
         state.caller(who).begun += 1;
         let group = state.group(who);
         if group.spec.limit.is_none_or(|limit| group.figures.requests < limit) {
-            let order = Order { thinks: true, ..self.drawn(who, key) };
+            let order = Order { thinks: true, ..self.draw_order(who, key) };
             self.begin(order, Time::NEVER, None, sink);
         }
     }
@@ -289,15 +289,15 @@ impl World {
         let attempt = *attempt;
         let Some(callee) = state.group(attempt.who).spec.calls else { return };
         let who = state.next_client(callee);
-        let order = Order { parent: Some(task), ..self.drawn(who, attempt.draw(Draw::Call).bits()) };
+        let order = Order { parent: Some(task), ..self.draw_order(who, attempt.draw(Draw::Call).bits()) };
         self.begin(order, attempt.deadline, attempt.cause, sink);
     }
 
-    fn drawn(&mut self, who: ClientId, key: u64) -> Order {
+    fn draw_order(&mut self, who: ClientId, key: u64) -> Order {
         let (spec, source) = (&state!(self).group(who).spec, &self.setup.sources[usize::from(who.source)]);
         let work = spec.service.as_ref().map_or(Duration::ZERO, |service| service.sample(&mut Draw::Work.of(key, 1)));
         let about = spec.keys.as_ref().map(|keys| TaskKey::Numbered(keys.sample(&mut Draw::Key.of(key, 0))));
-        let traits = Traits { key: about.unwrap_or(source.traits.key), ..source.traits };
+        let traits = TaskAttributes { key: about.unwrap_or(source.traits.key), ..source.traits };
         Order { who, key, class: source.class, work, traits, listed: None, parent: None, thinks: false }
     }
 }

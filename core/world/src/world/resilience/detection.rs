@@ -15,7 +15,7 @@ use switchyard_policies::detect::{Detector, Method, Monitor};
 use switchyard_trace::trace::AnySink;
 
 /// How many workers have a line of suspicion.
-const DRAWN: usize = 12;
+const PLOTTED_MAX: usize = 12;
 /// How many silences of each of them are kept.
 const SILENCES: usize = 24;
 
@@ -29,7 +29,7 @@ pub(super) struct Detection {
     pub messages: u64,
     timer: TimerId,
     /// How many half periods are over.
-    halves: u64,
+    half_periods: u64,
     /// The sum of the times for which each node took part.
     exposure: Duration,
     /// Workers that are not well: since when, and whether a member has suspected them since.
@@ -40,7 +40,7 @@ pub(super) struct Detection {
     to_suspect: Mean,
     trend: TrendBuilder,
     /// By worker, the oldest first. They are only shown.
-    pub silences: [VecDeque<Silence>; DRAWN],
+    pub silences: [VecDeque<Silence>; PLOTTED_MAX],
 }
 
 impl Detection {
@@ -81,23 +81,23 @@ impl World {
             datagrams: Datagrams::new(Rng::stream(self.setup.seed, "detect")),
             messages: 0,
             timer: TimerId::NONE,
-            halves: 0,
+            half_periods: 0,
             exposure: Duration::ZERO,
             failed: BTreeMap::new(),
             detected: 0,
             false_alarms: 0,
             to_detect: Mean::default(),
             to_suspect: Mean::default(),
-            trend: TrendBuilder::new(self.workers.len().min(DRAWN), period, f32::max),
+            trend: TrendBuilder::new(self.workers.len().min(PLOTTED_MAX), period, f32::max),
             silences: Default::default(),
         });
-        (detection.detector, detection.halves) = (detector, 0);
+        (detection.detector, detection.half_periods) = (detector, 0);
         detection.datagrams.clear();
         detection.silences.iter_mut().for_each(VecDeque::clear);
         self.pending.cancel(std::mem::replace(&mut detection.timer, timer));
         for node in (0..self.workers.len() as u16).map(NodeId) {
             self.note_health(node);
-            self.first_beat(node);
+            self.schedule_first_heartbeat(node);
         }
         for control in (0..self.controls.len() as u8).map(ReplicaId) {
             self.unwatch_all(control);
@@ -141,7 +141,7 @@ impl World {
     #[inline(never)]
     pub(in crate::world) fn feed_monitor(&mut self, control: ReplicaId, node: NodeId, sent: Option<Time>) -> bool {
         let (now, Some(fresh)) = (self.now, self.fresh_monitor()) else { return false };
-        self.draw_suspicion(control, node);
+        self.plot_suspicion(control, node);
         self.keep_silence(control, node);
         let Some(member) = self.controls[control.index()].dispatcher.members.get_mut(node.index()) else {
             return false;
@@ -164,8 +164,8 @@ impl World {
         state!(self).detection.iter_mut().for_each(|detection| detection.messages += 1);
     }
 
-    fn draw_suspicion(&mut self, control: ReplicaId, node: NodeId) {
-        if node.index() < DRAWN
+    fn plot_suspicion(&mut self, control: ReplicaId, node: NodeId) {
+        if node.index() < PLOTTED_MAX
             && let Some(suspicion) = self.with_monitor(control, node, |monitor| monitor.suspicion(self.now))
             && let Some(detection) = &mut state!(self).detection
         {
@@ -185,7 +185,7 @@ impl World {
     }
 
     fn keep_silence(&mut self, control: ReplicaId, node: NodeId) {
-        if node.index() < DRAWN
+        if node.index() < PLOTTED_MAX
             && let Some(silence) = self.silence(control, node)
             && let Some(detection) = &mut state!(self).detection
         {
@@ -203,13 +203,13 @@ impl World {
         let Some(half) = state!(self).detection.as_ref().map(|it| Duration(it.detector.period.0 / 2)) else { return };
         let timer = self.set_timer_at(self.now + half, Timer::Detect);
         let Some(detection) = &mut state!(self).detection else { return };
-        (detection.timer, detection.halves) = (timer, detection.halves + 1);
+        (detection.timer, detection.half_periods) = (timer, detection.half_periods + 1);
         detection.exposure += Duration(half.0.saturating_mul(nodes));
-        let begins = detection.halves.is_multiple_of(2);
+        let begins = detection.half_periods.is_multiple_of(2);
         if self.has_peers() {
             self.step_members(begins, sink);
         } else if let Some(control) = self.serving_control() {
-            (0..DRAWN as u16).for_each(|node| self.draw_suspicion(control, NodeId(node)));
+            (0..PLOTTED_MAX as u16).for_each(|node| self.plot_suspicion(control, NodeId(node)));
         }
     }
 

@@ -28,12 +28,12 @@ pub(super) struct Healing {
     pub ejected: Vec<NodeId>,
     /// `None` until a rule is in force.
     pub figures: Option<HealingFigures>,
-    trial: Option<Trial>,
+    canary: Option<Canary>,
 }
 
 /// A balancer on trial.
 #[derive(Clone)]
-struct Trial {
+struct Canary {
     balancer: Balancers,
     percent: u32,
 }
@@ -44,10 +44,10 @@ impl super::Resilience {
     pub fn canary_for(&mut self, task: TaskId, seed: u64) -> Option<(&mut Balancers, usize)> {
         let trial = self
             .healing
-            .trial
+            .canary
             .as_mut()
             .filter(|trial| Rng::at(seed, [task.0.into(), 0]).below(100) < trial.percent.into())?;
-        self.marks.entry(task).or_default().canary = true;
+        self.flags.entry(task).or_default().canary = true;
         let index = trial.balancer.policy.index();
         Some((&mut trial.balancer, index))
     }
@@ -57,7 +57,7 @@ impl World {
     /// New rules know nothing of the old ones' ejections and trials, which end.
     pub(super) fn install_healers(&mut self) {
         let healing = &mut state!(self).healing;
-        (healing.rules, healing.trial) = (self.active_policies.policies.heal.build(), None);
+        (healing.rules, healing.canary) = (self.active_policies.policies.heal.build(), None);
         if !healing.rules.is_empty() {
             healing.figures.get_or_insert_default();
         }
@@ -94,7 +94,7 @@ impl World {
             }
             for remedy in cx.remedies {
                 let site = self.serving_control().map_or(Site::Gateway, Site::Control);
-                let told = self.incident(sink, site, cause, Incident::Healed { heal, remedy });
+                let told = self.emit_incident(sink, site, cause, Incident::Healed { heal, remedy });
                 self.start_remedy(remedy, told);
             }
         }
@@ -103,13 +103,14 @@ impl World {
 
     /// Tells how a task fared on its worker, if it has one.
     pub(super) fn signal_answer(&mut self, task: TaskId, ok: bool, cause: Option<Seq>, sink: &mut AnySink<'_>) {
-        let Some((node, took)) = self.ledger().get(task).and_then(|record| record.node).zip(self.response(task)) else {
+        let Some((node, took)) = self.ledger().get(task).and_then(|record| record.node).zip(self.response_time(task))
+        else {
             return;
         };
         let (set, candidate) = self.dispatcher().routed.choice(task, node);
         let state = state!(self);
-        let canary = state.marks.get(&task).is_some_and(|mark| mark.canary);
-        if let Some(trial) = state.healing.trial.as_mut().filter(|_| canary) {
+        let canary = state.flags.get(&task).is_some_and(|mark| mark.canary);
+        if let Some(trial) = state.healing.canary.as_mut().filter(|_| canary) {
             trial.balancer.of(set).finished(self.now, candidate, task, Some(took));
         }
         self.signal(Signal::Answer { node, ok, took, canary }, cause, sink);
@@ -117,7 +118,7 @@ impl World {
 
     pub(super) fn on_task_lost(&mut self, task: TaskId, cause: Option<Seq>, sink: &mut AnySink<'_>) {
         if self.tasks.get(task).is_some_and(|task| task.first_run.is_some())
-            && let Some(mark) = self.mark(task)
+            && let Some(mark) = self.flags_mut(task)
         {
             mark.losses += 1;
             let times = mark.losses;
@@ -126,17 +127,17 @@ impl World {
     }
 
     /// Offers a new balancer for a trial; false when no rule wants one.
-    pub(super) fn tries(&mut self, policy: &BalancePolicy, sink: &mut AnySink<'_>) -> bool {
+    pub(super) fn try_canary(&mut self, policy: &BalancePolicy, sink: &mut AnySink<'_>) -> bool {
         let mut policy = policy.clone();
         crate::world::scripts::share_names(&mut policy, &self.setup.classes, &self.setup.tenants);
-        state!(self).healing.trial = Some(Trial { balancer: Balancers::new(&policy), percent: 0 });
+        state!(self).healing.canary = Some(Canary { balancer: Balancers::new(&policy), percent: 0 });
         self.signal(Signal::Change, None, sink);
-        state!(self).healing.trial.take_if(|trial| trial.percent == 0).is_none()
+        state!(self).healing.canary.take_if(|trial| trial.percent == 0).is_none()
     }
 
     /// Counts a remedy, and does what cannot wait for the next step.
     fn start_remedy(&mut self, remedy: Remedy, cause: Option<Seq>) {
-        let Healing { figures, ejected, trial, .. } = &mut state!(self).healing;
+        let Healing { figures, ejected, canary, .. } = &mut state!(self).healing;
         let figures = figures.get_or_insert_default();
         match remedy {
             Remedy::Restart { .. } => figures.restarts += 1,
@@ -144,8 +145,8 @@ impl World {
             Remedy::Drain { .. } => figures.drains += 1,
             Remedy::Promote { .. } => figures.promotions += 1,
             Remedy::Withheld { .. } => figures.withheld += 1,
-            Remedy::RollBack { .. } => (figures.rollbacks, *trial) = (figures.rollbacks + 1, None),
-            Remedy::Trial { percent } => trial.iter_mut().for_each(|trial| trial.percent = percent),
+            Remedy::RollBack { .. } => (figures.rollbacks, *canary) = (figures.rollbacks + 1, None),
+            Remedy::Trial { percent } => canary.iter_mut().for_each(|canary| canary.percent = percent),
             Remedy::Eject { node, .. } => {
                 figures.ejections += 1;
                 ejected.push(node);
@@ -158,7 +159,7 @@ impl World {
             }
             Remedy::Quarantine { task, .. } => {
                 figures.quarantines += 1;
-                self.mark(task).into_iter().for_each(|mark| mark.dropped = Some((Failure::Quarantined, cause)));
+                self.flags_mut(task).into_iter().for_each(|mark| mark.dropped = Some((Failure::Quarantined, cause)));
             }
             Remedy::Migrate { .. } | Remedy::Uncordon { .. } => {}
         }
@@ -179,7 +180,7 @@ impl World {
             Remedy::Migrate { node, tasks } => self.migrate(node, tasks as usize, cause, sink),
             Remedy::Drain { node } => self.migrate(node, usize::MAX, cause, sink),
             Remedy::Promote { .. } => {
-                if let Some(trial) = state!(self).healing.trial.take() {
+                if let Some(trial) = state!(self).healing.canary.take() {
                     self.choose(Choice::Balance(trial.balancer.policy), sink);
                 }
             }
@@ -192,15 +193,15 @@ impl World {
         let Some(ReplicaId(control)) = self.serving_control() else { return };
         let held: Vec<_> = self.controls[usize::from(control)].ledger.assigned_to(node).map(|(task, _)| task).collect();
         for &task in &held[held.len().saturating_sub(most)..] {
-            self.mark(task).into_iter().for_each(|mark| mark.avoids = Some(node));
+            self.flags_mut(task).into_iter().for_each(|mark| mark.avoids = Some(node));
             state!(self).healing.figures.get_or_insert_default().migrations += 1;
-            self.fetch_back(task, cause, sink);
+            self.recall_task(task, cause, sink);
         }
     }
 
     /// The new worker joins the sources of the old one, which stays if there is no room or name for another.
     fn replace(&mut self, node: NodeId, cause: Option<Seq>, sink: &mut AnySink<'_>) {
-        let (new, add) = (NodeId(self.workers.len() as u16), Input::AddNode(self.twin(node)));
+        let (new, add) = (NodeId(self.workers.len() as u16), Input::AddNode(self.replacement_spec(node)));
         self.on_input(&add, cause, sink);
         if self.workers.len() > new.index() {
             for group in state!(self).groups.iter_mut().filter(|group| group.spec.nodes.contains(&node)) {
@@ -211,7 +212,7 @@ impl World {
     }
 
     /// A new worker like this one.
-    fn twin(&self, node: NodeId) -> NodeSpec {
+    fn replacement_spec(&self, node: NodeId) -> NodeSpec {
         let worker = &self.workers[node.index()];
         let [cpu, memory, disk] = amounts(&worker.own.capacity);
         let mut labels = worker.marks.labels.clone();
@@ -221,7 +222,7 @@ impl World {
             memory,
             disk,
             labels,
-            speed: f64::from(worker.nominal.0) / 1_000.0,
+            speed: f64::from(worker.nominal_speed.0) / 1_000.0,
             weight: worker.weight,
             price: Some(worker.price),
             region: Some(self.setup.regions[worker.region.index()].clone()).filter(|name| !name.is_empty()),

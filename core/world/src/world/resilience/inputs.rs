@@ -36,13 +36,13 @@ impl World {
     #[inline(never)]
     pub(in crate::world) fn check_resilience(&self, input: &Input) -> Result<(), String> {
         let setting = Setting {
-            ends: self.setup.until.0 < u64::MAX,
+            has_end: self.setup.until.0 < u64::MAX,
             has_graph: self.setup.graph.is_some(),
             is_redundant: self.resilience.as_ref().is_some_and(|state| state.units.is_some()),
             workers: self.workers.len(),
             is_worker: &|name| self.node(name).is_ok(),
         };
-        setting.takes(input).map_err(|problem| problem.to_string())?;
+        setting.check_input(input).map_err(|problem| problem.to_string())?;
         match input {
             Input::Stall(TimedCondition { node, .. }) => self.check_input(&Input::Pause(node.clone())),
             Input::Warn(TimedCondition { node, .. }) => self.check_input(&Input::Crash(node.clone())),
@@ -63,7 +63,7 @@ impl World {
     ) -> bool {
         self.resilience.get_or_insert_default().is_unused &= input.resilience_key().is_none();
         match input {
-            Input::SetBalance(policy) => return self.tries(policy, sink),
+            Input::SetBalance(policy) => return self.try_canary(policy, sink),
             Input::Stall(TimedCondition { node, length }) => {
                 self.on_input(&Input::Pause(node.clone()), cause, sink);
                 let paused = self.next.0.checked_sub(1).map(Seq);
@@ -71,9 +71,13 @@ impl World {
             }
             Input::Warn(TimedCondition { node, length }) => {
                 let Ok(node) = self.node(node) else { return true };
-                let cause =
-                    self.incident(sink, Site::Worker(node), cause, Incident::FailurePredicted { node, after: *length });
-                self.defer(*length, self.about(node, Input::Crash), cause);
+                let cause = self.emit_incident(
+                    sink,
+                    Site::Worker(node),
+                    cause,
+                    Incident::FailurePredicted { node, after: *length },
+                );
+                self.defer(*length, self.worker_action(node, Input::Crash), cause);
                 self.signal(Signal::Warned(node), cause, sink);
             }
             Input::Cancel(class) => {
@@ -106,7 +110,7 @@ impl World {
             self.ensure_clients();
         }
         install(self);
-        let cause = self.incident(sink, Site::Gateway, cause, Incident::Reconfigured { part });
+        let cause = self.emit_incident(sink, Site::Gateway, cause, Incident::Reconfigured { part });
         match input {
             Input::SetErrors(errors) => state!(self).errors = errors.clone(),
             Input::SetStandby(policy) => {

@@ -134,9 +134,9 @@ impl World {
                 let replica = self.tasks.get(task).and_then(|task| self.server_of(node, task.container?));
                 !self.is_working(replica.unwrap_or(ServerId::own(node)))
             }
-            Some(_) if self.active_policies.is_late() => !self.has_working_node(),
+            Some(_) if self.active_policies.is_late_binding() => !self.has_working_node(),
             // With early binding a task stays at the dispatcher only for lack of a candidate.
-            Some(_) => !self.dispatcher().parked.is_empty() && self.waits_in(self.ledger(), task) == 0,
+            Some(_) => !self.dispatcher().parked.is_empty() && self.unmet_dependencies_in(self.ledger(), task) == 0,
             None => self.serving_control().is_none_or(|control| self.is_cut(Site::Gateway, Site::Control(control))),
         }
     }

@@ -80,7 +80,7 @@ impl World {
     pub(super) fn step_members(&mut self, period_begins: bool, sink: &mut AnySink<'_>) {
         for member in 0..self.peer_count() {
             self.step_member(member, None, sink, &|protocol, cx| {
-                if period_begins { protocol.on_period(cx) } else { protocol.on_half(cx) }
+                if period_begins { protocol.on_period(cx) } else { protocol.on_half_period(cx) }
             });
         }
     }
@@ -101,10 +101,10 @@ impl World {
         let Context { sends, suspects, refutes, .. } = cx;
         if let Some(node) = suspects.and_then(|member| member.checked_sub(1)).map(|place| NodeId(place as u16)) {
             detection.count_suspicion(node, self.now);
-            self.incident(sink, site, cause, Incident::NodeSuspected { node });
+            self.emit_incident(sink, site, cause, Incident::NodeSuspected { node });
         }
         if let Some(incarnation) = refutes {
-            self.incident(sink, site, cause, Incident::SuspicionRefuted { incarnation });
+            self.emit_incident(sink, site, cause, Incident::SuspicionRefuted { incarnation });
         }
         for (to, message) in sends {
             self.send_datagram([me, to], message, cause, sink);
@@ -121,7 +121,7 @@ impl World {
         detection.messages += 1;
         let Datagrams { rng, next, .. } = &mut detection.datagrams;
         let mut due = self.now + distance + self.network.transit(rng).unwrap_or_default();
-        let mut lost = self.network.loses(rng);
+        let mut lost = self.network.draw_loss_with(rng);
         if let Some(way) = self.network.impairment(from, to) {
             due = due + Duration(rng.below(way.delay.0 + 1));
             lost |= rng.unit() < way.loss;

@@ -51,7 +51,7 @@ pub(super) struct Units {
     pub down_since: Option<Time>,
     /// The length of the outages that are over.
     pub downtime: Duration,
-    pub counted: AvailabilityFigures,
+    pub metrics: AvailabilityFigures,
 }
 
 #[derive(Clone)]
@@ -143,7 +143,7 @@ impl World {
             last_failure: Time::ZERO,
             down_since: None,
             downtime: Duration::ZERO,
-            counted: AvailabilityFigures::default(),
+            metrics: AvailabilityFigures::default(),
         });
     }
 
@@ -211,7 +211,7 @@ impl World {
         let next = exponential(&mut domain.rng, if domain.down { units.spec.repair.0 as f64 } else { domain.mttf });
         let (nodes, down) = (domain.units.clone(), domain.down);
         let incident = Incident::CommonFailure { units: nodes.len() as u32 };
-        let cause = if down { self.incident(sink, Site::Gateway, None, incident) } else { None };
+        let cause = if down { self.emit_incident(sink, Site::Gateway, None, incident) } else { None };
         nodes.into_iter().for_each(|node| self.switch_unit(node, cause, sink));
         self.set_timer_at(self.now + next, Timer::Domain(place));
     }
@@ -266,9 +266,9 @@ impl World {
         if units.spare.serves {
             return cause;
         }
-        units.counted.failovers += 1;
-        units.counted.rpo = units.counted.rpo.max(lost.as_secs_f64());
-        self.incident(sink, Site::Worker(node), cause, Incident::TookOver { node, lost })
+        units.metrics.failovers += 1;
+        units.metrics.rpo = units.metrics.rpo.max(lost.as_secs_f64());
+        self.emit_incident(sink, Site::Worker(node), cause, Incident::TookOver { node, lost })
     }
 
     fn note_outage(&mut self, cause: Option<Seq>, sink: &mut AnySink<'_>) {
@@ -276,7 +276,7 @@ impl World {
         let (serving, needed) = ((units.all.len() - units.idle().count()) as u32, units.spec.needed);
         let incident = match units.down_since {
             None if serving < needed => {
-                (units.down_since, units.counted.outages) = (Some(now), units.counted.outages + 1);
+                (units.down_since, units.metrics.outages) = (Some(now), units.metrics.outages + 1);
                 Incident::OutageBegan { serving, needed }
             }
             Some(since) if serving >= needed => {
@@ -285,6 +285,6 @@ impl World {
             }
             _ => return,
         };
-        self.incident(sink, Site::Gateway, cause, incident);
+        self.emit_incident(sink, Site::Gateway, cause, incident);
     }
 }

@@ -7,7 +7,7 @@ use super::callers::{ClientId, Draw};
 use super::{Resilience, Timer, state};
 use crate::world::World;
 use crate::world::network::message::Body;
-use crate::world::setup::Traits;
+use crate::world::setup::TaskAttributes;
 use switchyard_base::clock::{Duration, Time};
 use switchyard_base::failure::Failure;
 use switchyard_base::ids::{ClassId, RequestId, Seq, TaskId};
@@ -26,7 +26,7 @@ pub(super) struct Order {
     pub class: ClassId,
     /// That of the first attempt. Later ones draw theirs anew, where the source draws.
     pub work: Duration,
-    pub traits: Traits,
+    pub traits: TaskAttributes,
     pub listed: Option<(u16, u32)>,
     /// The attempt of the layer before that waits for it.
     pub parent: Option<TaskId>,
@@ -121,7 +121,7 @@ impl World {
             last_delay: None,
             timer: TimerId::NONE,
             deadline_timer: self.set_timer_at(deadline, Timer::GiveUp(id, Failure::Deadline)),
-            cause: self.incident(
+            cause: self.emit_incident(
                 sink,
                 Site::Client(order.class),
                 cause,
@@ -161,7 +161,12 @@ impl World {
             Permit::Wait(longest) => {
                 state!(self).caller(order.who).held.insert(id);
                 if !waited {
-                    self.incident(sink, Site::Client(order.class), cause, Incident::RequestHeld { request: id, guard });
+                    self.emit_incident(
+                        sink,
+                        Site::Client(order.class),
+                        cause,
+                        Incident::RequestHeld { request: id, guard },
+                    );
                     self.set_request_timer(id, self.now + longest, Timer::GiveUp(id, Failure::ConcurrencyLimit));
                 }
             }
@@ -179,7 +184,12 @@ impl World {
         let retry = state.group(order.who).retry;
         if call.retry {
             state.count_retry(id);
-            cause = self.incident(sink, site, cause, Incident::RequestRetried { request: id, attempt: number, hedged });
+            cause = self.emit_incident(
+                sink,
+                site,
+                cause,
+                Incident::RequestRetried { request: id, attempt: number, hedged },
+            );
         }
         if self.network.is_dead(site, Site::Gateway) {
             let ended = Ended { sent: now, now, ok: false, in_flight: call.in_flight + 1 };
@@ -292,7 +302,7 @@ impl World {
         state.caller(who).load.unanswered -= 1;
         if (!awaited || failure.is_some()) && !worked.is_zero() {
             state.tally.wasted += worked;
-            self.incident(sink, Site::Client(class), cause, Incident::WorkWasted { task, work: worked });
+            self.emit_incident(sink, Site::Client(class), cause, Incident::WorkWasted { task, work: worked });
         }
         match failure {
             _ if !awaited => {}
@@ -311,7 +321,7 @@ impl World {
         sink: &mut AnySink<'_>,
     ) {
         let Some(&Request { order, .. }) = state!(self).requests.get(&id) else { return };
-        let cause = self.incident(
+        let cause = self.emit_incident(
             sink,
             Site::Client(order.class),
             cause,
@@ -365,7 +375,7 @@ impl World {
             Ok((task, _)) => Incident::RequestAnswered { request: id, task, attempts, latency },
             Err((reason, guard)) => Incident::RequestFailed { request: id, reason, attempts, guard },
         };
-        let cause = self.incident(sink, Site::Client(order.class), cause, incident);
+        let cause = self.emit_incident(sink, Site::Client(order.class), cause, incident);
         let outcome = outcome.map(|answer| answer.1).map_err(|refusal| refusal.0);
         for task in request.live {
             self.abandon(task, outcome == Err(Failure::Deadline), sink);

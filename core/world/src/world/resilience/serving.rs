@@ -1,6 +1,6 @@
 //! The server's side of an attempt: admission at the gateway, the choice of workers, deadlines and errors at a worker, the reply.
 //!
-//! A task that is dropped gets a [`Mark`], and the dispatcher rejects it the next time it has it in hand. So every task ends in
+//! A task that is dropped gets a [`TaskFlags`], and the dispatcher rejects it the next time it has it in hand. So every task ends in
 //! the ledger, and its reply follows from that record. Marks are known everywhere at once; the messages that bring a task back
 //! and the reply cross the network.
 
@@ -28,7 +28,7 @@ pub(super) type Rules = Vec<(u8, Box<dyn Admitter>)>;
 
 /// What is noted of a task beside the ledger.
 #[derive(Clone, Copy, Default)]
-pub(super) struct Mark {
+pub(super) struct TaskFlags {
     /// Why it is dropped, and the event that told so.
     pub dropped: Option<(Failure, Option<Seq>)>,
     /// The worker that it migrates from.
@@ -47,13 +47,13 @@ impl World {
     }
 
     /// `None` for a task that has ended.
-    pub(super) fn mark(&mut self, task: TaskId) -> Option<&mut Mark> {
+    pub(super) fn flags_mut(&mut self, task: TaskId) -> Option<&mut TaskFlags> {
         self.tasks.get(task).filter(|known| known.ended.is_none())?;
-        Some(state!(self).marks.entry(task).or_default())
+        Some(state!(self).flags.entry(task).or_default())
     }
 
     fn dropped(&self, task: TaskId) -> Option<(Failure, Option<Seq>)> {
-        self.resilience.as_ref()?.marks.get(&task)?.dropped
+        self.resilience.as_ref()?.flags.get(&task)?.dropped
     }
 
     /// True for an attempt that its client has withdrawn.
@@ -62,7 +62,7 @@ impl World {
     }
 
     /// How many attempts have not ended although their clients wait for them no more.
-    pub(in crate::world) fn abandoned(&self) -> u64 {
+    pub(in crate::world) fn abandoned_count(&self) -> u64 {
         let attempts = self.resilience.iter().flat_map(|state| state.attempts.values());
         attempts.filter(|attempt| !attempt.awaited && attempt.stage == Stage::Open).count() as u64
     }
@@ -86,12 +86,12 @@ impl World {
         cause: Option<Seq>,
         sink: &mut AnySink<'_>,
     ) -> Option<Seq> {
-        if let Some((_, told)) = self.mark(task)?.dropped {
+        if let Some((_, told)) = self.flags_mut(task)?.dropped {
             return told;
         }
         let queue = self.backlog(task);
-        let told = self.incident(sink, site, cause, Incident::TaskDropped { task, reason, admit, queue });
-        self.mark(task)?.dropped = Some((reason, told));
+        let told = self.emit_incident(sink, site, cause, Incident::TaskDropped { task, reason, admit, queue });
+        self.flags_mut(task)?.dropped = Some((reason, told));
         told
     }
 
@@ -125,7 +125,7 @@ impl World {
     }
 
     /// The gateway finds out at once that no worker would take a connection.
-    fn no_worker(&self, task: TaskId) -> Option<Failure> {
+    fn connect_failure(&self, task: TaskId) -> Option<Failure> {
         let (own, state) = (self.own_workers(task), self.resilience.as_ref()?);
         let all = (0..if own.is_empty() { self.workers.len() as u16 } else { 0 }).map(NodeId);
         let is_up = |node: &NodeId| self.workers[node.index()].is_reachable() && !self.ledger().node(*node).down;
@@ -153,7 +153,7 @@ impl World {
                     self.set_timer_at(self.now, Timer::GiveUp(child, Failure::Cancelled));
                 }
                 let cause = self.drop_task(Site::Gateway, task, (Failure::Cancelled, None), cause, sink);
-                self.fetch_back(task, cause, sink);
+                self.recall_task(task, cause, sink);
             }
             _ => {}
         }
@@ -164,7 +164,7 @@ impl World {
         let Some(attempt) = state!(self).attempts.get_mut(&task) else { return Ok(0.0) };
         attempt.cause = cause;
         let (who, mut rng) = (attempt.who, attempt.draw(Draw::Admission));
-        if let Some(reason) = self.no_worker(task) {
+        if let Some(reason) = self.connect_failure(task) {
             return Err((reason, None));
         }
         let (queue, priority) = (self.backlog(task), self.tasks.get(task).map_or(0, |task| task.traits.priority));
@@ -182,7 +182,7 @@ impl World {
     }
 
     /// Recalls a task from its worker, if it has one and a dispatcher is at work.
-    pub(super) fn fetch_back(&mut self, task: TaskId, cause: Option<Seq>, sink: &mut AnySink<'_>) {
+    pub(super) fn recall_task(&mut self, task: TaskId, cause: Option<Seq>, sink: &mut AnySink<'_>) {
         if let Some(control) = self.serving_control()
             && let Some(&record) = self.controls[control.index()].ledger.get(task)
             && let (Some(TaskStatus::Assigned), Some(node)) = (record.status, record.node)
@@ -193,7 +193,7 @@ impl World {
 
     /// The dispatcher has a task in hand; true when it rejects it.
     #[inline(never)]
-    pub(in crate::world) fn rejects_dropped(
+    pub(in crate::world) fn reject_if_dropped(
         &mut self,
         control: ReplicaId,
         task: TaskId,
@@ -232,7 +232,7 @@ impl World {
         let copies = request.into_iter().flat_map(|request| &request.live).filter(|copy| **copy != task);
         let taken =
             copies.filter_map(|copy| Some((control.ledger.get(*copy)?.node?, self.tasks.get(*copy)?.container)));
-        let left = state.marks.get_mut(&task).and_then(|mark| Some((mark.avoids.take()?, None)));
+        let left = state.flags.get_mut(&task).and_then(|mark| Some((mark.avoids.take()?, None)));
         for (node, container) in taken.chain(left) {
             let (candidates, hosts): (_, &[Host]) = match &mut route {
                 Some(route) => (&mut route.candidates, &route.hosts),
@@ -250,9 +250,9 @@ impl World {
 
     /// A server is about to run a task; true when it sends it back instead.
     #[inline(never)]
-    pub(in crate::world) fn declines(&mut self, id: ServerId, item: &Item, sink: &mut AnySink<'_>) -> bool {
+    pub(in crate::world) fn try_decline(&mut self, id: ServerId, item: &Item, sink: &mut AnySink<'_>) -> bool {
         // What the queue compared belongs to the start, not to the events of a drop.
-        let (node, task, compared) = (id.node, item.task, std::mem::take(&mut self.why));
+        let (node, task, compared) = (id.node, item.task, std::mem::take(&mut self.candidates));
         if self.is_elastic() && self.dropped(task).is_none() {
             match self.read_shard(node, task, sink) {
                 Read::Served => {}
@@ -265,12 +265,12 @@ impl World {
         }
         if let Some(&attempt) = state!(self).attempts.get(&task).filter(|attempt| attempt.stage == Stage::Open)
             && self.dropped(task).is_none()
-            && let Err(refusal) = self.examine(id, item, &attempt)
+            && let Err(refusal) = self.check_attempt(id, item, &attempt)
         {
             self.drop_task(Site::Worker(node), task, refusal, attempt.cause, sink);
         }
         let Some((_, cause)) = self.dropped(task) else {
-            self.why = compared;
+            self.candidates = compared;
             return false;
         };
         self.send_back(id, item, Stopped::Dropped, cause, sink);
@@ -278,14 +278,14 @@ impl World {
     }
 
     /// Whether an attempt may run, and what is going to become of it.
-    fn examine(&mut self, id: ServerId, item: &Item, attempt: &Attempt) -> Result<(), (Failure, Option<u8>)> {
+    fn check_attempt(&mut self, id: ServerId, item: &Item, attempt: &Attempt) -> Result<(), (Failure, Option<u8>)> {
         if self.now >= attempt.deadline {
             return Err((Failure::Deadline, None));
         }
         let node = id.node;
         // Workers and containers are both numbered from 0, so their queues take turns.
         let number = self.replica_at(id).map_or(2 * node.index(), |replica| 2 * replica.container.index() + 1);
-        let (queue, behind, since) = match self.active_policies.is_late() {
+        let (queue, behind, since) = match self.active_policies.is_late_binding() {
             true => (0, self.dispatcher().central.len(), item.arrival),
             false => (number, self.workers[id].queue.len(), item.queued),
         };
@@ -312,7 +312,7 @@ impl World {
         if Draw::Poison.of(attempt.key, 0).unit() < spec.poison {
             // Half way through: a crash at once could repeat without the clock moving.
             let after = Duration(self.workers[id].time_for(item.left.get()).0.div_ceil(2));
-            self.defer(after, self.about(node, Input::Crash), attempt.cause);
+            self.defer(after, self.worker_action(node, Input::Crash), attempt.cause);
         }
         self.pending.cancel(attempt.expiry);
         let expiry = self.set_timer_at(attempt.deadline, Timer::Expire(node, item.task));
@@ -353,7 +353,7 @@ impl World {
         if awaited && matches!(failure, None | Some(Failure::Error)) {
             self.signal_answer(task, failure.is_none(), cause, sink);
         }
-        state!(self).marks.remove(&task);
+        state!(self).flags.remove(&task);
     }
 
     /// The leader has rejected a task, and says so if a client waits for it.

@@ -12,28 +12,28 @@ use switchyard_trace::trace::{AnySink, EventKind, Site};
 impl World {
     /// A task came to a server: the next boost of its queue will touch it.
     #[cfg_attr(any(not(target_arch = "wasm32"), fast_wasm), inline(always))]
-    pub(in crate::world) fn expect_boost(&mut self, id: ServerId) {
+    pub(in crate::world) fn schedule_boost(&mut self, id: ServerId) {
         let server = &mut self.workers[id];
-        if server.boost == TimerId::NONE
+        if server.boost_timer == TimerId::NONE
             && server.has_tasks()
             && let Some(at) = server.queue.next_boost(self.now)
         {
-            server.boost = self.pending.set(at, Rank::Boost, Timer::Boost(id));
+            server.boost_timer = self.pending.set(at, Rank::Boost, Timer::Boost(id));
         }
     }
 
     /// A task left a server: when it was the last, its boost is cancelled.
     #[cfg_attr(any(not(target_arch = "wasm32"), fast_wasm), inline(always))]
-    pub(in crate::world) fn forget_boost(&mut self, id: ServerId) {
+    pub(in crate::world) fn cancel_boost(&mut self, id: ServerId) {
         let server = &mut self.workers[id];
-        if server.boost != TimerId::NONE && !server.has_tasks() {
-            self.pending.cancel(std::mem::replace(&mut server.boost, TimerId::NONE));
+        if server.boost_timer != TimerId::NONE && !server.has_tasks() {
+            self.pending.cancel(std::mem::replace(&mut server.boost_timer, TimerId::NONE));
         }
     }
 
     /// A task is done: when it was the last, the central queue's boost is cancelled.
     #[cfg_attr(any(not(target_arch = "wasm32"), fast_wasm), inline(always))]
-    pub(in crate::world) fn forget_central_boost(&mut self, control: ReplicaId) {
+    pub(in crate::world) fn cancel_central_boost(&mut self, control: ReplicaId) {
         let node = &mut self.controls[control.index()];
         if node.dispatcher.boost != TimerId::NONE && node.ledger.open().next().is_none() {
             self.pending.cancel(std::mem::replace(&mut node.dispatcher.boost, TimerId::NONE));
@@ -42,7 +42,7 @@ impl World {
 
     #[inline(never)]
     pub(in crate::world) fn on_boost(&mut self, id: ServerId, sink: &mut AnySink<'_>) {
-        self.workers[id].boost = TimerId::NONE;
+        self.workers[id].boost_timer = TimerId::NONE;
         if !self.workers[id].has_tasks() {
             return;
         }
@@ -58,13 +58,13 @@ impl World {
         }
         self.resume_server(id);
         self.emit(sink, Site::Worker(id.node), None, EventKind::QueueBoosted);
-        self.must_schedule(id.node);
-        self.expect_boost(id);
+        self.request_scheduling(id.node);
+        self.schedule_boost(id);
     }
 
     /// A task came to the central queue: its next boost will touch it.
     #[inline]
-    pub(in crate::world) fn expect_central_boost(&mut self, control: ReplicaId) {
+    pub(in crate::world) fn schedule_central_boost(&mut self, control: ReplicaId) {
         let dispatcher = &mut self.controls[control.index()].dispatcher;
         if dispatcher.boost == TimerId::NONE
             && let Some(at) = dispatcher.central.next_boost(self.now)
@@ -87,7 +87,7 @@ impl World {
             let Some(mut item) = self.item(control, task) else { continue };
             let dispatcher = &mut self.controls[control.index()].dispatcher;
             dispatcher.central.boosted(&mut item);
-            if let Some(given) = dispatcher.given.iter_mut().find(|given| given.item.task == task) {
+            if let Some(given) = dispatcher.dispatched.iter_mut().find(|given| given.item.task == task) {
                 given.item.mark = item.mark;
             }
             if let Some(task) = self.tasks.get_mut(task) {
@@ -97,6 +97,6 @@ impl World {
         let well = self.controls[control.index()].replica.as_ref().is_none_or(|replica| replica.is_healthy());
         self.controls[control.index()].dispatcher.undecided |= well;
         self.emit(sink, Site::Control(control), None, EventKind::QueueBoosted);
-        self.expect_central_boost(control);
+        self.schedule_central_boost(control);
     }
 }

@@ -32,7 +32,7 @@ impl Dispatcher {
             weight: worker.weight,
             active: 0,
             backlog: Duration::ZERO,
-            speed: worker.nominal.0,
+            speed: worker.nominal_speed.0,
             price: (worker.price * 1_000.0 + 0.5) as u64,
             region: worker.region,
             capacity: worker.own.capacity,
@@ -87,9 +87,9 @@ impl World {
         member.suspected = false;
         dispatcher.nodes[node.index()].up = accepts;
         dispatcher.may_have_capacity();
-        self.forget_evictions(node);
+        self.cancel_evictions(node);
         self.recall_orphans(control, node, cause, sink);
-        self.call_back(control, node, cause, sink);
+        self.recall_containers(control, node, cause, sink);
         self.watch(control, node);
     }
 
@@ -192,13 +192,13 @@ impl World {
         let members = &self.controls[control.index()].dispatcher.members;
         match boot > 1 && members.len() > node.index() {
             true => {
-                self.forget_evictions(node);
+                self.cancel_evictions(node);
                 self.requeue_all(control, node, RequeueReason::NodeRestarted, cause, sink);
                 self.displace_all(control, node, Displaced::NodeRestarted, cause, sink);
             }
             false => {
                 self.add_node(control, node);
-                self.must_orchestrate(control, cause);
+                self.request_orchestration(control, cause);
             }
         }
     }

@@ -49,7 +49,7 @@ pub(in crate::world) struct Dispatcher {
     /// Tasks that no node can be chosen for now, with early binding.
     pub parked: VecDeque<TaskId>,
     /// What is given out, kept with late binding for disciplines that look at it.
-    pub given: Vec<Held>,
+    pub dispatched: Vec<Held>,
     /// Those of them that are recalled.
     pub recalled: Vec<TaskId>,
     /// True from a recall for the head of the central queue until the next task is given out.
@@ -96,7 +96,7 @@ impl Clone for Dispatcher {
             routed: self.routed.clone(),
             members: self.members.clone(),
             parked: self.parked.clone(),
-            given: self.given.clone(),
+            dispatched: self.dispatched.clone(),
             recalled: self.recalled.clone(),
             has_preempted: self.has_preempted,
             awaits_record: self.awaits_record,
@@ -125,7 +125,7 @@ impl Dispatcher {
             routed: Routed::default(),
             members: Vec::new(),
             parked: VecDeque::new(),
-            given: Vec::new(),
+            dispatched: Vec::new(),
             recalled: Vec::new(),
             has_preempted: false,
             awaits_record: false,
@@ -149,7 +149,7 @@ impl Dispatcher {
     /// Puts another queue discipline in force: everything that waits moves over in the order in which it came.
     pub fn set_queue(&mut self, policy: &QueuePolicy, chance: Rng, now: Time) {
         if self.late {
-            move_over(&mut self.central, build_queue(policy, chance), now);
+            move_queue(&mut self.central, build_queue(policy, chance), now);
             self.may_have_capacity();
         }
     }
@@ -204,7 +204,7 @@ impl Dispatcher {
             speed: state.speed,
         };
         let machines: Vec<_> = self.nodes.iter().map(machine).collect();
-        self.central.watch(now, &Cluster { machines: &machines, held: &self.given });
+        self.central.watch(now, &Cluster { machines: &machines, held: &self.dispatched });
     }
 
     /// Narrows the choice to the node that the central queue wants its first task on, if it names one.
@@ -234,7 +234,7 @@ impl Dispatcher {
             state.free.take(&need);
             if self.tracks_dispatched() {
                 let item = Item { attempt: item.attempt + 1, ..*item };
-                self.given.push(Held { item, node, since: now });
+                self.dispatched.push(Held { item, node, since: now });
             }
         }
         need
@@ -251,10 +251,10 @@ impl World {
         cause: Option<Seq>,
         sink: &mut AnySink<'_>,
     ) {
-        if self.resilience.is_some() && self.rejects_dropped(control, task, sink) {
+        if self.resilience.is_some() && self.reject_if_dropped(control, task, sink) {
             return;
         }
-        if !self.depend.is_empty() && self.hold_back(control, task, cause, sink) {
+        if !self.dependencies.is_empty() && self.hold_back(control, task, cause, sink) {
             return;
         }
         self.dispatch_ready(control, task, cause, sink);
@@ -291,16 +291,16 @@ impl World {
         cause: Option<Seq>,
         sink: &mut AnySink<'_>,
     ) {
-        if self.resilience.is_some() && self.rejects_dropped(control, task, sink) {
+        if self.resilience.is_some() && self.reject_if_dropped(control, task, sink) {
             return;
         }
         // A new leader finds it as the one before had it, but for a rejection that was not recorded yet.
-        if !self.depend.is_empty()
-            && (self.rejects_dependent(control, task, cause, sink) || self.waits_for(control, task) > 0)
+        if !self.dependencies.is_empty()
+            && (self.reject_if_doomed(control, task, cause, sink) || self.unmet_dependencies(control, task) > 0)
         {
             return;
         }
-        if !self.active_policies.is_late() {
+        if !self.active_policies.is_late_binding() {
             return self.bind(control, task, cause, sink);
         }
         if self.is_member(task) {
@@ -338,7 +338,7 @@ impl World {
         let dispatcher = &mut self.controls[control.index()].dispatcher;
         dispatcher.central.enqueue(self.now, item, reason);
         dispatcher.undecided = true;
-        self.expect_central_boost(control);
+        self.schedule_central_boost(control);
         let dispatcher = &self.controls[control.index()].dispatcher;
         if sink.on {
             let length = dispatcher.central.len() as u32;
@@ -422,7 +422,7 @@ impl World {
             rng: rng.of(set, item.left.class()),
             distance: &|a, b| setup.distance(a, b),
             kilometres: &|a, b| setup.kilometres(a, b),
-            why: if sink.on { Some(&mut self.why) } else { None },
+            why: if sink.on { Some(&mut self.candidates) } else { None },
         };
         let canary = self.resilience.as_mut().and_then(|state| state.canary_for(item.task, setup.seed));
         let is_canary = canary.is_some();
@@ -442,12 +442,12 @@ impl World {
         let Some(picked) = picked else { return };
         let node = route.map_or(picked, |route| self.follow_route(control, item, route, picked));
         let rule = Rule::Balance(place as u8);
-        self.settle(control, item, node, rule, cause, sink);
+        self.propose_assignment(control, item, node, rule, cause, sink);
     }
 
     /// A node was chosen for a task: reserves the place, and has the choice recorded.
     #[inline]
-    pub(in crate::world) fn settle(
+    pub(in crate::world) fn propose_assignment(
         &mut self,
         control: ReplicaId,
         item: &Item,
@@ -458,7 +458,7 @@ impl World {
     ) {
         let held = self.controls[control.index()].dispatcher.reserve(item, node, self.now);
         let Some(task) = self.tasks.get_mut(item.task) else { return };
-        (task.given, task.dispatched_at, task.held) = (item.remaining, self.now, held);
+        (task.backlog_work, task.dispatched_at, task.held) = (item.remaining, self.now, held);
         (task.mark, task.unspent) = (item.mark, item.unspent);
         let mut proposal_contexts = ProposalContext::of(cause);
         if sink.on {
@@ -472,13 +472,13 @@ impl World {
         // As a proposal that is recorded at once, but the task is at hand already.
         let outcome = self.controls[control.index()].ledger.apply(&command);
         let Outcome::Applied { attempt } = outcome else { return };
-        let cause = self.note(control, &command, outcome, proposal_contexts, sink);
-        self.order(control, Item { attempt, ..*item }, node, cause, sink);
+        let cause = self.note_command(control, &command, outcome, proposal_contexts, sink);
+        self.send_order(control, Item { attempt, ..*item }, node, cause, sink);
     }
 
     /// It is recorded that a task is given to a node: gives the order.
     #[inline]
-    pub(in crate::world) fn give(
+    pub(in crate::world) fn follow_assignment(
         &mut self,
         control: ReplicaId,
         task: TaskId,
@@ -492,11 +492,11 @@ impl World {
         let dispatcher = &mut self.controls[control.index()].dispatcher;
         dispatcher.undecided |= std::mem::take(&mut dispatcher.awaits_record);
         let item = if self.batch.is_some() { self.resumed(item) } else { item };
-        self.order(control, item, node, cause, sink);
+        self.send_order(control, item, node, cause, sink);
     }
 
     #[cfg_attr(any(not(target_arch = "wasm32"), fast_wasm), inline(always))]
-    fn order(&mut self, control: ReplicaId, item: Item, node: NodeId, cause: Option<Seq>, sink: &mut AnySink<'_>) {
+    fn send_order(&mut self, control: ReplicaId, item: Item, node: NodeId, cause: Option<Seq>, sink: &mut AnySink<'_>) {
         let term = self.serving_term(control);
         self.send(Site::Control(control), Site::Worker(node), Body::Order { term, item }, cause, sink);
     }
@@ -504,18 +504,18 @@ impl World {
     /// Completes what the balancer noted: marks the chosen node, which comes first, then the bound of a search, and adds
     /// the nodes that were ruled out. Returns how many nodes there were.
     fn explain_nodes(&mut self, control: ReplicaId, chosen: NodeId, demand: &Resources) -> u32 {
-        let searched = self.why.first().is_some_and(|first| first.who == CandidateId::Bound);
-        let bound = searched.then(|| self.why.remove(0));
+        let searched = self.candidates.first().is_some_and(|first| first.who == CandidateId::Bound);
+        let bound = searched.then(|| self.candidates.remove(0));
         let is_chosen = |candidate: &Candidate| candidate.who == CandidateId::Node(chosen);
-        match self.why.iter().position(is_chosen) {
-            Some(place) => self.why.swap(0, place),
-            None => self.why.insert(0, Candidate::node(chosen, 0)),
+        match self.candidates.iter().position(is_chosen) {
+            Some(place) => self.candidates.swap(0, place),
+            None => self.candidates.insert(0, Candidate::node(chosen, 0)),
         }
-        self.why[0].verdict = Verdict::Chosen;
+        self.candidates[0].verdict = Verdict::Chosen;
         if let Some(bound) = bound {
-            self.why.insert(1, bound);
+            self.candidates.insert(1, bound);
         }
-        self.why.truncate(CANDIDATES);
+        self.candidates.truncate(CANDIDATES);
         let [present, ruled_out] = self.controls[control.index()].dispatcher.nodes.census();
         if ruled_out > 0 {
             self.explain_ruled_out(control, ruled_out, demand);
@@ -528,7 +528,7 @@ impl World {
         let dispatcher = &self.controls[control.index()].dispatcher;
         let nodes =
             dispatcher.nodes.iter().zip(&dispatcher.members).filter(|(node, _)| !node.eligible && !node.removed);
-        for (node, member) in nodes.take(ruled_out.min(CANDIDATES - self.why.len())) {
+        for (node, member) in nodes.take(ruled_out.min(CANDIDATES - self.candidates.len())) {
             let verdict = match () {
                 () if member.suspected => Verdict::Down,
                 () if !node.capacity.fits(demand) => Verdict::TooSmall,
@@ -539,13 +539,13 @@ impl World {
                 }
                 () => Verdict::NoRoom,
             };
-            self.why.push(Candidate { verdict, ..Candidate::node(node.id, i64::from(node.active)) });
+            self.candidates.push(Candidate { verdict, ..Candidate::node(node.id, i64::from(node.active)) });
         }
     }
 
     /// How long ago a task was given to its node, as far as the dispatcher knows.
     #[cfg_attr(any(not(target_arch = "wasm32"), fast_wasm), inline(always))]
-    pub(in crate::world) fn response(&self, task: TaskId) -> Option<Duration> {
+    pub(in crate::world) fn response_time(&self, task: TaskId) -> Option<Duration> {
         self.tasks.get(task).map(|task| self.now.since(task.dispatched_at))
     }
 
@@ -558,7 +558,7 @@ impl World {
         task: TaskId,
         response: Option<Duration>,
     ) {
-        let Some((given, held)) = self.tasks.get(task).map(|task| (task.given, task.held)) else { return };
+        let Some((given, held)) = self.tasks.get(task).map(|task| (task.backlog_work, task.held)) else { return };
         let dispatcher = &mut self.controls[control.index()].dispatcher;
         let state = dispatcher.nodes.load(node);
         state.active -= 1;
@@ -573,8 +573,8 @@ impl World {
             dispatcher.routed.release(task);
         }
         dispatcher.balancer.of(set).finished(self.now, candidate, task, response);
-        while let Some(place) = dispatcher.given.iter().position(|given| given.item.task == task) {
-            dispatcher.given.remove(place);
+        while let Some(place) = dispatcher.dispatched.iter().position(|given| given.item.task == task) {
+            dispatcher.dispatched.remove(place);
             dispatcher.recalled.retain(|recalled| *recalled != task);
         }
         dispatcher.may_have_capacity();
@@ -597,7 +597,7 @@ impl World {
                 self.bind(control, task, None, sink);
             }
         }
-        if !self.active_policies.is_late() {
+        if !self.active_policies.is_late_binding() {
             return;
         }
         match self.controls[place].dispatcher.placer.defers() {
@@ -634,7 +634,7 @@ impl World {
             let Some(head) = dispatcher.central.peek(now) else { return self.reclaim(control, sink) };
             let demand = head.demand;
             if !dispatcher.mark_eligible(&demand) {
-                return self.make_room(control, sink);
+                return self.preempt_for_head(control, sink);
             }
             dispatcher.narrow();
             let Some(item) = dispatcher.central.dequeue(now) else { return };
@@ -643,10 +643,10 @@ impl World {
     }
 
     /// A new leader finds a task given out: it keeps its place on its node.
-    pub(in crate::world) fn keep(&mut self, control: ReplicaId, task: TaskId, node: NodeId) {
+    pub(in crate::world) fn restore_assignment(&mut self, control: ReplicaId, task: TaskId, node: NodeId) {
         let Some(item) = self.item(control, task) else { return };
         let host = (node, self.tasks.get(task).and_then(|task| task.container));
-        if !self.active_policies.is_late()
+        if !self.active_policies.is_late_binding()
             && let Some(route) = self.route_for(control, &item)
             && let Some(index) = route.hosts.iter().position(|other| *other == host)
         {
@@ -661,7 +661,7 @@ impl World {
         }
         let held = dispatcher.reserve(&before, node, self.now);
         if let Some(task) = self.tasks.get_mut(task) {
-            (task.given, task.dispatched_at, task.held) = (item.remaining, self.now, held);
+            (task.backlog_work, task.dispatched_at, task.held) = (item.remaining, self.now, held);
         }
         if self.batch.is_some() {
             self.record_member(control, task, node, held);
@@ -697,7 +697,7 @@ pub(in crate::world) fn capacity(spec: &switchyard_scenario::NodeSpec) -> Resour
 }
 
 /// Moves everything that waits into another queue, in the order in which it came.
-pub(in crate::world) fn move_over(from: &mut Box<dyn QueueDiscipline>, to: Box<dyn QueueDiscipline>, now: Time) {
+pub(in crate::world) fn move_queue(from: &mut Box<dyn QueueDiscipline>, to: Box<dyn QueueDiscipline>, now: Time) {
     let mut items: Vec<Item> = Vec::with_capacity(from.len());
     from.for_each(&mut |item| items.push(*item));
     sort_by_key(&mut items, |item| (item.queued.0, item.task.0));

@@ -12,14 +12,14 @@ use switchyard_algorithms::kube::{self, Filter, Funnel, Outcome, Profile, Schedu
 use switchyard_base::ids::{NodeId, Resources, Seq, TaskId};
 
 /// The most decisions that are kept.
-const KEPT: usize = 1_000;
+const DECISIONS_MAX: usize = 1_000;
 
 /// The most nodes of all decisions that are kept, taken together: of large clusters, fewer decisions are.
-const NODES: usize = 200_000;
+const NODES_MAX: usize = 200_000;
 
 /// A decision, with what it takes to explain it.
 #[derive(Clone, Debug)]
-pub(in crate::world) enum Attempt {
+pub(in crate::world) enum Decision {
     /// One of a round of placements of containers.
     Container { round: Arc<Round>, attempt: u32 },
     /// A task, and the nodes as they were.
@@ -46,27 +46,27 @@ pub(in crate::world) struct NodeSnapshot {
 /// The last decisions, oldest first.
 #[derive(Clone, Debug, Default)]
 pub(in crate::world) struct Funnels {
-    kept: VecDeque<(Seq, Attempt)>,
+    kept: VecDeque<(Seq, Decision)>,
     nodes: usize,
 }
 
 impl Funnels {
-    pub fn keep(&mut self, seq: Seq, attempt: Attempt) {
+    pub fn keep(&mut self, seq: Seq, attempt: Decision) {
         self.nodes += attempt.nodes();
         self.kept.push_back((seq, attempt));
-        while self.kept.len() > KEPT || self.nodes > NODES && self.kept.len() > 1 {
+        while self.kept.len() > DECISIONS_MAX || self.nodes > NODES_MAX && self.kept.len() > 1 {
             let Some((_, attempt)) = self.kept.pop_front() else { return };
             self.nodes -= attempt.nodes();
         }
     }
 
-    fn get(&self, seq: Seq) -> Option<&Attempt> {
+    fn get(&self, seq: Seq) -> Option<&Decision> {
         let place = self.kept.binary_search_by_key(&seq, |(seq, _)| *seq).ok()?;
         Some(&self.kept[place].1)
     }
 }
 
-impl Attempt {
+impl Decision {
     fn nodes(&self) -> usize {
         match self {
             Self::Container { round, .. } => round.nodes().len(),
@@ -80,10 +80,10 @@ impl World {
     /// `None` for other events, for those ahead, and for all but the last 1,000 (of more than 200 nodes fewer).
     pub fn funnel(&self, seq: Seq) -> Option<FunnelView> {
         match self.funnels.get(seq)? {
-            Attempt::Container { round, attempt } => {
+            Decision::Container { round, attempt } => {
                 Some(view(seq, round.funnel(*attempt)?, round.nodes(), round.profile()))
             }
-            Attempt::Task(moment) => {
+            Decision::Task(moment) => {
                 let nodes: Vec<NodeId> = moment.nodes.iter().map(|seen| seen.node).collect();
                 Some(view(seq, self.replay(moment)?, &nodes, &moment.profile))
             }
@@ -93,7 +93,7 @@ impl World {
     /// What the kube-scheduler's rules would make of a task that waits in the central queue, were they to place it now;
     /// `None` when it waits for something else, and under rules that do not say.
     pub fn prospect(&self, task: TaskId) -> Option<FunnelView> {
-        let moment = self.question(task)?;
+        let moment = self.placement_snapshot(task)?;
         let nodes: Vec<NodeId> = moment.nodes.iter().map(|seen| seen.node).collect();
         Some(view(self.next_seq(), self.replay(&moment)?, &nodes, &moment.profile))
     }

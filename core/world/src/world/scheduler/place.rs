@@ -4,7 +4,7 @@
 use crate::world::World;
 use crate::world::clients::keys::KeyTable;
 use crate::world::clients::source::Tasks;
-use crate::world::scheduler::explain::{Attempt, NodeSnapshot, PlacementSnapshot};
+use crate::world::scheduler::explain::{Decision, NodeSnapshot, PlacementSnapshot};
 use crate::world::setup::Setup;
 use std::sync::Arc;
 use switchyard_base::ids::{ReplicaId, TaskId};
@@ -39,11 +39,11 @@ impl World {
             if let Some(node) = self.controls[control.index()].dispatcher.central.place() {
                 let dispatcher = &mut self.controls[control.index()].dispatcher;
                 if !dispatcher.mark_eligible(&waiting[0].demand) {
-                    return self.make_room(control, sink);
+                    return self.preempt_for_head(control, sink);
                 }
                 let Some(item) = dispatcher.central.dequeue(self.now) else { return };
                 let rule = Rule::Queue(self.active_policies.policies.queue.index() as u8);
-                self.settle(control, &item, node, rule, None, sink);
+                self.propose_assignment(control, &item, node, rule, None, sink);
                 continue;
             }
             let setup = &self.setup;
@@ -55,22 +55,22 @@ impl World {
                 rng: &mut dispatcher.rng.common,
                 distance: &|a, b| setup.distance(a, b),
                 kilometres: &|a, b| setup.kilometres(a, b),
-                why: if sink.on { Some(&mut self.why) } else { None },
+                why: if sink.on { Some(&mut self.candidates) } else { None },
             };
             if self.active_policies.policies.place.script().is_some() {
                 dispatcher.placer.show(&waiting[0]);
             }
             let profile = if sink.on { dispatcher.placer.profile() } else { None };
             let Some(placement) = dispatcher.placer.place(&mut cx, &requests, &dispatcher.nodes) else {
-                self.why.clear();
-                return self.make_room(control, sink);
+                self.candidates.clear();
+                return self.preempt_for_head(control, sink);
             };
             let chosen = waiting[placement.task].task;
             // `first_waiting` puts the head of the queue first.
             if let Some(profile) = profile {
                 let demand = requests[placement.task].demand;
-                let moment = PlacementSnapshot { profile, demand, nodes: seen(&dispatcher.nodes) };
-                self.attempt = Some(Attempt::Task(Arc::new(moment)));
+                let moment = PlacementSnapshot { profile, demand, nodes: node_snapshots(&dispatcher.nodes) };
+                self.decision = Some(Decision::Task(Arc::new(moment)));
             }
             let item = match placement.task {
                 0 => dispatcher.central.dequeue(self.now),
@@ -81,12 +81,12 @@ impl World {
             dispatcher.mark_eligible(&item.demand);
             dispatcher.has_preempted = false;
             let rule = Rule::Place(self.active_policies.policies.place.index() as u8);
-            self.settle(control, &item, placement.node, rule, None, sink);
+            self.propose_assignment(control, &item, placement.node, rule, None, sink);
         }
     }
 
     /// What a rule that can say why would make of a task that waits in the central queue, were it to place that now.
-    pub(in crate::world) fn question(&self, task: TaskId) -> Option<PlacementSnapshot> {
+    pub(in crate::world) fn placement_snapshot(&self, task: TaskId) -> Option<PlacementSnapshot> {
         let dispatcher = self.dispatcher();
         let profile = dispatcher.placer.profile()?;
         let mut demand = None;
@@ -95,7 +95,7 @@ impl World {
                 demand = Some(item.demand);
             }
         });
-        Some(PlacementSnapshot { profile, demand: demand?, nodes: seen(&dispatcher.nodes) })
+        Some(PlacementSnapshot { profile, demand: demand?, nodes: node_snapshots(&dispatcher.nodes) })
     }
 
     /// The first that wait in the central queue, as many as the placement rule looks at.
@@ -126,7 +126,7 @@ impl World {
 }
 
 /// The nodes as the dispatcher knows them.
-fn seen(nodes: &[NodeState]) -> Vec<NodeSnapshot> {
+fn node_snapshots(nodes: &[NodeState]) -> Vec<NodeSnapshot> {
     let there = nodes.iter().filter(|state| !state.removed);
     there.map(|&NodeState { id: node, capacity, free, up, .. }| NodeSnapshot { node, capacity, free, up }).collect()
 }

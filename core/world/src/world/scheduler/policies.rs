@@ -5,7 +5,7 @@
 
 use crate::ledger::Command;
 use crate::world::World;
-use crate::world::scheduler::dispatch::move_over;
+use crate::world::scheduler::dispatch::move_queue;
 use crate::world::workers::server::ServerId;
 use switchyard_base::clock::Duration;
 use switchyard_base::ids::{NodeId, ReplicaId, Seq};
@@ -50,7 +50,7 @@ impl ActivePolicies {
     }
 
     #[inline]
-    pub fn is_late(&self) -> bool {
+    pub fn is_late_binding(&self) -> bool {
         self.policies.binding == Binding::Late
     }
 
@@ -106,7 +106,7 @@ impl World {
         boot: u32,
         stream: usize,
     ) -> Box<dyn QueueDiscipline> {
-        if self.active_policies.is_late() {
+        if self.active_policies.is_late_binding() {
             return QueuePolicy::new("fcfs").expect("the table has fcfs").build();
         }
         // A replica that is alone on its node draws what the node would.
@@ -123,7 +123,7 @@ impl World {
         let family = choice.family();
         let number = self.choices.len() as u16;
         self.choices.push(choice);
-        self.operate(Command::SetPolicy { family, choice: number }, None, sink);
+        self.propose_for_input(Command::SetPolicy { family, choice: number }, None, sink);
     }
 
     /// It is recorded that another policy is in force: the workers are told.
@@ -164,18 +164,18 @@ impl World {
         let servers: Vec<_> = (0..self.workers.len() as u16).flat_map(|node| self.server_ids(NodeId(node))).collect();
         for id in servers {
             if shares != shared {
-                self.vacate(id, rule, sink);
+                self.preempt_all(id, rule, sink);
                 self.workers[id].set_sharing(shares, self.now);
             }
-            if !self.active_policies.is_late() {
+            if !self.active_policies.is_late_binding() {
                 let queue = self.local_queue(id, self.workers[id.node.index()].boot, stream);
-                move_over(&mut self.workers[id].queue, queue, self.now);
+                move_queue(&mut self.workers[id].queue, queue, self.now);
                 self.workers[id].forget_marks();
-                self.pending.cancel(std::mem::replace(&mut self.workers[id].boost, TimerId::NONE));
-                self.expect_boost(id);
+                self.pending.cancel(std::mem::replace(&mut self.workers[id].boost_timer, TimerId::NONE));
+                self.schedule_boost(id);
             }
-            self.new_slices(id);
-            self.must_schedule(id.node);
+            self.restart_slices(id);
+            self.request_scheduling(id.node);
         }
     }
 
@@ -191,7 +191,7 @@ impl World {
                 let chance = Rng::stream(self.setup.seed, &name);
                 self.pending.cancel(std::mem::replace(&mut dispatcher.boost, TimerId::NONE));
                 dispatcher.set_queue(policy, chance, self.now);
-                self.expect_central_boost(control);
+                self.schedule_central_boost(control);
             }
             Some(Choice::Predict(policy)) => dispatcher.predictor = policy.build(),
             None => {}
@@ -204,7 +204,7 @@ impl World {
     /// What rules the tasks that run on a server: its own queue, or with late binding the discipline in force.
     #[inline]
     pub(in crate::world) fn discipline_of(&self, id: ServerId) -> &dyn QueueDiscipline {
-        match self.active_policies.is_late() {
+        match self.active_policies.is_late_binding() {
             true => &*self.active_policies.discipline,
             false => &*self.workers[id].queue,
         }

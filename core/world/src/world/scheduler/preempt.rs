@@ -13,14 +13,14 @@ use switchyard_trace::trace::{AnySink, Site};
 
 impl World {
     /// Recalls running tasks that the head of the central queue goes before, unless some are being recalled already.
-    pub(in crate::world) fn make_room(&mut self, control: ReplicaId, sink: &mut AnySink<'_>) {
+    pub(in crate::world) fn preempt_for_head(&mut self, control: ReplicaId, sink: &mut AnySink<'_>) {
         let dispatcher = &mut self.controls[control.index()].dispatcher;
-        if !dispatcher.central.preemptive() || dispatcher.given.is_empty() || !dispatcher.recalled.is_empty() {
+        if !dispatcher.central.preemptive() || dispatcher.dispatched.is_empty() || !dispatcher.recalled.is_empty() {
             return;
         }
         let Some(head) = dispatcher.central.peek(self.now).copied() else { return };
         let victims = dispatcher.victims(&head, self.now);
-        let victims: Vec<_> = victims.iter().map(|place| dispatcher.given[*place]).collect();
+        let victims: Vec<_> = victims.iter().map(|place| dispatcher.dispatched[*place]).collect();
         dispatcher.has_preempted |= !victims.is_empty();
         self.recall_all(control, &victims, sink);
     }
@@ -28,7 +28,7 @@ impl World {
     /// Recalls the running tasks whose room the central queue claims for a tenant, each once.
     #[inline]
     pub(in crate::world) fn reclaim(&mut self, control: ReplicaId, sink: &mut AnySink<'_>) {
-        if !self.controls[control.index()].dispatcher.given.is_empty() {
+        if !self.controls[control.index()].dispatcher.dispatched.is_empty() {
             self.recall_reclaimed(control, sink);
         }
     }
@@ -95,23 +95,28 @@ impl Dispatcher {
     /// The tasks to recall so that `head` fits on one node: those with the largest keys, on the node where the
     /// smallest key among them is the largest.
     fn victims(&self, head: &Item, now: Time) -> Vec<usize> {
-        let Self { central, given, nodes, .. } = self;
-        let key = |given: &Held| {
-            let speed = u64::from(nodes[given.node.index()].speed);
-            let done = Duration(now.since(given.since).0 * speed / 1_000);
-            let item = Item { remaining: given.item.remaining.saturating_sub(done), queued: given.since, ..given.item };
+        let Self { central, dispatched, nodes, .. } = self;
+        let key = |dispatched: &Held| {
+            let speed = u64::from(nodes[dispatched.node.index()].speed);
+            let done = Duration(now.since(dispatched.since).0 * speed / 1_000);
+            let item = Item {
+                remaining: dispatched.item.remaining.saturating_sub(done),
+                queued: dispatched.since,
+                ..dispatched.item
+            };
             (central.key(now, &item), item.arrival, item.task)
         };
         let head_key = central.key(now, head);
-        let mut running: Vec<_> = given.iter().enumerate().map(|(place, given)| (key(given), place)).collect();
+        let mut running: Vec<_> =
+            dispatched.iter().enumerate().map(|(place, dispatched)| (key(dispatched), place)).collect();
         running.retain(|((key, ..), _)| *key > head_key);
         let running = last_first(running);
         let mut best = None;
         for node in nodes.iter().filter(|node| node.up) {
             let mut free = node.free;
             let mut taken = Vec::new();
-            for (key, place) in running.iter().filter(|(_, place)| given[*place].node == node.id) {
-                free.give(&given[*place].item.demand);
+            for (key, place) in running.iter().filter(|(_, place)| dispatched[*place].node == node.id) {
+                free.give(&dispatched[*place].item.demand);
                 taken.push(*place);
                 if free.fits(&head.demand) {
                     if best.as_ref().is_none_or(|(other, _)| key > other) {
@@ -128,16 +133,16 @@ impl Dispatcher {
 impl World {
     /// A discipline that looks at running tasks was put in force while some run: what is left of them is counted anew.
     pub(in crate::world) fn track_dispatched(&mut self, control: ReplicaId) {
-        self.controls[control.index()].dispatcher.given.clear();
+        self.controls[control.index()].dispatcher.dispatched.clear();
         self.controls[control.index()].dispatcher.recalled.clear();
-        if !self.active_policies.is_late() || !self.controls[control.index()].dispatcher.tracks_dispatched() {
+        if !self.active_policies.is_late_binding() || !self.controls[control.index()].dispatcher.tracks_dispatched() {
             return;
         }
         for node in (0..self.workers.len() as u16).map(NodeId) {
             let held = self.controls[control.index()].ledger.assigned_to(node);
             let held = held.filter_map(|(task, _)| self.item(control, task));
             let given: Vec<_> = held.map(|item| Held { item, node, since: self.now }).collect();
-            self.controls[control.index()].dispatcher.given.extend(given);
+            self.controls[control.index()].dispatcher.dispatched.extend(given);
         }
     }
 }

@@ -178,7 +178,7 @@ impl World {
             suitable.clear();
         }
         let tier = if tier.len() < self.workers.len() { tier.to_vec() } else { Vec::new() };
-        let set = self.number_of(CandidateSet { service: endpoints.map(|it| it.service), tier, suitable });
+        let set = self.intern_candidate_set(CandidateSet { service: endpoints.map(|it| it.service), tier, suitable });
         Some(Box::new(Route { set, candidates, hosts, is_open }))
     }
 
@@ -193,11 +193,11 @@ impl World {
         (nodes, dispatcher.nodes.iter().map(|node| (node.id, None)).collect())
     }
 
-    fn number_of(&mut self, set: CandidateSet) -> usize {
+    fn intern_candidate_set(&mut self, set: CandidateSet) -> usize {
         match self.candidate_sets.iter().position(|known| *known == set) {
             Some(number) => number,
             None if self.candidate_sets.len() >= SETS_MAX && !set.suitable.is_empty() => {
-                self.number_of(CandidateSet { suitable: Vec::new(), ..set })
+                self.intern_candidate_set(CandidateSet { suitable: Vec::new(), ..set })
             }
             None => {
                 self.candidate_sets.push(set);
@@ -228,7 +228,7 @@ impl World {
         if container.is_some() {
             let mut is_listed = vec![false; dispatcher.nodes.len()];
             is_listed[node.index()] = true;
-            self.why.retain_mut(|Candidate { who, .. }| {
+            self.candidates.retain_mut(|Candidate { who, .. }| {
                 let CandidateId::Node(id) = who else { return true };
                 let is_chosen = std::mem::replace(id, route.hosts[id.index()].0) == chosen;
                 is_chosen || is_listed.get_mut(id.index()).is_some_and(|listed| !std::mem::replace(listed, true))

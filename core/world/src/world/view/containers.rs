@@ -5,7 +5,7 @@ use crate::view::{ContainerStatus, ContainerTally, ContainerView, DependencyView
 use crate::world::World;
 use crate::world::containers::orchestrate::Census;
 use crate::world::faults::input::amounts;
-use crate::world::workers::agent::{Hosted, Phase};
+use crate::world::workers::agent::{HostedContainer, Phase};
 use switchyard_base::clock::Time;
 use switchyard_base::ids::{ContainerId, ServiceId};
 
@@ -20,7 +20,9 @@ impl World {
             let hosted = self.workers[node.index()].agent.hosted.iter();
             hosted.clone().find(|hosted| hosted.id == id && hosted.attempt == record.attempt)
         });
-        let waits = |hosted: &&Hosted| matches!(hosted.phase, Phase::Pulling | Phase::BackingOff | Phase::Ending(_));
+        let waits = |hosted: &&HostedContainer| {
+            matches!(hosted.phase, Phase::Pulling | Phase::BackingOff | Phase::Terminating(_))
+        };
         let orchestrator = &self.dispatcher().orchestrator;
         ContainerView {
             id,

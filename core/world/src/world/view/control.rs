@@ -20,11 +20,11 @@ impl World {
         let terms = (0..self.controls.len() as u8).map(|place| self.term_of(ReplicaId(place)).0);
         ControlTally {
             term: terms.max().unwrap_or(0),
-            offices: self.counts.offices,
+            offices: self.counts.leaderships,
             refused: self.counts.refused,
             stale_reads: self.counts.stale_reads,
-            broken: self.counts.broken,
-            leaderless_us: self.plane.as_ref().map_or(0, |_| self.now.0 - self.counts.led.until(self.now).0),
+            broken: self.counts.violations,
+            leaderless_us: self.plane.as_ref().map_or(0, |_| self.now.0 - self.counts.has_leader.until(self.now).0),
             entries: self.plane.as_ref().map_or(0, |plane| plane.observed.0),
         }
     }
@@ -64,8 +64,8 @@ impl World {
             unread: replica.inbox.len() as u32,
             unsynced: replica.unsynced(),
             disk_full: replica.disk.full,
-            disk_lies: replica.disk.lies(),
-            disk_owes: replica.disk.owes(),
+            disk_lies: replica.disk.unsynced_max(),
+            disk_owes: replica.disk.unsynced_count(),
             disk_forgot: replica.disk.forgotten,
             disk_corrupted: replica.disk.damaged.iter().map(|(index, _)| *index).collect(),
             disk_misread: replica.disk.misread,

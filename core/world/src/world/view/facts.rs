@@ -84,7 +84,7 @@ impl Facts for World {
         })
     }
 
-    fn figure(&self, name: &str) -> Option<f64> {
+    fn metric(&self, name: &str) -> Option<f64> {
         match name {
             "tally.completed" => Some(self.counts.completed as f64),
             "tally.arrived" => Some(self.counts.arrived as f64),
@@ -128,7 +128,7 @@ impl World {
             NodeState::Up => worker.is_healthy(),
             NodeState::Down => !worker.up && !worker.removed,
             NodeState::Paused => worker.up && worker.paused,
-            NodeState::Slow => worker.up && worker.speed < worker.nominal,
+            NodeState::Slow => worker.up && worker.speed < worker.nominal_speed,
             NodeState::Removed => worker.removed,
             NodeState::Suspected => record().down,
             NodeState::Draining => record().cordoned,

@@ -31,14 +31,14 @@ impl World {
             predict_policy: policy_view(&self.active_policies.policies.predict),
             classes: self.class_views(),
             control: self.control_views(),
-            broken: self.broken,
-            broken_at: self.broken_at,
+            broken: self.violation,
+            broken_at: self.violation_seq,
             gateway_leader: self.plane.as_ref().map(|plane| plane.gateway.leader),
             protocol: self.plane.as_ref().map(|plane| plane.protocol),
             control_tally: self.control_tally(),
             cuts: self.network.cuts().to_vec(),
-            central: Self::viewing(|| self.central_view()),
-            workers: Self::viewing(|| (0..self.workers.len()).map(|place| self.worker_view(place)).collect()),
+            central: Self::with_view_budget(|| self.central_view()),
+            workers: Self::with_view_budget(|| (0..self.workers.len()).map(|place| self.worker_view(place)).collect()),
             services: self.service_views(),
             containers: self.container_views(),
             container_tally: self.container_tally(),
@@ -68,7 +68,7 @@ impl World {
             rejected: counts.rejected,
             requeued: counts.requeued,
             fenced: counts.fenced,
-            moved: counts.moved,
+            moved: counts.keys_moved,
             preempted: counts.preempted,
         }
     }
@@ -96,14 +96,14 @@ impl World {
             prediction_error: self.prediction_error.mean(),
             balance: jain(in_service().map(service)),
             fairness: self.fairness(all.fairness),
-            missed: self.counts.missed + overdue.len() as u64,
+            missed: self.counts.deadlines_missed + overdue.len() as u64,
             cost: costs().map(|(cost, _)| cost).sum(),
             cost_used: costs().map(|(cost, busy)| cost * busy).sum(),
             probe: self
                 .plane
                 .as_ref()
                 .and_then(|plane| plane.probe.as_ref())
-                .map(|probe| probe.figures(self.now, self.setup.until, self.broken.is_some())),
+                .map(|probe| probe.figures(self.now, self.setup.until, self.violation.is_some())),
             resilience: self.resilience.as_ref().and_then(|state| self.resilience_view(state)),
             elastic: self.resilience.as_ref().and_then(|_| self.elastic_view()),
             batch: self.batch.as_ref().map(|_| self.batch_view()),
@@ -223,7 +223,7 @@ impl World {
         let blocked = self.dispatcher().blocked.iter();
         let blocked = blocked.filter_map(|(task, until)| Some((self.task_detail(*task)?.task, *until)));
         view.blocked = blocked_views(blocked);
-        if self.active_policies.is_late() {
+        if self.active_policies.is_late_binding() {
             view.limit = self.active_policies.policies.queue_limit;
         }
         view
@@ -270,11 +270,11 @@ impl World {
             .active_policies
             .policies
             .queue_limit
-            .filter(|_| !self.active_policies.is_late() && worker.replicas.len() < 2);
+            .filter(|_| !self.active_policies.is_late_binding() && worker.replicas.len() < 2);
         let blocked = worker.blocked();
         queue.blocked =
             blocked_views(blocked.filter_map(|blocked| Some((self.task_view(&blocked.item)?, blocked.until))));
-        let post = self.plane.as_ref().map(|plane| &plane.posts[place]);
+        let post = self.plane.as_ref().map(|plane| &plane.outboxes[place]);
         let results = self.results_of(NodeId(place as u16));
         WorkerView {
             id: NodeId(place as u16),
@@ -285,7 +285,7 @@ impl World {
                 () if worker.removed => Health::Removed,
                 () if !worker.up => Health::Crashed,
                 () if worker.paused => Health::Paused,
-                () if worker.speed < worker.nominal => Health::Slow,
+                () if worker.speed < worker.nominal_speed => Health::Slow,
                 () => Health::Up,
             },
             leader: post.map(|post| post.leader),
@@ -297,8 +297,8 @@ impl World {
             cordoned: self.ledger().node(NodeId(place as u16)).cordoned,
             taints: worker.marks.taints.iter().map(ToString::to_string).collect(),
             speed: f64::from(worker.speed.0) / 1_000.0,
-            nominal_speed: f64::from(worker.nominal.0) / 1_000.0,
-            part: worker.servers().map(|server| server.part_of_speed()).fold(1.0, f64::min),
+            nominal_speed: f64::from(worker.nominal_speed.0) / 1_000.0,
+            part: worker.servers().map(|server| server.speed_fraction()).fold(1.0, f64::min),
             weight: worker.weight,
             price: worker.price,
             capacity: amounts(&worker.own.capacity),

@@ -22,7 +22,7 @@ use switchyard_trace::trace::{AnySink, EventKind, Exit, Site};
 /// What a worker has of containers.
 #[derive(Clone, Debug, Default)]
 pub(in crate::world) struct Agent {
-    pub hosted: Vec<Hosted>,
+    pub hosted: Vec<HostedContainer>,
     /// The images that it has, or will have then.
     pub images: Vec<(u16, Time)>,
     /// Since when it is frozen.
@@ -31,7 +31,7 @@ pub(in crate::world) struct Agent {
 
 /// A container on a worker.
 #[derive(Clone, Debug)]
-pub(in crate::world) struct Hosted {
+pub(in crate::world) struct HostedContainer {
     pub id: ContainerId,
     pub attempt: u32,
     pub service: ServiceId,
@@ -45,9 +45,9 @@ pub(in crate::world) struct Hosted {
     reported: ContainerReport,
     pub restarts: u32,
     /// Failures in a row.
-    failures: u32,
+    consecutive_failures: u32,
     /// Failures in all.
-    failed: u32,
+    total_failures: u32,
     pub run: Run,
 }
 
@@ -60,11 +60,11 @@ pub(in crate::world) enum Phase {
     Pulling,
     Running,
     /// It was told to end, or has to because it is unhealthy.
-    Ending(Exit),
+    Terminating(Exit),
     /// It waits for its next start.
     BackingOff,
     /// It has ended for good, and the control plane does not know that yet.
-    Over,
+    Terminated,
 }
 
 /// One run of a container, from its start on.
@@ -72,23 +72,23 @@ pub(in crate::world) enum Phase {
 pub(in crate::world) struct Run {
     pub started: Time,
     /// From when on it serves.
-    serves: Time,
+    serves_at: Time,
     /// When it fails by itself; [`Time::NEVER`] when it does not.
-    fails: Time,
+    fails_at: Time,
     pub hung: bool,
     /// True until `serves`, where no check decides when it is ready.
     is_starting: bool,
     /// How far its checks are, by their kinds.
     checks: [health::Check; 4],
     /// What is left of a job's work as of `since`.
-    left: Duration,
+    remaining: Duration,
     since: Time,
 }
 
-impl Hosted {
+impl HostedContainer {
     /// True while it takes requests.
-    pub fn listens(&self, now: Time) -> bool {
-        self.phase == Phase::Running && self.run.serves <= now
+    pub fn is_listening(&self, now: Time) -> bool {
+        self.phase == Phase::Running && self.run.serves_at <= now
     }
 
     fn new((id, attempt): (ContainerId, u32), (service, replica, version): (ServiceId, u16, u16)) -> Self {
@@ -103,15 +103,15 @@ impl Hosted {
             timer: TimerId::NONE,
             reported: ContainerReport { status: ContainerStatus::Placed, restarts: 0, serial: 0 },
             restarts: 0,
-            failures: 0,
-            failed: 0,
+            consecutive_failures: 0,
+            total_failures: 0,
             run: Run::default(),
         }
     }
 }
 
 impl World {
-    pub(in crate::world) fn hosted(&mut self, node: NodeId, container: ContainerId) -> Option<&mut Hosted> {
+    pub(in crate::world) fn hosted(&mut self, node: NodeId, container: ContainerId) -> Option<&mut HostedContainer> {
         self.workers[node.index()].agent.hosted.iter_mut().find(|hosted| hosted.id == container)
     }
 
@@ -132,20 +132,25 @@ impl World {
             }
             self.drop_hosted(node, id);
         }
-        let hosted = Hosted::new((id, attempt), (service, replica, version));
+        let hosted = HostedContainer::new((id, attempt), (service, replica, version));
         self.workers[node.index()].agent.hosted.push(hosted);
-        self.must_schedule(node);
+        self.request_scheduling(node);
     }
 
     /// A container is here, ready, when the run begins. There is room for it.
-    pub(in crate::world) fn settle_in(&mut self, node: NodeId, id: ContainerId, (service, replica): (ServiceId, u16)) {
+    pub(in crate::world) fn host_initial(
+        &mut self,
+        node: NodeId,
+        id: ContainerId,
+        (service, replica): (ServiceId, u16),
+    ) {
         let (now, demand) = (self.now, self.demand(service));
         let image = self.services.get(service, 0).image;
-        let mut hosted = Hosted::new((id, 1), (service, replica, 0));
+        let mut hosted = HostedContainer::new((id, 1), (service, replica, 0));
         hosted.phase = Phase::Running;
         hosted.reported.status = ContainerStatus::Ready;
         hosted.run = self.new_run(&hosted);
-        hosted.run.serves = now;
+        hosted.run.serves_at = now;
         hosted.run.pass_checks();
         let worker = &mut self.workers[node.index()];
         worker.own.meter(now);
@@ -160,7 +165,7 @@ impl World {
     /// Lets containers in that wait for room; true when some still do.
     pub(in crate::world) fn admit(&mut self, node: NodeId, sink: &mut AnySink<'_>) -> bool {
         loop {
-            let waits = |hosted: &&Hosted| hosted.phase == Phase::Waiting;
+            let waits = |hosted: &&HostedContainer| hosted.phase == Phase::Waiting;
             let Some(hosted) = self.workers[node.index()].agent.hosted.iter().find(waits) else { return false };
             let (id, demand) = (hosted.id, self.demand(hosted.service));
             let now = self.now;
@@ -195,12 +200,12 @@ impl World {
         }
         let cause =
             self.emit(sink, Site::Worker(node), None, EventKind::ContainerPulling { container, node, due: there });
-        self.enter(node, container, Phase::Pulling, there);
+        self.set_phase(node, container, Phase::Pulling, there);
         self.report_state(node, container, ContainerStatus::Pulling, cause, sink);
     }
 
     /// Puts a container into another phase, until `due`.
-    fn enter(&mut self, node: NodeId, container: ContainerId, phase: Phase, due: Time) {
+    fn set_phase(&mut self, node: NodeId, container: ContainerId, phase: Phase, due: Time) {
         let Some(hosted) = self.workers[node.index()].agent.hosted.iter_mut().find(|hosted| hosted.id == container)
         else {
             return;
@@ -225,9 +230,9 @@ impl World {
                 hosted.restarts += 1;
                 self.launch(node, container, None, sink);
             }
-            Phase::Running => self.go_on_running(node, container, sink),
-            Phase::Ending(exit) => self.ended(node, container, exit, sink),
-            Phase::Waiting | Phase::Over => {}
+            Phase::Running => self.on_running_due(node, container, sink),
+            Phase::Terminating(exit) => self.on_container_exit(node, container, exit, sink),
+            Phase::Waiting | Phase::Terminated => {}
         }
     }
 
@@ -247,18 +252,20 @@ impl World {
                 self.stop_serving(node, container, State::Draining);
                 let stop = self.setup.services[service.index()].spec.stop;
                 match stop.is_zero() {
-                    true => self.ended(node, container, Exit::Told, sink),
-                    false => self.enter(node, container, Phase::Ending(Exit::Told), self.now + stop),
+                    true => self.on_container_exit(node, container, Exit::Told, sink),
+                    false => self.set_phase(node, container, Phase::Terminating(Exit::Told), self.now + stop),
                 }
             }
-            Phase::Ending(_) => hosted.phase = Phase::Ending(Exit::Told),
-            Phase::Waiting | Phase::Pulling | Phase::BackingOff => self.ended(node, container, Exit::Told, sink),
-            Phase::Over => self.repeat_state(node, container, cause, sink),
+            Phase::Terminating(_) => hosted.phase = Phase::Terminating(Exit::Told),
+            Phase::Waiting | Phase::Pulling | Phase::BackingOff => {
+                self.on_container_exit(node, container, Exit::Told, sink)
+            }
+            Phase::Terminated => self.repeat_state(node, container, cause, sink),
         }
     }
 
     /// A container is over: the worker forgets it once that is recorded.
-    fn over(
+    fn finish_container(
         &mut self,
         node: NodeId,
         container: ContainerId,
@@ -268,14 +275,14 @@ impl World {
     ) {
         let Some(hosted) = self.hosted(node, container) else { return };
         let (service, held) = (hosted.service, hosted.phase != Phase::Waiting);
-        self.enter(node, container, Phase::Over, Time::NEVER);
+        self.set_phase(node, container, Phase::Terminated, Time::NEVER);
         if held {
             let (now, demand) = (self.now, self.demand(service));
             let worker = &mut self.workers[node.index()];
             worker.own.meter(now);
             worker.own.free.give(&demand);
             self.arm_shared(ServerId::own(node));
-            self.must_schedule(node);
+            self.request_scheduling(node);
         }
         self.report_state(node, container, status, cause, sink);
     }
@@ -292,7 +299,7 @@ impl World {
         let Some(hosted) = self.hosted(node, container) else { return };
         let serial = hosted.reported.serial + 1;
         hosted.reported = ContainerReport { status, restarts: hosted.restarts, serial };
-        let (attempt, state, over) = (hosted.attempt, hosted.reported, hosted.phase == Phase::Over);
+        let (attempt, state, over) = (hosted.attempt, hosted.reported, hosted.phase == Phase::Terminated);
         if over && self.plane.is_none() {
             self.workers[node.index()].agent.hosted.retain(|hosted| hosted.id != container);
         }
@@ -315,9 +322,10 @@ impl World {
     }
 
     /// The control plane has recorded what was told of a container.
-    pub(in crate::world) fn on_noted(&mut self, node: NodeId, container: ContainerId, serial: u32) {
-        let done =
-            |hosted: &Hosted| hosted.id == container && hosted.phase == Phase::Over && hosted.reported.serial <= serial;
+    pub(in crate::world) fn on_state_acked(&mut self, node: NodeId, container: ContainerId, serial: u32) {
+        let done = |hosted: &HostedContainer| {
+            hosted.id == container && hosted.phase == Phase::Terminated && hosted.reported.serial <= serial
+        };
         self.workers[node.index()].agent.hosted.retain(|hosted| !done(hosted));
     }
 
@@ -330,7 +338,7 @@ impl World {
         let (now, demand) = (self.now, self.demand(service));
         let worker = &mut self.workers[node.index()];
         worker.agent.hosted.retain(|hosted| hosted.id != container);
-        if !matches!(phase, Phase::Waiting | Phase::Over) {
+        if !matches!(phase, Phase::Waiting | Phase::Terminated) {
             worker.own.meter(now);
             worker.own.free.give(&demand);
             self.arm_shared(ServerId::own(node));

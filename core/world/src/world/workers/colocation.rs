@@ -31,17 +31,17 @@ impl World {
     pub(in crate::world) fn fits_beside_containers(&self, worker: &Worker, demand: &Resources) -> bool {
         let mut room = worker.own.capacity;
         for hosted in &worker.agent.hosted {
-            if !matches!(hosted.phase, Phase::Waiting | Phase::Ending(Exit::Told) | Phase::Over) {
+            if !matches!(hosted.phase, Phase::Waiting | Phase::Terminating(Exit::Told) | Phase::Terminated) {
                 room.take(&self.setup.services[hosted.service.index()].demand);
             }
         }
-        room.fits(&worker.own.need(demand)) && (room.cpu > 0 || demand.cpu == 0)
+        room.fits(&worker.own.effective_demand(demand)) && (room.cpu > 0 || demand.cpu == 0)
     }
 
     /// Lets a worker sift at its next decision.
-    pub(in crate::world) fn must_recheck_fit(&mut self, node: NodeId) {
+    pub(in crate::world) fn request_fit_check(&mut self, node: NodeId) {
         self.workers[node.index()].must_recheck_fit = true;
-        self.must_schedule(node);
+        self.request_scheduling(node);
     }
 
     /// Sends back the requests that found no container, and the tasks that no longer fit.
@@ -57,7 +57,7 @@ impl World {
         worker.own.queue.for_each(&mut |item| not_fitting.extend((!fits(item)).then_some(*item)));
         for Item { task, attempt, .. } in not_fitting {
             self.on_recall(node, task, attempt, None, sink);
-            self.must_schedule(node);
+            self.request_scheduling(node);
         }
     }
 }

@@ -10,22 +10,22 @@ use switchyard_trace::trace::{AnySink, Candidate, DecisionReason};
 
 /// The decision for an attempt, kept for the event of its start.
 #[derive(Clone)]
-pub(in crate::world) struct Switch {
+pub(in crate::world) struct ContextSwitch {
     to: (TaskId, u32),
-    why: DecisionReason,
-    compared: Vec<Candidate>,
+    reason: DecisionReason,
+    candidates: Vec<Candidate>,
     cause: Option<Seq>,
 }
 
 impl Server {
     /// The index of the switch to a task, while that lasts.
     #[inline]
-    pub fn switch_to(&self, item: &Item) -> Option<usize> {
+    pub fn switch_index(&self, item: &Item) -> Option<usize> {
         self.switches.iter().position(|switch| switch.to == (item.task, item.attempt))
     }
 
-    pub(super) fn take_switch(&mut self, item: &Item) -> Option<Switch> {
-        let index = self.switch_to(item)?;
+    pub(super) fn take_switch(&mut self, item: &Item) -> Option<ContextSwitch> {
+        let index = self.switch_index(item)?;
         self.switching -= item.demand.cpu;
         Some(self.switches.swap_remove(index))
     }
@@ -33,12 +33,12 @@ impl Server {
 
 impl World {
     #[cold]
-    pub(super) fn begin_switch(&mut self, id: ServerId, running: Running, why: DecisionReason, cause: Option<Seq>) {
+    pub(super) fn begin_switch(&mut self, id: ServerId, running: Running, reason: DecisionReason, cause: Option<Seq>) {
         let (server, item) = (&mut self.workers[id], running.item);
-        server.switches.push(Switch {
+        server.switches.push(ContextSwitch {
             to: (item.task, item.attempt),
-            why,
-            compared: std::mem::take(&mut self.why),
+            reason,
+            candidates: std::mem::take(&mut self.candidates),
             cause,
         });
         server.switching += item.demand.cpu;
@@ -50,10 +50,10 @@ impl World {
     pub(super) fn end_switch(&mut self, id: ServerId, index: usize, sink: &mut AnySink<'_>) {
         let server = &mut self.workers[id];
         server.meter(self.now);
-        let Running { item, slice, .. } = server.take_out(index, self.now);
-        let Some(Switch { why, compared, cause, .. }) = server.take_switch(&item) else { return };
-        self.why = compared;
-        self.begin_run(id, &item, slice, why, cause, sink);
-        self.why.clear();
+        let Running { item, slice, .. } = server.remove_running(index, self.now);
+        let Some(ContextSwitch { reason, candidates, cause, .. }) = server.take_switch(&item) else { return };
+        self.candidates = candidates;
+        self.begin_run(id, &item, slice, reason, cause, sink);
+        self.candidates.clear();
     }
 }

@@ -2,7 +2,7 @@
 
 use crate::world::World;
 use crate::world::workers::replica::State;
-use crate::world::workers::server::{FULL_SPEED, ServerId, throttled};
+use crate::world::workers::server::{FULL_SPEED, ServerId, throttled_speed};
 use switchyard_base::clock::Duration;
 use switchyard_base::ids::NodeId;
 use switchyard_policies::queue::Item;
@@ -23,22 +23,22 @@ impl World {
         let own = &mut worker.own;
         (own.free, own.reserved_busy, own.last_task, own.is_held) = (own.capacity, 0, None, true);
         if let Some(plane) = &mut self.plane {
-            plane.posts[node.index()].forget();
+            plane.outboxes[node.index()].forget();
         }
         (tasks + self.lose_containers(node)) as u32
     }
 
     /// Stops every clock of a worker: it freezes, or its speed is about to change.
-    pub(in crate::world) fn hold(&mut self, node: NodeId) {
+    pub(in crate::world) fn hold_worker(&mut self, node: NodeId) {
         self.server_ids(node).for_each(|id| self.hold_server(id));
         self.hold_containers(node);
         self.share_cpu(node);
     }
 
     /// Starts them again.
-    pub(in crate::world) fn go_on(&mut self, node: NodeId) {
+    pub(in crate::world) fn resume_worker(&mut self, node: NodeId) {
         self.server_ids(node).for_each(|id| self.resume_server(id));
-        self.go_on_containers(node);
+        self.resume_containers(node);
         self.share_cpu(node);
     }
 
@@ -62,7 +62,7 @@ impl World {
         if !worker.is_healthy() || replica.is_some_and(|replica| replica.state == State::Hung) {
             return;
         }
-        let speed = throttled(worker.speed, replica.map_or(FULL_SPEED, |replica| replica.part));
+        let speed = throttled_speed(worker.speed, replica.map_or(FULL_SPEED, |replica| replica.part));
         let server = &mut self.workers[id];
         server.meter(self.now);
         (server.is_held, server.speed) = (false, speed);
@@ -74,7 +74,7 @@ impl World {
     }
 
     /// Another discipline is in force: the slices of running tasks begin anew.
-    pub(in crate::world) fn new_slices(&mut self, id: ServerId) {
+    pub(in crate::world) fn restart_slices(&mut self, id: ServerId) {
         self.hold_server(id);
         for index in 0..self.workers[id].running.len() {
             let item = Item { unspent: Duration::ZERO, ..self.workers[id].running[index].item };

@@ -21,7 +21,7 @@ use switchyard_scenario::{Io, IoBurst};
 use switchyard_trace::trace::{AnySink, EventKind, Site};
 
 /// How long a frozen node leaves a task that is back from its I/O.
-const FROZEN: Duration = Duration::from_millis(100);
+const FROZEN_RETRY_DELAY: Duration = Duration::from_millis(100);
 
 /// A task that does I/O.
 #[derive(Clone, Debug)]
@@ -98,8 +98,8 @@ impl World {
 
     /// A running task has come to its next I/O.
     pub(in crate::world) fn block(&mut self, id: ServerId, place: usize, sink: &mut AnySink<'_>) {
-        let (mut item, started) = self.take_off(id, place);
-        if let Some(known) = self.tasks.get(item.task).filter(|_| self.active_policies.is_late()) {
+        let (mut item, started) = self.deschedule(id, place);
+        if let Some(known) = self.tasks.get(item.task).filter(|_| self.active_policies.is_late_binding()) {
             item.mark = known.mark;
         }
         self.discipline_of(id).block(&mut item);
@@ -127,7 +127,7 @@ impl World {
         sink: &mut AnySink<'_>,
     ) {
         let (Item { task, attempt, .. }, remaining) = (item, item.left.get());
-        let (late, until) = (self.active_policies.is_late(), self.reserve_io(&item));
+        let (late, until) = (self.active_policies.is_late_binding(), self.reserve_io(&item));
         let kind = EventKind::TaskBlocked { task, node: id.node, attempt, remaining, until };
         let cause = self.emit(sink, Site::Worker(id.node), started, kind);
         self.pending.push(until, Rank::Unblock, Timer::Unblock { node: id.node, task });
@@ -143,7 +143,7 @@ impl World {
             item.queued = self.now;
             self.workers[id].blocked.push(Blocked { item, until, cause });
         }
-        self.must_schedule(id.node);
+        self.request_scheduling(id.node);
     }
 
     /// The I/O of a task is done: with early binding it waits in the queue of its server.
@@ -159,7 +159,7 @@ impl World {
         let Some((id, index)) = self.find_on(node, |server| server.blocked.iter().position(due)) else { return };
         let left = self.workers[id].blocked[index].item.left.get();
         if left.is_zero() && self.workers[id].is_held {
-            return self.pending.push(now + FROZEN, Rank::Unblock, Timer::Unblock { node, task });
+            return self.pending.push(now + FROZEN_RETRY_DELAY, Rank::Unblock, Timer::Unblock { node, task });
         }
         let Blocked { item, cause, .. } = self.workers[id].blocked.swap_remove(index);
         let cause = self.emit(sink, Site::Worker(node), cause, EventKind::TaskUnblocked { task });
@@ -169,8 +169,8 @@ impl World {
         // After an I/O with which it began, a task is new to the queue.
         let reason = if item.done.is_zero() { EnqueueReason::Arrived } else { EnqueueReason::Unblocked };
         self.enqueue_local(id, Item { queued: now, ..item }, reason);
-        self.expect_boost(id);
-        self.must_schedule(node);
+        self.schedule_boost(id);
+        self.request_scheduling(node);
     }
 
     /// A task came back to the dispatcher that does I/O; with latency it may be done already.
@@ -186,7 +186,7 @@ impl World {
     pub(in crate::world) fn on_wake(&mut self, control: ReplicaId, task: TaskId, sink: &mut AnySink<'_>) {
         let node = &mut self.controls[control.index()];
         if node.replica.as_ref().is_some_and(|replica| replica.paused) {
-            return self.pending.push(self.now + FROZEN, Rank::Unblock, Timer::Wake { control, task });
+            return self.pending.push(self.now + FROZEN_RETRY_DELAY, Rank::Unblock, Timer::Wake { control, task });
         }
         let waited = node.dispatcher.blocked.iter().position(|(other, until)| *other == task && *until <= self.now);
         let Some(place) = waited else { return };

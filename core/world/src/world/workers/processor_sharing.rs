@@ -16,14 +16,14 @@ use switchyard_base::pending::{Rank, TimerId};
 use switchyard_trace::trace::{AnySink, Rule};
 
 /// The bits below a microsecond.
-const FRACTION: u32 = 32;
+const FRACTION_BITS: u32 = 32;
 
 /// Less than this is left of a task that is done: what rounding down may add up to, a 65536th of a microsecond.
-const SLACK: u128 = 1 << (FRACTION - 16);
+const SLACK: u128 = 1 << (FRACTION_BITS - 16);
 
 #[derive(Clone, Debug)]
 pub(in crate::world) struct Share {
-    /// Work that every task has been served until `at`, in 2^-[`FRACTION`] microseconds.
+    /// Work that every task has been served until `at`, in 2^-[`FRACTION_BITS`] microseconds.
     served: u128,
     at: Time,
     /// When the next task stops.
@@ -44,13 +44,13 @@ fn key(running: &Running) -> RunKey {
 }
 
 /// What must have been served when a task stops.
-fn stop(running: &Running) -> u128 {
-    running.goal.saturating_sub(fine(running.io_at))
+fn stop_point(running: &Running) -> u128 {
+    running.goal.saturating_sub(to_fixed_point(running.io_at))
 }
 
 /// Some work in the unit of [`Share::served`].
-fn fine(work: Duration) -> u128 {
-    u128::from(work.0) << FRACTION
+fn to_fixed_point(work: Duration) -> u128 {
+    u128::from(work.0) << FRACTION_BITS
 }
 
 impl Server {
@@ -68,7 +68,7 @@ impl Server {
     }
 
     /// True when one of its tasks has a time at which it ends or stops, or at which its I/O does.
-    pub fn advances(&self) -> bool {
+    pub fn has_pending_stop(&self) -> bool {
         let shared = self.share.iter().map(|share| share.timer);
         let mut timers = self.running.iter().map(|running| running.timer).chain(shared);
         !self.is_held && (!self.blocked.is_empty() || timers.any(|timer| timer != TimerId::NONE))
@@ -90,14 +90,14 @@ impl Server {
 
     /// The part of full speed at which each task runs: the processors that containers leave over those that tasks ask
     /// for, at most 1.
-    fn part(&self) -> (u128, u128) {
+    fn speed_ratio(&self) -> (u128, u128) {
         let load = self.load().max(1);
         (load.min(self.free.cpu.into()).into(), load.into())
     }
 
     /// That part, as a number; 1 where processors are not shared.
-    pub fn part_of_speed(&self) -> f64 {
-        let (part, whole) = if self.load() > 0 { self.part() } else { (1, 1) };
+    pub fn speed_fraction(&self) -> f64 {
+        let (part, whole) = if self.load() > 0 { self.speed_ratio() } else { (1, 1) };
         part as f64 / whole as f64
     }
 
@@ -105,27 +105,27 @@ impl Server {
         if self.is_held {
             return share.served;
         }
-        let (part, whole) = self.part();
+        let (part, whole) = self.speed_ratio();
         let (times, over) = (part * u128::from(self.speed), whole * u128::from(FULL_SPEED));
-        let passed = fine(now.since(share.at));
+        let passed = to_fixed_point(now.since(share.at));
         share.served + passed / over * times + passed % over * times / over
     }
 
     /// Where the served work must come to until this much is left of a task that begins to run now.
     pub fn goal(&self, left: Duration, now: Time) -> u128 {
-        self.share.as_ref().map_or(0, |share| self.served(share, now) + fine(left))
+        self.share.as_ref().map_or(0, |share| self.served(share, now) + to_fixed_point(left))
     }
 
     /// What is left of a task.
-    pub fn shared_left(&self, share: &Share, running: &Running, now: Time) -> Duration {
+    pub fn shared_remaining(&self, share: &Share, running: &Running, now: Time) -> Duration {
         let left = running.goal.saturating_sub(self.served(share, now) + SLACK);
         // A task that is not yet there, but on its way to its processor, has more before it than its work.
-        Duration(left.div_ceil(1 << FRACTION) as u64).clamp(running.io_at, running.item.left.get())
+        Duration(left.div_ceil(1 << FRACTION_BITS) as u64).clamp(running.io_at, running.item.left.get())
     }
 
     /// Counts what was served until now, before something changes how fast that grows.
     #[inline]
-    pub fn serve(&mut self, now: Time) {
+    pub fn update_served(&mut self, now: Time) {
         if let Some(share) = &self.share {
             let served = self.served(share, now);
             if let Some(share) = &mut self.share {
@@ -139,14 +139,14 @@ impl Server {
     pub fn put(&mut self, running: Running) {
         self.running.push(running);
         if self.share.is_some() {
-            self.share_with_last();
+            self.add_last_sharer();
         }
     }
 
-    fn share_with_last(&mut self) {
-        if let Some((share, running)) = self.share.as_mut().zip(self.running.last().filter(|it| it.shares())) {
+    fn add_last_sharer(&mut self) {
+        if let Some((share, running)) = self.share.as_mut().zip(self.running.last().filter(|it| it.is_sharing())) {
             share.load += u64::from(running.item.demand.cpu);
-            share.stops.insert((stop(running), key(running)));
+            share.stops.insert((stop_point(running), key(running)));
             share.positions.insert(key(running), self.running.len() - 1);
         }
     }
@@ -162,24 +162,26 @@ impl Server {
 
     /// Takes out a task that stops.
     #[cfg_attr(any(not(target_arch = "wasm32"), fast_wasm), inline(always))]
-    pub fn take_out(&mut self, place: usize, now: Time) -> Running {
-        if self.share.is_none() { self.running.swap_remove(place) } else { self.take_out_shared(place, now) }
+    pub fn remove_running(&mut self, place: usize, now: Time) -> Running {
+        if self.share.is_none() { self.running.swap_remove(place) } else { self.remove_shared(place, now) }
     }
 
     /// One that came to its goal has been served a little too much.
-    fn take_out_shared(&mut self, place: usize, now: Time) -> Running {
-        self.serve(now);
-        let (part, whole) = self.part();
+    fn remove_shared(&mut self, place: usize, now: Time) -> Running {
+        self.update_served(now);
+        let (part, whole) = self.speed_ratio();
         let running = self.running.swap_remove(place);
         if let Some(share) = &mut self.share {
             share.load -= u64::from(running.item.demand.cpu);
-            share.stops.remove(&(stop(&running), key(&running)));
+            share.stops.remove(&(stop_point(&running), key(&running)));
             share.positions.remove(&key(&running));
-            share.positions.extend(self.running.get(place).filter(|it| it.shares()).map(|moved| (key(moved), place)));
+            share
+                .positions
+                .extend(self.running.get(place).filter(|it| it.is_sharing()).map(|moved| (key(moved), place)));
         }
-        let (new_part, new_whole) = self.part();
-        if let Some(share) = self.share.as_mut().filter(|_| running.shares()) {
-            let over = share.served.saturating_sub(stop(&running));
+        let (new_part, new_whole) = self.speed_ratio();
+        if let Some(share) = self.share.as_mut().filter(|_| running.is_sharing()) {
+            let over = share.served.saturating_sub(stop_point(&running));
             // At least `over`, since no task goes slower for it.
             let due = (over * new_part * whole).checked_div(new_whole * part).unwrap_or(0);
             share.served += due.saturating_sub(over);
@@ -191,9 +193,9 @@ impl Server {
     fn next_stop(&self, now: Time) -> Option<(RunKey, Duration)> {
         let share = self.share.as_ref()?;
         let &(stop, run) = share.stops.first()?;
-        let (part, whole) = self.part();
+        let (part, whole) = self.speed_ratio();
         let left = stop.saturating_sub(self.served(share, now) + SLACK);
-        let speed = (part * u128::from(self.speed)) << FRACTION;
+        let speed = (part * u128::from(self.speed)) << FRACTION_BITS;
         if speed == 0 {
             return None; // containers hold all processors
         }
@@ -234,7 +236,7 @@ impl World {
     }
 
     /// Everything that runs on a server waits again.
-    pub(in crate::world) fn vacate(&mut self, id: ServerId, rule: Rule, sink: &mut AnySink<'_>) {
+    pub(in crate::world) fn preempt_all(&mut self, id: ServerId, rule: Rule, sink: &mut AnySink<'_>) {
         while !self.workers[id].running.is_empty() {
             self.stop(id, 0, None, rule, crate::world::network::message::Stopped::Recalled, None, sink);
         }

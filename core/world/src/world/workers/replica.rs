@@ -71,7 +71,7 @@ impl World {
     pub(super) fn replica_for(&mut self, node: NodeId, task: TaskId) -> Option<ServerId> {
         let (endpoints, chosen) = (self.endpoints_for(task)?, self.tasks.get(task)?.container);
         let (worker, service) = (&self.workers[node.index()], endpoints.service);
-        let serving = worker.agent.hosted.iter().filter(|it| it.service == service && it.listens(self.now));
+        let serving = worker.agent.hosted.iter().filter(|it| it.service == service && it.is_listening(self.now));
         let hosted = serving.min_by_key(|hosted| Some(hosted.id) != chosen)?;
         if let Some(id) = self.server_of(node, hosted.id) {
             return Some(id);
@@ -88,7 +88,9 @@ impl World {
         let replica = Replica { container: hosted.id, service, state, server, part: FULL_SPEED, busy, cpu };
         let replicas = &mut self.workers[node.index()].replicas;
         match vacant {
-            Some(index) => drop(self.pending.cancel(std::mem::replace(&mut replicas[index], replica).server.boost)),
+            Some(index) => {
+                self.pending.cancel(std::mem::replace(&mut replicas[index], replica).server.boost_timer);
+            }
             None => replicas.push(replica),
         }
         Some(id)
@@ -118,7 +120,7 @@ impl World {
         if state != State::Draining {
             self.hold_server(id);
         }
-        self.must_schedule(node);
+        self.request_scheduling(node);
     }
 
     #[inline(never)]
@@ -146,7 +148,8 @@ impl World {
     /// Divides a worker's processors among its replicas, and sets their speeds.
     pub(super) fn share_cpu(&mut self, node: NodeId) {
         let (worker, services, now) = (&self.workers[node.index()], &self.setup.services, self.now);
-        let holding = worker.agent.hosted.iter().filter(|hosted| !matches!(hosted.phase, Phase::Waiting | Phase::Over));
+        let holding =
+            worker.agent.hosted.iter().filter(|hosted| !matches!(hosted.phase, Phase::Waiting | Phase::Terminated));
         let holding = holding.map(|hosted| &services[hosted.service.index()]);
         let reserved: u32 = holding.filter(|setup| !setup.is_job()).map(|setup| setup.demand.cpu).sum();
         let idle = worker.own.capacity.cpu - worker.own.in_use();
@@ -157,7 +160,7 @@ impl World {
         };
         let claims: Vec<_> = worker.replicas.iter().map(claim).collect();
         let mut reserved_busy = 0;
-        for (slot, granted) in (1..).zip(divide(u64::from(idle + reserved) * 1_000, &claims)) {
+        for (slot, granted) in (1..).zip(fair_shares(u64::from(idle + reserved) * 1_000, &claims)) {
             let replica = &mut self.workers[node.index()].replicas[usize::from(slot) - 1];
             let used = (granted / 1_000) as u32;
             replica.busy.set(now, replica.server.running.len() as u32);
@@ -180,7 +183,7 @@ impl World {
 }
 
 /// The weighted max-min fair shares of `total` for claims of a demand and a weight.
-fn divide(mut total: u64, claims: &[(u64, u64)]) -> Vec<u64> {
+fn fair_shares(mut total: u64, claims: &[(u64, u64)]) -> Vec<u64> {
     let mut shares: Vec<_> = claims.iter().map(|claim| claim.0).collect();
     if shares.iter().sum::<u64>() > total {
         let mut order: Vec<_> = (0..claims.len()).collect();

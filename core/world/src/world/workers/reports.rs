@@ -26,13 +26,13 @@ use switchyard_trace::trace::{AnySink, EventKind, MessageKind, Site};
 const TIMEOUT: Duration = Duration::from_millis(500);
 
 /// After so many heartbeats without a word it turns to the next control node.
-const SILENCE: u8 = 3;
+const SILENT_BEATS_MAX: u8 = 3;
 
 /// How often it follows redirects before it waits.
-const HOPS: u8 = 3;
+const REDIRECTS_MAX: u8 = 3;
 
 /// How many reports that were acknowledged it remembers.
-const REMEMBERED: usize = 64;
+const ACKED_MAX: usize = 64;
 
 /// A report that is not acknowledged: which control nodes were told, and when the last of them was.
 #[derive(Clone, Copy, Debug)]
@@ -56,66 +56,66 @@ pub(in crate::world) struct ReportOutbox {
     /// Whom it asked last, and the leader that it had before; `None` once it was answered.
     asked: Option<(ReplicaId, ReplicaId)>,
     /// Control nodes that did not answer, and that it has not heard of since.
-    mute: ReplicaSet,
+    unresponsive: ReplicaSet,
     /// Heartbeats since it last heard from a control node.
-    silent: u8,
+    silent_beats: u8,
     /// How often it followed redirects since it last waited.
-    hops: u8,
+    redirect_count: u8,
     /// Attempts that are over, newest last.
-    over: VecDeque<(TaskId, u32)>,
+    ended_attempts: VecDeque<(TaskId, u32)>,
     /// The highest task of any order so far. An order for a higher one is new, without a search of the queue.
-    highest: Option<TaskId>,
+    highest_task: Option<TaskId>,
 }
 
 impl ReportOutbox {
     /// Forgets what is not on the disk.
     pub fn forget(&mut self) {
         let results = std::mem::take(&mut self.results);
-        let Self { leader, term, timer, highest, .. } = *self;
-        *self = Self { leader, term, timer, highest, results, ..Self::default() };
+        let Self { leader, term, timer, highest_task, .. } = *self;
+        *self = Self { leader, term, timer, highest_task, results, ..Self::default() };
     }
 
     /// Something came from a control node.
     fn on_message_from(&mut self, from: ReplicaId) {
-        self.silent = 0;
-        self.mute = self.mute.without(from);
+        self.silent_beats = 0;
+        self.unresponsive = self.unresponsive.without(from);
         self.asked = self.asked.filter(|(asked, _)| *asked != from);
     }
 
     /// Chooses who is told everything again, now that it is time to look; `None` when all reports can still be answered.
-    fn turn(&mut self, now: Time, nodes: u8) -> Option<ReplicaId> {
+    fn choose_resend_target(&mut self, now: Time, nodes: u8) -> Option<ReplicaId> {
         if let Some((asked, before)) = self.asked.take() {
-            self.mute = self.mute.with(asked);
-            if self.mute.len() >= usize::from(nodes) {
-                self.mute = ReplicaSet::EMPTY;
+            self.unresponsive = self.unresponsive.with(asked);
+            if self.unresponsive.len() >= usize::from(nodes) {
+                self.unresponsive = ReplicaSet::EMPTY;
             }
             if self.leader == asked {
                 return Some(before);
             }
         }
         let is_overdue = |said: &UnackedReport| said.at + TIMEOUT <= now;
-        if !self.mute.is_empty() && !self.unacked.iter().any(is_overdue) {
+        if !self.unresponsive.is_empty() && !self.unacked.iter().any(is_overdue) {
             return None;
         }
         let mut others = (1..=nodes).map(|step| ReplicaId((self.leader.0 + step) % nodes));
-        let next = others.clone().find(|node| !self.mute.contains(*node)).or_else(|| others.next())?;
+        let next = others.clone().find(|node| !self.unresponsive.contains(*node)).or_else(|| others.next())?;
         self.asked = Some((next, self.leader));
         Some(next)
     }
 
     /// The tasks whose reports are not acknowledged.
-    pub fn reported(&self) -> impl Iterator<Item = TaskId> {
+    pub fn unacked_tasks(&self) -> impl Iterator<Item = TaskId> {
         self.unacked.iter().filter_map(|said| said.body.task())
     }
 
     /// Forgets what it had to say, where `is_settled`.
-    fn settle(&mut self, is_settled: impl Fn(&Body) -> bool) {
+    fn remove_settled(&mut self, is_settled: impl Fn(&Body) -> bool) {
         self.unacked.retain(|said| !is_settled(&said.body));
     }
 }
 
 /// What a worker says and has acknowledged: the attempt, or the start.
-fn about(body: &Body) -> Option<(TaskId, u32)> {
+fn attempt_of(body: &Body) -> Option<(TaskId, u32)> {
     match *body {
         Body::Report { task, attempt, .. } | Body::Returned { task, attempt, .. } => Some((task, attempt)),
         _ => None,
@@ -141,11 +141,11 @@ impl World {
     #[inline(never)]
     fn report_replicated(&mut self, node: NodeId, body: Body, cause: Option<Seq>, sink: &mut AnySink<'_>) {
         if let Some(plane) = &mut self.plane {
-            let post = &mut plane.posts[node.index()];
+            let post = &mut plane.outboxes[node.index()];
             if let Body::State { container, .. } = body {
                 // Only how far a container is now matters.
                 let earlier = |said: &Body| matches!(said, Body::State { container: other, .. } if *other == container);
-                post.settle(earlier);
+                post.remove_settled(earlier);
             }
             post.unacked.push(UnackedReport { body, notified: ReplicaSet::EMPTY.with(post.leader), at: self.now });
             if let Body::Report { task, attempt, corrupted } = body
@@ -153,10 +153,10 @@ impl World {
             {
                 post.results.push(StoredResult { task, attempt, corrupted });
             }
-            if let Some(attempt) = about(&body) {
-                post.over.push_back(attempt);
-                if post.over.len() > REMEMBERED {
-                    post.over.pop_front();
+            if let Some(attempt) = attempt_of(&body) {
+                post.ended_attempts.push_back(attempt);
+                if post.ended_attempts.len() > ACKED_MAX {
+                    post.ended_attempts.pop_front();
                 }
             }
             if post.timer.is_none() {
@@ -169,7 +169,7 @@ impl World {
     /// Where a worker sends what it has to say.
     #[inline]
     pub(in crate::world) fn control_of(&self, node: NodeId) -> Site {
-        Site::Control(self.plane.as_ref().map_or(ReplicaId(0), |plane| plane.posts[node.index()].leader))
+        Site::Control(self.plane.as_ref().map_or(ReplicaId(0), |plane| plane.outboxes[node.index()].leader))
     }
 
     /// Something that a worker reported was not acknowledged when it last looked, or since.
@@ -178,18 +178,18 @@ impl World {
         let nodes = self.controls.len() as u8;
         let well = self.workers[node.index()].is_healthy();
         let Some(plane) = &mut self.plane else { return };
-        let post = &mut plane.posts[node.index()];
+        let post = &mut plane.outboxes[node.index()];
         post.timer = None;
         if post.unacked.is_empty() || !self.workers[node.index()].is_reachable() {
             return;
         }
-        let notified = if well { post.turn(self.now, nodes) } else { None };
+        let notified = if well { post.choose_resend_target(self.now, nodes) } else { None };
         // The next look is due with the oldest report that can still be answered.
         let since = post.unacked.iter().map(|said| said.at).min().filter(|_| well && notified.is_none());
         let next = since.unwrap_or(self.now) + TIMEOUT;
         post.timer = Some(self.pending.set(next, Rank::Timer, Timer::ResendReports(node)));
         if let Some(leader) = notified {
-            post.hops = 0;
+            post.redirect_count = 0;
             post.leader = leader;
             self.repeat_reports(node, None, sink);
         }
@@ -203,9 +203,9 @@ impl World {
     /// A control node that gives orders turns out to lead, and another one was believed to: what only that one was told may
     /// be lost.
     #[cold]
-    fn find_leader(&mut self, node: NodeId, leader: ReplicaId, cause: Option<Seq>, sink: &mut AnySink<'_>) {
+    fn adopt_leader(&mut self, node: NodeId, leader: ReplicaId, cause: Option<Seq>, sink: &mut AnySink<'_>) {
         if let Some(plane) = &mut self.plane {
-            plane.posts[node.index()].leader = leader;
+            plane.outboxes[node.index()].leader = leader;
         }
         self.resend_reports(node, |said, leader| !said.notified.contains(leader), cause, sink);
     }
@@ -218,7 +218,7 @@ impl World {
         sink: &mut AnySink<'_>,
     ) {
         let Some(plane) = &mut self.plane else { return };
-        let post = &mut plane.posts[node.index()];
+        let post = &mut plane.outboxes[node.index()];
         let (leader, mut bodies) = (post.leader, Vec::new());
         for said in post.unacked.iter_mut().filter(|said| which(said, leader)) {
             (said.notified, said.at) = (said.notified.with(leader), self.now);
@@ -234,10 +234,10 @@ impl World {
     pub(in crate::world) fn count_heartbeat(&mut self, node: NodeId) {
         let nodes = self.controls.len() as u8;
         let Some(plane) = &mut self.plane else { return };
-        let post = &mut plane.posts[node.index()];
-        post.silent += 1;
-        if post.silent > SILENCE {
-            (post.silent, post.hops) = (0, 0);
+        let post = &mut plane.outboxes[node.index()];
+        post.silent_beats += 1;
+        if post.silent_beats > SILENT_BEATS_MAX {
+            (post.silent_beats, post.redirect_count) = (0, 0);
             post.leader = ReplicaId((post.leader.0 + 1) % nodes);
         }
     }
@@ -254,8 +254,8 @@ impl World {
         let cause = envelope.cause;
         let Site::Control(from) = envelope.from else { return false };
         let Some(plane) = &mut self.plane else { return true };
-        let post = &mut plane.posts[node.index()];
-        let silent = post.silent;
+        let post = &mut plane.outboxes[node.index()];
+        let silent = post.silent_beats;
         post.on_message_from(from);
         let refusal = |task, attempt, term, what| {
             move |current| EventKind::OrderRefused { task, node, attempt, term, current, what }
@@ -277,36 +277,36 @@ impl World {
                     Body::State { container: other, state, .. } => other == container && state.serial <= serial,
                     _ => false,
                 };
-                post.settle(noted);
-                self.on_noted(node, container, serial);
+                post.remove_settled(noted);
+                self.on_state_acked(node, container, serial);
                 false
             }
             Body::Ack { task, attempt } => {
-                post.settle(|body| about(body) == Some((task, attempt)));
+                post.remove_settled(|body| attempt_of(body) == Some((task, attempt)));
                 post.results.retain(|kept| (kept.task, kept.attempt) != (task, attempt));
                 false
             }
             Body::Welcome { boot } => {
-                post.settle(|body| matches!(body, Body::Hello { boot: said } if *said <= boot));
+                post.remove_settled(|body| matches!(body, Body::Hello { boot: said } if *said <= boot));
                 false
             }
             Body::Announce { term, is_renewal } => {
                 let news = term > post.term || (term == post.term && (post.leader != from || is_renewal));
                 if news {
-                    (post.term, post.leader, post.hops) = (term, from, 0);
+                    (post.term, post.leader, post.redirect_count) = (term, from, 0);
                     self.repeat_reports(node, cause, sink);
                     self.repeat_states(node, cause, sink);
                 }
                 false
             }
             Body::Redirect { leader: Some(leader), .. } if post.leader == from => {
-                if post.hops < HOPS {
-                    post.hops += 1;
+                if post.redirect_count < REDIRECTS_MAX {
+                    post.redirect_count += 1;
                     post.leader = leader;
                     self.repeat_reports(node, cause, sink);
                 } else {
                     // A redirect that is not followed is no answer, or heartbeats would go to a follower for ever.
-                    post.silent = silent;
+                    post.silent_beats = silent;
                 }
                 false
             }
@@ -326,7 +326,7 @@ impl World {
         sink: &mut AnySink<'_>,
     ) -> bool {
         let Some(plane) = &mut self.plane else { return true };
-        let post = &mut plane.posts[node.index()];
+        let post = &mut plane.outboxes[node.index()];
         let current = post.term;
         if term < current {
             self.counts.refused += 1;
@@ -335,7 +335,7 @@ impl World {
         }
         post.term = term;
         if post.leader != from {
-            self.find_leader(node, from, cause, sink);
+            self.adopt_leader(node, from, cause, sink);
         }
         true
     }
@@ -345,13 +345,13 @@ impl World {
     fn is_new(&mut self, node: NodeId, item: &Item, cause: Option<Seq>, sink: &mut AnySink<'_>) -> bool {
         let Item { task, attempt, .. } = *item;
         let Some(plane) = &mut self.plane else { return true };
-        let post = &mut plane.posts[node.index()];
-        if post.highest < Some(task) {
-            post.highest = Some(task);
+        let post = &mut plane.outboxes[node.index()];
+        if post.highest_task < Some(task) {
+            post.highest_task = Some(task);
             return true;
         }
-        let report = post.unacked.iter().map(|said| said.body).find(|body| about(body) == Some((task, attempt)));
-        if report.is_some() || post.over.contains(&(task, attempt)) {
+        let report = post.unacked.iter().map(|said| said.body).find(|body| attempt_of(body) == Some((task, attempt)));
+        if report.is_some() || post.ended_attempts.contains(&(task, attempt)) {
             if let Some(report) = report {
                 self.send(Site::Worker(node), self.control_of(node), report, cause, sink);
             }

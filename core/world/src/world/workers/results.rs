@@ -20,7 +20,7 @@ pub(in crate::world) struct StoredResult {
 
 impl World {
     pub(in crate::world) fn results_of(&self, node: NodeId) -> &[StoredResult] {
-        self.plane.as_ref().map_or(&[], |plane| &plane.posts[node.index()].results)
+        self.plane.as_ref().map_or(&[], |plane| &plane.outboxes[node.index()].results)
     }
 
     pub(in crate::world) fn check_results(&self, name: &str) -> Result<(), String> {
@@ -34,7 +34,7 @@ impl World {
     pub(in crate::world) fn corrupt_results(&mut self, node: NodeId, sink: &mut AnySink<'_>) {
         let Some(plane) = &mut self.plane else { return };
         let mut results = 0;
-        for kept in &mut plane.posts[node.index()].results {
+        for kept in &mut plane.outboxes[node.index()].results {
             results += u32::from(!kept.corrupted);
             kept.corrupted = true;
         }
@@ -47,7 +47,7 @@ impl World {
         let checks = self.disks().checksums != Checksums::None;
         let Some(plane) = &mut self.plane else { return };
         // Telling writes each of them again.
-        for StoredResult { task, attempt, corrupted } in std::mem::take(&mut plane.posts[node.index()].results) {
+        for StoredResult { task, attempt, corrupted } in std::mem::take(&mut plane.outboxes[node.index()].results) {
             if corrupted && checks {
                 self.note_disk(Site::Worker(node), DiskEvent::ResultDiscarded { task, node }, cause, sink);
             } else {

@@ -47,8 +47,8 @@ impl World {
             let Some(&head) = server.queue.peek(now) else { return };
             if server.has_capacity(&head.demand) {
                 let mut why = DecisionReason { rule: Rule::Order, among: 1 };
-                if sink.on && !self.active_policies.is_late() {
-                    server.queue.explain(now, &head, &mut self.why);
+                if sink.on && !self.active_policies.is_late_binding() {
+                    server.queue.explain(now, &head, &mut self.candidates);
                     let rule = Rule::Queue(self.active_policies.policies.queue.index() as u8);
                     why = DecisionReason { rule, among: server.queue.len() as u32 };
                 }
@@ -82,8 +82,8 @@ impl World {
         for ((key, _, task), _) in &victims[..=last] {
             let place = self.workers[id].running.iter().position(|running| running.item.task == *task);
             if sink.on {
-                self.why.push(Candidate { verdict: Verdict::Chosen, ..Candidate::task(head.task, head_key) });
-                self.why.push(Candidate::task(*task, *key));
+                self.candidates.push(Candidate { verdict: Verdict::Chosen, ..Candidate::task(head.task, head_key) });
+                self.candidates.push(Candidate::task(*task, *key));
             }
             if let Some(place) = place {
                 self.stop(id, place, Some(head.task), rule, Stopped::Recalled, None, sink);
@@ -102,14 +102,15 @@ impl World {
         cause: Option<Seq>,
         sink: &mut AnySink<'_>,
     ) {
-        if self.resilience.is_some() && self.declines(id, item, sink) {
+        if self.resilience.is_some() && self.try_decline(id, item, sink) {
             return;
         }
         let (now, is_member) = (self.now, self.is_member(item.task));
         let server = &mut self.workers[id];
         server.meter(now);
-        server.free.take(&server.need(&item.demand));
-        let discipline = if self.active_policies.is_late() { &self.active_policies.discipline } else { &server.queue };
+        server.free.take(&server.effective_demand(&item.demand));
+        let discipline =
+            if self.active_policies.is_late_binding() { &self.active_policies.discipline } else { &server.queue };
         let slice = discipline.slice(item).filter(|_| !is_member);
         let switches = server.last_task.is_some_and(|last| last != item.task);
         let switch = if switches { self.active_policies.context_switch() } else { Duration::ZERO };
@@ -132,7 +133,7 @@ impl World {
         sink: &mut AnySink<'_>,
     ) {
         let (now, node) = (self.now, id.node);
-        let mut fetch = if self.depend.is_empty() { Duration::ZERO } else { self.time_to_fetch(item.task, node) };
+        let mut fetch = if self.dependencies.is_empty() { Duration::ZERO } else { self.time_to_fetch(item.task, node) };
         let mut io_at = Duration::ZERO;
         if let Some(task) = self.tasks.get_mut(item.task) {
             task.begin_run(&mut self.flow, now);
@@ -155,14 +156,14 @@ impl World {
     pub(super) fn arm(&mut self, id: ServerId, place: usize) {
         let server = &self.workers[id];
         let running = &server.running[place];
-        if server.share.is_some() && running.shares() {
+        if server.share.is_some() && running.is_sharing() {
             return self.arm_shared(id);
         }
         let whole = server.time_for(running.item.left.get().saturating_sub(running.io_at));
         // An I/O at the end of a slice is an end of the slice too, so it comes when that does.
         let cut = |late| if self.discipline_of(id).arrival_first() { late } else { Rank::EarlySlice };
         let (time, rank) = match running.slice {
-            _ if server.switch_to(&running.item).is_some() => (Duration::ZERO, Rank::Completion),
+            _ if server.switch_index(&running.item).is_some() => (Duration::ZERO, Rank::Completion),
             Some(slice) if slice < whole => (slice, cut(Rank::Slice)),
             Some(_) if !running.io_at.is_zero() => (whole, cut(Rank::Completion)),
             _ => (whole, Rank::Completion),
@@ -182,10 +183,10 @@ impl World {
         };
         let server = &self.workers[id];
         let running = &server.running[place];
-        if server.switch_to(&running.item).is_some() {
+        if server.switch_index(&running.item).is_some() {
             return self.end_switch(id, place, sink);
         }
-        match server.left(running, now) {
+        match server.remaining(running, now) {
             Duration::ZERO if self.has_outer_io(&running.item, Duration::ZERO) => self.block(id, place, sink),
             Duration::ZERO => self.finish(id, place, sink),
             left if left == running.io_at => self.block(id, place, sink),
@@ -196,11 +197,11 @@ impl World {
     fn on_slice_end(&mut self, id: ServerId, place: usize, sink: &mut AnySink<'_>) {
         let (now, server) = (self.now, &self.workers[id]);
         let item = server.progress(&server.running[place], now);
-        let late = self.active_policies.is_late();
+        let late = self.active_policies.is_late_binding();
         // A network without latency shows a server the central queue.
         let someone_waits =
             if late { !self.controls[0].dispatcher.central.is_empty() } else { !server.queue.is_empty() };
-        if someone_waits || self.discipline_of(id).requeues_alone() || late && self.network.takes_time() {
+        if someone_waits || self.discipline_of(id).requeues_alone() || late && self.network.has_latency() {
             self.stop(id, place, None, Rule::Slice, Stopped::SliceOver, None, sink);
             return;
         }
@@ -221,8 +222,8 @@ impl World {
         let server = &mut self.workers[id];
         server.meter(now);
         let Running { item: Item { task, attempt, demand, .. }, started, .. } = server.running[place];
-        server.take_out(place, now);
-        server.free.give(&server.need(&demand));
+        server.remove_running(place, now);
+        server.free.give(&server.effective_demand(&demand));
         self.end_run(task);
         self.report_finished(id, task, attempt, started, sink);
     }
@@ -241,11 +242,11 @@ impl World {
         let kind = EventKind::TaskFinished { task, node: id.node, attempt };
         let cause = self.emit_routine(sink, Site::Worker(id.node), cause, kind);
         self.arm_shared(id);
-        self.forget_boost(id);
+        self.cancel_boost(id);
         self.send_report(id.node, Body::Report { task, attempt, corrupted: false }, cause, sink);
         let worker = &self.workers[id.node.index()];
         if !worker.own.queue.is_empty() || !worker.agent.hosted.is_empty() || !worker.replicas.is_empty() {
-            self.must_schedule(id.node);
+            self.request_scheduling(id.node);
         }
     }
 
@@ -269,8 +270,8 @@ impl World {
         sink: &mut AnySink<'_>,
     ) {
         let now = self.now;
-        let late = self.active_policies.is_late();
-        let (mut item, started) = self.take_off(id, place);
+        let late = self.active_policies.is_late_binding();
+        let (mut item, started) = self.deschedule(id, place);
         if self.batch.is_some() {
             item = self.roll_back(id.node, item, cause.or(started), sink);
         }
@@ -278,7 +279,7 @@ impl World {
         self.counts.slices_ended += u64::from(stopped == Stopped::SliceOver);
         let Item { task, attempt, unspent, .. } = item;
         let remaining = item.left.get();
-        let why = DecisionReason { rule, among: self.why.len() as u32 };
+        let why = DecisionReason { rule, among: self.candidates.len() as u32 };
         let cause = cause.or(started);
         let kind = EventKind::TaskPreempted { task, node: id.node, attempt, remaining, by, why };
         let cause = self.emit(sink, Site::Worker(id.node), cause, kind);
@@ -292,18 +293,18 @@ impl World {
             let reason = if rule == Rule::Slice { EnqueueReason::Expired } else { EnqueueReason::Preempted };
             self.enqueue_local(id, item, reason);
         }
-        self.must_schedule(id.node);
+        self.request_scheduling(id.node);
     }
 
     /// Takes a running task off its processor; returns it as it is now, and the event that put it to run.
-    pub(in crate::world) fn take_off(&mut self, id: ServerId, place: usize) -> (Item, Option<Seq>) {
+    pub(in crate::world) fn deschedule(&mut self, id: ServerId, place: usize) -> (Item, Option<Seq>) {
         let now = self.now;
         let server = &mut self.workers[id];
         server.meter(now);
         let running = &server.running[place];
         let item = Item { unspent: server.unspent(running, now), ..server.progress(running, now) };
-        let running = server.take_out(place, now);
-        server.free.give(&server.need(&item.demand));
+        let running = server.remove_running(place, now);
+        server.free.give(&server.effective_demand(&item.demand));
         self.pending.cancel(running.timer);
         if server.take_switch(&item).is_none() {
             self.end_run(item.task);
@@ -323,11 +324,11 @@ impl World {
         self.workers[id].queue.remove(task);
         self.workers[id].blocked.retain(|blocked| blocked.item.task != task);
         if let Some(index) = self.workers[id].running.iter().position(|running| running.item.task == task) {
-            let (Item { attempt, left, .. }, _) = self.take_off(id, index);
+            let (Item { attempt, left, .. }, _) = self.deschedule(id, index);
             let why = DecisionReason { rule: Rule::Order, among: 0 };
             let kind = EventKind::TaskPreempted { task, node: id.node, attempt, remaining: left.get(), by: None, why };
             self.emit(sink, Site::Worker(id.node), cause, kind);
-            self.must_schedule(id.node);
+            self.request_scheduling(id.node);
         }
     }
 
@@ -339,10 +340,10 @@ impl World {
         server.meter(self.now);
         let lost = server.running.len() + server.blocked.len() + std::mem::replace(&mut server.queue, queue).len();
         while let Some(last) = self.workers[id].running.len().checked_sub(1) {
-            self.take_off(id, last);
+            self.deschedule(id, last);
         }
         self.workers[id].blocked.clear();
-        self.forget_boost(id);
+        self.cancel_boost(id);
         lost
     }
 }

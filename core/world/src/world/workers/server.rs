@@ -3,7 +3,7 @@
 //! A worker has one server for its plain tasks, and one for each container that serves requests. Disciplines, slices, I/O and
 //! admission see a server, and so cannot tell the two apart.
 
-use crate::world::workers::context_switch::Switch;
+use crate::world::workers::context_switch::ContextSwitch;
 use crate::world::workers::io::Blocked;
 use crate::world::workers::processor_sharing::Share;
 use crate::world::workers::worker::Worker;
@@ -58,13 +58,13 @@ pub(in crate::world) struct Server {
     pub queue: Box<dyn QueueDiscipline>,
     pub running: Vec<Running>,
     /// One for each of `running` that has not started yet.
-    pub switches: Vec<Switch>,
+    pub switches: Vec<ContextSwitch>,
     /// Tasks that do I/O.
     pub blocked: Vec<Blocked>,
     /// How far its tasks have come, when they share its processors.
     pub share: Option<Share>,
     /// When its queue changes its order by itself.
-    pub boost: TimerId,
+    pub boost_timer: TimerId,
     pub last_task: Option<TaskId>,
     /// Thousandths of processors that count as busy although they are free: replicas use them beyond their requests.
     pub reserved_busy: u32,
@@ -72,7 +72,7 @@ pub(in crate::world) struct Server {
     pub switching: u32,
     /// Thousandths of busy processors, integrated over time until `metered`.
     busy: u128,
-    pub metered: Time,
+    pub metered_until: Time,
 }
 
 /// A task that runs.
@@ -102,7 +102,7 @@ impl Running {
     }
 
     /// Whether it takes part where processors are shared.
-    pub fn shares(&self) -> bool {
+    pub fn is_sharing(&self) -> bool {
         self.item.demand.cpu > 0
     }
 }
@@ -125,19 +125,19 @@ impl Server {
         Self {
             capacity,
             free: capacity,
-            speed: throttled(speed, FULL_SPEED),
+            speed: throttled_speed(speed, FULL_SPEED),
             is_held: false,
             queue,
             running: Vec::new(),
             switches: Vec::new(),
             blocked: Vec::new(),
             share: None,
-            boost: TimerId::NONE,
+            boost_timer: TimerId::NONE,
             last_task: None,
             reserved_busy: 0,
             switching: 0,
             busy: 0,
-            metered: now,
+            metered_until: now,
         }
     }
 
@@ -145,17 +145,17 @@ impl Server {
     #[inline]
     pub fn busy_until(&self, now: Time) -> u128 {
         let used = if self.is_held { 0 } else { self.in_use() + self.reserved_busy - self.switching };
-        self.busy + u128::from(used) * u128::from(now.since(self.metered).0)
+        self.busy + u128::from(used) * u128::from(now.since(self.metered_until).0)
     }
 
     /// Integrates what was in use, before that changes.
     #[inline]
     pub fn meter(&mut self, now: Time) {
-        self.serve(now);
+        self.update_served(now);
         if self.in_use() + self.reserved_busy > 0 {
             self.busy = self.busy_until(now);
         }
-        self.metered = now;
+        self.metered_until = now;
     }
 
     /// How long it takes to do some work.
@@ -172,16 +172,16 @@ impl Server {
 
     /// What is really left of a running task now.
     #[cfg_attr(any(not(target_arch = "wasm32"), fast_wasm), inline(always))]
-    pub(in crate::world) fn left(&self, running: &Running, now: Time) -> Duration {
+    pub(in crate::world) fn remaining(&self, running: &Running, now: Time) -> Duration {
         match &self.share {
-            Some(share) if running.shares() => self.shared_left(share, running, now),
-            _ => running.item.left.get().saturating_sub(self.done(running, now)).max(running.io_at),
+            Some(share) if running.is_sharing() => self.shared_remaining(share, running, now),
+            _ => running.item.left.get().saturating_sub(self.work_done(running, now)).max(running.io_at),
         }
     }
 
     /// What it has done of a running task since that was last accounted for, on a processor that the task has for itself.
     #[inline]
-    fn done(&self, running: &Running, now: Time) -> Duration {
+    fn work_done(&self, running: &Running, now: Time) -> Duration {
         let passed = now.since(running.since);
         match self.speed {
             _ if self.is_held => Duration::ZERO,
@@ -199,7 +199,7 @@ impl Server {
     /// What a running task looks like now.
     #[cfg_attr(any(not(target_arch = "wasm32"), fast_wasm), inline(always))]
     pub fn progress(&self, running: &Running, now: Time) -> Item {
-        let left = self.left(running, now);
+        let left = self.remaining(running, now);
         let did = running.item.left.get().saturating_sub(left);
         let Item { remaining, done, .. } = running.item;
         let left = RemainingWork::of_class(left, running.item.left.class());
@@ -217,7 +217,7 @@ impl Server {
 
     /// Accounts for what every running task has done, before the speed changes or the server stops.
     pub fn account(&mut self, now: Time) {
-        self.serve(now);
+        self.update_served(now);
         for place in 0..self.running.len() {
             let item = self.progress(&self.running[place], now);
             let running = &mut self.running[place];
@@ -230,14 +230,14 @@ impl Server {
 
     /// What a task takes of it while it runs: no processor of its own where they are shared.
     #[inline]
-    pub fn need(&self, demand: &Resources) -> Resources {
+    pub fn effective_demand(&self, demand: &Resources) -> Resources {
         if self.share.is_some() { demand.without_cpu() } else { *demand }
     }
 
     /// Whether a task can run here now.
     #[inline]
     pub fn has_capacity(&self, demand: &Resources) -> bool {
-        self.free.fits(&self.need(demand))
+        self.free.fits(&self.effective_demand(demand))
     }
 
     /// Whether any task is here, waiting, running or doing I/O.
@@ -268,6 +268,6 @@ impl Server {
 }
 
 /// The speed of a server on a worker of this speed, when it gets so many millionths of the processors that its tasks ask for.
-pub(super) fn throttled(speed: Speed, part: u64) -> u64 {
+pub(super) fn throttled_speed(speed: Speed, part: u64) -> u64 {
     (u64::from(speed.0) * part / 1_000).max(1)
 }

@@ -28,7 +28,7 @@ use switchyard_trace::trace::{AnySink, DecisionReason, EventKind, Rule, Site};
 #[derive(Clone)]
 pub(in crate::world) struct Worker {
     pub name: Arc<str>,
-    pub marks: Arc<Marks>,
+    pub marks: Arc<NodeAttributes>,
     /// Its containers.
     pub agent: Agent,
     pub region: RegionId,
@@ -39,7 +39,7 @@ pub(in crate::world) struct Worker {
     pub own: Server,
     pub replicas: Vec<Replica>,
     /// The speed it was made with.
-    pub nominal: Speed,
+    pub nominal_speed: Speed,
     pub speed: Speed,
     pub up: bool,
     /// How many times it was started.
@@ -52,7 +52,7 @@ pub(in crate::world) struct Worker {
     /// Messages that arrived while it was frozen.
     pub inbox: Vec<Envelope>,
     /// True while it stands in the world's list of the undecided.
-    pub undecided: bool,
+    pub needs_scheduling: bool,
     /// Requests that found no container. They go back at its next decision: at once, the dispatcher could send them again before it
     /// has dealt with the container's end.
     pub refused: Vec<Item>,
@@ -61,7 +61,7 @@ pub(in crate::world) struct Worker {
     /// True when it may hold one of those, or a task that does not fit beside its containers.
     pub must_recheck_fit: bool,
     /// True while its next heartbeat is pending.
-    pub beating: bool,
+    pub heartbeat_pending: bool,
     pub joined: Time,
     /// When it was taken out of service.
     pub left: Option<Time>,
@@ -70,7 +70,7 @@ pub(in crate::world) struct Worker {
 
 /// What containers go by when they choose among nodes.
 #[derive(Debug)]
-pub(in crate::world) struct Marks {
+pub(in crate::world) struct NodeAttributes {
     pub labels: BTreeMap<String, String>,
     pub taints: Vec<Taint>,
     /// The most containers at a time.
@@ -79,7 +79,7 @@ pub(in crate::world) struct Marks {
     pub extended: BTreeMap<String, u64>,
 }
 
-impl Marks {
+impl NodeAttributes {
     pub fn of(name: &str, spec: &NodeSpec) -> Self {
         let mut labels = spec.labels.clone();
         labels.entry(HOSTNAME.to_owned()).or_insert_with(|| name.to_owned());
@@ -100,7 +100,7 @@ impl Worker {
     ) -> Self {
         let (capacity, speed) = (capacity(spec), Speed(milli(spec.speed).max(1)));
         Self {
-            marks: Arc::new(Marks::of(&name, spec)),
+            marks: Arc::new(NodeAttributes::of(&name, spec)),
             name,
             agent: Agent::default(),
             region,
@@ -108,7 +108,7 @@ impl Worker {
             price: spec.price.unwrap_or(spec.cpu),
             own: Server::new(capacity, speed, queue, joined),
             replicas: Vec::new(),
-            nominal: speed,
+            nominal_speed: speed,
             speed,
             up: true,
             queue_stream: 0,
@@ -116,11 +116,11 @@ impl Worker {
             paused: false,
             removed: false,
             inbox: Vec::new(),
-            undecided: false,
+            needs_scheduling: false,
             refused: Vec::new(),
             next_refusal: Time::ZERO,
             must_recheck_fit: false,
-            beating: false,
+            heartbeat_pending: false,
             joined,
             left: None,
             finished: 0,
@@ -188,7 +188,7 @@ impl Worker {
 
     /// When a task last started or stopped here.
     pub fn last_active(&self) -> Time {
-        self.servers().map(|server| server.metered).fold(Time::ZERO, Time::max)
+        self.servers().map(|server| server.metered_until).fold(Time::ZERO, Time::max)
     }
 }
 
@@ -233,7 +233,7 @@ impl World {
 
     #[inline]
     fn on_order(&mut self, node: NodeId, item: &Item, cause: Option<Seq>, sink: &mut AnySink<'_>) {
-        let late = self.active_policies.is_late();
+        let late = self.active_policies.is_late_binding();
         let worker = &self.workers[node.index()];
         let mut id = ServerId::own(node);
         if late
@@ -247,7 +247,7 @@ impl World {
         if self.resilience.is_some() && self.is_request(item.task) {
             let Some(replica) = self.replica_for(node, item.task) else {
                 self.workers[node.index()].refused.push(*item);
-                return self.must_recheck_fit(node);
+                return self.request_fit_check(node);
             };
             id = replica;
         }
@@ -255,12 +255,12 @@ impl World {
             return self.begin_io(id, *item, cause, sink);
         }
         self.enqueue_local(id, Item { queued: self.now, ..*item }, EnqueueReason::Arrived);
-        self.expect_boost(id);
+        self.schedule_boost(id);
         if sink.on {
             let length = self.workers[id].queue.len() as u32;
             self.emit_routine(sink, Site::Worker(node), cause, EventKind::TaskQueued { task: item.task, length });
         }
-        self.must_schedule(node);
+        self.request_scheduling(node);
     }
 
     /// The dispatcher wants a task back.
@@ -302,10 +302,10 @@ impl World {
     }
 
     #[inline]
-    pub(in crate::world) fn must_schedule(&mut self, node: NodeId) {
+    pub(in crate::world) fn request_scheduling(&mut self, node: NodeId) {
         let worker = &mut self.workers[node.index()];
-        if !worker.undecided {
-            worker.undecided = true;
+        if !worker.needs_scheduling {
+            worker.needs_scheduling = true;
             self.undecided.push(node);
         }
     }
@@ -313,7 +313,7 @@ impl World {
     pub(in crate::world) fn on_heartbeat_due(&mut self, node: NodeId, sink: &mut AnySink<'_>) {
         self.periodic_timers -= 1;
         let worker = &mut self.workers[node.index()];
-        worker.beating = false;
+        worker.heartbeat_pending = false;
         if !worker.is_healthy() {
             return;
         }
@@ -323,14 +323,14 @@ impl World {
         self.count_heartbeat(node);
         self.send(Site::Worker(node), self.control_of(node), Body::Heartbeat { sent: self.now }, None, sink);
         if let Some(heartbeat) = self.active_policies.heartbeat {
-            self.beat(node, heartbeat);
+            self.arm_heartbeat(node, heartbeat);
         }
     }
 
     /// Sets the next heartbeat of a worker.
-    pub(in crate::world) fn beat(&mut self, node: NodeId, after: Duration) {
-        if !self.workers[node.index()].beating {
-            self.workers[node.index()].beating = true;
+    pub(in crate::world) fn arm_heartbeat(&mut self, node: NodeId, after: Duration) {
+        if !self.workers[node.index()].heartbeat_pending {
+            self.workers[node.index()].heartbeat_pending = true;
             self.pending.push(self.now + after, Rank::Timer, Timer::Heartbeat(node));
             self.periodic_timers += 1;
         }

@@ -10,22 +10,22 @@ use switchyard::session::BranchId;
 use switchyard::trace::{EventKind, Site};
 
 /// The most bars of running tasks.
-const BARS: usize = 600;
+const BARS_MAX: usize = 600;
 
 /// Classes by task, as far as the trace was read.
 #[derive(Default)]
 pub struct Classes {
-    of: Option<(u32, BranchId)>,
+    cache_key: Option<(u32, BranchId)>,
     next: Seq,
     pub known: Vec<ClassId>,
 }
 
 impl Classes {
     /// Reads on.
-    pub fn follow(&mut self, frame: &Frame) {
-        let of = Some((frame.run, frame.branch));
-        if self.of != of {
-            *self = Self { of, ..Self::default() };
+    pub fn update(&mut self, frame: &Frame) {
+        let cache_key = Some((frame.run, frame.branch));
+        if self.cache_key != cache_key {
+            *self = Self { cache_key, ..Self::default() };
         }
         for event in frame.session().trace().since(self.next) {
             if let EventKind::TaskArrived { task, class, .. } = event.kind {
@@ -41,7 +41,7 @@ impl Classes {
 
 /// The stretches of all lanes, a window's length before and after what is shown, too: time goes on before they are read
 /// again.
-pub fn stretches(frame: &Frame, rows: &Rows, window: Window) -> Vec<Interval> {
+pub fn intervals(frame: &Frame, rows: &Rows, window: Window) -> Vec<Interval> {
     let session = frame.session();
     let (from, to) = (Time(window.from.0.saturating_sub(window.span.0)), window.to() + window.span);
     let mut stretches = Vec::new();
@@ -49,18 +49,18 @@ pub fn stretches(frame: &Frame, rows: &Rows, window: Window) -> Vec<Interval> {
         match *owner {
             Owner::Control(id) => {
                 let own = frame.timeline.term_history().of(id).map(|(span, end)| {
-                    let what = span.role.map_or(LaneState::Down, |role| LaneState::Role(span.term, role));
-                    Interval { row, from: span.from, to: end.unwrap_or(Time::NEVER), what }
+                    let state = span.role.map_or(LaneState::Down, |role| LaneState::Role(span.term, role));
+                    Interval { row, from: span.from, to: end.unwrap_or(Time::NEVER), state }
                 });
                 stretches.extend(own.filter(|own| own.from <= to && own.to >= from));
             }
             Owner::Worker(id) => {
-                let downs = frame.timeline.downs(id).into_iter();
+                let downs = frame.timeline.down_intervals(id).into_iter();
                 stretches.extend(downs.map(|(from, to)| Interval {
                     row,
                     from,
                     to: to.unwrap_or(Time::NEVER),
-                    what: LaneState::Down,
+                    state: LaneState::Down,
                 }));
             }
             Owner::Clients | Owner::Gateway => {}
@@ -68,10 +68,10 @@ pub fn stretches(frame: &Frame, rows: &Rows, window: Window) -> Vec<Interval> {
     }
     let spans = session.spans();
     let begun = spans.partition_point(|span| span.start <= to);
-    for span in spans[..begun].iter().rev().filter(|span| span.end.is_none_or(|end| end >= from)).take(BARS) {
+    for span in spans[..begun].iter().rev().filter(|span| span.end.is_none_or(|end| end >= from)).take(BARS_MAX) {
         if let Some(row) = rows.of_site(Site::Worker(span.node)) {
-            let what = LaneState::Run(span.class, span.task);
-            stretches.push(Interval { row, from: span.start, to: span.end.unwrap_or(Time::NEVER), what });
+            let state = LaneState::Run(span.class, span.task);
+            stretches.push(Interval { row, from: span.start, to: span.end.unwrap_or(Time::NEVER), state });
         }
     }
     stretches
@@ -83,7 +83,7 @@ pub struct Interval {
     pub row: usize,
     pub from: Time,
     pub to: Time,
-    pub what: LaneState,
+    pub state: LaneState,
 }
 
 /// What a lane's owner was during a stretch.
@@ -100,7 +100,7 @@ pub enum LaneState {
 /// The term of a message's sender. What control nodes say to each other has its colour.
 pub fn term_of(stretches: &[Interval], line: &Line) -> Option<u64> {
     let (row, sent) = (line.rows.0, line.times.0);
-    stretches.iter().find_map(|stretch| match stretch.what {
+    stretches.iter().find_map(|stretch| match stretch.state {
         LaneState::Role(term, _) if stretch.row == row && stretch.from <= sent && sent <= stretch.to => Some(term),
         _ => None,
     })

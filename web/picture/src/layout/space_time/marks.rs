@@ -7,9 +7,9 @@ use switchyard::ids::{Seq, TaskId};
 use switchyard::trace::{Event, EventKind, MessageKind, Trace};
 
 /// The most events that are looked at for one picture: the latest of the window.
-const MOST: u64 = 6_000;
+const EVENTS_MAX: u64 = 6_000;
 /// Messages that were sent so many events before the window are still drawn as they come in.
-const BEFORE: u64 = 600;
+const LOOK_BACK: u64 = 600;
 
 /// A message: a slanted line.
 #[derive(Clone, Copy, Debug, PartialEq)]
@@ -23,7 +23,7 @@ pub struct Line {
     /// From which lane, to which.
     pub rows: (usize, usize),
     /// What it is.
-    pub what: MessageKind,
+    pub kind: MessageKind,
     /// The task that it is about.
     pub task: Option<TaskId>,
     /// True when it did not arrive.
@@ -38,11 +38,11 @@ pub enum Weight {
     /// Something was decided or done.
     Plain,
     /// A node is the leader from here on.
-    Crown,
+    Elected,
     /// Something broke.
     Fault,
     /// It came back.
-    Back,
+    Recovery,
 }
 
 /// An event on a lane.
@@ -70,7 +70,7 @@ pub struct Marks {
     /// The numbers of the first event that is shown, and of the one after the last.
     pub range: (Seq, Seq),
     /// True when there is more in the window than is shown.
-    pub cut: bool,
+    pub is_truncated: bool,
 }
 
 impl Marks {
@@ -78,10 +78,10 @@ impl Marks {
     pub fn read(trace: &Trace, window: &Window, rows: &Rows) -> Self {
         let end = trace.first_at(window.to() + switchyard::clock::Duration(1));
         let begin = trace.first_at(window.from);
-        let first = Seq(begin.0.max(end.0.saturating_sub(MOST)));
-        let mut marks = Self { range: (first, end), cut: first > begin, ..Self::default() };
+        let first = Seq(begin.0.max(end.0.saturating_sub(EVENTS_MAX)));
+        let mut marks = Self { range: (first, end), is_truncated: first > begin, ..Self::default() };
         // Every message stands once: at its end where that is known, else from where it was sent.
-        let base = first.0.saturating_sub(BEFORE);
+        let base = first.0.saturating_sub(LOOK_BACK);
         let mut ended = vec![false; (end.0 - base) as usize];
         for event in trace.since(first).take((end.0 - first.0) as usize) {
             let Some(row) = rows.of_site(event.site) else { continue };
@@ -111,14 +111,14 @@ impl Marks {
 }
 
 fn line(sent: &Event, end: Option<&Event>, rows: &Rows) -> Option<Line> {
-    let EventKind::MessageSent { to, due, what, task } = sent.kind else { return None };
+    let EventKind::MessageSent { to, due, what: kind, task } = sent.kind else { return None };
     let lost = end.is_some_and(|end| matches!(end.kind, EventKind::MessageDropped { .. }));
     Some(Line {
         sent: sent.seq,
         end: end.map(|end| end.seq),
         times: (sent.at, end.map_or(due, |end| end.at)),
         rows: (rows.of_site(sent.site)?, rows.of_site(to)?),
-        what,
+        kind,
         task,
         lost,
     })
@@ -142,9 +142,9 @@ fn weight(kind: &EventKind) -> Option<Weight> {
         | EventKind::NodeResumed { .. }
         | EventKind::ReplicaResumed
         | EventKind::NetworkHealed
-        | EventKind::NodeUp { .. } => Weight::Back,
+        | EventKind::NodeUp { .. } => Weight::Recovery,
         EventKind::Consensus { .. } | EventKind::Protocol { .. } => match kind.milestone() {
-            Some(Milestone::Became(Role::Leader, _)) => Weight::Crown,
+            Some(Milestone::Became(Role::Leader, _)) => Weight::Elected,
             Some(Milestone::Became(Role::Candidate | Role::PreCandidate, _) | Milestone::Voted { .. }) => Weight::Plain,
             _ => Weight::Light,
         },
@@ -207,7 +207,7 @@ mod tests {
     #[test]
     fn a_window_with_too_much_in_it_shows_the_latest() {
         let (marks, _) = picture("playground", 0, 60_000_000, 40_000_000);
-        assert!(marks.cut);
-        assert!(marks.dots.len() as u64 <= MOST && !marks.dots.is_empty());
+        assert!(marks.is_truncated);
+        assert!(marks.dots.len() as u64 <= EVENTS_MAX && !marks.dots.is_empty());
     }
 }

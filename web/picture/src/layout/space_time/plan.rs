@@ -27,11 +27,11 @@ pub const SPANS: [u64; 16] = [
     3_600 * SECOND,
 ];
 /// About so many events are shown at first.
-const WANTED: u64 = 420;
+const EVENTS_TARGET: u64 = 420;
 /// The most workers that have lanes.
-pub const WORKERS: usize = 40;
+pub const WORKERS_MAX: usize = 40;
 /// Where the present stands in the width.
-const PRESENT: f64 = 0.72;
+const NOW_FRACTION: f64 = 0.72;
 
 /// The stretch of time that is shown.
 #[derive(Clone, Copy, Debug, PartialEq)]
@@ -45,7 +45,7 @@ pub struct Window {
 impl Window {
     /// A window around `now`. Where motion is unwelcome it moves on in quarters of its length.
     pub fn around(now: Time, span: Duration, steps: bool) -> Self {
-        let left = now.0.saturating_sub((span.0 as f64 * PRESENT) as u64);
+        let left = now.0.saturating_sub((span.0 as f64 * NOW_FRACTION) as u64);
         let quarter = (span.0 / 4).max(1);
         let from = if steps { left.next_multiple_of(quarter) } else { left };
         Self { from: Time(from), span }
@@ -57,16 +57,16 @@ impl Window {
     }
 
     /// A moment's place as a share of the width; outside of 0 to 1 for moments that are not shown.
-    pub fn share(&self, at: Time) -> f64 {
+    pub fn fraction(&self, at: Time) -> f64 {
         (at.0 as f64 - self.from.0 as f64) / self.span.0.max(1) as f64
     }
 }
 
 /// The place in [`SPANS`] of a stretch that shows a readable number of this trace's events.
-pub fn fitting(trace: &Trace) -> usize {
+pub fn best_span_index(trace: &Trace) -> usize {
     let times = trace.iter().next().zip(trace.iter().next_back());
     let (Some((first, last)), true) = (times, trace.len() > 40) else { return 6 };
-    let wanted = u128::from(last.at.since(first.at).0) * u128::from(WANTED) / trace.len() as u128;
+    let wanted = u128::from(last.at.since(first.at).0) * u128::from(EVENTS_TARGET) / trace.len() as u128;
     SPANS.iter().rposition(|span| u128::from(*span) <= wanted).unwrap_or(0).max(2)
 }
 
@@ -88,11 +88,11 @@ pub enum Owner {
 pub struct Rows {
     /// Whose they are.
     pub owners: Vec<Owner>,
-    places: BTreeMap<Site, usize>,
+    indices: BTreeMap<Site, usize>,
 }
 
 impl Rows {
-    /// A lane for each participant of this run; of many workers for the first [`WORKERS`], and the one that is
+    /// A lane for each participant of this run; of many workers for the first [`WORKERS_MAX`], and the one that is
     /// looked at.
     pub fn of(frame: &Frame, looked_at: Option<NodeId>) -> Self {
         let view = &frame.view;
@@ -110,7 +110,7 @@ impl Rows {
         }
         let workers = view.workers.iter().filter(|worker| worker.health != Health::Removed);
         for (place, worker) in workers.enumerate() {
-            if place < WORKERS || looked_at == Some(worker.id) {
+            if place < WORKERS_MAX || looked_at == Some(worker.id) {
                 rows.add(Owner::Worker(worker.id), [Site::Worker(worker.id)]);
             }
         }
@@ -119,20 +119,20 @@ impl Rows {
 
     fn add(&mut self, owner: Owner, sites: impl IntoIterator<Item = Site>) {
         let place = self.owners.len();
-        self.places.extend(sites.into_iter().map(|site| (site, place)));
+        self.indices.extend(sites.into_iter().map(|site| (site, place)));
         self.owners.push(owner);
     }
 
     /// The lane of a site, counted from the top.
     pub fn of_site(&self, site: Site) -> Option<usize> {
-        self.places.get(&site).copied()
+        self.indices.get(&site).copied()
     }
 
     /// How high a lane is where `height` pixels are there for all.
     pub fn height(&self, height: f64) -> f64 {
-        const LEAST: f64 = 12.0;
-        const MOST: f64 = 34.0;
-        (height / self.owners.len().max(1) as f64).clamp(LEAST, MOST)
+        const HEIGHT_MIN: f64 = 12.0;
+        const HEIGHT_MAX: f64 = 34.0;
+        (height / self.owners.len().max(1) as f64).clamp(HEIGHT_MIN, HEIGHT_MAX)
     }
 }
 
@@ -147,7 +147,7 @@ mod tests {
         let span = Duration(1_000_000);
         assert_eq!(Window::around(Time(300_000), span, false).from, Time(0));
         let later = Window::around(Time(10_000_000), span, false);
-        assert!((later.share(Time(10_000_000)) - PRESENT).abs() < 1e-6);
+        assert!((later.fraction(Time(10_000_000)) - NOW_FRACTION).abs() < 1e-6);
         assert_eq!(later.to(), Time(10_280_000));
     }
 
@@ -156,7 +156,7 @@ mod tests {
         let span = Duration(1_000_000);
         let windows: Vec<_> =
             (0..400).map(|n| (Time(n * 10_000), Window::around(Time(n * 10_000), span, true))).collect();
-        assert!(windows.iter().all(|(now, window)| (0.0..=1.0).contains(&window.share(*now))));
+        assert!(windows.iter().all(|(now, window)| (0.0..=1.0).contains(&window.fraction(*now))));
         let mut starts: Vec<_> = windows.iter().map(|(_, window)| window.from).collect();
         starts.dedup();
         assert!(starts.len() < 16, "{}", starts.len());
@@ -171,7 +171,7 @@ mod tests {
         assert_eq!(rows.owners.len(), 1 + 1 + 5 + 8);
         let session = frame.session();
         assert!(session.trace().iter().all(|event| rows.of_site(event.site).is_some()));
-        let span = SPANS[fitting(session.trace())];
+        let span = SPANS[best_span_index(session.trace())];
         let shown = session.trace().iter().filter(|event| event.at.0 > 10_000_000 - span).count();
         assert!((100..1_000).contains(&shown), "{shown} events in {span}");
     }

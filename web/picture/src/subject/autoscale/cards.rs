@@ -1,8 +1,8 @@
 //! The row at the top: the steps of the control loop, or else the figures of the pools or of the services.
 
-use super::model::{Model, Scaler, colour, seconds_of};
-use crate::numbers::{decimal, short};
-use crate::parts::{GAP, arrow, card, heading, inside, label, small, width};
+use super::model::{Model, Scaler, colour, format_delay};
+use crate::numbers::{format_decimal, format_trimmed};
+use crate::parts::{GAP, arrow, card, centred_label, heading, label, small, width};
 use crate::subject::canvas::item;
 use crate::text::{Lang, Text};
 use switchyard::scenario::ScaleMetric;
@@ -12,7 +12,7 @@ use switchyard::view::{ElasticView, ScalingTurn, ServiceView};
 use switchyard_diagram::svg::{Area, Colour, Style, SvgBuilder, TextStyle};
 
 /// The height of the arrow that closes the loop.
-pub const RETURN: f64 = 26.0;
+pub const RETURN_ARROW_HEIGHT: f64 = 26.0;
 const ARROW: f64 = 28.0;
 const UNKNOWN: &str = "–";
 
@@ -64,7 +64,8 @@ fn of_pools(model: &Model, elastic: &ElasticView) -> Vec<Card> {
     let (lang, tally, orders) = (model.lang, model.frame.view.container_tally, model.world.ordered_nodes());
     let pools = elastic.pools.unwrap_or_default();
     let gone = lang.fill(Text::AutoscaleGone, &[&pools.replaced.to_string(), &pools.reclaimed.to_string()]);
-    let next = orders.iter().map(|(_, due)| *due).min().map(|due| lang.fill(Text::AutoscaleNext, &[&model.until(due)]));
+    let next =
+        orders.iter().map(|(_, due)| *due).min().map(|due| lang.fill(Text::AutoscaleNext, &[&model.countdown(due)]));
     let unit = lang.fill(Text::AutoscaleContainersUnit, &[&tally.desired.to_string()]);
     let pending = if tally.pending > 0 { Colour::Bad } else { Colour::Text };
     vec![
@@ -106,7 +107,7 @@ fn of_service(lang: Lang, service: &ServiceView) -> Card {
 
 /// Load, measure, decide, act. Where the row is short, the formula stands for the measurement too.
 fn draw_loop(pen: &mut SvgBuilder, model: &Model, scaler: Scaler, area: Area) {
-    let (lang, (row, below)) = (model.lang, area.split_top(area.height - RETURN, 0.0));
+    let (lang, (row, below)) = (model.lang, area.split_top(area.height - RETURN_ARROW_HEIGHT, 0.0));
     let weights: &[f64] = if area.width >= 1_100.0 { &[1.0, 1.1, 1.65, 1.15] } else { &[1.0, 1.75, 1.0] };
     let unit = (row.width - ARROW * (weights.len() - 1) as f64) / weights.iter().sum::<f64>();
     let (mut cells, mut x) = (Vec::new(), row.x);
@@ -121,7 +122,7 @@ fn draw_loop(pen: &mut SvgBuilder, model: &Model, scaler: Scaler, area: Area) {
     let (tally, load) = (model.frame.view.tally, model.world.scaling_loads(0).last());
     let load = Card::new(
         &title(0, Text::AutoscaleLoad),
-        load.map_or(UNKNOWN.to_owned(), |it| decimal(it.1, 1)),
+        load.map_or(UNKNOWN.to_owned(), |it| format_decimal(it.1, 1)),
         Colour::Class1,
     );
     let note = lang.fill(Text::AutoscaleRequests, &[&tally.running.to_string(), &tally.waiting.to_string()]);
@@ -168,7 +169,7 @@ fn draw_return(pen: &mut SvgBuilder, model: &Model, scaler: Scaler, [from, to]: 
     pen.head((to, y), (to, area.y + 2.0), Colour::Accent);
     let part = (model.frame.view.now.0 % every.0.max(1)) as f64 / every.0.max(1) as f64;
     pen.circle(from + (to - from) * part, y, 4.0, Style::fill(Colour::Accent));
-    let text = model.lang.fill(Text::AutoscaleLoop, &[&seconds_of(every)]);
+    let text = model.lang.fill(Text::AutoscaleLoop, &[&format_delay(every)]);
     label(pen, ((from + to) / 2.0, y - 7.0), TextStyle::new(12.0, Colour::Accent).middle(), from - to - 16.0, &text);
 }
 
@@ -182,17 +183,17 @@ pub fn metric_name(scaler: Scaler) -> Text {
 }
 
 /// The metric as it is shown, and its colour.
-fn measured(lang: Lang, scaler: Scaler) -> (String, Colour) {
+fn metric_label(lang: Lang, scaler: Scaler) -> (String, Colour) {
     match scaler.turn.map(|turn| turn.measured()) {
         Some((1.., value)) => {
-            (scaler.amount(lang, value), if value > scaler.spec.target { Colour::Bad } else { Colour::Text })
+            (scaler.format_metric(lang, value), if value > scaler.spec.target { Colour::Bad } else { Colour::Text })
         }
         _ => (UNKNOWN.to_owned(), Colour::Soft),
     }
 }
 
 fn draw_measure(pen: &mut SvgBuilder, lang: Lang, scaler: Scaler, area: Area, title: &str) {
-    let ((value, colour), target) = (measured(lang, scaler), scaler.spec.target);
+    let ((value, colour), target) = (metric_label(lang, scaler), scaler.spec.target);
     Card { unit: lang.translate(metric_name(scaler)).to_owned(), ..Card::new(title, value, colour) }.draw(pen, area);
     let top = if scaler.spec.metric == ScaleMetric::Cpu { (1.1 * target).max(100.0) } else { 3.0 * target };
     let gauge = Area::new(area.x + GAP, area.y + 66.0, area.width - 2.0 * GAP, 10.0);
@@ -205,7 +206,7 @@ fn draw_measure(pen: &mut SvgBuilder, lang: Lang, scaler: Scaler, area: Area, ti
     pen.line([x, gauge.y - 4.0, x, gauge.bottom() + 4.0], Style::line(Colour::Accent, 2.5));
     let (kind, text) = (
         TextStyle::new(12.0, Colour::Accent).bold(),
-        lang.fill(Text::AutoscaleTargetAt, &[&scaler.amount(lang, target)]),
+        lang.fill(Text::AutoscaleTargetAt, &[&scaler.format_metric(lang, target)]),
     );
     let half = width(kind, &text) / 2.0;
     label(pen, (x.min(gauge.right() - half).max(gauge.x + half), area.y + 93.0), kind.middle(), gauge.width, &text);
@@ -214,7 +215,7 @@ fn draw_measure(pen: &mut SvgBuilder, lang: Lang, scaler: Scaler, area: Area, ti
 /// The result of the formula, and what the rule makes of it.
 fn outcome(lang: Lang, scaler: Scaler) -> (String, String) {
     let Some(turn) = scaler.turn else {
-        return (UNKNOWN.to_owned(), lang.fill(Text::AutoscaleFirst, &[&seconds_of(scaler.spec.every)]));
+        return (UNKNOWN.to_owned(), lang.fill(Text::AutoscaleFirst, &[&format_delay(scaler.spec.every)]));
     };
     let (count, ratio) = (turn.measured().0, turn.measured().1 / scaler.spec.target);
     let product = f64::from(count) * ratio;
@@ -223,7 +224,7 @@ fn outcome(lang: Lang, scaler: Scaler) -> (String, String) {
         () if (ratio - 1.0).abs() <= scaler.spec.tolerance + 1e-9 => Text::AutoscaleTolerated,
         () => Text::AutoscaleDamped,
     };
-    (short(product, if product < 10.0 { 2 } else { 1 }), lang.fill(text, &[&turn.by_metric().to_string()]))
+    (format_trimmed(product, if product < 10.0 { 2 } else { 1 }), lang.fill(text, &[&turn.by_metric().to_string()]))
 }
 
 /// Without a title it stands alone, and says what the last step would.
@@ -246,12 +247,12 @@ fn draw_formula(pen: &mut SvgBuilder, model: &Model, scaler: Scaler, area: Area,
         });
         return;
     }
-    let ((value, colour), (result, made)) = (measured(lang, scaler), outcome(lang, scaler));
+    let ((value, colour), (result, made)) = (metric_label(lang, scaler), outcome(lang, scaler));
     let count = scaler.turn.map_or(UNKNOWN.to_owned(), |turn| turn.measured().0.to_string());
     let terms = [
         (count, lang.translate(Text::AutoscaleCounted), Colour::Text, "×"),
         (value, lang.translate(metric_name(scaler)), colour, "÷"),
-        (scaler.amount(lang, scaler.spec.target), lang.translate(Text::AutoscaleTarget), Colour::Accent, "="),
+        (scaler.format_metric(lang, scaler.spec.target), lang.translate(Text::AutoscaleTarget), Colour::Accent, "="),
         (result, made.as_str(), Colour::Text, ""),
     ];
     let (size, mut x) = ((inner.width / 15.0).min(0.29 * inner.height), inner.x);
@@ -260,8 +261,8 @@ fn draw_formula(pen: &mut SvgBuilder, model: &Model, scaler: Scaler, area: Area,
             let cell = Area::new(x, inner.y + 0.31 * inner.height, share * inner.width, 0.34 * inner.height);
             let kind = TextStyle::new(size, colour).bold();
             let size = (size * (cell.width - 18.0) / width(kind, &value)).clamp(11.0, size);
-            inside(pen, cell.inset(6.0, 0.0), TextStyle { size, ..kind }, &[&value]);
-            inside(
+            centred_label(pen, cell.inset(6.0, 0.0), TextStyle { size, ..kind }, &[&value]);
+            centred_label(
                 pen,
                 Area::around((cell.right(), cell.middle().1), 20.0, 20.0),
                 TextStyle::new(15.0, Colour::Soft),

@@ -2,8 +2,8 @@
 
 use super::model::Model;
 use crate::chart::line::{LineChart, Series};
-use crate::numbers::{seconds, short};
-use crate::parts::{GAP, card, figure};
+use crate::numbers::{format_seconds, format_trimmed};
+use crate::parts::{GAP, card, headline_metric};
 use crate::subject::Canvas;
 use crate::text::Text;
 use switchyard::clock::Time;
@@ -13,13 +13,13 @@ use switchyard_diagram::svg::{Area, Colour, Style, SvgBuilder};
 type Points = Vec<(Time, f64)>;
 
 /// Places among the lines of [`ElasticView::trend`].
-const WANTED: usize = 0;
+const DESIRED: usize = 0;
 const READY: usize = 1;
 const NODES: usize = 2;
 const BILL: usize = 3;
 
 pub fn draw(pen: &mut SvgBuilder, canvas: &Canvas, model: &Model, elastic: &ElasticView, area: Area) {
-    let (lang, bill) = (model.lang, model.money(elastic.bill.total));
+    let (lang, bill) = (model.lang, model.format_money(elastic.bill.total));
     let name =
         lang.translate(if model.scaler.is_some() { Text::ChartContainers } else { Text::AutoscaleNodesAndPrice });
     let (area, title) = if area.width >= 700.0 {
@@ -43,8 +43,9 @@ pub fn draw(pen: &mut SvgBuilder, canvas: &Canvas, model: &Model, elastic: &Elas
     let lines: Vec<_> = ghost.into_iter().chain(named.into_iter().map(line)).collect();
     // An even number just above the peak: a round one would leave half of the chart empty.
     let top = (Series::peak(&lines, 1.0) * 0.53).ceil() * 2.0;
-    let scale = LineChart::new(&title, &lines, (Time::ZERO, model.horizon()), top, |it| short(it, 1)).draw(pen, inner);
-    scale.rule(pen, model.frame.view.now, Style::line(Colour::Strong, 1.0));
+    let scale =
+        LineChart::new(&title, &lines, (Time::ZERO, model.horizon()), top, |it| format_trimmed(it, 1)).draw(pen, inner);
+    scale.draw_rule(pen, model.frame.view.now, Style::line(Colour::Strong, 1.0));
 }
 
 /// A line of the trend, with its value now.
@@ -61,7 +62,7 @@ fn samples(elastic: &ElasticView, line: usize) -> impl Iterator<Item = (Time, f6
 fn containers(model: &Model, elastic: &ElasticView) -> Vec<(Text, Points, Style)> {
     let scaled =
         || model.frame.view.services.iter().filter(|it| elastic.autoscalers.iter().any(|own| own.name == it.name));
-    let wanted = sampled(model, elastic, WANTED, scaled().map(|service| f64::from(service.desired)).sum());
+    let wanted = sampled(model, elastic, DESIRED, scaled().map(|service| f64::from(service.desired)).sum());
     let ready = sampled(model, elastic, READY, scaled().map(|service| f64::from(service.ready)).sum());
     let mut lines = vec![
         (Text::ChartWanted, wanted, Style::line(Colour::Text, 1.5).dash("5 3")),
@@ -87,9 +88,14 @@ fn nodes(model: &Model, elastic: &ElasticView) -> Vec<(Text, Points, Style)> {
 
 fn draw_bill(pen: &mut SvgBuilder, model: &Model, elastic: &ElasticView, area: Area) {
     let (lang, (upper, lower)) = (model.lang, card(pen, area).split_top(76.0, 28.0));
-    let note = lang.fill(Text::AutoscaleBillNote, &[&short(elastic.bill.node_hours, 2), &model.price()]);
-    figure(pen, upper, Colour::Text, [lang.translate(Text::AutoscaleBill), &model.money(elastic.bill.total), &note]);
+    let note = lang.fill(Text::AutoscaleBillNote, &[&format_trimmed(elastic.bill.node_hours, 2), &model.price()]);
+    headline_metric(
+        pen,
+        upper,
+        Colour::Text,
+        [lang.translate(Text::AutoscaleBill), &model.format_money(elastic.bill.total), &note],
+    );
     if let Some(p99) = model.frame.view.metrics.p99().filter(|_| lower.height >= 54.0) {
-        figure(pen, lower, Colour::Text, [lang.translate(Text::ScalingP99), &seconds(p99), ""]);
+        headline_metric(pen, lower, Colour::Text, [lang.translate(Text::ScalingP99), &format_seconds(p99), ""]);
     }
 }

@@ -1,7 +1,7 @@
 //! The picture's model: autoscalers and containers, read from the run.
 
 use crate::frame::{Frame, Side};
-use crate::numbers::{decimal, length, short};
+use crate::numbers::{format_decimal, format_duration, format_trimmed};
 use crate::text::{Lang, Text};
 use crate::ticks;
 use switchyard::clock::{Duration, SECOND, Time};
@@ -32,7 +32,7 @@ pub struct Scaler<'a> {
 
 impl<'a> Model<'a> {
     pub fn new(frame: &'a Frame, session: &'a Session, lang: Lang) -> Self {
-        let world = session.beside_world().filter(|_| frame.side == Side::There).unwrap_or(session.world());
+        let world = session.beside_world().filter(|_| frame.side == Side::Compared).unwrap_or(session.world());
         let scenario = session.scenario();
         let scaler = scenario.autoscale.as_ref().and_then(|all| all.services.first()).and_then(|spec| {
             let service = frame.view.services.iter().find(|service| service.name == spec.service)?;
@@ -48,29 +48,29 @@ impl<'a> Model<'a> {
     }
 
     /// Prices are in any unit of money; the picture calls it the reader's.
-    pub fn money(&self, amount: f64) -> String {
-        self.lang.fill(Text::AutoscaleMoney, &[&decimal(amount, 2)])
+    pub fn format_money(&self, amount: f64) -> String {
+        self.lang.fill(Text::AutoscaleMoney, &[&format_decimal(amount, 2)])
     }
 
-    pub fn hourly(&self, price: f64) -> String {
-        self.lang.fill(Text::AutoscaleHourly, &[&decimal(price, 2)])
+    pub fn format_hourly(&self, price: f64) -> String {
+        self.lang.fill(Text::AutoscaleHourly, &[&format_decimal(price, 2)])
     }
 
     /// What an hour of the nodes in service costs.
     pub fn price(&self) -> String {
-        self.hourly(self.nodes().map(|node| node.price).sum())
+        self.format_hourly(self.nodes().map(|node| node.price).sum())
     }
 
     /// A countdown, in whole seconds.
-    pub fn until(&self, due: Time) -> String {
-        seconds_of(Duration(due.since(self.frame.view.now).0.div_ceil(SECOND) * SECOND))
+    pub fn countdown(&self, due: Time) -> String {
+        format_delay(Duration(due.since(self.frame.view.now).0.div_ceil(SECOND) * SECOND))
     }
 
     /// The end of the time axis, which grows in a few steps.
     pub fn horizon(&self) -> Time {
         let view = &self.frame.view;
         let least = Time((view.until.0 / 4).min(300 * SECOND));
-        ticks::reach(view.now.max(least)).min(view.until)
+        ticks::timeline_end(view.now.max(least)).min(view.until)
     }
 
     /// True while the autoscaler takes the container for fully busy, whatever it serves.
@@ -90,10 +90,10 @@ impl<'a> Model<'a> {
 
 impl Scaler<'_> {
     /// A value of the metric, with its unit.
-    pub fn amount(&self, lang: Lang, value: f64) -> String {
+    pub fn format_metric(&self, lang: Lang, value: f64) -> String {
         match self.spec.metric {
-            ScaleMetric::Cpu => lang.fill(Text::AutoscalePercent, &[&short(value, 0)]),
-            _ => short(value, 2),
+            ScaleMetric::Cpu => lang.fill(Text::AutoscalePercent, &[&format_trimmed(value, 0)]),
+            _ => format_trimmed(value, 2),
         }
     }
 }
@@ -104,6 +104,10 @@ pub fn colour(service: ServiceId, version: u16) -> Colour {
 }
 
 /// In seconds up to ten minutes, where a doubling is easier to see than in minutes.
-pub fn seconds_of(span: Duration) -> String {
-    if (60 * SECOND..=600 * SECOND).contains(&span.0) { format!("{} s", span.0 / SECOND) } else { length(span) }
+pub fn format_delay(span: Duration) -> String {
+    if (60 * SECOND..=600 * SECOND).contains(&span.0) {
+        format!("{} s", span.0 / SECOND)
+    } else {
+        format_duration(span)
+    }
 }

@@ -3,7 +3,7 @@
 //! The groups flow in lines, with the largest tiles that fit. Where none fit, all containers are one group.
 
 use super::model::{Model, colour};
-use crate::parts::{inside, label, not_yet, small, width};
+use crate::parts::{centred_label, label, pending_style, small, width};
 use crate::subject::canvas::{ClickAction, button, item};
 use crate::text::Text;
 use crate::wording::container::status_text;
@@ -12,10 +12,10 @@ use switchyard::trace::Retirement;
 use switchyard::view::{ContainerStatus, ContainerView, Health, WorkerView};
 use switchyard_diagram::svg::{Area, Colour, Style, SvgBuilder, TextStyle};
 
-const GROUPS: usize = 40;
-const TILES: usize = 200;
+const GROUPS_MAX: usize = 40;
+const TILES_MAX: usize = 200;
 /// The most nodes, and the most containers, that can be touched.
-const TOUCHED: usize = 12;
+const INTERACTIVE_MAX: usize = 12;
 /// The height of a group's name, its margin, and the room between groups.
 const HEAD: f64 = 24.0;
 const MARGIN: f64 = 6.0;
@@ -24,7 +24,7 @@ struct Group<'a> {
     key: String,
     name: String,
     note: String,
-    look: Style,
+    style: Style,
     node: Option<NodeId>,
     containers: Vec<&'a ContainerView>,
     /// Its containers, and the room for more; at least 1.
@@ -39,7 +39,7 @@ pub fn draw(pen: &mut SvgBuilder, model: &Model, area: Area) {
     for (place, (group, (cell, _))) in groups.iter().zip(&cells).enumerate() {
         item(pen, &group.key, (cell.x, cell.y), |pen| {
             let draw = |pen: &mut SvgBuilder| draw_group(pen, group, Area { x: 0.0, y: 0.0, ..*cell });
-            match group.node.filter(|_| place < TOUCHED) {
+            match group.node.filter(|_| place < INTERACTIVE_MAX) {
                 Some(node) => button(pen, ClickAction::Worker(node), &group.name, draw),
                 None => draw(pen),
             }
@@ -64,19 +64,19 @@ fn body(cell: Area) -> Area {
 /// None when there are too many.
 fn groups<'a>(model: &Model<'a>) -> Vec<Group<'a>> {
     let (lang, all, orders) = (model.lang, &model.frame.view.containers, model.world.ordered_nodes());
-    if model.nodes().count() + orders.len() > GROUPS || all.len() > TILES {
+    if model.nodes().count() + orders.len() > GROUPS_MAX || all.len() > TILES_MAX {
         return Vec::new();
     }
-    let plain = |key: String, name: &str, note: &str, look| {
+    let plain = |key: String, name: &str, note: &str, style| {
         let (name, note) = (name.to_owned(), note.to_owned());
-        Group { key, name, note, look, node: None, containers: Vec::new(), slots: 2, countdown: None }
+        Group { key, name, note, style, node: None, containers: Vec::new(), slots: 2, countdown: None }
     };
     let (retiring, widest) = (model.world.retiring_nodes(), all.iter().map(|it| it.demand[0]).fold(0.0, f64::max));
     let of_node = |node: &WorkerView| {
         let containers: Vec<_> = all.iter().filter(|container| container.node == Some(node.id)).collect();
         let room = if widest > 0.0 { ((node.capacity[0] / widest) as usize).min(8) } else { 2 };
-        let (note, look) = state(model, node, retiring.iter().find(|(id, _)| *id == node.id).map(|(_, why)| *why));
-        let group = plain(format!("node-{}", node.id.0), &node.name, &note, look);
+        let (note, style) = state(model, node, retiring.iter().find(|(id, _)| *id == node.id).map(|(_, why)| *why));
+        let group = plain(format!("node-{}", node.id.0), &node.name, &note, style);
         Group { node: Some(node.id), slots: room.max(containers.len()).max(1), containers, ..group }
     };
     let mut groups: Vec<_> = model.nodes().map(of_node).collect();
@@ -91,10 +91,10 @@ fn groups<'a>(model: &Model<'a>) -> Vec<Group<'a>> {
     for (place, (pool, due)) in orders.into_iter().enumerate() {
         let pool = &model.scenario.pools()[pool];
         let done = 1.0 - due.since(model.frame.view.now).0 as f64 / pool.startup.0.max(1) as f64;
-        let countdown = Some((done, lang.fill(Text::AutoscaleToGo, &[&model.until(due)])));
+        let countdown = Some((done, lang.fill(Text::AutoscaleToGo, &[&model.countdown(due)])));
         groups.push(Group {
             countdown,
-            ..plain(format!("order-{place}"), &pool.name, lang.translate(Text::AutoscaleOnOrder), not_yet())
+            ..plain(format!("order-{place}"), &pool.name, lang.translate(Text::AutoscaleOnOrder), pending_style())
         });
     }
     groups
@@ -108,7 +108,7 @@ fn state(model: &Model, node: &WorkerView, retiring: Option<Retirement>) -> (Str
         (_, Some(Retirement::SpotNotice)) => Text::AutoscaleNotice,
         _ if node.cordoned || retiring.is_some() => Text::AutoscaleDraining,
         _ => {
-            let price = model.elastic.map(|_| model.hourly(node.price));
+            let price = model.elastic.map(|_| model.format_hourly(node.price));
             return (price.unwrap_or_default(), Style::fill(Colour::Panel).edge(Colour::Strong, 1.0));
         }
     };
@@ -145,7 +145,7 @@ fn flow(groups: &[Group], area: Area) -> Option<Vec<(Area, usize)>> {
 }
 
 fn draw_group(pen: &mut SvgBuilder, group: &Group, area: Area) {
-    pen.rect(area.inset(0.5, 0.5), 9.0, group.look);
+    pen.rect(area.inset(0.5, 0.5), 9.0, group.style);
     let (head, kind) = (
         area.inset(MARGIN + 1.0, 0.0),
         TextStyle::new(if area.width < 150.0 { 12.0 } else { 14.0 }, Colour::Text).bold(),
@@ -160,7 +160,7 @@ fn draw_group(pen: &mut SvgBuilder, group: &Group, area: Area) {
     pen.rect(Area { width: bar.width * done, ..bar }, 3.0, Style::fill(Colour::Accent));
     let large = TextStyle::new(18.0, Colour::Text).bold();
     let is_large = width(large, left) + 4.0 <= text.width && text.height >= 30.0;
-    inside(pen, text, if is_large { large } else { TextStyle::new(11.0, Colour::Text) }, &[left]);
+    centred_label(pen, text, if is_large { large } else { TextStyle::new(11.0, Colour::Text) }, &[left]);
 }
 
 fn draw_all(pen: &mut SvgBuilder, model: &Model, area: Area) {
@@ -178,7 +178,7 @@ fn draw_all(pen: &mut SvgBuilder, model: &Model, area: Area) {
         );
         area = body(area);
     }
-    let most = TILES.min((area.width / 17.0) as usize * (area.height / 17.0) as usize);
+    let most = TILES_MAX.min((area.width / 17.0) as usize * (area.height / 17.0) as usize);
     if all.len() > most {
         let more = lang.fill(Text::PictureMore, &[&(all.len() - most * 3 / 4).to_string()]);
         label(pen, (area.right(), area.bottom() - 4.0), small().end(), 0.25 * area.width, &more);
@@ -218,7 +218,7 @@ fn draw_tile(pen: &mut SvgBuilder, model: &Model, container: &ContainerView, are
     let (word, sign, look, colour) = appearance(model, container);
     let (word, tile) = (model.lang.translate(word), Area { x: 0.0, y: 0.0, ..area });
     let image = if model.elastic.is_some() { "" } else { &container.image };
-    let due = container.due.map(|due| model.until(due));
+    let due = container.due.map(|due| model.countdown(due));
     let size = text_size(tile);
     let (kind, mut lines) = (TextStyle::new(size, colour), vec![container.name.as_str(), word]);
     lines.extend([due.as_deref().unwrap_or_default(), image].into_iter().filter(|line| !line.is_empty()));
@@ -233,11 +233,16 @@ fn draw_tile(pen: &mut SvgBuilder, model: &Model, container: &ContainerView, are
         pen.rect(tile, (tile.width.min(tile.height) / 4.0).min(6.0), look);
         if lines.is_empty() {
             let tag = image.rsplit(':').next().filter(|_| sign.is_empty());
-            inside(pen, room, kind.bold(), &[tag.unwrap_or(sign)]);
+            centred_label(pen, room, kind.bold(), &[tag.unwrap_or(sign)]);
         }
         let text = Area::around(room.middle(), room.width, lines.len() as f64 * (size + 3.0));
         for (place, line) in lines.iter().enumerate() {
-            inside(pen, text.cell(place, [1, lines.len()], 0.0), if place == 0 { kind.bold() } else { kind }, &[line]);
+            centred_label(
+                pen,
+                text.cell(place, [1, lines.len()], 0.0),
+                if place == 0 { kind.bold() } else { kind },
+                &[line],
+            );
         }
         if let Some(busy) = busy {
             let bar = Area::new(0.15 * tile.width, tile.height - 11.0, 0.7 * tile.width, 5.0);
@@ -245,7 +250,7 @@ fn draw_tile(pen: &mut SvgBuilder, model: &Model, container: &ContainerView, are
             pen.rect(Area { width: bar.width * busy.min(1.0), ..bar }, 2.0, Style::fill(colour));
         }
     };
-    let is_touched = model.frame.view.containers.iter().take(TOUCHED).any(|other| other.id == container.id);
+    let is_touched = model.frame.view.containers.iter().take(INTERACTIVE_MAX).any(|other| other.id == container.id);
     item(pen, &format!("container-{}", container.id.0), (area.x, area.y), |pen| match is_touched {
         true => button(pen, ClickAction::Container(container.id), &format!("{}: {word}", container.name), draw),
         false => draw(pen),

@@ -1,9 +1,9 @@
 use super::PICTURE;
-use super::lives::{Lives, Phase};
+use super::lifetimes::{Lifetimes, Phase};
 use super::model::Model;
 use crate::frame::Frame;
 use crate::player::Player;
-use crate::subject::check::{self, DESK, Drawn};
+use crate::subject::check::{self, DESKTOP_SIZE, Drawn};
 use crate::text::Lang;
 use switchyard::builtin;
 use switchyard::clock::{Duration, SECOND, Time};
@@ -34,8 +34,8 @@ fn every_scenario_can_be_read() {
 #[test]
 fn tiles_and_orders_are_those_of_the_trace() {
     let mut ordered = 0;
-    check::moments(&mut check::player("spot-and-consolidation"), 14, |frame| {
-        let (drawn, mut places, mut orders) = (Drawn::of(frame, Lang::En, DESK), Vec::new(), 0);
+    check::for_each_frame(&mut check::player("spot-and-consolidation"), 14, |frame| {
+        let (drawn, mut places, mut orders) = (Drawn::of(frame, Lang::En, DESKTOP_SIZE), Vec::new(), 0);
         for event in frame.trace().until(frame.view.next) {
             match &event.kind {
                 EventKind::ContainerCreated { .. } => places.push(None),
@@ -50,8 +50,11 @@ fn tiles_and_orders_are_those_of_the_trace() {
                 _ => {}
             }
         }
-        assert_eq!((drawn.keyed("container-").len(), drawn.keyed("order-").len()), (places.len(), orders));
-        for (id, (x, y)) in drawn.keyed("container-") {
+        assert_eq!(
+            (drawn.items_with_prefix("container-").len(), drawn.items_with_prefix("order-").len()),
+            (places.len(), orders)
+        );
+        for (id, (x, y)) in drawn.items_with_prefix("container-") {
             let is_group = |key: &str| key.starts_with("node-") || key == "pending";
             let group = drawn.items.iter().rfind(|(key, at)| is_group(key) && at.0 <= x && at.1 <= y).unwrap();
             let node = places[id.parse::<usize>().unwrap()];
@@ -69,7 +72,7 @@ fn a_script_takes_the_place_of_the_formula() {
     let mut player =
         Player::new(scenario.scripted(Role::Autoscaler, Script::new("fn replicas(metrics) { 5 }"))).unwrap();
     player.seek(moment);
-    assert_eq!(Drawn::of(&player.frame(), Lang::En, DESK).texts_of("formula"), ["replicas(metrics) → 5"]);
+    assert_eq!(Drawn::of(&player.frame(), Lang::En, DESKTOP_SIZE).texts_of("formula"), ["replicas(metrics) → 5"]);
 }
 
 #[test]
@@ -80,7 +83,7 @@ fn the_formula_gives_what_the_autoscaler_recommended() {
             let EventKind::Resilience(incident) = &event.kind else { continue };
             let Incident::Elastic(Adjustment::ReplicasDecided { to, recommended, .. }) = **incident else { continue };
             player.seek(event.at + Duration(1));
-            let drawn = Drawn::of(&player.frame(), Lang::En, DESK);
+            let drawn = Drawn::of(&player.frame(), Lang::En, DESKTOP_SIZE);
             let [.., product, made] = drawn.texts_of("formula")[..] else { panic!("{drawn:?}") };
             assert!(made.ends_with(&format!(": {recommended}")), "{made}");
             assert_eq!(drawn.texts_of("act")[1], to.to_string());
@@ -96,13 +99,13 @@ fn the_formula_gives_what_the_autoscaler_recommended() {
 #[test]
 fn back_offs_double_and_none_is_of_the_future() {
     let frame = at("crash-loop", 200);
-    let lives = Lives::of(&Model::new(&frame, &frame.session(), Lang::En));
-    let waits = lives.stretches.iter().filter_map(|stretch| match stretch.phase {
+    let lives = Lifetimes::of(&Model::new(&frame, &frame.session(), Lang::En));
+    let waits = lives.intervals.iter().filter_map(|stretch| match stretch.phase {
         Phase::BackingOff(delay) => Some(delay.0 / SECOND),
         _ => None,
     });
     assert_eq!(waits.filter(|wait| *wait > 10).collect::<Vec<_>>(), [20, 40, 80, 160]);
-    assert!(lives.stretches.iter().all(|stretch| stretch.end.is_none_or(|end| end <= frame.view.now)));
+    assert!(lives.intervals.iter().all(|stretch| stretch.end.is_none_or(|end| end <= frame.view.now)));
 }
 
 #[test]
@@ -125,7 +128,7 @@ fn the_knob_changes_the_result() {
         let scenario = builtin::scenario(key).unwrap();
         let knob = (PICTURE.knob)(&scenario, Lang::En).unwrap();
         let result = |choice: &crate::subject::Choice| {
-            let mut player = Player::new(choice.applied(&scenario).unwrap()).unwrap();
+            let mut player = Player::new(choice.apply_to(&scenario).unwrap()).unwrap();
             player.seek(Time::NEVER);
             (PICTURE.caption)(&player.frame(), Lang::En)
         };

@@ -1,10 +1,10 @@
 //! Beside the workers: the distribution of latencies, and the history of decisions or of the central queue.
 
-use super::columns::chosen;
+use super::columns::visible_workers;
 use super::reason::{arm_of, arms};
-use super::recent::{PICKS, Pick, Recent};
+use super::recent::{PICKS_MAX, Pick, Recent};
 use crate::frame::Frame;
-use crate::numbers::{percent, seconds};
+use crate::numbers::{format_percent, format_seconds};
 use crate::parts::{heading, label, name, small, width};
 use crate::subject::canvas::{ghost_style, item};
 use crate::subject::{Canvas, waiting};
@@ -31,20 +31,21 @@ pub fn has_canary(frame: &Frame) -> bool {
 pub fn line(pen: &mut SvgBuilder, canvas: &Canvas, area: Area) {
     let all = &canvas.frame.view.metrics.all;
     if all.tasks > 0 {
-        let [mean, tail] = figures(canvas);
+        let [mean, tail] = latency_labels(canvas);
         let text =
             format!("{}: {mean}{}{tail}", canvas.translate(Text::BalanceLatency), canvas.translate(Text::ListComma));
         label(pen, (area.x, area.y + 12.0), TextStyle::new(12.0, Colour::Text).bold(), area.width, &text);
     }
 }
 
-fn figures(canvas: &Canvas) -> [String; 2] {
+fn latency_labels(canvas: &Canvas) -> [String; 2] {
     let stat = canvas.frame.view.metrics.all.turnaround;
-    [(Text::BalanceMean, stat.mean), (Text::BalanceTail, stat.p99)].map(|(text, it)| canvas.fill(text, &[&seconds(it)]))
+    [(Text::BalanceMean, stat.mean), (Text::BalanceTail, stat.p99)]
+        .map(|(text, it)| canvas.fill(text, &[&format_seconds(it)]))
 }
 
 /// A title, and a note at the right where it fits; returns the room below.
-pub fn titled(pen: &mut SvgBuilder, area: Area, kind: TextStyle, title: &str, note: &str) -> Area {
+pub fn title_row(pen: &mut SvgBuilder, area: Area, kind: TextStyle, title: &str, note: &str) -> Area {
     label(pen, (area.x, area.y + 12.0), kind, area.width, title);
     if width(kind, title) + width(small(), note) + 8.0 <= area.width {
         pen.text(area.right(), area.y + 12.0, small().end(), note);
@@ -57,7 +58,7 @@ pub fn latencies(pen: &mut SvgBuilder, canvas: &Canvas, area: Area) {
     let metrics = &canvas.frame.view.metrics;
     let text = if canvas.frame.baseline.is_some() { Text::BalanceLatencyGhost } else { Text::BalanceLatencyOf };
     let note = canvas.fill(text, &[&metrics.all.tasks.to_string()]);
-    let area = titled(pen, area, name(), canvas.translate(Text::BalanceLatency), &note);
+    let area = title_row(pen, area, name(), canvas.translate(Text::BalanceLatency), &note);
     let (bars, step) = (&metrics.series.latency.bars, |seconds: f64| 2.0 * libm::log2((seconds * 1e6).max(1.0)));
     let (Some(first), Some(last)) = (bars.first(), bars.last()) else {
         return label(pen, (area.x, area.y + 16.0), small(), area.width, canvas.translate(Text::BalanceNoneDone));
@@ -90,12 +91,12 @@ pub fn latencies(pen: &mut SvgBuilder, canvas: &Canvas, area: Area) {
     pen.line([chart.x, chart.bottom(), chart.right(), chart.bottom()], Style::line(Colour::Strong, 1.0));
     let between = [3e-3, 0.03, 0.3, 3.0, 30.0].into_iter().filter(|_| chart.width / (high - low) >= 17.0);
     for tick in [1e-4, 1e-3, 0.01, 0.1, 1.0, 10.0, 600.0, 36_000.0].into_iter().chain(between) {
-        let text = seconds(tick);
+        let text = format_seconds(tick);
         if (x(tick) - chart.middle().0).abs() + width(small(), &text) / 2.0 < chart.width / 2.0 + 6.0 {
             pen.text(x(tick), chart.bottom() + 15.0, TextStyle::new(11.0, Colour::Soft).middle(), &text);
         }
     }
-    let (stat, [mean, tail]) = (metrics.all.turnaround, figures(canvas));
+    let (stat, [mean, tail]) = (metrics.all.turnaround, latency_labels(canvas));
     for (key, value, text, colour, y) in
         [("tail", stat.p99, tail, Colour::Bad, 12.0), ("mean", stat.mean, mean, Colour::Text, 28.0)]
     {
@@ -114,7 +115,7 @@ pub fn history(pen: &mut SvgBuilder, canvas: &Canvas, recent: &Recent, area: Are
         return;
     }
     let arms = arms(frame, canvas.lang);
-    let workers = chosen(frame, ((area.height - 20.0) / 7.0) as usize, |_| false);
+    let workers = visible_workers(frame, ((area.height - 20.0) / 7.0) as usize, |_| false);
     let (title, names) = match arms.is_empty() {
         true => (Text::BalanceLast, workers.iter().map(|worker| worker.name.as_str()).collect()),
         false => (Text::BalanceLastArms, arms.clone()),
@@ -131,10 +132,10 @@ pub fn history(pen: &mut SvgBuilder, canvas: &Canvas, recent: &Recent, area: Are
         () if recent.count(is_tall) == 0 => "",
         () => canvas.translate(if is_tried { Text::BalanceOnTrial } else { Text::BalanceMoved }),
     };
-    let area = titled(pen, area, heading(), canvas.translate(title), note);
+    let area = title_row(pen, area, heading(), canvas.translate(title), note);
     let rows: Vec<_> = recent.picks.iter().map(row_of).collect();
     let (track, each) = tracks(pen, canvas, area, &names, &rows);
-    let pitch = track.width / PICKS as f64;
+    let pitch = track.width / PICKS_MAX as f64;
     for (age, (pick, row)) in recent.picks.iter().zip(rows).enumerate() {
         let Some(row) = row else { continue };
         let (x, y) = (track.right() - pitch * (age as f64 + 0.5), track.y + each * (row as f64 + 0.5));
@@ -161,7 +162,7 @@ fn tracks(pen: &mut SvgBuilder, canvas: &Canvas, area: Area, names: &[&str], row
         if each >= 11.0 || row % 2 == 0 {
             let share = rows.iter().filter(|of| **of == Some(row)).count() as f64 / rows.len().max(1) as f64;
             label(pen, (area.x, y + 4.0), kind, left + 0.01, name);
-            pen.text(area.right(), y + 4.0, kind.end(), &canvas.fill(Text::BalancePercent, &[&percent(share)]));
+            pen.text(area.right(), y + 4.0, kind.end(), &canvas.fill(Text::BalancePercent, &[&format_percent(share)]));
         }
     }
     (track, each)

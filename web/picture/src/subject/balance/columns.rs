@@ -3,8 +3,8 @@
 use super::reason::Reason;
 use super::recent::Recent;
 use crate::frame::Frame;
-use crate::numbers::{percent, short};
-use crate::parts::{inside, label, not_yet, pill, small, width};
+use crate::numbers::{format_percent, format_trimmed};
+use crate::parts::{centred_label, label, pending_style, pill, small, width};
 use crate::subject::canvas::{button, item};
 use crate::subject::{Canvas, ClickAction};
 use crate::text::{Lang, Text};
@@ -14,8 +14,8 @@ use switchyard::view::{Health, TaskView, WorkerView};
 use switchyard_diagram::svg::{Area, Colour, Font, Style, SvgBuilder, TextStyle};
 
 /// The most columns, and the least width of one.
-const COLUMNS: usize = 24;
-const NARROWEST: f64 = 17.0;
+const COLUMNS_MAX: usize = 24;
+const COLUMN_WIDTH_MIN: f64 = 17.0;
 const LINE: f64 = 14.0;
 
 /// What all columns have in common; heights from the top of a column.
@@ -31,7 +31,7 @@ struct Shape {
 }
 
 /// The workers that are drawn, in their order: of too many, those that matter and then the first.
-pub fn chosen(frame: &Frame, most: usize, matters: impl Fn(&WorkerView) -> bool) -> Vec<&WorkerView> {
+pub fn visible_workers(frame: &Frame, most: usize, matters: impl Fn(&WorkerView) -> bool) -> Vec<&WorkerView> {
     let present = || frame.view.workers.iter().filter(|worker| worker.health != Health::Removed || matters(worker));
     let mut spare = most.saturating_sub(present().filter(|worker| matters(worker)).count());
     let is_drawn = |worker: &&WorkerView| matters(worker) || spare.checked_sub(1).map(|left| spare = left).is_some();
@@ -43,7 +43,7 @@ pub fn is_ejected(frame: &Frame, node: NodeId) -> bool {
 }
 
 /// Why a worker takes no tasks, if it takes none.
-pub fn absence(frame: &Frame, worker: &WorkerView) -> Option<Text> {
+pub fn unavailable_reason(frame: &Frame, worker: &WorkerView) -> Option<Text> {
     match worker.health {
         Health::Crashed => Some(Text::Crashed),
         Health::Paused => Some(Text::Paused),
@@ -54,11 +54,12 @@ pub fn absence(frame: &Frame, worker: &WorkerView) -> Option<Text> {
 }
 
 pub fn worker_label(frame: &Frame, lang: Lang, worker: &WorkerView) -> String {
-    let state = absence(frame, worker).unwrap_or(if worker.health == Health::Slow { Text::Slow } else { Text::Up });
+    let state =
+        unavailable_reason(frame, worker).unwrap_or(if worker.health == Health::Slow { Text::Slow } else { Text::Up });
     let [running, waiting] = [worker.running.len(), worker.queue.length].map(|count| count.to_string());
     lang.fill(
         Text::WorkerLabel,
-        &[&worker.name, lang.translate(state), &running, &waiting, &percent(worker.utilisation)],
+        &[&worker.name, lang.translate(state), &running, &waiting, &format_percent(worker.utilisation)],
     )
 }
 
@@ -68,23 +69,26 @@ pub fn draw(pen: &mut SvgBuilder, canvas: &Canvas, recent: &Recent, area: Area, 
     let labels = pick.map_or(Vec::new(), |pick| Reason::of(frame, canvas.lang, pick).labels);
     let longest = frame.view.workers.iter().max_by_key(|worker| worker.queue.length).filter(|it| it.queue.length > 0);
     let matters = |it: &WorkerView| labels.iter().any(|of| of.0 == it.id) || longest.is_some_and(|of| of.id == it.id);
-    let workers = chosen(frame, COLUMNS.min((area.width / NARROWEST) as usize), matters);
+    let workers = visible_workers(frame, COLUMNS_MAX.min((area.width / COLUMN_WIDTH_MIN) as usize), matters);
     let fan = source.map_or(0.0, |_| if area.height < 200.0 { 12.0 } else { area.height * 0.19 });
     let (pills, all) = area.split_top(fan, 0.0).1.split_top(22.0, 3.0);
     let all = note_omitted(pen, canvas, all, workers.len());
     let cell = |place| all.cell(place, [workers.len(), 1], 0.0);
-    let body = Area { height: all.height - feet(pen, canvas, &workers, all), ..all };
+    let body = Area { height: all.height - column_labels(pen, canvas, &workers, all), ..all };
     let shape = Shape::of(frame, Area { width: cell(0).width, ..body }, pick.map(|pick| pick.task));
     let mut taken = Vec::new();
     for (place, worker) in workers.iter().enumerate() {
         let (x, rank) = (cell(place).middle().0, labels.iter().position(|of| of.0 == worker.id));
         let top = all.y + shape.floor - shape.task * worker.queue.length as f64 - LINE - 4.0;
         if rank.is_some() {
-            let look =
-                if rank == Some(0) { Style::fill(Colour::AccentWash).edge(Colour::Accent, 1.5) } else { not_yet() };
+            let look = if rank == Some(0) {
+                Style::fill(Colour::AccentWash).edge(Colour::Accent, 1.5)
+            } else {
+                pending_style()
+            };
             pen.rect(Area::new(x - shape.width / 2.0 - 3.0, all.y, shape.width + 6.0, body.height + 3.0), 8.0, look);
         }
-        way(pen, source, [x, pills.y, top.max(all.y)], rank);
+        route(pen, source, [x, pills.y, top.max(all.y)], rank);
         item(pen, &format!("worker-{}", worker.id.0), (x, all.y), |pen| {
             button(pen, ClickAction::Worker(worker.id), &worker_label(frame, canvas.lang, worker), |pen| {
                 shape.queue(pen, worker);
@@ -111,7 +115,7 @@ fn note_omitted(pen: &mut SvgBuilder, canvas: &Canvas, area: Area, drawn: usize)
 }
 
 /// The way from the balancer to a column: its axis, where it turns straight, and its end.
-fn way(pen: &mut SvgBuilder, source: Option<(f64, f64)>, [x, straight, end]: [f64; 3], rank: Option<usize>) {
+fn route(pen: &mut SvgBuilder, source: Option<(f64, f64)>, [x, straight, end]: [f64; 3], rank: Option<usize>) {
     let look = match rank {
         Some(0) => Style::line(Colour::Accent, 3.0),
         Some(_) => Style::line(Colour::Soft, 1.5).dash("4 3"),
@@ -148,7 +152,7 @@ fn score(pen: &mut SvgBuilder, band: Area, x: f64, (rank, text): (usize, &str), 
 }
 
 /// The names at the foot of the columns, in two rows where one is too tight, and what sets workers apart; returns their height.
-fn feet(pen: &mut SvgBuilder, canvas: &Canvas, workers: &[&WorkerView], area: Area) -> f64 {
+fn column_labels(pen: &mut SvgBuilder, canvas: &Canvas, workers: &[&WorkerView], area: Area) -> f64 {
     let each = area.width / workers.len().max(1) as f64;
     let kind = TextStyle::new(if each < 70.0 { 11.0 } else { 13.0 }, Colour::Text).middle();
     let rows = 1 + usize::from(workers.iter().any(|worker| width(kind, &worker.name) > each - 1.0));
@@ -164,7 +168,7 @@ fn feet(pen: &mut SvgBuilder, canvas: &Canvas, workers: &[&WorkerView], area: Ar
         label(pen, at, kind, 2.0 * half + 0.01, &worker.name);
         for (line, (colour, [long, brief])) in notes.iter().take(lines).enumerate() {
             let room = Area::new(x - each / 2.0 - 1.0, top + (rows + line) as f64 * LINE + 2.0, each + 2.0, LINE);
-            inside(pen, room, TextStyle::new(kind.size.min(12.0), *colour), &[long, brief]);
+            centred_label(pen, room, TextStyle::new(kind.size.min(12.0), *colour), &[long, brief]);
         }
     }
     height
@@ -174,16 +178,19 @@ fn feet(pen: &mut SvgBuilder, canvas: &Canvas, workers: &[&WorkerView], area: Ar
 fn notes(canvas: &Canvas, worker: &WorkerView) -> Vec<(Colour, [String; 2])> {
     let (view, mut notes) = (&canvas.frame.view, Vec::new());
     notes.extend(
-        absence(canvas.frame, worker).map(|text| (Colour::Bad, [canvas.translate(text).to_owned(), "×".to_owned()])),
+        unavailable_reason(canvas.frame, worker)
+            .map(|text| (Colour::Bad, [canvas.translate(text).to_owned(), "×".to_owned()])),
     );
     let errors =
         view.metrics.resilience.as_ref().map(|it| *it.errors.nodes.get(&worker.name).unwrap_or(&it.errors.rate));
-    if let Some(share) = errors.filter(|share| *share > 0.0).map(percent) {
+    if let Some(share) = errors.filter(|share| *share > 0.0).map(format_percent) {
         notes.push((Colour::Bad, [Text::BalanceErrors, Text::BalancePercent].map(|text| canvas.fill(text, &[&share]))));
     }
     if worker.health == Health::Slow || view.workers.iter().any(|other| other.nominal_speed != worker.nominal_speed) {
-        let (speed, colour) =
-            (short(worker.speed, 2) + "×", if worker.health == Health::Slow { Colour::Bad } else { Colour::Soft });
+        let (speed, colour) = (
+            format_trimmed(worker.speed, 2) + "×",
+            if worker.health == Health::Slow { Colour::Bad } else { Colour::Soft },
+        );
         notes.push((colour, [canvas.fill(Text::BalanceSpeed, &[&speed]), speed]));
     }
     if view.workers.iter().any(|other| other.weight != worker.weight) {
@@ -199,12 +206,12 @@ impl Shape {
         let floor = column.height - worker;
         let longest = frame.view.workers.iter().map(|worker| worker.queue.length).max().unwrap_or(0);
         // The scale changes in round steps, so that blocks do not shiver.
-        let step = ticks::top(longest.max(5) as f64) / 5.0;
+        let step = ticks::axis_max(longest.max(5) as f64) / 5.0;
         let task = ((floor - LINE - 3.0).max(1.0) / ((longest.max(5) as f64 / step).ceil() * step)).min(width * 0.85);
         Self { width, floor, worker, task, marked }
     }
 
-    fn look(&self, task: &TaskView) -> Style {
+    fn style(&self, task: &TaskView) -> Style {
         if self.marked == Some(task.id) {
             Style::fill(Colour::Accent)
         } else {
@@ -225,11 +232,11 @@ impl Shape {
         } else {
             for (place, task) in worker.queue.tasks.iter().enumerate() {
                 let block = [-wide / 2.0, self.floor - self.task * (place + 1) as f64, wide, self.task * 0.88 - 0.5];
-                pen.rect(block, (self.task / 6.0).min(5.0), self.look(task));
+                pen.rect(block, (self.task / 6.0).min(5.0), self.style(task));
             }
         }
         let room = Area::around((0.0, top - 9.0), self.width + 8.0, LINE);
-        inside(
+        centred_label(
             pen,
             room,
             TextStyle::new(if self.width < 30.0 { 11.0 } else { 13.0 }, Colour::Text).bold(),
@@ -240,7 +247,7 @@ impl Shape {
     /// The worker, with what is left of each task that it runs.
     fn worker(&self, pen: &mut SvgBuilder, canvas: &Canvas, worker: &WorkerView) {
         let area = Area::new(-self.width / 2.0, self.floor, self.width, self.worker);
-        let is_absent = absence(canvas.frame, worker).is_some();
+        let is_absent = unavailable_reason(canvas.frame, worker).is_some();
         let look = match is_absent || worker.health == Health::Slow {
             true => Style::fill(Colour::BadWash).edge(Colour::Bad, 1.5),
             false => Style::fill(Colour::Panel).edge(Colour::Strong, 1.0),
@@ -251,8 +258,8 @@ impl Shape {
         for (place, task) in worker.running.iter().take(running).enumerate() {
             let slot = inner.cell(place, [running, 1], 1.0);
             let done = slot.height * (1.0 - task.remaining.0 as f64 / task.work.0.max(1) as f64).clamp(0.0, 1.0);
-            pen.rect(slot, 3.0, self.look(task).opacity(0.35));
-            pen.rect(slot.split_top(done, 0.0).1, 3.0, self.look(task));
+            pen.rect(slot, 3.0, self.style(task).opacity(0.35));
+            pen.rect(slot.split_top(done, 0.0).1, 3.0, self.style(task));
             let kind = TextStyle::new(12.0, Colour::Text).bold().middle();
             if width(kind, &task.name) + 12.0 <= slot.width && slot.height >= 20.0 && !is_absent {
                 pen.haloed((slot.middle().0, slot.middle().1 + 4.0), kind, Colour::Panel, &task.name);
@@ -261,7 +268,7 @@ impl Shape {
         if is_absent {
             pen.hatch(area.inset(2.0, 2.0), 8.0, Style::line(Colour::Bad, 1.0));
         } else if running == 0 {
-            inside(pen, area, TextStyle::new(11.0, Colour::Soft), &[canvas.translate(Text::Idle)]);
+            centred_label(pen, area, TextStyle::new(11.0, Colour::Soft), &[canvas.translate(Text::Idle)]);
         }
     }
 }

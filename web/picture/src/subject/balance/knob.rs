@@ -1,7 +1,7 @@
 //! The knob: the healing rule's parameter, the number of choices or of workers, the binding, or else the balancer.
 
 use super::reason::balancer_name;
-use crate::numbers::short;
+use crate::numbers::format_trimmed;
 use crate::subject::{Choice, Knob};
 use crate::text::{Lang, Text};
 use switchyard::dist::Arrivals;
@@ -9,17 +9,20 @@ use switchyard::policy::{Family, Policy, Value};
 use switchyard::scenario::{Binding, NODES, Scenario};
 
 pub fn knob(scenario: &Scenario, lang: Lang) -> Option<Knob> {
-    healing(scenario, lang).or_else(|| late(scenario, lang)).or_else(|| choices(scenario, lang)).or_else(|| {
-        let usual: &[&str] = match () {
-            () if !scenario.network.places.is_empty() => &["geoproximity", "geo", "least_connections"],
-            () if scenario.nodes.iter().any(|node| node.region.is_some()) => {
-                &["geo", "priority_failover", "locality_weighted", "least_connections"]
-            }
-            () if scenario.nodes.iter().any(|node| node.weight != 1) => &WEIGHTED,
-            () => &["random", "round_robin", "least_connections", "peak_ewma", "greedy"],
-        };
-        Some(balancers(scenario, lang, Text::BalanceBalancer, usual))
-    })
+    heal_knob(scenario, lang)
+        .or_else(|| late_binding_knob(scenario, lang))
+        .or_else(|| choices_knob(scenario, lang))
+        .or_else(|| {
+            let usual: &[&str] = match () {
+                () if !scenario.network.places.is_empty() => &["geoproximity", "geo", "least_connections"],
+                () if scenario.nodes.iter().any(|node| node.region.is_some()) => {
+                    &["geo", "priority_failover", "locality_weighted", "least_connections"]
+                }
+                () if scenario.nodes.iter().any(|node| node.weight != 1) => &WEIGHTED,
+                () => &["random", "round_robin", "least_connections", "peak_ewma", "greedy"],
+            };
+            Some(balancers(scenario, lang, Text::BalanceBalancer, usual))
+        })
 }
 
 const WEIGHTED: [&str; 5] =
@@ -27,14 +30,14 @@ const WEIGHTED: [&str; 5] =
 
 pub fn balancers(scenario: &Scenario, lang: Lang, label: Text, usual: &[&str]) -> Knob {
     let choice = |key: &str| Choice::new(balancer_name(lang, key), "policies.balance", key);
-    Knob::among(lang.translate(label), scenario.policies.balance.key(), usual, choice)
+    Knob::categorical(lang.translate(label), scenario.policies.balance.key(), usual, choice)
 }
 
 /// A knob for a parameter of the scenario's balancer, whose other parameters stay.
 pub fn balancer_param(scenario: &Scenario, label: &str, param: &str, usual: &[f64]) -> Option<Knob> {
     let policy = &scenario.policies.balance;
     let written = |value| serde_json::to_string(&with(policy, param, value)).unwrap_or_default();
-    let choice = |value| Choice::new(short(value, 2), "policies.balance", written(value));
+    let choice = |value| Choice::new(format_trimmed(value, 2), "policies.balance", written(value));
     Some(Knob::numeric(label, value_of(policy, param)?, usual, choice))
 }
 
@@ -53,7 +56,7 @@ fn with<F: Family>(policy: &Policy<F>, param: &str, value: f64) -> Policy<F> {
     policy
 }
 
-fn healing(scenario: &Scenario, lang: Lang) -> Option<Knob> {
+fn heal_knob(scenario: &Scenario, lang: Lang) -> Option<Knob> {
     let rules = &scenario.policies.heal;
     rules.0.iter().enumerate().find_map(|(place, rule)| {
         let (label, param, usual): (_, _, &[f64]) = match rule.key() {
@@ -62,7 +65,7 @@ fn healing(scenario: &Scenario, lang: Lang) -> Option<Knob> {
             _ => (Text::BalanceKnobEjected, "max_percent", &[0.0, 20.0, 50.0, 100.0]),
         };
         let choice = |value| {
-            let (mut rules, number) = (rules.clone(), short(value, 1));
+            let (mut rules, number) = (rules.clone(), format_trimmed(value, 1));
             rules.0[place] = with(rule, param, value);
             let shown = if param == "gap" { number } else { lang.fill(Text::BalancePercent, &[&number]) };
             Choice::new(shown, "policies.heal", serde_json::to_string(&rules).unwrap_or_default())
@@ -71,14 +74,14 @@ fn healing(scenario: &Scenario, lang: Lang) -> Option<Knob> {
     })
 }
 
-fn choices(scenario: &Scenario, lang: Lang) -> Option<Knob> {
+fn choices_knob(scenario: &Scenario, lang: Lang) -> Option<Knob> {
     let all = scenario.nodes.iter().map(|node| f64::from(node.count)).sum::<f64>().clamp(4.0, 100.0);
     (scenario.policies.balance.key() == "power_of_d_choices")
         .then(|| balancer_param(scenario, lang.translate(Text::BalanceKnobChoices), "choices", &[1.0, 2.0, 3.0, all]))?
 }
 
 /// Under a load that swings, a central queue asks for capacity; under a steady one, for the comparison with many queues.
-fn late(scenario: &Scenario, lang: Lang) -> Option<Knob> {
+fn late_binding_knob(scenario: &Scenario, lang: Lang) -> Option<Knob> {
     let (policies, sources) = (&scenario.policies, &scenario.workload);
     if policies.binding != Binding::Late {
         return None;
@@ -90,7 +93,7 @@ fn late(scenario: &Scenario, lang: Lang) -> Option<Knob> {
         && (2..=NODES / 2).contains(&usize::from(nodes.count))
     {
         let own = f64::from(nodes.count);
-        let choice = |count| Choice::new(short(count, 0), "nodes.0.count", short(count, 0));
+        let choice = |count| Choice::new(format_trimmed(count, 0), "nodes.0.count", format_trimmed(count, 0));
         let usual = [own + (own / 4.0).floor(), (own * 1.5).ceil(), own * 2.0];
         return Some(Knob::numeric(lang.translate(Text::Workers), own, &usual, choice));
     }
@@ -99,5 +102,5 @@ fn late(scenario: &Scenario, lang: Lang) -> Option<Knob> {
         Choice::new(lang.translate(label), "policies.binding", key)
     };
     (policies.place.key() == "balancer" && sources.iter().all(|source| source.keys.is_none()))
-        .then(|| Knob::among(lang.translate(Text::BalanceKnobQueues), "late", &["late", "early"], choice))
+        .then(|| Knob::categorical(lang.translate(Text::BalanceKnobQueues), "late", &["late", "early"], choice))
 }

@@ -2,10 +2,10 @@
 //!
 //! Regions with places stand to scale on a grid of meridians and parallels; without places they stand on an ellipse.
 
-use super::columns::absence;
+use super::columns::unavailable_reason;
 use super::recent::Recent;
 use crate::frame::Frame;
-use crate::numbers::{length, percent};
+use crate::numbers::{format_duration, format_percent};
 use crate::parts::{card, width};
 use crate::subject::Canvas;
 use crate::subject::canvas::item;
@@ -17,7 +17,7 @@ use switchyard::view::WorkerView;
 use switchyard_diagram::svg::{Area, Colour, Font, Style, SvgBuilder, TextStyle};
 
 /// More regions are not mapped.
-const REGIONS: usize = 8;
+const REGIONS_MAX: usize = 8;
 
 type Point = (f64, f64);
 
@@ -31,7 +31,7 @@ pub struct Map<'a> {
 struct Region<'a> {
     name: String,
     /// Longitude and latitude.
-    place: Option<Point>,
+    location: Option<Point>,
     workers: Vec<&'a WorkerView>,
     /// The classes of the clients here.
     classes: Vec<ClassId>,
@@ -46,7 +46,7 @@ impl<'a> Map<'a> {
         let (session, mut regions) = (frame.session(), Vec::new());
         let scenario = session.scenario();
         for worker in frame.view.workers.iter().filter(|worker| !worker.region_name.is_empty()) {
-            named(&mut regions, &worker.region_name)?.workers.push(worker);
+            find_or_insert(&mut regions, &worker.region_name)?.workers.push(worker);
         }
         if regions.len() < 2 {
             return None;
@@ -54,12 +54,12 @@ impl<'a> Map<'a> {
         for source in &scenario.workload {
             let class = frame.view.classes.iter().find(|class| class.name == source.class);
             if let (Some(name), Some(class)) = (&source.region, class) {
-                named(&mut regions, name)?.classes.push(class.id);
+                find_or_insert(&mut regions, name)?.classes.push(class.id);
             }
         }
         let network = &scenario.network;
         for region in &mut regions {
-            region.place = network.places.get(&region.name).map(|place| (place.longitude, place.latitude));
+            region.location = network.places.get(&region.name).map(|place| (place.longitude, place.latitude));
         }
         let latency = |a: &Region, b: &Region| network.regions.get(&a.name)?.get(&b.name).copied();
         let row = |a| regions.iter().map(|b| latency(a, b).or_else(|| latency(b, a))).collect();
@@ -68,7 +68,7 @@ impl<'a> Map<'a> {
     }
 
     pub fn is_to_scale(&self) -> bool {
-        self.regions.iter().all(|region| region.place.is_some())
+        self.regions.iter().all(|region| region.location.is_some())
     }
 
     pub fn draw(&self, pen: &mut SvgBuilder, canvas: &Canvas, recent: &Recent, area: Area) {
@@ -83,7 +83,7 @@ impl<'a> Map<'a> {
         for (from, region) in self.regions.iter().enumerate() {
             wishes.push((points[from], radius + 5.0, self.lines(canvas, recent, from), Some(from)));
             for (to, &end) in points.iter().enumerate().filter(|(to, _)| *to != from) {
-                let (share, latency) = (self.share(recent, from, to), self.latencies[from][to].map(length));
+                let (share, latency) = (self.share(recent, from, to), self.latencies[from][to].map(format_duration));
                 let (start, end) = (toward(points[from], end, radius + 2.0), toward(end, points[from], radius + 2.0));
                 let half = toward(start, end, distance(start, end) / 2.0);
                 if share > 0.0 {
@@ -92,7 +92,7 @@ impl<'a> Map<'a> {
                     taken.extend((1..20).map(|n| {
                         Area::around(toward(start, end, distance(start, end) * f64::from(n) / 20.0), 2.0, 2.0)
                     }));
-                    let share = canvas.fill(Text::BalancePercent, &[&percent(share)]);
+                    let share = canvas.fill(Text::BalancePercent, &[&format_percent(share)]);
                     let lines = [share].into_iter().chain(latency).map(|it| (TextStyle::new(12.0, colour).bold(), it));
                     wishes.push((half, 9.0, lines.collect(), None));
                 } else if let Some(latency) = latency.filter(|_| from < to && self.share(recent, to, from) == 0.0) {
@@ -106,7 +106,7 @@ impl<'a> Map<'a> {
         }
 
         let (regions, ways) = (wishes.iter().filter(|it| it.3.is_some()), wishes.iter().filter(|it| it.3.is_none()));
-        regions.chain(ways).for_each(|wish| write(pen, area.inset(3.0, 3.0), wish, &mut taken));
+        regions.chain(ways).for_each(|wish| draw_label(pen, area.inset(3.0, 3.0), wish, &mut taken));
     }
 
     /// The share of the recent tasks of one region's clients that went to another region.
@@ -118,11 +118,11 @@ impl<'a> Map<'a> {
 
     fn lines(&self, canvas: &Canvas, recent: &Recent, place: usize) -> Vec<(TextStyle, String)> {
         let (region, stay) = (&self.regions[place], self.share(recent, place, place));
-        let up = region.workers.iter().filter(|worker| absence(canvas.frame, worker).is_none()).count();
+        let up = region.workers.iter().filter(|worker| unavailable_reason(canvas.frame, worker).is_none()).count();
         let mut lines = vec![(TextStyle::new(14.0, Colour::Text).bold(), Font::bold(14.0).cut(&region.name, 110.0))];
         if !region.classes.is_empty() {
             let text = if stay > 0.0 { Text::BalanceStay } else { Text::BalanceClients };
-            lines.push((TextStyle::new(11.0, region.colour()).bold(), canvas.fill(text, &[&percent(stay)])));
+            lines.push((TextStyle::new(11.0, region.colour()).bold(), canvas.fill(text, &[&format_percent(stay)])));
         }
         if !region.workers.is_empty() {
             let kind = TextStyle::new(11.0, if up < region.workers.len() { Colour::Bad } else { Colour::Soft });
@@ -133,7 +133,7 @@ impl<'a> Map<'a> {
 
     /// Draws the grid, and returns the points; `None` when a region has no place.
     fn on_globe(&self, pen: &mut SvgBuilder, area: Area) -> Option<Vec<Point>> {
-        let places: Vec<Point> = self.regions.iter().map(|region| region.place).collect::<Option<_>>()?;
+        let places: Vec<Point> = self.regions.iter().map(|region| region.location).collect::<Option<_>>()?;
         let range = |of: fn(&Point) -> f64| {
             let (low, high) = places.iter().map(of).fold((180.0, -180.0), |(a, b), it| (it.min(a), it.max(b)));
             ((low + high) / 2.0, (high - low).max(1.0))
@@ -178,7 +178,7 @@ impl Region<'_> {
         let grid = Area::around((x, y), each * columns as f64, each * rows as f64);
         for (place, worker) in self.workers.iter().take(count).enumerate().filter(|_| each >= 5.0) {
             let cell = grid.cell(place, [columns, rows], each / 6.0);
-            if absence(frame, worker).is_some() {
+            if unavailable_reason(frame, worker).is_some() {
                 pen.rect(cell, 2.0, Style::fill(Colour::BadWash).edge(Colour::Bad, 1.0));
                 pen.hatch(cell, 5.0, Style::line(Colour::Bad, 1.0));
             } else {
@@ -190,9 +190,9 @@ impl Region<'_> {
 }
 
 /// The region of this name, new if need be; `None` when there would be too many.
-fn named<'a, 'b>(regions: &'b mut Vec<Region<'a>>, name: &str) -> Option<&'b mut Region<'a>> {
+fn find_or_insert<'a, 'b>(regions: &'b mut Vec<Region<'a>>, name: &str) -> Option<&'b mut Region<'a>> {
     let place = regions.iter().position(|region| region.name == name).unwrap_or(regions.len());
-    if place == regions.len() && place < REGIONS {
+    if place == regions.len() && place < REGIONS_MAX {
         regions.push(Region { name: name.to_owned(), ..Region::default() });
     }
     regions.get_mut(place)
@@ -215,7 +215,7 @@ fn flow(pen: &mut SvgBuilder, [from, to]: [Point; 2], thickness: f64, colour: Co
 }
 
 /// Writes as many lines as find room, on the first free side of their point.
-fn write(pen: &mut SvgBuilder, bounds: Area, ((x, y), gap, lines, region): &LabelRequest, taken: &mut Vec<Area>) {
+fn draw_label(pen: &mut SvgBuilder, bounds: Area, ((x, y), gap, lines, region): &LabelRequest, taken: &mut Vec<Area>) {
     let outward = if *y < bounds.middle().1 - 10.0 { -1.0 } else { 1.0 };
     let sides =
         [(0.0, outward), (-1.0, 0.0), (1.0, 0.0), (0.0, -outward), (-1.0, 1.0), (1.0, 1.0), (1.0, -1.0), (-1.0, -1.0)];

@@ -2,7 +2,7 @@
 
 use super::recent::Pick;
 use crate::frame::Frame;
-use crate::numbers::{length, short};
+use crate::numbers::{format_duration, format_trimmed};
 use crate::text::{Lang, Text, name_of_key, policy_name};
 use switchyard::balance::{Balance, BalancePolicy};
 use switchyard::clock::{Duration, LONGEST};
@@ -20,12 +20,12 @@ pub struct Reason {
 }
 
 /// How a balancer that compares is told: the sentence, the label of a worker, and a score.
-type Terms = (Text, Option<Text>, fn(Lang, i64) -> String);
+type ComparisonTexts = (Text, Option<Text>, fn(Lang, i64) -> String);
 
 impl Reason {
     pub fn of(frame: &Frame, lang: Lang, pick: &Pick) -> Self {
         let key = pick.balancer.and_then(Balance::entry_at).map_or("", |entry| entry.key);
-        let looked_at = pick.looked_at(frame);
+        let looked_at = pick.candidates(frame);
         let names = [frame.task_name(pick.task), frame.node_name(pick.node)];
         let plain = |sentence, label: &str, detail: &str| Self {
             labels: vec![(pick.node, label.to_owned())],
@@ -35,7 +35,9 @@ impl Reason {
         if let Some(from) = pick.from.filter(|from| *from != pick.node && frame.view.binding == Binding::Early) {
             return plain(Text::BalanceWentMoved, "", &frame.node_name(from));
         }
-        if let Some(compared) = terms(frame, key).and_then(|terms| compared(frame, lang, terms, &names, &looked_at)) {
+        if let Some(compared) =
+            comparison_texts(frame, key).and_then(|terms| from_comparison(frame, lang, terms, &names, &looked_at))
+        {
             return compared;
         }
         match key {
@@ -76,14 +78,14 @@ pub fn arms(frame: &Frame, lang: Lang) -> Vec<&'static str> {
 /// Which of [`arms`] placed a task.
 pub fn arm_of(frame: &Frame, pick: &Pick) -> Option<usize> {
     Balance::TABLE.get(pick.balancer?).filter(|entry| entry.key == "bandit")?;
-    usize::try_from(pick.looked_at(frame).first()?.1 - 1).ok()
+    usize::try_from(pick.candidates(frame).first()?.1 - 1).ok()
 }
 
-fn terms(frame: &Frame, key: &str) -> Option<Terms> {
-    let ratio = |_: Lang, score: i64| short(score as f64 / 1e3, 2);
+fn comparison_texts(frame: &Frame, key: &str) -> Option<ComparisonTexts> {
+    let ratio = |_: Lang, score: i64| format_trimmed(score as f64 / 1e3, 2);
     // Peak EWMA gives a penalty beyond all time to a worker that has tasks and has never replied.
     let time = |lang: Lang, score: i64| match score.unsigned_abs() {
-        micros @ 0..LONGEST => length(Duration(micros)),
+        micros @ 0..LONGEST => format_duration(Duration(micros)),
         _ => lang.translate(Text::BalanceNoReply).to_owned(),
     };
     let is_weighted = || frame.view.workers.iter().any(|worker| worker.weight != 1);
@@ -102,7 +104,13 @@ fn terms(frame: &Frame, key: &str) -> Option<Terms> {
 }
 
 /// `None` without a rival.
-fn compared(frame: &Frame, lang: Lang, terms: Terms, names: &[String; 2], all: &[(NodeId, i64)]) -> Option<Reason> {
+fn from_comparison(
+    frame: &Frame,
+    lang: Lang,
+    terms: ComparisonTexts,
+    names: &[String; 2],
+    all: &[(NodeId, i64)],
+) -> Option<Reason> {
     let (sentence, label, score) = terms;
     let (chosen, others) = all.split_first()?;
     // A rival that lost says more than one that tied.

@@ -7,7 +7,7 @@ use switchyard::ids::{ClassId, NodeId, Seq, TaskId};
 use switchyard::trace::{CandidateId, Event, EventKind, Incident, Rule, Verdict};
 
 /// The most decisions that are read, and the most events that are read to find them.
-pub const PICKS: usize = 100;
+pub const PICKS_MAX: usize = 100;
 const LOOK_BACK: usize = 4_000;
 
 /// A task that was given to a worker.
@@ -26,7 +26,7 @@ pub struct Pick {
 
 impl Pick {
     /// The workers that could have been chosen and were looked at, each with its score; the chosen one first.
-    pub fn looked_at(&self, frame: &Frame) -> Vec<(NodeId, i64)> {
+    pub fn candidates(&self, frame: &Frame) -> Vec<(NodeId, i64)> {
         let trace = frame.trace();
         let open = trace.candidates(self.seq).filter(|it| matches!(it.verdict, Verdict::Chosen | Verdict::Passed));
         open.filter_map(|it| if let CandidateId::Node(node) = it.who { Some((node, it.score)) } else { None }).collect()
@@ -41,7 +41,7 @@ pub struct Recent {
     /// Arrivals a second.
     pub rate: f64,
     /// The last thing that happened to a worker or a policy.
-    pub news: Option<Event>,
+    pub last_event: Option<Event>,
 }
 
 impl Recent {
@@ -49,13 +49,13 @@ impl Recent {
         let (trace, mut recent) = (frame.trace(), Self::default());
         let (mut failed, mut arrivals, mut first) = (Vec::new(), 0, frame.view.now);
         for event in trace.until(frame.view.next).rev().take(LOOK_BACK) {
-            if recent.news.is_none()
+            if recent.last_event.is_none()
                 && (mark_of(&event.kind).is_some() || matches!(event.kind, EventKind::NodeSlowed { .. }))
             {
-                recent.news = Some(event.clone());
+                recent.last_event = Some(event.clone());
             }
             match event.kind {
-                EventKind::TaskAssigned { .. } if recent.picks.len() == PICKS => break,
+                EventKind::TaskAssigned { .. } if recent.picks.len() == PICKS_MAX => break,
                 EventKind::TaskAssigned { task, node, why, .. } => {
                     recent.of_task(task).for_each(|later| later.from = later.from.or(Some(node)));
                     let balancer = if let Rule::Balance(place) = why.rule { Some(place.into()) } else { None };

@@ -1,7 +1,7 @@
 use super::PICTURE;
 use crate::frame::Frame;
 use crate::player::Player;
-use crate::subject::check::{DESK, Drawn, assert_is_sound, moments, player};
+use crate::subject::check::{DESKTOP_SIZE, Drawn, assert_is_sound, for_each_frame, player};
 use crate::text::Lang;
 use switchyard::builtin;
 use switchyard::clock::{SECOND, Time};
@@ -36,7 +36,7 @@ fn every_scenario_can_be_read() {
 #[test]
 fn a_column_has_the_tasks_that_the_trace_leaves_there() {
     let mut most = 0;
-    moments(&mut player("fast-and-slow-round-robin"), 6, |frame| {
+    for_each_frame(&mut player("fast-and-slow-round-robin"), 6, |frame| {
         let mut waiting = [0; 6];
         for event in frame.trace().until(frame.view.next) {
             match event.kind {
@@ -45,8 +45,8 @@ fn a_column_has_the_tasks_that_the_trace_leaves_there() {
                 _ => {}
             }
         }
-        let drawn = Drawn::of(frame, Lang::En, DESK);
-        assert!(drawn.keyed("worker-").is_sorted_by_key(|(_, at)| at.0));
+        let drawn = Drawn::of(frame, Lang::En, DESKTOP_SIZE);
+        assert!(drawn.items_with_prefix("worker-").is_sorted_by_key(|(_, at)| at.0));
         for (node, count) in waiting.into_iter().enumerate() {
             let shown = drawn.texts_of(&format!("worker-{node}")).iter().find_map(|text| text.parse().ok());
             assert_eq!(shown.unwrap_or(0), count, "{node} at {}", frame.view.now);
@@ -60,7 +60,7 @@ fn a_column_has_the_tasks_that_the_trace_leaves_there() {
 fn the_two_choices_are_told_with_what_they_held() {
     let text = "version: 1\nuntil: 60s\nnodes: [{count: 8}]\npolicies: {balance: power_of_d_choices}\n\
                 workload: [{arrivals: {poisson: {rate: 7}}, service: {exponential: {mean: 1s}}}]";
-    moments(&mut player(text), 6, |frame| {
+    for_each_frame(&mut player(text), 6, |frame| {
         let (mut held, mut last) = ([0; 8], None);
         for event in frame.trace().until(frame.view.next) {
             match event.kind {
@@ -73,8 +73,11 @@ fn the_two_choices_are_told_with_what_they_held() {
             }
         }
         let Some((node, count)) = last.filter(|_| !frame.view.over) else { return };
-        let (drawn, said) = (Drawn::of(frame, Lang::En, DESK), (PICTURE.caption)(frame, Lang::En).text);
-        assert_eq!((drawn.texts_of("score-0"), drawn.keyed("score-").len()), (vec![&*format!("held {count} ✓")], 2));
+        let (drawn, said) = (Drawn::of(frame, Lang::En, DESKTOP_SIZE), (PICTURE.caption)(frame, Lang::En).text);
+        assert_eq!(
+            (drawn.texts_of("score-0"), drawn.items_with_prefix("score-").len()),
+            (vec![&*format!("held {count} ✓")], 2)
+        );
         let has = |part: String| said.contains(&part);
         assert!(has(format!("went to {}, ", frame.node_name(node))), "{said}");
         assert!(has(format!("held {count}, and not")) || has(format!("(held {count})")), "{said}");
@@ -83,9 +86,9 @@ fn the_two_choices_are_told_with_what_they_held() {
 
 #[test]
 fn the_central_queue_has_all_that_wait() {
-    moments(&mut player("bursts"), 5, |frame| {
+    for_each_frame(&mut player("bursts"), 5, |frame| {
         let title = format!("Central queue: {}", frame.view.tally.waiting);
-        assert_eq!(Drawn::of(frame, Lang::En, DESK).texts_of("central"), [title]);
+        assert_eq!(Drawn::of(frame, Lang::En, DESKTOP_SIZE).texts_of("central"), [title]);
     });
 }
 
@@ -97,8 +100,8 @@ fn what_ails_a_worker_is_drawn_and_said() {
         ("region-failover", 110, "2 of 5 workers up", "Down: east1, east2 and east3."),
     ] {
         let frame = at(scenario, seconds);
-        assert!(Drawn::of(&frame, Lang::En, DESK).texts.iter().any(|text| text.0 == drawn), "{scenario}");
-        assert!((PICTURE.caption)(&frame, Lang::En).more.starts_with(said), "{scenario}");
+        assert!(Drawn::of(&frame, Lang::En, DESKTOP_SIZE).texts.iter().any(|text| text.0 == drawn), "{scenario}");
+        assert!((PICTURE.caption)(&frame, Lang::En).detail.starts_with(said), "{scenario}");
     }
 }
 
@@ -109,7 +112,7 @@ fn every_kind_of_knob_changes_the_result() {
         let scenario = builtin::scenario(key).unwrap().with(&[("until", "20s")]).unwrap();
         let knob = (PICTURE.knob)(&scenario, Lang::En).unwrap();
         let [own, last] = [knob.chosen, knob.choices.len() - 1].map(|place| {
-            let mut player = Player::new(knob.choices[place].applied(&scenario).unwrap()).unwrap();
+            let mut player = Player::new(knob.choices[place].apply_to(&scenario).unwrap()).unwrap();
             player.seek(Time::NEVER);
             (PICTURE.caption)(&player.frame(), Lang::En).text
         });

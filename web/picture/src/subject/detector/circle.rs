@@ -4,7 +4,7 @@
 use super::lanes::{ALIVE, StateStyle};
 use super::traffic::{self, Member, Message};
 use super::watch::{Method, Watch, is_down};
-use crate::parts::{inside, label, small, width};
+use crate::parts::{centred_label, label, small, width};
 use crate::subject::canvas::{button, item};
 use crate::subject::past;
 use crate::subject::{Canvas, ClickAction};
@@ -23,7 +23,7 @@ struct Circle<'a> {
     radius: f64,
     seats: Vec<(Option<&'a WorkerView>, Point)>,
     /// Where words stand, which labels of arrows have to avoid.
-    taken: Vec<Area>,
+    label_areas: Vec<Area>,
 }
 
 pub fn draw(pen: &mut SvgBuilder, canvas: &Canvas, watch: &Watch, area: Area) {
@@ -40,7 +40,7 @@ pub fn draw(pen: &mut SvgBuilder, canvas: &Canvas, watch: &Watch, area: Area) {
     };
     let workers = watch.drawn.iter().enumerate().map(seat).map(|(id, at)| (canvas.frame.worker(id), at));
     let seats = [(None, (x, if has_hub { y } else { y - down }))].into_iter().chain(workers).collect();
-    let mut circle = Circle { canvas, watch, radius, seats, taken: Vec::new() };
+    let mut circle = Circle { canvas, watch, radius, seats, label_areas: Vec::new() };
     if !has_hub {
         let [left, top, a, b, both] = [x - across, y, across, down, 2.0 * across].map(number);
         pen.path(
@@ -60,7 +60,7 @@ pub fn draw(pen: &mut SvgBuilder, canvas: &Canvas, watch: &Watch, area: Area) {
     }
 }
 
-fn between(from: Point, to: Point, share: f64) -> Point {
+fn lerp(from: Point, to: Point, share: f64) -> Point {
     (from.0 + (to.0 - from.0) * share, from.1 + (to.1 - from.1) * share)
 }
 
@@ -74,24 +74,24 @@ fn cross(pen: &mut SvgBuilder, (x, y): Point) {
 
 impl Circle<'_> {
     /// The way from one member's edge to another's.
-    fn way(&self, ends: [Member; 2]) -> [Point; 2] {
+    fn segment(&self, ends: [Member; 2]) -> [Point; 2] {
         let seat =
             |member| self.seats.iter().find(|seat| seat.0.map(|it| it.id) == member).map_or((0.0, 0.0), |it| it.1);
         let [from, to] = ends.map(seat);
         let share = ((self.radius + 7.0) / libm::hypot(to.0 - from.0, to.1 - from.1).max(1.0)).min(0.45);
-        [between(from, to, share), between(to, from, share)]
+        [lerp(from, to, share), lerp(to, from, share)]
     }
 
     /// Who has turned to whom in this period, and the messages on their way.
     fn traffic(&self, pen: &mut SvgBuilder, messages: &[Message]) {
         let (now, method) = (self.canvas.frame.view.now, self.watch.method);
         for worker in self.watch.drawn.iter().filter(|_| method == Method::Heartbeats) {
-            let ([from, to], look) = (self.way([Some(worker.id), None]), Style::line(Colour::Strong, 1.2));
+            let ([from, to], look) = (self.segment([Some(worker.id), None]), Style::line(Colour::Strong, 1.2));
             pen.line([from.0, from.1, to.0, to.1], if is_down(worker) { look.dash("2 5") } else { look });
             pen.head(from, to, if is_down(worker) { Colour::Line } else { Colour::Strong });
         }
         for message in messages.iter().rev().take(200) {
-            let [from, to] = self.way([message.from, message.to]);
+            let [from, to] = self.segment([message.from, message.to]);
             if message.is_periodic() && now < message.sent + self.watch.period {
                 let colour = if method == Method::Gossip { Colour::Accent } else { Colour::Strong };
                 pen.line(
@@ -101,7 +101,7 @@ impl Circle<'_> {
                 if message.is_lost { cross(pen, to) } else { pen.head(from, to, colour) }
             }
             if now < message.due {
-                let at = between(from, to, now.since(message.sent).0 as f64 / message.due.since(message.sent).0 as f64);
+                let at = lerp(from, to, now.since(message.sent).0 as f64 / message.due.since(message.sent).0 as f64);
                 match method {
                     Method::Heartbeats => heart(pen, at, Style::fill(Colour::Term1)),
                     _ => pen.circle(at.0, at.1, 4.5, Style::fill(Colour::Accent)),
@@ -112,7 +112,7 @@ impl Circle<'_> {
 
     fn probe(&self, pen: &mut SvgBuilder, steps: &[Vec<&Message>; 3]) {
         for (step, message) in steps.iter().enumerate().flat_map(|(step, all)| all.iter().map(move |it| (step, it))) {
-            let [from, to] = self.way([message.from, message.to]);
+            let [from, to] = self.segment([message.from, message.to]);
             let colour = if step == 0 && !steps[1].is_empty() { Colour::Bad } else { Colour::Accent };
             pen.line(
                 [from.0, from.1, to.0, to.1],
@@ -131,19 +131,19 @@ impl Circle<'_> {
             let text = self.canvas.fill(text, &[&Font::bold(12.0).cut(&self.watch.focus.name, 50.0)]);
             let colour = if step == 0 && is_silent { Colour::Bad } else { Colour::Accent };
             let kind = TextStyle::new(12.0, colour).bold();
-            let ways = steps[step].iter().map(|message| self.way([message.from, message.to]));
-            let points = ways.flat_map(|[from, to]| [0.5, 0.35, 0.65, 0.2, 0.8].map(|share| between(from, to, share)));
+            let ways = steps[step].iter().map(|message| self.segment([message.from, message.to]));
+            let points = ways.flat_map(|[from, to]| [0.5, 0.35, 0.65, 0.2, 0.8].map(|share| lerp(from, to, share)));
             let mut places =
                 points.map(|at| Area::around(at, width(kind, &text) + 14.0, if is_small { 17.0 } else { 22.0 }));
             let is_free = |area: &Area| {
                 area.x >= 0.0
                     && area.right() <= self.canvas.area.right()
-                    && !self.taken.iter().any(|it| it.meets(*area))
+                    && !self.label_areas.iter().any(|it| it.meets(*area))
             };
             if let Some(area) = places.find(is_free) {
                 pen.rect(area, area.height / 2.0, Style::fill(Colour::Panel).edge(colour, 1.3));
-                inside(pen, area, kind, &[&text]);
-                self.taken.push(area);
+                centred_label(pen, area, kind, &[&text]);
+                self.label_areas.push(area);
             }
         }
     }
@@ -157,7 +157,7 @@ impl Circle<'_> {
             let (heard, now) = (world.silences(worker.id).last().map(|silence| silence[0].0), canvas.frame.view.now);
             let share = heard.zip(world.heartbeat_deadline(worker.id));
             let spent = share.map_or(0.0, |(from, to)| now.since(from).0 as f64 / to.since(from).0.max(1) as f64);
-            return plain(StateStyle::judged(is_down(worker), worker.suspected), spent);
+            return plain(StateStyle::of_verdict(is_down(worker), worker.suspected), spent);
         }
         if let Some(worker) = member.filter(|worker| is_down(worker)) {
             return plain(
@@ -174,12 +174,16 @@ impl Circle<'_> {
         let (word, tone) = match (opinion.counter(), StateStyle::of(opinion.status(), self.watch.method)) {
             (Some(count), tone) if opinion.status() != Status::Confirm => (
                 canvas.fill(Text::DetectorCount, &[&count.to_string()]),
-                if opinion.doubt() < 0.4 { ALIVE } else { tone },
+                if opinion.timeout_fraction() < 0.4 { ALIVE } else { tone },
             ),
             (_, tone) => (canvas.translate(tone.0).to_owned(), tone),
         };
         let about = canvas.fill(Text::RequestsBecause, &[&Font::bold(12.0).cut(&focus.name, 30.0), &word]);
-        Some((if width(tone.letters(), &about) <= 3.4 * self.radius { about } else { word }, tone, opinion.doubt()))
+        Some((
+            if width(tone.text_style(), &about) <= 3.4 * self.radius { about } else { word },
+            tone,
+            opinion.timeout_fraction(),
+        ))
     }
 
     fn member(&mut self, pen: &mut SvgBuilder, place: usize) {
@@ -193,12 +197,12 @@ impl Circle<'_> {
         let tag = state.as_ref().map(|(text, tone, _)| {
             Area::around(
                 (0.0, radius + 4.0),
-                width(tone.letters(), text) + 8.0,
+                width(tone.text_style(), text) + 8.0,
                 if radius < 24.0 { 16.0 } else { 22.0 },
             )
         });
         let disc = Area::around((0.0, 0.0), wide, 2.0 * radius);
-        self.taken.extend([disc].into_iter().chain(tag).map(|it| Area { x: it.x + at.0, y: it.y + at.1, ..it }));
+        self.label_areas.extend([disc].into_iter().chain(tag).map(|it| Area { x: it.x + at.0, y: it.y + at.1, ..it }));
         let look = match member {
             Some(worker) if is_down(worker) => Style::fill(Colour::Line).edge(Colour::Bad, 1.5).dash("4 3"),
             Some(worker) if worker.id == self.watch.focus.id => {
@@ -212,8 +216,8 @@ impl Circle<'_> {
             if let Some(((text, tone, spent), tag)) = state.as_ref().zip(tag) {
                 ring(pen, disc, *spent, tone.1);
                 pen.rect(tag, 6.0, Style::fill(Colour::Panel));
-                pen.rect(tag, 6.0, tone.look().edge(tone.1, 1.0));
-                inside(pen, tag, tone.letters(), &[text]);
+                pen.rect(tag, 6.0, tone.style().edge(tone.1, 1.0));
+                centred_label(pen, tag, tone.text_style(), &[text]);
             }
         };
         item(pen, &format!("member-{place}"), at, |pen| match member {

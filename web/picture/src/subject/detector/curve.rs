@@ -2,9 +2,9 @@
 
 use super::circle::heart;
 use super::watch::Watch;
-use super::{lanes, titled};
+use super::{draw_title, lanes};
 use crate::chart::Scale;
-use crate::numbers::{seconds, short};
+use crate::numbers::{format_seconds, format_trimmed};
 use crate::parts::{small, width};
 use crate::subject::Canvas;
 use crate::subject::past;
@@ -18,13 +18,15 @@ const TOP: f64 = 1.25;
 pub fn draw(pen: &mut SvgBuilder, canvas: &Canvas, watch: &Watch, area: Area) {
     let (world, now, values) = (past::world(canvas.frame), canvas.frame.view.now, watch.policy.values());
     let (title, text, threshold) = match watch.policy.key() {
-        "phi_accrual" => (Text::DetectorPhiOf, Text::DetectorThreshold, short(values.real(2), 1)),
-        "chen" => {
-            (Text::DetectorScheduleOf, Text::DetectorMargin, seconds((watch.period + values.duration(1)).as_secs_f64()))
-        }
-        _ => (Text::DetectorSilenceOf, Text::DetectorTimeout, seconds(values.duration(1).as_secs_f64())),
+        "phi_accrual" => (Text::DetectorPhiOf, Text::DetectorThreshold, format_trimmed(values.real(2), 1)),
+        "chen" => (
+            Text::DetectorScheduleOf,
+            Text::DetectorMargin,
+            format_seconds((watch.period + values.duration(1)).as_secs_f64()),
+        ),
+        _ => (Text::DetectorSilenceOf, Text::DetectorTimeout, format_seconds(values.duration(1).as_secs_f64())),
     };
-    let room = titled(pen, area, &canvas.fill(title, &[&Font::bold(13.0).cut(&watch.focus.name, 60.0)]));
+    let room = draw_title(pen, area, &canvas.fill(title, &[&Font::bold(13.0).cut(&watch.focus.name, 60.0)]));
     let silences = world.silences(watch.focus.id);
     // The axis stands still soon after a deadline that has passed.
     let deadline = world.heartbeat_deadline(watch.focus.id).unwrap_or(now);
@@ -41,7 +43,7 @@ pub fn draw(pen: &mut SvgBuilder, canvas: &Canvas, watch: &Watch, area: Area) {
     pen.line([inner.x, y, inner.right(), y], Style::line(Colour::Text, 1.3).dash("5 4"));
     lanes::marks(pen, canvas, watch, scale);
     let points = silences.iter().flatten().map(|(at, value)| (*at, f64::from(*value)));
-    pen.polyline(&clipped(scale, &points.collect::<Vec<_>>()), Style::line(Colour::Accent, 2.2));
+    pen.polyline(&clip_curve(scale, &points.collect::<Vec<_>>()), Style::line(Colour::Accent, 2.2));
     pen.haloed(
         (inner.x + 4.0, y - 4.0),
         TextStyle::new(12.0, Colour::Text).bold(),
@@ -53,7 +55,7 @@ pub fn draw(pen: &mut SvgBuilder, canvas: &Canvas, watch: &Watch, area: Area) {
             scale.x(verdict.from),
             y,
             4.5,
-            Style::fill(if verdict.failed.is_some() { Colour::Text } else { Colour::Bad }),
+            Style::fill(if verdict.failed_at.is_some() { Colour::Text } else { Colour::Bad }),
         );
     }
     beats(pen, canvas, watch, silences.iter().map(|silence| silence[0].0).collect(), scale);
@@ -70,11 +72,11 @@ fn beats(pen: &mut SvgBuilder, canvas: &Canvas, watch: &Watch, heard: Vec<Time>,
     for at in missed.take_while(|at| *at + Duration(watch.period.0 / 2) < now && *at < scale.span.1) {
         heart(pen, (scale.x(at), y), Style::line(Colour::Strong, 1.0));
     }
-    Scale { area: Area { height: scale.area.height + 18.0, ..scale.area }, ..scale }.round_axis(pen);
+    Scale { area: Area { height: scale.area.height + 18.0, ..scale.area }, ..scale }.draw_round_axis(pen);
 }
 
 /// The curve within the scale: it runs along the top while it is above.
-fn clipped(scale: Scale, points: &[(Time, f64)]) -> Vec<(f64, f64)> {
+fn clip_curve(scale: Scale, points: &[(Time, f64)]) -> Vec<(f64, f64)> {
     let mut line = Vec::new();
     for pair in points.windows(2).filter(|pair| pair[0].0 >= scale.span.0) {
         let ((from, low), (to, high)) = (pair[0], pair[1]);

@@ -1,9 +1,9 @@
 //! Timelines of states: the members' opinions of one worker, and the verdicts on all.
 
-use super::titled;
+use super::draw_title;
 use super::watch::{Method, Watch};
 use crate::chart::Scale;
-use crate::numbers::length;
+use crate::numbers::format_duration;
 use crate::parts::{heading, label, small, width};
 use crate::subject::Canvas;
 use crate::subject::canvas::item;
@@ -39,11 +39,11 @@ impl StateStyle {
     }
 
     /// A verdict held against the truth.
-    pub fn judged(is_down: bool, is_given_up: bool) -> Self {
+    pub fn of_verdict(is_down: bool, is_given_up: bool) -> Self {
         [[ALIVE, FALSE_ALARM], [UNDETECTED, DEAD]][usize::from(is_down)][usize::from(is_given_up)]
     }
 
-    pub fn look(self) -> Style {
+    pub fn style(self) -> Style {
         Style::fill(self.1).fill_opacity(if self.2 {
             1.0
         } else if self.1 == Colour::Good {
@@ -53,7 +53,7 @@ impl StateStyle {
         })
     }
 
-    pub fn letters(self) -> TextStyle {
+    pub fn text_style(self) -> TextStyle {
         TextStyle::new(12.0, if self.2 { Colour::Panel } else { Colour::Text }).bold()
     }
 }
@@ -81,7 +81,7 @@ pub fn draw(
         let row = row.inset(0.0, (row.height / 12.0).max((row.height - 34.0) / 2.0));
         label(pen, (area.x, row.middle().1 + 4.0), bold, left - 4.0, &lane.name);
         pen.rect(row, 2.0, Style::fill(Colour::Line).fill_opacity(0.3));
-        item(pen, &format!("{key}-{place}"), (0.0, 0.0), |pen| stretches(pen, canvas, lane, scale, row));
+        item(pen, &format!("{key}-{place}"), (0.0, 0.0), |pen| draw_intervals(pen, canvas, lane, scale, row));
     }
     let x = scale.x(canvas.frame.view.now);
     if canvas.frame.view.now <= span.1 {
@@ -90,7 +90,7 @@ pub fn draw(
     scale
 }
 
-fn stretches(pen: &mut SvgBuilder, canvas: &Canvas, lane: &Lane, scale: Scale, row: Area) {
+fn draw_intervals(pen: &mut SvgBuilder, canvas: &Canvas, lane: &Lane, scale: Scale, row: Area) {
     let ends = lane.changes.iter().skip(1).map(|change| change.0).chain([canvas.frame.view.now]);
     let all = lane.changes.iter().zip(ends).filter(|((from, _), to)| *to > scale.span.0 && *from < scale.span.1);
     let all: Vec<_> = all.collect();
@@ -99,36 +99,38 @@ fn stretches(pen: &mut SvgBuilder, canvas: &Canvas, lane: &Lane, scale: Scale, r
         for ((from, tone), to) in all.iter().rev().take(INTERVALS_MAX).filter(|((_, tone), _)| tone.2 == is_solid) {
             let x = scale.x(*from);
             let bar = Area { x, width: (scale.x(*to) - x).max(if is_solid { 3.0 } else { 0.0 }), ..row };
-            pen.rect(bar, 0.0, tone.look());
+            pen.rect(bar, 0.0, tone.style());
             let word = canvas.translate(tone.0);
-            if width(tone.letters(), word) + 10.0 <= bar.width && row.height >= 10.0 {
-                pen.text(x + 6.0, row.middle().1 + 4.0, tone.letters(), word);
+            if width(tone.text_style(), word) + 10.0 <= bar.width && row.height >= 10.0 {
+                pen.text(x + 6.0, row.middle().1 + 4.0, tone.text_style(), word);
             }
         }
     }
 }
 
 /// A title with a key to some tones beside it, where there is room; returns the room below.
-pub fn keyed(pen: &mut SvgBuilder, canvas: &Canvas, title: &str, tones: &[StateStyle], area: Area) -> Area {
+pub fn draw_legend(pen: &mut SvgBuilder, canvas: &Canvas, title: &str, tones: &[StateStyle], area: Area) -> Area {
     let mut x = area.right();
     for tone in tones.iter().rev() {
         let word = canvas.translate(tone.0);
         x -= width(small(), word) + 28.0;
         if x >= area.x + width(heading(), title) {
-            pen.rect([x + 12.0, area.y + 2.0, 11.0, 11.0], 2.0, tone.look());
+            pen.rect([x + 12.0, area.y + 2.0, 11.0, 11.0], 2.0, tone.style());
             pen.text(x + 28.0, area.y + 12.0, small(), word);
         }
     }
-    titled(pen, area, title)
+    draw_title(pen, area, title)
 }
 
 /// When the worker in question failed and when it was declared dead, with words in the 16 pixels above the scale.
 pub fn marks(pen: &mut SvgBuilder, canvas: &Canvas, watch: &Watch, scale: Scale) {
     let failed = watch.fault().map(|fault| (fault.from, Colour::Bad, canvas.translate(fault.kind).to_owned()));
-    let declared = watch.verdict().map(|verdict| match verdict.failed {
-        Some(at) => {
-            (verdict.from, Colour::Text, canvas.fill(Text::DetectorDeadAfter, &[&length(verdict.from.since(at))]))
-        }
+    let declared = watch.verdict().map(|verdict| match verdict.failed_at {
+        Some(at) => (
+            verdict.from,
+            Colour::Text,
+            canvas.fill(Text::DetectorDeadAfter, &[&format_duration(verdict.from.since(at))]),
+        ),
         None => (verdict.from, Colour::Bad, canvas.translate(Text::DetectorFalseAlarm).to_owned()),
     });
     let mut taken = Area::default();
@@ -169,10 +171,10 @@ pub fn opinions(pen: &mut SvgBuilder, canvas: &Canvas, watch: &Watch, area: Area
     let fault = watch.fault().filter(|fault| fault.to.is_none_or(|to| to >= watch.before(now, 20)));
     let from = fault.map_or(watch.before(end, 14), |fault| watch.before(fault.from, 4));
     let name = Font::bold(13.0).cut(&watch.focus.name, 80.0);
-    let room = titled(pen, area, &canvas.fill(Text::DetectorOpinions, &[&name]));
+    let room = draw_title(pen, area, &canvas.fill(Text::DetectorOpinions, &[&name]));
     let span = (from, end.max(from + watch.periods(14)));
     let scale = draw(pen, canvas, ("opinions", &lanes), span, room.split_top(16.0, 0.0).1);
-    scale.round_axis(pen);
+    scale.draw_round_axis(pen);
     marks(pen, canvas, watch, scale);
 }
 
@@ -188,18 +190,19 @@ pub fn verdicts(pen: &mut SvgBuilder, canvas: &Canvas, watch: &Watch, area: Area
         // A verdict from before the reach of the trace still stands.
         let mut state = [false, worker.suspected && !turns.iter().any(|turn| turn.1 == 1)];
         switchyard::order::sort_by_key(&mut turns, |turn| (turn.0.0, 0));
-        let mut changes = vec![(Time::ZERO, StateStyle::judged(false, state[1]))];
+        let mut changes = vec![(Time::ZERO, StateStyle::of_verdict(false, state[1]))];
         for (at, kind, holds) in turns {
             // A worker that comes back is held dead a little longer, which is no false alarm.
             let is_back = kind == 0 && !holds && state[1];
             state[kind] = holds;
-            changes.extend((!is_back).then(|| (at, StateStyle::judged(state[0], state[1]))));
+            changes.extend((!is_back).then(|| (at, StateStyle::of_verdict(state[0], state[1]))));
         }
         Lane { name: worker.name.clone(), changes }
     };
     let lanes: Vec<_> = watch.drawn.iter().map(lane).collect();
-    let room = keyed(pen, canvas, canvas.translate(Text::DetectorVerdicts), &[UNDETECTED, DEAD, FALSE_ALARM], area);
+    let room =
+        draw_legend(pen, canvas, canvas.translate(Text::DetectorVerdicts), &[UNDETECTED, DEAD, FALSE_ALARM], area);
     let span =
         (start, if start > Time::ZERO || frame.view.until == Time::NEVER { frame.view.now } else { frame.view.until });
-    draw(pen, canvas, ("verdicts", &lanes), span, room).round_axis(pen);
+    draw(pen, canvas, ("verdicts", &lanes), span, room).draw_round_axis(pen);
 }

@@ -2,7 +2,7 @@ use super::PICTURE;
 use super::watch::Watch;
 use crate::frame::Frame;
 use crate::player::Player;
-use crate::subject::check::{DESK, Drawn, assert_is_sound, moments, player};
+use crate::subject::check::{DESKTOP_SIZE, Drawn, assert_is_sound, for_each_frame, player};
 use crate::subject::{Choice, past};
 use crate::text::Lang;
 use switchyard::builtin;
@@ -42,9 +42,9 @@ fn it_is_sound() {
 #[test]
 fn verdicts_are_those_that_the_run_counts() {
     for key in ["detect-timeout", "detect-chen", "detect-swim", "detect-gossip", ALONE] {
-        moments(&mut player(key), 9, |frame| {
+        for_each_frame(&mut player(key), 9, |frame| {
             let (watch, figures) = (Watch::of(frame).unwrap(), frame.view.metrics.detector().unwrap());
-            let wrong = watch.verdicts.iter().filter(|verdict| verdict.failed.is_none()).count() as u64;
+            let wrong = watch.verdicts.iter().filter(|verdict| verdict.failed_at.is_none()).count() as u64;
             assert_eq!([wrong, watch.verdicts.len() as u64 - wrong], [figures.false_alarms, figures.detected], "{key}");
             let (said, focus) = ((PICTURE.caption)(frame, Lang::En).text, watch.focus);
             assert!(!said.contains("has not declared") || focus.health == Health::Crashed && !focus.suspected);
@@ -59,7 +59,7 @@ fn the_monitors_opinion_is_the_ledgers() {
         let mut player = player(key);
         for millis in [44_000, 30_000, 24_000, 20_500] {
             let frame = at(&mut player, millis);
-            let drawn = Drawn::of(&frame, Lang::En, DESK);
+            let drawn = Drawn::of(&frame, Lang::En, DESKTOP_SIZE);
             assert_eq!(
                 drawn.texts_of("member-0")[1] == "w3: dead",
                 frame.view.workers[2].suspected,
@@ -72,7 +72,7 @@ fn the_monitors_opinion_is_the_ledgers() {
 
 #[test]
 fn an_unanswered_ping_is_drawn_with_its_three_steps() {
-    let drawn = Drawn::of(&at(&mut player("detect-swim"), 21_990), Lang::En, DESK);
+    let drawn = Drawn::of(&at(&mut player("detect-swim"), 21_990), Lang::En, DESKTOP_SIZE);
     let steps: Vec<_> = drawn.texts_of("").into_iter().filter(|text| text.contains("ping")).collect();
     assert_eq!(steps, ["1. ping: no answer", "2. “ping w3 for me”", "3. ping"]);
 }
@@ -91,8 +91,9 @@ fn the_curve_meets_the_threshold_at_the_verdict() {
 #[test]
 fn units_serve_as_the_view_says() {
     for key in ["cold-standby", "common-cause", "shared-spares", "three-zones"] {
-        moments(&mut player(key), 24, |frame| {
-            let (drawn, view) = (Drawn::of(frame, Lang::En, DESK), frame.view.metrics.resilience.as_ref().unwrap());
+        for_each_frame(&mut player(key), 24, |frame| {
+            let (drawn, view) =
+                (Drawn::of(frame, Lang::En, DESKTOP_SIZE), frame.view.metrics.resilience.as_ref().unwrap());
             for worker in &frame.view.workers {
                 let serves = worker.health == Health::Up && !view.spares.contains(&worker.id);
                 assert_eq!(drawn.texts_of(&format!("unit-{}", worker.id.0))[1] == "serving", serves, "{key}");
@@ -109,7 +110,7 @@ fn each_knob_changes_the_result() {
     let scenarios = builtin::SCENARIOS.iter().map(|(key, _)| (*key, builtin::scenario(key).unwrap()));
     for (key, scenario) in scenarios.filter(|(_, it)| PictureKind::of(it) == PictureKind::Detector) {
         let result = |choice: &Choice| {
-            let mut player = Player::new(choice.applied(&scenario).unwrap()).unwrap();
+            let mut player = Player::new(choice.apply_to(&scenario).unwrap()).unwrap();
             player.seek(Time::NEVER);
             (PICTURE.caption)(&player.frame(), Lang::En)
         };

@@ -11,7 +11,7 @@ const PING: MessageKind = MessageKind::Resilience(ResilienceMessage::Probe);
 const REQUEST: MessageKind = MessageKind::Resilience(ResilienceMessage::ProbeRequest);
 const GOSSIP: MessageKind = MessageKind::Resilience(ResilienceMessage::Gossip);
 /// For how many periods a probe is shown.
-const SHOWN: u64 = 3;
+const SHOWN_PERIODS: u64 = 3;
 
 /// A worker, or none for the monitor.
 pub type Member = Option<NodeId>;
@@ -19,8 +19,8 @@ pub type Member = Option<NodeId>;
 pub struct Message {
     seq: Seq,
     /// The message that it follows from.
-    after: Option<Seq>,
-    what: MessageKind,
+    cause: Option<Seq>,
+    kind: MessageKind,
     pub from: Member,
     pub to: Member,
     pub sent: Time,
@@ -31,7 +31,7 @@ pub struct Message {
 impl Message {
     /// Whether a member sent it because its period began.
     pub fn is_periodic(&self) -> bool {
-        self.after.is_none() && [PING, GOSSIP].contains(&self.what)
+        self.cause.is_none() && [PING, GOSSIP].contains(&self.kind)
     }
 }
 
@@ -43,17 +43,17 @@ pub fn recent(frame: &Frame, watch: &Watch) -> Vec<Message> {
         _ => None,
     };
     let (trace, mut messages) = (frame.trace(), Vec::<Message>::new());
-    for event in past::since(frame, &trace, watch.before(frame.view.now, SHOWN)) {
+    for event in past::since(frame, &trace, watch.before(frame.view.now, SHOWN_PERIODS)) {
         match event.kind {
             EventKind::MessageSent {
                 to,
                 due,
-                what: what @ (MessageKind::Heartbeat | MessageKind::Resilience(_)),
+                what: kind @ (MessageKind::Heartbeat | MessageKind::Resilience(_)),
                 ..
             } => {
                 let (Some(from), Some(to)) = (member(event.site), member(to)) else { continue };
-                let after = event.cause.and_then(|delivery| trace.get(delivery)?.cause);
-                messages.push(Message { seq: event.seq, after, what, from, to, sent: event.at, due, is_lost: false });
+                let cause = event.cause.and_then(|delivery| trace.get(delivery)?.cause);
+                messages.push(Message { seq: event.seq, cause, kind, from, to, sent: event.at, due, is_lost: false });
             }
             EventKind::MessageDropped { message, .. } => {
                 if let Ok(place) = messages.binary_search_by_key(&message, |it| it.seq) {
@@ -71,16 +71,16 @@ pub fn recent(frame: &Frame, watch: &Watch) -> Vec<Message> {
 pub fn probe<'a>(messages: &'a [Message], watch: &Watch) -> [Vec<&'a Message>; 3] {
     let requests = |ping: &Message| {
         let period = ping.sent..ping.sent + watch.period;
-        let own = |it: &&Message| it.what == REQUEST && it.from == ping.from && period.contains(&it.sent);
+        let own = |it: &&Message| it.kind == REQUEST && it.from == ping.from && period.contains(&it.sent);
         messages.iter().filter(own).collect::<Vec<_>>()
     };
     let pings =
-        || messages.iter().rev().filter(|it| it.what == PING && it.is_periodic() && it.to == Some(watch.focus.id));
+        || messages.iter().rev().filter(|it| it.kind == PING && it.is_periodic() && it.to == Some(watch.focus.id));
     let Some(ping) = pings().find(|ping| !requests(ping).is_empty()).or(pings().next()) else {
         return Default::default();
     };
     let requests = requests(ping);
-    let is_asked = |it: &&Message| it.what == PING && requests.iter().any(|request| Some(request.seq) == it.after);
+    let is_asked = |it: &&Message| it.kind == PING && requests.iter().any(|request| Some(request.seq) == it.cause);
     let indirect = messages.iter().filter(is_asked).collect();
     [vec![ping], requests, indirect]
 }

@@ -1,11 +1,11 @@
 //! A redundant service: its units in their zones, what each did lately, and what other numbers of spares would buy.
 
+use super::draw_title;
 use super::lanes::{self, Lane, StateStyle};
-use super::titled;
 use crate::chart::Scale;
 use crate::frame::Frame;
-use crate::numbers::short;
-use crate::parts::{inside, label, name, small, width};
+use crate::numbers::format_trimmed;
+use crate::parts::{centred_label, label, name, small, width};
 use crate::subject::canvas::{button, item};
 use crate::subject::past;
 use crate::subject::{Canvas, ClickAction};
@@ -84,8 +84,8 @@ pub fn draw(pen: &mut SvgBuilder, canvas: &Canvas, area: Area) {
     let (upper, lower) =
         service.inset(0.0, if is_small { 2.0 } else { 7.0 }).split_top(if is_small { 17.0 } else { 22.0 }, 0.0);
     item(pen, "service", (0.0, 0.0), |pen| {
-        inside(pen, upper, TextStyle { colour, ..name() }, &[canvas.translate(text)]);
-        inside(pen, lower, small(), &[&canvas.fill(note, &[&count, &needed, &units.len().to_string()])]);
+        centred_label(pen, upper, TextStyle { colour, ..name() }, &[canvas.translate(text)]);
+        centred_label(pen, lower, small(), &[&canvas.fill(note, &[&count, &needed, &units.len().to_string()])]);
     });
 }
 
@@ -190,14 +190,14 @@ pub fn history(pen: &mut SvgBuilder, canvas: &Canvas, area: Area) {
     let from = Time(frame.view.now.0.saturating_sub(length)).max(past::horizon(frame, &trace));
     let span = (from, if from == Time::ZERO { Time(length) } else { frame.view.now });
     let room =
-        lanes::keyed(pen, canvas, canvas.translate(Text::DetectorHistory), &[SERVING, SPARE, DOWN, OUTAGE], area);
+        lanes::draw_legend(pen, canvas, canvas.translate(Text::DetectorHistory), &[SERVING, SPARE, DOWN, OUTAGE], area);
     let scale = lanes::draw(pen, canvas, ("history", &lanes), span, room);
-    if span.1.since(span.0).0 < 3 * DAY { scale.round_axis(pen) } else { day_axis(pen, canvas, scale) }
+    if span.1.since(span.0).0 < 3 * DAY { scale.draw_round_axis(pen) } else { day_axis(pen, canvas, scale) }
 }
 
 fn day_axis(pen: &mut SvgBuilder, canvas: &Canvas, scale: Scale) {
     let (area, (from, to)) = (scale.area, scale.span);
-    let step = crate::ticks::top((to.since(from).0 / DAY) as f64 * 90.0 / area.width).max(1.0) as u64;
+    let step = crate::ticks::axis_max((to.since(from).0 / DAY) as f64 * 90.0 / area.width).max(1.0) as u64;
     for day in (from.0.div_ceil(step * DAY)..=to.0 / (step * DAY)).map(|count| count * step) {
         let (x, text) = (scale.x(Time(day * DAY)), canvas.fill(Text::DetectorDay, &[&day.to_string()]));
         pen.line([x, area.bottom(), x, area.bottom() + 4.0], Style::line(Colour::Strong, 1.0));
@@ -209,7 +209,7 @@ fn day_axis(pen: &mut SvgBuilder, canvas: &Canvas, scale: Scale) {
 
 /// A bar of nines for each number of spares, the present one solid.
 pub fn options(pen: &mut SvgBuilder, canvas: &Canvas, figures: &AvailabilityFigures, area: Area) {
-    let room = titled(pen, area, canvas.translate(Text::DetectorOptions));
+    let room = draw_title(pen, area, canvas.translate(Text::DetectorOptions));
     let most = figures.options.iter().map(|option| option.nines).fold(1.0, f64::max);
     let needed = canvas.frame.session().scenario().redundancy.map_or(0, |it| it.needed);
     let own = all(canvas.frame).len().saturating_sub(needed as usize);
@@ -221,7 +221,8 @@ pub fn options(pen: &mut SvgBuilder, canvas: &Canvas, figures: &AvailabilityFigu
         label(pen, (row.x, y), kind, 70.0, &spares);
         let bar = Area::new(row.x + 74.0, y - 14.0, (row.width - 304.0) * option.nines / most, 20.0);
         pen.rect(bar, 3.0, Style::fill(Colour::Accent).fill_opacity(if is_own { 1.0 } else { 0.25 }));
-        let values = [short(option.nines, 1), short(option.downtime, u32::from(option.downtime < 100.0))];
+        let values =
+            [format_trimmed(option.nines, 1), format_trimmed(option.downtime, u32::from(option.downtime < 100.0))];
         let text = canvas.fill(Text::DetectorOption, &[&values[0], &values[1]]);
         label(pen, (bar.right() + 8.0, y), kind, row.right() - bar.right() - 8.0, &text);
     }

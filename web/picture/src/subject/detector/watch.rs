@@ -10,7 +10,7 @@ use switchyard::trace::EventKind;
 use switchyard::view::{Health, WorkerView};
 
 /// The most workers that are drawn.
-const DRAWN: usize = 7;
+const DRAWN_MAX: usize = 7;
 
 #[derive(Clone, Copy, PartialEq, Eq)]
 pub enum Method {
@@ -39,7 +39,7 @@ pub struct Verdict {
     pub to: Option<Time>,
     pub silence: Duration,
     /// When the worker had failed; none for a false alarm.
-    pub failed: Option<Time>,
+    pub failed_at: Option<Time>,
 }
 
 pub fn is_down(worker: &WorkerView) -> bool {
@@ -56,9 +56,9 @@ impl<'a> Watch<'a> {
         let last = [faults.last().map(|it| (it.from, it.node)), verdicts.last().map(|it| (it.from, Some(it.node)))];
         let named = open.or(last.into_iter().flatten().max().and_then(|last| last.1)).and_then(|it| frame.worker(it));
         let focus = named.or(workers.iter().find(|it| is_down(it))).or(workers.first())?;
-        let mut drawn: Vec<_> = workers.iter().take(DRAWN).collect();
-        if focus.id.index() >= DRAWN {
-            drawn[DRAWN - 1] = focus;
+        let mut drawn: Vec<_> = workers.iter().take(DRAWN_MAX).collect();
+        if focus.id.index() >= DRAWN_MAX {
+            drawn[DRAWN_MAX - 1] = focus;
         }
         let method = match policy.key() {
             "swim" => Method::Swim,
@@ -94,8 +94,8 @@ fn verdicts(frame: &Frame, faults: &[Fault]) -> Vec<Verdict> {
         match event.kind {
             EventKind::NodeDown { node, silence, .. } => {
                 let own = faults.iter().rev().take(256).find(|it| it.node == Some(node) && it.from <= event.at);
-                let failed = own.filter(|fault| fault.to.is_none_or(|to| to > event.at)).map(|fault| fault.from);
-                verdicts.push(Verdict { node, from: event.at, to: None, silence, failed });
+                let failed_at = own.filter(|fault| fault.to.is_none_or(|to| to > event.at)).map(|fault| fault.from);
+                verdicts.push(Verdict { node, from: event.at, to: None, silence, failed_at });
             }
             EventKind::NodeUp { node } => {
                 if let Some(verdict) = verdicts.iter_mut().rev().take(256).find(|it| it.node == node) {

@@ -4,12 +4,12 @@ use super::lanes::StateStyle;
 use super::units::{self, DAY};
 use super::watch::{Method, Watch, is_down};
 use crate::frame::Frame;
-use crate::numbers::{decimal, length, seconds, short};
+use crate::numbers::{format_decimal, format_duration, format_seconds, format_trimmed};
 use crate::subject::past;
-use crate::subject::requests::words::shortened;
+use crate::subject::requests::words::truncate_name;
 use crate::text::{Lang, Text, unfinished_sentence};
+use crate::wording::caption::StageCaption;
 use crate::wording::sentence;
-use crate::wording::story::StageCaption;
 use switchyard::clock::{Duration, Time};
 use switchyard::detect::Opinion;
 use switchyard::detect::swim::Status;
@@ -23,31 +23,33 @@ pub fn caption(frame: &Frame, lang: Lang) -> StageCaption {
         (Some(figures), _) => of_service(frame, lang, figures),
         (None, Some((watch, figures))) if frame.view.over => result(frame, lang, &watch, figures),
         (None, Some((watch, figures))) => of_detector(frame, lang, &watch, figures),
-        (None, None) => StageCaption { text: lang.translate(Text::DetectorNoWorkers).to_owned(), more: String::new() },
+        (None, None) => {
+            StageCaption { text: lang.translate(Text::DetectorNoWorkers).to_owned(), detail: String::new() }
+        }
     };
     let unfinished = frame.view.over.then(|| past::world(frame).progress().unfinished).flatten();
     match unfinished.filter(|it| it.stuck > 0) {
-        Some(stuck) => StageCaption { more: unfinished_sentence(lang, &stuck), ..story },
+        Some(stuck) => StageCaption { detail: unfinished_sentence(lang, &stuck), ..story },
         None => story,
     }
 }
 
 /// A length of time that changes no faster than it can be read.
-fn rounded(span: Duration) -> String {
-    length(if span.0 < 100_000 { span } else { Duration(span.0 - span.0 % 100_000) })
+fn format_rounded(span: Duration) -> String {
+    format_duration(if span.0 < 100_000 { span } else { Duration(span.0 - span.0 % 100_000) })
 }
 
 fn result(frame: &Frame, lang: Lang, watch: &Watch, figures: &DetectorFigures) -> StageCaption {
     let [detected, wrong] = [figures.detected, figures.false_alarms].map(|count| count.to_string());
     let text =
         [Text::DetectorResultNone, Text::DetectorResultOne, Text::DetectorResult][figures.detected.min(2) as usize];
-    let said = lang.fill(text, &[&seconds(figures.time_to_detect), &wrong, &detected]);
+    let said = lang.fill(text, &[&format_seconds(figures.time_to_detect), &wrong, &detected]);
     let missed = frame.view.workers.iter().filter(|it| is_down(it) && !it.suspected && watch.fault().is_some()).count();
-    let more = match missed {
-        0 => lang.fill(Text::DetectorCost, &[&short(figures.messages, 1)]),
+    let detail = match missed {
+        0 => lang.fill(Text::DetectorCost, &[&format_trimmed(figures.messages, 1)]),
         count => lang.fill(Text::DetectorMissed, &[&count.to_string()]),
     };
-    StageCaption { text: said, more }
+    StageCaption { text: said, detail }
 }
 
 /// What the monitor and the other workers that are up think of the worker in question.
@@ -59,7 +61,7 @@ fn opinions(frame: &Frame, watch: &Watch) -> Vec<Opinion> {
 
 /// How the members are divided, or how long the monitor will wait.
 fn beliefs(frame: &Frame, lang: Lang, watch: &Watch) -> String {
-    let (name, opinions) = (shortened(&watch.focus.name), opinions(frame, watch));
+    let (name, opinions) = (truncate_name(&watch.focus.name), opinions(frame, watch));
     let count = |status| opinions.iter().filter(|it| it.status() == status).count().to_string();
     let (all, dead) = (opinions.len().to_string(), count(Status::Confirm));
     let (world, now) = (past::world(frame), frame.view.now);
@@ -74,43 +76,49 @@ fn beliefs(frame: &Frame, lang: Lang, watch: &Watch) -> String {
             let Some((heard, deadline)) = heard.zip(world.heartbeat_deadline(watch.focus.id)) else {
                 return lang.translate(Text::DetectorNoMonitor).to_owned();
             };
-            lang.fill(Text::DetectorSaySilent, &[&name, &rounded(now.since(heard)), &length(deadline.since(heard))])
+            lang.fill(
+                Text::DetectorSaySilent,
+                &[&name, &format_rounded(now.since(heard)), &format_duration(deadline.since(heard))],
+            )
         }
     }
 }
 
 fn of_detector(frame: &Frame, lang: Lang, watch: &Watch, figures: &DetectorFigures) -> StageCaption {
-    let (now, name, beliefs) = (frame.view.now, shortened(&watch.focus.name), beliefs(frame, lang, watch));
+    let (now, name, beliefs) = (frame.view.now, truncate_name(&watch.focus.name), beliefs(frame, lang, watch));
     let so_far = lang.fill(Text::DetectorSaySoFar, &[&figures.false_alarms.to_string()]);
     let (fault, lately) = (watch.fault().filter(|fault| fault.to.is_none()), watch.before(now, 2));
     let is_news = |at: Time| at >= lately && fault.is_none_or(|fault| at > fault.from);
-    if let Some(wrong) = watch.verdicts.last().filter(|it| it.failed.is_none() && is_news(it.from)) {
-        let values = [shortened(&frame.node_name(wrong.node)), length(wrong.silence)];
-        return StageCaption { text: lang.fill(Text::DetectorSayFalse, &[&values[0], &values[1]]), more: so_far };
+    if let Some(wrong) = watch.verdicts.last().filter(|it| it.failed_at.is_none() && is_news(it.from)) {
+        let values = [truncate_name(&frame.node_name(wrong.node)), format_duration(wrong.silence)];
+        return StageCaption { text: lang.fill(Text::DetectorSayFalse, &[&values[0], &values[1]]), detail: so_far };
     }
-    let verdict = watch.verdict().filter(|it| it.to.is_none()).and_then(|it| Some(it.from.since(it.failed?)));
+    let verdict = watch.verdict().filter(|it| it.to.is_none()).and_then(|it| Some(it.from.since(it.failed_at?)));
     match (fault, verdict) {
         (Some(_), Some(after)) => {
-            StageCaption { text: lang.fill(Text::DetectorSayDead, &[&name, &length(after)]), more: beliefs }
+            StageCaption { text: lang.fill(Text::DetectorSayDead, &[&name, &format_duration(after)]), detail: beliefs }
         }
         (Some(fault), None) if !watch.focus.suspected => {
             let said = lang.fill(
                 Text::DetectorSayUndetected,
-                &[&name, lang.translate(fault.kind), &rounded(now.since(fault.from))],
+                &[&name, lang.translate(fault.kind), &format_rounded(now.since(fault.from))],
             );
-            StageCaption { text: said, more: beliefs }
+            StageCaption { text: said, detail: beliefs }
         }
-        _ => StageCaption { text: beliefs, more: so_far },
+        _ => StageCaption { text: beliefs, detail: so_far },
     }
 }
 
 fn of_service(frame: &Frame, lang: Lang, figures: &AvailabilityFigures) -> StageCaption {
-    let [measured, formula] = [figures.measured, figures.formula].map(|share| decimal(share * 100.0, 3));
+    let [measured, formula] = [figures.measured, figures.formula].map(|share| format_decimal(share * 100.0, 3));
     if frame.view.over {
         let said = lang.fill(Text::DetectorServiceResult, &[&measured, &figures.outages.to_string()]);
         return StageCaption {
             text: said,
-            more: lang.fill(Text::DetectorServiceCosts, &[&formula, &seconds(figures.mttr), &seconds(figures.rpo)]),
+            detail: lang.fill(
+                Text::DetectorServiceCosts,
+                &[&formula, &format_seconds(figures.mttr), &format_seconds(figures.rpo)],
+            ),
         };
     }
     let units = units::all(frame);
@@ -118,7 +126,7 @@ fn of_service(frame: &Frame, lang: Lang, figures: &AvailabilityFigures) -> Stage
     let matching = |state| units.iter().filter(move |unit| unit.state == state);
     let [common, spares] = [UnitState::CommonCause, UnitState::Spare].map(|state| matching(state).count());
     let said = match (figures.up, matching(UnitState::TakingOver).next()) {
-        (false, Some(unit)) => lang.fill(Text::DetectorSayTakeover, &[&shortened(&unit.worker.name)]),
+        (false, Some(unit)) => lang.fill(Text::DetectorSayTakeover, &[&truncate_name(&unit.worker.name)]),
         (true, _) if common > 0 => lang.fill(Text::DetectorSaySurvives, &[&common.to_string(), &serving, &needed]),
         (false, _) if common > 0 => lang.fill(Text::DetectorSayCommon, &[&common.to_string()]),
         (false, _) => lang.fill(Text::DetectorSayOutage, &[&serving, &needed]),
@@ -132,11 +140,14 @@ fn of_service(frame: &Frame, lang: Lang, figures: &AvailabilityFigures) -> Stage
     let last = past::since(frame, &frame.trace(), Time::ZERO).rfind(is_news).cloned();
     let more = last.map(|event| {
         let ago = frame.view.now.since(event.at);
-        let ago =
-            if ago.0 < 3 * DAY { length(ago) } else { lang.fill(Text::DetectorDays, &[&(ago.0 / DAY).to_string()]) };
+        let ago = if ago.0 < 3 * DAY {
+            format_duration(ago)
+        } else {
+            lang.fill(Text::DetectorDays, &[&(ago.0 / DAY).to_string()])
+        };
         lang.fill(Text::DetectorSayAgo, &[&ago, &sentence(frame, lang, &event)])
     });
-    StageCaption { text: said, more: more.unwrap_or_default() }
+    StageCaption { text: said, detail: more.unwrap_or_default() }
 }
 
 pub fn describe(frame: &Frame, lang: Lang) -> Vec<String> {
@@ -148,8 +159,9 @@ pub fn describe(frame: &Frame, lang: Lang) -> Vec<String> {
     } else if let Some(watch) = Watch::of(frame) {
         let how =
             [Text::DetectorTellHeartbeats, Text::DetectorTellSwim, Text::DetectorTellGossip][watch.method as usize];
-        sentences.extend([lang.fill(how, &[&length(watch.period)]), beliefs(frame, lang, &watch)]);
-        sentences.extend(watch.drawn.iter().map(|it| about(&it.name, StateStyle::judged(is_down(it), it.suspected).0)));
+        sentences.extend([lang.fill(how, &[&format_duration(watch.period)]), beliefs(frame, lang, &watch)]);
+        sentences
+            .extend(watch.drawn.iter().map(|it| about(&it.name, StateStyle::of_verdict(is_down(it), it.suspected).0)));
     }
     sentences
 }

@@ -1,10 +1,10 @@
 //! Independent tasks in the order of their arrival, each a column as high as its work.
 
 use super::model::Model;
-use super::tile::{State, titled};
-use crate::parts::{inside, small};
+use super::tile::{State, draw_title};
+use crate::parts::{centred_label, small};
 use crate::subject::canvas::{ClickAction, button, item};
-use crate::subject::lanes::{listed, time};
+use crate::subject::lanes::{duration_label, listed_tasks};
 use crate::text::Text;
 use switchyard::clock::{Duration, Time};
 use switchyard::ids::TaskId;
@@ -13,7 +13,7 @@ use switchyard_diagram::svg::{Area, Colour, SvgBuilder, TextStyle};
 
 /// The most columns, and the most of them that can be touched.
 const COLUMNS_MAX: usize = 64;
-const TOUCHED_MAX: usize = 24;
+const CLICKABLE_MAX: usize = 24;
 
 struct Column {
     task: Option<TaskId>,
@@ -26,16 +26,18 @@ struct Column {
 pub fn draw(pen: &mut SvgBuilder, model: &Model, area: Area) {
     let (lang, columns) = (model.lang, columns(model));
     let title = lang.fill(Text::JobBag, &[&model.done.to_string(), &model.total.to_string()]);
-    let area = titled(pen, area, &title, (lang.translate(Text::JobBagLegend), Colour::Soft));
+    let area = draw_title(pen, area, &title, (lang.translate(Text::JobBagLegend), Colour::Soft));
     let bags: Vec<_> = columns.chunk_by(|a, b| a.arrival == b.arrival).collect();
     let gap = if bags.len() <= 8 { 0.02 * area.width } else { 0.0 };
     let pitch = ((area.width - gap * (bags.len() as f64 - 1.0)) / columns.len().max(1) as f64).max(0.0);
     let longest = columns.iter().map(|column| column.work.0).max().unwrap_or(1).max(1) as f64;
     let (floor, mut x) = (area.bottom() - 16.0, area.x);
     for bag in bags {
-        let (arrival, below) =
-            (time(bag[0].arrival.since(Time::ZERO)), Area::new(x, floor + 2.0, pitch * bag.len() as f64, 14.0));
-        inside(pen, below, small(), &[&lang.fill(Text::JobArrivalAt, &[&arrival]), &arrival]);
+        let (arrival, below) = (
+            duration_label(bag[0].arrival.since(Time::ZERO)),
+            Area::new(x, floor + 2.0, pitch * bag.len() as f64, 14.0),
+        );
+        centred_label(pen, below, small(), &[&lang.fill(Text::JobArrivalAt, &[&arrival]), &arrival]);
         for column in bag {
             let high = ((floor - area.y) * column.work.0 as f64 / longest).max(4.0);
             let own = Area::new(x, floor - high, pitch, high).inset((0.1 * pitch).max(0.5), 0.0);
@@ -43,14 +45,19 @@ pub fn draw(pen: &mut SvgBuilder, model: &Model, area: Area) {
                 let colour = column.state.draw(
                     pen,
                     own,
-                    if column.work >= model.long { Colour::Class1 } else { Colour::Accent },
+                    if column.work >= model.long_threshold { Colour::Class1 } else { Colour::Accent },
                 );
-                let work = time(column.work);
-                inside(pen, own, TextStyle::new(12.0, colour).bold(), &[&format!("{} · {work}", column.name), &work]);
+                let work = duration_label(column.work);
+                centred_label(
+                    pen,
+                    own,
+                    TextStyle::new(12.0, colour).bold(),
+                    &[&format!("{} · {work}", column.name), &work],
+                );
             };
             match column.task {
                 Some(task) => item(pen, &format!("tile-{:?}-{}", column.state, task.0), (0.0, 0.0), |pen| {
-                    if columns.len() <= TOUCHED_MAX {
+                    if columns.len() <= CLICKABLE_MAX {
                         button(pen, ClickAction::Task(task), &column.name, draw)
                     } else {
                         draw(pen)
@@ -77,7 +84,7 @@ fn columns(model: &Model) -> Vec<Column> {
         Some(Column { task: Some(id), name: task.name, arrival: task.arrival, work: task.work, state })
     };
     let mut columns: Vec<_> = (first..arrived).take(COLUMNS_MAX).map(TaskId).filter_map(column).collect();
-    let mut coming = listed(session.scenario(), COLUMNS_MAX).unwrap_or_default();
+    let mut coming = listed_tasks(session.scenario(), COLUMNS_MAX).unwrap_or_default();
     sort_by_key(&mut coming, |task| (task.arrival.0, 0));
     columns.extend(coming.iter().skip(arrived as usize).map(|task| {
         let name = task.name.clone().unwrap_or_default();

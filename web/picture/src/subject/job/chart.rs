@@ -5,10 +5,10 @@ use super::race;
 use super::tile::stage_colour;
 use crate::chart::Scale;
 use crate::chart::bars::{Bars, caption_bar};
-use crate::numbers::short;
-use crate::parts::{card, figure, heading, inside, label, small, width};
+use crate::numbers::format_trimmed;
+use crate::parts::{card, centred_label, heading, headline_metric, label, small, width};
 use crate::subject::canvas::{Canvas, item};
-use crate::subject::lanes::{Past, metric_line, round_times, seconds, time, time_labels};
+use crate::subject::lanes::{RecentBars, duration_label, metric_line, round_times, seconds_label, time_labels};
 use crate::text::Text;
 use switchyard::clock::{Duration, Time};
 use switchyard::view::{Health, Outcome, Span, TaskPhase, WorkerView};
@@ -27,7 +27,7 @@ pub fn draw(pen: &mut SvgBuilder, canvas: &Canvas, model: &Model, area: Area) {
     let inner = card(pen, area);
     let inner = draw_metrics(pen, model, if area.height < 260.0 { area.inset(10.0, 7.0) } else { inner });
     let (workers, body) = (&canvas.frame.view.workers, inner.split_top(inner.height - 18.0, 0.0).0);
-    let tops = tops(workers, ((body.height / LANE_MIN) as usize).clamp(NODE_LANES_MAX, LANES_MAX));
+    let tops = lane_offsets(workers, ((body.height / LANE_MIN) as usize).clamp(NODE_LANES_MAX, LANES_MAX));
     let (shown, pitch) = (&workers[..tops.len() - 1], body.height / tops[tops.len() - 1].max(1) as f64);
     let names: Vec<_> = shown.iter().map(node_label).collect();
     let more =
@@ -35,7 +35,7 @@ pub fn draw(pen: &mut SvgBuilder, canvas: &Canvas, model: &Model, area: Area) {
     let least = width(small(), &more) + 12.0;
     let left = names.iter().map(|name| width(heading(), name) + 8.0).fold(least, f64::max).min(0.32 * body.width);
     label(pen, (body.x, body.bottom() + 16.0), small(), left - 10.0, &more);
-    let past = Past::of(canvas.frame, shown.len(), BARS_MAX);
+    let past = RecentBars::of(canvas.frame, shown.len(), BARS_MAX);
     let scale = Scale::new(body.split_left(left, 0.0).1, past.window(canvas.frame, horizon(model)));
     let lane = |node: usize, lane: usize| {
         let y = body.y + pitch * (tops[node] + lane).min(tops[node + 1] - 1) as f64;
@@ -60,7 +60,7 @@ pub fn draw(pen: &mut SvgBuilder, canvas: &Canvas, model: &Model, area: Area) {
 }
 
 /// The first lane of each node that has room among `most` lanes, and the number of all of these lanes.
-fn tops(workers: &[WorkerView], most: usize) -> Vec<usize> {
+fn lane_offsets(workers: &[WorkerView], most: usize) -> Vec<usize> {
     let mut below = 0;
     let bottoms = workers.iter().map(|worker| {
         below += (worker.capacity[0].ceil() as usize).clamp(1, NODE_LANES_MAX);
@@ -72,7 +72,7 @@ fn tops(workers: &[WorkerView], most: usize) -> Vec<usize> {
 fn node_label(worker: &WorkerView) -> String {
     match worker.health {
         Health::Crashed | Health::Removed => format!("✕ {}", worker.name),
-        _ if worker.speed != 1.0 => format!("{} ×{}", worker.name, short(worker.speed, 2)),
+        _ if worker.speed != 1.0 => format!("{} ×{}", worker.name, format_trimmed(worker.speed, 2)),
         _ => worker.name.clone(),
     }
 }
@@ -84,7 +84,7 @@ fn horizon(model: &Model) -> Time {
     let ends = running.filter_map(|(node, task)| session.world().projected_end(node, task));
     let least = match model.shape {
         Shape::Stages(_) if view.until != Time::NEVER => Time(view.until.0 / 2),
-        _ => model.least,
+        _ => model.earliest_end,
     };
     let last = ends.fold(least, Time::max).0.max(1);
     let step = crate::ticks::time_step(Duration(last), 8).0;
@@ -96,7 +96,7 @@ fn draw_metrics(pen: &mut SvgBuilder, model: &Model, area: Area) -> Area {
     let (lang, view) = (model.lang, &model.frame.view);
     let [idle, all] = model.idle();
     let (name, value) = match view.over && model.done == model.total {
-        true => (lang.translate(Text::JobMakespan), seconds(view.metrics.makespan)),
+        true => (lang.translate(Text::JobMakespan), seconds_label(view.metrics.makespan)),
         false => (lang.translate(Text::JobIdle), format!("{idle} / {all}")),
     };
     let is_batch = matches!(model.shape, Shape::Stages(_));
@@ -120,7 +120,7 @@ fn draw_metrics(pen: &mut SvgBuilder, model: &Model, area: Area) -> Area {
     }
     let (rest, side) = area.split_left(area.width - 24.0 - if is_batch { SIDE } else { 190.0 }, 24.0);
     pen.line([side.x - 12.0, side.y, side.x - 12.0, side.bottom()], Style::line(Colour::Line, 1.0));
-    item(pen, "figure", (0.0, 0.0), |pen| figure(pen, side, Colour::Text, [name, &value, ""]));
+    item(pen, "figure", (0.0, 0.0), |pen| headline_metric(pen, side, Colour::Text, [name, &value, ""]));
     let mut below = side.split_top(62.0, 0.0).1;
     below = below.split_top(notes(pen, model, below), 12.0).1;
     let count = model.races.len().min(((below.height + 12.0) / (RACE + 12.0)) as usize);
@@ -137,12 +137,12 @@ fn notes(pen: &mut SvgBuilder, model: &Model, area: Area) -> f64 {
     let lines = match model.shape {
         Shape::Stages(batch) => [
             lang.fill(Text::JobCopiesWon, &[&batch.copies_won.to_string(), &batch.copies.to_string()]),
-            lang.fill(Text::JobWasted, &[&seconds(batch.wasted)]),
+            lang.fill(Text::JobWasted, &[&seconds_label(batch.wasted)]),
         ],
         Shape::Graph(_) => [Text::JobLegendCritical, Text::JobLegendFetch].map(|text| lang.translate(text).to_owned()),
         Shape::Bag => [
-            lang.fill(Text::JobMeanTurnaround, &[&seconds(metrics.all.turnaround.mean)]),
-            lang.fill(Text::JobLongestTurnaround, &[&seconds(metrics.all.turnaround.max)]),
+            lang.fill(Text::JobMeanTurnaround, &[&seconds_label(metrics.all.turnaround.mean)]),
+            lang.fill(Text::JobLongestTurnaround, &[&seconds_label(metrics.all.turnaround.max)]),
         ],
     };
     let count = lines.len().min((area.height / 16.0) as usize);
@@ -152,7 +152,7 @@ fn notes(pen: &mut SvgBuilder, model: &Model, area: Area) -> f64 {
     17.0 * count as f64
 }
 
-fn bars(pen: &mut SvgBuilder, model: &Model, past: &Past, scale: Scale, lane: impl Fn(usize, usize) -> Area) {
+fn bars(pen: &mut SvgBuilder, model: &Model, past: &RecentBars, scale: Scale, lane: impl Fn(usize, usize) -> Area) {
     let (session, mut bars, mut taken) = (model.frame.session(), Bars::default(), Vec::<Area>::new());
     for bar in past.bars.iter().filter(|bar| bar.stretch == TaskPhase::Run) {
         let lane = lane(bar.node.index(), bar.lane.into());
@@ -204,7 +204,7 @@ fn style(model: &Model, bar: &Span) -> (Colour, [String; 2]) {
                 ],
             ),
             times if times > 1.0 => {
-                (Colour::Bad, [model.lang.fill(Text::JobTimesSlower, &[&name, &short(times, 1)]), name])
+                (Colour::Bad, [model.lang.fill(Text::JobTimesSlower, &[&name, &format_trimmed(times, 1)]), name])
             }
             _ if is_raced => (Colour::Bad, [name, String::new()]),
             _ => (stage_colour(bar.class), Default::default()),
@@ -214,13 +214,21 @@ fn style(model: &Model, bar: &Span) -> (Colour, [String; 2]) {
         return (if vertex.critical { Colour::Bad } else { Colour::Accent }, [name, String::new()]);
     }
     let work = session.task(bar.task).map(|detail| detail.task.work).unwrap_or_default();
-    (if work >= model.long { Colour::Class1 } else { Colour::Accent }, [format!("{name} · {}", time(work)), time(work)])
+    (
+        if work >= model.long_threshold { Colour::Class1 } else { Colour::Accent },
+        [format!("{name} · {}", duration_label(work)), duration_label(work)],
+    )
 }
 
 /// When a task of a race will end, on the part of its bar that is still to come.
 fn forecast(pen: &mut SvgBuilder, model: &Model, bar: &Span, ahead: Area, colour: Colour) {
     let mut runners = model.races.iter().flat_map(|race| [Some(race.original), race.copy]).flatten();
     let Some(Runner { end, .. }) = runners.find(|runner| runner.task.id == bar.task) else { return };
-    let end = time(end.since(Time::ZERO));
-    inside(pen, ahead, TextStyle::new(11.0, colour).bold(), &[&model.lang.fill(Text::JobWouldEnd, &[&end]), &end]);
+    let end = duration_label(end.since(Time::ZERO));
+    centred_label(
+        pen,
+        ahead,
+        TextStyle::new(11.0, colour).bold(),
+        &[&model.lang.fill(Text::JobWouldEnd, &[&end]), &end],
+    );
 }

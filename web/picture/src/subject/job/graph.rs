@@ -1,27 +1,27 @@
 //! A graph of tasks from left to right, with its critical path; a graph too large for its room as a column for each level.
 
 use super::model::{Model, Vertex};
-use super::tile::{State, titled};
+use super::tile::{State, draw_title};
 use crate::chart::bars::caption_bar;
 use crate::layout::layers::{Item, Layers, Sizes};
-use crate::parts::inside;
+use crate::parts::centred_label;
 use crate::subject::canvas::{ClickAction, button, item};
-use crate::subject::lanes::time;
+use crate::subject::lanes::duration_label;
 use crate::text::Text;
 use switchyard_diagram::svg::{Area, Colour, Font, Style, SvgBuilder, TextStyle};
 
 /// The most boxes, edges and lanes of edges together; and the most boxes that can be touched.
 const PARTS_MAX: usize = 400;
-const TOUCHED_MAX: usize = 24;
+const CLICKABLE_MAX: usize = 24;
 /// The margins of [`Layers`] together, and the breadth of an edge that passes a level.
 const MARGINS: f64 = 16.0;
 const LANE: u32 = 6;
 
 pub fn draw(pen: &mut SvgBuilder, model: &Model, vertices: &[Vertex], area: Area) {
-    let critical = model.lang.fill(Text::JobCritical, &[&time(Model::critical_work(vertices))]);
+    let critical = model.lang.fill(Text::JobCritical, &[&duration_label(Model::critical_work(vertices))]);
     let done = model.lang.fill(Text::StageDone, &[&model.done.to_string(), &model.total.to_string()]);
-    let area = titled(pen, area, &done, (&critical, Colour::Bad));
-    let Some((layers, cell)) = laid_out(vertices, area) else { return levels(pen, vertices, area) };
+    let area = draw_title(pen, area, &done, (&critical, Colour::Bad));
+    let Some((layers, cell)) = fit_layout(vertices, area) else { return levels(pen, vertices, area) };
     let (x, y) = (area.middle().0 - f64::from(layers.width) / 2.0, area.middle().1 - f64::from(layers.height) / 2.0);
     pen.moved(x, y, 1.0, |pen| {
         for line in layers.lines() {
@@ -32,11 +32,11 @@ pub fn draw(pen: &mut SvgBuilder, model: &Model, vertices: &[Vertex], area: Area
             pen.path(&line.path, if state(&vertices[line.from]) == State::Done { look } else { look.dash("5 3") });
         }
         for (place, vertex) in vertices.iter().enumerate() {
-            let corner = layers.place(place).unwrap_or_default();
+            let corner = layers.position(place).unwrap_or_default();
             item(pen, &format!("vertex-{place}"), (corner.x.into(), corner.y.into()), |pen| {
                 let told =
                     model.lang.fill(Text::GraphLabel, &[&vertex.0.name, model.lang.translate(state(vertex).text())]);
-                match vertex.1.task.filter(|_| vertices.len() <= TOUCHED_MAX) {
+                match vertex.1.task.filter(|_| vertices.len() <= CLICKABLE_MAX) {
                     Some(task) => button(pen, ClickAction::Task(task), &told, |pen| task_box(pen, model, vertex, cell)),
                     None => task_box(pen, model, vertex, cell),
                 }
@@ -50,10 +50,10 @@ fn state((_, progress): &Vertex) -> State {
 }
 
 /// The layout that fills an area, and its box; `None` when boxes would be too small.
-fn laid_out(vertices: &[Vertex], area: Area) -> Option<(Layers, Area)> {
+fn fit_layout(vertices: &[Vertex], area: Area) -> Option<(Layers, Area)> {
     let needs = |(it, _): &Vertex| it.after.iter().map(|place| *place as usize).collect();
     let items: Vec<_> = vertices.iter().map(|it| Item { layer: it.0.level as usize, needs: needs(it) }).collect();
-    if Layers::slots(&items) + items.iter().map(|item| item.needs.len()).sum::<usize>() > PARTS_MAX {
+    if Layers::slot_count(&items) + items.iter().map(|item| item.needs.len()).sum::<usize>() > PARTS_MAX {
         return None;
     }
     let count = items.iter().map(|item| item.layer + 1).max()?;
@@ -69,11 +69,11 @@ fn laid_out(vertices: &[Vertex], area: Area) -> Option<(Layers, Area)> {
     let (gap, cell) = ((0.14 * pitch) as u32, Area::new(0.0, 0.0, wide, (0.86 * pitch).floor()));
     let sizes = Sizes {
         cell: (wide as u32, cell.height as u32),
-        between: between as u32,
+        layer_gap: between as u32,
         gap,
         lane: LANE,
         rows: 1,
-        down: false,
+        is_vertical: false,
     };
     (wide >= 14.0 && cell.height >= 8.0).then(|| (Layers::of(&items, sizes), cell))
 }
@@ -84,15 +84,20 @@ fn task_box(pen: &mut SvgBuilder, model: &Model, vertex: &Vertex, area: Area) {
     let name = Font::bold(14.0).cut(&task.name, area.width - 4.0);
     let marked = if state == State::Done { format!("✓ {name}") } else { name.clone() };
     if area.height < 32.0 {
-        let whole = format!("{marked} · {}", time(task.work));
+        let whole = format!("{marked} · {}", duration_label(task.work));
         let texts = [&whole, &marked, &task.name, &name].map(String::as_str);
-        return inside(pen, area, TextStyle::new(if area.width < 100.0 { 11.0 } else { 12.0 }, colour).bold(), &texts);
+        return centred_label(
+            pen,
+            area,
+            TextStyle::new(if area.width < 100.0 { 11.0 } else { 12.0 }, colour).bold(),
+            &texts,
+        );
     }
     let (above, below) = area.inset(0.0, (area.height - 32.0) / 2.0).split_top(17.0, 0.0);
     caption_bar(pen, above, colour, &[&marked, &name]);
-    let (work, node) = (time(task.work), progress.node.map(|node| model.frame.node_name(node)));
+    let (work, node) = (duration_label(task.work), progress.node.map(|node| model.frame.node_name(node)));
     let node = node.unwrap_or_else(|| model.lang.translate(state.text()).to_owned());
-    inside(pen, below, TextStyle::new(12.0, colour), &[&format!("{work} · {node}"), &work]);
+    centred_label(pen, below, TextStyle::new(12.0, colour), &[&format!("{work} · {node}"), &work]);
 }
 
 /// A column for each level, or for several, as high as it has tasks: those that are done below those that run.
@@ -111,7 +116,7 @@ fn levels(pen: &mut SvgBuilder, vertices: &[Vertex], area: Area) {
             let height = area.height * *tasks as f64 / most as f64;
             y -= height;
             let colour = state.draw(pen, Area { y, height, ..cell }, Colour::Accent);
-            inside(pen, Area { y, height, ..cell }, TextStyle::new(12.0, colour), &[&tasks.to_string()]);
+            centred_label(pen, Area { y, height, ..cell }, TextStyle::new(12.0, colour), &[&tasks.to_string()]);
         }
     }
 }

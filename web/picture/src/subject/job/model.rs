@@ -1,7 +1,7 @@
 //! One moment of a job: its shape, and the tasks that hold it up.
 
 use crate::frame::Frame;
-use crate::subject::lanes::listed;
+use crate::subject::lanes::listed_tasks;
 use crate::text::Lang;
 use switchyard::clock::{Duration, Time};
 use switchyard::ids::{NodeId, TaskId};
@@ -47,15 +47,15 @@ pub struct Model<'a> {
     pub total: u64,
     pub done: u64,
     /// From this work on a task of a bag counts as long: twice the mean.
-    pub long: Duration,
+    pub long_threshold: Duration,
     /// The job cannot be done earlier.
-    pub least: Time,
+    pub earliest_end: Time,
 }
 
 impl<'a> Model<'a> {
     pub fn of(frame: &'a Frame, lang: Lang) -> Self {
         let (session, view) = (frame.session(), &frame.view);
-        let tasks = listed(session.scenario(), VERTICES_MAX).unwrap_or_default();
+        let tasks = listed_tasks(session.scenario(), VERTICES_MAX).unwrap_or_default();
         let shape = match view.metrics.batch.as_deref() {
             Some(batch) => Shape::Stages(batch),
             None if session.has_graph() && !tasks.is_empty() => {
@@ -68,14 +68,15 @@ impl<'a> Model<'a> {
         let work: f64 = tasks.iter().map(|task| task.work.0 as f64).sum();
         let alone = tasks.iter().map(|task| task.arrival.0 as f64 + task.work.0 as f64 / fastest);
         let least = alone.fold(work / speeds().map(|(speed, cpu)| speed * cpu).sum::<f64>().max(1e-3), f64::max);
-        let long = Duration(if tasks.is_empty() { u64::MAX } else { (2.0 * work / tasks.len() as f64) as u64 });
+        let long_threshold =
+            Duration(if tasks.is_empty() { u64::MAX } else { (2.0 * work / tasks.len() as f64) as u64 });
         let listed: usize = session.scenario().workload.iter().map(|source| source.tasks.len()).sum();
         let (mut total, mut done) = (view.tally.arrived.max(listed as u64), view.tally.completed);
         if let Shape::Stages(batch) = shape {
             let stages = batch.jobs.iter().flat_map(|job| &job.stages);
             (total, done) = stages.fold((0, 0), |sum, it| (sum.0 + u64::from(it.tasks), sum.1 + u64::from(it.done)));
         }
-        Self { frame, lang, shape, races: races(frame), total, done, long, least: Time(least as u64) }
+        Self { frame, lang, shape, races: races(frame), total, done, long_threshold, earliest_end: Time(least as u64) }
     }
 
     pub fn vertex(&self, task: TaskId) -> Option<&VertexView> {
@@ -92,7 +93,7 @@ impl<'a> Model<'a> {
     pub fn idle(&self) -> [String; 2] {
         let up = self.frame.view.workers.iter().filter(|it| !matches!(it.health, Health::Crashed | Health::Removed));
         let (used, all) = up.fold((0.0, 0.0), |sum, worker| (sum.0 + worker.used[0], sum.1 + worker.capacity[0]));
-        [all - used, all].map(|count| crate::numbers::short(count, 1))
+        [all - used, all].map(|count| crate::numbers::format_trimmed(count, 1))
     }
 }
 

@@ -3,7 +3,7 @@
 use super::model::{Model, Race, Runner};
 use super::tile::meter;
 use crate::chart::bars::caption_bar;
-use crate::numbers::percent;
+use crate::numbers::format_percent;
 use crate::parts::{heading, label};
 use crate::subject::canvas::item;
 use crate::text::Text;
@@ -35,7 +35,7 @@ pub fn draw(pen: &mut SvgBuilder, model: &Model, race: &Race, mut area: Area) {
         );
         item(pen, &format!("runner-{}", runner.task.id.0), (0.0, 0.0), |pen| {
             let (filled, text) =
-                (meter(pen, bar, colour, runner.progress()), format!("{} %", percent(runner.progress())));
+                (meter(pen, bar, colour, runner.progress()), format!("{} %", format_percent(runner.progress())));
             let (on, colour) = if runner.progress() >= 0.5 {
                 (filled, Colour::OnClass)
             } else {

@@ -1,10 +1,10 @@
 //! The stages of batch jobs: a tile for each task and a barrier between stages, or a bar for each stage.
 
 use super::model::Model;
-use super::tile::{State, meter, stage_colour, titled};
-use crate::parts::{heading, inside, label, name, small, width};
+use super::tile::{State, draw_title, meter, stage_colour};
+use crate::parts::{centred_label, heading, label, name, small, width};
 use crate::subject::canvas::{ClickAction, button, item};
-use crate::subject::lanes::shortened;
+use crate::subject::lanes::truncate_name;
 use crate::text::{Text, class_name};
 use switchyard::view::{BatchJobView, BatchStageView, BatchStatus, BatchView};
 use switchyard_diagram::svg::{Area, Colour, Style, SvgBuilder, TextStyle};
@@ -73,9 +73,9 @@ fn flow(pen: &mut SvgBuilder, model: &Model, job: &BatchJobView, area: Area) {
         } else {
             Text::JobBarrier
         };
-        inside(pen, above, TextStyle { colour, ..name() }, &[model.lang.translate(title)]);
+        centred_label(pen, above, TextStyle { colour, ..name() }, &[model.lang.translate(title)]);
         let needs = model.lang.fill(Text::JobNeedsAll, &[&stage.tasks.to_string()]);
-        inside(pen, below, small(), &[if is_done { "✓" } else { &needs }]);
+        centred_label(pen, below, small(), &[if is_done { "✓" } else { &needs }]);
         rest = after.split_left(wide, link).1;
     }
 }
@@ -87,8 +87,12 @@ fn tiles(pen: &mut SvgBuilder, model: &Model, (place, stage): (usize, &BatchStag
     let is_slow = |index: &usize| races().any(|race| race.original.member.place()[2] == *index);
     let slow: Vec<_> = (0..count).filter(is_slow).map(|index| (index + 1).to_string()).collect();
     let note = if slow.is_empty() { String::new() } else { model.lang.fill(Text::JobSlow, &[&slow.join(", ")]) };
-    let grid =
-        titled(pen, area, &title(model, &model.frame.class_name(model.lang, stage.class), stage), (&note, Colour::Bad));
+    let grid = draw_title(
+        pen,
+        area,
+        &title(model, &model.frame.class_name(model.lang, stage.class), stage),
+        (&note, Colour::Bad),
+    );
     let mut states = vec![State::Held; count];
     for member in session.world().job_tasks().filter(|member| member.place()[1] == place) {
         let runs = model.frame.view.workers.iter().flat_map(|it| &it.running).any(|task| task.id == member.id());
@@ -106,7 +110,7 @@ fn tiles(pen: &mut SvgBuilder, model: &Model, (place, stage): (usize, &BatchStag
         let draw = |pen: &mut SvgBuilder| {
             let own = Area { x: 0.0, y: 0.0, ..cell };
             let colour = state.draw(pen, own, if race.is_some() { Colour::Bad } else { stage_colour(stage.class) });
-            inside(pen, own, TextStyle::new(11.0, colour), &[&(index + 1).to_string()]);
+            centred_label(pen, own, TextStyle::new(11.0, colour), &[&(index + 1).to_string()]);
         };
         item(pen, &format!("tile-{state:?}-{place}-{index}"), (cell.x, cell.y), |pen| match race {
             Some(race) => button(pen, ClickAction::Task(race.original.task.id), &race.original.task.name, draw),
@@ -150,5 +154,5 @@ fn bars(pen: &mut SvgBuilder, model: &Model, batch: &BatchView, area: Area) {
 
 fn title(model: &Model, name: &str, stage: &BatchStageView) -> String {
     let done = model.lang.fill(Text::StageDone, &[&stage.done.to_string(), &stage.tasks.to_string()]);
-    model.lang.fill(Text::GraphLabel, &[&shortened(name), &done])
+    model.lang.fill(Text::GraphLabel, &[&truncate_name(name), &done])
 }

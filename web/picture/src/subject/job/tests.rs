@@ -1,7 +1,7 @@
 use super::PICTURE;
 use crate::frame::Frame;
 use crate::player::Player;
-use crate::subject::check::{DESK, Drawn, assert_is_sound, moments, player};
+use crate::subject::check::{DESKTOP_SIZE, Drawn, assert_is_sound, for_each_frame, player};
 use crate::text::Lang;
 use switchyard::builtin;
 use switchyard::clock::Time;
@@ -39,21 +39,25 @@ fn every_scenario_can_be_read() {
 #[test]
 fn tiles_are_the_tasks_of_the_run() {
     for key in ["mapreduce", "bags-min-min", "longest-first"] {
-        moments(&mut player(key), 12, |frame| {
-            let (drawn, view) = (Drawn::of(frame, Lang::En, DESK), &frame.view);
+        for_each_frame(&mut player(key), 12, |frame| {
+            let (drawn, view) = (Drawn::of(frame, Lang::En, DESKTOP_SIZE), &frame.view);
             let stages = view.metrics.batch.iter().flat_map(|batch| &batch.jobs[0].stages);
             let copies: u32 = stages.map(|stage| stage.copies).sum();
-            assert_eq!(drawn.keyed("tile-Done").len() as u64, view.tally.completed, "{key}");
-            assert_eq!(drawn.keyed("tile-Running").len() as u64, view.tally.running - u64::from(copies), "{key}");
+            assert_eq!(drawn.items_with_prefix("tile-Done").len() as u64, view.tally.completed, "{key}");
+            assert_eq!(
+                drawn.items_with_prefix("tile-Running").len() as u64,
+                view.tally.running - u64::from(copies),
+                "{key}"
+            );
         });
     }
 }
 
 #[test]
 fn a_task_stands_behind_those_it_waits_for_and_is_ticked_when_done() {
-    moments(&mut player("graph-heft"), 6, |frame| {
-        let drawn = Drawn::of(frame, Lang::En, DESK);
-        let boxes = drawn.keyed("vertex-");
+    for_each_frame(&mut player("graph-heft"), 6, |frame| {
+        let drawn = Drawn::of(frame, Lang::En, DESKTOP_SIZE);
+        let boxes = drawn.items_with_prefix("vertex-");
         for (vertex, (_, own)) in frame.session().graph().iter().zip(&boxes) {
             assert!(vertex.after.iter().all(|before| boxes[*before as usize].1.0 < own.0));
         }
@@ -65,7 +69,7 @@ fn a_task_stands_behind_those_it_waits_for_and_is_ticked_when_done() {
 #[test]
 fn the_copy_races_the_straggler() {
     let frame = at("mapreduce", 138);
-    let drawn = Drawn::of(&frame, Lang::En, DESK);
+    let drawn = Drawn::of(&frame, Lang::En, DESKTOP_SIZE);
     assert_eq!([drawn.texts_of("runner-49"), drawn.texts_of("runner-64")], [["23 %"], ["71 %"]]);
     assert!(drawn.texts.iter().any(|(text, ..)| text == "would end at 302 s"));
     assert_eq!(said(&frame), "The copy of map-50 has overtaken the original: 71 % against 23 %.");
@@ -76,7 +80,10 @@ fn the_copy_races_the_straggler() {
 fn the_known_future_is_not_drawn() {
     let mut forward = player("mapreduce");
     forward.seek(Time(100_000_000));
-    assert_eq!(Drawn::of(&forward.frame(), Lang::En, DESK), Drawn::of(&at("mapreduce", 100), Lang::En, DESK));
+    assert_eq!(
+        Drawn::of(&forward.frame(), Lang::En, DESKTOP_SIZE),
+        Drawn::of(&at("mapreduce", 100), Lang::En, DESKTOP_SIZE)
+    );
 }
 
 #[test]
@@ -84,7 +91,7 @@ fn the_knob_changes_the_makespan() {
     for key in ["mapreduce", "graph-heft", "bags-balancer", "longest-first", "three-nodes-fcfs"] {
         let scenario = builtin::scenario(key).unwrap();
         let result = |choice: &crate::subject::Choice| {
-            let mut player = Player::new(choice.applied(&scenario).unwrap()).unwrap();
+            let mut player = Player::new(choice.apply_to(&scenario).unwrap()).unwrap();
             player.seek(Time::NEVER);
             said(&player.frame())
         };

@@ -61,7 +61,7 @@ pub fn stage_colour(class: ClassId) -> Colour {
 }
 
 /// A title on the left of an area, and a note on the right where it fits; returns the room below.
-pub fn titled(pen: &mut SvgBuilder, area: Area, title: &str, (note, colour): (&str, Colour)) -> Area {
+pub fn draw_title(pen: &mut SvgBuilder, area: Area, title: &str, (note, colour): (&str, Colour)) -> Area {
     label(pen, (area.x, area.y + 13.0), heading(), area.width, title);
     if width(heading(), title) + width(small().bold(), note) + 12.0 <= area.width {
         pen.text(area.right(), area.y + 13.0, TextStyle { colour, ..small().bold().end() }, note);

@@ -3,11 +3,11 @@
 use super::model::{Model, Race, Shape};
 use super::tile::State;
 use crate::frame::Frame;
-use crate::numbers::{percent, short};
-use crate::subject::lanes::{Past, ending, latest, seconds, shortened, time};
+use crate::numbers::{format_percent, format_trimmed};
+use crate::subject::lanes::{RecentBars, duration_label, latest, result_caption, seconds_label, truncate_name};
 use crate::text::{Lang, Text};
+use crate::wording::caption::StageCaption;
 use crate::wording::headline;
-use crate::wording::story::StageCaption;
 use switchyard::clock::Time;
 use switchyard::ids::TaskId;
 use switchyard::trace::{Event, EventKind, Incident, JobEvent};
@@ -20,30 +20,30 @@ pub fn caption(frame: &Frame, lang: Lang) -> StageCaption {
     let [done, total] = [model.done, model.total].map(|count| count.to_string());
     if frame.view.over {
         let said = match model.done == model.total {
-            true => lang.fill(Text::JobAllDone, &[&total, &seconds(frame.view.metrics.makespan)]),
+            true => lang.fill(Text::JobAllDone, &[&total, &seconds_label(frame.view.metrics.makespan)]),
             false => lang.fill(Text::JobSomeDone, &[&done, &total]),
         };
-        return ending(frame, lang, said, verdict(&model));
+        return result_caption(frame, lang, said, verdict(&model));
     }
     let [idle, all] = model.idle();
     let said = match (model.races.first(), latest(frame, rank)) {
-        (Some(race), _) => raced(&model, race),
+        (Some(race), _) => describe_race(&model, race),
         (None, Some(event)) => describe_event(&model, &event),
         (None, None) => lang.translate(Text::JobNotYet).to_owned(),
     };
-    StageCaption { text: said, more: lang.fill(Text::JobCounts, &[&done, &total, &idle, &all]) }
+    StageCaption { text: said, detail: lang.fill(Text::JobCounts, &[&done, &total, &idle, &all]) }
 }
 
 pub fn describe(frame: &Frame, lang: Lang) -> Vec<String> {
-    let (model, StageCaption { text: said, more }) = (Model::of(frame, lang), caption(frame, lang));
+    let (model, StageCaption { text: said, detail }) = (Model::of(frame, lang), caption(frame, lang));
     let line = |name: &str, state: &str| {
-        lang.fill(Text::GraphLabel, &[&shortened(name), state]) + lang.translate(Text::FullStop)
+        lang.fill(Text::GraphLabel, &[&truncate_name(name), state]) + lang.translate(Text::FullStop)
     };
-    let mut sentences = vec![said, more];
+    let mut sentences = vec![said, detail];
     match &model.shape {
         Shape::Graph(vertices) => {
             let path = vertices.iter().filter(|(vertex, _)| vertex.critical).take(SENTENCES_MAX);
-            sentences.push(lang.fill(Text::JobPathIs, &[&time(Model::critical_work(vertices))]));
+            sentences.push(lang.fill(Text::JobPathIs, &[&duration_label(Model::critical_work(vertices))]));
             sentences.extend(
                 path.map(|(it, at)| line(&it.name, lang.translate(State::of(at.status, at.running, at.free).text()))),
             );
@@ -57,7 +57,7 @@ pub fn describe(frame: &Frame, lang: Lang) -> Vec<String> {
         Shape::Bag => sentences.extend(frame.view.workers.iter().take(SENTENCES_MAX).map(|worker| {
             line(
                 &worker.name,
-                &worker.running.first().map_or(lang.translate(Text::Idle).to_owned(), |task| shortened(&task.name)),
+                &worker.running.first().map_or(lang.translate(Text::Idle).to_owned(), |task| truncate_name(&task.name)),
             )
         })),
     }
@@ -82,7 +82,7 @@ fn rank(kind: &EventKind) -> u8 {
 
 fn describe_event(model: &Model, event: &Event) -> String {
     let (frame, lang) = (model.frame, model.lang);
-    let name = |task: TaskId| shortened(&frame.task_name(task));
+    let name = |task: TaskId| truncate_name(&frame.task_name(task));
     match event.kind {
         EventKind::TaskStarted { task, node, remaining, .. } => {
             let text = if model.vertex(task).is_some_and(|it| it.critical) {
@@ -90,23 +90,25 @@ fn describe_event(model: &Model, event: &Event) -> String {
             } else {
                 Text::JobStarts
             };
-            lang.fill(text, &[&name(task), &shortened(&frame.node_name(node)), &time(remaining)])
+            lang.fill(text, &[&name(task), &truncate_name(&frame.node_name(node)), &duration_label(remaining)])
         }
         EventKind::TaskCompleted { task, node, .. } => {
-            lang.fill(Text::JobEnds, &[&name(task), &shortened(&frame.node_name(node))])
+            lang.fill(Text::JobEnds, &[&name(task), &truncate_name(&frame.node_name(node))])
         }
-        EventKind::TaskArrived { task, work, .. } => lang.fill(Text::QueueArrives, &[&name(task), &time(work)]),
+        EventKind::TaskArrived { task, work, .. } => {
+            lang.fill(Text::QueueArrives, &[&name(task), &duration_label(work)])
+        }
         _ => headline(frame, lang, event),
     }
 }
 
-fn raced(model: &Model, Race { original, copy }: &Race) -> String {
-    let (name, own) = (shortened(&original.task.name), percent(original.progress()));
+fn describe_race(model: &Model, Race { original, copy }: &Race) -> String {
+    let (name, own) = (truncate_name(&original.task.name), format_percent(original.progress()));
     let Some(copy) = copy else {
-        return model.lang.fill(Text::JobStraggles, &[&name, &own, &short(original.member.slowdown(), 1)]);
+        return model.lang.fill(Text::JobStraggles, &[&name, &own, &format_trimmed(original.member.slowdown(), 1)]);
     };
     let text = if copy.progress() > original.progress() { Text::JobCopyAhead } else { Text::JobCopyBehind };
-    model.lang.fill(text, &[&name, &percent(copy.progress()), &own])
+    model.lang.fill(text, &[&name, &format_percent(copy.progress()), &own])
 }
 
 /// What explains the makespan.
@@ -114,12 +116,15 @@ fn verdict(model: &Model) -> String {
     let (frame, lang) = (model.frame, model.lang);
     if let Shape::Stages(batch) = model.shape {
         let counts = [batch.copies_won, batch.copies].map(|count| count.to_string());
-        return lang.fill(Text::JobCopiesCost, &[&counts[0], &counts[1], &seconds(batch.wasted)]);
+        return lang.fill(Text::JobCopiesCost, &[&counts[0], &counts[1], &seconds_label(batch.wasted)]);
     }
-    let past = Past::of(frame, usize::MAX, 1_000);
+    let past = RecentBars::of(frame, usize::MAX, 1_000);
     let Some(last) = past.bars.iter().max_by_key(|bar| bar.end).filter(|_| model.done == model.total) else {
         return String::new();
     };
-    let took = time(last.end.unwrap_or(Time::ZERO).since(last.start));
-    lang.fill(Text::JobLast, &[&shortened(&frame.task_name(last.task)), &shortened(&frame.node_name(last.node)), &took])
+    let took = duration_label(last.end.unwrap_or(Time::ZERO).since(last.start));
+    lang.fill(
+        Text::JobLast,
+        &[&truncate_name(&frame.task_name(last.task)), &truncate_name(&frame.node_name(last.node)), &took],
+    )
 }

@@ -2,7 +2,7 @@
 
 use super::grid::Table;
 use super::model::Row;
-use crate::parts::{inside, not_yet, small};
+use crate::parts::{centred_label, pending_style, small};
 use crate::text::Text;
 use switchyard::consensus::{Index, Term};
 use switchyard_diagram::svg::{Area, Colour, Style, SvgBuilder, TextStyle};
@@ -41,7 +41,7 @@ impl Cell {
             Some(term) if row.conflict.is_some_and(|first| index >= first) => Some(Self::Conflicting(term)),
             Some(term) if index > row.durable => Some(Self::Cached(term)),
             Some(term) => Some(Self::Stored(term)),
-            None => (index > row.confirmed && index <= row.once).then_some(Self::Forgotten),
+            None => (index > row.confirmed && index <= row.once_confirmed).then_some(Self::Forgotten),
         };
         match store {
             Store::Memory => unsynced.or(in_memory.map(Self::InMemory)),
@@ -53,11 +53,11 @@ impl Cell {
 
 pub fn strip(pen: &mut SvgBuilder, table: &Table, row: &Row, store: Store, area: Area) {
     let (canvas, node) = (table.canvas, row.node);
-    ground(pen, table, row, store, area);
+    draw_background(pen, table, row, store, area);
     let margin = (0.09 * area.height).min(0.05 * area.width / table.columns.len() as f64).clamp(1.0, 4.0);
     if store == Store::Memory && row.is_down() {
-        pen.rect(area.inset(margin, margin), 5.0, not_yet());
-        return inside(pen, area, small(), &[canvas.translate(Text::LogsGone)]);
+        pen.rect(area.inset(margin, margin), 5.0, pending_style());
+        return centred_label(pen, area, small(), &[canvas.translate(Text::LogsGone)]);
     }
     let base = if store == Store::Disk { row.base.min(row.confirmed) } else { row.base };
     if table.edge(base) > area.x {
@@ -65,7 +65,7 @@ pub fn strip(pen: &mut SvgBuilder, table: &Table, row: &Row, store: Store, area:
     }
     for (place, (first, last)) in table.columns.iter().enumerate().filter(|(_, (_, last))| *last > base) {
         // A folded column shows the first entry in it, and only its second half where the snapshot reaches into it.
-        let (index, mut room) = ((base + 1).max(*first), table.within(area, place));
+        let (index, mut room) = ((base + 1).max(*first), table.cell_area(area, place));
         if index > *first {
             room = room.cell(1, [2, 1], 0.0);
         }
@@ -83,7 +83,7 @@ pub fn strip(pen: &mut SvgBuilder, table: &Table, row: &Row, store: Store, area:
 }
 
 /// The band of a disk, and the name of a strip.
-fn ground(pen: &mut SvgBuilder, table: &Table, row: &Row, store: Store, area: Area) {
+fn draw_background(pen: &mut SvgBuilder, table: &Table, row: &Row, store: Store, area: Area) {
     let (canvas, node) = (table.canvas, row.node);
     if store != Store::Memory {
         pen.rect(area, 7.0, Style::fill(Colour::Strong).fill_opacity(0.14));
@@ -107,13 +107,13 @@ fn snapshot(pen: &mut SvgBuilder, table: &Table, row: &Row, store: Store, block:
     let (strength, on) = if store == Store::Memory { (0.16, Colour::Text) } else { (1.0, Colour::OnClass) };
     pen.rect(block, 5.0, Style::fill(Colour::Class7).fill_opacity(strength));
     let long = table.canvas.fill(Text::LogsSnapshotTo, &[&last.to_string()]);
-    inside(pen, block, TextStyle::new(12.0, on).bold(), &[&long, table.canvas.translate(Text::LogsSnapshot)]);
+    centred_label(pen, block, TextStyle::new(12.0, on).bold(), &[&long, table.canvas.translate(Text::LogsSnapshot)]);
 }
 
 fn colour(table: &Table, cell: Cell) -> Colour {
     match cell {
         Cell::InMemory(term) | Cell::Unsynced(term) | Cell::Stored(term) | Cell::Conflicting(term) => {
-            Colour::term(table.words.ordinal(term))
+            Colour::term(table.vocabulary.ordinal(term))
         }
         Cell::Cached(_) | Cell::Corrupt | Cell::Forgotten => Colour::Bad,
     }
@@ -162,10 +162,10 @@ fn entry(pen: &mut SvgBuilder, table: &Table, cell: Cell, letter: Option<char>, 
         pen.hatch(room.inset(1.0, 1.0), 8.0, Style::line(colour, 1.2).opacity(0.5));
     }
     let size = (0.45 * room.height).min(0.45 * room.width).clamp(11.0, 20.0).floor();
-    inside(
+    centred_label(
         pen,
         room,
         TextStyle::new(size, on).bold(),
-        &[&letter.map_or_else(|| table.words.label(term), String::from)],
+        &[&letter.map_or_else(|| table.vocabulary.label(term), String::from)],
     );
 }

@@ -7,12 +7,12 @@ pub type Column = (u64, u64);
 
 /// At most `most` columns, which cover every index from 1 to the end of the longest log.
 pub fn of(logs: &Logs, most: usize) -> Vec<Column> {
-    let top = logs.top.max(logs.violated.map_or(0, |(_, last)| last));
+    let top = logs.last_index.max(logs.violation_range.map_or(0, |(_, last)| last));
     if top <= most as u64 {
         return (1..=(top + 1).max(4).min(most as u64)).map(|index| (index, index)).collect();
     }
     let mut anchors = Vec::new();
-    anchors.extend(logs.violated.into_iter().flat_map(|(first, last)| [first, first - 1, last]));
+    anchors.extend(logs.violation_range.into_iter().flat_map(|(first, last)| [first, first - 1, last]));
     for row in &logs.rows {
         anchors.extend(row.node.disk_corrupted.first().map(|index| index.0).or(row.repaired.map(|(index, _)| index)));
         anchors.extend((row.durable < row.confirmed).then_some(row.durable + 1));

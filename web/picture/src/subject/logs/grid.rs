@@ -10,7 +10,7 @@ use switchyard_diagram::svg::Area;
 pub struct Table<'a> {
     pub canvas: &'a Canvas<'a>,
     pub logs: &'a Logs<'a>,
-    pub words: Vocabulary,
+    pub vocabulary: Vocabulary,
     pub columns: Vec<Column>,
     /// The cells of all rows.
     pub cells: Area,
@@ -24,7 +24,7 @@ impl Table<'_> {
     }
 
     /// The part of a strip that belongs to a column.
-    pub fn within(&self, strip: Area, column: usize) -> Area {
+    pub fn cell_area(&self, strip: Area, column: usize) -> Area {
         strip.cell(column, [self.columns.len(), 1], 0.0)
     }
 

@@ -12,7 +12,7 @@ use switchyard::world::ReplicaLog;
 /// How many events are looked back.
 pub const LOOK_BACK: usize = 8_000;
 /// How many entries of two logs are compared.
-const COMPARED: usize = 256;
+const COMPARED_MAX: usize = 256;
 
 /// The logs of all control nodes.
 pub struct Logs<'a> {
@@ -20,9 +20,9 @@ pub struct Logs<'a> {
     /// The row of the leader.
     leader: Option<usize>,
     /// The last index of any log.
-    pub top: u64,
+    pub last_index: u64,
     /// The first and the last index that the first violation is about.
-    pub violated: Option<(u64, u64)>,
+    pub violation_range: Option<(u64, u64)>,
     /// True when these were committed, and a leader was elected without them.
     pub is_lost: bool,
 }
@@ -40,7 +40,7 @@ pub struct Row<'a> {
     pub confirmed: u64,
     pub durable: u64,
     /// The last entry that the disk had confirmed before it lost entries.
-    pub once: u64,
+    pub once_confirmed: u64,
     /// The first entry that the leader will replace.
     pub conflict: Option<u64>,
     /// The entry that was repaired last, and by whose copy.
@@ -50,18 +50,19 @@ pub struct Row<'a> {
 impl<'a> Logs<'a> {
     pub fn of(frame: &'a Frame, session: &'a Session) -> Self {
         let (view, world) = (&frame.view, session.world());
-        let is_shown = frame.side == Side::Here && world.next_seq() == view.next;
+        let is_shown = frame.side == Side::Shown && world.next_seq() == view.next;
         let row = |node: &'a ControlView| Row::new(node, is_shown.then(|| world.replica_log(node.id)).flatten());
         let rows: Vec<_> = view.control.iter().map(row).collect();
         let mut logs = Self {
             leader: frame.leader().map(|leader| leader.id.index()),
-            top: rows.iter().map(|row| row.last.max(row.confirmed)).max().unwrap_or(0),
-            violated: violated(frame),
+            last_index: rows.iter().map(|row| row.last.max(row.confirmed)).max().unwrap_or(0),
+            violation_range: violation_range(frame),
             is_lost: view.broken.is_some_and(|broken| broken.invariant == Invariant::LeaderCompleteness),
             rows,
         };
         for place in 0..logs.rows.len() {
-            (logs.rows[place].conflict, logs.rows[place].once) = (logs.conflict(place), logs.once(place));
+            (logs.rows[place].conflict, logs.rows[place].once_confirmed) =
+                (logs.conflict(place), logs.once_confirmed(place));
         }
         frame.trace().until(view.next).rev().take(LOOK_BACK).for_each(|event| logs.note_repair(event));
         logs
@@ -98,16 +99,16 @@ impl<'a> Logs<'a> {
             (Some(own), None) => *index > leader.last && own < leader.node.replica.current_term,
             (None, _) => false,
         };
-        (1..=row.last).rev().take(COMPARED).take_while(differs).last()
+        (1..=row.last).rev().take(COMPARED_MAX).take_while(differs).last()
     }
 
-    fn once(&self, place: usize) -> u64 {
+    fn once_confirmed(&self, place: usize) -> u64 {
         let node = self.rows[place].node;
         if node.disk_forgot == 0 && node.disk_truncated == 0 {
             return 0;
         }
         let peers = self.rows.iter().flat_map(|row| &row.node.replica.peers).filter(|peer| peer.id == node.id);
-        let lost = self.violated.filter(|_| self.is_lost).map_or(0, |(_, last)| last);
+        let lost = self.violation_range.filter(|_| self.is_lost).map_or(0, |(_, last)| last);
         peers.map(|peer| peer.match_index.0).fold(lost, u64::max)
     }
 
@@ -127,7 +128,7 @@ impl<'a> Row<'a> {
         let (confirmed, durable) = log.as_ref().map_or((last, last), |log| (log.confirmed().0, log.durable().0));
         let (base, commit) = (replica.first_index.0.saturating_sub(1), replica.commit_index.0);
         let durable = durable.min(confirmed);
-        Self { node, log, base, last, commit, confirmed, durable, once: 0, conflict: None, repaired: None }
+        Self { node, log, base, last, commit, confirmed, durable, once_confirmed: 0, conflict: None, repaired: None }
     }
 
     pub fn is_down(&self) -> bool {
@@ -152,7 +153,7 @@ impl<'a> Row<'a> {
 }
 
 /// The violation names the last committed entry that a new leader lacks; the votes for it tell where its log ended.
-fn violated(frame: &Frame) -> Option<(u64, u64)> {
+fn violation_range(frame: &Frame) -> Option<(u64, u64)> {
     let (broken, trace) = (frame.view.broken.filter(|broken| broken.index > Index::ZERO)?, frame.trace());
     let end_of_log = |event: &Event| match &event.kind {
         EventKind::Consensus { note } => match **note {

@@ -4,7 +4,7 @@ use super::cell::{self, Store};
 use super::grid::Table;
 use super::model::Row;
 use super::words;
-use crate::parts::{inside, label, name, small, width};
+use crate::parts::{centred_label, label, name, small, width};
 use crate::subject::ClickAction;
 use crate::subject::canvas::{button, item};
 use crate::text::Text;
@@ -33,7 +33,7 @@ pub fn draw(pen: &mut SvgBuilder, table: &Table, row: &Row, area: Area) {
     } else {
         Area { x: 0.0, width: area.x, ..strips }
     };
-    button(pen, ClickAction::Replica(row.node.id), &row.node.name, |pen| who(pen, table, row, room));
+    button(pen, ClickAction::Replica(row.node.id), &row.node.name, |pen| draw_node_label(pen, table, row, room));
     marks(pen, table, row, strips, if has_marks { LINE } else { 0.0 });
     let (colour, note) = words::note(canvas.frame, canvas.lang, table.logs, row);
     if has_note {
@@ -52,8 +52,8 @@ pub fn draw(pen: &mut SvgBuilder, table: &Table, row: &Row, area: Area) {
 }
 
 /// A disc with the node's term, crowned if it leads, then its name and its role as far as they fit.
-fn who(pen: &mut SvgBuilder, table: &Table, row: &Row, room: Area) {
-    let (node, canvas, words) = (row.node, table.canvas, table.words);
+fn draw_node_label(pen: &mut SvgBuilder, table: &Table, row: &Row, room: Area) {
+    let (node, canvas, words) = (row.node, table.canvas, table.vocabulary);
     let (colour, y) = (Colour::term(words.ordinal(node.replica.current_term)), room.middle().1);
     let radius = if canvas.is_narrow() { 10.0_f64 } else { 26.0 }.min(0.42 * room.height + 2.0);
     let look = Style::fill(colour).opacity(if row.is_down() { 0.45 } else { 1.0 });
@@ -70,9 +70,9 @@ fn who(pen: &mut SvgBuilder, table: &Table, row: &Row, room: Area) {
         words.label(node.replica.current_term),
         TextStyle::new(if is_large { 17.0 } else { 12.0 }, Colour::OnTerm).bold(),
     );
-    inside(pen, Area::around((x, y + if is_large { 7.0 } else { 0.0 }), 2.0 * radius + 2.0, 20.0), on, &[&term]);
+    centred_label(pen, Area::around((x, y + if is_large { 7.0 } else { 0.0 }), 2.0 * radius + 2.0, 20.0), on, &[&term]);
     if is_large {
-        inside(
+        centred_label(
             pen,
             Area::around((x, y - 10.0), 48.0, 12.0),
             TextStyle::new(11.0, Colour::OnTerm),

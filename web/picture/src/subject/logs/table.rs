@@ -4,7 +4,7 @@ use super::columns;
 use super::grid::Table;
 use super::model::Logs;
 use super::{row, words};
-use crate::parts::{inside, label, small, width};
+use crate::parts::{centred_label, label, small, width};
 use crate::subject::Canvas;
 use crate::text::Text;
 use crate::wording::vocabulary::Vocabulary;
@@ -37,15 +37,16 @@ pub fn draw(pen: &mut SvgBuilder, canvas: &Canvas) -> f64 {
     };
     let right = if area.width >= 900.0 { 0.17 * area.width + 30.0 } else { 2.0 };
     let cells = Area::new(left, HEAD, area.width - left - right, each * count);
-    let least = (width(small().bold(), &logs.top.to_string()) + 8.0).max(if area.width >= 900.0 { 44.0 } else { 24.0 });
+    let least =
+        (width(small().bold(), &logs.last_index.to_string()) + 8.0).max(if area.width >= 900.0 { 44.0 } else { 24.0 });
     let most = ((cells.width / least) as usize).min(200 / count as usize).clamp(3, 18);
-    let words = Vocabulary::of(&canvas.frame.view, canvas.lang);
-    let table = Table { canvas, logs: &logs, words, columns: columns::of(&logs, most), cells, is_split };
+    let vocabulary = Vocabulary::of(&canvas.frame.view, canvas.lang);
+    let table = Table { canvas, logs: &logs, vocabulary, columns: columns::of(&logs, most), cells, is_split };
     table.head(pen);
     for (place, own) in logs.rows.iter().enumerate() {
         row::draw(pen, &table, own, table.row(place));
     }
-    table.cuts(pen);
+    table.draw_partitions(pen);
     table.transfers(pen);
     if foot > 0.0 {
         table.copies(pen);
@@ -57,7 +58,7 @@ impl Table<'_> {
     /// The indices, and above them what is violated or else what a cell is.
     fn head(&self, pen: &mut SvgBuilder) {
         let (canvas, mut hint_end) = (self.canvas, self.canvas.area.width);
-        if let Some((first, last)) = self.logs.violated {
+        if let Some((first, last)) = self.logs.violation_range {
             let (from, to) = (self.edge(first - 1), self.edge(last));
             pen.rect([from, 0.0, to - from, self.cells.bottom()], 8.0, Style::fill(Colour::Bad).fill_opacity(0.11));
             let text = if self.logs.is_lost { Text::LogsLost } else { Text::LogsViolated };
@@ -70,16 +71,16 @@ impl Table<'_> {
             label(pen, (hint_end, 14.0), kind, canvas.area.width, &text);
         }
         let (hint, x) =
-            (self.words.translate(Text::LogsHint), if canvas.is_narrow() { 0.0 } else { self.cells.x + 2.0 });
+            (self.vocabulary.translate(Text::LogsHint), if canvas.is_narrow() { 0.0 } else { self.cells.x + 2.0 });
         if x + width(small(), &hint) + 8.0 < hint_end {
             pen.text(x, 13.0, small(), &hint);
         }
         pen.text(self.cells.x - 8.0, 31.0, small().end(), canvas.translate(Text::LogsIndex));
         for (place, (first, last)) in self.columns.iter().enumerate() {
-            let is_violated = self.logs.violated.is_some_and(|(from, to)| (from..=to).contains(first));
+            let is_violated = self.logs.violation_range.is_some_and(|(from, to)| (from..=to).contains(first));
             let kind = if is_violated { TextStyle::new(12.0, Colour::Bad).bold() } else { small() };
-            let room = self.within(Area { y: 18.0, height: 18.0, ..self.cells }, place);
-            inside(pen, room, kind, &[&if first == last { first.to_string() } else { "…".to_owned() }]);
+            let room = self.cell_area(Area { y: 18.0, height: 18.0, ..self.cells }, place);
+            centred_label(pen, room, kind, &[&if first == last { first.to_string() } else { "…".to_owned() }]);
         }
     }
 
@@ -90,16 +91,16 @@ impl Table<'_> {
         for (place, (index, _)) in self.columns.iter().enumerate().filter(|(_, (first, last))| first == last) {
             let Some((term, count)) = self.logs.copies(*index) else { continue };
             let kind = if 2 * count > all {
-                TextStyle::new(13.0, Colour::term(self.words.ordinal(term))).bold()
+                TextStyle::new(13.0, Colour::term(self.vocabulary.ordinal(term))).bold()
             } else {
                 small()
             };
-            inside(pen, self.within(strip, place), kind, &[&format!("{count}/{all}"), &count.to_string()]);
+            centred_label(pen, self.cell_area(strip, place), kind, &[&format!("{count}/{all}"), &count.to_string()]);
         }
     }
 
     /// A line between neighbours that cannot reach each other.
-    fn cuts(&self, pen: &mut SvgBuilder) {
+    fn draw_partitions(&self, pen: &mut SvgBuilder) {
         let (canvas, kind) = (self.canvas, TextStyle::new(12.0, Colour::Bad).bold());
         for (place, pair) in self.logs.rows.windows(2).enumerate() {
             let [one, other] = [0, 1].map(|it| Site::Control(pair[it].node.id));

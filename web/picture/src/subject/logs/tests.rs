@@ -3,7 +3,7 @@ use super::model::Logs;
 use super::{PICTURE, columns, knob};
 use crate::frame::Frame;
 use crate::player::Player;
-use crate::subject::check::{self, DESK, Drawn};
+use crate::subject::check::{self, DESKTOP_SIZE, Drawn};
 use crate::text::Lang;
 use switchyard::builtin;
 use switchyard::clock::Time;
@@ -34,7 +34,7 @@ fn said(frame: &Frame) -> String {
 fn on_disk(frame: &Frame, node: usize, is: fn(Cell) -> bool) -> Vec<u64> {
     let session = frame.session();
     let logs = Logs::of(frame, &session);
-    (1..=logs.top).filter(|index| Cell::at(&logs.rows[node], Store::Disk, *index).is_some_and(is)).collect()
+    (1..=logs.last_index).filter(|index| Cell::at(&logs.rows[node], Store::Disk, *index).is_some_and(is)).collect()
 }
 
 #[test]
@@ -47,8 +47,8 @@ fn the_picture_is_sound_under_every_protocol_with_a_log() {
 #[test]
 fn cells_and_commit_marks_are_those_of_the_view() {
     for key in ["log-repair", "snapshot"] {
-        check::moments(&mut check::player(key), 7, |frame| {
-            let (session, drawn) = (frame.session(), Drawn::of(frame, Lang::En, DESK));
+        check::for_each_frame(&mut check::player(key), 7, |frame| {
+            let (session, drawn) = (frame.session(), Drawn::of(frame, Lang::En, DESKTOP_SIZE));
             let logs = Logs::of(frame, &session);
             let columns = columns::of(&logs, 9);
             assert!(columns.len() <= 9 && columns[0].0 == 1 && columns.windows(2).all(|two| two[0].1 + 1 == two[1].0));
@@ -59,7 +59,7 @@ fn cells_and_commit_marks_are_those_of_the_view() {
                 let (commit, key) = (row.node.replica.commit_index, format!("commit-{}", row.node.id.0));
                 assert_eq!(drawn.texts_of(&key), [format!("commit index {commit}")]);
                 let head = drawn.texts.iter().find(|(text, area, _)| area.y < 30.0 && *text == commit.to_string());
-                let x = drawn.keyed(&key)[0].1.0;
+                let x = drawn.items_with_prefix(&key)[0].1.0;
                 assert!(head.is_none_or(|(_, area, _)| (0.0..100.0).contains(&(x - area.right()))), "{key} at {x}");
             }
         });
@@ -97,7 +97,7 @@ fn the_knob_changes_what_happens() {
         ("snapshot", 18, 9_100, "n3 has restarted"),
     ] {
         let scenario = builtin::scenario(key).unwrap();
-        let turned = knob(&scenario, Lang::En).unwrap().choices[choice].applied(&scenario).unwrap();
+        let turned = knob(&scenario, Lang::En).unwrap().choices[choice].apply_to(&scenario).unwrap();
         let mut player = Player::new(turned).unwrap();
         player.seek(Time(millis * 1_000));
         let (turned, own) = (said(&player.frame()), said(&at(key, millis)));

@@ -2,11 +2,11 @@
 
 use super::model::{LOOK_BACK, Logs, Row};
 use crate::frame::{Frame, Side};
-use crate::numbers::bytes;
+use crate::numbers::format_bytes;
 use crate::text::{Lang, Text, unfinished_sentence};
-use crate::wording::story::StageCaption;
+use crate::wording::caption::StageCaption;
 use crate::wording::vocabulary::Vocabulary;
-use crate::wording::{breach, excuses, headline, promise_text};
+use crate::wording::{broken_assumptions, describe_violation, headline, invariant_text};
 use switchyard::clock::Duration;
 use switchyard::consensus::raft::Why;
 use switchyard::consensus::{Flow, Index, Milestone, Role};
@@ -37,9 +37,9 @@ pub fn caption(frame: &Frame, lang: Lang) -> StageCaption {
     };
     let more = noted(Colour::Bad).or_else(|| noted(Colour::Good)).or_else(|| noted(Colour::Text));
     if view.over {
-        let unfinished = (frame.side == Side::Here).then(|| session.world().progress().unfinished).flatten();
+        let unfinished = (frame.side == Side::Shown).then(|| session.world().progress().unfinished).flatten();
         let more = unfinished.map(|unfinished| unfinished_sentence(lang, &unfinished)).or(more);
-        return StageCaption { text: counted(Text::LogsEnd), more: more.unwrap_or_default() };
+        return StageCaption { text: counted(Text::LogsEnd), detail: more.unwrap_or_default() };
     }
     let said = event_caption(frame, lang).unwrap_or_else(|| match logs.leader() {
         Some(leader) => lang.fill(Text::LogsSaysCommitted, &[&leader.node.name, &leader.commit.to_string()]),
@@ -48,7 +48,7 @@ pub fn caption(frame: &Frame, lang: Lang) -> StageCaption {
     });
     StageCaption {
         text: said,
-        more: more.unwrap_or_else(|| counted(if commit == 0 { Text::LogsRule } else { Text::LogsHeld })),
+        detail: more.unwrap_or_else(|| counted(if commit == 0 { Text::LogsRule } else { Text::LogsHeld })),
     }
 }
 
@@ -65,16 +65,16 @@ pub fn describe(frame: &Frame, lang: Lang) -> Vec<String> {
 
 fn violation(frame: &Frame, lang: Lang, logs: &Logs) -> Option<StageCaption> {
     let (broken, words) = (frame.view.broken?, Vocabulary::of(&frame.view, lang));
-    let what = match logs.violated {
+    let what = match logs.violation_range {
         Some((first, last)) if logs.is_lost && first < last => {
             let values = [frame.replica_name(broken.replica), words.label(broken.term), range(lang, first, last)];
             words.fill(Text::LogsSaysLost, &[&values[0], &values[1], &values[2]])
         }
-        _ => breach(frame, lang, &broken),
+        _ => describe_violation(frame, lang, &broken),
     };
-    let property = || lang.fill(Text::LogsProperty, &[lang.translate(promise_text(broken.invariant))]);
-    let more = excuses(frame, lang).into_iter().next().unwrap_or_else(property);
-    Some(StageCaption { text: lang.fill(Text::LogsSaysViolated, &[&what]), more })
+    let property = || lang.fill(Text::LogsProperty, &[lang.translate(invariant_text(broken.invariant))]);
+    let detail = broken_assumptions(frame, lang).into_iter().next().unwrap_or_else(property);
+    Some(StageCaption { text: lang.fill(Text::LogsSaysViolated, &[&what]), detail })
 }
 
 /// The weightiest of the recent events. Without a stream of commands nothing else happens, so the last one stays.
@@ -153,7 +153,10 @@ pub fn note(frame: &Frame, lang: Lang, logs: &Logs, row: &Row) -> (Colour, Strin
         (_, Some(Flow::Snapshot { received, bytes: all }), .., Some(leader), _)
             if !row.is_down() && row.last < leader.base =>
         {
-            (Colour::Good, lang.fill(Text::LogsReceiving, &[&bytes(received as usize), &bytes(all as usize)]))
+            (
+                Colour::Good,
+                lang.fill(Text::LogsReceiving, &[&format_bytes(received as usize), &format_bytes(all as usize)]),
+            )
         }
         (_, _, Some(first), ..) => (Colour::Text, one(Text::LogsConflict, first)),
         (.., Some(leader), _) if row.last + usual < leader.base => {

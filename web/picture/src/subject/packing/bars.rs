@@ -1,8 +1,8 @@
 //! A bar for each class, job, tenant or team: its wait, or its share against the one that it is due.
 
-use super::model::{Model, SLACK, Topic, job_colour, tenant_colour};
-use crate::numbers::{percent, seconds, short};
-use crate::parts::{card, figure, heading, label, small, width};
+use super::model::{EPSILON, Model, Topic, job_colour, tenant_colour};
+use crate::numbers::{format_percent, format_seconds, format_trimmed};
+use crate::parts::{card, heading, headline_metric, label, small, width};
 use crate::subject::canvas::item;
 use crate::text::{Lang, Text};
 use switchyard::view::{BatchJobView, BatchQueueView, BatchStatus, ClassView};
@@ -11,10 +11,10 @@ use switchyard_diagram::svg::{Area, Colour, Style, SvgBuilder, TextStyle};
 pub struct Bars {
     pub title: &'static str,
     /// What the marks mean.
-    key: &'static str,
+    legend: &'static str,
     pub rows: Vec<Row>,
     /// The utilisation of all processors, which stands where the rows leave room.
-    busy: f64,
+    utilisation: f64,
     lang: Lang,
 }
 
@@ -24,12 +24,12 @@ pub struct Row {
     note: String,
     colour: Colour,
     /// The length of its bar and the place of its mark, from 0 to 1.
-    pub part: f64,
+    pub fraction: f64,
     pub mark: Option<f64>,
 }
 
 /// More rows are not read.
-const ROWS: usize = 64;
+const ROWS_MAX: usize = 64;
 
 pub fn of(model: &Model) -> Bars {
     let lang = model.lang;
@@ -40,14 +40,14 @@ pub fn of(model: &Model) -> Bars {
         Topic::Teams => (Text::PackingShares, Some(Text::PackingGuaranteeMark), teams(model)),
     };
     if key.is_none() {
-        let longest = rows.iter().map(|row| row.part).fold(1.0, f64::max);
-        rows.iter_mut().for_each(|row| row.part /= longest);
+        let longest = rows.iter().map(|row| row.fraction).fold(1.0, f64::max);
+        rows.iter_mut().for_each(|row| row.fraction /= longest);
     }
     Bars {
         title: lang.translate(title),
-        key: key.map_or("", |key| lang.translate(key)),
+        legend: key.map_or("", |key| lang.translate(key)),
         rows,
-        busy: model.frame.view.metrics.utilisation,
+        utilisation: model.frame.view.metrics.utilisation,
         lang,
     }
 }
@@ -59,13 +59,13 @@ fn classes(model: &Model) -> Vec<Row> {
         let wait = if done > 0 { Some(class.metrics.wait.mean) } else { wait_so_far(model, class) };
         let source = sources.iter().find(|source| source.class == class.name);
         let note = match source.and_then(|source| source.weight.zip(source.cpu)) {
-            Some((weight, cpu)) => lang.fill(Text::PackingWorth, &[&weight.to_string(), &short(cpu, 1)]),
+            Some((weight, cpu)) => lang.fill(Text::PackingWorth, &[&weight.to_string(), &format_trimmed(cpu, 1)]),
             None => lang.fill(Text::PackingDone, &[&done.to_string()]),
         };
-        let (name, value) = (model.named(&class.name), wait.map_or_else(|| "–".to_owned(), seconds));
-        Row { name, value, note, colour: Colour::class(class.id.0), part: wait.unwrap_or_default(), mark: None }
+        let (name, value) = (model.translate_name(&class.name), wait.map_or_else(|| "–".to_owned(), format_seconds));
+        Row { name, value, note, colour: Colour::class(class.id.0), fraction: wait.unwrap_or_default(), mark: None }
     };
-    model.frame.view.classes.iter().take(ROWS).map(row).collect()
+    model.frame.view.classes.iter().take(ROWS_MAX).map(row).collect()
 }
 
 /// Of a class that has no task done: the mean over those that wait or run.
@@ -81,13 +81,13 @@ fn wait_so_far(model: &Model, class: &ClassView) -> Option<f64> {
 fn jobs(model: &Model) -> Vec<Row> {
     let row = |(place, job): (usize, &BatchJobView)| Row {
         name: model.job_name(place),
-        value: if job.status == BatchStatus::Expected { "–".to_owned() } else { seconds(job.wait) },
+        value: if job.status == BatchStatus::Expected { "–".to_owned() } else { format_seconds(job.wait) },
         note: status(model.lang, job),
         colour: job_colour(place),
-        part: job.wait,
+        fraction: job.wait,
         mark: None,
     };
-    model.jobs().iter().enumerate().take(ROWS).map(row).collect()
+    model.jobs().iter().enumerate().take(ROWS_MAX).map(row).collect()
 }
 
 pub fn status(lang: Lang, job: &BatchJobView) -> String {
@@ -98,47 +98,48 @@ pub fn status(lang: Lang, job: &BatchJobView) -> String {
         BatchStatus::Done => Text::JobDone,
         BatchStatus::Failed => Text::JobFailed,
     };
-    lang.fill(text, &[&seconds(job.turnaround.unwrap_or_default())])
+    lang.fill(text, &[&format_seconds(job.turnaround.unwrap_or_default())])
 }
 
 /// The bar is the largest of a tenant's shares, whatever the discipline counts: that shows what it overlooks.
 fn tenants(model: &Model) -> Vec<Row> {
     let (lang, all) = (model.lang, model.world.tenant_holdings());
-    let (named, total) = (all.len().saturating_sub(1), [0, 1, 2].map(|it| model.capacity(it).max(SLACK)));
+    let (named, total) = (all.len().saturating_sub(1), [0, 1, 2].map(|it| model.capacity(it).max(EPSILON)));
     let row = |(place, (name, held)): (usize, &(&str, [f64; 3]))| {
         let shares = [0, 1, 2].map(|resource| held[resource] / total[resource]);
-        let part = shares.into_iter().fold(0.0, f64::max);
+        let fraction = shares.into_iter().fold(0.0, f64::max);
         let note = match model.has_memory {
-            true => lang.fill(Text::PackingBoth, &[&percent(shares[0]), &percent(shares[1])]),
+            true => lang.fill(Text::PackingBoth, &[&format_percent(shares[0]), &format_percent(shares[1])]),
             false => super::model::processors(lang, held[0]),
         };
-        let name = if place == 0 { lang.translate(Text::PackingNoTenant).to_owned() } else { model.named(name) };
-        let value = lang.fill(Text::PackingPercent, &[&percent(part)]);
-        Row { name, value, note, colour: tenant_colour(place), part, mark: Some(1.0 / named.max(1) as f64) }
+        let name =
+            if place == 0 { lang.translate(Text::PackingNoTenant).to_owned() } else { model.translate_name(name) };
+        let value = lang.fill(Text::PackingPercent, &[&format_percent(fraction)]);
+        Row { name, value, note, colour: tenant_colour(place), fraction, mark: Some(1.0 / named.max(1) as f64) }
     };
     let is_shown = |(place, (_, held)): &(usize, &(&str, [f64; 3]))| *place > 0 || named == 0 || held[0] > 0.0;
-    all.iter().enumerate().filter(is_shown).take(ROWS).map(row).collect()
+    all.iter().enumerate().filter(is_shown).take(ROWS_MAX).map(row).collect()
 }
 
 /// A team has the colour of its first job.
 fn teams(model: &Model) -> Vec<Row> {
     let (lang, specs) = (model.lang, model.session.scenario().batch.as_ref().map_or(&[][..], |batch| &batch.jobs));
     let row = |queue: &BatchQueueView| Row {
-        name: "› ".repeat(queue.depth.min(3) as usize) + &model.named(&queue.name),
-        value: lang.fill(Text::PackingPercent, &[&percent(queue.share)]),
-        note: lang.fill(Text::PackingGuaranteed, &[&percent(queue.guaranteed)]),
+        name: "› ".repeat(queue.depth.min(3) as usize) + &model.translate_name(&queue.name),
+        value: lang.fill(Text::PackingPercent, &[&format_percent(queue.share)]),
+        note: lang.fill(Text::PackingGuaranteed, &[&format_percent(queue.guaranteed)]),
         colour: specs.iter().position(|job| job.queue.as_ref() == Some(&queue.name)).map_or(Colour::Strong, job_colour),
-        part: queue.share,
+        fraction: queue.share,
         mark: Some(queue.guaranteed),
     };
-    model.frame.view.metrics.batch.iter().flat_map(|batch| &batch.queues).take(ROWS).map(row).collect()
+    model.frame.view.metrics.batch.iter().flat_map(|batch| &batch.queues).take(ROWS_MAX).map(row).collect()
 }
 
 pub fn draw(pen: &mut SvgBuilder, bars: &Bars, area: Area) {
     let (head, body) = card(pen, area).inset(0.0, -4.0).split_top(18.0, 2.0);
     let shown = bars.rows.len().min(((body.height + 1.0) / 16.0) as usize);
     let more = bars.lang.fill(Text::PictureMore, &[&(bars.rows.len() - shown).to_string()]);
-    let key = if shown < bars.rows.len() { &more } else { bars.key };
+    let key = if shown < bars.rows.len() { &more } else { bars.legend };
     label(pen, (head.x, head.y + 12.0), heading(), head.width, bars.title);
     if width(heading(), bars.title) + width(small(), key) + 6.0 <= head.width {
         pen.text(head.right(), head.y + 12.0, small().end(), key);
@@ -146,8 +147,8 @@ pub fn draw(pen: &mut SvgBuilder, bars: &Bars, area: Area) {
     let each = (body.height / shown.max(1) as f64).min(90.0);
     let rest = body.split_top(each * shown as f64, 8.0).1;
     if rest.height >= 56.0 {
-        let busy = bars.lang.fill(Text::PackingPercent, &[&percent(bars.busy)]);
-        figure(
+        let busy = bars.lang.fill(Text::PackingPercent, &[&format_percent(bars.utilisation)]);
+        headline_metric(
             pen,
             Area { y: rest.bottom() - 56.0, ..rest },
             Colour::Text,
@@ -188,7 +189,7 @@ fn draw_row(pen: &mut SvgBuilder, row: &Row, cell: Area) {
 fn draw_bar(pen: &mut SvgBuilder, row: &Row, area: Area) {
     pen.rect(area, 3.0, Style::fill(Colour::Line));
     // A stub is left of an empty bar: the rows are the legend of the colours.
-    pen.rect(Area { width: (area.width * row.part.min(1.0)).max(5.0), ..area }, 3.0, Style::fill(row.colour));
+    pen.rect(Area { width: (area.width * row.fraction.min(1.0)).max(5.0), ..area }, 3.0, Style::fill(row.colour));
     if let Some(mark) = row.mark {
         let mark = Area::around((area.x + area.width * mark, area.middle().1), 4.0, area.height + 7.0);
         pen.rect(mark, 1.0, Style::fill(Colour::Text).edge(Colour::Panel, 1.0));

@@ -3,29 +3,30 @@
 //! Where tasks ask for memory, each block begins at the upper right corner of the one before. What is free is then one
 //! rectangle in the bin's corner, and a task fits exactly when its block fits there.
 
-use super::model::{Model, SLACK, fits, job_colour};
-use crate::numbers::{percent, short};
-use crate::parts::{heading, inside, label, not_yet, small, width};
+use super::model::{EPSILON, Model, fits, job_colour};
+use crate::numbers::{format_percent, format_trimmed};
+use crate::parts::{centred_label, heading, label, pending_style, small, width};
 use crate::subject::canvas::{ClickAction, button, item};
 use crate::text::Text;
 use switchyard::view::{Health, TaskView, WorkerView};
 use switchyard_diagram::svg::{Area, Colour, Style, SvgBuilder, TextStyle};
 
 /// The most blocks in all bins; what a bin has beyond its part of them is drawn as one.
-const BLOCKS: usize = 200;
-const BINS: usize = 20;
+const BLOCKS_MAX: usize = 200;
+const BINS_MAX: usize = 20;
 /// The least width of a bin with its gap.
-const SLOT: f64 = 19.0;
+const SLOT_WIDTH_MIN: f64 = 19.0;
 
 /// Where the blocks of an area stand: below the heading and the room in which a misfit sticks out, above the names.
-pub fn floor(area: Area) -> Area {
+pub fn blocks_area(area: Area) -> Area {
     let (above, below) = if area.height < 200.0 { (22.0, 18.0) } else { (46.0, 36.0) };
     Area::new(area.x, area.y + above, area.width, (area.height - above - below).max(1.0))
 }
 
 pub fn draw(pen: &mut SvgBuilder, model: &Model, area: Area) {
-    let (axis, room) = floor(area).split_left(width(small(), &short(model.largest(0), 1)).min(50.0) + 10.0, 0.0);
-    let shown = &model.nodes[..model.nodes.len().min(BINS).min((room.width / SLOT) as usize)];
+    let (axis, room) =
+        blocks_area(area).split_left(width(small(), &format_trimmed(model.largest(0), 1)).min(50.0) + 10.0, 0.0);
+    let shown = &model.nodes[..model.nodes.len().min(BINS_MAX).min((room.width / SLOT_WIDTH_MIN) as usize)];
     draw_heading(pen, model, area, model.nodes.len() - shown.len());
     draw_axis(pen, model.largest(0), axis);
     let memory = |node: &WorkerView| if model.has_memory { node.capacity[1] / model.largest(1) } else { 1.0 };
@@ -43,13 +44,14 @@ pub fn draw(pen: &mut SvgBuilder, model: &Model, area: Area) {
             bin.draw_walls(pen);
             bin.draw_name(pen, Area::new(x, room.bottom() + 3.0, slot, area.bottom() - room.bottom() - 3.0));
         });
-        bin.draw_blocks(pen, BLOCKS / shown.len());
+        bin.draw_blocks(pen, BLOCKS_MAX / shown.len());
         bins.push(bin);
         x += slot;
     }
     let Some(misfit) = misfit else { return };
-    let tried = bins.iter().filter(|bin| fits(misfit.demand, bin.node.capacity) && bin.free()[0] > SLACK);
-    let nearest = tried.reduce(|best, bin| if bin.part_of(misfit) > best.part_of(misfit) { bin } else { best });
+    let tried = bins.iter().filter(|bin| fits(misfit.demand, bin.node.capacity) && bin.free()[0] > EPSILON);
+    let nearest =
+        tried.reduce(|best, bin| if bin.fitting_share(misfit) > best.fitting_share(misfit) { bin } else { best });
     for bin in &bins {
         match nearest.is_some_and(|nearest| nearest.node.id == bin.node.id) {
             true => bin.draw_overflow(pen, misfit, Area { y: area.y + 19.0, ..room }, gap),
@@ -75,7 +77,7 @@ fn draw_axis(pen: &mut SvgBuilder, top: f64, area: Area) {
         let (part, right) = (step as f64 / steps as f64, area.right());
         let y = area.bottom() - area.height * part;
         pen.line([right - 5.0, y, right - 1.0, y], Style::line(Colour::Strong, 1.0));
-        label(pen, (right - 8.0, y + 3.0), small().end(), area.width - 8.0, &short(top * part, 1));
+        label(pen, (right - 8.0, y + 3.0), small().end(), area.width - 8.0, &format_trimmed(top * part, 1));
     }
 }
 
@@ -91,20 +93,20 @@ impl Bin<'_> {
     }
 
     /// How much of a task would fit, by the resource that it lacks most.
-    fn part_of(&self, task: &TaskView) -> f64 {
-        (0..3).map(|resource| (self.free()[resource] + SLACK) / (task.demand[resource] + SLACK)).fold(1.0, f64::min)
+    fn fitting_share(&self, task: &TaskView) -> f64 {
+        (0..3).map(|resource| (self.free()[resource] + EPSILON) / (task.demand[resource] + EPSILON)).fold(1.0, f64::min)
     }
 
     /// The place of an amount on top of another.
-    fn place(&self, below: [f64; 3], amount: [f64; 3]) -> Area {
-        let part = |of: [f64; 3], resource: usize| of[resource] / self.node.capacity[resource].max(SLACK);
+    fn block_area(&self, below: [f64; 3], amount: [f64; 3]) -> Area {
+        let part = |of: [f64; 3], resource: usize| of[resource] / self.node.capacity[resource].max(EPSILON);
         let Area { x, width, height, .. } = self.area;
         let y = self.area.bottom() - height * (part(below, 0) + part(amount, 0));
         let (left, across) = if self.model.has_memory { (part(below, 1), part(amount, 1)) } else { (0.0, 1.0) };
         Area::new(x + width * left, y, width * across, height * part(amount, 0))
     }
 
-    fn taken(&self) -> [f64; 3] {
+    fn allocated(&self) -> [f64; 3] {
         [0, 1, 2].map(|resource| self.node.capacity[resource] - self.free()[resource])
     }
 
@@ -120,10 +122,10 @@ impl Bin<'_> {
     fn draw_name(&self, pen: &mut SvgBuilder, area: Area) {
         let (lang, node, nodes) = (self.model.lang, self.node, &self.model.nodes);
         let (first, second) = area.split_top(15.0, 1.0);
-        let free = format!("{} · {}", node.name, lang.fill(Text::PackingFree, &[&short(self.free()[0], 1)]));
+        let free = format!("{} · {}", node.name, lang.fill(Text::PackingFree, &[&format_trimmed(self.free()[0], 1)]));
         let kind = TextStyle::new(if area.width < 60.0 { 11.0 } else { 13.0 }, Colour::Text).bold();
         match width(kind, &free) + 8.0 <= area.width {
-            true => inside(pen, first, kind, &[&free]),
+            true => centred_label(pen, first, kind, &[&free]),
             false => label(pen, (first.middle().0, first.y + 12.0), kind.middle(), area.width, &node.name),
         }
         let is_priced = self.model.session.scenario().nodes.iter().any(|spec| spec.price.is_some());
@@ -131,16 +133,16 @@ impl Bin<'_> {
             Health::Crashed => lang.translate(Text::Crashed).to_owned(),
             Health::Paused => lang.translate(Text::Paused).to_owned(),
             _ if nodes.iter().any(|it| it.speed != node.speed) => {
-                lang.fill(Text::PackingSpeed, &[&short(node.speed, 2)])
+                lang.fill(Text::PackingSpeed, &[&format_trimmed(node.speed, 2)])
             }
-            _ if is_priced => lang.fill(Text::PackingPrice, &[&short(node.price, 2)]),
+            _ if is_priced => lang.fill(Text::PackingPrice, &[&format_trimmed(node.price, 2)]),
             _ => String::new(),
         };
         let [busy, bare] =
-            [Text::PackingBusy, Text::PackingPercent].map(|it| lang.fill(it, &[&percent(node.utilisation)]));
+            [Text::PackingBusy, Text::PackingPercent].map(|it| lang.fill(it, &[&format_percent(node.utilisation)]));
         match own.is_empty() {
-            true => inside(pen, second, small(), &[&busy, &bare]),
-            false => inside(pen, second, small(), &[&format!("{own} · {busy}"), &own]),
+            true => centred_label(pen, second, small(), &[&busy, &bare]),
+            false => centred_label(pen, second, small(), &[&format!("{own} · {busy}"), &own]),
         }
     }
 
@@ -159,7 +161,7 @@ impl Bin<'_> {
             (format!("task-{}{again}", task.id.0), task.name.clone(), model.colour(task.id, task.class), task.demand)
         });
         for (key, name, colour, demand) in held.chain(running).take(most) {
-            let place = self.place(below, demand);
+            let place = self.block_area(below, demand);
             if place.y < self.area.y - 0.5 {
                 break;
             }
@@ -173,9 +175,9 @@ impl Bin<'_> {
             });
             below = [0, 1, 2].map(|resource| below[resource] + demand[resource]);
         }
-        let rest = [0, 1, 2].map(|resource| self.taken()[resource] - below[resource]);
-        if rest[0] > SLACK && self.node.health != Health::Crashed {
-            pen.rect(self.place(below, rest), 0.0, Style::fill(Colour::Strong).fill_opacity(0.6));
+        let rest = [0, 1, 2].map(|resource| self.allocated()[resource] - below[resource]);
+        if rest[0] > EPSILON && self.node.health != Health::Crashed {
+            pen.rect(self.block_area(below, rest), 0.0, Style::fill(Colour::Strong).fill_opacity(0.6));
         }
     }
 
@@ -191,7 +193,7 @@ impl Bin<'_> {
         pen.rect(block.inset(margin, margin), 3.0, Style::fill(colour));
         let large = TextStyle::new(14.0, Colour::OnClass).bold();
         let is_large = block.height >= 40.0 && width(large, name) + 16.0 <= block.width;
-        inside(pen, block, if is_large { large } else { TextStyle { size: 11.0, ..large } }, &[name]);
+        centred_label(pen, block, if is_large { large } else { TextStyle { size: 11.0, ..large } }, &[name]);
     }
 
     fn draw_held(&self, pen: &mut SvgBuilder, block: Area, colour: Colour, name: &str) {
@@ -200,28 +202,28 @@ impl Bin<'_> {
     }
 
     fn draw_hatching(&self, pen: &mut SvgBuilder) -> Area {
-        let free = Area { x: self.area.x, width: self.area.width, ..self.place(self.taken(), self.free()) };
+        let free = Area { x: self.area.x, width: self.area.width, ..self.block_area(self.allocated(), self.free()) };
         pen.hatch(free.inset(1.0, 1.0), 9.0, Style::line(Colour::Strong, 1.0).opacity(0.6));
         free
     }
 
     fn draw_stranded(&self, pen: &mut SvgBuilder) {
-        if self.free()[0] <= SLACK {
+        if self.free()[0] <= EPSILON {
             return;
         }
-        let (free, amount) = (self.draw_hatching(pen), short(self.free()[0], 1));
+        let (free, amount) = (self.draw_hatching(pen), format_trimmed(self.free()[0], 1));
         let kind = TextStyle::new(12.0, Colour::Text).bold();
         let texts = [self.model.lang.fill(Text::PackingStranded, &[&amount]), amount];
         if let Some(text) = texts.iter().find(|text| width(kind, text) + 8.0 <= free.width && free.height >= 15.0) {
             pen.rect(Area::around(free.middle(), width(kind, text) + 8.0, 15.0), 3.0, Style::fill(Colour::Panel));
-            inside(pen, free, kind, &[text]);
+            centred_label(pen, free, kind, &[text]);
         }
     }
 
     /// The task where it would stand. It is cut off at the top of `room`, and at the next bin.
     fn draw_overflow(&self, pen: &mut SvgBuilder, task: &TaskView, room: Area, gap: f64) {
         self.draw_hatching(pen);
-        let whole = self.place(self.taken(), task.demand);
+        let whole = self.block_area(self.allocated(), task.demand);
         let (top, right) = (whole.y.max(room.y), whole.right().min(self.area.right() + gap / 2.0));
         let block = Area::new(0.0, 0.0, right - whole.x, whole.bottom() - top);
         let lang = self.model.lang;
@@ -234,7 +236,7 @@ impl Bin<'_> {
                 );
                 let texts =
                     [&lang.fill(Text::PackingMisfit, &[&task.name]), lang.translate(Text::PackingMisfitShort), "×"];
-                inside(pen, block, TextStyle::new(12.0, Colour::Bad).bold(), &texts);
+                centred_label(pen, block, TextStyle::new(12.0, Colour::Bad).bold(), &texts);
             });
         });
     }
@@ -246,7 +248,7 @@ pub fn two_lines(pen: &mut SvgBuilder, area: Area, colour: Colour, [name, note]:
     let is_large = area.height >= 60.0 && width(large, name) + 32.0 <= area.width;
     let kind = if is_large { large } else { TextStyle { size: 11.0, ..large } };
     if area.height < 44.0 || width(small(), note) + 4.0 > area.width {
-        return inside(pen, area, kind, &[name]);
+        return centred_label(pen, area, kind, &[name]);
     }
     let (x, y) = area.middle();
     label(pen, (x, y - 2.0), kind.middle(), area.width - 4.0, name);
@@ -255,14 +257,14 @@ pub fn two_lines(pen: &mut SvgBuilder, area: Area, colour: Colour, [name, note]:
 
 /// The waiting tasks in columns, as high as they would be in a bin. The first in line is at the bottom, next to the bins.
 pub fn draw_queue(pen: &mut SvgBuilder, model: &Model, area: Area) {
-    let (queue, room) = (&model.frame.view.central, floor(area));
+    let (queue, room) = (&model.frame.view.central, blocks_area(area));
     let title = model.lang.fill(Text::PackingWaiting, &[&queue.length.to_string()]);
     let kind = if width(heading(), &title) <= area.width { heading() } else { TextStyle::new(11.0, Colour::Soft) };
     label(pen, (area.x, area.y + 12.0), kind, area.width, &title);
     pen.line([room.x, room.bottom() + 1.5, room.right() - 6.0, room.bottom() + 1.5], Style::line(Colour::Strong, 1.5));
     if queue.length == 0 {
-        pen.rect(Area { width: room.width - 6.0, ..room }.inset(0.5, 2.0), 6.0, not_yet().opacity(0.5));
-        return inside(pen, room, small(), &[model.lang.translate(Text::PackingNobody)]);
+        pen.rect(Area { width: room.width - 6.0, ..room }.inset(0.5, 2.0), 6.0, pending_style().opacity(0.5));
+        return centred_label(pen, room, small(), &[model.lang.translate(Text::PackingNobody)]);
     }
     let columns = ((room.width / 70.0) as usize).clamp(1, 6);
     let (mut column, mut used, mut drawn) = (0, 0.0, 0);
@@ -283,7 +285,7 @@ pub fn draw_queue(pen: &mut SvgBuilder, model: &Model, area: Area) {
                 3.0,
                 Style::fill(colour).fill_opacity(0.1).edge(colour, 1.5).dash("4 3"),
             );
-            let needs = model.lang.fill(Text::PackingNeeds, &[&short(task.demand[0], 1)]);
+            let needs = model.lang.fill(Text::PackingNeeds, &[&format_trimmed(task.demand[0], 1)]);
             two_lines(pen, block, colour, [&task.name, &needs]);
         });
     }

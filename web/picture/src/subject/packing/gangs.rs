@@ -2,8 +2,8 @@
 
 use super::model::{Model, job_colour};
 use super::{bars, bins};
-use crate::numbers::short;
-use crate::parts::{GAP, arrow, inside, label, name, pill, small, width};
+use crate::numbers::format_trimmed;
+use crate::parts::{GAP, arrow, centred_label, label, name, pill, small, width};
 use crate::subject::Canvas;
 use crate::subject::canvas::item;
 use crate::text::Text;
@@ -13,7 +13,7 @@ use switchyard::view::BatchStatus;
 use switchyard_diagram::svg::{Area, Colour, Font, Style, SvgBuilder, TextStyle};
 
 /// The most members that have a tile.
-const TILES: usize = 16;
+const TILES_MAX: usize = 16;
 
 struct Gang {
     job: usize,
@@ -24,7 +24,7 @@ struct Gang {
 }
 
 pub fn draw(pen: &mut SvgBuilder, model: &Model, canvas: &Canvas) {
-    let (area, gangs) = (canvas.area, shown(model));
+    let (area, gangs) = (canvas.area, shown_gangs(model));
     let has_arcs = !canvas.is_narrow() && !canvas.is_low();
     let (middle, cards) = if canvas.is_narrow() {
         let (above, below) = area.split_top(area.height - if canvas.is_low() { 92.0 } else { 150.0 }, 6.0);
@@ -35,7 +35,7 @@ pub fn draw(pen: &mut SvgBuilder, model: &Model, canvas: &Canvas) {
         (row.inset(side + 2.0 * GAP, 0.0), [card(row.x), card(row.right() - side)])
     };
     bins::draw(pen, model, middle);
-    let unit = bins::floor(middle).height / model.largest(0);
+    let unit = bins::blocks_area(middle).height / model.largest(0);
     for (place, gang) in gangs.iter().enumerate() {
         let Area { x, y, width, height } = cards[place];
         let card = Area::new(0.0, 0.0, width, height);
@@ -53,7 +53,7 @@ pub fn draw(pen: &mut SvgBuilder, model: &Model, canvas: &Canvas) {
 }
 
 /// Two jobs with gangs, in the order of the scenario: those that hold room before others, and those that are done last.
-fn shown(model: &Model) -> Vec<Gang> {
+fn shown_gangs(model: &Model) -> Vec<Gang> {
     let specs = model.session.scenario().batch.iter().flat_map(|batch| &batch.jobs);
     let gang = |(job, spec): (usize, &BatchJob)| {
         let stage = spec.stages.iter().find(|stage| stage.gang > 1)?;
@@ -109,12 +109,12 @@ fn draw_card(pen: &mut SvgBuilder, model: &Model, gang: &Gang, area: Area, unit:
     let (tiles, rest) = rest.split_top(if is_roomy { 34.0 } else { 22.0 }, 4.0);
     draw_tiles(pen, gang, job.status, tiles);
     if gang.is_waiting {
-        draw_lack(pen, model, gang, rest, unit);
+        draw_shortfall(pen, model, gang, rest, unit);
     }
 }
 
 fn draw_tiles(pen: &mut SvgBuilder, gang: &Gang, status: BatchStatus, area: Area) {
-    let (colour, tiles) = (job_colour(gang.job), gang.members.min(TILES));
+    let (colour, tiles) = (job_colour(gang.job), gang.members.min(TILES_MAX));
     for place in 0..tiles {
         let (look, text) = match status {
             BatchStatus::Running | BatchStatus::Done if !gang.is_waiting => (Style::fill(colour), Colour::OnClass),
@@ -126,13 +126,13 @@ fn draw_tiles(pen: &mut SvgBuilder, gang: &Gang, status: BatchStatus, area: Area
         let tile = area.cell(place, [tiles, 1], 3.0);
         pen.rect(tile, 4.0, look);
         if tiles == gang.members {
-            inside(pen, tile, TextStyle::new(12.0, text).bold(), &[&(place + 1).to_string()]);
+            centred_label(pen, tile, TextStyle::new(12.0, text).bold(), &[&(place + 1).to_string()]);
         }
     }
 }
 
 /// The counts, and below them the members without room, as high as they would be in a bin.
-fn draw_lack(pen: &mut SvgBuilder, model: &Model, gang: &Gang, area: Area, unit: f64) {
+fn draw_shortfall(pen: &mut SvgBuilder, model: &Model, gang: &Gang, area: Area, unit: f64) {
     let (lang, colour, lacks) = (model.lang, job_colour(gang.job), gang.members.saturating_sub(gang.held));
     let (kind, y) = (TextStyle::new(if area.width >= 180.0 { 15.0 } else { 12.0 }, Colour::Text).bold(), area.y + 14.0);
     label(pen, (area.x, y), kind, area.width / 2.0, &lang.fill(Text::PackingHolds, &[&gang.held.to_string()]));
@@ -146,6 +146,11 @@ fn draw_lack(pen: &mut SvgBuilder, model: &Model, gang: &Gang, area: Area, unit:
         let block = Area { y: area.bottom() - height, height, ..area }.cell(place, [blocks.max(2), 1], 6.0);
         pen.rect(block, 5.0, Style::line(colour, 1.5).dash("5 3"));
         let member = format!("{} {}", model.job_name(gang.job), gang.held + place + 1);
-        bins::two_lines(pen, block, colour, [&member, &lang.fill(Text::PackingNeeds, &[&short(gang.processors, 1)])]);
+        bins::two_lines(
+            pen,
+            block,
+            colour,
+            [&member, &lang.fill(Text::PackingNeeds, &[&format_trimmed(gang.processors, 1)])],
+        );
     }
 }

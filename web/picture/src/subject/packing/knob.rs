@@ -30,11 +30,11 @@ pub fn of(scenario: &Scenario, lang: Lang) -> Option<Knob> {
             let is_sized = |source: &Source| source.cpu.or(source.tasks.first().and_then(|it| it.cpu)).is_some();
             let usual = &["fcfs", "easy", "conservative"][usize::from(!scenario.workload.iter().any(is_sized))..];
             let choice = |key: &str| Choice::new(name_of_key::<Queue>(lang, key), "policies.queue", key);
-            Knob::among(lang.translate(Text::QueueDiscipline), own, usual, choice)
+            Knob::categorical(lang.translate(Text::QueueDiscipline), own, usual, choice)
         }
         (None, _) => {
             let usual = ["first_fit", "next_fit", "best_fit", "worst_fit"];
-            Knob::among(lang.translate(Text::PlacementRule), policies.place.key(), &usual, |key| {
+            Knob::categorical(lang.translate(Text::PlacementRule), policies.place.key(), &usual, |key| {
                 let name = name_of_key::<Place>(lang, key);
                 Choice::new(name, "policies.place", key)
             })
@@ -45,7 +45,7 @@ pub fn of(scenario: &Scenario, lang: Lang) -> Option<Knob> {
 fn of_batch(batch: &Batch, lang: Lang) -> Knob {
     if !batch.queues.is_empty() {
         let own = if batch.reclaim { "true" } else { "false" };
-        return Knob::among(lang.translate(Text::PackingKnobReclaim), own, &["false", "true"], |key| {
+        return Knob::categorical(lang.translate(Text::PackingKnobReclaim), own, &["false", "true"], |key| {
             Choice::new(
                 lang.translate(if key == "true" { Text::PackingReclaimed } else { Text::PackingKept }),
                 "batch.reclaim",
@@ -54,7 +54,7 @@ fn of_batch(batch: &Batch, lang: Lang) -> Knob {
         });
     }
     let own = GANGS.iter().find(|(_, rule, _)| *rule == batch.gangs).map_or("", |(key, ..)| key);
-    Knob::among(lang.translate(Text::PackingKnobGangs), own, &GANGS.map(|(key, ..)| key), |key| {
+    Knob::categorical(lang.translate(Text::PackingKnobGangs), own, &GANGS.map(|(key, ..)| key), |key| {
         let name = GANGS.iter().find(|(other, ..)| *other == key).map_or("", |(.., text)| lang.translate(*text));
         Choice::new(name, "batch.gangs", key)
     })
@@ -64,7 +64,7 @@ fn of_batch(batch: &Batch, lang: Lang) -> Knob {
 fn of_tenants(queue: &QueuePolicy, lang: Lang) -> Knob {
     let own = format!("{}{}", queue.key(), if queue.values().flag(1) { "+" } else { "" });
     let weighted = queue.values().flag(0);
-    Knob::among(lang.translate(Text::QueueDiscipline), &own, &["max_min", "drf", "max_min+", "drf+"], |spelt| {
+    Knob::categorical(lang.translate(Text::QueueDiscipline), &own, &["max_min", "drf", "max_min+", "drf+"], |spelt| {
         let (key, reclaim) = (spelt.trim_end_matches('+'), spelt.ends_with('+'));
         let name = name_of_key::<Queue>(lang, key);
         let name = if reclaim { lang.fill(Text::PackingWithReclaim, &[name]) } else { name.to_owned() };

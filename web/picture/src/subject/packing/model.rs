@@ -1,7 +1,7 @@
 //! The picture's model: allocations, reservations, and tasks that fit on no node.
 
 use crate::frame::{Frame, Side};
-use crate::numbers::short;
+use crate::numbers::format_trimmed;
 use crate::text::{Lang, Text, class_name};
 use switchyard::clock::Time;
 use switchyard::ids::{ClassId, TaskId};
@@ -12,7 +12,7 @@ use switchyard::world::World;
 use switchyard_diagram::svg::Colour;
 
 /// Amounts are whole thousandths, so a smaller difference is one of rounding.
-pub const SLACK: f64 = 1e-4;
+pub const EPSILON: f64 = 1e-4;
 
 /// What a scenario about packing is about.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -53,12 +53,12 @@ pub struct Reservation<'a> {
 
 impl<'a> Model<'a> {
     pub fn new(frame: &'a Frame, session: &'a Session, lang: Lang) -> Self {
-        let world = session.beside_world().filter(|_| frame.side == Side::There).unwrap_or(session.world());
+        let world = session.beside_world().filter(|_| frame.side == Side::Compared).unwrap_or(session.world());
         let (workers, gangs) = (&frame.view.workers, world.waiting_gangs());
-        let mut free: Vec<_> = workers.iter().map(|node| less(node.capacity, node.used)).collect();
+        let mut free: Vec<_> = workers.iter().map(|node| subtract(node.capacity, node.used)).collect();
         for gang in &gangs {
             for node in gang.holds() {
-                free.get_mut(node.index()).into_iter().for_each(|free| *free = less(*free, gang.demand()));
+                free.get_mut(node.index()).into_iter().for_each(|free| *free = subtract(*free, gang.demand()));
             }
         }
         let nodes = workers.iter().filter(|node| node.health != Health::Removed).collect();
@@ -67,11 +67,11 @@ impl<'a> Model<'a> {
     }
 
     /// True where the schedule says more than the bins.
-    pub fn is_planned(&self) -> bool {
+    pub fn prefers_schedule(&self) -> bool {
         matches!(self.topic, Topic::Backfilling | Topic::Gangs)
     }
 
-    pub fn is_shared(&self) -> bool {
+    pub fn is_multi_tenant(&self) -> bool {
         matches!(self.topic, Topic::Tenants | Topic::Teams)
     }
 
@@ -86,7 +86,7 @@ impl<'a> Model<'a> {
 
     /// The most of a resource that one node has; above 0.
     pub fn largest(&self, resource: usize) -> f64 {
-        self.nodes.iter().map(|node| node.capacity[resource]).fold(SLACK, f64::max)
+        self.nodes.iter().map(|node| node.capacity[resource]).fold(EPSILON, f64::max)
     }
 
     pub fn jobs(&self) -> &'a [BatchJobView] {
@@ -94,11 +94,11 @@ impl<'a> Model<'a> {
     }
 
     pub fn job_name(&self, job: usize) -> String {
-        self.jobs().get(job).map_or_else(String::new, |job| self.named(&job.name))
+        self.jobs().get(job).map_or_else(String::new, |job| self.translate_name(&job.name))
     }
 
     /// What the scenario calls something, in the reader's language.
-    pub fn named(&self, name: &str) -> String {
+    pub fn translate_name(&self, name: &str) -> String {
         class_name(self.lang, &self.session.scenario().title, name).to_owned()
     }
 
@@ -126,7 +126,7 @@ impl<'a> Model<'a> {
             Some(Reservation { name: task.name.clone(), task, processors: task.demand[0], start })
         };
         let of_gang = |gang: &GangView| {
-            let start = gang.reservation().filter(|_| self.is_planned())?;
+            let start = gang.reservation().filter(|_| self.prefers_schedule())?;
             let task =
                 waiting().find(|task| self.world.job_task(task.id).map(|task| task.place()[0]) == Some(gang.job()))?;
             let processors = gang.members() as f64 * gang.demand()[0];
@@ -149,10 +149,10 @@ pub fn tenant_colour(tenant: usize) -> Colour {
 }
 
 pub fn fits(demand: [f64; 3], room: [f64; 3]) -> bool {
-    demand.iter().zip(room).all(|(demand, room)| *demand <= room + SLACK)
+    demand.iter().zip(room).all(|(demand, room)| *demand <= room + EPSILON)
 }
 
-fn less(room: [f64; 3], taken: [f64; 3]) -> [f64; 3] {
+fn subtract(room: [f64; 3], taken: [f64; 3]) -> [f64; 3] {
     [0, 1, 2].map(|resource| (room[resource] - taken[resource]).max(0.0))
 }
 
@@ -176,5 +176,5 @@ fn asks_for_memory(scenario: &Scenario) -> bool {
 }
 
 pub fn processors(lang: Lang, amount: f64) -> String {
-    lang.fill(if amount == 1.0 { Text::PackingAmountOne } else { Text::PackingAmount }, &[&short(amount, 2)])
+    lang.fill(if amount == 1.0 { Text::PackingAmountOne } else { Text::PackingAmount }, &[&format_trimmed(amount, 2)])
 }

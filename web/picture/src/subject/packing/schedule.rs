@@ -3,11 +3,11 @@
 //! A run counts a node's processors and does not number them. Here a task takes the lowest that are free, so its bar may be in
 //! several pieces. A reservation takes those of any node.
 
-use super::model::{Model, SLACK};
+use super::model::{EPSILON, Model};
 use crate::chart::Scale;
 use crate::frame::Side;
-use crate::numbers::short;
-use crate::parts::{card, heading, inside, label, small, width};
+use crate::numbers::format_trimmed;
+use crate::parts::{card, centred_label, heading, label, small, width};
 use crate::text::Text;
 use crate::ticks;
 use switchyard::clock::{Duration, Time};
@@ -30,7 +30,7 @@ pub struct Bar {
     processors: f64,
     colour: Colour,
     /// The name of whom it is reserved for.
-    pub reserved: Option<String>,
+    pub reserved_for: Option<String>,
     was_preempted: bool,
 }
 
@@ -43,24 +43,24 @@ pub fn draw(pen: &mut SvgBuilder, model: &Model, area: Area) {
     let (bars, workers) = (bars(model), &model.frame.view.workers);
     let top: f64 = workers.iter().map(|node| node.capacity[0]).sum();
     let widest = workers.iter().map(|node| width(small(), &node.name)).fold(0.0, f64::max).min(0.15 * inner.width);
-    let left = 6.0 + if workers.len() == 1 { width(small(), &short(top, 1)) } else { widest };
-    let above = if model.is_planned() { 36.0 } else { 22.0 };
+    let left = 6.0 + if workers.len() == 1 { width(small(), &format_trimmed(top, 1)) } else { widest };
+    let above = if model.prefers_schedule() { 36.0 } else { 22.0 };
     let plot = Area::new(inner.x + left, inner.y + above, inner.width - left, inner.height - above - 19.0);
-    let scale = Scale { area: plot, span: span(model, &bars, plot.width), range: (0.0, top.max(SLACK)) };
+    let scale = Scale { area: plot, span: time_window(model, &bars, plot.width), range: (0.0, top.max(EPSILON)) };
     draw_axes(pen, model, scale, left);
-    scale.round_axis(pen);
+    scale.draw_round_axis(pen);
     let visible: Vec<_> = bars.iter().filter(|bar| bar.end > scale.span.0 && bar.start < scale.span.1).collect();
     let pieces = visible.iter().flat_map(|bar| (0..bar.pieces.len()).map(move |piece| (bar, piece)));
     pieces.rev().take(PIECES).for_each(|(bar, piece)| draw_piece(pen, model, scale, bar, piece));
     let (x, word) = (scale.x(now), model.lang.translate(Text::PackingNow));
     pen.line([x, plot.y - 4.0, x, plot.bottom()], Style::line(Colour::Text, 1.5));
-    if model.is_planned() {
+    if model.prefers_schedule() {
         pen.text(x.min(inner.right() - width(small(), word) / 2.0), plot.y - 8.0, small().middle(), word);
     }
     let title = model.lang.translate(Text::PackingOverTime);
     label(pen, (inner.x, inner.y + 12.0), heading(), inner.width, title);
     let key = match () {
-        () if model.is_planned() => model.lang.translate(Text::PackingPlanKey),
+        () if model.prefers_schedule() => model.lang.translate(Text::PackingPlanKey),
         () if visible.iter().any(|bar| bar.was_preempted) => model.lang.translate(Text::PackingPreemptedKey),
         () => "",
     };
@@ -75,7 +75,7 @@ pub fn bars(model: &Model) -> Vec<Bar> {
     view.workers.iter().for_each(|node| offsets.push(offsets[offsets.len() - 1] + node.capacity[0]));
     let bar = |task, class, node: usize, (start, end), processors| {
         let (colour, pieces) = (model.colour(task, class), vec![(*offsets.get(node)?, *offsets.get(node + 1)?)]);
-        Some(Bar { task, start, end, pieces, processors, colour, reserved: None, was_preempted: false })
+        Some(Bar { task, start, end, pieces, processors, colour, reserved_for: None, was_preempted: false })
     };
     let (all, mut bars) = (spans(model), Vec::new());
     let is_running = |span: &Span| {
@@ -93,7 +93,7 @@ pub fn bars(model: &Model) -> Vec<Bar> {
         bars.extend(past.map(|past| Bar { was_preempted, ..past }));
     }
     for (node, task) in model.running() {
-        let end = if model.is_planned() { predicted_end(task, view.now, node.speed) } else { view.now };
+        let end = if model.prefers_schedule() { predicted_end(task, view.now, node.speed) } else { view.now };
         bars.extend(bar(task.id, task.class, node.id.index(), (task.since.min(view.now), end), task.demand[0]));
     }
     bars.order_by_key(|bar| (bar.start, bar.task));
@@ -102,7 +102,7 @@ pub fn bars(model: &Model) -> Vec<Bar> {
         let end = predicted_end(task, start, model.nodes.first().map_or(1.0, |node| node.speed));
         let anywhere = vec![(0.0, offsets[offsets.len() - 1])];
         let planned = bar(task.id, task.class, 0, (start, end), reserved.processors);
-        bars.extend(planned.map(|planned| Bar { reserved: Some(reserved.name), pieces: anywhere, ..planned }));
+        bars.extend(planned.map(|planned| Bar { reserved_for: Some(reserved.name), pieces: anywhere, ..planned }));
     }
     lay_out(&mut bars);
     bars
@@ -110,13 +110,13 @@ pub fn bars(model: &Model) -> Vec<Bar> {
 
 /// Those that have begun. The session has none of the branch that it is compared with.
 fn spans<'a>(model: &Model<'a>) -> &'a [Span] {
-    let all = if model.frame.side == Side::Here { model.session.spans() } else { &[] };
+    let all = if model.frame.side == Side::Shown { model.session.spans() } else { &[] };
     &all[..all.partition_point(|span| span.started < model.frame.view.next)]
 }
 
 fn predicted_end(task: &TaskView, from: Time, speed: f64) -> Time {
     let left = task.predicted.saturating_sub(task.work.saturating_sub(task.remaining));
-    Time(from.0.saturating_add((left.0 as f64 / speed.max(SLACK)) as u64))
+    Time(from.0.saturating_add((left.0 as f64 / speed.max(EPSILON)) as u64))
 }
 
 /// Gives each bar the lowest gap that takes it whole, or else as many gaps as it needs.
@@ -126,14 +126,14 @@ fn lay_out(bars: &mut [Bar]) {
         taken.retain(|(.., end)| *end > bar.start);
         let ((mut low, high), mut gaps) = (bar.pieces[0], Vec::new());
         for (from, to) in taken.iter().map(|(from, to, _)| (from.min(high), *to)).chain([(high, high)]) {
-            gaps.extend((from - low > SLACK).then_some((low, from)));
+            gaps.extend((from - low > EPSILON).then_some((low, from)));
             low = low.max(to);
         }
-        let whole = gaps.iter().position(|(from, to)| to - from + SLACK >= bar.processors);
+        let whole = gaps.iter().position(|(from, to)| to - from + EPSILON >= bar.processors);
         let mut left = bar.processors;
         bar.pieces.clear();
         for (from, to) in gaps.into_iter().skip(whole.unwrap_or(0)) {
-            if left > SLACK {
+            if left > EPSILON {
                 let to = to.min(from + left);
                 left -= to - from;
                 bar.pieces.push((from, to));
@@ -144,15 +144,15 @@ fn lay_out(bars: &mut [Bar]) {
 }
 
 /// The whole run while its bars have room, and then a stretch that moves with it.
-fn span(model: &Model, bars: &[Bar], width: f64) -> (Time, Time) {
+fn time_window(model: &Model, bars: &[Bar], width: f64) -> (Time, Time) {
     let (view, count) = (&model.frame.view, spans(model).len() as u64);
-    let room = ((width / if model.is_planned() { 30.0 } else { 14.0 }) as u64).max(40);
+    let room = ((width / if model.prefers_schedule() { 30.0 } else { 14.0 }) as u64).max(40);
     if count <= room {
         let last = bars.iter().map(|bar| bar.end).fold(if view.over { Time::ZERO } else { view.now }, Time::max);
-        return (Time::ZERO, ticks::reach(last.min(view.now + Duration::LONGEST)).min(view.until.max(Time(1))));
+        return (Time::ZERO, ticks::timeline_end(last.min(view.now + Duration::LONGEST)).min(view.until.max(Time(1))));
     }
     let back = ticks::time_step(Duration((view.now.0 / count * room).max(1)), 1).0.min(view.now.0).max(1);
-    (Time(view.now.0.saturating_sub(back)), view.now + Duration(if model.is_planned() { back / 2 } else { 0 }))
+    (Time(view.now.0.saturating_sub(back)), view.now + Duration(if model.prefers_schedule() { back / 2 } else { 0 }))
 }
 
 fn draw_axes(pen: &mut SvgBuilder, model: &Model, scale: Scale, left: f64) {
@@ -163,7 +163,7 @@ fn draw_axes(pen: &mut SvgBuilder, model: &Model, scale: Scale, left: f64) {
         below += node.capacity[0];
         pen.line([plot.x, top, plot.right(), top], Style::line(Colour::Strong, 1.0).opacity(0.5));
         if workers.len() == 1 {
-            pen.text(plot.x - 6.0, top + 8.0, small().end(), &short(below, 1));
+            pen.text(plot.x - 6.0, top + 8.0, small().end(), &format_trimmed(below, 1));
             pen.text(plot.x - 6.0, bottom, small().end(), "0");
         } else if bottom - top >= 11.0 {
             label(pen, (plot.x - 6.0, (top + bottom) / 2.0 + 4.0), small().end(), left - 5.0, &node.name);
@@ -179,7 +179,7 @@ fn draw_piece(pen: &mut SvgBuilder, model: &Model, scale: Scale, bar: &Bar, piec
     };
     let (past, future) =
         (between(bar.start, bar.end.min(now).max(bar.start)), between(bar.start.max(now), bar.end.max(now)));
-    if let Some(name) = &bar.reserved {
+    if let Some(name) = &bar.reserved_for {
         pen.rect(future, 3.0, Style::fill(bar.colour).fill_opacity(0.06).edge(bar.colour, 1.5).dash("5 3"));
         return super::bins::two_lines(pen, future, bar.colour, [name, model.lang.translate(Text::PackingReserved)]);
     }
@@ -197,6 +197,6 @@ fn draw_piece(pen: &mut SvgBuilder, model: &Model, scale: Scale, bar: &Bar, piec
     let (area, colour) = if past.width >= future.width { (past, Colour::OnClass) } else { (future, Colour::Text) };
     if area.width >= 24.0 && area.height >= 11.0 {
         let kind = TextStyle::new(if area.height < 30.0 || area.width < 70.0 { 11.0 } else { 14.0 }, colour).bold();
-        inside(pen, area, kind, &[&model.world.task_name(bar.task)]);
+        centred_label(pen, area, kind, &[&model.world.task_name(bar.task)]);
     }
 }

@@ -2,7 +2,7 @@ use super::model::Model;
 use super::{PICTURE, schedule};
 use crate::frame::Frame;
 use crate::player::Player;
-use crate::subject::check::{self, DESK, Drawn};
+use crate::subject::check::{self, DESKTOP_SIZE, Drawn};
 use crate::text::Lang;
 use switchyard::builtin;
 use switchyard::clock::Time;
@@ -37,18 +37,22 @@ fn every_scenario_can_be_read() {
 #[test]
 fn blocks_are_the_running_tasks_in_the_bins_of_their_nodes() {
     let mut seen = 0;
-    check::moments(&mut check::player("packing-worst-fit"), 7, |frame| {
-        let (drawn, session, now) = (Drawn::of(frame, Lang::En, DESK), frame.session(), frame.view.now);
+    check::for_each_frame(&mut check::player("packing-worst-fit"), 7, |frame| {
+        let (drawn, session, now) = (Drawn::of(frame, Lang::En, DESKTOP_SIZE), frame.session(), frame.view.now);
         let is_running = |span: &&Span| span.started < frame.view.next && span.end.is_none_or(|end| end > now);
         let running: Vec<_> = session.spans().iter().filter(is_running).collect();
-        let blocks = drawn.keyed("task-");
+        let blocks = drawn.items_with_prefix("task-");
         assert_eq!(blocks.len(), running.len());
         let x = |span: &Span| blocks.iter().find(|(key, _)| *key == span.task.0.to_string()).unwrap().1.0;
         for (one, other) in running.iter().flat_map(|one| running.iter().map(move |other| (one, other))) {
             assert_eq!(x(one).total_cmp(&x(other)), one.node.cmp(&other.node));
         }
         assert!(drawn.texts.iter().any(|(text, ..)| *text == format!("Waiting: {}", frame.view.tally.waiting)));
-        assert!(drawn.keyed("misfit-").is_empty() || said(frame).ends_with("fits on no node.") || frame.view.over);
+        assert!(
+            drawn.items_with_prefix("misfit-").is_empty()
+                || said(frame).ends_with("fits on no node.")
+                || frame.view.over
+        );
         seen += blocks.len();
     });
     assert!(seen > 20, "{seen}");
@@ -62,7 +66,7 @@ fn reservations_are_the_starts_that_follow() {
         let frame = at(key, seconds);
         let session = frame.session();
         let bars = schedule::bars(&Model::new(&frame, &session, Lang::En));
-        let reserved: Vec<_> = bars.iter().filter(|bar| bar.reserved.is_some()).collect();
+        let reserved: Vec<_> = bars.iter().filter(|bar| bar.reserved_for.is_some()).collect();
         assert_eq!(reserved.len(), count, "{key}");
         for bar in reserved {
             let span = session.spans().iter().find(|span| span.task == bar.task).unwrap();
@@ -75,8 +79,8 @@ fn reservations_are_the_starts_that_follow() {
 #[test]
 fn gangs_that_wait_for_each_other_are_said_to_be_stuck() {
     let frame = at("gang-deadlock", 120.0);
-    let drawn = Drawn::of(&frame, Lang::En, DESK);
-    assert_eq!([drawn.keyed("held-0-").len(), drawn.keyed("held-1-").len()], [4, 4]);
+    let drawn = Drawn::of(&frame, Lang::En, DESKTOP_SIZE);
+    assert_eq!([drawn.items_with_prefix("held-0-").len(), drawn.items_with_prefix("held-1-").len()], [4, 4]);
     assert_eq!(drawn.texts_of("waits-0-1"), ["A waits for room that B holds"]);
     assert_eq!(drawn.texts_of("waits-1-0"), ["B waits for room that A holds"]);
     assert!(said(&frame).contains("A and B are stuck. They hold 8 of 8 processors"), "{}", said(&frame));
@@ -102,7 +106,7 @@ fn the_knob_changes_the_result() {
         let scenario = builtin::scenario(key).unwrap();
         let knob = (PICTURE.knob)(&scenario, Lang::En).unwrap();
         let result = |choice: &crate::subject::Choice| {
-            let mut player = Player::new(choice.applied(&scenario).unwrap()).unwrap();
+            let mut player = Player::new(choice.apply_to(&scenario).unwrap()).unwrap();
             player.seek(Time::NEVER);
             (PICTURE.caption)(&player.frame(), Lang::En)
         };

@@ -1,12 +1,12 @@
 //! The caption and the description. A caption is the first of several that applies, and says what is drawn.
 
 use super::bars;
-use super::model::{Model, SLACK, Topic, processors};
+use super::model::{EPSILON, Model, Topic, processors};
 use crate::frame::Frame;
-use crate::numbers::{length, percent, seconds, short};
+use crate::numbers::{format_duration, format_percent, format_seconds, format_trimmed};
 use crate::text::{Lang, Text, unfinished_sentence};
+use crate::wording::caption::StageCaption;
 use crate::wording::headline;
-use crate::wording::story::StageCaption;
 use switchyard::clock::{SECOND, Time};
 use switchyard::order::Sort as _;
 use switchyard::progress::Cause;
@@ -22,9 +22,9 @@ pub fn caption(frame: &Frame, lang: Lang) -> StageCaption {
     let session = frame.session();
     let model = Model::new(frame, &session, lang);
     let told = stuck(&model).or_else(|| frame.view.over.then(|| result(&model)));
-    told.or_else(|| holding(&model)).or_else(|| preemption(&model)).unwrap_or_else(|| {
+    told.or_else(|| holding_caption(&model)).or_else(|| preemption(&model)).unwrap_or_else(|| {
         let said = reservation(&model).or_else(|| shares(&model)).or_else(|| blocked_task(&model));
-        StageCaption { text: said.unwrap_or_else(|| placement(&model)), more: state(&model) }
+        StageCaption { text: said.unwrap_or_else(|| placement(&model)), detail: state(&model) }
     })
 }
 
@@ -32,37 +32,46 @@ pub fn describe(frame: &Frame, lang: Lang) -> Vec<String> {
     let session = frame.session();
     let model = Model::new(frame, &session, lang);
     let nodes = model.nodes.iter().take(12).map(|node| {
-        lang.fill(Text::PackingNode, &[&node.name, &short(model.free(node)[0], 1), &short(node.capacity[0], 1)])
+        lang.fill(
+            Text::PackingNode,
+            &[&node.name, &format_trimmed(model.free(node)[0], 1), &format_trimmed(node.capacity[0], 1)],
+        )
     });
     let bars = bars::of(&model);
     let rows = bars.rows.iter().take(12).map(|row| lang.fill(Text::PackingRow, &[bars.title, &row.name, &row.value]));
-    let waits =
-        blocked_task(&model).into_iter().chain(reservation(&model)).chain(holding(&model).map(|story| story.text));
+    let waits = blocked_task(&model)
+        .into_iter()
+        .chain(reservation(&model))
+        .chain(holding_caption(&model).map(|story| story.text));
     [state(&model)].into_iter().chain(nodes).chain(waits).chain(rows).collect()
 }
 
 /// A name that leaves room for its sentence.
-fn shortened(name: &str) -> String {
+fn truncate_name(name: &str) -> String {
     Font::plain(10.0).cut(name, 90.0)
 }
 
 fn time_text(at: Time) -> String {
-    if at.0 < 60 * SECOND { length(at.since(Time::ZERO)) } else { format!("{} s", short(at.as_secs_f64(), 1)) }
+    if at.0 < 60 * SECOND {
+        format_duration(at.since(Time::ZERO))
+    } else {
+        format!("{} s", format_trimmed(at.as_secs_f64(), 1))
+    }
 }
 
 fn state(model: &Model) -> String {
     let free = model.nodes.iter().map(|node| model.free(node)[0]).sum();
     let waiting = model.frame.view.central.length.to_string();
-    model.lang.fill(Text::PackingState, &[&short(free, 1), &short(model.capacity(0), 1), &waiting])
+    model.lang.fill(Text::PackingState, &[&format_trimmed(free, 1), &format_trimmed(model.capacity(0), 1), &waiting])
 }
 
 fn holding_gangs<'a>(model: &'a Model) -> impl Iterator<Item = &'a GangView> {
     model.gangs.iter().filter(|gang| !gang.holds().is_empty())
 }
 
-fn holds(model: &Model, gang: &GangView) -> String {
+fn describe_holds(model: &Model, gang: &GangView) -> String {
     let [held, members] = [gang.holds().len(), gang.members()].map(|count| count.to_string());
-    model.lang.fill(Text::PackingHolding, &[&shortened(&model.job_name(gang.job())), &held, &members])
+    model.lang.fill(Text::PackingHolding, &[&truncate_name(&model.job_name(gang.job())), &held, &members])
 }
 
 /// The core's search for what is stuck goes over all tasks, so it is asked only when nothing more may happen.
@@ -72,19 +81,19 @@ fn stuck(model: &Model) -> Option<StageCaption> {
     let unfinished = is_still.then(|| model.world.progress().unfinished)?.filter(|it| it.stuck > 0)?;
     if unfinished.cause != Cause::GangDeadlock {
         let said = lang.fill(Text::PackingStuck, &[&unfinished.stuck.to_string()]);
-        return view.over.then(|| StageCaption { text: said, more: unfinished_sentence(lang, &unfinished) });
+        return view.over.then(|| StageCaption { text: said, detail: unfinished_sentence(lang, &unfinished) });
     }
     let mut jobs: Vec<_> = holding_gangs(model).map(GangView::job).collect();
     jobs.order_by(Ord::cmp);
-    let names: Vec<_> = jobs.iter().take(2).map(|job| shortened(&model.job_name(*job))).collect();
+    let names: Vec<_> = jobs.iter().take(2).map(|job| truncate_name(&model.job_name(*job))).collect();
     let names =
         if jobs.len() > 2 { lang.fill(Text::PackingJobs, &[&jobs.len().to_string()]) } else { lang.list(&names) };
     let held = holding_gangs(model).map(|gang| gang.holds().len() as f64 * gang.demand()[0]).sum();
-    let values = [time_text(unfinished.since), names, short(held, 1), short(model.capacity(0), 1)];
-    let more: Vec<_> = holding_gangs(model).take(3).map(|gang| holds(model, gang)).collect();
+    let values = [time_text(unfinished.since), names, format_trimmed(held, 1), format_trimmed(model.capacity(0), 1)];
+    let more: Vec<_> = holding_gangs(model).take(3).map(|gang| describe_holds(model, gang)).collect();
     Some(StageCaption {
         text: lang.fill(Text::PackingDeadlock, &values.each_ref().map(String::as_str)),
-        more: more.join(" "),
+        detail: more.join(" "),
     })
 }
 
@@ -93,22 +102,24 @@ fn result(model: &Model) -> StageCaption {
     let Some(batch) = &view.metrics.batch else { return result_of_tasks(model) };
     let [done, jobs] = [batch.done as usize, batch.jobs.len()].map(|count| count.to_string());
     if model.topic == Topic::Teams {
-        let starved = seconds(batch.queues.iter().map(|queue| queue.starved).fold(0.0, f64::max));
-        let more = lang.fill(Text::PackingWasted, &[&batch.preempted.to_string(), &seconds(batch.wasted)]);
-        return StageCaption { text: lang.fill(Text::PackingResultTeams, &[&done, &jobs, &starved]), more };
+        let starved = format_seconds(batch.queues.iter().map(|queue| queue.starved).fold(0.0, f64::max));
+        let detail = lang.fill(Text::PackingWasted, &[&batch.preempted.to_string(), &format_seconds(batch.wasted)]);
+        return StageCaption { text: lang.fill(Text::PackingResultTeams, &[&done, &jobs, &starved]), detail };
     }
     let longest = batch.jobs.iter().reduce(|longest, job| if job.wait > longest.wait { job } else { longest });
-    let (name, wait) =
-        longest.map_or_else(Default::default, |job| (shortened(&model.named(&job.name)), seconds(job.wait)));
-    StageCaption { text: lang.fill(Text::PackingResultJobs, &[&done, &jobs, &name, &wait]), more: state(model) }
+    let (name, wait) = longest.map_or_else(Default::default, |job| {
+        (truncate_name(&model.translate_name(&job.name)), format_seconds(job.wait))
+    });
+    StageCaption { text: lang.fill(Text::PackingResultJobs, &[&done, &jobs, &name, &wait]), detail: state(model) }
 }
 
 fn result_of_tasks(model: &Model) -> StageCaption {
     let (lang, view) = (model.lang, &model.frame.view);
-    let (all, busy) = (&view.metrics.all, percent(view.metrics.utilisation));
+    let (all, busy) = (&view.metrics.all, format_percent(view.metrics.utilisation));
     let classes = || view.classes.iter().filter(|class| class.metrics.tasks > 0).take(5);
     let listed = |text, value: fn(&Summary) -> String| {
-        let each: Vec<_> = classes().map(|it| format!("{} {}", model.named(&it.name), value(&it.metrics))).collect();
+        let each: Vec<_> =
+            classes().map(|it| format!("{} {}", model.translate_name(&it.name), value(&it.metrics))).collect();
         lang.fill(text, &[&each.join(lang.translate(Text::ListComma))])
     };
     let mut more = Vec::new();
@@ -116,20 +127,22 @@ fn result_of_tasks(model: &Model) -> StageCaption {
         more.extend(
             (model.topic == Topic::Tenants).then(|| listed(Text::PackingResultCounts, |it| it.tasks.to_string())),
         );
-        more.push(listed(Text::PackingResultWaits, |class| seconds(class.wait.mean)));
+        more.push(listed(Text::PackingResultWaits, |class| format_seconds(class.wait.mean)));
     }
     if model.session.scenario().nodes.iter().any(|node| node.price.is_some()) {
-        more.push(lang.fill(Text::PackingResultCost, &[&short(view.metrics.cost_used, 3)]));
+        more.push(lang.fill(Text::PackingResultCost, &[&format_trimmed(view.metrics.cost_used, 3)]));
     }
     more.extend((view.central.length > 0).then(|| state(model)));
-    let said = lang.fill(Text::PackingResult, &[&all.tasks.to_string(), &seconds(all.wait.mean), &busy]);
-    StageCaption { text: said, more: more.join(" ") }
+    let said = lang.fill(Text::PackingResult, &[&all.tasks.to_string(), &format_seconds(all.wait.mean), &busy]);
+    StageCaption { text: said, detail: more.join(" ") }
 }
 
-fn holding(model: &Model) -> Option<StageCaption> {
-    let said: Vec<_> = holding_gangs(model).take(2).map(|gang| holds(model, gang)).collect();
-    (!said.is_empty())
-        .then(|| StageCaption { text: said.join(" "), more: model.lang.translate(Text::PackingHoldingWhy).to_owned() })
+fn holding_caption(model: &Model) -> Option<StageCaption> {
+    let said: Vec<_> = holding_gangs(model).take(2).map(|gang| describe_holds(model, gang)).collect();
+    (!said.is_empty()).then(|| StageCaption {
+        text: said.join(" "),
+        detail: model.lang.translate(Text::PackingHoldingWhy).to_owned(),
+    })
 }
 
 fn preemption(model: &Model) -> Option<StageCaption> {
@@ -138,25 +151,23 @@ fn preemption(model: &Model) -> Option<StageCaption> {
         EventKind::Resilience(incident) if matches!(**incident, Incident::Batch(JobEvent::ShareReclaimed { .. })) => {
             Some(headline(frame, lang, event))
         }
-        EventKind::TaskPreempted { task, node, .. } if model.topic == Topic::Tenants => {
-            Some(lang.fill(
-                Text::PackingTakenBack,
-                &[&shortened(&frame.task_name(*task)), &shortened(&frame.node_name(*node))],
-            ))
-        }
+        EventKind::TaskPreempted { task, node, .. } if model.topic == Topic::Tenants => Some(lang.fill(
+            Text::PackingTakenBack,
+            &[&truncate_name(&frame.task_name(*task)), &truncate_name(&frame.node_name(*node))],
+        )),
         _ => None,
     };
     let recent = trace.until(frame.view.next).rev().take(LOOK_BACK);
     let said = recent.take_while(|event| frame.view.now.since(event.at).0 <= CAPTION_MICROS).find_map(told)?;
     Some(StageCaption {
         text: said,
-        more: lang.fill(Text::PackingPreempted, &[&frame.view.tally.preempted.to_string()]),
+        detail: lang.fill(Text::PackingPreempted, &[&frame.view.tally.preempted.to_string()]),
     })
 }
 
 fn reservation(model: &Model) -> Option<String> {
     let (lang, first) = (model.lang, model.reservations().into_iter().next()?);
-    let (name, start) = (shortened(&first.name), time_text(first.start));
+    let (name, start) = (truncate_name(&first.name), time_text(first.start));
     let is_late = |task: &TaskView| task.work.saturating_sub(task.remaining) > task.predicted;
     if first.start <= model.frame.view.now && model.running().any(|(_, task)| is_late(task)) {
         return Some(lang.fill(Text::PackingOverdue, &[&name]));
@@ -169,18 +180,19 @@ fn reservation(model: &Model) -> Option<String> {
                 .job_task(task.id)
                 .map(|task| task.place()[0])
                 .map_or_else(|| task.name.clone(), |job| model.job_name(job));
-            lang.fill(Text::PackingBackfilled, &[&shortened(&passer), &name, &start])
+            lang.fill(Text::PackingBackfilled, &[&truncate_name(&passer), &name, &start])
         }
         None => lang.fill(Text::PackingReservation, &[&name, &processors(lang, first.processors), &start]),
     })
 }
 
 fn shares(model: &Model) -> Option<String> {
-    if !model.is_shared() || model.frame.view.tally.running == 0 {
+    if !model.is_multi_tenant() || model.frame.view.tally.running == 0 {
         return None;
     }
     let (lang, rows) = (model.lang, bars::of(model).rows);
-    let each = rows.iter().take(4).map(|row| format!("{} {}", shortened(row.name.trim_start_matches("› ")), row.value));
+    let each =
+        rows.iter().take(4).map(|row| format!("{} {}", truncate_name(row.name.trim_start_matches("› ")), row.value));
     let text = if model.has_memory { Text::PackingDominantNow } else { Text::PackingSharesNow };
     guarantee(model)
         .or_else(|| Some(lang.fill(text, &[&each.collect::<Vec<_>>().join(lang.translate(Text::ListComma))])))
@@ -192,32 +204,39 @@ fn guarantee(model: &Model) -> Option<String> {
         (&model.frame.view.metrics.batch.as_ref()?.queues, &model.session.scenario().batch.as_ref()?.jobs);
     let waits =
         |queue: &BatchQueueView| model.gangs.iter().any(|it| specs[it.job()].queue.as_ref() == Some(&queue.name));
-    let starving = queues.iter().find(|queue| queue.share + SLACK < queue.guaranteed && waits(queue));
+    let starving = queues.iter().find(|queue| queue.share + EPSILON < queue.guaranteed && waits(queue));
     let borrowing =
-        queues.iter().filter(|queue| queue.share > queue.guaranteed + SLACK).max_by_key(|queue| queue.depth);
+        queues.iter().filter(|queue| queue.share > queue.guaranteed + EPSILON).max_by_key(|queue| queue.depth);
     let (text, queue) =
         starving.map(|it| (Text::PackingStarves, it)).or(borrowing.map(|it| (Text::PackingBorrows, it)))?;
-    Some(
-        model
-            .lang
-            .fill(text, &[&shortened(&model.named(&queue.name)), &percent(queue.share), &percent(queue.guaranteed)]),
-    )
+    Some(model.lang.fill(
+        text,
+        &[
+            &truncate_name(&model.translate_name(&queue.name)),
+            &format_percent(queue.share),
+            &format_percent(queue.guaranteed),
+        ],
+    ))
 }
 
 fn blocked_task(model: &Model) -> Option<String> {
     let (lang, task) = (model.lang, model.blocked_task()?);
     let mut needs = processors(lang, task.demand[0]);
     if task.demand[1] > 0.0 {
-        needs = lang.fill(Text::PackingAmountBoth, &[&needs, &short(task.demand[1], 1)]);
+        needs = lang.fill(Text::PackingAmountBoth, &[&needs, &format_trimmed(task.demand[1], 1)]);
     }
-    Some(lang.fill(Text::PackingFitsNowhere, &[&shortened(&task.name), &needs]))
+    Some(lang.fill(Text::PackingFitsNowhere, &[&truncate_name(&task.name), &needs]))
 }
 
 fn placement(model: &Model) -> String {
     let Some((node, task)) = model.running().max_by_key(|(_, task)| (task.since, task.id)) else {
-        return model.lang.fill(Text::PackingIdle, &[&short(model.capacity(0), 1)]);
+        return model.lang.fill(Text::PackingIdle, &[&format_trimmed(model.capacity(0), 1)]);
     };
-    let values =
-        [shortened(&task.name), shortened(&node.name), short(model.free(node)[0], 1), short(node.capacity[0], 1)];
+    let values = [
+        truncate_name(&task.name),
+        truncate_name(&node.name),
+        format_trimmed(model.free(node)[0], 1),
+        format_trimmed(node.capacity[0], 1),
+    ];
     model.lang.fill(Text::PackingPlaced, &values.each_ref().map(String::as_str))
 }

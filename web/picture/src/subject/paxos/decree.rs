@@ -52,7 +52,7 @@ pub struct Attempt {
 
 /// An event that belongs to a ballot.
 #[derive(Clone, Copy)]
-pub struct Link {
+pub struct BallotEvent {
     seq: Seq,
     /// The place in [`Decree::attempts`].
     pub attempt: usize,
@@ -77,22 +77,22 @@ pub enum LastEvent {
 pub struct Decree {
     /// In the order in which they were started.
     pub attempts: Vec<Attempt>,
-    pub news: Option<LastEvent>,
+    pub last_event: Option<LastEvent>,
     pub majority: usize,
     /// True when earlier ballots of the latest decree may be beyond [`LOOK_BACK`].
-    pub is_cut: bool,
+    pub is_truncated: bool,
     latest: usize,
     /// For each node the first decree whose value it does not know.
-    open: [usize; REPLICAS_MAX],
+    first_unlearned: [usize; REPLICAS_MAX],
     /// Ascending by event.
-    links: Vec<Link>,
+    ballot_events: Vec<BallotEvent>,
 }
 
 impl Decree {
     pub fn of(frame: &Frame) -> Self {
         let (trace, mut choices) = (frame.trace(), 0);
         let is_near = |event: &&Event| {
-            choices += usize::from(matches!(why(event), Some(Why::Chosen { .. })));
+            choices += usize::from(matches!(paxos_reason(event), Some(Why::Chosen { .. })));
             choices < CHOICES
         };
         let count = trace.until(frame.view.next).rev().take(LOOK_BACK).take_while(is_near).count();
@@ -100,11 +100,11 @@ impl Decree {
         let mut wanted = None;
         for event in trace.since(Seq(frame.view.next.0 - count as u64)).take(count) {
             decree.read(event, wanted.take());
-            if let Some(Why::WantsLock { decree, .. }) = why(event) {
+            if let Some(Why::WantsLock { decree, .. }) = paxos_reason(event) {
                 wanted = Some(decree);
             }
         }
-        decree.is_cut = count == LOOK_BACK && decree.latest == 0;
+        decree.is_truncated = count == LOOK_BACK && decree.latest == 0;
         decree
     }
 
@@ -125,12 +125,12 @@ impl Decree {
     }
 
     pub fn is_known_to(&self, node: ReplicaId) -> bool {
-        self.open[node.index()] > self.latest
+        self.first_unlearned[node.index()] > self.latest
     }
 
     /// The ballot that an event belongs to.
-    pub fn link(&self, seq: Seq) -> Option<Link> {
-        self.links.binary_search_by_key(&seq, |link| link.seq).ok().map(|place| self.links[place])
+    pub fn ballot_event(&self, seq: Seq) -> Option<BallotEvent> {
+        self.ballot_events.binary_search_by_key(&seq, |link| link.seq).ok().map(|place| self.ballot_events[place])
     }
 
     pub fn value_of(&self, ballot: Ballot) -> Value {
@@ -141,7 +141,9 @@ impl Decree {
     /// The ballots that an acceptor has promised and accepted: its own word, unless it is in another decree.
     pub fn state(&self, node: &ControlView) -> [Option<Ballot>; 2] {
         [0, 1].map(|phase| match &node.details {
-            Some(details) if self.open[node.id.index()] == self.latest => parsed(&details.durable.get(phase)?.1),
+            Some(details) if self.first_unlearned[node.id.index()] == self.latest => {
+                parse_ballot(&details.durable.get(phase)?.1)
+            }
             _ => self.highest(node.id, phase, self.latest),
         })
     }
@@ -160,26 +162,26 @@ impl Decree {
                 self.on_sent(event, node, name.name())
             }
             (EventKind::MessageDelivered { message, what: MessageKind::Protocol(name) }, Some(node)) => {
-                let link = self.link(*message);
+                let link = self.ballot_event(*message);
                 if let Some(link) = link.filter(|_| name.name() == "Chosen") {
                     self.learn(node, self.attempts[link.attempt].decree + 1);
                 }
                 link
             }
             (EventKind::ReplicaCrashed { .. } | EventKind::NetworkCut { .. } | EventKind::NetworkHealed, _) => {
-                self.news = Some(LastEvent::Fault(event.seq));
+                self.last_event = Some(LastEvent::Fault(event.seq));
                 None
             }
             _ => None,
         };
-        self.links.extend(link.map(|link| Link { seq: event.seq, ..link }));
+        self.ballot_events.extend(link.map(|link| BallotEvent { seq: event.seq, ..link }));
     }
 
-    fn on_reason(&mut self, event: &Event, node: ReplicaId, wanted: Option<Index>) -> Option<Link> {
-        let cause = event.cause.and_then(|cause| self.link(cause));
-        match why(event)? {
+    fn on_reason(&mut self, event: &Event, node: ReplicaId, wanted: Option<Index>) -> Option<BallotEvent> {
+        let cause = event.cause.and_then(|cause| self.ballot_event(cause));
+        match paxos_reason(event)? {
             Why::Prepared { ballot } => return Some(self.start(event, node, ballot, wanted)),
-            Why::Learned { from, .. } => self.learn(node, self.open[from.index()]),
+            Why::Learned { from, .. } => self.learn(node, self.first_unlearned[from.index()]),
             Why::Promised { .. } => self.agree(cause?.attempt, 0, node, event.at),
             Why::Adopted { ballot } => {
                 let value = self.value_of(ballot);
@@ -194,9 +196,9 @@ impl Decree {
                 attempt.refused[phase] = attempt.refused[phase].with(node);
                 attempt.outbid_by.get_or_insert(promised);
                 if attempt.decree == self.latest && !is_fresh {
-                    self.news = Some(LastEvent::Refused(link.attempt, node, promised));
+                    self.last_event = Some(LastEvent::Refused(link.attempt, node, promised));
                 }
-                return Some(Link { reports: Some(promised), ..link });
+                return Some(BallotEvent { reports: Some(promised), ..link });
             }
             Why::Chosen { acceptors, .. } => {
                 let place = cause?.attempt;
@@ -209,11 +211,11 @@ impl Decree {
         cause
     }
 
-    fn start(&mut self, event: &Event, proposer: ReplicaId, ballot: Ballot, index: Option<Index>) -> Link {
+    fn start(&mut self, event: &Event, proposer: ReplicaId, ballot: Ballot, index: Option<Index>) -> BallotEvent {
         // A restart may have forgotten values, so the place in the log counts where it is known.
         let same = index.and_then(|_| self.attempts.iter().rfind(|attempt| attempt.index == index));
-        let decree = same.map_or(self.open[proposer.index()], |attempt| attempt.decree);
-        self.open[proposer.index()] = decree;
+        let decree = same.map_or(self.first_unlearned[proposer.index()], |attempt| attempt.decree);
+        self.first_unlearned[proposer.index()] = decree;
         let (empty, place) = ([ReplicaSet::EMPTY; 2], self.attempts.len());
         self.attempts.push(Attempt {
             seq: event.seq,
@@ -232,13 +234,13 @@ impl Decree {
             index,
         });
         if decree >= self.latest {
-            (self.latest, self.news) = (decree, Some(LastEvent::Prepared(place)));
+            (self.latest, self.last_event) = (decree, Some(LastEvent::Prepared(place)));
         }
-        Link { seq: event.seq, attempt: place, phase: 0, reports: None }
+        BallotEvent { seq: event.seq, attempt: place, phase: 0, reports: None }
     }
 
-    fn on_sent(&mut self, event: &Event, node: ReplicaId, name: &str) -> Option<Link> {
-        let cause = event.cause.and_then(|cause| self.link(cause));
+    fn on_sent(&mut self, event: &Event, node: ReplicaId, name: &str) -> Option<BallotEvent> {
+        let cause = event.cause.and_then(|cause| self.ballot_event(cause));
         // A repetition has no cause, and that of Chosen may be the next ballot already.
         let own = |is: fn(&Attempt) -> bool| self.attempts.iter().rposition(|it| it.proposer == node && is(it));
         let place = match name {
@@ -258,7 +260,7 @@ impl Decree {
             "Values" => self.attempts[place].is_late = true,
             _ => {}
         }
-        Some(Link { seq: event.seq, attempt: place, phase: usize::from(name == "Accept"), reports })
+        Some(BallotEvent { seq: event.seq, attempt: place, phase: usize::from(name == "Accept"), reports })
     }
 
     /// Phase 2 begins, and the proposer's own acceptor answers without a message.
@@ -266,7 +268,7 @@ impl Decree {
         let Attempt { proposer, phase: 0, refused, decree, .. } = self.attempts[place] else { return };
         self.attempts[place].phase = 1;
         if decree == self.latest {
-            self.news = Some(LastEvent::Proposed(place));
+            self.last_event = Some(LastEvent::Proposed(place));
         }
         if !refused[1].contains(proposer) {
             self.agree(place, 1, proposer, at);
@@ -279,26 +281,26 @@ impl Decree {
         if attempt.agreed[1].len() >= self.majority && attempt.chosen_at.is_none() {
             attempt.chosen_at = Some(at);
             if attempt.decree == self.latest {
-                self.news = Some(LastEvent::Chosen(place));
+                self.last_event = Some(LastEvent::Chosen(place));
             }
         }
     }
 
     fn learn(&mut self, node: ReplicaId, open: usize) {
         if !self.is_known_to(node) && open > self.latest {
-            self.news = Some(LastEvent::Learned(node));
+            self.last_event = Some(LastEvent::Learned(node));
         }
-        self.open[node.index()] = self.open[node.index()].max(open);
+        self.first_unlearned[node.index()] = self.first_unlearned[node.index()].max(open);
     }
 }
 
-fn why(event: &Event) -> Option<Why> {
+fn paxos_reason(event: &Event) -> Option<Why> {
     let EventKind::Protocol { note } = &event.kind else { return None };
     if let AnyNote::Paxos(why) = **note { Some(why) } else { None }
 }
 
 /// A ballot as a node's details write it.
-fn parsed(datum: &Datum) -> Option<Ballot> {
+fn parse_ballot(datum: &Datum) -> Option<Ballot> {
     let Datum::Text(text) = datum else { return None };
     let (round, owner) = text.split_once('.')?;
     Some(Ballot::new(round.parse().ok()?, ReplicaId(owner.parse::<u8>().ok()?.checked_sub(1)?)))

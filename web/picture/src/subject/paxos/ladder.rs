@@ -3,7 +3,7 @@
 use super::decree::{Attempt, Decree};
 use super::nodes::{FIELDS, colour};
 use super::words;
-use crate::parts::{GAP, card, heading, inside, label, not_yet, small, width};
+use crate::parts::{GAP, card, centred_label, heading, label, pending_style, small, width};
 use crate::subject::canvas::{button, item};
 use crate::subject::{Canvas, ClickAction};
 use crate::text::Text;
@@ -14,14 +14,14 @@ const BADGE: f64 = 58.0;
 const RUNGS_MAX: usize = 8;
 
 /// Both in one card.
-pub fn with_verdict(pen: &mut SvgBuilder, canvas: &Canvas, decree: &Decree, area: Area) {
+pub fn draw_with_verdict(pen: &mut SvgBuilder, canvas: &Canvas, decree: &Decree, area: Area) {
     let (top, rest) = card(pen, area).split_top(if area.height > 400.0 { 76.0 } else { 48.0 }, GAP);
     verdict(pen, canvas, decree, top);
     rungs(pen, canvas, decree, rest);
 }
 
 /// The ladder in a card of its own.
-pub fn alone(pen: &mut SvgBuilder, canvas: &Canvas, decree: &Decree, area: Area) {
+pub fn draw_alone(pen: &mut SvgBuilder, canvas: &Canvas, decree: &Decree, area: Area) {
     card(pen, area);
     rungs(pen, canvas, decree, area.inset(GAP, 5.0));
 }
@@ -30,15 +30,23 @@ pub fn verdict(pen: &mut SvgBuilder, canvas: &Canvas, decree: &Decree, area: Are
     let (colour, [text, note]) = words::verdict(canvas.frame, canvas.lang, decree);
     let own = Area { x: 0.0, y: 0.0, ..area };
     item(pen, "verdict", (area.x, area.y), |pen| {
-        let look =
-            if colour == Colour::Text { not_yet() } else { Style::fill(colour).fill_opacity(0.12).edge(colour, 1.5) };
+        let look = if colour == Colour::Text {
+            pending_style()
+        } else {
+            Style::fill(colour).fill_opacity(0.12).edge(colour, 1.5)
+        };
         pen.rect(own.inset(1.0, 1.0), 8.0, look);
         let has_note = own.height > 40.0;
         let (top, below) =
             own.inset(0.0, 0.1 * own.height).split_top(if has_note { 0.48 } else { 0.8 } * own.height, 0.0);
         let fitting = 12.0 * (own.width - 16.0) / width(small().bold(), &text);
-        inside(pen, top, TextStyle::new((0.62 * top.height).min(fitting).max(12.0).floor(), colour).bold(), &[&text]);
-        inside(pen, below, small(), &[&note]);
+        centred_label(
+            pen,
+            top,
+            TextStyle::new((0.62 * top.height).min(fitting).max(12.0).floor(), colour).bold(),
+            &[&text],
+        );
+        centred_label(pen, below, small(), &[&note]);
     });
 }
 
@@ -51,7 +59,7 @@ fn rungs(pen: &mut SvgBuilder, canvas: &Canvas, decree: &Decree, area: Area) {
         pen.text(group.middle().0, area.y + 12.0, heading().middle(), canvas.translate(text));
         for (place, node) in nodes.iter().enumerate() {
             let room = Area { y: area.y + 16.0, height: 14.0, ..group.cell(place, [nodes.len(), 1], 0.0) };
-            inside(pen, room, TextStyle::new(11.0, Colour::Soft), &[&node.name, &(place + 1).to_string()]);
+            centred_label(pen, room, TextStyle::new(11.0, Colour::Soft), &[&node.name, &(place + 1).to_string()]);
         }
     }
     let mut rest = area.split_top(32.0, 0.0).1;
@@ -85,7 +93,7 @@ fn rung(pen: &mut SvgBuilder, canvas: &Canvas, decree: &Decree, attempt: &Attemp
     pen.rect(row.inset(0.0, 2.0), 6.0, Style::fill(Colour::Good).fill_opacity(if is_chosen { 0.12 } else { 0.0 }));
     let badge = Area::new(2.0, row.height / 2.0 - 15.0, BADGE - 10.0, 30.0);
     pen.rect(badge, 15.0, Style::fill(colour));
-    inside(pen, badge, TextStyle::new(14.0, Colour::OnTerm).bold(), &[&attempt.ballot.to_string()]);
+    centred_label(pen, badge, TextStyle::new(14.0, Colour::OnTerm).bold(), &[&attempt.ballot.to_string()]);
     let marks = Area::new(BADGE, row.height / 2.0 - 19.0, row.width - BADGE, 22.0);
     for phase in 0..2 {
         for (place, node) in nodes.iter().enumerate() {
@@ -102,11 +110,11 @@ fn rung(pen: &mut SvgBuilder, canvas: &Canvas, decree: &Decree, attempt: &Attemp
                 let cross = through(&[(-0.6, -0.6), (0.6, 0.6), (0.0, 0.0), (0.6, -0.6), (-0.6, 0.6)]);
                 pen.polyline(&cross, Style::line(Colour::Bad, 2.0));
             } else {
-                pen.circle(x, y, radius, not_yet().dash("2 2"));
+                pen.circle(x, y, radius, pending_style().dash("2 2"));
             }
         }
     }
     let kind = if is_chosen { TextStyle::new(12.0, Colour::Good).bold() } else { small() };
-    let fate = words::fate(canvas.frame, canvas.lang, decree, attempt);
+    let fate = words::outcome_text(canvas.frame, canvas.lang, decree, attempt);
     label(pen, (BADGE + 4.0, marks.bottom() + 13.0), kind, marks.width - 4.0, &fate);
 }

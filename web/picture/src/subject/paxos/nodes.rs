@@ -2,8 +2,8 @@
 
 use super::decree::{Attempt, Decree};
 use super::words;
-use crate::numbers::length;
-use crate::parts::{heading, inside, label, name, not_yet, small, width};
+use crate::numbers::format_duration;
+use crate::parts::{centred_label, heading, label, name, pending_style, small, width};
 use crate::subject::canvas::{button, item};
 use crate::subject::{Canvas, ClickAction};
 use crate::text::Text;
@@ -57,8 +57,8 @@ pub fn acceptor(pen: &mut SvgBuilder, canvas: &Canvas, decree: &Decree, node: &C
                 );
             }
             let Some(ballot) = ballot else {
-                pen.rect(field, 5.0, not_yet());
-                inside(pen, field, small(), &[canvas.translate(Text::PaxosNothing), "–"]);
+                pen.rect(field, 5.0, pending_style());
+                centred_label(pen, field, small(), &[canvas.translate(Text::PaxosNothing), "–"]);
                 continue;
             };
             pen.rect(field, 5.0, Style::fill(colour(ballot.owner())).opacity(if is_down { 0.6 } else { 1.0 }));
@@ -67,7 +67,7 @@ pub fn acceptor(pen: &mut SvgBuilder, canvas: &Canvas, decree: &Decree, node: &C
                 if phase == 0 { short.clone() } else { words::proposal(canvas.frame, canvas.lang, decree, ballot) };
             let bare = long.replace(['“', '”'], "");
             let size = (0.5 * field.height).min(field.width / 5.8).clamp(11.0, 20.0).floor();
-            inside(pen, field, TextStyle::new(size, Colour::OnTerm).bold(), &[&long, &bare, &short]);
+            centred_label(pen, field, TextStyle::new(size, Colour::OnTerm).bold(), &[&long, &bare, &short]);
         }
     };
     button(pen, ClickAction::Replica(node.id), &canvas.fill(Text::PaxosAcceptor, &[&node.name]), |pen| {
@@ -79,11 +79,11 @@ pub fn acceptor(pen: &mut SvgBuilder, canvas: &Canvas, decree: &Decree, node: &C
 fn title(pen: &mut SvgBuilder, canvas: &Canvas, decree: &Decree, node: &ControlView, card: Area) {
     let kind = TextStyle::new(13.0, Colour::Text).bold();
     if is_flat(card) {
-        return inside(pen, Area { width: 32.0, ..card }, kind, &[&node.name]);
+        return centred_label(pen, Area { width: 32.0, ..card }, kind, &[&node.name]);
     }
     let top = Area { height: fields(card)[0].y, ..card };
     if card.width <= 150.0 {
-        return inside(pen, top, kind, &[&node.name]);
+        return centred_label(pen, top, kind, &[&node.name]);
     }
     let y = top.middle().1 + 5.5;
     label(pen, (12.0, y), name(), 40.0, &node.name);
@@ -110,10 +110,10 @@ pub fn disc(room: Area) -> ((f64, f64), f64) {
 pub fn proposer(pen: &mut SvgBuilder, canvas: &Canvas, decree: &Decree, attempt: Option<&Attempt>, room: Area) {
     let ((x, y), radius) = disc(room);
     let Some((attempt, node)) = attempt.and_then(|it| Some((it, canvas.frame.replica(it.proposer)?))) else {
-        pen.circle(x, y, radius, not_yet());
+        pen.circle(x, y, radius, pending_style());
         let lines =
             [(heading(), canvas.translate(Text::PaxosProposer)), (small(), canvas.translate(Text::PaxosNoProposer))];
-        return around(pen, room, &lines[..1], &lines[1..]);
+        return draw_disc_labels(pen, room, &lines[..1], &lines[1..]);
     };
     let (colour, ballot) = (colour(node.id), attempt.ballot.to_string());
     let strength = if node.health == Health::Crashed { 0.45 } else { 1.0 };
@@ -126,7 +126,7 @@ pub fn proposer(pen: &mut SvgBuilder, canvas: &Canvas, decree: &Decree, attempt:
     pen.circle(x, y, radius - 1.0, Style::fill(colour).opacity(strength));
     let size = (0.62 * radius).min(radius * 1.7 * 12.0 / width(small().bold(), &ballot)).max(11.0).floor();
     let lower = if radius > 36.0 { 0.2 * radius } else { 0.0 };
-    inside(
+    centred_label(
         pen,
         Area::around((x, y + lower), 2.0 * radius + 4.0, 40.0),
         TextStyle::new(size, Colour::OnTerm).bold(),
@@ -154,7 +154,7 @@ pub fn proposer(pen: &mut SvgBuilder, canvas: &Canvas, decree: &Decree, attempt:
     let above =
         [(TextStyle::new(size, Colour::Text).bold(), title.as_str()), (TextStyle::new(size, colour).bold(), &wish)];
     let phase = if radius < 20.0 { phase.split([':', '：']).next().unwrap_or_default() } else { &phase };
-    around(
+    draw_disc_labels(
         pen,
         room,
         &above,
@@ -179,7 +179,7 @@ fn progress(canvas: &Canvas, decree: &Decree, attempt: &Attempt, node: &ControlV
     let retry = node.election.map(|timer| {
         let mut left = timer.due.since(canvas.frame.view.now);
         left.0 = left.0.div_ceil(1_000) * 1_000;
-        canvas.fill(Text::PaxosRetries, &[&length(left)])
+        canvas.fill(Text::PaxosRetries, &[&format_duration(left)])
     });
     [
         canvas.translate([Text::PaxosPhase1, Text::PaxosPhase2][attempt.phase]).to_owned(),
@@ -189,7 +189,7 @@ fn progress(canvas: &Canvas, decree: &Decree, attempt: &Attempt, node: &ControlV
 }
 
 /// Lines above and below the disc, as many as fit; or, in a low room, three beside it.
-fn around(pen: &mut SvgBuilder, room: Area, above: &[(TextStyle, &str)], below: &[(TextStyle, &str)]) {
+fn draw_disc_labels(pen: &mut SvgBuilder, room: Area, above: &[(TextStyle, &str)], below: &[(TextStyle, &str)]) {
     let ((x, y), radius) = disc(room);
     if room.height <= 60.0 {
         for (row, (kind, text)) in above.iter().chain(below).take(3).enumerate() {

@@ -3,7 +3,7 @@
 use super::decree::{Attempt, Decree};
 use super::nodes::{self, colour};
 use super::words;
-use crate::parts::{heading, inside, label, small, width};
+use crate::parts::{centred_label, heading, label, small, width};
 use crate::subject::Canvas;
 use crate::text::Text;
 use switchyard::ids::ReplicaId;
@@ -17,7 +17,7 @@ const MESSAGES_MAX: usize = 40;
 type Point = (f64, f64);
 
 /// The place of a proposer.
-struct Seat {
+struct ProposerLayout {
     area: Area,
     /// Where its messages start and end.
     port: Point,
@@ -39,8 +39,10 @@ pub fn draw(pen: &mut SvgBuilder, canvas: &Canvas, decree: &Decree, area: Area) 
         nodes::acceptor(pen, canvas, decree, node, card);
     }
     let (mut taken, mut labels) = (Vec::new(), Vec::new());
-    for message in canvas.frame.view.messages.iter().filter(|it| decree.link(it.id).is_some()).take(MESSAGES_MAX) {
-        labels.extend(way(pen, canvas, decree, message, (&proposers, &seats)));
+    for message in
+        canvas.frame.view.messages.iter().filter(|it| decree.ballot_event(it.id).is_some()).take(MESSAGES_MAX)
+    {
+        labels.extend(draw_arrow(pen, canvas, decree, message, (&proposers, &seats)));
     }
     for (place, seat) in seats.iter().enumerate() {
         nodes::proposer(pen, canvas, decree, proposers.get(place).copied(), seat.area);
@@ -63,7 +65,7 @@ fn proposers(decree: &Decree, most: usize) -> Vec<&Attempt> {
 }
 
 /// Acceptors in a column, with proposers on both sides.
-fn in_columns(pen: &mut SvgBuilder, canvas: &Canvas, area: Area, proposers: usize) -> (Vec<Area>, Vec<Seat>) {
+fn in_columns(pen: &mut SvgBuilder, canvas: &Canvas, area: Area, proposers: usize) -> (Vec<Area>, Vec<ProposerLayout>) {
     let count = canvas.frame.view.control.len();
     let across = (0.23 * area.width).clamp(176.0, 230.0);
     let column = Area::new(area.middle().0 - across / 2.0, area.y + 20.0, across, area.height - 20.0);
@@ -93,14 +95,14 @@ fn in_columns(pen: &mut SvgBuilder, canvas: &Canvas, area: Area, proposers: usiz
             column.height,
         );
         let port = (middle.0 + if is_left { radius + 7.0 } else { -radius - 7.0 }, middle.1);
-        Seat { area: room, port, ends: cards.iter().map(|card| (edge, card.middle().1)).collect(), lane }
+        ProposerLayout { area: room, port, ends: cards.iter().map(|card| (edge, card.middle().1)).collect(), lane }
     };
     let seats = (0..proposers).map(seat).collect();
     (cards, seats)
 }
 
 /// Proposers in a row above the acceptors.
-fn in_rows(pen: &mut SvgBuilder, canvas: &Canvas, area: Area, proposers: usize) -> (Vec<Area>, Vec<Seat>) {
+fn in_rows(pen: &mut SvgBuilder, canvas: &Canvas, area: Area, proposers: usize) -> (Vec<Area>, Vec<ProposerLayout>) {
     let count = canvas.frame.view.control.len();
     let (above, rest) = area.split_top(50.0, 2.0);
     let (lane, below) = rest.split_top(rest.height - if canvas.is_low() { 72.0 } else { 90.0 }, 2.0);
@@ -119,14 +121,14 @@ fn in_rows(pen: &mut SvgBuilder, canvas: &Canvas, area: Area, proposers: usize) 
     let seat = |place| {
         let (room, shift) = (above.cell(place, [proposers, 1], 4.0), 8.0 * place as f64 - 4.0);
         let ends = cards.iter().map(|card| (card.middle().0 + shift, lane.bottom())).collect();
-        Seat { area: room, port: (room.middle().0, lane.y), ends, lane }
+        ProposerLayout { area: room, port: (room.middle().0, lane.y), ends, lane }
     };
     let seats = (0..proposers).map(seat).collect();
     (cards, seats)
 }
 
 /// The connections of a proposer: dotted to the acceptor in its own node, and red where they are cut.
-fn links(pen: &mut SvgBuilder, canvas: &Canvas, seat: &Seat, proposer: ReplicaId) {
+fn links(pen: &mut SvgBuilder, canvas: &Canvas, seat: &ProposerLayout, proposer: ReplicaId) {
     let view = &canvas.frame.view;
     for (node, end) in view.control.iter().zip(&seat.ends) {
         let (here, there) = (Site::Control(proposer), Site::Control(node.id));
@@ -141,8 +143,8 @@ fn links(pen: &mut SvgBuilder, canvas: &Canvas, seat: &Seat, proposer: ReplicaId
 
 /// The label of a message, on its way.
 struct Label {
-    way: [Point; 2],
-    done: f64,
+    segment: [Point; 2],
+    progress: f64,
     lane: Area,
     colour: Colour,
     is_request: bool,
@@ -151,12 +153,12 @@ struct Label {
 }
 
 /// Draws the arrow of a message.
-fn way(
+fn draw_arrow(
     pen: &mut SvgBuilder,
     canvas: &Canvas,
     decree: &Decree,
     message: &MessageView,
-    (proposers, seats): (&[&Attempt], &[Seat]),
+    (proposers, seats): (&[&Attempt], &[ProposerLayout]),
 ) -> Option<Label> {
     let (Site::Control(from), Site::Control(to), MessageKind::Protocol(name)) =
         (message.from, message.to, message.what)
@@ -167,22 +169,23 @@ fn way(
     let (proposer, acceptor) = if is_request { (from, to) } else { (to, from) };
     let seat = &seats[proposers.iter().position(|attempt| attempt.proposer == proposer)?];
     let end = *seat.ends.get(acceptor.index())?;
-    let way = if is_request { [seat.port, end] } else { [end, seat.port] };
+    let segment = if is_request { [seat.port, end] } else { [end, seat.port] };
     let colour = if message.granted == Some(false) { Colour::Bad } else { colour(proposer) };
     pen.line(
-        [way[0].0, way[0].1, way[1].0, way[1].1],
+        [segment[0].0, segment[0].1, segment[1].0, segment[1].1],
         Style::line(colour, 1.8).dash(if message.lost { "3 5" } else { "" }),
     );
-    pen.head(way[0], way[1], colour);
+    pen.head(segment[0], segment[1], colour);
     let done = canvas.frame.view.now.since(message.sent).0 as f64 / message.due.since(message.sent).0.max(1) as f64;
-    let texts = words::message(canvas.frame, canvas.lang, decree, decree.link(message.id)?, name.name());
-    Some(Label { way, done: done.min(1.0), lane: seat.lane, colour, is_request, texts })
+    let texts = words::message(canvas.frame, canvas.lang, decree, decree.ballot_event(message.id)?, name.name());
+    Some(Label { segment, progress: done.min(1.0), lane: seat.lane, colour, is_request, texts })
 }
 
 impl Label {
     /// Where the message is, or as near as other labels allow; a dot if there is no room.
     fn draw(&self, pen: &mut SvgBuilder, taken: &mut Vec<Area>) {
-        let (is_roomy, [from, to], lane) = (self.lane.height > 300.0 && self.lane.width > 200.0, self.way, self.lane);
+        let (is_roomy, [from, to], lane) =
+            (self.lane.height > 300.0 && self.lane.width > 200.0, self.segment, self.lane);
         let kind = TextStyle::new(
             if is_roomy { 14.0 } else { 11.0 },
             if self.is_request { Colour::OnTerm } else { self.colour },
@@ -196,13 +199,13 @@ impl Label {
         let whole = (note.map_or(across, |note| across.max(width(small(), note))), high + note.map_or(0.0, |_| 17.0));
         let at = |part: f64| (from.0 + (to.0 - from.0) * part, from.1 + (to.1 - from.1) * part);
         let place = |shift: f64| {
-            let (x, y) = at(0.25 + 0.5 * self.done + shift);
+            let (x, y) = at(0.25 + 0.5 * self.progress + shift);
             let x = (x - whole.0 / 2.0).min(lane.right() - whole.0).max(lane.x);
             Area::new(x, (y - high / 2.0).min(lane.bottom() - whole.1).max(lane.y), whole.0, whole.1)
         };
         let is_free = |area: &Area| whole.0 <= lane.width && !taken.iter().any(|other| other.meets(*area));
         let Some(area) = [0.0, 0.12, -0.12, 0.25, -0.25, 0.4, -0.4].map(place).into_iter().find(is_free) else {
-            let (x, y) = at(self.done);
+            let (x, y) = at(self.progress);
             return pen.circle(x, y, 4.0, Style::fill(self.colour));
         };
         taken.push(area);
@@ -212,7 +215,7 @@ impl Label {
             high / 2.0,
             Style::fill(if self.is_request { self.colour } else { Colour::Panel }).edge(self.colour, 1.5),
         );
-        inside(pen, pill, kind, &[text]);
+        centred_label(pen, pill, kind, &[text]);
         if let Some(note) = note {
             let room = Area::around((area.middle().0, area.bottom() - 7.0), 0.9 * width(small(), note), 14.0);
             pen.rect(room, 4.0, Style::fill(Colour::Stage));

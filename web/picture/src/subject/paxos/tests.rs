@@ -1,7 +1,7 @@
 use super::decree::Decree;
 use super::{PICTURE, knob};
 use crate::player::Player;
-use crate::subject::check::{self, DESK, Drawn};
+use crate::subject::check::{self, DESKTOP_SIZE, Drawn};
 use crate::text::Lang;
 use switchyard::builtin;
 use switchyard::clock::Time;
@@ -45,8 +45,8 @@ fn the_picture_is_sound() {
 
 #[test]
 fn the_ladder_agrees_with_what_the_acceptors_hold() {
-    check::moments(&mut check::player("paxos-duel"), 23, |frame| {
-        let (decree, drawn) = (Decree::of(frame), Drawn::of(frame, Lang::En, DESK));
+    check::for_each_frame(&mut check::player("paxos-duel"), 23, |frame| {
+        let (decree, drawn) = (Decree::of(frame), Drawn::of(frame, Lang::En, DESKTOP_SIZE));
         for node in &frame.view.control {
             for (phase, (_, held)) in node.details.as_ref().unwrap().durable.iter().enumerate() {
                 let agreed = decree.ballots().filter(|attempt| attempt.agreed[phase].contains(node.id));
@@ -64,7 +64,7 @@ fn the_ladder_agrees_with_what_the_acceptors_hold() {
         };
         assert_eq!(drawn.texts.iter().filter(|(text, ..)| is_label(text)).count(), frame.view.messages.len());
         assert_eq!(drawn.texts_of("verdict")[0], "Nothing chosen yet");
-        assert!(drawn.keyed("ballot-").windows(2).all(|pair| pair[0].1.1 < pair[1].1.1));
+        assert!(drawn.items_with_prefix("ballot-").windows(2).all(|pair| pair[0].1.1 < pair[1].1.1));
     });
 }
 
@@ -82,7 +82,7 @@ fn a_value_is_chosen_before_anybody_knows_and_binds_the_next_proposer() {
         assert_eq!(said(&mut player, if millis < 1_000 { Time(millis * 1_000) } else { Time::NEVER }), caption);
     }
     let lock = builtin::scenario("paxos-lock").unwrap();
-    let early = knob(&lock, Lang::En).unwrap().choices[0].applied(&lock).unwrap();
+    let early = knob(&lock, Lang::En).unwrap().choices[0].apply_to(&lock).unwrap();
     assert!(said(&mut Player::new(early).unwrap(), Time::NEVER).starts_with("“n3” was chosen in ballot 1.3"));
 }
 
@@ -98,7 +98,7 @@ fn the_duel_is_a_livelock_that_a_random_wait_ends() {
         let usual = ["up to 5 ms", "up to 20 ms", "up to 100 ms"];
         let choices = knob(&duel, Lang::En).unwrap().choices;
         for wait in usual.map(|label| choices.iter().find(|it| it.label == label).unwrap()) {
-            let (ballots, is_chosen) = outcome(wait.applied(&duel).unwrap());
+            let (ballots, is_chosen) = outcome(wait.apply_to(&duel).unwrap());
             assert!(is_chosen && ballots < 13, "seed {seed}, {}: {ballots} ballots", wait.label);
         }
     }

@@ -1,10 +1,10 @@
 //! The caption and the description of a decree.
 
-use super::decree::{Attempt, Decree, LastEvent, Link, Value};
+use super::decree::{Attempt, BallotEvent, Decree, LastEvent, Value};
 use crate::frame::{Frame, Side};
-use crate::numbers::length;
+use crate::numbers::format_duration;
 use crate::text::{Lang, Text, unfinished_sentence};
-use crate::wording::story::StageCaption;
+use crate::wording::caption::StageCaption;
 use crate::wording::{headline, vocabulary};
 use switchyard::clock::Time;
 use switchyard::consensus::{Ballot, Datum};
@@ -15,11 +15,11 @@ pub fn caption(frame: &Frame, lang: Lang) -> StageCaption {
     if let Some(said) = violation(frame, lang, &decree) {
         return StageCaption {
             text: said,
-            more: vocabulary::mistake(&frame.view, lang).unwrap_or_default().to_owned(),
+            detail: vocabulary::mistake(&frame.view, lang).unwrap_or_default().to_owned(),
         };
     }
-    let count = decree.ballots().count().to_string() + if decree.is_cut { "+" } else { "" };
-    let since_start = |at: Time| length(at.since(Time::ZERO));
+    let count = decree.ballots().count().to_string() + if decree.is_truncated { "+" } else { "" };
+    let since_start = |at: Time| format_duration(at.since(Time::ZERO));
     let holder =
         holder(frame).map(|(name, count)| lang.fill(Text::PaxosSaysHolder, &[&value(frame, lang, name), &count]));
     let said = match (decree.chosen(), holder) {
@@ -37,16 +37,16 @@ pub fn caption(frame: &Frame, lang: Lang) -> StageCaption {
     let (all, outbid) =
         (frame.view.control.len().to_string(), decree.ballots().filter(|it| it.outbid_by.is_some()).count());
     let unfinished =
-        (frame.view.over && frame.side == Side::Here).then(|| frame.session().world().progress().unfinished).flatten();
-    let more = match (unfinished, decree.chosen()) {
+        (frame.view.over && frame.side == Side::Shown).then(|| frame.session().world().progress().unfinished).flatten();
+    let detail = match (unfinished, decree.chosen()) {
         (Some(unfinished), _) => unfinished_sentence(lang, &unfinished),
         (_, Some(chosen)) if vocabulary::mistake(&frame.view, lang).is_none() => {
-            lang.fill(Text::PaxosSettled, &[&knowing(frame, &decree), &all, &value(frame, lang, chosen.value)])
+            lang.fill(Text::PaxosSettled, &[&learned_count(frame, &decree), &all, &value(frame, lang, chosen.value)])
         }
         (_, None) if outbid > 2 => lang.fill(Text::PaxosLivelock, &[&outbid.to_string()]),
         _ => lang.fill(Text::PaxosSoFar, &[&count, &decree.majority.to_string(), &all]),
     };
-    StageCaption { text: said, more }
+    StageCaption { text: said, detail }
 }
 
 pub fn describe(frame: &Frame, lang: Lang) -> Vec<String> {
@@ -76,7 +76,7 @@ fn event_caption(frame: &Frame, lang: Lang, decree: &Decree) -> Option<String> {
         let attempt = &decree.attempts[place];
         (attempt, frame.replica_name(attempt.proposer), attempt.ballot.to_string(), value(frame, lang, attempt.value))
     };
-    Some(match decree.news? {
+    Some(match decree.last_event? {
         LastEvent::Prepared(place) => lang.fill(Text::PaxosSaysPrepared, &[&about(place).1, &about(place).2]),
         LastEvent::Proposed(place) => {
             let (attempt, proposer, ballot, value) = about(place);
@@ -88,7 +88,7 @@ fn event_caption(frame: &Frame, lang: Lang, decree: &Decree) -> Option<String> {
         }
         LastEvent::Chosen(place) => {
             let (attempt, _, ballot, value) = about(place);
-            let acceptors = vocabulary::datum(frame, lang, &Datum::Replicas(attempt.agreed[1]));
+            let acceptors = vocabulary::format_datum(frame, lang, &Datum::Replicas(attempt.agreed[1]));
             lang.fill(Text::PaxosSaysChosen, &[&value, &acceptors, &ballot])
         }
         LastEvent::Learned(node) => {
@@ -105,7 +105,7 @@ fn holder(frame: &Frame) -> Option<(Value, String)> {
     (lock != Ballot::NONE).then(|| (Value::Lock(lock.owner()), frame.view.control_tally.entries.to_string()))
 }
 
-fn knowing(frame: &Frame, decree: &Decree) -> String {
+fn learned_count(frame: &Frame, decree: &Decree) -> String {
     frame.view.control.iter().filter(|node| decree.is_known_to(node.id)).count().to_string()
 }
 
@@ -119,7 +119,7 @@ pub fn verdict(frame: &Frame, lang: Lang, decree: &Decree) -> (Colour, [String; 
         }
         _ if frame.view.broken.is_some() => (Colour::Bad, [lang.translate(Text::PaxosViolated).to_owned(), rule]),
         (Some(chosen), ..) => {
-            let known = lang.fill(Text::PaxosKnownTo, &[&knowing(frame, decree), &all]);
+            let known = lang.fill(Text::PaxosKnownTo, &[&learned_count(frame, decree), &all]);
             (Colour::Good, [lang.fill(Text::PaxosChosen, &[&said(chosen)]), known])
         }
         (.., Some((lock, _))) if decree.attempts.is_empty() => {
@@ -144,7 +144,7 @@ pub fn proposal(frame: &Frame, lang: Lang, decree: &Decree, ballot: Ballot) -> S
 }
 
 /// What has become of a ballot.
-pub fn fate(frame: &Frame, lang: Lang, decree: &Decree, attempt: &Attempt) -> String {
+pub fn outcome_text(frame: &Frame, lang: Lang, decree: &Decree, attempt: &Attempt) -> String {
     let own = if attempt.phase == 0 { frame.replica_name(attempt.proposer) } else { value(frame, lang, attempt.value) };
     let counts = [attempt.agreed[1].len(), decree.majority].map(|count| count.to_string());
     match attempt.outbid_by {
@@ -158,11 +158,11 @@ pub fn fate(frame: &Frame, lang: Lang, decree: &Decree, attempt: &Attempt) -> St
 
 pub fn rung(frame: &Frame, lang: Lang, decree: &Decree, attempt: &Attempt) -> String {
     let (ballot, proposer) = (attempt.ballot.to_string(), frame.replica_name(attempt.proposer));
-    lang.fill(Text::PaxosRung, &[&ballot, &proposer, &fate(frame, lang, decree, attempt)])
+    lang.fill(Text::PaxosRung, &[&ballot, &proposer, &outcome_text(frame, lang, decree, attempt)])
 }
 
 /// The label of a message with its value, the same without, and what else it reports.
-pub fn message(frame: &Frame, lang: Lang, decree: &Decree, link: Link, name: &str) -> [String; 3] {
+pub fn message(frame: &Frame, lang: Lang, decree: &Decree, link: BallotEvent, name: &str) -> [String; 3] {
     let attempt = &decree.attempts[link.attempt];
     let (short, own) = (format!("{name} {}", attempt.ballot), value(frame, lang, attempt.value));
     let (long, note) = match (name, link.reports) {

@@ -4,10 +4,10 @@ use super::model::Model;
 use super::score::{self, Row};
 use crate::chart::Scale;
 use crate::chart::bars::{Bars, caption_bar};
-use crate::numbers::short;
-use crate::parts::{card, figure, heading, label, not_yet, small, width};
+use crate::numbers::format_trimmed;
+use crate::parts::{card, heading, headline_metric, label, pending_style, small, width};
 use crate::subject::canvas::{Canvas, item};
-use crate::subject::lanes::{metric_line, round_times, time, time_labels};
+use crate::subject::lanes::{duration_label, metric_line, round_times, time_labels};
 use crate::subject::waiting;
 use crate::text::Text;
 use crate::ticks;
@@ -26,7 +26,7 @@ pub fn draw(pen: &mut SvgBuilder, canvas: &Canvas, model: &Model, area: Area) {
     let inner = card(pen, area);
     let inner = draw_metric(pen, canvas, model, if area.height < 200.0 { area.inset(10.0, 7.0) } else { inner });
     let (title, rows) = score::rows(model);
-    let slots = model.few.map_or(rows.len(), |few| few.count).max(1);
+    let slots = model.listed.map_or(rows.len(), |few| few.count).max(1);
     let spare = inner.height - AXIS - ROW_MIN * slots as f64;
     let has_rows = spare >= (ROW_MIN * model.levels as f64).max(20.0);
     // A feedback queue has a row for each level, so that sinking and boosts leave a trace.
@@ -50,7 +50,10 @@ pub fn draw(pen: &mut SvgBuilder, canvas: &Canvas, model: &Model, area: Area) {
     pen.text(inner.x, strip.middle().1 + 5.0, TextStyle::new(13.0, Colour::Text).bold(), "CPU");
     processor(pen, model, scale);
     let now = Style::line(Colour::Accent, 1.5);
-    pen.line([scale.x(model.past.now), strip.y - 3.0, scale.x(model.past.now), strip.bottom() + 3.0], now);
+    pen.line(
+        [scale.x(model.recent_bars.now), strip.y - 3.0, scale.x(model.recent_bars.now), strip.bottom() + 3.0],
+        now,
+    );
     if !has_rows {
         return rows.iter().filter_map(|row| row.task).for_each(|detail| estimate(pen, detail, scale));
     }
@@ -61,7 +64,7 @@ pub fn draw(pen: &mut SvgBuilder, canvas: &Canvas, model: &Model, area: Area) {
 
 /// The rows, in an area that has so many slots: names before the axis, figures behind it.
 fn table(pen: &mut SvgBuilder, model: &Model, rows: &[Row], (area, slots): (Area, usize), scale: Scale) {
-    let (strip, now) = (scale.area, scale.x(model.past.now));
+    let (strip, now) = (scale.area, scale.x(model.recent_bars.now));
     pen.line([now, area.y, now, area.bottom()], Style::line(Colour::Accent, 1.5).opacity(0.6));
 
     let most = rows.iter().map(|row| row.value.max(row.mark.unwrap_or(0.0))).fold(1e-9, f64::max);
@@ -85,7 +88,7 @@ fn table(pen: &mut SvgBuilder, model: &Model, rows: &[Row], (area, slots): (Area
 
 /// Draws the figure of the run; returns the room that is left.
 fn draw_metric(pen: &mut SvgBuilder, canvas: &Canvas, model: &Model, area: Area) -> Area {
-    let score = score::figure(model);
+    let score = score::metric(model);
     let colour = if score.is_bad { Colour::Bad } else { Colour::Text };
     if canvas.is_narrow() || area.width < 800.0 && area.height >= 150.0 {
         let (rest, line) = area.split_top(area.height - 22.0, 4.0);
@@ -96,7 +99,7 @@ fn draw_metric(pen: &mut SvgBuilder, canvas: &Canvas, model: &Model, area: Area)
     pen.line([side.x - 12.0, side.y, side.x - 12.0, side.bottom()], Style::line(Colour::Line, 1.0));
     let note = if side.height >= 76.0 { score.note.as_str() } else { "" };
     let side = side.inset(0.0, ((side.height - 76.0) / 2.0).max(0.0));
-    item(pen, "figure", (0.0, 0.0), |pen| figure(pen, side, colour, [score.name, &score.value, note]));
+    item(pen, "figure", (0.0, 0.0), |pen| headline_metric(pen, side, colour, [score.name, &score.value, note]));
     rest
 }
 
@@ -104,7 +107,7 @@ fn draw_metric(pen: &mut SvgBuilder, canvas: &Canvas, model: &Model, area: Area)
 fn with_footer(pen: &mut SvgBuilder, canvas: &Canvas, model: &Model, mut area: Area, rows: usize) -> Area {
     let has_deadlines = model.has_deadlines();
     let rows_need = 24.0 * rows as f64;
-    if model.few.is_none() && !has_deadlines && area.height >= rows_need + 100.0 {
+    if model.listed.is_none() && !has_deadlines && area.height >= rows_need + 100.0 {
         let (above, below) = area.split_top(rows_need.max(0.25 * area.height), 6.0);
         waiting::chart(pen, canvas, Text::QueueLengthOverRun, below);
         return above;
@@ -113,7 +116,7 @@ fn with_footer(pen: &mut SvgBuilder, canvas: &Canvas, model: &Model, mut area: A
         let more = match () {
             () if has_deadlines => canvas.translate(Text::QueueLegendDeadlines),
             () if model.has_io => canvas.translate(Text::QueueLegendIo),
-            () if model.few.is_some() && canvas.frame.view.predict_policy.key != "exact" => {
+            () if model.listed.is_some() && canvas.frame.view.predict_policy.key != "exact" => {
                 canvas.translate(Text::QueueLegendEstimates)
             }
             () => "",
@@ -127,13 +130,13 @@ fn with_footer(pen: &mut SvgBuilder, canvas: &Canvas, model: &Model, mut area: A
 
 /// The whole run of few tasks; of a stream, as much before now as can be read.
 fn window(model: &Model, wide: f64) -> (Time, Time) {
-    let (past, until) = (&model.past, model.frame.view.until);
-    if let Some(few) = model.few {
+    let (past, until) = (&model.recent_bars, model.frame.view.until);
+    if let Some(few) = model.listed {
         return past.window(model.frame, few.end);
     }
     let bars = (wide / if model.has_deadlines() { 2.0 * BAR } else { BAR }).max(7.0) as u64;
     let span = match past.bars.len() as u64 {
-        0..8 => ticks::reach(past.now).0.max(60 * SECOND),
+        0..8 => ticks::timeline_end(past.now).0.max(60 * SECOND),
         count => ticks::time_step(Duration(past.now.since(past.from).0 / count * bars), 1).0,
     };
     let to = (past.now.0 + span / 16).max(span).min(if model.frame.view.over { past.now.0 } else { until.0 }).max(1);
@@ -143,7 +146,7 @@ fn window(model: &Model, wide: f64) -> (Time, Time) {
 
 /// Who had the processor when, with the times at the boundaries.
 fn processor(pen: &mut SvgBuilder, model: &Model, scale: Scale) {
-    let (strip, past, mut bars) = (scale.area, &model.past, Bars::default());
+    let (strip, past, mut bars) = (scale.area, &model.recent_bars, Bars::default());
     let runs = || past.bars.iter().filter(|bar| bar.stretch == TaskPhase::Run);
     let levels = Some(model.levels).filter(|levels| *levels > 1 && strip.height >= ROW_MIN * *levels as f64);
     let lane = |bar: &Span| levels.map_or(bar.lane.into(), |levels| model.level_of(bar).min(levels - 1));
@@ -152,7 +155,7 @@ fn processor(pen: &mut SvgBuilder, model: &Model, scale: Scale) {
         let row = strip.cell(level, [1, lanes], 1.0);
         pen.text(strip.x - 5.0, row.middle().1 + 4.0, small().end(), &(level + 1).to_string());
     }
-    pen.rect(strip.split_left(scale.x(past.now) - strip.x, 0.0).1, 3.0, not_yet().opacity(0.5));
+    pen.rect(strip.split_left(scale.x(past.now) - strip.x, 0.0).1, 3.0, pending_style().opacity(0.5));
     let mut times = Vec::new();
     for (bar, lane) in runs().map(|bar| (bar, lane(bar))).filter(|(_, lane)| *lane < lanes) {
         let Some(area) = past.area(scale, bar, strip.cell(lane, [1, lanes], 1.0)) else { continue };
@@ -162,8 +165,8 @@ fn processor(pen: &mut SvgBuilder, model: &Model, scale: Scale) {
     }
     bars.finish(pen);
     times.dedup();
-    let has_room = model.few.is_some() && (times.len() as f64) < strip.width / 16.0 && scale.span.1.0 >= SECOND;
-    let bounds = times.iter().chain([&scale.span.1]).map(|at| (*at, short(at.as_secs_f64(), 2)));
+    let has_room = model.listed.is_some() && (times.len() as f64) < strip.width / 16.0 && scale.span.1.0 >= SECOND;
+    let bounds = times.iter().chain([&scale.span.1]).map(|at| (*at, format_trimmed(at.as_secs_f64(), 2)));
     time_labels(pen, scale, strip.bottom(), past.now, &if has_room { bounds.collect() } else { round_times(scale) });
 }
 
@@ -172,7 +175,7 @@ fn history(pen: &mut SvgBuilder, model: &Model, row: &Row, scale: Scale) {
     let is_own = |task: TaskId, class: ClassId| row.task.map_or(class == row.class, |own| own.task.id == task);
     let colour = model.colour(row.task.map_or(TaskId(0), |detail| detail.task.id), row.class);
     let lane = scale.area.inset(0.0, (0.18 * scale.area.height).max((scale.area.height - 26.0) / 2.0));
-    let end = |detail: &TaskDetail| detail.completed.unwrap_or(model.past.now);
+    let end = |detail: &TaskDetail| detail.completed.unwrap_or(model.recent_bars.now);
     let shown = |it: &&TaskDetail| it.status != TaskStatus::Rejected && end(it) >= scale.span.0;
     let tasks = || model.tasks.iter().filter(|it| is_own(it.task.id, it.task.class)).filter(shown);
     let (y, mut waits, mut reached) = (lane.middle().1, String::new(), Time::ZERO);
@@ -183,8 +186,8 @@ fn history(pen: &mut SvgBuilder, model: &Model, row: &Row, scale: Scale) {
     }
     pen.path(&waits, Style::line(colour, 1.5).dash("1.5 3"));
     let mut bars = Bars::default();
-    for bar in model.past.bars.iter().filter(|bar| is_own(bar.task, bar.class)) {
-        let Some(area) = model.past.area(scale, bar, lane) else { continue };
+    for bar in model.recent_bars.bars.iter().filter(|bar| is_own(bar.task, bar.class)) {
+        let Some(area) = model.recent_bars.area(scale, bar, lane) else { continue };
         match bar.stretch {
             TaskPhase::Run => bars.add(pen, area, Style::fill(colour)),
             TaskPhase::Io => bars.add(pen, area.inset(0.0, (lane.height - 4.0) / 2.0), Style::fill(Colour::Strong)),
@@ -220,7 +223,7 @@ fn estimate(pen: &mut SvgBuilder, detail: &TaskDetail, scale: Scale) {
 fn tick(pen: &mut SvgBuilder, model: &Model, detail: &TaskDetail, scale: Scale) {
     let Some(at) = detail.completed.filter(|at| *at >= scale.span.0) else { return };
     let (kind, x) = (TextStyle::new(12.0, Colour::Good), scale.x(at) + 5.0);
-    let told = model.lang.fill(Text::QueueDoneAt, &[&time(at.since(Time::ZERO))]);
+    let told = model.lang.fill(Text::QueueDoneAt, &[&duration_label(at.since(Time::ZERO))]);
     let text = if x + width(kind, &told) <= scale.area.right() { &told } else { "✓" };
     pen.haloed((x, scale.area.middle().1 + 4.0), kind, Colour::Panel, text);
 }

@@ -1,8 +1,8 @@
 //! The knob: the parameter that a discipline turns on; else the predictor, the load, or the discipline itself.
 
-use crate::numbers::{length, short};
+use crate::numbers::{format_duration, format_trimmed};
 use crate::subject::knob::{Choice, Knob};
-use crate::subject::lanes::policies;
+use crate::subject::lanes::policy_knob;
 use crate::text::{Lang, Text};
 use switchyard::clock::Duration;
 use switchyard::dist::Arrivals;
@@ -22,7 +22,7 @@ pub fn knob(scenario: &Scenario, lang: Lang) -> Option<Knob> {
         scenario.workload.iter().any(|it| it.deadline.is_some()) || tasks().any(|it| it.deadline.is_some());
     if predict.key() != "exact" || has_estimates {
         let usual = ["exact", "estimate", "exponential_average", "least_squares"];
-        return Some(policies::<Predict>(lang, Text::Predictor, predict.key(), &usual));
+        return Some(policy_knob::<Predict>(lang, Text::Predictor, predict.key(), &usual));
     }
     let usual: &[&str] = match queue.key() {
         _ if has_deadlines => &["fcfs", "rate_monotonic", "edf", "least_laxity"],
@@ -30,7 +30,7 @@ pub fn knob(scenario: &Scenario, lang: Lang) -> Option<Knob> {
         _ => &["fcfs", "sjf", "srtf", "hrrn", "round_robin", "processor_sharing"],
     };
     let own = if has_deadlines { None } else { parameter(scenario, lang).or_else(|| load(scenario, lang)) };
-    own.or_else(|| Some(policies::<Queue>(lang, Text::QueueDiscipline, queue.key(), usual)))
+    own.or_else(|| Some(policy_knob::<Queue>(lang, Text::QueueDiscipline, queue.key(), usual)))
 }
 
 fn parameter(scenario: &Scenario, lang: Lang) -> Option<Knob> {
@@ -46,7 +46,7 @@ fn parameter(scenario: &Scenario, lang: Lang) -> Option<Knob> {
             let said =
                 |key: &str| lang.translate(if key == "true" { Text::QueueKnobFresh } else { Text::QueueKnobCharged });
             let choice = |key: &str| Choice::new(said(key), &path("stay"), key);
-            return Some(Knob::among(lang.translate(Text::QueueKnobStay), own, &["false", "true"], choice));
+            return Some(Knob::categorical(lang.translate(Text::QueueKnobStay), own, &["false", "true"], choice));
         }
         "mlfq" | "feedback" => (Text::QueueKnobFirstSlice, "quantum", SLICES),
         "round_robin" | "lottery" | "stride" => (Text::QueueKnobSlice, "quantum", SLICES),
@@ -63,7 +63,8 @@ fn parameter(scenario: &Scenario, lang: Lang) -> Option<Knob> {
         let span = Duration::from_secs_f64(seconds).unwrap_or_default();
         let all: Vec<_> = [&span].into_iter().chain(lower).map(Duration::to_string).collect();
         let value = if lower.is_empty() { all.concat() } else { format!("[{}]", all.join(", ")) };
-        let label = if span.is_zero() { lang.translate(Text::QueueKnobNever).to_owned() } else { length(span) };
+        let label =
+            if span.is_zero() { lang.translate(Text::QueueKnobNever).to_owned() } else { format_duration(span) };
         Choice::new(label, &path(name), value)
     };
     Some(Knob::numeric(lang.translate(label), own.as_secs_f64(), usual, choice))
@@ -72,8 +73,13 @@ fn parameter(scenario: &Scenario, lang: Lang) -> Option<Knob> {
 /// One Poisson stream served in its order is about the load.
 fn load(scenario: &Scenario, lang: Lang) -> Option<Knob> {
     let [Source { arrivals: Some(Arrivals::Poisson { rate }), .. }] = scenario.workload[..] else { return None };
-    let choice =
-        |rate: f64| Choice::new(format!("{} /s", short(rate, 3)), "workload.0.arrivals.poisson.rate", short(rate, 9));
+    let choice = |rate: f64| {
+        Choice::new(
+            format!("{} /s", format_trimmed(rate, 3)),
+            "workload.0.arrivals.poisson.rate",
+            format_trimmed(rate, 9),
+        )
+    };
     let usual = [0.5, 0.75, 1.125, 1.1875, 1.375].map(|times| times * rate);
     let knob = Knob::numeric(lang.translate(Text::QueueKnobRate), rate, &usual, choice);
     (scenario.policies.queue.key() == "fcfs" && rate >= 1e-3).then_some(knob)

@@ -2,7 +2,7 @@
 
 use super::order::{Order, param};
 use crate::frame::Frame;
-use crate::subject::lanes::{Past, listed};
+use crate::subject::lanes::{RecentBars, listed_tasks};
 use crate::text::Lang;
 use switchyard::clock::{Duration, Time};
 use switchyard::ids::{ClassId, NodeId, TaskId};
@@ -14,7 +14,7 @@ use switchyard_diagram::svg::Colour;
 
 pub const NODE: NodeId = NodeId(0);
 /// Up to so many tasks have a row and a colour each; beyond, classes have.
-const FEW: usize = 12;
+const FEW_TASKS_MAX: usize = 12;
 /// The latest tasks of a stream that are looked at.
 const RECENT: u64 = 150;
 
@@ -34,10 +34,10 @@ pub struct Model<'a> {
     pub running: Vec<Entry<'a>>,
     /// Those that do I/O; the key is when it ends.
     pub blocked: Vec<Entry<'a>>,
-    pub few: Option<ListedTasks>,
+    pub listed: Option<ListedTasks>,
     /// The latest tasks, and older ones that are still here, in the order of their arrival.
     pub tasks: Vec<TaskDetail>,
-    pub past: Past,
+    pub recent_bars: RecentBars,
     pub has_io: bool,
     /// The levels of a feedback queue on one processor whose history has a row each; 1 for any other.
     pub levels: usize,
@@ -57,12 +57,12 @@ impl<'a> Model<'a> {
         let (session, view) = (frame.session(), &frame.view);
         let queues = || [&view.central].into_iter().chain(frame.worker(NODE).map(|worker| &worker.queue));
         let (order, few) = (Order::of(view), ListedTasks::of(frame));
-        let mut waiting = keyed(frame, queues().flat_map(|queue| &queue.tasks).collect());
+        let mut waiting = keyed_entries(frame, queues().flat_map(|queue| &queue.tasks).collect());
         // A view has ties in the order of the discipline's storage, which is their true order only in a line.
-        if !order.is_a_line() {
+        if !order.is_positional() {
             sort_by_key(&mut waiting, |entry| (unsigned(entry.key), entry.task.id.0));
         }
-        let running = keyed(frame, frame.worker(NODE).iter().flat_map(|worker| &worker.running).collect());
+        let running = keyed_entries(frame, frame.worker(NODE).iter().flat_map(|worker| &worker.running).collect());
         let blocked = queues().flat_map(|queue: &QueueView| &queue.blocked);
         let blocked: Vec<_> = blocked.map(|it| Entry { task: &it.task, key: it.until.0 as i64 }).collect();
         let first = view.tally.arrived.saturating_sub(RECENT) as u32;
@@ -73,20 +73,35 @@ impl<'a> Model<'a> {
         let sources = &session.scenario().workload;
         let added = &session.config().additions.workload;
         let has_io = !blocked.is_empty()
-            || added.iter().any(|it| it.tasks.iter().take(FEW).any(|task| !task.io_bursts.is_empty()))
-            || sources.iter().any(|it| it.io.is_some() || it.tasks.iter().take(FEW).any(|task| task.io.is_some()));
-        let past = Past::of(frame, 1, if few.is_some() { 1_500 } else { 250 });
+            || added.iter().any(|it| it.tasks.iter().take(FEW_TASKS_MAX).any(|task| !task.io_bursts.is_empty()))
+            || sources
+                .iter()
+                .any(|it| it.io.is_some() || it.tasks.iter().take(FEW_TASKS_MAX).any(|task| task.io.is_some()));
+        let past = RecentBars::of(frame, 1, if few.is_some() { 1_500 } else { 250 });
         let length = queues().map(|queue| queue.length).sum();
         let is_alone = frame.worker(NODE).is_some_and(|worker| worker.capacity[0] <= 1.0);
         let levels = match param(&view.queue_policy, "num_queues") {
             Some(Value::Integer(count)) if is_alone => (*count as usize).min(4),
             _ => 1,
         };
-        Self { frame, lang, order, waiting, length, running, blocked, few, tasks, past, has_io, levels }
+        Self {
+            frame,
+            lang,
+            order,
+            waiting,
+            length,
+            running,
+            blocked,
+            listed: few,
+            tasks,
+            recent_bars: past,
+            has_io,
+            levels,
+        }
     }
 
     pub fn colour(&self, task: TaskId, class: ClassId) -> Colour {
-        Colour::class(if self.few.is_some() { task.0 as u16 } else { class.0 })
+        Colour::class(if self.listed.is_some() { task.0 as u16 } else { class.0 })
     }
 
     /// The level on which a run began, as its decision tells.
@@ -99,7 +114,7 @@ impl<'a> Model<'a> {
     pub fn device(&self, entry: &Entry) -> Option<(String, bool)> {
         let (session, task) = (self.frame.session(), entry.task);
         let config = session.config();
-        let mut sources = config.scenario.workload.iter().enumerate().filter(|_| self.few.is_some());
+        let mut sources = config.scenario.workload.iter().enumerate().filter(|_| self.listed.is_some());
         let (source, index) = sources.find_map(|(source, it)| {
             Some((source, it.tasks.iter().position(|spec| spec.name.as_ref() == Some(&task.name))?))
         })?;
@@ -113,7 +128,7 @@ impl<'a> Model<'a> {
         self.tasks.iter().any(|detail| detail.task.deadline != Time::NEVER)
     }
 
-    pub fn waits(&self, task: TaskId) -> Option<&Entry<'a>> {
+    pub fn waiting_entry(&self, task: TaskId) -> Option<&Entry<'a>> {
         self.waiting.iter().find(|entry| entry.task.id == task)
     }
 
@@ -132,7 +147,8 @@ impl<'a> Model<'a> {
 impl ListedTasks {
     fn of(frame: &Frame) -> Option<Self> {
         let session = frame.session();
-        let mut tasks = listed(session.scenario(), FEW).filter(|_| frame.view.tally.arrived <= FEW as u64)?;
+        let mut tasks = listed_tasks(session.scenario(), FEW_TASKS_MAX)
+            .filter(|_| frame.view.tally.arrived <= FEW_TASKS_MAX as u64)?;
         sort_by_key(&mut tasks, |task| (task.arrival.0, 0));
         let (speed, processors) = frame.worker(NODE).map_or((1.0, 1.0), |it| (it.nominal_speed, it.capacity[0]));
         let (mut busy_until, mut longest) = (0.0_f64, 0.0_f64);
@@ -146,7 +162,7 @@ impl ListedTasks {
     }
 }
 
-fn keyed<'a>(frame: &Frame, tasks: Vec<&'a TaskView>) -> Vec<Entry<'a>> {
+fn keyed_entries<'a>(frame: &Frame, tasks: Vec<&'a TaskView>) -> Vec<Entry<'a>> {
     let ids: Vec<_> = tasks.iter().map(|task| task.id).collect();
     let keys = frame.session().world().queue_keys(NODE, &ids);
     tasks.into_iter().zip(keys).map(|(task, key)| Entry { task, key: key.unwrap_or(i64::MAX) }).collect()

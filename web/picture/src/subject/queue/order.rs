@@ -1,7 +1,7 @@
 //! The order of a discipline in words: its rule, and the key that it compares.
 
-use crate::numbers::{script_number, short};
-use crate::subject::lanes::time;
+use crate::numbers::{format_script_score, format_trimmed};
+use crate::subject::lanes::duration_label;
 use crate::text::{Lang, Text};
 use switchyard::clock::{Duration, LONGEST};
 use switchyard::policy::{Family, Measure, Value};
@@ -56,29 +56,29 @@ impl Order {
     }
 
     /// True where the key is a place in a line, which a task gives up when it runs.
-    pub fn is_a_line(self) -> bool {
+    pub fn is_positional(self) -> bool {
         matches!(self.name, Text::QueueKeyJoined | Text::QueueKeyArrived | Text::QueueKeyWaited)
     }
 
     /// A task's key with its unit. Within a level, that is when it joined.
-    pub fn value(self, task: &TaskView, key: i64) -> String {
+    pub fn format_key(self, task: &TaskView, key: i64) -> String {
         let size = Duration(key.unsigned_abs());
         match self.measure {
-            _ if self.name == Text::ScriptKey => script_number(key),
+            _ if self.name == Text::ScriptKey => format_script_score(key),
             _ if self.is_negated => key.saturating_neg().to_string(),
-            Measure::Level => time(Duration(task.since.0)),
+            Measure::Level => duration_label(Duration(task.since.0)),
             _ if size.0 >= LONGEST => "∞".to_owned(),
-            Measure::Laxity if key < 0 => format!("−{}", time(size)),
-            Measure::PerWeight => time(Duration(size.0 / 1_000)),
+            Measure::Laxity if key < 0 => format!("−{}", duration_label(size)),
+            Measure::PerWeight => duration_label(Duration(size.0 / 1_000)),
             Measure::VirtualTime if size.0 < 10_000_000 => format!("{} ms", size.0 / 1_000),
             Measure::Share => size.0.to_string(),
             Measure::Priority | Measure::Pass => key.to_string(),
-            Measure::ResponseRatio | Measure::Ratio => short(size.0 as f64 / 1_000.0, 2),
-            _ => time(size),
+            Measure::ResponseRatio | Measure::Ratio => format_trimmed(size.0 as f64 / 1_000.0, 2),
+            _ => duration_label(size),
         }
     }
 
-    pub fn named(self, lang: Lang, value: &str) -> String {
+    pub fn key_label(self, lang: Lang, value: &str) -> String {
         format!("{} {value}", lang.translate(self.name))
     }
 

@@ -3,9 +3,9 @@
 use super::model::{Entry, Model, NODE};
 use super::order::{param, slice_of_level};
 use crate::chart::bars::caption_bar;
-use crate::parts::{arrow, heading, inside, label, name, not_yet, pill, small, width};
+use crate::parts::{arrow, centred_label, heading, label, name, pending_style, pill, small, width};
 use crate::subject::canvas::{Canvas, ClickAction, button, item};
-use crate::subject::lanes::{shortened, time};
+use crate::subject::lanes::{duration_label, truncate_name};
 use crate::text::Text;
 use switchyard::clock::Duration;
 use switchyard::policy::{Measure, Value};
@@ -15,7 +15,7 @@ use switchyard_diagram::svg::{Area, Colour, Style, SvgBuilder, TextStyle};
 
 const HEADING: f64 = 20.0;
 /// The room of the way back from the CPU.
-const RETURN: f64 = 30.0;
+const RETURN_PATH_SPACE: f64 = 30.0;
 /// The height of the CPU below the queue, with its arrow.
 const CPU_BELOW: f64 = 76.0;
 /// The most blocks of all lanes that have their full size, and the width of the others.
@@ -38,7 +38,7 @@ pub fn height(canvas: &Canvas, model: &Model) -> f64 {
     let (wanted, share) = match (canvas.is_low(), canvas.is_narrow()) {
         (true, _) => (HEADING + (lanes * 40.0).max(66.0), 0.57),
         (_, true) => (HEADING + (lanes * 54.0).max(72.0) + CPU_BELOW, 0.6),
-        _ => (HEADING + (lanes * 76.0).max(0.25 * canvas.area.height).max(100.0) + RETURN, 0.56),
+        _ => (HEADING + (lanes * 76.0).max(0.25 * canvas.area.height).max(100.0) + RETURN_PATH_SPACE, 0.56),
     };
     wanted.min(share * canvas.area.height)
 }
@@ -49,7 +49,7 @@ pub fn draw(pen: &mut SvgBuilder, canvas: &Canvas, model: &Model, area: Area) {
     let (queue, cpu) = if is_below {
         body.split_top(body.height - CPU_BELOW, 18.0)
     } else {
-        let (gap, back) = if is_roomy { (0.055 * area.width, RETURN) } else { (18.0, 0.0) };
+        let (gap, back) = if is_roomy { (0.055 * area.width, RETURN_PATH_SPACE) } else { (18.0, 0.0) };
         Area { height: body.height - back, ..body }.split_left(0.7 * area.width - gap, gap)
     };
     let cpu = cpu.inset(1.0, ((cpu.height - 160.0) / 2.0).max(if is_below { 0.0 } else { 5.0 }));
@@ -63,9 +63,9 @@ pub fn draw(pen: &mut SvgBuilder, canvas: &Canvas, model: &Model, area: Area) {
     for (number, lane) in lanes.iter().enumerate() {
         let (fill, edge) =
             if next == Some(number) { (Colour::AccentWash, Colour::Accent) } else { (Colour::Panel, Colour::Line) };
-        let look = if lane.is_io { not_yet() } else { Style::fill(fill).edge(edge, 1.0) };
+        let look = if lane.is_io { pending_style() } else { Style::fill(fill).edge(edge, 1.0) };
         pen.rect(place(number).inset(0.5, 0.5), 8.0, look);
-        let room = titled(pen, canvas, lane, place(number));
+        let room = draw_title(pen, canvas, lane, place(number));
         blocks(pen, canvas, model, lane, (room, FULL_MAX / lanes.len()));
     }
     let colour = if next.is_some() { Colour::Accent } else { Colour::Strong };
@@ -101,7 +101,7 @@ fn lanes<'a>(canvas: &Canvas, model: &'a Model) -> Vec<Lane<'a>> {
             number if canvas.is_narrow() => number,
             number => canvas.fill(Text::QueueLevel, &[&number]),
         };
-        let slice = slice_of_level(policy, level).map(|slice| canvas.fill(Text::QueueSlice, &[&time(slice)]));
+        let slice = slice_of_level(policy, level).map(|slice| canvas.fill(Text::QueueSlice, &[&duration_label(slice)]));
         let entries = model.waiting.iter().filter(|it| model.order.level(it.key).min(count - 1) == level).collect();
         let hidden = if is_last { model.length - model.waiting.len() } else { 0 };
         let note = match LevelDiscipline::of(level, policy.params.iter().map(|(_, value)| value)) {
@@ -129,7 +129,7 @@ fn head(pen: &mut SvgBuilder, canvas: &Canvas, model: &Model, area: Area) {
 }
 
 /// Writes the title of a lane; returns the room for its blocks.
-fn titled(pen: &mut SvgBuilder, canvas: &Canvas, lane: &Lane, area: Area) -> Area {
+fn draw_title(pen: &mut SvgBuilder, canvas: &Canvas, lane: &Lane, area: Area) -> Area {
     let inner = area.inset(8.0, (0.1 * area.height).min(8.0).max((area.height - 84.0) / 2.0));
     if lane.title.is_empty() {
         return inner;
@@ -147,17 +147,20 @@ fn blocks(pen: &mut SvgBuilder, canvas: &Canvas, model: &Model, lane: &Lane, (ro
     let high = if room.height >= 36.0 { room.height - 16.0 } else { room.height };
     if lane.entries.is_empty() && lane.hidden == 0 {
         let slot = Area::new(room.right() - 64.0, room.y, 64.0, room.height).inset(0.0, 0.12 * room.height);
-        pen.rect(slot, 5.0, not_yet());
-        return inside(pen, slot, small(), &[canvas.translate(Text::QueueEmpty)]);
+        pen.rect(slot, 5.0, pending_style());
+        return centred_label(pen, slot, small(), &[canvas.translate(Text::QueueEmpty)]);
     }
     let widths = widths(canvas, model, lane, (room.width, most));
     let mut x = room.right();
     for (entry, wide) in lane.entries.iter().zip(&widths) {
         x -= wide;
-        let value =
-            if lane.is_io { time(Duration(entry.key as u64)) } else { model.order.value(entry.task, entry.key) };
+        let value = if lane.is_io {
+            duration_label(Duration(entry.key as u64))
+        } else {
+            model.order.format_key(entry.task, entry.key)
+        };
         let [named, value] = match lane.is_io.then(|| model.device(entry)) {
-            None => [model.order.named(canvas.lang, &value), value],
+            None => [model.order.key_label(canvas.lang, &value), value],
             Some(None) => [canvas.fill(Text::QueueUntil, &[&value]), value],
             Some(Some((device, true))) => {
                 [canvas.fill(Text::QueueForDevice, &[&device]), canvas.translate(Text::QueueWaits).to_owned()]
@@ -166,7 +169,7 @@ fn blocks(pen: &mut SvgBuilder, canvas: &Canvas, model: &Model, lane: &Lane, (ro
         };
         item(pen, &format!("task-{}", entry.task.id.0), (x + 3.0, room.y), |pen| {
             block(pen, model, entry.task, [wide - 3.0, high]);
-            inside(pen, Area::new(-2.0, high + 1.0, wide + 1.0, room.height - high), small(), &[&named, &value]);
+            centred_label(pen, Area::new(-2.0, high + 1.0, wide + 1.0, room.height - high), small(), &[&named, &value]);
         });
     }
     let rest = lane.entries.len() - widths.len() + lane.hidden;
@@ -180,13 +183,13 @@ fn blocks(pen: &mut SvgBuilder, canvas: &Canvas, model: &Model, lane: &Lane, (ro
 /// The widths of the first blocks of a lane, gaps included.
 fn widths(canvas: &Canvas, model: &Model, lane: &Lane, (room, most): (f64, usize)) -> Vec<f64> {
     let sample = if matches!(model.order.measure, Measure::Priority) { "0" } else { "000.0 s" };
-    let least = if room < 400.0 { 50.0 } else { width(small(), &model.order.named(canvas.lang, sample)) + 8.0 };
+    let least = if room < 400.0 { 50.0 } else { width(small(), &model.order.key_label(canvas.lang, sample)) + 8.0 };
     let done = &canvas.frame.view.metrics.all;
-    let per_second = match model.few {
+    let per_second = match model.listed {
         Some(few) => 1.4 * room / few.work.as_secs_f64().max(1e-6),
         None => least / (done.turnaround.mean - done.wait.mean).max(if done.tasks == 0 { 1.0 } else { 1e-6 }),
     };
-    let widest = if model.few.is_some() { room } else { 3.0 * least };
+    let widest = if model.listed.is_some() { room } else { 3.0 * least };
     let full = |entry: &&Entry| (per_second * entry.task.work.as_secs_f64()).min(widest).max(least);
     let mut widths: Vec<f64> = lane.entries.iter().take(most).map(full).collect();
     let (sum, spare): (f64, _) = (widths.iter().sum(), room - least * widths.len() as f64);
@@ -217,7 +220,7 @@ fn block(pen: &mut SvgBuilder, model: &Model, task: &TaskView, [wide, high]: [f6
     if wide <= COMPACT_HEIGHT {
         return pen.rect(whole, 3.0, Style::fill(colour));
     }
-    let (done, left) = (task.work.saturating_sub(task.remaining), time(task.remaining));
+    let (done, left) = (task.work.saturating_sub(task.remaining), duration_label(task.remaining));
     let (pale, solid) = whole.split_left(wide * done.0 as f64 / task.work.0.max(1) as f64, 0.0);
     let told = model.lang.fill(Text::QueueLeft, &[&task.name, &left]);
     button(pen, ClickAction::Task(task.id), &told, |pen| {
@@ -226,7 +229,7 @@ fn block(pen: &mut SvgBuilder, model: &Model, task: &TaskView, [wide, high]: [f6
         let (kind, both) = (TextStyle::new(12.0, Colour::Text), format!("{} · {left}", task.name));
         if solid.width >= width(name(), &task.name) + 4.0 || solid.width > pale.width {
             caption_bar(pen, solid, Colour::OnClass, &[&told, &both, &task.name]);
-            inside(pen, pale, kind, &[&model.lang.fill(Text::QueueDone, &[&time(done)])]);
+            centred_label(pen, pale, kind, &[&model.lang.fill(Text::QueueDone, &[&duration_label(done)])]);
         } else {
             caption_bar(pen, pale, Colour::Text, &[&told, &both, &task.name]);
         }
@@ -257,8 +260,8 @@ fn processor(pen: &mut SvgBuilder, canvas: &Canvas, model: &Model, area: Area) {
         pen.text(top.right(), top.y + 12.0, small().end(), &note);
     }
     if model.running.is_empty() {
-        pen.rect(body, 5.0, not_yet());
-        return inside(pen, body, small(), &[canvas.translate(fault.unwrap_or(Text::Idle))]);
+        pen.rect(body, 5.0, pending_style());
+        return centred_label(pen, body, small(), &[canvas.translate(fault.unwrap_or(Text::Idle))]);
     }
     if let [only] = &model.running[..] {
         body.height -= slice(pen, canvas, only.task, body);
@@ -277,12 +280,12 @@ fn cpu_note(canvas: &Canvas, model: &Model) -> String {
     let (order, part) = (model.order, canvas.frame.worker(NODE).map_or(1.0, |worker| worker.part));
     match &model.running[..] {
         all @ [_, _, ..] if part < 1.0 => {
-            canvas.fill(Text::QueueEachAt, &[&all.len().to_string(), &crate::numbers::percent(part)])
+            canvas.fill(Text::QueueEachAt, &[&all.len().to_string(), &crate::numbers::format_percent(part)])
         }
         [only] if order.measure == Measure::Level => {
             canvas.fill(Text::QueueFromLevel, &[&(order.level(only.key) + 1).to_string()])
         }
-        [only] if !order.is_a_line() => order.named(canvas.lang, &order.value(only.task, only.key)),
+        [only] if !order.is_positional() => order.key_label(canvas.lang, &order.format_key(only.task, only.key)),
         [] | [_] => String::new(),
         all => canvas.fill(Text::StageRunning, &[&all.len().to_string()]),
     }
@@ -299,25 +302,27 @@ fn slice(pen: &mut SvgBuilder, canvas: &Canvas, task: &TaskView, area: Area) -> 
         2.0,
         Style::fill(Colour::Text),
     );
-    let [used, whole] = [used, whole].map(time);
+    let [used, whole] = [used, whole].map(duration_label);
     let texts = [canvas.fill(Text::QueueSliceUsed, &[&used, &whole]), canvas.fill(Text::QueueSlice, &[&whole])];
     let below = Area::new(area.x, meter.bottom() + 4.0, area.width, taken - 11.0);
-    inside(pen, below, TextStyle::new(12.0, Colour::Text), &[&texts[0], &texts[1]]);
+    centred_label(pen, below, TextStyle::new(12.0, Colour::Text), &[&texts[0], &texts[1]]);
     taken
 }
 
 /// The way of the task that last lost the processor, while it waits for it again.
 fn return_path(pen: &mut SvgBuilder, model: &Model, cpu: Area, queue: Area) {
-    let last = model.past.bars.iter().rfind(|bar| bar.stretch == TaskPhase::Run && bar.end.is_some());
-    let Some(entry) = last.filter(|bar| bar.outcome == Outcome::Preempted).and_then(|bar| model.waits(bar.task)) else {
+    let last = model.recent_bars.bars.iter().rfind(|bar| bar.stretch == TaskPhase::Run && bar.end.is_some());
+    let Some(entry) =
+        last.filter(|bar| bar.outcome == Outcome::Preempted).and_then(|bar| model.waiting_entry(bar.task))
+    else {
         return;
     };
-    let (colour, y) = (model.colour(entry.task.id, entry.task.class), queue.bottom() + RETURN - 11.0);
+    let (colour, y) = (model.colour(entry.task.id, entry.task.class), queue.bottom() + RETURN_PATH_SPACE - 11.0);
     let (from, to) = (cpu.middle().0, queue.x + 40.0);
     let way = [(from, cpu.bottom() + 6.0), (from, y), (to, y), (to, queue.bottom() + 6.0)];
     pen.polyline(&way, Style::line(colour, 1.5).dash("5 4"));
     pen.head((to, y), (to, queue.bottom() + 1.0), colour);
     let text = if model.order.measure == Measure::Level { Text::QueueBackOnLevel } else { Text::QueueBack };
     let level = (model.order.level(entry.key) + 1).to_string();
-    pill(pen, ((from + to) / 2.0, y), colour, &model.lang.fill(text, &[&shortened(&entry.task.name), &level]));
+    pill(pen, ((from + to) / 2.0, y), colour, &model.lang.fill(text, &[&truncate_name(&entry.task.name), &level]));
 }

@@ -1,8 +1,8 @@
 //! The metric by which a discipline is judged: one value for the run, and one for each task or class.
 
 use super::model::Model;
-use crate::numbers::percent;
-use crate::subject::lanes::{seconds, time};
+use crate::numbers::format_percent;
+use crate::subject::lanes::{duration_label, seconds_label};
 use crate::text::Text;
 use switchyard::clock::Duration;
 use switchyard::ids::ClassId;
@@ -13,7 +13,7 @@ use switchyard::view::TaskDetail;
 const CLASSES_MAX: usize = 8;
 
 /// The figure of the run.
-pub struct Figure {
+pub struct Metric {
     pub name: &'static str,
     pub value: String,
     pub note: String,
@@ -46,15 +46,15 @@ fn focus(model: &Model) -> Focus {
     match () {
         () if view.predict_policy.key != "exact" => Focus::Estimates,
         () if model.has_deadlines() => Focus::Deadlines,
-        () if is_shared && model.few.is_some() => Focus::Shares,
+        () if is_shared && model.listed.is_some() => Focus::Shares,
         () => Focus::Wait,
     }
 }
 
-pub fn figure(model: &Model) -> Figure {
+pub fn metric(model: &Model) -> Metric {
     let (view, lang) = (&model.frame.view, model.lang);
     let (metrics, all) = (&view.metrics, &view.metrics.all);
-    let of_done = |mean: f64| if all.tasks == 0 { "–".to_owned() } else { seconds(mean) };
+    let of_done = |mean: f64| if all.tasks == 0 { "–".to_owned() } else { seconds_label(mean) };
     let mut note = lang.fill(Text::QueueOfDone, &[&all.tasks.to_string()]);
     let (name, value) = match focus(model) {
         Focus::Deadlines => {
@@ -68,25 +68,26 @@ pub fn figure(model: &Model) -> Figure {
             (Text::SweepMean, of_done(all.turnaround.mean))
         }
         Focus::Shares if view.queue_policy.key != "processor_sharing" => {
-            let lags = model.tasks.iter().map(|it| (received(model, it) - entitled(model, it)).abs());
+            let lags = model.tasks.iter().map(|it| (received_micros(model, it) - entitled_micros(model, it)).abs());
             note = lang.translate(Text::QueueGapNote).to_owned();
-            (Text::QueueGap, time(Duration(lags.fold(0.0, f64::max) as u64)))
+            (Text::QueueGap, duration_label(Duration(lags.fold(0.0, f64::max) as u64)))
         }
         _ if model.order.measure == Measure::PerWeight => (Text::QueueWeighted, of_done(all.weighted_turnaround)),
-        _ if model.few.is_some() => {
-            let (sum, count): (Duration, _) = (model.tasks.iter().map(|it| waited(model, it)).sum(), model.tasks.len());
-            note = lang.fill(Text::QueueSumOfWaits, &[&time(sum), &count.to_string()]);
+        _ if model.listed.is_some() => {
+            let (sum, count): (Duration, _) =
+                (model.tasks.iter().map(|it| wait_time(model, it)).sum(), model.tasks.len());
+            note = lang.fill(Text::QueueSumOfWaits, &[&duration_label(sum), &count.to_string()]);
             let name = if view.over { Text::QueueMeanWait } else { Text::QueueMeanWaitSoFar };
-            (name, time(Duration(sum.0 / count.max(1) as u64)))
+            (name, duration_label(Duration(sum.0 / count.max(1) as u64)))
         }
         _ if model.order.measure == Measure::Priority => {
-            let here = model.tasks.iter().filter(|it| it.completed.is_none()).map(|it| waited(model, it));
+            let here = model.tasks.iter().filter(|it| it.completed.is_none()).map(|it| wait_time(model, it));
             note = lang.fill(Text::QueueMeanIs, &[&of_done(all.wait.mean)]);
-            (Text::QueueLongestWait, seconds(here.max().unwrap_or_default().as_secs_f64().max(all.wait.max)))
+            (Text::QueueLongestWait, seconds_label(here.max().unwrap_or_default().as_secs_f64().max(all.wait.max)))
         }
         _ => (if view.over { Text::QueueMeanWait } else { Text::QueueMeanWaitSoFar }, of_done(all.wait.mean)),
     };
-    Figure { name: lang.translate(name), value, note, is_bad: name == Text::QueueMissed && metrics.missed > 0 }
+    Metric { name: lang.translate(name), value, note, is_bad: name == Text::QueueMissed && metrics.missed > 0 }
 }
 
 /// The rows of the chart, and the name of their figures.
@@ -95,11 +96,11 @@ pub fn rows<'a>(model: &'a Model) -> (Text, Vec<Row<'a>>) {
     let name = match focus {
         Focus::Estimates => Text::QueueEstimateAndLength,
         Focus::Shares => Text::QueueShareAndDue,
-        _ if model.few.is_some() => Text::QueueWaited,
+        _ if model.listed.is_some() => Text::QueueWaited,
         Focus::Deadlines => Text::QueueDoneLate,
         Focus::Wait => Text::QueueMeanWait,
     };
-    if model.few.is_some() {
+    if model.listed.is_some() {
         return (name, model.tasks.iter().map(|detail| of_task(model, focus, detail)).collect());
     }
     (name, classes.iter().take(CLASSES_MAX).map(|class| of_class(model, focus, class.id)).collect())
@@ -109,16 +110,16 @@ fn of_task<'a>(model: &Model, focus: Focus, detail: &'a TaskDetail) -> Row<'a> {
     let task = &detail.task;
     let (text, value, mark) = match focus {
         Focus::Estimates => {
-            let text = format!("{} → {}", time(task.predicted), time(task.work));
+            let text = format!("{} → {}", duration_label(task.predicted), duration_label(task.work));
             (text, task.work.as_secs_f64(), Some(task.predicted.as_secs_f64()))
         }
         Focus::Shares => {
-            let life = detail.completed.unwrap_or(model.past.now).since(task.arrival).0.max(1) as f64;
+            let life = detail.completed.unwrap_or(model.recent_bars.now).since(task.arrival).0.max(1) as f64;
 
-            let (share, due) = (received(model, detail) / life, entitled(model, detail) / life);
-            (format!("{} % / {} %", percent(share), percent(due)), share, Some(due))
+            let (share, due) = (received_micros(model, detail) / life, entitled_micros(model, detail) / life);
+            (format!("{} % / {} %", format_percent(share), format_percent(due)), share, Some(due))
         }
-        _ => (time(waited(model, detail)), waited(model, detail).as_secs_f64(), None),
+        _ => (duration_label(wait_time(model, detail)), wait_time(model, detail).as_secs_f64(), None),
     };
     Row { name: task.name.clone(), class: task.class, task: Some(detail), text, value, mark }
 }
@@ -130,23 +131,23 @@ fn of_class<'a>(model: &'a Model, focus: Focus, class: ClassId) -> Row<'a> {
         (Focus::Estimates, Some(last)) => return Row { name, task: None, ..of_task(model, focus, last) },
         (Focus::Deadlines, _) => (format!("{} / {}", done.late, done.due), done.late as f64),
         _ if done.tasks == 0 || focus == Focus::Estimates => ("–".to_owned(), 0.0),
-        _ => (seconds(done.wait.mean), done.wait.mean),
+        _ => (seconds_label(done.wait.mean), done.wait.mean),
     };
     Row { name, class, task: None, text, value, mark: None }
 }
 
-fn waited(model: &Model, detail: &TaskDetail) -> Duration {
+fn wait_time(model: &Model, detail: &TaskDetail) -> Duration {
     model.frame.session().world().time_waited(detail.task.id).unwrap_or_default()
 }
 
 /// The microseconds of the processor that a task has had.
-fn received(model: &Model, detail: &TaskDetail) -> f64 {
+fn received_micros(model: &Model, detail: &TaskDetail) -> f64 {
     model.served(detail).0 as f64 / model.frame.view.workers.first().map_or(1.0, |it| it.nominal_speed * it.capacity[0])
 }
 
 /// The microseconds of the processor that a task's weight entitles it to, beside the tasks that were there with it.
-fn entitled(model: &Model, own: &TaskDetail) -> f64 {
-    let (session, now) = (model.frame.session(), model.past.now);
+fn entitled_micros(model: &Model, own: &TaskDetail) -> f64 {
+    let (session, now) = (model.frame.session(), model.recent_bars.now);
     let is_equal = model.frame.view.queue_policy.key == "processor_sharing";
     let weight = |it: &TaskDetail| session.world().task_weight(it.task.id).filter(|_| !is_equal).map_or(1.0, f64::from);
     let stay = |it: &TaskDetail| it.task.arrival..it.completed.unwrap_or(now);

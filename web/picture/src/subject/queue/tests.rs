@@ -1,7 +1,7 @@
 use super::PICTURE;
 use crate::frame::Frame;
 use crate::player::Player;
-use crate::subject::check::{DESK, Drawn, assert_is_sound, moments, player};
+use crate::subject::check::{DESKTOP_SIZE, Drawn, assert_is_sound, for_each_frame, player};
 use crate::text::Lang;
 use switchyard::builtin;
 use switchyard::clock::Time;
@@ -35,10 +35,10 @@ fn every_scenario_can_be_read() {
 #[test]
 fn the_blocks_are_the_tasks_that_have_not_ended() {
     for key in ["feedback", "interactive", "processor-sharing", "domino-effect", "aging"] {
-        moments(&mut player(key), 7, |frame| {
-            let (drawn, tally) = (Drawn::of(frame, Lang::En, DESK), frame.view.tally);
+        for_each_frame(&mut player(key), 7, |frame| {
+            let (drawn, tally) = (Drawn::of(frame, Lang::En, DESKTOP_SIZE), frame.view.tally);
             let more: u64 = drawn.texts_of("more-").iter().map(|text| text.parse::<u64>().unwrap()).sum();
-            assert_eq!(drawn.keyed("task-").len() as u64 + more, tally.waiting + tally.running, "{key}");
+            assert_eq!(drawn.items_with_prefix("task-").len() as u64 + more, tally.waiting + tally.running, "{key}");
         });
     }
 }
@@ -57,8 +57,12 @@ fn the_task_at_the_front_runs_next() {
             player.seek(Time(at.0 - 1));
             let frame = player.frame();
             let waits = |id: &str| frame.view.workers[0].queue.tasks.iter().any(|it| it.id.0.to_string() == id);
-            let drawn = Drawn::of(&frame, Lang::En, DESK);
-            let front = drawn.keyed("task-").into_iter().filter(|(id, _)| waits(id)).max_by_key(|(_, at)| at.0 as i64);
+            let drawn = Drawn::of(&frame, Lang::En, DESKTOP_SIZE);
+            let front = drawn
+                .items_with_prefix("task-")
+                .into_iter()
+                .filter(|(id, _)| waits(id))
+                .max_by_key(|(_, at)| at.0 as i64);
             if waits(&task.0.to_string()) {
                 assert_eq!(front.unwrap().0, task.0.to_string(), "{key} at {at}");
                 compared += 1;
@@ -72,8 +76,8 @@ fn the_task_at_the_front_runs_next() {
 #[test]
 fn levels_and_waits_are_those_of_the_textbook() {
     let frame = at("feedback", 11.5);
-    let drawn = Drawn::of(&frame, Lang::En, DESK);
-    let place = |id: &str| drawn.keyed("task-").into_iter().find(|(own, _)| *own == id).unwrap().1;
+    let drawn = Drawn::of(&frame, Lang::En, DESKTOP_SIZE);
+    let place = |id: &str| drawn.items_with_prefix("task-").into_iter().find(|(own, _)| *own == id).unwrap().1;
     let [b, c, e] = ["1", "2", "4"].map(place);
     assert!(e.1 < b.1 && b.1 == c.1 && c.0 < b.0);
     let waits: Vec<_> = (0..5).flat_map(|row| drawn.texts_of(&format!("row-{row}"))).collect();
@@ -84,18 +88,21 @@ fn levels_and_waits_are_those_of_the_textbook() {
 
 #[test]
 fn waits_leave_out_io_and_end_at_the_mean_of_the_run() {
-    assert_eq!(Drawn::of(&at("interactive", 0.45), Lang::En, DESK).texts_of("row-0"), ["0 s"]);
+    assert_eq!(Drawn::of(&at("interactive", 0.45), Lang::En, DESKTOP_SIZE).texts_of("row-0"), ["0 s"]);
     let frame = at("interactive", 120.0);
-    let mean = crate::subject::lanes::seconds(frame.view.metrics.all.wait.mean);
+    let mean = crate::subject::lanes::seconds_label(frame.view.metrics.all.wait.mean);
     assert!(said(&frame).ends_with(&format!("Mean wait: {mean}.")), "{}", said(&frame));
 }
 
 #[test]
 fn shares_and_misses_are_those_of_the_run() {
-    let drawn = Drawn::of(&at("stride", 8.0), Lang::En, DESK);
+    let drawn = Drawn::of(&at("stride", 8.0), Lang::En, DESKTOP_SIZE);
     assert!(drawn.texts_of("row-2")[0].starts_with("63 % / "));
-    moments(&mut player("rate-monotonic"), 6, |frame| {
-        assert_eq!(Drawn::of(frame, Lang::En, DESK).keyed("missed-").len() as u64, frame.view.metrics.missed);
+    for_each_frame(&mut player("rate-monotonic"), 6, |frame| {
+        assert_eq!(
+            Drawn::of(frame, Lang::En, DESKTOP_SIZE).items_with_prefix("missed-").len() as u64,
+            frame.view.metrics.missed
+        );
     });
 }
 
@@ -117,7 +124,7 @@ fn the_knob_changes_the_result() {
     for key in ["convoy-fcfs", "round-robin-quantum", "gaming", "interactive", "rate-monotonic", "true-lengths"] {
         let scenario = builtin::scenario(key).unwrap();
         let result = |choice: &crate::subject::Choice| {
-            let mut player = Player::new(choice.applied(&scenario).unwrap()).unwrap();
+            let mut player = Player::new(choice.apply_to(&scenario).unwrap()).unwrap();
             player.seek(Time::NEVER);
             said(&player.frame())
         };

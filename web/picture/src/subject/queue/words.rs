@@ -1,48 +1,50 @@
 //! The caption and the description of the queue.
 
 use super::model::{Entry, Model};
-use super::score::{figure, rows};
+use super::score::{metric, rows};
 use crate::frame::Frame;
-use crate::subject::lanes::{ending, latest, shortened, time};
+use crate::subject::lanes::{duration_label, latest, result_caption, truncate_name};
 use crate::text::{Lang, Text};
+use crate::wording::caption::StageCaption;
 use crate::wording::headline;
-use crate::wording::story::StageCaption;
 use switchyard::clock::Time;
 use switchyard::ids::TaskId;
 use switchyard::policy::Measure;
 use switchyard::trace::{Event, EventKind, Rule};
 
 /// The most tasks that a sentence lists.
-const NAMED: usize = 6;
+const NAMED_MAX: usize = 6;
 
 pub fn caption(frame: &Frame, lang: Lang) -> StageCaption {
     let (model, tally) = (Model::of(frame, lang), &frame.view.tally);
     if frame.view.over {
         let [done, all] = [tally.completed, tally.arrived].map(|count| count.to_string());
-        let said =
-            lang.fill(Text::QueueResult, &[&done, &all, &time(model.past.now.since(Time::ZERO)), &result(&model)]);
-        return ending(frame, lang, said, row_metrics(&model));
+        let said = lang.fill(
+            Text::QueueResult,
+            &[&done, &all, &duration_label(model.recent_bars.now.since(Time::ZERO)), &result(&model)],
+        );
+        return result_caption(frame, lang, said, row_metrics(&model));
     }
     let said = latest(frame, rank)
         .map_or_else(|| lang.translate(Text::QueueNobodyYet).to_owned(), |event| describe_event(&model, &event));
-    let more = match &model.running[..] {
+    let detail = match &model.running[..] {
         [] => lang.fill(Text::QueueNoneRuns, &[&model.length.to_string()]),
         all => {
             let text = if all.len() == 1 { Text::QueueOneRuns } else { Text::QueueSomeRun };
             lang.fill(text, &[&names(&model, all), lang.translate(model.order.rule), &model.length.to_string()])
         }
     };
-    StageCaption { text: said, more }
+    StageCaption { text: said, detail }
 }
 
 pub fn describe(frame: &Frame, lang: Lang) -> Vec<String> {
     let model = Model::of(frame, lang);
     let queue = lang.fill(Text::QueueInOrder, &[&names(&model, &model.waiting)]);
     let io = lang.fill(Text::QueueInIo, &[&names(&model, &model.blocked)]);
-    let StageCaption { text: said, more } = caption(frame, lang);
+    let StageCaption { text: said, detail } = caption(frame, lang);
     let mut sentences =
         vec![lang.fill(Text::QueueReady, &[lang.translate(model.order.rule)]) + lang.translate(Text::FullStop)];
-    sentences.extend([said, more]);
+    sentences.extend([said, detail]);
     sentences.extend((!model.waiting.is_empty()).then_some(queue));
     sentences.extend((!model.blocked.is_empty()).then_some(io));
     if !frame.view.over {
@@ -66,51 +68,54 @@ fn rank(kind: &EventKind) -> u8 {
 
 fn describe_event(model: &Model, event: &Event) -> String {
     let (frame, lang) = (model.frame, model.lang);
-    let name = |task: TaskId| shortened(&frame.task_name(task));
-    let waited = |task| time(frame.session().world().time_waited(task).unwrap_or_default());
+    let name = |task: TaskId| truncate_name(&frame.task_name(task));
+    let waited = |task| duration_label(frame.session().world().time_waited(task).unwrap_or_default());
     match event.kind {
         EventKind::QueueBoosted => lang.translate(Text::QueueBoost).to_owned(),
         EventKind::TaskCompleted { task, turnaround, late, .. } => {
             match model.detail(task).map(|detail| &detail.task) {
                 Some(done) if late => {
-                    lang.fill(Text::QueueEndsLate, &[&name(task), &time(event.at.since(done.deadline))])
+                    lang.fill(Text::QueueEndsLate, &[&name(task), &duration_label(event.at.since(done.deadline))])
                 }
-                Some(done) if done.predicted != done.work => {
-                    lang.fill(Text::QueueEndsEstimated, &[&name(task), &time(done.work), &time(done.predicted)])
-                }
-                _ => lang.fill(Text::QueueEnds, &[&name(task), &time(turnaround), &waited(task)]),
+                Some(done) if done.predicted != done.work => lang.fill(
+                    Text::QueueEndsEstimated,
+                    &[&name(task), &duration_label(done.work), &duration_label(done.predicted)],
+                ),
+                _ => lang.fill(Text::QueueEnds, &[&name(task), &duration_label(turnaround), &waited(task)]),
             }
         }
         EventKind::TaskPreempted { task, by: Some(by), remaining, .. } => {
-            lang.fill(Text::QueuePreempts, &[&name(by), &name(task), &time(remaining)])
+            lang.fill(Text::QueuePreempts, &[&name(by), &name(task), &duration_label(remaining)])
         }
         EventKind::TaskPreempted { task, why, remaining, .. } if why.rule == Rule::Slice => {
-            let here = model.waits(task).or_else(|| model.running.iter().find(|entry| entry.task.id == task));
+            let here = model.waiting_entry(task).or_else(|| model.running.iter().find(|entry| entry.task.id == task));
             match here.filter(|_| model.order.measure == Measure::Level) {
                 Some(it) => lang.fill(Text::QueueSinks, &[&name(task), &(model.order.level(it.key) + 1).to_string()]),
-                None => lang.fill(Text::QueueSliceOver, &[&name(task), &time(remaining)]),
+                None => lang.fill(Text::QueueSliceOver, &[&name(task), &duration_label(remaining)]),
             }
         }
         EventKind::TaskBlocked { task, until, .. } => {
-            lang.fill(Text::QueueBlocks, &[&name(task), &time(until.since(event.at))])
+            lang.fill(Text::QueueBlocks, &[&name(task), &duration_label(until.since(event.at))])
         }
         EventKind::TaskStarted { task, .. } if model.detail(task).is_some_and(|it| it.task.arrival == event.at) => {
             lang.fill(Text::QueueStartsAtOnce, &[&name(task)])
         }
         EventKind::TaskStarted { task, .. } => lang.fill(Text::QueueStarts, &[&name(task), &waited(task)]),
-        EventKind::TaskArrived { task, work, .. } => lang.fill(Text::QueueArrives, &[&name(task), &time(work)]),
+        EventKind::TaskArrived { task, work, .. } => {
+            lang.fill(Text::QueueArrives, &[&name(task), &duration_label(work)])
+        }
         _ => headline(frame, lang, event),
     }
 }
 
 fn result(model: &Model) -> String {
-    let figure = figure(model);
+    let figure = metric(model);
     model.lang.fill(Text::QueueFigure, &[figure.name, &figure.value])
 }
 
 fn row_metrics(model: &Model) -> String {
     let (title, rows) = rows(model);
-    let each: Vec<_> = rows.iter().map(|row| format!("{} {}", shortened(&row.name), row.text)).collect();
+    let each: Vec<_> = rows.iter().map(|row| format!("{} {}", truncate_name(&row.name), row.text)).collect();
     if each.len() < 2 {
         return String::new();
     }
@@ -120,7 +125,7 @@ fn row_metrics(model: &Model) -> String {
 }
 
 fn names(model: &Model, entries: &[Entry]) -> String {
-    let mut names: Vec<_> = entries.iter().take(NAMED).map(|entry| shortened(&entry.task.name)).collect();
-    names.extend((entries.len() > NAMED).then(|| "…".to_owned()));
+    let mut names: Vec<_> = entries.iter().take(NAMED_MAX).map(|entry| truncate_name(&entry.task.name)).collect();
+    names.extend((entries.len() > NAMED_MAX).then(|| "…".to_owned()));
     names.join(model.lang.translate(Text::ListComma))
 }

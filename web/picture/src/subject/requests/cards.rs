@@ -2,8 +2,8 @@
 
 use super::gauge::{Gauge, Reading};
 use super::model::Layer;
-use crate::numbers::length;
-use crate::parts::{arrow, fitted, inside, label, not_yet, small, width};
+use crate::numbers::format_duration;
+use crate::parts::{arrow, centred_label, fit_label, label, pending_style, small, width};
 use crate::subject::Canvas;
 use crate::subject::canvas::item;
 use crate::text::Text;
@@ -19,7 +19,7 @@ pub fn draw(pen: &mut SvgBuilder, canvas: &Canvas, layer: &Layer, place: usize, 
     pen.rect(area.inset(0.5, 0.5), 10.0, Style::fill(Colour::Panel).edge(Colour::Strong, 1.0));
     let title =
         TextStyle::new(if area.height < 100.0 || area.width < 200.0 { 12.0 } else { 14.0 }, Colour::Text).bold();
-    let is_too_long = fitted(title, inner.width, &gauge.title).is_none();
+    let is_too_long = fit_label(title, inner.width, &gauge.title).is_none();
     label(pen, (inner.x, inner.y + 12.0), title, inner.width, if is_too_long { gauge.family } else { &gauge.title });
     let body = inner.split_top(16.0, if area.height < 80.0 { 0.0 } else { 6.0 }).1;
     match place {
@@ -51,8 +51,8 @@ fn attempts(pen: &mut SvgBuilder, canvas: &Canvas, layer: &Layer, area: Area) {
         _ if canvas.frame.session().scenario().policies.script(Role::Retry).is_some() => {
             canvas.translate(Text::ScriptGivesUp).to_owned()
         }
-        (Some(delay), _) => canvas.fill(Text::RequestsCopyAfter, &[&length(delay)]),
-        (None, Some(timeout)) => canvas.fill(Text::RequestsUpToEach, &[&most, &length(timeout)]),
+        (Some(delay), _) => canvas.fill(Text::RequestsCopyAfter, &[&format_duration(delay)]),
+        (None, Some(timeout)) => canvas.fill(Text::RequestsUpToEach, &[&most, &format_duration(timeout)]),
         (None, None) => canvas.fill(Text::RequestsUpTo, &[&most]),
     };
     let note_in = |pen: &mut SvgBuilder, area: Area| {
@@ -75,8 +75,8 @@ fn attempts(pen: &mut SvgBuilder, canvas: &Canvas, layer: &Layer, area: Area) {
         if number < count {
             pen.line([x + radius, y, x + step - radius, y], Style::line(Colour::Strong, 1.0));
         }
-        let is_used = number <= layer.attempt;
-        pen.circle(x, y, radius, if is_used { Style::fill(colour) } else { not_yet() });
+        let is_used = number <= layer.highest_attempt;
+        pen.circle(x, y, radius, if is_used { Style::fill(colour) } else { pending_style() });
         let kind = TextStyle::new(12.0, if is_used { Colour::OnClass } else { Colour::Soft }).bold().middle();
         pen.text(x, y + 4.0, kind, &number.to_string());
     }
@@ -138,7 +138,7 @@ fn breaker(pen: &mut SvgBuilder, canvas: &Canvas, circuit: Circuit, area: Area) 
         let pill = Area::new(area.x + along * (area.width - wide), y, wide, 20.0);
         let colour = [Colour::Good, Colour::Term3, Colour::Bad][own as usize];
         pen.rect(pill, 10.0, if is_lit { Style::fill(colour) } else { Style::line(Colour::Strong, 1.0) });
-        inside(pen, pill, kind, &[word]);
+        centred_label(pen, pill, kind, &[word]);
         pill
     };
     if area.height < 48.0 || area.width < 130.0 {

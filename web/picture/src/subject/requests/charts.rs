@@ -3,9 +3,9 @@
 use super::model::Model;
 use crate::chart::Scale;
 use crate::chart::line::{LineChart, Series};
-use crate::chart::metrics::join;
-use crate::numbers::{length, seconds, short};
-use crate::parts::{GAP, card, heading, inside, label, small, width};
+use crate::chart::metrics::downsample;
+use crate::numbers::{format_duration, format_seconds, format_trimmed};
+use crate::parts::{GAP, card, centred_label, heading, label, small, width};
 use crate::subject::Canvas;
 use crate::subject::canvas::item;
 use crate::subject::{past, waiting};
@@ -19,7 +19,7 @@ use switchyard::view::{AlarmView, Trend};
 use switchyard_diagram::svg::{Area, Colour, Style, SvgBuilder, TextStyle, number};
 
 /// The most answers that are drawn one by one.
-const ANSWERS: usize = 700;
+const ANSWERS_MAX: usize = 700;
 
 fn alarms<'a>(canvas: &Canvas<'a>) -> &'a [AlarmView] {
     canvas.frame.view.metrics.resilience.as_ref().map_or(&[], |view| &view.alarms)
@@ -29,20 +29,20 @@ pub fn has_alarms(canvas: &Canvas) -> bool {
     !alarms(canvas).is_empty()
 }
 
-pub fn has_second(canvas: &Canvas) -> bool {
+pub fn has_second_chart(canvas: &Canvas) -> bool {
     canvas.area.width >= 900.0 && canvas.area.height >= 420.0
 }
 
 pub fn draw(pen: &mut SvgBuilder, canvas: &Canvas, model: &Model, area: Area) {
-    let (first, second) = area.split_left(area.width * if has_second(canvas) { 0.64 } else { 1.0 }, GAP);
+    let (first, second) = area.split_left(area.width * if has_second_chart(canvas) { 0.64 } else { 1.0 }, GAP);
     let room = if area.height < 140.0 { first } else { card(pen, first) };
     let Some(layer) = model.layers.first() else { return };
     // Hedging is about the tail, not about goodput.
-    if layer.hedge.is_some() && !has_second(canvas) {
+    if layer.hedge.is_some() && !has_second_chart(canvas) {
         return answers(pen, canvas, &layer.classes, layer.hedge, room);
     }
     goodput(pen, canvas, room);
-    if !has_second(canvas) {
+    if !has_second_chart(canvas) {
         return;
     }
     let room = if area.height < 140.0 { second } else { card(pen, second) };
@@ -53,7 +53,7 @@ pub fn draw(pen: &mut SvgBuilder, canvas: &Canvas, model: &Model, area: Area) {
         }
         () => {
             let scale = waiting::chart(pen, canvas, Text::RequestsQueueChart, room);
-            now(pen, canvas, scale);
+            draw_now_line(pen, canvas, scale);
         }
     }
 }
@@ -62,7 +62,7 @@ pub fn draw(pen: &mut SvgBuilder, canvas: &Canvas, model: &Model, area: Area) {
 fn steps(values: &[f32], bucket: Duration, least: u64, factor: f64) -> Vec<(Time, f64)> {
     let count = least.div_ceil(bucket.0.max(1)).max(1);
     let values: Vec<_> = values.iter().map(|value| f64::from(*value) * factor).collect();
-    let means = join(&values, count as usize);
+    let means = downsample(&values, count as usize);
     let end = (means.len() as u64 * count).min(values.len() as u64);
     let mut points: Vec<_> = (0..).zip(means).map(|(at, mean)| (Time(at * count * bucket.0), mean)).collect();
     points.extend(points.last().map(|last| (Time(end * bucket.0), last.1)));
@@ -86,19 +86,19 @@ fn goodput(pen: &mut SvgBuilder, canvas: &Canvas, area: Area) {
     ];
     let lines: Vec<_> = ghost.into_iter().chain(lines).collect();
     let title = canvas.translate(if canvas.is_narrow() { Text::PerSecond } else { Text::RequestsChart });
-    let scale = LineChart::new(title, &lines, span, top(&lines), |value| short(value, 1)).draw(pen, area);
+    let scale = LineChart::new(title, &lines, span, axis_max(&lines), |value| format_trimmed(value, 1)).draw(pen, area);
     faults(pen, canvas, scale);
-    now(pen, canvas, scale);
+    draw_now_line(pen, canvas, scale);
 }
 
 /// The top of an axis, in finer steps than 1, 2, 5: a line should not lie in the lower half.
-fn top(lines: &[Series]) -> f64 {
+fn axis_max(lines: &[Series]) -> f64 {
     let most = Series::peak(lines, 1.0);
-    let step = ticks::top(most / 5.0);
+    let step = ticks::axis_max(most / 5.0);
     (most / step).ceil() * step
 }
 
-fn now(pen: &mut SvgBuilder, canvas: &Canvas, scale: Scale) {
+fn draw_now_line(pen: &mut SvgBuilder, canvas: &Canvas, scale: Scale) {
     let x = scale.x(canvas.frame.view.now);
     pen.line([x, scale.area.y, x, scale.area.bottom()], Style::line(Colour::Accent, 1.5));
 }
@@ -135,13 +135,13 @@ fn answers(pen: &mut SvgBuilder, canvas: &Canvas, classes: &[ClassId], hedge: Op
             },
             _ => None,
         });
-    let answers: Vec<_> = events.take(ANSWERS).collect();
-    let top = ticks::top(answers.iter().map(|answer| answer.1).fold(0.01, f64::max));
+    let answers: Vec<_> = events.take(ANSWERS_MAX).collect();
+    let top = ticks::axis_max(answers.iter().map(|answer| answer.1).fold(0.01, f64::max));
     let line = |name, colour| Series::new(canvas.translate(name), Vec::new(), Style::line(colour, 4.0));
     let again = if hedge.is_some() { Text::RequestsCopies } else { Text::RequestsRetries };
     let lines = [line(Text::RequestsFirst, Colour::Class0), line(again, Colour::Class1)];
     let title = canvas.translate(Text::RequestsAnswerChart);
-    let scale = LineChart::new(title, &lines, (Time::ZERO, canvas.end()), top, seconds).draw(pen, area);
+    let scale = LineChart::new(title, &lines, (Time::ZERO, canvas.end()), top, format_seconds).draw(pen, area);
     let mut paths = [String::new(), String::new()];
     for (at, latency, is_retried) in answers {
         let shape = if is_retried { "m0 -4l4 4l-4 4l-4 -4z" } else { "m-1 -1h2v2h-2z" };
@@ -152,10 +152,10 @@ fn answers(pen: &mut SvgBuilder, canvas: &Canvas, classes: &[ClassId], hedge: Op
     if let Some(delay) = hedge {
         let y = scale.y(delay.as_secs_f64());
         pen.line([scale.area.x, y, scale.area.right(), y], Style::line(Colour::Text, 1.0).dash("4 3"));
-        let text = canvas.fill(Text::RequestsCopyAfter, &[&length(delay)]);
+        let text = canvas.fill(Text::RequestsCopyAfter, &[&format_duration(delay)]);
         pen.haloed((scale.area.right(), y.max(scale.area.y + 16.0) - 4.0), small().end(), Colour::Panel, &text);
     }
-    now(pen, canvas, scale);
+    draw_now_line(pen, canvas, scale);
 }
 
 pub fn alarm_state(alarm: &AlarmView) -> (Text, Colour) {
@@ -174,7 +174,7 @@ fn alarm(pen: &mut SvgBuilder, canvas: &Canvas, place: usize, area: Area) {
     item(pen, &format!("alarm-{place}"), (0.0, 0.0), |pen| {
         label(pen, (name.x, name.y + 15.0), TextStyle::new(12.0, Colour::Text).bold(), name.width, &alarm.name);
         pen.rect(pill, 10.0, Style::fill(colour));
-        inside(pen, pill, kind, &[canvas.translate(state)]);
+        centred_label(pen, pill, kind, &[canvas.translate(state)]);
     });
 }
 
@@ -200,7 +200,7 @@ fn alarm_rows(pen: &mut SvgBuilder, canvas: &Canvas, area: Area) {
         let x = bar.x + bar.width * bound / most;
         pen.line([x, bar.y - 3.0, x, bar.bottom() + 3.0], Style::line(Colour::Text, 2.0));
         let text = if rule.above.is_some() { Text::RequestsAlarmAbove } else { Text::RequestsAlarmBelow };
-        let value = short(view.value.unwrap_or(f64::NAN), 1);
-        label(pen, (row.x, row.y + 50.0), small(), row.width, &canvas.fill(text, &[&value, &short(bound, 2)]));
+        let value = format_trimmed(view.value.unwrap_or(f64::NAN), 1);
+        label(pen, (row.x, row.y + 50.0), small(), row.width, &canvas.fill(text, &[&value, &format_trimmed(bound, 2)]));
     }
 }

@@ -1,7 +1,7 @@
 //! Gauges: the name and state of a layer's retry policy, guards and admission rules.
 
 use crate::frame::Frame;
-use crate::numbers::{seconds, short};
+use crate::numbers::{format_seconds, format_trimmed};
 use crate::text::{Lang, Text, policy_name};
 use switchyard::admit::Admit;
 use switchyard::guard::{Circuit, Guard};
@@ -11,7 +11,7 @@ use switchyard::world::Clients;
 use switchyard_diagram::svg::Colour;
 
 /// The most readings of a gauge.
-const READINGS: usize = 3;
+const READINGS_MAX: usize = 3;
 
 /// The policies of one family.
 pub struct Gauge {
@@ -39,7 +39,11 @@ impl Reading {
     fn new(lang: Lang, text: Text, level: [f64; 2]) -> Self {
         let is_time = matches!(text, Text::RequestsOpenFor | Text::RequestsOldest);
         let [part, whole] =
-            level.map(|value| if is_time { seconds((value * 100.0).round() / 100.0) } else { short(value, 1) });
+            level.map(
+                |value| {
+                    if is_time { format_seconds((value * 100.0).round() / 100.0) } else { format_trimmed(value, 1) }
+                },
+            );
         let text_is = |other| text == other;
         let is_tokens = text_is(Text::RequestsTokens) || text_is(Text::RequestsRetriesLeft);
         Self {
@@ -72,7 +76,7 @@ pub fn all(frame: &Frame, lang: Lang, sources: &[Clients]) -> Vec<Gauge> {
             }
             Some(reading)
         };
-        pairs.filter_map(named).take(READINGS).collect()
+        pairs.filter_map(named).take(READINGS_MAX).collect()
     };
     let (guards, rules) = (&policies.guard.0, &policies.admit.0);
     let retry = policies.retry.as_ref().filter(|policy| policy.key() != "none");

@@ -2,7 +2,7 @@
 
 use super::gauge::{self, Gauge};
 use crate::frame::Frame;
-use crate::numbers::{rate, short};
+use crate::numbers::{format_rate, format_trimmed};
 use crate::subject::past;
 use crate::text::{Lang, Text};
 use switchyard::clock::{Duration, SECOND, Time};
@@ -15,8 +15,8 @@ use switchyard_diagram::svg::Colour;
 /// Rates move on in steps, so that they can be read.
 const STEP: u64 = SECOND / 4;
 /// The most sources that are read, and the most streams of a layer: further classes join the last.
-const SOURCES: usize = 64;
-const STREAMS: usize = 3;
+const SOURCES_MAX: usize = 64;
+const STREAMS_MAX: usize = 3;
 
 pub struct Model {
     /// The outermost first.
@@ -42,7 +42,7 @@ pub struct Layer {
     pub streams: Vec<Stream>,
     /// Retry policy, guards, admission.
     pub gauges: Vec<Gauge>,
-    pub asked: f64,
+    pub requested: f64,
     pub retried: f64,
     pub served: f64,
     pub answered: f64,
@@ -52,7 +52,7 @@ pub struct Layer {
     pub failed_attempts: Reasons,
     pub failed: Reasons,
     /// The highest number of an attempt that was sent.
-    pub attempt: u32,
+    pub highest_attempt: u32,
     pub backing_off: usize,
     /// The stream of each waiting attempt, none if it is abandoned; the next to be served first.
     pub queue: Vec<Option<u8>>,
@@ -84,13 +84,17 @@ impl Reasons {
 
 /// A rate with no more digits than matter.
 pub fn per_second(value: f64) -> String {
-    if value > 0.0 && value < 0.1 { rate(value) } else { format!("{} /s", short(value, u32::from(value < 20.0))) }
+    if value > 0.0 && value < 0.1 {
+        format_rate(value)
+    } else {
+        format!("{} /s", format_trimmed(value, u32::from(value < 20.0)))
+    }
 }
 
 impl Model {
     pub fn of(frame: &Frame, lang: Lang) -> Self {
         let (world, trace) = (past::world(frame), frame.trace());
-        let sources: Vec<_> = world.clients().take(SOURCES).collect();
+        let sources: Vec<_> = world.clients().take(SOURCES_MAX).collect();
         let at_depth = |depth| sources.iter().copied().filter(|it| it.depth() == depth).collect::<Vec<_>>();
         let groups = (0..).map(at_depth).take_while(|group| !group.is_empty());
         let layers = groups.map(|group| Layer::new(frame, lang, &group)).collect();
@@ -99,11 +103,11 @@ impl Model {
         let (from, to) = window(frame, &trace, mean);
         let mut model = Self { layers, window: to.since(from), scale: (1.2 * mean).max(1e-9) };
         let mut counter =
-            Counter { world: &world, trace: &trace, each: 1.0 / model.window.as_secs_f64(), retries: vec![] };
+            Counter { world: &world, trace: &trace, rate_per_event: 1.0 / model.window.as_secs_f64(), retries: vec![] };
         for event in past::since(frame, &trace, from).take_while(|event| event.at < to) {
             counter.count(&mut model, event);
         }
-        model.line_up(frame, &world);
+        model.fill_queues(frame, &world);
         for layer in &model.layers {
             let offered = layer.streams.iter().map(|stream| stream.sent + stream.refused[0]);
             model.scale = offered.chain([layer.answered, layer.wasted]).fold(model.scale, f64::max);
@@ -115,7 +119,7 @@ impl Model {
         self.layers.iter_mut().find(|layer| layer.classes.contains(&class))
     }
 
-    fn line_up(&mut self, frame: &Frame, world: &World) {
+    fn fill_queues(&mut self, frame: &Frame, world: &World) {
         let abandoned = frame.view.metrics.clients().map_or(&[][..], |figures| &figures.abandoned);
         for (task, class, number) in world.waiting_attempts() {
             if let Some(layer) = self.layer(class) {
@@ -161,10 +165,16 @@ impl Layer {
                     Colour::Class1,
                 ),
             ],
-            _ => names.iter().zip(&classes).take(STREAMS).map(|(name, id)| stream(name, Colour::class(id.0))).collect(),
+            _ => names
+                .iter()
+                .zip(&classes)
+                .take(STREAMS_MAX)
+                .map(|(name, id)| stream(name, Colour::class(id.0)))
+                .collect(),
         };
-        if classes.len() > STREAMS {
-            streams[STREAMS - 1].name = lang.fill(Text::PictureMore, &[&(classes.len() - STREAMS + 1).to_string()]);
+        if classes.len() > STREAMS_MAX {
+            streams[STREAMS_MAX - 1].name =
+                lang.fill(Text::PictureMore, &[&(classes.len() - STREAMS_MAX + 1).to_string()]);
         }
         Self {
             depth: sources[0].depth(),
@@ -201,7 +211,7 @@ impl Layer {
 
     /// Red when more requests fail than are answered.
     pub fn goodput_colour(&self) -> Colour {
-        if self.failed.sum() > self.answered || self.answered == 0.0 && self.asked > 0.0 {
+        if self.failed.sum() > self.answered || self.answered == 0.0 && self.requested > 0.0 {
             Colour::Bad
         } else {
             Colour::Good
@@ -214,7 +224,7 @@ struct Counter<'a> {
     world: &'a World,
     trace: &'a Trace,
     /// What one event adds to a rate.
-    each: f64,
+    rate_per_event: f64,
     /// The retries that were sent in the window, ascending.
     retries: Vec<TaskId>,
 }
@@ -228,12 +238,12 @@ impl Counter<'_> {
                 self.retries.extend(is_retry.then_some(task));
                 let layer = model.layer(class)?;
                 let stream = layer.stream(class, 1 + u32::from(is_retry));
-                layer.streams[stream].sent += self.each;
-                layer.attempt = layer.attempt.max(1);
+                layer.streams[stream].sent += self.rate_per_event;
+                layer.highest_attempt = layer.highest_attempt.max(1);
             }
             (&EventKind::TaskFinished { task, .. }, _) => {
                 let class = self.class_of(model, task, event.site)?;
-                model.layer(class)?.served += self.each;
+                model.layer(class)?.served += self.rate_per_event;
             }
             (EventKind::Resilience(incident), Site::Client(class)) => {
                 self.at_client(model.layer(class)?, class, incident)
@@ -242,9 +252,9 @@ impl Counter<'_> {
                 let Incident::TaskDropped { task, reason, admit, .. } = **incident else { return None };
                 let class = self.class_of(model, task, site).filter(|_| reason != Failure::Cancelled)?;
                 let (layer, is_refused) = (model.layer(class)?, admit.is_some() && site == Site::Gateway);
-                layer.lost[if is_refused { 1 } else { 2 }].0[reason as usize] += self.each;
+                layer.lost[if is_refused { 1 } else { 2 }].0[reason as usize] += self.rate_per_event;
                 let stream = layer.stream(class, 1 + u32::from(self.retries.binary_search(&task).is_ok()));
-                layer.streams[stream].refused[1] += if is_refused { self.each } else { 0.0 };
+                layer.streams[stream].refused[1] += if is_refused { self.rate_per_event } else { 0.0 };
             }
             _ => {}
         }
@@ -259,20 +269,20 @@ impl Counter<'_> {
 
     fn at_client(&self, layer: &mut Layer, class: ClassId, incident: &Incident) {
         match *incident {
-            Incident::RequestStarted { .. } => layer.asked += self.each,
-            Incident::RequestAnswered { .. } => layer.answered += self.each,
-            Incident::WorkWasted { .. } => layer.wasted += self.each,
-            Incident::AttemptFailed { reason, .. } => layer.failed_attempts.0[reason as usize] += self.each,
+            Incident::RequestStarted { .. } => layer.requested += self.rate_per_event,
+            Incident::RequestAnswered { .. } => layer.answered += self.rate_per_event,
+            Incident::WorkWasted { .. } => layer.wasted += self.rate_per_event,
+            Incident::AttemptFailed { reason, .. } => layer.failed_attempts.0[reason as usize] += self.rate_per_event,
             Incident::RequestRetried { attempt, .. } => {
-                layer.retried += self.each;
-                layer.attempt = layer.attempt.max(attempt);
+                layer.retried += self.rate_per_event;
+                layer.highest_attempt = layer.highest_attempt.max(attempt);
             }
             Incident::RequestFailed { reason, attempts, guard, .. } => {
-                layer.failed.0[reason as usize] += self.each;
+                layer.failed.0[reason as usize] += self.rate_per_event;
                 if guard.is_some() || reason == Failure::ConcurrencyLimit {
-                    layer.lost[0].0[reason as usize] += self.each;
+                    layer.lost[0].0[reason as usize] += self.rate_per_event;
                     let stream = layer.stream(class, attempts + 1);
-                    layer.streams[stream].refused[0] += self.each;
+                    layer.streams[stream].refused[0] += self.rate_per_event;
                 }
             }
             _ => {}

@@ -2,8 +2,8 @@
 
 use super::model::{Layer, Model, Reasons, per_second};
 use super::{cards, station};
-use crate::numbers::length;
-use crate::parts::{figure, label, small, width};
+use crate::numbers::format_duration;
+use crate::parts::{headline_metric, label, small, width};
 use crate::subject::Canvas;
 use crate::subject::canvas::item;
 use crate::text::Text;
@@ -88,13 +88,13 @@ impl<'a> Pipe<'a> {
     }
 
     /// Where the guards and admission stand in the flows, if they have no cards.
-    fn posts(&self) -> [f64; 2] {
+    fn gate_positions(&self) -> [f64; 2] {
         [self.flows.right() - 36.0, self.flows.right() - 14.0]
     }
 
     /// The cards that have room, of what is on. Returns where the guards and admission stand.
     fn cards(&self, pen: &mut SvgBuilder) -> [f64; 2] {
-        let (gauges, mut posts) = (&self.layer.gauges, self.posts());
+        let (gauges, mut posts) = (&self.layer.gauges, self.gate_positions());
         let x = if self.canvas.is_narrow() || self.flows.width >= 2.0 * CARD[0] { self.flows.x } else { self.head.x };
         let mut room = Area { x, width: self.flows.right() - x, ..self.head }.split_top(self.head.height - 6.0, 0.0).0;
         let most = ((room.width / CARD[0]) as usize).max(1);
@@ -133,7 +133,7 @@ impl<'a> Pipe<'a> {
             None => String::new(),
         };
         label(pen, (room.x, y), small(), room.width, &text);
-        self.posts()
+        self.gate_positions()
     }
 
     /// Each stream, which narrows at the posts that refuse some of it.
@@ -263,7 +263,7 @@ impl<'a> Pipe<'a> {
         };
         let reason = layer.failed_attempts.most_frequent();
         let why = match (layer.hedge.or(layer.timeout.filter(|_| reason == Some(Failure::Timeout))), reason) {
-            (Some(wait), _) => canvas.fill(Text::RequestsNoAnswer, &[&length(wait)]),
+            (Some(wait), _) => canvas.fill(Text::RequestsNoAnswer, &[&format_duration(wait)]),
             (None, Some(reason)) => canvas.translate(failure_texts(reason)[0]).to_owned(),
             (None, None) => return [short.clone(), short],
         };
@@ -308,14 +308,20 @@ impl<'a> Pipe<'a> {
         let room = Area { x: out.x + 12.0, width: out.width - 12.0, ..self.head };
         let (name, value) = (canvas.translate(Text::RequestsGoodput), per_second(layer.answered));
         if layer.depth == 0 && !canvas.is_narrow() {
-            let note = canvas.fill(Text::RequestsOfAsked, &[&per_second(layer.asked)]);
+            let note = canvas.fill(Text::RequestsOfAsked, &[&per_second(layer.requested)]);
             item(pen, "goodput", (0.0, 0.0), |pen| match room.height {
-                80.0.. => {
-                    figure(pen, Area { y: room.bottom() - 78.0, ..room }, layer.goodput_colour(), [name, &value, &note])
-                }
-                54.0.. => {
-                    figure(pen, Area { y: room.bottom() - 54.0, ..room }, layer.goodput_colour(), [name, &value, ""])
-                }
+                80.0.. => headline_metric(
+                    pen,
+                    Area { y: room.bottom() - 78.0, ..room },
+                    layer.goodput_colour(),
+                    [name, &value, &note],
+                ),
+                54.0.. => headline_metric(
+                    pen,
+                    Area { y: room.bottom() - 54.0, ..room },
+                    layer.goodput_colour(),
+                    [name, &value, ""],
+                ),
                 _ => {
                     let kind =
                         TextStyle::new(if out.width > 150.0 { 15.0 } else { 12.0 }, layer.goodput_colour()).bold();

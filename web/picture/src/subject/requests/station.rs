@@ -1,7 +1,7 @@
 //! The boxes of a pipeline: clients, the queue and the servers.
 
 use super::model::{Layer, per_second};
-use crate::parts::{heading, inside, label, name, small, width};
+use crate::parts::{centred_label, heading, label, name, small, width};
 use crate::subject::canvas::{button, item};
 use crate::subject::{Canvas, ClickAction};
 use crate::text::Text;
@@ -12,12 +12,12 @@ use switchyard_diagram::svg::{Area, Colour, Font, Style, SvgBuilder, TextStyle, 
 /// The sides of a cell of the queue, of which the largest is taken that has room for all.
 const CELLS: [f64; 11] = [26.0, 21.0, 18.0, 15.0, 13.0, 11.0, 10.0, 9.0, 8.0, 7.0, 6.0];
 
-pub fn boxed(pen: &mut SvgBuilder, area: Area) {
+pub fn draw_box(pen: &mut SvgBuilder, area: Area) {
     pen.rect(area.inset(0.5, 0.5), 8.0, Style::fill(Colour::Panel).edge(Colour::Strong, 1.0));
 }
 
 /// Lines in the middle of an area, as many of the first as it holds.
-fn stacked(pen: &mut SvgBuilder, area: Area, lines: &[(TextStyle, &str)]) {
+fn draw_centred_lines(pen: &mut SvgBuilder, area: Area, lines: &[(TextStyle, &str)]) {
     let height = |lines: &[(TextStyle, &str)]| lines.iter().map(|(kind, _)| kind.size * 1.35).sum::<f64>();
     let count = (1..=lines.len()).rfind(|count| height(&lines[..*count]) <= area.height).unwrap_or(0);
     let mut y = area.middle().1 - height(&lines[..count]) / 2.0;
@@ -30,7 +30,7 @@ fn stacked(pen: &mut SvgBuilder, area: Area, lines: &[(TextStyle, &str)]) {
 
 /// The clients, or in a chain the layer that calls.
 pub fn clients(pen: &mut SvgBuilder, canvas: &Canvas, (layer, caller): (&Layer, Option<&Layer>), area: Area) {
-    boxed(pen, area);
+    draw_box(pen, area);
     let count = canvas.lang.count(layer.clients as u64, Text::OneClient, Text::RequestsClients);
     let title = caller.map_or(&count, |caller| &caller.name);
     let big = TextStyle::new(if area.height < 80.0 { 13.0 } else { 24.0 }, Colour::Text).bold();
@@ -39,7 +39,11 @@ pub fn clients(pen: &mut SvgBuilder, canvas: &Canvas, (layer, caller): (&Layer, 
     let has_dots = each.len() > 2 && area.height >= 110.0;
     let (above, below) = area.split_top(area.height - if has_dots { 34.0 } else { 0.0 }, 0.0);
     let title = (TextStyle { size: big.size.min(15.0), ..name() }, title.as_str());
-    stacked(pen, above, &[title, (big, &per_second(layer.asked)), (small(), canvas.translate(Text::Requests))]);
+    draw_centred_lines(
+        pen,
+        above,
+        &[title, (big, &per_second(layer.requested)), (small(), canvas.translate(Text::Requests))],
+    );
     for (place, client) in each.iter().enumerate().filter(|_| has_dots) {
         let (x, y) = below.inset(10.0, 4.0).cell(place, [each.len().div_ceil(2), 2], 0.0).middle();
         pen.circle(
@@ -53,7 +57,7 @@ pub fn clients(pen: &mut SvgBuilder, canvas: &Canvas, (layer, caller): (&Layer, 
 
 /// A cell for each waiting attempt, from the server's side on. Where they are too many, every so-manieth.
 pub fn queue(pen: &mut SvgBuilder, layer: &Layer, area: Area) {
-    boxed(pen, area);
+    draw_box(pen, area);
     let inner = area.inset(5.0, 4.0);
     let grid = |side: f64| [inner.width, inner.height].map(|length| ((length / side) as usize).max(1));
     let holds =
@@ -134,8 +138,8 @@ pub fn servers(pen: &mut SvgBuilder, canvas: &Canvas, layer: &Layer, area: Area)
     }
     if shown < count {
         let tile = area.cell(shown, [columns, rows], 2.0);
-        boxed(pen, tile);
-        inside(pen, tile, small(), &[&format!("+{}", count - shown)]);
+        draw_box(pen, tile);
+        centred_label(pen, tile, small(), &[&format!("+{}", count - shown)]);
     }
 }
 
@@ -156,8 +160,8 @@ fn server(pen: &mut SvgBuilder, canvas: &Canvas, layer: &Layer, worker: &WorkerV
     let rate = per_second(layer.served);
     let served = [(TextStyle::new(big, Colour::Text).bold(), rate.as_str()), (small(), canvas.translate(Text::Served))];
     match (layer.nodes.len(), fault_label) {
-        (1, None) => stacked(pen, area, &[title, served[0], served[1]]),
-        (1, Some(_)) => stacked(pen, area, &[title, state, served[0]]),
-        _ => stacked(pen, area, &[title, state]),
+        (1, None) => draw_centred_lines(pen, area, &[title, served[0], served[1]]),
+        (1, Some(_)) => draw_centred_lines(pen, area, &[title, state, served[0]]),
+        _ => draw_centred_lines(pen, area, &[title, state]),
     }
 }

@@ -2,7 +2,7 @@ use super::PICTURE;
 use super::model::{Model, per_second};
 use crate::frame::Frame;
 use crate::player::Player;
-use crate::subject::check::{DESK, Drawn, assert_is_sound, moments, player};
+use crate::subject::check::{DESKTOP_SIZE, Drawn, assert_is_sound, for_each_frame, player};
 use crate::text::Lang;
 use switchyard::builtin;
 use switchyard::clock::Time;
@@ -41,7 +41,7 @@ fn at(player: &mut Player, millis: u64) -> Frame {
 }
 
 fn texts(frame: &Frame, key: &str) -> String {
-    Drawn::of(frame, Lang::En, DESK).texts_of(key).join("|")
+    Drawn::of(frame, Lang::En, DESKTOP_SIZE).texts_of(key).join("|")
 }
 
 #[test]
@@ -52,7 +52,7 @@ fn it_is_sound() {
 #[test]
 fn the_queue_is_that_of_the_workers() {
     for key in ["circuit-breaker", "newest-first", "bulkhead", "leaky-bucket", "backpressure"] {
-        moments(&mut player(key), 8, |frame| {
+        for_each_frame(&mut player(key), 8, |frame| {
             let model = Model::of(frame, Lang::En);
             let abandoned = &frame.view.metrics.clients().unwrap().abandoned;
             let all: usize = model.layers.iter().map(|layer| layer.queue.len()).sum();
@@ -89,7 +89,7 @@ fn rates_are_the_growth_of_the_counts() {
                     new.failed - old.failed,
                 ];
                 assert_eq!(
-                    [layer.asked, layer.sent(), layer.answered, layer.failed.sum()],
+                    [layer.requested, layer.sent(), layer.answered, layer.failed.sum()],
                     grown.map(|it| it as f64 / 2.0),
                     "{key}"
                 );
@@ -151,12 +151,12 @@ fn each_knob_changes_the_result() {
         scenarios.filter(|(key, it)| PictureKind::of(it) == PictureKind::Requests && *key != "retry-storm")
     {
         let result = |choice: &crate::subject::Choice| {
-            let mut player = Player::new(choice.applied(&scenario).unwrap()).unwrap();
+            let mut player = Player::new(choice.apply_to(&scenario).unwrap()).unwrap();
             player.seek(Time::NEVER);
             (PICTURE.caption)(&player.frame(), Lang::En)
         };
         let knob = (PICTURE.knob)(&scenario, Lang::En).unwrap();
         let own = result(&knob.choices[knob.chosen]);
-        assert!(knob.choices.iter().filter(|it| !it.sets.is_empty()).any(|it| result(it) != own), "{key}");
+        assert!(knob.choices.iter().filter(|it| !it.overrides.is_empty()).any(|it| result(it) != own), "{key}");
     }
 }

@@ -4,18 +4,18 @@ use super::charts::alarm_state;
 use super::model::{Layer, Model, per_second};
 use super::station::fault_label;
 use crate::frame::Frame;
-use crate::numbers::{length, percent, seconds, short};
+use crate::numbers::{format_duration, format_percent, format_seconds, format_trimmed};
 use crate::subject::past;
 use crate::text::{Lang, Text, unfinished_sentence};
+use crate::wording::caption::StageCaption;
 use crate::wording::incident::{circuit_text, failure_texts};
-use crate::wording::story::StageCaption;
 use switchyard::failure::Failure;
 use switchyard::guard::Circuit;
 use switchyard::view::ClientFigures;
 use switchyard_diagram::svg::Font;
 
 /// A name that leaves room for the rest of a sentence.
-pub fn shortened(name: &str) -> String {
+pub fn truncate_name(name: &str) -> String {
     Font::plain(1.0).cut(name, 20.0).chars().take(40).collect()
 }
 
@@ -32,7 +32,7 @@ struct CaptionContext<'a> {
 pub fn caption(frame: &Frame, lang: Lang) -> StageCaption {
     let model = Model::of(frame, lang);
     let (Some(layer), Some(figures)) = (model.layers.first(), frame.view.metrics.clients()) else {
-        return StageCaption { text: lang.translate(Text::RequestsNoneYet).to_owned(), more: String::new() };
+        return StageCaption { text: lang.translate(Text::RequestsNoneYet).to_owned(), detail: String::new() };
     };
     let teller = CaptionContext { frame, lang, model: &model, layer, figures };
     if frame.view.over {
@@ -41,7 +41,7 @@ pub fn caption(frame: &Frame, lang: Lang) -> StageCaption {
     let news = [
         CaptionContext::alarm,
         CaptionContext::breaker,
-        CaptionContext::multiplied,
+        CaptionContext::amplification,
         CaptionContext::refusal,
         CaptionContext::fault,
         CaptionContext::storm,
@@ -57,15 +57,18 @@ impl CaptionContext<'_> {
     }
 
     fn goodput(&self) -> String {
-        self.fill(Text::RequestsSayGoodput, &[&per_second(self.layer.answered), &per_second(self.layer.asked)])
+        self.fill(Text::RequestsSayGoodput, &[&per_second(self.layer.answered), &per_second(self.layer.requested)])
     }
 
     fn result(&self) -> StageCaption {
         let figures = self.figures;
         let said = self.fill(Text::RequestsResult, &[&figures.requests, &figures.answered, &figures.failed]);
         let unfinished = past::world(self.frame).progress().unfinished.filter(|it| it.stuck > 0);
-        let costs: [&dyn ToString; 3] =
-            [&short(figures.amplification, 2), &percent(figures.wasted), &seconds(figures.latency.p99)];
+        let costs: [&dyn ToString; 3] = [
+            &format_trimmed(figures.amplification, 2),
+            &format_percent(figures.wasted),
+            &format_seconds(figures.latency.p99),
+        ];
         let mut more = self.fill(Text::RequestsCosts, &costs);
         if let Some(most_frequent) = figures.failures.iter().max_by_key(|count| count.requests) {
             more = self.fill(
@@ -73,14 +76,14 @@ impl CaptionContext<'_> {
                 &[&self.lang.translate(failure_texts(most_frequent.reason)[0]), &most_frequent.requests, &more],
             );
         }
-        StageCaption { text: said, more: unfinished.map_or(more, |it| unfinished_sentence(self.lang, &it)) }
+        StageCaption { text: said, detail: unfinished.map_or(more, |it| unfinished_sentence(self.lang, &it)) }
     }
 
     fn alarm(&self) -> Option<StageCaption> {
         let alarms = &self.frame.view.metrics.resilience.as_ref()?.alarms;
         let alarm = alarms.iter().rfind(|alarm| alarm.firing)?;
-        let said = self.fill(Text::RequestsSayAlarm, &[&shortened(&alarm.name), &short(alarm.value?, 1)]);
-        Some(StageCaption { text: said, more: self.fault().map_or_else(|| self.goodput(), |fault| fault.text) })
+        let said = self.fill(Text::RequestsSayAlarm, &[&truncate_name(&alarm.name), &format_trimmed(alarm.value?, 1)]);
+        Some(StageCaption { text: said, detail: self.fault().map_or_else(|| self.goodput(), |fault| fault.text) })
     }
 
     fn breaker(&self) -> Option<StageCaption> {
@@ -89,20 +92,20 @@ impl CaptionContext<'_> {
         let (layer, reading) = readings.find(|(_, it)| it.circuit > Some(Circuit::Closed))?;
         let [part, whole] = reading.level;
         let said = match reading.circuit? {
-            Circuit::Open => self.fill(Text::RequestsSayOpen, &[&short(whole - part, 1)]),
-            _ => self.fill(Text::RequestsSayHalfOpen, &[&short(part, 0), &short(whole, 0)]),
+            Circuit::Open => self.fill(Text::RequestsSayOpen, &[&format_trimmed(whole - part, 1)]),
+            _ => self.fill(Text::RequestsSayHalfOpen, &[&format_trimmed(part, 0), &format_trimmed(whole, 0)]),
         };
         let healthy = || self.fill(Text::RequestsSayRests, &[&layer.queue.len()]);
-        Some(StageCaption { text: said, more: self.fault().map_or_else(healthy, |fault| fault.text) })
+        Some(StageCaption { text: said, detail: self.fault().map_or_else(healthy, |fault| fault.text) })
     }
 
-    fn multiplied(&self) -> Option<StageCaption> {
+    fn amplification(&self) -> Option<StageCaption> {
         let last = self.model.layers.last().filter(|last| last.depth > 0 && last.retried > 0.0)?;
         let values: [&dyn ToString; 3] =
-            [&per_second(self.layer.asked), &per_second(last.sent()), &shortened(&last.name)];
-        let more = self.fill(Text::RequestsSayEachLayer, &[&last.attempts_max]);
-        (last.sent() > 1.5 * self.layer.asked)
-            .then(|| StageCaption { text: self.fill(Text::RequestsSayMultiplied, &values), more })
+            [&per_second(self.layer.requested), &per_second(last.sent()), &truncate_name(&last.name)];
+        let detail = self.fill(Text::RequestsSayEachLayer, &[&last.attempts_max]);
+        (last.sent() > 1.5 * self.layer.requested)
+            .then(|| StageCaption { text: self.fill(Text::RequestsSayMultiplied, &values), detail })
     }
 
     /// Refusals of guards and admission, and drops by their rules or by deadlines.
@@ -118,16 +121,16 @@ impl CaptionContext<'_> {
         let [lost, all] = [layer.lost[place].sum(), all].map(per_second);
         let said = match place {
             0 if reason == Failure::BreakerOpen && layer.clients == 1 => {
-                self.fill(Text::RequestsSayClosed, &[&lost, &length(self.model.window)])
+                self.fill(Text::RequestsSayClosed, &[&lost, &format_duration(self.model.window)])
             }
             2 if reason == Failure::Shed => {
-                self.fill(Text::RequestsSayDropped, &[&shortened(&layer.gauges[2].title), &lost])
+                self.fill(Text::RequestsSayDropped, &[&truncate_name(&layer.gauges[2].title), &lost])
             }
-            2 => self.fill(Text::RequestsSayDropped, &[&shortened(&self.server(layer)), &lost]),
-            _ => self.fill(Text::RequestsSayRefused, &[&shortened(&layer.gauges[place + 1].title), &lost, &all]),
+            2 => self.fill(Text::RequestsSayDropped, &[&truncate_name(&self.server(layer)), &lost]),
+            _ => self.fill(Text::RequestsSayRefused, &[&truncate_name(&layer.gauges[place + 1].title), &lost, &all]),
         };
         let more = self.fill(Text::RequestsSayWhy, &[&self.lang.translate(failure_texts(reason)[1]), &self.goodput()]);
-        Some(StageCaption { text: said, more: if reason == Failure::BreakerOpen { self.goodput() } else { more } })
+        Some(StageCaption { text: said, detail: if reason == Failure::BreakerOpen { self.goodput() } else { more } })
     }
 
     /// What a layer's workers are called.
@@ -142,22 +145,22 @@ impl CaptionContext<'_> {
     fn fault(&self) -> Option<StageCaption> {
         let (worker, state) = self.frame.view.workers.iter().find_map(|it| Some((it, fault_label(it)?)))?;
         let layer = self.model.layers.iter().find(|layer| layer.nodes.contains(&worker.id))?;
-        let (name, state) = (shortened(&worker.name), self.lang.translate(state));
+        let (name, state) = (truncate_name(&worker.name), self.lang.translate(state));
         let said = match layer.backing_off {
             0 => self.fill(Text::RequestsSayFault, &[&name, &state, &layer.queue.len()]),
             count => self.fill(Text::RequestsSayFaultBackoff, &[&name, &state, &count]),
         };
-        (state != self.lang.translate(Text::Removed)).then(|| StageCaption { text: said, more: self.goodput() })
+        (state != self.lang.translate(Text::Removed)).then(|| StageCaption { text: said, detail: self.goodput() })
     }
 
     /// Work for clients that have left.
     fn storm(&self) -> Option<StageCaption> {
         let layer = self.model.layers.iter().rfind(|it| it.abandoned() > 0 && it.wasted > 0.0 && it.hedge.is_none())?;
         let faults = past::faults(self.frame);
-        let [goodput, asked] = [self.layer.answered, self.layer.asked].map(per_second);
-        let said = match faults.last().and_then(|fault| fault.to).filter(|_| 2.0 * layer.answered < layer.asked) {
+        let [goodput, asked] = [self.layer.answered, self.layer.requested].map(per_second);
+        let said = match faults.last().and_then(|fault| fault.to).filter(|_| 2.0 * layer.answered < layer.requested) {
             Some(end) => {
-                let ago = short(self.frame.view.now.since(end).as_secs_f64().floor(), 0);
+                let ago = format_trimmed(self.frame.view.now.since(end).as_secs_f64().floor(), 0);
                 self.fill(Text::RequestsSayStill, &[&ago, &goodput, &asked])
             }
             None => self.fill(Text::RequestsSayAbandoned, &[&layer.abandoned(), &layer.queue.len()]),
@@ -165,7 +168,7 @@ impl CaptionContext<'_> {
         let rates = [layer.sent(), layer.retried, layer.served, layer.wasted].map(per_second);
         Some(StageCaption {
             text: said,
-            more: self.lang.fill(Text::RequestsSayLoad, &rates.each_ref().map(String::as_str)),
+            detail: self.lang.fill(Text::RequestsSayLoad, &rates.each_ref().map(String::as_str)),
         })
     }
 
@@ -174,22 +177,22 @@ impl CaptionContext<'_> {
         let said = match (layer.hedge, layer.backing_off) {
             (None, count @ 1..) => self.fill(Text::RequestsSayBackoff, &[&count, &rate]),
             _ if layer.retried == 0.0 => return None,
-            (Some(delay), _) => self.fill(Text::RequestsSayHedged, &[&length(delay), &rate]),
+            (Some(delay), _) => self.fill(Text::RequestsSayHedged, &[&format_duration(delay), &rate]),
             (None, _) => self.fill(Text::RequestsSayRetried, &[&rate, &per_second(layer.sent())]),
         };
-        Some(StageCaption { text: said, more: self.goodput() })
+        Some(StageCaption { text: said, detail: self.goodput() })
     }
 
     fn rates(&self) -> StageCaption {
         let (layer, figures) = (self.layer, self.figures);
         let said = match () {
             () if figures.requests == 0 => self.lang.translate(Text::RequestsNoneYet).to_owned(),
-            () if layer.asked + layer.answered == 0.0 => {
-                self.fill(Text::RequestsSayQuiet, &[&length(self.model.window)])
+            () if layer.requested + layer.answered == 0.0 => {
+                self.fill(Text::RequestsSayQuiet, &[&format_duration(self.model.window)])
             }
             () => self.goodput(),
         };
-        let more = match layer.failed.most_frequent() {
+        let detail = match layer.failed.most_frequent() {
             Some(reason) => self.fill(
                 Text::RequestsSayFailing,
                 &[&per_second(layer.failed.sum()), &self.lang.translate(failure_texts(reason)[1])],
@@ -199,16 +202,16 @@ impl CaptionContext<'_> {
                 None => self.fill(Text::RequestsSaySoFar, &[&figures.answered, &figures.failed]),
             },
         };
-        StageCaption { text: said, more }
+        StageCaption { text: said, detail }
     }
 }
 
 pub fn describe(frame: &Frame, lang: Lang) -> Vec<String> {
     let model = Model::of(frame, lang);
-    let mut sentences = vec![lang.fill(Text::RequestsTellWindow, &[&length(model.window)])];
+    let mut sentences = vec![lang.fill(Text::RequestsTellWindow, &[&format_duration(model.window)])];
     let about = |name: &str, state: &str| lang.fill(Text::RequestsTellState, &[name, state]);
     for layer in model.layers.iter().take(3) {
-        let rates = [layer.asked, layer.sent(), layer.served, layer.answered, layer.wasted].map(per_second);
+        let rates = [layer.requested, layer.sent(), layer.served, layer.answered, layer.wasted].map(per_second);
         let counts = [layer.queue.len(), layer.abandoned()].map(|count| count.to_string());
         let values: Vec<_> = [&layer.name].into_iter().chain(&rates).chain(&counts).map(String::as_str).collect();
         sentences.push(lang.fill(Text::RequestsTellLayer, &values));

@@ -17,21 +17,21 @@ impl Dots {
         let _ = write!(self.0[place].2, "M{} {}h.01", number(x), number(y));
     }
 
-    pub fn hollow(&mut self, at: (f64, f64), colour: Colour, size: u8) {
+    pub fn add_hollow(&mut self, at: (f64, f64), colour: Colour, size: u8) {
         self.add(at, colour, size);
         self.add(at, Colour::Panel, size - 24);
     }
 
     /// A thing in its owner's colour. One that moved is larger, and one that is not there is hollow.
-    pub fn draw_item(&mut self, at: (f64, f64), draw_item: &RingItem) {
+    pub fn add_item(&mut self, at: (f64, f64), draw_item: &RingItem) {
         match (draw_item.state, draw_item.has_moved()) {
-            (State::There, false) => self.add(at, colour(draw_item.to), 56),
-            (State::There, true) => {
+            (State::Present, false) => self.add(at, colour(draw_item.to), 56),
+            (State::Present, true) => {
                 self.add(at, MOVED, 86);
                 self.add(at, colour(draw_item.to), 40);
             }
-            (State::Missing, false) => self.hollow(at, colour(draw_item.to), 70),
-            (State::Missing, true) => self.hollow(at, MOVED, 90),
+            (State::Missing, false) => self.add_hollow(at, colour(draw_item.to), 70),
+            (State::Missing, true) => self.add_hollow(at, MOVED, 90),
             (State::Lost, _) => self.add(at, Colour::Bad, 100),
         }
     }

@@ -2,22 +2,22 @@
 
 use super::dots::{Dots, Grid};
 use super::owners::{MOVED, Owners, RingItem, State, colour};
-use super::words::figure;
-use crate::numbers::percent;
-use crate::parts::{inside, label, name, small, width};
+use super::words::main_metric;
+use crate::numbers::format_percent;
+use crate::parts::{centred_label, label, name, small, width};
 use crate::subject::Canvas;
-use crate::subject::balance::charts::titled;
+use crate::subject::balance::charts::title_row;
 use crate::subject::balance::recent::Recent;
 use crate::subject::canvas::item;
 use crate::text::Text;
 use switchyard_diagram::svg::{Area, Colour, Font, Style, SvgBuilder, TextStyle};
 
 /// So many things are tiles with their names.
-const TILES: usize = 24;
+const TILES_MAX: usize = 24;
 
 /// What stands for the ring where a method has none.
 pub fn owners(pen: &mut SvgBuilder, canvas: &Canvas, owners: &Owners, recent: &Recent, area: Area) {
-    let (colour, [value, what, note]) = figure(canvas.frame, canvas.lang, owners, recent);
+    let (colour, [value, what, note]) = main_metric(canvas.frame, canvas.lang, owners, recent);
     let (big, kind) = match area.width < 400.0 {
         true => (TextStyle::new(30.0, colour).bold(), TextStyle::new(12.0, Colour::Text)),
         false => (TextStyle::new(48.0, colour).bold(), TextStyle::new(16.0, Colour::Text)),
@@ -29,13 +29,13 @@ pub fn owners(pen: &mut SvgBuilder, canvas: &Canvas, owners: &Owners, recent: &R
     label(pen, (area.x + x, area.y + below), TextStyle { size: kind.size.min(14.0), ..small() }, area.width - x, &note);
     let rest = area.split_top(below, kind.size).1;
     let last = recent.shown(canvas.frame).and_then(|pick| owners.item_of(canvas.frame, pick.task));
-    if owners.items.len() <= TILES {
+    if owners.items.len() <= TILES_MAX {
         return tiles(pen, canvas, owners, last, rest);
     }
     let (field, foot) = rest.split_top(rest.height - 18.0, 0.0);
     let (grid, mut dots) = (Grid::new(field, owners.items.len(), 60.0), Dots::default());
     let field = field.inset((field.width - grid.width()) / 2.0, 0.0);
-    owners.items.iter().enumerate().for_each(|(place, draw_item)| dots.draw_item(grid.at(field, place), draw_item));
+    owners.items.iter().enumerate().for_each(|(place, draw_item)| dots.add_item(grid.at(field, place), draw_item));
     dots.draw(pen, grid.pitch);
     if let Some(place) = last.and_then(|last| owners.items.iter().position(|it| it.number == last.number)) {
         let (x, y) = grid.at(field, place);
@@ -90,17 +90,17 @@ fn tiles(pen: &mut SvgBuilder, canvas: &Canvas, owners: &Owners, last: Option<&R
         let (upper, lower) = tile.inset(0.0, tile.height / 10.0).split_top(tile.height * 0.36, 0.0);
         item(pen, &format!("thing-{place}"), (0.0, 0.0), |pen| {
             let names = [owners.name_of(canvas.lang, draw_item), draw_item.number.to_string()];
-            inside(pen, upper, TextStyle::new((size * 0.6).max(11.0), Colour::Text), &[&names[0], &names[1]]);
+            centred_label(pen, upper, TextStyle::new((size * 0.6).max(11.0), Colour::Text), &[&names[0], &names[1]]);
             let kind = TextStyle::new(size, if draw_item.has_moved() { MOVED } else { colour(draw_item.to) }).bold();
-            inside(pen, lower, kind, &[&moved, &to]);
+            centred_label(pen, lower, kind, &[&moved, &to]);
         });
     }
 }
 
 /// What moved, beside what the other method would have moved.
-pub fn compared(pen: &mut SvgBuilder, canvas: &Canvas, owners: &Owners, area: Area) {
-    let even = canvas.fill(Text::RingEven, &[&percent(owners.least())]);
-    let area = titled(pen, area, name(), canvas.translate(Text::RingSame), &even);
+pub fn draw_comparison(pen: &mut SvgBuilder, canvas: &Canvas, owners: &Owners, area: Area) {
+    let even = canvas.fill(Text::RingEven, &[&format_percent(owners.moved_share_min())]);
+    let area = title_row(pen, area, name(), canvas.translate(Text::RingSame), &even);
     let own: Vec<_> = owners.items.iter().map(RingItem::has_moved).collect();
     let both = [
         (&owners.method, &own, owners.share(RingItem::has_moved)),
@@ -121,7 +121,7 @@ pub fn compared(pen: &mut SvgBuilder, canvas: &Canvas, owners: &Owners, area: Ar
         for (line, text) in (0..).zip(lines.iter().rev()) {
             pen.text(x, y - 8.0 - 14.0 * f64::from(line), TextStyle::new(12.0, Colour::Text).bold(), text);
         }
-        let share = canvas.fill(Text::BalancePercent, &[&percent(share)]);
+        let share = canvas.fill(Text::BalancePercent, &[&format_percent(share)]);
         item(pen, &format!("method-{side}"), (x, y), |pen| {
             pen.text(0.0, 21.0, TextStyle::new(28.0, MOVED).bold(), &share)
         });

@@ -20,7 +20,7 @@ pub const METHODS: [&str; 7] =
 
 /// Everything that the owners depend on.
 #[derive(PartialEq)]
-struct Question {
+struct OwnersQuery {
     policy: BalancePolicy,
     keys: u32,
     /// Before the last change, and now.
@@ -29,7 +29,7 @@ struct Question {
 
 thread_local! {
     /// The last two answers, one for each stage: a Maglev table takes longer to fill than a frame lasts.
-    static ANSWERS: RefCell<Vec<(Question, Rc<Owners>)>> = const { RefCell::new(Vec::new()) };
+    static CACHE: RefCell<Vec<(OwnersQuery, Rc<Owners>)>> = const { RefCell::new(Vec::new()) };
 }
 
 pub fn owners(frame: &Frame) -> Option<Rc<Owners>> {
@@ -39,13 +39,13 @@ pub fn owners(frame: &Frame) -> Option<Rc<Owners>> {
     let keys = frame.session().scenario().workload.iter().filter_map(|it| Some(it.keys.as_ref()?.count)).max()?;
     let now = nodes(frame);
     now.iter().find(|node| node.eligible)?;
-    let before = before(frame, now.clone()).filter(|nodes| nodes.iter().any(|node| node.eligible));
-    let question = Question { policy, keys, nodes: [before.unwrap_or_else(|| now.clone()), now] };
-    ANSWERS.with_borrow_mut(|answers| {
+    let before = nodes_before_change(frame, now.clone()).filter(|nodes| nodes.iter().any(|node| node.eligible));
+    let question = OwnersQuery { policy, keys, nodes: [before.unwrap_or_else(|| now.clone()), now] };
+    CACHE.with_borrow_mut(|answers| {
         if let Some((_, known)) = answers.iter().find(|(asked, _)| *asked == question) {
             return Some(Rc::clone(known));
         }
-        let owners = Rc::new(question.answer()?);
+        let owners = Rc::new(question.compute_owners()?);
         answers.truncate(1);
         answers.insert(0, (question, Rc::clone(&owners)));
         Some(owners)
@@ -62,7 +62,7 @@ fn nodes(frame: &Frame) -> Vec<NodeState> {
 }
 
 /// The nodes without what happened at the last moment at which one joined, left, or was given up.
-fn before(frame: &Frame, mut nodes: Vec<NodeState>) -> Option<Vec<NodeState>> {
+fn nodes_before_change(frame: &Frame, mut nodes: Vec<NodeState>) -> Option<Vec<NodeState>> {
     let (trace, mut moment) = (frame.trace(), None);
     let past = frame.timeline.notable().iter().rev().filter(|notable| notable.seq < frame.view.next);
     for event in past.filter_map(|notable| trace.get(notable.seq)) {
@@ -80,8 +80,8 @@ fn before(frame: &Frame, mut nodes: Vec<NodeState>) -> Option<Vec<NodeState>> {
     Some(nodes)
 }
 
-impl Question {
-    fn answer(&self) -> Option<Owners> {
+impl OwnersQuery {
+    fn compute_owners(&self) -> Option<Owners> {
         let Self { policy, keys, nodes } = self;
         // Rendezvous hashes every key with every node.
         let count = (*keys).min((60_000 / nodes[1].len()).clamp(50, ITEMS_MAX) as u32);
@@ -90,8 +90,8 @@ impl Question {
             [policy, &other].map(|policy| nodes.each_ref().map(|nodes| picks(policy, nodes, count)));
         let circles = nodes.each_ref().map(|nodes| Circle::of(policy, nodes));
         let draw_item = |(number, (from, to))| {
-            let place = circles[1].as_ref().map_or(0.0, |circle| circle.place(Key::Numbered(number)));
-            RingItem { number, place, from, to, state: State::There }
+            let position = circles[1].as_ref().map_or(0.0, |circle| circle.place(Key::Numbered(number)));
+            RingItem { number, position, from, to, state: State::Present }
         };
         let on_ring = |side: usize| {
             let all = circles[side].iter().flat_map(Circle::points);

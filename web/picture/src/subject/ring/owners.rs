@@ -12,7 +12,7 @@ use switchyard_diagram::svg::Colour;
 /// The most things that are drawn; of more, a sample is.
 pub const ITEMS_MAX: usize = 600;
 /// A ring with more points is not drawn as one.
-const POINTS: usize = 8_192;
+const POINTS_MAX: usize = 8_192;
 /// The colour of what moves, which no node has.
 pub const MOVED: Colour = Colour::Class1;
 
@@ -21,7 +21,7 @@ pub const MOVED: Colour = Colour::Class1;
 pub struct RingItem {
     pub number: u32,
     /// Where it is on the ring, in turns.
-    pub place: f64,
+    pub position: f64,
     /// Its owner before the change, and after it.
     pub from: NodeId,
     pub to: NodeId,
@@ -30,7 +30,7 @@ pub struct RingItem {
 
 #[derive(Clone, Copy, PartialEq, Eq)]
 pub enum State {
-    There,
+    Present,
     /// Its owner has no copy yet, or none any more.
     Missing,
     Lost,
@@ -95,7 +95,7 @@ impl Owners {
     }
 
     /// The least share that has to move from one even split to the other. Hashes split by chance, so less may move.
-    pub fn least(&self) -> f64 {
+    pub fn moved_share_min(&self) -> f64 {
         let shares = self.changed().into_iter().zip(&self.members);
         shares.map(|(changed, all)| changed.len() as f64 / all.len().max(1) as f64).fold(0.0, f64::max)
     }
@@ -127,20 +127,20 @@ impl Method {
     pub fn name(&self, lang: Lang) -> &'static str {
         match self {
             Self::Balancer(policy) => balancer_name(lang, policy.key()),
-            Self::Partitioner(partitioner) => lang.translate(named(*partitioner).1),
+            Self::Partitioner(partitioner) => lang.translate(key_and_label(*partitioner).1),
         }
     }
 }
 
 /// The points of a ring, unless they are too many.
 pub fn points(all: impl Iterator<Item = (f64, NodeId)>) -> Vec<(f64, NodeId)> {
-    Some(all.take(POINTS + 1).collect::<Vec<_>>()).filter(|points| points.len() <= POINTS).unwrap_or_default()
+    Some(all.take(POINTS_MAX + 1).collect::<Vec<_>>()).filter(|points| points.len() <= POINTS_MAX).unwrap_or_default()
 }
 
 /// Asks the world of the frame's own branch.
 pub fn with_world<T>(frame: &Frame, ask: impl FnOnce(&World) -> T) -> T {
     let session = frame.session();
-    ask(session.beside_world().filter(|_| frame.side == Side::There).unwrap_or(session.world()))
+    ask(session.beside_world().filter(|_| frame.side == Side::Compared).unwrap_or(session.world()))
 }
 
 pub fn colour(node: NodeId) -> Colour {
@@ -166,7 +166,7 @@ pub const PARTITIONERS: [(Partitioner, &str, Text); 5] = [
     (Partitioner::Modulo, "modulo", Text::RingByModulo),
 ];
 
-pub fn named(partitioner: Partitioner) -> (&'static str, Text) {
+pub fn key_and_label(partitioner: Partitioner) -> (&'static str, Text) {
     let (_, key, name) = PARTITIONERS.into_iter().find(|it| it.0 == partitioner).unwrap_or(PARTITIONERS[0]);
     (key, name)
 }

@@ -2,9 +2,9 @@
 
 use super::dots::{Dots, Grid};
 use super::owners::{MOVED, Owners, colour};
-use crate::parts::{heading, inside, name, small};
-use crate::subject::balance::charts::titled;
-use crate::subject::balance::columns::{absence, chosen, worker_label};
+use crate::parts::{centred_label, heading, name, small};
+use crate::subject::balance::charts::title_row;
+use crate::subject::balance::columns::{unavailable_reason, visible_workers, worker_label};
 use crate::subject::canvas::{button, item};
 use crate::subject::{Canvas, ClickAction};
 use crate::text::Text;
@@ -13,13 +13,13 @@ use switchyard::view::WorkerView;
 use switchyard_diagram::svg::{Area, Colour, Font, Style, SvgBuilder, TextStyle};
 
 /// The most rows, and the least height of one.
-const ROWS: usize = 12;
-const LOWEST: f64 = 14.0;
+const ROWS_MAX: usize = 12;
+const ROW_HEIGHT_MIN: f64 = 14.0;
 
 pub fn draw(pen: &mut SvgBuilder, canvas: &Canvas, owners: &Owners, area: Area) {
     let changed = owners.changed().concat();
-    let most = ROWS.min(((area.height - 20.0) / LOWEST) as usize);
-    let workers = chosen(canvas.frame, most, |worker| changed.contains(&worker.id));
+    let most = ROWS_MAX.min(((area.height - 20.0) / ROW_HEIGHT_MIN) as usize);
+    let workers = visible_workers(canvas.frame, most, |worker| changed.contains(&worker.id));
     let area = head(pen, canvas, owners, area, workers.len());
     let names = workers.iter().map(|worker| Font::bold(11.0).width(&worker.name)).fold(0.0, f64::max);
     let (left, is_tight) = ((names + 12.0).clamp(26.0, area.width * 0.3), area.width < 240.0);
@@ -42,9 +42,9 @@ pub fn draw(pen: &mut SvgBuilder, canvas: &Canvas, owners: &Owners, area: Area) 
             kept.chain(own().filter(|draw_item| draw_item.has_moved())).chain(touched(node).filter(|it| it.to != node));
         for (cell, draw_item) in all.enumerate() {
             let at = grid.at(field(place), cell);
-            if draw_item.to == node { dots.draw_item(at, draw_item) } else { dots.hollow(at, Colour::Strong, 52) }
+            if draw_item.to == node { dots.add_item(at, draw_item) } else { dots.add_hollow(at, Colour::Strong, 52) }
         }
-        ends(pen, canvas, owners, worker, row(place), [left, right]);
+        draw_row_labels(pen, canvas, owners, worker, row(place), [left, right]);
     }
     dots.draw(pen, grid.pitch);
     let y = |node: NodeId| workers.iter().position(|worker| worker.id == node).map(|place| row(place).middle().1);
@@ -61,11 +61,11 @@ fn head(pen: &mut SvgBuilder, canvas: &Canvas, owners: &Owners, area: Area, rows
         () => String::new(),
     };
     let kind = if area.width < 400.0 { TextStyle { size: 12.0, ..heading() } } else { name() };
-    titled(pen, area, kind, &canvas.fill(Text::RingRows, &[canvas.translate(owners.noun)]), &note)
+    title_row(pen, area, kind, &canvas.fill(Text::RingRows, &[canvas.translate(owners.noun)]), &note)
 }
 
 /// A node's name at the left of its row, and its numbers at the right.
-fn ends(
+fn draw_row_labels(
     pen: &mut SvgBuilder,
     canvas: &Canvas,
     owners: &Owners,
@@ -73,7 +73,7 @@ fn ends(
     row: Area,
     [left, right]: [f64; 2],
 ) {
-    let ([before, after], absent) = (owners.counts(worker.id), absence(canvas.frame, worker));
+    let ([before, after], absent) = (owners.counts(worker.id), unavailable_reason(canvas.frame, worker));
     item(pen, &format!("node-{}", worker.id.0), (row.x, row.middle().1), |pen| {
         button(pen, ClickAction::Worker(worker.id), &worker_label(canvas.frame, canvas.lang, worker), |pen| {
             let has_state = absent.is_some() && row.height >= 38.0;
@@ -84,7 +84,12 @@ fn ends(
                 None => (Style::fill(colour(worker.id)), Colour::OnClass),
             };
             pen.rect(spot, spot.height / 2.0, look);
-            inside(pen, spot, TextStyle::new(11.0, letters).bold(), &[&Font::bold(11.0).cut(&worker.name, left - 5.0)]);
+            centred_label(
+                pen,
+                spot,
+                TextStyle::new(11.0, letters).bold(),
+                &[&Font::bold(11.0).cut(&worker.name, left - 5.0)],
+            );
             if let Some(state) = absent.filter(|_| has_state) {
                 pen.text(0.0, 17.0, TextStyle::new(11.0, Colour::Bad), canvas.translate(state));
             }

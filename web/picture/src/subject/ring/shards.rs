@@ -7,7 +7,7 @@ use switchyard::ids::NodeId;
 use switchyard::partition::{Layout, Partitioner};
 
 /// The most hashes of one layout for a frame: rendezvous takes one for each replica and node.
-const HASHES: usize = 12_000;
+const HASHES_MAX: usize = 12_000;
 
 pub fn owners(frame: &Frame) -> Option<Owners> {
     let (data, seed) = (frame.session().scenario().data.clone()?, frame.session().scenario().seed);
@@ -16,12 +16,12 @@ pub fn owners(frame: &Frame) -> Option<Owners> {
         let layouts = [sharding.previous().unwrap_or(sharding.layout()), sharding.layout()];
         let members = layouts.map(|layout| layout.members().to_vec());
         let count =
-            u64::from(data.shards).min((ITEMS_MAX.min(HASHES.checked_div(members[1].len())?) / replicas) as u64);
+            u64::from(data.shards).min((ITEMS_MAX.min(HASHES_MAX.checked_div(members[1].len())?) / replicas) as u64);
         let sample = || (0..count).map(|place| (place * u64::from(data.shards) / count) as u32);
         let draw_item = |(number, [from, to]): (u32, [NodeId; 2])| {
-            let state = if sharding.has(to, number) { State::There } else { State::Missing };
+            let state = if sharding.has(to, number) { State::Present } else { State::Missing };
             let state = if sharding.is_lost(number) { State::Lost } else { state };
-            RingItem { number, place: layouts[1].place(number), from, to, state }
+            RingItem { number, position: layouts[1].place(number), from, to, state }
         };
         let other = if data.partitioner == Partitioner::Modulo { Partitioner::Rendezvous } else { Partitioner::Modulo };
         let others = members.clone().map(|members| Layout::new(other, [data.shards, 0], seed, members));

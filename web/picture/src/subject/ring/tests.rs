@@ -2,7 +2,7 @@ use super::PICTURE;
 use super::owners::State;
 use crate::player::Player;
 use crate::subject::balance::recent::Recent;
-use crate::subject::check::{DESK, Drawn, assert_is_sound, moments, player};
+use crate::subject::check::{DESKTOP_SIZE, Drawn, assert_is_sound, for_each_frame, player};
 use crate::text::Lang;
 use switchyard::builtin;
 use switchyard::clock::{SECOND, Time};
@@ -33,14 +33,14 @@ fn every_scenario_can_be_read() {
 fn tasks_go_to_the_owner_that_is_drawn() {
     for key in ["sessions-modulo", "sessions-ketama", "sessions-ring", "sessions-maglev", "sessions-jump", "hot-key"] {
         let mut seen = 0;
-        moments(&mut player(key), 4, |frame| {
+        for_each_frame(&mut player(key), 4, |frame| {
             let owners = super::owners_of(frame).unwrap();
             for pick in Recent::of(frame).picks.iter().take(20) {
                 let Some(draw_item) = owners.item_of(frame, pick.task) else { continue };
-                let has_overflowed = owners.is_bounded() && pick.looked_at(frame).len() > 1;
+                let has_overflowed = owners.is_bounded() && pick.candidates(frame).len() > 1;
                 assert_eq!(pick.node != draw_item.to, has_overflowed, "{key} at {}", pick.at);
                 let points = &owners.points[1];
-                let next = points.iter().find(|point| point.0 >= draw_item.place).or(points.first());
+                let next = points.iter().find(|point| point.0 >= draw_item.position).or(points.first());
                 assert!(next.is_none_or(|point| point.1 == draw_item.to), "{key}");
                 seen += 1;
             }
@@ -56,7 +56,7 @@ fn the_keys_of_a_node_that_leaves_move_and_no_others() {
     assert_eq!(player.frame().view.tally.moved, 4);
     for (seconds, figure, row) in [(40, "33 %", &["B", "removed", "0", "4 →"][..]), (20, "12", &["B", "4"])] {
         player.seek(Time(seconds * SECOND));
-        let drawn = Drawn::of(&player.frame(), Lang::En, DESK);
+        let drawn = Drawn::of(&player.frame(), Lang::En, DESKTOP_SIZE);
         assert_eq!((drawn.texts_of("figure"), &drawn.texts_of("node-1")[..]), (vec![figure], row));
         let moved = drawn.texts.iter().filter(|text| text.0.starts_with("B → ")).count();
         let caption = (PICTURE.caption)(&player.frame(), Lang::En);
@@ -70,7 +70,7 @@ fn the_keys_of_a_node_that_leaves_move_and_no_others() {
 #[test]
 fn shards_arrive_as_the_trace_tells() {
     let mut under_way = 0;
-    moments(&mut player("shard-join"), 8, |frame| {
+    for_each_frame(&mut player("shard-join"), 8, |frame| {
         let (mut planned, mut begun, mut arrived) = (0, 0, 0);
         for event in frame.trace().until(frame.view.next) {
             let EventKind::Resilience(incident) = &event.kind else { continue };
@@ -84,9 +84,9 @@ fn shards_arrive_as_the_trace_tells() {
         let owners = super::owners_of(frame).unwrap();
         let missing = owners.items.iter().filter(|draw_item| draw_item.state == State::Missing).count();
         assert_eq!((missing, owners.transfers.len()), (planned - arrived, begun - arrived));
-        let drawn = Drawn::of(frame, Lang::En, DESK);
+        let drawn = Drawn::of(frame, Lang::En, DESKTOP_SIZE);
         assert!(planned == 0 || drawn.texts_of("node-4") == ["w5", &planned.to_string(), "0 →"]);
-        assert_eq!((PICTURE.caption)(frame, Lang::En).more.contains(&format!("to move: {missing}.")), missing > 0);
+        assert_eq!((PICTURE.caption)(frame, Lang::En).detail.contains(&format!("to move: {missing}.")), missing > 0);
         under_way += owners.transfers.len();
     });
     assert!(under_way > 0);
@@ -98,7 +98,7 @@ fn every_kind_of_knob_changes_the_result() {
         let scenario = builtin::scenario(key).unwrap().with(&[("until", "45s")]).unwrap();
         let knob = (PICTURE.knob)(&scenario, Lang::En).unwrap();
         let [own, first] = [knob.chosen, 0].map(|place| {
-            let mut player = Player::new(knob.choices[place].applied(&scenario).unwrap()).unwrap();
+            let mut player = Player::new(knob.choices[place].apply_to(&scenario).unwrap()).unwrap();
             player.seek(Time::NEVER);
             (PICTURE.caption)(&player.frame(), Lang::En).text
         });

@@ -2,8 +2,8 @@
 
 use super::dots::Dots;
 use super::owners::{MOVED, Owners, RingItem, colour};
-use super::words::figure;
-use crate::parts::{arrow, inside, label, small};
+use super::words::main_metric;
+use crate::parts::{arrow, centred_label, label, small};
 use crate::subject::Canvas;
 use crate::subject::balance::recent::Recent;
 use crate::subject::canvas::item;
@@ -17,7 +17,7 @@ use switchyard_diagram::svg::{Area, Colour, Font, Style, SvgBuilder, TextStyle, 
 /// The ring is drawn in so many steps, about one for each pixel.
 const STEPS: usize = 1_080;
 /// So many points have their names on the ring.
-const NAMED: usize = 24;
+const NAMED_MAX: usize = 24;
 
 #[derive(Clone, Copy)]
 struct Wheel {
@@ -36,23 +36,23 @@ pub fn draw(pen: &mut SvgBuilder, canvas: &Canvas, owners: &Owners, recent: &Rec
     let (mut dots, pitch) = (Dots::default(), band * if owners.items.len() > 120 { 0.55 } else { 0.8 });
     let lanes = if owners.items.len() > 120 { 3 } else { 1 + usize::from(owners.noun == Text::RingCopies) };
     for (place, draw_item) in owners.items.iter().enumerate() {
-        dots.draw_item(
-            wheel.at(draw_item.place, wheel.radius - band * 0.6 - pitch * (0.7 + (place % lanes) as f64)),
+        dots.add_item(
+            wheel.at(draw_item.position, wheel.radius - band * 0.6 - pitch * (0.7 + (place % lanes) as f64)),
             draw_item,
         );
     }
     dots.draw(pen, pitch);
-    for (place, node) in owners.points[1].iter().filter(|_| owners.points[1].len() <= NAMED) {
+    for (place, node) in owners.points[1].iter().filter(|_| owners.points[1].len() <= NAMED_MAX) {
         let at = wheel.at(*place, wheel.radius);
         pen.circle(at.0, at.1, band * 0.9, Style::fill(colour(*node)).edge(Colour::Panel, 2.0));
     }
     let free = wheel.radius - band - pitch * lanes as f64;
     let last = recent.shown(canvas.frame).and_then(|pick| owners.item_of(canvas.frame, pick.task));
-    let hot = hot(canvas, owners);
+    let hot = hot_key(canvas, owners);
     for (draw_item, look) in
         [(hot, Style::fill(Colour::Bad).edge(Colour::Panel, 2.0)), (last, Style::line(Colour::Text, 2.0))]
     {
-        if let Some(at) = draw_item.map(|draw_item| wheel.at(draw_item.place, wheel.radius)) {
+        if let Some(at) = draw_item.map(|draw_item| wheel.at(draw_item.position, wheel.radius)) {
             pen.circle(at.0, at.1, band * 0.8, look);
         }
     }
@@ -74,7 +74,7 @@ pub fn draw(pen: &mut SvgBuilder, canvas: &Canvas, owners: &Owners, recent: &Rec
 }
 
 /// The most popular key, where popularity is skewed.
-fn hot<'a>(canvas: &Canvas, owners: &'a Owners) -> Option<&'a RingItem> {
+fn hot_key<'a>(canvas: &Canvas, owners: &'a Owners) -> Option<&'a RingItem> {
     let is_skewed = canvas.frame.session().scenario().workload.iter().flat_map(|it| &it.keys).any(|it| it.skew > 0.0);
     owners.items.first().filter(|_| is_skewed && owners.noun == Text::RingKeys)
 }
@@ -110,7 +110,7 @@ impl Wheel {
 
     /// The number that matters, within a free radius.
     fn middle(self, pen: &mut SvgBuilder, canvas: &Canvas, owners: &Owners, recent: &Recent, free: f64) {
-        let (colour, [value, what, note]) = figure(canvas.frame, canvas.lang, owners, recent);
+        let (colour, [value, what, note]) = main_metric(canvas.frame, canvas.lang, owners, recent);
         let (size, is_large) = ((free * 0.3).clamp(20.0, 56.0), free >= 120.0);
         let (x, y) = (self.middle.0, self.middle.1 - if is_large { free * 0.36 } else { 4.0 });
         let kind = TextStyle::new(if is_large { 15.0 } else { 11.0 }, Colour::Text).middle();
@@ -131,7 +131,7 @@ impl Wheel {
 fn close_up(pen: &mut SvgBuilder, canvas: &Canvas, owners: &Owners, draw_item: &RingItem, area: Area) {
     let points = &owners.points[1];
     let (next, count) =
-        (points.partition_point(|point| point.0 < draw_item.place), if area.width < 240.0 { 3 } else { 4 });
+        (points.partition_point(|point| point.0 < draw_item.position), if area.width < 240.0 { 3 } else { 4 });
     let (each, y) = (area.width / count as f64, area.y + 40.0);
     for place in (0..count).rev() {
         let node = points[(next + points.len() - 1 + place) % points.len()].1;
@@ -144,7 +144,7 @@ fn close_up(pen: &mut SvgBuilder, canvas: &Canvas, owners: &Owners, draw_item: &
             Style::fill(colour(node)).edge(if place == 1 { Colour::Text } else { Colour::Panel }, 2.0),
         );
         let name = Font::bold(11.0).cut(&canvas.frame.node_name(node), spot.width - 4.0);
-        inside(pen, spot, TextStyle::new(11.0, Colour::OnClass).bold(), &[&name]);
+        centred_label(pen, spot, TextStyle::new(11.0, Colour::OnClass).bold(), &[&name]);
     }
     let x = area.x + each;
     pen.circle(x, y - 19.0, 5.0, Style::line(Colour::Text, 2.0));

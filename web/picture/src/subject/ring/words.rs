@@ -2,34 +2,35 @@
 
 use super::owners::{MOVED, Owners, RingItem};
 use crate::frame::Frame;
-use crate::numbers::percent;
+use crate::numbers::format_percent;
 use crate::subject::balance;
+use crate::subject::balance::captions::{latency, truncate_caption, unfinished_caption};
 use crate::subject::balance::recent::Recent;
-use crate::subject::balance::words::{latency, left_over, shortened};
 use crate::text::{Lang, Text};
-use crate::wording::filled;
-use crate::wording::story::StageCaption;
+use crate::wording::caption::StageCaption;
+use crate::wording::fill_text;
 use switchyard::ids::NodeId;
 use switchyard::view::{DataFigures, Health};
 use switchyard_diagram::svg::Colour;
 
 /// The number that the picture is about: its colour, then itself, what it counts, and a note.
-pub fn figure(frame: &Frame, lang: Lang, owners: &Owners, recent: &Recent) -> (Colour, [String; 3]) {
-    let (noun, share) = (lang.translate(owners.noun), |share| lang.fill(Text::BalancePercent, &[&percent(share)]));
+pub fn main_metric(frame: &Frame, lang: Lang, owners: &Owners, recent: &Recent) -> (Colour, [String; 3]) {
+    let (noun, share) =
+        (lang.translate(owners.noun), |share| lang.fill(Text::BalancePercent, &[&format_percent(share)]));
     let method = match owners.has_ring() {
-        true => filled(lang, Text::RingPoints, &[&owners.points[1].len()]),
+        true => fill_text(lang, Text::RingPoints, &[&owners.points[1].len()]),
         false => owners.method.name(lang).to_owned(),
     };
     if owners.has_changed() {
-        let even = lang.fill(Text::RingEven, &[&percent(owners.least())]);
+        let even = lang.fill(Text::RingEven, &[&format_percent(owners.moved_share_min())]);
         (MOVED, [share(owners.share(RingItem::has_moved)), lang.fill(Text::RingChange, &[noun]), even])
     } else if owners.is_bounded() && !recent.picks.is_empty() {
-        let part = overflowed(frame, recent) as f64 / recent.picks.len() as f64;
+        let part = overflow_count(frame, recent) as f64 / recent.picks.len() as f64;
         (MOVED, [share(part), lang.translate(Text::RingOverflow).to_owned(), method])
     } else {
         (
             Colour::Text,
-            [owners.total.to_string(), filled(lang, Text::RingOnNodes, &[&noun, &owners.members[1].len()]), method],
+            [owners.total.to_string(), fill_text(lang, Text::RingOnNodes, &[&noun, &owners.members[1].len()]), method],
         )
     }
 }
@@ -37,23 +38,23 @@ pub fn figure(frame: &Frame, lang: Lang, owners: &Owners, recent: &Recent) -> (C
 pub fn caption(frame: &Frame, lang: Lang) -> StageCaption {
     let Some(owners) = super::owners_of(frame) else { return (balance::PICTURE.caption)(frame, lang) };
     let story = if frame.view.over { result(frame, lang, &owners) } else { event_caption(frame, lang, &owners) };
-    StageCaption { text: shortened(&story.text), ..story }
+    StageCaption { text: truncate_caption(&story.text), ..story }
 }
 
 pub fn describe(frame: &Frame, lang: Lang) -> Vec<String> {
     let Some(owners) = super::owners_of(frame) else { return (balance::PICTURE.describe)(frame, lang) };
-    let StageCaption { text: said, more } = event_caption(frame, lang, &owners);
+    let StageCaption { text: said, detail } = event_caption(frame, lang, &owners);
     let owns = |node: &NodeId| {
         let [before, after] = owners.counts(*node);
-        filled(lang, Text::RingOwns, &[&frame.node_name(*node), &after, &lang.translate(owners.noun), &before])
+        fill_text(lang, Text::RingOwns, &[&frame.node_name(*node), &after, &lang.translate(owners.noun), &before])
     };
     let method = owners.method.name(lang).to_owned() + lang.translate(Text::FullStop);
-    [method, said, more].into_iter().chain(owners.members[1].iter().take(24).map(owns)).collect()
+    [method, said, detail].into_iter().chain(owners.members[1].iter().take(24).map(owns)).collect()
 }
 
 /// With bounded loads, a balancer looks at a second node only when the first is full.
-fn overflowed(frame: &Frame, recent: &Recent) -> usize {
-    recent.count(|pick| pick.looked_at(frame).len() > 1)
+fn overflow_count(frame: &Frame, recent: &Recent) -> usize {
+    recent.count(|pick| pick.candidates(frame).len() > 1)
 }
 
 fn data(frame: &Frame) -> Option<DataFigures> {
@@ -61,18 +62,20 @@ fn data(frame: &Frame) -> Option<DataFigures> {
 }
 
 fn event_caption(frame: &Frame, lang: Lang, owners: &Owners) -> StageCaption {
-    let fill = |text, values: &[&dyn ToString]| filled(lang, text, values);
+    let fill = |text, values: &[&dyn ToString]| fill_text(lang, text, values);
     let down = owners.members[1].iter().filter_map(|node| frame.worker(*node)).find(|it| it.health == Health::Crashed);
     let copying = data(frame).filter(|data| data.pending > 0).map(|data| fill(Text::RingCopying, &[&data.pending]));
     if let Some((down, data)) = down.zip(data(frame)) {
         let said = fill(Text::RingHolderDown, &[&down.name, &data.under_replicated, &data.lost]);
-        return StageCaption { text: said, more: copying.unwrap_or_else(|| spread(frame, lang, owners)) };
+        return StageCaption { text: said, detail: copying.unwrap_or_else(|| spread(frame, lang, owners)) };
     }
     if owners.has_changed() {
         let changed = owners.changed().concat();
         let needless = owners.share(|it| it.has_moved() && !changed.contains(&it.from) && !changed.contains(&it.to));
-        let more = copying.unwrap_or_else(|| fill(Text::RingNeedless, &[&percent(owners.least()), &percent(needless)]));
-        return StageCaption { text: change(frame, lang, owners), more };
+        let detail = copying.unwrap_or_else(|| {
+            fill(Text::RingNeedless, &[&format_percent(owners.moved_share_min()), &format_percent(needless)])
+        });
+        return StageCaption { text: change(frame, lang, owners), detail };
     }
     let recent = Recent::of(frame);
     let last = recent.shown(frame).and_then(|pick| Some((pick, owners.item_of(frame, pick.task)?)));
@@ -87,11 +90,11 @@ fn event_caption(frame: &Frame, lang: Lang, owners: &Owners) -> StageCaption {
         }
         _ => fill(Text::RingOwners, &[&owners.total, &lang.translate(owners.noun), &owners.members[1].len()]),
     };
-    let more = match owners.is_bounded() && !recent.picks.is_empty() {
-        true => fill(Text::RingBounded, &[&overflowed(frame, &recent), &recent.picks.len()]),
+    let detail = match owners.is_bounded() && !recent.picks.is_empty() {
+        true => fill(Text::RingBounded, &[&overflow_count(frame, &recent), &recent.picks.len()]),
         false => copying.unwrap_or_else(|| spread(frame, lang, owners)),
     };
-    StageCaption { text: said, more }
+    StageCaption { text: said, detail }
 }
 
 fn change(frame: &Frame, lang: Lang, owners: &Owners) -> String {
@@ -101,32 +104,34 @@ fn change(frame: &Frame, lang: Lang, owners: &Owners) -> String {
         let is_down = nodes.iter().all(|node| frame.worker(*node).is_some_and(|it| it.suspected));
         let text = if text == Text::RingLeft && is_down { Text::RingGivenUp } else { text };
         let mut names: Vec<_> = nodes.iter().take(2).map(|node| frame.node_name(*node)).collect();
-        names.extend((nodes.len() > 2).then(|| filled(lang, Text::PictureMore, &[&(nodes.len() - 2)])));
+        names.extend((nodes.len() > 2).then(|| fill_text(lang, Text::PictureMore, &[&(nodes.len() - 2)])));
         lang.fill(text, &[&lang.list(&names)])
     });
     let who = told.collect::<Vec<_>>().join(lang.translate(Text::ListComma));
-    let [own, other] = [owners.share(RingItem::has_moved), owners.other_share()].map(percent);
+    let [own, other] = [owners.share(RingItem::has_moved), owners.other_share()].map(format_percent);
     lang.fill(Text::RingMoved, &[&who, &own, lang.translate(owners.noun), owners.other.0.name(lang), &other])
 }
 
 /// Who owns the most and who the fewest, of a sample if that is what is drawn.
 fn spread(frame: &Frame, lang: Lang, owners: &Owners) -> String {
     if owners.items.len() < owners.total {
-        return filled(lang, Text::RingDrawn, &[&owners.items.len()]);
+        return fill_text(lang, Text::RingDrawn, &[&owners.items.len()]);
     }
     let counts = || owners.members[1].iter().map(|node| (owners.counts(*node)[1], *node));
     let ((most, first), (fewest, last)) = counts().max().zip(counts().min()).unwrap_or_default();
     let noun = lang.translate(owners.noun);
-    filled(lang, Text::RingSpread, &[&frame.node_name(first), &noun, &most, &frame.node_name(last), &fewest])
+    fill_text(lang, Text::RingSpread, &[&frame.node_name(first), &noun, &most, &frame.node_name(last), &fewest])
 }
 
 fn result(frame: &Frame, lang: Lang, owners: &Owners) -> StageCaption {
     let (tally, data) = (&frame.view.tally, data(frame));
     let said = match data {
-        Some(data) => filled(lang, Text::RingEndData, &[&percent(data.moved_share), &data.lost, &data.failed_reads]),
-        None => filled(lang, Text::RingEndKeys, &[&tally.moved, &tally.arrived]),
+        Some(data) => {
+            fill_text(lang, Text::RingEndData, &[&format_percent(data.moved_share), &data.lost, &data.failed_reads])
+        }
+        None => fill_text(lang, Text::RingEndKeys, &[&tally.moved, &tally.arrived]),
     };
-    let copying = data.filter(|data| data.pending > 0).map(|data| filled(lang, Text::RingCopying, &[&data.pending]));
+    let copying = data.filter(|data| data.pending > 0).map(|data| fill_text(lang, Text::RingCopying, &[&data.pending]));
     let last = || if owners.has_changed() { change(frame, lang, owners) } else { latency(frame, lang) };
-    StageCaption { text: said, more: left_over(frame, lang).or(copying).unwrap_or_else(last) }
+    StageCaption { text: said, detail: unfinished_caption(frame, lang).or(copying).unwrap_or_else(last) }
 }

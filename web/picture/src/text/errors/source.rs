@@ -1,16 +1,16 @@
 //! Finds the messages in the source of the core, and of the page where it reads what others wrote, that have no Chinese.
 
-use super::{PLACES, file, notes, parts, run, script};
+use super::{WRAPPERS, file, notes, parts, run, script};
 use crate::text::protocol::PHRASES;
 use std::collections::BTreeSet;
 use std::fs;
 use std::path::{Path, PathBuf};
 
 /// Crates of the core that the playground does not use, or that have no messages.
-const APART: [&str; 5] = ["diagram", "explore", "history", "office", "text"];
+const SKIPPED_CRATES: [&str; 5] = ["diagram", "explore", "history", "office", "text"];
 /// Files and folders of the others whose texts are for the command line, the laboratory, tables, or the library alone, or that
 /// have their own Chinese.
-const ELSEWHERE: [&str; 25] = [
+const SKIPPED_PATHS: [&str; 25] = [
     "algorithms/kube/funnel.rs",
     "algorithms/kube/hpa",
     "algorithms/kube/scheduler.rs",
@@ -31,14 +31,14 @@ const ELSEWHERE: [&str; 25] = [
     "scenario/schema.rs",
     "script/place.rs",
     "session/export",
-    "session/race/figure.rs",
+    "session/race/metric.rs",
     "session/race/table.rs",
     "solve",
     "trace/predicate/category.rs",
     "world/expect",
 ];
 /// What stands around names and messages and says nothing itself, the syntax of Kubernetes and Rhai, and parts of summaries.
-const AROUND: [&str; 19] = [
+const SKIPPED_TEXTS: [&str; 19] = [
     "fn {head} {{ {body} }}",
     "key(task, now)",
     "pick(task, nodes)",
@@ -77,7 +77,7 @@ fn texts(source: &str) -> Vec<String> {
                 _ => 1,
             },
             '"' => {
-                let (text, length) = quoted(rest);
+                let (text, length) = parse_literal(rest);
                 if !open.contains(&true) && !source[..at].ends_with("source: ") {
                     found.push(text);
                 }
@@ -98,7 +98,7 @@ fn texts(source: &str) -> Vec<String> {
 }
 
 /// The text that begins here with its quotation mark, and how long it is in the source.
-fn quoted(source: &str) -> (String, usize) {
+fn parse_literal(source: &str) -> (String, usize) {
     let (mut text, mut letters) = (String::new(), source.char_indices().skip(1).peekable());
     while let Some((place, letter)) = letters.next() {
         match letter {
@@ -142,7 +142,7 @@ fn files(folder: &Path, found: &mut Vec<PathBuf>) {
 #[test]
 fn every_message_of_the_core_speaks_chinese() {
     let core = Path::new(env!("CARGO_MANIFEST_DIR")).join("../../core");
-    let known: BTreeSet<_> = [PLACES, run::LINES, file::LINES, script::LINES, notes::LINES, PHRASES]
+    let known: BTreeSet<_> = [WRAPPERS, run::LINES, file::LINES, script::LINES, notes::LINES, PHRASES]
         .into_iter()
         .flatten()
         .map(|(english, _)| shape(english))
@@ -150,7 +150,7 @@ fn every_message_of_the_core_speaks_chinese() {
     let mut all = Vec::new();
     for folder in fs::read_dir(&core).expect("the core lies beside the page") {
         let folder = folder.expect("a listed folder").path();
-        if folder.join("Cargo.toml").is_file() && !APART.iter().any(|name| folder.ends_with(name)) {
+        if folder.join("Cargo.toml").is_file() && !SKIPPED_CRATES.iter().any(|name| folder.ends_with(name)) {
             files(&folder.join("src"), &mut all);
         }
     }
@@ -166,12 +166,12 @@ fn every_message_of_the_core_speaks_chinese() {
             || name.ends_with(".rhai")
             || name == "world/progress.rs"
             || (name.starts_with("consensus/") && name.ends_with("/profile.rs"))
-            || ELSEWHERE.iter().any(|other| name.starts_with(other))
+            || SKIPPED_PATHS.iter().any(|other| name.starts_with(other))
         {
             continue;
         }
         for text in texts(&fs::read_to_string(&path).expect("source in UTF-8")) {
-            if is_message(&text) && !text.starts_with(" (did you mean") && !AROUND.contains(&text.as_str()) {
+            if is_message(&text) && !text.starts_with(" (did you mean") && !SKIPPED_TEXTS.contains(&text.as_str()) {
                 seen += 1;
                 // Braces are holes, unless the text is no format.
                 let literal = text.replace('{', "{{").replace('}', "}}");

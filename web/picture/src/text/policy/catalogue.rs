@@ -25,7 +25,7 @@ use switchyard::standby::Standby;
 struct Gaps(Vec<String>);
 
 impl Gaps {
-    fn unless(&mut self, there: bool, key: &str, missing: &str) {
+    fn require(&mut self, there: bool, key: &str, missing: &str) {
         if !there {
             self.0.push(format!("{key}: {missing}"));
         }
@@ -50,18 +50,18 @@ fn check<F: Slot>(gaps: &mut Gaps) {
         let leaf = fs::read_to_string(directory.join(format!("{key}.rs"))).unwrap_or_default();
         let docs = docs(&leaf);
         let author = source.split(|c: char| !c.is_alphanumeric()).next().unwrap_or_default();
-        gaps.unless(!author.is_empty() && docs.contains(author), key, "its docs do not name its source");
-        gaps.unless(docs.split(". ").count() > 2, key, "its docs do not say what it does");
+        gaps.require(!author.is_empty() && docs.contains(author), key, "its docs do not name its source");
+        gaps.require(docs.split(". ").count() > 2, key, "its docs do not say what it does");
         let tests = leaf.split_once("#[cfg(test)]").map_or("", |(_, tests)| tests);
-        gaps.unless(tests.contains("#[test]") && tests.contains("assert"), key, "it has no case of its own");
-        gaps.unless(is_one_sentence(summary), key, "its summary is not one sentence");
+        gaps.require(tests.contains("#[test]") && tests.contains("assert"), key, "it has no case of its own");
+        gaps.require(is_one_sentence(summary), key, "its summary is not one sentence");
         let (name, line) = (policy_name::<F>(Lang::Zh, entry), policy_summary::<F>(Lang::Zh, entry));
-        gaps.unless(!name.is_empty() && line.ends_with('。'), key, "it has no Chinese");
+        gaps.require(!name.is_empty() && line.ends_with('。'), key, "it has no Chinese");
         let titled = |name: &&str| scenario_title(Lang::Zh, name).is_some();
         let names = SCENARIOS.iter().map(|(name, _)| *name).filter(titled);
         let others: Vec<_> = beside::<F>(place).map(|entry| entry.key).collect();
         let mut shown = names.filter(|name| shows::<F>(name, key, &others));
-        gaps.unless(shown.next().is_some(), key, "no built-in scenario would notice one of its neighbours");
+        gaps.require(shown.next().is_some(), key, "no built-in scenario would notice one of its neighbours");
     }
 }
 

@@ -2,7 +2,7 @@
 
 use switchyard_diagram::svg::{Area, Colour, ColourScheme, Style, SvgBuilder};
 use switchyard_picture::chart::line::{self, LineChart};
-use switchyard_picture::numbers::short;
+use switchyard_picture::numbers::format_trimmed;
 use switchyard_picture::text::Lang;
 
 /// Lines of formulas differ without colour too.
@@ -29,13 +29,13 @@ pub struct Axis<'a> {
 
 impl Axis<'_> {
     fn format(&self, value: f64) -> String {
-        if self.is_share { short(value * 100.0, 3) + "%" } else { short(value, 4) }
+        if self.is_share { format_trimmed(value * 100.0, 3) + "%" } else { format_trimmed(value, 4) }
     }
 
     /// Round numbers that span the values in about 5 steps.
     fn ticks(&self, values: impl Iterator<Item = f64>) -> Vec<(f64, String)> {
         let (min, max) = values.fold((f64::MAX, 1e-9), |(min, max), value| (value.min(min), value.max(max)));
-        let step = switchyard_picture::ticks::top((max - min) / 6.0);
+        let step = switchyard_picture::ticks::axis_max((max - min) / 6.0);
         let [first, last] = [(min / step).floor(), (max / step - 1e-6).ceil().max(1.0)].map(|steps| steps as i32);
         (first..=last).map(|steps| f64::from(steps) * step).map(|value| (value, self.format(value))).collect()
     }
@@ -55,7 +55,7 @@ impl Chart<'_> {
         let mut pen = SvgBuilder::new(ColourScheme::Light);
         chart.draw(&mut pen, Area::new(0.0, 0.0, size[0], size[1]).inset(10.0, 8.0));
         let title = format!("{} · {}", self.y.label, self.x.label);
-        pen.finish(size, Colour::Panel, lang.tag(), &title, &self.described())
+        pen.finish(size, Colour::Panel, lang.tag(), &title, &self.alt_text())
     }
 
     fn line(&self, index: usize) -> line::Series<'_, f64> {
@@ -69,7 +69,7 @@ impl Chart<'_> {
     }
 
     /// The dots, and 5 points of each formula, for a screen reader.
-    fn described(&self) -> String {
+    fn alt_text(&self) -> String {
         let told = |series: &Series| {
             let step = if series.is_measured { 1 } else { (series.points.len() / 4).max(1) };
             let points = series

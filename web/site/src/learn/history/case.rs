@@ -6,7 +6,7 @@
 
 use super::{clocks, commit};
 use crate::learn::element::escaped;
-use crate::learn::figure::{BROAD, PHONE, for_screens};
+use crate::learn::figure::{PHONE_WIDTH, WIDE_WIDTH, responsive_stills};
 use crate::learn::sources;
 use anyhow::{Context as _, Error, Result, ensure};
 use std::collections::BTreeMap;
@@ -53,14 +53,14 @@ impl Case {
             Some("participants") => commit::run(&text)?,
             _ => return Self::of_laboratory(&text, source),
         };
-        let (judged, headline) = (judged(recording, "")?, Some(headline));
+        let (judged, headline) = (judge(recording, "")?, Some(headline));
         Ok(Self { judged, view: View::Messages, facts, headline, consistency: String::new(), link: None })
     }
 
     fn of_laboratory(text: &str, source: Source<'_>) -> Result<Self> {
         let subject = LabInput::open(text).map_err(Error::msg)?;
         let recording = subject.recording().map_err(Error::msg)?.context("it is a scenario of the scheduler")?;
-        let judged = judged(recording, source.consistency)?;
+        let judged = judge(recording, source.consistency)?;
         let Recording { history, broken, question, .. } = &judged.recording;
         // Such a run, as that of a threat, has no verdict in its story, whose headline counts its messages.
         let is_unharmed = history.is_none() && broken.is_none() && question.is_some();
@@ -103,7 +103,7 @@ impl Case {
         }
         match self.facts.get(claim) {
             Some(is_true) => Ok(*is_true),
-            None => judged(recording.clone(), claim)?.story(Lang::En).holds.context("the checker cannot tell"),
+            None => judge(recording.clone(), claim)?.story(Lang::En).holds.context("the checker cannot tell"),
         }
     }
 
@@ -129,7 +129,7 @@ impl Case {
     }
 
     pub fn stills(&self, lang: Lang) -> String {
-        for_screens([BROAD, PHONE].map(|width| self.draw(width, lang).svg))
+        responsive_stills([WIDE_WIDTH, PHONE_WIDTH].map(|width| self.draw(width, lang).svg))
     }
 
     /// Why a history has its verdict. They speak of bars, so a space-time diagram has none.
@@ -141,7 +141,7 @@ impl Case {
     }
 
     pub fn transcript(&self, lang: Lang) -> String {
-        let Drawing { stops, legend, .. } = self.draw(BROAD, lang);
+        let Drawing { stops, legend, .. } = self.draw(WIDE_WIDTH, lang);
         // The legend would call the events that a figure of clocks compares successes.
         let legend = if self.link.is_some() { legend } else { String::new() };
         let stops: String = stops.iter().map(|stop| format!("<li>{}</li>", escaped(&stop.sentence))).collect();
@@ -150,7 +150,7 @@ impl Case {
     }
 }
 
-fn judged(recording: Recording, model: &str) -> Result<Judged> {
+fn judge(recording: Recording, model: &str) -> Result<Judged> {
     let named = |model| Consistency::named(model).with_context(|| format!("there is no fact or model {model:?}"));
     let consistency = Some(model).filter(|model| !model.is_empty()).map(named).transpose()?;
     Judged::new(recording, consistency).map_err(|error| Error::msg(error.to_string()))

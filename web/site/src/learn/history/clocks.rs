@@ -15,7 +15,7 @@ const GAP_MS: i64 = 10;
 
 #[derive(Deserialize)]
 #[serde(deny_unknown_fields)]
-struct Written {
+struct ClocksSpec {
     clock: Clock,
     /// The name of each, and what its physical clock shows at real time 0, in milliseconds.
     processes: Vec<(String, i64)>,
@@ -56,7 +56,7 @@ impl Event<'_> {
     }
 
     /// The stamp on a message that it sends, so that the reader sees what the receiver merges.
-    fn carried(&self, clock: Clock) -> String {
+    fn message_stamp(&self, clock: Clock) -> String {
         match clock {
             Clock::Lamport => format!("t = {}", self.lamport),
             Clock::Vector => format!("V = ({})", self.entries()),
@@ -77,7 +77,7 @@ impl Event<'_> {
 }
 
 pub(super) fn run(text: &str) -> Result<(Recording, Facts, Text)> {
-    let written: Written = from_text(text).map_err(|error| anyhow!("{error}"))?;
+    let written: ClocksSpec = from_text(text).map_err(|error| anyhow!("{error}"))?;
     let place = |name: &String| {
         written.events.iter().position(|(known, _)| known == name).with_context(|| format!("no event {name:?}"))
     };
@@ -88,11 +88,11 @@ pub(super) fn run(text: &str) -> Result<(Recording, Facts, Text)> {
         ensure!(received.is_none_or(|received| sent < received), "a message is received after it is sent");
         messages.push((sent, received));
     }
-    let events = stamped(&written, &messages)?;
+    let events = stamp_events(&written, &messages)?;
     let compared = [place(&written.compare.0)?, place(&written.compare.1)?];
     let mark = |(place, event): (usize, &Event<'_>)| {
         let tone = if compared.contains(&place) { Severity::Good } else { Severity::Plain };
-        Mark { lane: event.lane, at: place as i64 + 1, text: Text::same(event.label(written.clock)), tone }
+        Mark { lane: event.lane, at: place as i64 + 1, text: Text::untranslated(event.label(written.clock)), tone }
     };
     let message = |&(sent, received): &(usize, Option<usize>)| {
         let from = events[sent].lane;
@@ -102,7 +102,7 @@ pub(super) fn run(text: &str) -> Result<(Recording, Facts, Text)> {
             to,
             sent: sent as i64 + 1,
             arrived: received.map(|it| it as i64 + 1),
-            label: events[sent].carried(written.clock),
+            label: events[sent].message_stamp(written.clock),
         }
     };
     let recording = Recording {
@@ -115,7 +115,7 @@ pub(super) fn run(text: &str) -> Result<(Recording, Facts, Text)> {
     Ok((recording, facts(&events, written.clock), headline(compared.map(|place| &events[place]), written.clock)))
 }
 
-fn stamped<'a>(written: &'a Written, messages: &[(usize, Option<usize>)]) -> Result<Vec<Event<'a>>> {
+fn stamp_events<'a>(written: &'a ClocksSpec, messages: &[(usize, Option<usize>)]) -> Result<Vec<Event<'a>>> {
     let mut events: Vec<Event<'_>> = Vec::new();
     for (place, (name, process)) in written.events.iter().enumerate() {
         let lane = written.processes.iter().position(|(known, _)| known == process).context("no such process")?;

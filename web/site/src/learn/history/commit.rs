@@ -19,7 +19,7 @@ use switchyard_explore::{Describe, Model};
 
 #[derive(Deserialize)]
 #[serde(deny_unknown_fields)]
-struct Written {
+struct CommitSpec {
     participants: u8,
     /// As [`protocol`] reads them.
     steps: String,
@@ -63,7 +63,7 @@ fn is_atomic(disks: &Disks) -> bool {
 }
 
 pub(super) fn run(text: &str) -> Result<(Recording, Facts, Text)> {
-    let Written { participants, steps, hasty, explore } = from_text(text).map_err(|error| anyhow!("{error}"))?;
+    let CommitSpec { participants, steps, hasty, explore } = from_text(text).map_err(|error| anyhow!("{error}"))?;
     let model = TwoPhaseCommit { managers: participants, hasty, ..TwoPhaseCommit::default() };
     let Protocol { nodes, recording, .. } = Protocol::run(model.lanes(), hasty, &steps)?;
     let (all, disks): (_, Disks) = (reachable(&model), nodes.iter().map(|node| node.disk).collect());

@@ -2,7 +2,7 @@
 
 use super::case::{Case, Source};
 use crate::learn::element::escaped;
-use crate::learn::question::{radios, skip};
+use crate::learn::question::{radios, skip_button};
 use crate::learn::words::Word;
 use anyhow::{Result, anyhow, bail};
 use serde::Deserialize;
@@ -87,7 +87,7 @@ impl Prediction {
             escaped(&self.choices[*right].say),
             escaped(&self.because),
             case.verdict(lang),
-            skip(lang),
+            skip_button(lang),
         ))
     }
 }

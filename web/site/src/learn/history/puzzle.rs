@@ -5,7 +5,7 @@
 
 use super::case::{Case, Source};
 use crate::learn::element::escaped;
-use crate::learn::figure::{PHONE, choice};
+use crate::learn::figure::{PHONE_WIDTH, choice};
 use crate::learn::sources;
 use crate::learn::words::Word;
 use anyhow::{Context as _, Result, anyhow, ensure};
@@ -17,7 +17,7 @@ use switchyard_picture::text::Lang;
 
 #[derive(Deserialize)]
 #[serde(deny_unknown_fields)]
-struct Written {
+struct PuzzleSpec {
     task: Words,
     hint: Words,
     history: String,
@@ -42,7 +42,7 @@ struct Attempt {
 }
 
 /// Whether the exercise with this key is a puzzle.
-pub fn is(key: &str) -> bool {
+pub fn is_puzzle(key: &str) -> bool {
     puzzle::solutions(key).is_some()
 }
 
@@ -51,12 +51,12 @@ pub fn is(key: &str) -> bool {
 /// # Errors
 /// Its solutions are not those that codes are verified by, or it is solved as it opens.
 pub fn check(key: &str) -> Result<()> {
-    judged(key).map(drop)
+    judge_all(key).map(drop)
 }
 
-fn judged(key: &str) -> Result<(Written, Vec<Attempt>)> {
+fn judge_all(key: &str) -> Result<(PuzzleSpec, Vec<Attempt>)> {
     let text = fs::read_to_string(sources().join(format!("puzzles/{key}.yaml"))).context("no file")?;
-    let written: Written = from_text(&text).map_err(|error| anyhow!("{error}"))?;
+    let written: PuzzleSpec = from_text(&text).map_err(|error| anyhow!("{error}"))?;
     let combinations = written.choices.iter().fold(vec![Vec::new()], |shorter, choice| {
         let longer = |start: Vec<u8>| (0..choice.options.len() as u8).map(move |last| [&start[..], &[last]].concat());
         shorter.into_iter().flat_map(longer).collect()
@@ -68,7 +68,7 @@ fn judged(key: &str) -> Result<(Written, Vec<Attempt>)> {
     Ok((written, attempts))
 }
 
-impl Written {
+impl PuzzleSpec {
     fn attempt(&self, chosen: Vec<u8>) -> Result<Attempt> {
         let values = self.choices.iter().zip(&chosen).map(|(choice, place)| &*choice.options[usize::from(*place)].0);
         let values = &values.collect::<Vec<_>>().join(";");
@@ -83,7 +83,7 @@ impl Written {
 /// # Errors
 /// As for [`check`].
 pub fn html(key: &str, lang: Lang) -> Result<String> {
-    let (written, attempts) = judged(key)?;
+    let (written, attempts) = judge_all(key)?;
     let said = |words: &Words| escaped(words.say(lang.tag()));
     let knob = |(number, Choice { say, options }): (usize, &Choice)| {
         let place = format!("{key}-choice{number}");
@@ -104,7 +104,7 @@ pub fn html(key: &str, lang: Lang) -> Result<String> {
         let marks = format!("data-chosen=\"{}\"{}", places.join(","), if number == 0 { "" } else { " hidden" });
         let code = puzzle::code(key, chosen).map(|code| format!(" data-code=\"{code}\"")).unwrap_or_default();
         goals += &format!("<ul {marks}{code}>{}</ul>", written.goals.iter().zip(met).map(goal).collect::<String>());
-        pictures += &format!("<div {marks}>{}{}</div>", case.verdict(lang), case.draw(PHONE, lang).svg);
+        pictures += &format!("<div {marks}>{}{}</div>", case.verdict(lang), case.draw(PHONE_WIDTH, lang).svg);
     }
     let html = format!(
         "<section class=\"exercise puzzle\" id=\"exercise\" data-exercise=\"{key}\"><p class=\"kind\">{}</p><p>{}</p>\

@@ -1,8 +1,8 @@
 //! The reconciliation plan, from the ledger alone: the first kind of change that is needed.
 
 use super::gate::Census;
+use super::placement::{Compared, ROUND, Round, RoundBuilder};
 use super::rollout;
-use super::spot::{Compared, ROUND, Round, Spots};
 use crate::ledger::{ContainerCommand, ContainerRecord};
 use crate::view::{ContainerStatus, ProtectedView};
 use crate::world::World;
@@ -50,7 +50,7 @@ impl World {
             daemons.map(|(service, nodes)| (service.index(), nodes.iter().copied().filter(there).collect())).gather();
         let changes = match census.containers.is_down() {
             true => stops(&census),
-            false => counts(&census),
+            false => replica_changes(&census),
         };
         if !changes.is_empty() {
             return Plan::of(changes);
@@ -104,7 +104,7 @@ impl World {
         }
         let priority = |service: ServiceId| census.setup[service.index()].spec.priority;
         sort_by_key(&mut waiting, |(container, record)| (unsigned(-i64::from(priority(record.service))), container.0));
-        let mut spots = Spots::of(self, control, census, &[]);
+        let mut spots = RoundBuilder::of(self, control, census, &[]);
         // While victims terminate, no container of lower priority takes their room.
         let leaving = census.containers.iter().any(|(_, record)| record.stop == Some(StopReason::Preempted));
         let (mut victims, mut bar) = (Vec::new(), i32::MIN);
@@ -145,7 +145,7 @@ impl World {
     /// The services of the containers on these nodes that the scheduler would find no other node for, one for each container.
     pub(in crate::world) fn unplaced_services(&self, control: ReplicaId, nodes: &[NodeId]) -> Vec<ServiceId> {
         let census = Census::of(self.controls[control.index()].ledger.containers(), &self.setup.services);
-        let (mut spots, mut unplaced_services) = (Spots::of(self, control, &census, nodes), Vec::new());
+        let (mut spots, mut unplaced_services) = (RoundBuilder::of(self, control, &census, nodes), Vec::new());
         for (_, record) in census.containers.iter() {
             let moves = record.is_wanted() && !census.setup[record.service.index()].is_daemon();
             if moves
@@ -200,7 +200,7 @@ fn stops(census: &Census) -> Vec<ContainerCommand> {
 }
 
 /// Containers that are missing, and those that are too many.
-fn counts(census: &Census) -> Vec<ContainerCommand> {
+fn replica_changes(census: &Census) -> Vec<ContainerCommand> {
     let mut next = census.containers.next().0;
     let services = (0..census.setup.len()).filter(|service| census.may_start(*service));
     services.flat_map(|service| rollout::changes(census, service, &mut next)).collect()

@@ -15,7 +15,7 @@ impl World {
         for hosted in &lost {
             self.pending.cancel(hosted.timer);
         }
-        lost.iter().filter(|hosted| hosted.phase != Phase::Over).count()
+        lost.iter().filter(|hosted| hosted.phase != Phase::Terminated).count()
     }
 
     /// Stops the clocks of a worker's containers: it freezes, or its speed is about to change.
@@ -29,14 +29,14 @@ impl World {
         let mut hosted = std::mem::take(&mut worker.agent.hosted);
         for hosted in &mut hosted {
             self.pending.cancel(hosted.timer);
-            hosted.run.left = worker.work_left(hosted, now);
+            hosted.run.remaining = worker.work_left(hosted, now);
             hosted.run.since = now;
         }
         worker.agent.hosted = hosted;
     }
 
     /// Starts them again: everything is as much later as it was held.
-    pub(in crate::world) fn go_on_containers(&mut self, node: NodeId) {
+    pub(in crate::world) fn resume_containers(&mut self, node: NodeId) {
         let now = self.now;
         let Some(frozen) = self.workers[node.index()].agent.frozen.take() else { return };
         let later = |time: Time| if time == Time::NEVER { time } else { time + now.since(frozen) };
@@ -49,7 +49,7 @@ impl World {
         for container in all {
             let Some(hosted) = self.hosted(node, container) else { continue };
             let run = &mut hosted.run;
-            for time in [&mut run.serves, &mut run.fails] {
+            for time in [&mut run.serves_at, &mut run.fails_at] {
                 *time = later(*time);
             }
             run.shift_checks(later);
@@ -57,7 +57,7 @@ impl World {
             let (phase, due) = (hosted.phase, later(hosted.due));
             match phase {
                 Phase::Running => self.arm_container(node, container),
-                phase => self.enter(node, container, phase, due),
+                phase => self.set_phase(node, container, phase, due),
             }
         }
     }

@@ -25,7 +25,7 @@ pub(super) enum Kind {
 const KINDS: [Kind; 4] = [Kind::Startup, Kind::Health, Kind::Liveness, Kind::Readiness];
 
 /// Those that must pass before a container is ready.
-const GATES: [Kind; 3] = [Kind::Startup, Kind::Health, Kind::Readiness];
+const READINESS_GATES: [Kind; 3] = [Kind::Startup, Kind::Health, Kind::Readiness];
 
 impl Kind {
     fn of(self, spec: &ServiceSpec) -> Option<&Health> {
@@ -43,40 +43,48 @@ impl Kind {
 pub(in crate::world) struct Check {
     /// When it is made next, and when the one going on is given up; [`Time::NEVER`] when there is none.
     next: Time,
-    answer: Time,
+    timeout_at: Time,
     /// How many failed in a row, and how many passed.
     failures: u32,
     passes: u32,
     /// Whether one has ever passed, and when the last one that did was made.
-    ever: bool,
-    made: Time,
+    has_passed: bool,
+    last_pass_at: Time,
     /// Whether enough of the last ones passed.
-    holds: bool,
+    is_passing: bool,
 }
 
 impl Default for Check {
     fn default() -> Self {
-        let (next, answer) = (Time::NEVER, Time::NEVER);
-        Self { next, answer, failures: 0, passes: 0, ever: false, made: Time::ZERO, holds: false }
+        let (next, timeout_at) = (Time::NEVER, Time::NEVER);
+        Self {
+            next,
+            timeout_at,
+            failures: 0,
+            passes: 0,
+            has_passed: false,
+            last_pass_at: Time::ZERO,
+            is_passing: false,
+        }
     }
 }
 
 impl Check {
     fn due(&self) -> Time {
-        self.next.min(self.answer)
+        self.next.min(self.timeout_at)
     }
 
     /// The wait before the next one.
-    fn wait(&self, health: &Health, running: Duration) -> Duration {
+    fn next_delay(&self, health: &Health, running: Duration) -> Duration {
         match health.start_interval {
-            Some(interval) if !self.ever && running < health.start_period => interval,
+            Some(interval) if !self.has_passed && running < health.start_period => interval,
             _ => health.interval,
         }
     }
 
     /// The first one is to come.
     fn begin(&mut self, health: &Health, running: Duration, now: Time) {
-        self.next = now + health.delay.unwrap_or_else(|| self.wait(health, running));
+        self.next = now + health.delay.unwrap_or_else(|| self.next_delay(health, running));
     }
 }
 
@@ -84,7 +92,7 @@ impl Run {
     /// Sets the first checks of a container that was just started.
     pub(super) fn begin_checks(&mut self, spec: &ServiceSpec) {
         let (now, running) = (self.started, Duration::ZERO);
-        self.is_starting = self.serves > now && GATES.iter().all(|kind| kind.of(spec).is_none());
+        self.is_starting = self.serves_at > now && READINESS_GATES.iter().all(|kind| kind.of(spec).is_none());
         if let Some(startup) = &spec.startup {
             return self.checks[Kind::Startup as usize].begin(startup, running, now);
         }
@@ -102,7 +110,7 @@ impl Run {
     /// Every check has passed before: the container was there when the run began.
     pub(super) fn pass_checks(&mut self) {
         for check in &mut self.checks {
-            (check.ever, check.holds, check.made) = (true, true, self.started);
+            (check.has_passed, check.is_passing, check.last_pass_at) = (true, true, self.started);
         }
     }
 
@@ -118,11 +126,11 @@ impl Run {
 
     /// What the checks say of a running container.
     pub(super) fn status(&self, spec: &ServiceSpec) -> ContainerStatus {
-        let holds = |kind: Kind| kind.of(spec).is_none() || self.checks[kind as usize].holds;
+        let holds = |kind: Kind| kind.of(spec).is_none() || self.checks[kind as usize].is_passing;
         let broken = |health: &Health| self.checks[Kind::Health as usize].failures >= health.retries;
         match () {
             () if spec.health.as_ref().is_some_and(broken) => ContainerStatus::Unhealthy,
-            () if !self.is_starting && GATES.into_iter().all(holds) => ContainerStatus::Ready,
+            () if !self.is_starting && READINESS_GATES.into_iter().all(holds) => ContainerStatus::Ready,
             () => ContainerStatus::Started,
         }
     }
@@ -130,7 +138,7 @@ impl Run {
     /// Everything is as much later as `later` says.
     pub(super) fn shift_checks(&mut self, later: impl Fn(Time) -> Time) {
         for check in &mut self.checks {
-            for time in [&mut check.next, &mut check.answer, &mut check.made] {
+            for time in [&mut check.next, &mut check.timeout_at, &mut check.last_pass_at] {
                 *time = later(*time);
             }
         }
@@ -149,11 +157,11 @@ impl World {
         hosted.run.hung = true;
         for kind in &KINDS[1..] {
             let check = &mut hosted.run.checks[*kind as usize];
-            if let Some(health) = kind.of(spec).filter(|_| check.holds) {
+            if let Some(health) = kind.of(spec).filter(|_| check.is_passing) {
                 // Checks stand at equal distances from the last that was made.
-                let passed = now.since(check.made).0;
+                let passed = now.since(check.last_pass_at).0;
                 let interval = health.interval.0;
-                check.next = check.made + Duration(passed.div_ceil(interval).max(1) * interval);
+                check.next = check.last_pass_at + Duration(passed.div_ceil(interval).max(1) * interval);
             }
         }
     }
@@ -170,14 +178,14 @@ impl World {
         let due = KINDS.into_iter().find(|kind| run.checks[*kind as usize].due() <= now);
         let Some((kind, health)) = due.and_then(|kind| Some((kind, kind.of(spec)?.clone()))) else { return false };
         let check = &mut run.checks[kind as usize];
-        if check.answer > now && run.hung {
+        if check.timeout_at > now && run.hung {
             // It begins, and the container does not answer.
             check.next = Time::NEVER;
-            check.answer = now + health.timeout;
+            check.timeout_at = now + health.timeout;
             return false;
         }
-        check.answer = Time::NEVER;
-        match !run.hung && run.serves <= now {
+        check.timeout_at = Time::NEVER;
+        match !run.hung && run.serves_at <= now {
             true => self.on_check_passed(node, container, (kind, &health), sink),
             false => self.on_check_failed(node, container, (kind, &health), sink),
         }
@@ -201,10 +209,10 @@ impl World {
         let check = &mut hosted.run.checks[kind as usize];
         check.failures = 0;
         check.passes += 1;
-        (check.ever, check.made) = (true, now);
-        check.holds |= check.passes >= health.successes;
-        check.next = if check.holds { Time::NEVER } else { now + health.interval };
-        if kind == Kind::Startup && check.holds {
+        (check.has_passed, check.last_pass_at) = (true, now);
+        check.is_passing |= check.passes >= health.successes;
+        check.next = if check.is_passing { Time::NEVER } else { now + health.interval };
+        if kind == Kind::Startup && check.is_passing {
             hosted.run.begin_others(spec, running, now);
         }
         let status = hosted.run.status(spec);
@@ -236,14 +244,14 @@ impl World {
         let (before, stop) = (hosted.run.status(&setup.spec), setup.spec.stop);
         let running = now.since(hosted.run.started);
         let check = &mut hosted.run.checks[kind as usize];
-        check.next = now + check.wait(health, running);
+        check.next = now + check.next_delay(health, running);
         check.passes = 0;
-        if check.ever || health.start_period.is_zero() || running > health.start_period {
+        if check.has_passed || health.start_period.is_zero() || running > health.start_period {
             check.failures = (check.failures + 1).min(health.retries);
         }
         let failures = check.failures;
         let is_broken = failures >= health.retries;
-        check.holds &= !is_broken;
+        check.is_passing &= !is_broken;
         let status = hosted.run.status(&setup.spec);
         let site = Site::Worker(node);
         let kind_of_event = EventKind::HealthCheckFailed { container, node, failures, retries: health.retries };
@@ -262,9 +270,9 @@ impl World {
         }
         let cause = self.emit(sink, site, cause, EventKind::ContainerUnhealthy { container, node });
         if stop.is_zero() {
-            self.ended(node, container, Exit::Unhealthy, sink);
+            self.on_container_exit(node, container, Exit::Unhealthy, sink);
         } else {
-            self.enter(node, container, Phase::Ending(Exit::Unhealthy), now + stop);
+            self.set_phase(node, container, Phase::Terminating(Exit::Unhealthy), now + stop);
             self.report_state(node, container, ContainerStatus::Unhealthy, cause, sink);
         }
         true

@@ -1,6 +1,6 @@
 //! The lifecycle of a container: its start, its exit, and the restart policy.
 
-use super::{Hosted, Phase, Run, State, World};
+use super::{HostedContainer, Phase, Run, State, World};
 use crate::view::ContainerStatus;
 use crate::world::containers::services::ServiceSetup;
 use crate::world::workers::worker::Worker;
@@ -11,30 +11,31 @@ use switchyard_trace::trace::{AnySink, EventKind, Exit, Site};
 
 impl Worker {
     /// What is left of a job's work now.
-    pub(super) fn work_left(&self, hosted: &Hosted, now: Time) -> Duration {
-        let Run { left, since, .. } = hosted.run;
+    pub(super) fn work_left(&self, hosted: &HostedContainer, now: Time) -> Duration {
+        let Run { remaining, since, .. } = hosted.run;
         let passed = if hosted.phase == Phase::Running { now.since(since) } else { Duration::ZERO };
         let done = u128::from(passed.0) * u128::from(self.speed.0) / 1_000;
-        left.saturating_sub(Duration(done.min(u128::from(u64::MAX)) as u64))
+        remaining.saturating_sub(Duration(done.min(u128::from(u64::MAX)) as u64))
     }
 }
 
 impl World {
     /// A run that begins now.
-    pub(super) fn new_run(&self, hosted: &Hosted) -> Run {
+    pub(super) fn new_run(&self, hosted: &HostedContainer) -> Run {
         let now = self.now;
-        let Hosted { service, replica, version, attempt, restarts, failed, .. } = *hosted;
+        let HostedContainer { service, replica, version, attempt, restarts, total_failures, .. } = *hosted;
         let setup = &self.setup.services[service.index()];
-        let failing = self.services.get(service, version).fails.as_ref().filter(|failing| failed < failing.times);
-        let fails = failing.map_or(Time::NEVER, |failing| {
+        let failing =
+            self.services.get(service, version).fails.as_ref().filter(|failing| total_failures < failing.times);
+        let fails_at = failing.map_or(Time::NEVER, |failing| {
             let mut rng = self.services.stream(&setup.spec.name, replica, attempt, restarts);
             now + failing.after.sample(&mut rng)
         });
         Run {
             started: now,
-            serves: now + setup.spec.start,
-            fails,
-            left: setup.spec.work.unwrap_or_default(),
+            serves_at: now + setup.spec.start,
+            fails_at,
+            remaining: setup.spec.work.unwrap_or_default(),
             since: now,
             ..Run::default()
         }
@@ -65,35 +66,35 @@ impl World {
         let Some(hosted) = worker.agent.hosted.iter().find(|hosted| hosted.id == container) else { return };
         let run = &hosted.run;
         let end = match self.setup.services[hosted.service.index()].is_job() {
-            true => run.since + worker.own.time_for(run.left),
+            true => run.since + worker.own.time_for(run.remaining),
             false => Time::NEVER,
         };
-        let fails = if run.hung { Time::NEVER } else { run.fails };
-        let serves = if run.is_starting { run.serves } else { Time::NEVER };
+        let fails = if run.hung { Time::NEVER } else { run.fails_at };
+        let serves = if run.is_starting { run.serves_at } else { Time::NEVER };
         let due = end.min(fails).min(serves).min(run.next_check());
-        self.enter(node, container, Phase::Running, due);
+        self.set_phase(node, container, Phase::Running, due);
     }
 
     /// Something happens to a running container: its work is done, or it fails, has started up, or is checked.
-    pub(super) fn go_on_running(&mut self, node: NodeId, container: ContainerId, sink: &mut AnySink<'_>) {
+    pub(super) fn on_running_due(&mut self, node: NodeId, container: ContainerId, sink: &mut AnySink<'_>) {
         let now = self.now;
         let worker = &self.workers[node.index()];
         let Some(hosted) = worker.agent.hosted.iter().find(|hosted| hosted.id == container) else { return };
         let (service, version, run) = (hosted.service, hosted.version, hosted.run);
         let is_job = self.setup.services[service.index()].is_job();
-        if is_job && run.since + worker.own.time_for(run.left) <= now {
-            return self.ended(node, container, Exit::Completed, sink);
+        if is_job && run.since + worker.own.time_for(run.remaining) <= now {
+            return self.on_container_exit(node, container, Exit::Completed, sink);
         }
-        if run.fails <= now && !run.hung {
+        if run.fails_at <= now && !run.hung {
             let how = self.services.get(service, version).fails.as_ref().map(|failing| failing.how);
             let Some(hosted) = self.hosted(node, container) else { return };
-            hosted.failed += 1;
+            hosted.total_failures += 1;
             if how == Some(Failure::Exit) {
-                return self.ended(node, container, Exit::Error, sink);
+                return self.on_container_exit(node, container, Exit::Error, sink);
             }
             self.hang(node, container);
             self.stop_serving(node, container, State::Hung);
-        } else if run.is_starting && run.serves <= now {
+        } else if run.is_starting && run.serves_at <= now {
             self.hosted(node, container).into_iter().for_each(|hosted| hosted.run.is_starting = false);
             let cause = self.emit(sink, Site::Worker(node), None, EventKind::ContainerHealthy { container, node });
             self.arm_container(node, container);
@@ -105,7 +106,13 @@ impl World {
     }
 
     /// A container ended: it is over, or its node waits before it starts it again.
-    pub(super) fn ended(&mut self, node: NodeId, container: ContainerId, exit: Exit, sink: &mut AnySink<'_>) {
+    pub(super) fn on_container_exit(
+        &mut self,
+        node: NodeId,
+        container: ContainerId,
+        exit: Exit,
+        sink: &mut AnySink<'_>,
+    ) {
         let now = self.now;
         self.stop_serving(node, container, State::Killed);
         let kind = EventKind::ContainerExited { container, node, exit };
@@ -116,25 +123,25 @@ impl World {
         let policy = spec.restart.clone();
         let gives_up = *restart == RestartPolicy::Never || policy.retries.is_some_and(|retries| restarts >= retries);
         match exit {
-            Exit::Told => return self.over(node, container, ContainerStatus::Pending, cause, sink),
-            Exit::Completed => return self.over(node, container, ContainerStatus::Completed, cause, sink),
+            Exit::Told => return self.finish_container(node, container, ContainerStatus::Pending, cause, sink),
+            Exit::Completed => return self.finish_container(node, container, ContainerStatus::Completed, cause, sink),
             Exit::Error | Exit::Unhealthy if gives_up => {
                 let kind = EventKind::ContainerGivenUp { container, node, restarts };
                 let cause = self.emit(sink, Site::Worker(node), cause, kind);
-                return self.over(node, container, ContainerStatus::Failed, cause, sink);
+                return self.finish_container(node, container, ContainerStatus::Failed, cause, sink);
             }
             Exit::Error | Exit::Unhealthy => {}
         }
         let Some(hosted) = self.hosted(node, container) else { return };
         if now.since(run.started) >= policy.reset {
-            hosted.failures = 0;
+            hosted.consecutive_failures = 0;
         }
-        hosted.failures += 1;
-        let failures = hosted.failures;
+        hosted.consecutive_failures += 1;
+        let failures = hosted.consecutive_failures;
         let delay = policy.delay(failures);
         let kind = EventKind::ContainerBackedOff { container, node, failures, delay };
         let cause = self.emit(sink, Site::Worker(node), cause, kind);
-        self.enter(node, container, Phase::BackingOff, now + delay);
+        self.set_phase(node, container, Phase::BackingOff, now + delay);
         self.report_state(node, container, ContainerStatus::BackingOff, cause, sink);
     }
 }

@@ -50,20 +50,20 @@ pub struct Protocol {
     pub nodes: Vec<Node>,
     pub recording: Recording,
     /// A broken rule: the coordinator commits on the first Yes.
-    hasty: bool,
+    commits_early: bool,
     /// The votes and acknowledgements in the coordinator's memory, with their senders.
-    heard: Vec<(usize, Kind)>,
+    replies: Vec<(usize, Kind)>,
     /// Places in the recording's messages.
-    on_the_way: Vec<(usize, Kind)>,
+    in_flight: Vec<(usize, Kind)>,
     now: i64,
 }
 
 impl Protocol {
     /// Runs the steps of `script`, which are parted by commas, after the participants have done their work and been asked.
-    pub fn run(lanes: Vec<String>, hasty: bool, script: &str) -> Result<Self> {
+    pub fn run(lanes: Vec<String>, commits_early: bool, script: &str) -> Result<Self> {
         let nodes = vec![Node::default(); lanes.len()];
         let recording = Recording { scale: Scale::Steps, lanes, ..Recording::default() };
-        let mut run = Self { nodes, recording, hasty, heard: Vec::new(), on_the_way: Vec::new(), now: 1 };
+        let mut run = Self { nodes, recording, commits_early, replies: Vec::new(), in_flight: Vec::new(), now: 1 };
         run.participants().for_each(|lane| run.lock(lane, text!("locks its data", "给数据加锁")));
         run.now += 1;
         run.participants().for_each(|lane| run.send(TM, lane, Kind::Prepare));
@@ -106,7 +106,7 @@ impl Protocol {
             "deliver" => self.take_messages(&lanes).into_iter().for_each(|(place, kind)| self.receive(place, kind)),
             "decide" | "timeout" => {
                 ensure!(!self.nodes[TM].is_down, "the coordinator is down");
-                let needed = if self.hasty { 1 } else { self.participants().len() };
+                let needed = if self.commits_early { 1 } else { self.participants().len() };
                 match verb {
                     _ if self.nodes[TM].disk.is_some() => {}
                     "timeout" => {
@@ -140,10 +140,10 @@ impl Protocol {
                 self.finish(to, if kind == Kind::Commit { Record::Commit } else { Record::Abort });
                 self.send(to, TM, Kind::Ack);
             }
-            Kind::Ask => self.tell(from),
-            Kind::Yes | Kind::No | Kind::Ack if self.heard.contains(&(from, kind)) => {}
+            Kind::Ask => self.send_decision(from),
+            Kind::Yes | Kind::No | Kind::Ack if self.replies.contains(&(from, kind)) => {}
             Kind::Yes | Kind::No | Kind::Ack => {
-                self.heard.push((from, kind));
+                self.replies.push((from, kind));
                 if kind == Kind::Ack && self.count(kind) == self.participants().len() {
                     self.mark(TM, text!("has every Ack", "收齐 Ack"), Severity::Plain);
                 }
@@ -152,18 +152,18 @@ impl Protocol {
     }
 
     fn count(&self, kind: Kind) -> usize {
-        self.heard.iter().filter(|(_, heard)| *heard == kind).count()
+        self.replies.iter().filter(|(_, heard)| *heard == kind).count()
     }
 
     fn decide(&mut self, decision: Record) {
         self.nodes[TM].disk = Some(decision);
         let tone = if decision == Record::Commit { Severity::Good } else { Severity::Plain };
         self.mark(TM, text!("writes {decision:?} to disk", "把 {decision:?} 写入磁盘"), tone);
-        self.participants().for_each(|lane| self.tell(lane));
+        self.participants().for_each(|lane| self.send_decision(lane));
     }
 
     /// The coordinator sends the decision, if it has one.
-    fn tell(&mut self, to: usize) {
+    fn send_decision(&mut self, to: usize) {
         match self.nodes[TM].disk {
             Some(Record::Commit) => self.send(TM, to, Kind::Commit),
             Some(Record::Abort) => self.send(TM, to, Kind::Abort),
@@ -189,7 +189,7 @@ impl Protocol {
         self.take_messages(&[lane]);
         self.unlock(lane);
         if lane == TM {
-            self.heard.clear();
+            self.replies.clear();
         }
         self.mark(lane, text!("crashes", "崩溃"), Severity::Fault);
     }
@@ -203,7 +203,7 @@ impl Protocol {
             (TM, None) => self.decide(Record::Abort),
             (TM, Some(record)) => {
                 self.mark(TM, text!("finds {record:?} on disk", "从磁盘读到 {record:?}"), Severity::Plain);
-                self.participants().for_each(|lane| self.tell(lane));
+                self.participants().for_each(|lane| self.send_decision(lane));
             }
             (_, None) => self.finish(lane, Record::Abort),
             (_, Some(Record::Prepared)) => {
@@ -227,18 +227,18 @@ impl Protocol {
 
     fn send(&mut self, from: usize, to: usize, kind: Kind) {
         if !self.nodes[to].is_down {
-            self.on_the_way.push((self.recording.messages.len(), kind));
+            self.in_flight.push((self.recording.messages.len(), kind));
         }
         self.recording.messages.push(Message { from, to, sent: self.now, arrived: None, label: format!("{kind:?}") });
     }
 
     /// Takes the messages from and to `lanes` out of the network; without lanes, all.
     fn take_messages(&mut self, lanes: &[usize]) -> Vec<(usize, Kind)> {
-        let (taken, left) = take(&mut self.on_the_way).into_iter().partition(|(place, _)| {
+        let (taken, left) = take(&mut self.in_flight).into_iter().partition(|(place, _)| {
             let Message { from, to, .. } = &self.recording.messages[*place];
             lanes.is_empty() || lanes.contains(from) || lanes.contains(to)
         });
-        self.on_the_way = left;
+        self.in_flight = left;
         taken
     }
 

@@ -1,0 +1,231 @@
+//! The lock, the election and the semaphore: clients wait in a line of items that end with their leases.
+//!
+//! 1. Open a session, and renew it three times in each `ttl`.
+//! 2. Create an item that the session owns. Its create revision, or its sequence number, is the fencing token.
+//! 3. List the items. The first holds the lock or leads; the first `permits` hold a semaphore.
+//! 4. Otherwise watch the item before, or for a semaphore all of them, and go back to 3.
+//! 5. Work for `hold`; under a lock, write to the resource; close the session.
+//!
+//! The holder of a lock does not look at its lease before it writes: a pause between the look and the write would
+//! defeat that anyway (Kleppmann, *How to do distributed locking*, 2016). With the mistake `release_any`, step 5 deletes the first
+//! item, like a `DEL` of a Redis lock that does not compare the owner.
+
+use super::Kind;
+use super::call::Call;
+use super::machine::{Command, Item, Reply, int};
+use super::network::Packet;
+use super::recipe::{ClientTimer, Phase};
+use super::sim::{Event, Sim};
+use crate::timed::DEFAULT_RANK;
+use switchyard_base::clock::Duration;
+use switchyard_diagram::{Severity, text};
+use switchyard_history::{Action, Outcome, Value};
+
+/// The keys of the safety properties that are checked here.
+pub(super) const FENCING: &str = "fencing";
+pub(super) const MUTUAL_EXCLUSION: &str = "mutual_exclusion";
+pub(super) const ONE_LEADER: &str = "one_leader";
+pub(super) const PERMITS: &str = "permits";
+
+impl Sim<'_> {
+    pub fn join_wait_queue(&mut self, client: usize) {
+        self.open_op(client, "acquire", self.lock_key(), Action::Acquire);
+        self.call(client, Command::Open(self.members[client].session));
+    }
+
+    pub fn on_lock_reply(&mut self, call: Call, reply: Option<Reply>) {
+        let (client, ttl) = (call.client, self.recipe().ttl);
+        let member = &mut self.members[client];
+        let (session, phase) = (member.session, member.phase);
+        match (&call.command, reply) {
+            (Command::Close(_) | Command::Unlock(_), reply) => {
+                let answer = |reply: Reply| if reply.succeeded { Value::Nil } else { Value::Flag(false) };
+                self.close_op(client, reply.map(answer).map_or(Outcome::Unknown, Outcome::Ok));
+                self.end_round_and_think(client);
+            }
+            (Command::Renew(_), None) => {}
+            (Command::Renew(_), Some(_)) if matches!(phase, Phase::Writing | Phase::Leaving) => {}
+            // Opening the same session twice could revive it after its end, without its item.
+            (Command::Open(_), None) => {
+                self.close_op(client, Outcome::Failed);
+                self.end_round_and_think(client);
+            }
+            (_, None) => self.call(client, call.command),
+            (Command::Exists(..), Some(reply)) if reply.succeeded => self.wait(client),
+            (Command::Exists(..), Some(_)) => self.poll(client),
+            (_, Some(Reply { succeeded: false, .. })) => self.lose_lease(client),
+            (Command::Renew(_), Some(_)) => member.lease = member.lease.max(call.began + ttl),
+            (Command::Open(_), Some(_)) => {
+                member.lease = call.began + ttl;
+                let name = member.name();
+                self.after(Duration(ttl.0 / 3), client, Event::ClientTimer(ClientTimer::Renew, session));
+                self.call(client, Command::Create { name, value: session.client.into(), owner: Some(session) });
+            }
+            (Command::List(_), Some(reply)) => self.on_wait_queue(client, &reply.items),
+            (_, Some(_)) => self.poll(client),
+        }
+    }
+
+    pub fn on_lock_timer(&mut self, client: usize, cue: ClientTimer) {
+        let member = &self.members[client];
+        let (session, lease, token) = (member.session, member.lease, member.value);
+        match (cue, member.phase) {
+            (ClientTimer::Renew, Phase::Calling | Phase::Waiting(_) | Phase::Holding | Phase::Writing) => {
+                self.after(Duration(self.recipe().ttl.0 / 3), client, Event::ClientTimer(ClientTimer::Renew, session));
+                self.call(client, Command::Renew(session));
+            }
+            (ClientTimer::LeaseExpiry, Phase::Holding) if self.now < lease => {
+                self.events.push(lease, DEFAULT_RANK, client, Event::ClientTimer(cue, session));
+            }
+            (ClientTimer::LeaseExpiry, Phase::Holding) => self.lose_lease(client),
+            (ClientTimer::WorkDone, Phase::Holding) if self.recipe().kind == Kind::Lock => {
+                self.value += 1;
+                self.open_op(client, "write", "file", Action::Write(int(self.value)));
+                self.members[client].phase = Phase::Writing;
+                let op = self.journal.entries.len() - 1;
+                self.after(
+                    self.store.clients.timeout,
+                    client,
+                    Event::ClientTimer(ClientTimer::WriteTimeout(op), session),
+                );
+                self.send(client, self.names.len() - 1, Packet::ResourceWrite { op, token: token.into() });
+            }
+            (ClientTimer::WorkDone, Phase::Holding) => self.leave(client),
+            (ClientTimer::WriteTimeout(op), _) => self.on_resource_reply(client, op, None),
+            _ => {}
+        }
+    }
+
+    /// A write reaches the resource.
+    pub fn on_resource_write(&mut self, (client, lane): (usize, usize), op: usize, token: u64) {
+        let (is_accepted, name) = (self.resource.write(token), self.names[client].clone());
+        let newer = self.journal.newest_writer.filter(|(highest, _)| *highest > token);
+        if !is_accepted {
+            self.journal.refused += 1;
+            self.mark(lane, Severity::Good, || text!("refuses token {token} of {name}", "拒绝 {name} 的令牌 {token}"));
+        } else if let Some((highest, other)) = newer {
+            self.mark(lane, Severity::Bad, || {
+                text!("takes the old token {token} of {name}", "接受了 {name} 的旧令牌 {token}")
+            });
+            let other = &self.names[other];
+            let words = text!(
+                "The resource takes a write of {name} with token {token} after one of {other} with token {highest}.",
+                "资源在接受 {other} 持令牌 {highest} 的写入之后，又接受了 {name} 持令牌 {token} 的写入。",
+            );
+            self.record_violation(FENCING, words);
+        } else {
+            self.journal.newest_writer = Some((token, client));
+            self.mark(lane, Severity::Plain, || text!("takes token {token} of {name}", "接受 {name} 的令牌 {token}"));
+        }
+        self.send(lane, client, Packet::ResourceReply { op, is_accepted });
+    }
+
+    /// The resource has answered a write, or the client has given up on it.
+    pub fn on_resource_reply(&mut self, client: usize, op: usize, is_taken: Option<bool>) {
+        if self.members[client].op == Some(op) {
+            let outcome = |is_taken| if is_taken { Outcome::Ok(Value::Nil) } else { Outcome::Failed };
+            self.close_op(client, is_taken.map_or(Outcome::Unknown, outcome));
+            self.leave(client);
+        }
+    }
+
+    /// Ends the span in which the client took itself for a holder.
+    pub fn end_holding(&mut self, client: usize) {
+        let (kind, member) = (self.recipe().kind, &self.members[client]);
+        if matches!(member.phase, Phase::Holding | Phase::Writing) {
+            let (token, end) = (member.value, if self.steps_down() { member.lease.min(self.now) } else { self.now });
+            self.span(client, member.since..end, Severity::Good, || match kind {
+                Kind::Election => text!("leader", "领导者"),
+                Kind::Semaphore => text!("has a permit", "持有许可"),
+                _ => text!("has token {token}", "持有令牌 {token}"),
+            });
+        }
+    }
+
+    fn lock_key(&self) -> &'static str {
+        if self.recipe().kind == Kind::Election { "leader" } else { "lock" }
+    }
+
+    fn steps_down(&self) -> bool {
+        self.recipe().step_down && self.recipe().kind != Kind::Lock
+    }
+
+    fn permits(&self) -> usize {
+        if self.recipe().kind == Kind::Semaphore { self.recipe().permits as usize } else { 1 }
+    }
+
+    fn on_wait_queue(&mut self, client: usize, items: &[Item]) {
+        let member = &self.members[client];
+        let own = format!("/{}-", member.name());
+        match items.iter().position(|item| item.path.contains(&own)) {
+            None => self.lose_lease(client),
+            Some(place) if place >= self.permits() && self.recipe().kind == Kind::Semaphore => self.wait(client),
+            Some(place) if place >= self.permits() => {
+                self.call(client, Command::Exists(member.session, items[place - 1].path.clone()));
+            }
+            Some(_) if self.steps_down() && self.now >= member.lease => self.lose_lease(client),
+            Some(place) => self.hold(client, items[place].order as u32),
+        }
+    }
+
+    fn hold(&mut self, client: usize, token: u32) {
+        let (kind, member) = (self.recipe().kind, &mut self.members[client]);
+        (member.phase, member.since, member.value) = (Phase::Holding, self.now, token);
+        let (session, lease) = (member.session, member.lease);
+        self.close_op(client, Outcome::Ok(int(token)));
+        self.journal.grants += 1;
+        self.after(self.recipe().hold, client, Event::ClientTimer(ClientTimer::WorkDone, session));
+        if self.steps_down() {
+            self.events.push(lease, DEFAULT_RANK, client, Event::ClientTimer(ClientTimer::LeaseExpiry, session));
+        }
+        // A lock's holder does not step down, so it is expected to overlap with the next once its lease is over.
+        let ends_with_lease = self.steps_down() || kind == Kind::Lock;
+        let holders = self.members.iter().zip(self.names.iter()).filter(|(member, _)| {
+            matches!(member.phase, Phase::Holding | Phase::Writing) && (!ends_with_lease || self.now < member.lease)
+        });
+        let names: Vec<_> = holders.map(|(_, name)| name.as_str()).collect();
+        let (count, en, zh) = (names.len(), names.join(" and "), names.join("、"));
+        self.journal.holders_max = self.journal.holders_max.max(count);
+        let tone = if count > self.permits() { Severity::Bad } else { Severity::Good };
+        self.mark(client, tone, || match kind {
+            Kind::Election => text!("is elected", "当选"),
+            Kind::Semaphore => text!("gets a permit", "获得许可"),
+            _ => text!("gets the lock with token {token}", "获得锁，令牌为 {token}"),
+        });
+        match kind {
+            _ if tone == Severity::Good => {}
+            Kind::Election => {
+                self.record_violation(ONE_LEADER, text!("{en} lead at the same time.", "{zh} 同时自认为是领导者。"))
+            }
+            Kind::Lock => self.record_violation(
+                MUTUAL_EXCLUSION,
+                text!("{en} hold the lock at the same time, with valid leases.", "{zh} 同时持有锁，且租约均有效。"),
+            ),
+            _ => self.record_violation(
+                PERMITS,
+                text!("{en} hold permits at the same time.", "{zh} 同时持有许可，超出了上限。"),
+            ),
+        }
+    }
+
+    fn leave(&mut self, client: usize) {
+        self.end_holding(client);
+        self.members[client].phase = Phase::Leaving;
+        self.open_op(client, "release", self.lock_key(), Action::Release);
+        let session = self.members[client].session;
+        if self.recipe().releases_any() {
+            self.mark(client, Severity::Plain, || {
+                text!("releases the lock, without checking its owner", "不核对持有者就释放锁")
+            });
+            return self.call(client, Command::Unlock(session));
+        }
+        self.call(client, Command::Close(session));
+    }
+
+    fn lose_lease(&mut self, client: usize) {
+        self.end_holding(client);
+        self.mark(client, Severity::Fault, || text!("considers its lease lost", "认定租约已失效"));
+        self.close_op(client, Outcome::Failed);
+        self.end_round_and_think(client);
+    }
+}

@@ -1,0 +1,169 @@
+//! The protocol's messages as terms, and the reasons for which a receiver refuses one.
+//!
+//! A letter is the list of a content, a credential and a signature; the last two may be empty. A content is a [`Body`]
+//! followed by the keys and secrets that go with it.
+
+use super::Action;
+use super::control::RaftMessage;
+use super::scheduler::LogEntry;
+use super::term::{Key, Nonce, Term};
+use std::rc::Rc;
+use switchyard_consensus::{Payload, raft};
+use switchyard_diagram::{Text, text};
+
+#[derive(Clone, Debug, PartialEq, Eq, Hash)]
+pub(super) enum Body {
+    /// Opens a handshake; an ephemeral public key goes with it.
+    Hello,
+    /// Ends it; the session's key goes with it, encrypted for the ephemeral key.
+    Welcome,
+    Command(Command),
+    Heartbeat,
+    /// A task's number, and the command that submitted it.
+    Assign(u32, Command),
+    Stop(u32),
+    Done(u32),
+    Raft(RaftMessage),
+}
+
+#[derive(Clone, Debug, PartialEq, Eq, Hash)]
+pub(super) struct Command {
+    pub client: usize,
+    /// The client's sequence number.
+    pub serial: u64,
+    pub action: Action,
+}
+
+pub(super) struct SignedMessage {
+    pub content: Term,
+    pub credential: Term,
+    pub signature: Term,
+}
+
+/// What the authority has signed: a certificate if the subject is a public key, a token if it is a nonce.
+pub(super) struct Credential {
+    pub lane: usize,
+    pub subject: Term,
+    pub expiry: u64,
+}
+
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
+pub(super) enum Refusal {
+    NotEncrypted,
+    Unreadable,
+    RecordSeen,
+    NoCertificate,
+    CertificateExpired,
+    NoToken,
+    TokenExpired,
+    NoSignature,
+    SerialSeen,
+    Role,
+    Quota,
+    NotLeader,
+}
+
+impl Body {
+    /// With the confidential inputs of the tasks that it speaks of.
+    pub fn content(self) -> Term {
+        let inputs: Vec<_> = match &self {
+            Self::Command(command) | Self::Assign(_, command) => command.input().into_iter().collect(),
+            Self::Raft(raft::Message::AppendEntries { entries, .. }) => entries
+                .iter()
+                .filter_map(|entry| match &entry.payload {
+                    Payload::Command { command: LogEntry::Command { command, .. }, .. } => command.input(),
+                    _ => None,
+                })
+                .collect(),
+            _ => Vec::new(),
+        };
+        self.with(inputs)
+    }
+
+    pub fn with(self, enclosures: impl IntoIterator<Item = Term, IntoIter: DoubleEndedIterator>) -> Term {
+        Term::pair(Term::Payload(Rc::new(self)), Term::list(enclosures))
+    }
+
+    pub fn of(content: &Term) -> Option<&Self> {
+        if let Term::Payload(body) = content.items().first().copied()? { Some(body) } else { None }
+    }
+
+    pub fn is_handshake(&self) -> bool {
+        matches!(self, Self::Hello | Self::Welcome)
+    }
+
+    pub fn label(&self) -> String {
+        match self {
+            Self::Hello | Self::Welcome | Self::Heartbeat => format!("{self:?}"),
+            Self::Command(command) => command.action.label(),
+            Self::Assign(task, _) => format!("Assign t{task}"),
+            Self::Stop(task) => format!("Stop t{task}"),
+            Self::Done(task) => format!("Done t{task}"),
+            Self::Raft(raft::Message::RequestVote { .. }) => "RequestVote".to_owned(),
+            Self::Raft(raft::Message::RequestVoteReply { granted: true, .. }) => "Vote".to_owned(),
+            Self::Raft(raft::Message::RequestVoteReply { .. }) => "NoVote".to_owned(),
+            Self::Raft(raft::Message::AppendEntries { .. }) => "Append".to_owned(),
+            Self::Raft(_) => "AppendReply".to_owned(),
+        }
+    }
+}
+
+impl Command {
+    fn input(&self) -> Option<Term> {
+        let input = Term::Nonce(Nonce::Input { client: self.client, serial: self.serial });
+        matches!(self.action, Action::Submit { secret: true, .. }).then_some(input)
+    }
+}
+
+impl SignedMessage {
+    /// The signature covers the receiver, so that a letter is of no use on another link.
+    pub fn signature(key: Key, to: usize, content: &Term) -> Term {
+        Term::signed(key, Term::pair(Term::Name(to), content.clone()))
+    }
+
+    pub fn term(self) -> Term {
+        Term::list([self.content, self.credential, self.signature])
+    }
+
+    pub fn of(term: &Term) -> Option<Self> {
+        let [content, credential, signature] = term.items()[..] else { return None };
+        Some(Self { content: content.clone(), credential: credential.clone(), signature: signature.clone() })
+    }
+}
+
+impl Credential {
+    pub fn term(self) -> Term {
+        Term::signed(Key::Authority, Term::list([Term::Name(self.lane), self.subject, Term::Number(self.expiry)]))
+    }
+
+    /// None unless the authority has signed it for this lane.
+    pub fn of(term: &Term, lane: usize) -> Option<Self> {
+        let Term::Signed(Key::Authority, content) = term else { return None };
+        let [&Term::Name(named), subject, &Term::Number(expiry)] = content.items()[..] else { return None };
+        (named == lane).then(|| Self { lane, subject: subject.clone(), expiry })
+    }
+
+    /// The key that its owner signs with. Control nodes know the clients' keys beforehand.
+    pub fn key(&self) -> Key {
+        if let Term::PublicKey(key) = self.subject { key } else { Key::Identity { lane: self.lane, generation: 0 } }
+    }
+}
+
+impl Refusal {
+    pub fn text(self) -> Text {
+        match self {
+            Self::NotEncrypted => text!("not encrypted", "未加密"),
+            Self::Unreadable => text!("unknown session", "会话未知"),
+            Self::RecordSeen => text!("record seen before", "该记录已收到过"),
+            Self::NoCertificate => text!("no certificate", "没有证书"),
+            Self::CertificateExpired => text!("certificate expired", "证书已过期"),
+            Self::NoToken => text!("no token", "没有令牌"),
+            Self::TokenExpired => text!("token expired", "令牌已过期"),
+            Self::NoSignature => text!("no valid signature", "没有有效签名"),
+            Self::SerialSeen => text!("sequence number used before", "序号已用过"),
+            Self::Role => text!("beyond the role", "超出角色权限"),
+            Self::Quota => text!("over the quota", "超出配额"),
+            Self::NotLeader => text!("not the leader", "不是领导者"),
+        }
+    }
+}

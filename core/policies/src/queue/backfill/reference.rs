@@ -1,0 +1,355 @@
+//! The plain form of backfilling: at every look the whole plan is made anew, and every task looks for room. What [`Backfill`]
+//! decides is the same, to the last tie.
+
+use crate::queue::{Cluster, EnqueueReason, Held, Item, Machine, QueueDiscipline};
+use switchyard_base::clock::{Duration, Time};
+use switchyard_base::ids::{NodeId, Resources, TaskId};
+use switchyard_base::order::sort_by_key;
+use switchyard_base::rng::Rng;
+
+/// Room for a task that waits.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+struct Slot {
+    pub start: Time,
+    pub node: NodeId,
+}
+
+/// The course of every machine that is up.
+#[derive(Clone, Default)]
+struct Plan {
+    profiles: Vec<AvailabilityProfile>,
+}
+
+/// What is free on a machine.
+#[derive(Clone)]
+struct AvailabilityProfile {
+    node: NodeId,
+    speed: u32,
+    /// From when on how much is free: until the next step, after the last for ever.
+    /// Invariant: times ascend, the first is now.
+    steps: Vec<(Time, Resources)>,
+}
+
+impl Plan {
+    pub fn new(now: Time, cluster: &Cluster) -> Self {
+        let up = cluster.machines.iter().filter(|machine| machine.up);
+        let course = |machine: &Machine| AvailabilityProfile {
+            node: machine.node,
+            speed: machine.speed,
+            steps: vec![(now, machine.free)],
+        };
+        let mut plan = Self { profiles: up.map(course).collect() };
+        for held in cluster.held {
+            if let Some(course) = plan.profile_mut(held.node) {
+                let end = held.since + course.time_for(held.item.remaining);
+                course.free_from(end.max(now + Duration(1)), &held.item.demand);
+            }
+        }
+        plan
+    }
+
+    fn profile_mut(&mut self, node: NodeId) -> Option<&mut AvailabilityProfile> {
+        self.profiles.iter_mut().find(|course| course.node == node)
+    }
+
+    /// The earliest slot for a task; the lowest node on ties, `None` when no machine is large enough.
+    pub fn earliest(&self, item: &Item) -> Option<Slot> {
+        let slots = self.profiles.iter().filter_map(|course| {
+            let start = course.earliest(&item.demand, course.time_for(item.remaining))?;
+            Some(Slot { start, node: course.node })
+        });
+        slots.min_by_key(|slot| (slot.start, slot.node))
+    }
+
+    /// Whether there is room for a task at `slot`.
+    pub fn fits(&self, slot: Slot, item: &Item) -> bool {
+        let course = self.profiles.iter().find(|course| course.node == slot.node);
+        course.is_some_and(|course| course.fits(slot.start, &item.demand, course.time_for(item.remaining)))
+    }
+
+    /// Sets room aside that there is.
+    pub fn insert(&mut self, slot: Slot, item: &Item) {
+        if let Some(course) = self.profile_mut(slot.node) {
+            course.change(slot.start, course.time_for(item.remaining), |free| free.take(&item.demand));
+        }
+    }
+
+    /// Gives room back that was set aside.
+    pub fn remove(&mut self, slot: Slot, item: &Item) {
+        if let Some(course) = self.profile_mut(slot.node) {
+            course.change(slot.start, course.time_for(item.remaining), |free| free.give(&item.demand));
+        }
+    }
+}
+
+impl AvailabilityProfile {
+    /// How long some work takes here, and at least a moment.
+    fn time_for(&self, work: Duration) -> Duration {
+        let time = (u128::from(work.0) * 1_000).div_ceil(u128::from(self.speed.max(1)));
+        Duration(u64::try_from(time).unwrap_or(u64::MAX).max(1))
+    }
+
+    /// The step that covers `at`, made to begin there; `at` is not before now.
+    fn step_at(&mut self, at: Time) -> usize {
+        let after = self.steps.partition_point(|(start, _)| *start <= at);
+        if self.steps[after - 1].0 == at {
+            return after - 1;
+        }
+        self.steps.insert(after, (at, self.steps[after - 1].1));
+        after
+    }
+
+    fn free_from(&mut self, at: Time, demand: &Resources) {
+        let first = self.step_at(at);
+        self.steps[first..].iter_mut().for_each(|(_, free)| free.give(demand));
+    }
+
+    fn change(&mut self, start: Time, length: Duration, change: impl Fn(&mut Resources)) {
+        let first = self.step_at(start);
+        let last = self.step_at(start + length);
+        self.steps[first..last].iter_mut().for_each(|(_, free)| change(free));
+    }
+
+    fn fits(&self, start: Time, demand: &Resources, length: Duration) -> bool {
+        let from = self.steps.partition_point(|(at, _)| *at <= start).saturating_sub(1);
+        let over = self.steps[from..].iter().take_while(|(at, _)| *at < start + length);
+        over.into_iter().all(|(_, free)| free.fits(demand))
+    }
+
+    fn earliest(&self, demand: &Resources, length: Duration) -> Option<Time> {
+        let mut start = None;
+        for (at, free) in &self.steps {
+            if start.is_some_and(|start: Time| *at >= start + length) {
+                break;
+            }
+            match free.fits(demand) {
+                true => start = start.or(Some(*at)),
+                false => start = None,
+            }
+        }
+        start
+    }
+}
+
+#[derive(Clone)]
+struct ReferenceBackfill {
+    /// In the order in which they came.
+    waiting: Vec<Waiting>,
+    /// How many of the first have room set aside.
+    reservations: usize,
+    /// Who runs next, and where.
+    next: Option<(usize, NodeId)>,
+}
+
+/// The item's mark is the start of its room, counted from 1; 0 while it has none.
+#[derive(Clone)]
+struct Waiting {
+    item: Item,
+    slot: Option<Slot>,
+}
+
+impl ReferenceBackfill {
+    fn new(reservations: usize) -> Self {
+        Self { waiting: Vec::new(), reservations, next: None }
+    }
+
+    /// The plan with all room that was set aside before; without any, when not all of it is there any more.
+    fn plan(&mut self, now: Time, cluster: &Cluster) -> Plan {
+        let empty = Plan::new(now, cluster);
+        let mut plan = empty.clone();
+        let mut slots: Vec<_> = self.waiting.iter_mut().filter_map(|w| Some((w.slot.as_mut()?, &w.item))).collect();
+        sort_by_key(&mut slots, |(slot, item)| (slot.start.0, item.task.0));
+        for (slot, item) in slots {
+            slot.start = slot.start.max(now);
+            if !plan.fits(*slot, item) {
+                self.waiting.iter_mut().for_each(|waiting| waiting.slot = None);
+                return empty;
+            }
+            plan.insert(*slot, item);
+        }
+        plan
+    }
+}
+
+impl QueueDiscipline for ReferenceBackfill {
+    fn enqueue(&mut self, _now: Time, item: Item, _entrance: EnqueueReason) {
+        self.waiting.push(Waiting { item: Item { mark: 0, ..item }, slot: None });
+    }
+
+    fn peek(&mut self, _now: Time) -> Option<&Item> {
+        self.next.map(|(place, _)| &self.waiting[place].item)
+    }
+
+    fn dequeue(&mut self, _now: Time) -> Option<Item> {
+        let (place, _) = self.next.take()?;
+        Some(Item { mark: 0, ..self.waiting.remove(place).item })
+    }
+
+    fn remove(&mut self, task: TaskId) -> Option<Item> {
+        let place = self.waiting.iter().position(|waiting| waiting.item.task == task)?;
+        self.next = None;
+        Some(Item { mark: 0, ..self.waiting.remove(place).item })
+    }
+
+    fn len(&self) -> usize {
+        self.waiting.len()
+    }
+
+    fn any(&self, is: &mut dyn FnMut(&Item) -> bool) -> bool {
+        self.waiting.iter().any(|waiting| is(&waiting.item))
+    }
+
+    /// When the task is planned to start; last for those without room.
+    fn key(&self, _now: Time, item: &Item) -> i64 {
+        if item.mark > 0 { item.mark - 1 } else { i64::MAX }
+    }
+
+    fn watches(&self) -> bool {
+        true
+    }
+
+    fn watch(&mut self, now: Time, cluster: &Cluster) {
+        let mut plan = self.plan(now, cluster);
+        self.next = None;
+        for (place, waiting) in self.waiting.iter_mut().enumerate() {
+            let Waiting { item, slot } = waiting;
+            if place < self.reservations {
+                if let Some(slot) = slot.take() {
+                    plan.remove(slot, item);
+                }
+                *slot = plan.earliest(item);
+                item.mark = slot.map_or(0, |slot| slot.start.0 as i64 + 1);
+                if let Some(slot) = *slot {
+                    plan.insert(slot, item);
+                }
+            }
+            if self.next.is_none() {
+                let slot = slot.or_else(|| plan.earliest(item)).filter(|slot| slot.start <= now);
+                self.next = slot.map(|slot| (place, slot.node));
+            }
+            if place >= self.reservations && self.next.is_some() {
+                break;
+            }
+        }
+    }
+
+    fn place(&self) -> Option<NodeId> {
+        self.next.map(|(_, node)| node)
+    }
+
+    fn boxed_clone(&self) -> Box<dyn QueueDiscipline> {
+        Box::new(self.clone())
+    }
+}
+
+/// A few machines with tasks of all kinds, under both forms at once.
+struct DifferentialHarness {
+    rng: Rng,
+    queues: [Box<dyn QueueDiscipline>; 2],
+    machines: Vec<Machine>,
+    /// With the moment of the true end.
+    running: Vec<(Held, u64)>,
+    now: Time,
+}
+
+impl DifferentialHarness {
+    fn new(seed: u64) -> Self {
+        let mut rng = Rng::stream(seed, "backfill");
+        let reservations = [1, 1, 3, 1_000_000][rng.below(4) as usize];
+        let machines = (0..1 + rng.below(3) as u16).map(|id| {
+            let capacity = Resources { cpu: 4 + rng.below(12) as u32, memory: 20, disk: 0 };
+            let speed = [1_000, 1_000, 500, 1_700][rng.below(4) as usize];
+            Machine { node: NodeId(id), up: true, capacity, free: capacity, speed }
+        });
+        let machines = machines.collect();
+        let queues: [Box<dyn QueueDiscipline>; 2] =
+            [super::Backfill::boxed(reservations), Box::new(ReferenceBackfill::new(reservations))];
+        Self { rng, queues, machines, running: Vec::new(), now: Time(0) }
+    }
+
+    fn arrive(&mut self, id: u32) {
+        let rng = &mut self.rng;
+        let mut item = crate::queue::one_worker::item(id, self.now.0, 1 + rng.below(60) * rng.below(20), 0);
+        item.demand.cpu = 1 + (rng.below(4) * rng.below(5)) as u32;
+        item.demand.memory = (rng.below(3) * rng.below(8)) as u32;
+        // Predictions are right, too long, or too short.
+        item.remaining.0 = match rng.below(6) {
+            0..=2 => item.work.0,
+            3..=4 => item.work.0 + rng.below(200),
+            _ => item.work.0 / 2,
+        };
+        self.queues.iter_mut().for_each(|queue| queue.enqueue(self.now, item, EnqueueReason::Arrived));
+    }
+
+    /// Lets some time pass, with what ends meanwhile.
+    fn pass(&mut self) {
+        let next = self.running.iter().map(|(_, end)| *end).min().unwrap_or(u64::MAX);
+        let step = self.now.0 + self.rng.below(60);
+        self.now = Time(if self.rng.below(3) == 0 { next.min(step + 500) } else { next.min(step) });
+        let (now, machines) = (self.now.0, &mut self.machines);
+        while let Some(place) = self.running.iter().position(|(_, end)| *end <= now) {
+            // Workers and dispatchers keep them in other orders.
+            let ended = if now % 3 == 0 { self.running.swap_remove(place) } else { self.running.remove(place) }.0;
+            machines[ended.node.index()].free.give(&ended.item.demand);
+        }
+    }
+
+    /// Machines come and go, and a task may be taken out.
+    fn disturb(&mut self) {
+        let place = self.rng.below(self.machines.len() as u64) as usize;
+        match self.rng.below(30) {
+            0 => self.machines[place].up ^= true,
+            1 => self.machines[place].speed ^= 64,
+            2 => {
+                let mut waiting = Vec::new();
+                self.queues[0].for_each(&mut |item| waiting.push(item.task));
+                if !waiting.is_empty() {
+                    let task = waiting[self.rng.below(waiting.len() as u64) as usize];
+                    let [a, b] = self.queues.each_mut().map(|queue| queue.remove(task).map(|item| item.task));
+                    assert_eq!((a, b), (Some(task), Some(task)));
+                }
+            }
+            _ => {}
+        }
+    }
+
+    fn start_all(&mut self, seed: u64) {
+        loop {
+            let held: Vec<_> = self.running.iter().map(|(held, _)| *held).collect();
+            let seen = self.queues.each_mut().map(|queue| {
+                queue.watch(self.now, &Cluster { machines: &self.machines, held: &held });
+                let mut waiting = Vec::new();
+                queue.for_each(&mut |item| waiting.push(*item));
+                (waiting, queue.peek(self.now).copied(), queue.place())
+            });
+            assert!(seen[0] == seen[1], "seed {seed} at {:?}: {:#?}", self.now, seen.map(|seen| (seen.1, seen.2)));
+            let (Some(head), Some(node)) = (seen[0].1, seen[0].2) else { return };
+            // Now and then the choice is ignored.
+            if !self.machines[node.index()].free.fits(&head.demand) || self.rng.below(20) == 0 {
+                return;
+            }
+            let [item, _] = self.queues.each_mut().map(|queue| queue.dequeue(self.now));
+            let item = item.expect("what is shown is given");
+            let machine = &mut self.machines[node.index()];
+            machine.free.take(&item.demand);
+            let end = self.now.0 + item.left.get().0 * 1_000 / u64::from(machine.speed);
+            self.running.push((Held { item, node, since: self.now }, end));
+        }
+    }
+}
+
+#[test]
+fn decisions_are_those_of_the_plain_form() {
+    for seed in 0..300 {
+        let mut both = DifferentialHarness::new(seed);
+        for id in 0..150 {
+            for same_moment in 0..1 + both.rng.below(3) as u32 {
+                both.arrive(id * 3 + same_moment);
+            }
+            both.disturb();
+            both.start_all(seed);
+            both.pass();
+            both.start_all(seed);
+        }
+    }
+}

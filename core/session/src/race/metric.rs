@@ -1,0 +1,279 @@
+//! The metrics by which lanes and sweeps are compared. One table: the command line, the page and the tests read it.
+
+use super::estimate::Estimate;
+use super::work::Work;
+use serde::Serialize;
+use switchyard_world::view::{Metrics, Tally};
+
+/// A metric of a whole run.
+pub struct Figure {
+    /// Its released key, in files, JSON and CSV.
+    pub key: &'static str,
+    /// Its label in the table of a race, at most 17 characters.
+    pub name: &'static str,
+    /// What it is measured in.
+    pub unit: Unit,
+    /// Which lane does better.
+    pub better: Better,
+    read: fn(&Metrics, &Tally) -> Option<f64>,
+}
+
+/// What a figure is measured in.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
+#[serde(rename_all = "snake_case")]
+pub enum Unit {
+    /// A number of things.
+    Count,
+    /// Seconds.
+    Seconds,
+    /// A number without a unit.
+    Ratio,
+    /// A share of one.
+    Share,
+    /// The scenario's money.
+    Money,
+}
+
+/// Which of two different values is better.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
+#[serde(rename_all = "snake_case")]
+pub enum Better {
+    /// The larger.
+    More,
+    /// The smaller.
+    Less,
+    /// Neither by itself.
+    Neither,
+}
+
+/// Released keys that are obscure, each with the plain name that a sweep's plan accepts too.
+const ALIASES: [(&str, &str); 4] = [
+    ("missed", "missed_deadlines"),
+    ("probe_broken", "probe_safety_violations"),
+    ("batch_starved", "batch_longest_starvation"),
+    ("disks_broken", "disks_safety_violations"),
+];
+
+impl Figure {
+    /// The key as it is shown: the plain name where the released key is obscure.
+    pub fn plain_key(&self) -> &'static str {
+        ALIASES.iter().find(|(key, _)| *key == self.key).map_or(self.key, |(_, plain)| plain)
+    }
+
+    /// True for those that only some scenarios have: of a probe, of clients, of a detector, of redundancy, of
+    /// autoscalers and data, of batch jobs, of disks.
+    pub fn is_optional(&self) -> bool {
+        ["probe_", "clients_", "detector_", "availability_", "elastic_", "batch_", "disks_"]
+            .iter()
+            .any(|prefix| self.key.starts_with(prefix))
+    }
+
+    /// True for those that a run can improve by leaving work undone. Times and ratios are over finished work only. What is
+    /// not done costs and wastes nothing, a request that hangs has not failed, and a task counts as completed although
+    /// its client has given up.
+    pub fn favours_undone_work(&self) -> bool {
+        let families = ["makespan", "turnaround_", "wait_", "response_", "slowdown_", "fairness", "cost"];
+        let clients = ["clients_outage", "clients_failed", "clients_wasted", "clients_p99"];
+        let others = ["completed", "rejected", "elastic_moved", "batch_turnaround", "batch_wasted", "batch_locality"];
+        families.iter().chain(&clients).chain(&others).any(|prefix| self.key.starts_with(prefix))
+    }
+
+    /// Whether a lane cannot win it. `shortfall` is the lane's, of [`super::shortfalls`].
+    pub fn bars(&self, shortfall: Option<Work>) -> bool {
+        shortfall.is_some() && self.favours_undone_work()
+    }
+
+    /// Marks the best of the lanes: none when all are equally good. Where two intervals overlap, neither mean beats the other.
+    /// A lane that the figure [bars](Figure::bars) is never best, and beats no other.
+    pub fn best(&self, estimates: &[Option<Estimate>], shortfalls: &[Option<Work>]) -> Vec<bool> {
+        let lanes = estimates.iter().zip(shortfalls);
+        let rivals: Vec<_> = lanes.map(|(estimate, short)| estimate.filter(|_| !self.bars(*short))).collect();
+        clear_winners(self.better, estimates, &rivals)
+    }
+
+    /// Its value in a run with these figures; `None` when the run has none, as when no task was done.
+    pub fn of(&self, metrics: &Metrics, tally: &Tally) -> Option<f64> {
+        (self.read)(metrics, tally)
+    }
+}
+
+impl Better {
+    /// True when `a` is better than `b`.
+    pub fn than(self, a: f64, b: f64) -> bool {
+        match self {
+            Self::More => a > b,
+            Self::Less => a < b,
+            Self::Neither => false,
+        }
+    }
+}
+
+/// Marks the best of some values: none when all are equally good.
+pub fn best(better: Better, values: &[Option<f64>]) -> Vec<bool> {
+    let beaten = |value: f64| values.iter().flatten().any(|other| better.than(*other, value));
+    let all_alike = !values.iter().flatten().any(|value| beaten(*value));
+    values.iter().map(|value| !all_alike && value.is_some_and(|value| !beaten(value))).collect()
+}
+
+/// The same of means over several runs. `rivals` are those of `all` that may win.
+fn clear_winners(better: Better, all: &[Option<Estimate>], rivals: &[Option<Estimate>]) -> Vec<bool> {
+    let beats = |a: &Estimate, b: &Estimate| {
+        let apart = match (a.interval, b.interval) {
+            (Some([low, high]), Some([other_low, other_high])) => high < other_low || low > other_high,
+            _ => true,
+        };
+        apart && better.than(a.mean, b.mean)
+    };
+    let beaten = |it: &Estimate, by: &[Option<Estimate>]| by.iter().flatten().any(|other| beats(other, it));
+    let all_alike = !all.iter().flatten().any(|it| beaten(it, all));
+    rivals.iter().map(|it| !all_alike && it.as_ref().is_some_and(|it| !beaten(it, rivals))).collect()
+}
+
+/// Something over the completed tasks, if there are any.
+fn if_completed(metrics: &Metrics, value: f64) -> Option<f64> {
+    (metrics.all.tasks > 0).then_some(value)
+}
+
+/// The rejected tasks without the losers of speculation, which were cancelled: 1 for each copy that runs no more.
+fn rejected_count(metrics: &Metrics, tally: &Tally) -> u64 {
+    let Some(batch) = &metrics.batch else { return tally.rejected };
+    let running: u32 = batch.jobs.iter().flat_map(|job| &job.stages).map(|stage| stage.copies).sum();
+    tally.rejected.saturating_sub(batch.copies.saturating_sub(running).into())
+}
+
+const fn metric(
+    key: &'static str,
+    name: &'static str,
+    unit: Unit,
+    better: Better,
+    read: fn(&Metrics, &Tally) -> Option<f64>,
+) -> Figure {
+    Figure { key, name, unit, better, read }
+}
+
+/// Every figure, in the order of the table.
+pub const FIGURES: &[Figure] = &[
+    metric("completed", "completed", Unit::Count, Better::More, |_, tally| Some(tally.completed as f64)),
+    metric("makespan", "makespan", Unit::Seconds, Better::Less, |m, _| if_completed(m, m.makespan)),
+    metric("turnaround_mean", "turnaround mean", Unit::Seconds, Better::Less, |m, _| {
+        if_completed(m, m.all.turnaround.mean)
+    }),
+    metric("turnaround_p50", "turnaround p50", Unit::Seconds, Better::Less, |m, _| {
+        if_completed(m, m.all.turnaround.p50)
+    }),
+    metric("turnaround_p95", "turnaround p95", Unit::Seconds, Better::Less, |m, _| {
+        if_completed(m, m.all.turnaround.p95)
+    }),
+    metric("turnaround_p99", "turnaround p99", Unit::Seconds, Better::Less, |m, _| {
+        if_completed(m, m.all.turnaround.p99)
+    }),
+    metric("wait_mean", "wait mean", Unit::Seconds, Better::Less, |m, _| if_completed(m, m.all.wait.mean)),
+    metric("response_mean", "response mean", Unit::Seconds, Better::Less, |m, _| if_completed(m, m.all.response.mean)),
+    metric("response_p99", "response p99", Unit::Seconds, Better::Less, |m, _| if_completed(m, m.all.response.p99)),
+    metric("slowdown_mean", "slowdown mean", Unit::Ratio, Better::Less, |m, _| if_completed(m, m.all.slowdown.mean)),
+    metric("slowdown_p99", "slowdown p99", Unit::Ratio, Better::Less, |m, _| if_completed(m, m.all.slowdown.p99)),
+    metric("fairness", "fairness", Unit::Ratio, Better::More, |m, _| if_completed(m, m.fairness)),
+    metric("utilisation", "utilisation", Unit::Share, Better::Neither, |m, _| Some(m.utilisation)),
+    metric("missed", "missed deadlines", Unit::Count, Better::Less, |m, _| Some(m.missed as f64)),
+    metric("rejected", "rejected", Unit::Count, Better::Less, |m, tally| Some(rejected_count(m, tally) as f64)),
+    metric("cost", "cost", Unit::Money, Better::Less, |m, _| Some(m.cost)),
+    metric("cost_used", "cost of busy CPUs", Unit::Money, Better::Neither, |m, _| Some(m.cost_used)),
+    metric("probe_longest_outage", "longest outage", Unit::Seconds, Better::Less, |m, _| Some(m.probe?.longest_outage)),
+    metric("probe_total_outage", "total outage", Unit::Seconds, Better::Less, |m, _| Some(m.probe?.total_outage)),
+    metric("probe_messages", "messages/command", Unit::Ratio, Better::Less, |m, _| Some(m.probe?.messages)),
+    metric("probe_disk_writes", "writes/command", Unit::Ratio, Better::Less, |m, _| Some(m.probe?.disk_writes)),
+    metric("probe_round_trips", "round trips", Unit::Ratio, Better::Less, |m, _| Some(m.probe?.round_trips)),
+    metric("probe_lost", "acked writes lost", Unit::Count, Better::Less, |m, _| Some(m.probe?.lost as f64)),
+    metric("probe_broken", "safety violations", Unit::Count, Better::Less, |m, _| Some(m.probe?.broken.into())),
+    metric("clients_recovered", "recovered", Unit::Share, Better::More, |m, _| {
+        Some(m.clients()?.has_recovered().into())
+    }),
+    metric("clients_outage", "outage", Unit::Seconds, Better::Less, |m, _| Some(m.clients()?.outage)),
+    metric("clients_goodput", "goodput", Unit::Ratio, Better::More, |m, _| Some(m.clients()?.goodput)),
+    metric("clients_failed", "requests failed", Unit::Count, Better::Less, |m, _| Some(m.clients()?.failed as f64)),
+    metric("clients_amplification", "attempts/request", Unit::Ratio, Better::Neither, |m, _| {
+        Some(m.clients()?.amplification)
+    }),
+    metric("clients_wasted", "work wasted", Unit::Share, Better::Less, |m, _| Some(m.clients()?.wasted)),
+    metric("clients_p99", "latency p99", Unit::Seconds, Better::Less, |m, _| {
+        m.clients().filter(|it| it.answered > 0).map(|it| it.latency.p99)
+    }),
+    metric("detector_time", "time to detect", Unit::Seconds, Better::Less, |m, _| {
+        m.detector().filter(|it| it.detected > 0).map(|it| it.time_to_detect)
+    }),
+    metric("detector_false_alarms", "false alarms", Unit::Count, Better::Less, |m, _| {
+        Some(m.detector()?.false_alarms as f64)
+    }),
+    metric("detector_messages", "messages/node/s", Unit::Ratio, Better::Less, |m, _| Some(m.detector()?.messages)),
+    metric("availability_downtime", "minutes down/year", Unit::Count, Better::Less, |m, _| {
+        Some(m.availability()?.downtime)
+    }),
+    metric("availability_nines", "nines", Unit::Ratio, Better::More, |m, _| m.availability()?.nines),
+    metric("availability_mttr", "time to recover", Unit::Seconds, Better::Neither, |m, _| Some(m.availability()?.mttr)),
+    metric("availability_rpo", "data lost", Unit::Seconds, Better::Less, |m, _| Some(m.availability()?.rpo)),
+    metric("availability_price", "price/hour", Unit::Money, Better::Less, |m, _| Some(m.availability()?.price)),
+    metric("elastic_reversals", "scaling reversals", Unit::Count, Better::Less, |m, _| {
+        m.elastic.as_ref()?.autoscalers.iter().map(|it| f64::from(it.reversals)).reduce(|a, b| a + b)
+    }),
+    metric("elastic_moved", "data moved", Unit::Share, Better::Less, |m, _| {
+        Some(m.elastic.as_ref()?.data?.moved_share)
+    }),
+    metric("elastic_imbalance", "shard imbalance", Unit::Ratio, Better::Less, |m, _| {
+        Some(m.elastic.as_ref()?.data?.imbalance)
+    }),
+    metric("batch_done", "jobs done", Unit::Count, Better::More, |m, _| Some(m.batch.as_ref()?.done.into())),
+    metric("batch_turnaround", "job turnaround", Unit::Seconds, Better::Less, |m, _| m.batch.as_ref()?.turnaround),
+    metric("batch_starved", "max starvation", Unit::Seconds, Better::Less, |m, _| {
+        m.batch.as_ref()?.queues.iter().map(|queue| queue.starved).reduce(f64::max)
+    }),
+    metric("batch_preempted", "tasks preempted", Unit::Count, Better::Neither, |m, _| {
+        m.batch.as_ref().filter(|it| !it.queues.is_empty()).map(|it| it.preempted as f64)
+    }),
+    metric("batch_wasted", "CPU time wasted", Unit::Seconds, Better::Less, |m, _| Some(m.batch.as_ref()?.wasted)),
+    metric("batch_locality", "data-local starts", Unit::Share, Better::More, |m, _| m.batch.as_ref()?.locality),
+    metric("disks_broken", "safety violations", Unit::Count, Better::Less, |m, _| Some(m.disks?.broken as f64)),
+    metric("disks_down", "nodes down", Unit::Count, Better::Less, |m, _| Some(m.disks?.down as f64)),
+    metric("disks_truncated", "entries truncated", Unit::Count, Better::Less, |m, _| Some(m.disks?.truncated as f64)),
+    metric("disks_wrong_results", "wrong results", Unit::Count, Better::Less, |m, _| {
+        Some(m.disks?.wrong_results as f64)
+    }),
+    metric("work_offered", "work offered", Unit::Count, Better::Neither, |m, t| Some(Work::so_far(m, t).offered)),
+    metric("work_undone", "work undone", Unit::Count, Better::Less, |m, t| Some(Work::so_far(m, t).undone)),
+    metric("work_in_flight", "work in flight", Unit::Count, Better::Neither, |m, t| Some(Work::so_far(m, t).in_flight)),
+    metric("work_stuck", "work stuck", Unit::Count, Better::Neither, |m, t| Some(Work::so_far(m, t).stuck)),
+];
+
+/// Where the counts of [`Work`] begin in [`FIGURES`], which they end. Reports tell them as a shortfall, not as figures.
+pub(crate) const WORK_START: usize = FIGURES.len() - 4;
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn the_best_is_marked_unless_all_are_alike() {
+        let marks = |better, values: &[Option<f64>]| best(better, values);
+        assert_eq!(marks(Better::Less, &[Some(2.0), Some(1.0), Some(1.0)]), [false, true, true]);
+        assert_eq!(marks(Better::More, &[Some(2.0), Some(1.0), None]), [true, false, false]);
+        assert_eq!(marks(Better::Less, &[Some(1.0), Some(1.0)]), [false, false]);
+        assert_eq!(marks(Better::Less, &[Some(1.0), None]), [false, false]);
+        assert_eq!(marks(Better::Neither, &[Some(2.0), Some(1.0)]), [false, false]);
+    }
+
+    #[test]
+    fn a_mean_within_the_interval_of_another_is_not_beaten() {
+        let mean = |mean: f64, half: f64| Some(Estimate { mean, interval: Some([mean - half, mean + half]) });
+        let marks = |estimates: &[Option<Estimate>]| clear_winners(Better::Less, estimates, estimates);
+        assert_eq!(marks(&[mean(1.0, 0.3), mean(1.5, 0.3), mean(4.0, 0.3)]), [true, true, false]);
+        assert_eq!(marks(&[mean(1.0, 0.2), mean(1.5, 0.2), None]), [true, false, false]);
+        assert_eq!(marks(&[mean(1.0, 0.3), mean(1.5, 0.3)]), [false, false]);
+    }
+
+    #[test]
+    fn keys_are_different() {
+        let mut keys: Vec<_> = FIGURES.iter().map(|figure| figure.key).collect();
+        keys.sort_unstable();
+        keys.dedup();
+        assert_eq!(keys.len(), FIGURES.len());
+    }
+}

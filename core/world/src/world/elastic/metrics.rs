@@ -1,0 +1,97 @@
+//! The bill, the trend, and the view of all parts.
+
+use super::horizontal::Scaler;
+use super::state;
+use super::store::Store;
+use crate::view::{AutoscalerView, Bill, BillLine, DataFigures, ElasticView, PoolFigures, RequestAdvice, Trend};
+use crate::world::{Timer, World};
+use switchyard_base::clock::{Duration, Time};
+use switchyard_base::ids::NodeId;
+use switchyard_scenario::Shared;
+
+/// How many samples a whole run has, unless they would be further apart than [`INTERVAL_MAX`].
+const SAMPLES: u64 = 120;
+/// The longest time between two samples at first. When a line has twice [`SAMPLES`], every other one is left out.
+const INTERVAL_MAX: Duration = Duration::from_secs(5);
+
+pub(super) fn trend(until: Time) -> Trend {
+    Trend { width: Duration((until.0 / SAMPLES).clamp(1, INTERVAL_MAX.0)), lines: vec![Vec::new(); 6] }
+}
+
+impl World {
+    pub(super) fn sample(&mut self) {
+        let state = self.elastic();
+        let target_replicas: f64 = state.scalers.iter().map(|scaler| f64::from(self.replicas_of(scaler))).sum();
+        let ready: usize = state.scalers.iter().map(|scaler| scaler.endpoints.ready().count()).sum();
+        let nodes = self.workers.iter().filter(|worker| !worker.removed).count();
+        let data = state.store.as_ref().map(Store::view).unwrap_or_default();
+        let values = [target_replicas, ready as f64, nodes as f64, self.bill().total, data.moved, data.pending.into()];
+        let Trend { width, lines } = &mut state!(self).trend;
+        if lines[0].len() as u64 == 2 * SAMPLES {
+            width.0 *= 2;
+            lines.iter_mut().for_each(|line| *line = line.iter().copied().step_by(2).collect());
+        }
+        lines.iter_mut().zip(values).for_each(|(line, value)| line.push(value as f32));
+        let width = *width;
+        self.set_timer_after(width, Timer::Sample);
+    }
+
+    fn replicas_of(&self, scaler: &Scaler) -> u16 {
+        self.ledger().containers().services()[scaler.endpoints.service.index()].replicas
+    }
+
+    fn bill(&self) -> Bill {
+        let (state, mut bill) = (self.elastic(), Bill::default());
+        // Members are in the order of their nodes.
+        let mut members = state.pools.members.iter().peekable();
+        for (node, worker) in (0..).map(NodeId).zip(&self.workers) {
+            let pool = members.next_if(|member| member.node == node).map_or("", |it| &state.spec.pools[it.pool].name);
+            let (hours, price) =
+                (worker.left.unwrap_or(self.now).since(worker.joined).as_secs_f64() / 3_600.0, worker.price);
+            match bill.lines.iter_mut().find(|line| line.pool == pool && line.price == price) {
+                Some(line) => line.hours += hours,
+                None => bill.lines.push(BillLine { pool: pool.to_owned(), hours, price }),
+            }
+            (bill.total, bill.node_hours) = (bill.total + worker.cost(self.now), bill.node_hours + hours);
+        }
+        bill
+    }
+
+    /// `None` in a run without autoscalers and data.
+    #[inline(never)]
+    pub(in crate::world) fn elastic_view(&self) -> Option<Shared<ElasticView>> {
+        let state = self.is_elastic().then(|| self.elastic())?;
+        let autoscaler = |scaler: &Scaler| AutoscalerView {
+            replicas: self.replicas_of(scaler),
+            cpu: scaler.history.recommendation().map(|found| RequestAdvice {
+                target: found.target / 1e3,
+                lower: found.lower / 1e3,
+                upper: found.upper / 1e3,
+            }),
+            ..scaler.view.clone()
+        };
+        let pools = || PoolFigures { nodes: self.pool_members().count() as u32, ..state.pools.figures };
+        Some(Shared::from(ElasticView {
+            autoscalers: state.scalers.iter().map(autoscaler).collect(),
+            pools: (!state.spec.pools.is_empty()).then(pools),
+            bill: self.bill(),
+            data: state.store.as_ref().map(Store::view),
+            trend: state.trend.clone(),
+        }))
+    }
+}
+
+impl Store {
+    fn view(&self) -> DataFigures {
+        let all = f64::from(self.spec.shards) * f64::from(self.spec.replicas);
+        let fullest = self.held.iter().map(|held| held.count()).max().unwrap_or(0);
+        DataFigures {
+            moved_share: self.figures.moved / (all * self.spec.size),
+            pending: self.transfers.iter().map(|transfers| transfers.pending()).sum(),
+            under_replicated: self.copies.iter().filter(|copies| **copies < self.spec.replicas).count() as u32,
+            lost: self.lost.count(),
+            imbalance: f64::from(fullest) * self.layout.members().len() as f64 / all,
+            ..self.figures
+        }
+    }
+}

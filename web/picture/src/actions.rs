@@ -1,0 +1,178 @@
+//! The table of verbs: what each is called, its keys, and where it is listed. Toolbar, inspector, keyboard, help sheet and
+//! the guide are made from it; the page gives each verb its rule.
+
+use crate::text::Text;
+
+/// Makes [`Verb`] and [`ACTIONS`] from lines of a name, a key, a label, a group and keys.
+macro_rules! verbs {
+    ($($verb:ident $key:literal $label:ident $group:ident $keys:expr;)*) => {
+        /// The identity of an [`Action`]. The page matches on it, so a verb without a rule does not compile.
+        #[derive(Clone, Copy, Debug, PartialEq, Eq)]
+        pub enum Verb {
+            $(#[doc = $key] $verb,)*
+        }
+
+        /// Every verb.
+        pub const ACTIONS: &[Action] =
+            &[$(Action { verb: Verb::$verb, key: $key, label: Text::$label, keys: &$keys, group: Group::$group },)*];
+    };
+}
+
+verbs! {
+    Start "start" ToStart Time ["Home"];
+    StepBack "step-back" StepBack Time ["ArrowLeft"];
+    Play "play" PlayPause Time [" ", "k"];
+    Step "step" Step Time ["ArrowRight"];
+    End "end" ToEnd Time ["End"];
+    JumpBack "jump-back" JumpBack Time ["Shift+ArrowLeft"];
+    JumpForward "jump-forward" JumpForward Time ["Shift+ArrowRight"];
+    JumpBefore "jump-before" JumpBefore Time [","];
+    JumpAfter "jump-after" JumpAfter Time ["."];
+    Stops "stops" StopsAction Time ["b"];
+    CueOn "cue-on" CueOn Time ["PageDown"];
+    CueBack "cue-back" CueBack Time ["PageUp"];
+    Undo "undo" Undo Time ["Ctrl+z"];
+    Redo "redo" Redo Time ["Ctrl+Shift+z", "Ctrl+y"];
+    Fork "fork" BranchHere Time ["o"];
+    BranchList "branch-list" BranchesAction Time ["p"];
+    Compare "compare" CompareAction Time ["m"];
+    Slower "slower" Slower Time ["-"];
+    Faster "faster" Faster Time ["+", "="];
+    Crash "crash" Crash Node ["c"];
+    Restart "restart" Restart Node ["r"];
+    Freeze "freeze" Freeze Node ["f"];
+    Resume "resume" Resume Node ["g"];
+    Slow "slow" SlowDown Node ["s"];
+    FullSpeed "full-speed" FullSpeed Node [];
+    Remove "remove" Remove Node [];
+    Drain "drain" Drain Node ["d"];
+    Uncordon "uncordon" Uncordon Node ["u"];
+    ScaleUp "scale-up" ScaleUp Node ["]"];
+    ScaleDown "scale-down" ScaleDown Node ["["];
+    Rollout "rollout" RollOut Node ["n"];
+    ServicesDown "services-down" ServicesDown Page [];
+    ServicesUp "services-up" ServicesUp Page [];
+    Isolate "isolate" Isolate Node ["i"];
+    Impair "impair" Impair Node [];
+    TimeOut "time-out" TimeOut Node ["t"];
+    Transfer "transfer" TransferTo Node [];
+    Snapshot "snapshot" TakeSnapshot Node [];
+    FastClock "fast-clock" FastClock Node [];
+    RightClock "right-clock" RightClock Node [];
+    FillDisk "fill-disk" FillDisk Node [];
+    FreeDisk "free-disk" FreeDisk Node [];
+    LieDisk "lie-disk" LieDisk Node [];
+    HonestDisk "honest-disk" HonestDisk Node [];
+    CorruptDisk "corrupt-disk" CorruptDisk Node [];
+    CorruptResults "corrupt-results" CorruptResults Node [];
+    AddLearner "add-learner" LetLearn Node [];
+    Promote "promote" Promote Node [];
+    RemoveMember "remove-member" RemoveMember Node [];
+    PromoteJointly "promote-jointly" PromoteJointly Node [];
+    RemoveJointly "remove-jointly" RemoveJointly Node [];
+    ReadStale "read-stale" ReadStale Node [];
+    ReadIndex "read-index" ReadIndex Node [];
+    ReadLease "read-lease" ReadByLease Node [];
+    AddControl "add-control" AddControl Page [];
+    Halves "halves" Halves Page [];
+    SplitVote "split-vote" SplitVote Page [];
+    AlignTimers "align-timers" AlignTimers Page [];
+    SpreadTimers "spread-timers" SpreadTimers Page [];
+    CrashLeader "crash-leader" LeaderCrash Page ["x"];
+    Heal "heal" HealAll Page ["h"];
+    AddWorker "add-worker" AddWorker Page ["a"];
+    Race "race" RaceAction Page ["v"];
+    Protocols "protocols" ProtocolsAction Page [];
+    RaceTruth "race-truth" RaceTruth Page [];
+    Jobs "jobs" JobsTitle Page ["y"];
+    Write "write" ScriptTitle Page [];
+    Cluster "cluster" ClusterTitle Page [];
+    SwitchStage "switch-stage" SwitchStage Page [];
+    Present "present" PresentAction Page ["z"];
+    Room "room" PresentRoom Page [];
+    Blank "blank" PresentBlank Page [];
+    Edit "edit" EditAction Page ["e"];
+    Open "open" OpenAction Page [];
+    Save "save" SaveAction Page ["Ctrl+s"];
+    Saved "saved" SavedAction Page ["j"];
+    Share "share" ShareAction Page ["l"];
+    Export "export" ExportAction Page ["w"];
+    Embed "embed" QuoteAction Page ["q"];
+    Make "make" MakeTitle Page [];
+    Find "find" FocusFilter Page ["/"];
+    Language "language" LanguageAction Page [];
+    Palette "palette" ShowPalette Page ["Ctrl+k"];
+    Help "help" ShowHelp Page ["?"];
+    Back "back" Deselect Page ["Escape"];
+}
+
+/// Where an action is listed.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Group {
+    /// Moves in time.
+    Time,
+    /// Acts on the selected worker.
+    Node,
+    /// About the page.
+    Page,
+}
+
+/// A verb.
+pub struct Action {
+    /// Its identity, by which the page finds its rule.
+    pub verb: Verb,
+    /// Its name for tests and styles.
+    pub key: &'static str,
+    /// What it is called.
+    pub label: Text,
+    /// Its keys: a `KeyboardEvent.key`, with `Shift+` before it where that matters.
+    pub keys: &'static [&'static str],
+    /// Where it is listed.
+    pub group: Group,
+}
+
+/// The verb with this key of the table.
+pub fn action(key: &str) -> Option<&'static Action> {
+    ACTIONS.iter().find(|action| action.key == key)
+}
+
+/// What help and tooltips call a key of the table.
+pub fn key_label(key: &str) -> String {
+    if let Some(key) = key.strip_prefix("Ctrl+") {
+        return format!("Ctrl {}", key_label(key).to_ascii_uppercase());
+    }
+    if let Some(key) = key.strip_prefix("Shift+") {
+        return format!("⇧ {}", key_label(key));
+    }
+    let name = match key {
+        "ArrowLeft" => "←",
+        "ArrowRight" => "→",
+        "Escape" => "Esc",
+        "PageUp" => "Page Up",
+        "PageDown" => "Page Down",
+        " " => "␣",
+        key => key,
+    };
+    name.to_owned()
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn no_key_has_two_meanings() {
+        let mut keys: Vec<_> = ACTIONS.iter().flat_map(|action| action.keys).collect();
+        let all = keys.len();
+        keys.sort_unstable();
+        keys.dedup();
+        assert_eq!(keys.len(), all);
+    }
+
+    #[test]
+    fn every_action_is_found_by_its_key() {
+        for wanted in ACTIONS {
+            assert_eq!(action(wanted.key).map(|found| found.label), Some(wanted.label));
+        }
+    }
+}

@@ -1,0 +1,33 @@
+//! Text measurement, truncation and wrapping.
+
+use switchyard_diagram::svg::Font;
+
+/// The width of a text in a broad face.
+pub fn width_of(text: &str, size: f64) -> f64 {
+    Font::plain(size).width(text)
+}
+
+/// As much of a text as fits.
+pub fn truncate(text: &str, size: f64, width: f64) -> String {
+    Font::plain(size).cut(text, width)
+}
+
+/// A text in lines that fit, at most so many; the rest is cut off with an ellipsis.
+pub fn wrap(text: &str, size: f64, width: f64, most: usize) -> Vec<String> {
+    Font::plain(size).wrap(text, width, most)
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn texts_are_cut_and_wrapped_where_their_language_allows() {
+        assert_eq!(truncate("short", 10.0, 100.0), "short");
+        assert!(truncate("a very long name of a worker", 10.0, 60.0).ends_with('…'));
+        assert_eq!(wrap("one two three four", 10.0, 54.0, 4), ["one two", "three four"]);
+        assert_eq!(wrap("一二三四五，六", 10.0, 50.0, 4), ["一二三四", "五，六"]);
+        let cut = wrap("one two three four five six", 10.0, 50.0, 2);
+        assert!(cut.len() == 2 && cut[1].ends_with('…'), "{cut:?}");
+    }
+}

@@ -1,0 +1,170 @@
+//! The lives of containers over time, from the trace: versions that take over from each other, and back-offs that double.
+
+use super::model::{Model, colour, format_delay};
+use crate::chart::Scale;
+use crate::parts::{GAP, card, centred_label, heading, label, small, width};
+use crate::text::Text;
+use switchyard::clock::{Duration, Time};
+use switchyard::ids::{ContainerId, Seq, ServiceId};
+use switchyard::trace::{Event, EventKind, Exit};
+use switchyard::view::ContainerStatus;
+use switchyard_diagram::svg::{Area, Colour, Style, SvgBuilder, TextStyle};
+
+/// The most events that are looked at, and the most lanes and stretches that are drawn.
+const LOOK_BACK: u64 = 50_000;
+const LANES_MAX: usize = 32;
+const INTERVALS_MAX: usize = 300;
+
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Phase {
+    Starting,
+    Running,
+    BackingOff(Duration),
+}
+
+pub struct Interval {
+    lane: usize,
+    colour: Colour,
+    pub phase: Phase,
+    start: Time,
+    pub end: Option<Time>,
+    has_failed: bool,
+}
+
+/// A container takes the first lane of its service that is free.
+struct Lane {
+    service: ServiceId,
+    version: u16,
+    container: Option<ContainerId>,
+    /// The place of its stretch that has not ended.
+    open: Option<usize>,
+}
+
+#[derive(Default)]
+pub struct Lifetimes {
+    lanes: Vec<Lane>,
+    pub intervals: Vec<Interval>,
+    from: Time,
+}
+
+impl Lifetimes {
+    pub fn of(model: &Model) -> Self {
+        let (view, trace, mut lives) = (&model.frame.view, model.frame.trace(), Self::default());
+        let first = Seq(view.next.0.saturating_sub(LOOK_BACK).max(trace.first().0));
+        lives.from = trace.get(first).filter(|_| first.0 > 0).map_or(Time::ZERO, |event| event.at.min(view.now));
+        trace.since(first).take_while(|event| event.seq < view.next).for_each(|event| lives.on_event(model, event));
+        // Those that were there before the first event have not changed since.
+        for container in view.containers.iter().take(LANES_MAX) {
+            if lives.lanes.iter().all(|lane| lane.container != Some(container.id)) {
+                lives.add(container.id, container.service, container.version);
+                let is_ready = container.status == ContainerStatus::Ready;
+                lives.set_phase(container.id, container.since.max(lives.from), is_ready.then_some(Phase::Running));
+            }
+        }
+        lives
+    }
+
+    fn on_event(&mut self, model: &Model, event: &Event) {
+        match event.kind {
+            EventKind::ContainerCreated { container, service, version, .. } => self.add(container, service, version),
+            EventKind::ContainerStarted { container, .. } => {
+                let spec = self.lane(container).and_then(|lane| model.scenario.services.get(lane.service.index()));
+                let is_checked =
+                    spec.is_some_and(|it| it.health.is_some() || it.readiness.is_some() || it.startup.is_some());
+                self.set_phase(container, event.at, Some(if is_checked { Phase::Starting } else { Phase::Running }));
+            }
+            EventKind::ContainerHealthy { container, .. } => self.set_phase(container, event.at, Some(Phase::Running)),
+            EventKind::ContainerUnready { container, .. } => self.set_phase(container, event.at, Some(Phase::Starting)),
+            EventKind::ContainerBackedOff { container, delay, .. } => {
+                self.set_phase(container, event.at, Some(Phase::BackingOff(delay)))
+            }
+            EventKind::ContainerExited { container, exit, .. } => {
+                if let Some(open) = self.lane(container).and_then(|lane| lane.open) {
+                    self.intervals[open].has_failed = matches!(exit, Exit::Error | Exit::Unhealthy);
+                }
+                self.set_phase(container, event.at, None);
+            }
+            EventKind::ContainerDisplaced { container, .. } => self.set_phase(container, event.at, None),
+            EventKind::ContainerRemoved { container } => {
+                self.set_phase(container, event.at, None);
+                self.lane(container).into_iter().for_each(|lane| lane.container = None);
+            }
+            _ => {}
+        }
+    }
+
+    fn lane(&mut self, container: ContainerId) -> Option<&mut Lane> {
+        self.lanes.iter_mut().find(|lane| lane.container == Some(container))
+    }
+
+    fn add(&mut self, container: ContainerId, service: ServiceId, version: u16) {
+        let lane = Lane { service, version, container: Some(container), open: None };
+        match self.lanes.iter().position(|lane| lane.service == service && lane.container.is_none()) {
+            Some(free) => self.lanes[free] = lane,
+            None if self.lanes.len() < LANES_MAX => self.lanes.push(lane),
+            None => {}
+        }
+    }
+
+    /// Ends the container's stretch, and begins one of this phase.
+    fn set_phase(&mut self, container: ContainerId, at: Time, phase: Option<Phase>) {
+        let Some(place) = self.lanes.iter().position(|lane| lane.container == Some(container)) else { return };
+        let lane = &mut self.lanes[place];
+        if let Some(open) = std::mem::replace(&mut lane.open, phase.map(|_| self.intervals.len())) {
+            self.intervals[open].end = Some(at);
+        }
+        let colour = colour(lane.service, lane.version);
+        self.intervals.extend(phase.map(|phase| Interval {
+            lane: place,
+            colour,
+            phase,
+            start: at,
+            end: None,
+            has_failed: false,
+        }));
+    }
+}
+
+pub fn draw(pen: &mut SvgBuilder, model: &Model, area: Area) {
+    let (lang, lives, inner) = (model.lang, Lifetimes::of(model), card(pen, area).inset(-4.0, -5.0));
+    let (title, key) = (lang.translate(Text::AutoscaleLives), lang.translate(Text::AutoscaleLivesKey));
+    label(pen, (inner.x, inner.y + 12.0), heading(), inner.width, title);
+    if width(heading(), title) + width(small(), key) + GAP <= inner.width {
+        pen.text(inner.right(), inner.y + 12.0, small().end(), key);
+    }
+    let each = (inner.height - 40.0) / lives.lanes.len().max(1) as f64;
+    let left = if model.frame.view.services.len() > 1 && each >= 12.0 { 56.0 } else { 0.0 };
+    let plot = Area::new(inner.x + left, inner.y + 20.0, inner.width - left, inner.height - 40.0);
+    let scale = Scale::new(plot, (lives.from, model.horizon()));
+    pen.line([plot.x, plot.bottom(), plot.right(), plot.bottom()], Style::line(Colour::Strong, 1.0));
+    scale.draw_round_axis(pen);
+    for (place, lane) in lives.lanes.iter().enumerate().filter(|_| left > 0.0) {
+        let y = plot.y + each * (place as f64 + 0.5) + 4.0;
+        label(pen, (inner.x, y), small(), left - 4.0, &model.frame.service_name(lane.service));
+    }
+    let now = model.frame.view.now;
+    for stretch in lives.intervals.iter().rev().take(INTERVALS_MAX) {
+        let (from, to) = (scale.x(stretch.start), scale.x(stretch.end.unwrap_or(now)));
+        let bar = Area::new(from, plot.y + each * stretch.lane as f64, to - from, each).inset(0.0, each / 9.0);
+        draw_interval(pen, stretch, bar);
+    }
+    pen.line([scale.x(now), plot.y, scale.x(now), plot.bottom()], Style::line(Colour::Text, 1.0));
+}
+
+fn draw_interval(pen: &mut SvgBuilder, stretch: &Interval, bar: Area) {
+    match stretch.phase {
+        Phase::Starting => pen.rect(bar, 0.0, Style::fill(stretch.colour).fill_opacity(0.3)),
+        Phase::Running => pen.rect(bar, 0.0, Style::fill(stretch.colour)),
+        Phase::BackingOff(delay) => {
+            pen.hatch(bar, 7.0, Style::line(Colour::Bad, 1.0).opacity(0.45));
+            let (kind, text) = (TextStyle::new(12.0, Colour::Text).bold(), format_delay(delay));
+            if width(kind, &text) + 4.0 <= bar.width && bar.height >= 12.0 {
+                pen.rect(Area::around(bar.middle(), width(kind, &text) + 4.0, 14.0), 3.0, Style::fill(Colour::Panel));
+                centred_label(pen, bar, kind, &[&text]);
+            }
+        }
+    }
+    if stretch.has_failed {
+        pen.line([bar.right(), bar.y - 1.0, bar.right(), bar.bottom() + 1.0], Style::line(Colour::Bad, 2.0));
+    }
+}

@@ -1,0 +1,139 @@
+//! The caption and the description: the last decision or what befell a worker, how the queues stand, and the result.
+
+use super::columns::{is_ejected, unavailable_reason, visible_workers, worker_label};
+use super::reason::{Reason, balancer_name};
+use super::recent::Recent;
+use crate::frame::{Frame, Side};
+use crate::numbers::{format_percent, format_seconds};
+use crate::text::{Lang, Text, unfinished_sentence};
+use crate::wording::caption::StageCaption;
+use crate::wording::{fill_text, headline};
+use switchyard::progress::Cause;
+use switchyard::scenario::Binding;
+use switchyard::trace::{Event, EventKind, Incident, Part};
+use switchyard::view::{Health, WorkerView};
+use switchyard_diagram::svg::Font;
+
+/// For how many seconds of watching news goes before decisions.
+const CAPTION_SECONDS: u64 = 3;
+
+pub fn caption(frame: &Frame, lang: Lang) -> StageCaption {
+    if frame.view.over {
+        return result(frame, lang);
+    }
+    let recent = Recent::of(frame);
+    let is_fresh = |event: &&Event| frame.view.now.since(event.at).0 <= frame.speed.simulated(CAPTION_SECONDS);
+    let (said, detail) = match (recent.last_event.as_ref().filter(is_fresh), recent.shown(frame)) {
+        (Some(event), Some(_)) => (event_caption(frame, lang, event), state(frame, lang, &recent)),
+        (None, Some(pick)) => (Reason::of(frame, lang, pick).sentence, state(frame, lang, &recent)),
+        (_, None) if frame.view.tally.completed + frame.view.tally.running > 0 => {
+            (state(frame, lang, &recent), rule(frame, lang))
+        }
+        (_, None) => (lang.translate(Text::BalanceStart).to_owned(), rule(frame, lang)),
+    };
+    StageCaption { text: truncate_caption(&said), detail }
+}
+
+pub fn describe(frame: &Frame, lang: Lang) -> Vec<String> {
+    let recent = Recent::of(frame);
+    let mut lines = vec![rule(frame, lang), state(frame, lang, &recent)];
+    lines.extend(recent.shown(frame).map(|pick| Reason::of(frame, lang, pick).sentence));
+    lines.extend((frame.view.metrics.all.tasks > 0).then(|| latency(frame, lang)));
+    lines.extend(visible_workers(frame, 24, |_| false).into_iter().map(|worker| worker_label(frame, lang, worker)));
+    lines
+}
+
+/// A sentence within the room of a caption, however long the names in it are.
+pub fn truncate_caption(sentence: &str) -> String {
+    match sentence.char_indices().nth(125) {
+        Some((end, _)) => sentence[..end].to_owned() + "…",
+        None => sentence.to_owned(),
+    }
+}
+
+/// The sentence on work that is left at the end, unless it was merely in progress.
+pub fn unfinished_caption(frame: &Frame, lang: Lang) -> Option<String> {
+    let unfinished = (frame.side == Side::Shown).then(|| frame.session().world().progress().unfinished)??;
+    (unfinished.stuck > 0 || unfinished.cause != Cause::InProgress).then(|| unfinished_sentence(lang, &unfinished))
+}
+
+fn present_workers(frame: &Frame) -> impl Iterator<Item = &WorkerView> {
+    frame.view.workers.iter().filter(|worker| worker.health != Health::Removed)
+}
+
+fn rule(frame: &Frame, lang: Lang) -> String {
+    fill_text(
+        lang,
+        Text::BalanceRule,
+        &[&balancer_name(lang, frame.view.balance_policy.key), &present_workers(frame).count()],
+    )
+}
+
+fn event_caption(frame: &Frame, lang: Lang, event: &Event) -> String {
+    match (&event.kind, &frame.view.metrics.resilience) {
+        (EventKind::Resilience(what), Some(now)) if **what == (Incident::Reconfigured { part: Part::Errors }) => {
+            lang.fill(Text::BalanceNowErrors, &[&format_percent(now.errors.rate)])
+        }
+        _ => headline(frame, lang, event),
+    }
+}
+
+/// The gravest thing about the workers.
+fn state(frame: &Frame, lang: Lang, recent: &Recent) -> String {
+    let fill = |text, values: &[&dyn ToString]| fill_text(lang, text, values);
+    let names = |is: &dyn Fn(&WorkerView) -> bool| {
+        let mut all = present_workers(frame).filter(|worker| is(worker)).map(|it| Font::plain(1.0).cut(&it.name, 16.0));
+        let mut names: Vec<_> = all.by_ref().take(5).collect();
+        names.extend(Some(all.count()).filter(|more| *more > 0).map(|more| fill(Text::PictureMore, &[&more])));
+        Some(lang.list(&names)).filter(|list| !list.is_empty())
+    };
+    let (failed, last) = (recent.count(|pick| pick.has_failed), recent.picks.len());
+    if let Some(ejected) = names(&|worker| is_ejected(frame, worker.id)) {
+        return fill(Text::BalanceNowEjected, &[&ejected, &failed, &last]);
+    }
+    if let Some(slow) = present_workers(frame).find(|worker| worker.health == Health::Slow) {
+        let (speed, got) = (format_percent(slow.speed / slow.nominal_speed), recent.count(|pick| pick.node == slow.id));
+        return fill(Text::BalanceNowSlow, &[&slow.name, &speed, &got, &last, &slow.queue.length]);
+    }
+    let idle =
+        present_workers(frame).filter(|it| it.running.is_empty() && unavailable_reason(frame, it).is_none()).count();
+    let (all, longest) =
+        (present_workers(frame).count(), present_workers(frame).max_by_key(|worker| worker.queue.length));
+    let queues = match longest.filter(|worker| worker.queue.length > 0) {
+        _ if failed > 0 => fill(Text::BalanceNowFailed, &[&failed, &last]),
+        _ if frame.view.binding == Binding::Late => {
+            fill(Text::BalanceNowCentral, &[&frame.view.central.length, &idle, &all])
+        }
+        Some(worker) => fill(Text::BalanceNowLongest, &[&worker.name, &worker.queue.length, &idle, &all]),
+        None => fill(Text::BalanceNowEmpty, &[&idle, &all]),
+    };
+    let down = names(&|worker| worker.health == Health::Crashed);
+    down.map_or(String::new(), |down| fill(Text::BalanceNowDown, &[&down]) + " ") + &queues
+}
+
+pub fn latency(frame: &Frame, lang: Lang) -> String {
+    let all = &frame.view.metrics.all;
+    match all.tasks {
+        0 => fill_text(lang, Text::BalanceEndNone, &[&frame.view.tally.arrived]),
+        _ => lang.fill(Text::BalanceEnd, &[&format_seconds(all.turnaround.mean), &format_seconds(all.turnaround.p99)]),
+    }
+}
+
+fn result(frame: &Frame, lang: Lang) -> StageCaption {
+    let metrics = &frame.view.metrics;
+    let ejections = metrics.resilience.as_ref().and_then(|it| it.healing.as_ref()).map_or(0, |it| it.ejections);
+    if let Some(clients) = metrics.clients().filter(|clients| clients.failed > 0) {
+        let said = fill_text(lang, Text::BalanceEndFailed, &[&clients.failed, &clients.requests, &ejections]);
+        return StageCaption {
+            text: said,
+            detail: unfinished_caption(frame, lang).unwrap_or_else(|| latency(frame, lang)),
+        };
+    }
+    let busy = |worker: &&WorkerView| (worker.utilisation * 1e6) as u64;
+    let spread =
+        present_workers(frame).max_by_key(busy).zip(present_workers(frame).min_by_key(busy)).map(|(most, least)| {
+            let shares = [most, least].map(|worker| format_percent(worker.utilisation));
+            lang.fill(Text::BalanceEndBusy, &[&most.name, &shares[0], &least.name, &shares[1]])
+        });
+    StageCaption { text: latency(frame, lang), detail: unfinished_caption(frame, lang).or(spread).unwrap_or_default() }
+}

@@ -1,0 +1,143 @@
+//! The knob: the telling parameter of the protection that a scenario has, or else a choice of protections.
+
+use crate::numbers::{format_duration, format_seconds, format_trimmed};
+use crate::subject::{Choice, Knob};
+use crate::text::{Lang, Text, param_name, policy_name};
+use switchyard::clock::Duration;
+use switchyard::policy::{Family, Policy, Value};
+use switchyard::retry::{Retry, RetryPolicy};
+use switchyard::scenario::Scenario;
+
+/// The telling parameter of each policy, with its usual values; lengths of time are seconds.
+const KEY_PARAMS: [(&str, &str, &[f64]); 19] = [
+    ("finagle_budget", "share", &[0.0, 0.2, 0.5, 1.0]),
+    ("grpc_budget", "tokens", &[2.0, 10.0, 50.0, 500.0]),
+    ("envoy_budget", "percent", &[0.0, 20.0, 50.0, 100.0]),
+    ("circuit_breaker", "wait", &[0.5, 1.0, 2.0, 4.0, 8.0, 16.0]),
+    ("consecutive_breaker", "wait", &[0.5, 1.0, 2.0, 5.0, 10.0]),
+    ("bulkhead", "calls", &[1.0, 2.0, 4.0, 8.0, 16.0, 32.0]),
+    ("aimd", "slow", &[0.15, 0.3, 0.6, 1.2, 2.4]),
+    ("gradient", "min_rtt", &[0.03, 0.06, 0.12, 0.25, 0.5]),
+    ("backpressure", "credits", &[1.0, 3.0, 10.0, 30.0]),
+    ("queue_length", "limit", &[2.0, 5.0, 10.0, 20.0, 50.0]),
+    ("token_bucket", "burst", &[1.0, 5.0, 10.0, 20.0, 40.0]),
+    ("leaky_bucket", "queue", &[0.0, 5.0, 10.0, 20.0, 40.0]),
+    ("gcra", "tolerance", &[0.0, 0.25, 0.5, 1.0, 2.0]),
+    ("red", "max", &[5.0, 10.0, 20.0, 40.0]),
+    ("codel", "target", &[0.05, 0.2, 0.5, 1.0, 2.0]),
+    ("priority_shedding", "limit", &[4.0, 10.0, 20.0, 40.0, 80.0]),
+    ("hedge", "delay", &[0.025, 0.05, 0.3, 1.0]),
+    ("exponential", "attempts", &[1.0, 2.0, 4.0, 6.0, 8.0]),
+    ("fixed", "attempts", &[1.0, 2.0, 3.0, 4.0]),
+];
+const JITTERS: [&str; 4] = ["exponential", "full_jitter", "equal_jitter", "decorrelated_jitter"];
+
+pub fn knob(scenario: &Scenario, lang: Lang) -> Option<Knob> {
+    let policies = &scenario.policies;
+    let retry = policies.retry.as_ref().filter(|policy| policy.key() != "none");
+    let (is_chain, client) =
+        (scenario.workload.iter().any(|it| it.calls.is_some()), policies.client.unwrap_or_default());
+    // One policy is written without a list.
+    let first = |family: &str, count: usize| format!("{family}{}", if count > 1 { ".0" } else { "" });
+    let (guards, rules) = (&policies.guard.0, &policies.admit.0);
+    let is_storm = client.timeout.is_some() && !is_chain && retry.is_some_and(|policy| policy.key() == "fixed");
+    (retry.and_then(|policy| jitter(lang, policy)))
+        .or_else(|| key_param_knob(lang, &first("guard", guards.len()), guards.first()?))
+        .or_else(|| key_param_knob(lang, &first("admit", rules.len()), rules.first()?))
+        .or_else(|| operator(scenario, lang))
+        .or_else(|| is_storm.then(|| protection(scenario, lang)))
+        .or_else(|| key_param_knob(lang, "retry", retry?))
+        .or_else(|| (is_chain && policies.client.is_some()).then(|| propagation(scenario, lang)))
+        .or_else(|| Some(attempts(lang)))
+}
+
+fn key_param_knob<F: Family>(lang: Lang, path: &str, policy: &Policy<F>) -> Option<Knob> {
+    let (_, key, usual) = KEY_PARAMS.iter().find(|line| line.0 == policy.key())?;
+    parameter(lang, path, policy, key, usual)
+}
+
+/// A knob for a parameter of the policy at a path below `policies`.
+pub fn parameter<F: Family>(lang: Lang, path: &str, policy: &Policy<F>, key: &str, usual: &[f64]) -> Option<Knob> {
+    let (param, value) = policy.params().find(|(param, _)| param.key == key)?;
+    let names = [policy_name::<F>(lang, policy.entry()), &param_name(lang, policy.key(), param)];
+    numeric(&lang.fill(Text::RequestsBecause, &names), &format!("policies.{path}.{}.{key}", policy.key()), value, usual)
+}
+
+fn numeric(label: &str, path: &str, value: &Value, usual: &[f64]) -> Option<Knob> {
+    let (own, is_time) = match *value {
+        Value::Duration(span) => (span.as_secs_f64(), true),
+        Value::Integer(count) => (count as f64, false),
+        Value::Real(number) => (number, false),
+        _ => return None,
+    };
+    Some(Knob::numeric(label, own, usual, |value| match is_time {
+        true => {
+            Choice::new(format_seconds(value), path, Duration::from_secs_f64(value).unwrap_or_default().to_string())
+        }
+        false => Choice::new(format_trimmed(value, 3), path, format_trimmed(value, 3)),
+    }))
+}
+
+fn jitter(lang: Lang, policy: &RetryPolicy) -> Option<Knob> {
+    JITTERS[1..].contains(&policy.key()).then(|| {
+        let (attempts, base, cap) =
+            (policy.values().integer(0), policy.values().duration(1), policy.values().duration(2));
+        Knob::categorical(lang.translate(Text::RetryFamily), policy.key(), &JITTERS, |key| {
+            let name = RetryPolicy::new(key).map_or("", |other| policy_name::<Retry>(lang, other.entry()));
+            Choice::new(
+                name,
+                "policies.retry",
+                format!("{{{key}: {{attempts: {attempts}, base: {base}, cap: {cap}}}}}"),
+            )
+        })
+    })
+}
+
+/// How long after an alarm its first step is taken.
+fn operator(scenario: &Scenario, lang: Lang) -> Option<Knob> {
+    let (place, step) = scenario.alarms.iter().enumerate().find_map(|(place, it)| Some((place, it.then.first()?)))?;
+    let own = Value::Duration(Duration(step.at.0));
+    numeric(lang.translate(Text::RequestsReaction), &format!("alarms.{place}.then.0.at"), &own, &[0.0, 5.0, 15.0, 30.0])
+}
+
+fn protection(scenario: &Scenario, lang: Lang) -> Knob {
+    let mut choices = [
+        (Text::NoPolicy, "policies.queue", "fcfs"),
+        (Text::RequestsBudget, "policies.guard", "{finagle_budget: {reserve: 1}}"),
+        (Text::RequestsBreaker, "policies.guard", "{circuit_breaker: {wait: 5s}}"),
+        (Text::RequestsShortQueue, "policies.admit", "queue_length"),
+        (Text::RequestsNewestFirst, "policies.queue", "lifo"),
+    ]
+    .map(|(name, path, value)| Choice::new(lang.translate(name), path, value));
+    let chosen = if scenario.policies.queue.key() == "lifo" { 4 } else { 0 };
+    if chosen > 0 {
+        choices[1..4].iter_mut().for_each(|it| it.overrides.push(("policies.queue".to_owned(), "fcfs".to_owned())));
+    }
+    choices[chosen].overrides.clear();
+    Knob {
+        label: lang.translate(Text::RequestsProtection).to_owned(),
+        choices: choices.into(),
+        chosen,
+        is_numeric: false,
+    }
+}
+
+fn propagation(scenario: &Scenario, lang: Lang) -> Knob {
+    let client = scenario.policies.client.unwrap_or_default();
+    let label = lang
+        .fill(Text::RequestsDeadline, &[&client.deadline.or(client.timeout).map(format_duration).unwrap_or_default()]);
+    Knob::categorical(label.trim(), &client.propagate.to_string(), &["false", "true"], |value| {
+        let name = lang.translate(if value == "true" { Text::Propagate } else { Text::NotPropagated });
+        Choice::new(name, "policies.client.propagate", value)
+    })
+}
+
+fn attempts(lang: Lang) -> Knob {
+    Knob::numeric(lang.translate(Text::RequestsAttemptsMost), 1.0, &[2.0, 3.0, 4.0], |count| {
+        Choice::new(
+            format_trimmed(count, 0),
+            "policies.retry",
+            format!("{{fixed: {{attempts: {}}}}}", format_trimmed(count, 0)),
+        )
+    })
+}

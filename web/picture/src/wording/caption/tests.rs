@@ -1,0 +1,161 @@
+//! Captions against the state that they stand under.
+
+use super::*;
+use crate::player::Player;
+use switchyard::builtin;
+use switchyard::scenario::Scenario;
+use switchyard::subject::PictureKind;
+use switchyard::view::View;
+
+/// What is told at a moment of a run with this script. Messages take 10 ms, and no timer runs out before 10 s.
+fn told_at(script: &str, millis: u64) -> StageCaption {
+    let text = format!(
+        "version: 1
+until: 20s
+control: {{raft: {{nodes: 3, election_timeout_min: 10s, election_timeout_max: 11s}}}}
+nodes: [{{count: 2}}]
+network: {{latency: {{fixed: 10ms}}}}
+{script}"
+    );
+    let mut player = Player::new(Scenario::parse(&text).unwrap()).unwrap();
+    player.seek(Time(millis * 1_000));
+    caption(&player.frame(), Lang::En)
+}
+
+#[test]
+fn a_refused_vote_is_told_with_its_reason() {
+    let story = told_at("logs: {n2: [1, 1], n3: [1, 1]}\nscript: [{at: 10ms, timeout: n1}]", 25);
+    assert!(story.text == "n1 asks for votes." && story.detail.contains("log is behind"), "{story:?}");
+}
+
+#[test]
+fn the_crash_of_a_worker_does_not_hide_a_fresh_result() {
+    let script = "script: [{at: 10ms, timeout: n1}, {at: 1s, crash: w1}, {at: 8s, crash: w2}]";
+    assert_eq!(told_at(script, 1_100).text, "n1 leads: n2 voted for it.");
+    assert!(told_at(script, 8_100).text.starts_with("w2 crashes"));
+}
+
+#[test]
+fn a_timer_that_is_run_out_under_a_live_leader_is_not_blamed_on_silence() {
+    let script = "script: [{at: 10ms, timeout: n1}, {at: 9s, timeout: n3}]";
+    assert_eq!(told_at(script, 9_005).text, "n3 asks for votes.");
+    let lost = told_at(script, 9_200);
+    assert!(lost.text == "n3 asked for votes and was not elected." && lost.detail.contains("refuses"), "{lost:?}");
+    assert_eq!(told_at(script, 15_000).text, "n1 leads in term 1.");
+}
+
+#[test]
+fn a_majority_is_left_only_where_the_leader_reaches_it() {
+    let more = |fault: &str| {
+        let script = format!("script: [{{at: 10ms, timeout: n1}}, {fault} {{at: 2s, crash: n2}}]");
+        told_at(&script, 2_100).detail
+    };
+    assert!(more("").starts_with("A majority is left"));
+    assert!(more("{at: 1s, isolate: n3},").contains("reaches no majority"));
+    assert!(more("{at: 1s, crash: n1},").starts_with("No node reaches a majority"));
+}
+
+fn player(key: &str) -> Player {
+    Player::new(builtin::scenario(key).unwrap()).unwrap()
+}
+
+#[test]
+fn a_violated_safety_property_is_said_from_then_on() {
+    let mut player = player("lying-disk");
+    for (at, is_first) in [(Time(6_400_000), true), (Time(12_000_000), false), (Time::NEVER, true)] {
+        player.seek(at);
+        let StageCaption { text: said, detail } = caption(&player.frame(), Lang::En);
+        assert!(if is_first { &said } else { &detail }.starts_with("Safety violated: leader completeness"), "{said}");
+    }
+}
+
+#[test]
+fn an_ending_has_the_number_that_the_scenario_is_about() {
+    for (key, result) in [
+        ("convoy-fcfs", "3 of 3 tasks done in 30 s, with a mean wait of 17 s."),
+        ("split-vote", "n2 leads in term 2. The run had 1 leader, and 919 ms without one."),
+        ("reads-index", "0 reads returned stale data."),
+        ("start-order", "All containers have stopped. web was the last service to become ready, after 14.2 s."),
+        ("drain-blocked", "Drains evicted 6 containers."),
+    ] {
+        let mut player = player(key);
+        player.seek(Time::NEVER);
+        assert_eq!(caption(&player.frame(), Lang::En).text, result);
+    }
+}
+
+/// Whether a control node and more than half of all can talk, by the view's health and cuts.
+fn has_quorum(view: &View, node: &ControlView) -> bool {
+    let site = |node: &ControlView| Site::Control(node.id);
+    let is_linked = |other| !view.cuts.iter().any(|cut| [(site(node), other), (other, site(node))].contains(cut));
+    let works = |node: &ControlView| ![Health::Crashed, Health::Paused, Health::Removed].contains(&node.health);
+    works(node) && view.control.iter().filter(|it| works(it) && is_linked(site(it))).count() > view.control.len() / 2
+}
+
+/// The words of a caption that the state contradicts.
+fn contradictions(frame: &Frame, caption: &str) -> Vec<String> {
+    let view = &frame.view;
+    let leads = |node: &ControlView| node.replica.role == Role::Leader && node.health != Health::Crashed;
+    let mut claims = vec![
+        ("A majority is left".to_owned(), view.control.iter().any(|node| leads(node) && has_quorum(view, node))),
+        ("No node leads".to_owned(), !view.control.iter().any(leads)),
+        ("The others notice".to_owned(), !view.control.iter().any(leads)),
+        ("No node reaches a majority".to_owned(), !view.control.iter().any(|node| has_quorum(view, node))),
+        ("The run begins".to_owned(), view.tally.arrived == 0),
+        ("The network is partitioned".to_owned(), !view.cuts.is_empty()),
+        ("The network has healed".to_owned(), view.cuts.is_empty()),
+    ];
+    for node in &view.control {
+        let stands = matches!(node.replica.role, Role::Candidate | Role::PreCandidate) && node.health == Health::Up;
+        let is_unled = !view.control.iter().any(|it| leads(it) && it.health == Health::Up && view.cuts.is_empty());
+        let own = [
+            ("leads:", leads(node) && !node.stale && has_quorum(view, node)),
+            ("leads in", leads(node) && !node.stale && node.health != Health::Paused),
+            ("still believes", leads(node)),
+            ("has crashed", node.health == Health::Crashed),
+            ("asks for votes", stands),
+            ("heard nothing", stands && is_unled),
+        ];
+        claims.extend(own.map(|(words, holds)| (format!("{} {words}", node.name), holds)));
+    }
+    for worker in &view.workers {
+        let down = ["is down", "crashes"].map(|words| format!("{} {words}", worker.name));
+        claims.extend(down.map(|words| (words, worker.health == Health::Crashed)));
+    }
+    claims.into_iter().filter(|(words, holds)| !holds && caption.contains(words)).map(|(words, _)| words).collect()
+}
+
+/// Moments of a run: spread evenly, and soon after each step of its script.
+fn moments(scenario: &Scenario) -> Vec<Time> {
+    let end = scenario.until.unwrap().0;
+    let steps = scenario.script.iter().flat_map(|step| [1_000, 200_000, 400_000].map(|after| step.at.0 + after));
+    let mut moments: Vec<_> = (0..16).map(|part| end / 16 * part).chain(steps).map(Time).collect();
+    moments.sort();
+    moments.dedup();
+    moments
+}
+
+#[test]
+fn no_caption_of_a_cluster_contradicts_the_state_and_each_ending_is_its_own() {
+    let (mut faults, mut endings) = (Vec::new(), Vec::new());
+    for (key, _) in builtin::TITLES {
+        let scenario = builtin::scenario(key).unwrap();
+        if PictureKind::of(&scenario) != PictureKind::Cluster {
+            continue;
+        }
+        let mut player = player(key);
+        for at in moments(&scenario).into_iter().chain([Time::NEVER]) {
+            player.seek(at);
+            let frame = player.frame();
+            let StageCaption { text: said, detail } = caption(&frame, Lang::En);
+            let wrong = contradictions(&frame, &format!("{said} {detail}"));
+            faults.extend(wrong.into_iter().map(|words| format!("{key} at {at}: {words:?} in {said:?} {detail:?}")));
+        }
+        for ending in [Lang::En, Lang::Zh].map(|lang| caption(&player.frame(), lang)) {
+            let has_number = ending.text.split(' ').any(|word| word.starts_with(|it: char| it.is_ascii_digit()));
+            faults.extend((!has_number || endings.contains(&ending)).then(|| format!("{key} ends with {ending:?}")));
+            endings.push(ending);
+        }
+    }
+    assert!(faults.is_empty() && endings.len() > 20, "{}", faults.join("\n"));
+}

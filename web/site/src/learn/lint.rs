@@ -1,0 +1,224 @@
+//! What every lesson has, in both languages: `switchyard-site lesson KEY` and the tests list what one lacks.
+
+use super::chapter::FIGURES;
+use super::element::{replace, replace_blocks};
+use super::history::prediction::{self, Prediction};
+use super::question::Question;
+use super::{formula, marker, sources};
+use crate::LANGUAGES;
+use anyhow::{Context as _, Result};
+use std::collections::BTreeSet;
+use std::fs;
+use switchyard_picture::text::Lang;
+
+/// What stands for a figure, a question or an exercise in the outline of a lesson.
+const PICTURE: &str = "\u{e002}";
+/// The attributes of figures that are words, and so differ between languages.
+const TRANSLATED: [&str; 6] = ["says", "names", "label", "labels", "x-label", "y-label"];
+/// The greatest whole number that may stand in prose without a marker.
+const COUNT_MAX: u32 = 20;
+/// After a number these make it a quantity.
+const UNITS: [&str; 14] =
+    ["s", "ms", "min", "second", "seconds", "milliseconds", "minutes", "times", "%", "×", "秒", "毫秒", "分钟", "倍"];
+
+/// The headings of the summary, the chapters of other courses and the sources.
+fn headings(lang: Lang) -> [&'static str; 3] {
+    match lang {
+        Lang::En => ["Summary", "Goes with", "Sources"],
+        Lang::Zh => ["小结", "配套阅读", "出处"],
+    }
+}
+
+/// The Markdown of a lesson.
+///
+/// # Errors
+/// There is none.
+pub fn markdown(folder: &str, key: &str) -> Result<String> {
+    fs::read_to_string(sources().join(folder).join(format!("{key}.md"))).with_context(|| format!("{folder}/{key}.md"))
+}
+
+/// What a lesson lacks, a line for each fault. Nothing is run.
+///
+/// # Errors
+/// It cannot be read.
+pub fn problems(key: &str) -> Result<Vec<String>> {
+    let (mut faults, mut shared) = (Vec::new(), Vec::new());
+    for (lang, folder) in LANGUAGES {
+        let text = markdown(folder, key)?;
+        let parts = Parts::of(&text).with_context(|| format!("{folder}/{key}.md"))?;
+        faults.extend(parts.problems(key, &text, lang).into_iter().map(|fault| format!("{folder}/{key}.md: {fault}")));
+        shared.push(parts.shared);
+    }
+    for (one, other, (_, folder)) in [(&shared[0], &shared[1], LANGUAGES[0]), (&shared[1], &shared[0], LANGUAGES[1])] {
+        let alone = one.iter().filter(|part| !other.contains(part));
+        faults.extend(alone.map(|part| format!("{folder}/{key}.md: the other language lacks {part}")));
+    }
+    Ok(faults)
+}
+
+/// What a lesson is made of.
+struct Parts {
+    /// Figures, questions and markers, as far as both languages have them in common.
+    shared: Vec<String>,
+    figures: usize,
+    /// The figures whose knob moves a quantity or a verdict.
+    controls: usize,
+    /// The id and the number of choices of each question.
+    questions: Vec<(String, usize)>,
+    /// The text with [`PICTURE`] for each figure, and without markers, formulas and code.
+    outline: String,
+    /// What figures and questions say.
+    figure_text: String,
+}
+
+impl Parts {
+    fn of(text: &str) -> Result<Self> {
+        let text = formula::replace(text, |_, _| Ok("<math>".to_owned()))?;
+        let measured =
+            marker::find_all(&text).into_iter().filter(|it| !it.starts_with("ink ") && !it.starts_with("glyph "));
+        let mut shared: Vec<_> = measured.map(|marker| format!("{{{{{marker}}}}}")).collect();
+        let (mut figures, mut controls, mut questions, mut figure_text) = (0, 0, Vec::new(), String::new());
+        let mut text = replace_blocks(&marker::strip(&text), "question", |block| {
+            let Question { id, scenario, set, at, views, ask, choices, least, most, because } = Question::parse(block)?;
+            let decided: Vec<_> = choices.iter().map(|choice| [&choice.when, &choice.set]).collect();
+            shared.push(format!("the question {:?} {decided:?}", [&id, &scenario, &set, &at, &views, &least, &most]));
+            questions.push((id, choices.len()));
+            figure_text += &format!("{ask}\n{because}\n");
+            Ok(PICTURE.to_owned())
+        })?;
+        text = replace_blocks(&text, prediction::BLOCK, |block| {
+            let Prediction { id, history, before, values, ask, choices, because, .. } = Prediction::parse(block)?;
+            let decided: Vec<_> = choices.iter().map(|choice| [&choice.when, &choice.values]).collect();
+            shared.push(format!("the prediction {id} {history} {before:?} {values} {decided:?}"));
+            questions.push((id, choices.len()));
+            figure_text += &format!("{ask}\n{because}\n");
+            Ok(PICTURE.to_owned())
+        })?;
+        text = replace_blocks(&text, "exercise", |_| Ok(PICTURE.to_owned()))?;
+        text = replace_blocks(&text, "text", |_| Ok("<pre>".to_owned()))?;
+        for (name, _) in FIGURES {
+            text = replace(&text, name, |element| {
+                let same: Vec<_> = element.attributes().filter(|(name, _)| !TRANSLATED.contains(name)).collect();
+                shared.push(format!("<{name} {same:?}>"));
+                figures += 1;
+                let has = |names: [&str; 2]| names.iter().all(|name| !element.get(name).is_empty());
+                controls += usize::from(has(["knob", "show"]) || has(["history", "names"]));
+                figure_text += &format!("{}\n{}\n", element.inner, element.get("says"));
+                Ok(PICTURE.to_owned())
+            })?;
+        }
+        Ok(Self { shared, figures, controls, questions, outline: text, figure_text })
+    }
+
+    fn problems(&self, key: &str, text: &str, lang: Lang) -> Vec<String> {
+        let [summary, courses, cited] = headings(lang).map(|title| section(&self.outline, title));
+        let items = |section: &str| section.lines().filter(|line| line.starts_with("- ")).count();
+        let prose = [courses, cited].iter().fold(self.outline.clone(), |text, free| text.replacen(free, "", 1))
+            + &self.figure_text;
+        let (length, lengths) = match lang {
+            Lang::En => (prose.split_whitespace().count(), 600..=1_700),
+            Lang::Zh => (prose.chars().filter(|c| ('\u{4e00}'..='\u{9fff}').contains(c)).count(), 1_000..=3_400),
+        };
+        let opening = text.split("\n\n").nth(2).and_then(|block| block.split_once("-figure "));
+        let moves = opening.is_some_and(|(name, rest)| name != "<switchyard" || rest.contains("from=\""));
+        let ids: BTreeSet<_> = self.questions.iter().map(|(id, _)| id.as_str()).collect();
+        let rules = [
+            (text.starts_with("# "), "a title"),
+            (moves, "a figure that moves, directly after the lead"),
+            ((4..=7).contains(&self.figures), "4 to 7 figures"),
+            (self.controls > 0, "a figure with a knob that shows what it changes"),
+            (!self.questions.is_empty(), "a question"),
+            (self.questions.iter().all(|(_, choices)| (3..=6).contains(choices)), "3 to 6 choices in each question"),
+            (ids.len() == self.questions.len() && !ids.contains(""), "an id of its own for each question"),
+            (text.contains(&format!("```exercise\nexercise: {key}\n")), "the exercise of its own name"),
+            (items(summary) == 3, "a summary of 3 lines"),
+            (items(courses) >= 1, "the chapters that it goes with"),
+            (items(cited) >= 2 && cited.contains("](https://"), "2 sources, one with a link"),
+            (text.contains("<aside class=\"fidelity\">"), "what is simplified"),
+            (lengths.contains(&length), &format!("a length in {lengths:?}, not {length}")),
+        ];
+        let lacks = rules.into_iter().filter(|(holds, _)| !holds).map(|(_, rule)| format!("expected {rule}"));
+        let loose =
+            prose.lines().filter_map(|line| Some(format!("{} needs a marker: {line:.60}", unmarked_number(line)?)));
+        let taught = self.outline.split(&format!("\n## {}\n", headings(lang)[0])).next().unwrap_or_default();
+        lacks
+            .chain(loose)
+            .chain(third_paragraphs(taught).map(|at| format!("a third paragraph without a figure: {at:.60}")))
+            .collect()
+    }
+}
+
+/// The text under the heading `title`, up to the next heading or box.
+fn section<'a>(text: &'a str, title: &str) -> &'a str {
+    let rest = text.split_once(&format!("\n## {title}\n")).map_or("", |(_, rest)| rest);
+    let ends = ["\n## ", "\n<aside"].iter().filter_map(|end| rest.find(end)).min();
+    &rest[..ends.unwrap_or(rest.len())]
+}
+
+/// The paragraphs that follow two others with no figure between.
+fn third_paragraphs(outline: &str) -> impl Iterator<Item = &str> {
+    let is_paragraph = |block: &&str| {
+        let is_other = ["#", "- ", "1. ", "|", "<pre>", "```"].iter().any(|start| block.starts_with(start));
+        !is_other && !["", "<math>"].contains(block)
+    };
+    outline.split(PICTURE).filter_map(move |between| between.split("\n\n").map(str::trim).filter(is_paragraph).nth(2))
+}
+
+/// The first number in a line that needs a marker: any but a small count, the exam 408, and what is part of a name, of code, of
+/// a tag or of an address.
+pub fn unmarked_number(line: &str) -> Option<String> {
+    let mut line: String = line.split('`').step_by(2).collect();
+    for (open, close) in [("<", '>'), ("](", ')')] {
+        while let Some((before, (_, after))) = line.split_once(open).and_then(|(a, b)| Some((a, b.split_once(close)?)))
+        {
+            line = format!("{before} {after}");
+        }
+    }
+    let mut rest = line.as_str();
+    while let Some(start) = rest.find(|c: char| c.is_ascii_digit()) {
+        let is_name = rest[..start].ends_with(|c: char| c.is_ascii_alphabetic() || c == '/');
+        let digits = rest[start..].split(|c: char| !c.is_ascii_digit() && c != '.').next().unwrap_or_default();
+        let number = digits.trim_end_matches('.');
+        rest = &rest[start + number.len()..];
+        let follows = |unit: &&str| {
+            let after = rest.trim_start().strip_prefix(*unit);
+            after.is_some_and(|after| !unit.is_ascii() || !after.starts_with(|c: char| c.is_ascii_alphanumeric()))
+        };
+        let is_count = number.parse().is_ok_and(|count: u32| count <= COUNT_MAX || count == 408);
+        if !is_name && (!is_count || UNITS.iter().any(follows)) {
+            return Some(number.to_owned());
+        }
+    }
+    None
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn a_quantity_needs_a_marker_and_a_count_or_a_name_does_not() {
+        let cases = [
+            ("waits 17 s.", Some("17")),
+            ("等3秒", Some("3")),
+            ("at 5 % load", Some("5")),
+            ("0.5 of it", Some("0.5")),
+            ("3 servers and 40 tasks", Some("40")),
+            ("P1, n30 and M/M/1 in term 3.", None),
+            ("code `x 120` <a href=\"44\">b</a> [c](https://d/2014) 408", None),
+        ];
+        for (line, expected) in cases {
+            assert_eq!(unmarked_number(line).as_deref(), expected, "{line}");
+        }
+    }
+
+    #[test]
+    fn a_lesson_is_told_what_it_lacks() {
+        let text = "# T\n\nOne.\n\nTwo take 3 s.\n\n- a list\n\nThree.\n\n## Summary\n\n- a\n- b\n- c\n";
+        let faults = Parts::of(text).unwrap().problems("t", text, Lang::En).join("\n");
+        for expected in ["a figure that moves", "4 to 7 figures", "a question", "3 needs a marker", "figure: Three."] {
+            assert!(faults.contains(expected), "{expected}: {faults}");
+        }
+        assert!(!faults.contains("summary"), "{faults}");
+    }
+}

@@ -1,0 +1,148 @@
+//! Handling of undo and redo, branches, jumps and breakpoints.
+
+use super::App;
+use crate::browser;
+use crate::dialogs::branches::action_label;
+use crate::dialogs::stops::category_text;
+use crate::state::{Banner, Dialog, Direction, Pane, Selected};
+use switchyard::ids::Seq;
+use switchyard::predicate::EventCategory;
+use switchyard::session::{BranchId, Rejected};
+use switchyard::trace::Site;
+use switchyard_picture::text::{Text, TranslateError as _};
+use switchyard_picture::{timeline, wording};
+use yew::Context;
+
+/// How long a jump may look for its event, in milliseconds.
+const SEARCH_MS: f64 = 2_500.0;
+
+impl App {
+    pub(super) fn switch(&mut self, branch: BranchId) {
+        self.player.switch(branch);
+        self.restart_race();
+    }
+
+    pub(super) fn fork(&mut self) {
+        self.player.fork();
+        self.restart_race();
+    }
+
+    pub(super) fn rename(&mut self, branch: BranchId, name: &str) {
+        let renamed = self.player.rename(branch, name);
+        self.report_rejection(renamed);
+    }
+
+    pub(super) fn delete(&mut self, branch: BranchId) {
+        let deleted = self.player.delete(branch);
+        self.report_rejection(deleted);
+        self.restart_race();
+    }
+
+    pub(super) fn compare(&mut self, branch: Option<BranchId>) {
+        if self.ui.race.is_some() {
+            self.open_race(false);
+        }
+        self.player.compare(branch);
+        self.ui_mut().dialog = Dialog::None;
+    }
+
+    pub(super) fn jump(&mut self, cx: &Context<Self>, kind: EventCategory, direction: Direction) {
+        let began = browser::now_ms();
+        match self.player.jump(kind, direction == Direction::Forward, || browser::now_ms() - began > SEARCH_MS) {
+            Some(seq) => self.select_event(seq),
+            None => {
+                self.show_note(cx, self.ui.lang.fill(Text::JumpNone, &[self.ui.lang.translate(category_text(kind))]))
+            }
+        }
+        self.ui_mut().jump_target = kind;
+    }
+
+    pub(super) fn stop_when(&mut self, sentence: String) {
+        let mistake = self.player.stop_when(&sentence).err();
+        self.ui_mut().parse_error = mistake.map(|mistake| (sentence, mistake));
+    }
+
+    /// Goes to an event, and shows its causes.
+    pub(super) fn ask_why(&mut self, seq: Seq) {
+        self.visit(seq);
+        self.ui_mut().explained_event = Some(seq);
+        // A drawer and a narrow page show one pane, and the causes are in the inspector.
+        if browser::has_drawer() || self.frame.view.broken_at == Some(seq) && self.ui.pane == Pane::Stage {
+            self.ui_mut().pane = Pane::Details;
+        }
+    }
+
+    /// Undoes, or does again, and says what.
+    pub(super) fn undo_or_redo(&mut self, cx: &Context<Self>, again: bool) {
+        let run = self.frame.run;
+        let Some(deed) = self.player.undo(again) else { return };
+        if self.player.run() != run {
+            self.background = None;
+            self.on_scenario_loaded();
+        }
+        self.restart_race();
+        let words = action_label(self.ui.lang, &deed);
+        self.show_note(cx, self.ui.lang.fill(if again { Text::Redone } else { Text::Undone }, &[&words]));
+    }
+
+    /// Goes to an event, and looks at what it is about.
+    pub(super) fn visit(&mut self, seq: Seq) {
+        self.player.set_playing(false);
+        let at = self.player.session().borrow().trace().get(seq).map(|event| event.at);
+        if let Some(at) = at {
+            self.player.seek(at);
+            self.select_event(seq);
+        }
+    }
+
+    /// Picks an event and what it is about.
+    fn select_event(&mut self, seq: Seq) {
+        let event = self.player.session().borrow().trace().get(seq).cloned();
+        let Some(event) = event else { return };
+        let container = event.kind.container();
+        let service = wording::container::service_of(&event.kind);
+        let subject = match (event.kind.task(), timeline::node_of(&event)) {
+            (Some(task), _) => Selected::Task(task),
+            _ if container.is_some() => Selected::Container(container.unwrap_or_default()),
+            _ if service.is_some() => Selected::Service(service.unwrap_or_default()),
+            (None, Some(node)) => Selected::Worker(node),
+            (None, None) => match event.site {
+                Site::Control(id) if self.frame.replica(id).is_some() => Selected::Replica(id),
+                _ => Selected::System,
+            },
+        };
+        let ui = self.ui_mut();
+        ui.subject = subject;
+        ui.event = Some(seq);
+    }
+
+    /// Says why something was not done.
+    pub(super) fn report_rejection(&mut self, done: Result<(), Rejected>) {
+        if let Err(rejected) = done {
+            let title = self.ui.lang.fill(Text::RefusedAction, &[&self.ui.lang.translate_error(&rejected.0)]);
+            self.ui_mut().banner = Some(Banner::error(title, String::new()));
+        }
+    }
+
+    /// Says what stopped the run, if something just did, and picks the event.
+    pub(super) fn show_hit(&mut self, cx: &Context<Self>) {
+        let Some((sentence, seq)) = self.player.take_hit() else { return };
+        self.player.note_stop(&sentence, seq);
+        self.frame = self.player.frame();
+        if self.ui.present.is_some() {
+            // The sentence above the stage tells it.
+            return;
+        }
+        let event = self.frame.session().trace().get(seq).cloned();
+        let lang = self.ui.lang;
+        let note = match event {
+            Some(event) => {
+                let told = wording::sentence(&self.frame, lang, &event);
+                lang.fill(Text::StopHitAt, &[&sentence, &format!("{seq} {told}")])
+            }
+            None => lang.fill(Text::StopHit, &[&sentence]),
+        };
+        self.select_event(seq);
+        self.show_note(cx, note);
+    }
+}
