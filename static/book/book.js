@@ -29,7 +29,11 @@
 
   // A figure's run stands in the page once, in the link below it. A figure of the laboratory has one element for each value.
   for (const figure of all("figure.live switchyard-figure")) {
-    figure.setAttribute("scenario", one(":scope > .open a", figure.closest(".variant") ?? figure.nextElementSibling).hash.slice(1));
+    const below = figure.closest(".variant") ?? figure.nextElementSibling;
+    const link = one(":scope > .open a", below);
+    // The page for printing has no links, so its figures stay pictures.
+    if (link) figure.setAttribute("scenario", link.hash.slice(1));
+    else figure.replaceWith(...figure.children);
   }
 
   // A knob for a quantity is a slider; without a script its buttons remain.

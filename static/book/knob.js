@@ -12,3 +12,10 @@ document.addEventListener("change", ({ target }) => {
   figure.setAttribute("scenario", link.hash.slice(1));
   if (box?.matches("[data-plays][data-may-start]")) figure.start?.().catch(ignore);
 });
+
+// A browser that restores a form sends no event.
+addEventListener("pageshow", () => {
+  for (const button of document.querySelectorAll("figure.live > .knob :checked:not([checked])")) {
+    button.dispatchEvent(new Event("change", { bubbles: true }));
+  }
+});

@@ -51,7 +51,7 @@ function openerOfTop() {
 function restore() {
   try {
     const kept = { ...JSON.parse(localStorage.getItem(KEPT) ?? "{}") };
-    for (const [place] of answers) kept[place] = work.guesses[place];
+    for (const [place] of answers) Object.assign(kept, { [place]: work.guesses[place], [`${place}-passed`]: undefined });
     if (exercise) kept[`${exercise.dataset.exercise}-code`] = work.code;
     localStorage.setItem(KEPT, JSON.stringify(kept));
     // The figure keeps drafts and codes apart by id. Those without one could be anybody's.

@@ -30,9 +30,11 @@ const SLIDE_KEYS = { PageUp: 33, PageDown: 34, ArrowLeft: 37, ArrowRight: 39 };
 const words = {
   en: { start: "Start the figure", solve: "Start the exercise", starting: "Starting …", failed: "The figure does not run here: ", frame: "Switchyard: a simulated cluster",
     blocked: "this page's content security policy forbids frames from there",
+    slow: "Still loading. The network or this computer is slow.",
     late: "nothing came in time. Is the network down, or does the figure's host forbid frames (X-Frame-Options, frame-ancestors)?" },
   zh: { start: "启动此图", solve: "开始练习", starting: "正在启动……", failed: "此图无法在此运行：", frame: "Switchyard：模拟的集群",
     blocked: "此页的内容安全策略禁止来自该处的框架",
+    slow: "仍在加载。网络或这台电脑较慢。",
     late: "迟迟没有响应。网络是否中断，或者图所在的主机禁止被嵌入（X-Frame-Options、frame-ancestors）？" },
 };
 const style = `
@@ -179,7 +181,13 @@ class SwitchyardFigure extends HTMLElement {
     frame.className = "coming";
     Object.assign(this.#parts.start, { disabled: true, textContent: this.words.starting });
     this.#parts.reason.hidden = true;
-    this.#patience = setTimeout(() => this.#fail(this.words.late), PATIENCE);
+    const wait = (then) => {
+      clearTimeout(this.#patience);
+      this.#patience = setTimeout(then, PATIENCE);
+    };
+    wait(() => Object.assign(this.#parts.reason, { textContent: this.words.slow, hidden: false }));
+    // Our page speaks before it has loaded. A frame that its host forbids loads too, and stays silent.
+    frame.onload = () => this.#origin ?? wait(() => this.#fail(this.words.late));
     this.shadowRoot.append(frame);
     this.#rise();
     return this.#ready;
@@ -263,7 +271,7 @@ class SwitchyardFigure extends HTMLElement {
   #show() {
     const held = this.shadowRoot.activeElement === this.#parts.start;
     this.#frame.className = "";
-    this.#parts.start.hidden = this.#parts.still.hidden = true;
+    this.#parts.start.hidden = this.#parts.still.hidden = this.#parts.reason.hidden = true;
     this.#mark(true);
     if (held) this.#frame.focus();
     this.#follow();

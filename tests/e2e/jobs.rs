@@ -72,7 +72,7 @@ async fn practice_tells_the_first_wrong_slot_and_accepts_the_right_chart() -> Re
         let jobs = reading.jobs.into_iter().map(|(_, job)| job).collect();
         let solution = JobSet { jobs, io, settings: Settings::from_link_word("") }.solve(method)?;
         let slots = solution.as_ref().and_then(Slots::of).map(|slots| slots.jobs).unwrap_or_default();
-        page.click("fill-job-3").await?;
+        page.click("fill-c-3").await?;
         page.click("practice-check").await?;
         page.says("practice-verdict", &["At 0, P1", "P4 has not arrived", "Ready queue", "least time left"]).await?;
         let keys: String = slots.iter().map(|job| job.map_or(0, |job| job + 1).to_string()).collect();

@@ -120,6 +120,12 @@ async fn a_slider_shows_another_run_and_a_guess_is_kept() -> Result<()> {
         page.holds("what follows a skipped question", unfolded).await?;
         open(page, "en/log.html").await?;
         page.holds("the same after a reload", unfolded).await?;
+        open(page, "en/print.html").await?;
+        page.holds(
+            "the script of the page for printing",
+            "one('.knob [type=range]') && !one('figure switchyard-figure')",
+        )
+        .await?;
         open(page, "en/partition.html#words-and-signs").await?;
         page.holds("the section of an old address", "one('#summary').checkVisibility() && scrollY > 0").await
     })

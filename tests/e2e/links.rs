@@ -67,7 +67,8 @@ impl Site {
         switchyard_script::install();
         match said.program {
             Some(said::Program::Playground) if matches!(&*fragment, "jobs" | "cluster" | "write") => {}
-            Some(said::Program::Playground) if fragment.starts_with("practice=") => {}
+            Some(said::Program::Playground)
+                if fragment.strip_prefix("practice=").and_then(switchyard::jobs::Method::of_key).is_some() => {}
             Some(said::Program::Playground) if builtin::SCENARIOS.iter().any(|(key, _)| *key == fragment) => {}
             Some(said::Program::Playground) if link::is_link(&fragment) => drop(link::RunLink::decode(&fragment)?),
             Some(said::Program::Laboratory) if !fragment.is_empty() => {

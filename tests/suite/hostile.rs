@@ -225,6 +225,7 @@ fn message() -> impl Strategy<Value = (String, String)> {
         6 => (own("act"), changed(orders())),
         1 => (own("act"), "(crash|read|isolate|transfer): [a-z]{1200,2000}"),
         2 => (own("seek"), prop_oneof!["[-0-9.e]{1,12}(s|ms|us|h|d)?", changed(vec!["12.5s".to_owned(), "3ms".to_owned()])]),
+        1 => (own("vary"), changed(vec![link::RunLink::to(builtin::scenario("convoy-fcfs").unwrap().into()).encode()])),
         1 => (changed(["play", "pause", "reset", "state"].map(str::to_owned).to_vec()), any::<String>()),
     ]
 }
@@ -259,7 +260,9 @@ fn obeyed(messages: Vec<(String, String)>) -> Result<Outcome, TestCaseError> {
                 Outcome::Valid
             }
             Ok(HostCommand::LoadVariant(link)) => match link::RunLink::decode(&link) {
-                Ok(_) => Outcome::Valid,
+                Ok(link) => {
+                    Player::new(link.to_config()).map_or_else(|error| refused(&error), |_| Ok(Outcome::Valid))?
+                }
                 Err(error) => refused(&error.to_string())?,
             },
             Ok(

@@ -54,6 +54,7 @@ use crate::stage::picture::PicturePainter;
 use crate::stage::stage;
 use crate::state::action::ActionContext;
 use crate::state::columns::{Mapping, Request as ColumnsRequest};
+use crate::state::knob::Experiment;
 use crate::state::tiles::Tiles;
 use crate::state::{Banner, Command, Dialog, Layout, Mode, Pane, Scene, Selected, Ui};
 use crate::widgets::animation_frame::AnimationFrame;
@@ -160,7 +161,7 @@ pub struct App {
     player: Player,
     frame: Frame,
     /// Follows the frame when the page is drawn.
-    experiment: std::cell::RefCell<crate::state::knob::Experiment>,
+    experiment: Experiment,
     ui: Rc<Ui>,
     emit: Callback<Command>,
     painter: Painter,
@@ -222,9 +223,11 @@ impl Component for App {
         player.look_ahead(ui.looks_ahead());
         let frame = player.frame();
         let embedded = ui.embed.is_some();
+        let mut experiment = Experiment::default();
+        experiment.follow(&frame, &ui);
         let app = Self {
             frame,
-            experiment: Default::default(),
+            experiment,
             player,
             ui: Rc::new(ui),
             emit: cx.link().callback(|command| Msg::Command(Box::new(command))),
@@ -342,6 +345,7 @@ impl Component for App {
             // Another history: what was picked may be another event there.
             self.ui_mut().forget_event();
         }
+        self.experiment.follow(&self.frame, &self.ui);
         self.announcer.follow(&self.frame, self.ui.lang, self.drawing_ms);
         self.grade();
         self.post_events(false);
@@ -351,8 +355,7 @@ impl Component for App {
 
     fn view(&self, _cx: &Context<Self>) -> Html {
         let (frame, ui, emit, tiles) = (self.frame.clone(), Rc::clone(&self.ui), self.emit.clone(), self.tiles.clone());
-        self.experiment.borrow_mut().follow(&frame, ui.knob.as_ref(), ui.lang);
-        let scene = Scene { frame, ui, experiment: self.experiment.borrow().clone(), emit, tiles };
+        let scene = Scene { frame, ui, experiment: self.experiment.clone(), emit, tiles };
         let dialog = match self.ui.dialog {
             // The view of a cluster lays its own.
             Dialog::None | Dialog::Cluster => html! {},

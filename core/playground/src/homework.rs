@@ -20,7 +20,7 @@ mod paper;
 mod walk;
 
 use crate::jobs::table::{self, Column, Fault};
-use crate::jobs::{Job, JobSet, Level, Method, Rules, Schedule, Settings, Times};
+use crate::jobs::{Job, JobSet, Level, Method, Rules, Schedule, Settings, Solution, Times};
 use crate::markup::{Lang, Markup};
 use serde::Deserialize;
 use serde_json::{Value, json};
@@ -118,10 +118,23 @@ struct Sheet {
     student: String,
     set: JobSet,
     /// One for each method.
-    schedules: Vec<Schedule>,
+    solutions: Vec<Solution>,
 }
 
 impl Homework {
+    /// The later options that change no sheet, as [`HomeworkOptions`] names them: no chosen policy reads them.
+    #[doc(hidden)]
+    pub fn unread_options(&self) -> Vec<&'static str> {
+        let (own, usual) = (&self.settings, Settings::from(self.settings.rules));
+        let others = [
+            ("next_burst", Settings { next_burst: usual.next_burst, ..own.clone() }),
+            ("preempted_to_back", Settings { preempted_to_back: usual.preempted_to_back, ..own.clone() }),
+            ("levels", Settings { levels: usual.levels, ..own.clone() }),
+        ];
+        let is_unread = |other: &Settings| self.methods.iter().all(|method| method.policy(other) == method.policy(own));
+        others.into_iter().filter(|(_, other)| other != own && is_unread(other)).map(|(name, _)| name).collect()
+    }
+
     /// Makes the sheets.
     ///
     /// # Errors
@@ -141,14 +154,14 @@ impl Homework {
         let has_header = names.len() > 1
             && crate::class::is_header(options.students.trim_start().lines().next().unwrap_or_default());
         for (found, student) in names.into_iter().enumerate() {
-            let (set, schedules) = walk.next_variant().ok_or_else(|| {
+            let (set, solutions) = walk.next_variant().ok_or_else(|| {
                 lang.pick(
                     format!("only {found} sheets of this difficulty were found: add a job, or use larger numbers"),
                     format!("只找到 {found} 份难度相同的题目，请增加一个作业，或改用较大的数"),
                 )
             })?;
             // A header keeps its number, so that answers match the sheets that an earlier version printed.
-            sheets.extend((found > 0 || !has_header).then_some(Sheet { number: found + 1, student, set, schedules }));
+            sheets.extend((found > 0 || !has_header).then_some(Sheet { number: found + 1, student, set, solutions }));
         }
         let title = match options.title.trim() {
             "" => lang.pick("CPU scheduling", "处理机调度").to_owned(),
@@ -187,8 +200,9 @@ impl Homework {
                     "priority": job.priority, "deadline": job.deadline.map(|deadline| deadline.as_secs_f64()),
                 })
             };
-            let answer = |(method, schedule): (&Method, _)| answer_json(*method, &sheet.set.jobs, schedule);
-            let answers: Value = self.methods.iter().zip(&sheet.schedules).map(answer).collect();
+            let answer =
+                |(method, solution): (&Method, &Solution)| answer_json(*method, &sheet.set.jobs, &solution.schedule);
+            let answers: Value = self.methods.iter().zip(&sheet.solutions).map(answer).collect();
             let mut jobs: Vec<_> = sheet.set.jobs.iter().map(job).collect();
             for (job, row) in jobs.iter_mut().zip(table::rows_of(&sheet.set)).filter(|_| sheet.set.has_io()) {
                 job["bursts"] = row[Column::Burst.place()].as_str().into();

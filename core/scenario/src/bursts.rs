@@ -41,7 +41,12 @@ impl Bursts {
             bursts.push_cpu(cpu(next)?);
             rest = more;
         }
-        bursts.io.is_sorted_by(|a, b| a.after < b.after).then_some(bursts)
+        bursts.alternate().then_some(bursts)
+    }
+
+    /// True when there is work between any two I/O bursts.
+    pub fn alternate(&self) -> bool {
+        self.io.is_sorted_by(|a, b| a.after < b.after)
     }
 
     /// The text, with each length as `number` writes it.

@@ -30,6 +30,11 @@ impl Reads {
         self.objects.borrow_mut().insert(object);
         self.fields.borrow_mut().extend(object.get(key).map(std::ptr::from_ref));
     }
+
+    /// Counts a field as unused after all: it was read, and had no effect.
+    pub fn forget(&self, field: &Value) {
+        self.fields.borrow_mut().remove(&std::ptr::from_ref(field));
+    }
 }
 
 /// What a solved case says and its solver did not read.

@@ -109,6 +109,9 @@ pub fn homework(options: &Options) -> Result<ExitCode> {
     (asked.next_burst, asked.preempted_to_back) = (options.next_burst, options.preempted_to_back);
     (asked.sheets, asked.seed) = (options.sheets, options.seed);
     let homework = Homework::new(&asked).map_err(Error::msg)?;
+    for option in homework.unread_options() {
+        output::note(format_args!("--{} has no effect on the policies of --policy", option.replace('_', "-")));
+    }
     let text = match (options.format, options.only) {
         (Format::Json, _) => output::json(&homework.json())? + "\n",
         (Format::Html, Some(Pages::Sheets)) => homework.html(&homework.sheets()),

@@ -96,3 +96,49 @@ fn a_task_that_begins_and_ends_with_io_is_done_once_whatever_happens_to_its_work
     let late = RunConfig::parse_with(&text(""), &[("policies.binding", "late")]).unwrap_err();
     assert!(late.message.contains("only under early binding"), "{late}");
 }
+
+#[test]
+fn burst_columns_and_settings_for_them_take_effect_or_are_named() {
+    let mlfq = |params| {
+        format!(
+            "{{version: 1, nodes: [{{}}], workload: [{{tasks: [{{work: 1}}]}}], policies: {{queue: {{mlfq: {params}}}}}}}"
+        )
+    };
+    let solve =
+        |params, job| format!(r#"{{"kind": "cpu_sched", "policy": "priority", "params": {params}, "jobs": [{job}]}}"#);
+    let cases = [
+        // `cpu` beside `length` is a number of processors.
+        ("import -", "name,arrival,cpu,io,length\nA,0,4,2,10\n".to_owned(), "work: 10s"),
+        (
+            "import -",
+            "name,CPU Burst,I/O,CPU Burst,I/O,CPU Burst\nA,10,2,0,3,4\n".to_owned(),
+            "a CPU burst between two",
+        ),
+        ("run -", mlfq("{sjf_levels: [7]}"), "no task comes to such a level"),
+        ("run -", mlfq("{fcfs_levels: [1], quantum: 2s}"), "level 1 has no quantum"),
+        (
+            "solve -",
+            solve(r#"{"preempted_to_back": true}"#, r#"{"id": 1, "length": 1, "priority": 1}"#),
+            "params.preempted_to_back",
+        ),
+        ("solve -", solve(r#"{"servers": 2}"#, r#"{"id": 1, "bursts": [3, 2], "priority": 1}"#), "jobs[0].bursts"),
+        ("homework - --policy fcfs --sheets 1 --next-burst", JOBS.to_owned(), "--next-burst has no effect"),
+        ("homework - --policy fcfs --sheets 1 --context-switch 1", JOBS.to_owned(), "<i>switch</i>"),
+    ];
+    const JOBS: &str = "name,arrival,burst\nA,0,7\nB,1,4\nC,2,9\n";
+    for (words, input, expected) in cases {
+        let (_, out, notes) = crate::check_cli::call(words, &input);
+        assert!(out.contains(expected) || notes.contains(expected), "{words}: {out}{notes}");
+    }
+}
+
+#[test]
+fn the_next_burst_is_a_share_of_the_estimate() {
+    // A's first burst is 8 s in truth, and under 1 s by its estimate.
+    let text = "{version: 1, nodes: [{}], policies: {predict: estimate, queue: {sjf: {next_burst: true}}}, workload: [{tasks: [
+        {name: B, work: 3s, estimate: 20s, io_bursts: [{after: 2s, length: 1s}]},
+        {name: A, work: 9s, estimate: 1s, io_bursts: [{after: 8s, length: 1s}]}]}]}";
+    let mut session = Session::from_config(RunConfig::parse(text).unwrap()).unwrap();
+    session.seek(Time(1));
+    assert_eq!(session.view().workers[0].running[0].name, "A");
+}

@@ -48,6 +48,7 @@ fn is_edit(command: &Command) -> bool {
     matches!(
         command,
         Command::ApplyInput(_)
+            | Command::TryPolicy(_)
             | Command::Fork
             | Command::RenameBranch(..)
             | Command::DeleteBranch(_)

@@ -10,11 +10,12 @@ use crate::state::{Banner, Command, Scene, Ui, share};
 use crate::widgets::knob::knob;
 use crate::{address, browser, crash_box};
 use gloo_events::EventListener;
+use std::mem::discriminant;
 use std::rc::Rc;
 use switchyard::exercise::Assignment;
 use switchyard::ids::Seq;
 use switchyard::link::RunLink;
-use switchyard::scenario::Input;
+use switchyard::scenario::{Input, Step};
 use switchyard_picture::embed::EmbedOptions;
 use switchyard_picture::embed::host_messages::{HostCommand, events};
 use switchyard_picture::player::Player;
@@ -136,12 +137,11 @@ impl App {
         if self.ui.task.is_some() {
             return Err("vary: an exercise keeps its scenario".to_owned());
         }
-        let origin = self.player.session().borrow().config().clone();
         let (mut to, mut plays) = (self.player.destination(), self.player.playing());
-        if origin == config {
+        if *self.player.session().borrow().config() == config {
             (to, plays) = (at, false);
         } else {
-            self.rerun(config, origin, None)?;
+            self.rerun(config, None)?;
         }
         self.player.seek(to);
         self.player.set_playing(plays);
@@ -165,10 +165,18 @@ impl App {
         }
     }
 
-    /// Puts a policy in force in an exercise, and plays.
+    /// Puts a policy in force in an exercise, and plays. A new try keeps the speed, and what else was done at the start.
     pub(super) fn try_policy(&mut self, cx: &Context<Self>, input: Input) {
-        if self.ui.task.as_ref().is_some_and(|task| task.starts_over_for_policy(self.frame.at_end())) {
+        if let Some(task) = self.ui.task.clone().filter(|task| task.starts_over_for_policy(self.frame.at_end())) {
+            let at = task.assignment.file().at;
+            let is_kept = |step: &&Step| step.at == at && discriminant(&step.input) != discriminant(&input);
+            let kept = task.inputs.iter().filter(is_kept).take(task.assignment.exercise().inputs_max.saturating_sub(1));
+            let speed = self.player.speed_override();
             self.restart();
+            if let Some(speed) = speed.filter(|_| speed != self.player.speed_override()) {
+                self.player.set_speed(speed);
+            }
+            kept.for_each(|step| self.apply_input(cx, step.input.clone()));
         }
         self.apply_input(cx, input);
         self.player.set_playing(true);

@@ -36,15 +36,8 @@ impl App {
     }
 
     pub(super) fn edit_jobs(&mut self, request: JobsRequest) {
-        let Some(before) = &self.ui.jobs else { return };
-        let mut jobs = before.clone();
-        jobs.change(request);
-        // A slot that is filled in changes no run.
-        if (&jobs.rows, &jobs.settings, jobs.method) == (&before.rows, &before.settings, before.method) {
-            self.ui_mut().jobs = Some(jobs)
-        } else {
-            self.apply_jobs(jobs)
-        }
+        let Some(mut jobs) = self.ui.jobs.clone() else { return };
+        if jobs.change(request) { self.apply_jobs(jobs) } else { self.ui_mut().jobs = Some(jobs) }
     }
 
     /// Shows this table and lets its jobs be the run; a table without jobs leaves the run as it is.

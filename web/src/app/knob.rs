@@ -9,7 +9,7 @@ use switchyard_picture::text::Text;
 
 impl App {
     pub(super) fn turn_knob(&mut self, index: usize) {
-        let (frame, experiment) = (self.frame.clone(), self.experiment.borrow().clone());
+        let (frame, experiment) = (self.frame.clone(), self.experiment.clone());
         let unturned = || KnobState::new(frame.session().scenario().clone(), self.ui.builtin, 0);
         let mut turned = self.ui.knob.clone().unwrap_or_else(unturned);
         let Some((knob, chosen)) = experiment.knob() else { return };
@@ -27,7 +27,7 @@ impl App {
             }
             let [config, origin] =
                 [scenario, (*turned.origin).clone()].map(|it| frame.session().config().with_scenario(it));
-            Ok(self.rerun(config, origin, Some(turned))?)
+            Ok(self.rerun(config, Some((turned, origin)))?)
         });
         match (loaded, at) {
             (Err(refusal), _) => self.refuse_scenario(&refusal, ""),
@@ -40,15 +40,15 @@ impl App {
         }
     }
 
-    /// Plays `config` from its start at the speed that was chosen, beside `origin`, from which it differs in one setting.
-    pub(super) fn rerun(
-        &mut self,
-        config: RunConfig,
-        origin: RunConfig,
-        turned: Option<KnobState>,
-    ) -> Result<(), String> {
+    /// Plays `config` from its start at the speed that was chosen; with a turned knob, beside the run in which it was
+    /// not turned.
+    pub(super) fn rerun(&mut self, config: RunConfig, knob: Option<(KnobState, RunConfig)>) -> Result<(), String> {
         let speed = self.player.speed_override();
-        self.player.load_variant(config, origin)?;
+        let (turned, origin) = knob.unzip();
+        match origin {
+            Some(origin) => self.player.load_variant(config, origin)?,
+            None => self.player.load(config)?,
+        }
         self.discard_autosave();
         self.stop_reading();
         let known = identify_builtin(&self.player);

@@ -65,7 +65,7 @@ pub fn sidebar(scene: &Scene, task: &Task) -> Html {
 }
 
 /// The first hint, folded, with the next inside it.
-fn hints(scene: &Scene, all: &[Words]) -> Html {
+pub fn hints(scene: &Scene, all: &[Words]) -> Html {
     all.iter().enumerate().rev().fold(html! {}, |next, (index, hint)| {
         let label = scene.translate(if index == 0 { Text::TaskHint } else { Text::TaskNextHint });
         html! { <details class="hints"><summary>{ label }</summary><div><p>{ hint.say(scene.ui.lang.tag()) }</p>{ next }</div></details> }

@@ -59,6 +59,15 @@ pub fn format_time(time: Duration) -> String {
     format_trimmed(time.as_secs_f64(), 2)
 }
 
+/// The way back to the table that practice has replaced.
+fn restore_button(scene: &Scene, jobs: &Jobs) -> Html {
+    html! {
+        if jobs.set_aside.is_some() {
+            <button class="plain boxed" data-testid="jobs-restore" onclick={scene.on(Command::Jobs(JobsRequest::Restore))}>{ scene.translate(Text::JobsRestore) }</button>
+        }
+    }
+}
+
 /// The view.
 pub fn jobs(scene: &Scene, jobs: &Jobs) -> Html {
     let (title, content) = match &jobs.practice {
@@ -118,6 +127,7 @@ fn files(scene: &Scene, jobs: &Jobs) -> Html {
             <button class="plain boxed" data-testid="jobs-watch" onclick={scene.on(Command::Jobs(JobsRequest::Close))}>
                 { icon("play") }{ scene.translate(Text::JobsWatch) }</button>
             { button("jobs-practice", Text::PracticeBegin, Command::Jobs(JobsRequest::Practice(PracticeRequest::Table(1, false)))) }
+            { restore_button(scene, jobs) }
             <a data-testid="jobs-homework" href={homework(scene.ui.lang, jobs)} target="_blank">{ scene.translate(Text::JobsHomework) }</a>
         </div>
     }

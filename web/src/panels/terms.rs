@@ -11,7 +11,6 @@ use switchyard_picture::numbers::{format_decimal, format_time};
 use switchyard_picture::term_history::RoleSpan;
 use switchyard_picture::text::Text;
 use switchyard_picture::ticks;
-use switchyard_picture::wording::vocabulary::role_text;
 use yew::{Html, classes, html};
 
 /// The panel.
@@ -49,20 +48,17 @@ fn role_span(scene: &Scene, node: &ControlView, span: RoleSpan, end: Option<Time
         format_decimal(share(span.from), 3),
         format_decimal(share(end) - share(span.from), 3)
     );
-    let (class, name) = match span.role {
-        None => ("down", Text::Crashed),
-        Some(Role::Leader) => ("leader", Text::Leader),
-        Some(role @ (Role::Candidate | Role::PreCandidate)) => ("candidate", role_text(role, false)),
-        Some(Role::Follower) => ("follower", Text::Follower),
+    let class = match span.role {
+        None => "down",
+        Some(Role::Leader) => "leader",
+        Some(Role::Candidate | Role::PreCandidate) => "candidate",
+        Some(Role::Follower) => "follower",
     };
     let words = scene.vocabulary();
+    let name = span.role.map_or(scene.translate(Text::Crashed), |role| words.role_name(role));
     let period = words.label(span.period);
-    let title = format!(
-        "{} · {} · {}",
-        node.name,
-        words.fill(Text::RoleInTerm, &[scene.translate(name), &period]),
-        format_time(span.from)
-    );
+    let title =
+        format!("{} · {} · {}", node.name, words.fill(Text::RoleInTerm, &[name, &period]), format_time(span.from));
     let said = if class == "leader" { period.clone() } else { String::new() };
     // Leaders and candidates are worth a stop of the tab key; the rest is one click away all the same.
     let tabindex = if class == "leader" { "0" } else { "-1" };

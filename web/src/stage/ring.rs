@@ -151,11 +151,14 @@ fn Glyph(props: &Props) -> Html {
 
 /// What the glyphs of the ring mean.
 pub fn legend(scene: &Scene) -> Html {
-    let sample = |inside: Html, text: Text| {
+    let sample = |inside: Html, text: &str| {
         html! {
-            <li class="t-0"><svg class="sample seat-sample" viewBox="0 0 80 80" aria-hidden="true">{ inside }</svg>{ scene.translate(text) }</li>
+            <li class="t-0"><svg class="sample seat-sample" viewBox="0 0 80 80" aria-hidden="true">{ inside }</svg>{ text }</li>
         }
     };
+    let words = scene.vocabulary();
+    let timer =
+        if scene.frame.view.control.iter().any(|node| node.lease.is_some()) { Text::Lease } else { Text::ElectionIn };
     let crown = html! { <path class="body" d="M8 66l6-40 16 16 10-26 10 26 16-16 6 40z" /> };
     let votes = html! {
         <><circle class="body" cx="40" cy="40" r="38" /><circle class="vote" cx="26" cy="40" r="11" />
@@ -164,9 +167,9 @@ pub fn legend(scene: &Scene) -> Html {
     let arc = html! { <circle class="arc" cx="40" cy="40" r="32" pathLength="4" stroke-dasharray="3 4" transform="rotate(-90 40 40)" /> };
     html! {
         <>
-            { sample(crown, Text::Leader) }
-            { sample(votes, Text::Candidate) }
-            { sample(arc, if scene.frame.view.control.iter().any(|node| node.lease.is_some()) { Text::Lease } else { Text::ElectionIn }) }
+            { sample(crown, words.role_name(Role::Leader)) }
+            { sample(votes, words.role_name(Role::Candidate)) }
+            { sample(arc, scene.translate(timer)) }
         </>
     }
 }

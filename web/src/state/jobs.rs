@@ -19,6 +19,8 @@ pub struct Jobs {
     pub settings: Settings,
     /// There while the table is a seed's, and the chart is the student's to draw.
     pub practice: Option<Practice>,
+    /// The rows that practice has replaced, until others are typed.
+    pub set_aside: Option<Vec<Row>>,
 }
 
 /// A setting that is typed.
@@ -74,6 +76,8 @@ pub enum JobsRequest {
     PreemptedToBack(bool),
     /// Begins, changes or ends practice.
     Practice(PracticeRequest),
+    /// Brings back the rows that practice has replaced.
+    Restore,
     /// Copies the results as a table.
     Copy,
 }
@@ -81,7 +85,14 @@ pub enum JobsRequest {
 impl Jobs {
     fn new(rows: Vec<Row>, method: Method, settings: Settings) -> Self {
         let [quantum, switch] = [settings.rules.quantum, settings.context_switch].map(|time| table::number(time.0));
-        Self { rows, typed: [quantum, Level::format_all(&settings.levels), switch], method, settings, practice: None }
+        Self {
+            rows,
+            typed: [quantum, Level::format_all(&settings.levels), switch],
+            method,
+            settings,
+            practice: None,
+            set_aside: None,
+        }
     }
 
     /// The jobs of a scenario that such a table made, with the words of its link.
@@ -89,8 +100,10 @@ impl Jobs {
         let (set, method) = JobSet::of(config, Settings::from_link_word(settings))?;
         let mut jobs = Self::new(table::rows_of(&set), method, set.settings.clone());
         // A link is untrusted: its seed counts only if it gives its table.
-        let practice = practice.and_then(|seed| Some(Practice::new(seed.parse().ok()?, set.has_io())));
-        jobs.practice = practice.filter(|it| practice::table(it.seed, it.has_io, method) == jobs.rows);
+        let seed = practice.and_then(|seed| seed.parse().ok());
+        if let Some(seed) = seed.filter(|seed| practice::table(*seed, set.has_io(), method) == jobs.rows) {
+            jobs.begin_practice(seed, set.has_io());
+        }
         Some(jobs)
     }
 
@@ -106,9 +119,9 @@ impl Jobs {
         let mut jobs = Self::example();
         if fragment != "jobs" {
             let key = fragment.strip_prefix("practice=").or((fragment == "practice").then_some("sjf"))?;
-            jobs.method = Method::ALL.into_iter().find(|method| method.key() == key)?;
+            jobs.method = Method::of_key(key)?;
             jobs.change(JobsRequest::Set(Field::Quantum, "2".to_owned()));
-            jobs.change(JobsRequest::Practice(PracticeRequest::Table(1, false)));
+            jobs.begin_practice(1, false);
         }
         Some(jobs)
     }
@@ -125,8 +138,12 @@ impl Jobs {
         self.job_set().0.config(self.method)
     }
 
-    /// Changes the table; what is not about it is left to the page.
-    pub fn change(&mut self, request: JobsRequest) {
+    /// Changes the table; what is not about it is left to the page. True when its run is another one now.
+    pub fn change(&mut self, request: JobsRequest) -> bool {
+        let (rows, rules) = (self.rows.clone(), (self.settings.clone(), self.method));
+        if matches!(request, JobsRequest::Type(..) | JobsRequest::Paste(..)) {
+            self.set_aside = None;
+        }
         match request {
             JobsRequest::Type(place, column, text) => {
                 self.ensure_row(place);
@@ -153,26 +170,63 @@ impl Jobs {
             JobsRequest::NextBurst(is_on) => self.settings.next_burst = is_on,
             JobsRequest::PreemptedToBack(is_on) => self.settings.preempted_to_back = is_on,
             JobsRequest::Practice(PracticeRequest::Table(seed, has_io)) => {
-                self.practice = Some(Practice::new(seed, has_io));
+                if self.practice.is_none() {
+                    self.set_aside.get_or_insert_with(|| rows.clone());
+                }
+                self.begin_practice(seed, has_io);
             }
             JobsRequest::Practice(PracticeRequest::End) => self.practice = None,
-            JobsRequest::Practice(request) => return self.practice.iter_mut().for_each(|it| it.change(request)),
+            JobsRequest::Practice(request) => self.practice.iter_mut().for_each(|it| it.change(request)),
+            JobsRequest::Restore => {
+                (self.rows, self.practice) = (self.set_aside.take().unwrap_or_else(|| rows.clone()), None)
+            }
             JobsRequest::Open | JobsRequest::Close | JobsRequest::Copy | JobsRequest::Remove(_) => {}
         }
+        let has_other_rules = (&self.settings, self.method) != (&rules.0, rules.1);
         // The answer was to another question.
-        if let Some(Practice { seed, has_io, .. }) = self.practice {
-            (self.rows, self.practice) =
-                (practice::table(seed, has_io, self.method), Some(Practice::new(seed, has_io)));
+        if has_other_rules && let Some(Practice { seed, has_io, .. }) = self.practice {
+            self.begin_practice(seed, has_io);
         }
         self.rows.truncate(switchyard::jobs::JOBS_MAX);
         while self.rows.last().is_some_and(|row| row.iter().all(String::is_empty)) {
             self.rows.pop();
         }
+        has_other_rules || self.rows != rows
+    }
+
+    fn begin_practice(&mut self, seed: u32, has_io: bool) {
+        self.rows = practice::table(seed, has_io, self.method);
+        let slots = self.job_set().0.solve(self.method).ok().flatten().as_ref().and_then(practice::Slots::of);
+        self.practice = Some(Practice { seed, has_io, slots, ..Practice::default() });
     }
 
     fn ensure_row(&mut self, place: usize) {
         if self.rows.len() <= place {
             self.rows.resize(place + 1, Row::default());
         }
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn practice_keeps_the_typed_table_and_a_chart_whose_question_stays() {
+        let (mut jobs, practice) = (Jobs::example(), JobsRequest::Practice);
+        assert!(jobs.change(practice(PracticeRequest::Table(1, false))));
+        // The first job runs first, so the second slot is the first that is open.
+        for request in [PracticeRequest::Fill(Some(0)), PracticeRequest::MoveBy(99), PracticeRequest::Check] {
+            assert!(!jobs.change(practice(request)));
+        }
+        assert!(!jobs.change(JobsRequest::Set(Field::Quantum, "3.0".to_owned())));
+        assert_eq!(jobs.practice.as_ref().map(|it| it.cursor), Some(1));
+        assert!(jobs.change(JobsRequest::Set(Field::ContextSwitch, "1".to_owned())));
+        assert!(jobs.practice.as_ref().unwrap().answer.is_empty());
+        for request in [practice(PracticeRequest::Table(2, true)), practice(PracticeRequest::End), JobsRequest::Restore]
+        {
+            jobs.change(request);
+        }
+        assert_eq!((jobs.rows, jobs.practice, jobs.set_aside), (Jobs::example().rows, None, None));
     }
 }

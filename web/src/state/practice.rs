@@ -1,5 +1,7 @@
 //! A Gantt chart that a student draws.
 
+use switchyard::jobs::practice::Slots;
+
 /// The table that it is for, and what is filled in so far.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Practice {
@@ -7,6 +9,8 @@ pub struct Practice {
     pub seed: u32,
     /// Whether its jobs do I/O.
     pub has_io: bool,
+    /// The right chart; `None` when it has too many slots to be drawn.
+    pub slots: Option<Slots>,
     /// For each slot its job, `Some(None)` for none, and `None` while it is blank.
     pub answer: Vec<Option<Option<usize>>>,
     /// The slot that is filled in next.
@@ -15,36 +19,38 @@ pub struct Practice {
     pub is_checked: bool,
 }
 
-/// A request about practice.
+/// A request about practice. Keys may come faster than the page is drawn, so none depends on what was drawn.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum PracticeRequest {
     /// The table of this seed, with or without I/O.
     Table(u32, bool),
-    /// Fills in the slot at the cursor, which moves on as far as the given last slot. Keys may come faster than the page is
-    /// drawn, so no request names the cursor.
-    Fill(Option<usize>, usize),
+    /// Fills in the slot at the cursor, which moves on.
+    Fill(Option<usize>),
     /// Erases that slot, or the one before a blank one.
     Erase,
-    /// Moves the cursor by so many slots, as far as the last.
-    MoveBy(isize, usize),
+    /// Moves the cursor by so many slots.
+    MoveBy(isize),
     /// Moves the cursor.
     MoveTo(usize),
-    /// Checks the chart, and moves the cursor.
-    Check(usize),
+    /// Checks the chart, and moves the cursor to the first slot that is wrong or blank.
+    Check,
     /// Shows the table with its solution.
     End,
 }
 
 impl Practice {
-    /// A blank chart.
-    pub fn new(seed: u32, has_io: bool) -> Self {
-        Self { seed, has_io, ..Self::default() }
+    /// The first slot that is wrong, or else the first that is blank; `None` when the chart is right.
+    pub fn first_open(&self) -> Option<usize> {
+        let slots = self.slots.as_ref()?;
+        let is_blank = |slot: &usize| self.answer.get(*slot).is_none_or(Option::is_none);
+        slots.first_wrong(&self.answer).or_else(|| (0..slots.jobs.len()).find(is_blank))
     }
 
     pub(super) fn change(&mut self, request: PracticeRequest) {
-        self.answer.resize(self.answer.len().max(self.cursor + 1), None);
+        let Some(last) = self.slots.as_ref().map(|slots| slots.jobs.len() - 1) else { return };
+        self.answer.resize(last + 1, None);
         match request {
-            PracticeRequest::Fill(job, last) => {
+            PracticeRequest::Fill(job) => {
                 (self.answer[self.cursor], self.is_checked) = (Some(job), false);
                 self.cursor = (self.cursor + 1).min(last);
             }
@@ -52,9 +58,9 @@ impl Practice {
                 self.cursor = self.cursor.saturating_sub(self.answer[self.cursor].is_none().into());
                 (self.answer[self.cursor], self.is_checked) = (None, false);
             }
-            PracticeRequest::MoveBy(slots, last) => self.cursor = self.cursor.saturating_add_signed(slots).min(last),
-            PracticeRequest::MoveTo(slot) => self.cursor = slot,
-            PracticeRequest::Check(slot) => (self.cursor, self.is_checked) = (slot, true),
+            PracticeRequest::MoveBy(slots) => self.cursor = self.cursor.saturating_add_signed(slots).min(last),
+            PracticeRequest::MoveTo(slot) => self.cursor = slot.min(last),
+            PracticeRequest::Check => (self.cursor, self.is_checked) = (self.first_open().unwrap_or(self.cursor), true),
             PracticeRequest::Table(..) | PracticeRequest::End => {}
         }
     }

@@ -1,6 +1,6 @@
 //! Tables with a column for each burst, such as `CPU Burst, I/O Burst, CPU Burst`.
 //!
-//! It takes 3 columns that alternate: alone, a heading such as `I/O` may mean anything.
+//! It takes 3 adjacent columns that alternate: alone, a heading such as `I/O` may mean anything.
 
 use super::columns::{Heading, column_by_name};
 use super::names::KNOWN_COLUMNS;
@@ -42,9 +42,14 @@ pub(super) fn columns(header: &StringRecord) -> Vec<BurstColumn> {
             None if CPU.contains(&word) || KNOWN_COLUMNS[column_by_name(word)?.0].0 == "length" => None,
             None => return None,
         };
-        Some(BurstColumn { cell: (index, seconds.unwrap_or(1.0)), device })
+        let is_bare_cpu = device.is_none().then_some(word == "cpu");
+        Some((BurstColumn { cell: (index, seconds.unwrap_or(1.0)), device }, is_bare_cpu))
     };
-    let all: Vec<_> = header.iter().enumerate().filter_map(column).collect();
-    let alternate = all.len() >= 3 && all.windows(2).all(|pair| pair[0].device.is_some() != pair[1].device.is_some());
-    if alternate { all } else { Vec::new() }
+    let (all, bare): (Vec<_>, Vec<_>) = header.iter().enumerate().filter_map(column).unzip();
+    let follows = |pair: &[BurstColumn]| {
+        pair[0].cell.0 + 1 == pair[1].cell.0 && pair[0].device.is_some() != pair[1].device.is_some()
+    };
+    // Beside a column for the length, `cpu` is the number of processors.
+    let has_processors = bare.contains(&Some(true)) && bare.contains(&Some(false));
+    if all.len() >= 3 && all.windows(2).all(follows) && !has_processors { all } else { Vec::new() }
 }

@@ -362,8 +362,12 @@ impl<'r> Row<'r> {
                 Some(device) => bursts.push_io(length, device),
                 None => bursts.push_cpu(length),
             }
+            if !bursts.alternate() {
+                let message = "expected a CPU burst between two of I/O".to_owned();
+                return Err(ScenarioError { column: *index as u32 + 1, ..self.error("length", message) });
+            }
         }
-        Ok(Some(bursts))
+        Ok(Some(bursts).filter(|bursts| *bursts != Bursts::default()))
     }
 
     /// `work` is the sum of its CPU bursts, if it lists them.

@@ -11,7 +11,7 @@
 //! The ranges of the numbers are the matter of `walk.rs`.
 
 use super::BARS_MAX;
-use crate::jobs::{Discipline, JobSet, Method, Schedule};
+use crate::jobs::{Bar, Discipline, JobSet, Method, Solution};
 
 /// The difficulty of a table under some policies.
 pub struct Difficulty {
@@ -23,7 +23,7 @@ struct Part {
     method: Method,
     shape: Shape,
     ties: usize,
-    schedule: Schedule,
+    solution: Solution,
 }
 
 /// What must be equal.
@@ -43,44 +43,46 @@ impl Difficulty {
     }
 
     /// The schedules of the table itself.
-    pub fn schedules(&self) -> Vec<Schedule> {
-        self.parts.iter().map(|part| part.schedule.clone()).collect()
+    pub fn solutions(&self) -> Vec<Solution> {
+        self.parts.iter().map(|part| part.solution.clone()).collect()
     }
 
     /// The schedules of these jobs, if they are as difficult.
-    pub fn matched_by(&self, set: &JobSet) -> Option<Vec<Schedule>> {
-        let mut schedules: Vec<Schedule> = Vec::new();
+    pub fn matched_by(&self, set: &JobSet) -> Option<Vec<Solution>> {
+        let mut solutions: Vec<Solution> = Vec::new();
         for model in &self.parts {
             let part = Part::of(model.method, set)?;
-            let merges = self.parts.iter().zip(&schedules).any(|(earlier, schedule)| {
-                is_same_order(schedule, &part.schedule) && !is_same_order(&earlier.schedule, &model.schedule)
+            let merges = self.parts.iter().zip(&solutions).any(|(earlier, solution)| {
+                is_same_order(solution, &part.solution) && !is_same_order(&earlier.solution, &model.solution)
             });
             if part.shape != model.shape || part.ties > model.ties || merges {
                 return None;
             }
-            schedules.push(part.schedule);
+            solutions.push(part.solution);
         }
-        Some(schedules)
+        Some(solutions)
     }
 }
 
 impl Part {
     fn of(method: Method, set: &JobSet) -> Option<Self> {
         let (jobs, rules) = (&set.jobs, set.settings.rules);
-        let schedule = Some(set.solve(method).ok()??.schedule).filter(|schedule| schedule.bars.len() <= BARS_MAX)?;
+        let solution = set.solve(method).ok()?.filter(|solution| solution.schedule.bars.len() <= BARS_MAX)?;
+        let schedule = &solution.schedule;
+        let is_idle = |pair: &&[Bar]| solution.idle_until(jobs, pair[0].end).min(pair[1].start) > pair[0].end;
         let end = |job: usize| schedule.times[job].end;
         let overtakes = |a: usize, b: usize| (jobs[a].arrival, a) > (jobs[b].arrival, b) && end(a) < end(b);
         let is_late = |job: &usize| jobs[*job].deadline.is_some_and(|deadline| end(*job) > deadline);
         let shape = Shape {
             bars: schedule.bars.len(),
-            gaps: schedule.bars.windows(2).filter(|pair| pair[0].end < pair[1].start).count(),
+            gaps: schedule.bars.windows(2).filter(is_idle).count(),
             overtakes: (0..jobs.len()).any(|a| (0..jobs.len()).any(|b| overtakes(a, b))),
             late: if method == Method::Of(Discipline::Edf) { (0..jobs.len()).filter(is_late).count() } else { 0 },
         };
-        Some(Self { method, shape, ties: method.tie_count(jobs, rules, &schedule), schedule })
+        Some(Self { method, shape, ties: method.tie_count(jobs, rules, schedule), solution })
     }
 }
 
-fn is_same_order(a: &Schedule, b: &Schedule) -> bool {
-    a.bars.iter().map(|bar| bar.job).eq(b.bars.iter().map(|bar| bar.job))
+fn is_same_order(a: &Solution, b: &Solution) -> bool {
+    a.schedule.bars.iter().map(|bar| bar.job).eq(b.schedule.bars.iter().map(|bar| bar.job))
 }

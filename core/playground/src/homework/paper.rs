@@ -3,9 +3,9 @@
 use super::choices::Choice;
 use super::{Homework, Sheet, mean_weighted_turnaround, walk, weighted_turnaround};
 use crate::jobs::table::{Column, number, rows_of};
-use crate::jobs::{Discipline, Job, JobSet, Level, Method, Schedule, Times};
+use crate::jobs::{Discipline, Job, JobSet, Level, Method, Schedule, Solution, Times};
 use crate::markup::{Lang, Markup, element, row, table, text};
-use switchyard_base::clock::Duration;
+use switchyard_base::clock::{Duration, Time};
 
 /// The bars of a Gantt chart by their widths. A page's policy allows no style attribute, and a bar needs room for its name.
 const BARS: [&str; 8] = ["li.w1", "li.w2", "li.w3", "li.w4", "li.w5", "li.w6", "li.w7", "li.w8"];
@@ -47,8 +47,8 @@ pub fn questions(homework: &Homework, sheet: &Sheet) -> Markup {
 /// The page that the teacher keeps.
 pub fn answers(homework: &Homework, sheet: &Sheet) -> Markup {
     let (lang, jobs) = (homework.lang, &sheet.set.jobs[..]);
-    let part = |(method, schedule): (&Method, &Schedule)| {
-        let mut content = vec![gantt(lang, jobs, schedule)];
+    let part = |(method, solution): (&Method, &Solution)| {
+        let (mut content, schedule) = (vec![gantt(lang, jobs, solution)], &solution.schedule);
         let is_plain = !sheet.set.has_io() && homework.settings.context_switch.is_zero();
         content.extend(choices(lang, *method, jobs, schedule).filter(|_| is_plain));
         content.push(results(lang, worked_solution(lang, &sheet.set, schedule)));
@@ -60,7 +60,7 @@ pub fn answers(homework: &Homework, sheet: &Sheet) -> Markup {
         sheet,
         &title,
         &formulas(lang, &sheet.set),
-        homework.methods.iter().zip(&sheet.schedules).map(part).collect(),
+        homework.methods.iter().zip(&sheet.solutions).map(part).collect(),
     )
 }
 
@@ -141,8 +141,8 @@ fn part(homework: &Homework, method: Method, content: Vec<Markup>) -> Markup {
             let [english, chinese] = if rules.larger_first { ["larger", "大"] } else { ["smaller", "小"] };
             let goes_back = settings.preempted_to_back && method == Method::Of(Discipline::PreemptivePriority);
             let back = lang.pick(
-                " A preempted job goes behind the others of its priority.",
-                "被抢占的作业排在同优先级的作业之后。",
+                " A job that was preempted or did I/O goes behind the others of its priority.",
+                "被抢占或做完 I/O 的作业排在同优先级的作业之后。",
             );
             let first = lang.pick(format!("The {english} number goes first."), format!("数值{chinese}者优先。"));
             Some(first + if goes_back { back } else { "" })
@@ -171,7 +171,20 @@ fn part(homework: &Homework, method: Method, content: Vec<Markup>) -> Markup {
         }
         _ => None,
     };
-    let head = [text("h3", method.name(lang))].into_iter().chain(rule.map(|rule| text("p", &rule)));
+    let after_io = match method {
+        Method::Hrrn => Some(lang.pick(
+            "In the ratio, the length is the sum of all CPU bursts, and time in I/O counts as waiting.",
+            "计算响应比时，运行时间取各段 CPU 时间之和，I/O 时间计入等待时间。",
+        )),
+        Method::Feedback => Some(lang.pick(
+            "After I/O a job goes to the back of its level, with the rest of its quantum.",
+            "做完 I/O 的作业回到本级队尾，下次用完剩余的时间片。",
+        )),
+        _ => None,
+    };
+    let has_io = homework.sheets.iter().any(|sheet| sheet.set.has_io());
+    let rules = rule.as_deref().into_iter().chain(after_io.filter(|_| has_io));
+    let head = [text("h3", method.name(lang))].into_iter().chain(rules.map(|rule| text("p", rule)));
     element("section", head.chain(content).collect())
 }
 
@@ -184,7 +197,8 @@ fn results(lang: Lang, rows: Vec<Markup>) -> Markup {
 }
 
 /// A Gantt chart as textbooks draw it: one strip, with the time below each boundary.
-fn gantt(lang: Lang, jobs: &[Job], schedule: &Schedule) -> Markup {
+fn gantt(lang: Lang, jobs: &[Job], solution: &Solution) -> Markup {
+    let schedule = &solution.schedule;
     let longest = schedule.bars.iter().map(|bar| bar.end.since(bar.start).0).max().unwrap_or(1);
     let (mut items, mut free) = (Vec::new(), 0);
     let mut add = |name: Markup, start: u64, end: u64| {
@@ -195,8 +209,10 @@ fn gantt(lang: Lang, jobs: &[Job], schedule: &Schedule) -> Markup {
         items.push(element(BARS[width as usize - 1], content));
     };
     for bar in &schedule.bars {
-        if free < bar.start.0 {
-            add(text("i", lang.pick("idle", "空闲")), free, bar.start.0);
+        let ready = solution.idle_until(jobs, Time(free)).min(bar.start).0;
+        let gaps = [(lang.pick("idle", "空闲"), free, ready), (lang.pick("switch", "切换"), ready, bar.start.0)];
+        for (name, start, end) in gaps.into_iter().filter(|(_, start, end)| start < end) {
+            add(text("i", name), start, end);
         }
         add(text("b", &jobs[bar.job].name), bar.start.0, bar.end.0);
         free = bar.end.0;

@@ -9,7 +9,7 @@
 //! Every draw here is part of a stored format: sheets that were handed out must come out again. A test pins them.
 
 use super::difficulty::Difficulty;
-use crate::jobs::{Job, JobSet, Method, Schedule};
+use crate::jobs::{Job, JobSet, Method, Solution};
 use std::ops::RangeInclusive;
 use switchyard_base::clock::{Duration, Time};
 use switchyard_base::rng::Rng;
@@ -26,9 +26,9 @@ pub struct Walk {
     table: JobSet,
     /// Invariant: as difficult as the table, with these schedules.
     jobs: Vec<Job>,
-    schedules: Vec<Schedule>,
+    solutions: Vec<Solution>,
     /// The schedules of the table and of each sheet so far.
-    taken: Vec<Vec<Schedule>>,
+    taken: Vec<Vec<Solution>>,
 }
 
 /// What numbers may be, in multiples of `step`.
@@ -46,25 +46,25 @@ impl Walk {
     /// `None` when the table has no difficulty: see [`Difficulty::of`].
     pub fn new(table: JobSet, methods: &[Method], seed: u32) -> Option<Self> {
         let (difficulty, jobs) = (Difficulty::of(&table, methods)?, table.jobs.clone());
-        let (rng, schedules) = (Rng::stream(seed.into(), "homework"), difficulty.schedules());
+        let (rng, solutions) = (Rng::stream(seed.into(), "homework"), difficulty.solutions());
         Some(Self {
             rng,
             difficulty,
             ranges: Ranges::of(&table),
             table,
             jobs,
-            taken: vec![schedules.clone()],
-            schedules,
+            taken: vec![solutions.clone()],
+            solutions,
         })
     }
 
     /// The next variant whose answers cannot be copied from an earlier one.
-    pub fn next_variant(&mut self) -> Option<(JobSet, Vec<Schedule>)> {
+    pub fn next_variant(&mut self) -> Option<(JobSet, Vec<Solution>)> {
         for tries in 1..=TRIES_MAX * self.jobs.len() {
             self.try_a_change();
             if tries >= TRIES_MIN * self.jobs.len() && self.is_new() {
-                self.taken.push(self.schedules.clone());
-                return Some((self.with_io(&self.jobs)?, self.schedules.clone()));
+                self.taken.push(self.solutions.clone());
+                return Some((self.with_io(&self.jobs)?, self.solutions.clone()));
             }
         }
         None
@@ -72,8 +72,10 @@ impl Walk {
 
     /// True when under each policy the completion times are those of no earlier sheet.
     fn is_new(&self) -> bool {
-        let ends_alike = |(a, b): (&Schedule, &Schedule)| a.times.iter().zip(&b.times).all(|(a, b)| a.end == b.end);
-        !self.taken.iter().any(|taken| taken.iter().zip(&self.schedules).any(ends_alike))
+        let ends_alike = |(a, b): (&Solution, &Solution)| {
+            a.schedule.times.iter().zip(&b.schedule.times).all(|(a, b)| a.end == b.end)
+        };
+        !self.taken.iter().any(|taken| taken.iter().zip(&self.solutions).any(ends_alike))
     }
 
     fn try_a_change(&mut self) {
@@ -81,15 +83,16 @@ impl Walk {
         let work = jobs.iter().map(|job| job.burst.0).sum::<u64>() / self.ranges.step;
         if jobs != self.jobs
             && self.ranges.work.contains(&work)
-            && let Some(schedules) = self.with_io(&jobs).and_then(|set| self.difficulty.matched_by(&set))
+            && let Some(solutions) = self.with_io(&jobs).and_then(|set| self.difficulty.matched_by(&set))
         {
-            (self.jobs, self.schedules) = (jobs, schedules);
+            (self.jobs, self.solutions) = (jobs, solutions);
         }
     }
 
     /// These jobs with the table's I/O; `None` when a CPU burst would vanish.
     fn with_io(&self, jobs: &[Job]) -> Option<JobSet> {
-        let (mut set, step) = (JobSet { jobs: jobs.to_vec(), ..self.table.clone() }, self.ranges.step);
+        let mut set = JobSet { jobs: jobs.to_vec(), io: self.table.io.clone(), settings: self.table.settings.clone() };
+        let step = self.ranges.step;
         for ((bursts, model), job) in set.io.iter_mut().zip(&self.table.jobs).zip(jobs) {
             for burst in bursts {
                 let steps = u128::from(burst.after.0) * u128::from(job.burst.0 / step) / u128::from(model.burst.0);

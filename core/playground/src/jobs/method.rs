@@ -160,6 +160,11 @@ impl Method {
         }
     }
 
+    /// The method with this [`Self::key`].
+    pub fn of_key(key: &str) -> Option<Self> {
+        Self::ALL.into_iter().find(|method| method.key() == key)
+    }
+
     /// Its name on paper.
     pub fn name(self, lang: Lang) -> &'static str {
         match self {
@@ -198,7 +203,7 @@ impl Method {
         matches!(self.discipline(), Discipline::Priority | Discipline::PreemptivePriority)
     }
 
-    pub(super) fn policy(self, settings: &Settings) -> QueuePolicy {
+    pub(crate) fn policy(self, settings: &Settings) -> QueuePolicy {
         let Settings { rules, next_burst, preempted_to_back, .. } = *settings;
         let (key, params) = match self {
             Self::Of(Discipline::Fcfs | Discipline::Priority | Discipline::Edf) | Self::Hrrn => {

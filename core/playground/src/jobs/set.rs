@@ -32,6 +32,18 @@ pub struct Solution {
     pub io: Vec<Bar>,
 }
 
+impl Solution {
+    /// Until when the processor is idle that is left at `from`. The rest of the gap is a context switch.
+    pub fn idle_until(&self, jobs: &[Job], from: Time) -> Time {
+        let ready_at = |(index, (job, times)): (usize, (&Job, &Times))| {
+            let at = from.max(job.arrival);
+            let io = self.io.iter().find(|bar| bar.job == index && (bar.start..bar.end).contains(&at));
+            Some(io.map_or(at, |bar| bar.end)).filter(|at| *at < times.end)
+        };
+        jobs.iter().zip(&self.schedule.times).enumerate().filter_map(ready_at).min().unwrap_or(from)
+    }
+}
+
 impl JobSet {
     /// The I/O bursts of a job.
     pub fn io_of(&self, job: usize) -> &[IoBurst] {

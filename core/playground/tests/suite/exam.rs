@@ -105,3 +105,13 @@ fn a_moment_has_the_ready_queue_in_its_order_with_what_is_compared() {
     assert_eq!(moment(Method::Hrrn, 8), Some(((1, Some(2.75)), vec![(3, Some(2.0)), (2, Some(1.666))])));
     assert_eq!(moment(Method::Of(Discipline::RoundRobin), 4), Some(((2, None), vec![(0, None), (3, None), (1, None)])));
 }
+
+#[test]
+fn a_gap_in_the_chart_is_idle_only_while_no_job_is_ready() {
+    let mut set = job_set(&table::pasted("A\t0\t2 (4) 1\nB\t0\t1\nC\t20\t1"), "");
+    set.settings.context_switch = Duration::SECOND;
+    let solution = set.solve(Method::Of(Discipline::Fcfs)).unwrap().unwrap();
+    let idle_until = |bar: &switchyard_playground::jobs::Bar| solution.idle_until(&set.jobs, bar.end).0 / SECOND;
+    // B is ready when A leaves at 2, A is back at 6, and C arrives at 20.
+    assert_eq!(solution.schedule.bars[..3].iter().map(idle_until).collect::<Vec<_>>(), [2, 6, 20]);
+}

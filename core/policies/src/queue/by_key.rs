@@ -30,7 +30,8 @@ impl ByKey {
 
     /// The key is what remains of a task's present CPU burst. Tasks that wait when it is put in force count as one burst.
     pub(super) fn by_next_burst(preemptive: bool) -> Box<dyn QueueDiscipline> {
-        let key = |item: &Item| if item.mark > 0 { item.mark - item.done.0 as i64 } else { item.remaining.0 as i64 };
+        let key =
+            |item: &Item| if item.mark > 0 { (item.mark - item.done.0 as i64).max(0) } else { item.remaining.0 as i64 };
         Box::new(Self { key, preemptive, marks_bursts: true, waiting: Ordered::default() })
     }
 }

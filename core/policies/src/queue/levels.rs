@@ -116,10 +116,6 @@ impl Levels {
         self.levels.iter().map(|level| level.waiting.len()).sum()
     }
 
-    pub fn on_level(&self, level: usize) -> impl Iterator<Item = &Item> {
-        self.levels[level].waiting.iter()
-    }
-
     /// In the order in which they would run.
     pub fn iter(&self) -> impl Iterator<Item = &Item> {
         self.levels.iter().flat_map(|level| &level.waiting)

@@ -16,13 +16,14 @@
 //!
 //! Exams have two variants. With `preempted_to_back`, the rule of the Chinese 408 exam, a preempted task goes to the end of its
 //! level and later gets a fresh slice. A level in `fcfs_levels` or `sjf_levels` has no quantum: a task leaves it only when it is
-//! done, and is interrupted only from above. The second kind takes the least remaining work first, by a scan of the level.
+//! done, and is interrupted only from above. The second kind takes the least remaining work first.
 //!
 //! A list of quanta or allotments that is shorter than the levels says its last entry for the rest; an empty one says
 //! the default, and entries beyond the levels say nothing. With late binding
 //! a task that runs feels a boost when it comes back.
 
 use super::levels::{LEVELS_MAX, Levels, Position, SPENT_MAX, TURN_MAX, raised};
+use super::ordered::Ordered;
 use super::{EnqueueReason, Item, QueueDiscipline};
 use switchyard_base::clock::{Duration, LONGEST, Time};
 use switchyard_base::ids::TaskId;
@@ -83,8 +84,11 @@ pub(super) const ENTRY: Entry<dyn QueueDiscipline> = Entry {
     ],
     build: |values| {
         let levels = values.integer(0) as usize;
+        let order: Vec<_> = (0..levels).map(|level| LevelDiscipline::of(level, &values.0)).collect();
+        let sjf_levels = (0..levels).filter(|level| order[*level] == LevelDiscipline::Sjf);
         Box::new(Mlfq {
-            order: (0..levels).map(|level| LevelDiscipline::of(level, &values.0)).collect(),
+            by_length: sjf_levels.map(|level| (level, Ordered::default())).collect(),
+            order,
             preempted_to_back: values.flag(6),
             waiting: Levels::new(levels),
             quantum: per_level(levels, values.durations(1), Duration::SECOND),
@@ -132,6 +136,8 @@ const RUNNING: i64 = SPENT_MAX;
 #[derive(Clone)]
 struct Mlfq {
     waiting: Levels,
+    /// The levels of shortest first, the highest first, with their tasks. In `waiting` they are empty.
+    by_length: Vec<(usize, Ordered<i64>)>,
     /// By level.
     order: Vec<LevelDiscipline>,
     quantum: Vec<Duration>,
@@ -154,11 +160,19 @@ impl Mlfq {
         }
     }
 
-    /// The task that runs next, if that is on a level of shortest first.
-    fn shortest(&self) -> Option<&Item> {
-        let level = self.position_of(self.waiting.first()?).level;
-        let tasks = (self.order[level] == LevelDiscipline::Sjf).then(|| self.waiting.on_level(level))?;
-        tasks.min_by_key(|item| (item.remaining, item.arrival, item.task))
+    /// Puts a task on a level of shortest first, or gives it back when `level` is of another kind.
+    fn push_by_length(&mut self, level: usize, item: Item) -> Option<Item> {
+        let Some((_, tasks)) = self.by_length.iter_mut().find(|(own, _)| *own == level) else { return Some(item) };
+        let mark = Position { level, spent: 0, turn: 0 }.mark();
+        tasks.push_by_arrival(item.remaining.0 as i64, Item { mark, unspent: Duration::ZERO, ..item });
+        None
+    }
+
+    /// The index in `by_length` of the level whose task runs next, if it is one of those.
+    fn next_by_length(&self) -> Option<usize> {
+        let index = self.by_length.iter().position(|(_, tasks)| tasks.len() > 0)?;
+        let is_higher = |other: &Item| self.by_length[index].0 < self.position_of(other).level;
+        self.waiting.first().is_none_or(is_higher).then_some(index)
     }
 
     /// A level that there is: a mark may be of another leader's making.
@@ -174,6 +188,12 @@ impl QueueDiscipline for Mlfq {
         if self.order[place.level] != LevelDiscipline::RoundRobin {
             place.spent = 0;
         }
+        let level = match reason {
+            EnqueueReason::Arrived => 0,
+            EnqueueReason::Expired => self.charged(place).0,
+            _ => place.level,
+        };
+        let Some(item) = self.push_by_length(level, item) else { return };
         match reason {
             EnqueueReason::Arrived => self.waiting.push_back(0, 0, Item { unspent: Duration::ZERO, ..item }),
             EnqueueReason::Preempted if self.preempted_to_back => {
@@ -190,25 +210,26 @@ impl QueueDiscipline for Mlfq {
     }
 
     fn peek(&mut self, _now: Time) -> Option<&Item> {
-        self.shortest().or_else(|| self.waiting.first())
+        self.next_by_length().map_or(self.waiting.first(), |index| self.by_length[index].1.first())
     }
 
     fn dequeue(&mut self, _now: Time) -> Option<Item> {
-        let Some(task) = self.shortest().map(|item| item.task) else { return self.waiting.pop() };
-        let item = self.waiting.remove(task)?;
+        let Some(index) = self.next_by_length() else { return self.waiting.pop() };
+        let item = self.by_length[index].1.pop()?;
         Some(Item { mark: Position { spent: RUNNING, ..Position::of(&item) }.mark(), ..item })
     }
 
     fn remove(&mut self, task: TaskId) -> Option<Item> {
-        self.waiting.remove(task)
+        self.waiting.remove(task).or_else(|| self.by_length.iter_mut().find_map(|(_, tasks)| tasks.remove(task)))
     }
 
     fn len(&self) -> usize {
-        self.waiting.len()
+        self.waiting.len() + self.by_length.iter().map(|(_, tasks)| tasks.len()).sum::<usize>()
     }
 
     fn any(&self, is: &mut dyn FnMut(&Item) -> bool) -> bool {
-        self.waiting.iter().any(is)
+        let by_length = self.by_length.iter().flat_map(|(_, tasks)| tasks.iter().map(|waiting| &waiting.item));
+        self.waiting.iter().chain(by_length).any(is)
     }
 
     fn key(&self, _now: Time, item: &Item) -> i64 {
@@ -258,7 +279,15 @@ impl QueueDiscipline for Mlfq {
     }
 
     fn boost(&mut self) {
+        for (level, tasks) in &mut self.by_length {
+            std::iter::from_fn(|| tasks.pop()).for_each(|item| self.waiting.push_back(*level, 0, item));
+        }
         self.shifts = self.waiting.raise_all();
+        while self.order[0] == LevelDiscipline::Sjf
+            && let Some(item) = self.waiting.pop()
+        {
+            self.push_by_length(0, item);
+        }
     }
 
     fn boosted(&self, item: &mut Item) {
@@ -304,6 +333,12 @@ mod tests {
         // 408 exam, 2019, question 27: the mean wait is 15.
         let policy = r#"{"mlfq": {"num_queues": 2, "quantum": "10us", "sjf_levels": [2]}}"#;
         assert_eq!(gantt(policy, "0,30 0,20"), "P1 0-10 P2 10-30 P1 30-50");
+    }
+
+    #[test]
+    fn a_boost_raises_the_tasks_of_a_level_of_shortest_first() {
+        let policy = r#"{"mlfq": {"num_queues": 2, "quantum": "1us", "sjf_levels": [2], "boost": "4us"}}"#;
+        assert_eq!(gantt(policy, "0,6 0,5"), "P1 0-1 P2 1-5 P1 5-6 P2 6-7 P1 7-11");
     }
 
     #[test]

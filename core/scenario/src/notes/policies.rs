@@ -4,6 +4,7 @@ use super::{Context, NO_TASKS, Note};
 use crate::steps::StepPath;
 use crate::{Binding, Input, Policies, Scenario};
 use switchyard_base::policy::{Family, Param, ParamKind, Policy, Stack, Value};
+use switchyard_policies::queue::LevelDiscipline;
 
 /// Why a policy decides nothing, if that is so.
 fn idle_reason(cx: &Context, used: &Use) -> Option<&'static str> {
@@ -42,6 +43,7 @@ fn unread_reason(cx: &Context, used: &Use, param: &str) -> Option<String> {
         }
         ("first_fit" | "next_fit" | "best_fit" | "worst_fit", "window") => ("decreasing", &["false"]),
         ("sjf" | "srtf", "next_burst") if !cx.has_io => return Some("no task does I/O".to_owned()),
+        ("mlfq", _) => return unread_by_levels(used, param).map(str::to_owned),
         ("priority", "preempted_to_back") => ("preemptive", &["false"]),
         ("priority", "aging_step") => ("aging_interval", &["0"]),
         ("bandit", "epsilon") => ("algorithm", &["ucb1", "thompson"]),
@@ -50,6 +52,19 @@ fn unread_reason(cx: &Context, used: &Use, param: &str) -> Option<String> {
     };
     let value = used.word(other).filter(|value| values.contains(value))?;
     Some(format!("it is not read while {other} is {value}"))
+}
+
+/// The same for a feedback queue, in which no task leaves the first level that has no quantum.
+fn unread_by_levels(used: &Use, param: &str) -> Option<&'static str> {
+    let Value::Integer(count) = used.values[0] else { return None };
+    let levels = (0..count as usize).map(|level| LevelDiscipline::of(level, used.values));
+    let last = levels.enumerate().find(|(_, own)| *own != LevelDiscipline::RoundRobin);
+    match (param, last) {
+        ("fcfs_levels", Some((_, LevelDiscipline::Fcfs))) | ("sjf_levels", Some((_, LevelDiscipline::Sjf))) => None,
+        ("fcfs_levels" | "sjf_levels", _) => Some("no task comes to such a level"),
+        ("quantum" | "allotment", Some((0, _))) => Some("level 1 has no quantum, so no task leaves it"),
+        _ => None,
+    }
 }
 
 /// Why the scenario's own cost of a context switch is never charged, if that is so.
@@ -115,7 +130,7 @@ impl<'a> Use<'a> {
 
     /// The parameters that differ from their defaults.
     fn changed_params(&self) -> impl Iterator<Item = &'static str> {
-        self.params().filter(|(param, value)| **value != param.kind.default()).map(|(param, _)| param.key)
+        self.params().filter(|(param, value)| !param.is_default(value)).map(|(param, _)| param.key)
     }
 
     fn params(&self) -> impl Iterator<Item = (&'static Param, &Value)> {

@@ -329,8 +329,9 @@ fn what_stands_in_the_place_of_a_policy_is_answered_by_what_was_meant() {
 #[test]
 fn a_script_brings_the_same_settings_by_overrides_as_by_a_call() {
     use switchyard_policies::script::{Role, Script};
-    let start = Scenario::parse(&format!("{NODE}policies: {{place: best_fit}}")).unwrap();
-    for role in Role::ALL {
+    let start = Scenario::parse(&format!("{NODE}policies: {{}}")).unwrap();
+    let placing = start.with(&[("policies", "{place: best_fit, binding: late}")]).unwrap();
+    for (role, start) in Role::ALL.into_iter().flat_map(|role| [(role, &start), (role, &placing)]) {
         let mut called = start.policies.clone();
         called.set_script(role, Script::new("1"));
         let overridden = start.with(switchyard_scenario::Policies::script_needs(role).as_slice()).unwrap().policies;

@@ -5,7 +5,7 @@ use super::timeshare::held_time;
 use crate::Problem;
 use crate::json_input::JsonInput;
 use switchyard_base::clock::{Duration, LONGEST};
-use switchyard_policies::queue::{LevelDiscipline, QueuePolicy};
+use switchyard_policies::queue::QueuePolicy;
 
 /// The most jobs of a discipline that looks at all that wait for every decision.
 const SEARCHED_JOBS_MAX: usize = 5_000;
@@ -66,8 +66,6 @@ pub(super) fn check_bounds(
 fn scans_queue(policy: &QueuePolicy) -> bool {
     match policy.key() {
         "priority" => !policy.values().duration(1).is_zero(),
-        "mlfq" => (0..policy.values().integer(0) as usize)
-            .any(|level| LevelDiscipline::of(level, &policy.values().0) == LevelDiscipline::Sjf),
         "hrrn" | "lottery" | "processor_sharing" => true,
         _ => false,
     }

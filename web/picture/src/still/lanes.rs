@@ -1,7 +1,7 @@
 //! The still space-time diagram: a lane for each participant, and a slanted line for each message. The rows, the messages and
 //! what lies behind them are those of the page's panel; the picture ends at the moment it is of.
 
-use super::legend::{self, Legend, Symbol, add_to_legend};
+use super::legend::{self, Legend, Symbol, add_to_legend, add_words};
 use super::text_fit::truncate;
 use crate::frame::Frame;
 use crate::layout::space_time::backdrop::{self, Classes, Interval, LaneState};
@@ -9,6 +9,7 @@ use crate::layout::space_time::marks::{Dot, Line, Marks, Weight};
 use crate::layout::space_time::plan::{Owner, Rows, SPANS, Window, best_span_index};
 use crate::text::{Lang, Text};
 use crate::ticks;
+use crate::wording::vocabulary::Vocabulary;
 use std::collections::BTreeMap;
 use switchyard::clock::{Duration, Time};
 use switchyard::consensus::Role;
@@ -123,17 +124,17 @@ impl Picture<'_> {
         if right <= left {
             return;
         }
-        let y = self.y(stretch.row);
+        let (y, words) = (self.y(stretch.row), Vocabulary::of(&self.frame.view, lang));
         let bar =
             |part: f64| [left, y - self.lane_height * part / 2.0, (right - left).max(1.0), self.lane_height * part];
         match stretch.state {
             LaneState::Role(term, Role::Leader) => {
                 pen.rect(bar(0.78), 3.0, Style::fill(Colour::term(term)).fill_opacity(0.3));
-                add_to_legend(legend, lang, Symbol::Crown(term), Text::Leader);
+                add_words(legend, Symbol::Crown(term), words.role_name(Role::Leader));
             }
             LaneState::Role(term, Role::Candidate | Role::PreCandidate) => {
                 pen.hatch(bar(0.78), 6.0, Style::line(Colour::term(term), 2.5));
-                add_to_legend(legend, lang, Symbol::Candidate(term), Text::Candidate);
+                add_words(legend, Symbol::Candidate(term), words.role_name(Role::Candidate));
             }
             LaneState::Role(_, Role::Follower) => {}
             LaneState::Down => {
@@ -188,7 +189,7 @@ impl Picture<'_> {
         }
     }
 
-    /// A line as far as it lies in the picture, and whether its end does.
+    /// A line as far as it lies in the picture, and whether it ends there. A run may end while a message is in flight.
     fn clip_line(&self, line: &Line) -> Option<([f64; 4], bool)> {
         let (x1, y1) = (self.x(line.times.0), self.y(line.rows.0));
         let (x2, y2) = (self.x(line.times.1), self.y(line.rows.1));
@@ -201,7 +202,7 @@ impl Picture<'_> {
         let (left, right) = (x1.max(self.left), x2.min(self.right));
         let start = if x1 < self.left { [left, at(left)] } else { [x1, y1] };
         let end = if x2 > self.right { [right, at(right)] } else { [x2, y2] };
-        Some(([start[0], start[1], end[0], end[1]], x2 <= self.right))
+        Some(([start[0], start[1], end[0], end[1]], x2 <= self.right && line.end.is_some()))
     }
 
     fn stroke(&self, line: &Line) -> Stroke {

@@ -97,9 +97,13 @@ pub fn classes(frame: &Frame, lang: Lang) -> Legend {
 
 /// Adds what is meant, once.
 pub fn add_to_legend(legend: &mut Legend, lang: Lang, sample: Symbol, text: Text) {
-    let words = lang.translate(text).to_owned();
+    add_words(legend, sample, lang.translate(text));
+}
+
+/// The same with words that are translated already.
+pub fn add_words(legend: &mut Legend, sample: Symbol, words: &str) {
     if !legend.iter().any(|(_, known)| *known == words) {
-        legend.push((sample, words));
+        legend.push((sample, words.to_owned()));
     }
 }
 

@@ -1,6 +1,6 @@
 //! The control plane on a still stage: the ring with its glyphs, or one disc.
 
-use super::legend::{self, Legend, Symbol, add_to_legend};
+use super::legend::{self, Legend, Symbol, add_to_legend, add_words};
 use super::text_fit::width_of;
 use crate::frame::Frame;
 use crate::layout::geometry::Rect;
@@ -100,17 +100,17 @@ pub fn arrowhead(pen: &mut SvgBuilder, [x, y]: [f64; 2], angle: f64, size: f64, 
 /// The glyphs of all nodes, with their names.
 pub fn glyphs(pen: &mut SvgBuilder, frame: &Frame, lang: Lang, area: Rect, legend: &mut Legend) {
     let nodes = &frame.view.control;
-    let count = nodes.len();
+    let (count, words) = (nodes.len(), Vocabulary::of(&frame.view, lang));
     for (place, (node, (_, at))) in nodes.iter().zip(node_rects(nodes, area)).enumerate() {
-        let seat = ControlNodeModel::of(node, nodes, Vocabulary::of(&frame.view, lang));
+        let seat = ControlNodeModel::of(node, nodes, words);
         pen.moved(at.x, at.y, at.width / 80.0, |pen| glyph(pen, frame, node, &seat, place, count));
         name(pen, lang, &seat, side_of(seat_at(place, count)), at);
         let term = seat.term;
         match seat.role {
             _ if seat.health == Health::Crashed => add_to_legend(legend, lang, Symbol::Down, Text::Crashed),
-            Role::Leader => add_to_legend(legend, lang, Symbol::Crown(term), Text::Leader),
+            Role::Leader => add_words(legend, Symbol::Crown(term), words.role_name(Role::Leader)),
             Role::Candidate | Role::PreCandidate => {
-                add_to_legend(legend, lang, Symbol::Candidate(term), Text::Candidate)
+                add_words(legend, Symbol::Candidate(term), words.role_name(Role::Candidate))
             }
             Role::Follower => {}
         }

@@ -85,7 +85,8 @@ pub fn class_name<'a>(lang: Lang, title: &str, name: &'a str) -> &'a str {
 }
 
 fn chinese(title: &str, name: &str) -> Option<&'static str> {
-    let own = TITLES.iter().any(|(_, known)| *known == title);
+    // The default name is nobody's own word.
+    let own = name == "tasks" || TITLES.iter().any(|(_, known)| *known == title);
     LINES.iter().find(|line| own && line.0 == name).map(|line| line.1)
 }
 

@@ -247,7 +247,11 @@ const PARAMS: &[Line] = &[
     ("mlfq.fcfs_levels", "先来先服务的级", "这些级（从 1 数起）不设时间片，按先来先服务运行。"),
     ("mlfq.sjf_levels", "短作业优先的级", "这些级（从 1 数起）不设时间片，剩余时间最短的任务先运行。"),
     ("priority.larger_first", "数值大者优先", "优先数越大是否越紧急。"),
-    ("priority.preempted_to_back", "被抢占后排到队尾", "被抢占的任务是否排在同优先级的其他任务之后。"),
+    (
+        "priority.preempted_to_back",
+        "被抢占后排到队尾",
+        "同优先级的任务是否按就绪的先后排队：被抢占或做完 I/O 的任务排到队尾。",
+    ),
     ("sjf.next_burst", "按下一段 CPU 时间", "是否只比较到下一次 I/O 为止的 CPU 时间，而不是全部工作量。"),
     ("srtf.next_burst", "按下一段 CPU 时间", "是否只比较到下一次 I/O 为止的 CPU 时间，而不是全部工作量。"),
     ("feedback.quantum", "时间片", "最高级时间片的长度。"),

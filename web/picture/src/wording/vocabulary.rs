@@ -18,6 +18,8 @@ pub struct Vocabulary {
     numbering: Numbering,
     /// Its word for a period in English, unless that is "term".
     period: Option<&'static str>,
+    /// Its words for a leader and a follower, if it has its own.
+    roles: Option<[&'static str; 2]>,
 }
 
 /// What the protocol of a run tells readers.
@@ -34,8 +36,9 @@ impl Vocabulary {
     /// The words of a run's protocol.
     pub fn of(view: &View, lang: Lang) -> Self {
         let has_own = view.control.first().is_some_and(|node| node.details.is_some());
-        let period = if has_own { profile(view).map(|profile| profile.rosetta[0]) } else { None };
-        Self { lang, numbering: view.protocol.map(|protocol| protocol.numbering).unwrap_or_default(), period }
+        let own = profile(view).filter(|_| has_own).map(|profile| &profile.rosetta);
+        let (period, roles) = (own.map(|words| words[0]), own.map(|words| [words[1], words[2]]));
+        Self { lang, numbering: view.protocol.map(|protocol| protocol.numbering).unwrap_or_default(), period, roles }
     }
 
     /// A period as the protocol writes it.
@@ -61,6 +64,16 @@ impl Vocabulary {
     /// A text of the page with the protocol's word for a period.
     pub fn reword(self, text: &'static str) -> Cow<'static, str> {
         self.period.map_or(text.into(), |period| replace_term(text, phrase(self.lang, period)).into())
+    }
+
+    /// What a role is called in a legend.
+    pub fn role_name(self, role: Role) -> &'static str {
+        match (self.roles, role) {
+            (Some([leader, _]), Role::Leader) => phrase(self.lang, leader),
+            (Some([_, follower]), Role::Follower) => phrase(self.lang, follower),
+            (Some(_), _) => self.lang.translate(Text::TakingOver),
+            (None, role) => self.lang.translate(role_text(role, false)),
+        }
     }
 
     /// What a node is, or which phase it is in.

@@ -12,8 +12,12 @@ pub fn page(page: &str) -> String {
     let page = page.replace("style=\"break-before: page; page-break-before: always;\"", "class=\"break\"");
     // One aside is a landmark of its page, and eight of one name are none.
     let page = page.replace("<aside ", "<aside role=\"note\" ");
-    (1..figure::VALUES_MAX)
-        .fold(page, |page, number| strip_elements(&page, "div", &format!("class=\"variant v{number}\"")))
+    (0..figure::VALUES_MAX).fold(page, |page, number| {
+        let (class, sentence) = (format!("class=\"variant v{number}\""), "<p class=\"said\">");
+        // The sentences of all steps stay.
+        let page = page.replace(&format!("<div {class}>{sentence}"), &format!("<div>{sentence}{}. ", number + 1));
+        if number == 0 { page } else { strip_elements(&page, "div", &class) }
+    })
 }
 
 /// The page with each figure's run in the link below it alone: the page's script passes it on to the element. A run is the
@@ -52,6 +56,15 @@ mod tests {
     fn an_element_goes_with_all_that_it_holds() {
         let page = "<div>a<div class=\"x\" id=\"y\">b<div>c</div><div id=\"z\">d</div></div>e</div>";
         assert_eq!(strip_elements(page, "div", "class=\"x\""), "<div>ae</div>");
+    }
+
+    #[test]
+    fn every_step_keeps_its_sentence_and_the_first_its_picture() {
+        let step = |number, inner| format!("<div class=\"variant v{number}\">{inner}</div>");
+        let steps =
+            [step(0, "<p class=\"said\">a</p>"), step(1, "<p class=\"said\">b</p>"), step(0, "A"), step(1, "B")];
+        let sentences = "<div><p class=\"said\">1. a</p></div><div><p class=\"said\">2. b</p></div>";
+        assert_eq!(page(&steps.concat()), sentences.to_owned() + &step(0, "A"));
     }
 
     #[test]

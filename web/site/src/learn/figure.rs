@@ -49,8 +49,7 @@ const PLAYBACK_US: u64 = 12_000_000;
 ///
 /// # Errors
 /// There is no such view.
-pub fn stills(session: Session, at: Time, views: &str, broad: u32, lang: Lang) -> Result<String> {
-    let mut player = Player::from_session(session);
+pub fn stills(player: &mut Player, at: Time, views: &str, broad: u32, lang: Lang) -> Result<String> {
     let mut out = String::new();
     for view in views.split_whitespace() {
         if view == "funnel" {
@@ -66,7 +65,7 @@ pub fn stills(session: Session, at: Time, views: &str, broad: u32, lang: Lang) -
         let (kind, main_only) = (kind.with_context(|| format!("there is no view {view:?}"))?, view == "main");
         let narrow = if kind == Kind::Subject { PHONE_WIDTH } else { NARROW_WIDTH };
         out += &responsive_stills([broad, narrow].map(|width| {
-            draw(&mut player, at, &Request { kind, main_only, lang, width, caption: false, ..Request::default() })
+            draw(player, at, &Request { kind, main_only, lang, width, caption: false, ..Request::default() })
         }));
     }
     Ok(out)
@@ -183,8 +182,8 @@ pub(super) fn figure_frame(element: &Element<'_>, choices: &str, stills: &str, l
 
 /// The address of a variant, and its stills with their transcript.
 fn picture(element: &Element<'_>, variant: &Variant<'_>, runs: &Runs, lang: Lang) -> Result<(String, String)> {
-    let (scenario, at) = (runs.config(&variant.run)?, variant.at);
-    let mut session = Session::from_config(scenario.clone()).context("the figure's scenario")?;
+    let at = variant.at;
+    let mut session = Session::from_config(runs.config(&variant.run)?).context("the figure's scenario")?;
     let played = match element.get("from") {
         "" => None,
         from => Some(playback_address(&mut session, parse_time(from)?, at)?),
@@ -195,8 +194,9 @@ fn picture(element: &Element<'_>, variant: &Variant<'_>, runs: &Runs, lang: Lang
         "" => WIDE_WIDTH,
         width => width.parse().with_context(|| format!("width=\"{width}\""))?,
     };
-    let stills = stills(Session::from_config(scenario)?, at, element.get("views"), broad, lang)?;
-    Ok((address, stills + &transcript(session, lang)))
+    let mut player = Player::from_session(session);
+    let transcript = transcript(&mut player, lang);
+    Ok((address, stills(&mut player, at, element.get("views"), broad, lang)? + &transcript))
 }
 
 /// Where the playground is; the book puts the way to the root of the site there.
@@ -218,8 +218,7 @@ fn playback_address(session: &mut Session, from: Time, at: Time) -> Result<Strin
 }
 
 /// What happened up to this moment, in words.
-fn transcript(session: Session, lang: Lang) -> String {
-    let mut player = Player::from_session(session);
+fn transcript(player: &mut Player, lang: Lang) -> String {
     let frame = player.frame();
     let session = frame.session();
     let next = frame.view.next;

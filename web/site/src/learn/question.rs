@@ -18,7 +18,7 @@ use std::collections::BTreeMap;
 use switchyard::causality::chain;
 use switchyard::clock::Time;
 use switchyard::link::RunLink;
-use switchyard::predicate::EventCategories;
+use switchyard::predicate::{EventCategories, EventCategory};
 use switchyard::scenario::from_text;
 use switchyard::session::{Advanced, Hit, Session, Watch};
 use switchyard::trace::{Event, EventKind};
@@ -28,6 +28,7 @@ use switchyard_picture::share::{STOP_MAX, run_until_params};
 use switchyard_picture::speed::Speed;
 use switchyard_picture::subject::Picture;
 use switchyard_picture::text::Lang;
+use switchyard_picture::timeline::mark_of;
 use switchyard_picture::wording;
 use switchyard_picture::wording::decision::{brief, decision};
 
@@ -95,8 +96,8 @@ const SEEDS: u64 = 5;
 const MARGIN: f64 = 0.1;
 /// The most links of a chain of causes that are told.
 const LINKS_MAX: usize = 5;
-/// The most faults and changes that are told beside them.
-const MARKS_MAX: usize = 3;
+/// The most turning points that are told beside them.
+const MARKS_MAX: usize = 5;
 
 impl Question {
     /// Reads a block.
@@ -165,11 +166,13 @@ impl Question {
         let mut player = Player::from_session(session);
         let frame = player.frame();
         let session = frame.session();
+        // The question itself tells what came before it.
+        let asked_at = parse_time(&self.at)?;
         let events = chain.links.iter().filter_map(|link| session.trace().get(link.seq));
-        let causes = events.filter(|event| !is_bookkeeping(&event.kind)).take(LINKS_MAX);
-        // A chain follows one thread, and may pass by the fault that the question is about.
-        let marks = frame.timeline.notable().iter().rev().filter(|mark| mark.seq <= hit.event).take(MARKS_MAX);
-        let marks = marks.filter_map(|mark| session.trace().get(mark.seq));
+        let causes = events.filter(|event| event.at >= asked_at && !is_bookkeeping(&event.kind)).take(LINKS_MAX);
+        // A chain follows one thread, and may pass by the event that the question is about.
+        let since = session.trace().iter().filter(|event| event.at >= asked_at && event.seq <= hit.event);
+        let marks = since.rev().filter(|event| is_turning_point(event)).take(MARKS_MAX);
         let told: BTreeMap<_, _> = causes.chain(marks).map(|event| (event.seq, event)).collect();
         let line = |event: &&Event| {
             let sentence = escaped(&wording::sentence(&frame, lang, event));
@@ -233,9 +236,9 @@ impl Question {
                 let at: Time = parse_time(at)?;
                 let mut session = Session::from_config(runs.config(&self.run("")?)?)?;
                 session.seek(at);
-                let drawn = stills(Session::from_config(session.config().clone())?, at, &self.views, WIDE_WIDTH, lang)?;
                 let (stamp, open) = (format_time(at), Word::Open.translate(lang));
                 let link = self.playback_address(&session, &truth);
+                let drawn = stills(&mut Player::from_session(session), at, &self.views, WIDE_WIDTH, lang)?;
                 drawn + &format!("<p class=\"open\"><time>{stamp}</time> <a href=\"{link}\">{open}</a></p>")
             }
         };
@@ -259,10 +262,18 @@ impl Question {
     }
 }
 
-/// True for a step that every task takes, and in which nothing is chosen.
+/// True for a fault, a change, an election that is won, and an eviction.
+fn is_turning_point(event: &Event) -> bool {
+    mark_of(&event.kind).is_some()
+        || EventCategory::LeaderChange.is(event)
+        || matches!(event.kind, EventKind::ContainerDisplaced { .. })
+}
+
+/// True for a step that every task or message takes, and in which nothing is chosen.
 fn is_bookkeeping(kind: &EventKind) -> bool {
     match kind {
         EventKind::TaskAssigned { why, attempt, .. } => why.among <= 1 && *attempt <= 1,
+        EventKind::MessageSent { .. } | EventKind::MessageDelivered { .. } => true,
         _ => matches!(kind, EventKind::TaskSubmitted { .. } | EventKind::TaskQueued { .. }),
     }
 }

@@ -7,9 +7,9 @@ use crate::learn::chapter::FIGURE;
 use crate::learn::element::{replace, replace_blocks};
 use crate::learn::marker::parse_overrides;
 use crate::learn::question::Question;
+use crate::learn::runs::{Run, Runs};
 use anyhow::Result;
 use mdbook_driver::book::Chapter;
-use switchyard::builtin;
 use switchyard::builtin::shown::Slot as _;
 use switchyard::consensus::Consensus;
 use switchyard::subject::PictureKind;
@@ -22,7 +22,7 @@ pub struct Lesson {
     /// The file of its page.
     pub file: String,
     scenarios: Vec<String>,
-    /// The picture of each that is built in.
+    /// The picture of each.
     pictures: Vec<PictureKind>,
     /// Whether one of them has control nodes.
     replicated: bool,
@@ -52,7 +52,8 @@ impl Lessons {
     /// The first that cannot be read.
     pub fn read(lang: Lang) -> Result<Self> {
         let book = read(learn::BOOK.source, lang)?;
-        Ok(Self(book.chapters().map(lesson).collect::<Result<_>>()?))
+        let runs = learn::BOOK.runs();
+        Ok(Self(book.chapters().map(|chapter| lesson(chapter, &runs)).collect::<Result<_>>()?))
     }
 
     /// In the order of the book.
@@ -76,7 +77,7 @@ impl Lessons {
     }
 }
 
-fn lesson(chapter: &Chapter) -> Result<Lesson> {
+fn lesson(chapter: &Chapter, runs: &Runs) -> Result<Lesson> {
     let mut scenarios = Vec::new();
     let mut values = Vec::new();
     let text = replace_blocks(&chapter.content, "question", |block| {
@@ -97,8 +98,10 @@ fn lesson(chapter: &Chapter) -> Result<Lesson> {
     })?;
     let stem = chapter.path.as_ref().and_then(|path| path.file_stem()).unwrap_or_default();
     let file = format!("{}.html", stem.to_string_lossy());
-    let built_in: Vec<_> = scenarios.iter().filter_map(|key| builtin::scenario(key)).collect();
-    let replicated = built_in.iter().any(|scenario| scenario.control.is_some());
-    let pictures = built_in.iter().map(PictureKind::of).collect();
+    let config = |name: &String| runs.config(&Run { scenario: name.clone(), ..Run::default() });
+    let configs: Vec<_> = scenarios.iter().map(config).collect::<Result<_>>()?;
+    let replicated =
+        scenarios.iter().zip(&configs).any(|(name, it)| it.scenario.control.is_some() && !runs.is_own(name));
+    let pictures = configs.iter().map(|config| PictureKind::of(&config.scenario)).collect();
     Ok(Lesson { title: chapter.name.clone(), file, scenarios, pictures, replicated, values })
 }

@@ -121,7 +121,7 @@ fn every_order_and_every_message_is_named_with_its_fields() {
 #[test]
 fn views_and_bounds_are_as_the_program_has_them() {
     let (script, talk) = (source("scripts/figure.js"), source("../web/picture/src/embed/host_messages.rs"));
-    assert!(script.contains("120), 4000)") && talk.contains("const TOLD: u64 = 200;"));
+    assert!(script.contains("120), 4000)") && talk.contains("const EVENTS_MAX: u64 = 200;"));
     for (_, folder) in LANGUAGES {
         let text = chapter(folder, "figure");
         let row = text.lines().find(|line| line.starts_with("| `views`")).expect("a row about views");

@@ -12,8 +12,10 @@ use switchyard::link;
 use switchyard_site::LANGUAGES;
 use switchyard_site::book::{self, BOOKS};
 
-/// The most that a page may weigh in gzip with its style sheet and its scripts. A lesson has 2 stills for each value of a knob.
-const BUDGET: usize = 100_000;
+/// The most that a page may weigh in gzip with its style sheet and its scripts.
+const BUDGET: usize = 60_000;
+/// The same for a lesson, which has 2 stills for each value of a knob.
+const BUDGET_LESSON: usize = 100_000;
 /// The same for all of a book on one page, which is for printing.
 const BUDGET_ALL: usize = 420_000;
 /// Elements without an end.
@@ -94,7 +96,7 @@ const OTHERS: [&str; 10] = [
 
 /// True for what the playground opens by name.
 fn is_named(fragment: &str) -> bool {
-    let is_method = |key| switchyard::jobs::Method::ALL.iter().any(|method| method.key() == key);
+    let is_method = |key| switchyard::jobs::Method::of_key(key).is_some();
     ["jobs", "practice", "cluster", "write"].contains(&fragment)
         || fragment.strip_prefix("practice=").is_some_and(is_method)
         || SCENARIOS.iter().any(|(key, _)| *key == fragment)
@@ -191,7 +193,11 @@ fn a_page_is_light() {
     let shared: usize = entries.map(|file| packed(&file)).sum();
     for file in pages().keys() {
         let weight = packed(file) + shared;
-        let budget = if file.ends_with("print.html") { BUDGET_ALL } else { BUDGET };
+        let budget = match file.starts_with(SITE.join("learn")) {
+            true if file.ends_with("print.html") => BUDGET_ALL,
+            true => BUDGET_LESSON,
+            false => BUDGET,
+        };
         assert!(weight <= budget, "{} weighs {weight} bytes with what it loads", file.display());
     }
 }

@@ -69,7 +69,7 @@ pub fn deeds(scene: &Scene, task: &Task) -> Html {
     });
     html! {
         <div class="deeds">
-            { for may.filter_map(family).map(|family| html! { <Rule key={format!("{family:?}")} scene={scene.clone()} {family} {starts_over} /> }) }
+            { for may.filter_map(family).map(|family| html! { <Rule key={format!("{} {family:?}", task.assignment.name())} scene={scene.clone()} {family} {starts_over} /> }) }
             <div class="verbs">if wants_node { { nodes(scene) } }{ for buttons }</div>
             if wants_node || exercise.inputs_max > 1 {
                 <h3>{ scene.fill(Text::TaskLeft, &[&left.to_string(), &exercise.inputs_max.to_string()]) }</h3>
@@ -95,9 +95,10 @@ fn nodes(scene: &Scene) -> Html {
     let replicas = view.control.iter().map(|node| (Selected::Replica(node.id), node.name.clone()));
     let workers = view.workers.iter().map(|worker| (Selected::Worker(worker.id), worker.name.clone()));
     let all: Vec<_> = replicas.chain(workers).take(NODES_MAX).collect();
+    // An option that was picked by hand ignores its attribute `selected`, so the key replaces it.
     let options: Html = all
         .iter()
-        .map(|(node, name)| html! { <option value={name.clone()} selected={*node == selected}>{ name }</option> })
+        .map(|(node, name)| html! { <option key={format!("{name} {}", *node == selected)} value={name.clone()} selected={*node == selected}>{ name }</option> })
         .collect();
     let is_chosen = all.iter().any(|(node, _)| *node == selected);
     let onchange = filter_callback(&scene.emit, move |event: Event| {
@@ -148,7 +149,13 @@ impl Component for Rule {
 
     fn create(cx: &Context<Self>) -> Self {
         let session = cx.props().scene.frame.session();
-        let set = session.scenario().policies.queue.params().filter(|(param, value)| !param.is_default(value));
+        let policies = &session.scenario().policies;
+        let params: Vec<_> = match cx.props().family {
+            PolicyFamily::Queue => policies.queue.params().collect(),
+            PolicyFamily::Balance => policies.balance.params().collect(),
+            _ => policies.place.params().collect(),
+        };
+        let set = params.into_iter().filter(|(param, value)| !param.is_default(value));
         Self { chosen: None, pinned: set.map(|(param, _)| param.key).collect() }
     }
 

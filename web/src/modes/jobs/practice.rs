@@ -19,11 +19,10 @@ fn command(request: PracticeRequest) -> Command {
 
 pub(super) fn practice(scene: &Scene, jobs: &Jobs, practice: &Practice) -> Html {
     let (set, _) = jobs.job_set();
-    let slots = set.solve(jobs.method).ok().flatten().as_ref().and_then(Slots::of);
     let Practice { seed, has_io, .. } = *practice;
     let choose = filter_callback(&scene.emit, |event: Event| {
         let key = browser::selected_value(&event)?;
-        Method::ALL.into_iter().find(|method| method.key() == key).map(JobsRequest::Choose).map(Command::Jobs)
+        Method::of_key(&key).map(JobsRequest::Choose).map(Command::Jobs)
     });
     let option = |method: Method| {
         html! { <option value={method.key()} selected={method == jobs.method}>{ scene.translate(names(method)[0]) }</option> }
@@ -45,9 +44,10 @@ pub(super) fn practice(scene: &Scene, jobs: &Jobs, practice: &Practice) -> Html 
                     </label>
                 </div>
                 { settings::settings(scene, jobs, &set, &[jobs.method]) }
+                { super::restore_button(scene, jobs) }
             </div>
-            if let Some(slots) = slots {
-                { board(scene, &set, jobs.method, practice, &slots) }
+            if let Some(slots) = &practice.slots {
+                { board(scene, &set, jobs.method, practice, slots) }
             } else {
                 <p class="jobs-none" role="status">{ scene.translate(Text::PracticeTooMany) }</p>
             }
@@ -73,15 +73,14 @@ fn table(scene: &Scene, jobs: &Jobs, seed: u32) -> Html {
 fn board(scene: &Scene, set: &JobSet, method: Method, practice: &Practice, slots: &Slots) -> Html {
     let (last, cursor) = (slots.jobs.len() - 1, practice.cursor);
     let given = |slot: usize| practice.answer.get(slot).copied().flatten();
-    let (wrong, blank) = (slots.first_wrong(&practice.answer), (0..=last).find(|slot| given(*slot).is_none()));
-    let is_solved = practice.is_checked && wrong.or(blank).is_none();
-    let fill = move |job| PracticeRequest::Fill(job, last);
-    let (erase, check) = (PracticeRequest::Erase, PracticeRequest::Check(wrong.or(blank).unwrap_or(cursor)));
+    let wrong = slots.first_wrong(&practice.answer);
+    let is_solved = practice.is_checked && practice.first_open().is_none();
+    let (fill, erase, check) = (PracticeRequest::Fill, PracticeRequest::Erase, PracticeRequest::Check);
     let onkeydown = filter_callback(&scene.emit, move |event: KeyboardEvent| {
         let request = match event.key().as_str() {
             _ if event.ctrl_key() || event.meta_key() || event.alt_key() => return None,
-            "ArrowLeft" => PracticeRequest::MoveBy(-1, last),
-            "ArrowRight" => PracticeRequest::MoveBy(1, last),
+            "ArrowLeft" => PracticeRequest::MoveBy(-1),
+            "ArrowRight" => PracticeRequest::MoveBy(1),
             "Backspace" | "Delete" => erase,
             "Enter" => check,
             key => fill(key.parse().ok().filter(|number| *number <= JOBS).map(|number: usize| number.checked_sub(1))?),
@@ -91,7 +90,7 @@ fn board(scene: &Scene, set: &JobSet, method: Method, practice: &Practice, slots
         Some(command(request))
     });
     let name = |job: Option<usize>| job.map_or(scene.translate(Text::PracticeIdle), |job| set.jobs[job].name.as_str());
-    let colour = |job: Option<usize>| job.map_or("idle".to_owned(), |job| format!("job-{job}"));
+    let colour = |job: Option<usize>| job.map_or("idle".to_owned(), |job| format!("c-{job}"));
     let cell = |slot: usize| {
         let is_wrong = practice.is_checked && wrong == Some(slot);
         html! {

@@ -84,7 +84,7 @@ impl Component for Tests {
 
     fn view(&self, cx: &Context<Self>) -> Html {
         let Props { scene, task, script } = cx.props();
-        let (file, tag) = (task.assignment.file(), scene.ui.lang.tag());
+        let file = task.assignment.file();
         let title = match task.assignment.coding().map_or(0, |coding| coding.seeds().len()) {
             1 => scene.translate(Text::CodeTestsOnce).to_owned(),
             seeds => scene.fill(Text::CodeTests, &[&seeds.to_string()]),
@@ -101,9 +101,7 @@ impl Component for Tests {
                 </header>
                 <ol class="goals">{ for file.tests.iter().enumerate().map(|(place, test)| line(scene, test, self.judged.get(place))) }</ol>
                 <div role="status" data-testid="tests-result">{ script.as_ref().map(|script| self.result(scene, script)) }</div>
-                <div class="hints">
-                    { for file.hints.iter().map(|hint| html! { <details><summary>{ scene.translate(Text::TaskHint) }</summary><p>{ hint.say(tag) }</p></details> }) }
-                </div>
+                { crate::modes::exercise::hints(scene, &file.hints) }
             </section>
         }
     }

@@ -92,7 +92,10 @@ impl World {
         let task = self.active_policies.notes_bursts.then(|| self.tasks.get(item.task)).flatten();
         if let Some(task) = task {
             let rest = task.traits.io.next(&self.setup, task.work, item.left.get());
-            self.active_policies.discipline.note_burst(item, (!rest.is_zero()).then(|| task.work.saturating_sub(rest)));
+            // The discipline sees predicted lengths, so the burst is the same share of the predicted work.
+            let end = u128::from(task.work.saturating_sub(rest).0) * u128::from(item.work.0);
+            let end = (!rest.is_zero()).then(|| Duration((end / u128::from(task.work.0)).max(1) as u64));
+            self.active_policies.discipline.note_burst(item, end);
         }
     }
 
@@ -113,7 +116,10 @@ impl World {
         if device.is_empty() {
             return self.now + length;
         }
-        let free = self.devices.entry(device.to_owned()).or_default();
+        let free = match self.devices.get_mut(device) {
+            Some(free) => free,
+            None => self.devices.entry(device.to_owned()).or_default(),
+        };
         *free = self.now.max(*free) + length;
         *free
     }

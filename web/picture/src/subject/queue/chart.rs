@@ -1,6 +1,6 @@
 //! The Gantt chart of the processor, a row for each task or class below it, and the figures beside them.
 
-use super::model::Model;
+use super::model::{Model, NODE};
 use super::score::{self, Row};
 use crate::chart::Scale;
 use crate::chart::bars::{Bars, caption_bar};
@@ -27,15 +27,18 @@ pub fn draw(pen: &mut SvgBuilder, canvas: &Canvas, model: &Model, area: Area) {
     let inner = draw_metric(pen, canvas, model, if area.height < 200.0 { area.inset(10.0, 7.0) } else { inner });
     let (title, rows) = score::rows(model);
     let slots = model.listed.map_or(rows.len(), |few| few.count).max(1);
+    // With several processors, the rows of the history are theirs.
+    let is_alone = model.frame.worker(NODE).is_some_and(|worker| worker.capacity[0] <= 1.0);
+    let levels = if is_alone { model.level_rows(canvas.area.height) } else { 1 };
     let spare = inner.height - AXIS - ROW_MIN * slots as f64;
-    let has_rows = spare >= (ROW_MIN * model.levels as f64).max(20.0);
+    let has_rows = spare >= (ROW_MIN * levels as f64).max(20.0);
     // A feedback queue has a row for each level, so that sinking and boosts leave a trace.
-    let wanted = (0.16 * inner.height).clamp(20.0, 46.0).max(18.0 * model.levels as f64);
+    let wanted = (0.16 * inner.height).clamp(20.0, 46.0).max(18.0 * levels as f64);
     let high = if has_rows { spare.min(wanted) } else { inner.height - AXIS + 4.0 };
     let names = rows
         .iter()
         .map(|row| width(heading(), &row.name) + 10.0)
-        .fold(if model.levels > 1 { 52.0 } else { 38.0 }, f64::max)
+        .fold(if levels > 1 { 52.0 } else { 38.0 }, f64::max)
         .min(0.28 * inner.width);
     let texts = rows.iter().map(|row| width(small(), &row.text) + 16.0).fold(56.0, f64::max).min(0.33 * inner.width);
     let side = if !has_rows {
@@ -48,7 +51,7 @@ pub fn draw(pen: &mut SvgBuilder, canvas: &Canvas, model: &Model, area: Area) {
     let strip = Area::new(inner.x + names, inner.y, inner.width - names - side - 8.0, high);
     let scale = Scale::new(strip, window(model, strip.width));
     pen.text(inner.x, strip.middle().1 + 5.0, TextStyle::new(13.0, Colour::Text).bold(), "CPU");
-    processor(pen, model, scale);
+    processor(pen, model, scale, levels);
     let now = Style::line(Colour::Accent, 1.5);
     pen.line(
         [scale.x(model.recent_bars.now), strip.y - 3.0, scale.x(model.recent_bars.now), strip.bottom() + 3.0],
@@ -145,15 +148,15 @@ fn window(model: &Model, wide: f64) -> (Time, Time) {
 }
 
 /// Who had the processor when, with the times at the boundaries.
-fn processor(pen: &mut SvgBuilder, model: &Model, scale: Scale) {
+fn processor(pen: &mut SvgBuilder, model: &Model, scale: Scale, levels: usize) {
     let (strip, past, mut bars) = (scale.area, &model.recent_bars, Bars::default());
     let runs = || past.bars.iter().filter(|bar| bar.stretch == TaskPhase::Run);
-    let levels = Some(model.levels).filter(|levels| *levels > 1 && strip.height >= ROW_MIN * *levels as f64);
+    let levels = Some(levels).filter(|levels| *levels > 1 && strip.height >= ROW_MIN * *levels as f64);
     let lane = |bar: &Span| levels.map_or(bar.lane.into(), |levels| model.level_of(bar).min(levels - 1));
     let lanes = levels.unwrap_or_else(|| runs().map(|bar| lane(bar) + 1).max().unwrap_or(1).min(8));
     for level in 0..levels.unwrap_or(0) {
         let row = strip.cell(level, [1, lanes], 1.0);
-        pen.text(strip.x - 5.0, row.middle().1 + 4.0, small().end(), &(level + 1).to_string());
+        pen.text(strip.x - 5.0, row.middle().1 + 4.0, small().end(), &model.level_label(level, lanes));
     }
     pen.rect(strip.split_left(scale.x(past.now) - strip.x, 0.0).1, 3.0, pending_style().opacity(0.5));
     let mut times = Vec::new();

@@ -39,8 +39,8 @@ pub struct Model<'a> {
     pub tasks: Vec<TaskDetail>,
     pub recent_bars: RecentBars,
     pub has_io: bool,
-    /// The levels of a feedback queue on one processor whose history has a row each; 1 for any other.
-    pub levels: usize,
+    /// Those of a feedback queue; 1 for any other.
+    levels: usize,
 }
 
 /// The tasks of a scenario that lists few.
@@ -79,9 +79,8 @@ impl<'a> Model<'a> {
                 .any(|it| it.io.is_some() || it.tasks.iter().take(FEW_TASKS_MAX).any(|task| task.io.is_some()));
         let past = RecentBars::of(frame, 1, if few.is_some() { 1_500 } else { 250 });
         let length = queues().map(|queue| queue.length).sum();
-        let is_alone = frame.worker(NODE).is_some_and(|worker| worker.capacity[0] <= 1.0);
         let levels = match param(&view.queue_policy, "num_queues") {
-            Some(Value::Integer(count)) if is_alone => (*count as usize).min(4),
+            Some(Value::Integer(count)) => *count as usize,
             _ => 1,
         };
         Self {
@@ -102,6 +101,16 @@ impl<'a> Model<'a> {
 
     pub fn colour(&self, task: TaskId, class: ClassId) -> Colour {
         Colour::class(if self.listed.is_some() { task.0 as u16 } else { class.0 })
+    }
+
+    /// How many levels have a row on a canvas so high; the last stands for all below it too.
+    pub fn level_rows(&self, height: f64) -> usize {
+        self.levels.min(if height < 440.0 || self.levels > 5 { 3 } else { 5 - usize::from(self.has_io) })
+    }
+
+    /// The number of a level among so many rows.
+    pub fn level_label(&self, level: usize, rows: usize) -> String {
+        format!("{}{}", level + 1, if level + 1 == rows && rows < self.levels { "+" } else { "" })
     }
 
     /// The level on which a run began, as its decision tells.

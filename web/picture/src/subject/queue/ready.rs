@@ -1,14 +1,14 @@
 //! The ready queue and the CPU. A task is a block as long as its work, pale where that is done; the front is on the right.
 
 use super::model::{Entry, Model, NODE};
-use super::order::{param, slice_of_level};
+use super::order::slice_of_level;
 use crate::chart::bars::caption_bar;
 use crate::parts::{arrow, centred_label, heading, label, name, pending_style, pill, small, width};
 use crate::subject::canvas::{Canvas, ClickAction, button, item};
 use crate::subject::lanes::{duration_label, truncate_name};
 use crate::text::Text;
 use switchyard::clock::Duration;
-use switchyard::policy::{Measure, Value};
+use switchyard::policy::Measure;
 use switchyard::queue::LevelDiscipline;
 use switchyard::view::{Health, Outcome, TaskPhase, TaskView};
 use switchyard_diagram::svg::{Area, Colour, Style, SvgBuilder, TextStyle};
@@ -34,7 +34,7 @@ struct Lane<'a> {
 
 /// The height that the queue and the CPU take of a canvas.
 pub fn height(canvas: &Canvas, model: &Model) -> f64 {
-    let lanes = (levels(canvas, model) + usize::from(model.has_io)) as f64;
+    let lanes = (model.level_rows(canvas.area.height) + usize::from(model.has_io)) as f64;
     let (wanted, share) = match (canvas.is_low(), canvas.is_narrow()) {
         (true, _) => (HEADING + (lanes * 40.0).max(66.0), 0.57),
         (_, true) => (HEADING + (lanes * 54.0).max(72.0) + CPU_BELOW, 0.6),
@@ -83,20 +83,11 @@ pub fn draw(pen: &mut SvgBuilder, canvas: &Canvas, model: &Model, area: Area) {
     }
 }
 
-/// How many levels are drawn; the last stands for all below it too.
-fn levels(canvas: &Canvas, model: &Model) -> usize {
-    let Some(Value::Integer(all)) = param(&canvas.frame.view.queue_policy, "num_queues") else { return 1 };
-    let most = if canvas.area.height < 440.0 || *all > 5 { 3 } else { 5 - usize::from(model.has_io) };
-    (*all as usize).clamp(1, most)
-}
-
 fn lanes<'a>(canvas: &Canvas, model: &'a Model) -> Vec<Lane<'a>> {
-    let (count, policy) = (levels(canvas, model), &canvas.frame.view.queue_policy);
-    let has_more = matches!(param(policy, "num_queues"), Some(Value::Integer(all)) if *all as usize > count);
+    let (count, policy) = (model.level_rows(canvas.area.height), &canvas.frame.view.queue_policy);
     let lane = |level: usize| {
         let is_last = level + 1 == count;
-        let more = if is_last && has_more { "+" } else { "" };
-        let title = match format!("{}{more}", level + 1) {
+        let title = match model.level_label(level, count) {
             _ if model.order.measure != Measure::Level => String::new(),
             number if canvas.is_narrow() => number,
             number => canvas.fill(Text::QueueLevel, &[&number]),

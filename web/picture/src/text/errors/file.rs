@@ -54,6 +54,7 @@ lines! {
     "a number from 0 to 4000000", "数，0 到 4000000";
     "nothing where a time was expected", "这里应有时间，却是空的";
     "a whole number", "整数";
+    "expected a CPU burst between two of I/O", "两段 I/O 之间应有一段 CPU 时间";
     "a list of bursts such as 3 (2) 2", "形如 3 (2) 2 的 CPU 与 I/O 时间序列";
     "the I/O bursts are left out: each task's CPU bursts are one", "I/O 时间未被采用：每个任务的各段 CPU 时间合为一段";
     "there are no vertices in this graph", "这个图中没有顶点";

@@ -22,6 +22,8 @@ pub const LINES: &[(&str, &str)] = &[
     ("the function {:?} in line {} is never called; the simulation calls {}", "第 {1} 行的函数“{0}”从未被调用；模拟器调用的是 {2}"),
     ("the value {:?} in line {} is never read; the simulation calls {}", "第 {1} 行的“{0}”从未被读取；模拟器调用的是 {2}"),
     ("only the central queue of late binding reclaims", "只有晚绑定的中央队列才会回收资源"),
+    ("no task comes to such a level", "没有任务会到达这样的一级"),
+    ("level 1 has no quantum, so no task leaves it", "第 1 级没有时间片，任务不会离开这一级"),
     ("no task does I/O", "没有任务做 I/O"),
     ("it is not read while {} is {}", "当 {0} 为 {1} 时用不到它"),
     ("{} is longer than every task: a bare number is seconds, so write {}ms for milliseconds", "时间片 {0} 比所有任务都长：不带单位的数字按秒计，毫秒请写成 {1}ms"),

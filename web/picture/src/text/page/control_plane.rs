@@ -54,6 +54,7 @@ sections! { $ plane:
     // The ring, and its first leader.
     Follower: "follower", "跟随者";
     PreCandidate: "pre-candidate", "预候选人";
+    TakingOver: "taking over", "正在接任";
     Candidate: "candidate", "候选人";
     Leader: "leader", "领导者";
     StaleLeader: "stale leader", "过期的领导者";

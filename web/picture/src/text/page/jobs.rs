@@ -89,6 +89,7 @@ sections! { $ jobs:
     PracticeKeys: "Or click the chart and type 1 to 4, 0 for none, and Enter to check.", "也可以点一下图，再按 1 到 4 填写，按 0 表示无，按回车检查。";
     PracticeCheck: "Check", "检查";
     PracticeNext: "Next table", "下一题";
+    JobsRestore: "Back to my table", "回到我的作业表";
     PracticeSolution: "Show the solution", "查看答案";
     PracticeRight: "All slots are right.", "全部正确。";
     PracticeSoFar: "Nothing is wrong so far. Fill in the rest.", "已填的部分没有错，请继续填写。";
@@ -105,7 +106,7 @@ sections! { $ jobs:
     PracticeRuleFcfs: "The job that has been ready longest runs, and is not interrupted.", "最早就绪的作业运行，中途不被抢占。";
     PracticeRuleSjf: "When the CPU is free, the shortest ready job runs, and is not interrupted.", "CPU 空闲时选最短的就绪作业，中途不被抢占。";
     PracticeRuleSrtf: "The job with the least time left runs. Only a strictly shorter one preempts it.", "剩余时间最短的作业运行；只有更短的作业才能抢占它。";
-    PracticeRuleHrrn: "When the CPU is free, the job with the highest (wait + length) ÷ length runs, and is not interrupted.", "CPU 空闲时选响应比（等待时间 + 运行时间）÷ 运行时间最高的作业，中途不被抢占。";
+    PracticeRuleHrrn: "When the CPU is free, the job with the highest (wait + length) ÷ length runs, and is not interrupted. Time in I/O counts as waiting here.", "CPU 空闲时选响应比（等待时间 + 运行时间）÷ 运行时间最高的作业，中途不被抢占。这里 I/O 时间计入等待时间。";
     PracticeRuleRr: "The front job runs for at most 1 quantum, then goes to the back, behind any job that arrives at that moment.", "队首作业最多运行一个时间片，然后排到队尾，位于此刻到达的作业之后。";
     PracticeRuleRrAfter: "The front job runs for at most 1 quantum, then goes to the back, before any job that arrives at that moment.", "队首作业最多运行一个时间片，然后排到队尾，位于此刻到达的作业之前。";
     PracticeRulePriority: "When the CPU is free, the most urgent ready job runs, and is not interrupted.", "CPU 空闲时选优先级最高的就绪作业，中途不被抢占。";

@@ -178,7 +178,7 @@ mod tests {
 
     #[test]
     fn a_step_that_cannot_be_taken_is_an_error() {
-        for steps in ["commit", "crash RM3", "crash TM, decide"] {
+        for steps in ["commit", "crash RM3", "crash TM, decide", "restart RM1", "crash TM, crash TM"] {
             assert!(ran(2, false, steps).is_err(), "{steps}");
         }
     }

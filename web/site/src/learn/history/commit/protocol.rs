@@ -99,6 +99,9 @@ impl Protocol {
         let Some(verb) = words.next() else { return Ok(()) };
         let lane = |name| self.recording.lanes.iter().position(|known| known == name).context("no such node");
         let lanes: Vec<_> = words.map(lane).collect::<Result<_>>()?;
+        let is_down = |lane: &usize| self.nodes[*lane].is_down;
+        ensure!(verb != "crash" || !lanes.iter().any(is_down), "it is down already");
+        ensure!(verb != "restart" || lanes.iter().all(is_down), "it is not down");
         match verb {
             "fail" => lanes.into_iter().for_each(|lane| self.nodes[lane].cannot_commit = true),
             "crash" => lanes.into_iter().for_each(|lane| self.crash(lane)),
