@@ -168,7 +168,7 @@ pub fn main() -> ExitCode {
     let Cli { command, max_memory } = Cli::try_parse().unwrap_or_else(|error| end_early(&error));
     memory::set_limit(max_memory);
     if command.has_own_bounds() && max_memory == memory::DEFAULT {
-        memory::allow(u64::MAX);
+        memory::allow_extra_bytes(u64::MAX);
     }
     let done = match command {
         Command::Run(options) => run::run(&options),
@@ -237,7 +237,7 @@ impl Import {
             Foreign::Dependencies => Format::Dependencies,
         };
         let imported = self.columns.import(Some(format), &self.file)?;
-        notes::of_run(&imported.ignored, imported.config.notes());
+        notes::report_run_notes(&imported.ignored, imported.config.notes());
         let mut out = output::open(self.output.as_deref())?;
         let yaml = imported.config.to_yaml();
         if yaml.len() > TEXT_LIMIT {

@@ -66,7 +66,7 @@ pub use switchyard_solve as solve;
 /// Scripted policies. With the feature `script`, a program calls `install` once to run them.
 pub mod script {
     pub use switchyard_playground::script::{
-        Example, Fault, Halt, INDEX, KEY, Name, Printed, Role, Script, Slider, number, sliders,
+        Example, Fault, Halt, INDEX, KEY, Name, PrintedLine, Role, Script, Slider, number, sliders,
     };
     #[cfg(feature = "script")]
     pub use switchyard_script::install;

@@ -11,7 +11,7 @@ use std::{
 };
 use switchyard_picture::embed::{
     EmbedOptions,
-    snippet::{Form, Snippet},
+    snippet::{Snippet, SnippetForm},
 };
 use xtask::{
     scope::{missing, needed},
@@ -29,7 +29,7 @@ fn lesson(site: &str) -> Result<String> {
     let value = |key: &str| asked.iter().find(|(name, _)| *name == key).map(|(_, value)| (*value).to_owned());
     let wanted = EmbedOptions::read(value).map_err(|error| anyhow::anyhow!(error))?;
     let snippet = Snippet {
-        form: Form::Element,
+        form: SnippetForm::Element,
         options: &wanted,
         height: None,
         site,

@@ -225,7 +225,7 @@ fn message() -> impl Strategy<Value = (String, String)> {
         6 => (own("act"), changed(orders())),
         1 => (own("act"), "(crash|read|isolate|transfer): [a-z]{1200,2000}"),
         2 => (own("seek"), prop_oneof!["[-0-9.e]{1,12}(s|ms|us|h|d)?", changed(vec!["12.5s".to_owned(), "3ms".to_owned()])]),
-        1 => (own("vary"), changed(vec![link::RunLink::to(builtin::scenario("convoy-fcfs").unwrap().into()).encode()])),
+        1 => (own("vary"), changed(vec![link::RunLink::to(builtin::scenario("convoy-fcfs").expect("it is built in").into()).encode()])),
         1 => (changed(["play", "pause", "reset", "state"].map(str::to_owned).to_vec()), any::<String>()),
     ]
 }
@@ -275,7 +275,7 @@ fn obeyed(messages: Vec<(String, String)>) -> Result<Outcome, TestCaseError> {
             Err(error) => refused(&error)?,
         };
     }
-    let state = host_messages::state(&player.session().borrow(), false);
+    let state = host_messages::state_json(&player.session().borrow(), false);
     let read: Result<serde_json::Value, _> = serde_json::from_str(&state);
     prop_assert!(read.is_ok_and(|state| state["view"]["workers"].is_array()), "{}", state);
     Ok(outcome)

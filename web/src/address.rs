@@ -43,7 +43,7 @@ pub fn set_student(id: &str) {
 }
 
 /// The key of the role that the address asks to write a policy for; empty for a bare `write`.
-pub fn role() -> Option<String> {
+pub fn script_role() -> Option<String> {
     parameter("write")
 }
 
@@ -105,7 +105,7 @@ pub fn guide(lang: Lang) -> Option<String> {
 }
 
 /// Writes `fragment` into the address bar without a new entry in the history and without a `hashchange`.
-pub fn write(fragment: &str) {
+pub fn replace_fragment(fragment: &str) {
     let history = browser::window().and_then(|window| window.history().ok());
     if let Some(history) = history {
         // A browser may refuse too many changes a minute; the next one will get through.
@@ -114,7 +114,7 @@ pub fn write(fragment: &str) {
 }
 
 /// The same with a new entry in the history.
-pub fn push(fragment: &str) {
+pub fn push_fragment(fragment: &str) {
     if let Some(history) = browser::window().and_then(|window| window.history().ok()) {
         let _ = history.push_state_with_url(&JsValue::NULL, "", Some(&link(fragment)));
     }
@@ -132,8 +132,8 @@ fn location() -> Option<Location> {
 }
 
 /// Fetches the interpreter if what the address asks for has a script, so that opening it blocks nothing.
-pub async fn prepare() {
-    switchyard_interpreter::ready_for(|| match is_embedded() {
+pub async fn preload_interpreter() {
+    switchyard_interpreter::preload_if_needed(|| match is_embedded() {
         true => drop(embed_options().map(|wanted| wanted.has_script())),
         false => [Some(fragment()), exercise()].iter().flatten().for_each(|text| library::probe_for_script(text)),
     })

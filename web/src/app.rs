@@ -17,20 +17,20 @@ mod racing;
 mod protocols;
 mod script;
 
-use crate::background::{Background, WorkerMessage};
+use crate::background::{BackgroundWorker, WorkerMessage};
 use crate::browser::ResizeWatcher;
 use crate::dialogs::branches::Branches;
+use crate::dialogs::breakpoints::BreakpointsDialog;
 use crate::dialogs::columns::columns;
 use crate::dialogs::database::database;
 use crate::dialogs::editor::Editor;
 use crate::dialogs::embed::EmbedDialog;
 use crate::dialogs::export::Export;
 use crate::dialogs::help::help;
-use crate::dialogs::maker::Maker;
+use crate::dialogs::maker::ExerciseMaker;
 use crate::dialogs::menu::menu;
 use crate::dialogs::palette::Palette;
-use crate::dialogs::saved::Saved;
-use crate::dialogs::stops::Stops;
+use crate::dialogs::saved::SavedRunsDialog;
 use crate::inspector::inspector;
 use crate::modes::cluster::{allows_shortcut, cluster};
 use crate::modes::compare::compare;
@@ -53,8 +53,8 @@ use crate::stage::paint::Painter;
 use crate::stage::picture::PicturePainter;
 use crate::stage::stage;
 use crate::state::action::ActionContext;
-use crate::state::columns::{Mapping, Request as ColumnsRequest};
-use crate::state::knob::Experiment;
+use crate::state::columns::{ColumnDialog, Request as ColumnsRequest};
+use crate::state::knob::KnobComparison;
 use crate::state::tiles::Tiles;
 use crate::state::{Banner, Command, Dialog, Layout, Mode, Pane, Scene, Selected, Ui};
 use crate::widgets::animation_frame::AnimationFrame;
@@ -71,7 +71,7 @@ use std::rc::Rc;
 use switchyard::clock::Duration;
 use switchyard_picture::actions::Action;
 use switchyard_picture::embed::host_messages::HostCommand;
-use switchyard_picture::frame::{Frame, Side};
+use switchyard_picture::frame::{Frame, StageSide};
 use switchyard_picture::library::OpenResult;
 use switchyard_picture::player::Player;
 use switchyard_picture::text::{Lang, Text, pseudo};
@@ -110,7 +110,7 @@ pub enum Msg {
     /// The page is about to be loaded again, for a new version.
     Reloading,
     /// The file of this name was read; with the table whose columns can be chosen, if it is one.
-    Opened(String, Box<OpenResult>, Option<Mapping>),
+    FileOpened(String, Box<OpenResult>, Option<ColumnDialog>),
     /// The address bar should say where we are.
     WriteAddress,
     /// The browser should keep where we are.
@@ -118,7 +118,7 @@ pub enum Msg {
     /// The background worker told something.
     FromWorker(WorkerMessage),
     /// The page around this one wants something: the number of the order, and what.
-    Order(f64, HostCommand),
+    HostCommand(f64, HostCommand),
 }
 
 /// What there is to paint.
@@ -136,7 +136,7 @@ enum Stages {
 
 /// The stages that were drawn last.
 #[derive(Clone, Copy, PartialEq, Eq)]
-struct Drawn {
+struct DrawnStages {
     stages: Stages,
     is_presented: bool,
     has_editor: bool,
@@ -161,7 +161,7 @@ pub struct App {
     player: Player,
     frame: Frame,
     /// Follows the frame when the page is drawn.
-    experiment: Experiment,
+    knob_comparison: KnobComparison,
     ui: Rc<Ui>,
     emit: Callback<Command>,
     painter: Painter,
@@ -169,12 +169,12 @@ pub struct App {
     branch_painter: Painter,
     /// Paint the rings of the protocols that are compared.
     lane_painters: Vec<Painter>,
-    picture: PicturePainter,
+    picture_painter: PicturePainter,
     /// When the picture may be drawn again, in milliseconds.
     picture_ms: f64,
-    pulse: AnimationFrame,
-    resizing: Option<ResizeWatcher>,
-    drawn: Drawn,
+    animation_frame: AnimationFrame,
+    resize_watcher: Option<ResizeWatcher>,
+    drawn: DrawnStages,
     _listeners: Vec<EventListener>,
     /// The time of the last animation frame in microseconds; `None` while time stands still.
     last_us: Option<u64>,
@@ -193,7 +193,7 @@ pub struct App {
     last_fragment: String,
     note_timer: Option<Timeout>,
     /// The worker that sweeps, while one does.
-    background: Option<Background>,
+    sweep_worker: Option<BackgroundWorker>,
     /// The name of the file that is being read. Whatever begins meanwhile goes before it.
     loading_file: Option<String>,
     announcer: Announcer,
@@ -219,26 +219,26 @@ impl Component for App {
         if ui.embed.is_none() && browser::prefers_reduced_motion() {
             player.set_playing(false);
         }
-        player.set_easing(ui.has_auto_slowdown(), ui.has_growing_timeline(), ui.present.is_some());
+        player.set_easing(ui.has_auto_slowdown(), ui.has_growing_timeline(), ui.presentation.is_some());
         player.look_ahead(ui.looks_ahead());
         let frame = player.frame();
         let embedded = ui.embed.is_some();
-        let mut experiment = Experiment::default();
-        experiment.follow(&frame, &ui);
+        let mut knob_comparison = KnobComparison::default();
+        knob_comparison.update(&frame, &ui);
         let app = Self {
             frame,
-            experiment,
+            knob_comparison,
             player,
             ui: Rc::new(ui),
             emit: cx.link().callback(|command| Msg::Command(Box::new(command))),
-            painter: Painter::new(Side::Shown),
-            branch_painter: Painter::new(Side::Compared),
+            painter: Painter::new(StageSide::Shown),
+            branch_painter: Painter::new(StageSide::Compared),
             lane_painters: Vec::new(),
-            picture: PicturePainter::default(),
+            picture_painter: PicturePainter::default(),
             picture_ms: 0.0,
-            pulse: AnimationFrame::new(cx.link().callback(Msg::Tick)),
-            resizing: None,
-            drawn: Drawn { stages: Stages::None, is_presented: false, has_editor: false },
+            animation_frame: AnimationFrame::new(cx.link().callback(Msg::Tick)),
+            resize_watcher: None,
+            drawn: DrawnStages { stages: Stages::None, is_presented: false, has_editor: false },
             _listeners: listeners(cx, embedded),
             last_us: None,
             panels_ms: 0.0,
@@ -250,7 +250,7 @@ impl Component for App {
             address_timer: None,
             last_fragment: address::fragment(),
             note_timer: None,
-            background: None,
+            sweep_worker: None,
             loading_file: None,
             announcer: Announcer::default(),
             embedding,
@@ -302,7 +302,7 @@ impl Component for App {
                 self.run_autosave(cx);
                 return false;
             }
-            Msg::Opened(name, opened, mapping) => {
+            Msg::FileOpened(name, opened, mapping) => {
                 self.begin_file(cx, &name, *opened, mapping);
                 self.schedule_address(cx);
             }
@@ -333,20 +333,24 @@ impl Component for App {
             }
             Msg::HashChanged if self.ui.embed.is_some() => return false,
             Msg::HashChanged => self.follow_address(cx),
-            Msg::Order(id, order) => self.execute(cx, id, order),
+            Msg::HostCommand(id, order) => self.execute_host_command(cx, id, order),
             Msg::FromWorker(message) => self.on_worker_message(message),
         }
         self.drawing_ms = browser::now_ms();
         let branch = self.frame.branch;
-        self.player.set_easing(self.ui.has_auto_slowdown(), self.ui.has_growing_timeline(), self.ui.present.is_some());
+        self.player.set_easing(
+            self.ui.has_auto_slowdown(),
+            self.ui.has_growing_timeline(),
+            self.ui.presentation.is_some(),
+        );
         self.player.look_ahead(self.ui.looks_ahead());
         self.frame = self.player.frame();
         if self.frame.branch != branch {
             // Another history: what was picked may be another event there.
             self.ui_mut().forget_event();
         }
-        self.experiment.follow(&self.frame, &self.ui);
-        self.announcer.follow(&self.frame, self.ui.lang, self.drawing_ms);
+        self.knob_comparison.update(&self.frame, &self.ui);
+        self.announcer.update(&self.frame, self.ui.lang, self.drawing_ms);
         self.grade();
         self.post_events(false);
         self.request_frame();
@@ -355,7 +359,7 @@ impl Component for App {
 
     fn view(&self, _cx: &Context<Self>) -> Html {
         let (frame, ui, emit, tiles) = (self.frame.clone(), Rc::clone(&self.ui), self.emit.clone(), self.tiles.clone());
-        let scene = Scene { frame, ui, experiment: self.experiment.clone(), emit, tiles };
+        let scene = Scene { frame, ui, knob_comparison: self.knob_comparison.clone(), emit, tiles };
         let dialog = match self.ui.dialog {
             // The view of a cluster lays its own.
             Dialog::None | Dialog::Cluster => html! {},
@@ -363,19 +367,19 @@ impl Component for App {
             Dialog::Menu => menu(&scene),
             Dialog::Editor => html! { <Editor ..scene.clone() /> },
             Dialog::Branches => html! { <Branches ..scene.clone() /> },
-            Dialog::Stops => html! { <Stops ..scene.clone() /> },
+            Dialog::Breakpoints => html! { <BreakpointsDialog ..scene.clone() /> },
             Dialog::Export => html! { <Export ..scene.clone() /> },
             Dialog::Embed => html! { <EmbedDialog ..scene.clone() /> },
-            Dialog::Maker => html! { <Maker ..scene.clone() /> },
+            Dialog::ExerciseMaker => html! { <ExerciseMaker ..scene.clone() /> },
             Dialog::Palette => html! { <Palette ..scene.clone() /> },
             Dialog::Protocols => html! { <Chooser ..scene.clone() /> },
             Dialog::Database => database(&scene),
             Dialog::Columns => columns(&scene),
-            Dialog::Saved => html! { <Saved ..scene.clone() /> },
+            Dialog::SavedRuns => html! { <SavedRunsDialog ..scene.clone() /> },
         };
         let is_covered = self.ui.race.is_some() || self.frame.compared.is_some() || self.ui.editor.is_some();
-        let (embed, task) = (self.ui.embed, self.ui.task.as_ref().filter(|_| !is_covered));
-        if let Some(room) = self.ui.present {
+        let (embed, task) = (self.ui.embed, self.ui.exercise.as_ref().filter(|_| !is_covered));
+        if let Some(room) = self.ui.presentation {
             return html! {
                 <div class="page" data-closer="true" data-playing={self.frame.playing.to_string()}>
                     <Stylesheet text={self.ui.selection().style()} />
@@ -400,7 +404,7 @@ impl Component for App {
             Mode::Script(writing) => html! {
                 <>
                     { editor(&scene, writing) }
-                    if embed.is_none() && self.ui.subject != Selected::System { { inspector(&scene) } }
+                    if embed.is_none() && self.ui.selected != Selected::System { { inspector(&scene) } }
                 </>
             },
             Mode::Protocols => html! {
@@ -414,13 +418,13 @@ impl Component for App {
                     if embed.is_none() && task.is_none() { { headline(&scene) } }
                     if embed.is_none_or(|embed| embed.stage) { { stage(&scene) } }
                     if let Some(task) = task { { exercise::sidebar(&scene, task) } }
-                    if embed.is_none() && (shows_details || task.is_none() && self.ui.subject != Selected::System) { { inspector(&scene) } }
+                    if embed.is_none() && (shows_details || task.is_none() && self.ui.selected != Selected::System) { { inspector(&scene) } }
                     if embed.map_or(shows_details, |embed| embed.panel.is_some()) { { panels(&scene) } }
                 </>
             },
         };
         html! {
-            <div class="page" data-closer={dense.to_string()} data-embed={embed.map(|embed| embed.parts())} data-task={task.map(|_| "")} ~style={self.ui.layout.style()} data-pane={self.ui.pane.key()} data-wide={self.ui.has_wide_panel.then_some("")} data-playing={self.frame.playing.to_string()}
+            <div class="page" data-closer={dense.to_string()} data-embed={embed.map(|embed| embed.embed_attribute())} data-task={task.map(|_| "")} ~style={self.ui.layout.style()} data-pane={self.ui.pane.key()} data-wide={self.ui.has_wide_panel.then_some("")} data-playing={self.frame.playing.to_string()}
                 ondragover={on_drag(&scene, true)} ondragleave={on_drag(&scene, false)} ondrop={drop_file(&scene)}>
                 <Stylesheet text={self.ui.selection().style()} />
                 { notice(&scene) }{ halt_notice(&scene) }{ notes::bar(&scene) }
@@ -437,7 +441,7 @@ impl Component for App {
                 { banner(&scene) }
                 { offer(&scene) }
                 { note(&scene) }
-                if self.ui.dropping {
+                if self.ui.is_dragging_file {
                     <p class="drop">{ scene.translate(Text::DropHere) }</p>
                 }
             </div>
@@ -451,21 +455,21 @@ impl Component for App {
             self.request_frame();
         }
         // The stage goes when a race comes, and is another one when it is back, or when another stands beside it.
-        let presents = self.ui.present.is_some();
+        let presents = self.ui.presentation.is_some();
         let one = if self.ui.shows_picture(&self.frame) { Stages::Picture } else { Stages::One };
         let stages = match Mode::of(&self.frame, &self.ui) {
-            _ if presents && self.frame.protocols.is_empty() => one,
+            _ if presents && self.frame.protocol_frames.is_empty() => one,
             _ if presents => Stages::Protocols,
             Mode::Cluster(_) | Mode::Jobs(_) | Mode::Race(_) => Stages::None,
             Mode::Compare(_) => Stages::Two,
             Mode::Protocols => Stages::Protocols,
             Mode::Script(_) | Mode::Run => one,
         };
-        let shown = Drawn { stages, is_presented: presents, has_editor: self.ui.editor.is_some() };
+        let shown = DrawnStages { stages, is_presented: presents, has_editor: self.ui.editor.is_some() };
         if shown != self.drawn {
             self.drawn = shown;
             let resized = || cx.link().callback(|()| Msg::Resized);
-            self.resizing = (stages != Stages::None).then(|| browser::watch_size("yard", resized())).flatten();
+            self.resize_watcher = (stages != Stages::None).then(|| browser::watch_size("yard", resized())).flatten();
             self.geometry = None;
         }
         if let Some(document) = browser::document() {
@@ -473,10 +477,10 @@ impl Component for App {
             if stages == Stages::Protocols {
                 self.collect_lanes(&document)
             } else {
-                self.painter.collect(&document)
+                self.painter.collect_elements(&document)
             }
             if stages == Stages::Two {
-                self.branch_painter.collect(&document);
+                self.branch_painter.collect_elements(&document);
             }
         }
         self.paint();
@@ -527,13 +531,13 @@ impl App {
             self.panels_ms = ms;
             self.drawing_ms = browser::now_ms();
             self.frame = self.player.frame();
-            self.announcer.follow(&self.frame, self.ui.lang, self.drawing_ms);
+            self.announcer.update(&self.frame, self.ui.lang, self.drawing_ms);
         }
         if !due && self.drawn.stages == Stages::Picture && began >= self.picture_ms {
             self.animate_picture();
         }
         if !self.player.playing() {
-            self.show_hit(cx);
+            self.show_breakpoint_hit(cx);
             // A run that was only watched to its end keeps the address with its name.
             if !self.frame.at_end() || switchyard::link::is_link(&self.last_fragment) || self.last_fragment.is_empty() {
                 self.schedule_address(cx);
@@ -556,7 +560,7 @@ impl App {
     fn animate_picture(&mut self) {
         let began = browser::now_ms();
         if let Some(document) = browser::document().filter(|_| !browser::prefers_reduced_motion()) {
-            self.picture.paint(&document, &self.player.frame(), &self.ui, false);
+            self.picture_painter.paint(&document, &self.player.frame(), &self.ui, false);
         }
         self.picture_ms = began + 2.0 * (browser::now_ms() - began);
     }
@@ -564,12 +568,12 @@ impl App {
     /// Asks for the next animation frame while time passes, while lanes catch up, and while the run is computed ahead.
     fn request_frame(&mut self) {
         if self.player.playing() {
-            self.pulse.request();
+            self.animation_frame.request();
             return;
         }
         self.last_us = None;
         if self.player.is_lagging() || self.player.is_looking_ahead() {
-            self.pulse.request();
+            self.animation_frame.request();
         }
     }
 
@@ -578,7 +582,7 @@ impl App {
         let Some(document) = browser::document() else { return };
         let view = &self.frame.view;
         let geometry = Some(StageGeometry {
-            run: self.frame.run,
+            run: self.frame.run_id,
             workers: view.workers.len(),
             classes: view.classes.len(),
             pane: self.ui.pane,
@@ -586,14 +590,14 @@ impl App {
             theme: self.ui.shown_theme(),
             is_playing: self.frame.playing,
             shows_details: self.ui.shows_details(),
-            has_selection: self.ui.subject != Selected::System,
+            has_selection: self.ui.selected != Selected::System,
         });
         let is_new = geometry != self.geometry;
         if self.drawn.stages == Stages::Protocols {
             self.paint_lanes(&document, is_new);
         }
         if self.drawn.stages == Stages::Picture {
-            self.picture.paint(&document, &self.frame, &self.ui, is_new);
+            self.picture_painter.paint(&document, &self.frame, &self.ui, is_new);
         }
         if is_new {
             self.geometry = geometry;
@@ -616,7 +620,7 @@ impl App {
             Theme::Auto => root.remove_attribute("data-theme"),
             theme => root.set_attribute("data-theme", theme.key()),
         };
-        let _ = root.toggle_attribute_with_force("data-present", self.ui.present.is_some());
+        let _ = root.toggle_attribute_with_force("data-present", self.ui.presentation.is_some());
     }
 }
 
@@ -643,7 +647,7 @@ fn listeners(cx: &Context<App>, embedded: bool) -> Vec<EventListener> {
     let link = cx.link().clone();
     let address = EventListener::new(&window, "hashchange", move |_| {
         link.send_future(async {
-            address::prepare().await;
+            address::preload_interpreter().await;
             Msg::HashChanged
         });
     });
@@ -651,12 +655,12 @@ fn listeners(cx: &Context<App>, embedded: bool) -> Vec<EventListener> {
     let leaving = EventListener::new(&window, "switchyard-reload", move |_| link.send_message(Msg::Reloading));
     let mut all = vec![keys, hiding, address, leaving];
     all.extend(embedded.then(|| embedding::listener(cx)).flatten());
-    all.extend(address::is_on_slide().then(|| keyboard::remote_action(&document)));
+    all.extend(address::is_on_slide().then(|| keyboard::forward_slide_keys(&document)));
     all
 }
 
 fn on_drag(scene: &Scene, over: bool) -> Callback<DragEvent> {
-    let (emit, dropping) = (scene.emit.clone(), scene.ui.dropping);
+    let (emit, dropping) = (scene.emit.clone(), scene.ui.is_dragging_file);
     Callback::from(move |event: DragEvent| {
         event.prevent_default();
         // Leaving a part of the page for another part of it is not leaving.

@@ -23,30 +23,30 @@ use yew::Callback;
 
 /// What a sweep would do: the loads between two, and how often each is run.
 #[derive(Clone, Debug, PartialEq)]
-pub struct Plan {
+pub struct SweepPlan {
     /// The lowest load.
-    pub low: f64,
+    pub load_min: f64,
     /// The highest load.
-    pub high: f64,
+    pub load_max: f64,
     /// How many loads, both ends included.
     pub points: usize,
     /// How many seeds.
     pub seeds: u32,
 }
 
-impl Default for Plan {
+impl Default for SweepPlan {
     fn default() -> Self {
-        Self { low: 0.1, high: 0.95, points: 12, seeds: 5 }
+        Self { load_min: 0.1, load_max: 0.95, points: 12, seeds: 5 }
     }
 }
 
-impl Plan {
+impl SweepPlan {
     /// The loads.
     ///
     /// # Errors
     /// What is wrong with the plan, in words.
     pub fn loads(&self) -> Result<Vec<f64>, String> {
-        race::loads_between(self.low, self.high, self.points)
+        race::loads_between(self.load_min, self.load_max, self.points)
     }
 
     /// The sweep of these lanes through this scenario.
@@ -66,7 +66,7 @@ impl Plan {
 
 /// How far a sweep is.
 #[derive(Clone, Debug, Default, PartialEq)]
-pub enum Sweep {
+pub enum SweepStatus {
     /// None was requested.
     #[default]
     Idle,
@@ -78,7 +78,7 @@ pub enum Sweep {
     Failed(String),
 }
 
-impl Sweep {
+impl SweepStatus {
     /// What is known.
     pub fn curves(&self) -> Option<&Rc<Curves>> {
         match self {
@@ -89,16 +89,16 @@ impl Sweep {
 }
 
 /// The page's end: a worker with its jobs. It ends when this is dropped.
-pub struct Background(Worker);
+pub struct BackgroundWorker(Worker);
 
-impl Background {
+impl BackgroundWorker {
     /// Starts a worker, gives it the job, and passes on what it tells.
     ///
     /// # Errors
     /// Why there is no worker, in the browser's words.
     pub fn start(job: &Job, tell: &Callback<WorkerMessage>) -> Result<Self, String> {
         let started = Self::new(tell)?;
-        started.ask(job).map(|()| started)
+        started.send_job(job).map(|()| started)
     }
 
     fn new(tell: &Callback<WorkerMessage>) -> Result<Self, String> {
@@ -117,9 +117,9 @@ impl Background {
     ///
     /// # Errors
     /// Why there is no worker, or why it does not take it, in the browser's words.
-    pub fn start_or_ask(place: &mut Option<Self>, job: &Job, tell: &Callback<WorkerMessage>) -> Result<(), String> {
+    pub fn start_or_send(place: &mut Option<Self>, job: &Job, tell: &Callback<WorkerMessage>) -> Result<(), String> {
         match place {
-            Some(there) => there.ask(job),
+            Some(there) => there.send_job(job),
             None => Self::start(job, tell).map(|started| *place = Some(started)),
         }
     }
@@ -128,7 +128,7 @@ impl Background {
     ///
     /// # Errors
     /// Why it does not take it, in the browser's words.
-    pub fn ask(&self, job: &Job) -> Result<(), String> {
+    pub fn send_job(&self, job: &Job) -> Result<(), String> {
         self.0.post(serde_json::to_string(job).map_err(|error| error.to_string())?.into())
     }
 
@@ -171,7 +171,7 @@ pub async fn open(name: &str, bytes: &[u8], columns: Option<&ColumnMap>) -> Open
         WorkerMessage::Failed(why) => drop(reject.call1(&JsValue::NULL, &why.into())),
         WorkerMessage::Ready | WorkerMessage::Progress(..) | WorkerMessage::Done(_) => {}
     });
-    let worker = Background::new(&tell)?;
+    let worker = BackgroundWorker::new(&tell)?;
     worker.request(&Request::Open(name.to_owned(), columns.cloned()), [Uint8Array::from(bytes).into()])?;
     let text = |value: JsValue| value.as_string().unwrap_or_default();
     file::decode(&JsFuture::from(reply).await.map(text).map_err(|why| OpenError::from(text(why)))?)
@@ -185,7 +185,7 @@ mod tests {
     fn a_job_and_its_curves_survive_the_line() {
         let scenario = library::builtin(0).unwrap();
         let own = LaneChoice::of(&scenario);
-        let plan = Plan { low: 0.2, high: 0.4, points: 2, seeds: 1 };
+        let plan = SweepPlan { load_min: 0.2, load_max: 0.4, points: 2, seeds: 1 };
         let job = plan.job(scenario.clone().into(), &[own.clone(), own]).unwrap();
         let Job::Sweep { settings: asked, .. } = &job else { panic!("no sweep") };
         let asked = asked.clone();
@@ -204,6 +204,6 @@ mod tests {
             _ => panic!("{text}"),
         }
         assert!(matches!(from_text("\"Ready\"").unwrap(), WorkerMessage::Ready));
-        assert!(Plan { low: 0.9, ..plan }.loads().is_err());
+        assert!(SweepPlan { load_min: 0.9, ..plan }.loads().is_err());
     }
 }

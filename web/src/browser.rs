@@ -15,7 +15,7 @@ use wasm_bindgen_futures::{JsFuture, spawn_local};
 use web_sys::{Element, Event, HtmlElement, HtmlSelectElement, Response};
 
 /// Where there is room for two panels side by side, in CSS pixels.
-pub const WIDE: f64 = 1_200.0;
+pub const WIDE_WINDOW_PX: f64 = 1_200.0;
 
 /// Asks the browser for the whole screen, or gives it back. It may refuse: then the page fills its window.
 pub fn set_fullscreen(fill: bool) {
@@ -141,7 +141,7 @@ pub fn height() -> f64 {
 /// True where two panels have room side by side.
 pub fn is_wide() -> bool {
     let width = window().and_then(|window| window.inner_width().ok()).and_then(|width| width.as_f64());
-    width.unwrap_or(WIDE) >= WIDE
+    width.unwrap_or(WIDE_WINDOW_PX) >= WIDE_WINDOW_PX
 }
 
 /// True where inspector and panels share a drawer, as in `drawer.css`.

@@ -27,7 +27,7 @@ pub fn remember_seed(seed: u64) {
 }
 
 /// Remembers something that was done.
-pub fn remember(action: String) {
+pub fn record_action(action: String) {
     ACTIONS.with_borrow_mut(|actions| {
         if actions.len() == ACTIONS_MAX {
             actions.pop_front();

@@ -8,7 +8,7 @@ pub mod menu;
 pub mod palette;
 pub mod editor;
 pub mod branches;
-pub mod stops;
+pub mod breakpoints;
 pub mod export;
 pub mod database;
 pub mod columns;

@@ -22,7 +22,7 @@ use yew::{Html, classes, html};
 
 /// The inspector.
 pub fn inspector(scene: &Scene) -> Html {
-    let body = match scene.ui.subject {
+    let body = match scene.ui.selected {
         Selected::System => system::system(scene),
         Selected::Gateway => system::gateway(scene),
         Selected::Control => system::control(scene),
@@ -33,12 +33,12 @@ pub fn inspector(scene: &Scene) -> Html {
         Selected::Container(id) => html! { <container::ContainerTimeline scene={scene.clone()} {id} /> },
     };
     // Where the inspector is a drawer, even the whole system can be closed.
-    let whole = scene.ui.subject == Selected::System;
+    let whole = scene.ui.selected == Selected::System;
     html! {
         <section class="side" data-testid="inspector" aria-label={scene.translate(Text::Inspector)}>
             <button class={classes!("round", "aside-close", whole.then_some("narrow"))} aria-label={scene.translate(Text::Close)}
                 title={scene.translate(Text::Deselect)} onclick={scene.on(Command::Select(Selected::System))}>{ icon("close") }</button>
-            if let Some(asked) = scene.ui.explained_event { <chain::Question scene={scene.clone()} {asked} /> }
+            if let Some(asked) = scene.ui.explained_event { <chain::CauseChain scene={scene.clone()} {asked} /> }
             { body }
         </section>
     }

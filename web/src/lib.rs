@@ -48,7 +48,7 @@ pub async fn start() {
         return;
     }
     yew::set_custom_panic_hook(Box::new(crash_box::show));
-    address::prepare().await;
+    address::preload_interpreter().await;
     let place = browser::document().and_then(|document| document.get_element_by_id("playground"));
     match place {
         Some(place) => yew::Renderer::<app::App>::with_root(place).render(),

@@ -19,7 +19,7 @@ mod parts;
 
 use crate::boards::batch::board;
 use crate::boards::{elastic, resilience};
-use crate::state::{Command, Scene, Selected, about};
+use crate::state::{Command, Scene, Selected, about_attribute};
 use caption::Caption;
 use parts::{cut_mark, inspect};
 use switchyard::clock::SECOND;
@@ -107,7 +107,7 @@ pub fn scene_view(scene: &Scene) -> Html {
                             { for shown.map(|worker| html! {
                                 <WorkerCard key={worker.id.0} model={WorkerModel::of(worker, view, room, cut_from(Site::Worker(worker.id)))} lang={scene.ui.lang}
                                     differs={scene.frame.contrast.workers.contains(&worker.id)} {side}
-                                    chosen={scene.ui.subject == Selected::Worker(worker.id)} is_tab_stop={stop == Some(Selected::Worker(worker.id))} emit={scene.emit.clone()} />
+                                    chosen={scene.ui.selected == Selected::Worker(worker.id)} is_tab_stop={stop == Some(Selected::Worker(worker.id))} emit={scene.emit.clone()} />
                             }) }
                         </div>
                     }
@@ -140,14 +140,14 @@ fn columns(workers: usize) -> String {
 fn gateway(scene: &Scene, cut: Option<String>) -> Html {
     let view = &scene.frame.view;
     let [balancer, queue] = policies_label(view, scene.ui.lang);
-    let chosen = scene.ui.subject == Selected::Gateway;
+    let chosen = scene.ui.selected == Selected::Gateway;
     html! {
         <button class={classes!("post", chosen.then_some("chosen"))} id={scene.frame.side.id("at-gateway")} data-site="gateway" data-about="gateway" data-testid="gateway"
             aria-pressed={chosen.to_string()} onclick={inspect(&scene.emit, Selected::Gateway)}>
             <strong>{ scene.translate(Text::Gateway) }{ cut_mark(cut.as_deref()) }</strong>
             <span>{ balancer }</span>
             <span>{ queue }</span>
-            <span class="rate">{ scene.fill(Text::RateDone, &[&numbers::format_rate(view.metrics.throughput)]) }</span>
+            <span class="rate">{ scene.fill(Text::GatewayThroughput, &[&numbers::format_rate(view.metrics.throughput)]) }</span>
         </button>
     }
 }
@@ -155,7 +155,7 @@ fn gateway(scene: &Scene, cut: Option<String>) -> Html {
 /// The control plane as one thing.
 fn control(scene: &Scene) -> Html {
     let view = &scene.frame.view;
-    let chosen = scene.ui.subject == Selected::Control;
+    let chosen = scene.ui.selected == Selected::Control;
     let (big, small) = ledger_count(view);
     html! {
         <button class={classes!("disc", chosen.then_some("chosen"))} id={scene.frame.side.id("at-ledger")} data-site="hub" data-about="ledger" data-testid="control"
@@ -181,12 +181,12 @@ fn central_queue(scene: &Scene, queue: &QueueView) -> Html {
             <div class="slots">
                 { for queue.tasks.iter().take(CENTRAL_TASKS_MAX).map(|task| Chip::of(task, now).mark_abandoned(&scene.frame.view)).map(|chip| html! {
                     <button key={chip.id.0} class={format!("chip c-{} age-{}", chip.class, chip.age)} tabindex="-1"
-                        data-about={about(Selected::Task(chip.id))} aria-label={chip.name.clone()}
+                        data-about={about_attribute(Selected::Task(chip.id))} aria-label={chip.name.clone()}
                         onclick={scene.on(Command::Select(Selected::Task(chip.id)))} />
                 }) }
                 { for pending().take(CENTRAL_TASKS_MAX).map(|container| html! {
                     <button key={format!("c{}", container.id.0)} class={format!("crate c-{} coming", container.service.0 % 8)} tabindex="-1"
-                        data-about={about(Selected::Container(container.id))} aria-label={container.name.clone()}
+                        data-about={about_attribute(Selected::Container(container.id))} aria-label={container.name.clone()}
                         onclick={scene.on(Command::Select(Selected::Container(container.id)))} />
                 }) }
             </div>

@@ -29,5 +29,5 @@ pub use direction::Direction;
 pub use layout::Layout;
 pub use mode::Mode;
 pub use scene::{Scene, filter_callback};
-pub use selection::{Selected, Selection, about, about_entry, about_event, subject_of};
+pub use selection::{Selected, Selection, about_attribute, about_entry, about_event, parse_about};
 pub use ui::{Banner, Dialog, Pane, Ui};

@@ -49,7 +49,7 @@ mod interpod;
 pub mod image;
 mod profile;
 mod attempt;
-mod leaders;
+mod top_nodes;
 mod node_local;
 mod funnel;
 mod tournament;

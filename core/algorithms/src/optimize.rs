@@ -82,12 +82,12 @@ impl<T> Search<T> {
 
 /// Counts steps against a budget.
 #[derive(Clone, Debug)]
-struct Meter {
+struct StepMeter {
     steps: u64,
     budget: u64,
 }
 
-impl Meter {
+impl StepMeter {
     fn new(budget: Budget) -> Self {
         Self { steps: 0, budget: budget.0 }
     }
@@ -106,7 +106,7 @@ impl Meter {
 }
 
 /// The members of a bit set, in ascending order.
-fn members(mut set: u128) -> impl Iterator<Item = usize> + Clone {
+fn set_bits(mut set: u128) -> impl Iterator<Item = usize> + Clone {
     std::iter::from_fn(move || {
         let item = (set != 0).then(|| set.trailing_zeros() as usize)?;
         set &= set - 1;

@@ -3,12 +3,12 @@
 /// ` (did you mean "x"?)` for the word of `known` that is a slip for each three letters away from `word`, and two at
 /// most; else nothing.
 pub fn hint(word: &str, known: &[&str]) -> String {
-    nearest(word, known).map(|other| format!(" (did you mean {other:?}?)")).unwrap_or_default()
+    nearest_word(word, known).map(|other| format!(" (did you mean {other:?}?)")).unwrap_or_default()
 }
 
 /// The word that [`hint`] suggests.
 #[doc(hidden)]
-pub fn nearest<'a>(word: &str, known: &[&'a str]) -> Option<&'a str> {
+pub fn nearest_word<'a>(word: &str, known: &[&'a str]) -> Option<&'a str> {
     // Longer than any known word by more than two slips: not worth comparing.
     if word.len() > 64 {
         return None;

@@ -7,7 +7,7 @@
 mod state;
 pub mod remote;
 
-pub use state::{Cell, Change, Edit, Key, State, cells_read};
+pub use state::{CellHash, Change, Edit, Key, State, cells_read};
 
 use serde::{Deserialize, Serialize};
 use std::borrow::Cow;
@@ -72,9 +72,9 @@ pub struct Call<'a> {
 #[derive(Debug, Serialize, Deserialize)]
 pub enum Reply {
     /// The script compiles.
-    Outline(Outline),
+    Outline(ScriptOutline),
     /// The function returned.
-    Returned(Returned),
+    Returned(CallResult),
     /// The function failed, after it printed these lines. The state is lost.
     Aborted(Fault, Vec<String>),
     /// Nothing was called.
@@ -83,7 +83,7 @@ pub enum Reply {
 
 /// What a script declares.
 #[derive(Clone, Debug, Default, Serialize, Deserialize)]
-pub struct Outline {
+pub struct ScriptOutline {
     /// Its functions, in the order of their lines.
     pub functions: Vec<Function>,
     /// Its parameters.
@@ -93,12 +93,12 @@ pub struct Outline {
     /// The lines that its top level prints.
     pub printed: Vec<String>,
     /// Its functions and top-level names that it never uses itself, in the order of their lines.
-    pub unused: Vec<Unused>,
+    pub unused: Vec<UnusedName>,
 }
 
 /// A function or a top-level name that no expression of its script mentions.
 #[derive(Clone, Debug, Serialize, Deserialize)]
-pub struct Unused {
+pub struct UnusedName {
     /// The name.
     pub name: String,
     /// The line that defines it.
@@ -143,7 +143,7 @@ impl Slider {
 
 /// The result of a call.
 #[derive(Debug, Serialize, Deserialize)]
-pub struct Returned {
+pub struct CallResult {
     /// The function's value.
     pub value: Datum,
     /// The state afterwards.
@@ -152,7 +152,7 @@ pub struct Returned {
     /// How the state came to that, in order.
     pub edits: Vec<Edit>,
     /// What a pure call has read of the state. Its value holds until an edit changes one of these.
-    pub reads: Vec<Cell>,
+    pub reads: Vec<CellHash>,
     /// The lines of `print` and `debug`.
     pub printed: Vec<String>,
     /// The line that ran last, which gave the value.
@@ -175,7 +175,7 @@ pub enum Datum {
     List(VecDeque<Datum>),
     Map(BTreeMap<String, Datum>),
     /// The values of [`Record::fields`], in their order.
-    Record(Record, Vec<Datum>),
+    Record(RecordKind, Vec<Datum>),
 }
 
 /// Equal values are those that no script can tell apart, so 0 differs from −0.
@@ -198,13 +198,13 @@ impl PartialEq for Datum {
 /// The kinds of things that the simulation shows to a script.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[allow(missing_docs)]
-pub enum Record {
+pub enum RecordKind {
     Task,
     Node,
     Metrics,
 }
 
-impl Record {
+impl RecordKind {
     /// All of them.
     pub const ALL: [Self; 3] = [Self::Task, Self::Node, Self::Metrics];
 

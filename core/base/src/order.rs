@@ -98,15 +98,15 @@ pub fn sort(numbers: &mut [u128]) {
 }
 
 /// The sign of a key turned over, so that smaller keys are smaller numbers.
-pub fn unsigned(key: i64) -> u64 {
+pub fn unsigned_key(key: i64) -> u64 {
     key as u64 ^ 1 << 63
 }
 
 /// What a discipline compares of a task: its key, then its arrival, then its number.
-pub type Claim = (i64, Time, TaskId);
+pub type QueueKey = (i64, Time, TaskId);
 
 /// Claims with the places they came from, those that are served last first.
-pub fn last_first(claims: Vec<(Claim, usize)>) -> Vec<(Claim, usize)> {
+pub fn sort_last_first(claims: Vec<(QueueKey, usize)>) -> Vec<(QueueKey, usize)> {
     let mut claims = BinaryHeap::from(claims).into_sorted_vec();
     claims.reverse();
     claims
@@ -119,7 +119,7 @@ pub fn nearest_rank(count: u64, percent: u64) -> u64 {
 
 #[cfg(test)]
 mod tests {
-    use super::{Sort as _, sort_by_key, unsigned};
+    use super::{Sort as _, sort_by_key, unsigned_key};
     use crate::rng::Rng;
 
     #[test]
@@ -132,7 +132,7 @@ mod tests {
             let mut compared = items.clone();
             compared.order_by_key(|(key, _)| *key);
             assert_eq!(compared, expected);
-            sort_by_key(&mut items, |(key, _)| (unsigned(*key), 0));
+            sort_by_key(&mut items, |(key, _)| (unsigned_key(*key), 0));
             assert_eq!(items, expected);
         }
     }

@@ -229,7 +229,7 @@ impl<T: Copy> EventQueue<T> {
         self.peeked_lane = None;
         for lane in [Lane::Transit, Lane::Retransmission] {
             if let Some(first) = self.lanes[lane as usize].first()
-                && earliest.is_none_or(|earliest| first.before(earliest))
+                && earliest.is_none_or(|earliest| first.is_before(earliest))
             {
                 (earliest, self.peeked_lane) = (Some(first), Some(lane));
             }

@@ -17,7 +17,7 @@ pub use protocols::Protocols;
 pub use stack::{STACK_MAX, Stack};
 
 use crate::hint::hint;
-use script::{Script, Scripted};
+use script::{Script, ScriptSupport};
 use serde::ser::SerializeMap;
 use serde::{Serialize, Serializer};
 use std::fmt;
@@ -33,7 +33,7 @@ pub trait Family: 'static {
     const TABLE: &'static [Entry<Self::Object>];
     /// How it takes scripts, if it does.
     #[doc(hidden)]
-    const SCRIPTED: Option<&'static Scripted<Self::Object>> = None;
+    const SCRIPTED: Option<&'static ScriptSupport<Self::Object>> = None;
 
     /// Parameters that its policies have gained since a release. They are written only where they are not the default, so that
     /// the files, links and codes of earlier runs stay the same.

@@ -62,7 +62,7 @@ impl<'a> Node<'a> {
     }
 
     /// Where in this map or list `path` begins, and what of the path is left. Keys may have dots in them.
-    pub fn step<'p>(&self, path: &'p str) -> Option<(usize, &'p str)> {
+    pub fn split_path<'p>(&self, path: &'p str) -> Option<(usize, &'p str)> {
         let after = |key: &str| {
             let rest = path.strip_prefix(key)?;
             if rest.is_empty() { Some(rest) } else { rest.strip_prefix('.') }
@@ -79,9 +79,9 @@ impl<'a> Node<'a> {
     }
 
     /// The place of what `path` names, or of the nearest thing around it that stands in the text.
-    pub fn place(&self, mut path: &str) -> Mark {
+    pub fn mark_at(&self, mut path: &str) -> Mark {
         let mut here = self;
-        while let Some((place, rest)) = here.step(path) {
+        while let Some((place, rest)) = here.split_path(path) {
             let next = match &here.value {
                 Value::Map(pairs) => &pairs[place].node,
                 Value::List(items) => &items[place],

@@ -7,17 +7,17 @@ use switchyard_algorithms::kube::{self, Selector};
 
 /// A number of pods, or a percentage of those that are expected.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(super) enum Count {
+pub(super) enum IntOrPercent {
     Pods(u32),
     Percent(u32),
 }
 
-impl Count {
-    pub fn up(self, of: usize) -> usize {
+impl IntOrPercent {
+    pub fn resolve_ceil(self, of: usize) -> usize {
         self.resolve(of, 99)
     }
 
-    pub fn down(self, of: usize) -> usize {
+    pub fn resolve_floor(self, of: usize) -> usize {
         self.resolve(of, 0)
     }
 
@@ -33,8 +33,8 @@ impl Count {
 #[derive(Clone, Copy, Debug)]
 pub(super) enum Rule {
     Neither,
-    MinAvailable(Count),
-    MaxUnavailable(Count),
+    MinAvailable(IntOrPercent),
+    MaxUnavailable(IntOrPercent),
 }
 
 #[derive(Clone, Debug)]
@@ -46,15 +46,15 @@ pub(super) struct Budget {
     /// `unhealthyPodEvictionPolicy: AlwaysAllow`.
     pub allows_unready: bool,
     /// The replicas of the workloads whose pods it selects. Pods without a controller do not count.
-    pub expected: usize,
+    pub expected_pods: usize,
     /// A workload that it selects and that has no scale subresource: a Job or a DaemonSet.
-    pub unscaled: Option<String>,
+    pub unscalable_workload: Option<String>,
     /// Its pods that are ready.
-    pub healthy: i64,
+    pub healthy_pods: i64,
     /// `disruptionsAllowed` of its status, and the cluster's words for it.
-    pub reported: Option<(i64, String)>,
+    pub reported_status: Option<(i64, String)>,
     /// By how many evictions the status is below what the files explain.
-    pub withheld: i64,
+    pub withheld_evictions: i64,
 }
 
 impl Budget {
@@ -62,39 +62,40 @@ impl Budget {
     fn is_counted(&self) -> bool {
         match self.rule {
             Rule::Neither => false,
-            Rule::MinAvailable(Count::Pods(_)) => true,
-            _ => self.expected > 0 && self.unscaled.is_none(),
+            Rule::MinAvailable(IntOrPercent::Pods(_)) => true,
+            _ => self.expected_pods > 0 && self.unscalable_workload.is_none(),
         }
     }
 
     /// How many pods have to stay ready. Percentages are rounded up under both rules.
     fn desired(&self) -> i64 {
         match self.rule {
-            Rule::MinAvailable(count) if self.is_counted() => count.up(self.expected) as i64,
+            Rule::MinAvailable(count) if self.is_counted() => count.resolve_ceil(self.expected_pods) as i64,
             Rule::MaxUnavailable(count) if self.is_counted() => {
-                self.expected.saturating_sub(count.up(self.expected)) as i64
+                self.expected_pods.saturating_sub(count.resolve_ceil(self.expected_pods)) as i64
             }
             _ => 0,
         }
     }
 
     fn allowed(&self) -> i64 {
-        if self.is_counted() { (self.healthy - self.desired() - self.withheld).max(0) } else { 0 }
+        if self.is_counted() { (self.healthy_pods - self.desired() - self.withheld_evictions).max(0) } else { 0 }
     }
 
     /// Allows no more than the status does, once the pods are counted.
     pub fn apply_status(&mut self) {
-        self.withheld = self.reported.as_ref().map_or(0, |(allowed, _)| (self.allowed() - allowed).max(0));
+        self.withheld_evictions =
+            self.reported_status.as_ref().map_or(0, |(allowed, _)| (self.allowed() - allowed).max(0));
     }
 
     fn refusal(&self, pod: &Pod) -> Sentence {
-        let said = Phrase::BudgetBlocks.with(&[&self.name, &self.desired(), &self.healthy]);
-        match (self.rule, &self.reported) {
+        let said = Phrase::BudgetBlocks.with(&[&self.name, &self.desired(), &self.healthy_pods]);
+        match (self.rule, &self.reported_status) {
             (Rule::Neither, _) => said.with_detail(Detail::NoRule, &[&self.name]),
             _ if !self.is_counted() => {
-                said.with_detail(Detail::NoScale, &[&self.name, self.unscaled.as_ref().unwrap_or(&pod.name)])
+                said.with_detail(Detail::NoScale, &[&self.name, self.unscalable_workload.as_ref().unwrap_or(&pod.name)])
             }
-            (_, Some((_, words))) if self.withheld > 0 && self.healthy > self.desired() => {
+            (_, Some((_, words))) if self.withheld_evictions > 0 && self.healthy_pods > self.desired() => {
                 said.with_detail(Detail::ClusterSays, &[words])
             }
             _ => said,
@@ -108,12 +109,12 @@ impl Budget {
 }
 
 /// Whether the eviction API lets a pod go.
-pub(super) fn allow_eviction(budgets: &[Budget], pod: &Pod) -> bool {
+pub(super) fn allows_eviction(budgets: &[Budget], pod: &Pod) -> bool {
     match (pod.phase, &pod.budgets[..]) {
         (Phase::Pending | Phase::Terminating, _) | (_, []) => true,
         (phase, [one]) => {
             let budget = &budgets[*one];
-            let is_met = budget.desired() > 0 && budget.healthy >= budget.desired();
+            let is_met = budget.desired() > 0 && budget.healthy_pods >= budget.desired();
             budget.allowed() > 0 || phase == Phase::Unready && (budget.allows_unready || is_met)
         }
         _ => false,

@@ -7,7 +7,7 @@ use super::overview::Group;
 use super::pod::{Pod, Workload};
 use super::quota;
 use super::read::File;
-use super::resource::{CPU, MEMORY, is_physical, named};
+use super::resource::{CPU, MEMORY, format_with_resource, is_physical};
 use super::sentence::{Phrase, Sentence};
 use super::snapshot::{Refusal, Snapshot};
 use serde::{Deserialize, Serialize};
@@ -61,7 +61,7 @@ impl Snapshot {
     /// What is wrong with the manifest.
     pub fn fits(&self, manifest: &File) -> Result<Fits, Refusal> {
         let (snapshot, pod) = self.admit(manifest)?;
-        Ok(snapshot.seen_by(&pod).fill(&[&pod]))
+        Ok(snapshot.with_nominated_bound(&pod).fill(&[&pod]))
     }
 
     /// How many more fit of a workload or a pod of the cluster.
@@ -69,20 +69,23 @@ impl Snapshot {
     /// # Errors
     /// When the name means none, or several.
     pub fn fits_like(&self, name: &str) -> Result<Fits, Refusal> {
-        if let Ok(Workload { next, later, .. }) = self.find_workload(name).map(|place| &self.workloads[place]) {
-            return Ok(self.seen_by(next).fill(&[next].into_iter().chain(later).collect::<Vec<_>>()));
+        if let Ok(Workload { next_pod, later_pods, .. }) = self.find_workload(name).map(|place| &self.workloads[place])
+        {
+            return Ok(self
+                .with_nominated_bound(next_pod)
+                .fill(&[next_pod].into_iter().chain(later_pods).collect::<Vec<_>>()));
         }
-        let pod = self.find_pod(name)?.replica();
-        Ok(self.seen_by(&pod).fill(&[&pod]))
+        let pod = self.find_pod(name)?.replacement_pod();
+        Ok(self.with_nominated_bound(&pod).fill(&[&pod]))
     }
 
     /// Places one each of some pods, until one gets no node, and of the last as many as fit.
     fn fill(&self, pods: &[&Pod]) -> Fits {
         let mut scheduler = self.scheduler.clone();
         let (last, first) = pods.split_last().expect("there is a pod to ask about");
-        let stuck = first.iter().find(|pod| pod.hold.is_some() || !place_one(&mut scheduler, pod.template));
+        let stuck = first.iter().find(|pod| pod.hold_reason.is_some() || !place_one(&mut scheduler, pod.template));
         let pod = *stuck.unwrap_or(last);
-        if stuck.is_none() && pod.hold.is_none() {
+        if stuck.is_none() && pod.hold_reason.is_none() {
             place_all(&mut scheduler, pod.template);
         }
         let (cluster, verdicts) = (scheduler.cluster(), Verdict::all(&scheduler, pod.template));
@@ -98,7 +101,7 @@ impl Snapshot {
         let requests = cluster
             .requests(pod.template)
             .filter(|(name, _)| is_physical(name))
-            .map(|(name, asked)| named(name, asked))
+            .map(|(name, asked)| format_with_resource(name, asked))
             .collect();
         Fits {
             pod: pod.name.clone(),
@@ -121,17 +124,20 @@ impl Snapshot {
         (room, nodes): (usize, usize),
     ) -> (usize, Sentence, Option<Sentence>) {
         if let Some((quota, left)) =
-            quota::tightest_quota(&self.quotas, &pod.charge).filter(|(_, left)| *left < room as i64)
+            quota::tightest_quota(&self.quotas, &pod.quota_charge).filter(|(_, left)| *left < room as i64)
         {
             let mut spent = [quota.clone()];
-            quota::charge(&mut spent, &pod.charge, left);
+            quota::charge(&mut spent, &pod.quota_charge, left);
             return (left as usize, Phrase::FitByQuota.with(&[&left, &room]), Some(quota::refusal(&spent[0], pod)));
         }
-        if pod.hold.is_none() && verdicts.iter().any(|it| it.rejections.is_empty()) {
+        if pod.hold_reason.is_none() && verdicts.iter().any(|it| it.rejections.is_empty()) {
             return (room, Phrase::FitAtLeast.with(&[&room]), None);
         }
-        let name = |id: PodId| &*self.pods.get(id.0 as usize).filter(|it| it.bound.is_some()).unwrap_or(pod).name;
-        let limit = pod.hold.clone().unwrap_or_else(|| Obstacles { cluster: full, pod, name: &name }.cause(verdicts));
+        let name = |id: PodId| &*self.pods.get(id.0 as usize).filter(|it| it.bound_id.is_some()).unwrap_or(pod).name;
+        let limit = pod
+            .hold_reason
+            .clone()
+            .unwrap_or_else(|| Obstacles { cluster: full, pod, pod_name: &name }.cause(verdicts));
         (room, if room == 0 { Phrase::FitNone } else { Phrase::Fit }.with(&[&room, &nodes]), Some(limit))
     }
 }
@@ -170,14 +176,14 @@ fn stranded(cluster: &Cluster, template: TemplateId, verdicts: &[Verdict]) -> Ve
         verdicts.iter().filter(|it| it.fails_only(|gate| gate == Gate::Pods || gate.resource().is_some())).collect();
     let one = |resource: &str, lacking: &str| {
         let is_stranded = |verdict: &&&Verdict| {
-            verdict.stop().is_some_and(|(gate, _)| gate.resource().unwrap_or("pods") == lacking)
+            verdict.first_failure().is_some_and(|(gate, _)| gate.resource().unwrap_or("pods") == lacking)
                 && verdict.fails_only(|gate| gate.resource() != Some(resource))
         };
         let ids = || full.iter().filter(is_stranded).map(|verdict| verdict.node);
         let free = ids().map(|id| node::free(cluster, id, resource)).fold(0, i64::saturating_add);
         let nodes: Vec<String> = ids().map(|id| node::get(cluster, id).name.clone()).collect();
         let phrase = if lacking == "pods" { Phrase::StrandedByPods } else { Phrase::Stranded };
-        let summary = phrase.with(&[&named(resource, free), &nodes.len(), &lacking]);
+        let summary = phrase.with(&[&format_with_resource(resource, free), &nodes.len(), &lacking]);
         (free > 0).then(|| Stranded {
             resource: resource.to_owned(),
             lacking: lacking.to_owned(),
@@ -187,6 +193,6 @@ fn stranded(cluster: &Cluster, template: TemplateId, verdicts: &[Verdict]) -> Ve
         })
     };
     let lacks: std::collections::BTreeSet<&str> =
-        full.iter().filter_map(|it| Some(it.stop()?.0.resource().unwrap_or("pods"))).collect();
+        full.iter().filter_map(|it| Some(it.first_failure()?.0.resource().unwrap_or("pods"))).collect();
     resources.iter().flat_map(|resource| lacks.iter().filter_map(|lacking| one(resource, lacking))).collect()
 }

@@ -1,7 +1,7 @@
 //! The scheduler's filters in their order, here called gates, and the sentence about the nodes that pass the most.
 
 use super::node::{self, HOSTNAME, UNSCHEDULABLE, short_key};
-use super::resource::{CPU, MEMORY, PORT_PREFIX, VOLUME, amount, named};
+use super::resource::{CPU, MEMORY, PORT_PREFIX, VOLUME, amount, format_with_resource};
 use super::sentence::{Phrase, Sentence, listed};
 use std::collections::BTreeSet;
 use switchyard_algorithms::kube::{Cluster, Filter, NodeId, Reason, Rejection, Scheduler, TemplateId};
@@ -71,7 +71,7 @@ impl Verdict {
     }
 
     /// The first gate that the node does not pass.
-    pub fn stop(&self) -> Option<(Gate<'_>, &Reason)> {
+    pub fn first_failure(&self) -> Option<(Gate<'_>, &Reason)> {
         self.rejections.iter().map(|it| (Gate::of(it), &it.reason)).min_by_key(|(gate, _)| *gate)
     }
 
@@ -82,20 +82,20 @@ impl Verdict {
 }
 
 /// What is free of the resource that is lacking.
-pub(super) fn free(reason: &Reason) -> i64 {
+pub(super) fn free_amount(reason: &Reason) -> i64 {
     if let Reason::Insufficient { free, .. } = reason { (*free).max(0) } else { 0 }
 }
 
 /// Why a pod has no node, in one sentence. The last gate that any node reaches decides what is said.
-pub(super) fn sentence(cluster: &Cluster, verdicts: &[Verdict]) -> Sentence {
-    let stops: Vec<_> = verdicts.iter().filter_map(|verdict| Some((verdict.node, verdict.stop()?))).collect();
+pub(super) fn unschedulable_sentence(cluster: &Cluster, verdicts: &[Verdict]) -> Sentence {
+    let stops: Vec<_> = verdicts.iter().filter_map(|verdict| Some((verdict.node, verdict.first_failure()?))).collect();
     let Some(gate) = stops.iter().map(|(_, (gate, _))| *gate).max().filter(|_| stops.len() == verdicts.len()) else {
         return Phrase::FitsNow.with(&[&(verdicts.len() - stops.len())]);
     };
     let last: Vec<(NodeId, &Reason)> =
         stops.iter().filter(|(_, stop)| stop.0 == gate).map(|(node, stop)| (*node, stop.1)).collect();
     let count = last.len();
-    let rank = |reason: &Reason| if matches!(reason, Reason::NoTopology { .. }) { -1 } else { free(reason) };
+    let rank = |reason: &Reason| if matches!(reason, Reason::NoTopology { .. }) { -1 } else { free_amount(reason) };
     let (best, reason) = *last.iter().rev().max_by_key(|(_, reason)| rank(reason)).expect("a node stops at the gate");
     match reason {
         _ if gate == Gate::Cordon => Phrase::AllCordoned.with(&[]),
@@ -103,7 +103,7 @@ pub(super) fn sentence(cluster: &Cluster, verdicts: &[Verdict]) -> Sentence {
             let keys = last
                 .iter()
                 .filter_map(|(_, it)| if let Reason::Untolerated { key, .. } = it { Some(key.as_str()) } else { None });
-            Phrase::AllTainted.with(&[&distinct(keys)])
+            Phrase::AllTainted.with(&[&join_distinct(keys)])
         }
         Reason::OtherLabel { .. } | Reason::NoTermMet | Reason::OtherNode { .. } => {
             confinement_sentence(verdicts, gate)
@@ -118,21 +118,22 @@ pub(super) fn sentence(cluster: &Cluster, verdicts: &[Verdict]) -> Sentence {
             let allowed = stops.iter().filter(|(_, stop)| stop.0 > Gate::Volume);
             let largest = allowed.clone().map(|(id, _)| size(*id)).max().unwrap_or(0);
             if largest < *asked {
-                return Phrase::LargerThanNodes.with(&[&named(resource, *asked), &amount(resource, largest)]);
+                return Phrase::LargerThanNodes
+                    .with(&[&format_with_resource(resource, *asked), &amount(resource, largest)]);
             }
             let phrase = if allowed.count() == count { Phrase::NoRoom } else { Phrase::NoRoomTogether };
             phrase.with(&[
-                &named(resource, *asked),
+                &format_with_resource(resource, *asked),
                 &count,
-                &amount(resource, free(reason)),
+                &amount(resource, free_amount(reason)),
                 &node::get(cluster, best).name,
             ])
         }
         Reason::NoTopology { key } => Phrase::NoTopology.with(&[&count, key]),
         Reason::Skew { key, max_skew, .. } => skew_sentence(cluster, verdicts, &last, (key, *max_skew)),
-        Reason::NotMet { key, .. } => Phrase::NoCompanion.with(&[&count, &topology(key)]),
-        Reason::Refused { key, .. } => Phrase::AvoidsOthers.with(&[&count, &topology(key)]),
-        Reason::RefusedByOthers { key, .. } => Phrase::AvoidedByOthers.with(&[&count, &topology(key)]),
+        Reason::NotMet { key, .. } => Phrase::NoCompanion.with(&[&count, &topology_noun(key)]),
+        Reason::Refused { key, .. } => Phrase::AvoidsOthers.with(&[&count, &topology_noun(key)]),
+        Reason::RefusedByOthers { key, .. } => Phrase::AvoidedByOthers.with(&[&count, &topology_noun(key)]),
     }
 }
 
@@ -140,17 +141,17 @@ pub(super) fn sentence(cluster: &Cluster, verdicts: &[Verdict]) -> Sentence {
 fn confinement_sentence(verdicts: &[Verdict], gate: Gate) -> Sentence {
     let matching: Vec<_> =
         verdicts.iter().filter(|verdict| verdict.rejections.iter().all(|it| Gate::of(it) != gate)).collect();
-    let is_cordoned = |verdict: &&Verdict| verdict.stop().is_some_and(|(gate, _)| gate == Gate::Cordon);
+    let is_cordoned = |verdict: &&Verdict| verdict.first_failure().is_some_and(|(gate, _)| gate == Gate::Cordon);
     match gate {
         Gate::Volume if matching.is_empty() => Phrase::VolumeUnreachable.with(&[]),
         Gate::Volume => Phrase::VolumeConfines.with(&[&matching.len()]),
         _ if matching.is_empty() => Phrase::NoNodeMatches.with(&[]),
         _ if matching.iter().all(is_cordoned) => Phrase::MatchesCordoned.with(&[&matching.len()]),
         _ => {
-            let stops = matching.iter().filter_map(|verdict| verdict.stop());
+            let stops = matching.iter().filter_map(|verdict| verdict.first_failure());
             let keys = stops
                 .filter_map(|(_, it)| if let Reason::Untolerated { key, .. } = it { Some(key.as_str()) } else { None });
-            Phrase::MatchesTainted.with(&[&matching.len(), &distinct(keys)])
+            Phrase::MatchesTainted.with(&[&matching.len(), &join_distinct(keys)])
         }
     }
 }
@@ -161,27 +162,27 @@ fn skew_sentence(
     last: &[(NodeId, &Reason)],
     (key, max_skew): (&str, u32),
 ) -> Sentence {
-    let domain = cluster.domain_by(key);
+    let domain = cluster.domain_lookup(key);
     let is_even =
         |verdict: &&Verdict| verdict.rejections.iter().all(|it| !matches!(Gate::of(it), Gate::Spread | Gate::Labels));
-    let wanted = distinct(verdicts.iter().filter(is_even).filter_map(|verdict| domain(verdict.node)));
+    let wanted = join_distinct(verdicts.iter().filter(is_even).filter_map(|verdict| domain(verdict.node)));
     let by_this = |(_, reason): &(NodeId, &Reason)| matches!(reason, Reason::Skew { key: own, .. } if own == key);
     if key == HOSTNAME || wanted.is_empty() || !last.iter().all(by_this) {
-        return Phrase::Skewed.with(&[&last.len(), &topology(key), &max_skew]);
+        return Phrase::Skewed.with(&[&last.len(), &topology_noun(key), &max_skew]);
     }
     Phrase::WrongDomain.with(&[
         &last.len(),
-        &topology(key),
-        &distinct(last.iter().filter_map(|(id, _)| domain(*id))),
+        &topology_noun(key),
+        &join_distinct(last.iter().filter_map(|(id, _)| domain(*id))),
         &wanted,
     ])
 }
 
 /// What the domains of a topology are called.
-pub(super) fn topology(key: &str) -> &str {
+pub(super) fn topology_noun(key: &str) -> &str {
     if key == HOSTNAME { "node" } else { short_key(key) }
 }
 
-pub(super) fn distinct<'a>(names: impl Iterator<Item = &'a str>) -> String {
+pub(super) fn join_distinct<'a>(names: impl Iterator<Item = &'a str>) -> String {
     listed(&names.gather::<BTreeSet<_>>().into_iter().collect::<Vec<_>>())
 }

@@ -4,7 +4,7 @@ use switchyard_algorithms::kube::{Cluster, Effect, Node, NodeId, NodeTerm, PodTe
 
 pub(super) use switchyard_algorithms::kube::HOSTNAME;
 pub(super) use switchyard_import::kubernetes::node::UNSCHEDULABLE;
-pub(super) use switchyard_import::kubernetes::spec::{UNREACHABLE, node_named as named};
+pub(super) use switchyard_import::kubernetes::spec::{UNREACHABLE, node_name_term as named};
 
 pub(super) const ZONES: [&str; 2] = ["topology.kubernetes.io/zone", "failure-domain.beta.kubernetes.io/zone"];
 pub(super) const REGIONS: [&str; 2] = ["topology.kubernetes.io/region", "failure-domain.beta.kubernetes.io/region"];

@@ -1,10 +1,10 @@
 //! Obstacles to scheduling a pod, by name: the taint, the label, the claim, the holder of a port, the conflicting pod.
 
 use super::detail::Detail;
-use super::gate::{self, Gate, Verdict, distinct, topology};
+use super::gate::{self, Gate, Verdict, join_distinct, topology_noun};
 use super::node::{self, UNSCHEDULABLE, short_key};
 use super::pod::{ClaimBinding, Mount, Pod};
-use super::resource::{PORT_PREFIX, VOLUME, named};
+use super::resource::{PORT_PREFIX, VOLUME, format_with_resource};
 use super::sentence::{Phrase, Sentence};
 use switchyard_algorithms::kube::{Cluster, NodeId, PodId, PodTemplate, PodTerm, Reason, Rejection};
 
@@ -13,15 +13,16 @@ pub(super) struct Obstacles<'a> {
     pub cluster: &'a Cluster,
     pub pod: &'a Pod,
     /// The name of a bound pod.
-    pub name: &'a dyn Fn(PodId) -> &'a str,
+    pub pod_name: &'a dyn Fn(PodId) -> &'a str,
 }
 
 impl Obstacles<'_> {
     /// Why the pod has no node, with the names that the sentence about all nodes leaves out, from one of them.
     pub fn cause(&self, verdicts: &[Verdict]) -> Sentence {
-        let mut said = gate::sentence(self.cluster, verdicts);
-        let farthest = verdicts.iter().rev().max_by_key(|verdict| verdict.stop().map(|(gate, _)| gate));
-        let Some((last, (gate, reason))) = farthest.and_then(|verdict| Some((verdict, verdict.stop()?))) else {
+        let mut said = gate::unschedulable_sentence(self.cluster, verdicts);
+        let farthest = verdicts.iter().rev().max_by_key(|verdict| verdict.first_failure().map(|(gate, _)| gate));
+        let Some((last, (gate, reason))) = farthest.and_then(|verdict| Some((verdict, verdict.first_failure()?)))
+        else {
             return said;
         };
         let passing = || verdicts.iter().filter(|verdict| verdict.rejections.iter().all(|it| Gate::of(it) != gate));
@@ -40,10 +41,10 @@ impl Obstacles<'_> {
     }
 
     /// Adds the node with the fewest obstacles, and all of them. A volume is the hardest to move, and room the easiest to make.
-    pub fn nearest(&self, said: Sentence, verdicts: &[Verdict]) -> Sentence {
+    pub fn with_nearest_node(&self, said: Sentence, verdicts: &[Verdict]) -> Sentence {
         let distance = |it: &&Verdict| {
             let is_out_of_reach = it.rejections.iter().any(|it| Gate::of(it) == Gate::Volume);
-            (is_out_of_reach, it.rejections.len(), it.stop().is_some_and(|(gate, _)| gate <= Gate::Volume))
+            (is_out_of_reach, it.rejections.len(), it.first_failure().is_some_and(|(gate, _)| gate <= Gate::Volume))
         };
         let Some(nearest) = verdicts.iter().min_by_key(distance) else { return said };
         let said = said.with_detail(Detail::Nearest, &[&node::get(self.cluster, nearest.node).name]);
@@ -79,12 +80,12 @@ impl Obstacles<'_> {
                 return said.with_detail(Detail::PortHeld, &[&node.name, &&resource[PORT_PREFIX.len()..], &holders]);
             }
             Reason::Insufficient { resource, asked, .. } if !resource.starts_with(VOLUME) => {
-                (Detail::Short, named(resource, asked - gate::free(reason)))
+                (Detail::Short, format_with_resource(resource, asked - gate::free_amount(reason)))
             }
             Reason::Insufficient { .. } | Reason::OtherNode { .. } => {
                 return self.describe_claim(said, &node.name, reason);
             }
-            Reason::Skew { key, .. } => (Detail::Uneven, topology(key).to_owned()),
+            Reason::Skew { key, .. } => (Detail::Uneven, topology_noun(key).to_owned()),
             Reason::NotMet { .. } => {
                 let selectors = pod.affinity.iter().filter_map(|term| Some(term.selector.as_ref()?.to_string()));
                 (Detail::Unaccompanied, selectors.collect::<Vec<_>>().join(","))
@@ -101,8 +102,8 @@ impl Obstacles<'_> {
     }
 
     fn describe_claim(&self, said: Sentence, node: &str, reason: &Reason) -> Sentence {
-        let Some(Mount { claim, tie, .. }) = self.mount(reason) else { return said };
-        match tie {
+        let Some(Mount { claim, binding, .. }) = self.mount(reason) else { return said };
+        match binding {
             ClaimBinding::Volume { name, terms } => said.with_detail(Detail::OutOfReach, &[&node, claim, name, terms]),
             ClaimBinding::Class(class) => said.with_detail(Detail::NoVolume, &[&node, claim, class]),
             ClaimBinding::Node(selected) => said.with_detail(Detail::NodeSelected, &[claim, selected]),
@@ -122,7 +123,7 @@ impl Obstacles<'_> {
         }
         said.with_detail(
             Detail::ClaimInUse,
-            &[&distinct(pod.labels.keys().filter_map(|it| it.strip_prefix(VOLUME))), &rivals],
+            &[&join_distinct(pod.labels.keys().filter_map(|it| it.strip_prefix(VOLUME))), &rivals],
         )
     }
 
@@ -136,12 +137,12 @@ impl Obstacles<'_> {
             Reason::OtherNode { .. } => None,
             _ => return None,
         };
-        self.pod.traits.mounts.iter().find(|mount| mount.resource.as_ref() == resource)
+        self.pod.facts.mounts.iter().find(|mount| mount.resource.as_ref() == resource)
     }
 
     fn names(&self, is_match: &dyn Fn(&PodTemplate, NodeId) -> bool) -> String {
         let pods =
             self.cluster.pods().filter(|(_, bound)| is_match(self.cluster.pod_template(bound.template), bound.node));
-        distinct(pods.map(|(id, _)| short_key((self.name)(id))))
+        join_distinct(pods.map(|(id, _)| short_key((self.pod_name)(id))))
     }
 }

@@ -63,7 +63,7 @@ impl Snapshot {
     /// The cluster in figures and names.
     pub fn overview(&self) -> Overview {
         let cluster = self.cluster();
-        let scalable = self.workloads.iter().filter(|workload| workload.next.controller != Controller::Daemon);
+        let scalable = self.workloads.iter().filter(|workload| workload.next_pod.controller != Controller::Daemon);
         Overview {
             nodes: cluster
                 .nodes()
@@ -90,7 +90,8 @@ impl Snapshot {
     fn pending_groups(&self) -> Vec<Pending> {
         let (mut groups, mut places) = (Vec::<Pending>::new(), BTreeMap::new());
         for pod in self.pods.iter().filter(|pod| pod.is_unscheduled()) {
-            let place = *places.entry((pod.template, pod.hold.as_ref().map(|hold| &hold.text))).or_insert(groups.len());
+            let place =
+                *places.entry((pod.template, pod.hold_reason.as_ref().map(|hold| &hold.text))).or_insert(groups.len());
             match groups.get_mut(place) {
                 Some(group) => group.alike.push(pod.name.clone()),
                 None => groups.push(Pending { pod: pod.name.clone(), alike: Vec::new() }),

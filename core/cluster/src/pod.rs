@@ -1,11 +1,11 @@
 //! Pods and the workloads that own them, beyond what the scheduler knows of them.
 
-use super::budget::Count;
-use super::quota::Charge;
+use super::budget::IntOrPercent;
+use super::quota::QuotaCharge;
 use super::sentence::{Phrase, Sentence};
 use std::sync::Arc;
 use switchyard_algorithms::kube::{NodeId, PodId, TemplateId};
-pub(super) use switchyard_import::kubernetes::object::{OWN_LABELS, REVISION};
+pub(super) use switchyard_import::kubernetes::object::{PER_POD_LABELS, REVISION_LABEL};
 
 /// What becomes of a pod that is deleted.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -38,28 +38,28 @@ pub(super) struct Pod {
     /// Its number in a StatefulSet.
     pub ordinal: Option<u32>,
     pub template: TemplateId,
-    pub bound: Option<PodId>,
+    pub bound_id: Option<PodId>,
     /// The node on which it has preempted others, and which keeps room for it.
-    pub nominated: Option<NodeId>,
+    pub nominated_node: Option<NodeId>,
     pub phase: Phase,
     /// In seconds since 1970.
     pub created: Option<i64>,
     /// From being bound to being ready, in seconds.
-    pub startup: u32,
+    pub startup_seconds: u32,
     /// From being deleted to being gone, in seconds.
-    pub grace: u32,
+    pub grace_seconds: u32,
     /// For how many seconds it tolerates an unreachable node; `None` for ever.
     pub toleration_seconds: Option<u32>,
     /// Whether it has an `emptyDir` on disk or a `hostPath`.
     pub has_local_data: bool,
     /// What its annotations tell node autoscalers.
     pub safe_to_evict: Option<bool>,
-    pub charge: Arc<Charge>,
-    pub traits: Arc<PodFacts>,
+    pub quota_charge: Arc<QuotaCharge>,
+    pub facts: Arc<PodFacts>,
     /// The disruption budgets that select it.
     pub budgets: Vec<usize>,
     /// What keeps it from the scheduler's filters.
-    pub hold: Option<Sentence>,
+    pub hold_reason: Option<Sentence>,
     /// What the cluster itself said of it.
     pub message: Option<String>,
     /// What admission makes of the pod that is created in its place; `None` for a pod that is itself new.
@@ -75,14 +75,14 @@ pub(super) struct PodFacts {
     /// The fields and objects that may keep it from running, and that the files lack or that are not simulated.
     pub unchecked: Vec<String>,
     /// Those that are checked for one such pod, and not for several that share them.
-    pub unshared: Vec<String>,
+    pub unchecked_if_shared: Vec<String>,
 }
 
 /// A claim that confines a pod to some nodes.
 #[derive(Clone, Debug)]
 pub(super) struct Mount {
     pub claim: String,
-    pub tie: ClaimBinding,
+    pub binding: ClaimBinding,
     /// The resource that stands for it; `None` when the template's node name does.
     pub resource: Option<String>,
 }
@@ -108,28 +108,36 @@ impl Pod {
     }
 
     pub fn is_unscheduled(&self) -> bool {
-        self.bound.is_none() && self.phase == Phase::Pending
+        self.bound_id.is_none() && self.phase == Phase::Pending
     }
 
     /// The pod that is created in its place.
-    pub fn replica(&self) -> Self {
+    pub fn replacement_pod(&self) -> Self {
         let next = self.replacement.as_deref().unwrap_or(self).clone();
-        let Self { workload, ordinal, startup, .. } = *self;
-        Self { name: self.name.clone(), workload, ordinal, startup, bound: None, phase: Phase::Pending, ..next }
+        let Self { workload, ordinal, startup_seconds, .. } = *self;
+        Self {
+            name: self.name.clone(),
+            workload,
+            ordinal,
+            startup_seconds,
+            bound_id: None,
+            phase: Phase::Pending,
+            ..next
+        }
     }
 
     /// What was not checked for it, as one of so many such pods.
     pub fn unchecked(&self, pods: usize) -> impl Iterator<Item = &str> {
-        let unshared = self.traits.unshared.iter().filter(move |_| pods > 1);
-        self.traits.unchecked.iter().chain(unshared).map(String::as_str)
+        let unshared = self.facts.unchecked_if_shared.iter().filter(move |_| pods > 1);
+        self.facts.unchecked.iter().chain(unshared).map(String::as_str)
     }
 }
 
 /// How a workload's pods take on a changed template.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(super) enum Update {
+pub(super) enum UpdateStrategy {
     /// A Deployment's way. `Recreate` has no surge, and all may be unavailable.
-    Rolling { surge: Count, unavailable: Count },
+    Rolling { surge: IntOrPercent, unavailable: IntOrPercent },
     /// A StatefulSet's.
     ByOrdinal,
     /// A DaemonSet's.
@@ -146,10 +154,10 @@ pub(super) struct Workload {
     /// How many pods it wants; how many it has where the files do not say.
     pub replicas: u32,
     /// Its next pod.
-    pub next: Pod,
+    pub next_pod: Pod,
     /// The pods that follow it in a StatefulSet while ordinals have claims from earlier pods, and then one with new claims.
-    pub later: Vec<Pod>,
-    pub update: Update,
+    pub later_pods: Vec<Pod>,
+    pub update_strategy: UpdateStrategy,
     /// True for `OrderedReady`: a pod is created when those of all lower ordinals are ready.
     pub is_ordered: bool,
 }
@@ -157,11 +165,14 @@ pub(super) struct Workload {
 impl Workload {
     /// The pods that it creates one after the other, without end.
     pub fn future_pods(&self) -> impl Iterator<Item = &Pod> {
-        [&self.next].into_iter().chain(&self.later).chain(std::iter::repeat(self.later.last().unwrap_or(&self.next)))
+        [&self.next_pod]
+            .into_iter()
+            .chain(&self.later_pods)
+            .chain(std::iter::repeat(self.later_pods.last().unwrap_or(&self.next_pod)))
     }
 
     /// With how many pods one of its pods shares its claims, itself included.
     pub fn sharer_count(&self) -> usize {
-        if self.next.controller == Controller::Stateful { 1 } else { self.replicas as usize }
+        if self.next_pod.controller == Controller::Stateful { 1 } else { self.replicas as usize }
     }
 }

@@ -3,7 +3,7 @@
 mod admission;
 mod assemble;
 mod draft;
-mod family;
+mod workload_builder;
 mod owner;
 mod pod;
 mod prune;
@@ -111,10 +111,10 @@ impl Snapshot {
     pub(super) fn admit(&self, manifest: &File) -> Result<(Self, Pod), Refusal> {
         let mut snapshot = self.clone();
         let pod = with_items(std::slice::from_ref(manifest), &mut |items| {
-            items.iter().try_for_each(|item| item.read(|object| snapshot.admission.take(object)))?;
+            items.iter().try_for_each(|item| item.read(|object| snapshot.admission.add_object(object)))?;
             let mut described = |object: &Object| {
                 let ordinal = (object.kind == "StatefulSet").then_some(NEW_ORDINAL);
-                let Some(mut spec) = Owner::of(object)?.next(None, ordinal) else { return Ok(None) };
+                let Some(mut spec) = Owner::of(object)?.next_spec(None, ordinal) else { return Ok(None) };
                 // The node of a pod that kubectl printed was the scheduler's choice.
                 spec.pod.node_name.take_if(|_| spec.pod.was_admitted);
                 snapshot.admit_new(&spec).map(Some)
@@ -149,7 +149,7 @@ fn decode_files(files: &[File]) -> Result<Vec<Cow<'_, str>>, Refusal> {
         let too_large = || Phrase::TooLarge.with(&[&(DUMP_LIMIT / 1_000_000)]);
         let text = if bytes.starts_with(b"\x1f\x8b") {
             let bytes = Incoming::new(&bytes[..]).and_then(|file| file.bytes(left + 1));
-            let bytes = bytes.map_err(|error| refusal(name, &ScenarioError::whole(error.to_string())))?;
+            let bytes = bytes.map_err(|error| refusal(name, &ScenarioError::without_position(error.to_string())))?;
             left = left.checked_sub(bytes.len()).ok_or_else(too_large)?;
             import::decode_text(&bytes).map(|text| Cow::Owned(text.into_owned()))
         } else {

@@ -5,11 +5,11 @@ mod new_node;
 
 use super::budget::Budget;
 use super::detail::Detail;
-use super::gate::{self, Gate, Verdict, distinct, topology};
+use super::gate::{self, Gate, Verdict, join_distinct, topology_noun};
 use super::node;
 use super::pod::{Controller, Pod};
 use super::quota::{self, Quota};
-use super::resource::{MEBIBYTE, VOLUME, amount, is_bytes, is_physical, named};
+use super::resource::{MEBIBYTE, VOLUME, amount, format_with_resource, is_bytes, is_physical};
 use super::rollout::Rollout;
 use super::sentence::{Phrase, Sentence};
 use super::snapshot::Snapshot;
@@ -48,9 +48,9 @@ pub(super) fn all(snapshot: &Snapshot, pod: &Pod, verdicts: &[Verdict]) -> Vec<R
 
 /// `None` when another line of a quota would refuse the pod as well.
 pub(super) fn raise_quota(quotas: &[Quota], quota: &Quota, pod: &Pod, node: &str) -> Option<Remedy> {
-    let needed = quota.used.saturating_add(quota.asked(&pod.charge)?);
+    let needed = quota.used.saturating_add(quota.requested_by(&pod.quota_charge)?);
     let others: Vec<Quota> = quotas.iter().filter(|other| !std::ptr::eq(*other, quota)).cloned().collect();
-    quota::refusing_quota(&others, &pod.charge).is_none().then(|| Remedy {
+    quota::refusing_quota(&others, &pod.quota_charge).is_none().then(|| Remedy {
         change: Phrase::RaiseQuota.with(&[&quota.resource, &quota.name, &at_least(&quota.resource, needed)]),
         effect: Phrase::OneMorePod.with(&[]),
         node: Some(node.to_owned()),
@@ -61,11 +61,11 @@ pub(super) fn raise_quota(quotas: &[Quota], quota: &Quota, pod: &Pod, node: &str
 pub(super) fn await_victims(snapshot: &Snapshot, pod: &Pod) -> Option<Remedy> {
     let ((node, victims), mut scheduler) = (snapshot.victims(pod)?, snapshot.scheduler.clone());
     for victim in &victims {
-        scheduler.unbind(victim.bound?);
+        scheduler.unbind(victim.bound_id?);
     }
     scheduler.filter(pod.template).find(|(id, rejections)| *id == node && rejections.is_empty())?;
     let highest = victims.iter().map(|it| snapshot.cluster().pod_template(it.template).priority).max()?;
-    let names = distinct(victims.iter().map(|it| node::short_key(&it.name)));
+    let names = join_distinct(victims.iter().map(|it| node::short_key(&it.name)));
     Some(Remedy {
         change: Phrase::Preempt.with(&[&names, &highest]).with_detail(Detail::ByItself, &[&names]),
         effect: Phrase::StopsPods.with(&[&victims.len()]),
@@ -102,7 +102,7 @@ impl<'a> Trial<'a> {
     fn request_less(&self) -> Option<Remedy> {
         let lacking = |verdict: &'a Verdict| {
             verdict.rejections.iter().filter_map(|it| match &it.reason {
-                Reason::Insufficient { resource, asked, .. } => Some((resource, *asked, gate::free(&it.reason))),
+                Reason::Insufficient { resource, asked, .. } => Some((resource, *asked, gate::free_amount(&it.reason))),
                 _ => None,
             })
         };
@@ -117,8 +117,8 @@ impl<'a> Trial<'a> {
         let (mut new, mut old) = (Vec::new(), Vec::new());
         for (name, asked, free) in lacking(best) {
             requests.insert(name.clone(), Some(free - overhead(name)).filter(|left| *left > 0)?);
-            new.push(named(name, free - overhead(name)));
-            old.push(named(name, asked - overhead(name)));
+            new.push(format_with_resource(name, free - overhead(name)));
+            old.push(format_with_resource(name, asked - overhead(name)));
         }
         let edit = |pod: &mut PodTemplate| {
             pod.containers = vec![Container { requests: requests.clone(), ..Container::default() }];
@@ -136,14 +136,14 @@ impl<'a> Trial<'a> {
     fn itemize(&self, mut said: Sentence, resource: &str) -> Sentence {
         let containers = self.template.containers.iter().chain(&self.template.init_containers);
         let share = |(it, name): (&Container, &String)| {
-            Some(format!("{name} {}", named(resource, *it.requests.get(resource)?)))
+            Some(format!("{name} {}", format_with_resource(resource, *it.requests.get(resource)?)))
         };
-        let shares: Vec<String> = containers.zip(&self.pod.traits.containers).filter_map(share).collect();
+        let shares: Vec<String> = containers.zip(&self.pod.facts.containers).filter_map(share).collect();
         if shares.len() > 1 {
             said = said.with_detail(Detail::Shares, &[&shares.join(", ").trim()]);
         }
         match self.template.overhead.get(resource) {
-            Some(overhead) => said.with_detail(Detail::BesidesOverhead, &[&named(resource, *overhead)]),
+            Some(overhead) => said.with_detail(Detail::BesidesOverhead, &[&format_with_resource(resource, *overhead)]),
             None => said,
         }
     }
@@ -167,7 +167,7 @@ impl<'a> Trial<'a> {
             healthy.min_by_key(|(id, taints)| (node::is_control_plane(self.snapshot.node(*id)), taints.len()))?;
         let toleration =
             |it: &&Taint| Toleration { key: it.key.clone(), value: it.value.clone(), ..Toleration::default() };
-        let change = Phrase::Tolerate.with(&[&distinct(taints.iter().map(|taint| taint.key.as_str()))]);
+        let change = Phrase::Tolerate.with(&[&join_distinct(taints.iter().map(|taint| taint.key.as_str()))]);
         let edit = |pod: &mut PodTemplate| pod.tolerations.extend(taints.iter().map(toleration));
         self.confirm(&edit, change, Phrase::TakesReservedRoom.with(&[]))
     }
@@ -194,7 +194,7 @@ impl<'a> Trial<'a> {
             let constraints = pod.spread.iter_mut().filter(|it| it.topology_key == *key);
             constraints.for_each(|it| it.max_skew = it.max_skew.max(skew as u32));
         };
-        let key = topology(key);
+        let key = topology_noun(key);
         self.confirm(&edit, Phrase::AllowSkew.with(&[&key, &skew]), Phrase::LessEven.with(&[&key, &most, &least]))
     }
 
@@ -214,7 +214,7 @@ impl<'a> Trial<'a> {
     /// the sibling pending.
     fn with_raised_siblings(&self) -> Option<Scheduler> {
         let mut scheduler = self.snapshot.scheduler.clone();
-        for id in self.snapshot.replicas(self.pod).filter_map(|sibling| sibling.bound) {
+        for id in self.snapshot.replicas(self.pod).filter_map(|sibling| sibling.bound_id) {
             let bound = scheduler.unbind(id)?;
             let raised =
                 PodTemplate { priority: PRIORITY_MAX, ..scheduler.cluster().pod_template(bound.template).clone() };
@@ -236,7 +236,7 @@ impl<'a> Trial<'a> {
             attempt(snapshot.scheduler.clone(), own).or_else(|| attempt(self.with_raised_siblings()?, PRIORITY_MAX))?;
         let victims: Vec<&Pod> = found.victims.iter().map(|id| &snapshot.pods[id.0 as usize]).collect();
         let highest = victims.iter().map(|pod| snapshot.cluster().pod_template(pod.template).priority).max()?;
-        let names = distinct(victims.iter().map(|pod| node::short_key(&pod.name)));
+        let names = join_distinct(victims.iter().map(|pod| node::short_key(&pod.name)));
         let effect = if found.violations > 0 { Phrase::BreaksBudget } else { Phrase::StopsPods };
         let (effect, node) = (effect.with(&[&victims.len()]), Some(snapshot.node(found.node).name.clone()));
         if highest >= own {

@@ -9,7 +9,7 @@ use super::budget;
 use super::node;
 use super::pod::{Controller, Phase, Pod};
 use super::quota;
-use super::resource::{CPU, MEMORY, named};
+use super::resource::{CPU, MEMORY, format_with_resource};
 use super::sentence::{Phrase, Sentence, span};
 use super::snapshot::Snapshot;
 use super::what_if::Move;
@@ -76,8 +76,8 @@ impl Snapshot {
                 Ok(placed) => {
                     let step = |(pod, to): (&Pod, NodeId)| {
                         has_received[to.0 as usize] = true;
-                        let (down, bound) = (now, now + u64::from(pod.grace));
-                        now = bound + u64::from(pod.startup);
+                        let (down, bound) = (now, now + u64::from(pod.grace_seconds));
+                        now = bound + u64::from(pod.startup_seconds);
                         let (from, to) = (Some(node.name.clone()), self.node(to).name.clone());
                         Move { pod: pod.name.clone(), from, to, down, bound, ready: now, note: None }
                     };
@@ -96,8 +96,8 @@ impl Snapshot {
         let summary = phrase.with(&[
             &freed.len(),
             &has_received.len(),
-            &named(CPU, sizes[0]),
-            &named(MEMORY, sizes[1]),
+            &format_with_resource(CPU, sizes[0]),
+            &format_with_resource(MEMORY, sizes[1]),
             &moves,
             &span(now),
         ]);
@@ -125,7 +125,7 @@ impl Snapshot {
         if node::is_control_plane(self.node(id)) {
             return Err((None, Phrase::ControlPlane.with(&[])));
         }
-        if self.protected.contains(&id) {
+        if self.protected_nodes.contains(&id) {
             return Err((None, Phrase::Annotated.with(&[])));
         }
         self.movable_pods(id).try_for_each(|pod| {
@@ -133,7 +133,7 @@ impl Snapshot {
                 Some(false) => Phrase::Annotated.with(&[]),
                 _ if pod.controller == Controller::None => Phrase::NoController.with(&[]),
                 None if pod.has_local_data => Phrase::HasLocalData.with(&[]),
-                _ if !budget::allow_eviction(&self.budgets, pod) => budget::refusal(&self.budgets, pod),
+                _ if !budget::allows_eviction(&self.budgets, pod) => budget::refusal(&self.budgets, pod),
                 _ => return self.refusal_of_replacement(pod).map_or(Ok(()), |cause| Err((Some(pod), cause))),
             };
             Err((Some(pod), cause))
@@ -142,10 +142,10 @@ impl Snapshot {
 
     /// Why the pod that follows an evicted one is not created, or not tried.
     fn refusal_of_replacement(&self, pod: &Pod) -> Option<Sentence> {
-        let next = pod.replica();
+        let next = pod.replacement_pod();
         let mut quotas: Vec<_> = self.quotas.iter().filter(|it| it.namespace == pod.namespace()).cloned().collect();
-        quota::charge(&mut quotas, &pod.charge, -1);
-        quota::first_refusal(&quotas, &next).or(next.hold)
+        quota::charge(&mut quotas, &pod.quota_charge, -1);
+        quota::first_refusal(&quotas, &next).or(next.hold_reason)
     }
 
     /// Moves all pods of a node and leaves it cordoned, or changes nothing.
@@ -160,8 +160,8 @@ impl Snapshot {
         node::edit(scheduler, id, node::cordon);
         let (mut placed, mut ids) = (Vec::new(), Vec::new());
         for pod in &movers {
-            scheduler.unbind(pod.bound.expect("it is on the node"));
-            let next = pod.replica().template;
+            scheduler.unbind(pod.bound_id.expect("it is on the node"));
+            let next = pod.replacement_pod().template;
             // A pod that tolerates every taint is not kept from the node by its cordon.
             let Some(to) = scheduler.schedule(next).node.filter(|to| *to != id) else {
                 for moved in ids {

@@ -4,7 +4,7 @@
 //! each port, and the nodes that reach a volume have plenty of it. Their names have a blank, which no real resource has.
 
 pub use switchyard_import::kubernetes::resource::amount;
-pub(super) use switchyard_import::kubernetes::resource::{is_bytes, named};
+pub(super) use switchyard_import::kubernetes::resource::{format_with_resource, is_bytes};
 pub(super) use switchyard_import::kubernetes::spec::PORT_PREFIX;
 
 pub(super) const CPU: &str = "cpu";

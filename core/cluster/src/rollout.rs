@@ -5,7 +5,7 @@
 
 use super::budget::Budget;
 use super::detail::Detail;
-use super::pod::{Phase, Pod, REVISION, Update};
+use super::pod::{Phase, Pod, REVISION_LABEL, UpdateStrategy};
 use super::quota::{self, Quota};
 use super::sentence::{Phrase, Sentence};
 use super::snapshot::Snapshot;
@@ -41,7 +41,7 @@ struct State<'a> {
 impl<'a> Rollout<'a> {
     pub fn new(snapshot: &'a Snapshot, pod: &'a Pod, change: &'a dyn Fn(&mut PodTemplate)) -> Self {
         let siblings: Vec<&Pod> = snapshot.replicas(pod).filter(|other| other.name != pod.name).collect();
-        let before = siblings.iter().filter(|it| it.bound.is_some()).count();
+        let before = siblings.iter().filter(|it| it.bound_id.is_some()).count();
         let wanted = pod.workload.map_or(1, |place| snapshot.workloads[place].replicas as usize);
         Self { snapshot, pod, change, siblings, before, replicas: wanted.max(before + 1) }
     }
@@ -49,13 +49,14 @@ impl<'a> Rollout<'a> {
     /// The words of a remedy with what else it takes and touches, and the first new pod's node; `None` when no more pods run
     /// after it than before.
     pub fn describe(&self, change: Sentence, effect: Sentence) -> Option<(Sentence, Sentence, NodeId)> {
-        let update = self.pod.workload.map_or(Update::None, |place| self.snapshot.workloads[place].update);
+        let update =
+            self.pod.workload.map_or(UpdateStrategy::None, |place| self.snapshot.workloads[place].update_strategy);
         let (state, change) = match update {
             _ if self.replicas > REPLICAS_MAX => (self.alone()?, change.with_detail(Detail::Untried, &[])),
-            Update::Rolling { surge, unavailable } => {
-                self.deployment(change, surge.up(self.replicas), unavailable.down(self.replicas))?
+            UpdateStrategy::Rolling { surge, unavailable } => {
+                self.deployment(change, surge.resolve_ceil(self.replicas), unavailable.resolve_floor(self.replicas))?
             }
-            Update::ByOrdinal => match self.by_ordinal() {
+            UpdateStrategy::ByOrdinal => match self.by_ordinal() {
                 // The controller waits for a pod that is not ready, even for one of an old revision.
                 Some(state) if !self.snapshot.is_uncreated(self.pod) => {
                     (state, change.with_detail(Detail::DeletePending, &[]))
@@ -63,14 +64,14 @@ impl<'a> Rollout<'a> {
                 Some(state) => (state, change),
                 None => (self.all_at_once()?, change.with_detail(Detail::DeleteAll, &[])),
             },
-            Update::ByNode => (self.alone()?, change.with_detail(Detail::Untried, &[])),
-            Update::None => match self.alone() {
+            UpdateStrategy::ByNode => (self.alone()?, change.with_detail(Detail::Untried, &[])),
+            UpdateStrategy::None => match self.alone() {
                 Some(state) => (state, change),
                 None => (self.all_at_once()?, change.with_detail(Detail::DeleteAll, &[])),
             },
         };
         let mut effect = match effect.phrase {
-            _ if self.before == 0 || update == Update::None && state.new.len() == 1 => effect,
+            _ if self.before == 0 || update == UpdateStrategy::None && state.new.len() == 1 => effect,
             Phrase::TouchesNothing => effect.with_detail(Detail::OnlyRolls, &[&self.replicas]),
             _ => effect.with_detail(Detail::Rolls, &[&self.replicas]),
         };
@@ -148,13 +149,13 @@ impl<'a> Rollout<'a> {
         while !state.old.is_empty() {
             state.stop(0);
         }
-        let mut pods = [self.pod].into_iter().chain(self.siblings.iter().copied().filter(|it| it.bound.is_some()));
+        let mut pods = [self.pod].into_iter().chain(self.siblings.iter().copied().filter(|it| it.bound_id.is_some()));
         pods.all(|pod| state.start(pod)).then_some(state)
     }
 
     fn begin(&self) -> State<'_> {
         let (scheduler, quotas) = (self.snapshot.scheduler.clone(), self.snapshot.quotas.clone());
-        let old = self.siblings.iter().map(|pod| (*pod, pod.bound)).collect();
+        let old = self.siblings.iter().map(|pod| (*pod, pod.bound_id)).collect();
         State { rollout: self, scheduler, quotas, old, new: Vec::new(), victims: 0 }
     }
 }
@@ -169,13 +170,13 @@ impl<'a> State<'a> {
         let mut pod = self.scheduler.cluster().pod_template(like.template).clone();
         let priority = pod.priority;
         (self.rollout.change)(&mut pod);
-        pod.labels.entry(REVISION.to_owned()).and_modify(|revision| revision.push('+'));
+        pod.labels.entry(REVISION_LABEL.to_owned()).and_modify(|revision| revision.push('+'));
         let is_raised = pod.priority > priority;
-        let is_refused = quota::refusing_quota(&self.quotas, &like.charge).is_some();
+        let is_refused = quota::refusing_quota(&self.quotas, &like.quota_charge).is_some();
         let Some(template) = self.scheduler.template(pod).ok().filter(|_| !is_refused) else { return false };
         let free = self.scheduler.schedule(template).node;
         let Some(node) = free.or_else(|| is_raised.then(|| self.preempt(template))?) else { return false };
-        quota::charge(&mut self.quotas, &like.charge, 1);
+        quota::charge(&mut self.quotas, &like.quota_charge, 1);
         self.new.push(node);
         self.scheduler.bind(template, node, self.rollout.snapshot.now).is_ok()
     }
@@ -202,7 +203,7 @@ impl<'a> State<'a> {
 
     fn release(&mut self, pod: &Pod) {
         if !self.rollout.snapshot.is_uncreated(pod) {
-            quota::charge(&mut self.quotas, &pod.charge, -1);
+            quota::charge(&mut self.quotas, &pod.quota_charge, -1);
         }
     }
 }

@@ -4,7 +4,7 @@
 //! get equal names wherever they stand, so selectors select what they did.
 
 use super::node::{CONTROL_PLANE, POOLS, REGIONS, ZONES};
-use super::pod::OWN_LABELS;
+use super::pod::PER_POD_LABELS;
 use super::read::shape::{NO_PROVISIONER, OBJECT, Shape};
 use super::read::{File, Item, KINDS, POD_SECURITY_LABEL, with_items};
 use super::sentence::Phrase;
@@ -19,7 +19,7 @@ use switchyard_algorithms::kube::image::with_tag;
 use switchyard_base::limit::LINK_LIMIT;
 use switchyard_base::order::Gather as _;
 use switchyard_base::yaml::{Node, Value};
-use switchyard_import::kubernetes::value::{at, list, text_at};
+use switchyard_import::kubernetes::value::{at, list_at, text_at};
 use switchyard_import::tree::{entries, text};
 
 /// What the fragment of a cluster's link begins with. Base64url of the list, packed by zlib, follows.
@@ -144,7 +144,7 @@ impl Aliases {
             .chain(ZONES)
             .chain(POOLS)
             .chain(CONTROL_PLANE);
-        let known = known.chain(REGIONS).chain(OWN_LABELS);
+        let known = known.chain(REGIONS).chain(PER_POD_LABELS);
         let mut aliases =
             Self { by_name: known.map(|word| (word.to_owned(), word.to_owned())).gather(), counts: BTreeMap::new() };
         let label = |item: &Item, key: &str| text(at(item.object.node, &["metadata", "labels", key])?).ok();
@@ -177,7 +177,7 @@ impl Aliases {
         let mut stems: Vec<(String, String)> = Vec::new();
         for set in names("StatefulSet") {
             let name = set.name().unwrap_or_default();
-            let templates = list(set.node, &["spec", "volumeClaimTemplates"]);
+            let templates = list_at(set.node, &["spec", "volumeClaimTemplates"]);
             for claim in templates.iter().filter_map(|it| text_at(it, &["metadata", "name"])) {
                 let alias = format!("{}-{}", self.name(claim, "claim"), self.name(&name, "statefulset"));
                 stems.push((format!("{claim}-{name}"), alias));
@@ -192,7 +192,8 @@ impl Aliases {
                     self.by_name.entry(name.clone()).or_insert(format!("{alias}-{ordinal}"));
                 }
             }
-            let ephemeral = list(object.node, &["spec", "volumes"]).iter().filter(|it| it.get("ephemeral").is_some());
+            let ephemeral =
+                list_at(object.node, &["spec", "volumes"]).iter().filter(|it| it.get("ephemeral").is_some());
             for volume in ephemeral.filter_map(|it| text_at(it, &["name"])) {
                 let alias = format!("{}-{}", self.name(&name, "pod"), self.name(volume, "name"));
                 self.by_name.entry(format!("{name}-{volume}")).or_insert(alias);

@@ -23,7 +23,7 @@ pub struct Snapshot {
     pub(super) quotas: Vec<Quota>,
     pub(super) admission: Admission,
     /// Nodes whose annotations keep autoscalers from removing them.
-    pub(super) protected: Vec<NodeId>,
+    pub(super) protected_nodes: Vec<NodeId>,
     /// The latest moment that the files mention, in seconds since 1970.
     pub(super) now: i64,
     pub(super) notes: Vec<Sentence>,
@@ -70,7 +70,7 @@ impl Snapshot {
 
     /// The bound pods by their names, `namespace/name`.
     pub fn bound(&self) -> impl Iterator<Item = (&str, PodId)> {
-        self.pods.iter().filter_map(|pod| Some((pod.name.as_str(), pod.bound?)))
+        self.pods.iter().filter_map(|pod| Some((pod.name.as_str(), pod.bound_id?)))
     }
 
     /// The pods that wait for a node by their names, each as [`Self::scheduler`] knows it.
@@ -92,7 +92,7 @@ impl Snapshot {
     }
 
     pub(super) fn node_of(&self, pod: &Pod) -> Option<NodeId> {
-        Some(self.cluster().pod(pod.bound?)?.node)
+        Some(self.cluster().pod(pod.bound_id?)?.node)
     }
 
     pub(super) fn pods_on(&self, node: NodeId) -> impl Iterator<Item = &Pod> {
@@ -113,15 +113,16 @@ impl Snapshot {
 
     /// The cluster as the scheduler sees it for a pod: other pods of at least its priority are on the nodes that they are
     /// nominated for.
-    pub(super) fn seen_by(&self, pod: &Pod) -> Cow<'_, Self> {
+    pub(super) fn with_nominated_bound(&self, pod: &Pod) -> Cow<'_, Self> {
         let priority = |pod: &Pod| self.cluster().pod_template(pod.template).priority;
         let (mut seen, mut bound) = (Cow::Borrowed(self), self.bound().count());
         for (place, other) in self.pods.iter().enumerate().skip(bound) {
-            if let Some(node) = other.nominated.filter(|_| other.name != pod.name && priority(other) >= priority(pod))
+            if let Some(node) =
+                other.nominated_node.filter(|_| other.name != pod.name && priority(other) >= priority(pod))
                 && let Ok(id) = seen.to_mut().scheduler.bind(other.template, node, self.now)
             {
                 let pods = &mut seen.to_mut().pods;
-                pods[place].bound = Some(id);
+                pods[place].bound_id = Some(id);
                 pods.swap(place, bound);
                 bound += 1;
             }
@@ -140,7 +141,7 @@ impl Snapshot {
         let workload =
             self.find_workload(name).map_err(|why| if why.phrase == Phrase::Ambiguous { why } else { no_pod })?;
         let pending = self.pods.iter().find(|pod| pod.workload == Some(workload) && pod.is_unscheduled());
-        Ok(pending.unwrap_or(&self.workloads[workload].next))
+        Ok(pending.unwrap_or(&self.workloads[workload].next_pod))
     }
 
     pub(super) fn find_workload(&self, name: &str) -> Result<usize, Sentence> {

@@ -105,7 +105,7 @@ impl Snapshot {
             Change::Scale(name, replicas) => {
                 let place = self.find_workload(name)?;
                 let workload = &self.workloads[place];
-                if workload.next.controller == Controller::Daemon {
+                if workload.next_pod.controller == Controller::Daemon {
                     return Err(Phrase::DaemonHasNoReplicas.with(&[&workload.name]).into());
                 }
                 let own = run.replicas(place);
@@ -144,16 +144,16 @@ fn summary(result: &WhatIf, caveats: &Caveats) -> Vec<Sentence> {
 }
 
 /// All is well only if no workload was down, no pod came back to a drained node, and nothing was left unchecked.
-fn conclusion(result: &WhatIf, Caveats { unchecked, returned }: &Caveats) -> Sentence {
+fn conclusion(result: &WhatIf, Caveats { unchecked, returned_pods }: &Caveats) -> Sentence {
     let mut said = Phrase::WellAfter.with(&[&span(result.seconds)]);
-    if !(result.outages.is_empty() && unchecked.is_empty() && returned.is_empty()) {
+    if !(result.outages.is_empty() && unchecked.is_empty() && returned_pods.is_empty()) {
         said = said.with_detail(Detail::Settled, &[&span(result.seconds)]);
     }
     if !result.outages.is_empty() {
         said = said.with_detail(Detail::Outages, &[&result.outages.len()]);
     }
-    if !returned.is_empty() {
-        said = said.with_detail(Detail::Returns, &[&listed(returned)]);
+    if !returned_pods.is_empty() {
+        said = said.with_detail(Detail::Returns, &[&listed(returned_pods)]);
     }
     said.with_unchecked(&unchecked.iter().map(String::as_str).collect::<Vec<_>>())
 }

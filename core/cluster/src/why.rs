@@ -1,7 +1,7 @@
 //! The diagnosis of a pending pod: the funnel of filters over the nodes, in which nodes that fail alike are one bar.
 
 use super::detail::Detail;
-use super::gate::{self, Gate, Verdict, distinct, topology};
+use super::gate::{self, Gate, Verdict, join_distinct, topology_noun};
 use super::node::{self, short_key};
 use super::obstacle::Obstacles;
 use super::pod::{Phase, Pod, not_created};
@@ -100,14 +100,14 @@ impl Snapshot {
             let phrase = if pod.phase == Phase::Pending { Phrase::BoundNotStarted } else { Phrase::Bound };
             return Ok(Explanation { cause: phrase.with(&[node]), node: Some(node.clone()), ..why });
         }
-        Ok(self.seen_by(pod).explain(pod, why))
+        Ok(self.with_nominated_bound(pod).explain(pod, why))
     }
 
     /// Fills in the answer about a pod without a node.
     fn explain(&self, pod: &Pod, mut why: Explanation) -> Explanation {
         let verdicts = Verdict::all(&self.scheduler, pod.template);
         let requested = self.cluster().requests(pod.template).map(|(resource, _)| Gate::of_resource(resource));
-        let stops: Vec<Option<Gate>> = verdicts.iter().map(|verdict| Some(verdict.stop()?.0)).collect();
+        let stops: Vec<Option<Gate>> = verdicts.iter().map(|verdict| Some(verdict.first_failure()?.0)).collect();
         let gates: Vec<Gate> =
             stops.iter().flatten().copied().chain(requested).collect::<BTreeSet<_>>().into_iter().collect();
         let left = |gate: Gate| stops.iter().filter(|stop| stop.is_none_or(|stop| stop > gate)).count();
@@ -120,11 +120,11 @@ impl Snapshot {
         why.remedies = match (&node, quota) {
             (Some(node), Some(quota)) => remedy::raise_quota(&self.quotas, quota, pod, node).into_iter().collect(),
             (None, _) if hold.is_none() => remedy::all(self, pod, &verdicts),
-            (None, _) if pod.hold.is_none() => remedy::await_victims(self, pod).into_iter().collect(),
+            (None, _) if pod.hold_reason.is_none() => remedy::await_victims(self, pod).into_iter().collect(),
             _ => Vec::new(),
         };
-        let obstacles = Obstacles { cluster: self.cluster(), pod, name: &|id| &self.pods[id.0 as usize].name };
-        let all = || gate::sentence(self.cluster(), &verdicts);
+        let obstacles = Obstacles { cluster: self.cluster(), pod, pod_name: &|id| &self.pods[id.0 as usize].name };
+        let all = || gate::unschedulable_sentence(self.cluster(), &verdicts);
         why.node = node.filter(|_| hold.is_none());
         why.schedulable = why.node.is_some();
         why.cause = match (hold, &why.node) {
@@ -134,7 +134,9 @@ impl Snapshot {
                 let sharers = pod.workload.map_or(1, |place| self.workloads[place].sharer_count().max(1));
                 said.with_unchecked(&pod.unchecked(sharers + usize::from(self.is_uncreated(pod))).collect::<Vec<_>>())
             }
-            (None, None) if why.remedies.is_empty() => self.with_nominated(obstacles.nearest(all(), &verdicts)),
+            (None, None) if why.remedies.is_empty() => {
+                self.with_nominated(obstacles.with_nearest_node(all(), &verdicts))
+            }
             (None, None) => self.with_nominated(obstacles.cause(&verdicts)),
         };
         why
@@ -143,19 +145,19 @@ impl Snapshot {
     /// What keeps a pod from getting any node now, and the quota if that is one.
     fn hold_reason(&self, pod: &Pod) -> (Option<Sentence>, Option<&Quota>) {
         let Some(workload) = pod.workload.map(|place| &self.workloads[place]).filter(|_| self.is_uncreated(pod)) else {
-            return (pod.hold.clone().or_else(|| self.awaits_victims(pod)), None);
+            return (pod.hold_reason.clone().or_else(|| self.awaits_victims(pod)), None);
         };
-        let admission = workload.next.hold.as_ref().filter(|hold| hold.phrase == Phrase::Gated);
-        let quota = quota::refusing_quota(&self.quotas, &pod.charge).filter(|_| admission.is_none());
+        let admission = workload.next_pod.hold_reason.as_ref().filter(|hold| hold.phrase == Phrase::Gated);
+        let quota = quota::refusing_quota(&self.quotas, &pod.quota_charge).filter(|_| admission.is_none());
         let is_ahead = |other: &&Pod| workload.is_ordered && other.ordinal < pod.ordinal && other.phase != Phase::Ready;
         let ahead = self.replicas(pod).filter(is_ahead).min_by_key(|other| other.ordinal);
         let order = ahead.map(|other| not_created().with_detail(Detail::AwaitsOrdinal, &[&short_key(&other.name)]));
-        (quota.map(|quota| quota::refusal(quota, pod)).or_else(|| pod.hold.clone()).or(order), quota)
+        (quota.map(|quota| quota::refusal(quota, pod)).or_else(|| pod.hold_reason.clone()).or(order), quota)
     }
 
     /// The node that a pod is nominated for and the pods of lower priority that are leaving it, if there are any.
     pub(super) fn victims(&self, pod: &Pod) -> Option<(NodeId, Vec<&Pod>)> {
-        let (node, priority) = (pod.nominated?, |pod: &Pod| self.cluster().pod_template(pod.template).priority);
+        let (node, priority) = (pod.nominated_node?, |pod: &Pod| self.cluster().pod_template(pod.template).priority);
         let victims = self.pods_on(node).filter(|it| it.phase == Phase::Terminating && priority(it) < priority(pod));
         Some((node, victims.collect::<Vec<_>>())).filter(|(_, victims)| !victims.is_empty())
     }
@@ -163,16 +165,16 @@ impl Snapshot {
     /// A nominated pod preempts no further while its victims are leaving.
     fn awaits_victims(&self, pod: &Pod) -> Option<Sentence> {
         let (node, victims) = self.victims(pod)?;
-        let victims = distinct(victims.iter().map(|it| short_key(&it.name)));
-        let said = gate::sentence(self.cluster(), &Verdict::all(&self.scheduler, pod.template));
+        let victims = join_distinct(victims.iter().map(|it| short_key(&it.name)));
+        let said = gate::unschedulable_sentence(self.cluster(), &Verdict::all(&self.scheduler, pod.template));
         (said.phrase != Phrase::FitsNow)
             .then(|| said.with_detail(Detail::AwaitsVictims, &[&self.node(node).name, &victims]))
     }
 
     /// Adds the nominated pods that count as bound here.
     fn with_nominated(&self, said: Sentence) -> Sentence {
-        let nominees = self.pods.iter().filter(|pod| pod.nominated.is_some() && pod.bound.is_some());
-        match distinct(nominees.map(|pod| short_key(&pod.name))) {
+        let nominees = self.pods.iter().filter(|pod| pod.nominated_node.is_some() && pod.bound_id.is_some());
+        match join_distinct(nominees.map(|pod| short_key(&pod.name))) {
             names if names.is_empty() => said,
             names => said.with_detail(Detail::Promised, &[&names]),
         }
@@ -207,11 +209,11 @@ impl Snapshot {
                 (Phrase::RowLabels.with(&[]), asks(labels.into_iter().chain(terms).collect::<Vec<_>>().join(", ")))
             }
             Gate::Volume => {
-                (Phrase::RowVolume.with(&[]), asks(distinct(pod.traits.mounts.iter().map(|it| &*it.claim))))
+                (Phrase::RowVolume.with(&[]), asks(join_distinct(pod.facts.mounts.iter().map(|it| &*it.claim))))
             }
             Gate::Ports => (
                 Phrase::RowPorts.with(&[]),
-                asks(distinct(requests.filter_map(|(name, _)| name.strip_prefix(PORT_PREFIX)))),
+                asks(join_distinct(requests.filter_map(|(name, _)| name.strip_prefix(PORT_PREFIX)))),
             ),
             Gate::Pods => (Phrase::RowPods.with(&[]), None),
             Gate::Cpu | Gate::Memory | Gate::Other(_) => {
@@ -225,7 +227,10 @@ impl Snapshot {
                     .filter(|it| it.when_unsatisfiable == WhenUnsatisfiable::DoNotSchedule)
                     .collect();
                 let detail = (hard.len() == 1).then(|| Phrase::AtMostApart.with(&[&hard[0].max_skew]));
-                (Phrase::RowSpread.with(&[&distinct(hard.iter().map(|it| topology(&it.topology_key)))]), detail)
+                (
+                    Phrase::RowSpread.with(&[&join_distinct(hard.iter().map(|it| topology_noun(&it.topology_key)))]),
+                    detail,
+                )
             }
             Gate::Affinity => (Phrase::RowAffinity.with(&[]), None),
         };
@@ -236,7 +241,7 @@ impl Snapshot {
         let by_zone = self.groups(node::zone).len() <= ZONES_MAX;
         let zone = |id: NodeId| node::zone(self.node(id)).filter(|_| by_zone).unwrap_or_default();
         let passed = |verdict: &Verdict| {
-            verdict.stop().map_or(gates.len(), |(stop, _)| gates.partition_point(|gate| *gate < stop))
+            verdict.first_failure().map_or(gates.len(), |(stop, _)| gates.partition_point(|gate| *gate < stop))
         };
         let mut alike: BTreeMap<(&str, usize), Vec<&Verdict>> = BTreeMap::new();
         for (place, verdict) in verdicts.iter().enumerate() {
@@ -260,12 +265,12 @@ impl Snapshot {
 }
 
 fn format_found(members: &[&Verdict]) -> String {
-    let stops = || members.iter().filter_map(|verdict| verdict.stop());
+    let stops = || members.iter().filter_map(|verdict| verdict.first_failure());
     if let Some(resource) = stops().next().and_then(|(gate, _)| gate.resource()) {
-        let most = stops().map(|(_, reason)| gate::free(reason)).max().unwrap_or(0);
+        let most = stops().map(|(_, reason)| gate::free_amount(reason)).max().unwrap_or(0);
         return format!("{}{}", if members.len() > 1 && most > 0 { "≤" } else { "" }, amount(resource, most));
     }
-    distinct(stops().filter_map(|(_, reason)| match reason {
+    join_distinct(stops().filter_map(|(_, reason)| match reason {
         Reason::Untolerated { key, .. } => Some(short_key(key)),
         Reason::OtherLabel { found, .. } => found.as_deref(),
         _ => None,

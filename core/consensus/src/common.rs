@@ -1,19 +1,19 @@
 //! The parameters that protocols with a majority and a failure timer have in common, under the same keys.
 
-use super::table::{count, nodes, time};
+use super::table::{count_param, duration_param, nodes};
 use super::{AnyParams, Outbox, Plan, Protocol, Reads};
 use switchyard_base::clock::Duration;
 use switchyard_base::policy::{Param, ParamKind, Values};
 
 pub(super) const NODES: Param = nodes("How many control nodes; a majority of them has to work.", 3);
 pub(super) const TIMEOUT_MIN: Param =
-    time("election_timeout_min", "The shortest wait for a leader; short ones depose healthy leaders.", 150);
+    duration_param("election_timeout_min", "The shortest wait for a leader; short ones depose healthy leaders.", 150);
 pub(super) const TIMEOUT_MAX: Param =
-    time("election_timeout_max", "The longest wait; a wide range makes split votes rare.", 300);
+    duration_param("election_timeout_max", "The longest wait; a wide range makes split votes rare.", 300);
 pub(super) const HEARTBEAT: Param =
-    time("heartbeat", "How often a leader sends heartbeats; well below the election timeout.", 50);
+    duration_param("heartbeat", "How often a leader sends heartbeats; well below the election timeout.", 50);
 pub(super) const SNAPSHOT_ENTRIES: Param =
-    count("snapshot_entries", "Take a snapshot after so many entries; 0 for never.", 0, 1_000);
+    count_param("snapshot_entries", "Take a snapshot after so many entries; 0 for never.", 0, 1_000);
 
 pub(super) const fn reads(default: Reads) -> Param {
     Param {

@@ -122,7 +122,7 @@ impl<C: Value, S: Value> Executor<C, S> {
     }
 
     /// Everything after `index`.
-    pub fn after(&self, index: Index) -> Box<Suffix<C, S>> {
+    pub fn suffix_after(&self, index: Index) -> Box<Suffix<C, S>> {
         let previous = index.clamp(self.log().base_index(), self.last());
         let checkpoint = self.journal.checkpoint.clone().filter(|_| index < previous);
         Box::new(Suffix { checkpoint, previous, entries: self.log().entries(previous.next(), usize::MAX) })

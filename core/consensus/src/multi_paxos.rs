@@ -24,7 +24,7 @@ pub use profile::{Mistake, PROFILE, Why};
 pub use table::{ENTRY, Params};
 
 use super::group::Group;
-use super::serve::{Serve as _, Waiting};
+use super::serve::{CommitWaiters, Serve as _};
 use super::{
     Ballot, Boot, Details, Entry, Index, Invariant, LOG_SHOWN, Outbox, Protocol, ReplicaSet, ReplicaView, Request,
     Role, Status, Stored, Term, Value,
@@ -49,10 +49,10 @@ pub struct MultiPaxos<C, S> {
     commit: Index,
     /// A candidate's promises, and what they reported.
     promises: ReplicaSet,
-    reported: Vec<Accepted<C>>,
+    reported_values: Vec<Accepted<C>>,
     /// The last instance for which a leader has sent Accept.
-    sent: Index,
-    waiting: Waiting,
+    last_sent: Index,
+    waiting: CommitWaiters,
 }
 
 impl<C: Value, S: Value> Protocol for MultiPaxos<C, S> {
@@ -81,9 +81,9 @@ impl<C: Value, S: Value> Protocol for MultiPaxos<C, S> {
             leader: None,
             outbid_by: Ballot::NONE,
             promises: ReplicaSet::EMPTY,
-            reported: Vec::new(),
-            sent: Index::ZERO,
-            waiting: Waiting::default(),
+            reported_values: Vec::new(),
+            last_sent: Index::ZERO,
+            waiting: CommitWaiters::default(),
         }
     }
 
@@ -153,7 +153,7 @@ impl<C: Value, S: Value> Protocol for MultiPaxos<C, S> {
 
     fn details(&self) -> Option<Details> {
         let shown = Index(self.state.last().0.saturating_sub(LOG_SHOWN as u64)).max(self.commit);
-        let chosen = self.state.from(shown.next()).filter(|(_, instance)| instance.chosen);
+        let chosen = self.state.instances_from(shown.next()).filter(|(_, instance)| instance.chosen);
         Some(Details {
             part: match self.role {
                 Role::Leader => "proposer",
@@ -180,7 +180,7 @@ impl<C: Value, S: Value> MultiPaxos<C, S> {
     /// Sets the state that an exercise starts from: this role, in the promised ballot.
     #[doc(hidden)]
     pub fn assume(&mut self, role: Role, out: &mut Outbox<Self>) {
-        (self.role, self.promises, self.sent) = (role, self.group.only_self(), self.state.last());
+        (self.role, self.promises, self.last_sent) = (role, self.group.only_self(), self.state.last());
         self.execute(out);
     }
 

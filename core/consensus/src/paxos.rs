@@ -25,7 +25,7 @@ pub use table::{ENTRY, Params};
 
 use super::group::Group;
 use super::journal::Executor;
-use super::serve::{Serve as _, Waiting};
+use super::serve::{CommitWaiters, Serve as _};
 use super::{
     Ballot, Boot, Details, Edit, Entries, Entry, Index, Invariant, Journal, Outbox, Protocol, ReplicaSet, ReplicaView,
     Request, Role, Status, Stored, Term, Value,
@@ -67,15 +67,15 @@ pub struct Paxos<C, S> {
     /// Invariant: all of it is applied.
     chosen: Executor<C, S>,
     /// How much of `chosen` is on disk.
-    stored: Index,
+    stored_index: Index,
     /// Those after `chosen`.
     decrees: BTreeMap<Index, Decree<Entries<C>>>,
     role: Role,
     /// A holder's entries that wait for the decree after the open one.
     queue: Vec<Entry<C>>,
     /// The last place that a holder has given to an entry.
-    assigned: Index,
-    waiting: Waiting,
+    last_assigned: Index,
+    waiting: CommitWaiters,
 }
 
 impl<C: Value, S: Value> Protocol for Paxos<C, S> {
@@ -98,17 +98,17 @@ impl<C: Value, S: Value> Protocol for Paxos<C, S> {
         for (index, acceptor) in boot.storage.acceptors {
             decrees.insert(index, Decree::new(group, params.mistake, acceptor));
         }
-        let (stored, waiting) = (chosen.last(), Waiting::default());
+        let (stored_index, waiting) = (chosen.last(), CommitWaiters::default());
         Self {
             group,
             params,
             adopts_any: false,
             chosen,
-            stored,
+            stored_index,
             decrees,
             role: Role::Follower,
             queue: Vec::new(),
-            assigned: stored,
+            last_assigned: stored_index,
             waiting,
         }
     }
@@ -121,7 +121,7 @@ impl<C: Value, S: Value> Protocol for Paxos<C, S> {
         match message {
             Message::Synod(decree, message) => self.on_synod(from, decree, message, out),
             Message::Alive { lock, last } => self.on_alive(from, lock, last, out),
-            Message::Learn { last } => out.send(from, Message::Values(self.chosen.after(last))),
+            Message::Learn { last } => out.send(from, Message::Values(self.chosen.suffix_after(last))),
             Message::Values(values) => self.on_values(from, values, out),
         }
     }
@@ -140,7 +140,7 @@ impl<C: Value, S: Value> Protocol for Paxos<C, S> {
     }
 
     fn status(&self) -> Status {
-        let lock = self.lock();
+        let lock = self.lock_ballot();
         let known = match self.role {
             Role::Follower => lock != Ballot::NONE && lock.owner() != self.group.id,
             role => role == Role::Leader,
@@ -187,7 +187,7 @@ impl<C: Value, S: Value> Protocol for Paxos<C, S> {
                 _ => "proposer",
             },
             durable: vec![("promised", acceptor.promised.into()), ("accepted", accepted.into())],
-            volatile: vec![("decree", self.first_unchosen().into()), ("lock", self.lock().into())],
+            volatile: vec![("decree", self.first_unchosen().into()), ("lock", self.lock_ballot().into())],
             chosen: Vec::new(),
         })
     }

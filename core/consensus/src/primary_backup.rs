@@ -25,7 +25,7 @@ pub use table::{ENTRY, Params};
 
 use super::group::{Acks, Group};
 use super::journal::Executor;
-use super::serve::{Serve as _, Waiting};
+use super::serve::{CommitWaiters, Serve as _};
 use super::{
     Boot, Details, Edit, Entry, Index, Invariant, Journal, Outbox, Protocol, Reads, ReplicaSet, ReplicaView, Request,
     Role, Status, Stored, Term, Value, Votes,
@@ -42,10 +42,10 @@ pub struct Durable {
     /// At a backup: the latest view whose state it has. At the primary: the latest view whose state every backup has.
     /// At the view service: the latest view that the primary has acknowledged.
     #[doc(hidden)]
-    pub complete: Term,
+    pub synced_view: Term,
     /// How often a server was started. It keeps the pings of two lives apart.
     #[doc(hidden)]
-    pub starts: u64,
+    pub start_count: u64,
 }
 
 /// What survives a crash.
@@ -73,10 +73,10 @@ pub struct PrimaryBackup<C, S> {
     synced: ReplicaSet,
     acks: Acks,
     /// The end of the log at the last ping: what is unacknowledged of it at the next is sent again.
-    overdue: Index,
+    resend_up_to: Index,
     /// The commit index that backups were told last.
     announced_commit: Index,
-    waiting: Waiting,
+    waiting: CommitWaiters,
 }
 
 impl<C: Value, S: Value> Protocol for PrimaryBackup<C, S> {
@@ -99,14 +99,14 @@ impl<C: Value, S: Value> Protocol for PrimaryBackup<C, S> {
             params,
             durable,
             service: Service::default(),
-            overdue: log.last(),
+            resend_up_to: log.last(),
             log,
-            lease: Lease::after(durable.starts << 32),
+            lease: Lease::after(durable.start_count << 32),
             serving: false,
             synced: ReplicaSet::EMPTY,
             acks: Acks::default(),
             announced_commit: Index::ZERO,
-            waiting: Waiting::default(),
+            waiting: CommitWaiters::default(),
         };
         match node.is_service() {
             true => node.start_service(out),
@@ -133,7 +133,7 @@ impl<C: Value, S: Value> Protocol for PrimaryBackup<C, S> {
             Message::Replicated { view, index } if view == own && self.is_primary() => {
                 self.on_replicated(from, index, out)
             }
-            Message::Stale { view } if view > own => self.on_lapsed(self.lease.granted, out),
+            Message::Stale { view } if view > own => self.on_lapsed(self.lease.granted_ping, out),
             _ => {}
         }
     }
@@ -176,13 +176,13 @@ impl<C: Value, S: Value> Protocol for PrimaryBackup<C, S> {
     }
 
     fn broken(&self) -> Option<Invariant> {
-        (self.durable.complete > self.durable.view.number).then_some(Invariant::PeriodOrder)
+        (self.durable.synced_view > self.durable.view.number).then_some(Invariant::PeriodOrder)
     }
 
     fn lease(&self) -> Option<Timer> {
         match self.is_service() {
             true => self.service.leased.then_some(Timer::Lease),
-            false => self.lease.runs().then_some(Timer::Hold(self.lease.granted)),
+            false => self.lease.is_running().then_some(Timer::Hold(self.lease.granted_ping)),
         }
     }
 
@@ -236,7 +236,7 @@ impl<C: Value, S: Value> PrimaryBackup<C, S> {
     /// Sets the state that an exercise starts from: the server holds a lease from its last ping.
     #[doc(hidden)]
     pub fn assume_lease(&mut self) {
-        self.lease.granted = self.lease.sent;
+        self.lease.granted_ping = self.lease.sent_ping;
         self.serving = self.is_primary();
     }
 
@@ -253,6 +253,6 @@ impl<C: Value, S: Value> PrimaryBackup<C, S> {
     }
 
     fn is_view_acked(&self) -> bool {
-        self.durable.complete == self.durable.view.number
+        self.durable.synced_view == self.durable.view.number
     }
 }

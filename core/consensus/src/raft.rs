@@ -67,7 +67,7 @@ use transfer::Transfer;
 pub struct Raft<C, S> {
     id: ReplicaId,
     params: Params,
-    initial: Membership,
+    initial_membership: Membership,
     /// What is durable, or will be before another replica hears of it.
     storage: Storage<C, S>,
     /// The latest configuration in the log, committed or not, and its place: it counts from when it is appended.
@@ -81,8 +81,8 @@ pub struct Raft<C, S> {
     /// Invariant: at most `commit_index`.
     last_applied: Index,
     /// The votes of a campaign; empty unless campaigning.
-    granted: ReplicaSet,
-    refused: ReplicaSet,
+    votes_granted: ReplicaSet,
+    votes_refused: ReplicaSet,
     /// True while a leader was heard within the shortest election timeout; only with stickiness.
     leader_heard: bool,
     /// The snapshot that is arriving.
@@ -101,7 +101,7 @@ struct Leadership {
     /// The others, ascending.
     peers: Vec<Peer>,
     /// The latest round of heartbeats.
-    round: u64,
+    heartbeat_round: u64,
     /// The latest round that a quorum answered: it still followed this leader after that round was sent.
     confirmed_round: u64,
     /// The latest round whose time is over; a lease is held while a later one is confirmed.
@@ -126,13 +126,13 @@ impl<C: Value, S: Value> Protocol for Raft<C, S> {
     type Note = Why;
 
     fn start(boot: Boot<Self>, out: &mut Outbox<Self>) -> Self {
-        let Boot { id, params, membership: initial, storage } = boot;
-        let (membership_index, membership) = storage.membership(initial);
+        let Boot { id, params, membership: initial_membership, storage } = boot;
+        let (membership_index, membership) = storage.membership(initial_membership);
         let applied = storage.snapshot.as_ref().map_or(Index::ZERO, |snapshot| snapshot.last_included_index);
         let mut raft = Self {
             id,
             params,
-            initial,
+            initial_membership,
             storage,
             membership,
             membership_index,
@@ -140,8 +140,8 @@ impl<C: Value, S: Value> Protocol for Raft<C, S> {
             leader: None,
             commit_index: applied,
             last_applied: applied,
-            granted: ReplicaSet::EMPTY,
-            refused: ReplicaSet::EMPTY,
+            votes_granted: ReplicaSet::EMPTY,
+            votes_refused: ReplicaSet::EMPTY,
             leader_heard: false,
             incoming_snapshot: None,
             waiting_reads: Vec::new(),

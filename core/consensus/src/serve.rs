@@ -13,13 +13,13 @@ pub(super) const READS_MAX: usize = 4_096;
 
 /// What waits for a leader's commit index.
 #[derive(Clone, Debug, Default, Hash)]
-pub(crate) struct Waiting {
+pub(crate) struct CommitWaiters {
     /// A leadership, and the last entry that it inherited.
     inherited: Option<(Term, Index)>,
     reads: VecDeque<(RequestId, Index)>,
 }
 
-impl Waiting {
+impl CommitWaiters {
     /// A leadership begins: [`super::Effect::Lead`] is due when everything up to `last` is applied.
     pub fn lead_after(&mut self, term: Term, last: Index) {
         self.inherited = Some((term, last));
@@ -59,7 +59,7 @@ pub(super) trait Serve: Protocol {
 
     fn compact(&mut self, index: Index, state: Self::Snapshot, out: &mut Outbox<Self>);
 
-    fn waiting(&mut self) -> &mut Waiting;
+    fn waiting(&mut self) -> &mut CommitWaiters;
 
     /// The place of a leader's next entry.
     fn next_index(&self) -> Index {

@@ -114,7 +114,7 @@ pub(super) const NONE: Entry<Plan> = Entry {
 };
 
 /// A parameter that is a length of time, in milliseconds.
-pub(super) const fn time(key: &'static str, help: &'static str, default: u64) -> Param {
+pub(super) const fn duration_param(key: &'static str, help: &'static str, default: u64) -> Param {
     let kind = ParamKind::Duration {
         min: Duration(1_000),
         max: Duration::from_secs(3_600),
@@ -124,12 +124,12 @@ pub(super) const fn time(key: &'static str, help: &'static str, default: u64) ->
 }
 
 /// One that is on or off.
-pub(super) const fn flag(key: &'static str, help: &'static str, default: bool) -> Param {
+pub(super) const fn flag_param(key: &'static str, help: &'static str, default: bool) -> Param {
     Param { key, help, kind: ParamKind::Flag { default } }
 }
 
 /// One that is a number.
-pub(super) const fn count(key: &'static str, help: &'static str, min: i64, default: i64) -> Param {
+pub(super) const fn count_param(key: &'static str, help: &'static str, min: i64, default: i64) -> Param {
     Param { key, help, kind: ParamKind::Integer { min, max: 1_000_000_000, default } }
 }
 
@@ -146,7 +146,7 @@ pub(super) const SYNC: Param = Param {
 };
 
 /// How many client sessions the ledger keeps.
-pub(super) const SESSIONS: Param = count(
+pub(super) const SESSIONS: Param = count_param(
     "sessions",
     "How many client sessions stay open; one more closes the one idle longest.",
     1,

@@ -24,7 +24,7 @@ pub use table::{ENTRY, Params};
 
 use super::group::{Acks, Group};
 use super::journal::Executor;
-use super::serve::{Serve as _, Waiting};
+use super::serve::{CommitWaiters, Serve as _};
 use super::{
     Boot, Details, Edit, Entry, Index, Invariant, Journal, Outbox, Protocol, ReplicaView, Request, Role, Status,
     Stored, Term, Value,
@@ -73,7 +73,7 @@ pub struct Vr<C, S> {
     pub log: Executor<C, S>,
     acks: Acks,
     responses: Responses<C, S>,
-    waiting: Waiting,
+    waiting: CommitWaiters,
 }
 
 /// The term that stands for a view.
@@ -95,7 +95,7 @@ impl<C: Value, S: Value> Protocol for Vr<C, S> {
         let (group, params) = (Group::of(&boot), boot.params);
         let (numbers, journal) = boot.storage;
         let log = Executor::start(journal, params.common.snapshot_entries, out);
-        let (acks, responses, waiting) = (Acks::default(), Responses::default(), Waiting::default());
+        let (acks, responses, waiting) = (Acks::default(), Responses::default(), CommitWaiters::default());
         let mut replica = Self { group, params, numbers, mode: Mode::Normal, log, acks, responses, waiting };
         replica.resume(out);
         replica
@@ -162,7 +162,7 @@ impl<C: Value, S: Value> Protocol for Vr<C, S> {
     }
 
     fn view(&self) -> ReplicaView {
-        let support = if self.is_primary() { self.responses.answered } else { self.responses.asking };
+        let support = if self.is_primary() { self.responses.answered } else { self.responses.start_change_senders };
         let mut view = ReplicaView::of(self, self.group, support);
         if view.role == Role::Leader {
             view.peers = self.acks.views(self.group.others(), self.log.last());
@@ -223,7 +223,7 @@ impl<C: Value, S: Value> Vr<C, S> {
 
     /// The log after `op`, and the commit number.
     fn state_after(&self, op: Index) -> State<C, S> {
-        State { log: self.log.after(op), commit: self.log.commit() }
+        State { log: self.log.suffix_after(op), commit: self.log.commit() }
     }
 
     fn persist_log(&self, edit: Edit<C, S>, out: &mut Outbox<Self>) {

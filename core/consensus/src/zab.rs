@@ -28,7 +28,7 @@ pub use table::{ENTRY, Params};
 
 use super::group::{Acks, Group};
 use super::journal::Executor;
-use super::serve::{Serve as _, Waiting};
+use super::serve::{CommitWaiters, Serve as _};
 use super::{
     Boot, Details, Entry, Index, Invariant, Outbox, Protocol, ReplicaSet, ReplicaView, Request, Role, Status, Stored,
     Term, Value,
@@ -85,10 +85,10 @@ pub struct Zab<C, S> {
     /// The highest epoch in a FollowerInfo.
     highest_epoch: Term,
     /// The best history in an AckEpoch, if it is better than the leader's: its owner and current epoch.
-    best: Option<(ReplicaId, Term, History<C, S>)>,
+    best_history: Option<(ReplicaId, Term, History<C, S>)>,
     /// With [`Mistake::AckBeforeDisk`], the history that goes to disk with the next write.
-    unwritten: Option<Write<C, S>>,
-    waiting: Waiting,
+    deferred_write: Option<Write<C, S>>,
+    waiting: CommitWaiters,
 }
 
 impl<C: Value, S: Value> Protocol for Zab<C, S> {
@@ -117,9 +117,9 @@ impl<C: Value, S: Value> Protocol for Zab<C, S> {
             election: Election::new(0, Vote { epoch: current_epoch, zxid: last_zxid, id: group.id }),
             followers: Followers::default(),
             highest_epoch: Term(0),
-            best: None,
-            unwritten: None,
-            waiting: Waiting::default(),
+            best_history: None,
+            deferred_write: None,
+            waiting: CommitWaiters::default(),
         }
     }
 
@@ -245,7 +245,7 @@ impl<C: Value, S: Value> Zab<C, S> {
     }
 
     fn persist(&mut self, write: Write<C, S>, out: &mut Outbox<Self>) {
-        if let Some(earlier) = self.unwritten.take() {
+        if let Some(earlier) = self.deferred_write.take() {
             out.persist(earlier);
         }
         out.persist(write);

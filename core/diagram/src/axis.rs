@@ -1,8 +1,8 @@
 //! The time axis: to scale, or with equal room between the moments at which something happens.
 
 use crate::canvas::Canvas;
-use crate::clock::Clock;
 use crate::svg::{Colour, Font, Style};
+use crate::time_format::TimeFormat;
 
 /// Of a pause, against that of a stretch in which something goes on.
 const PAUSE_WIDTH: f64 = 0.25;
@@ -52,7 +52,7 @@ impl Axis {
     }
 
     /// Labels below the height `y`, where there is room.
-    pub fn draw(&self, pen: &mut Canvas, clock: Clock, y: f64) {
+    pub fn draw(&self, pen: &mut Canvas, clock: TimeFormat, y: f64) {
         let font = Font::plain(11.5);
         let (first, last) = (self.knots[0], self.knots[self.knots.len() - 1]);
         let most = (((self.right - self.left) / 56.0) as usize).max(2);

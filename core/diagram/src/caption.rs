@@ -5,8 +5,8 @@ mod findings;
 
 pub(crate) use mismatch::likeliest_source;
 
-use crate::clock::Clock;
-use crate::words::Labels;
+use crate::labels::Labels;
+use crate::time_format::TimeFormat;
 use crate::{Language, Recording, definition_of};
 use serde::{Deserialize, Serialize};
 use switchyard_history::verdict::Caveat;
@@ -32,7 +32,7 @@ pub struct Caption {
 pub(crate) fn of_recording(recording: &Recording, judged: Option<Caption>, language: Language) -> Caption {
     let mut story = match (&recording.broken, judged) {
         (Some(broken), judged) => {
-            let moment = Clock::of(recording, language).moment(broken.at);
+            let moment = TimeFormat::of(recording, language).moment(broken.at);
             let summary = translate!(language, "The violation occurs at {moment}.", "性质在 {moment} 被违反。");
             let (reasons, facts) = judged.map_or_else(Default::default, |story| {
                 (story.reasons, [story.headline].into_iter().chain(story.facts).collect::<Vec<_>>())

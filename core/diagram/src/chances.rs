@@ -2,9 +2,9 @@
 
 use crate::axis::Axis;
 use crate::canvas::Canvas;
-use crate::clock::Clock;
 use crate::frame::{self, Picture};
 use crate::svg::{Area, Colour, Font, Style};
+use crate::time_format::TimeFormat;
 use crate::{Caption, Chance, Drawing, Language, Options, Scale, Stop};
 use switchyard_text::{shortened, translate};
 
@@ -27,7 +27,7 @@ pub fn point_of_no_return(curve: &[Chance]) -> Option<usize> {
 
 /// The probability over time, with the point of no return marked. Each moment is a stop that lists its causes.
 pub fn chances(curve: &[Chance], scale: Scale, options: &Options) -> Drawing {
-    let (language, clock) = (options.language, Clock { scale, decimals: 0, language: options.language });
+    let (language, clock) = (options.language, TimeFormat { scale, decimals: 0, language: options.language });
     let mut curve: Vec<_> = curve.iter().filter(|chance| chance.samples > 0).cloned().collect();
     curve.sort_by_key(|chance| chance.at);
     let turn = point_of_no_return(&curve);
@@ -35,7 +35,7 @@ pub fn chances(curve: &[Chance], scale: Scale, options: &Options) -> Drawing {
     let (Some(first), Some(last)) = (curve.first(), curve.last()) else {
         return frame::finish(Picture::empty(options, &story.headline), &story, options);
     };
-    let (mut pen, whole) = (frame::pen(options), (first.at, last.at));
+    let (mut pen, whole) = (frame::new_canvas(options), (first.at, last.at));
     let axis = Axis::to_scale(whole, (44.0, pen.width - 10.0));
     let point = |chance: &Chance| (axis.x(chance.at), BOTTOM - (BOTTOM - TOP) * hit_rate(chance));
     for (y, label) in [(TOP, "100%"), (f64::midpoint(TOP, BOTTOM), "50%"), (BOTTOM, "0%")] {
@@ -76,7 +76,7 @@ pub fn chances(curve: &[Chance], scale: Scale, options: &Options) -> Drawing {
     frame::finish(Picture { pen, height: BOTTOM + 28.0, stops, window: whole, whole, legend }, &story, options)
 }
 
-fn draw_turning_point(pen: &mut Canvas, chance: &Chance, axis: &Axis, clock: Clock) {
+fn draw_turning_point(pen: &mut Canvas, chance: &Chance, axis: &Axis, clock: TimeFormat) {
     let x = axis.x(chance.at);
     let words = turning_point_name(chance, clock.language);
     if is_certain(chance) {
@@ -94,7 +94,7 @@ fn turning_point_name(chance: &Chance, language: Language) -> String {
     }
 }
 
-fn caption(curve: &[Chance], turn: Option<usize>, clock: Clock) -> Caption {
+fn caption(curve: &[Chance], turn: Option<usize>, clock: TimeFormat) -> Caption {
     let language = clock.language;
     let Some(turn) = turn else {
         let headline = match curve.is_empty() {
@@ -125,7 +125,7 @@ fn caption(curve: &[Chance], turn: Option<usize>, clock: Clock) -> Caption {
     Caption { headline, summary, reasons, ..Caption::default() }
 }
 
-fn odds(chance: &Chance, clock: Clock) -> String {
+fn odds(chance: &Chance, clock: TimeFormat) -> String {
     let (moment, hits, samples) = (clock.moment(chance.at), chance.hits.min(chance.samples), chance.samples);
     translate!(
         clock.language,

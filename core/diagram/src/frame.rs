@@ -23,14 +23,14 @@ pub(crate) struct Picture {
 impl Picture {
     /// A sentence in the place of a picture.
     pub fn empty(options: &Options, sentence: &str) -> Self {
-        let mut pen = pen(options);
+        let mut pen = new_canvas(options);
         let height = paragraph(&mut pen, (0.0, 12.0), Font::plain(13.0), Colour::Soft, sentence) + 12.0;
         Self { pen, height, stops: Vec::new(), window: (0, 0), whole: (0, 0), legend: Vec::new() }
     }
 }
 
 /// A pen as wide as the picture inside the frame.
-pub(crate) fn pen(options: &Options) -> Canvas {
+pub(crate) fn new_canvas(options: &Options) -> Canvas {
     let margins = if options.theme == Theme::Page { 0.0 } else { 2.0 * MARGIN };
     Canvas::new(options.theme, width(options) - margins)
 }
@@ -41,7 +41,7 @@ pub(crate) fn finish(picture: Picture, story: &Caption, options: &Options) -> Dr
     let (height, attributes, content) = if options.theme == Theme::Page {
         (picture.height, format!(r#" aria-label="{title}""#), picture.pen.written())
     } else {
-        let mut pen = pen(options);
+        let mut pen = new_canvas(options);
         let y = paragraph(
             &mut pen,
             (0.0, MARGIN),

@@ -1,9 +1,9 @@
 //! A recording with its verdict.
 
-use crate::clock::Clock;
 use crate::frame::{self, Picture};
-use crate::operations::{self, Case, Index};
-use crate::words::{self, Labels};
+use crate::labels::{self, Labels};
+use crate::operations::{self, HistoryIndex, JudgedHistory};
+use crate::time_format::TimeFormat;
 use crate::{Caption, Drawing, Language, Options, Recording, View, caption, messages, window};
 use switchyard_history::{Consistency, Criterion, Error, Holds, Question, Verdict, Work};
 use switchyard_text::translate;
@@ -18,7 +18,7 @@ pub struct Judged {
     /// The model that the verdict is about; none without a history.
     pub consistency: Option<Consistency>,
     criterion: Option<Criterion>,
-    index: Index,
+    index: HistoryIndex,
     /// The verdict as it is explained and drawn.
     explained: Option<Verdict>,
 }
@@ -38,7 +38,7 @@ impl Judged {
     /// As [`Self::new`].
     pub fn under(recording: Recording, criterion: Option<Criterion>) -> Result<Self, Error> {
         let Some(history) = &recording.history else {
-            let index = Index::default();
+            let index = HistoryIndex::default();
             return Ok(Self { recording, verdict: None, consistency: None, criterion: None, index, explained: None });
         };
         let question = recording.question.unwrap_or_else(|| Question::about(history));
@@ -51,7 +51,7 @@ impl Judged {
             _ => question.work,
         };
         let verdict = criterion.judge(history, &Question { work, ..question })?;
-        let index = Index::new(history, consistency, &verdict);
+        let index = HistoryIndex::new(history, consistency, &verdict);
         let explained =
             (consistency == Consistency::Linearizable).then(|| operations::up_to_mismatch(history, &verdict));
         let explained = explained.or_else(|| Some(verdict.clone()));
@@ -74,10 +74,11 @@ impl Judged {
     pub fn story(&self, language: Language) -> Caption {
         // Replicas that differ are the whole verdict on eventual consistency.
         let has_diverged = self.recording.broken.is_some() && self.consistency == Some(Consistency::EVENTUAL);
-        let judged = self.case(language).zip(self.criterion).filter(|_| !has_diverged).map(|(case, criterion)| {
-            let words = Labels { keyed: self.index.keys.len() > 1, ..case.words };
-            caption::of_verdict(&words, criterion, case.verdict)
-        });
+        let judged =
+            self.judged_history(language).zip(self.criterion).filter(|_| !has_diverged).map(|(case, criterion)| {
+                let words = Labels { keyed: self.index.keys.len() > 1, ..case.words };
+                caption::of_verdict(&words, criterion, case.verdict)
+            });
         caption::of_recording(&self.recording, judged, language)
     }
 
@@ -95,17 +96,17 @@ impl Judged {
 
     /// The history's keys, the misfit's first.
     pub fn keys(&self) -> Vec<String> {
-        self.index.keys.iter().map(words::key_name).collect()
+        self.index.keys.iter().map(labels::key_name).collect()
     }
 
     /// True when [`View::Operations`] shows one key at a time, so that [`Options::key`] makes a difference.
     pub fn shows_one_key(&self) -> bool {
-        self.index.keys.len() > 1 && !self.consistency.is_some_and(words::spans_keys)
+        self.index.keys.len() > 1 && !self.consistency.is_some_and(labels::spans_keys)
     }
 
     /// A picture. Where the view has nothing to show, it is a sentence that says so.
     pub fn draw(&self, options: &Options) -> Drawing {
-        let (language, case) = (options.language, self.case(options.language));
+        let (language, case) = (options.language, self.judged_history(options.language));
         let picture = match (options.view, case) {
             (View::Operations, Some(case)) if !self.index.keys.is_empty() => {
                 operations::draw(&self.recording, &case, options)
@@ -126,7 +127,7 @@ impl Judged {
         let Recording { marks, messages, spans, history, .. } = &self.recording;
         let (starts, size): (Vec<_>, _) = match options.view {
             View::Operations => {
-                let key = self.case(options.language).and_then(|case| case.key(options));
+                let key = self.judged_history(options.language).and_then(|case| case.key(options));
                 let all = history.iter().flat_map(|history| &history.operations);
                 let shown = all.filter(|operation| key.is_none_or(|key| operation.key == *key));
                 (shown.map(|operation| operation.called).collect(), operations::page_size(f64::from(options.width)))
@@ -139,11 +140,11 @@ impl Judged {
         window::pages(starts, size, self.draw(options).whole)
     }
 
-    fn case(&self, language: Language) -> Option<Case<'_>> {
+    fn judged_history(&self, language: Language) -> Option<JudgedHistory<'_>> {
         let (history, verdict, consistency) =
             (self.recording.history.as_ref()?, self.explained.as_ref()?, self.consistency?);
-        let keyed = self.index.keys.len() > 1 && words::spans_keys(consistency);
-        let words = Labels { history, clock: Clock::of(&self.recording, language), language, keyed };
-        Some(Case { words, consistency, verdict, index: &self.index })
+        let keyed = self.index.keys.len() > 1 && labels::spans_keys(consistency);
+        let words = Labels { history, clock: TimeFormat::of(&self.recording, language), language, keyed };
+        Some(JudgedHistory { words, consistency, verdict, index: &self.index })
     }
 }

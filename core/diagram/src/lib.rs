@@ -17,7 +17,7 @@
 //! | --- | --- |
 //! | [`Text`], [`Recording`], [`Drawing`], [`Exploration`] | text in both languages; the input; the output; the result of a model check |
 //! | [`read()`] | histories, ShiViz logs, and traces of OpenTelemetry and Jaeger |
-//! | `clock`, `words`, [`definition()`], [`Caption`] | times, operations, consistency models and verdicts in words |
+//! | `time_format`, `labels`, [`definition()`], [`Caption`] | times, operations, consistency models and verdicts in words |
 //! | `svg`, `canvas`, `frame`, `axis`, `window` | the SVG writer; label placement; title and legend; the time axis; the time window and pages |
 //! | `operations`, `messages`, [`chances()`] | the three pictures |
 //! | [`Judged`] | a recording with its verdict, which makes stories and pictures |
@@ -26,8 +26,8 @@ mod recording;
 mod drawing;
 mod exploration;
 mod read;
-mod clock;
-mod words;
+mod time_format;
+mod labels;
 mod definition;
 mod caption;
 // Public for the playground and the command line; it is not a stable interface.

@@ -8,9 +8,9 @@ mod layout;
 mod arrows;
 
 use crate::canvas::Canvas;
-use crate::clock::Clock;
 use crate::frame::{self, Picture};
 use crate::svg::{Area, Colour, Font, Style};
+use crate::time_format::TimeFormat;
 use crate::{Mark, Message, Options, Recording, Scale, Severity, Stop, Text, window};
 use arrows::Arrow;
 use layout::{Event, Layout};
@@ -30,16 +30,16 @@ struct Diagram<'r> {
     columns: Columns,
     layout: Layout,
     arrows: Vec<Arrow>,
-    clock: Clock,
+    clock: TimeFormat,
 }
 
 /// `cited` are the operations that the story names, as marks; `focus` has their times.
 pub(crate) fn draw(recording: &Recording, cited: &[Mark], focus: Vec<i64>, options: &Options) -> Picture {
-    let (mut pen, language) = (frame::pen(options), options.language);
+    let (mut pen, language) = (frame::new_canvas(options), options.language);
     let Some(scene) = Scene::new(recording, cited, focus, options).filter(|scene| !scene.lanes.is_empty()) else {
         return Picture::empty(options, &translate!(language, "There are no messages.", "没有消息。"));
     };
-    let clock = Clock::of(recording, language);
+    let clock = TimeFormat::of(recording, language);
     let times = scene.messages.iter().map(|it| it.sent).chain(scene.marks.iter().map(|it| it.at));
     let times = times.chain(scene.spans.iter().flat_map(|it| [it.from, it.to])).chain([scene.window.1]);
     let left = times

@@ -12,17 +12,17 @@ mod arrows;
 mod faults;
 mod legend;
 
-pub(crate) use index::Index;
+pub(crate) use index::HistoryIndex;
 pub(crate) use order::up_to_mismatch;
 
 use crate::canvas::Canvas;
 use crate::frame::{self, Picture};
+use crate::labels::{Labels, key_name, spans_keys};
 use crate::svg::{Area, Colour, Font, Style};
-use crate::words::{Labels, key_name, spans_keys};
 use crate::{Mark, Options, Recording, Severity, Stop, Text};
 use bars::Kind;
 use order::NUMBER_HEIGHT;
-use plan::Plan;
+use plan::RowLayout;
 use scene::{ROW_FONT, Scene};
 use std::collections::BTreeSet;
 use switchyard_history::{Consistency, Value, Verdict};
@@ -30,11 +30,11 @@ use switchyard_text::translate;
 
 /// A history with all that is known about it.
 #[derive(Clone, Copy)]
-pub(crate) struct Case<'h> {
+pub(crate) struct JudgedHistory<'h> {
     pub words: Labels<'h>,
     pub consistency: Consistency,
     pub verdict: &'h Verdict,
-    pub index: &'h Index,
+    pub index: &'h HistoryIndex,
 }
 
 /// How many operations of a long history a picture of this width shows.
@@ -42,7 +42,7 @@ pub(crate) fn page_size(width: f64) -> usize {
     ((width / 24.0) as usize).clamp(16, 60)
 }
 
-impl<'h> Case<'h> {
+impl<'h> JudgedHistory<'h> {
     /// The key that is shown; none when all are.
     pub fn key(&self, options: &Options) -> Option<&'h Value> {
         let keys = &self.index.keys;
@@ -82,10 +82,10 @@ impl<'h> Case<'h> {
     }
 }
 
-pub(crate) fn draw(recording: &Recording, case: &Case, options: &Options) -> Picture {
-    let mut pen = frame::pen(options);
+pub(crate) fn draw(recording: &Recording, case: &JudgedHistory, options: &Options) -> Picture {
+    let mut pen = frame::new_canvas(options);
     let mut scene = Scene::new(case, options, pen.width);
-    let plan = Plan::new(case, &mut scene);
+    let plan = RowLayout::new(case, &mut scene);
     let mut colours: Vec<_> = scene.bars.iter().map(|bar| case.index.colours[bar.operation]).collect();
     let band = order::band(case, &scene, &plan.points, &mut colours);
     let (left, right) = (scene.axis.left, scene.axis.right);
@@ -132,7 +132,7 @@ pub(crate) fn draw(recording: &Recording, case: &Case, options: &Options) -> Pic
     Picture { pen, height: floor + 26.0, stops, window: scene.window, whole: scene.whole, legend }
 }
 
-fn draw_bars(pen: &mut Canvas, case: &Case, scene: &Scene, plan: &Plan, colours: &[Colour]) -> Vec<Stop> {
+fn draw_bars(pen: &mut Canvas, case: &JudgedHistory, scene: &Scene, plan: &RowLayout, colours: &[Colour]) -> Vec<Stop> {
     // The story follows the order, then comes to what breaks it, then to the rest.
     let mut sequence: Vec<_> = (0..scene.bars.len()).collect();
     if !case.verdict.order.is_empty() {
@@ -158,7 +158,7 @@ fn draw_bars(pen: &mut Canvas, case: &Case, scene: &Scene, plan: &Plan, colours:
 }
 
 /// From each point down to the band; in a crowded picture only from those that change it.
-fn draw_guide_lines(pen: &mut Canvas, case: &Case, scene: &Scene, plan: &Plan) {
+fn draw_guide_lines(pen: &mut Canvas, case: &JudgedHistory, scene: &Scene, plan: &RowLayout) {
     for point in &plan.points {
         let bar = &scene.bars[point.bar];
         if plan.points.len() <= 24 || bars::changes_state(case.words.operation(bar.operation)) {
@@ -169,7 +169,7 @@ fn draw_guide_lines(pen: &mut Canvas, case: &Case, scene: &Scene, plan: &Plan) {
     }
 }
 
-fn draw_points(pen: &mut Canvas, scene: &Scene, plan: &Plan) {
+fn draw_points(pen: &mut Canvas, scene: &Scene, plan: &RowLayout) {
     // An operation without an answer can take effect after its client has gone on.
     for (point, area) in plan.points.iter().map(|point| (point, scene.bars[point.bar].area)) {
         if point.x > area.right() + 1.0 {
@@ -186,7 +186,7 @@ fn draw_points(pen: &mut Canvas, scene: &Scene, plan: &Plan) {
     }
 }
 
-fn draw_line(pen: &mut Canvas, case: &Case, (time, x): (i64, f64), (top, floor): (f64, f64)) {
+fn draw_line(pen: &mut Canvas, case: &JudgedHistory, (time, x): (i64, f64), (top, floor): (f64, f64)) {
     let (font, words) =
         (Font::bold(12.5), translate!(case.words.language, "from here no order is left", "此后再无可行的顺序"));
     pen.polyline(&[(x, top - 4.0), (x, floor + 6.0)], Style::line(Colour::Bad, 2.5));
@@ -194,7 +194,7 @@ fn draw_line(pen: &mut Canvas, case: &Case, (time, x): (i64, f64), (top, floor):
     pen.label(&[(x, floor + 15.0)], Font::bold(11.5), Colour::Bad, &case.words.clock.tick(time));
 }
 
-fn draw_callouts(pen: &mut Canvas, case: &Case, scene: &Scene, plan: &Plan) {
+fn draw_callouts(pen: &mut Canvas, case: &JudgedHistory, scene: &Scene, plan: &RowLayout) {
     for bar in plan.callouts.iter().map(|&bar| &scene.bars[bar]) {
         let label = bars::FONT.cut(&bars::label(case, bar.operation), (pen.width * 0.7).min(320.0));
         let (half, y) = (bars::FONT.width(&label) / 2.0, bar.area.y - 11.0);

@@ -1,6 +1,6 @@
 //! The time window of a long recording, and its pages.
 
-use crate::clock::Clock;
+use crate::time_format::TimeFormat;
 use switchyard_text::translate;
 
 /// So many things after a violation are never a reason to cut a short recording.
@@ -8,7 +8,7 @@ const TAIL_MAX: usize = 20;
 
 /// How many things a picture takes.
 #[derive(Clone, Copy)]
-pub(crate) struct Budget {
+pub(crate) struct WindowBudget {
     /// A recording of at most so many is shown whole.
     pub whole: usize,
     /// Of a longer one, so many are shown.
@@ -17,7 +17,7 @@ pub(crate) struct Budget {
     pub max: usize,
 }
 
-impl Budget {
+impl WindowBudget {
     /// `starts` are the rising times at which things begin, and `focus` the times that matter. The last of these is
     /// always in the window, and the others as far as the budget reaches back from it.
     pub fn window(self, starts: &[i64], whole: (i64, i64), focus: &[i64], asked: Option<(i64, i64)>) -> (i64, i64) {
@@ -60,7 +60,7 @@ pub(crate) fn pages(mut starts: Vec<i64>, size: usize, whole: (i64, i64)) -> Vec
 }
 
 /// A sentence for the legend; empty when all is shown.
-pub(crate) fn describe(clock: Clock, window: (i64, i64), whole: (i64, i64)) -> String {
+pub(crate) fn describe(clock: TimeFormat, window: (i64, i64), whole: (i64, i64)) -> String {
     let (from, to, end) = (clock.moment(window.0), clock.moment(window.1), clock.moment(whole.1));
     match window == whole {
         true => String::new(),

@@ -10,7 +10,7 @@
 //! - Memory: none with the rivals of one client's reads put first, again and again as that widens their past.
 
 use crate::graph::Graph;
-use crate::traced::Traced;
+use crate::traced::TracedHistory;
 use crate::verdict::Finding;
 use crate::work::Exhausted;
 use crate::{Error, History, Verdict, Work};
@@ -32,7 +32,7 @@ pub enum Causal {
 /// # Errors
 /// At a value that is written twice, or an operation that is neither read nor write.
 pub fn check(history: &History, meaning: Causal, mut work: Work) -> Result<Verdict, Error> {
-    let traced = Traced::new(history)?;
+    let traced = TracedHistory::new(history)?;
     let found = match Checker::new(&traced).check(meaning, &mut work) {
         Ok(()) => Ok(None),
         Err(Stop::Found(finding)) => Ok(Some(finding)),
@@ -53,7 +53,7 @@ impl From<Exhausted> for Stop {
 }
 
 struct Checker<'t> {
-    traced: &'t Traced,
+    traced: &'t TracedHistory,
     /// An edge's number is the operation that it leaves.
     causal_order: Graph,
     session_of: Vec<usize>,
@@ -65,14 +65,14 @@ struct Checker<'t> {
 type Clocks = Vec<Vec<u32>>;
 
 impl<'t> Checker<'t> {
-    fn new(traced: &'t Traced) -> Self {
+    fn new(traced: &'t TracedHistory) -> Self {
         let mut causal_order = Graph::new(traced.reads.len());
-        let (mut session_of, mut writes) = (vec![0; traced.reads.len()], vec![BTreeMap::new(); traced.keys]);
+        let (mut session_of, mut writes) = (vec![0; traced.reads.len()], vec![BTreeMap::new(); traced.key_count]);
         for (number, session) in traced.sessions.iter().enumerate() {
             session.windows(2).for_each(|pair| causal_order.add(pair[0], pair[1], pair[0]));
             for &operation in session {
                 session_of[operation] = number;
-                if let Some(key) = traced.writes[operation] {
+                if let Some(key) = traced.written_keys[operation] {
                     writes[key].entry(number).or_insert_with(Vec::new).push(operation);
                 }
                 for write in traced.reads[operation].iter().filter_map(|(_, write)| *write) {

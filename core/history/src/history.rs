@@ -128,7 +128,7 @@ impl History {
     /// The state in which [`Model::apply`] finds the object `key` at first.
     pub fn start(&self, key: &Value) -> Value {
         if self.model != Model::Transactions {
-            return self.model.state_of(self.initial_of(key));
+            return self.model.canonical_state(self.initial_of(key));
         }
         let keys = self.operations.iter().flat_map(Operation::accesses).map(Access::key);
         let keys: BTreeMap<_, _> = keys.map(|key| (key, self.initial_of(key))).collect();
@@ -198,12 +198,12 @@ impl std::error::Error for Error {}
 
 /// Gives names their numbers, in the order of first mention.
 #[derive(Default)]
-pub(crate) struct Names {
+pub(crate) struct NameInterner {
     numbers: BTreeMap<Value, usize>,
     pub(crate) all: Vec<Value>,
 }
 
-impl Names {
+impl NameInterner {
     pub(crate) fn intern(&mut self, name: &Value) -> usize {
         self.numbers.get(name).copied().unwrap_or_else(|| {
             self.numbers.insert(name.clone(), self.all.len());

@@ -82,13 +82,13 @@ impl Model {
         match (&operation.action, state) {
             (Action::Read, state) => answer.is_none_or(|answer| self.matches_answer(state, answer)),
             (Action::Write(value), state) => {
-                *state = self.state_of(value);
+                *state = self.canonical_state(value);
                 true
             }
             (Action::Cas(from, to), state) => {
                 let equal = self.matches_answer(state, from);
                 if equal {
-                    *state = self.state_of(to);
+                    *state = self.canonical_state(to);
                 }
                 succeeds(equal)
             }
@@ -124,7 +124,7 @@ impl Model {
     }
 
     /// The one spelling of `value` as a state.
-    pub(crate) fn state_of(self, value: &Value) -> Value {
+    pub(crate) fn canonical_state(self, value: &Value) -> Value {
         match (self, value) {
             (Self::KeyValue, value) if value.is_empty() => Value::Nil,
             (Self::Queue | Self::Stack, value) => Value::List(value.items().to_vec()),
@@ -141,7 +141,7 @@ impl Model {
 
     fn matches_answer(self, state: &Value, answer: &Value) -> bool {
         let is_list = matches!(answer, Value::Nil | Value::List(_));
-        (is_list || !matches!(state, Value::List(_))) && *state == self.state_of(answer)
+        (is_list || !matches!(state, Value::List(_))) && *state == self.canonical_state(answer)
     }
 }
 

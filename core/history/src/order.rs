@@ -18,7 +18,7 @@ mod key;
 use crate::verdict::{Caveat, Point};
 use crate::{Error, History, Holds, Outcome, Value, Verdict, Work};
 use key::KeySearch;
-use search::{DeadEnd, End, Search};
+use search::{DeadEnd, Search, SearchOutcome};
 use std::collections::BTreeMap;
 
 /// The work that a key gets for each of its operations in the first round: enough for a search with few wrong turns.
@@ -43,7 +43,7 @@ pub fn linearizable(history: &History, mut work: Work) -> Result<Verdict, Error>
     let mut keys: BTreeMap<(u64, &Value), Vec<usize>> = BTreeMap::new();
     for index in relevant_operations(history)? {
         let key = &history.operations[index].key;
-        keys.entry((key.abbreviation(), key)).or_insert_with(|| Vec::with_capacity(16)).push(index);
+        keys.entry((key.sort_prefix(), key)).or_insert_with(|| Vec::with_capacity(16)).push(index);
     }
     let mut open: Vec<_> = keys.values().map(|chosen| (&chosen[..], None::<KeySearch>)).collect();
     let (mut order, mut share) = (Vec::with_capacity(history.operations.len()), FIRST_ROUND);
@@ -55,8 +55,8 @@ pub fn linearizable(history: &History, mut work: Work) -> Result<Verdict, Error>
                 KeySearch::new(history, called_by(history, chosen, first.as_ref().and_then(answered)))
             });
             match key.take_turn(&mut work, share) {
-                Some(End::Found(found)) => order.extend(points(history, &found)),
-                Some(End::Stuck(end)) => first = first.into_iter().chain([end]).min_by_key(answered),
+                Some(SearchOutcome::Found(found)) => order.extend(points(history, &found)),
+                Some(SearchOutcome::Stuck(end)) => first = first.into_iter().chain([end]).min_by_key(answered),
                 None => open.push((chosen, Some(key))),
             }
         }
@@ -94,8 +94,8 @@ pub fn sequential(history: &History, mut work: Work) -> Result<Verdict, Error> {
         match Search::new(history, &relevant_operations(history)?, OrderConstraints::ClientOrder)
             .run(&mut work, Work(0))
         {
-            Some(End::Found(order)) => Verdict { order: timeless(&order), ..Verdict::from_holds(Holds::Yes) },
-            Some(End::Stuck(end)) => {
+            Some(SearchOutcome::Found(order)) => Verdict { order: timeless(&order), ..Verdict::from_holds(Holds::Yes) },
+            Some(SearchOutcome::Stuck(end)) => {
                 let misfit = Some(mismatch::explain(history, &end, OrderConstraints::ClientOrder));
                 Verdict { order: timeless(&end.prefix), misfit, ..Verdict::from_holds(Holds::No) }
             }

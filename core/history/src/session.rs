@@ -4,7 +4,7 @@
 //! into that set, so the smallest set decides: the writes that the read returns and all that is forced with them. The
 //! read is wrong when that set has a later write of one of its keys. Each guarantee may hold alone and not all together.
 
-use crate::traced::Traced;
+use crate::traced::TracedHistory;
 use crate::verdict::Finding;
 use crate::work::Exhausted;
 use crate::{Error, History, Verdict, Work};
@@ -35,14 +35,14 @@ impl Guarantee {
 /// # Errors
 /// At a value that is written twice, an operation that is neither read nor write, or a write that `order` lacks.
 pub fn check(history: &History, order: &[usize], guarantees: &[Guarantee], mut work: Work) -> Result<Verdict, Error> {
-    let traced = Traced::new(history)?;
+    let traced = TracedHistory::new(history)?;
     let mut rank = vec![None; history.operations.len()];
     for (place, &write) in order.iter().enumerate() {
         if let Some(rank) = rank.get_mut(write) {
             *rank = Some(place);
         }
     }
-    if let Some(write) = (0..rank.len()).find(|&write| traced.writes[write].is_some() && rank[write].is_none()) {
+    if let Some(write) = (0..rank.len()).find(|&write| traced.written_keys[write].is_some() && rank[write].is_none()) {
         return Err(history.operations[write].place.error("the store's order lacks a write: expected all of them"));
     }
     let mut positions = vec![(0, 0); rank.len()];
@@ -57,7 +57,7 @@ pub fn check(history: &History, order: &[usize], guarantees: &[Guarantee], mut w
 }
 
 struct Checker<'a> {
-    traced: &'a Traced,
+    traced: &'a TracedHistory,
     guarantees: &'a [Guarantee],
     /// The place of each write in the store's order.
     rank: Vec<Option<usize>>,
@@ -76,7 +76,7 @@ struct WriteSet {
 impl Checker<'_> {
     /// The writes that `operation` stands for: itself if `own` is guaranteed, and those that it read if `read` is.
     fn implied_writes(&self, operation: usize, [own, read]: [Guarantee; 2]) -> impl Iterator<Item = usize> {
-        let own = self.traced.writes[operation].filter(|_| self.guarantees.contains(&own)).map(|_| operation);
+        let own = self.traced.written_keys[operation].filter(|_| self.guarantees.contains(&own)).map(|_| operation);
         let reads = if self.guarantees.contains(&read) { &self.traced.reads[operation][..] } else { &[] };
         own.into_iter().chain(reads.iter().filter_map(|(_, write)| *write))
     }
@@ -86,7 +86,7 @@ impl Checker<'_> {
             let mut last: Option<usize> = None;
             for &later in session {
                 if let Some(earlier) = last
-                    && self.traced.writes[later].is_some()
+                    && self.traced.written_keys[later].is_some()
                     && self.rank[earlier] >= self.rank[later]
                 {
                     return Some(Finding::Reordered { earlier, later });
@@ -102,7 +102,7 @@ impl Checker<'_> {
         for session in &self.traced.sessions {
             // What the session's past forces only grows; what a read adds to it stays with that read.
             let mut past =
-                WriteSet { latest: vec![None; self.traced.keys], followed: vec![0; self.traced.sessions.len()] };
+                WriteSet { latest: vec![None; self.traced.key_count], followed: vec![0; self.traced.sessions.len()] };
             for &read in session {
                 let returned = &self.traced.reads[read];
                 work.spend(4 + (past.latest.len() + past.followed.len()) / 4)?;
@@ -122,7 +122,7 @@ impl Checker<'_> {
         let follows = self.guarantees.contains(&MonotonicWrites) || self.guarantees.contains(&WritesFollowReads);
         while let Some(write) = writes.pop() {
             work.spend(2)?;
-            if let Some(key) = self.traced.writes[write] {
+            if let Some(key) = self.traced.written_keys[write] {
                 set.latest[key] = set.latest[key].into_iter().chain([write]).max_by_key(|&write| self.rank[write]);
             }
             let (session, place) = self.positions[write];

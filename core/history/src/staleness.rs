@@ -4,7 +4,7 @@
 //! A read misses the writes that are newer than its value and were answered before it began. Of two writes that
 //! overlap, neither counts as newer, so a lag is never overstated.
 
-use crate::traced::Traced;
+use crate::traced::TracedHistory;
 use crate::verdict::Finding;
 use crate::work::Exhausted;
 use crate::{Error, History, Verdict, Work};
@@ -36,7 +36,7 @@ pub struct Lag {
 /// # Errors
 /// At a value that is written twice or never, or an operation that is neither read nor write.
 pub fn lags(history: &History, mut work: Work) -> Result<Option<Vec<Lag>>, Error> {
-    let traced = Traced::new(history)?;
+    let traced = TracedHistory::new(history)?;
     if let Some(Finding::ThinAir { read }) = traced.thin_air {
         return Err(history.operations[read].place.error("a value is read that no operation wrote"));
     }
@@ -48,7 +48,7 @@ pub fn lags(history: &History, mut work: Work) -> Result<Option<Vec<Lag>>, Error
 /// # Errors
 /// At a value that is written twice, or an operation that is neither read nor write.
 pub fn check(history: &History, bound: Bound, mut work: Work) -> Result<Verdict, Error> {
-    let (traced, operations) = (Traced::new(history)?, &history.operations);
+    let (traced, operations) = (TracedHistory::new(history)?, &history.operations);
     let is_early = |&read: &usize| {
         traced.reads[read]
             .iter()
@@ -69,10 +69,10 @@ pub fn check(history: &History, bound: Bound, mut work: Work) -> Result<Verdict,
     })))
 }
 
-fn measure(history: &History, traced: &Traced, work: &mut Work) -> Result<Vec<Lag>, Exhausted> {
+fn measure(history: &History, traced: &TracedHistory, work: &mut Work) -> Result<Vec<Lag>, Exhausted> {
     let operations = &history.operations;
-    let mut writes = vec![Vec::new(); traced.keys];
-    for (write, key) in traced.writes.iter().enumerate().filter_map(|(write, key)| Some((write, (*key)?))) {
+    let mut writes = vec![Vec::new(); traced.key_count];
+    for (write, key) in traced.written_keys.iter().enumerate().filter_map(|(write, key)| Some((write, (*key)?))) {
         writes[key].push(write);
     }
     let mut lags = Vec::new();

@@ -3,28 +3,28 @@
 //! That needs the values of a key to be written once. With repeated values, causal consistency alone is NP-complete
 //! (Bouajjani, Enea, Guerraoui and Hamza 2017).
 
-use crate::history::Names;
+use crate::history::NameInterner;
 use crate::verdict::Finding;
 use crate::{Access, Action, Error, History, Outcome, Value};
 use std::collections::BTreeMap;
 
-pub(crate) struct Traced {
+pub(crate) struct TracedHistory {
     /// The operations of each client that happened. A write without an answer is among them if it was read. It may
     /// take effect after its client went on, and is then a session of its own.
     pub(crate) sessions: Vec<Vec<usize>>,
     /// For each operation the key that it writes.
-    pub(crate) writes: Vec<Option<usize>>,
+    pub(crate) written_keys: Vec<Option<usize>>,
     /// For each operation the keys that it reads, each with the write that it returns: none for the initial value.
     pub(crate) reads: Vec<Vec<(usize, Option<usize>)>>,
-    pub(crate) keys: usize,
+    pub(crate) key_count: usize,
     /// The first read that has no write.
     pub(crate) thin_air: Option<Finding>,
 }
 
-impl Traced {
+impl TracedHistory {
     pub(crate) fn new(history: &History) -> Result<Self, Error> {
         let (writers, count) = (writers(history)?, history.operations.len());
-        let (mut keys, mut reads, mut thin_air) = (Names::default(), vec![Vec::new(); count], None);
+        let (mut keys, mut reads, mut thin_air) = (NameInterner::default(), vec![Vec::new(); count], None);
         let mut happened: Vec<_> = history.operations.iter().map(|operation| operation.answer().is_some()).collect();
         for (read, operation) in history.operations.iter().enumerate() {
             let Some(answer) = operation.answer() else { continue };
@@ -43,11 +43,11 @@ impl Traced {
                 reads[read].push((keys.intern(key), source));
             }
         }
-        let mut writes = vec![None; count];
+        let mut written_keys = vec![None; count];
         let mut sessions = vec![Vec::new(); history.clients.len()];
         let mut goes_on = vec![false; history.clients.len()];
         for (index, operation) in history.operations.iter().enumerate().rev().filter(|(index, _)| happened[*index]) {
-            writes[index] = matches!(operation.action, Action::Write(_)).then(|| keys.intern(&operation.key));
+            written_keys[index] = matches!(operation.action, Action::Write(_)).then(|| keys.intern(&operation.key));
             match std::mem::replace(&mut goes_on[operation.client], true) && operation.answered.is_none() {
                 true => sessions.push(vec![index]),
                 false => sessions[operation.client].push(index),
@@ -55,12 +55,12 @@ impl Traced {
         }
         sessions.retain(|session| !session.is_empty());
         sessions.iter_mut().for_each(|session| session.reverse());
-        Ok(Self { sessions, writes, reads, keys: keys.all.len(), thin_air })
+        Ok(Self { sessions, written_keys, reads, key_count: keys.all.len(), thin_air })
     }
 }
 
 fn is_initial(history: &History, key: &Value, value: &Value) -> bool {
-    history.model.state_of(value) == history.model.state_of(history.initial_of(key))
+    history.model.canonical_state(value) == history.model.canonical_state(history.initial_of(key))
 }
 
 /// Who wrote each value of each key.

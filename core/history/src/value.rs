@@ -65,7 +65,7 @@ impl Value {
     }
 
     /// An abbreviated key: it never contradicts the order of values, and settles most comparisons of texts.
-    pub(crate) fn abbreviation(&self) -> u64 {
+    pub(crate) fn sort_prefix(&self) -> u64 {
         match self {
             Self::Nil | Self::Flag(_) | Self::Int(_) => 0,
             Self::Text(text) => {

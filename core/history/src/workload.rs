@@ -144,7 +144,7 @@ impl Options {
 /// A call that is never completed counts as `info`, and so does an `ok` whose value has not the shape of the table above;
 /// the strict verdict rejects the latter.
 pub fn check(workload: Workload, history: &[Entry], options: &Options) -> Report {
-    let calls = calls::pair(history);
+    let calls = calls::pair_calls(history);
     let part = match workload {
         Workload::Echo => echo::check(&calls),
         Workload::UniqueIds => unique_ids::check(&calls),
@@ -154,6 +154,6 @@ pub fn check(workload: Workload, history: &[Entry], options: &Options) -> Report
         Workload::Kafka => kafka::check(&calls),
         Workload::TxnRwRegister | Workload::TxnListAppend => txn::check(workload, &calls, options),
     };
-    let availability = stats::availability(&calls, options.availability);
-    Report::of([("workload", part), ("stats", stats::counts(&calls)), ("availability", availability)])
+    let availability = stats::check_availability(&calls, options.availability);
+    Report::of([("workload", part), ("stats", stats::check_counts(&calls)), ("availability", availability)])
 }

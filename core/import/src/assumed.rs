@@ -3,11 +3,11 @@
 mod labels;
 mod machines;
 
-use labels::is_common;
+use labels::is_default_label;
 pub(super) use labels::label_as_kubelet;
 use switchyard_base::order::Gather as _;
 
-use machines::{Machine, machines, places};
+use machines::{Machine, eligible_machines, machines};
 use std::collections::{BTreeMap, BTreeSet};
 use switchyard_base::clock::{Duration, Time};
 use switchyard_base::hint::short;
@@ -16,7 +16,7 @@ use switchyard_scenario::{Detect, Network, NodeSpec, Policies, Scenario, Service
 /// The machines: so many, alike.
 pub(super) const NODE_COUNT: u16 = 3;
 /// What one machine has: processors, mebibytes of memory and of disk.
-pub(super) const HOST: [f64; 3] = [4.0, 16_384.0, 102_400.0];
+pub(super) const HOST_CAPACITY: [f64; 3] = [4.0, 16_384.0, 102_400.0];
 /// The size of an image, in megabytes, and how many of them a node fetches in a second.
 pub(super) const IMAGE_MB: f64 = 100.0;
 const BANDWIDTH: f64 = 100.0;
@@ -72,7 +72,7 @@ fn sizes(services: &[ServiceSpec], machines: &[Machine], host: &Amounts) -> Amou
     let mut largest = host.keys().map(|name| (name.clone(), 0.0)).gather::<Amounts>();
     let mut held = vec![Amounts::new(); machines.len()];
     for service in services {
-        let places = places(service, machines);
+        let places = eligible_machines(service, machines);
         let share = match service.kind {
             ServiceKind::Daemon => 1.0,
             _ => f64::from(service.replicas) / places.len() as f64,
@@ -109,7 +109,8 @@ fn amounts(service: &ServiceSpec) -> Amounts {
 pub(super) fn assumptions_note(nodes: &[NodeSpec]) -> Option<String> {
     const SHOWN_MAX: usize = 8;
     let mut labels: BTreeMap<&str, BTreeSet<&str>> = BTreeMap::new();
-    for (key, value) in nodes.iter().flat_map(|node| &node.labels).filter(|(key, value)| !is_common(key, value)) {
+    for (key, value) in nodes.iter().flat_map(|node| &node.labels).filter(|(key, value)| !is_default_label(key, value))
+    {
         labels.entry(key).or_default().insert(value);
     }
     for name in nodes.iter().flat_map(|node| node.extended.keys()) {

@@ -27,7 +27,7 @@ mod variables;
 
 use super::assumed;
 use super::quantity::parse_memory;
-use super::tree::{each, entries, field, labels, note_unused_keys, read, required, text as word, unexpected};
+use super::tree::{entries, field, labels, note_unused_keys, read, read_each, required, text as word, unexpected};
 use super::{FileLoader, Imported};
 use files::Files;
 use project::Project;
@@ -87,16 +87,16 @@ pub(super) fn read_file(name: &str, text: &str, beside: FileLoader) -> Result<Im
 }
 
 fn read_all(name: &str, text: &str, files: &mut Files) -> Result<Imported, ScenarioError> {
-    let mut project = Project::first(name, files)?;
-    let mut root = project.read_first(name, text, files)?;
+    let mut project = Project::for_root_file(name, files)?;
+    let mut root = project.read_root_file(name, text, files)?;
     merge::strip_merge_tags(&mut root);
     let mut services = match field(&root, "services") {
-        None if root.get("services").is_some() || files.incomplete => Vec::new(),
+        None if root.get("services").is_some() || files.has_missing_file => Vec::new(),
         _ => required(&root, "services", |node| services(node, files))?,
     };
     if services.is_empty() {
-        let missing = if files.incomplete { ", and those that it includes are not beside it" } else { "" };
-        return Err(ScenarioError::whole(format!("there are no services in this file{missing}")));
+        let missing = if files.has_missing_file { ", and those that it includes are not beside it" } else { "" };
+        return Err(ScenarioError::without_position(format!("there are no services in this file{missing}")));
     }
     profiles::apply_profiles(
         &mut services,
@@ -106,7 +106,7 @@ fn read_all(name: &str, text: &str, files: &mut Files) -> Result<Imported, Scena
     project.variables.note_unset(&mut files.ignored);
     note_unused_keys(&root, &SILENT_KEYS, "the file", &mut files.ignored)?;
     let mut services: Vec<_> = services.into_iter().map(|service| service.spec).collect();
-    let nodes = assumed::nodes(&services, assumed::HOST);
+    let nodes = assumed::nodes(&services, assumed::HOST_CAPACITY);
     assumed::assumptions_note(&nodes).into_iter().for_each(|note| files.ignored.add(note));
     let count = nodes.iter().map(|node| node.count).sum();
     services.iter_mut().for_each(|service| deploy::cap_replicas_per_node(service, count));
@@ -213,7 +213,7 @@ fn service(pair: &Pair, names: &BTreeSet<&str>, files: &mut Files) -> Result<Ser
     spec.limits.cpu = read(node, "cpus", deploy::cpus)?;
     spec.limits.memory = read(node, "mem_limit", parse_memory)?;
     spec.requests.memory = read(node, "mem_reservation", parse_memory)?;
-    spec.replicas = read(node, "scale", deploy::count)?.unwrap_or(1);
+    spec.replicas = read(node, "scale", deploy::replica_count)?.unwrap_or(1);
     read(node, "deploy", |part| deploy::deploy(part, &mut spec, ignored))?;
     if field(node, "gpus").is_some() {
         deploy::require(
@@ -223,7 +223,7 @@ fn service(pair: &Pair, names: &BTreeSet<&str>, files: &mut Files) -> Result<Ser
     }
     deploy::clamp_requests(&mut spec);
     note_unused_keys(node, &USED_KEYS, "a service", ignored)?;
-    let profiles = read(node, "profiles", |list| each(list, word))?.unwrap_or_default();
+    let profiles = read(node, "profiles", |list| read_each(list, word))?.unwrap_or_default();
     Ok(Service { spec, profiles, optional: needs.optional })
 }
 
@@ -243,7 +243,7 @@ fn image(name: &str, node: &Node, files: &mut Files) -> Result<Image, ReadError>
     }
     match &node.value {
         // In a file that is not there, there may be more of it.
-        Value::Map(_) if files.incomplete || node.get("image").or(node.get("build")).is_some() => {
+        Value::Map(_) if files.has_missing_file || node.get("image").or(node.get("build")).is_some() => {
             Ok(named(name.to_owned()))
         }
         Value::Map(_) => Err(ReadError::at(node.mark, "this service has neither an image nor a build")),

@@ -12,7 +12,7 @@
 mod periodic;
 
 use super::Contents;
-use super::table::{self, ColumnMap, Kind, ParsedTable, Table, TableError};
+use super::table::{self, ColumnMap, ParsedTable, Table, TableError, TableKind};
 use std::collections::BTreeSet;
 use switchyard_base::policy::Policy;
 use switchyard_scenario::{
@@ -27,20 +27,20 @@ pub(super) fn read(name: &str, text: &str, map: &ColumnMap) -> Result<Contents, 
         table::parse_table(text, map)?;
     let count = tasks.len();
     let nodes = nodes(&tasks);
-    if kind == Kind::Log {
+    if kind == TableKind::Log {
         let cpu = nodes[0].cpu;
         notes.push(format!(
             "the log does not say how large the machine is: it just holds the largest job, with nodes.0.cpu = {cpu}"
         ));
     }
-    if kind == Kind::Periodic {
+    if kind == TableKind::Periodic {
         notes.extend(periodic::overload_note(&tasks, &nodes));
         notes.extend((std::mem::take(&mut additions) != Additions::default()).then(|| table::NO_BURSTS.to_owned()));
     }
     let policies = policies(&tasks, &mut notes);
     let (until, workload) = match kind {
-        Kind::Periodic => (Some(periodic::horizon(&tasks, &mut notes)), periodic::sources(tasks)?),
-        Kind::Tasks | Kind::Log => (None, sources(tasks, !additions.is_empty())?),
+        TableKind::Periodic => (Some(periodic::horizon(&tasks, &mut notes)), periodic::sources(tasks)?),
+        TableKind::Tasks | TableKind::Log => (None, sources(tasks, !additions.is_empty())?),
     };
     notes.extend(last_note);
     let scenario = Scenario {
@@ -91,7 +91,7 @@ fn sources(mut tasks: Vec<TaskSpec>, keeps_indices: bool) -> Result<Vec<Source>,
         });
         if place == CLASSES_MAX {
             let message = format!("more than {CLASSES_MAX} classes: expected a few kinds of tasks");
-            return Err(ScenarioError { path: "class".to_owned(), ..ScenarioError::whole(message) });
+            return Err(ScenarioError { path: "class".to_owned(), ..ScenarioError::without_position(message) });
         }
         arrivals.push((task.arrival, place as u8));
     }

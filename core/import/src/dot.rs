@@ -58,7 +58,7 @@ const STYLE_ATTRIBUTES: [&str; 24] = [
 pub(super) fn read_file(name: &str, text: &str, arrows: Option<Arrows>) -> Result<Imported, ScenarioError> {
     let mut graph = parser::parse(text)?;
     if graph.vertices.is_empty() {
-        return Err(ScenarioError::whole("there are no vertices in this graph"));
+        return Err(ScenarioError::without_position("there are no vertices in this graph"));
     }
     let mut ignored = Ignored::default();
     let (arrows, note) = match arrows {
@@ -70,7 +70,7 @@ pub(super) fn read_file(name: &str, text: &str, arrows: Option<Arrows>) -> Resul
     }
     let names = label::names(&graph);
     // Bazel draws one where a source file has the name of its target.
-    let loops: Vec<_> = (0..names.len()).filter(|place| graph.vertices[*place].before.remove(place)).collect();
+    let loops: Vec<_> = (0..names.len()).filter(|place| graph.vertices[*place].predecessors.remove(place)).collect();
     if let Some(first) = loops.first() {
         let (count, first) = (loops.len(), short(&names[*first]));
         ignored.add(format!("self-loops are left out: {count}, the first at {first:?}"));
@@ -83,7 +83,7 @@ pub(super) fn read_file(name: &str, text: &str, arrows: Option<Arrows>) -> Resul
             sources.len() - 1
         });
         if place == 100 {
-            return Err(ScenarioError::whole("more than 100 classes of vertices"));
+            return Err(ScenarioError::without_position("more than 100 classes of vertices"));
         }
         sources[place].tasks.push(task);
     }
@@ -121,12 +121,12 @@ pub(super) fn read_file(name: &str, text: &str, arrows: Option<Arrows>) -> Resul
 fn reverse_edges(graph: &mut Graph) {
     let mut turned = vec![BTreeSet::new(); graph.vertices.len()];
     for (to, vertex) in graph.vertices.iter().enumerate() {
-        for from in &vertex.before {
+        for from in &vertex.predecessors {
             turned[*from].insert(to);
         }
     }
     for (vertex, before) in graph.vertices.iter_mut().zip(turned) {
-        vertex.before = before;
+        vertex.predecessors = before;
     }
 }
 
@@ -153,7 +153,7 @@ fn task(vertex: &Vertex, name: &str, names: &[String], ignored: &mut Ignored) ->
         cpu: amount("cpu")?,
         memory: amount("memory")?,
         output: amount("output")?.unwrap_or(0.0),
-        after: vertex.before.iter().map(|other| names[*other].clone()).collect(),
+        after: vertex.predecessors.iter().map(|other| names[*other].clone()).collect(),
         ..TaskSpec::default()
     };
     Ok((at("class").map_or_else(|| "tasks".to_owned(), |(class, _)| class.clone()), task))

@@ -7,15 +7,15 @@ use std::io::{self, BufRead, ErrorKind, Read};
 pub(super) const MAGIC: [u8; 2] = [0x1f, 0x8b];
 
 /// The members of a file, one after another. The library's `MultiGzDecoder` would refuse padding after the last, as tapes have it.
-pub(super) struct Unpacked<R>(Option<GzDecoder<R>>);
+pub(super) struct GzipReader<R>(Option<GzDecoder<R>>);
 
-impl<R: BufRead> Unpacked<R> {
+impl<R: BufRead> GzipReader<R> {
     pub fn new(packed: R) -> Self {
         Self(Some(GzDecoder::new(packed)))
     }
 }
 
-impl<R: BufRead> Read for Unpacked<R> {
+impl<R: BufRead> Read for GzipReader<R> {
     fn read(&mut self, out: &mut [u8]) -> io::Result<usize> {
         while let Some(member) = self.0.as_mut().filter(|_| !out.is_empty()) {
             if let length @ 1.. = member.read(out).map_err(|error| reword_error(error, member.header().is_some()))? {

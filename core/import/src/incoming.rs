@@ -27,7 +27,7 @@ impl<'a> Incoming<'a> {
         let mut rest: Box<dyn BufRead> = Box::new(file);
         if head == gzip::MAGIC {
             let packed = Cursor::new(std::mem::take(&mut head)).chain(rest);
-            rest = Box::new(BufReader::with_capacity(BLOCK, gzip::Unpacked::new(packed)));
+            rest = Box::new(BufReader::with_capacity(BLOCK, gzip::GzipReader::new(packed)));
         }
         rest.by_ref().take(BLOCK as u64).read_to_end(&mut head)?;
         Ok(Self { head, rest })
@@ -91,7 +91,10 @@ pub(super) fn check_unpacked(bytes: &[u8]) -> Result<(), ScenarioError> {
     let Incoming { head, rest } = Incoming::new(bytes).map_err(scenario_error)?;
     let length = head.len() as u64 + io::copy(&mut rest.take(UNPACKED_MAX), &mut io::sink()).map_err(scenario_error)?;
     match length > UNPACKED_MAX {
-        true => Err(ScenarioError::whole(format!("the file unpacks to more than {} MB", UNPACKED_MAX / 1_000_000))),
+        true => Err(ScenarioError::without_position(format!(
+            "the file unpacks to more than {} MB",
+            UNPACKED_MAX / 1_000_000
+        ))),
         false => Ok(()),
     }
 }
@@ -133,7 +136,7 @@ impl Lines<'_> {
             let line = self.input.by_ref().take(TEXT_LIMIT as u64).read_until(b'\n', &mut bytes)?;
             if line == TEXT_LIMIT {
                 let message = format!("a line of more than {} MB: this is not a log", TEXT_LIMIT / 1_000_000);
-                return Err(io::Error::other(ScenarioError::whole(message)));
+                return Err(io::Error::other(ScenarioError::without_position(message)));
             }
         }
         let text = decode_text(&bytes).map_err(|mut error| {
@@ -168,5 +171,5 @@ impl BufRead for Lines<'_> {
 
 /// What went wrong in reading, as errors of files are told.
 pub(super) fn scenario_error(error: io::Error) -> ScenarioError {
-    error.downcast::<ScenarioError>().unwrap_or_else(|error| ScenarioError::whole(error.to_string()))
+    error.downcast::<ScenarioError>().unwrap_or_else(|error| ScenarioError::without_position(error.to_string()))
 }

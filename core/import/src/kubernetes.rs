@@ -41,13 +41,13 @@ mod live;
 mod creation;
 mod rules;
 
-use super::tree::{Ignored, each, read, unexpected};
+use super::tree::{Ignored, read, read_each, unexpected};
 use super::{Imported, assumed};
 use admission::Admission;
 use object::{Key, Object};
-use pod::Converted;
+use pod::ConvertedService;
 use rules::Rules;
-pub(super) use source::{claims, starts_as_manifest};
+pub(super) use source::{is_kubernetes, starts_as_manifest};
 use std::collections::{BTreeMap, BTreeSet};
 use switchyard_algorithms::kube::{self, HOSTNAME, Labels};
 use switchyard_base::clock::{Duration, Time};
@@ -91,8 +91,8 @@ impl Context {
 }
 
 /// A service with its namespace.
-struct Namespaced {
-    converted: Converted,
+struct NamespacedService {
+    converted: ConvertedService,
     key: Key,
 }
 
@@ -118,7 +118,7 @@ fn read_documents(name: &str, mut documents: Vec<Node>) -> Result<Imported, Read
     for object in objects {
         let taken = match object.kind.as_str() {
             "Node" => node::node(&object, &mut cx).map(|node| nodes.push(node)).map(|()| true),
-            _ => rules.take(&object, &mut cx),
+            _ => rules.try_add(&object, &mut cx),
         };
         if !taken.map_err(|error| object.locate(error))? {
             rest.push(object);
@@ -131,8 +131,8 @@ fn read_documents(name: &str, mut documents: Vec<Node>) -> Result<Imported, Read
     }
     rules.apply(&mut services, &mut cx);
     let (mut all, mut names) = (Vec::new(), BTreeSet::new());
-    for Namespaced { mut converted, key } in services {
-        let rest = creation::split(&mut converted, &mut cx);
+    for NamespacedService { mut converted, key } in services {
+        let rest = creation::split_unplaced(&mut converted, &mut cx);
         for service in [converted.service].into_iter().chain(rest) {
             all.push(ServiceSpec { name: unique_name(&service.name, &key, &mut names), ..service });
         }
@@ -141,7 +141,7 @@ fn read_documents(name: &str, mut documents: Vec<Node>) -> Result<Imported, Read
 }
 
 /// What is there to run.
-fn read_workloads(objects: &[Object], cx: &mut Context) -> Result<Vec<Namespaced>, ReadError> {
+fn read_workloads(objects: &[Object], cx: &mut Context) -> Result<Vec<NamespacedService>, ReadError> {
     let cluster = live::group_by_owner(objects)?;
     let mut namespaces = BTreeSet::new();
     for (object, _) in cluster.roots.iter().filter(|(object, _)| live::makes_pods(object)) {
@@ -164,9 +164,9 @@ fn read_workloads(objects: &[Object], cx: &mut Context) -> Result<Vec<Namespaced
                 bare.push(object.name()?);
             }
             for mut converted in all {
-                source::check(&converted.service, object.node.mark)?;
-                live::settle(&mut converted, object, pods, cx)?;
-                services.push(Namespaced { converted, key: object.key()? });
+                source::check_rendered(&converted.service, object.node.mark)?;
+                live::place_existing_pods(&mut converted, object, pods, cx)?;
+                services.push(NamespacedService { converted, key: object.key()? });
             }
             Ok(())
         };
@@ -175,8 +175,8 @@ fn read_workloads(objects: &[Object], cx: &mut Context) -> Result<Vec<Namespaced
     note_unused_and_bare(others, &bare, &mut cx.ignored);
     for (maker, pods) in cluster.orphans {
         cx.namespace.clone_from(&maker.namespace);
-        for converted in live::adopt(&maker, pods, cx)? {
-            services.push(Namespaced { converted, key: maker.clone() });
+        for converted in live::orphan_services(&maker, pods, cx)? {
+            services.push(NamespacedService { converted, key: maker.clone() });
         }
     }
     Ok(services)
@@ -241,7 +241,7 @@ fn finish(name: &str, mut services: Vec<ServiceSpec>, mut nodes: Vec<NodeSpec>, 
         if !are_known {
             drop_absent_affinity(&mut services, &mut ignored);
         }
-        nodes = assumed::nodes(&services, assumed::HOST);
+        nodes = assumed::nodes(&services, assumed::HOST_CAPACITY);
         let count: u32 = nodes.iter().map(|node| u32::from(node.count)).sum();
         words.push_str(&match are_known {
             true => format!("; the file has no nodes, so they are the {count} on which its pods are"),
@@ -295,10 +295,10 @@ fn priority(node: &Node) -> Result<i32, ReadError> {
 }
 
 /// Reads a list of objects.
-pub fn objects<'a, T>(
+pub fn read_list<'a, T>(
     node: &Node<'a>,
     key: &str,
     reader: impl FnMut(&Node<'a>) -> Result<T, ReadError>,
 ) -> Result<Vec<T>, ReadError> {
-    Ok(read(node, key, |list| each(list, reader))?.unwrap_or_default())
+    Ok(read(node, key, |list| read_each(list, reader))?.unwrap_or_default())
 }

@@ -132,7 +132,7 @@ pub fn open_beside(
     let bytes = incoming.bytes(bytes.len().max(TEXT_LIMIT + 1)).map_err(incoming::scenario_error)?;
     let text = text(&bytes)?;
     let format = format.or_else(|| format_of(name, &text)).ok_or_else(|| {
-        ScenarioError::whole(
+        ScenarioError::without_position(
             "this is neither a scenario (YAML or JSON), nor a workload in SWF or CSV, a Compose file, a Kubernetes \
              manifest, a WfCommons workflow or a DOT graph",
         )
@@ -189,7 +189,7 @@ fn format_by_keys(text: &str) -> Format {
         () if has("kind") || has("apiVersion") => Format::Kubernetes,
         () if has("workflow") => Format::Wfcommons,
         () if compose::is_compose(&keys, text) => Format::Compose,
-        () if kubernetes::claims(text, &keys) => Format::Kubernetes,
+        () if kubernetes::is_kubernetes(text, &keys) => Format::Kubernetes,
         () => Format::Scenario,
     }
 }
@@ -238,7 +238,7 @@ fn finish(format: Format, text: &str, imported: Imported) -> Result<Imported, Sc
 pub fn text(bytes: &[u8]) -> Result<Cow<'_, str>, ScenarioError> {
     if bytes.len() > TEXT_LIMIT {
         let (has, takes) = (bytes.len().div_ceil(1_000_000), TEXT_LIMIT / 1_000_000);
-        return Err(ScenarioError::whole(format!("the file has {has} MB: expected at most {takes} MB")));
+        return Err(ScenarioError::without_position(format!("the file has {has} MB: expected at most {takes} MB")));
     }
     decode_text(bytes)
 }
@@ -247,12 +247,12 @@ pub fn text(bytes: &[u8]) -> Result<Cow<'_, str>, ScenarioError> {
 #[doc(hidden)]
 pub fn decode_text(bytes: &[u8]) -> Result<Cow<'_, str>, ScenarioError> {
     if let Some(what) = binary_file_hint(bytes) {
-        return Err(ScenarioError::whole(format!("the file is {what}")));
+        return Err(ScenarioError::without_position(format!("the file is {what}")));
     }
     // DOS ended its texts with this character.
     let bytes = bytes.strip_suffix(b"\x1a").unwrap_or(bytes);
     let Some(text) = encoding::decode(bytes) else {
-        return Err(ScenarioError::whole(
+        return Err(ScenarioError::without_position(
             "expected UTF-8, found another encoding or binary data: save the file as UTF-8",
         ));
     };
@@ -263,7 +263,7 @@ pub fn decode_text(bytes: &[u8]) -> Result<Cow<'_, str>, ScenarioError> {
             let message =
                 format!("a text was expected, and the byte here is 0x{byte:02x}: this looks like binary data");
             let (line, column) = line_and_column(&text[..place]);
-            Err(ScenarioError { line, column, ..ScenarioError::whole(message) })
+            Err(ScenarioError { line, column, ..ScenarioError::without_position(message) })
         }
         None if text.trim_start().starts_with("```") => Ok(Cow::Owned(strip_fence(&text).into_owned())),
         None => Ok(text),

@@ -7,7 +7,8 @@ use switchyard_scenario::{Problem, Scenario, ScenarioError};
 
 /// The problem of a scenario that `text` became.
 pub(super) fn locate(format: Format, text: &str, scenario: &Scenario, problem: Problem) -> ScenarioError {
-    let plain = |problem: Problem| ScenarioError { path: problem.path, ..ScenarioError::whole(problem.message) };
+    let plain =
+        |problem: Problem| ScenarioError { path: problem.path, ..ScenarioError::without_position(problem.message) };
     if let Some(path) = task_path(scenario, &problem.path) {
         return plain(Problem { path, ..problem });
     }
@@ -16,7 +17,7 @@ pub(super) fn locate(format: Format, text: &str, scenario: &Scenario, problem: P
     let found = match format {
         Format::Compose => documents.first().map(|file| {
             let path = format!("services.{name}.{rest}");
-            (file.place(&path), path)
+            (file.mark_at(&path), path)
         }),
         Format::Kubernetes => manifests(&documents).into_iter().find(|one| name_of(one) == Some(name)).map(|one| {
             let kind = one.get("kind").and_then(text_of).unwrap_or("object");

@@ -102,5 +102,5 @@ fn locate_error(title: &str, parts: &[Part], mut error: ScenarioError) -> Scenar
 const DOCUMENT: &str = "document";
 
 fn prefix_error(name: &str, error: &ScenarioError) -> ScenarioError {
-    ScenarioError::whole(format!("{name}: {error}"))
+    ScenarioError::without_position(format!("{name}: {error}"))
 }

@@ -15,7 +15,7 @@
 
 mod job;
 
-use super::table::UNIX;
+use super::table::UNIX_TIME_RANGE;
 use super::{Imported, incoming};
 use job::Job;
 use std::collections::{BTreeMap, BTreeSet};
@@ -44,18 +44,18 @@ pub(super) fn read(name: &str, lines: &mut dyn BufRead) -> Result<Imported, Scen
         line.clear();
     }
     if jobs.is_empty() {
-        return Err(ScenarioError::whole("there are no jobs in this file: expected lines of 18 numbers"));
+        return Err(ScenarioError::without_position("there are no jobs in this file: expected lines of 18 numbers"));
     }
     let mut ignored = Vec::new();
     let mut jobs = usable(jobs, &mut ignored);
     if jobs.is_empty() {
         let why = "none of them started, or their submit and run times are unknown";
-        return Err(ScenarioError::whole(format!("no job of this file can be run: {why}")));
+        return Err(ScenarioError::without_position(format!("no job of this file can be run: {why}")));
     }
     // The format counts from the start of the log, but converters often leave Unix times.
-    let first = jobs.iter().filter_map(|job| job.submit).min().unwrap_or_default();
-    if UNIX.contains(&first.as_secs_f64()) {
-        jobs.iter_mut().for_each(|job| job.submit = job.submit.map(|submit| submit - first));
+    let first = jobs.iter().filter_map(|job| job.submit_time).min().unwrap_or_default();
+    if UNIX_TIME_RANGE.contains(&first.as_secs_f64()) {
+        jobs.iter_mut().for_each(|job| job.submit_time = job.submit_time.map(|submit| submit - first));
         ignored.push("submit times are Unix times: they count from the first one".to_owned());
     }
     Ok(Imported { scenario: scenario(name, header, jobs, &mut ignored), ignored })
@@ -79,7 +79,7 @@ fn usable(mut jobs: Vec<Job>, ignored: &mut Vec<String>) -> Vec<Job> {
     }
     let unstarted = remove_where(&mut jobs, Job::never_started);
     note(unstarted, "left out: cancelled or failed before starting");
-    let unknown = remove_where(&mut jobs, |job| job.submit.is_none() || job.run.is_none());
+    let unknown = remove_where(&mut jobs, |job| job.submit_time.is_none() || job.run_time.is_none());
     note(unknown, "left out: unknown submit time or run time");
     let sizeless = jobs.iter().filter(|job| job.processors.is_none()).count();
     note(sizeless, "had no processor count: 1 is assumed");
@@ -137,7 +137,7 @@ fn scenario(name: &str, header: Vec<String>, mut jobs: Vec<Job>, ignored: &mut V
     let title = [header_value(&header, "Computer"), header_value(&header, "Installation")];
     let title = title.into_iter().flatten().collect::<Vec<_>>().join(", ");
     let title = if title.is_empty() { name.to_owned() } else { title };
-    let predict = if jobs.iter().any(|job| job.requested.is_some()) { "estimate" } else { "exact" };
+    let predict = if jobs.iter().any(|job| job.requested_time.is_some()) { "estimate" } else { "exact" };
     Scenario {
         version: VERSION,
         summary: format!(
@@ -191,7 +191,7 @@ fn header_number(header: &[String], key: &str) -> Option<u32> {
 /// only within a source do those keep their order.
 fn sources(header: &[String], jobs: &[Job], with_memory: bool) -> Vec<Source> {
     let classes = Classes::of(header, jobs);
-    let mut submits: Vec<_> = jobs.iter().map(|job| (job.submit, classes.class_index(job))).collect();
+    let mut submits: Vec<_> = jobs.iter().map(|job| (job.submit_time, classes.class_index(job))).collect();
     submits.sort_unstable();
     let meet = submits.windows(2).any(|pair| pair[0].0 == pair[1].0 && pair[0].1 != pair[1].1);
     let mut counts = BTreeMap::<_, usize>::new();
@@ -217,9 +217,9 @@ fn task(job: &Job, with_memory: bool) -> TaskSpec {
     let processors = job.processors.unwrap_or(1);
     TaskSpec {
         name: Some(format!("J{}", job.number)),
-        arrival: Time(job.submit.unwrap_or_default().0),
-        work: job.run.unwrap_or(Duration::ZERO),
-        estimate: job.requested,
+        arrival: Time(job.submit_time.unwrap_or_default().0),
+        work: job.run_time.unwrap_or(Duration::ZERO),
+        estimate: job.requested_time,
         cpu: Some(processors.into()),
         memory: job.memory.filter(|_| with_memory).map(|kilobytes| kilobytes / 1024.0 * f64::from(processors)),
         tenant: job.user.map(|user| format!("user {user}")),

@@ -31,15 +31,15 @@ use csv::StringRecord;
 use remarks::{Notes, Remark};
 use row::{AMOUNT_MAX, Row};
 use sheet::{Sheet, is_rule};
-use slurm::Entry;
+use slurm::RowKind;
 use std::collections::BTreeMap;
 use survey::{Epoch, Survey};
 use switchyard_scenario::{Additions, ScenarioError, TASKS, TaskSpec};
 
 pub(super) use sheet::{is_table, resembles_table};
-pub(super) use survey::UNIX;
+pub(super) use survey::UNIX_TIME_RANGE;
 #[doc(hidden)]
-pub use {chooser::Chooser, error::TableError, map::ColumnMap, sheet::records};
+pub use {chooser::ColumnChooser, error::TableError, map::ColumnMap, sheet::records};
 
 /// The longest text that is taken as the export of a course system, in bytes.
 #[doc(hidden)]
@@ -85,14 +85,14 @@ pub fn read_mapped(text: &str, map: &ColumnMap) -> Result<(Table, Additions), Ta
 pub(super) struct ParsedTable {
     pub table: Table,
     pub additions: Additions,
-    pub kind: Kind,
+    pub kind: TableKind,
     /// The note that matters least, to go after those about the scenario.
     pub last_note: Option<String>,
 }
 
 /// What the rows of a table are.
 #[derive(Clone, Copy, PartialEq)]
-pub(super) enum Kind {
+pub(super) enum TableKind {
     /// Tasks that run once.
     Tasks,
     /// Jobs that ran on a machine of unknown size.
@@ -114,7 +114,7 @@ pub(super) fn parse_table(text: &str, map: &ColumnMap) -> Result<ParsedTable, Ta
     let (mut tasks, additions) = tasks(&sheet, &survey, &mut notes)?;
     if tasks.is_empty() {
         let why = "none of them started, or their submit and run times are unknown";
-        return Err(ScenarioError::whole(match notes.left_out() {
+        return Err(ScenarioError::without_position(match notes.left_out_count() {
             0 => "there are no tasks below the header row".to_owned(),
             _ => format!("no job of this file can be run: {why}"),
         })
@@ -130,14 +130,14 @@ pub(super) fn parse_table(text: &str, map: &ColumnMap) -> Result<ParsedTable, Ta
     }
     let has_periods = tasks.iter().any(|task| task.period.is_some());
     let kind = match () {
-        () if survey.is_log => Kind::Log,
-        () if has_periods && has_phases(&sheet, &tasks) => Kind::Periodic,
-        () => Kind::Tasks,
+        () if survey.is_log => TableKind::Log,
+        () if has_periods && has_phases(&sheet, &tasks) => TableKind::Periodic,
+        () => TableKind::Tasks,
     };
-    if has_periods && kind == Kind::Tasks {
+    if has_periods && kind == TableKind::Tasks {
         notes.add("each row runs once, and its period only ranks it: call the column of arrivals \"phase\" for tasks that recur");
     }
-    let last_note = notes.last.take();
+    let last_note = notes.trailing_note.take();
     let notes = notes.sentences(&tasks, &sheet, survey.epoch);
     Ok(ParsedTable { table: Table { tasks, notes }, additions, kind, last_note })
 }
@@ -151,7 +151,8 @@ fn tasks(sheet: &Sheet, survey: &Survey, notes: &mut Notes) -> Result<(Vec<TaskS
         let record = record.map_err(scenario_error)?;
         let row = Row { record: &record, columns: &sheet.columns, survey };
         let is_last = || !matches!(rows.peek(), Some(Ok(next)) if next.iter().any(|cell| !cell.is_empty()));
-        if is_rule(&record) || record == sheet.header || record.position().map(csv::Position::line) == survey.units {
+        if is_rule(&record) || record == sheet.header || record.position().map(csv::Position::line) == survey.units_line
+        {
             continue;
         }
         if row.is_logged() && !is_runnable(&row, &mut job, notes) {
@@ -166,7 +167,7 @@ fn tasks(sheet: &Sheet, survey: &Survey, notes: &mut Notes) -> Result<(Vec<TaskS
         additions.set_io_bursts(0, tasks.len(), bursts.unwrap_or_default().io);
         notes.note_row(&row, &sheet.header);
         if tasks.len() == TASKS {
-            return Err(ScenarioError::whole(format!("more than {TASKS} tasks")));
+            return Err(ScenarioError::without_position(format!("more than {TASKS} tasks")));
         }
         if let (Some(id), Some(name)) = (row.text("id").filter(|_| sheet.columns.has("after")), &task.name) {
             ids.insert(id.to_owned(), name.clone());
@@ -176,7 +177,7 @@ fn tasks(sheet: &Sheet, survey: &Survey, notes: &mut Notes) -> Result<(Vec<TaskS
         }
         tasks.push(task);
     }
-    slurm::rank(&mut tasks, &priorities);
+    slurm::rank_priorities(&mut tasks, &priorities);
     name_predecessors(&mut tasks, &ids);
     Ok((tasks, additions))
 }
@@ -184,9 +185,9 @@ fn tasks(sheet: &Sheet, survey: &Survey, notes: &mut Notes) -> Result<(Vec<TaskS
 /// Whether a row of a log is a job that can be run. `job` is the id of the last row that was no step.
 fn is_runnable(row: &Row, job: &mut String, notes: &mut Notes) -> bool {
     let (id, slurm) = (row.text("id"), row.survey.slurm.as_ref());
-    let entry = slurm.map_or(Entry::Job, |slurm| slurm.entry(id, row.text("name"), job));
-    if entry == Entry::Step {
-        notes.steps += 1;
+    let entry = slurm.map_or(RowKind::Job, |slurm| slurm.row_kind(id, row.text("name"), job));
+    if entry == RowKind::Step {
+        notes.step_rows += 1;
         return false;
     }
     id.unwrap_or_default().clone_into(job);
@@ -198,10 +199,10 @@ fn is_runnable(row: &Row, job: &mut String, notes: &mut Notes) -> bool {
         notes.remark(Remark::Unfinished);
     }
     match entry {
-        Entry::Component => notes.remark(Remark::Component),
-        Entry::LoneStep => notes.remark(Remark::LoneStep),
-        Entry::Truncated => notes.remark(Remark::Truncated),
-        Entry::Job | Entry::Step => {}
+        RowKind::Component => notes.remark(Remark::Component),
+        RowKind::LoneStep => notes.remark(Remark::LoneStep),
+        RowKind::Truncated => notes.remark(Remark::Truncated),
+        RowKind::Job | RowKind::Step => {}
     }
     true
 }
@@ -209,7 +210,7 @@ fn is_runnable(row: &Row, job: &mut String, notes: &mut Notes) -> bool {
 /// True when arrivals are the first releases of tasks that recur. Where a column of arrivals has other times
 /// than 0, each row is one job.
 fn has_phases(sheet: &Sheet, tasks: &[TaskSpec]) -> bool {
-    let Some((place, _)) = sheet.columns.get("arrival") else { return true };
+    let Some((place, _)) = sheet.columns.position_of("arrival") else { return true };
     let is_first = |task: &TaskSpec| task.period.is_none_or(|period| task.arrival.0 < period.0);
     let is_release = Heading::of(&sheet.header[place]).word.starts_with("release");
     sheet.columns.has("phase")
@@ -221,7 +222,7 @@ fn has_phases(sheet: &Sheet, tasks: &[TaskSpec]) -> bool {
 fn name_from_first_column(sheet: &mut Sheet) {
     let is_unnamed = !sheet.columns.has("name") && !sheet.columns.has("id") && sheet.header.get(0) == Some("");
     if is_unnamed {
-        sheet.columns.name_at(0);
+        sheet.columns.set_name_column(0);
     }
 }
 

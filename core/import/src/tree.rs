@@ -58,7 +58,7 @@ pub fn items<'n, 'a>(node: &'n Node<'a>) -> Result<&'n [Node<'a>], ReadError> {
 }
 
 /// Reads every item of a list, with the place of an error.
-pub fn each<'a, T>(
+pub fn read_each<'a, T>(
     node: &Node<'a>,
     mut read: impl FnMut(&Node<'a>) -> Result<T, ReadError>,
 ) -> Result<Vec<T>, ReadError> {
@@ -79,7 +79,7 @@ pub fn text(node: &Node) -> Result<String, ReadError> {
 }
 
 /// A whole number from 0 to `most`.
-pub fn whole(node: &Node, most: u32) -> Result<u32, ReadError> {
+pub fn whole_number(node: &Node, most: u32) -> Result<u32, ReadError> {
     let expected = || unexpected(node, &format!("a whole number from 0 to {most}"));
     let value = match &node.value {
         Value::Unsigned(value) => *value,
@@ -134,7 +134,7 @@ pub fn one_of<T: Copy>(node: &Node, known: &[(&str, T)]) -> Result<T, ReadError>
 /// Labels: a map of texts, or a list of `key=value`.
 pub fn labels(node: &Node) -> Result<BTreeMap<String, String>, ReadError> {
     match &node.value {
-        Value::List(_) => Ok(each(node, text)?
+        Value::List(_) => Ok(read_each(node, text)?
             .into_iter()
             .map(|label| match label.split_once('=') {
                 Some((key, value)) => (key.to_owned(), value.to_owned()),

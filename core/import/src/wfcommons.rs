@@ -7,7 +7,7 @@
 //! memory, which is recorded in several units, commands, and energy.
 
 use super::Imported;
-use super::tree::{Ignored, each, field, note_unused_keys, read, required, text, unexpected};
+use super::tree::{Ignored, field, note_unused_keys, read, read_each, required, text, unexpected};
 use std::collections::{BTreeMap, BTreeSet};
 use switchyard_base::clock::Duration;
 use switchyard_base::hint::short;
@@ -21,7 +21,7 @@ const MEGABYTE: f64 = 1e6;
 pub(super) fn read_file(name: &str, text_: &str) -> Result<Imported, ScenarioError> {
     let mut documents = yaml::documents(text_)?;
     if documents.len() != 1 {
-        return Err(ScenarioError::whole("one workflow was expected"));
+        return Err(ScenarioError::without_position("one workflow was expected"));
     }
     let root = documents.remove(0);
     let mut ignored = Ignored::default();
@@ -103,11 +103,11 @@ impl Workflow {
         let specification = field(node, "specification");
         let execution = field(node, "execution").unwrap_or(node);
         let described = match specification {
-            Some(part) => required(part, "tasks", |tasks| each(tasks, task_description))
+            Some(part) => required(part, "tasks", |tasks| read_each(tasks, task_description))
                 .map_err(|error| error.within("specification"))?,
             None => {
                 let key = if field(node, "tasks").is_some() { "tasks" } else { "jobs" };
-                required(node, key, |tasks| each(tasks, task_description))?
+                required(node, key, |tasks| read_each(tasks, task_description))?
             }
         };
         if described.is_empty() {
@@ -130,7 +130,7 @@ impl Workflow {
         };
         let most = described.iter().map(|task| runs.get(&task.id).copied().unwrap_or(task.run).cores.unwrap_or(1.0));
         let most = most.fold(1.0, f64::max);
-        let nodes = read(execution, "machines", |list| each(list, machine))?.unwrap_or_default();
+        let nodes = read(execution, "machines", |list| read_each(list, machine))?.unwrap_or_default();
         let tasks = Self::tasks(node, described, &runs, &sizes, ignored)?;
         Ok(Self { tasks, nodes: machines(nodes, most, ignored), files: sizes.len(), makespan })
     }
@@ -191,7 +191,7 @@ impl Workflow {
 }
 
 fn task_description(node: &Node) -> Result<TaskDescription, ReadError> {
-    let names = |key: &str| Ok::<_, ReadError>(read(node, key, |list| each(list, text))?.unwrap_or_default());
+    let names = |key: &str| Ok::<_, ReadError>(read(node, key, |list| read_each(list, text))?.unwrap_or_default());
     let name = read(node, "name", text)?;
     let id = match read(node, "id", text)? {
         Some(id) => id,
@@ -206,7 +206,7 @@ fn task_description(node: &Node) -> Result<TaskDescription, ReadError> {
         };
         Ok(if writes { size.unwrap_or(0.0) } else { 0.0 })
     };
-    let output = read(node, "files", |files| each(files, output))?.unwrap_or_default();
+    let output = read(node, "files", |files| read_each(files, output))?.unwrap_or_default();
     Ok(TaskDescription {
         id,
         name,
@@ -227,12 +227,12 @@ fn run(node: &Node) -> Result<Run, ReadError> {
 }
 
 fn runs(node: &Node) -> Result<BTreeMap<String, Run>, ReadError> {
-    let all = each(node, |task| Ok((required(task, "id", text)?, run(task)?)))?;
+    let all = read_each(node, |task| Ok((required(task, "id", text)?, run(task)?)))?;
     Ok(all.into_iter().collect())
 }
 
 fn sizes(node: &Node) -> Result<BTreeMap<String, f64>, ReadError> {
-    let all = each(node, |file| {
+    let all = read_each(node, |file| {
         let size = read(file, "sizeInBytes", number)?;
         Ok((required(file, "id", text)?, size.unwrap_or(0.0)))
     })?;

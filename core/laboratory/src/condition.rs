@@ -53,7 +53,7 @@ impl Condition {
     }
 
     /// The last line of a storyboard, for a run that ends with `broken`.
-    pub fn met(&self, broken: Option<Guarantee>) -> Text {
+    pub fn met_text(&self, broken: Option<Guarantee>) -> Text {
         let Text { en, zh } = match (self, broken) {
             (Self::Sentence(predicate), _) => Text::untranslated(predicate.text()),
             (_, Some(promise)) => return promise.headline(None),

@@ -11,7 +11,7 @@ use super::experiment::{Experiment, to_link};
 use super::guarantee::Guarantee;
 use super::report::Counterexample;
 use super::schedule::Schedule;
-use super::{script, setting};
+use super::{protocol_params, script};
 use std::ops::Range;
 use switchyard_base::rng::Rng;
 use switchyard_consensus::{CONTROL_NODES, ControlPolicy};
@@ -40,7 +40,7 @@ pub(super) struct Hunt<'a> {
 impl<'a> Hunt<'a> {
     pub fn new(target: Target<'a>, condition: &str, named: Option<&'a str>) -> Result<Self, String> {
         let condition = match target {
-            Target::Schedule(_, schedule) => schedule.condition(condition)?,
+            Target::Schedule(_, schedule) => schedule.parse_condition(condition)?,
             Target::World(scenario) => Condition::parse(condition, &scenario.names())?,
         };
         let is_about_safety = !matches!(condition, Condition::Sentence(_) | Condition::Violation(Guarantee::Progress));
@@ -72,7 +72,7 @@ impl<'a> Hunt<'a> {
             }
             (Target::World(it), Some(given)) if given.mistake().is_none() || seed.is_multiple_of(16) => {
                 // The script names the nodes.
-                let control = setting::vary(given, |key| key != "nodes" && self.can_vary(key), &mut rng);
+                let control = protocol_params::vary(given, |key| key != "nodes" && self.can_vary(key), &mut rng);
                 let varied = Scenario { control: Some(control), ..it.clone() };
                 script::counterexample(
                     &varied,
@@ -104,7 +104,7 @@ impl<'a> Hunt<'a> {
     }
 
     fn varied_walk(&self, given: &Schedule, seed: u64, rng: &mut Rng) -> Option<Counterexample> {
-        let control = setting::vary(&given.control, |key| self.can_vary(key), rng);
+        let control = protocol_params::vary(&given.control, |key| self.can_vary(key), rng);
         let learns =
             rng.below(8) == 0 && self.can_vary("learners") && control.abilities().is_some_and(|it| it.membership);
         let varied = Schedule { control, learners: given.learners.max(learns.into()), ..given.clone() };
@@ -140,7 +140,7 @@ impl<'a> Hunt<'a> {
         rng: &mut Rng,
     ) -> Result<Option<Counterexample>, String> {
         let stalls = given.mistake() == Some(STALLING.0) && matches!(self.condition, Condition::AnyViolation);
-        let control = setting::vary(given, |key| self.can_vary(key) && (!stalls || key == "pre_vote"), rng);
+        let control = protocol_params::vary(given, |key| self.can_vary(key) && (!stalls || key == "pre_vote"), rng);
         let Some(builtin) = builtins().find(|builtin| stalls && builtin.name == STALLING.1) else {
             let (scenario, faults) = script::control_plane_scenario(control, seed)?;
             return script::counterexample(&scenario, Some(given), faults, &self.safety_condition(), seed);

@@ -17,11 +17,11 @@
 //! | `guarantee`, `condition` | safety and liveness properties; what a search looks for |
 //! | `report` | the results of searches |
 //! | `shrink` | delta debugging |
-//! | `setting` | other parameters for a protocol, and what a verdict says about them |
+//! | `protocol_params` | other parameters for a protocol, and what a verdict says about them |
 //! | [`storm`], `script` | random faults for the scheduler's world, and the searches through them |
 //! | `replicas`, `walk`, `schedule` | a protocol's replicas under chosen steps; random steps; the searches through them |
 //! | `model` | two-phase commit and Paxos as the textbooks have them |
-//! | `timed` | the event queue and the timers of the next three |
+//! | `event_queue` | the event queue and the timers of the next three |
 //! | [`store`] | a replicated store with clients, locks and recipes, in time |
 //! | [`threat`] | a scheduler under an attacker after Dolev and Yao, with defences that can be switched |
 //! | `workbench` | other people's programs as nodes, under the workloads and rules of Maelstrom |
@@ -36,14 +36,14 @@ mod guarantee;
 mod condition;
 mod report;
 mod shrink;
-mod setting;
+mod protocol_params;
 pub mod storm;
 mod script;
 mod replicas;
 mod walk;
 mod schedule;
 mod model;
-mod timed;
+mod event_queue;
 pub mod store;
 pub mod threat;
 // Public for the command line; it is not a stable interface.

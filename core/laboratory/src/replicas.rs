@@ -56,15 +56,15 @@ pub(super) struct Replicas {
     nodes: Vec<Arc<Node>>,
     /// By sender and receiver, and then in the order of sending.
     network: Vec<Envelope>,
-    sent: usize,
+    sent_count: usize,
     checker: LogChecker,
     /// The last entry that any replica but a follower has committed.
-    decided: Index,
+    decided_index: Index,
     /// The place of the latest write that a client has heard of.
     read_floor: Index,
     /// How many steps of each kind were taken.
-    pub step_counts: [u8; Step::KINDS],
-    pub broken: Option<(Guarantee, ReplicaId)>,
+    pub step_counts: [u8; Step::VERB_COUNT],
+    pub violation: Option<(Guarantee, ReplicaId)>,
     /// What the last step did.
     pub last_events: EventCategories,
     /// Kept only for a picture.
@@ -73,7 +73,7 @@ pub(super) struct Replicas {
 
 impl Hash for Replicas {
     fn hash<H: Hasher>(&self, state: &mut H) {
-        (&self.nodes, &self.network, &self.checker, self.decided, self.read_floor, self.broken).hash(state);
+        (&self.nodes, &self.network, &self.checker, self.decided_index, self.read_floor, self.violation).hash(state);
     }
 }
 
@@ -88,12 +88,12 @@ impl Replicas {
             membership: Membership { learners: all.difference(voters), ..Membership::of(voters) },
             nodes: Vec::new(),
             network: Vec::new(),
-            sent: 0,
+            sent_count: 0,
             checker: LogChecker::default(),
-            decided: Index::ZERO,
+            decided_index: Index::ZERO,
             read_floor: Index::ZERO,
-            step_counts: [0; Step::KINDS],
-            broken: None,
+            step_counts: [0; Step::VERB_COUNT],
+            violation: None,
             last_events: EventCategories::default(),
             events: recorded.then(Vec::new),
         };
@@ -101,7 +101,7 @@ impl Replicas {
         replicas
     }
 
-    pub fn all(&self) -> ReplicaSet {
+    pub fn replica_set(&self) -> ReplicaSet {
         self.membership.everybody()
     }
 
@@ -110,11 +110,11 @@ impl Replicas {
     }
 
     /// Adds every step that can be taken, but for those that stand for several: `exchange`, `drop` and `talk`.
-    pub fn steps(&self, steps: &mut Vec<Step>) {
-        if self.broken.is_some() {
+    pub fn enabled_steps(&self, steps: &mut Vec<Step>) {
+        if self.violation.is_some() {
             return;
         }
-        for (id, node) in self.all().iter().zip(&self.nodes) {
+        for (id, node) in self.replica_set().iter().zip(&self.nodes) {
             let leads = node.replica.status().role == Role::Leader;
             steps.push(if leads { Step::Write(id) } else { Step::Campaign(id) });
             steps.extend([Step::Read(id), Step::Restart(id)]);
@@ -141,9 +141,9 @@ impl Replicas {
     }
 
     /// False, with nothing changed, for a step that cannot be taken.
-    pub fn take(&mut self, step: &Step) -> bool {
+    pub fn take_step(&mut self, step: &Step) -> bool {
         self.last_events = EventCategories::default();
-        let taken = self.broken.is_none() && self.try_to_take(step).is_some();
+        let taken = self.violation.is_none() && self.try_to_take(step).is_some();
         self.step_counts[step.verb_index()] = self.step_counts[step.verb_index()].saturating_add(taken.into());
         taken
     }
@@ -155,7 +155,7 @@ impl Replicas {
             Step::Campaign(id) => {
                 node(id).filter(|node| node.replica.status().role != Role::Leader)?;
                 self.end_leases();
-                self.call(*id, |replica, out| replica.on_request(Request::Campaign, out));
+                self.call_handler(*id, |replica, out| replica.on_request(Request::Campaign, out));
             }
             Step::Timeout(id) => self.fire_nth(*id, Alarm::Election, 0)?,
             Step::Heartbeat(id) => self.fire_nth(*id, Alarm::Heartbeat, 0)?,
@@ -163,15 +163,15 @@ impl Replicas {
             Step::Write(id) => {
                 node(id).filter(|node| node.replica.status().role == Role::Leader)?;
                 let proposal = Proposal { id: RequestId(0), stamp: Stamp::default(), command: number? };
-                Arc::make_mut(&mut self.nodes[id.index()]).writes.push(proposal.command);
-                self.note(Event::WriteCalled(*id, proposal.command));
-                self.call(*id, |replica, out| replica.on_request(Request::Propose(proposal), out));
+                Arc::make_mut(&mut self.nodes[id.index()]).pending_writes.push(proposal.command);
+                self.record_event(Event::WriteCalled(*id, proposal.command));
+                self.call_handler(*id, |replica, out| replica.on_request(Request::Propose(proposal), out));
             }
             Step::Read(id) => {
                 let request = node(id).and(number).map(|number| RequestId(number.into()))?;
-                Arc::make_mut(&mut self.nodes[id.index()]).reads.push((request, self.read_floor));
-                self.note(Event::ReadCalled(*id, request));
-                self.call(*id, |replica, out| replica.on_request(Request::Read(request), out));
+                Arc::make_mut(&mut self.nodes[id.index()]).pending_reads.push((request, self.read_floor));
+                self.record_event(Event::ReadCalled(*id, request));
+                self.call_handler(*id, |replica, out| replica.on_request(Request::Read(request), out));
             }
             Step::Restart(id) => {
                 node(id)?;
@@ -179,16 +179,16 @@ impl Replicas {
                     self.network.retain(|envelope| envelope.from != *id && envelope.to != *id);
                 }
                 self.checker.crashed(*id);
-                self.note(Event::Restarted(*id));
+                self.record_event(Event::Restarted(*id));
                 self.last_events = EventCategory::Crash.into();
                 self.start(*id);
             }
             Step::Deliver(pick) => self.deliver(self.index_of(pick)?),
             Step::Exchange(pick) => {
-                let sent = self.sent;
+                let sent = self.sent_count;
                 self.deliver(self.index_of(pick)?);
                 // On a connection, what is ahead of the answer arrives with it.
-                let answers = if self.is_ordered() { 0..self.sent } else { sent..self.sent };
+                let answers = if self.is_ordered() { 0..self.sent_count } else { sent..self.sent_count };
                 self.deliver_all(|it| (it.from, it.to) == (pick.to, pick.from) && answers.contains(&it.serial));
             }
             Step::Duplicate(pick) => {
@@ -221,24 +221,24 @@ impl Replicas {
 
     fn send(&mut self, from: ReplicaId, to: ReplicaId, message: Arc<AnyMessage<u8, Register>>) {
         if self.network.len() < NETWORK_MAX {
-            self.note(Event::Sent(from, to, Arc::clone(&message)));
+            self.record_event(Event::Sent(from, to, Arc::clone(&message)));
             let place = self.network.partition_point(|envelope| (envelope.from, envelope.to) <= (from, to));
-            self.network.insert(place, Envelope { from, to, message, serial: self.sent });
-            self.sent += 1;
+            self.network.insert(place, Envelope { from, to, message, serial: self.sent_count });
+            self.sent_count += 1;
         }
     }
 
     fn deliver(&mut self, place: usize) {
         let Envelope { from, to, message, serial } = self.network.remove(place);
-        self.note(Event::Arrived(serial));
-        self.call(to, |replica, out| replica.on_message(from, Arc::unwrap_or_clone(message), out));
+        self.record_event(Event::Arrived(serial));
+        self.call_handler(to, |replica, out| replica.on_message(from, Arc::unwrap_or_clone(message), out));
     }
 
     fn deliver_all(&mut self, is_due: impl Fn(&Envelope) -> bool) {
         for _ in 0..TALK_MAX {
             let due = self.network.iter().enumerate().filter(|(_, envelope)| is_due(envelope));
             match due.min_by_key(|(_, envelope)| envelope.serial) {
-                Some((place, _)) if self.broken.is_none() => self.deliver(place),
+                Some((place, _)) if self.violation.is_none() => self.deliver(place),
                 _ => return,
             }
         }
@@ -255,17 +255,17 @@ impl Replicas {
             self.end_leases();
         }
         Arc::make_mut(&mut self.nodes[id.index()]).timers.retain(|set| *set != timer);
-        self.call(id, |replica, out| replica.on_timer(timer, out));
+        self.call_handler(id, |replica, out| replica.on_timer(timer, out));
     }
 
     fn end_leases(&mut self) {
-        for id in self.all().iter() {
+        for id in self.replica_set().iter() {
             let leases: Vec<_> = self.nodes[id.index()].timers.iter().copied().filter(|it| ends_a_lease(*it)).collect();
             leases.into_iter().for_each(|lease| self.fire(id, lease));
         }
     }
 
-    fn note(&mut self, event: Event) {
+    fn record_event(&mut self, event: Event) {
         if let Some(events) = &mut self.events {
             events.push(event);
         }

@@ -2,8 +2,8 @@
 
 use super::condition::{Condition, any_violation};
 use super::guarantee::Guarantee;
+use super::protocol_params;
 use super::replicas::{Replicas, Step, etcd_trace, record, storyboard};
-use super::setting;
 use super::walk::{replay, shorten, walk};
 use serde::{Deserialize, Serialize};
 use switchyard_base::hint::{hint, short};
@@ -69,9 +69,9 @@ impl Default for Budget {
 
 impl Budget {
     /// In the order of [`Step::verb_index`]; none for the kinds that move messages.
-    fn by_verb(self) -> [Option<u8>; Step::KINDS] {
+    fn by_verb(self) -> [Option<u8>; Step::VERB_COUNT] {
         let Self { campaigns, timeouts, heartbeats, timers, writes, reads, restarts, duplicates } = self;
-        let mut all = [None; Step::KINDS];
+        let mut all = [None; Step::VERB_COUNT];
         all[..7].copy_from_slice(&[campaigns, timeouts, heartbeats, timers, writes, reads, restarts].map(Some));
         all[9] = Some(duplicates);
         all
@@ -174,14 +174,14 @@ impl Schedule {
         (self.control.key() == "raft").then(|| etcd_trace(self.start(true), &self.steps))
     }
 
-    pub(super) fn condition(&self, text: &str) -> Result<Condition, String> {
+    pub(super) fn parse_condition(&self, text: &str) -> Result<Condition, String> {
         Condition::parse(text, &self.start(false).names())
     }
 
     /// The walk of a seed, if it meets `condition`: shortened, and with the parameters of `given` wherever those do.
     pub(super) fn counterexample(mut self, given: &Self, condition: &Condition, seed: u64) -> Option<ShrunkWalk> {
         let promised = Condition::AnyExcept(Guarantee::Linearizability);
-        let is_lax = matches!(condition, Condition::AnyViolation) && setting::reads_locally(&self.control);
+        let is_lax = matches!(condition, Condition::AnyViolation) && protocol_params::reads_locally(&self.control);
         let condition = if is_lax { &promised } else { condition };
         let steps = walk(self.start(false), condition, WALK_STEPS, &mut Rng::stream(seed, "walk"))?;
         let (steps_before, steps) = (steps.len(), shorten(&self.start(false), steps, condition));
@@ -190,14 +190,17 @@ impl Schedule {
             self.learners = given.learners;
         }
         let mut holds = |control: &ControlPolicy| end(&Self { control: control.clone(), ..self.clone() }).is_some();
-        self.control = setting::revert_unneeded(&given.control, self.control.clone(), &mut holds);
+        self.control = protocol_params::revert_unneeded(&given.control, self.control.clone(), &mut holds);
         self.steps = shorten(&self.start(false), steps, condition);
-        let broken = replay(&self.start(false), &self.steps, condition)?.0.broken.map(|(promise, _)| promise);
+        let broken = replay(&self.start(false), &self.steps, condition)?.0.violation.map(|(promise, _)| promise);
         let learners = (self.learners != given.learners).then(|| format!("learners: {}", self.learners));
-        let changes = setting::describe_changes(&given.control, &self.control, learners);
-        let verdict = [condition.met(broken)].into_iter().chain(setting::causes(&self.control, broken)).chain(changes);
+        let changes = protocol_params::describe_changes(&given.control, &self.control, learners);
+        let verdict = [condition.met_text(broken)]
+            .into_iter()
+            .chain(protocol_params::violation_causes(&self.control, broken))
+            .chain(changes);
         let mut storyboard = storyboard(self.start(false), &self.control, &self.steps);
-        storyboard.push(setting::join_sentences(verdict));
+        storyboard.push(protocol_params::join_sentences(verdict));
         Some(ShrunkWalk { schedule: self, steps_before, storyboard })
     }
 
@@ -207,7 +210,7 @@ impl Schedule {
         let parsed = Condition::parse(condition, &past.names())?;
         let (_, length) = replay(&past, &self.steps, &parsed).ok_or_else(|| super::never_happens_error(condition))?;
         let chance = |taken: usize| {
-            let last = taken.checked_sub(1).map(|last| &self.steps[last]).filter(|step| past.take(step));
+            let last = taken.checked_sub(1).map(|last| &self.steps[last]).filter(|step| past.take_step(step));
             let left = (length - taken + EXTRA_STEPS).min(WALK_STEPS);
             let goes_wrong = |sample: &u32| {
                 walk(past.clone(), &parsed, left, &mut Rng::stream((*sample).into(), "future")).is_some()
@@ -244,7 +247,7 @@ enum Test {
 /// All orders of a schedule's replicas within its budget.
 pub(super) struct StateSpace {
     start: Replicas,
-    budget: [Option<u8>; Step::KINDS],
+    budget: [Option<u8>; Step::VERB_COUNT],
     properties: Vec<(Text, Expect, Test)>,
 }
 
@@ -263,7 +266,7 @@ impl Model for StateSpace {
     }
 
     fn steps(&self, state: &Replicas, steps: &mut Vec<Step>) {
-        state.steps(steps);
+        state.enabled_steps(steps);
         steps.retain(|step| {
             self.budget[step.verb_index()].is_none_or(|most| state.step_counts[step.verb_index()] < most)
         });
@@ -271,12 +274,12 @@ impl Model for StateSpace {
 
     fn next(&self, state: &Replicas, step: &Step) -> Option<Replicas> {
         let mut next = state.clone();
-        next.take(step).then_some(next)
+        next.take_step(step).then_some(next)
     }
 
     /// What is left of the budget decides what can follow, and what just happened whether a sentence holds.
     fn fingerprint(&self, state: &Replicas) -> u64 {
-        let used: [u8; Step::KINDS] =
+        let used: [u8; Step::VERB_COUNT] =
             std::array::from_fn(|verb| self.budget[verb].map_or(0, |_| state.step_counts[verb]));
         let met = self.properties.iter().fold(0_u64, |bits, (.., test)| match test {
             Test::Meets(condition) => bits << 1 | u64::from(state.meets(condition)),
@@ -292,7 +295,7 @@ impl Model for StateSpace {
 
     fn holds(&self, property: usize, state: &Replicas) -> bool {
         match &self.properties[property].2 {
-            Test::Kept(promise) => state.broken.is_none_or(|(broken, _)| broken != *promise),
+            Test::Kept(promise) => state.violation.is_none_or(|(broken, _)| broken != *promise),
             Test::Meets(condition) => state.meets(condition),
             Test::Written => state.has_answered_a_write(),
         }

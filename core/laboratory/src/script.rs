@@ -4,8 +4,8 @@ mod storyboard;
 
 use super::condition::{Condition, any_violation};
 use super::guarantee::Guarantee;
+use super::protocol_params::{self, join_sentences};
 use super::report::Counterexample;
-use super::setting::{self, join_sentences};
 use super::shrink::shrink;
 use super::storm::{AGAINST_CLIENTS, AGAINST_MEMBERS, AGAINST_SAFETY, AGAINST_WORKERS, Storm};
 use std::collections::{BTreeMap, BTreeSet};
@@ -69,11 +69,12 @@ pub(super) fn counterexample(
             let run = Scenario { control: Some(control.clone()), ..found.clone() };
             (!drifts_too_far(&run) || drifts_too_far(&found)) && holds(&run)
         };
-        found.control = Some(setting::revert_unneeded(given, varied, &mut holds));
+        found.control = Some(protocol_params::revert_unneeded(given, varied, &mut holds));
     }
-    let causes = found.control.iter().flat_map(|control| setting::causes(control, last.violation));
-    let changes =
-        given.zip(found.control.as_ref()).and_then(|(given, found)| setting::describe_changes(given, found, None));
+    let causes = found.control.iter().flat_map(|control| protocol_params::violation_causes(control, last.violation));
+    let changes = given
+        .zip(found.control.as_ref())
+        .and_then(|(given, found)| protocol_params::describe_changes(given, found, None));
     let drift = (last.violation.is_some() && drifts_too_far(&found)).then(|| {
         text!(
             "The run leaves the protocol's assumptions: a clock drifts further than the lease allows for.",
@@ -81,7 +82,7 @@ pub(super) fn counterexample(
         )
     });
     let verdict =
-        [with_time(last.at, &condition.met(last.violation))].into_iter().chain(causes).chain(changes).chain(drift);
+        [with_time(last.at, &condition.met_text(last.violation))].into_iter().chain(causes).chain(changes).chain(drift);
     let storyboard =
         storyboard(&found, faults.iter().map(|it| (it.at, describe(it))).chain([(last.at, join_sentences(verdict))]))?;
     let (text, link) = (found.to_yaml(), link::encode(&found, &[], last.at, None));

@@ -102,7 +102,7 @@ impl Store {
         if let Err(error) = self.check() {
             return Recording { facts: vec![Text::untranslated(error)], ..Recording::default() };
         }
-        let mut sim = sim::Sim::recorded(self, seed);
+        let mut sim = sim::Sim::with_recording(self, seed);
         sim.run_to(Time::NEVER);
         sim.recording()
     }
@@ -121,13 +121,13 @@ impl Store {
     }
 
     /// The names of the clients, then of the nodes, then of the resource that a lock protects.
-    fn lanes(&self) -> Vec<String> {
+    fn lane_names(&self) -> Vec<String> {
         let clients = ('A'..='Z').take(self.clients.count as usize).map(String::from);
         let nodes = (1..=self.node_count()).map(|number| format!("n{number}"));
-        clients.chain(nodes).chain(self.runs(Kind::Lock).then(|| "resource".to_owned())).collect()
+        clients.chain(nodes).chain(self.has_recipe(Kind::Lock).then(|| "resource".to_owned())).collect()
     }
 
-    fn runs(&self, kind: Kind) -> bool {
+    fn has_recipe(&self, kind: Kind) -> bool {
         self.recipe.as_ref().is_some_and(|recipe| recipe.kind == kind)
     }
 

@@ -5,7 +5,7 @@ use super::builtin::{Builtin, builtins};
 use super::experiment::{self, Experiment, SYSTEMS, System, to_link};
 use super::hunt::{Hunt, Target};
 use super::report::{About, Counterexample, exploration};
-use super::{script, setting, store};
+use super::{protocol_params, script, store};
 use std::ops::Range;
 use switchyard_base::clock::Time;
 use switchyard_base::yaml::top_keys;
@@ -28,7 +28,7 @@ pub struct LabInput {
     kind: Kind,
     builtin: Option<&'static Builtin>,
     /// The text and the values that replace some of it. A hunt varies only parameters that this does not name.
-    named: Option<String>,
+    fixed_yaml: Option<String>,
 }
 
 #[derive(Clone, Debug)]
@@ -54,8 +54,8 @@ impl LabInput {
     pub fn open_with(text: &str, sets: &[(&str, &str)]) -> Result<Self, String> {
         let short = text.trim();
         let name = short.strip_prefix('#').unwrap_or(short);
-        let named = builtins().map(|it| (it.name, it.text)).chain(builtin::SCENARIOS.iter().copied());
-        let text = match named.into_iter().find(|(known, _)| *known == name) {
+        let fixed_yaml = builtins().map(|it| (it.name, it.text)).chain(builtin::SCENARIOS.iter().copied());
+        let text = match fixed_yaml.into_iter().find(|(known, _)| *known == name) {
             Some((_, text)) => text.to_owned(),
             None => match experiment::from_link(short) {
                 Some(text) => text?,
@@ -80,8 +80,8 @@ impl LabInput {
             )
         };
         let replaced = sets.iter().flat_map(|&(path, value)| ["\n", path, ": ", value]);
-        let named = (!matches!(kind, Kind::Recorded(_))).then(|| [&*text].into_iter().chain(replaced).collect());
-        Ok(Self { builtin: builtins().find(|builtin| builtin.text == text), text, kind, named })
+        let fixed_yaml = (!matches!(kind, Kind::Recorded(_))).then(|| [&*text].into_iter().chain(replaced).collect());
+        Ok(Self { builtin: builtins().find(|builtin| builtin.text == text), text, kind, fixed_yaml })
     }
 
     /// True for the name of a built-in of the laboratory, one of its links, and the text of an experiment.
@@ -169,7 +169,7 @@ impl LabInput {
             }
             _ => return Err(NOT_SEARCHABLE.to_owned()),
         };
-        Hunt::new(target, condition, self.named.as_deref())?.run(seeds, progress)
+        Hunt::new(target, condition, self.fixed_yaml.as_deref())?.run(seeds, progress)
     }
 
     /// The settings of a scenario that have no effect; none for any other subject.
@@ -180,7 +180,7 @@ impl LabInput {
     /// The same, for a hunt that changes none of the protocol's parameters.
     #[must_use]
     pub fn as_given(self) -> Self {
-        Self { named: None, ..self }
+        Self { fixed_yaml: None, ..self }
     }
 
     /// What a hunt that finds nothing has not looked at.
@@ -193,7 +193,9 @@ impl LabInput {
                 });
                 clocks.into_iter().collect()
             }
-            (_, Some((_, System::Schedule(it)))) if setting::reads_locally(&it.control) => vec![setting::local_reads()],
+            (_, Some((_, System::Schedule(it)))) if protocol_params::reads_locally(&it.control) => {
+                vec![protocol_params::local_reads_text()]
+            }
             _ => Vec::new(),
         }
     }

@@ -124,15 +124,15 @@ impl Threat {
     /// One run. Its facts say what the attacker knows and has done, and which switches would change the outcome.
     /// A scenario that does not pass [`Self::check`] records nothing.
     pub fn run(&self, seed: u64) -> Recording {
-        self.check().map_or_else(|_| Recording::default(), |()| report::race(self, seed))
+        self.check().map_or_else(|_| Recording::default(), |()| report::compare_defences(self, seed))
     }
 
-    fn has(&self, defence: Defence) -> bool {
+    fn has_defence(&self, defence: Defence) -> bool {
         self.defences.contains(&defence)
     }
 
     /// The same scenario with one switch the other way.
-    fn switched(&self, defence: Defence) -> Self {
+    fn with_toggled(&self, defence: Defence) -> Self {
         Self { defences: &self.defences ^ &BTreeSet::from([defence]), ..self.clone() }
     }
 

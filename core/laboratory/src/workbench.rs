@@ -50,7 +50,7 @@ pub use script::Script;
 pub use settings::{Latency, NODES_MAX, Test, Thresholds};
 pub use shrink::{Trial, shrink};
 pub use topology::Topology;
-pub use verdict::{Reason, Verdict};
+pub use verdict::{FailureReason, Verdict};
 
 use switchyard_base::clock::Time;
 use switchyard_text::count;

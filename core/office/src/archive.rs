@@ -13,12 +13,12 @@ const IGNORED_NAMES: [&str; 5] = ["__MACOSX", "__pycache__", "node_modules", "Th
 
 /// What a folder or an archive has taken so far, with the archives in it.
 #[derive(Default)]
-pub struct Budget {
+pub struct UnpackBudget {
     files: usize,
     bytes: u64,
 }
 
-impl Budget {
+impl UnpackBudget {
     /// # Errors
     /// That would be too much, and nothing is taken.
     pub fn take(&mut self, files: usize, bytes: u64) -> Result<()> {
@@ -59,11 +59,11 @@ pub(crate) fn office_part(bytes: &[u8]) -> Option<&'static str> {
 ///
 /// # Errors
 /// It is damaged, too large, or names a place outside its folder.
-pub fn unpack(path: &str, bytes: &[u8], budget: &mut Budget) -> Result<Vec<File>> {
+pub fn unpack(path: &str, bytes: &[u8], budget: &mut UnpackBudget) -> Result<Vec<File>> {
     Ok(entries(path, bytes, budget)?.into_iter().flat_map(|file| budget.expand(file)).collect())
 }
 
-pub(crate) fn entries(path: &str, bytes: &[u8], budget: &mut Budget) -> Result<Vec<File>> {
+pub(crate) fn entries(path: &str, bytes: &[u8], budget: &mut UnpackBudget) -> Result<Vec<File>> {
     ensure!(bytes.len() <= ARCHIVE_MAX, "the archive has more than {} MB", ARCHIVE_MAX / 1_000_000);
     let mut archive = ZipArchive::new(Cursor::new(bytes)).context("the archive is damaged")?;
     let (mut listed, mut total) = (Vec::new(), 0_u64);
@@ -74,7 +74,7 @@ pub(crate) fn entries(path: &str, bytes: &[u8], budget: &mut Budget) -> Result<V
         let parts: Vec<_> = name.split(['/', '\\']).filter(|part| *part != ".").collect();
         let is_outside = parts.contains(&"..") || parts.first().is_some_and(|it| it.is_empty() || it.ends_with(':'));
         ensure!(!is_outside, "the archive is refused: {name:.80} lies outside its folder");
-        if !entry.is_dir() && !entry.is_symlink() && !parts.iter().copied().any(Budget::is_ignored) {
+        if !entry.is_dir() && !entry.is_symlink() && !parts.iter().copied().any(UnpackBudget::is_ignored) {
             total = total.saturating_add(entry.size());
             listed.push((index, parts.join("/"), entry.size()));
         }

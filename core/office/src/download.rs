@@ -22,7 +22,7 @@ pub struct StudentFiles<'a> {
 
 impl<'a> StudentFiles<'a> {
     /// A file, folder or archive that is one student's as a whole.
-    pub fn whole(path: &str, files: Vec<&'a File>) -> Self {
+    pub fn single_student(path: &str, files: Vec<&'a File>) -> Self {
         let name = Path::new(path).file_stem().unwrap_or_default().to_string_lossy().into_owned();
         Self { path: path.to_owned(), name, id: String::new(), files }
     }
@@ -82,7 +82,7 @@ fn parse_canvas(part: &str) -> Option<(String, String)> {
 ///
 /// # Errors
 /// The texts are too long.
-pub fn table(files: &[File]) -> Result<String> {
+pub fn submissions_csv(files: &[File]) -> Result<String> {
     let mut writer = csv::Writer::from_writer(Vec::new());
     writer.write_record(["Name", "ID", "Answer", "Not read"])?;
     for StudentFiles { name, id, files, .. } in by_student(&files.iter().collect::<Vec<_>>()) {

@@ -10,8 +10,8 @@ mod workbook;
 use anyhow::{Result, ensure};
 use switchyard_import::decode_text;
 
-pub use archive::{ARCHIVE_MAX, Budget, is_archive, unpack};
-pub use download::{StudentFiles, by_student, table};
+pub use archive::{ARCHIVE_MAX, UnpackBudget, is_archive, unpack};
+pub use download::{StudentFiles, by_student, submissions_csv};
 pub use switchyard_import::table::EXPORT_MAX as TEXT_MAX;
 
 /// A file in memory.
@@ -46,7 +46,7 @@ impl File {
 /// # Errors
 /// What the bytes look like instead.
 pub fn class_text(bytes: &[u8]) -> Result<String> {
-    if is_archive(bytes) { table(&unpack("", bytes, &mut Budget::default())?) } else { text(bytes) }
+    if is_archive(bytes) { submissions_csv(&unpack("", bytes, &mut UnpackBudget::default())?) } else { text(bytes) }
 }
 
 fn text(bytes: &[u8]) -> Result<String> {

@@ -1,13 +1,13 @@
 //! Workbooks of Excel as CSV: the visible sheets one below the other, each row in the line of its number.
 
-use super::{Budget, TEXT_MAX, archive};
+use super::{TEXT_MAX, UnpackBudget, archive};
 use anyhow::{Context as _, Result, anyhow, ensure};
 use calamine::{Data, Reader as _, SheetVisible, Xlsx};
 use std::io::Cursor;
 
 pub(crate) fn to_csv(bytes: &[u8]) -> Result<String> {
     // The reader of workbooks has no bound of its own.
-    for part in archive::entries("", bytes, &mut Budget::default())? {
+    for part in archive::entries("", bytes, &mut UnpackBudget::default())? {
         part.bytes.map_err(|error| anyhow!("the workbook is damaged: {error}"))?;
     }
     let mut workbook = Xlsx::new(Cursor::new(bytes)).context("the workbook is damaged")?;

@@ -19,7 +19,10 @@ use switchyard_session::exercise::{self, Assignment, Refused, Replayed, name_in,
 
 pub(crate) use export::is_header;
 #[doc(hidden)]
-pub use {export::Attempt, export::attempts, pasted::INVISIBLE, pasted::codes, student::Roster, student::Student};
+pub use {
+    export::Attempt, export::attempts, pasted::INVISIBLE_CHARS, pasted::extract_codes, student::Roster,
+    student::Student,
+};
 
 /// The most entries of a text.
 const ENTRIES_MAX: usize = 10_000;
@@ -178,9 +181,9 @@ struct FoundCode {
 fn find_codes(text: &str, roll: &mut Roster, lang: Lang) -> Vec<FoundCode> {
     let of_line =
         |pasted::PastedCode { line, name, code }| (line, Student { name, ..Student::default() }, vec![code], false);
-    let of_row = |Attempt { line, student, answers, unread }| {
-        let found: Vec<_> = answers.iter().flat_map(|answer| codes(answer)).collect();
-        (line, student, if found.is_empty() { vec![String::new()] } else { found }, unread.is_some())
+    let of_row = |Attempt { line, student, answers, read_error }| {
+        let found: Vec<_> = answers.iter().flat_map(|answer| extract_codes(answer)).collect();
+        (line, student, if found.is_empty() { vec![String::new()] } else { found }, read_error.is_some())
     };
     let rows: Vec<_> = match attempts(text) {
         Some(rows) => rows.into_iter().map(of_row).collect(),

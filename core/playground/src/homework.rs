@@ -27,7 +27,7 @@ use serde_json::{Value, json};
 use switchyard_base::clock::Duration;
 use switchyard_base::hint::short;
 use switchyard_scenario::IoBurst;
-use walk::Walk;
+use walk::VariantSearch;
 
 /// The style sheet of the pages.
 pub const STYLE: &str = include_str!("homework/paper.css");
@@ -124,7 +124,7 @@ struct Sheet {
 impl Homework {
     /// The later options that change no sheet, as [`HomeworkOptions`] names them: no chosen policy reads them.
     #[doc(hidden)]
-    pub fn unread_options(&self) -> Vec<&'static str> {
+    pub fn unused_options(&self) -> Vec<&'static str> {
         let (own, usual) = (&self.settings, Settings::from(self.settings.rules));
         let others = [
             ("next_burst", Settings { next_burst: usual.next_burst, ..own.clone() }),
@@ -143,12 +143,13 @@ impl Homework {
         let HomeworkOptions { lang, seed, .. } = *options;
         let (jobs, io) = read_jobs(&options.table, lang)?;
         let (methods, settings) = (options.methods(&jobs)?, options.settings()?);
-        let mut walk = Walk::new(JobSet { jobs, io, settings: settings.clone() }, &methods, seed).ok_or_else(|| {
-            lang.pick(
-                format!("a Gantt chart has more than {BARS_MAX} bars: choose a larger quantum"),
-                format!("甘特图超过 {BARS_MAX} 段，请加大时间片"),
-            )
-        })?;
+        let mut walk =
+            VariantSearch::new(JobSet { jobs, io, settings: settings.clone() }, &methods, seed).ok_or_else(|| {
+                lang.pick(
+                    format!("a Gantt chart has more than {BARS_MAX} bars: choose a larger quantum"),
+                    format!("甘特图超过 {BARS_MAX} 段，请加大时间片"),
+                )
+            })?;
         let mut sheets = Vec::new();
         let names = options.names()?;
         let has_header = names.len() > 1

@@ -95,7 +95,7 @@ fn reject_if(refused: bool, reason: Failure) -> Result<f64, Failure> {
 
 /// `+` or `-` for each arrival: its millisecond, the queue that it finds, its priority. Every draw is a half.
 #[cfg(test)]
-fn admitted(policy: &str, arrivals: &[(u64, u32, i32)]) -> String {
+fn admission_pattern(policy: &str, arrivals: &[(u64, u32, i32)]) -> String {
     let mut rule = crate::testing::build_policy::<Admit>(policy);
     let arrivals =
         arrivals.iter().map(|&(ms, queue, priority)| Arrival { now: Time(ms * 1_000), queue, priority, draw: 0.5 });

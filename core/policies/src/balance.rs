@@ -55,7 +55,7 @@ use std::sync::Arc;
 use switchyard_base::candidate::{Candidate, CandidateId, Verdict};
 use switchyard_base::clock::{Duration, Time};
 use switchyard_base::ids::{NodeId, RegionId, Resources, TaskId};
-use switchyard_base::policy::script::Scripted;
+use switchyard_base::policy::script::ScriptSupport;
 use switchyard_base::policy::{Entry, Family, Policy};
 use switchyard_base::rng::Rng;
 
@@ -222,7 +222,7 @@ pub type BalancePolicy = Policy<Balance>;
 impl Family for Balance {
     type Object = dyn Balancer;
     const NAME: &'static str = "balance";
-    const SCRIPTED: Option<&'static Scripted<dyn Balancer>> = Some(&crate::script::balance::SCRIPTED);
+    const SCRIPTED: Option<&'static ScriptSupport<dyn Balancer>> = Some(&crate::script::balance::SCRIPTED);
     const TABLE: &'static [Entry<dyn Balancer>] = &[
         round_robin::ENTRY,
         random::ENTRY,

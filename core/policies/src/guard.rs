@@ -145,7 +145,7 @@ fn floor(value: f64) -> u32 {
 
 /// One call a second: `o` succeeds, `f` fails, `r` is a retry that fails. Those that are refused come back as `-`.
 #[cfg(test)]
-fn passed(policy: &str, calls: &str) -> String {
+fn permit_pattern(policy: &str, calls: &str) -> String {
     let mut gate = crate::testing::build_policy::<Guard>(policy);
     let one = |(second, letter)| {
         let now = Time::ZERO + Duration::from_secs(second);

@@ -142,7 +142,7 @@ pub fn replay(
 
 /// Second and name of each remedy in a hundred seconds. Of five workers, worker i has 3 i tasks.
 #[cfg(test)]
-fn healed(policy: &str, signals: &[(u64, Signal)]) -> String {
+fn remedy_log(policy: &str, signals: &[(u64, Signal)]) -> String {
     let signals: Vec<_> = signals.iter().map(|&(second, signal)| (Time(second * 1_000_000), signal)).collect();
     let loads = [0, 1, 2, 3, 4].map(|node| (NodeId(node), 3 * u32::from(node)));
     let done = replay(&mut *crate::testing::build_policy::<Heal>(policy), &loads, &signals, Time(100_000_000));

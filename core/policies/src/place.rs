@@ -38,7 +38,7 @@ use switchyard_algorithms::kube::Profile;
 use switchyard_base::clock::Duration;
 use switchyard_base::graph::Graph;
 use switchyard_base::ids::{NodeId, Resources};
-use switchyard_base::policy::script::Scripted;
+use switchyard_base::policy::script::ScriptSupport;
 use switchyard_base::policy::{Entry, Family, Policy};
 
 /// What a placement rule decided.
@@ -104,7 +104,7 @@ pub type PlacePolicy = Policy<Place>;
 impl Family for Place {
     type Object = dyn Placer;
     const NAME: &'static str = "place";
-    const SCRIPTED: Option<&'static Scripted<dyn Placer>> = Some(&crate::script::place::SCRIPTED);
+    const SCRIPTED: Option<&'static ScriptSupport<dyn Placer>> = Some(&crate::script::place::SCRIPTED);
     const TABLE: &'static [Entry<dyn Placer>] = &[
         balancer::ENTRY,
         first_fit::ENTRY,

@@ -15,10 +15,10 @@ mod levels;
 mod lottery;
 mod tickets;
 mod mlfq;
-pub(crate) mod ordered;
-mod window;
+pub(crate) mod task_heap;
+mod top_k;
 mod kinetic;
-mod by_key;
+mod keyed_queue;
 mod priority;
 mod processor_sharing;
 mod lifo;
@@ -55,7 +55,7 @@ pub use mlfq::LevelDiscipline;
 use switchyard_base::candidate::{CANDIDATES, Candidate, Verdict};
 use switchyard_base::clock::{Duration, Time};
 use switchyard_base::ids::{ClassId, NodeId, Resources, TaskId, TenantId};
-use switchyard_base::policy::script::Scripted;
+use switchyard_base::policy::script::ScriptSupport;
 use switchyard_base::policy::{Entry, Family, Policy};
 use switchyard_base::rng::Rng;
 
@@ -215,7 +215,7 @@ pub trait QueueDiscipline: Send {
 
     /// The first `count` in the order of key, arrival and id.
     fn first(&self, now: Time, count: usize) -> Vec<Item> {
-        window::first(count, &|item| self.key(now, item), &|is| self.any(is))
+        top_k::first(count, &|item| self.key(now, item), &|is| self.any(is))
     }
 
     /// What the order compares: the smallest runs first. A running task is shown as `dequeue` gave it, its `mark`
@@ -341,7 +341,7 @@ impl Family for Queue {
     const NAME: &'static str = "queue";
     const LATER_PARAMS: &'static [&'static str] =
         &["next_burst", "larger_first", "preempted_to_back", "fcfs_levels", "sjf_levels"];
-    const SCRIPTED: Option<&'static Scripted<dyn QueueDiscipline>> = Some(&crate::script::queue::SCRIPTED);
+    const SCRIPTED: Option<&'static ScriptSupport<dyn QueueDiscipline>> = Some(&crate::script::queue::SCRIPTED);
     const TABLE: &'static [Entry<dyn QueueDiscipline>] = &[
         fcfs::ENTRY,
         sjf::ENTRY,

@@ -12,7 +12,7 @@ mod decorrelated_jitter;
 mod hedge;
 
 use switchyard_base::clock::Duration;
-use switchyard_base::policy::script::Scripted;
+use switchyard_base::policy::script::ScriptSupport;
 use switchyard_base::policy::{Entry, Family, Param, Policy, Values};
 
 /// When a client tries again. Times are microseconds, not rounded.
@@ -57,7 +57,7 @@ impl Schedule {
     }
 
     /// The capped exponential. Jitter is drawn below it: a cap after the draw would put all late retries on one instant.
-    fn ceiling(&self, turn: Turn) -> f64 {
+    fn capped_delay(&self, turn: Turn) -> f64 {
         (1..turn.retry).fold(self.base, |delay, _| delay * self.factor).min(self.cap)
     }
 }
@@ -80,7 +80,7 @@ pub type RetryPolicy = Policy<Retry>;
 impl Family for Retry {
     type Object = Schedule;
     const NAME: &'static str = "retry";
-    const SCRIPTED: Option<&'static Scripted<Schedule>> = Some(&crate::script::retry::SCRIPTED);
+    const SCRIPTED: Option<&'static ScriptSupport<Schedule>> = Some(&crate::script::retry::SCRIPTED);
     const TABLE: &'static [Entry<Schedule>] = &[
         none::ENTRY,
         fixed::ENTRY,

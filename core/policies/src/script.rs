@@ -14,7 +14,7 @@
 //! | `meter` | the operations, printed lines and first error of one step of the simulation |
 //! | `runner` | one script with its state |
 //! | `unused` | what a script defines and nothing calls |
-//! | `readers` | what the keys of a queue have read of the state |
+//! | `key_reads` | what the keys of a queue have read of the state |
 //! | `queue`, `balance`, `place`, `retry`, `autoscaler` | the policies that call a runner |
 
 mod role;
@@ -26,7 +26,7 @@ pub mod records;
 pub mod meter;
 mod runner;
 mod unused;
-mod readers;
+mod key_reads;
 pub(crate) mod queue;
 pub(crate) mod balance;
 pub(crate) mod place;
@@ -64,7 +64,7 @@ fn score(number: f64) -> i64 {
 /// # Errors
 /// The first error that shows without a run.
 pub fn sliders(role: Role, script: &Script) -> Result<Vec<Slider>, Fault> {
-    runner::outline(role, script).map(|outline| outline.sliders)
+    runner::compile(role, script).map(|outline| outline.sliders)
 }
 
 /// The error of a script at which a run has stopped.
@@ -90,7 +90,7 @@ impl std::error::Error for Halt {}
 /// A line that a script has written with `print` or `debug`.
 #[derive(Clone, Debug, PartialEq, Eq)]
 #[non_exhaustive]
-pub struct Printed {
+pub struct PrintedLine {
     /// Whose script it is.
     pub role: Role,
     /// Its first 200 characters, which may be control characters.

@@ -41,11 +41,11 @@ impl Bursts {
             bursts.push_cpu(cpu(next)?);
             rest = more;
         }
-        bursts.alternate().then_some(bursts)
+        bursts.is_alternating().then_some(bursts)
     }
 
     /// True when there is work between any two I/O bursts.
-    pub fn alternate(&self) -> bool {
+    pub fn is_alternating(&self) -> bool {
         self.io.is_sorted_by(|a, b| a.after < b.after)
     }
 

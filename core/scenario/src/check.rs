@@ -15,10 +15,10 @@ mod services;
 
 pub use elastic::DATA_NODES;
 #[doc(hidden)]
-pub use resilience::Setting;
+pub use resilience::ResilienceContext;
 
 use super::{Binding, Policies, Scenario, VERSION};
-use parts::{LargestNodes, Region, Regions};
+use parts::{LargestNodes, RegionRule, Regions};
 use std::collections::BTreeSet;
 use std::fmt;
 use switchyard_base::clock::{LONGEST, Time};
@@ -88,7 +88,7 @@ impl fmt::Display for Problem {
 
 impl std::error::Error for Problem {}
 
-type Checked = Result<(), Problem>;
+type CheckResult = Result<(), Problem>;
 
 impl Scenario {
     /// Whether a world can be made of it.
@@ -137,7 +137,7 @@ impl Scenario {
         self.check_expectations()
     }
 
-    fn check_logs(&self, controls: &[String]) -> Checked {
+    fn check_logs(&self, controls: &[String]) -> CheckResult {
         for (name, terms) in &self.logs {
             let fault = |message: String| Err(Problem::new("", message).within(name).within("logs"));
             match () {
@@ -157,13 +157,13 @@ impl Scenario {
         Ok(())
     }
 
-    fn check_graph(&self) -> Checked {
+    fn check_graph(&self) -> CheckResult {
         self.graph().map(drop).map_err(|(source, task, message)| {
             Problem::new("after", message).within(task).within("tasks").within(source).within("workload")
         })
     }
 
-    fn check_faults(&self) -> Checked {
+    fn check_faults(&self) -> CheckResult {
         let Some(faults) = &self.faults else { return Ok(()) };
         let fault = |path: &str, message: &str| Err(Problem::new(format!("faults.{path}"), message));
         if let Some((name, _)) = faults.random.named().iter().find(|(_, rate)| !(0.0..=100.0).contains(rate)) {
@@ -178,7 +178,7 @@ impl Scenario {
         }
     }
 
-    fn check_sizes(&self) -> Checked {
+    fn check_sizes(&self) -> CheckResult {
         let bounded = |path: &str, len: usize, most: usize| match len > most {
             true => Err(Problem::new(path, format!("{len} entries: expected at most {most}"))),
             false => Ok(()),
@@ -217,7 +217,7 @@ impl Scenario {
         Ok(names)
     }
 
-    fn check_network(&self, regions: &Regions) -> Checked {
+    fn check_network(&self, regions: &Regions) -> CheckResult {
         let network = &self.network;
         let fault = |problem: Problem| problem.within("network");
         if let Some(latency) = &network.latency {
@@ -243,7 +243,7 @@ impl Scenario {
             parts::check_range("latitude", place.latitude, -90.0, 90.0).map_err(fault)?;
             parts::check_range("longitude", place.longitude, -180.0, 180.0).map_err(fault)?;
         }
-        regions.check("region", network.region.as_deref(), Region::Used).map_err(fault)
+        regions.check("region", network.region.as_deref(), RegionRule::Used).map_err(fault)
     }
 
     /// The names of the control nodes.
@@ -272,7 +272,7 @@ impl Scenario {
         Ok(names)
     }
 
-    fn check_policies(&self) -> Checked {
+    fn check_policies(&self) -> CheckResult {
         let fault = |problem: Problem| problem.within("policies");
         if let Some(detect) = &self.policies.detect {
             let fault = |path: &str, message: &str| Err(Problem::new(path, message).within("policies.detect"));
@@ -286,7 +286,7 @@ impl Scenario {
         self.policies.check_place_policy(&self.policies.place).map_err(|problem| fault(problem.within("place")))
     }
 
-    fn check_expectations(&self) -> Checked {
+    fn check_expectations(&self) -> CheckResult {
         for (name, bounds) in &self.expect {
             let fault = |message: String| Err(Problem::new("", message).within(name).within("expect"));
             if let Err(message) = self.has_metric(name) {
@@ -315,7 +315,7 @@ impl Scenario {
 impl Policies {
     /// Whether a placement rule can be in force beside these.
     #[doc(hidden)]
-    pub fn check_place_policy(&self, place: &PlacePolicy) -> Checked {
+    pub fn check_place_policy(&self, place: &PlacePolicy) -> CheckResult {
         if place.index() == 0 || self.binding == Binding::Late {
             return Ok(());
         }

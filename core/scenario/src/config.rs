@@ -160,7 +160,7 @@ impl Additions {
 
     /// The document that has these and the keys of `scenario`.
     #[doc(hidden)]
-    pub fn among<'a>(&'a self, scenario: &'a Scenario) -> impl Serialize + 'a {
+    pub fn merged_with<'a>(&'a self, scenario: &'a Scenario) -> impl Serialize + 'a {
         Document(scenario, self)
     }
 }
@@ -182,6 +182,6 @@ impl Serialize for Document<'_> {
 
 impl Serialize for RunConfig {
     fn serialize<S: Serializer>(&self, serializer: S) -> Result<S::Ok, S::Error> {
-        self.additions.among(&self.scenario).serialize(serializer)
+        self.additions.merged_with(&self.scenario).serialize(serializer)
     }
 }

@@ -10,7 +10,7 @@ use switchyard_algorithms::kube::{
 ///
 /// # Errors
 /// When a key is empty, or the values are not what their operator wants.
-pub fn constraints(spec: &ServiceSpec, own: &Selector) -> Result<PodTemplate, Invalid> {
+pub fn pod_template(spec: &ServiceSpec, own: &Selector) -> Result<PodTemplate, Invalid> {
     let affinity = &spec.affinity;
     let required = affinity.node.required.iter().map(|all| node_term(all));
     let required: Vec<NodeTerm> = required.collect::<Result<_, _>>()?;
@@ -37,7 +37,7 @@ pub fn constraints(spec: &ServiceSpec, own: &Selector) -> Result<PodTemplate, In
     })
 }
 
-pub fn taint(taint: &crate::Taint) -> Taint {
+pub fn kube_taint(taint: &crate::Taint) -> Taint {
     Taint { key: taint.key.clone(), value: taint.value.clone(), effect: effect(taint.effect) }
 }
 

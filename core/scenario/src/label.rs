@@ -20,12 +20,12 @@ impl<'a> Label<'a> {
     }
 
     /// Whether a worker with these labels has it.
-    pub fn is_among(self, labels: &BTreeMap<String, String>) -> bool {
+    pub fn matches_labels(self, labels: &BTreeMap<String, String>) -> bool {
         self.is_given_by(&|key| labels.get(key).map(String::as_str))
     }
 
     /// Whether the worker of this name has it, with the labels that its name and region imply.
-    pub fn is_on(self, name: &str, spec: &NodeSpec) -> bool {
+    pub fn matches_node(self, name: &str, spec: &NodeSpec) -> bool {
         self.is_given_by(&|key| match (spec.labels.get(key), key) {
             (Some(value), _) => Some(value),
             (None, HOSTNAME) => Some(name),
@@ -43,7 +43,7 @@ impl<'a> Label<'a> {
 impl Input {
     /// The name in it that may be a label, of an input that is done to one worker at a time.
     #[doc(hidden)]
-    pub fn worker_mut(&mut self) -> Option<&mut String> {
+    pub fn worker_name_mut(&mut self) -> Option<&mut String> {
         match self {
             Self::Crash(node)
             | Self::Restart(node)

@@ -44,7 +44,7 @@ pub use batch::{Batch, BatchJob, BatchQueue, BatchStage, Blocks, Checkpoints, Ga
 #[doc(hidden)]
 pub use bursts::Bursts;
 #[doc(hidden)]
-pub use check::Setting;
+pub use check::ResilienceContext;
 pub use check::{CONTAINERS, DATA_NODES, NODES, Problem, SERVICES, SOURCES, STEPS, TASKS};
 pub use compare::Compare;
 pub use config::{Additions, IoBurst, RunConfig, SourceAdditions, TaskAdditions};

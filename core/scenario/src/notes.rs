@@ -94,7 +94,7 @@ struct Context<'a> {
     policies: &'a Policies,
     steps: Vec<(StepPath, &'a Input)>,
     /// Every policy that is ever in force.
-    uses: Vec<policies::Use<'a>>,
+    policy_uses: Vec<policies::PolicyUse<'a>>,
     /// Tasks that pass the queue discipline and the balancer, which those of batch jobs do not.
     has_tasks: bool,
     has_io: bool,
@@ -122,8 +122,9 @@ impl<'a> Context<'a> {
         let has_io = scenario.workload.iter().any(does_io)
             || !additions.workload.is_empty()
             || has_step(|input| matches!(input, Input::Submit(task) if task.io.is_some()));
-        let uses = policies::uses(scenario, policies, &steps);
-        let has = |family, is: &dyn Fn(&str) -> bool| uses.iter().any(|used| used.family == family && is(used.key));
+        let policy_uses = policies::policy_uses(scenario, policies, &steps);
+        let has =
+            |family, is: &dyn Fn(&str) -> bool| policy_uses.iter().any(|used| used.family == family && is(used.key));
         Self {
             scenario,
             additions,
@@ -135,7 +136,7 @@ impl<'a> Context<'a> {
             has_retries: has("retry", &|key| key != "none"),
             has_balancer: has("place", &|key| key == "balancer"),
             backfills: !has("queue", &|key| !policies.binding.reserves_nodes(key)),
-            uses,
+            policy_uses,
             steps,
         }
     }

@@ -15,7 +15,7 @@ use switchyard_policies::place::PlacePolicy;
 use switchyard_policies::predict::PredictPolicy;
 use switchyard_policies::queue::QueuePolicy;
 use switchyard_policies::retry::RetryPolicy;
-use switchyard_policies::script::autoscaler::Rules;
+use switchyard_policies::script::autoscaler::AutoscalerFamily;
 use switchyard_policies::standby::StandbyPolicy;
 
 /// Makes [`Policies`] and its written form from one list of the fields that they share.
@@ -46,7 +46,7 @@ macro_rules! policies {
             $($(#[doc = $later_doc])+ #[serde(skip_serializing_if = $later_skip)] $later: $later_kind,)+
             /// Script that recommends the replicas of each service in `autoscale.services`. Default: the rule of its metric.
             #[serde(skip_serializing_if = "Option::is_none")]
-            autoscaler: Option<Policy<Rules>>,
+            autoscaler: Option<Policy<AutoscalerFamily>>,
         }
 
         impl From<Written> for Policies {

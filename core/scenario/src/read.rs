@@ -31,7 +31,7 @@ pub struct ScenarioError {
 
 impl ScenarioError {
     /// An error about the whole of a text.
-    pub fn whole(message: impl Into<String>) -> Self {
+    pub fn without_position(message: impl Into<String>) -> Self {
         Self { line: 0, column: 0, path: String::new(), message: message.into() }
     }
 }
@@ -171,7 +171,9 @@ fn change(mut config: RunConfig, sets: &[(&str, &str)], keys: Keys) -> Result<Ru
             config.scenario.workload.iter_mut().zip(tasks).for_each(|(source, tasks)| source.tasks = tasks);
             config.additions.workload = additions;
         }
-        config.check().map_err(|Problem { path, message }| ScenarioError { path, ..ScenarioError::whole(message) })?;
+        config
+            .check()
+            .map_err(|Problem { path, message }| ScenarioError { path, ..ScenarioError::without_position(message) })?;
         Ok(config)
     });
     changed.map_err(|error| ScenarioError { line: 0, column: 0, ..error })
@@ -186,7 +188,7 @@ fn finish<'a>(mut root: Node<'a>, sets: &[(&str, &'a str)], keys: Keys) -> Resul
 
 fn locate_problem(Problem { path, message }: Problem, root: &Node, sets: &[(&str, &str)]) -> ScenarioError {
     let replaced = sets.iter().any(|(set, _)| covers(set, &path));
-    let Mark { line, column } = if replaced { Mark::default() } else { root.place(&path) };
+    let Mark { line, column } = if replaced { Mark::default() } else { root.mark_at(&path) };
     ScenarioError { line, column, path, message }
 }
 
@@ -203,7 +205,7 @@ fn read_with<'a>(root: &mut Node<'a>, sets: &[(&str, &'a str)], keys: Keys) -> R
     })?;
     let Some(added) = added else { return Ok(scenario.into()) };
     if keys == Keys::Released {
-        let Pair { key, key_mark, .. } = ROOT.first(&added).expect("a split takes at least one key");
+        let Pair { key, key_mark, .. } = ROOT.first_added_key(&added).expect("a split takes at least one key");
         let message = format!("{key} is not supported here: only in runs, races, sweeps and their links");
         return Err(ReadError::at(*key_mark, message).into());
     }
@@ -243,7 +245,7 @@ pub fn read_checked<T: serde::de::DeserializeOwned>(
 fn parse_tree(text: &str) -> Result<Node<'_>, ScenarioError> {
     if text.len() > TEXT_LIMIT {
         let (has, takes) = (text.len() / 1_000_000, TEXT_LIMIT / 1_000_000);
-        return Err(ScenarioError::whole(format!("the text has {has} MB: expected at most {takes} MB")));
+        return Err(ScenarioError::without_position(format!("the text has {has} MB: expected at most {takes} MB")));
     }
     Ok(yaml::parse(text)?)
 }
@@ -278,7 +280,7 @@ fn covers(set: &str, path: &str) -> bool {
 
 /// Writes `value` to the place that `path` names, making the maps on the way that are not there.
 fn set<'a>(root: &mut Node<'a>, path: &str, value: &'a str) -> Result<(), ScenarioError> {
-    let wrong = |message: String| ScenarioError { path: short(path), ..ScenarioError::whole(message) };
+    let wrong = |message: String| ScenarioError { path: short(path), ..ScenarioError::without_position(message) };
     let mut value = yaml::parse(value).map_err(|error| wrong(format!("{:?}: {error}", short(value))))?;
     clear_positions(&mut value);
     let dotted = normalise_path(path);
@@ -292,7 +294,7 @@ fn set<'a>(root: &mut Node<'a>, path: &str, value: &'a str) -> Result<(), Scenar
             // What stands here is replaced by a map: `policies.queue: fcfs` by `policies.queue.round_robin.quantum`.
             here.value = Value::Map(Vec::new());
         }
-        let step = here.step(rest);
+        let step = here.split_path(rest);
         here = match &mut here.value {
             Value::Map(pairs) => match step {
                 Some((place, left)) => {

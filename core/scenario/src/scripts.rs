@@ -38,7 +38,7 @@ impl Policies {
 
     /// What [`Self::set_script`] sets beside the script, as an override of a file.
     #[doc(hidden)]
-    pub fn script_needs(role: Role) -> Option<(&'static str, &'static str)> {
+    pub fn script_override(role: Role) -> Option<(&'static str, &'static str)> {
         match role {
             Role::Balance => Some(("policies.place", "balancer")),
             Role::Place => Some(("policies.binding", "late")),
@@ -50,7 +50,7 @@ impl Policies {
 impl Input {
     /// The role whose policy it replaces, and the new policy's script.
     #[doc(hidden)]
-    pub fn replaced(&self) -> Option<(Role, Option<&Script>)> {
+    pub fn replaced_role(&self) -> Option<(Role, Option<&Script>)> {
         match self {
             Self::SetQueue(policy) => Some((Role::Queue, policy.script())),
             Self::SetBalance(policy) => Some((Role::Balance, policy.script())),
@@ -62,7 +62,7 @@ impl Input {
 
     #[doc(hidden)]
     pub fn has_script(&self) -> bool {
-        matches!(self.replaced(), Some((_, Some(_))))
+        matches!(self.replaced_role(), Some((_, Some(_))))
     }
 }
 
@@ -72,7 +72,7 @@ impl Scenario {
     pub fn scripted(&self, role: Role, script: Script) -> Self {
         let mut scenario = self.clone();
         scenario.policies.set_script(role, script);
-        scenario.script.retain(|step| step.input.replaced().is_none_or(|(replaced, _)| replaced != role));
+        scenario.script.retain(|step| step.input.replaced_role().is_none_or(|(replaced, _)| replaced != role));
         scenario.expect.clear();
         if role == Role::Retry {
             scenario.workload.iter_mut().for_each(|source| source.retry = None);
@@ -120,7 +120,7 @@ impl Scenario {
             Some((format!("workload.{index}.retry"), Role::Retry, script))
         });
         let later = steps.filter_map(|(path, input)| {
-            let (role, script) = input.replaced()?;
+            let (role, script) = input.replaced_role()?;
             script.map(|script| (format!("{path}.set_{}", role.key()), role, script))
         });
         first.chain(of_sources).chain(later)

@@ -5,7 +5,7 @@
 use rhai::{AST, ASTFlags, ASTNode, Expr, FnCallExpr, Position, Stmt};
 use std::collections::BTreeMap;
 
-/// The methods that `place` implements, with their numbers of arguments.
+/// The methods that `state_proxy` implements, with their numbers of arguments.
 pub const METHODS: [(&str, usize); 10] = [
     ("len", 0),
     ("is_empty", 0),
@@ -59,7 +59,7 @@ pub fn find(ast: &AST, state: &[String]) -> Accesses {
 }
 
 /// The variable whose access begins when a node starts to run. Rhai reports no start of a variable that is assigned to.
-pub fn subject<'a>(node: ASTNode<'a>) -> Option<(&'a str, Position)> {
+pub fn accessed_variable<'a>(node: ASTNode<'a>) -> Option<(&'a str, Position)> {
     let expression = match node {
         ASTNode::Expr(expression) => expression,
         ASTNode::Stmt(Stmt::Assignment(assignment)) => &assignment.1.lhs,

@@ -14,16 +14,16 @@ const LINE_MAX: usize = 200;
 
 #[derive(Default)]
 pub struct Context {
-    pub spent: u64,
-    pub allowed: u64,
+    pub operations_spent: u64,
+    pub operations_allowed: u64,
     /// The statement or expression that was begun last.
     pub position: Position,
     /// `None` in a pure call.
     pub rng: Option<Rng>,
     /// `None` while the top level runs.
-    pub tables: Option<Rc<Tables>>,
+    pub tables: Option<Rc<ProgramTables>>,
     /// The name of the function's last argument, until that is read.
-    pub unread: Option<ImmutableString>,
+    pub unread_argument: Option<ImmutableString>,
     /// `Some` while the top level runs.
     pub top_level: Option<TopLevel>,
     pub store: Store,
@@ -33,8 +33,8 @@ pub struct Context {
 
 impl Context {
     pub fn spend(&mut self, operations: u64) -> Result<(), Box<EvalAltResult>> {
-        self.spent += operations;
-        match self.spent > self.allowed {
+        self.operations_spent += operations;
+        match self.operations_spent > self.operations_allowed {
             true => Err(EvalAltResult::ErrorTerminated(Dynamic::UNIT, Position::NONE).into()),
             false => Ok(()),
         }
@@ -42,7 +42,7 @@ impl Context {
 
     /// Takes back the operations that Rhai counts for a call of a place, and not for the same use of a list or map.
     pub fn refund(&mut self, operations: u64) {
-        self.spent = self.spent.saturating_sub(operations);
+        self.operations_spent = self.operations_spent.saturating_sub(operations);
     }
 
     pub fn print(&mut self, text: &str) {
@@ -53,7 +53,7 @@ impl Context {
 }
 
 /// What all calls of a script share.
-pub struct Tables {
+pub struct ProgramTables {
     /// The top-level constants. Rhai hides them from functions.
     pub constants: Vec<(String, Dynamic)>,
     pub accesses: Accesses,
@@ -63,7 +63,7 @@ pub struct Tables {
 #[derive(Default)]
 pub struct TopLevel {
     /// The constant whose value is being computed.
-    pub constant: Option<String>,
+    pub current_constant: Option<String>,
     pub params: Vec<(String, f64)>,
     pub sliders: Vec<Slider>,
 }
@@ -77,7 +77,7 @@ pub fn with<T>(change: impl FnOnce(&mut Context) -> T) -> T {
 }
 
 /// Runs Rhai in a context, and returns that as it is afterwards.
-pub fn within<T>(context: Context, run: impl FnOnce() -> T) -> (T, Context) {
+pub fn run_in<T>(context: Context, run: impl FnOnce() -> T) -> (T, Context) {
     CONTEXT.set(context);
     let result = run();
     (result, CONTEXT.take())

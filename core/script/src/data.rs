@@ -2,7 +2,7 @@
 
 use rhai::{Array, Dynamic, ImmutableString, Map};
 use std::rc::Rc;
-use switchyard_base::interpreter::{Datum, Fault, Record};
+use switchyard_base::interpreter::{Datum, Fault, RecordKind};
 
 /// The most nested calls.
 pub const CALL_DEPTH_MAX: usize = 24;
@@ -15,40 +15,40 @@ pub const ENTRIES_PER_OPERATION: u64 = 16;
 
 /// A task, a node or metrics. It cannot be changed, so a copy is a pointer.
 #[derive(Clone)]
-pub struct SharedRecord(Rc<(Record, Vec<Datum>)>);
+pub struct SharedRecord(Rc<(RecordKind, Vec<Datum>)>);
 
 impl SharedRecord {
-    pub fn record(&self) -> Record {
+    pub fn kind(&self) -> RecordKind {
         self.0.0
     }
 
     pub fn field(&self, name: &str) -> Option<Dynamic> {
-        let place = self.record().fields().iter().position(|field| *field == name)?;
-        self.0.1.get(place).cloned().map(dynamic)
+        let place = self.kind().fields().iter().position(|field| *field == name)?;
+        self.0.1.get(place).cloned().map(to_dynamic)
     }
 
-    pub fn is(&self, other: &Self) -> bool {
-        self.record() == other.record() && self.0.1.last() == other.0.1.last()
+    pub fn is_same(&self, other: &Self) -> bool {
+        self.kind() == other.kind() && self.0.1.last() == other.0.1.last()
     }
 }
 
-pub fn dynamic(datum: Datum) -> Dynamic {
+pub fn to_dynamic(datum: Datum) -> Dynamic {
     match datum {
         Datum::Unit => Dynamic::UNIT,
         Datum::Flag(flag) => flag.into(),
         Datum::Integer(number) => number.into(),
         Datum::Real(number) => number.into(),
         Datum::Text(text) => text.into(),
-        Datum::List(list) => Dynamic::from_array(list.into_iter().map(dynamic).collect()),
+        Datum::List(list) => Dynamic::from_array(list.into_iter().map(to_dynamic).collect()),
         Datum::Map(map) => {
-            Dynamic::from_map(map.into_iter().map(|(key, value)| (key.into(), dynamic(value))).collect())
+            Dynamic::from_map(map.into_iter().map(|(key, value)| (key.into(), to_dynamic(value))).collect())
         }
         Datum::Record(record, fields) => Dynamic::from(SharedRecord(Rc::new((record, fields)))),
     }
 }
 
 /// A value that leaves the interpreter.
-pub fn kept(value: &Dynamic) -> Result<Datum, Fault> {
+pub fn to_datum(value: &Dynamic) -> Result<Datum, Fault> {
     datum(value).ok_or_else(|| Fault::new(0, "a function or a range can be neither returned nor kept as state"))
 }
 
@@ -72,7 +72,7 @@ fn datum(value: &Dynamic) -> Option<Datum> {
 
 /// The operations that a use of a value counts as, beyond 1; `None` when it nests too deeply. Rhai counts the copy of a long list
 /// as 1 operation, which would bound neither time nor memory.
-pub fn weight(value: &Dynamic) -> Option<u64> {
+pub fn copy_cost(value: &Dynamic) -> Option<u64> {
     entry_count(value, DEPTH_MAX).map(|entries| entries / ENTRIES_PER_OPERATION)
 }
 

@@ -1,8 +1,8 @@
 //! Rhai with its bounds, and without what would escape them or differ between hosts.
 
 use crate::data::{CALL_DEPTH_MAX, ENTRIES_MAX};
-use crate::faults::{NESTED, refusal};
-use crate::place::{self, Place};
+use crate::faults::{NESTED_TOO_DEEPLY, to_rhai_error};
+use crate::state_proxy::{self, StateProxy};
 use crate::{access, context, data, library};
 use rhai::debugger::{DebuggerCommand, DebuggerEvent};
 use rhai::{ASTNode, Dynamic, Engine, EvalAltResult, Scope};
@@ -17,7 +17,7 @@ pub fn new() -> Engine {
     let _ = rhai::config::hashing::set_hashing_seed(Some([1, 2, 3, 4]));
     let mut engine = Engine::new_raw();
     library::register(&mut engine);
-    place::register(&mut engine);
+    state_proxy::register(&mut engine);
     for symbol in DISABLED {
         engine.disable_symbol(symbol);
     }
@@ -47,13 +47,13 @@ pub fn new() -> Engine {
         context::with(|context| {
             if let Some(top) = context.top_level.as_mut().filter(|_| is_running) {
                 let is_constant = variable.is_const() && variable.nesting_level() == 0;
-                top.constant = is_constant.then(|| variable.name().to_owned());
+                top.current_constant = is_constant.then(|| variable.name().to_owned());
             }
         });
         Ok(true)
     });
     engine.on_var(|name, _, mut cx| match cx.scope().get(name) {
-        Some(variable) if variable.is_variant() && variable.is::<Place>() => {
+        Some(variable) if variable.is_variant() && variable.is::<StateProxy>() => {
             load(cx.scope_mut().get_mut(name))?;
             use_variable(name, cx.scope().get(name))
         }
@@ -66,9 +66,9 @@ pub fn new() -> Engine {
 
 /// Tells the place of a state variable how the node that starts is going to use it.
 fn announce(node: ASTNode, scope: &mut Scope) {
-    if let Some((name, position)) = access::subject(node)
+    if let Some((name, position)) = access::accessed_variable(node)
         && let Some(access) = context::with(|context| context.tables.as_ref()?.accesses.get(&position).copied())
-        && let Some(mut place) = scope.get_mut(name).and_then(Dynamic::write_lock::<Place>)
+        && let Some(mut place) = scope.get_mut(name).and_then(Dynamic::write_lock::<StateProxy>)
     {
         place.announce(access);
     }
@@ -77,7 +77,7 @@ fn announce(node: ASTNode, scope: &mut Scope) {
 /// Puts the value of a state variable in the scope for the rest of the call, if its place cannot serve this use.
 fn load(variable: Option<&mut Dynamic>) -> Result<(), Box<EvalAltResult>> {
     let Some(variable) = variable else { return Ok(()) };
-    let loaded = variable.write_lock::<Place>().map(|mut place| context::with(|context| place.load(context)));
+    let loaded = variable.write_lock::<StateProxy>().map(|mut place| context::with(|context| place.load(context)));
     if let Some(value) = loaded.transpose()?.flatten() {
         *variable = value;
     }
@@ -87,12 +87,12 @@ fn load(variable: Option<&mut Dynamic>) -> Result<(), Box<EvalAltResult>> {
 /// Counts the use of a variable by its weight, and supplies a top-level constant where no variable has the name.
 fn use_variable(name: &str, local: Option<&Dynamic>) -> Result<Option<Dynamic>, Box<EvalAltResult>> {
     context::with(|context| {
-        context.unread.take_if(|unread| *unread == name);
+        context.unread_argument.take_if(|unread| *unread == name);
         let tables = context.tables.as_ref().filter(|_| local.is_none());
         let constant = tables.and_then(|tables| tables.constants.iter().rfind(|(known, _)| known == name));
         let constant = constant.map(|(_, value)| value);
-        let weight = local.or(constant).map_or(Some(0), data::weight);
-        let weight = weight.ok_or_else(|| refusal(Fault::new(0, NESTED)))?;
+        let weight = local.or(constant).map_or(Some(0), data::copy_cost);
+        let weight = weight.ok_or_else(|| to_rhai_error(Fault::new(0, NESTED_TOO_DEEPLY)))?;
         let constant = constant.cloned();
         context.spend(weight).map(|()| constant)
     })

@@ -3,8 +3,8 @@
 use crate::context::Context;
 use crate::data::{CALL_DEPTH_MAX, ENTRIES_MAX};
 use rhai::{Dynamic, EvalAltResult, LexError, ParseError, ParseErrorType, Position};
-use switchyard_base::hint::{cut, nearest, short};
-use switchyard_base::interpreter::{Fault, Record};
+use switchyard_base::hint::{cut, nearest_word, short};
+use switchyard_base::interpreter::{Fault, RecordKind};
 
 /// Words of Python, and Rhai's for them.
 const PYTHON: [(&str, &str); 7] = [
@@ -21,7 +21,7 @@ const PYTHON: [(&str, &str); 7] = [
 const NAMES: &str = "abs,min,max,sqrt,exp,ln,log2,log10,sin,cos,pow,floor,ceil,round,to_int,to_float,\
     random,param,len,is_empty,push,pop,shift,remove,contains,get,keys,values,filter,map,sort,starts_with,to_string";
 
-pub const NESTED: &str = "lists and maps are nested too deeply";
+pub const NESTED_TOO_DEEPLY: &str = "lists and maps are nested too deeply";
 pub const STATE_IS_READ_ONLY: &str = "the state cannot be changed here; a queue changes it in fn enqueued(task, now)";
 
 pub fn too_large(max: u64) -> Fault {
@@ -29,14 +29,14 @@ pub fn too_large(max: u64) -> Fault {
 }
 
 /// An error of our own, on its way through Rhai, which adds the place.
-pub fn refusal(fault: Fault) -> Box<EvalAltResult> {
+pub fn to_rhai_error(fault: Fault) -> Box<EvalAltResult> {
     EvalAltResult::ErrorRuntime(Dynamic::from(fault), Position::NONE).into()
 }
 
 /// The source of a script, and the names of its state.
 pub struct Source<'a> {
     pub text: &'a str,
-    pub state: &'a [String],
+    pub state_names: &'a [String],
 }
 
 fn strip_comment(line: &str) -> &str {
@@ -110,33 +110,33 @@ impl Source<'_> {
     }
 
     fn unknown_variable(&self, name: &str, line: &str) -> Fault {
-        if self.state.iter().any(|known| known == name) {
+        if self.state_names.iter().any(|known| known == name) {
             return Fault::new(0, format!("{name:?} is not visible in this function: pass it as an argument"));
         }
-        let fields = Record::ALL.iter().filter(|record| record.fields().contains(&name));
+        let fields = RecordKind::ALL.iter().filter(|record| record.fields().contains(&name));
         let field = fields.map(|record| record.name()).find(|record| words(self.text).any(|word| word == *record));
         let others: Vec<_> = words(self.text).chain(["NEVER"]).filter(|word| *word != name).collect();
         let is_set = line.strip_prefix(name).is_some_and(|rest| rest.starts_with(" = ") || rest.starts_with('='));
         if line.contains('|') && !line.contains("||") && words(self.text).filter(|word| *word == name).count() > 1 {
             return Fault::new(0, format!("{name:?} is not visible in a closure: use a for loop"));
         }
-        let meant = (nearest(name, &others).map(str::to_owned))
+        let meant = (nearest_word(name, &others).map(str::to_owned))
             .or(is_set.then(|| format!("let {name}")))
             .or(field.map(|record| format!("{record}.{name}")));
         Fault::new(0, format!("there is no name {:?}", short(name))).fixing(name, meant.as_deref())
     }
 
     fn constant_fault(&self, name: &str) -> Fault {
-        match self.state.iter().any(|known| known == name) {
+        match self.state_names.iter().any(|known| known == name) {
             true => Fault::new(0, STATE_IS_READ_ONLY),
             false => Fault::new(0, "a constant cannot be changed: declare it with let"),
         }
     }
 
     /// The error of a run that ended in this context.
-    pub fn failure(&self, error: &EvalAltResult, context: &Context) -> Fault {
+    pub fn runtime_fault(&self, error: &EvalAltResult, context: &Context) -> Fault {
         use EvalAltResult as Error;
-        let (error, allowed) = (error.unwrap_inner(), context.allowed);
+        let (error, allowed) = (error.unwrap_inner(), context.operations_allowed);
         let said = |message: String| Fault::new(0, message);
         let fault = match error {
             Error::ErrorRuntime(thrown, _) => (thrown.clone().try_cast::<Fault>())
@@ -151,7 +151,7 @@ impl Source<'_> {
             Error::ErrorVariableNotFound(name, position) => self.unknown_variable(name, self.line(*position)),
             Error::ErrorAssignmentToConstant(name, _) => self.constant_fault(name),
             Error::ErrorNonPureMethodCallOnConstant(_, position) => {
-                let is_state = |word: &&str| self.state.iter().any(|known| known == word);
+                let is_state = |word: &&str| self.state_names.iter().any(|known| known == word);
                 self.constant_fault(words(self.line(*position)).find(is_state).unwrap_or_default())
             }
             Error::ErrorFunctionNotFound(signature, _) => self.no_function(signature),
@@ -177,9 +177,8 @@ impl Source<'_> {
         let known: Vec<_> = defined.map(|(_, name)| name).chain(NAMES.split(',')).collect();
         match known.contains(&name) || !name.starts_with(char::is_alphabetic) {
             true => Fault::new(0, format!("wrong type: {name} does not take {types}")),
-            false => {
-                Fault::new(0, format!("there is no function {:?}", short(name))).fixing(name, nearest(name, &known))
-            }
+            false => Fault::new(0, format!("there is no function {:?}", short(name)))
+                .fixing(name, nearest_word(name, &known)),
         }
     }
 }

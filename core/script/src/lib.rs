@@ -8,7 +8,7 @@
 //! | `data` | values between the simulation and Rhai |
 //! | `context` | the operations, random stream and constants of the call that runs |
 //! | `store` | the state during a call, with its reads and edits |
-//! | `access`, `place` | the uses of single entries of the state, and what serves them without a copy |
+//! | `access`, `state_proxy` | the uses of single entries of the state, and what serves them without a copy |
 //! | `library` | the functions that a script can call |
 //! | `engine` | Rhai with its bounds |
 //! | `faults` | Rhai's errors as sentences with a line and a suggestion |
@@ -19,7 +19,7 @@ mod data;
 mod context;
 mod store;
 mod access;
-mod place;
+mod state_proxy;
 mod library;
 mod engine;
 mod faults;
@@ -73,7 +73,7 @@ pub fn serve_remote(Message { mut request, version, variables, next }: Message<'
 /// With `is_first`, a call gets the script's first state in place of its own.
 fn answer(Request { source, params, call }: Request<'_>, is_first: bool) -> Reply {
     let run = |engine: &mut rhai::Engine, kept: &mut Vec<Program>| {
-        match kept.iter().position(|program| program.is(source, &params)) {
+        match kept.iter().position(|program| program.is_compiled_from(source, &params)) {
             Some(place) => kept[..=place].rotate_right(1),
             None => {
                 kept.insert(0, Program::compile(engine, source, &params)?);
@@ -82,7 +82,7 @@ fn answer(Request { source, params, call }: Request<'_>, is_first: bool) -> Repl
         }
         let Some(mut call) = call else { return Ok(Reply::Outline(kept[0].outline.clone())) };
         if is_first {
-            call.state = kept[0].first.clone();
+            call.state = kept[0].initial_state.clone();
         }
         Ok(kept[0].call(engine, call))
     };

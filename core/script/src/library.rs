@@ -2,17 +2,17 @@
 //! between hosts (mathematics, sorting by a comparison) or allocate before they check a bound (strings).
 
 use crate::context;
-use crate::data::{ENTRIES_MAX, SharedRecord, weight};
-use crate::faults::refusal;
+use crate::data::{ENTRIES_MAX, SharedRecord, copy_cost};
+use crate::faults::to_rhai_error;
 use rhai::packages::{
     ArithmeticPackage, BasicArrayPackage, BasicIteratorPackage, BasicMapPackage, BasicStringPackage, LogicPackage,
     Package,
 };
 use rhai::{Array, Dynamic, Engine, EvalAltResult, FnPtr, NativeCallContext};
-use switchyard_base::hint::nearest;
-use switchyard_base::interpreter::{Fault, Record, Slider};
+use switchyard_base::hint::nearest_word;
+use switchyard_base::interpreter::{Fault, RecordKind, Slider};
 
-pub type Answer<T> = Result<T, Box<EvalAltResult>>;
+pub type RhaiResult<T> = Result<T, Box<EvalAltResult>>;
 
 pub fn register(engine: &mut Engine) {
     ArithmeticPackage::new().register_into_engine(engine);
@@ -27,7 +27,7 @@ pub fn register(engine: &mut Engine) {
     engine.register_fn("random", || draw(|rng| rng.unit()));
     engine.register_fn("random", |below: Dynamic| match to_integer(number(&below)?)? {
         below @ 1.. => draw(|rng| rng.below(below.cast_unsigned()).cast_signed()),
-        _ => Err(refusal(Fault::new(0, "random(n) needs an n of at least 1"))),
+        _ => Err(to_rhai_error(Fault::new(0, "random(n) needs an n of at least 1"))),
     });
     engine.register_fn("starts_with", |text: &str, start: &str| text.starts_with(start));
     engine.register_fn("len", |text: &str| text.chars().count() as i64);
@@ -42,15 +42,15 @@ pub fn register(engine: &mut Engine) {
     }
 }
 
-fn number(value: &Dynamic) -> Answer<f64> {
+fn number(value: &Dynamic) -> RhaiResult<f64> {
     let number = value.as_float().or_else(|_| value.as_int().map(|whole| whole as f64));
-    number.map_err(|_| refusal(Fault::new(0, "this function takes numbers")))
+    number.map_err(|_| to_rhai_error(Fault::new(0, "this function takes numbers")))
 }
 
-fn to_integer(number: f64) -> Answer<i64> {
+fn to_integer(number: f64) -> RhaiResult<i64> {
     match number.abs() < 9e18 {
         true => Ok(number as i64),
-        false => Err(refusal(Fault::new(0, format!("{number} is no whole number")))),
+        false => Err(to_rhai_error(Fault::new(0, format!("{number} is no whole number")))),
     }
 }
 
@@ -74,41 +74,44 @@ fn register_maths(engine: &mut Engine) {
     for (name, function) in rounding {
         engine.register_fn(name, move |x: Dynamic| to_integer(function(number(&x)?)));
     }
-    engine.register_fn("pow", |x: Dynamic, y: Dynamic| -> Answer<f64> { Ok(libm::pow(number(&x)?, number(&y)?)) });
+    engine.register_fn("pow", |x: Dynamic, y: Dynamic| -> RhaiResult<f64> { Ok(libm::pow(number(&x)?, number(&y)?)) });
 }
 
 fn register_records(engine: &mut Engine) {
     engine.register_type_with_name::<SharedRecord>("record");
-    for name in Record::ALL.iter().flat_map(|record| record.fields()) {
+    for name in RecordKind::ALL.iter().flat_map(|record| record.fields()) {
         engine.register_get(name, move |shown: &mut SharedRecord| field(shown, name));
     }
     // Rhai tries the indexer for a property without a getter.
     engine.register_indexer_get(|shown: &mut SharedRecord, name: &str| field(shown, name));
-    engine.register_fn("==", |a: SharedRecord, b: SharedRecord| a.is(&b));
-    engine.register_fn("!=", |a: SharedRecord, b: SharedRecord| !a.is(&b));
+    engine.register_fn("==", |a: SharedRecord, b: SharedRecord| a.is_same(&b));
+    engine.register_fn("!=", |a: SharedRecord, b: SharedRecord| !a.is_same(&b));
 }
 
-fn field(shown: &SharedRecord, name: &str) -> Answer<Dynamic> {
+fn field(shown: &SharedRecord, name: &str) -> RhaiResult<Dynamic> {
     shown.field(name).ok_or_else(|| {
-        let (record, name) = (shown.record(), switchyard_base::hint::short(name));
+        let (record, name) = (shown.kind(), switchyard_base::hint::short(name));
         let fault = Fault::new(0, format!("{} has no field {name:?}", record.name()));
-        refusal(fault.fixing(&name, nearest(&name, record.fields())))
+        to_rhai_error(fault.fixing(&name, nearest_word(&name, record.fields())))
     })
 }
 
-fn draw<T>(draw: impl FnOnce(&mut switchyard_base::rng::Rng) -> T) -> Answer<T> {
+fn draw<T>(draw: impl FnOnce(&mut switchyard_base::rng::Rng) -> T) -> RhaiResult<T> {
     context::with(|context| context.rng.as_mut().map(draw)).ok_or_else(|| {
-        refusal(Fault::new(0, "random numbers cannot be drawn here; a queue draws them in fn enqueued(task, now)"))
+        to_rhai_error(Fault::new(
+            0,
+            "random numbers cannot be drawn here; a queue draws them in fn enqueued(task, now)",
+        ))
     })
 }
 
 /// Declares the constant that is being defined as a parameter, and returns its value.
-fn param(default: Dynamic, min: Dynamic, max: Dynamic) -> Answer<f64> {
+fn param(default: Dynamic, min: Dynamic, max: Dynamic) -> RhaiResult<f64> {
     let is_whole = default.is_int() && min.is_int() && max.is_int();
     let (default, min, max) = (number(&default)?, number(&min)?, number(&max)?);
     let declared = context::with(|context| {
         let top = context.top_level.as_mut().filter(|_| (min..=max).contains(&default) && (max - min).is_finite())?;
-        let name = top.constant.take()?;
+        let name = top.current_constant.take()?;
         let value = top.params.iter().find(|(given, _)| *given == name).map_or(default, |(_, value)| *value);
         top.sliders.push(Slider::new(name.clone(), [value, min, max], is_whole));
         Some((name, value))
@@ -118,20 +121,20 @@ fn param(default: Dynamic, min: Dynamic, max: Dynamic) -> Answer<f64> {
         Some((name, value)) => format!("the parameter {name} is {value}: expected {min} to {max}"),
         None => "a parameter is declared outside functions, as const name = param(default, min, max);".to_owned(),
     };
-    Err(refusal(Fault::new(0, message)))
+    Err(to_rhai_error(Fault::new(0, message)))
 }
 
 /// Rhai's fills a whole list in 1 operation.
-fn pad(list: &mut Array, length: i64, entry: Dynamic) -> Answer<()> {
+fn pad(list: &mut Array, length: i64, entry: Dynamic) -> RhaiResult<()> {
     let added = length.clamp(0, ENTRIES_MAX as i64 + 1).cast_unsigned().saturating_sub(list.len() as u64);
-    context::with(|context| context.spend(added * (1 + weight(&entry).unwrap_or(0))))?;
+    context::with(|context| context.spend(added * (1 + copy_cost(&entry).unwrap_or(0))))?;
     list.resize(list.len() + added as usize, entry);
     Ok(())
 }
 
 /// Binary insertion sort. The standard library's sort compares in an order that depends on the size of a pointer, and may panic
 /// on a comparison that is no order.
-fn sort(cx: &NativeCallContext, list: &mut Array, compare: &FnPtr) -> Answer<()> {
+fn sort(cx: &NativeCallContext, list: &mut Array, compare: &FnPtr) -> RhaiResult<()> {
     for next in 1..list.len() {
         let (mut low, mut high) = (0, next);
         while low < high {

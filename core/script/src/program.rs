@@ -1,15 +1,15 @@
 //! A compiled script. Its top level runs once: its `const` are constants and parameters, and its `let` the first state.
 
 use crate::access;
-use crate::context::{self, Context, Tables, TopLevel};
-use crate::data::{dynamic, kept, size};
+use crate::context::{self, Context, ProgramTables, TopLevel};
+use crate::data::{size, to_datum, to_dynamic};
 use crate::faults::{Source, too_large, words};
-use crate::place::Place;
+use crate::state_proxy::StateProxy;
 use crate::store::Store;
 use rhai::{AST, ASTNode, CallFnOptions, Dynamic, Engine, Expr, ImmutableString, Scope, Stmt};
 use std::rc::Rc;
-use switchyard_base::hint::{nearest, short};
-use switchyard_base::interpreter::{Call, Fault, Function, NEVER, Outline, Reply, Returned, State, Unused};
+use switchyard_base::hint::{nearest_word, short};
+use switchyard_base::interpreter::{Call, CallResult, Fault, Function, NEVER, Reply, ScriptOutline, State, UnusedName};
 use switchyard_base::rng::Rng;
 
 /// The most bytes of a script.
@@ -25,18 +25,18 @@ pub struct Program {
     source: String,
     params: Vec<(String, f64)>,
     ast: AST,
-    tables: Rc<Tables>,
+    tables: Rc<ProgramTables>,
     /// The names of [`Outline::state`].
-    state: Vec<String>,
+    state_names: Vec<String>,
     /// Each function's name, and those of its arguments.
     arguments: Vec<(String, Vec<ImmutableString>)>,
-    pub outline: Outline,
+    pub outline: ScriptOutline,
     /// [`Outline::state`].
-    pub first: State,
+    pub initial_state: State,
 }
 
 impl Program {
-    pub fn is(&self, source: &str, params: &[(String, f64)]) -> bool {
+    pub fn is_compiled_from(&self, source: &str, params: &[(String, f64)]) -> bool {
         self.source == source && self.params == params
     }
 
@@ -44,15 +44,15 @@ impl Program {
         if text.len() > SOURCE_MAX {
             return Err(Fault::new(0, format!("a script has at most {SOURCE_MAX} bytes")));
         }
-        let source = Source { text, state: &[] };
+        let source = Source { text, state_names: &[] };
         let code = text.trim_start_matches('\u{feff}');
         let ast = engine.set_strict_variables(false).compile(code).map_err(|error| source.syntax_fault(error))?;
         let mut scope = Scope::new();
         scope.push_constant("NEVER", NEVER);
         let top_level = Some(TopLevel { params: params.to_vec(), ..TopLevel::default() });
-        let context = Context { allowed: TOP_OPERATIONS_MAX, top_level, ..Context::default() };
-        let (ran, context) = context::within(context, || engine.run_ast_with_scope(&mut scope, &ast));
-        ran.map_err(|error| source.failure(&error, &context))?;
+        let context = Context { operations_allowed: TOP_OPERATIONS_MAX, top_level, ..Context::default() };
+        let (ran, context) = context::run_in(context, || engine.run_ast_with_scope(&mut scope, &ast));
+        ran.map_err(|error| source.runtime_fault(&error, &context))?;
         let variables = scope.iter_raw().filter(|(_, is_constant, _)| !is_constant);
         if variables.map(|(.., value)| size(value)).sum::<u64>() > FIRST_STATE_MAX {
             return Err(too_large(FIRST_STATE_MAX));
@@ -61,7 +61,7 @@ impl Program {
         let declared: Vec<_> = sliders.iter().map(|slider| slider.name.as_str()).collect();
         if let Some((name, _)) = params.iter().find(|(name, _)| !declared.contains(&name.as_str())) {
             let fault = Fault::new(0, format!("the script declares no parameter {:?}", short(name)));
-            return Err(fault.fixing(name, nearest(name, &declared)));
+            return Err(fault.fixing(name, nearest_word(name, &declared)));
         }
 
         let (mut constants, mut names, mut state) = (Vec::new(), Vec::new(), Vec::new());
@@ -69,7 +69,7 @@ impl Program {
             if is_constant {
                 constants.push((name.to_owned(), value));
             } else {
-                state.push(kept(&value)?);
+                state.push(to_datum(&value)?);
                 names.push(name.to_owned());
             }
         }
@@ -90,64 +90,66 @@ impl Program {
             .set_strict_variables(true)
             .compile_with_scope(&scope, code)
             .map_err(|error| source.syntax_fault(error))?;
-        let (first, unused) = (State::new(state.clone()), unused(&ast, &functions));
-        let outline = Outline { functions, sliders, state, printed: context.printed, unused };
-        let tables = Rc::new(Tables { constants, accesses: access::find(&ast, &names) });
+        let (initial_state, unused) = (State::new(state.clone()), unused(&ast, &functions));
+        let outline = ScriptOutline { functions, sliders, state, printed: context.printed, unused };
+        let tables = Rc::new(ProgramTables { constants, accesses: access::find(&ast, &names) });
         let (source, params) = (text.to_owned(), params.to_vec());
-        Ok(Self { source, params, ast, tables, state: names, arguments, outline, first })
+        Ok(Self { source, params, ast, tables, state_names: names, arguments, outline, initial_state })
     }
 
     pub fn call(&self, engine: &Engine, call: Call<'_>) -> Reply {
-        let Call { function, arguments, state, chance, operations: allowed } = call;
+        let Call { function, arguments, state, chance, operations: operations_allowed } = call;
         let mut scope = Scope::new();
-        for (index, name) in self.state.iter().enumerate() {
-            scope.push(name.as_str(), Place::of_variable(index));
+        for (index, name) in self.state_names.iter().enumerate() {
+            scope.push(name.as_str(), StateProxy::of_variable(index));
         }
         let own = self.arguments.iter().find(|(name, names)| name == function && names.len() == arguments.len());
         let context = Context {
-            spent: CALL_OPERATIONS,
-            allowed,
+            operations_spent: CALL_OPERATIONS,
+            operations_allowed,
             rng: chance.map(|chance| Rng::at(chance, [0, 0])),
             tables: Some(Rc::clone(&self.tables)),
-            unread: own.and_then(|(_, names)| names.last().cloned()),
+            unread_argument: own.and_then(|(_, names)| names.last().cloned()),
             store: Store::new(state, chance.is_none()),
             ..Context::default()
         };
-        let arguments: Vec<_> = arguments.into_iter().map(dynamic).collect();
+        let arguments: Vec<_> = arguments.into_iter().map(to_dynamic).collect();
         let options = CallFnOptions::new().eval_ast(false);
-        let (value, mut context) = context::within(context, || {
+        let (value, mut context) = context::run_in(context, || {
             engine.call_fn_with_options::<Dynamic>(options, &mut scope, &self.ast, function, arguments)
         });
-        let value = value.map_err(|error| Source { text: &self.source, state: &self.state }.failure(&error, &context));
+        let value = value.map_err(|error| {
+            Source { text: &self.source, state_names: &self.state_names }.runtime_fault(&error, &context)
+        });
         // `Scope::iter_raw` starts with the newest variable.
         let variables = scope.iter_raw().zip((0..scope.len()).rev()).map(|((.., value), index)| (index, value));
-        let loaded: Vec<_> = variables.filter(|(_, value)| chance.is_some() && !value.is::<Place>()).collect();
-        match value.and_then(|value| context.store.finish(&loaded).and_then(|()| kept(&value))) {
+        let loaded: Vec<_> = variables.filter(|(_, value)| chance.is_some() && !value.is::<StateProxy>()).collect();
+        match value.and_then(|value| context.store.finish(&loaded).and_then(|()| to_datum(&value))) {
             Err(fault) => Reply::Aborted(fault, context.printed),
-            Ok(value) => Reply::Returned(Returned {
+            Ok(value) => Reply::Returned(CallResult {
                 value,
                 reads: context.store.take_reads(),
                 state: context.store.state,
                 edits: context.store.edits,
                 printed: context.printed,
                 line: context.position.line().unwrap_or(0) as u32,
-                operations: context.spent,
-                read_last: context.unread.is_none(),
+                operations: context.operations_spent,
+                read_last: context.unread_argument.is_none(),
             }),
         }
     }
 }
 
-fn unused(ast: &AST, functions: &[Function]) -> Vec<Unused> {
+fn unused(ast: &AST, functions: &[Function]) -> Vec<UnusedName> {
     let mut used = Vec::new();
     ast.walk(&mut |path: &[ASTNode]| record_use(path, &mut used));
     // A closure is a function whose name no script can write.
     let named = functions.iter().filter(|function| !function.name.contains('$'));
     let functions =
-        named.map(|function| Unused { name: function.name.clone(), line: function.line, is_function: true });
+        named.map(|function| UnusedName { name: function.name.clone(), line: function.line, is_function: true });
     let variables = ast.statements().iter().filter_map(|statement| {
         let Stmt::Var(variable, _, position) = statement else { return None };
-        Some(Unused {
+        Some(UnusedName {
             name: variable.0.name.to_string(),
             line: position.line().unwrap_or(0) as u32,
             is_function: false,

@@ -1,9 +1,9 @@
 //! The state during one call, with what the call has read and edited.
 
-use crate::data::{ENTRIES_MAX, is_too_deep, kept, size};
-use crate::faults::{NESTED, STATE_IS_READ_ONLY, too_large};
+use crate::data::{ENTRIES_MAX, is_too_deep, size, to_datum};
+use crate::faults::{NESTED_TOO_DEEPLY, STATE_IS_READ_ONLY, too_large};
 use rhai::Dynamic;
-use switchyard_base::interpreter::{Cell, Change, Datum, Edit, Fault, Key, State, cells_read};
+use switchyard_base::interpreter::{CellHash, Change, Datum, Edit, Fault, Key, State, cells_read};
 
 /// The most entries of the state. Every queue and every checkpoint has a copy.
 pub const STATE_MAX: u64 = 40_000;
@@ -18,7 +18,7 @@ pub struct Store {
     /// The entries in `edits`.
     logged: u64,
     /// Of a pure call; at most 1 more than [`READS_MAX`].
-    reads: Vec<Cell>,
+    reads: Vec<CellHash>,
 }
 
 impl Store {
@@ -37,7 +37,7 @@ impl Store {
         }
     }
 
-    pub fn take_reads(&mut self) -> Vec<Cell> {
+    pub fn take_reads(&mut self) -> Vec<CellHash> {
         if self.reads.len() > READS_MAX { cells_read(&[]).collect() } else { std::mem::take(&mut self.reads) }
     }
 
@@ -53,7 +53,7 @@ impl Store {
     /// Stores a value by [`Change::Set`] or [`Change::Insert`].
     pub fn put(&mut self, path: Vec<Key>, value: &Dynamic, change: fn(Datum) -> Change) -> Result<(), Fault> {
         if is_too_deep(value, path.len() - 1) {
-            return Err(Fault::new(0, NESTED));
+            return Err(Fault::new(0, NESTED_TOO_DEEPLY));
         }
         // Rhai shares equal texts and the state does not, so the size is checked before the copy is made.
         let size = size(value);
@@ -61,7 +61,7 @@ impl Store {
             return Err(too_large(STATE_MAX));
         }
         self.logged += size;
-        self.edit(path, change(kept(value)?));
+        self.edit(path, change(to_datum(value)?));
         Ok(())
     }
 
@@ -79,7 +79,7 @@ impl Store {
             return Err(too_large(STATE_MAX));
         }
         for &(index, value) in loaded {
-            let value = kept(value)?;
+            let value = to_datum(value)?;
             if self.state.variables().get(index) != Some(&value) {
                 self.edit(vec![Key::Index(index)], Change::Set(value));
             }

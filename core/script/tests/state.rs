@@ -7,7 +7,7 @@
 use std::alloc::{GlobalAlloc, Layout, System};
 use std::borrow::Cow;
 use std::cell::Cell;
-use switchyard_base::interpreter::{Call, Datum, Reply, Request, Returned, State, remote};
+use switchyard_base::interpreter::{Call, CallResult, Datum, Reply, Request, State, remote};
 use switchyard_script::{serve, serve_remote};
 
 /// Counts the bytes that a thread allocates, which include every copy that Rhai makes.
@@ -64,7 +64,7 @@ impl Instance {
     }
 
     /// Calls a function of 1 argument. One whose name starts with `peek` is pure.
-    fn call(&mut self, function: &str, argument: i64) -> Result<Returned, String> {
+    fn call(&mut self, function: &str, argument: i64) -> Result<CallResult, String> {
         let (state, chance) = (std::mem::take(&mut self.state), (!function.starts_with("peek")).then_some(1));
         let call =
             Some(Call { function, arguments: vec![Datum::Integer(argument)], state, chance, operations: 100_000 });

@@ -176,7 +176,7 @@ fn for_run(mut exercise: Exercise, student_seeds: &[u64], scenario: &Scenario) -
 /// # Errors
 /// What is wrong with it, in words.
 pub fn read(key: &'static str, text: &str) -> Result<Exercise, String> {
-    ExerciseFile::parse(text)?.rules(key, builtin::SCENARIOS)
+    ExerciseFile::parse(text)?.to_exercise(key, builtin::SCENARIOS)
 }
 
 /// The kinds of what happened in one step, and the hash of all of them.
@@ -241,7 +241,7 @@ impl Exercise {
         if inputs.iter().any(|step| step.input.has_script()) {
             return Err(RuleViolation::MayNot(switchyard_policies::script::KEY.to_owned()));
         }
-        match inputs.iter().map(|step| name_of(&step.input)).find(|name| !self.may.contains(name)) {
+        match inputs.iter().map(|step| input_name(&step.input)).find(|name| !self.may.contains(name)) {
             Some(name) => Err(RuleViolation::MayNot(name)),
             None => Ok(()),
         }
@@ -261,7 +261,7 @@ impl Exercise {
 }
 
 /// How scripts call an input.
-fn name_of(input: &Input) -> String {
+fn input_name(input: &Input) -> String {
     match serde_json::to_value(input) {
         Ok(serde_json::Value::Object(fields)) => fields.keys().next().cloned().unwrap_or_default(),
         Ok(serde_json::Value::String(name)) => name,

@@ -104,7 +104,7 @@ impl<'a> Report<'a> {
 }
 
 /// Seconds for a table: exact, and empty for what did not happen.
-fn seconds(at: Option<Time>) -> String {
+fn seconds_cell(at: Option<Time>) -> String {
     at.map_or_else(String::new, |at| Seconds(at).to_string())
 }
 

@@ -38,7 +38,7 @@ pub use sweep::{Cell, Crossing, Curves, MEASURES, Measure, POINTS, Point, Sweep,
 pub use table::{FirstDifference, Paired, Row, Table};
 pub use work::{Work, shortfalls};
 
-use heat::{Heat, Outcome};
+use heat::{Heat, HeatOutcome};
 use switchyard_scenario::{RunConfig, Scenario};
 #[cfg(doc)]
 use switchyard_world::world::World;
@@ -73,7 +73,7 @@ pub struct Race {
     lanes: Vec<LaneConfig>,
     seeds: u32,
     /// What came of the seeds that are done.
-    outcomes: Vec<Outcome>,
+    outcomes: Vec<HeatOutcome>,
     /// The seed that runs; `None` when all are done.
     heat: Option<Heat>,
 }

@@ -33,7 +33,7 @@ pub use watch::{Advanced, Hit, Watch};
 
 use branch::{Branch, Snapshot};
 use comparison::Comparison;
-use history::History;
+use history::UndoHistory;
 use std::rc::Rc;
 use switchyard_base::clock::Time;
 use switchyard_base::ids::{ClassId, ContainerId, NodeId, Seq, ServiceId, TaskId};
@@ -56,7 +56,7 @@ pub struct Session {
     current: usize,
     /// The present moment of the present branch.
     snapshot: Snapshot,
-    history: History,
+    history: UndoHistory,
     /// The branch that the present one is compared with.
     comparison: Option<Comparison>,
     /// How many events each branch keeps.
@@ -121,7 +121,7 @@ impl Session {
             next: NextIds { branch: 1, edition: 0, run: 1 },
             current: 0,
             snapshot,
-            history: History::default(),
+            history: UndoHistory::default(),
             comparison: None,
             events_max,
         })
@@ -195,7 +195,7 @@ impl Session {
         let here = self.snapshot.world.next_seq();
         let branch = &mut self.branches[self.current];
         let target = branch.steps_before(here)?;
-        self.snapshot = branch.restore(|moment| moment.world.steps() <= target);
+        self.snapshot = branch.restore_checkpoint(|moment| moment.world.steps() <= target);
         while self.snapshot.world.steps() < target && branch.step(&mut self.snapshot) {}
         self.sync_playhead();
         Some(self.snapshot.world.next_seq())
@@ -211,7 +211,7 @@ impl Session {
         let branch = &mut self.branches[self.current];
         let to = if to == Time::NEVER { self.snapshot.world.until() } else { to };
         if to < self.snapshot.world.now() {
-            self.snapshot = branch.restore(|moment| moment.world.now() <= to);
+            self.snapshot = branch.restore_checkpoint(|moment| moment.world.now() <= to);
         } else if let Some(nearer) = branch.nearer_snapshot(&self.snapshot, to) {
             self.snapshot = nearer;
         }

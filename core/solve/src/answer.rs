@@ -13,7 +13,7 @@ pub(super) enum Answer {
     Flag(bool),
     Text(String),
     /// Something of the case itself, such as an id, as it was written there.
-    Given(Value),
+    Verbatim(Value),
     List(Vec<Answer>),
     Record(Vec<(&'static str, Answer)>),
     /// By names that the case gives.
@@ -27,14 +27,14 @@ impl Answer {
     pub(super) fn is_finite(&self) -> bool {
         match self {
             Self::Number(number) | Self::Exact(number) => number.is_finite(),
-            Self::Flag(_) | Self::Text(_) | Self::Given(_) | Self::Null => true,
+            Self::Flag(_) | Self::Text(_) | Self::Verbatim(_) | Self::Null => true,
             Self::List(list) => list.iter().all(Self::is_finite),
             Self::Record(fields) => fields.iter().all(|(_, value)| value.is_finite()),
             Self::Map(fields) => fields.iter().all(|(_, value)| value.is_finite()),
         }
     }
 
-    pub(super) fn has(&self, key: &str) -> bool {
+    pub(super) fn has_key(&self, key: &str) -> bool {
         match self {
             Self::Record(fields) => fields.iter().any(|(own, _)| *own == key),
             Self::Map(fields) => fields.iter().any(|(own, _)| own == key),
@@ -44,7 +44,7 @@ impl Answer {
 
     /// Adds the field `notes` to a labelled answer, if there are any.
     pub(super) fn add_notes(&mut self, notes: &[Note]) {
-        if notes.is_empty() || self.has("notes") {
+        if notes.is_empty() || self.has_key("notes") {
             return;
         }
         let text = |text: &String| Self::Text(text.clone());
@@ -60,7 +60,7 @@ impl Answer {
 
 /// The answer to a case that has this label, its id or name.
 pub(super) fn labelled(label: Option<(&'static str, Value)>, answer: Result<Answer, Problem>) -> Answer {
-    let label = label.map(|(key, value)| (key, Answer::Given(value)));
+    let label = label.map(|(key, value)| (key, Answer::Verbatim(value)));
     Answer::Record(match answer {
         Ok(Answer::Record(fields)) => label.into_iter().chain(fields).collect(),
         Ok(Answer::Map(fields)) => {
@@ -96,7 +96,7 @@ impl Serialize for Answer {
             Self::Exact(number) => serializer.serialize_f64(*number),
             Self::Flag(flag) => serializer.serialize_bool(*flag),
             Self::Text(text) => serializer.serialize_str(text),
-            Self::Given(value) => value.serialize(serializer),
+            Self::Verbatim(value) => value.serialize(serializer),
             Self::List(list) => list.serialize(serializer),
             Self::Record(fields) => serialize_fields(fields, serializer),
             Self::Map(fields) => serialize_fields(fields, serializer),

@@ -39,7 +39,7 @@ fn cycle(case: &JsonInput, policy: &str, answer: &'static str) -> Result<Answer,
     if picks > PICKS_MAX {
         return Err(case.problem_at("weights", format!("one cycle is {picks} picks: expected at most {PICKS_MAX}")));
     }
-    let mut bench = Bench::new(policy);
+    let mut bench = BalancerHarness::new(policy);
     let sequence = (0..picks).map(|_| letter(bench.pick(&nodes))).collect();
     Ok(Answer::Record(vec![(answer, Answer::Text(sequence))]))
 }
@@ -48,7 +48,7 @@ fn cycle(case: &JsonInput, policy: &str, answer: &'static str) -> Result<Answer,
 /// `["done", k]`.
 pub(super) fn least_connections(case: &JsonInput) -> Result<Answer, Problem> {
     let mut nodes = read_nodes(case)?;
-    let mut bench = Bench::new("least_connections");
+    let mut bench = BalancerHarness::new("least_connections");
     let mut held: BTreeMap<i64, NodeId> = BTreeMap::new();
     let mut sequence = String::new();
     for op in case.list("ops")? {
@@ -80,35 +80,35 @@ fn read_op<'a>(op: &JsonInput<'a>) -> Result<(&'a str, i64), Problem> {
 }
 
 /// A balancer with what it wants to know of the world.
-pub(super) struct Bench {
+pub(super) struct BalancerHarness {
     balancer: Box<dyn Balancer>,
     rng: Rng,
 }
 
-impl Bench {
+impl BalancerHarness {
     pub(super) fn new(policy: &str) -> Self {
         let policy = BalancePolicy::new(policy).expect("the table has it");
         Self { balancer: policy.build(), rng: Rng::stream(0, "balance") }
     }
 
     /// Idle nodes with these weights.
-    pub(super) fn nodes(weights: &[u32]) -> Vec<NodeState> {
+    pub(super) fn idle_nodes(weights: &[u32]) -> Vec<NodeState> {
         let node =
             |(id, &weight): (usize, &u32)| NodeState::idle(NodeId(id as u16), NodeId(id as u16).to_string(), weight);
         weights.iter().enumerate().map(node).collect()
     }
 
     fn pick(&mut self, nodes: &[NodeState]) -> NodeId {
-        self.pick_for(Duration::SECOND, nodes)
+        self.pick_for_work(Duration::SECOND, nodes)
     }
 
     /// The node for a task of this work.
-    pub(super) fn pick_for(&mut self, work: Duration, nodes: &[NodeState]) -> NodeId {
+    pub(super) fn pick_for_work(&mut self, work: Duration, nodes: &[NodeState]) -> NodeId {
         self.choose(work, Key::Task(TaskId(0)), nodes)
     }
 
     /// The node for a task about `key`.
-    fn pick_by(&mut self, key: &str, nodes: &[NodeState]) -> NodeId {
+    fn pick_by_key(&mut self, key: &str, nodes: &[NodeState]) -> NodeId {
         self.choose(Duration::SECOND, Key::Named(key), nodes)
     }
 
@@ -132,7 +132,7 @@ fn read_nodes(case: &JsonInput) -> Result<Vec<NodeState>, Problem> {
     if weights.is_empty() || weights.len() > BACKENDS_MAX {
         return Err(case.problem_at("weights", format!("expected 1 to {BACKENDS_MAX} weights, not {}", weights.len())));
     }
-    let mut nodes = Bench::nodes(&read_weights(case, &weights)?);
+    let mut nodes = BalancerHarness::idle_nodes(&read_weights(case, &weights)?);
     nodes.iter_mut().for_each(|node| node.eligible = node.weight > 0);
     Ok(nodes)
 }

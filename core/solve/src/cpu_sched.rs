@@ -12,7 +12,7 @@ use super::answer::Answer;
 use super::json_input::{JsonInput, quote_truncated};
 use super::scenarios;
 use bounds::check_bounds;
-use chart::{Chart, Kind};
+use chart::{Chart, ChartKind};
 use metrics::{AnswerFormat, answer};
 use std::cmp::Ordering;
 use switchyard_base::clock::{Duration, LONGEST, Time};
@@ -80,10 +80,10 @@ struct Job {
 /// weights `sum_weighted_completion`; of a lottery `winner_sequence`, `finish`; with `tasks` instead of jobs see [`periodic`].
 pub(super) fn solve(case: &JsonInput) -> Result<Answer, Problem> {
     let policy = read_policy(case)?;
-    let params = case.settings("params")?;
+    let params = case.object_or_empty("params")?;
     // Jobs that share a processor all run at once.
     let context_switch = if policy.key() == "processor_sharing" { None } else { params.optional("context_switch")? };
-    let context_switch = context_switch.map_or(Ok(Duration::ZERO), |length| ticks(&length))?;
+    let context_switch = context_switch.map_or(Ok(Duration::ZERO), |length| read_ticks(&length))?;
     if case.optional("jobs")?.is_none() && case.optional("tasks")?.is_some() {
         return periodic::solve(case, &policy, context_switch);
     }
@@ -96,7 +96,7 @@ pub(super) fn solve(case: &JsonInput) -> Result<Answer, Problem> {
         let message = "with several servers, a job begins and ends with a CPU burst";
         return Err(case.problem_at(&format!("jobs[{job}].bursts"), message));
     }
-    let scale = timeshare::scale(&policy, &jobs);
+    let scale = timeshare::time_scale(&policy, &jobs);
     // Ties go to the lower id, and the world numbers tasks in the order in which they are listed.
     let mut order: Vec<usize> = (0..jobs.len()).collect();
     order.order_by(|&a, &b| jobs[a].arrival.cmp(&jobs[b].arrival).then_with(|| compare_ids(&jobs[a].id, &jobs[b].id)));
@@ -119,16 +119,16 @@ pub(super) fn solve(case: &JsonInput) -> Result<Answer, Problem> {
     let levels = (policy.key() == "mlfq" && servers == 1).then(|| policy.values().integer(0));
     let mut chart = Chart::new(order.len());
     chart.kind = match policy.key() {
-        "mlfq" => Kind::Levels,
-        "processor_sharing" => Kind::Shared,
-        _ => Kind::Plain,
+        "mlfq" => ChartKind::Levels,
+        "processor_sharing" => ChartKind::Shared,
+        _ => ChartKind::Plain,
     };
     let mut additions = Additions::default();
     for (task, &job) in order.iter().enumerate() {
         additions.set_io_bursts(0, task, jobs[job].bursts.clone());
     }
     run(case, RunConfig::new(scenario, additions), context_switch, &mut chart)?;
-    let format = AnswerFormat { weighted: policy.key() == "wspt", levels, scale: scale as f64 };
+    let format = AnswerFormat { weighted: policy.key() == "wspt", levels, time_scale: scale as f64 };
     Ok(match policy.key() {
         "lottery" => timeshare::lottery_answer(&jobs, &order, &chart),
         _ => answer(&jobs, &order, &chart, format),
@@ -140,7 +140,7 @@ fn run(case: &JsonInput, mut config: RunConfig, context_switch: Duration, chart:
     let prefix = format!("policies.queue.{}.", config.scenario.policies.queue.key());
     for note in config.notes() {
         let given = note.path.strip_prefix(&prefix).and_then(|param| case.value().get("params")?.get(param));
-        given.into_iter().for_each(|given| case.reads().forget(given));
+        given.into_iter().for_each(|given| case.field_reads().mark_unread(given));
     }
     let mut world = World::from_config(&config).map_err(|problem| case.problem(problem.to_string()))?;
     match world.run_some(Time::NEVER, STEPS_MAX, chart) {
@@ -158,7 +158,7 @@ fn read_policy(case: &JsonInput) -> Result<QueuePolicy, Problem> {
         return Err(case.problem_at("policy", message));
     };
     let mut policy = QueuePolicy::new(key).expect("the table has the leaf of every policy here");
-    let params = case.settings("params")?;
+    let params = case.object_or_empty("params")?;
     let tie_break = case.optional("tie_break")?.map_or(Ok(""), |words| words.as_text())?;
     if *key == "round_robin" {
         let source = case.optional("source")?.and_then(|source| source.value().as_str()).unwrap_or_default();
@@ -170,7 +170,7 @@ fn read_policy(case: &JsonInput) -> Result<QueuePolicy, Problem> {
     if name == "priority_rr" {
         policy = policy.with("preemptive", Value::Flag(true));
     }
-    if let Some(policy) = timeshare::policy(key, &params)? {
+    if let Some(policy) = timeshare::read_timeshare_policy(key, &params)? {
         return Ok(policy);
     }
     let named = match name {
@@ -195,7 +195,7 @@ fn with_params(mut policy: QueuePolicy, known: Vec<(&str, Value)>, params: &Json
 
 fn read_param(given: &JsonInput, kind: &ParamKind) -> Result<Value, Problem> {
     Ok(match kind {
-        ParamKind::Duration { .. } => Value::Duration(ticks(given)?),
+        ParamKind::Duration { .. } => Value::Duration(read_ticks(given)?),
         ParamKind::Integer { min, max, .. } => Value::Integer(given.as_integer(*min, *max)?),
         ParamKind::Real { .. } => Value::Real(given.as_number()?),
         ParamKind::Flag { .. } => Value::Flag(given.as_flag()?),
@@ -205,7 +205,7 @@ fn read_param(given: &JsonInput, kind: &ParamKind) -> Result<Value, Problem> {
             Value::Choice(place.ok_or_else(|| given.mismatch(&kind.to_string()))?)
         }
         ParamKind::Durations { .. } => {
-            Value::Durations(one_or_many(given)?.iter().map(ticks).collect::<Result<_, _>>()?)
+            Value::Durations(one_or_many(given)?.iter().map(read_ticks).collect::<Result<_, _>>()?)
         }
         ParamKind::Integers { min, max, .. } => {
             let list = one_or_many(given)?;
@@ -254,7 +254,7 @@ fn read_jobs(case: &JsonInput, policy: &QueuePolicy) -> Result<Vec<Job>, Problem
     }
     let mut jobs = given.iter().map(|job| read_job(job, policy)).collect::<Result<Vec<_>, _>>()?;
     if policy.key() == "mlfq" {
-        timeshare::read_io(&case.settings("params")?, &given, &mut jobs)?;
+        timeshare::read_io(&case.object_or_empty("params")?, &given, &mut jobs)?;
     }
     if policy.key() == "wspt" {
         read_weights(&given, &mut jobs)?;
@@ -272,15 +272,17 @@ fn read_job(job: &JsonInput, policy: &QueuePolicy) -> Result<Job, Problem> {
     if !id.value().is_number() && !id.value().is_string() {
         return Err(id.mismatch("a number or a text"));
     }
-    job.allow(&["priority", "deadline", "period", "weight", "tickets"]);
+    job.mark_read(&["priority", "deadline", "period", "weight", "tickets"]);
     let Bursts { work: length, io: bursts } = match job.optional("bursts")? {
         Some(given) if ["lottery", "processor_sharing"].contains(&policy.key()) => {
             return Err(given.problem(format!("{} takes a length here, and no bursts", policy.key())));
         }
         Some(given) => read_bursts(&given)?,
-        None => Bursts { work: positive_ticks(&job.field("length", "a number of ticks above 0")?)?, io: Vec::new() },
+        None => {
+            Bursts { work: read_positive_ticks(&job.field("length", "a number of ticks above 0")?)?, io: Vec::new() }
+        }
     };
-    let time = |key: &str| ticks(&job.field(key, "a number of ticks from 0 up")?);
+    let time = |key: &str| read_ticks(&job.field(key, "a number of ticks from 0 up")?);
     let by_deadline = policy.key() == "rate_monotonic" && policy.values().choice(0) == 1;
     let (mut priority, mut deadline, mut period) = (None, None, None);
     match policy.key() {
@@ -293,7 +295,7 @@ fn read_job(job: &JsonInput, policy: &QueuePolicy) -> Result<Job, Problem> {
         return Err(job.problem_at("period", "expected a number of ticks above 0, not 0"));
     }
     let arrival = Time(time("arrival")?.0);
-    let weight = timeshare::share(job, policy)?
+    let weight = timeshare::read_share(job, policy)?
         .map_or(Weight { given: 1.0, whole: 1 }, |share| Weight { given: share.into(), whole: share });
     Ok(Job { id: id.value().clone(), arrival, length, priority, deadline, period, weight, io: None, bursts })
 }
@@ -308,24 +310,24 @@ fn read_bursts(given: &JsonInput) -> Result<Bursts, Problem> {
         }
         if burst.value().is_object() {
             let device = burst.optional("device")?.map_or(Ok(""), |device| device.as_text())?;
-            bursts.push_io(ticks(&burst.field("io", "a number of ticks")?)?, device);
+            bursts.push_io(read_ticks(&burst.field("io", "a number of ticks")?)?, device);
         } else if is_io {
-            bursts.push_io(ticks(&burst)?, "");
+            bursts.push_io(read_ticks(&burst)?, "");
         } else {
-            bursts.push_cpu(positive_ticks(&burst)?);
+            bursts.push_cpu(read_positive_ticks(&burst)?);
         }
     }
     if bursts.work.is_zero() { Err(given.mismatch("a list with a CPU burst")) } else { Ok(bursts) }
 }
 
-fn ticks(given: &JsonInput) -> Result<Duration, Problem> {
+fn read_ticks(given: &JsonInput) -> Result<Duration, Problem> {
     let ticks = given.as_number()?;
     let max = LONGEST / Duration::SECOND.0;
     Duration::from_secs_f64(ticks).ok_or_else(|| given.mismatch(&format!("a number of ticks from 0 to {max}")))
 }
 
-fn positive_ticks(given: &JsonInput) -> Result<Duration, Problem> {
-    match ticks(given)? {
+fn read_positive_ticks(given: &JsonInput) -> Result<Duration, Problem> {
+    match read_ticks(given)? {
         Duration::ZERO => Err(given.mismatch("a number of ticks from 0.000001 up")),
         ticks => Ok(ticks),
     }
@@ -341,7 +343,7 @@ fn compare_ids(a: &serde_json::Value, b: &serde_json::Value) -> Ordering {
     }
 }
 
-fn number(time: Time) -> Answer {
+fn time_answer(time: Time) -> Answer {
     Answer::Number(time.as_secs_f64())
 }
 

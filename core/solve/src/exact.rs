@@ -11,7 +11,7 @@ const DIGITS_MAX: i128 = 1_000_000_000_000_000;
 const DECIMALS_MAX: usize = 6;
 
 /// A number from 0 up.
-pub(super) fn fraction(given: &JsonInput) -> Result<Fraction, Problem> {
+pub(super) fn read_fraction(given: &JsonInput) -> Result<Fraction, Problem> {
     const EXPECTED: &str = "a number from 0 up with at most 15 digits, 6 of them decimals";
     let number = given.as_number()?;
     if !(0.0..=DIGITS_MAX as f64).contains(&number) {
@@ -30,12 +30,12 @@ pub(super) fn fraction(given: &JsonInput) -> Result<Fraction, Problem> {
 }
 
 /// The same, above 0.
-pub(super) fn positive(given: &JsonInput) -> Result<Fraction, Problem> {
-    let fraction = fraction(given)?;
+pub(super) fn read_positive_fraction(given: &JsonInput) -> Result<Fraction, Problem> {
+    let fraction = read_fraction(given)?;
     if *fraction.numer() > 0 { Ok(fraction) } else { Err(given.mismatch("a number above 0")) }
 }
 
 /// The nearest double.
-pub(super) fn number(fraction: &Fraction) -> f64 {
+pub(super) fn to_f64(fraction: &Fraction) -> f64 {
     *fraction.numer() as f64 / *fraction.denom() as f64
 }

@@ -10,7 +10,7 @@ pub(super) use yarn::solve as yarn;
 
 use super::Problem;
 use super::answer::Answer;
-use super::exact::{Fraction, fraction, number, positive};
+use super::exact::{Fraction, read_fraction, read_positive_fraction, to_f64};
 use super::json_input::JsonInput;
 use switchyard_base::order::Sort as _;
 use switchyard_world::stats;
@@ -21,23 +21,23 @@ const USERS_MAX: usize = 10_000;
 /// `total`, `allocations`, `weights` → `shares`, `order`: the sorter of Mesos, ties by name.
 pub(super) fn mesos(case: &JsonInput) -> Result<Answer, Problem> {
     let total = case.field("total", "an object")?.fields()?;
-    let total = total.iter().map(|(name, amount)| Ok((name, fraction(amount)?))).collect::<Result<Vec<_>, _>>()?;
+    let total = total.iter().map(|(name, amount)| Ok((name, read_fraction(amount)?))).collect::<Result<Vec<_>, _>>()?;
     let weights = case.optional("weights")?.map_or(Ok(Vec::new()), |weights| weights.fields())?;
     let clients = case.field("allocations", "an object")?.fields()?;
     let share = |(client, held): &(String, JsonInput)| {
         let mut most = Fraction::default();
         for (resource, amount) in held.fields()? {
-            let (amount, known) = (fraction(&amount)?, total.iter().find(|(name, _)| **name == resource));
+            let (amount, known) = (read_fraction(&amount)?, total.iter().find(|(name, _)| **name == resource));
             if let Some((_, total)) = known.filter(|(_, total)| *total.numer() > 0) {
                 most = most.max(amount / total);
             }
         }
         let weight = weights.iter().find(|(name, _)| name == client);
-        let weight = weight.map_or(Ok(Fraction::from(1)), |(_, weight)| positive(weight))?;
+        let weight = weight.map_or(Ok(Fraction::from(1)), |(_, weight)| read_positive_fraction(weight))?;
         Ok((most / weight, client.clone()))
     };
     let mut shares = clients.iter().map(share).collect::<Result<Vec<(Fraction, String)>, _>>()?;
-    let by_name = shares.iter().map(|(share, name)| (name.clone(), Answer::Number(number(share)))).collect();
+    let by_name = shares.iter().map(|(share, name)| (name.clone(), Answer::Number(to_f64(share)))).collect();
     shares.order_by(Ord::cmp);
     let order = shares.into_iter().map(|(_, name)| Answer::Text(name)).collect();
     Ok(Answer::Record(vec![("shares", Answer::Map(by_name)), ("order", Answer::List(order))]))
@@ -48,8 +48,8 @@ pub(super) fn mesos(case: &JsonInput) -> Result<Answer, Problem> {
 /// No user gets more than it demands. Those whose demand for their weight is the smallest are met first, and what is left
 /// is shared by weight, so that all that are not met have the same for their weight.
 pub(super) fn max_min(case: &JsonInput) -> Result<Answer, Problem> {
-    let mut left = fraction(&case.field("capacity", "a number")?)?;
-    let demands = fractions(&case.field("demands", "a list")?, fraction)?;
+    let mut left = read_fraction(&case.field("capacity", "a number")?)?;
+    let demands = fractions(&case.field("demands", "a list")?, read_fraction)?;
     let weights = weights(case, demands.len())?;
     let mut order: Vec<usize> = (0..demands.len()).collect();
     order.order_by_key(|&user| demands[user] / weights[user]);
@@ -63,7 +63,7 @@ pub(super) fn max_min(case: &JsonInput) -> Result<Answer, Problem> {
         left = num_traits::CheckedSub::checked_sub(&left, &allocation[user]).ok_or_else(overflow)?;
         weight = num_traits::CheckedSub::checked_sub(&weight, &weights[user]).ok_or_else(overflow)?;
     }
-    let allocation = allocation.iter().map(|share| Answer::Number(number(share))).collect();
+    let allocation = allocation.iter().map(|share| Answer::Number(to_f64(share))).collect();
     Ok(Answer::Record(vec![("allocation", Answer::List(allocation))]))
 }
 
@@ -96,7 +96,7 @@ fn fractions(given: &JsonInput, read: fn(&JsonInput) -> Result<Fraction, Problem
 /// A weight for each user; 1 each where nothing is said.
 fn weights(case: &JsonInput, users: usize) -> Result<Vec<Fraction>, Problem> {
     let Some(given) = case.optional("weights")? else { return Ok(vec![Fraction::from(1); users]) };
-    let weights = fractions(&given, positive)?;
+    let weights = fractions(&given, read_positive_fraction)?;
     match weights.len() == users {
         true => Ok(weights),
         false => Err(given.problem(format!("expected {users} weights, not {}", weights.len()))),

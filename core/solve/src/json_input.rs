@@ -1,7 +1,7 @@
 //! The input of a case: a JSON value with its path, so that every error has one.
 
 use super::Problem;
-use super::unread::Reads;
+use super::unread::FieldReads;
 use serde_json::{Map, Value};
 use std::sync::LazyLock;
 
@@ -9,17 +9,17 @@ use std::sync::LazyLock;
 pub(super) struct JsonInput<'a> {
     value: &'a Value,
     path: String,
-    reads: &'a Reads,
+    field_reads: &'a FieldReads,
 }
 
 impl<'a> JsonInput<'a> {
     /// A whole document, whose place needs no words.
-    pub(super) fn document(value: &'a Value, reads: &'a Reads) -> Self {
-        Self { value, path: String::new(), reads }
+    pub(super) fn document(value: &'a Value, field_reads: &'a FieldReads) -> Self {
+        Self { value, path: String::new(), field_reads }
     }
 
-    pub(super) fn reads(&self) -> &'a Reads {
-        self.reads
+    pub(super) fn field_reads(&self) -> &'a FieldReads {
+        self.field_reads
     }
 
     pub(super) fn path(&self) -> &str {
@@ -27,8 +27,8 @@ impl<'a> JsonInput<'a> {
     }
 
     /// Counts fields as read that similar cases read, such as a job's priority: one table of jobs serves many policies.
-    pub(super) fn allow(&self, keys: &[&str]) {
-        keys.iter().for_each(|key| self.reads.record(self.value, key));
+    pub(super) fn mark_read(&self, keys: &[&str]) {
+        keys.iter().for_each(|key| self.field_reads.record(self.value, key));
     }
 
     pub(super) fn value(&self) -> &'a Value {
@@ -50,12 +50,12 @@ impl<'a> JsonInput<'a> {
     /// The field `key`, when it is there and not null.
     pub(super) fn optional(&self, key: &str) -> Result<Option<Self>, Problem> {
         let found = self.object()?.get(key).filter(|value| !value.is_null());
-        self.reads.record(self.value, key);
+        self.field_reads.record(self.value, key);
         Ok(found.map(|value| Self { value, path: self.path_of(key), ..*self }))
     }
 
     /// The object `key`, or an empty one when it is left out.
-    pub(super) fn settings(&self, key: &str) -> Result<Self, Problem> {
+    pub(super) fn object_or_empty(&self, key: &str) -> Result<Self, Problem> {
         static EMPTY: LazyLock<Value> = LazyLock::new(|| Value::Object(Map::new()));
         Ok(self.optional(key)?.unwrap_or_else(|| Self { value: &EMPTY, path: self.path_of(key), ..*self }))
     }
@@ -77,7 +77,7 @@ impl<'a> JsonInput<'a> {
     /// The fields of an object, in the order of their names.
     pub(super) fn fields(&self) -> Result<Vec<(String, Self)>, Problem> {
         let field = |(key, value): (&String, &'a Value)| {
-            self.reads.record(self.value, key);
+            self.field_reads.record(self.value, key);
             (key.clone(), Self { value, path: self.path_of(key), ..*self })
         };
         Ok(self.object()?.iter().map(field).collect())

@@ -25,17 +25,17 @@ pub(super) fn node_affinity(case: &JsonInput) -> Result<Answer, Problem> {
     let preferred = read::preferred_nodes(&case.field("preferred", "a list")?)?;
     let added = case.field("added_affinity", "a list")?;
     let profile = Profile { added_affinity: read::preferred_nodes(&added)?, ..Profile::default() };
-    let mut bench = Bench::new(case, profile)?;
+    let mut bench = SchedulerHarness::new(case, profile)?;
     for (name, labels) in case.field("nodes", "an object of nodes with their labels")?.fields()? {
-        bench.add(&labels, Node { name, labels: read::labels(&labels)?, ..Node::default() })?;
+        bench.add_node(&labels, Node { name, labels: read::labels(&labels)?, ..Node::default() })?;
     }
     let required = case.optional("required")?.map(|terms| read::node_terms(&terms)).transpose()?;
     let node_selector = case.optional("node_selector")?.map(|labels| read::labels(&labels)).transpose()?;
     let node_affinity = NodeAffinity { required, preferred };
     let node_selector = node_selector.unwrap_or_default();
-    let pod = bench.template(PodTemplate { node_affinity, node_selector, ..PodTemplate::default() })?;
+    let pod = bench.add_template(PodTemplate { node_affinity, node_selector, ..PodTemplate::default() })?;
     match plugin.as_text()? {
-        "NodeAffinity score" => Ok(bench.scores(pod, Plugin::NodeAffinity, &bench.all())),
+        "NodeAffinity score" => Ok(bench.scores(pod, Plugin::NodeAffinity, &bench.all_nodes())),
         "NodeAffinity filter" => Ok(bench.statuses(pod, Filter::NodeAffinity)),
         _ => Err(plugin.mismatch(r#""NodeAffinity score" or "NodeAffinity filter""#)),
     }
@@ -51,16 +51,16 @@ pub(super) fn taints(case: &JsonInput) -> Result<Answer, Problem> {
         _ => return Err(plugin.mismatch(r#""TaintToleration score" or "TaintToleration filter""#)),
     };
     let tolerations = read::tolerations(&case.field("tolerations", "a list")?)?;
-    let mut bench = Bench::new(case, Profile::default())?;
-    let pod = bench.template(PodTemplate { tolerations, ..PodTemplate::default() })?;
+    let mut bench = SchedulerHarness::new(case, Profile::default())?;
+    let pod = bench.add_template(PodTemplate { tolerations, ..PodTemplate::default() })?;
     if is_score {
         for (name, taints) in case.field("nodes", "an object of nodes with their taints")?.fields()? {
-            bench.add(&taints, Node { name, taints: read::taints(&taints)?, ..Node::default() })?;
+            bench.add_node(&taints, Node { name, taints: read::taints(&taints)?, ..Node::default() })?;
         }
-        return Ok(bench.scores(pod, Plugin::TaintToleration, &bench.all()));
+        return Ok(bench.scores(pod, Plugin::TaintToleration, &bench.all_nodes()));
     }
     let taints = case.field("taints", "a list")?;
-    let node = bench.add(&taints, Node { taints: read::taints(&taints)?, ..Node::default() })?;
+    let node = bench.add_node(&taints, Node { taints: read::taints(&taints)?, ..Node::default() })?;
     Ok(expect_record(Answer::Text(bench.status(pod, node, Filter::TaintToleration).name().into())))
 }
 
@@ -69,22 +69,22 @@ fn expect_record(answer: Answer) -> Answer {
 }
 
 /// A scheduler on which one plugin is asked.
-struct Bench<'a> {
+struct SchedulerHarness<'a> {
     case: &'a JsonInput<'a>,
     scheduler: Scheduler,
 }
 
-impl<'a> Bench<'a> {
+impl<'a> SchedulerHarness<'a> {
     fn new(case: &'a JsonInput<'a>, profile: Profile) -> Result<Self, Problem> {
         let scheduler = Scheduler::new(profile).map_err(|invalid| to_problem(case, &invalid))?;
         Ok(Self { case, scheduler })
     }
 
-    fn add(&mut self, given: &JsonInput, node: Node) -> Result<NodeId, Problem> {
+    fn add_node(&mut self, given: &JsonInput, node: Node) -> Result<NodeId, Problem> {
         self.scheduler.add_node(node).map_err(|invalid| to_problem(given, &invalid))
     }
 
-    fn template(&mut self, pod: PodTemplate) -> Result<TemplateId, Problem> {
+    fn add_template(&mut self, pod: PodTemplate) -> Result<TemplateId, Problem> {
         self.scheduler.template(pod).map_err(|invalid| to_problem(self.case, &invalid))
     }
 
@@ -98,7 +98,7 @@ impl<'a> Bench<'a> {
         Ok(())
     }
 
-    fn all(&self) -> Vec<NodeId> {
+    fn all_nodes(&self) -> Vec<NodeId> {
         self.scheduler.cluster().nodes().map(|(node, _)| node).collect()
     }
 
@@ -109,7 +109,7 @@ impl<'a> Bench<'a> {
     }
 
     fn statuses(&self, pod: TemplateId, filter: Filter) -> Answer {
-        let all = self.all();
+        let all = self.all_nodes();
         self.by_name(&all, all.iter().map(|node| Answer::Text(self.status(pod, *node, filter).name().into())))
     }
 

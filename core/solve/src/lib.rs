@@ -35,7 +35,7 @@ use balance::{hashing, regions};
 use json_input::JsonInput;
 use serde_json::Value;
 use switchyard_scenario::Note;
-use unread::{Reads, UnusedFields};
+use unread::{FieldReads, UnusedFields};
 
 /// The most notes that are told beside the answers.
 const NOTES_MAX: usize = 50;
@@ -80,7 +80,7 @@ const KINDS: &[(&str, Solver)] = &[
     ("placement/heterogeneous_min_cost", placement::heterogeneous_min_cost),
     ("placement/generalized_assignment", placement::generalized_assignment),
     ("placement/knapsack", placement::knapsack),
-    ("placement/linear_programs", placement::program),
+    ("placement/linear_programs", placement::linear_program),
     ("placement/heft", placement::heft),
     ("placement/dependency_start_order", placement::start_order),
     ("balance/ketama", hashing::ketama),
@@ -112,7 +112,7 @@ const KINDS: &[(&str, Solver)] = &[
     ("prediction/percentiles", prediction::percentiles),
     ("fairness/stride", fairness::stride),
     ("raft/vectors", raft::solve_vector),
-    ("raft/pairs", raft::pair),
+    ("raft/pairs", raft::solve_pair),
     ("quorum/commit", quorum::commit),
     ("quorum/vote", quorum::vote),
     ("paxos/vectors", protocols::paxos::solve_vector),
@@ -213,7 +213,7 @@ pub fn solve_with_notes(text: &str) -> (Answers, Vec<Note>) {
 
 impl Answers {
     fn add_document(&mut self, document: &Value, notes: &mut Vec<Note>) {
-        let reads = Reads::default();
+        let reads = FieldReads::default();
         let document = JsonInput::document(document, &reads);
         match solver(&document).and_then(|solver| Ok((solver, document.list("cases")?))) {
             Ok((solver, cases)) => {
@@ -223,9 +223,9 @@ impl Answers {
                     all_solved &= solved.is_ok();
                     let unread = solved.as_ref().map(|answer| UnusedFields::of(case, answer)).unwrap_or_default();
                     let mut answer = answer::labelled(case.label(), solved);
-                    answer.add_notes(&unread.inner);
+                    answer.add_notes(&unread.nested);
                     shown.push(answer);
-                    notes.extend(unread.outer.into_iter().chain(unread.inner).take(NOTES_MAX - notes.len()));
+                    notes.extend(unread.top_level.into_iter().chain(unread.nested).take(NOTES_MAX - notes.len()));
                 }
                 self.add(&shown, all_solved);
             }

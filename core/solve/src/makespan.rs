@@ -5,7 +5,7 @@
 
 use super::Problem;
 use super::answer::{Answer, numbers};
-use super::balance::Bench;
+use super::balance::BalancerHarness;
 use super::json_input::JsonInput;
 use switchyard_algorithms::optimize::{Budget, makespan};
 use switchyard_base::clock::{Duration, LONGEST};
@@ -47,10 +47,10 @@ fn length(given: &JsonInput) -> Result<u64, Problem> {
 }
 
 fn greedy(machines: usize, lengths: &[u64]) -> u64 {
-    let mut bench = Bench::new("greedy");
-    let mut nodes = Bench::nodes(&vec![1; machines]);
+    let mut bench = BalancerHarness::new("greedy");
+    let mut nodes = BalancerHarness::idle_nodes(&vec![1; machines]);
     for &length in lengths {
-        let chosen = bench.pick_for(Duration(length), &nodes);
+        let chosen = bench.pick_for_work(Duration(length), &nodes);
         nodes[chosen.index()].backlog += Duration(length);
     }
     nodes.iter().map(|node| node.backlog.0).max().unwrap_or(0)

@@ -14,7 +14,7 @@ mod shop;
 pub(super) use agents::generalized_assignment;
 pub(super) use dag::{heft, start_order};
 pub(super) use knapsack::knapsack;
-pub(super) use linear::program;
+pub(super) use linear::linear_program;
 pub(super) use packing::{bin_packing_1d, heterogeneous_min_cost, vector_bin_packing};
 pub(super) use shop::job_shop;
 
@@ -45,7 +45,7 @@ fn numbers<'a>(case: &JsonInput<'a>, key: &str, max: usize) -> Result<Vec<JsonIn
 }
 
 /// A list of numbers.
-fn row<'a>(given: &JsonInput<'a>) -> Result<Vec<JsonInput<'a>>, Problem> {
+fn read_row<'a>(given: &JsonInput<'a>) -> Result<Vec<JsonInput<'a>>, Problem> {
     let numbers = given.items()?;
     numbers.iter().try_for_each(|number| number.as_number().map(drop))?;
     Ok(numbers)
@@ -58,7 +58,7 @@ fn rows<'a>(case: &JsonInput<'a>, key: &str, rows: usize, columns: usize) -> Res
         return Err(case.problem_at(key, format!("expected {rows} lists, not {}", found.len())));
     }
     let row = |given: &JsonInput<'a>| {
-        let row = row(given)?;
+        let row = read_row(given)?;
         match row.len() == columns {
             true => Ok(row),
             false => Err(given.problem(format!("expected {columns} numbers, not {}", row.len()))),

@@ -2,11 +2,11 @@
 
 use super::Problem;
 use super::answer::Answer;
-use super::exact::fraction;
+use super::exact::read_fraction;
 use super::json_input::JsonInput;
 use switchyard_policies::balance::bandit::Arms;
 use switchyard_policies::predict::exponential_average;
-use switchyard_policies::predict::least_squares::Line;
+use switchyard_policies::predict::least_squares::LinearModel;
 
 /// The most numbers of one case.
 const NUMBERS_MAX: usize = 100_000;
@@ -21,7 +21,7 @@ pub(super) fn exponential_average(case: &JsonInput) -> Result<Answer, Problem> {
     let mut average = case.field("initial", "a number")?.as_number()?;
     let mut predictions = vec![Answer::Number(average)];
     for observed in numbers(case, "observations")? {
-        average = exponential_average::next(weight, average, observed);
+        average = exponential_average::next_average(weight, average, observed);
         predictions.push(Answer::Number(average));
     }
     Ok(Answer::Record(vec![("predictions", Answer::List(predictions))]))
@@ -81,7 +81,7 @@ pub(super) fn linear_regression(case: &JsonInput) -> Result<Answer, Problem> {
         rough + points.iter().map(|point| of(point) - rough).sum::<f64>() / count
     };
     let (x_mean, y_mean) = (mean(|point| point.0), mean(|point| point.1));
-    let mut line = Line::new(0.0);
+    let mut line = LinearModel::new(0.0);
     points.iter().for_each(|(x, y)| line.learn([1.0, x - x_mean], y - y_mean, 1.0));
     let [middle, slope] = line.theta();
     let intercept = y_mean + middle - slope * x_mean;
@@ -144,7 +144,7 @@ pub(super) fn percentiles(case: &JsonInput) -> Result<Answer, Problem> {
             true => value.items()?.first().cloned().ok_or_else(|| value.problem("expected a percent here"))?,
             false => value.clone(),
         };
-        let exactly = fraction(&percent).ok().filter(|exactly| *exactly <= 100.into());
+        let exactly = read_fraction(&percent).ok().filter(|exactly| *exactly <= 100.into());
         let Some(exactly) = exactly else {
             return Err(percent.mismatch("a percent from 0 to 100 with at most 6 decimals"));
         };
@@ -156,7 +156,7 @@ pub(super) fn percentiles(case: &JsonInput) -> Result<Answer, Problem> {
             false => {
                 let place = exactly * (data.len() - 1) as i128 / 100;
                 let below = place.floor().to_integer() as usize;
-                let part = super::exact::number(&place.fract());
+                let part = super::exact::to_f64(&place.fract());
                 let above = data[(below + 1).min(data.len() - 1)];
                 data[below] + (above - data[below]) * part
             }

@@ -24,32 +24,32 @@ const EVENTS_MAX: usize = 1_000;
 /// How cases write an entry without a command.
 const NOOP: &str = "no-op";
 
-type Read<T> = Result<T, Problem>;
+type ReadResult<T> = Result<T, Problem>;
 
 impl JsonInput<'_> {
-    fn as_count(&self) -> Read<u64> {
+    fn as_count(&self) -> ReadResult<u64> {
         Ok(self.as_integer(0, NUMBER_MAX)? as u64)
     }
 
-    fn count(&self, key: &str) -> Read<u64> {
+    fn count(&self, key: &str) -> ReadResult<u64> {
         Ok(self.integer(key, 0, NUMBER_MAX)? as u64)
     }
 
-    fn index(&self, key: &str) -> Read<Index> {
+    fn index(&self, key: &str) -> ReadResult<Index> {
         self.count(key).map(Index)
     }
 
     /// The field `key` as `read` takes it, or `default` where it is missing.
-    fn field_or<T>(&self, key: &str, default: T, read: impl FnOnce(&Self) -> Read<T>) -> Read<T> {
+    fn field_or<T>(&self, key: &str, default: T, read: impl FnOnce(&Self) -> ReadResult<T>) -> ReadResult<T> {
         self.optional(key)?.map_or(Ok(default), |value| read(&value))
     }
 
-    fn count_or(&self, key: &str, default: u64) -> Read<u64> {
+    fn count_or(&self, key: &str, default: u64) -> ReadResult<u64> {
         self.field_or(key, default, Self::as_count)
     }
 
     /// What the word under `key` stands for; the first where it is missing.
-    fn choice<T: Copy>(&self, key: &str, words: &[(&str, T)]) -> Read<T> {
+    fn choice<T: Copy>(&self, key: &str, words: &[(&str, T)]) -> ReadResult<T> {
         self.field_or(key, words[0].1, |given| {
             let found = words.iter().find(|(word, _)| given.value() == word);
             let known: Vec<_> = words.iter().map(|(word, _)| *word).collect();
@@ -57,31 +57,31 @@ impl JsonInput<'_> {
         })
     }
 
-    fn as_pair(&self, expected: &str) -> Read<[Self; 2]> {
+    fn as_pair(&self, expected: &str) -> ReadResult<[Self; 2]> {
         self.items()?.try_into().map_err(|_| self.mismatch(expected))
     }
 
-    fn events(&self, key: &str) -> Read<Vec<Self>> {
+    fn events(&self, key: &str) -> ReadResult<Vec<Self>> {
         let events = Some(self.list(key)?).filter(|events| events.len() <= EVENTS_MAX);
         events.ok_or_else(|| self.problem_at(key, format!("expected at most {EVENTS_MAX}")))
     }
 
     /// The list of commands under `key`; empty where it is missing.
-    fn commands(&self, key: &str) -> Read<Entries<String>> {
+    fn commands(&self, key: &str) -> ReadResult<Entries<String>> {
         self.field_or(key, Vec::new(), Self::items)?.iter().map(|command| command.as_text().map(entry)).collect()
     }
 
-    fn unknown_event<T>(&self) -> Read<T> {
+    fn unknown_event<T>(&self) -> ReadResult<T> {
         Err(self.field("type", "a text")?.mismatch("a message, a timer or a request of this protocol"))
     }
 }
 
 /// The numbers of a case's servers, by their replicas.
-struct Servers(Vec<u64>);
+struct ServerNumbers(Vec<u64>);
 
-impl Servers {
-    fn of(numbers: &[JsonInput], place: &JsonInput) -> Read<Self> {
-        let mut numbers = numbers.iter().map(JsonInput::as_count).collect::<Read<Vec<_>>>()?;
+impl ServerNumbers {
+    fn of(numbers: &[JsonInput], place: &JsonInput) -> ReadResult<Self> {
+        let mut numbers = numbers.iter().map(JsonInput::as_count).collect::<ReadResult<Vec<_>>>()?;
         numbers.sort_unstable();
         numbers.dedup();
         match (1..REPLICAS_MAX).contains(&numbers.len()) {
@@ -90,7 +90,7 @@ impl Servers {
         }
     }
 
-    fn voters(case: &JsonInput) -> Read<Self> {
+    fn from_voters(case: &JsonInput) -> ReadResult<Self> {
         Self::of(&case.list("voters")?, &case.field("voters", "a list")?)
     }
 
@@ -102,28 +102,28 @@ impl Servers {
         self.0.iter().position(|known| *known == number).map(|place| ReplicaId(place as u8))
     }
 
-    fn id(&self, number: &JsonInput) -> Read<ReplicaId> {
+    fn read_id(&self, number: &JsonInput) -> ReadResult<ReplicaId> {
         self.find(number.as_count()?).ok_or_else(|| number.mismatch("one of the servers"))
     }
 
-    fn at(&self, given: &JsonInput, key: &str) -> Read<ReplicaId> {
-        self.id(&given.field(key, "a server")?)
+    fn read_id_field(&self, given: &JsonInput, key: &str) -> ReadResult<ReplicaId> {
+        self.read_id(&given.field(key, "a server")?)
     }
 
-    fn set(&self, given: &JsonInput, key: &str) -> Read<ReplicaSet> {
-        given.field_or(key, Vec::new(), JsonInput::items)?.iter().map(|number| self.id(number)).collect()
+    fn read_replica_set(&self, given: &JsonInput, key: &str) -> ReadResult<ReplicaSet> {
+        given.field_or(key, Vec::new(), JsonInput::items)?.iter().map(|number| self.read_id(number)).collect()
     }
 
     fn number(&self, id: ReplicaId) -> u64 {
         self.0[id.index()]
     }
 
-    fn as_ballot(&self, ballot: &JsonInput) -> Read<Ballot> {
+    fn as_ballot(&self, ballot: &JsonInput) -> ReadResult<Ballot> {
         let [round, server] = ballot.as_pair("a round and a server")?;
-        Ok(Ballot::new(round.as_integer(1, NUMBER_MAX)? as u64, self.id(&server)?))
+        Ok(Ballot::new(round.as_integer(1, NUMBER_MAX)? as u64, self.read_id(&server)?))
     }
 
-    fn ballot(&self, given: &JsonInput, key: &str) -> Read<Ballot> {
+    fn ballot(&self, given: &JsonInput, key: &str) -> ReadResult<Ballot> {
         self.as_ballot(&given.field(key, "a ballot")?)
     }
 
@@ -146,7 +146,7 @@ struct Server<P: Protocol> {
 }
 
 impl<P: Protocol<Command = String>> Server<P> {
-    fn new(id: ReplicaId, servers: &Servers, params: P::Params, storage: P::Storage) -> Self {
+    fn new(id: ReplicaId, servers: &ServerNumbers, params: P::Params, storage: P::Storage) -> Self {
         Self::start(Boot { id, params, membership: Membership::of(servers.all()), storage })
     }
 
@@ -192,7 +192,7 @@ impl<P: Protocol<Command = String>> Server<P> {
         self.submit(Request::Propose(Proposal { id: RequestId(0), stamp, command: command.to_owned() }));
     }
 
-    fn sent(&self) -> impl Iterator<Item = (ReplicaId, &P::Message)> {
+    fn sent_messages(&self) -> impl Iterator<Item = (ReplicaId, &P::Message)> {
         self.effects.iter().filter_map(|effect| match effect {
             Effect::Send { to, message } => Some((*to, message)),
             _ => None,
@@ -200,14 +200,14 @@ impl<P: Protocol<Command = String>> Server<P> {
     }
 
     /// The messages of the last step. Cases have a message for each entry, where a replica may send several in one.
-    fn sent_json(&self, servers: &Servers, show: impl Fn(&P::Message) -> Vec<Value>) -> Vec<Value> {
-        self.sent()
+    fn sent_json(&self, servers: &ServerNumbers, show: impl Fn(&P::Message) -> Vec<Value>) -> Vec<Value> {
+        self.sent_messages()
             .flat_map(|(to, message)| show(message).into_iter().map(move |one| servers.with_receiver(to, one)))
             .collect()
     }
 
     /// The entries that the last step applied.
-    fn applied(&self) -> impl Iterator<Item = (u64, &Entry<String>)> {
+    fn applied_entries(&self) -> impl Iterator<Item = (u64, &Entry<String>)> {
         let runs = self.effects.iter().filter_map(|effect| match effect {
             Effect::Apply { first, entries } => Some((first.0..).zip(entries.iter())),
             _ => None,
@@ -247,5 +247,5 @@ fn word_of<T: PartialEq>(words: &[(&'static str, T)], value: &T) -> &'static str
 
 fn answer(fields: &Value) -> Answer {
     let fields = fields.as_object().into_iter().flatten();
-    Answer::Map(fields.map(|(key, value)| (key.clone(), Answer::Given(value.clone()))).collect())
+    Answer::Map(fields.map(|(key, value)| (key.clone(), Answer::Verbatim(value.clone()))).collect())
 }

@@ -10,7 +10,7 @@ mod simulate;
 use super::Problem;
 use super::answer::Answer;
 use super::json_input::{JsonInput, quote_truncated};
-use service::Service;
+use service::ServiceDistribution;
 
 /// The most servers of one station.
 const SERVERS_MAX: i64 = 10_000;
@@ -27,14 +27,14 @@ enum Station {
     /// As many servers as it takes.
     Unlimited { arrival_rate: f64, service_rate: f64 },
     /// Poisson arrivals, any service, one server.
-    General { arrival_rate: f64, service: Service, order: Order },
+    General { arrival_rate: f64, service: ServiceDistribution, order: ServiceOrder },
     /// Classes of decreasing priority.
     Classes { classes: Vec<Class>, preemptive: bool },
 }
 
 /// Who is served.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-enum Order {
+enum ServiceOrder {
     FirstCome,
     /// All at once, each at an equal share.
     Shared,
@@ -44,7 +44,7 @@ enum Order {
 
 struct Class {
     arrival_rate: f64,
-    service: Service,
+    service: ServiceDistribution,
 }
 
 /// `model`, `params` → `expect`, the figures of that model.
@@ -70,9 +70,9 @@ fn read_station(case: &JsonInput) -> Result<Station, Problem> {
     let general = |order| -> Result<Station, Problem> {
         let arrival_rate = params.positive("arrival_rate")?;
         let service = match params.optional("service")? {
-            None if has("m/m/") => Service::Exponential { mean: 1.0 / params.positive("service_rate")? },
-            None if has("m/d/") => Service::Deterministic { mean: 1.0 / params.positive("service_rate")? },
-            _ => Service::read(&params.field("service", "an object")?)?,
+            None if has("m/m/") => ServiceDistribution::Exponential { mean: 1.0 / params.positive("service_rate")? },
+            None if has("m/d/") => ServiceDistribution::Deterministic { mean: 1.0 / params.positive("service_rate")? },
+            _ => ServiceDistribution::read(&params.field("service", "an object")?)?,
         };
         Ok(Station::General { arrival_rate, service, order })
     };
@@ -82,10 +82,10 @@ fn read_station(case: &JsonInput) -> Result<Station, Problem> {
             let preemptive = !has("non-preemptive") && !has("nonpreemptive") && !has("non preemptive");
             Ok(Station::Classes { classes: read_classes(&params)?, preemptive })
         }
-        () if has("srpt") || has("srtf") => general(Order::ShortestRemaining),
-        () if has("sjf") => general(Order::ShortestJob),
-        () if text.split(' ').any(|word| word == "ps") || has("processor sharing") => general(Order::Shared),
-        () if has("m/g/1") || has("m/d/1") => general(Order::FirstCome),
+        () if has("srpt") || has("srtf") => general(ServiceOrder::ShortestRemaining),
+        () if has("sjf") => general(ServiceOrder::ShortestJob),
+        () if text.split(' ').any(|word| word == "ps") || has("processor sharing") => general(ServiceOrder::Shared),
+        () if has("m/g/1") || has("m/d/1") => general(ServiceOrder::FirstCome),
         () if has("m/m/1/k") => {
             let (arrival_rate, service_rate) = markov()?;
             Ok(Station::Bounded { arrival_rate, service_rate, places: params.integer("K", 1, 1_000_000)? })
@@ -130,8 +130,8 @@ fn read_classes(params: &JsonInput) -> Result<Vec<Class>, Problem> {
     }
     let class = |(rate, service): (&JsonInput, &JsonInput)| {
         let service = match key {
-            "services" => Service::read(service)?,
-            _ => Service::Exponential { mean: service.as_positive()? },
+            "services" => ServiceDistribution::read(service)?,
+            _ => ServiceDistribution::Exponential { mean: service.as_positive()? },
         };
         Ok(Class { arrival_rate: rate.as_positive()?, service })
     };

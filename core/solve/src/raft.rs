@@ -27,7 +27,7 @@ const NUMBER_MAX: i64 = 1_000_000_000_000;
 /// `self`, `voters`, `learners`, `options`, `given`, `when` → the server afterwards, its reply, what it sent with the
 /// last event, and the reads that it answered.
 pub(super) fn solve_vector(case: &JsonInput) -> Result<Answer, Problem> {
-    let mut bench = Bench::new(case)?;
+    let mut bench = RaftHarness::new(case)?;
     for event in case.list("when")? {
         bench.on_event(&event)?;
     }
@@ -35,7 +35,7 @@ pub(super) fn solve_vector(case: &JsonInput) -> Result<Answer, Problem> {
 }
 
 /// A server with what is around it.
-struct Bench {
+struct RaftHarness {
     server: Server,
     boot: Boot<Server>,
     out: Outbox<Server>,
@@ -47,22 +47,22 @@ struct Bench {
     /// The contexts of the reads that were asked, by request id.
     read_contexts: Vec<Value>,
     /// The reads that were answered: which, and the index.
-    reads: Vec<(usize, Index)>,
+    answered_reads: Vec<(usize, Index)>,
     /// The last round of heartbeats sent to each.
     rounds: [u64; REPLICAS_MAX],
 }
 
-impl Bench {
+impl RaftHarness {
     fn new(case: &JsonInput) -> Result<Self, Problem> {
         let given = case.field("given", "the server's state")?;
-        let learners = case.optional("learners")?.map(|list| replicas(&list)).transpose()?.unwrap_or_default();
-        let voters = replicas(&case.field("voters", "a list")?)?;
+        let learners = case.optional("learners")?.map(|list| read_replicas(&list)).transpose()?.unwrap_or_default();
+        let voters = read_replicas(&case.field("voters", "a list")?)?;
         let membership = Membership { voters, outgoing: ReplicaSet::EMPTY, learners };
         let (storage, snapshot_index) = storage(&given, membership)?;
         let boot: Boot<Server> =
-            Boot { id: replica(&case.field("self", "a server")?)?, params: params(case)?, membership, storage };
+            Boot { id: read_replica(&case.field("self", "a server")?)?, params: params(case)?, membership, storage };
         let last = boot.storage.log.last_index();
-        let commit = given.optional("commit")?.map_or(Ok(snapshot_index), |commit| index(&commit))?;
+        let commit = given.optional("commit")?.map_or(Ok(snapshot_index), |commit| read_index(&commit))?;
         if commit > last {
             return Err(given.problem_at("commit", format!("the log ends at {last}: expected at most that")));
         }
@@ -77,7 +77,7 @@ impl Bench {
             sent: Vec::new(),
             last_sender: None,
             read_contexts: Vec::new(),
-            reads: Vec::new(),
+            answered_reads: Vec::new(),
             rounds: [0; REPLICAS_MAX],
         };
         bench.apply_effects();
@@ -100,7 +100,7 @@ impl Bench {
                 Effect::CancelTimer(timer) => {
                     self.timers.remove(&timer);
                 }
-                Effect::Respond(Response::ReadAt { id, index }) => self.reads.push((id.0 as usize, index)),
+                Effect::Respond(Response::ReadAt { id, index }) => self.answered_reads.push((id.0 as usize, index)),
                 _ => {}
             }
         }
@@ -132,27 +132,27 @@ impl Bench {
     }
 }
 
-fn replica(given: &JsonInput) -> Result<ReplicaId, Problem> {
+fn read_replica(given: &JsonInput) -> Result<ReplicaId, Problem> {
     Ok(ReplicaId(given.as_integer(0, REPLICAS_MAX as i64 - 1)? as u8))
 }
 
-fn replicas(given: &JsonInput) -> Result<ReplicaSet, Problem> {
-    given.items()?.iter().map(replica).collect()
+fn read_replicas(given: &JsonInput) -> Result<ReplicaSet, Problem> {
+    given.items()?.iter().map(read_replica).collect()
 }
 
-fn index(given: &JsonInput) -> Result<Index, Problem> {
+fn read_index(given: &JsonInput) -> Result<Index, Problem> {
     Ok(Index(given.as_integer(0, NUMBER_MAX)? as u64))
 }
 
-fn term(given: &JsonInput) -> Result<Term, Problem> {
+fn read_term(given: &JsonInput) -> Result<Term, Problem> {
     Ok(Term(given.as_integer(0, NUMBER_MAX)? as u64))
 }
 
 /// Entries that say nothing, of these terms.
-fn entries(given: &JsonInput) -> Result<Entries<()>, Problem> {
+fn read_entries(given: &JsonInput) -> Result<Entries<()>, Problem> {
     let entry = |given| {
         let payload = Payload::Command { stamp: Stamp::default(), command: () };
-        Ok(Entry { term: term(&given)?, payload })
+        Ok(Entry { term: read_term(&given)?, payload })
     };
     Ok(given.items()?.into_iter().map(entry).collect::<Result<Vec<_>, Problem>>()?.into_iter().collect())
 }
@@ -177,21 +177,21 @@ fn params(case: &JsonInput) -> Result<Params, Problem> {
 
 fn storage(given: &JsonInput, membership: Membership) -> Result<(Storage<(), ()>, Index), Problem> {
     let mut storage = Storage {
-        current_term: term(&given.field("term", "the current term")?)?,
-        voted_for: given.optional("votedFor")?.map(|voted_for| replica(&voted_for)).transpose()?,
+        current_term: read_term(&given.field("term", "the current term")?)?,
+        voted_for: given.optional("votedFor")?.map(|voted_for| read_replica(&voted_for)).transpose()?,
         ..Storage::default()
     };
     let mut base = Index::ZERO;
     if let Some(snapshot) = given.optional("snapshot")? {
-        base = index(&snapshot.field("index", "the last index in it")?)?;
+        base = read_index(&snapshot.field("index", "the last index in it")?)?;
         if base > Index::ZERO {
-            let last_included_term = term(&snapshot.field("term", "the term of its last entry")?)?;
+            let last_included_term = read_term(&snapshot.field("term", "the term of its last entry")?)?;
             let membership = (Index::ZERO, membership);
             let snapshot = Snapshot { last_included_index: base, last_included_term, membership, state: (), bytes: 1 };
             storage.write(Write::Snapshot { snapshot, base });
         }
     }
-    let log = given.optional("log")?.map_or(Ok(Entries::empty()), |log| entries(&log))?;
+    let log = given.optional("log")?.map_or(Ok(Entries::empty()), |log| read_entries(&log))?;
     storage.write(Write::Append { previous: base, entries: log });
     Ok((storage, base))
 }
@@ -202,14 +202,14 @@ fn role(given: &JsonInput) -> Result<SettingRole, Problem> {
         let mark = |(name, mark): (String, JsonInput)| {
             let id = name.parse().ok().filter(|id| usize::from(*id) < REPLICAS_MAX);
             let id = id.ok_or_else(|| marks.problem(format!("{name:?} is not a server")))?;
-            Ok((ReplicaId(id), index(&mark)?))
+            Ok((ReplicaId(id), read_index(&mark)?))
         };
         marks.fields()?.into_iter().map(mark).collect()
     };
     let role = given.field("role", "a role")?;
     Ok(match role.as_text()? {
         "follower" => {
-            SettingRole::Follower { leader: given.optional("leader")?.map(|leader| replica(&leader)).transpose()? }
+            SettingRole::Follower { leader: given.optional("leader")?.map(|leader| read_replica(&leader)).transpose()? }
         }
         "precandidate" => SettingRole::PreCandidate,
         "candidate" => SettingRole::Candidate,
@@ -220,10 +220,10 @@ fn role(given: &JsonInput) -> Result<SettingRole, Problem> {
 
 /// `leaderTerm`, `leaderLog`, `followerLog` → both logs after the leader was elected in its term by a third server, and
 /// one new entry was replicated.
-pub(super) fn pair(case: &JsonInput) -> Result<Answer, Problem> {
-    let leader_term = term(&case.field("leaderTerm", "a term")?)?;
-    let leader_log = entries(&case.field("leaderLog", "a list")?)?;
-    let follower_log = entries(&case.field("followerLog", "a list")?)?;
+pub(super) fn solve_pair(case: &JsonInput) -> Result<Answer, Problem> {
+    let leader_term = read_term(&case.field("leaderTerm", "a term")?)?;
+    let leader_log = read_entries(&case.field("leaderLog", "a list")?)?;
+    let follower_log = read_entries(&case.field("followerLog", "a list")?)?;
     let latest = |log: &Entries<()>| log.iter().map(|entry| entry.term).max().unwrap_or_default();
     for (key, log) in [("leaderLog", &leader_log), ("followerLog", &follower_log)] {
         if latest(log) >= leader_term {

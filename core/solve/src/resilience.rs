@@ -15,13 +15,13 @@ use super::{Answer, JsonInput, Problem};
 use switchyard_base::clock::{Duration, Time};
 use switchyard_base::policy::{Family, ParamKind, Policy, Value};
 
-type Solved = Result<Answer, Problem>;
+type SolveResult = Result<Answer, Problem>;
 
 /// The largest count of anything in a case.
 const COUNT_MAX: u32 = 1_000_000;
 
 /// The policy `key` with parameters from fields. `names` has `field:parameter` for each, with `!` before one that must be there.
-fn policy<F: Family>(key: &str, given: Option<&JsonInput>, names: &str) -> Result<Policy<F>, Problem> {
+fn read_leaf_policy<F: Family>(key: &str, given: Option<&JsonInput>, names: &str) -> Result<Policy<F>, Problem> {
     let mut policy = Policy::<F>::new(key).expect("exercises name policies of the table");
     let Some(given) = given else { return Ok(policy) };
     for (name, key) in names.split_whitespace().filter_map(|pair| pair.split_once(':')) {
@@ -93,7 +93,7 @@ impl JsonInput<'_> {
         self.optional(key)?.map_or(Ok(default), |field| read(&field))
     }
 
-    fn each<T>(&self, key: &str, read: impl FnMut(&Self) -> Result<T, Problem>) -> Result<Vec<T>, Problem> {
+    fn map_list<T>(&self, key: &str, read: impl FnMut(&Self) -> Result<T, Problem>) -> Result<Vec<T>, Problem> {
         self.list(key)?.iter().map(read).collect()
     }
 }
@@ -121,6 +121,6 @@ fn list<T>(items: impl IntoIterator<Item = T>, answer: impl FnMut(T) -> Answer) 
     Answer::List(items.into_iter().map(answer).collect())
 }
 
-fn record<const N: usize>(fields: [(&'static str, Answer); N]) -> Solved {
+fn record<const N: usize>(fields: [(&'static str, Answer); N]) -> SolveResult {
     Ok(Answer::Record(fields.into()))
 }

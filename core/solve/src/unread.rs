@@ -20,19 +20,19 @@ const ANNOTATIONS: [&str; 11] =
 
 /// The lookups in one document. Its values do not move, so their addresses identify them.
 #[derive(Debug, Default)]
-pub(super) struct Reads {
+pub(super) struct FieldReads {
     objects: RefCell<BTreeSet<*const Value>>,
     fields: RefCell<BTreeSet<*const Value>>,
 }
 
-impl Reads {
+impl FieldReads {
     pub fn record(&self, object: &Value, key: &str) {
         self.objects.borrow_mut().insert(object);
         self.fields.borrow_mut().extend(object.get(key).map(std::ptr::from_ref));
     }
 
     /// Counts a field as unused after all: it was read, and had no effect.
-    pub fn forget(&self, field: &Value) {
+    pub fn mark_unread(&self, field: &Value) {
         self.fields.borrow_mut().remove(&std::ptr::from_ref(field));
     }
 }
@@ -41,9 +41,9 @@ impl Reads {
 #[derive(Default)]
 pub(super) struct UnusedFields {
     /// Fields of the case itself. Callers may keep their own data there, so these do not change the answer.
-    pub outer: Vec<Note>,
+    pub top_level: Vec<Note>,
     /// Fields inside those that are read, such as `params.quantum`.
-    pub inner: Vec<Note>,
+    pub nested: Vec<Note>,
     /// A key that each of many jobs has is named once.
     keys: BTreeSet<String>,
 }
@@ -52,19 +52,19 @@ impl UnusedFields {
     /// A case may hold its expected answer under the keys of `answer`.
     pub fn of(case: &JsonInput, answer: &Answer) -> Self {
         let mut unread = Self::default();
-        for (key, value, is_read) in fields(case.reads(), case.value()) {
+        for (key, value, is_read) in fields(case.field_reads(), case.value()) {
             let path = format!("{}.{}", case.path(), short(key));
             if is_read {
-                unread.search(case.reads(), value, &path);
-            } else if !answer.has(key) && unread.outer.len() < NOTES_MAX {
-                unread.outer.push(note(path));
+                unread.search(case.field_reads(), value, &path);
+            } else if !answer.has_key(key) && unread.top_level.len() < NOTES_MAX {
+                unread.top_level.push(note(path));
             }
         }
         unread
     }
 
     /// The parser of JSON bounds the depth.
-    fn search(&mut self, reads: &Reads, value: &Value, path: &str) {
+    fn search(&mut self, reads: &FieldReads, value: &Value, path: &str) {
         let is_nested = |value: &Value| value.is_array() || value.is_object();
         for (index, item) in value.as_array().into_iter().flatten().enumerate().filter(|(_, item)| is_nested(item)) {
             self.search(reads, item, &format!("{path}[{index}]"));
@@ -73,15 +73,15 @@ impl UnusedFields {
             let path = || format!("{path}.{}", short(key));
             if is_read && is_nested(value) {
                 self.search(reads, value, &path());
-            } else if !is_read && self.inner.len() < NOTES_MAX && self.keys.insert(key.to_owned()) {
-                self.inner.push(note(path()));
+            } else if !is_read && self.nested.len() < NOTES_MAX && self.keys.insert(key.to_owned()) {
+                self.nested.push(note(path()));
             }
         }
     }
 }
 
 /// The fields that say something of an object that was looked into, and whether each was read.
-fn fields<'a>(reads: &'a Reads, object: &'a Value) -> impl Iterator<Item = (&'a str, &'a Value, bool)> {
+fn fields<'a>(reads: &'a FieldReads, object: &'a Value) -> impl Iterator<Item = (&'a str, &'a Value, bool)> {
     let opened = object.as_object().filter(|_| reads.objects.borrow().contains(&std::ptr::from_ref(object)));
     opened.into_iter().flatten().filter_map(|(key, value)| {
         let is_read = reads.fields.borrow().contains(&std::ptr::from_ref(value));

@@ -11,7 +11,7 @@ const WAITING_TASK_BYTES: u64 = 1_000;
 /// An offered load at which nearly every task waits, whatever the policies are.
 const OVERLOAD: f64 = 100.0;
 
-/// Refuses, before it begins, a run that [`check`] would end: a source overloads the nodes with several times as many tasks as
+/// Refuses, before it begins, a run that [`check_waiting`] would end: a source overloads the nodes with several times as many tasks as
 /// may wait, and nothing sheds load or adds nodes.
 pub fn check_offered(scenario: &Scenario) -> anyhow::Result<()> {
     let may_grow =
@@ -45,7 +45,7 @@ fn waiting_max() -> u64 {
 
 /// Refuses a run whose tasks pile up: in half the time that the allocator would need, at the same moment on every host, and with the
 /// cause.
-pub fn check(world: &World) -> anyhow::Result<()> {
+pub fn check_waiting(world: &World) -> anyhow::Result<()> {
     let (tally, most) = (world.tally(), waiting_max());
     ensure!(
         tally.submitting + tally.waiting <= most,
@@ -57,5 +57,5 @@ pub fn check(world: &World) -> anyhow::Result<()> {
 }
 
 fn remedy() -> String {
-    format!("lower the rate, end the run earlier, or {}", memory::remedy())
+    format!("lower the rate, end the run earlier, or {}", memory::limit_hint())
 }

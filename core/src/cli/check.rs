@@ -87,9 +87,9 @@ struct Report<'a> {
 }
 
 pub fn check(options: &Options) -> Result<ExitCode> {
-    let name = || input::name(&options.file);
+    let name = || input::display_name(&options.file);
     let mut reading =
-        read_all(&import::decode_text(&lab::long_bytes(&options.file)?).with_context(name)?).with_context(name)?;
+        read_all(&import::decode_text(&lab::read_recording(&options.file)?).with_context(name)?).with_context(name)?;
     reading.history.model = options.model.unwrap_or(reading.history.model);
     reading.history.initial = options.initial.clone().unwrap_or(reading.history.initial);
     let (history, question) = (&reading.history, options.question(&reading.history));

@@ -43,23 +43,23 @@ enum Format {
 
 pub fn class(options: &Options) -> Result<ExitCode> {
     let own = options.exercise.iter().map(|source| verify::read_assignment(source)).collect::<Result<Vec<_>>>()?;
-    let text = match &input::download(&options.file)[..] {
+    let text = match &input::read_download(&options.file)[..] {
         [file] if file.path == options.file => file.decode_text(),
-        files => switchyard_office::table(files),
+        files => switchyard_office::submissions_csv(files),
     };
-    let class = Class::new(&text.with_context(|| input::name(&options.file))?, &own, options.lang.into());
-    let class = class.map_err(Error::msg).with_context(|| input::name(&options.file))?;
+    let class = Class::new(&text.with_context(|| input::display_name(&options.file))?, &own, options.lang.into());
+    let class = class.map_err(Error::msg).with_context(|| input::display_name(&options.file))?;
     let text = match options.format {
-        Format::Text => format!("{}\n{}\n", output::columns(&class.rows(), "  ", 40), class.summary()),
+        Format::Text => format!("{}\n{}\n", output::align_columns(&class.rows(), "  ", 40), class.summary()),
         Format::Csv => options.mark.prepend_to(class.csv()),
         Format::Gradebook => options.mark.prepend_to(class.gradebook()),
         Format::Json => output::json(&class.entries())? + "\n",
     };
     output::write(options.output.as_deref(), &output::escape_controls(&text))?;
-    if class.unread() > 0 {
+    if class.unchecked_count() > 0 {
         output::note(format_args!(
             "not read: {} of {} entries; they count neither as solved nor as 0",
-            class.unread(),
+            class.unchecked_count(),
             class.entries().len()
         ));
     }

@@ -89,7 +89,7 @@ struct Nodes {
 
 pub fn cluster(options: &Options) -> Result<ExitCode> {
     // A dump as it was read, its text, and its trees.
-    memory::allow(4 * DUMP_LIMIT as u64);
+    memory::allow_extra_bytes(4 * DUMP_LIMIT as u64);
     let mut files = Vec::new();
     for source in &options.files {
         input::files(source)?.iter().try_for_each(|source| add(source, &mut files))?;
@@ -164,7 +164,7 @@ fn add(source: &str, files: &mut Vec<File>) -> Result<()> {
 }
 
 fn file(source: &str) -> Result<File> {
-    let (name, mut bytes) = (input::name(source), Vec::new());
+    let (name, mut bytes) = (input::display_name(source), Vec::new());
     let most = DUMP_LIMIT as u64 + 1;
     let read = match source {
         "-" => io::stdin().lock().take(most).read_to_end(&mut bytes),

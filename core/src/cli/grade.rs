@@ -20,7 +20,7 @@ mod submissions;
 use super::{EXIT_NO, output, verify};
 use anyhow::{Result, ensure};
 use clap::{Args, ValueEnum};
-use report::{Graded, Mark, Report, Work};
+use report::{GradedSubmission, GradedWork, Report, TestResult};
 use std::hash::{BuildHasher as _, RandomState};
 use std::path::PathBuf;
 use std::process::ExitCode;
@@ -72,7 +72,7 @@ enum Format {
 /// One kind of exercise.
 trait Grader: Sync {
     /// The names of its tests.
-    fn tests(&self) -> Vec<String>;
+    fn test_names(&self) -> Vec<String>;
 
     /// True for a file that is graded in place of those beside it.
     fn is_submission(&self, file: &File) -> bool {
@@ -83,7 +83,7 @@ trait Grader: Sync {
     fn is_answer(&self, text: &str) -> bool;
 
     /// A mark for each test. An error says why there is none.
-    fn grade(&self, attempt: &Attempt) -> Result<Work>;
+    fn grade(&self, attempt: &Attempt) -> Result<GradedWork>;
 }
 
 /// One file of a student.
@@ -110,10 +110,14 @@ pub fn grade(options: &Options) -> Result<ExitCode> {
         output::note(format_args!(
             "not read: {} of {} submissions; they have no score",
             report.unread_count(),
-            report.graded.len()
+            report.submissions.len()
         ));
     }
-    Ok(if report.graded.iter().all(Graded::has_passed) { ExitCode::SUCCESS } else { ExitCode::from(EXIT_NO) })
+    Ok(if report.submissions.iter().all(GradedSubmission::has_passed) {
+        ExitCode::SUCCESS
+    } else {
+        ExitCode::from(EXIT_NO)
+    })
 }
 
 fn report(options: &Options) -> Result<Report> {
@@ -124,24 +128,24 @@ fn report(options: &Options) -> Result<Report> {
         Report {
             exercise: exercise.to_owned(),
             seed,
-            tests: grader.tests(),
-            graded: grade_all(grader, &submissions, &roll),
+            test_names: grader.test_names(),
+            submissions: grade_all(grader, &submissions, &roll),
         }
     };
     if let Some(key) = puzzle::keys().find(|key| *key == options.exercise) {
-        return Ok(report(key, None, &codes::Puzzle(key)));
+        return Ok(report(key, None, &codes::PuzzleGrader(key)));
     }
     #[cfg(unix)]
     if let Some(challenge) = switchyard::lab::workbench::CHALLENGES.iter().find(|it| it.name == options.exercise) {
-        return Ok(report(challenge.name, Some(seed), &programs::Programs { challenge: *challenge, seed }));
+        return Ok(report(challenge.name, Some(seed), &programs::ProgramGrader { challenge: *challenge, seed }));
     }
     let assignment = verify::read_assignment(&options.exercise)?;
     Ok(match assignment.coding() {
         Some(coding) => {
             let tests = &assignment.file().tests;
-            report(assignment.name(), Some(seed), &scripts::Scripts::new(coding, tests, seed, &page)?)
+            report(assignment.name(), Some(seed), &scripts::ScriptGrader::new(coding, tests, seed, &page)?)
         }
-        None => report(assignment.name(), None, &codes::Codes::new(&assignment, &page)?),
+        None => report(assignment.name(), None, &codes::CodeGrader::new(&assignment, &page)?),
     })
 }
 
@@ -151,10 +155,10 @@ fn unseen_seed() -> u32 {
 }
 
 /// Grades on all cores, and keeps the order.
-fn grade_all(grader: &dyn Grader, submissions: &[Submission], roll: &Roster) -> Vec<Graded> {
-    let grade = |submission: &Submission| Graded {
+fn grade_all(grader: &dyn Grader, submissions: &[Submission], roll: &Roster) -> Vec<GradedSubmission> {
+    let grade = |submission: &Submission| GradedSubmission {
         name: submission.name.clone(),
-        student: roll.students()[submission.student].clone(),
+        student: roll.students()[submission.student_index].clone(),
         work: best(grader, submission, roll).map_err(|error| format!("{error:#}")),
     };
     thread::scope(|scope| {
@@ -165,16 +169,20 @@ fn grade_all(grader: &dyn Grader, submissions: &[Submission], roll: &Roster) -> 
 }
 
 /// The best of a student's attempts. One that could not be read might have been better than none at all.
-fn best(grader: &dyn Grader, Submission { student, files, .. }: &Submission, roll: &Roster) -> Result<Work> {
+fn best(
+    grader: &dyn Grader,
+    Submission { student_index, files, .. }: &Submission,
+    roll: &Roster,
+) -> Result<GradedWork> {
     let (submitted, others): (Vec<_>, _) =
         files.iter().partition(|file| files.len() == 1 || grader.is_submission(file));
     let attempts = if submitted.is_empty() { others } else { submitted };
-    let (mut best, mut unread) = (None::<Work>, None);
+    let (mut best, mut unread) = (None::<GradedWork>, None);
     for file in attempts.into_iter().rev().take(ATTEMPTS_MAX) {
         match grader.grade(&Attempt {
             file,
             all_files: files,
-            is_other_student: &|id| roll.belongs_to_other(*student, id),
+            is_other_student: &|id| roll.belongs_to_other(*student_index, id),
         }) {
             Ok(work) if work.has_passed() => return Ok(work),
             Ok(work) => best = best.filter(|best| best.score() >= work.score()).or(Some(work)),
@@ -183,6 +191,6 @@ fn best(grader: &dyn Grader, Submission { student, files, .. }: &Submission, rol
     }
     match unread.filter(|_| best.as_ref().is_none_or(|best| best.score() == 0)) {
         Some(error) => Err(error),
-        None => Ok(best.unwrap_or_else(|| Work::failed(grader, "nothing was handed in"))),
+        None => Ok(best.unwrap_or_else(|| GradedWork::failed(grader, "nothing was handed in"))),
     }
 }

@@ -109,7 +109,7 @@ pub fn homework(options: &Options) -> Result<ExitCode> {
     (asked.next_burst, asked.preempted_to_back) = (options.next_burst, options.preempted_to_back);
     (asked.sheets, asked.seed) = (options.sheets, options.seed);
     let homework = Homework::new(&asked).map_err(Error::msg)?;
-    for option in homework.unread_options() {
+    for option in homework.unused_options() {
         output::note(format_args!("--{} has no effect on the policies of --policy", option.replace('_', "-")));
     }
     let text = match (options.format, options.only) {

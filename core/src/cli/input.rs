@@ -6,7 +6,7 @@ mod download;
 mod multi_file;
 
 pub use columns::Columns;
-pub use download::download;
+pub use download::read_download;
 pub use multi_file::files;
 
 use super::memory;
@@ -25,7 +25,7 @@ use switchyard::race;
 use switchyard::scenario::{RunConfig, TEXT_LIMIT};
 
 /// What errors call a file.
-pub fn name(file: &str) -> String {
+pub fn display_name(file: &str) -> String {
     if file == "-" { "standard input".to_owned() } else { file.to_owned() }
 }
 
@@ -59,13 +59,13 @@ pub fn open(file: &str) -> Result<Incoming<'static>> {
 /// All bytes of a text, which is not too long.
 fn read_all(file: &str, incoming: Incoming) -> Result<Vec<u8>> {
     // One byte more than is taken: enough to see that it is too much.
-    let bytes = incoming.bytes(TEXT_LIMIT + 1).with_context(|| format!("{} cannot be read", name(file)))?;
+    let bytes = incoming.bytes(TEXT_LIMIT + 1).with_context(|| format!("{} cannot be read", display_name(file)))?;
     if bytes.len() > TEXT_LIMIT {
         let most = TEXT_LIMIT / 1_000_000;
         // The length of a stream, and of what a file unpacks to, is unknown.
         let length = fs::metadata(file).map(|file| file.len()).ok().filter(|length| *length > TEXT_LIMIT as u64);
         let size = length.map_or_else(|| format!("more than {most}"), |length| length.div_ceil(1_000_000).to_string());
-        bail!("{} has {size} MB: expected at most {most} MB", name(file));
+        bail!("{} has {size} MB: expected at most {most} MB", display_name(file));
     }
     Ok(bytes)
 }
@@ -82,13 +82,13 @@ fn import(format: Format, file: &str) -> Result<Contents> {
         Some(format) => return log(format, file, incoming),
         None => import::open_beside(Some(format), file, &read_all(file, incoming)?, &|path| read_relative(file, path)),
     };
-    imported.map(Contents::from).with_context(|| name(file))
+    imported.map(Contents::from).with_context(|| display_name(file))
 }
 
 fn log(format: Format, file: &str, incoming: Incoming) -> Result<Contents> {
-    let incoming = bounds::log(incoming).with_context(|| name(file))?;
+    let incoming = bounds::load_log(incoming).with_context(|| display_name(file))?;
     let imported = import::open_rows(format, file, incoming, &Default::default()).map_err(columns::with_advice);
-    let imported = imported.with_context(|| name(file))?;
+    let imported = imported.with_context(|| display_name(file))?;
     memory::allow_tasks(&imported.config.scenario);
     Ok(imported)
 }
@@ -101,12 +101,12 @@ pub fn read_relative(file: &str, path: &str) -> Option<Vec<u8>> {
 
 /// The text of a file or of standard input.
 pub fn text(file: &str) -> Result<String> {
-    String::from_utf8(bytes(file)?).with_context(|| format!("{} is not a text in UTF-8", name(file)))
+    String::from_utf8(bytes(file)?).with_context(|| format!("{} is not a text in UTF-8", display_name(file)))
 }
 
 /// The same in any encoding that spreadsheets save text in.
 pub fn decoded_text(file: &str) -> Result<String> {
-    Ok(import::text(&bytes(file)?).with_context(|| name(file))?.into_owned())
+    Ok(import::text(&bytes(file)?).with_context(|| display_name(file))?.into_owned())
 }
 
 /// What of a scenario is replaced before it runs.
@@ -152,7 +152,10 @@ impl Overrides {
 
     /// The same for a reader: a script file by its name.
     pub fn shown_pairs(&self) -> Vec<(&str, &str)> {
-        let scripts = self.scripts.iter().flat_map(|file| [(&*file.path, &*file.name)].into_iter().chain(file.needs()));
+        let scripts = self
+            .scripts
+            .iter()
+            .flat_map(|file| [(&*file.policy_path, &*file.name)].into_iter().chain(file.required_override()));
         scripts.chain(self.sets.iter().map(|set| (&*set.path, &*set.value))).chain(self.run_pairs()).collect()
     }
 
@@ -168,22 +171,22 @@ pub struct LoadedScenario {
     /// What of the file is not in the scenario.
     pub notes: Vec<String>,
     /// When it was shared in a link with the fingerprint that the run had.
-    pub shared: Option<Shared>,
+    pub shared_run: Option<SharedRun>,
     /// The lanes that raced, when it was shared as a race.
     pub lanes: Vec<race::Setting>,
 }
 
 /// A run that was shared in a link.
-pub struct Shared {
+pub struct SharedRun {
     /// The moment, and the fingerprint that the run had there.
     pub at: Time,
-    pub hash: u64,
+    pub fingerprint: u64,
     pub link: RunLink,
 }
 
 impl LoadedScenario {
     fn of(config: RunConfig) -> Self {
-        Self { config, notes: Vec::new(), shared: None, lanes: Vec::new() }
+        Self { config, notes: Vec::new(), shared_run: None, lanes: Vec::new() }
     }
 
     fn parsed(config: RunConfig) -> Self {
@@ -226,23 +229,25 @@ fn file(source: &str, sets: &[(&str, &str)]) -> Result<LoadedScenario> {
     let called = if is_written && source == "-" { ".yaml" } else { source };
     let bytes = match incoming.log(None, called) {
         Some(format) => return LoadedScenario::imported(log(format, source, incoming)?, sets),
-        None if is_written => bounds::scenario(incoming).with_context(|| name(source))?,
+        None if is_written => bounds::load_scenario(incoming).with_context(|| display_name(source))?,
         None => read_all(source, incoming)?,
     };
     if bytes.len() > TEXT_LIMIT {
-        return Ok(LoadedScenario::parsed(import::open_long_config(&bytes, sets).with_context(|| name(source))?));
+        return Ok(LoadedScenario::parsed(
+            import::open_long_config(&bytes, sets).with_context(|| display_name(source))?,
+        ));
     }
-    let text = import::text(&bytes).with_context(|| name(source))?;
+    let text = import::text(&bytes).with_context(|| display_name(source))?;
     if link::is_link(text.trim()) {
         // A run that was saved as a file.
-        return load_link(text.trim(), sets).with_context(|| name(source));
+        return load_link(text.trim(), sets).with_context(|| display_name(source));
     }
     if import::format_of(called, &text) == Some(Format::Scenario) {
         // Read with the overrides, so that errors in it keep their lines.
-        return Ok(LoadedScenario::parsed(RunConfig::parse_with(&text, sets).with_context(|| name(source))?));
+        return Ok(LoadedScenario::parsed(RunConfig::parse_with(&text, sets).with_context(|| display_name(source))?));
     }
-    let imported =
-        import::open_beside(None, source, &bytes, &|path| read_relative(source, path)).with_context(|| name(source))?;
+    let imported = import::open_beside(None, source, &bytes, &|path| read_relative(source, path))
+        .with_context(|| display_name(source))?;
     LoadedScenario::imported(imported, sets)
 }
 
@@ -259,8 +264,11 @@ fn folder(source: &str, sets: &[(&str, &str)]) -> Result<LoadedScenario> {
 fn load_link(source: &str, sets: &[(&str, &str)]) -> Result<LoadedScenario> {
     let whole = RunLink::decode(source)?;
     let link = &whole.link;
-    let shared =
-        link.fingerprint.filter(|_| sets.is_empty()).map(|hash| Shared { at: link.at, hash, link: whole.clone() });
+    let shared_run = link.fingerprint.filter(|_| sets.is_empty()).map(|fingerprint| SharedRun {
+        at: link.at,
+        fingerprint,
+        link: whole.clone(),
+    });
     let mine = env!("CARGO_PKG_VERSION");
     let notes = match link.engine == mine {
         true => Vec::new(),
@@ -271,7 +279,7 @@ fn load_link(source: &str, sets: &[(&str, &str)]) -> Result<LoadedScenario> {
     Ok(LoadedScenario {
         config: with_overrides(whole.to_config(), sets)?,
         notes,
-        shared,
+        shared_run,
         lanes: race::of_link(&link.lanes, &link.lane_sets),
     })
 }

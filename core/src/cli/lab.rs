@@ -5,7 +5,7 @@ mod explore;
 mod futures;
 mod hunt;
 
-pub use draw::{Draw, report};
+pub use draw::{Draw, report_experiment};
 pub use explore::Explore;
 pub use futures::Futures;
 pub use hunt::Hunt;
@@ -43,9 +43,9 @@ fn is_file(source: &str) -> bool {
 }
 
 /// All bytes of a history or a trace.
-pub fn long_bytes(source: &str) -> Result<Vec<u8>> {
+pub fn read_recording(source: &str) -> Result<Vec<u8>> {
     const BYTES_MAX: usize = 256_000_000;
-    let name = || input::name(source);
+    let name = || input::display_name(source);
     let bytes = input::open(source)?.bytes(BYTES_MAX + 1).with_context(|| format!("{} cannot be read", name()))?;
     ensure!(bytes.len() <= BYTES_MAX, "{} is too long: expected at most {} MB", name(), BYTES_MAX / 1_000_000);
     Ok(bytes)
@@ -54,12 +54,13 @@ pub fn long_bytes(source: &str) -> Result<Vec<u8>> {
 /// A file goes before a built-in of the same name.
 pub fn open(source: &str, sets: &[(&str, &str)]) -> Result<LabInput> {
     if is_file(source) {
-        let bytes = long_bytes(source)?;
+        let bytes = read_recording(source)?;
         // The text of an event may have any character. An escape is a terminal's colour, and would pass for part of a value.
         let raw = || str::from_utf8(&bytes).ok().filter(|text| !text.contains(['\0', '\x1b'])).map(Cow::Borrowed);
-        let text =
-            import::decode_text(&bytes).or_else(|error| raw().ok_or(error)).with_context(|| input::name(source))?;
-        return LabInput::open_with(&text, sets).map_err(Error::msg).with_context(|| input::name(source));
+        let text = import::decode_text(&bytes)
+            .or_else(|error| raw().ok_or(error))
+            .with_context(|| input::display_name(source))?;
+        return LabInput::open_with(&text, sets).map_err(Error::msg).with_context(|| input::display_name(source));
     }
     let names: Vec<_> = builtins().map(|it| it.name).chain(builtin::SCENARIOS.iter().map(|(key, _)| *key)).collect();
     if !names.contains(&source) && !link::is_link(source) && !LabInput::is_experiment(source) {

@@ -52,7 +52,7 @@ impl<'a> MadeBy<'a> {
 /// One line for the end of a text.
 impl fmt::Display for MadeBy<'_> {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        let line = self.1.line(&super::input::name(self.0.source));
+        let line = self.1.line(&super::input::display_name(self.0.source));
         f.write_str(&output::escape_controls(&line).replace('\n', " "))
     }
 }

@@ -79,31 +79,31 @@ pub fn set_limit(size: Size) {
 }
 
 /// The flag that gives another process the same limit; none for the default.
-pub fn flag() -> Option<String> {
+pub fn limit_flag() -> Option<String> {
     (limit() != DEFAULT).then(|| format!("--max-memory={}", limit()))
 }
 
 /// The end of every message about a limit that follows from this one.
-pub fn remedy() -> impl fmt::Display {
+pub fn limit_hint() -> impl fmt::Display {
     fmt::from_fn(|f| write!(f, "raise the limit with --max-memory, such as --max-memory {}", Size(2 * limit().0)))
 }
 
 /// Allows so many bytes on top of the limit.
-pub fn allow(bytes: u64) {
+pub fn allow_extra_bytes(bytes: u64) {
     let _ = ALLOWANCE.fetch_update(Relaxed, Relaxed, |allowed| Some(allowed.saturating_add(bytes)));
 }
 
 /// Allows an eighth of the limit for each thread but the first. To be called before [`allow_tasks`].
 pub fn allow_threads(threads: usize) {
     THREADS.store(threads as u64, Relaxed);
-    allow((limit().0 / 8).saturating_mul(threads.saturating_sub(1) as u64));
+    allow_extra_bytes((limit().0 / 8).saturating_mul(threads.saturating_sub(1) as u64));
 }
 
 /// Allows for the tasks that a scenario lists, on every thread.
 pub fn allow_tasks(scenario: &Scenario) {
     let tasks: usize = scenario.workload.iter().map(|source| source.tasks.len()).sum();
     LISTED.store(tasks as u64, Relaxed);
-    allow((tasks as u64 * LISTED_TASK_BYTES).saturating_mul(THREADS.load(Relaxed)));
+    allow_extra_bytes((tasks as u64 * LISTED_TASK_BYTES).saturating_mul(THREADS.load(Relaxed)));
 }
 
 /// How many tasks the input lists.
@@ -157,7 +157,7 @@ fn publish() {
     let bytes = UNCOUNTED.take();
     let allocated = ALLOCATED.fetch_add(bytes, Relaxed).saturating_add(bytes).max(0) as u64;
     if bytes > 0 && allocated > limit().0.saturating_add(ALLOWANCE.load(Relaxed)) {
-        exit_with(format_args!("this needs more memory than the limit of {}{CAUSE}: {}", limit(), remedy()));
+        exit_with(format_args!("this needs more memory than the limit of {}{CAUSE}: {}", limit(), limit_hint()));
     }
 }
 

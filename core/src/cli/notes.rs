@@ -22,14 +22,17 @@ pub struct WithNotes<'a, T> {
 }
 
 /// Tells what of the input is not in the scenario, then what of the scenario has no effect.
-pub fn of_run(input: &[String], of_scenario: Vec<Note>) -> Vec<Note> {
+pub fn report_run_notes(input: &[String], of_scenario: Vec<Note>) -> Vec<Note> {
     let notes: Vec<_> = of_input(input).chain(of_scenario).collect();
     notes.iter().for_each(output::note);
     notes
 }
 
 /// The same for named variants of a scenario. A note that all of them have is told once.
-pub fn of_lanes<'a>(input: &[String], lanes: impl Iterator<Item = (&'a String, &'a RunConfig)>) -> Vec<LaneNote> {
+pub fn report_lane_notes<'a>(
+    input: &[String],
+    lanes: impl Iterator<Item = (&'a String, &'a RunConfig)>,
+) -> Vec<LaneNote> {
     let lanes: Vec<_> = lanes.map(|(name, config)| (name, config.notes())).collect();
     let mut common = lanes.first().map(|(_, notes)| notes.clone()).unwrap_or_default();
     common.retain(|note| lanes.iter().all(|(_, notes)| notes.contains(note)));

@@ -203,11 +203,11 @@ pub fn is_same_file(a: &Path, b: &Path) -> bool {
 /// Columns, each as wide as its widest cell.
 pub fn table<const N: usize>(head: [&str; N], rows: impl Iterator<Item = [String; N]>) -> String {
     let rows: Vec<_> = [head.map(str::to_owned)].into_iter().chain(rows).map(Vec::from).collect();
-    columns(&rows, "  ", 200)
+    align_columns(&rows, "  ", 200)
 }
 
 /// Rows of equal length as lines, with `gap` between the columns. A cell longer than `widest` does not widen its column.
-pub fn columns(rows: &[Vec<String>], gap: &str, widest: usize) -> String {
+pub fn align_columns(rows: &[Vec<String>], gap: &str, widest: usize) -> String {
     let width = |column: usize| rows.iter().map(|row| row[column].chars().count()).max().unwrap_or(0).min(widest);
     let widths: Vec<_> = (0..rows.first().map_or(0, Vec::len)).map(width).collect();
     let line = |row: &Vec<String>| {

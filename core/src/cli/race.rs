@@ -70,10 +70,10 @@ pub fn race(options: &Options) -> Result<ExitCode> {
     memory::allow_threads(super::cores().min(runs));
     let mut found = options.columns.scenario(&options.scenario, &options.overrides.pairs())?;
     let (config, scenario) = (&found.config, &found.config.scenario);
-    let name = || input::name(&options.scenario);
+    let name = || input::display_name(&options.scenario);
     let mut settings = options.settings().map_err(anyhow::Error::msg)?;
     // Only the user's own flags name files: the lanes of a link or a scenario may come from anyone.
-    settings.iter_mut().try_for_each(|setting| scripts::inline(setting, input::decoded_text))?;
+    settings.iter_mut().try_for_each(|setting| scripts::inline_script_files(setting, input::decoded_text))?;
     if settings.is_empty() {
         settings = found.lanes;
     }
@@ -95,7 +95,7 @@ pub fn race(options: &Options) -> Result<ExitCode> {
     let scenarios = lanes.iter().map(|lane| &lane.config.scenario);
     found.notes.extend(scripts::unused_notes(&options.overrides.scripts, scenarios.clone()));
     found.notes.extend(scripts::silenced_note(scenarios).filter(|_| options.sweep.is_some()));
-    let notes = notes::of_lanes(&found.notes, lanes.iter().map(|lane| (&lane.setting.name, &lane.config)));
+    let notes = notes::report_lane_notes(&found.notes, lanes.iter().map(|lane| (&lane.setting.name, &lane.config)));
     let mut out;
     match &options.sweep {
         None => {

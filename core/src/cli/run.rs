@@ -6,11 +6,11 @@ use super::input::{self, Overrides};
 use super::made_by::MadeBy;
 use super::store::StoreWriter;
 use super::watch::otlp::Traces;
-use super::watch::{self, Watch};
+use super::watch::{self, Monitor};
 use super::{lab, notes, output, progress, scripts};
 use anyhow::{Context as _, Result, anyhow, bail, ensure};
 use clap::{Args, ValueEnum};
-use drive::Run;
+use drive::RunDriver;
 use std::io::Write;
 use std::path::PathBuf;
 use std::process::ExitCode;
@@ -95,7 +95,7 @@ fn experiment(options: &Options, source: &str) -> Result<ExitCode> {
     match options.format {
         Format::Text | Format::Json => {
             let made_by = MadeBy::new(source, &options.overrides, None);
-            lab::report(&subject, &made_by, options.format == Format::Json, file)
+            lab::report_experiment(&subject, &made_by, options.format == Format::Json, file)
         }
         Format::EtcdTrace => {
             let trace = subject.etcd_trace().context("only a schedule of Raft has such a trace")?;
@@ -116,29 +116,39 @@ pub fn run(options: &Options) -> Result<ExitCode> {
     }
     let mut found = options.columns.scenario_of_all(&options.sources, &options.overrides.pairs())?;
     found.notes.extend(scripts::unused_notes(&options.overrides.scripts, std::iter::once(&found.config.scenario)));
-    let notes = notes::of_run(&found.notes, found.config.notes());
-    let world = World::from_config(&found.config).with_context(|| input::name(source))?;
+    let notes = notes::report_run_notes(&found.notes, found.config.notes());
+    let world = World::from_config(&found.config).with_context(|| input::display_name(source))?;
     if options.stop_when.is_none() {
-        super::backlog::check_offered(&found.config.scenario).with_context(|| input::name(source))?;
+        super::backlog::check_offered(&found.config.scenario).with_context(|| input::display_name(source))?;
     }
-    let progress = match world.until() {
+    let progress_bar = match world.until() {
         Time::NEVER => progress::spinner(),
         until => progress::bar(until.0),
     };
-    let stop = options.stop_when.as_deref().map(|text| parse_condition(text, &found.config.scenario)).transpose()?;
+    let stop_condition =
+        options.stop_when.as_deref().map(|text| parse_condition(text, &found.config.scenario)).transpose()?;
     let mut out = output::open(options.output.as_deref())?;
-    let watch = Watch::new(&options.watching, &found.config.scenario, source, &world)?;
+    let monitor = Monitor::new(&options.watching, &found.config.scenario, source, &world)?;
     let store_writer = options.store_writer(source, &found.config)?;
     found.config.scenario.workload.iter_mut().for_each(|source| source.tasks = Vec::new()); // the world has them
     let made_by = MadeBy::new(source, &options.overrides, Some(&found.config.scenario)).with_columns(&options.columns);
     let fingerprint = Fingerprint::default();
     let has_mistake = found.config.scenario.control.as_ref().is_some_and(|control| control.mistake().is_some());
     let is_only_output = found.config.scenario.expect.is_empty() && options.has_only_output() && !has_mistake;
-    let shared = found.shared;
-    let mut run =
-        Run { world, fingerprint, progress, shared, stop, stopped: false, is_only_output, store_writer, watch };
+    let shared_run = found.shared_run;
+    let mut run = RunDriver {
+        world,
+        fingerprint,
+        progress_bar,
+        shared_run,
+        stop_condition,
+        stopped: false,
+        is_only_output,
+        store_writer,
+        monitor,
+    };
     match options.format {
-        Format::Text | Format::Json | Format::Metrics | Format::EtcdTrace => run.finish(&mut (), |_, ()| Ok(()))?,
+        Format::Text | Format::Json | Format::Metrics | Format::EtcdTrace => run.run_to_end(&mut (), |_, ()| Ok(()))?,
         Format::AlertRules => {
             out.write_all(alert_rules::text(&found.config.scenario.alarms).as_bytes())?;
             writeln!(out, "# {made_by}")?;
@@ -146,13 +156,13 @@ pub fn run(options: &Options) -> Result<ExitCode> {
             return Ok(ExitCode::SUCCESS);
         }
         Format::Openmetrics => {
-            run.watch.keep_history(&options.watching);
-            run.finish(&mut (), |_, ()| Ok(()))?;
-            run.watch.write_history(options.watching.backfill_epoch(run.world.now()), &mut out)?;
+            run.monitor.keep_history(&options.watching);
+            run.run_to_end(&mut (), |_, ()| Ok(()))?;
+            run.monitor.write_history(options.watching.backfill_epoch(run.world.now()), &mut out)?;
         }
         Format::Otlp => {
             let mut traces = Traces::default();
-            run.finish(&mut traces, |world, traces| {
+            run.run_to_end(&mut traces, |world, traces| {
                 traces.learn_names(world);
                 Ok(())
             })?;
@@ -161,11 +171,11 @@ pub fn run(options: &Options) -> Result<ExitCode> {
         }
         Format::Ndjson => {
             let mut lines = Lines::new(made_by.in_ndjson(&mut out)?);
-            run.finish(&mut lines, |_, lines| lines.check())?;
+            run.run_to_end(&mut lines, |_, lines| lines.check())?;
         }
         Format::Csv => {
             let mut table = Table::default();
-            run.finish(&mut table, |world, table| {
+            run.run_to_end(&mut table, |world, table| {
                 table.learn_names(world);
                 Ok(())
             })?;
@@ -173,7 +183,7 @@ pub fn run(options: &Options) -> Result<ExitCode> {
         }
         Format::GanttCsv => {
             let mut bars = Bars::default();
-            run.finish(&mut bars, |world, bars| {
+            run.run_to_end(&mut bars, |world, bars| {
                 bars.learn_names(world);
                 Ok(())
             })?;
@@ -181,13 +191,13 @@ pub fn run(options: &Options) -> Result<ExitCode> {
         }
         Format::Funnels => {
             let mut funnels = Funnels::default();
-            run.finish(&mut funnels, |world, funnels| funnels.tell(world, &mut out))?;
+            run.run_to_end(&mut funnels, |world, funnels| funnels.tell(world, &mut out))?;
             funnels.finish(&mut out)?;
             writeln!(out, "{made_by}")?;
         }
         Format::Shiviz => {
             let mut clocks = Clocks::default();
-            run.finish(&mut clocks, |_, _| Ok(()))?;
+            run.run_to_end(&mut clocks, |_, _| Ok(()))?;
             clocks.write(&run.world, &mut out)?;
             // ShiViz passes over a line that no clock follows.
             writeln!(out, "{made_by}")?;
@@ -227,8 +237,8 @@ pub fn run(options: &Options) -> Result<ExitCode> {
         | Format::EtcdTrace => {}
     }
     out.flush()?;
-    run.watch.linger();
-    if let Some(sentence) = &run.stop {
+    run.monitor.linger();
+    if let Some(sentence) = &run.stop_condition {
         let (now, next) = (run.world.now(), run.world.next_seq().0);
         if !run.stopped {
             output::eprint_line(format_args!("condition never met: {}, until {now}", sentence.text()));

@@ -5,7 +5,7 @@ use anyhow::{Context as _, Result};
 use switchyard::clock::Time;
 use switchyard::race::{LaneConfig, Setting};
 use switchyard::scenario::Scenario;
-use switchyard::script::{Printed, Role, Script, sliders};
+use switchyard::script::{PrintedLine, Role, Script, sliders};
 use switchyard::world::World;
 
 /// Steps between 2 looks at whether a run has printed all that is kept.
@@ -17,7 +17,7 @@ pub struct ScriptFile {
     role: Role,
     script: Script,
     pub name: String,
-    pub path: String,
+    pub policy_path: String,
     /// The policy, as the value of `path`.
     pub policy: String,
 }
@@ -26,9 +26,9 @@ impl ScriptFile {
     /// Compiles the text of a file.
     pub fn new(role: Role, name: &str, source: &str) -> Result<Self> {
         let script = Script::new(source);
-        sliders(role, &script).with_context(|| input::name(name))?;
+        sliders(role, &script).with_context(|| input::display_name(name))?;
         let policy = serde_json::json!({ "script": script }).to_string();
-        Ok(Self { role, script, name: name.to_owned(), path: format!("policies.{}", role.key()), policy })
+        Ok(Self { role, script, name: name.to_owned(), policy_path: format!("policies.{}", role.key()), policy })
     }
 
     /// Reads the value of `--script`.
@@ -49,18 +49,18 @@ impl ScriptFile {
     }
 
     /// What else the script needs in order to be called.
-    pub fn needs(&self) -> Option<(&'static str, &'static str)> {
-        switchyard::scenario::Policies::script_needs(self.role)
+    pub fn required_override(&self) -> Option<(&'static str, &'static str)> {
+        switchyard::scenario::Policies::script_override(self.role)
     }
 
     /// The overrides of `--script`. What a scenario expects is about its own policies, and is dropped.
     pub fn pairs(&self) -> impl Iterator<Item = (&str, &str)> {
-        [(&*self.path, &*self.policy), ("expect", "{}")].into_iter().chain(self.needs())
+        [(&*self.policy_path, &*self.policy), ("expect", "{}")].into_iter().chain(self.required_override())
     }
 }
 
 /// Replaces the names of script files in a setting by their scripts. The setting keeps its name.
-pub fn inline(setting: &mut Setting, mut read: impl FnMut(&str) -> Result<String>) -> Result<()> {
+pub fn inline_script_files(setting: &mut Setting, mut read: impl FnMut(&str) -> Result<String>) -> Result<()> {
     for (path, value) in &mut setting.sets {
         if let Some(file) = ScriptFile::from_override(path, value, &mut read)? {
             *value = file.policy;
@@ -80,7 +80,7 @@ pub fn unused_notes<'a>(files: &[ScriptFile], scenarios: impl Iterator<Item = &'
         output::escape_controls(&format!(
             "--script {family}={name} has no effect, because {} is replaced in every run; to compare it, \
              name the file among the values of {family}",
-            file.path
+            file.policy_path
         ))
     };
     files.iter().filter(is_replaced).map(note).collect()
@@ -89,7 +89,7 @@ pub fn unused_notes<'a>(files: &[ScriptFile], scenarios: impl Iterator<Item = &'
 /// Writes what the scripts of a run have printed to standard error.
 pub fn show_output(world: &World, lane: Option<&str>) {
     let lane = lane.map(|name| format!("{name}, ")).unwrap_or_default();
-    for Printed { role, text, at, .. } in world.script_output() {
+    for PrintedLine { role, text, at, .. } in world.script_output() {
         output::eprint_line(
             output::escape_controls(&format!("[{lane}{} at {at}] {text}", role.key())).replace('\n', "\\n"),
         );

@@ -20,7 +20,7 @@ use super::scripts::ScriptFile;
 use super::{memory, output, store};
 use anyhow::{Context as _, Result, ensure};
 use clap::{Args, ValueEnum};
-use plan::Sweep;
+use plan::LoadedSweep;
 use std::io::Write;
 use std::num::NonZeroUsize;
 use std::path::PathBuf;
@@ -107,7 +107,7 @@ struct Part {
 }
 
 impl Part {
-    fn has(self, replication: usize) -> bool {
+    fn has_replication(self, replication: usize) -> bool {
         replication % self.part_count as usize + 1 == self.number as usize
     }
 }
@@ -124,7 +124,7 @@ fn parse_part(text: &str) -> Result<Part, String> {
 pub fn sweep(options: &Options) -> Result<ExitCode> {
     let threads = options.threads.map_or_else(super::cores, NonZeroUsize::get);
     memory::allow_threads(threads);
-    let sweep = Sweep::read(&options.plan, &options.scripts, &options.columns)?;
+    let sweep = LoadedSweep::read(&options.plan, &options.scripts, &options.columns)?;
     if let (Some(Cluster::Kubernetes), Some(image), Some(volume)) = (options.on, &options.image, &options.volume) {
         output::write(options.output.as_deref(), &kubernetes::manifest(&sweep, options.parts, image, volume)?)?;
         return Ok(ExitCode::SUCCESS);
@@ -136,7 +136,7 @@ pub fn sweep(options: &Options) -> Result<ExitCode> {
     let named = || file.display().to_string();
     let mut db = store::create(&file)?;
     stored::note_other_versions(&db, &sweep.design, &sweep.scenario).with_context(named)?;
-    if options.on == Some(Cluster::Slurm) && !slurm::is_done(&sweep, &mut db, options)? {
+    if options.on == Some(Cluster::Slurm) && !slurm::advance_job(&sweep, &mut db, options)? {
         return Ok(ExitCode::SUCCESS);
     }
     let mut trials = Trials::load(&mut db, &sweep.design, &sweep.scenario).with_context(named)?;
@@ -147,7 +147,7 @@ pub fn sweep(options: &Options) -> Result<ExitCode> {
         return Ok(ExitCode::SUCCESS);
     }
     let conclusion = conclusion::of(&sweep.design, &trials).context("trials are missing")?;
-    conclusion.save(&mut db, trials.sweep).with_context(named)?;
+    conclusion.save(&mut db, trials.sweep_number).with_context(named)?;
     let plan = options.plan.to_string_lossy();
     let made_by = MadeBy::of_plan(&plan).with_columns(&options.columns);
     let signed = |table: String| -> Result<String> {

@@ -20,13 +20,13 @@ pub use options::Options;
 use super::wall_clock::Stopwatch;
 use super::{input, output};
 use anyhow::{Context as _, Error, Result};
-use bench::{Bench, ProcessRun};
+use bench::{ProcessRun, ProgramRunner};
 use cluster::Clock;
 use program::Program;
 use progress::Progress;
 use std::path::Path;
 use std::process::ExitCode;
-use store::Folder;
+use store::RunFolder;
 use switchyard::lab::workbench::{Script, Test, Verdict, shrink};
 use switchyard_history::Holds;
 use switchyard_history::workload::Rules;
@@ -60,12 +60,16 @@ fn plan(options: &Options) -> Result<(Vec<Test>, Option<Script>)> {
 
 fn run(options: &Options, tests: &[Test], script: Option<&Script>) -> Result<u8> {
     let program = Program::new(&options.bin, &options.arguments)?;
-    let create = || Folder::create(&options.store, tests[0].workload.name());
+    let create = || RunFolder::create(&options.store, tests[0].workload.name());
     let folder = create()?;
-    let bench =
-        Bench { program, clock: options.clock, copies_logs: options.log_stderr, progress: Some(Progress::start()) };
+    let runner = ProgramRunner {
+        program,
+        clock: options.clock,
+        copies_logs: options.log_stderr,
+        progress: Some(Progress::start()),
+    };
     let rules = if options.strict { Rules::Strict } else { Rules::Maelstrom };
-    let (mut session, mut first) = (Session { options, bench, rules, console: String::new() }, Some(folder));
+    let (mut session, mut first) = (Session { options, runner, rules, console: String::new() }, Some(folder));
     options.misplaced_flag().into_iter().for_each(|note| session.eprint(&format!("note: {note}")));
     for (test, offset) in (0..options.test_count.get()).flat_map(|offset| tests.iter().map(move |it| (it, offset))) {
         let folder = first.take().map_or_else(create, Ok)?;
@@ -79,7 +83,7 @@ fn run(options: &Options, tests: &[Test], script: Option<&Script>) -> Result<u8>
             return Ok(code);
         }
     }
-    session.bench.try_two_lines(&tests[0])?.into_iter().for_each(output::note);
+    session.runner.try_two_lines(&tests[0])?.into_iter().for_each(output::note);
     let is_one_seed = options.hunt.is_none() && script.is_none() && options.test_count.get() == 1;
     if is_one_seed && tests.iter().any(|test| !test.nemeses.is_empty()) {
         output::note("the same seed gives the same faults again: --hunt 20 tries 20 seeds");
@@ -112,21 +116,21 @@ fn replay_command(script: &Path) -> String {
 
 struct Session<'o> {
     options: &'o Options,
-    bench: Bench,
+    runner: ProgramRunner,
     rules: Rules,
     /// What was printed about the present run.
     console: String,
 }
 
 impl Session<'_> {
-    fn single(&mut self, test: &Test, script: &Script, folder: &Folder) -> Result<u8> {
+    fn single(&mut self, test: &Test, script: &Script, folder: &RunFolder) -> Result<u8> {
         let began = Stopwatch::start();
         let played = self.play((test, script), folder, true)?;
         self.conclude(&played, &began, folder)
     }
 
     /// Without a catch, the last seed is the run that is kept.
-    fn search_seeds(&mut self, test: &Test, count: u64, folder: &Folder) -> Result<u8> {
+    fn search_seeds(&mut self, test: &Test, count: u64, folder: &RunFolder) -> Result<u8> {
         let (began, mut tried) = (Stopwatch::start(), 0);
         let (played, verdict) = loop {
             let script = Script::draw(test, self.options.seed.wrapping_add(tried));
@@ -144,22 +148,22 @@ impl Session<'_> {
                 None => return self.conclude(&played, &began, folder),
             }
         };
-        let (seed, size) = (played.run.script.seed, played.run.script.size());
+        let (seed, size) = (played.run.script.seed, played.run.script.size_text());
         self.print(&format!("Found with seed {seed}, which has {size}."))?;
-        if self.bench.clock == Clock::Real || played.divergence.is_some() {
+        if self.runner.clock == Clock::Real || played.divergence.is_some() {
             self.print("It is not shrunk, since its runs cannot be repeated.")?;
             return self.conclude(&played, &began, folder);
         }
-        let mut trial = |script: &Script| self.bench.once(test, script, None).expect("no file is written").run;
+        let mut trial = |script: &Script| self.runner.run_once(test, script, None).expect("no file is written").run;
         let (small, _) = shrink(played.run, verdict, self.rules, &mut trial);
-        let (size, file) = (small.script.size(), folder.path().join("script.json"));
+        let (size, file) = (small.script.size_text(), folder.path().join("script.json"));
         self.print(&format!("Shrunk to {size}. To run it again: {}", replay_command(&file)))?;
         let played = self.play((test, &small.script), folder, true)?;
         self.conclude(&played, &began, folder)
     }
 
-    fn play(&mut self, run: (&Test, &Script), folder: &Folder, twice: bool) -> Result<ProcessRun> {
-        self.bench.play(run, Some(&folder.logs()), twice, &mut |why| {
+    fn play(&mut self, run: (&Test, &Script), folder: &RunFolder, twice: bool) -> Result<ProcessRun> {
+        self.runner.play(run, Some(&folder.logs_path()), twice, &mut |why| {
             let note = output::escape_controls(&format!("note: falling back to real time, because {why}"));
             output::eprint_line(&note);
             self.console += &(note + "\n");
@@ -167,10 +171,10 @@ impl Session<'_> {
     }
 
     /// Tells the verdict, keeps the files, and returns the exit code.
-    fn conclude(&mut self, played: &ProcessRun, began: &Stopwatch, folder: &Folder) -> Result<u8> {
+    fn conclude(&mut self, played: &ProcessRun, began: &Stopwatch, folder: &RunFolder) -> Result<u8> {
         let ProcessRun { run, crash, notes, .. } = played;
         if self.options.log_net_send {
-            run.messages().for_each(|line| output::eprint_line(output::escape_controls(&line)));
+            run.message_lines().for_each(|line| output::eprint_line(output::escape_controls(&line)));
         }
         notes.iter().for_each(|note| self.eprint(&format!("note: {note}")));
         let (clock, path) = (self.clock_summary(played, began), folder.path());
@@ -201,10 +205,10 @@ impl Session<'_> {
 
     fn clock_summary(&self, played: &ProcessRun, began: &Stopwatch) -> String {
         let (seed, simulated, real) =
-            (played.run.script.seed, played.run.ended.as_secs_f64(), began.elapsed().as_secs_f64());
+            (played.run.script.seed, played.run.ended_at.as_secs_f64(), began.elapsed().as_secs_f64());
         let virtual_time = format!("Virtual time, seed {seed}: {simulated:.1} s, after {real:.1} s of real time.");
         match &played.divergence {
-            _ if self.bench.clock == Clock::Real => {
+            _ if self.runner.clock == Clock::Real => {
                 format!("Real time, seed {seed}: the run cannot be repeated exactly.")
             }
             Some(parting) => format!("{virtual_time} The run cannot be repeated: {parting}"),

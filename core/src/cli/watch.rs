@@ -9,8 +9,8 @@ pub mod otlp;
 use super::wall_clock;
 use anyhow::Result;
 use clap::Args;
-use history::History;
-use live::Live;
+use history::MetricsHistory;
+use live::MetricsServer;
 use std::io::{self, Write};
 use std::net::SocketAddr;
 use switchyard::clock::{Duration, Time};
@@ -73,27 +73,32 @@ impl Options {
 }
 
 /// What looks at a run at moments of its own.
-pub struct Watch {
+pub struct Monitor {
     /// The labels of `switchyard_run_info`.
-    origin: String,
-    history: Option<History>,
-    live: Option<Live>,
+    info_labels: String,
+    history: Option<MetricsHistory>,
+    live: Option<MetricsServer>,
 }
 
-impl Watch {
+impl Monitor {
     pub fn new(options: &Options, scenario: &Scenario, source: &str, world: &World) -> Result<Self> {
-        let origin = families::origin(scenario, source);
-        let serve = |address| Live::serve(address, options, families::text(&origin, world));
-        Ok(Self { live: options.metrics.map(serve).transpose()?, history: None, origin })
+        let info_labels = families::info_labels(scenario, source);
+        let serve = |address| MetricsServer::serve(address, options, families::scrape_text(&info_labels, world));
+        Ok(Self { live: options.metrics.map(serve).transpose()?, history: None, info_labels })
     }
 
     pub fn keep_history(&mut self, options: &Options) {
-        self.history = Some(History::new(options.every));
+        self.history = Some(MetricsHistory::new(options.every));
     }
 
     /// Waits until the run may go to the next moment at which it is looked at, and tells that moment.
     pub fn next_sample(&self) -> Option<Time> {
-        let due = self.history.iter().map(History::next_sample).chain(self.live.iter().map(Live::next_sample)).min()?;
+        let due = self
+            .history
+            .iter()
+            .map(MetricsHistory::next_sample)
+            .chain(self.live.iter().map(MetricsServer::next_sample))
+            .min()?;
         self.live.iter().for_each(|live| live.wait_for(due));
         Some(due)
     }
@@ -103,21 +108,21 @@ impl Watch {
             history.add(world);
         }
         if let Some(live) = self.live.as_mut().filter(|live| live.next_sample() <= world.now()) {
-            live.publish(families::text(&self.origin, world));
+            live.publish(families::scrape_text(&self.info_labels, world));
         }
     }
 
     /// Takes the last values.
     pub fn finish(&mut self, world: &World) {
         self.history.iter_mut().for_each(|history| history.add(world));
-        self.live.iter_mut().for_each(|live| live.publish(families::text(&self.origin, world)));
+        self.live.iter_mut().for_each(|live| live.publish(families::scrape_text(&self.info_labels, world)));
     }
 
     pub fn write_history(&self, epoch: u64, out: &mut impl Write) -> io::Result<()> {
-        self.history.as_ref().map_or(Ok(()), |history| history.write(&self.origin, epoch, out))
+        self.history.as_ref().map_or(Ok(()), |history| history.write(&self.info_labels, epoch, out))
     }
 
     pub fn linger(&self) {
-        self.live.iter().for_each(Live::linger);
+        self.live.iter().for_each(MetricsServer::linger);
     }
 }

@@ -104,8 +104,11 @@ fn burst_columns_and_settings_for_them_take_effect_or_are_named() {
             "{{version: 1, nodes: [{{}}], workload: [{{tasks: [{{work: 1}}]}}], policies: {{queue: {{mlfq: {params}}}}}}}"
         )
     };
-    let solve =
-        |params, job| format!(r#"{{"kind": "cpu_sched", "policy": "priority", "params": {params}, "jobs": [{job}]}}"#);
+    let solve = |params, job| {
+        format!(
+            r#"{{"kind": "cpu_sched/cases", "cases": [{{"policy": "priority", "params": {params}, "jobs": [{job}]}}]}}"#
+        )
+    };
     let cases = [
         // `cpu` beside `length` is a number of processors.
         ("import -", "name,arrival,cpu,io,length\nA,0,4,2,10\n".to_owned(), "work: 10s"),

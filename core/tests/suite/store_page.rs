@@ -8,7 +8,7 @@ use std::fs;
 use switchyard::builtin;
 use switchyard::clock::Time;
 use switchyard::scenario::{RunConfig, Scenario};
-use switchyard_database::{Contents, ReadFailure, Replay, State, save};
+use switchyard_database::{Contents, ReadFailure, ReplayOutcome, State, save};
 
 /// Elections, outages, a task that is placed twice, and a claim that does not hold.
 const EVENTFUL: &str =
@@ -65,7 +65,7 @@ fn a_run_that_is_saved_on_its_way_is_kept_as_stopped_there() {
     let scenario = RunConfig::parse_with(EVENTFUL, &[("context_switch", "10ms")]).unwrap();
     let run = &Contents::read(&save("page", &scenario, Time(4_000_000)).unwrap(), &[]).unwrap().runs[&1];
     assert_eq!((run.state, run.reached, run.claims.len()), (State::Stopped, Time(4_000_000), 0));
-    assert_eq!(run.replay(&RunConfig::parse(&run.scenario).unwrap()), Replay::Same);
+    assert_eq!(run.replay(&RunConfig::parse(&run.scenario).unwrap()), ReplayOutcome::Same);
 }
 
 #[test]
@@ -77,9 +77,12 @@ fn a_kept_run_is_listed_and_another_course_of_it_is_noticed() {
     assert_eq!((&*run.title, &*run.seed, run.state), ("eventful 运行", "18446744073709551615", State::Finished));
     assert_eq!(run.claims, [("tally.completed".to_owned(), false)]);
     let scenario = RunConfig::parse(&run.scenario).unwrap();
-    assert_eq!(run.replay(&scenario), Replay::Same);
+    assert_eq!(run.replay(&scenario), ReplayOutcome::Same);
     for other in [("seed", "2"), ("until", "9s"), ("until", "7s")] {
-        assert!(matches!(run.replay(&scenario.clone().changed(&[other]).unwrap()), Replay::Other(_)), "{other:?}");
+        assert!(
+            matches!(run.replay(&scenario.clone().changed(&[other]).unwrap()), ReplayOutcome::Other(_)),
+            "{other:?}"
+        );
     }
 }
 
@@ -105,7 +108,7 @@ fn a_sweep_of_version_1_is_read_with_its_winner() {
         &version_1(&folder, "old.db", "UPDATE trial_rows SET unmet = iif(setting + replication, NULL, 'a claim')")
             .unwrap()
             .sweeps[&1];
-    assert_eq!(sweep.unmet, 1);
+    assert_eq!(sweep.unmet_trials, 1);
     let rows = sweep.comparisons[0].rows.iter();
     let rows: Vec<_> =
         rows.map(|row| format!("{},{},{}", row.setting, row.estimate.unwrap().mean, u8::from(row.wins))).collect();

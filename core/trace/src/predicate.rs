@@ -71,15 +71,15 @@ impl std::error::Error for ParseError {}
 #[derive(Clone, Debug, PartialEq)]
 pub struct Predicate {
     text: String,
-    test: Test,
+    condition: Condition,
 }
 
 /// What a sentence says.
 #[derive(Clone, Debug, PartialEq)]
-pub(crate) enum Test {
-    All(Vec<Test>),
-    Any(Vec<Test>),
-    Not(Box<Test>),
+pub(crate) enum Condition {
+    All(Vec<Condition>),
+    Any(Vec<Condition>),
+    Not(Box<Condition>),
     Compare(Quantity, Comparison, Quantity),
     Node(Name, NodeState),
     Task(Name, TaskState),
@@ -122,12 +122,12 @@ impl Predicate {
     /// # Errors
     /// The first thing that is wrong with it, and its place.
     pub fn parse(text: &str) -> Result<Self, ParseError> {
-        parse::predicate(text).map(|test| Self { text: text.trim().to_owned(), test })
+        parse::predicate(text).map(|condition| Self { text: text.trim().to_owned(), condition })
     }
 
     /// The sentence that something of this kind just happened.
     pub fn on(happening: EventCategory) -> Self {
-        Self { text: format!("on {}", happening.name()), test: Test::On(happening) }
+        Self { text: format!("on {}", happening.name()), condition: Condition::On(happening) }
     }
 
     /// As it was written.
@@ -140,39 +140,39 @@ impl Predicate {
     /// # Errors
     /// The first name that nothing has, and what there is.
     pub fn check(&self, names: &Names<'_>) -> Result<(), ParseError> {
-        names.check(&self.test)
+        names.check(&self.condition)
     }
 
     /// Whether it is true, when `happened` is what happened last. What is not there (a node that never was) is nothing in
     /// particular: no sentence about it is true.
     pub fn holds(&self, facts: &(impl Facts + ?Sized), happened: EventCategories) -> bool {
-        self.test.holds(facts, happened)
+        self.condition.holds(facts, happened)
     }
 
     /// True when it names a figure of `expect`, which costs far more to find than anything else.
     pub fn has_figure(&self) -> bool {
-        self.test.has_figure()
+        self.condition.has_figure()
     }
 
     /// The metric of `expect` and the number, when it is one comparison of the two.
     #[doc(hidden)]
     pub fn metric_and_bound(&self) -> Option<(&str, f64)> {
-        match &self.test {
-            Test::Compare(Quantity::Figure(metric), _, Quantity::Number(bound)) => Some((&metric.text, *bound)),
+        match &self.condition {
+            Condition::Compare(Quantity::Figure(metric), _, Quantity::Number(bound)) => Some((&metric.text, *bound)),
             _ => None,
         }
     }
 
     /// What it waits for, when it is true as soon as one of these happens, and only then.
     pub fn happening(&self) -> Option<EventCategory> {
-        match self.test {
-            Test::On(happening) => Some(happening),
+        match self.condition {
+            Condition::On(happening) => Some(happening),
             _ => None,
         }
     }
 }
 
-impl Test {
+impl Condition {
     fn has_figure(&self) -> bool {
         match self {
             Self::All(tests) | Self::Any(tests) => tests.iter().any(Self::has_figure),
@@ -232,7 +232,7 @@ pub struct ExpectationTarget(Form);
 #[derive(Clone, Debug, PartialEq)]
 enum Form {
     Quantity(Quantity),
-    Test(Test),
+    Test(Condition),
 }
 
 impl ExpectationTarget {

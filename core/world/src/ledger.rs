@@ -47,7 +47,7 @@ pub const RETAINED: usize = 1_024;
 pub struct Ledger {
     /// Records of the newest tasks. Invariant: `records[i]` is of the task numbered `forgotten + i`.
     records: SliceQueue<Record>,
-    forgotten: u32,
+    forgotten_count: u32,
     /// By node.
     nodes: Vec<NodeRecord>,
     /// What nodes were running when they were last declared dead: node, task, attempt. They may be running it still.
@@ -111,7 +111,7 @@ impl Ledger {
     pub fn apply(&mut self, command: &Command) -> Outcome {
         match *command {
             Command::Submit { task, work } => self.submit(task, work),
-            Command::Reject { task } if task.0 < self.forgotten => Outcome::Ignored,
+            Command::Reject { task } if task.0 < self.forgotten_count => Outcome::Ignored,
             Command::Reject { task } => {
                 let record = self.entry(task);
                 if record.status.is_some_and(|status| status != TaskStatus::Waiting) {
@@ -139,7 +139,7 @@ impl Ledger {
                     new
                 });
                 if let Outcome::Applied { .. } = outcome {
-                    self.containers.renew(node);
+                    self.containers.restart_bound_containers(node);
                     if boot > 1 {
                         self.shards.vacate(node);
                     }
@@ -191,9 +191,9 @@ impl Ledger {
     #[cfg_attr(any(not(target_arch = "wasm32"), fast_wasm), inline(always))]
     pub fn knows(&self, command: &Command) -> bool {
         match *command {
-            Command::Submit { task, .. } => task.0 < self.forgotten || self.get(task).is_some(),
+            Command::Submit { task, .. } => task.0 < self.forgotten_count || self.get(task).is_some(),
             Command::Finish { task, .. } | Command::Return { task, .. } => {
-                task.0 < self.forgotten || self.repeats(command)
+                task.0 < self.forgotten_count || self.repeats(command)
             }
             Command::Join { node, boot } => self.node(node).boot >= boot || self.node(node).removed,
             Command::RemoveNode { node } => self.node(node).removed,
@@ -239,7 +239,8 @@ impl Ledger {
 
     /// True for a task that was completed, however long ago.
     pub fn is_done(&self, task: TaskId) -> bool {
-        task.0 < self.forgotten || self.get(task).is_some_and(|record| record.status == Some(TaskStatus::Completed))
+        task.0 < self.forgotten_count
+            || self.get(task).is_some_and(|record| record.status == Some(TaskStatus::Completed))
     }
 
     /// How many bytes it takes to send a copy.
@@ -263,7 +264,7 @@ impl Ledger {
     /// Every task that is known and not done, oldest first.
     pub fn open(&self) -> impl Iterator<Item = (TaskId, &Record)> {
         let open = |record: &Record| matches!(record.status, Some(TaskStatus::Waiting | TaskStatus::Assigned));
-        (self.forgotten..).map(TaskId).zip(self.records.iter()).filter(move |(_, record)| open(record))
+        (self.forgotten_count..).map(TaskId).zip(self.records.iter()).filter(move |(_, record)| open(record))
     }
 
     fn update_node(&mut self, node: NodeId, change: impl FnOnce(&mut NodeRecord) -> bool) -> Outcome {
@@ -279,22 +280,22 @@ impl Ledger {
     /// What is known of a task; `None` when it was never heard of or ended long ago.
     #[inline]
     pub fn get(&self, task: TaskId) -> Option<&Record> {
-        self.records.get(task.0.checked_sub(self.forgotten)? as usize).filter(|record| record.status.is_some())
+        self.records.get(task.0.checked_sub(self.forgotten_count)? as usize).filter(|record| record.status.is_some())
     }
 
     /// The tasks that are given to `node` and not done, oldest first.
     pub fn assigned_to(&self, node: NodeId) -> impl Iterator<Item = (TaskId, &Record)> {
         let held = move |record: &Record| record.status == Some(TaskStatus::Assigned) && record.node == Some(node);
-        (self.forgotten..).map(TaskId).zip(self.records.iter()).filter(move |(_, record)| held(record))
+        (self.forgotten_count..).map(TaskId).zip(self.records.iter()).filter(move |(_, record)| held(record))
     }
 
     #[cfg_attr(any(not(target_arch = "wasm32"), fast_wasm), inline(always))]
     fn submit(&mut self, task: TaskId, work: Duration) -> Outcome {
-        if task.0 < self.forgotten {
+        if task.0 < self.forgotten_count {
             return Outcome::Ignored;
         }
         let new = Record { status: Some(TaskStatus::Waiting), work, remaining: work, ..UNKNOWN };
-        if (task.0 - self.forgotten) as usize == self.records.len() {
+        if (task.0 - self.forgotten_count) as usize == self.records.len() {
             self.forget();
             self.records.push(new);
             return Outcome::Applied { attempt: 0 };
@@ -333,7 +334,7 @@ impl Ledger {
 
     #[inline]
     fn assign(&mut self, task: TaskId, node: NodeId) -> Outcome {
-        if task.0 < self.forgotten || !(self.node(node).accepts() || self.serves_requests(node)) {
+        if task.0 < self.forgotten_count || !(self.node(node).accepts() || self.serves_requests(node)) {
             return Outcome::Ignored;
         }
         let record = self.entry(task);
@@ -355,7 +356,7 @@ impl Ledger {
         attempt: u32,
         change: impl FnOnce(&mut Record),
     ) -> Outcome {
-        let place = task.0.checked_sub(self.forgotten).map(|place| place as usize);
+        let place = task.0.checked_sub(self.forgotten_count).map(|place| place as usize);
         let Some(record) = place.and_then(|place| self.records.get_mut(place)) else {
             return Outcome::Fenced { current: 0 };
         };
@@ -373,7 +374,7 @@ impl Ledger {
     /// they were numbered, because messages overtake each other.
     #[inline]
     fn entry(&mut self, task: TaskId) -> &mut Record {
-        let place = (task.0 - self.forgotten) as usize;
+        let place = (task.0 - self.forgotten_count) as usize;
         while self.records.len() <= place {
             self.records.push(UNKNOWN);
         }
@@ -386,7 +387,7 @@ impl Ledger {
             && matches!(self.records[0].status, Some(TaskStatus::Completed | TaskStatus::Rejected))
         {
             self.records.advance();
-            self.forgotten += 1;
+            self.forgotten_count += 1;
         }
     }
 }

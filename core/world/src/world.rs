@@ -60,13 +60,13 @@ use clients::dependencies::Vertex;
 use clients::keys::KeyTable;
 use clients::source::{SourceState, Tasks};
 use containers::services::Services;
-use control::host::Plane;
+use control::host::ReplicatedPlane;
 use control::node::ControlNode;
 use network::link::Network;
 use scheduler::dispatch::Dispatcher;
-use scheduler::explain::{Decision, Funnels};
-use scheduler::policies::{ActivePolicies, Choice};
-use scheduler::route::{CandidateSet, Streams};
+use scheduler::explain::{PlacementDecision, RecentDecisions};
+use scheduler::policies::{ActivePolicies, PolicyChoice};
+use scheduler::route::{BalancerRngs, CandidateSet};
 use setup::Setup;
 use std::sync::Arc;
 use switchyard_base::clock::Time;
@@ -84,7 +84,7 @@ use workers::worker::Worker;
 #[derive(Clone, Copy, Debug, Default)]
 struct Counts {
     arrived: u64,
-    recorded: u64,
+    submits_applied: u64,
     completed: u64,
     rejected: u64,
     requeued: u64,
@@ -94,20 +94,20 @@ struct Counts {
     keys_moved: u64,
     leaderships: u64,
     /// The last leader with its term, and how often a leader resumed serving in the same term.
-    leadership: Option<(ReplicaId, Term)>,
-    renewals: u64,
-    refused: u64,
+    last_leadership: Option<(ReplicaId, Term)>,
+    leadership_renewals: u64,
+    stale_term_refusals: u64,
     stale_reads: u64,
     deadlines_missed: u64,
     violations: u64,
     cancelled: u64,
     /// The time with a leader that is not paused, and the part of it in which that leader could commit.
     has_leader: Stopwatch,
-    available: Stopwatch,
+    can_commit: Stopwatch,
     /// When the last input happened, or the last change of workers or containers.
     last_change_at: Time,
     /// When a worker last sent a task back.
-    returned_at: Time,
+    last_return_at: Time,
 }
 
 /// A whole simulated system at one moment. A clone goes on exactly like the original.
@@ -116,9 +116,9 @@ pub struct World {
     setup: Arc<Setup>,
     now: Time,
     /// The number of the next event.
-    next: Seq,
+    next_seq: Seq,
     steps: u64,
-    pending: EventQueue<Timer>,
+    event_queue: EventQueue<Timer>,
     /// How many of `pending` go on for ever by themselves: heartbeats and watching for them.
     periodic_timers: usize,
     /// True while the caller may give inputs beyond the script: the world does not fall quiet then.
@@ -126,7 +126,7 @@ pub struct World {
     /// True when it would have fallen quiet, had no further input been expected.
     skipped_quiescence: bool,
     script: Vec<Step>,
-    skipped: faults::skipped::Skipped,
+    skipped_steps: faults::skipped::SkippedSteps,
     sources: Vec<SourceState>,
     tasks: Tasks,
     /// How far the tasks are that others wait for; empty when none does.
@@ -134,15 +134,15 @@ pub struct World {
     keys: KeyTable,
     active_policies: ActivePolicies,
     /// Until when each I/O device is taken.
-    devices: std::collections::BTreeMap<String, Time>,
+    device_busy_until: std::collections::BTreeMap<String, Time>,
     /// Policies chosen during the run, by the numbers that the ledger knows them by.
-    choices: Vec<Choice>,
+    policy_choices: Vec<PolicyChoice>,
     /// The sets of candidates that balancers have chosen among, by their numbers.
     candidate_sets: Vec<CandidateSet>,
     /// The nodes of the control plane by their ids; exactly one with the control plane `none`.
-    controls: Vec<ControlNode>,
+    control_nodes: Vec<ControlNode>,
     /// What a replicated control plane has besides; `None` with the control plane `none`.
-    plane: Option<Box<Plane>>,
+    replicated_plane: Option<Box<ReplicatedPlane>>,
     /// `None` in a run that uses nothing of `resilience` and `elastic`.
     resilience: Option<Box<resilience::Resilience>>,
     /// `None` in a run without jobs. Clones share it until one changes it.
@@ -153,17 +153,17 @@ pub struct World {
     services: Services,
     workers: Vec<Worker>,
     /// The workers in the order of their names.
-    by_name: Vec<NodeId>,
+    workers_by_name: Vec<NodeId>,
     /// Workers that have to decide what to run, in the order in which they came to.
-    undecided: Vec<NodeId>,
+    undecided_workers: Vec<NodeId>,
     flow: Flow,
     usage: Usage,
     /// When a bucket of `usage` or a second of the clients ends.
-    next_reading: Time,
-    tails: Tails,
-    classes: Vec<ClassStats>,
+    next_meter_reading: Time,
+    latency_percentiles: Tails,
+    class_stats: Vec<ClassStats>,
     /// By tenant: how many of its tasks are done, and the sum of their slowdowns in thousandths.
-    shares: Vec<(u64, u128)>,
+    tenant_slowdowns: Vec<(u64, u128)>,
     /// How far predictions were from the truth.
     prediction_error: Mean,
     counts: Counts,
@@ -176,8 +176,8 @@ pub struct World {
     /// What the decision being made weighs; empty between steps.
     candidates: Vec<Candidate>,
     /// What it takes to explain that decision in full, when it was made by the kube-scheduler's rules; empty likewise.
-    decision: Option<Decision>,
-    funnels: Funnels,
+    decision: Option<PlacementDecision>,
+    recent_decisions: RecentDecisions,
 }
 
 fn without_path(message: String) -> Problem {
@@ -216,10 +216,10 @@ impl World {
     /// Lets reports of outdated attempts count from here on. For the test that shows that the checker notices.
     #[doc(hidden)]
     pub fn unfence(&mut self) {
-        self.controls.iter_mut().for_each(|control| control.ledger.unfence());
-        if let Some(plane) = &mut self.plane {
+        self.control_nodes.iter_mut().for_each(|control| control.ledger.unfence());
+        if let Some(plane) = &mut self.replicated_plane {
             plane.ledger.unfence();
-            Arc::make_mut(&mut plane.initial).unfence();
+            Arc::make_mut(&mut plane.initial_ledger).unfence();
         }
     }
 
@@ -228,43 +228,43 @@ impl World {
         let setup = Setup::new(scenario, additions)?;
         let mut world = Self {
             now: Time::ZERO,
-            next: Seq(0),
+            next_seq: Seq(0),
             steps: 0,
-            pending: EventQueue::default(),
+            event_queue: EventQueue::default(),
             periodic_timers: 0,
             expects_input: false,
             skipped_quiescence: false,
             script: Vec::new(),
-            skipped: faults::skipped::Skipped::new(scenario.script.len()),
+            skipped_steps: faults::skipped::SkippedSteps::new(scenario.script.len()),
             sources: SourceState::all(&setup, seed)?,
             tasks: Tasks::default(),
             dependencies: vec![Vertex::default(); setup.graph.as_ref().map_or(0, Graph::len)],
             keys: KeyTable::new(&setup.keys),
-            devices: Default::default(),
+            device_busy_until: Default::default(),
             active_policies: ActivePolicies::new(&setup.policies, additions.context_switch),
-            choices: Vec::new(),
+            policy_choices: Vec::new(),
             candidate_sets: vec![CandidateSet::default()],
-            controls: vec![ControlNode::alone(Dispatcher::new(
+            control_nodes: vec![ControlNode::standalone(Dispatcher::new(
                 &setup.policies,
-                setup.outline(),
-                Streams::new(Rng::stream(scenario.seed, "balance"), setup.classes.len()),
+                setup.task_graph_info(),
+                BalancerRngs::new(Rng::stream(scenario.seed, "balance"), setup.classes.len()),
                 Rng::stream(scenario.seed, "queue"),
             ))],
-            plane: None,
+            replicated_plane: None,
             resilience: None,
             batch: None,
             scripts: scenario.has_script().then(Box::default),
             network: Network::new(&scenario.network, scenario.is_replicated(), scenario.seed)?,
             services: Services::new(scenario)?,
             workers: Vec::new(),
-            by_name: Vec::new(),
-            undecided: Vec::new(),
+            workers_by_name: Vec::new(),
+            undecided_workers: Vec::new(),
             flow: Flow::default(),
             usage: Usage::default(),
-            next_reading: Time::ZERO,
-            tails: Tails::default(),
-            classes: vec![ClassStats::default(); setup.classes.len()],
-            shares: vec![(0, 0); setup.tenants.len()],
+            next_meter_reading: Time::ZERO,
+            latency_percentiles: Tails::default(),
+            class_stats: vec![ClassStats::default(); setup.classes.len()],
+            tenant_slowdowns: vec![(0, 0); setup.tenants.len()],
             prediction_error: Mean::default(),
             counts: Counts::default(),
             first_arrival: None,
@@ -273,7 +273,7 @@ impl World {
             violation_seq: None,
             candidates: Vec::new(),
             decision: None,
-            funnels: Funnels::default(),
+            recent_decisions: RecentDecisions::default(),
             setup: Arc::new(setup),
         };
         for spec in &scenario.nodes {
@@ -305,7 +305,7 @@ impl World {
     /// Schedules the random faults. They count as scripted, not as the user's inputs.
     fn schedule_random_faults(&mut self, scenario: &Scenario) {
         let controls: Vec<_> =
-            self.controls.iter().filter_map(|node| Some(node.replica.as_ref()?.name.to_string())).collect();
+            self.control_nodes.iter().filter_map(|node| Some(node.replica.as_ref()?.name.to_string())).collect();
         let workers: Vec<_> = self.workers.iter().map(|worker| worker.name.to_string()).collect();
         for step in swarm::steps(scenario, &controls, &workers) {
             self.schedule(step);
@@ -328,7 +328,7 @@ impl World {
 
     /// The number that the next event will have.
     pub fn next_seq(&self) -> Seq {
-        self.next
+        self.next_seq
     }
 
     /// How many steps were taken. The operations of scripts count as steps.
@@ -347,7 +347,7 @@ impl World {
         if self.scripts.is_none() && step.input.has_script() {
             self.scripts = Some(Box::default());
         }
-        self.pending.push(step.at.max(self.now), Rank::Input, Timer::Script(self.script.len() as u32));
+        self.event_queue.push(step.at.max(self.now), Rank::Input, Timer::ScriptStep(self.script.len() as u32));
         self.script.push(step);
     }
 
@@ -372,17 +372,20 @@ impl World {
     pub fn weight(&self) -> usize {
         const WORKER: usize = 2_048;
         const ENTRY: usize = 96;
-        let logs =
-            self.controls.iter().filter_map(|control| control.replica.as_deref()).map(control::node::Replica::entries);
-        let ledgers = (1 + self.controls.len()) * self.tasks.len().min(crate::ledger::RETAINED) * 64;
+        let logs = self
+            .control_nodes
+            .iter()
+            .filter_map(|control| control.replica.as_deref())
+            .map(control::node::Replica::log_len);
+        let ledgers = (1 + self.control_nodes.len()) * self.tasks.len().min(crate::ledger::RETAINED) * 64;
         200_000
             + self.workers.iter().map(|worker| 1 + worker.replicas.len()).sum::<usize>() * WORKER
             + self.tasks.len() * size_of::<clients::source::Task>()
             + ledgers
-            + self.resilience.as_ref().map_or(0, |state| state.weight(self.workers.len()))
-            + self.batch.as_deref().map_or(0, batch::Batch::weight)
+            + self.resilience.as_ref().map_or(0, |state| state.size_bytes(self.workers.len()))
+            + self.batch.as_deref().map_or(0, batch::Batch::size_bytes)
             + logs.sum::<usize>() * ENTRY
-            + self.pending.len() * 48
+            + self.event_queue.len() * 48
     }
 
     /// The moment of the next step; `None` when nothing is left to happen, or nothing before the end of the run.
@@ -393,7 +396,7 @@ impl World {
         if self.must_decide() {
             return Some(self.now);
         }
-        let at = self.pending.peek()?;
+        let at = self.event_queue.peek()?;
         (at <= self.setup.until && !self.is_quiet()).then_some(at)
     }
 
@@ -435,7 +438,7 @@ impl World {
 
     #[cfg_attr(any(not(target_arch = "wasm32"), fast_wasm), inline(always))]
     fn step_until(&mut self, until: Time, sink: &mut AnySink<'_>) -> bool {
-        let next = self.pending.peek();
+        let next = self.event_queue.peek();
         if next != Some(self.now) && self.must_decide() {
             self.steps += 1;
             self.decide(sink);
@@ -452,9 +455,9 @@ impl World {
             self.skipped_quiescence = true;
         }
         self.steps += 1;
-        let (at, timer) = self.pending.pop_seen();
+        let (at, timer) = self.event_queue.pop_seen();
         debug_assert!(at >= self.now, "time goes forward");
-        if at >= self.next_reading {
+        if at >= self.next_meter_reading {
             self.read_meters(at);
         }
         self.now = at;
@@ -464,22 +467,22 @@ impl World {
 
     #[inline]
     fn must_decide(&self) -> bool {
-        !self.undecided.is_empty() || self.undecided_control().is_some()
+        !self.undecided_workers.is_empty() || self.undecided_control().is_some()
     }
 
     #[inline]
     fn decide(&mut self, sink: &mut AnySink<'_>) {
         if let Some(control) = self.undecided_control().filter(|control| !self.awaits_replicas(*control)) {
-            self.controls[control.index()].dispatcher.undecided = false;
+            self.control_nodes[control.index()].dispatcher.needs_decision = false;
             self.dispatch(control, sink);
             // Jobs come once the central queue has nothing more to decide.
-            if self.batch.is_some() && !self.controls[control.index()].dispatcher.undecided {
+            if self.batch.is_some() && !self.control_nodes[control.index()].dispatcher.needs_decision {
                 self.schedule_jobs(control, sink);
             }
-            if self.plane.is_some() {
-                self.flush(control, sink);
+            if self.replicated_plane.is_some() {
+                self.flush_drafts(control, sink);
             }
-        } else if let Some(node) = self.undecided.pop() {
+        } else if let Some(node) = self.undecided_workers.pop() {
             self.workers[node.index()].needs_scheduling = false;
             self.schedule_worker(node, sink);
         }
@@ -488,16 +491,18 @@ impl World {
     /// True while workers decide first: else the first replica that starts at an instant would get every request that waits.
     #[inline]
     fn awaits_replicas(&self, control: ReplicaId) -> bool {
-        self.is_elastic() && !self.undecided.is_empty() && !self.controls[control.index()].dispatcher.parked.is_empty()
+        self.is_elastic()
+            && !self.undecided_workers.is_empty()
+            && !self.control_nodes[control.index()].dispatcher.parked.is_empty()
     }
 
     /// A control node whose dispatcher has something to decide.
     #[inline]
     fn undecided_control(&self) -> Option<ReplicaId> {
-        if self.controls[0].dispatcher.undecided {
+        if self.control_nodes[0].dispatcher.needs_decision {
             return Some(ReplicaId(0));
         }
-        let place = self.controls[1..].iter().position(|control| control.dispatcher.undecided);
+        let place = self.control_nodes[1..].iter().position(|control| control.dispatcher.needs_decision);
         place.map(|place| ReplicaId(place as u8 + 1))
     }
 
@@ -509,7 +514,7 @@ impl World {
     /// True when only heartbeats are left and no failure is waiting to be detected. Control nodes never rest.
     #[inline]
     fn is_quiescent(&self) -> bool {
-        self.pending.len() == self.periodic_timers && (self.periodic_timers == 0 || self.detector_is_accurate())
+        self.event_queue.len() == self.periodic_timers && (self.periodic_timers == 0 || self.detector_is_accurate())
     }
 
     /// Whether an input would be taken now.

@@ -13,7 +13,7 @@ pub const FOLDER: &str = "lab/";
 /// The page.
 pub const ENTRY_PAGE: &str = "lab/index.html";
 /// What the files of the page's program are called, followed by a hash.
-pub const PAGE: &str = "page-";
+pub const PAGE_PREFIX: &str = "page-";
 /// The style sheets in `static/`, which become one.
 const STYLES: [&str; 4] = ["styles/tokens.css", "header/header.css", "styles/pages.css", "lab/lab.css"];
 /// What starts the page's program.
@@ -35,7 +35,7 @@ pub fn write(root: &Path, site: &Path, page: &BoundProgram, engine: &WrittenProg
         fs::write(folder.join(&name), content)?;
         Ok(name)
     };
-    let name = format!("{PAGE}{}", page.hash(START));
+    let name = format!("{PAGE_PREFIX}{}", page.hash(START));
     page.write(&folder, &name)?;
     fs::write(folder.join(format!("{name}_start.js")), START.replace("NAME", &name))?;
     let styles: String = STYLES.into_iter().map(read).collect::<Result<_>>()?;

@@ -18,7 +18,7 @@ use crate::{
     lab,
     minify::minify_script,
     packed,
-    pages::{HEADERS, PLAIN_SCRIPT},
+    pages::{HEADERS_FILE, PLAIN_SCRIPT},
     single::TEMPLATE,
     sizes,
 };
@@ -45,14 +45,15 @@ const LANGUAGES: [&str; 2] = ["en", "zh"];
 /// The folders that few visits need. They are kept when the line is idle.
 const IDLE_CACHED: [&str; 4] = ["embed/stills/", "manual/nodes/", "clip/", "scorm/"];
 /// Files that no page loads, and encoders that few readers ever need.
-const UNCACHED: [&str; 8] = ["module/", "codecs/", "learn/scenarios/", SHOTS, WORKER, LISTS, PLAIN_SCRIPT, HEADERS];
+const UNCACHED: [&str; 8] =
+    ["module/", "codecs/", "learn/scenarios/", SHOTS, WORKER, LISTS, PLAIN_SCRIPT, HEADERS_FILE];
 
 fn is_uncached(name: &str) -> bool {
     // Stills of subjects are for snippets in other people's pages, and the gallery can be read without its thumbnails.
     let is_still = name.ends_with(".subject.svg") || name.starts_with("scenarios/") && name.ends_with(".svg");
     // The teacher's tools load the ES module.
     // What is kept of a program is its unpacked content.
-    let is_spare = is_still || packed::is_own(name);
+    let is_spare = is_still || packed::is_packing_output(name);
     is_spare || UNCACHED.iter().any(|apart| name.starts_with(apart)) && !sizes::MODULE_FILES.contains(&name)
 }
 

@@ -39,6 +39,6 @@ pub fn write(site: &Path, name: &str, program: &[u8]) -> Result<()> {
 }
 
 /// True for the files that this module writes.
-pub fn is_own(name: &str) -> bool {
+pub fn is_packing_output(name: &str) -> bool {
     name.ends_with(EXTENSION) || name.starts_with(UNPACKER_PREFIX)
 }

@@ -151,7 +151,8 @@ impl Sizes {
     fn budgets(&self) -> Vec<(Row, usize)> {
         let has = |name: String| self.rows.iter().any(|row| row.name == name);
         let program = |name: &str, stem: &str| {
-            let is_packed = self.rows.iter().any(|row| row.name.starts_with(stem) && packed::is_own(&row.name));
+            let is_packed =
+                self.rows.iter().any(|row| row.name.starts_with(stem) && packed::is_packing_output(&row.name));
             let is_sent = |name: &str| !name.ends_with(SCRIPT) && !has(format!("{name}{}", packed::EXTENSION));
             sum(&self.rows, name.to_owned(), |row| {
                 row.name.starts_with(stem) && is_sent(&row.name)
@@ -171,7 +172,7 @@ impl Sizes {
         let single = sum(&self.rows, "figure in one file".to_owned(), |row| row.name == single::TEMPLATE);
         [
             (program("playground", Program::Page.package()), PLAYGROUND_MAX),
-            (program("laboratory", &[lab::FOLDER, lab::PAGE].concat()), LAB_PAGE_MAX),
+            (program("laboratory", &[lab::FOLDER, lab::PAGE_PREFIX].concat()), LAB_PAGE_MAX),
             (program("engine", Program::Engine.package()), ENGINE_MAX),
             (module, MODULE_MAX),
             (interpreter, INTERPRETER_MAX),

@@ -86,13 +86,13 @@ pub struct Sweep {
     /// How many trials are kept.
     pub trials: usize,
     /// In how many of them a claim of the scenario does not hold.
-    pub unmet: usize,
+    pub unmet_trials: usize,
     /// In the order of the design; empty until the sweep was concluded.
     pub comparisons: Vec<Comparison>,
     /// By name, the settings that fall short, with the share of their work that they leave undone.
     pub shortfalls: BTreeMap<String, f64>,
     /// True when the utilisation is a figure, and counts what containers reserve.
-    pub is_reserved: bool,
+    pub utilisation_counts_reserved: bool,
 }
 
 /// The settings by one figure.
@@ -112,7 +112,7 @@ pub struct Row {
     /// Its mean.
     pub estimate: Option<Estimate>,
     /// The setting that all are held against.
-    pub against: String,
+    pub baseline: String,
     /// This setting less that one.
     pub difference: Option<Estimate>,
     /// True when it is clearly better than each of the others.
@@ -203,9 +203,9 @@ fn sweeps(reader: &Reader, unlisted: &mut usize) -> Result<BTreeMap<i64, Sweep>,
         Ok(())
     })?;
     for_each_row_of(reader, "estimates", &mut sweeps, |sweep, row| {
-        let (setting, against) = (text(row, 2)?.to_owned(), text(row, 7)?.to_owned());
+        let (setting, baseline) = (text(row, 2)?.to_owned(), text(row, 7)?.to_owned());
         let (estimate, difference) = (estimate(row, 4)?, estimate(row, 8)?);
-        let read = Row { setting, seeds: count(row, 3)?, estimate, against, difference, wins: count(row, 11)? > 0 };
+        let read = Row { setting, seeds: count(row, 3)?, estimate, baseline, difference, wins: count(row, 11)? > 0 };
         sweep.estimates.entry(text(row, 1)?.to_owned()).or_default().insert(read.setting.clone(), read);
         Ok(())
     })?;
@@ -215,7 +215,7 @@ fn sweeps(reader: &Reader, unlisted: &mut usize) -> Result<BTreeMap<i64, Sweep>,
             Ok(())
         })?;
     }
-    let sweep = |(number, StoredSweep { design, scenario, trials, unmet, mut estimates, shortfalls })| {
+    let sweep = |(number, StoredSweep { design, scenario, trials, unmet: unmet_trials, mut estimates, shortfalls })| {
         let design: Design = from_text(&design).map_err(|_| Damaged)?;
         design.check().map_err(|_| Damaged)?;
         let comparison = |figure: &String| {
@@ -224,8 +224,8 @@ fn sweeps(reader: &Reader, unlisted: &mut usize) -> Result<BTreeMap<i64, Sweep>,
             Some(Comparison { figure: figure.clone(), rows })
         };
         let comparisons = design.figures.iter().filter_map(comparison).collect();
-        let is_reserved = design.has_reserved_utilisation(&scenario);
-        Ok((number, Sweep { design, trials, unmet, comparisons, shortfalls, is_reserved }))
+        let utilisation_counts_reserved = design.has_reserved_utilisation(&scenario);
+        Ok((number, Sweep { design, trials, unmet_trials, comparisons, shortfalls, utilisation_counts_reserved }))
     };
     sweeps.into_iter().map(sweep).collect()
 }

@@ -12,5 +12,5 @@ mod replay;
 mod save;
 
 pub use contents::{Comparison, Contents, ReadFailure, Row, Run, State, Sweep};
-pub use replay::Replay;
+pub use replay::ReplayOutcome;
 pub use save::{SaveFailure, save};

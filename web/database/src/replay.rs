@@ -14,7 +14,7 @@ const STEPS_MAX: u64 = 4 * EVENTS_MAX;
 
 /// What came of running it again.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Replay {
+pub enum ReplayOutcome {
     /// The fingerprint is the kept one.
     Same,
     /// It is this one.
@@ -25,18 +25,18 @@ pub enum Replay {
 
 impl Run {
     /// Runs its scenario as far as the run got.
-    pub fn replay(&self, config: &RunConfig) -> Replay {
+    pub fn replay(&self, config: &RunConfig) -> ReplayOutcome {
         let world = (self.events <= EVENTS_MAX).then(|| World::from_config(config).ok()).flatten();
-        let Some(mut world) = world else { return Replay::Untried };
+        let Some(mut world) = world else { return ReplayOutcome::Untried };
         // A finished run must also have no event after its last.
         let remaining = self.events + u64::from(self.state == State::Finished);
         let mut first = PrefixFingerprint { remaining, fingerprint: Fingerprint::default() };
         let has_ended =
             (0..STEPS_MAX / STEPS).any(|_| world.run_some(Time::NEVER, STEPS, &mut first) || first.remaining == 0);
         match first.fingerprint {
-            _ if !has_ended => Replay::Untried,
-            fingerprint if fingerprint.to_string() == self.fingerprint => Replay::Same,
-            fingerprint => Replay::Other(fingerprint),
+            _ if !has_ended => ReplayOutcome::Untried,
+            fingerprint if fingerprint.to_string() == self.fingerprint => ReplayOutcome::Same,
+            fingerprint => ReplayOutcome::Other(fingerprint),
         }
     }
 }

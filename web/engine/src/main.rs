@@ -6,6 +6,6 @@ mod playground;
 mod lab;
 
 fn main() {
-    switchyard_interpreter::install(switchyard_interpreter::beside_worker);
+    switchyard_interpreter::install(switchyard_interpreter::source_beside_worker);
     if scope::name() == switchyard_picture::worker::NAME { playground::serve() } else { lab::serve() }
 }

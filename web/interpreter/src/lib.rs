@@ -1,7 +1,7 @@
 //! The host's side of the interpreter of scripted policies, which is the wasm program in `web/script`.
 //!
 //! A script is met in the middle of reading a scenario, which cannot wait. So the program is loaded synchronously, unless
-//! [`ready`] or [`ready_for`] has fetched it before. The host is reached by reflection, since it may be Node.
+//! [`preload`] or [`preload_if_needed`] has fetched it before. The host is reached by reflection, since it may be Node.
 
 use js_sys::{Array, Function, Object, Promise, Reflect, Uint8Array};
 use std::cell::{Cell, RefCell};
@@ -12,7 +12,7 @@ use wasm_bindgen_futures::JsFuture;
 
 thread_local! {
     static SOURCE: Cell<fn() -> JsValue> = const { Cell::new(JsValue::undefined) };
-    /// While [`ready_for`] reads: whether a script was met.
+    /// While [`preload_if_needed`] reads: whether a script was met.
     static SAW_SCRIPT: Cell<Option<bool>> = const { Cell::new(None) };
     static LOADED: RefCell<Option<Loaded>> = const { RefCell::new(None) };
 }
@@ -27,7 +27,7 @@ pub fn install(source: fn() -> JsValue) {
 
 /// The source for a page or a worker: the file beside the worker's loader, whose name has the same hash. A figure in one
 /// file has the bytes at hand.
-pub fn beside_worker() -> JsValue {
+pub fn source_beside_worker() -> JsValue {
     let global = js_sys::global();
     let named = || {
         get(&call(&get(&global, "document")?, "querySelector", &[&"meta[name=switchyard-worker]".into()])?, "content")
@@ -38,7 +38,7 @@ pub fn beside_worker() -> JsValue {
 }
 
 /// Fetches the interpreter without blocking. Where that fails, the first script tries again and reports it.
-pub async fn ready() {
+pub async fn preload() {
     if LOADED.with_borrow(Option::is_none) && SOURCE.get()().as_string().is_some() {
         match fetch().await {
             Ok(loaded) => LOADED.set(Some(loaded)),
@@ -51,12 +51,12 @@ pub async fn ready() {
 }
 
 /// The same, but only if `read` meets a script. Within `read`, every script is an error.
-pub async fn ready_for(read: impl FnOnce()) {
+pub async fn preload_if_needed(read: impl FnOnce()) {
     if LOADED.with_borrow(Option::is_none) {
         SAW_SCRIPT.set(Some(false));
         read();
         if SAW_SCRIPT.take() == Some(true) {
-            ready().await;
+            preload().await;
         }
     }
 }

@@ -13,7 +13,7 @@ use crate::browser::{self, ResizeWatcher};
 use crate::connection::{Connection, Source};
 use crate::controls::worker_lost_message;
 use crate::host;
-use crate::protocol::{About, Catalogue, DrawOptions, Reply, Request, Shown};
+use crate::protocol::{Catalogue, DrawOptions, RenderedSource, Reply, Request, SourceInfo};
 use files::{dropped_file, open};
 use gloo_events::{EventListener, EventListenerOptions};
 use location::settings_from_address;
@@ -51,14 +51,14 @@ struct ViewSettings {
 struct Displayed {
     view_settings: ViewSettings,
     /// Without its drawing.
-    shown: Shown,
+    shown: RenderedSource,
     drawing: Option<Rc<Drawing>>,
 }
 
 /// What the searches are about.
 struct SearchTarget {
     source: Source,
-    about: About,
+    about: SourceInfo,
     condition: String,
     typed: bool,
     /// Counts subjects: the searches of another one begin anew.
@@ -268,7 +268,7 @@ impl Lab {
         }
     }
 
-    fn show(&mut self, view_settings: ViewSettings, mut shown: Shown) {
+    fn show(&mut self, view_settings: ViewSettings, mut shown: RenderedSource) {
         let is_new = self.displayed.as_ref().is_none_or(|seen| seen.view_settings.source != view_settings.source);
         if is_new && view_settings.origin == Origin::Search {
             self.focus = Some("#headline");

@@ -38,7 +38,7 @@ pub fn Select(props: &SelectProps) -> Html {
 /// A field for a whole number from 1 to `max`. The browser checks it before its form is sent, and keeps what is typed.
 #[derive(PartialEq, Properties)]
 pub struct NumberProps {
-    /// Where [`number`] finds it.
+    /// Where [`number_value`] finds it.
     pub node: NodeRef,
     /// Its name in tests.
     pub id: AttrValue,
@@ -61,7 +61,7 @@ pub fn Number(props: &NumberProps) -> Html {
 }
 
 /// What a [`Number`] holds; `None` while it is empty.
-pub fn number(node: &NodeRef) -> Option<u64> {
+pub fn number_value(node: &NodeRef) -> Option<u64> {
     let value = node.cast::<HtmlInputElement>()?.value_as_number();
     (value >= 1.0).then_some(value as u64)
 }

@@ -1,7 +1,7 @@
 //! The model checker: a web worker of its own visits every interleaving of a small system.
 
 use crate::connection::{Connection, Source};
-use crate::controls::{Number, error_alert, format_count, number, verdict_sign, worker_lost_message};
+use crate::controls::{Number, error_alert, format_count, number_value, verdict_sign, worker_lost_message};
 use crate::protocol::{Exploration, Outcome, Reply, Request};
 use switchyard_diagram::Language;
 use switchyard_text::translate;
@@ -117,8 +117,8 @@ impl Component for Explore {
 
 impl Explore {
     fn start(&self, cx: &Context<Self>) -> State {
-        let depth = number(&self.depth).map(|depth| depth.min(DEPTH_MAX) as u32);
-        let states = number(&self.states).unwrap_or(STATES_DEFAULT).min(STATES_MAX);
+        let depth = number_value(&self.depth).map(|depth| depth.min(DEPTH_MAX) as u32);
+        let states = number_value(&self.states).unwrap_or(STATES_DEFAULT).min(STATES_MAX);
         let connection = Connection::open(cx.link().callback(Message::Replied));
         connection.send(&Request::Explore { depth, states }, &cx.props().source);
         State::Running { _connection: connection, exploration: Exploration::default() }

@@ -4,10 +4,10 @@ mod ranges;
 
 use crate::browser;
 use crate::connection::{Connection, Source};
-use crate::controls::{Number, Select, error_alert, format_count, number, worker_lost_message};
+use crate::controls::{Number, Select, error_alert, format_count, number_value, worker_lost_message};
 use crate::protocol::{Counterexample, Reply, Request};
 use js_sys::Date;
-use ranges::Ranges;
+use ranges::SeedRanges;
 use switchyard_diagram::{Language, Text};
 use switchyard_text::translate;
 use web_sys::HtmlInputElement;
@@ -60,12 +60,12 @@ enum State {
     Idle,
     Running {
         connections: Vec<Connection>,
-        ranges: Ranges,
+        ranges: SeedRanges,
         condition: String,
         began: f64,
     },
     Finished {
-        ranges: Ranges,
+        ranges: SeedRanges,
         seconds: f64,
     },
     Failed(String),
@@ -133,11 +133,11 @@ impl Component for Hunt {
 impl Hunt {
     fn start(&mut self, cx: &Context<Self>) {
         let threads =
-            number(&self.threads).map_or_else(default_threads, |threads| (threads as usize).clamp(1, cores()));
+            number_value(&self.threads).map_or_else(default_threads, |threads| (threads as usize).clamp(1, cores()));
         let connect = |thread| Connection::open(cx.link().callback(move |reply| Message::Replied(thread, reply)));
         self.state = State::Running {
             connections: (0..threads).map(connect).collect(),
-            ranges: Ranges::new(number(&self.seeds).unwrap_or(SEEDS_DEFAULT).min(SEEDS_MAX), threads),
+            ranges: SeedRanges::new(number_value(&self.seeds).unwrap_or(SEEDS_DEFAULT).min(SEEDS_MAX), threads),
             condition: cx.props().condition.clone(),
             began: Date::now(),
         };
@@ -210,7 +210,7 @@ fn conditions(props: &Props, running: bool) -> Html {
     }
 }
 
-fn progress(ranges: &Ranges, language: Language) -> Html {
+fn progress(ranges: &SeedRanges, language: Language) -> Html {
     let (tried, all) = (format_count(ranges.tried()), format_count(ranges.end()));
     html! {
         <label class="progress" data-testid="hunt-progress">

@@ -63,7 +63,7 @@ pub enum Reply {
     /// It has started, and takes requests.
     Ready(Catalogue),
     /// A source with its story and its picture.
-    Shown(Box<Shown>),
+    Shown(Box<RenderedSource>),
     /// An SVG file.
     Figure(String),
     /// So many seeds of the range are tried.
@@ -104,7 +104,7 @@ pub struct ConsistencyModel {
 
 /// What a source is.
 #[derive(Clone, Debug, Default, PartialEq, Serialize, Deserialize)]
-pub struct About {
+pub struct SourceInfo {
     /// Its title.
     pub title: Text,
     /// What it is about.
@@ -123,9 +123,9 @@ pub struct About {
 
 /// A source as the page shows it.
 #[derive(Clone, Debug, Default, PartialEq, Serialize, Deserialize)]
-pub struct Shown {
+pub struct RenderedSource {
     /// What it is.
-    pub about: About,
+    pub about: SourceInfo,
     /// None for a scenario of the scheduler.
     pub story: Option<Caption>,
     /// None where there is nothing to draw.

@@ -2,7 +2,7 @@
 
 /// A change of the window.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Move {
+pub enum WindowMove {
     /// Half a window back.
     Earlier,
     /// Half a window on.
@@ -13,7 +13,7 @@ pub enum Move {
     ZoomOut,
 }
 
-impl Move {
+impl WindowMove {
     /// The window after the move, within `whole`; `None` where the move changes nothing.
     pub fn apply(self, window: (i64, i64), whole: (i64, i64)) -> Option<(i64, i64)> {
         // Times come from files, and their differences need not fit 64 bits.
@@ -39,15 +39,15 @@ mod tests {
     #[test]
     fn a_window_moves_within_the_whole() {
         let cases = [
-            (Move::Earlier, (10, 50), Some((0, 40))),
-            (Move::Earlier, (0, 40), None),
-            (Move::Later, (10, 50), Some((30, 70))),
-            (Move::Later, (60, 100), None),
-            (Move::ZoomIn, (20, 60), Some((30, 50))),
-            (Move::ZoomIn, (20, 22), None),
-            (Move::ZoomOut, (70, 100), Some((40, 100))),
-            (Move::ZoomOut, (10, 90), Some((0, 100))),
-            (Move::ZoomOut, (0, 100), None),
+            (WindowMove::Earlier, (10, 50), Some((0, 40))),
+            (WindowMove::Earlier, (0, 40), None),
+            (WindowMove::Later, (10, 50), Some((30, 70))),
+            (WindowMove::Later, (60, 100), None),
+            (WindowMove::ZoomIn, (20, 60), Some((30, 50))),
+            (WindowMove::ZoomIn, (20, 22), None),
+            (WindowMove::ZoomOut, (70, 100), Some((40, 100))),
+            (WindowMove::ZoomOut, (10, 90), Some((0, 100))),
+            (WindowMove::ZoomOut, (0, 100), None),
         ];
         for (change, window, expected) in cases {
             assert_eq!(change.apply(window, (0, 100)), expected, "{change:?} of {window:?}");
@@ -56,6 +56,6 @@ mod tests {
 
     #[test]
     fn the_longest_times_do_not_overflow() {
-        assert_eq!(Move::ZoomOut.apply((i64::MIN, 0), (i64::MIN, i64::MAX)), Some((i64::MIN, i64::MAX)));
+        assert_eq!(WindowMove::ZoomOut.apply((i64::MIN, 0), (i64::MIN, i64::MAX)), Some((i64::MIN, i64::MAX)));
     }
 }

@@ -1,7 +1,7 @@
 //! The catalogue of scenarios and policies, read from the core's tables.
 
 use crate::convert::to_js;
-use crate::error::{Thrown, enter};
+use crate::error::{Thrown, record_call};
 use serde::Serialize;
 use switchyard::admit::Admit;
 use switchyard::balance::Balance;
@@ -92,14 +92,14 @@ struct ParamEntry {
 /// The declarations of what leaves here.
 #[cfg(test)]
 pub fn declare(out: &mut crate::typescript::Declarations) {
-    out.data::<BuiltinScenario>();
-    out.data::<Families>();
+    out.declare_output::<BuiltinScenario>();
+    out.declare_output::<Families>();
 }
 
 /// The scenarios that come with the program, in the order in which the playground shows them.
 #[wasm_bindgen(unchecked_return_type = "BuiltinScenario[]")]
 pub fn scenarios() -> Result<JsValue, Thrown> {
-    enter("scenarios".to_owned())?;
+    record_call("scenarios".to_owned())?;
     let entry = |(key, _): &(&'static str, &str)| {
         let scenario = builtin::scenario(key).unwrap_or_default();
         BuiltinScenario { key, title: scenario.title, summary: scenario.summary }
@@ -110,7 +110,7 @@ pub fn scenarios() -> Result<JsValue, Thrown> {
 /// Every policy with its parameters and its source.
 #[wasm_bindgen(unchecked_return_type = "Families")]
 pub fn policies() -> Result<JsValue, Thrown> {
-    enter("policies".to_owned())?;
+    record_call("policies".to_owned())?;
     to_js(&Families {
         queue: entries::<Queue>(),
         balance: entries::<Balance>(),

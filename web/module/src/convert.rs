@@ -50,7 +50,7 @@ const EVENTS_DEFAULT: u64 = 10_000_000;
 impl Limits {
     /// Goes on until `advance`, which is asked for so many steps and tells the number of events so far, has arrived; false
     /// when a limit was met first.
-    pub fn go(self, before: u64, mut advance: impl FnMut(u64) -> (bool, u64)) -> bool {
+    pub fn run_within(self, before: u64, mut advance: impl FnMut(u64) -> (bool, u64)) -> bool {
         let most = self.max_events.unwrap_or(EVENTS_DEFAULT);
         let (mut left, mut happened) = (most.saturating_mul(8), 0_u64);
         while left > 0 && happened < most {
@@ -154,7 +154,7 @@ pub fn scenario(given: &JsValue, options: &Options) -> Result<RunConfig, Thrown>
 fn note_seed(seed: u64) -> Result<(), Thrown> {
     if seed > SEED_MAX {
         let message = format!("{seed} is more than JavaScript counts exactly: expected at most {SEED_MAX}");
-        return Err(ScenarioError { path: "seed".to_owned(), ..ScenarioError::whole(message) }.into());
+        return Err(ScenarioError { path: "seed".to_owned(), ..ScenarioError::without_position(message) }.into());
     }
     remember_seed(seed);
     Ok(())
@@ -186,7 +186,7 @@ fn builtin_text(text: &str) -> Result<Option<&'static str>, Thrown> {
     }
     let keys: Vec<_> = builtin::SCENARIOS.iter().map(|(key, _)| *key).collect();
     let message = format!("there is no built-in scenario {:?}{}", short(text), hint(text, &keys));
-    Err(ScenarioError::whole(message).into())
+    Err(ScenarioError::without_position(message).into())
 }
 
 /// A value of an override as the command line takes it: texts are YAML.

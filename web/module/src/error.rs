@@ -89,7 +89,7 @@ impl From<Rejected> for Thrown {
 ///
 /// # Errors
 /// The program broke before.
-pub fn enter(call: String) -> Result<(), Thrown> {
+pub fn record_call(call: String) -> Result<(), Thrown> {
     if POISONED.get() {
         return Err(Thrown::new("BrokenError", "the simulation broke before: load the module anew"));
     }

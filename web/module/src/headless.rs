@@ -1,7 +1,7 @@
 //! Headless runs, which keep no history, and exercises.
 
 use crate::convert::{self, Limits, Options, options, to_js};
-use crate::error::{Thrown, enter};
+use crate::error::{Thrown, record_call};
 use js_sys::JSON;
 use serde::{Deserialize, Serialize};
 use serde_json::Value;
@@ -45,7 +45,7 @@ struct RunOptions {
 /// The declarations of what goes in and out here.
 #[cfg(test)]
 pub fn declare(out: &mut crate::typescript::Declarations) {
-    out.data::<Outcome>();
+    out.declare_output::<Outcome>();
 }
 
 /// The report of a moment.
@@ -74,12 +74,13 @@ pub fn run(
     )]
     given: JsValue,
 ) -> Result<JsValue, Thrown> {
-    enter("run".to_owned())?;
+    record_call("run".to_owned())?;
     let RunOptions { seed, until, set, max_events } = options(&given)?;
     let config = convert::scenario(&scenario, &Options { seed, until, set })?;
     let mut world = World::from_config(&config)?;
     let mut fingerprint = Fingerprint::default();
-    Limits { max_events }.go(0, |steps| (world.run_some(Time::NEVER, steps, &mut fingerprint), world.next_seq().0));
+    Limits { max_events }
+        .run_within(0, |steps| (world.run_some(Time::NEVER, steps, &mut fingerprint), world.next_seq().0));
     report(&config, &world.view(), &world, fingerprint)
 }
 
@@ -98,7 +99,7 @@ pub fn scenario(
     #[wasm_bindgen(unchecked_optional_param_type = "Options", param_description = "what of it is replaced")]
     given: JsValue,
 ) -> Result<JsValue, Thrown> {
-    enter("scenario".to_owned())?;
+    record_call("scenario".to_owned())?;
     to_js(&convert::scenario(&source, &options(&given)?)?)
 }
 
@@ -108,7 +109,7 @@ pub fn scenario(
 pub fn solve(
     #[wasm_bindgen(unchecked_param_type = "Exercise", param_description = "its kind and its cases")] exercise: JsValue,
 ) -> Result<JsValue, Thrown> {
-    enter("solve".to_owned())?;
+    record_call("solve".to_owned())?;
     let text = JSON::stringify(&exercise).ok().and_then(|text| text.as_string());
     let text = text.ok_or_else(|| Thrown::argument("an exercise was expected: { kind, cases }"))?;
     let answers = switchyard_solve::solve(&text);
@@ -120,6 +121,6 @@ pub fn solve(
 /// everything that is called afterwards.
 #[wasm_bindgen(js_name = breakOnPurpose)]
 pub fn break_on_purpose() -> Result<(), Thrown> {
-    enter("breakOnPurpose".to_owned())?;
+    record_call("breakOnPurpose".to_owned())?;
     panic!("this was on purpose");
 }

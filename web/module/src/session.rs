@@ -1,7 +1,7 @@
 //! A run of a scenario, as scripts hold it.
 
 use crate::convert::{self, Limits, Options, input, options, time, to_js};
-use crate::error::{Thrown, enter};
+use crate::error::{Thrown, record_call};
 use crate::headless::report;
 use js_sys::Array;
 use serde::Serialize;
@@ -43,7 +43,7 @@ struct Branch {
 /// The declarations of what leaves a session.
 #[cfg(test)]
 pub fn declare(out: &mut crate::typescript::Declarations) {
-    out.data::<Branch>();
+    out.declare_output::<Branch>();
 }
 
 #[wasm_bindgen]
@@ -62,7 +62,7 @@ impl Session {
         #[wasm_bindgen(unchecked_optional_param_type = "Options", param_description = "what of it is replaced")]
         given: JsValue,
     ) -> Result<Self, Thrown> {
-        enter("new Session".to_owned())?;
+        record_call("new Session".to_owned())?;
         let given: Options = options(&given)?;
         let (inner, departure) = convert::session(&scenario, &given)?;
         Ok(Self { inner, departure })
@@ -121,7 +121,7 @@ impl Session {
     /// Returns the events that happened; none when nothing is left.
     #[wasm_bindgen(unchecked_return_type = "TraceEvent[]")]
     pub fn step(&mut self) -> Result<Array, Thrown> {
-        enter("step".to_owned())?;
+        record_call("step".to_owned())?;
         let before = self.next();
         self.inner.step();
         self.events_between(before, self.next())
@@ -132,7 +132,7 @@ impl Session {
     /// Returns the events that have not happened yet now; none at the start.
     #[wasm_bindgen(js_name = stepBack, unchecked_return_type = "TraceEvent[]")]
     pub fn step_back(&mut self) -> Result<Array, Thrown> {
-        enter("stepBack".to_owned())?;
+        record_call("stepBack".to_owned())?;
         let before = self.next();
         self.inner.step_back();
         self.events_between(self.next(), before)
@@ -148,7 +148,7 @@ impl Session {
         limits: JsValue,
     ) -> Result<bool, Thrown> {
         let (to, limits) = (time(&to)?, options::<Limits>(&limits)?);
-        enter(format!("seek {to}"))?;
+        record_call(format!("seek {to}"))?;
         Ok(self.advance_within(to, limits))
     }
 
@@ -162,7 +162,7 @@ impl Session {
         limits: JsValue,
     ) -> Result<JsValue, Thrown> {
         let limits = options::<Limits>(&limits)?;
-        enter("run".to_owned())?;
+        record_call("run".to_owned())?;
         self.advance_within(Time::NEVER, limits);
         self.report()
     }
@@ -180,7 +180,7 @@ impl Session {
         #[wasm_bindgen(unchecked_param_type = "string | Input", param_description = "what to do")] what: JsValue,
     ) -> Result<Array, Thrown> {
         let input = input(&what)?;
-        enter(format!("act {input:?} at {}", self.inner.now()))?;
+        record_call(format!("act {input:?} at {}", self.inner.now()))?;
         let first = self.inner.act(input)?;
         self.events_between(first.0, self.next())
     }
@@ -188,7 +188,7 @@ impl Session {
     /// The present moment as a reader sees it: who leads, what runs and waits where, messages on their way, figures.
     #[wasm_bindgen(unchecked_return_type = "View")]
     pub fn view(&self) -> Result<JsValue, Thrown> {
-        enter("view".to_owned())?;
+        record_call("view".to_owned())?;
         to_js(&self.inner.view())
     }
 
@@ -202,7 +202,7 @@ impl Session {
         )]
         since: Option<f64>,
     ) -> Result<Array, Thrown> {
-        enter("trace".to_owned())?;
+        record_call("trace".to_owned())?;
         // Negative numbers and NaN become 0.
         self.events_between(since.unwrap_or_default() as u64, self.next())
     }
@@ -210,14 +210,14 @@ impl Session {
     /// The bars of the Gantt chart of this branch, in the order of their start, its known future included.
     #[wasm_bindgen(unchecked_return_type = "Span[]")]
     pub fn spans(&self) -> Result<JsValue, Thrown> {
-        enter("spans".to_owned())?;
+        record_call("spans".to_owned())?;
         to_js(&self.inner.spans())
     }
 
     /// Figures and claims as of now.
     #[wasm_bindgen(unchecked_return_type = "Outcome")]
     pub fn report(&self) -> Result<JsValue, Thrown> {
-        enter("report".to_owned())?;
+        record_call("report".to_owned())?;
         let (view, fingerprint) = (self.inner.view(), self.inner.fingerprint());
         report(&self.inner.to_config(), &view, self.inner.world(), fingerprint)
     }
@@ -228,7 +228,7 @@ impl Session {
         &self,
         #[wasm_bindgen(unchecked_param_type = "TaskId", param_description = "which")] id: u32,
     ) -> Result<JsValue, Thrown> {
-        enter(format!("task {id}"))?;
+        record_call(format!("task {id}"))?;
         self.inner.task(TaskId(id)).map_or(Ok(JsValue::UNDEFINED), |task| to_js(&task))
     }
 
@@ -239,7 +239,7 @@ impl Session {
         &self,
         #[wasm_bindgen(unchecked_param_type = "Seq", param_description = "the event's number")] event: f64,
     ) -> Result<JsValue, Thrown> {
-        enter(format!("why {event}"))?;
+        record_call(format!("why {event}"))?;
         causality::chain(&self.inner, Seq(event as u64)).map_or(Ok(JsValue::UNDEFINED), |chain| to_js(&chain))
     }
 
@@ -250,33 +250,33 @@ impl Session {
         &self,
         #[wasm_bindgen(unchecked_param_type = "Seq", param_description = "the event's number")] event: f64,
     ) -> Result<JsValue, Thrown> {
-        enter(format!("funnel {event}"))?;
+        record_call(format!("funnel {event}"))?;
         self.inner.funnel(Seq(event as u64)).map_or(Ok(JsValue::UNDEFINED), |funnel| to_js(&funnel))
     }
 
     /// The scenario with everything done by hand in this branch written into its script: a new session of it is the same run.
     #[wasm_bindgen(unchecked_return_type = "Scenario")]
     pub fn scenario(&self) -> Result<JsValue, Thrown> {
-        enter("scenario".to_owned())?;
+        record_call("scenario".to_owned())?;
         to_js(&self.inner.to_config())
     }
 
     /// The same as YAML, as people write it.
     pub fn yaml(&self) -> Result<String, Thrown> {
-        enter("yaml".to_owned())?;
+        record_call("yaml".to_owned())?;
         Ok(self.inner.to_config().to_yaml())
     }
 
     /// What was done by hand in this branch, in order.
     #[wasm_bindgen(unchecked_return_type = "Step[]")]
     pub fn inputs(&self) -> Result<JsValue, Thrown> {
-        enter("inputs".to_owned())?;
+        record_call("inputs".to_owned())?;
         to_js(&self.inner.inputs())
     }
 
     /// The text of a link to this moment with all branches: what stands after `#` in the playground's address.
     pub fn link(&self) -> Result<String, Thrown> {
-        enter("link".to_owned())?;
+        record_call("link".to_owned())?;
         Ok(RunLink::of(&self.inner).encode())
     }
 
@@ -289,7 +289,7 @@ impl Session {
     /// All branches, oldest first; 16 at most.
     #[wasm_bindgen(unchecked_return_type = "Branch[]")]
     pub fn branches(&self) -> Result<JsValue, Thrown> {
-        enter("branches".to_owned())?;
+        record_call("branches".to_owned())?;
         let branch = |branch: session::BranchView| Branch {
             id: branch.id.0,
             name: branch.name.map(|name| name.to_string()),
@@ -302,7 +302,7 @@ impl Session {
 
     /// Opens a branch at this moment, goes there, and returns its number.
     pub fn fork(&mut self) -> Result<u32, Thrown> {
-        enter("fork".to_owned())?;
+        record_call("fork".to_owned())?;
         Ok(self.inner.fork().0)
     }
 
@@ -310,7 +310,7 @@ impl Session {
     /// such branch.
     #[wasm_bindgen(js_name = switchTo)]
     pub fn switch_to(&mut self, #[wasm_bindgen(param_description = "its number")] branch: u32) -> Result<bool, Thrown> {
-        enter(format!("switchTo {branch}"))?;
+        record_call(format!("switchTo {branch}"))?;
         self.inner.switch(BranchId(branch));
         Ok(self.branch() == branch)
     }
@@ -323,7 +323,7 @@ impl Session {
 
     fn advance_within(&mut self, to: Time, limits: Limits) -> bool {
         let before = self.next();
-        limits.go(before, |steps| (self.inner.advance(to, steps), self.next()))
+        limits.run_within(before, |steps| (self.inner.advance(to, steps), self.next()))
     }
 
     /// These events, as far as they are kept.

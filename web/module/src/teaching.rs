@@ -1,7 +1,7 @@
 //! A teacher's tools: homework sheets, and the completion codes of a class. The guide's pages are built on them.
 
 use crate::convert::{options, to_js};
-use crate::error::{Thrown, enter};
+use crate::error::{Thrown, record_call};
 use serde::{Deserialize, Serialize};
 use switchyard::class::{Class, ClassEntry};
 use switchyard::exercise::Assignment;
@@ -52,10 +52,10 @@ struct ClassReport<'a> {
 /// The declarations of what goes in and out here.
 #[cfg(test)]
 pub fn declare(out: &mut crate::typescript::Declarations) {
-    out.input::<HomeworkOptions>();
-    out.input::<ClassOptions>();
-    out.data::<HomeworkPages>();
-    out.data::<ClassReport>();
+    out.declare_input::<HomeworkOptions>();
+    out.declare_input::<ClassOptions>();
+    out.declare_output::<HomeworkPages>();
+    out.declare_output::<ClassReport>();
 }
 
 /// Makes a sheet with other numbers of the same difficulty for each student, and its worked answers.
@@ -69,7 +69,7 @@ pub fn homework(
     )]
     given: JsValue,
 ) -> Result<JsValue, Thrown> {
-    enter("homework".to_owned())?;
+    record_call("homework".to_owned())?;
     let homework = Homework::new(&options::<HomeworkOptions>(&given)?).map_err(|error| Thrown::argument(&error))?;
     to_js(&HomeworkPages { sheets: homework.sheets(), answers: homework.answers() })
 }
@@ -85,7 +85,7 @@ pub fn grade_class(
     )]
     given: JsValue,
 ) -> Result<JsValue, Thrown> {
-    enter("gradeClass".to_owned())?;
+    record_call("gradeClass".to_owned())?;
     let ClassOptions { text, exercises, lang } = options(&given)?;
     let read = |(text, number): (&String, usize)| {
         let place = lang.pick(format!("exercise {number}: "), format!("第 {number} 个练习："));

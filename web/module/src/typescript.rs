@@ -45,12 +45,12 @@ pub struct Declarations {
 
 impl Declarations {
     /// Declares a type that leaves the program.
-    pub fn data<T: JsonSchema>(&mut self) {
+    pub fn declare_output<T: JsonSchema>(&mut self) {
         self.out.subschema_for::<T>();
     }
 
     /// Declares a type that goes in.
-    pub fn input<T: JsonSchema>(&mut self) {
+    pub fn declare_input<T: JsonSchema>(&mut self) {
         self.into.subschema_for::<T>();
     }
 
@@ -263,17 +263,17 @@ fn the_declarations_are_those_of_the_types() {
         out: SchemaSettings::draft2020_12().for_serialize().into_generator(),
         into: SchemaSettings::draft2020_12().for_deserialize().into_generator(),
     };
-    declarations.input::<RunConfig>();
-    declarations.input::<Input>();
-    declarations.input::<Step>();
-    declarations.input::<Options>();
-    declarations.input::<Limits>();
-    declarations.data::<View>();
-    declarations.data::<Line>();
-    declarations.data::<Span>();
-    declarations.data::<TaskDetail>();
-    declarations.data::<FunnelView>();
-    declarations.data::<Chain>();
+    declarations.declare_input::<RunConfig>();
+    declarations.declare_input::<Input>();
+    declarations.declare_input::<Step>();
+    declarations.declare_input::<Options>();
+    declarations.declare_input::<Limits>();
+    declarations.declare_output::<View>();
+    declarations.declare_output::<Line>();
+    declarations.declare_output::<Span>();
+    declarations.declare_output::<TaskDetail>();
+    declarations.declare_output::<FunnelView>();
+    declarations.declare_output::<Chain>();
     crate::session::declare(&mut declarations);
     crate::headless::declare(&mut declarations);
     crate::catalogue::declare(&mut declarations);

@@ -3,7 +3,7 @@
 //! Read from the trace event by event, the known future included. A question stands at the moment after which it is open,
 //! so that a crash by hand asks the same as one of the scenario.
 
-use crate::timeline::{Mark, mark_of};
+use crate::timeline::{MarkKind, mark_of};
 use std::rc::Rc;
 use switchyard::clock::{Duration, Time};
 use switchyard::consensus::{Milestone, Role};
@@ -100,12 +100,12 @@ impl Cues {
     }
 
     /// When the next cue after `now` is.
-    pub fn after(&self, now: Time) -> Option<Time> {
+    pub fn next_time(&self, now: Time) -> Option<Time> {
         self.cues.get(self.until(now).len()).map(|cue| cue.at)
     }
 
     /// When the last cue before `now` was.
-    pub fn before(&self, now: Time) -> Option<Time> {
+    pub fn previous_time(&self, now: Time) -> Option<Time> {
         self.cues[..self.cues.partition_point(|cue| cue.at < now)].last().map(|cue| cue.at)
     }
 
@@ -175,7 +175,9 @@ impl Cues {
                 CueTopic::Event(seq)
             }
             (EventKind::NetworkHealed, _) => CueTopic::Event(seq),
-            (kind, _) if matches!(mark_of(kind), Some(Mark::Crash | Mark::Down | Mark::Change)) => CueTopic::Event(seq),
+            (kind, _) if matches!(mark_of(kind), Some(MarkKind::Crash | MarkKind::Down | MarkKind::Change)) => {
+                CueTopic::Event(seq)
+            }
             _ => return,
         };
         self.insert(at, about);

@@ -14,7 +14,7 @@ use crate::share::{self, ViewRequest};
 use crate::subject::Picture;
 use crate::text::Lang;
 use crate::theme::Theme;
-use crate::views::{Embed, FOOTER_HEIGHT};
+use crate::views::{EmbedLayout, FOOTER_HEIGHT};
 use switchyard::clock::{Duration, Time};
 use switchyard::exercise::Assignment;
 use switchyard::link::{self, RunLink};
@@ -31,7 +31,7 @@ const SCREEN: (f64, u32) = (640.0, 600);
 #[derive(Clone, Debug, PartialEq)]
 pub struct EmbedOptions {
     /// What is shown.
-    pub embed: Embed,
+    pub embed: EmbedLayout,
     /// What runs: a key, a scenario's text, or a link's; the default scenario when empty.
     pub scenario: String,
     /// The exercise that it is for: a key, a link, or the text of a file.
@@ -72,7 +72,8 @@ impl EmbedOptions {
             },
         };
         let knob = value("controls")?.as_deref() != Some("transport");
-        let mut embed = Embed { stage: false, controls: !knob || is("controls", true)?, knob, ..Embed::STAGE };
+        let mut embed =
+            EmbedLayout { stage: false, controls: !knob || is("controls", true)?, knob, ..EmbedLayout::STAGE };
         for view in value("views")?.as_deref().unwrap_or("stage").split([',', ' ']).filter(|view| !view.is_empty()) {
             let tab = Tab::from_key(view);
             match tab {
@@ -80,7 +81,7 @@ impl EmbedOptions {
                 Some(_) => return Err(format!("views has more than one panel: {}", hint::short(view))),
                 None if view == "stage" => embed.stage = true,
                 None if view == "subject" || view == "main" => {
-                    (embed.stage, embed.subject, embed.main_only) = (true, true, view == "main");
+                    (embed.stage, embed.starts_with_picture, embed.main_only) = (true, true, view == "main");
                 }
                 None => {
                     let tabs = Tab::ALL.map(Tab::key).join(", ");
@@ -115,8 +116,8 @@ impl EmbedOptions {
     /// The parameters that ask for this, without those that say what is usual anyway: [`EmbedOptions::read`] gives the same.
     pub fn params(&self) -> Vec<(&'static str, String)> {
         let stage = match self.embed {
-            Embed { main_only: true, .. } => "main",
-            Embed { subject: true, .. } => "subject",
+            EmbedLayout { main_only: true, .. } => "main",
+            EmbedLayout { starts_with_picture: true, .. } => "subject",
             _ => "stage",
         };
         let views: Vec<_> =
@@ -149,7 +150,8 @@ impl EmbedOptions {
             None => self.embed.height(width, picture),
             Some(_) if width < SCREEN.0 => self.embed.height(width, picture) + drawn.unwrap_or(420),
             Some(_) => {
-                SCREEN.1 + Embed { stage: false, controls: false, ..self.embed }.height(width, picture) - FOOTER_HEIGHT
+                SCREEN.1 + EmbedLayout { stage: false, controls: false, ..self.embed }.height(width, picture)
+                    - FOOTER_HEIGHT
             }
         }
     }
@@ -218,7 +220,7 @@ mod tests {
     #[test]
     fn an_address_says_what_is_wanted() {
         let plain = read(&[]).unwrap();
-        assert_eq!(plain.embed, Embed::STAGE);
+        assert_eq!(plain.embed, EmbedLayout::STAGE);
         assert_eq!(
             plain.open().unwrap().0.session().borrow().scenario().title,
             builtin::scenario("playground").unwrap().title
@@ -235,7 +237,7 @@ mod tests {
         let wanted = read(&pairs).unwrap();
         assert_eq!((wanted.theme, wanted.lang, wanted.autoplay), (Some(Theme::Dark), Some(Lang::Zh), true));
         let (player, shown) = wanted.open().unwrap();
-        assert_eq!(shown.embed, Some(Embed { panel: Some(Tab::Lanes), controls: false, ..Embed::STAGE }));
+        assert_eq!(shown.embed, Some(EmbedLayout { panel: Some(Tab::Lanes), controls: false, ..EmbedLayout::STAGE }));
         assert_eq!((player.session().borrow().now(), player.playing()), (Time(2_500_000), true));
         let own = read(&[("scenario", "version: 1\nnodes: [{count: 3}]\n")]).unwrap();
         assert_eq!(own.open().unwrap().0.view().workers.len(), 3);
@@ -244,7 +246,7 @@ mod tests {
     #[test]
     fn a_still_figure_and_a_live_one_show_the_same() {
         for kind in Kind::ALL {
-            let shown = Embed::of(kind).kind();
+            let shown = EmbedLayout::of(kind).figure_kind();
             assert!(shown == kind || (kind == Kind::Storyboard && shown == Kind::Stage), "{kind:?}: {shown:?}");
         }
     }

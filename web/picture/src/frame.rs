@@ -22,7 +22,7 @@ use switchyard::view::{ClassView, ContainerView, ControlView, Health, ServiceVie
 
 /// Which stage a frame is for.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Side {
+pub enum StageSide {
     /// The branch that is shown.
     Shown,
     /// The one that it is compared with.
@@ -31,7 +31,7 @@ pub enum Side {
     Lane(u8),
 }
 
-impl Side {
+impl StageSide {
     /// The id of an element of which each stage has its own.
     pub fn id(self, name: &str) -> String {
         match self {
@@ -45,9 +45,9 @@ impl Side {
 /// What a frame holds.
 pub struct FrameData {
     /// Which stage it is for.
-    pub side: Side,
+    pub side: StageSide,
     /// Which run this is: a number that changes whenever another scenario is loaded.
-    pub run: u32,
+    pub run_id: u32,
     /// What its scenario is about.
     pub picture_kind: PictureKind,
     /// The settings that have no effect under the policies in force.
@@ -61,7 +61,7 @@ pub struct FrameData {
     /// How fast it was told to be: time slows down around an election, and hurries through a quiet stretch.
     pub chosen_speed: Speed,
     /// True when this computer is slower than `speed` asks.
-    pub behind: bool,
+    pub is_behind: bool,
     /// How far the present branch was simulated.
     pub known_until: Time,
     /// How far the timeline reaches.
@@ -83,9 +83,9 @@ pub struct FrameData {
     /// Density and marks for the scrubber.
     pub timeline: Timeline,
     /// The lanes of a race at a moment that all of them have reached, while there is a race.
-    pub lanes: Option<Rc<[LaneState]>>,
+    pub race_lanes: Option<Rc<[LaneState]>>,
     /// The same moment under each protocol that the scenario compares.
-    pub protocols: Vec<Frame>,
+    pub protocol_frames: Vec<Frame>,
     /// The cues of the run, while it is presented.
     pub cues: Option<Cues>,
     /// True while the run, or the one before it, is computed ahead.
@@ -99,7 +99,7 @@ pub struct FrameData {
 
 impl FrameData {
     /// The same moment on another stage, which has no controls of its own.
-    pub(crate) fn for_side(&self, side: Side, view: View, timeline: Timeline) -> Self {
+    pub(crate) fn for_side(&self, side: StageSide, view: View, timeline: Timeline) -> Self {
         Self {
             side,
             view,
@@ -110,8 +110,8 @@ impl FrameData {
             compared: None,
             contrast: Rc::clone(&self.contrast),
             branches: Vec::new(),
-            lanes: None,
-            protocols: Vec::new(),
+            race_lanes: None,
+            protocol_frames: Vec::new(),
             cues: None,
             final_frame: None,
             baseline: None,
@@ -232,7 +232,7 @@ impl Frame {
     /// True when nothing can follow: the run is over and all of it is behind.
     pub fn at_end(&self) -> bool {
         self.view.over
-            && self.protocols.iter().all(|lane| lane.view.over)
-            && self.lanes.iter().flat_map(|lanes| lanes.iter()).all(|lane| lane.view.over)
+            && self.protocol_frames.iter().all(|lane| lane.view.over)
+            && self.race_lanes.iter().flat_map(|lanes| lanes.iter()).all(|lane| lane.view.over)
     }
 }

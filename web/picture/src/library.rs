@@ -56,7 +56,7 @@ pub fn index_of(scenario: &Scenario) -> Option<usize> {
 }
 
 /// The built-in scenario that follows one in the chooser.
-pub fn next(index: usize) -> Option<usize> {
+pub fn next_builtin(index: usize) -> Option<usize> {
     let of_group = |group| builtins().enumerate().filter(move |(_, (key, _))| scenario_group(key) == group);
     GROUPS.into_iter().flat_map(of_group).map(|(index, _)| index).skip_while(|other| *other != index).nth(1)
 }

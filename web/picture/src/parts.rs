@@ -8,17 +8,17 @@ pub const GAP: f64 = 12.0;
 const SIZE_MIN: f64 = 11.0;
 
 /// A text of the smallest size that is used.
-pub fn small() -> TextStyle {
+pub fn small_style() -> TextStyle {
     TextStyle::new(12.0, Colour::Soft)
 }
 
 /// The name of a part of a picture.
-pub fn heading() -> TextStyle {
+pub fn heading_style() -> TextStyle {
     TextStyle::new(13.0, Colour::Soft).bold()
 }
 
 /// The name of a thing.
-pub fn name() -> TextStyle {
+pub fn name_style() -> TextStyle {
     TextStyle::new(15.0, Colour::Text).bold()
 }
 
@@ -28,7 +28,7 @@ pub fn pending_style() -> Style {
 }
 
 /// The width of a text.
-pub fn width(kind: TextStyle, text: &str) -> f64 {
+pub fn text_width(kind: TextStyle, text: &str) -> f64 {
     Font { size: kind.size, bold: kind.bold }.width(text)
 }
 
@@ -46,7 +46,7 @@ pub fn fit_label(kind: TextStyle, room: f64, text: &str) -> Option<(&str, f64)> 
         [kind.size, kind.size - 1.0, kind.size - 2.0].into_iter().filter(|size| *size >= kind.size.min(SIZE_MIN));
     let mut forms =
         [text, strip_parenthetical(text)].into_iter().flat_map(|text| smaller.clone().map(move |size| (text, size)));
-    forms.find(|(text, size)| width(TextStyle { size: *size, ..kind }, text) <= room)
+    forms.find(|(text, size)| text_width(TextStyle { size: *size, ..kind }, text) <= room)
 }
 
 /// A name without the explanation in parentheses that it ends with.
@@ -57,7 +57,7 @@ pub fn strip_parenthetical(name: &str) -> &str {
 
 /// The first of the texts that fits into the middle of an area, if one does.
 pub fn centred_label(pen: &mut SvgBuilder, area: Area, kind: TextStyle, texts: &[&str]) {
-    let fits = |text: &&&str| width(kind, text) + 4.0 <= area.width && kind.size <= area.height;
+    let fits = |text: &&&str| text_width(kind, text) + 4.0 <= area.width && kind.size <= area.height;
     if let Some(text) = texts.iter().find(fits) {
         let (x, y) = area.middle();
         pen.text(x, y + 0.35 * kind.size, kind.middle(), text);
@@ -79,7 +79,7 @@ pub fn arrow(pen: &mut SvgBuilder, from: (f64, f64), to: (f64, f64), colour: Col
 /// A short text on a rounded ground of a colour, around a point; returns its area.
 pub fn pill(pen: &mut SvgBuilder, middle: (f64, f64), colour: Colour, text: &str) -> Area {
     let kind = TextStyle::new(12.0, Colour::OnClass).bold();
-    let area = Area::around(middle, width(kind, text) + 16.0, 22.0);
+    let area = Area::around(middle, text_width(kind, text) + 16.0, 22.0);
     pen.rect(area, 11.0, Style::fill(colour));
     centred_label(pen, area, kind, &[text]);
     area
@@ -87,8 +87,8 @@ pub fn pill(pen: &mut SvgBuilder, middle: (f64, f64), colour: Colour, text: &str
 
 /// The number that a picture is about, under its name and above a note: 76 pixels high, or 54 without a note.
 pub fn headline_metric(pen: &mut SvgBuilder, area: Area, colour: Colour, [name, value, note]: [&str; 3]) {
-    label(pen, (area.x, area.y + 13.0), heading(), area.width, name);
+    label(pen, (area.x, area.y + 13.0), heading_style(), area.width, name);
     let size = (34.0 * area.width / (Font::bold(34.0).width(value) + 1.0)).clamp(14.0, 34.0);
     label(pen, (area.x, area.y + 49.0), TextStyle::new(size, colour).bold(), area.width, value);
-    label(pen, (area.x, area.y + 72.0), small(), area.width, note);
+    label(pen, (area.x, area.y + 72.0), small_style(), area.width, note);
 }

@@ -3,7 +3,7 @@
 //! It knows no browser. Real time comes in through [`Player::advance`], together with a clock that says when enough of the
 //! frame was spent, so that a run too fast for this computer becomes slower instead of freezing the page.
 
-mod ahead;
+mod lookahead;
 mod cues;
 mod easing;
 mod fast_forward;
@@ -13,15 +13,15 @@ mod protocols;
 mod seeking;
 
 use crate::cue::Cues;
-use crate::frame::{ComparedBranch, Frame, FrameData, Side};
+use crate::frame::{ComparedBranch, Frame, FrameData, StageSide};
 use crate::race::{LaneChoice, Lanes};
 use crate::speed::{Speed, TimeRemainder};
 use crate::ticks;
 use crate::timeline::Timeline;
-use ahead::Lookahead;
 use easing::Easing;
-use notes::Notes;
-use protocols::Protocols;
+use lookahead::Lookahead;
+use notes::NotesCache;
+use protocols::ProtocolLanes;
 use std::cell::RefCell;
 use std::rc::Rc;
 use switchyard::clock::{Duration, Time};
@@ -42,10 +42,10 @@ const FRAME_TIME_MAX: Duration = Duration::from_millis(100);
 /// Runs a session.
 pub struct Player {
     session: Rc<RefCell<Session>>,
-    run: u32,
+    run_id: u32,
     /// Found once for each run: its rules read every task.
     picture_kind: PictureKind,
-    notes: Notes,
+    notes: NotesCache,
     playing: bool,
     speed: Speed,
     /// True when the reader has chosen the speed of this run.
@@ -54,16 +54,16 @@ pub struct Player {
     /// True when the timeline grows with what has happened.
     timeline_grows: bool,
     carry: TimeRemainder,
-    behind: bool,
+    is_behind: bool,
     timeline: Timeline,
     /// True when time was stopped because a promise was broken.
     stopped_at_violation: bool,
     /// The lanes of a race, while there is one.
-    lanes: Option<Lanes>,
-    protocols: Option<Protocols>,
+    race_lanes: Option<Lanes>,
+    protocols: Option<ProtocolLanes>,
     /// What stops the run, and what stopped it last.
     watch: Watch,
-    hit: Option<(String, Seq)>,
+    stop_hit: Option<(String, Seq)>,
     /// Density and marks of the branch that is compared.
     compared_timeline: Timeline,
     /// The cues of the run, while it is presented; and the one to which time passes.
@@ -74,7 +74,7 @@ pub struct Player {
     /// What the link that it was opened from says of its moment, until that is compared.
     link_fingerprints: Option<seeking::LinkFingerprints>,
     /// This run, and the one before its knob was turned, computed ahead.
-    ahead: Option<Lookahead>,
+    lookahead: Option<Lookahead>,
     baseline: Option<Lookahead>,
 }
 
@@ -95,28 +95,28 @@ impl Player {
         let session = Rc::new(RefCell::new(session));
         Self {
             session,
-            run: 0,
+            run_id: 0,
             picture_kind,
-            notes: Notes::default(),
+            notes: NotesCache::default(),
             playing: true,
             speed,
             is_speed_chosen: false,
             easing: Easing::default(),
             timeline_grows: false,
             carry: TimeRemainder::default(),
-            behind: false,
+            is_behind: false,
             timeline,
             stopped_at_violation: false,
-            lanes: None,
+            race_lanes: None,
             protocols: None,
             watch: Watch::default(),
-            hit: None,
+            stop_hit: None,
             compared_timeline: Timeline::new(u64::MAX),
             cues: None,
             target_cue: None,
             seek_target: None,
             link_fingerprints: None,
-            ahead: None,
+            lookahead: None,
             baseline: None,
         }
     }
@@ -151,16 +151,16 @@ impl Player {
 
     /// Goes on with what another player plays.
     pub fn replace(&mut self, other: Self) {
-        *self = Self { run: self.run + 1, ..other };
+        *self = Self { run_id: self.run_id + 1, ..other };
     }
 
     /// Races lanes with these policies, in lockstep with the run, or other lanes than before. They catch up from the start.
     ///
     /// # Errors
     /// Why there is no such race; the lanes are as before then.
-    pub fn race(&mut self, choices: &[LaneChoice]) -> Result<(), Refused> {
+    pub fn begin_race(&mut self, choices: &[LaneChoice]) -> Result<(), Refused> {
         let lanes = Lanes::new(&self.session.borrow().to_config(), choices)?;
-        self.lanes = Some(match &self.lanes {
+        self.race_lanes = Some(match &self.race_lanes {
             Some(others) => lanes.inherit_shown(others),
             None => lanes,
         });
@@ -169,7 +169,7 @@ impl Player {
 
     /// Ends the race; the run goes on.
     pub fn end_race(&mut self) {
-        self.lanes = None;
+        self.race_lanes = None;
     }
 
     /// True while the run is not yet at the moment that is sought, or lanes are not at that of the run.
@@ -178,7 +178,7 @@ impl Player {
     }
 
     fn all_lanes(&self) -> impl Iterator<Item = &Lanes> {
-        self.lanes.iter().chain(self.protocols.as_ref().map(|protocols| &protocols.lanes))
+        self.race_lanes.iter().chain(self.protocols.as_ref().map(|protocols| &protocols.lanes))
     }
 
     /// Lets the run and its lanes come nearer to their moment, as far as `enough` allows; true when they are there.
@@ -187,7 +187,7 @@ impl Player {
             return false;
         }
         let now = self.session.borrow().now();
-        let mut all = self.lanes.iter_mut().chain(self.protocols.as_mut().map(|protocols| &mut protocols.lanes));
+        let mut all = self.race_lanes.iter_mut().chain(self.protocols.as_mut().map(|protocols| &mut protocols.lanes));
         all.all(|lanes| lanes.are_at(now) || lanes.seek(now, &mut enough))
     }
 
@@ -200,13 +200,13 @@ impl Player {
         let due = speed.advance(elapsed, &mut self.carry);
         // The run waits for its lanes, so that they are never shown at different times.
         if !self.catch_up(&mut enough) {
-            self.behind = true;
+            self.is_behind = true;
             self.carry = TimeRemainder::default();
             return;
         }
         let mut session = self.session.borrow_mut();
         let to = (session.now() + due).min(limit).min(self.target_cue.unwrap_or(Time::NEVER));
-        self.behind = false;
+        self.is_behind = false;
         loop {
             let advanced = match self.watch.is_empty() {
                 true if session.advance(to, BATCH) => Advanced::Arrived,
@@ -215,14 +215,14 @@ impl Player {
             };
             if let Advanced::Stopped(hit) = advanced {
                 let sentence = self.watch.predicates().nth(hit.sentence).map(|sentence| sentence.text().to_owned());
-                self.hit = sentence.map(|sentence| (sentence, hit.event));
+                self.stop_hit = sentence.map(|sentence| (sentence, hit.event));
                 self.playing = false;
             }
             if advanced != Advanced::Paused {
                 break;
             }
             if enough() {
-                self.behind = true;
+                self.is_behind = true;
                 self.carry = TimeRemainder::default();
                 break;
             }
@@ -233,9 +233,9 @@ impl Player {
         if arrived {
             self.set_playing(false);
         }
-        self.behind |= !self.catch_up(&mut enough);
+        self.is_behind |= !self.catch_up(&mut enough);
         self.playing &= !self.is_over();
-        if (broken || self.protocols.as_ref().is_some_and(Protocols::has_violation)) && !self.stopped_at_violation {
+        if (broken || self.protocols.as_ref().is_some_and(ProtocolLanes::has_violation)) && !self.stopped_at_violation {
             self.playing = false;
             self.stopped_at_violation = true;
         }
@@ -244,7 +244,7 @@ impl Player {
     /// Starts or stops time; a run that is over stays where it is.
     pub fn set_playing(&mut self, playing: bool) {
         self.playing = playing && !self.is_over();
-        self.behind = false;
+        self.is_behind = false;
         self.target_cue = None;
     }
 
@@ -264,7 +264,7 @@ impl Player {
         (self.speed, self.is_speed_chosen) = (speed, true);
         self.easing.override_speed();
         self.carry = TimeRemainder::default();
-        self.behind = false;
+        self.is_behind = false;
     }
 
     /// The speed that was chosen, where it is not the one that the run begins with.
@@ -338,7 +338,7 @@ impl Player {
         }
         let view = session.view();
         match &self.protocols {
-            Some(protocols) => self.easing.observe_lanes(&protocols.lanes.shown()),
+            Some(protocol_frames) => self.easing.observe_lanes(&protocol_frames.lanes.shown()),
             None => self.easing.observe(&view, &self.timeline),
         }
         let there = session.beside().and_then(|branch| {
@@ -348,8 +348,8 @@ impl Player {
         });
         let contrast = Rc::new(there.as_ref().map_or_else(Default::default, |(_, _, there)| contrast(&view, there)));
         let known_until = session.known_until();
-        let final_frame = self.ahead.as_ref().and_then(Lookahead::frame);
-        let is_comparable = self.ahead.is_some() && session.inputs().is_empty();
+        let final_frame = self.lookahead.as_ref().and_then(Lookahead::frame);
+        let is_comparable = self.lookahead.is_some() && session.inputs().is_empty();
         let baseline = self.baseline.as_ref().filter(|_| is_comparable).and_then(Lookahead::frame);
         let timeline_end = match view.until {
             Time::NEVER if view.over => known_until.max(Time(1)),
@@ -360,14 +360,14 @@ impl Player {
             until => until,
         };
         let moment = FrameData {
-            side: Side::Shown,
-            run: self.run,
+            side: StageSide::Shown,
+            run_id: self.run_id,
             picture_kind: self.picture_kind,
-            notes: self.notes.of(self.run, &session),
+            notes: self.notes.of(self.run_id, &session),
             playing: self.playing,
             speed: self.pace().0,
             chosen_speed: self.speed,
-            behind: self.behind,
+            is_behind: self.is_behind,
             known_until,
             timeline_end,
             edition: session.edition(),
@@ -379,8 +379,8 @@ impl Player {
             branches: session.branches(),
             timeline: self.timeline.clone(),
             view,
-            lanes: self.lanes.as_ref().map(Lanes::shown),
-            protocols: Vec::new(),
+            race_lanes: self.race_lanes.as_ref().map(Lanes::shown),
+            protocol_frames: Vec::new(),
             cues: self.cues.clone(),
             is_looking_ahead: self.is_looking_ahead(),
             final_frame,
@@ -391,13 +391,14 @@ impl Player {
             frame: Frame(Rc::new(FrameData {
                 edition,
                 branch,
-                ..moment.for_side(Side::Compared, view, self.compared_timeline.clone())
+                ..moment.for_side(StageSide::Compared, view, self.compared_timeline.clone())
             })),
             inputs: session.parting_inputs().cloned().unwrap_or_default(),
             branch_point: session.parting().cloned(),
         });
-        let protocols = self.protocols.as_ref().map_or_else(Vec::new, |protocols| protocols.frames(&moment));
-        Frame(Rc::new(FrameData { compared, protocols, ..moment }))
+        let protocol_frames =
+            self.protocols.as_ref().map_or_else(Vec::new, |protocol_frames| protocol_frames.frames(&moment));
+        Frame(Rc::new(FrameData { compared, protocol_frames, ..moment }))
     }
 }
 

@@ -7,13 +7,13 @@ use switchyard::trace::Event;
 
 /// The events of one branch that match a question.
 #[derive(Default)]
-pub struct Scan {
+pub struct EventScan {
     cache_key: Option<(u32, u64)>,
     next: Seq,
     found: VecDeque<Seq>,
 }
 
-impl Scan {
+impl EventScan {
     /// Forgets what was found: the question is another.
     pub fn restart(&mut self) {
         *self = Self::default();
@@ -21,7 +21,7 @@ impl Scan {
 
     /// Reads what the trace knows beyond what was read, and keeps what `matches`.
     pub fn update(&mut self, frame: &Frame, matches: impl Fn(&Event) -> bool) {
-        let cache_key = Some((frame.run, frame.edition));
+        let cache_key = Some((frame.run_id, frame.edition));
         if self.cache_key != cache_key {
             *self = Self { cache_key, ..Self::default() };
         }

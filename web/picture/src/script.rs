@@ -33,7 +33,7 @@ workload:
 ///
 /// # Panics
 /// Never: a test opens each.
-pub fn sample(role: Role) -> (Scenario, Time) {
+pub fn sample_scenario(role: Role) -> (Scenario, Time) {
     let (scenario, seconds) = match role {
         Role::Queue => (Scenario::parse(TASKS).ok(), 12),
         Role::Balance => (builtin::scenario("fast-and-slow-round-robin"), 30),
@@ -96,7 +96,7 @@ pub fn compile(role: Role, source: &str, old: Option<&Script>) -> Result<Script,
 }
 
 /// The fault at which the start of a run stops, if any.
-pub fn trial(config: &RunConfig) -> Option<Fault> {
+pub fn trial_fault(config: &RunConfig) -> Option<Fault> {
     let mut session = Session::from_config_keeping(config.clone(), EVENTS_MAX).ok()?;
     session.advance(Time::NEVER, TRIAL_STEPS);
     session.world().script_fault().map(|halt| halt.fault.clone())
@@ -122,12 +122,12 @@ mod tests {
     fn every_example_runs_in_the_sample_of_its_role_and_is_known_by_its_function() {
         switchyard_script::install();
         for role in Role::ALL {
-            let (scenario, _) = sample(role);
+            let (scenario, _) = sample_scenario(role);
             assert!(scenario.suits(role), "{role:?}");
             for example in role.examples() {
                 let scripted = scenario.scripted(role, compile(role, example.source, None).unwrap());
                 assert!(Session::new(scripted.clone()).is_ok(), "{}", example.key);
-                assert_eq!(trial(&scripted.clone().into()), None, "{}", example.key);
+                assert_eq!(trial_fault(&scripted.clone().into()), None, "{}", example.key);
                 let roles = [role_in(example.source), scripted_role(&scripted), role_of(PictureKind::of(&scripted))];
                 assert_eq!(roles, [Some(role); 3], "{}", example.key);
             }
@@ -153,7 +153,7 @@ mod tests {
     fn a_trial_finds_the_line_of_an_endless_loop() {
         switchyard_script::install();
         let endless = Script::new("fn key(task, now) {\n    loop {}\n}");
-        let fault = trial(&sample(Role::Queue).0.scripted(Role::Queue, endless).into()).unwrap();
+        let fault = trial_fault(&sample_scenario(Role::Queue).0.scripted(Role::Queue, endless).into()).unwrap();
         assert!(fault_sentence(Lang::En, &fault).starts_with("Line 2: "), "{fault:?}");
         assert!(fault_sentence(Lang::Zh, &fault).starts_with("第 2 行："), "{fault:?}");
     }

@@ -3,7 +3,7 @@
 use crate::player::Player;
 use crate::race::LaneChoice;
 use crate::speed::Speed;
-use crate::views::Embed;
+use crate::views::EmbedLayout;
 use std::collections::BTreeMap;
 use switchyard::link::RunLink;
 use switchyard::session::Departure;
@@ -27,7 +27,7 @@ pub fn run_until_params(sentence: &str, speed: Speed) -> BTreeMap<String, String
 pub fn encode(mut shared: RunLink, player: &Player) -> String {
     let link = &mut shared.link;
     // A sentence that is too long for a link's words stays with its reader.
-    let stops = player.stops().filter(|text| text.len() <= STOP_MAX).enumerate();
+    let stops = player.stop_conditions().filter(|text| text.len() <= STOP_MAX).enumerate();
     link.view.extend(stops.map(|(place, text)| (format!("{STOP}{place}"), text.to_owned())));
     // Where there are as many words as a link may have, the speed is what it can do without.
     let speed = player.speed_override().filter(|_| link.view.len() < PARAMS_MAX);
@@ -53,7 +53,7 @@ pub struct ViewRequest {
     /// The lanes of its race.
     pub lanes: Option<Vec<LaneChoice>>,
     /// The parts of a figure; `None` on the playground.
-    pub embed: Option<Embed>,
+    pub embed: Option<EmbedLayout>,
 }
 
 /// Opens the run that a fragment describes, with its race, its stops and its speed.
@@ -70,7 +70,7 @@ pub fn read(fragment: &str) -> Result<OpenedLink, String> {
     let choice = |policies| LaneChoice::new(policies, sets.next().unwrap_or_default());
     let lanes: Option<Vec<_>> = (!lanes.is_empty()).then(|| lanes.into_iter().map(choice).collect());
     if let Some(lanes) = &lanes {
-        player.race(lanes).map_err(|refused| refused.to_string())?;
+        player.begin_race(lanes).map_err(|refused| refused.to_string())?;
     }
     for sentence in params.iter().filter(|(key, _)| key.starts_with(STOP)).map(|(_, sentence)| sentence) {
         // One that this version does not understand stops nothing.

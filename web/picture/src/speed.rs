@@ -98,7 +98,7 @@ impl Speed {
     }
 
     /// How many microseconds of simulated time `seconds` of real time are.
-    pub fn simulated(self, seconds: u64) -> u64 {
+    pub fn simulated_micros(self, seconds: u64) -> u64 {
         let (num, den) = SPEEDS[self.0];
         seconds * 1_000_000 * num / den
     }

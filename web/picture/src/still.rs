@@ -18,12 +18,12 @@ mod storyboard;
 mod transcript;
 mod export;
 
-pub use export::{Data, Order};
+pub use export::{DataExport, ExportRequest};
 pub use switchyard_diagram::svg::ColourScheme;
 pub use text_fit::width_of;
 
 use crate::frame::Frame;
-use crate::layout::protocols::{headline, names};
+use crate::layout::protocols::{headline, lane_names};
 use crate::layout::ring::centre_label;
 use crate::numbers::format_time;
 use crate::player::Player;
@@ -156,7 +156,7 @@ pub fn draw(player: &mut Player, at: Time, request: &Request) -> String {
     let told = transcript::transcript(player, &frame, request, &events, sentence.clone());
     player.seek(at);
     let mut bottom = match request.kind {
-        Kind::Stage if !frame.protocols.is_empty() => protocols::protocols(&mut pen, &frame, lang, width),
+        Kind::Stage if !frame.protocol_frames.is_empty() => protocols::protocols(&mut pen, &frame, lang, width),
         Kind::Stage => stage::stage(&mut pen, &frame, lang, width, true),
         Kind::Subject => picture.map_or(0.0, |picture| draw_picture(&mut pen, picture, &frame, request, width)),
         Kind::Lanes => lanes::lanes(&mut pen, &frame, lang, width),
@@ -214,22 +214,22 @@ pub fn title(frame: &Frame, lang: Lang) -> String {
 
 /// The rules that are broken on purpose. Every figure names them, with a caption or without.
 fn broken_rules(frame: &Frame, lang: Lang) -> Vec<String> {
-    let lanes = if frame.protocols.is_empty() { std::slice::from_ref(frame) } else { &frame.protocols };
+    let lanes = if frame.protocol_frames.is_empty() { std::slice::from_ref(frame) } else { &frame.protocol_frames };
     let said = |(lane, name): (&Frame, String)| {
         Some(format!(
             "{name} · {} {}",
             lang.translate(Text::RuleBroken),
-            wording::vocabulary::mistake(&lane.view, lang)?
+            wording::vocabulary::mistake_question(&lane.view, lang)?
         ))
     };
-    lanes.iter().zip(names(lanes, lang)).filter_map(said).collect()
+    lanes.iter().zip(lane_names(lanes, lang)).filter_map(said).collect()
 }
 
 /// The last thing worth telling, or how things are.
 fn sentence(frame: &Frame, lang: Lang) -> String {
-    if !frame.protocols.is_empty() {
-        let names = || lang.list(&names(&frame.protocols, lang));
-        return headline(&frame.protocols, lang).unwrap_or_else(names);
+    if !frame.protocol_frames.is_empty() {
+        let names = || lang.list(&lane_names(&frame.protocol_frames, lang));
+        return headline(&frame.protocol_frames, lang).unwrap_or_else(names);
     }
     let told = wording::narrate(frame, lang);
     // Without a workload, task counts mean nothing.

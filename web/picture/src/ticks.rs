@@ -36,7 +36,7 @@ pub fn time_step(span: Duration, most: u64) -> Duration {
 }
 
 /// The ticks of a time axis from `from` to `to`, and what stands at each.
-pub fn times(from: Time, to: Time, most: u64) -> Vec<(Time, String)> {
+pub fn time_ticks(from: Time, to: Time, most: u64) -> Vec<(Time, String)> {
     let step = time_step(to.since(from), most);
     let first = from.0.div_ceil(step.0);
     (first..=to.0 / step.0).map(|n| (Time(n * step.0), time_label(Time(n * step.0), step))).collect()
@@ -94,7 +94,7 @@ mod tests {
 
     #[test]
     fn labels_fit_the_step() {
-        let labels = |from, to| times(Time(from), Time(to), 4).into_iter().map(|tick| tick.1).collect::<Vec<_>>();
+        let labels = |from, to| time_ticks(Time(from), Time(to), 4).into_iter().map(|tick| tick.1).collect::<Vec<_>>();
         assert_eq!(labels(0, 2_000_000), ["0", "0.5", "1", "1.5", "2"]);
         assert_eq!(labels(59 * SECOND, 80 * SECOND), ["1:00", "1:10", "1:20"]);
     }

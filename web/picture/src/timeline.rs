@@ -20,7 +20,7 @@ const ARRIVALS_MAX: usize = 256;
 
 /// What a mark on the timeline stands for.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Mark {
+pub enum MarkKind {
     /// A node crashed.
     Crash,
     /// The detector believes a node down.
@@ -38,11 +38,11 @@ pub enum Mark {
 pub struct Timeline {
     /// Of which edition of which branch it is: [`switchyard::session::Session::edition`].
     edition: u64,
-    next: Seq,
+    next_seq: Seq,
     /// The width of a bucket in microseconds. Invariant: a power of two.
     bucket_width: u64,
     counts: Vec<u32>,
-    notable: Vec<TimelineMark>,
+    marks: Vec<TimelineMark>,
     term_history: TermHistory,
     /// The class of each of the first tasks, and when it arrives.
     arrivals: Vec<(ClassId, Time)>,
@@ -56,7 +56,7 @@ pub struct TimelineMark {
     /// Its number in the trace.
     pub seq: Seq,
     /// What it is marked with.
-    pub mark: Mark,
+    pub kind: MarkKind,
     /// The node it happened to, if it happened to one.
     pub node: Option<NodeId>,
     /// Where it happened.
@@ -70,10 +70,10 @@ impl Timeline {
     pub fn new(edition: u64) -> Self {
         Self {
             edition,
-            next: Seq(0),
+            next_seq: Seq(0),
             bucket_width: 1 << 15,
             counts: Vec::new(),
-            notable: Vec::new(),
+            marks: Vec::new(),
             term_history: TermHistory::default(),
             arrivals: Vec::new(),
         }
@@ -84,21 +84,21 @@ impl Timeline {
         if edition != self.edition {
             *self = Self::new(edition);
         }
-        for event in trace.since(self.next) {
+        for event in trace.since(self.next_seq) {
             self.count(event);
             self.term_history.record(event);
-            self.next = Seq(event.seq.0 + 1);
+            self.next_seq = Seq(event.seq.0 + 1);
         }
     }
 
     /// What went wrong or was changed, in order.
-    pub fn notable(&self) -> &[TimelineMark] {
-        &self.notable
+    pub fn marks(&self) -> &[TimelineMark] {
+        &self.marks
     }
 
     /// The last mark before an event.
-    pub fn last_before(&self, next: Seq) -> Option<&TimelineMark> {
-        self.notable.iter().rev().find(|notable| notable.seq < next)
+    pub fn last_mark_before(&self, next: Seq) -> Option<&TimelineMark> {
+        self.marks.iter().rev().find(|notable| notable.seq < next)
     }
 
     /// The class of a task and when it arrives, and how many of its class arrive with it and have lower numbers.
@@ -116,10 +116,10 @@ impl Timeline {
     /// The stretches of time in which `node` was down, the last one open when it has not come back.
     pub fn down_intervals(&self, node: NodeId) -> Vec<(Time, Option<Time>)> {
         let mut downs: Vec<(Time, Option<Time>)> = Vec::new();
-        for notable in self.notable.iter().filter(|notable| notable.node == Some(node)) {
-            match (notable.mark, downs.last_mut()) {
-                (Mark::Crash, _) => downs.push((notable.at, None)),
-                (Mark::Recovered, Some(last)) => last.1 = last.1.or(Some(notable.at)),
+        for notable in self.marks.iter().filter(|notable| notable.node == Some(node)) {
+            match (notable.kind, downs.last_mut()) {
+                (MarkKind::Crash, _) => downs.push((notable.at, None)),
+                (MarkKind::Recovered, Some(last)) => last.1 = last.1.or(Some(notable.at)),
                 _ => {}
             }
         }
@@ -127,7 +127,7 @@ impl Timeline {
     }
 
     /// How much happened in each of `columns` equal parts of the time until `reach`, as a share of the most.
-    pub fn heights(&self, reach: Time, columns: usize) -> Vec<f64> {
+    pub fn density_heights(&self, reach: Time, columns: usize) -> Vec<f64> {
         let mut sums = vec![0_u64; columns];
         for (place, count) in self.counts.iter().enumerate() {
             let middle = (place as u64 * self.bucket_width + self.bucket_width / 2).min(reach.0.saturating_sub(1));
@@ -156,18 +156,18 @@ impl Timeline {
         {
             self.arrivals.push((class, event.at));
         }
-        if let Some((mark, name)) = marks::of_event(&event.kind).filter(|_| self.notable.len() < MARKS_MAX)
+        if let Some((kind, name)) = marks::of_event(&event.kind).filter(|_| self.marks.len() < MARKS_MAX)
             // One violation brings many more.
-            && (name != Text::MarkViolation || self.notable.iter().all(|earlier| earlier.name != name))
+            && (name != Text::MarkViolation || self.marks.iter().all(|earlier| earlier.name != name))
         {
             let Event { at, seq, site, .. } = *event;
-            self.notable.push(TimelineMark { at, seq, mark, node: node_of(event), site, name });
+            self.marks.push(TimelineMark { at, seq, kind, node: node_of(event), site, name });
         }
     }
 }
 
 /// What an event is marked with, if it is worth a mark.
-pub fn mark_of(kind: &EventKind) -> Option<Mark> {
+pub fn mark_of(kind: &EventKind) -> Option<MarkKind> {
     marks::of_event(kind).map(|(mark, _)| mark)
 }
 
@@ -225,7 +225,7 @@ mod tests {
         timeline.catch_up(0, &trace(&[0, 1, 40_000, 1 << 30]));
         assert_eq!(timeline.counts.iter().sum::<u32>(), 4);
         assert!(timeline.counts.len() <= BUCKETS_MAX);
-        let heights = timeline.heights(Time(1 << 31), 4);
+        let heights = timeline.density_heights(Time(1 << 31), 4);
         assert_eq!(heights[0], 1.0);
         assert!(heights[2] > 0.3 && heights[3] == 0.0, "{heights:?}");
     }
@@ -235,9 +235,9 @@ mod tests {
         let mut timeline = Timeline::new(0);
         timeline.catch_up(0, &trace(&[5, 6]));
         timeline.catch_up(0, &trace(&[5, 6, 7]));
-        assert_eq!(timeline.notable().len(), 3);
+        assert_eq!(timeline.marks().len(), 3);
         assert_eq!(timeline.down_intervals(NodeId(0)).last(), Some(&(Time(7), None)));
         timeline.catch_up(1, &trace(&[5]));
-        assert_eq!(timeline.notable().len(), 1);
+        assert_eq!(timeline.marks().len(), 1);
     }
 }

@@ -9,11 +9,11 @@ pub const FOOTER_HEIGHT: u32 = 44;
 
 /// What a figure shows.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub struct Embed {
+pub struct EmbedLayout {
     /// Whether the stage is there.
     pub stage: bool,
     /// Whether it begins with the picture of the scenario's subject, and not with the whole cluster.
-    pub subject: bool,
+    pub starts_with_picture: bool,
     /// Whether that picture is limited to its main part.
     pub main_only: bool,
     /// The panel below it.
@@ -24,16 +24,16 @@ pub struct Embed {
     pub knob: bool,
 }
 
-impl Embed {
+impl EmbedLayout {
     /// The whole cluster with the transport: what an address without `views` shows.
     pub const STAGE: Self =
-        Self { stage: true, subject: false, main_only: false, panel: None, controls: true, knob: true };
+        Self { stage: true, starts_with_picture: false, main_only: false, panel: None, controls: true, knob: true };
 
     /// How the `data-embed` attribute spells what is there.
-    pub fn parts(self) -> String {
+    pub fn embed_attribute(self) -> String {
         let parts = [
             ("stage", self.stage),
-            ("subject", self.stage && self.subject),
+            ("subject", self.stage && self.starts_with_picture),
             ("panel", self.panel.is_some()),
             ("controls", self.controls),
         ];
@@ -41,15 +41,17 @@ impl Embed {
     }
 
     /// The still figure of what is there.
-    pub fn kind(self) -> Kind {
-        self.panel.filter(|_| !self.stage).map_or(if self.subject { Kind::Subject } else { Kind::Stage }, Tab::still)
+    pub fn figure_kind(self) -> Kind {
+        self.panel
+            .filter(|_| !self.stage)
+            .map_or(if self.starts_with_picture { Kind::Subject } else { Kind::Stage }, Tab::still)
     }
 
     /// What shows the same as a still figure.
     pub fn of(kind: Kind) -> Self {
         let alone = |panel: Tab| Self { stage: false, panel: Some(panel), ..Self::STAGE };
-        let panel = Tab::ALL.into_iter().find(|panel| kind != Kind::Stage && alone(*panel).kind() == kind);
-        panel.map_or(Self { subject: kind == Kind::Subject, ..Self::STAGE }, alone)
+        let panel = Tab::ALL.into_iter().find(|panel| kind != Kind::Stage && alone(*panel).figure_kind() == kind);
+        panel.map_or(Self { starts_with_picture: kind == Kind::Subject, ..Self::STAGE }, alone)
     }
 
     /// How high it wants to be where it is so wide, in CSS pixels; `picture` is that of its scenario, once that is known.

@@ -102,7 +102,7 @@ pub fn sentence(frame: &Frame, lang: Lang, event: &Event) -> String {
             };
             fill(Text::EvDropped, &[message_name(lang, what), lang.translate(reason)])
         }
-        EventKind::PolicyChanged { family, index } => fill(Text::EvPolicy, &[policy_at(lang, family, index)]),
+        EventKind::PolicyChanged { family, index } => fill(Text::EvPolicy, &[policy_name_at(lang, family, index)]),
         EventKind::NetworkCut { ways: 1 } => lang.translate(Text::EvNetworkCutOne).to_owned(),
         EventKind::NetworkCut { ways } => fill(Text::EvNetworkCut, &[&ways.to_string()]),
         EventKind::NetworkHealed => lang.translate(Text::EvNetworkHealed).to_owned(),
@@ -123,7 +123,7 @@ pub fn sentence(frame: &Frame, lang: Lang, event: &Event) -> String {
 /// A worker refuses an order of the first period, because it knows of the second.
 fn order_refused(frame: &Frame, lang: Lang, node: NodeId, what: MessageKind, about: &str, periods: [u32; 2]) -> String {
     let words = Vocabulary::of(&frame.view, lang);
-    let [old, new] = periods.map(|period| words.label(Term(period.into())));
+    let [old, new] = periods.map(|period| words.term_label(Term(period.into())));
     words.fill(Text::EvOrderRefused, &[&frame.node_name(node), message_name(lang, what), about, &old, &new])
 }
 
@@ -133,11 +133,13 @@ fn replica_sentence(frame: &Frame, lang: Lang, id: ReplicaId, kind: &EventKind) 
     match *kind {
         EventKind::Protocol { ref note } => vocabulary::reason(frame, lang, id, note),
         EventKind::Consensus { ref note } => raft::sentence(frame, lang, id, note),
-        EventKind::TookOffice { term, open: 0 } => words.fill(Text::EvTookOffice, &[&name, &words.label(Term(term))]),
-        EventKind::TookOffice { term, open } => {
-            words.fill(Text::EvTookOfficeOpen, &[&name, &words.label(Term(term)), &open.to_string()])
+        EventKind::TookOffice { term, open: 0 } => {
+            words.fill(Text::EvTookOffice, &[&name, &words.term_label(Term(term))])
         }
-        EventKind::LeftOffice { term } => words.fill(Text::EvLeftOffice, &[&name, &words.label(Term(term))]),
+        EventKind::TookOffice { term, open } => {
+            words.fill(Text::EvTookOfficeOpen, &[&name, &words.term_label(Term(term)), &open.to_string()])
+        }
+        EventKind::LeftOffice { term } => words.fill(Text::EvLeftOffice, &[&name, &words.term_label(Term(term))]),
         EventKind::ReplicaCrashed { lost: 0 } => lang.fill(Text::EvReplicaCrashed, &[&name]),
         EventKind::ReplicaCrashed { lost } => lang.fill(Text::EvReplicaCrashedLost, &[&name, &lost.to_string()]),
         EventKind::ReplicaRestarted => lang.fill(Text::EvReplicaRestarted, &[&name]),
@@ -222,7 +224,7 @@ const CAPTION_SECONDS: u64 = 4;
 
 /// For how much simulated time an event is news.
 fn caption_duration(frame: &Frame) -> Duration {
-    Duration(frame.speed.simulated(CAPTION_SECONDS).max(CAPTION_SECONDS * 500_000))
+    Duration(frame.speed.simulated_micros(CAPTION_SECONDS).max(CAPTION_SECONDS * 500_000))
 }
 
 /// Tells the moment.
@@ -233,11 +235,11 @@ pub fn narrate(frame: &Frame, lang: Lang) -> Narration {
     if view.over {
         return calm(ending::end_caption(frame, lang).text);
     }
-    if frame.behind {
+    if frame.is_behind {
         return calm(lang.fill(Text::NarrateBehind, &[&frame.speed.label()]));
     }
     let trace = frame.trace();
-    let seen = frame.timeline.last_before(view.next);
+    let seen = frame.timeline.last_mark_before(view.next);
     let fresh = caption_duration(frame);
     if let Some(event) = seen.filter(|seen| view.now.since(seen.at) <= fresh).and_then(|seen| trace.get(seen.seq)) {
         return Narration { text: headline(frame, lang, event), is_news: true };
@@ -313,7 +315,7 @@ pub fn site_name(frame: &Frame, lang: Lang, site: Site) -> String {
 }
 
 /// The name of a policy by its place in its family's table.
-pub fn policy_at(lang: Lang, family: PolicyFamily, index: u8) -> &'static str {
+pub fn policy_name_at(lang: Lang, family: PolicyFamily, index: u8) -> &'static str {
     let index = usize::from(index);
     match family {
         PolicyFamily::Queue => Queue::entry_at(index).map_or("", |entry| policy_name::<Queue>(lang, entry)),

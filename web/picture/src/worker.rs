@@ -6,7 +6,7 @@
 pub mod cluster;
 pub mod file;
 
-use crate::still::Order;
+use crate::still::ExportRequest;
 use serde::{Deserialize, Serialize};
 use switchyard::import::table::ColumnMap;
 use switchyard::race::{Curves, Setting};
@@ -32,11 +32,11 @@ pub enum Job {
         seeds: u32,
     },
     /// Something that leaves the page as a file.
-    Write(Order),
+    Write(ExportRequest),
     /// The frames of a clip, each told as [`WorkerMessage::Written`].
     Frames {
         /// The figure.
-        order: Order,
+        order: ExportRequest,
         /// The moments, in microseconds.
         moments: Vec<u64>,
     },

@@ -9,8 +9,8 @@ pub mod print;
 pub mod search;
 
 use crate::learn::chapter::expand;
-use crate::learn::runs::Runs;
-use crate::{LANGUAGES, csp, frame, guide, learn, manual, reference, sources};
+use crate::learn::runs::RunCache;
+use crate::{LANGUAGES, csp, frame, guide, learn, manual, reference, static_folder};
 use anyhow::{Context as _, Result, ensure};
 use mdbook_driver::MDBook;
 use mdbook_driver::book::{Book as Chapters, Chapter};
@@ -24,7 +24,7 @@ use switchyard_picture::text::Lang;
 use switchyard_places::Place;
 
 /// A word of the template: its name there, English, Chinese.
-pub type Word = (&'static str, &'static str, &'static str);
+pub type Translation = (&'static str, &'static str, &'static str);
 
 /// A book of the site.
 #[derive(Clone, Copy, Debug)]
@@ -32,31 +32,31 @@ pub struct Book {
     /// Its place in the site, which has its name and its folder. Each language has a folder below that.
     pub place: Place,
     /// The folder of its Markdown, beside this package's `src`.
-    pub source: &'static str,
+    pub source_folder: &'static str,
     /// Its chapters in a language, with places for what runs fill in.
-    pub chapters: fn(Lang, &Runs) -> Result<Chapters>,
+    pub chapters: fn(Lang, &RunCache) -> Result<Chapters>,
     /// Whether it is also made as one page, for printing.
     pub is_printable: bool,
     /// What the template says of it.
-    pub words: &'static [Word],
+    pub translations: &'static [Translation],
 }
 
 /// All books, in the order in which pages name them.
 pub const BOOKS: [Book; 4] = [learn::BOOK, reference::BOOK, manual::BOOK, guide::BOOK];
 
 /// What the template says in every book.
-const WORDS: [Word; 2] = [("skip", "Skip to the text", "跳到正文"), ("done", "solved", "已完成")];
+const WORDS: [Translation; 2] = [("skip", "Skip to the text", "跳到正文"), ("done", "solved", "已完成")];
 
 impl Book {
     /// A word of this book.
-    pub fn word(&self, lang: Lang, name: &str) -> &'static str {
-        let line = self.words.iter().chain(&WORDS).find(|(known, ..)| *known == name);
+    pub fn translate(&self, lang: Lang, name: &str) -> &'static str {
+        let line = self.translations.iter().chain(&WORDS).find(|(known, ..)| *known == name);
         line.map_or("", |(_, english, chinese)| lang.pick(english, chinese))
     }
 
     /// The runs of its own scenarios, and of those that come with the program.
-    pub fn runs(&self) -> Runs {
-        Runs::new(sources().join(self.source).join("scenarios"))
+    pub fn runs(&self) -> RunCache {
+        RunCache::new(static_folder().join(self.source_folder).join("scenarios"))
     }
 
     /// The way from its pages to the root of the site.
@@ -69,11 +69,11 @@ impl Book {
 ///
 /// # Errors
 /// What mdBook cannot read.
-pub fn read(folder: &str, lang: Lang) -> Result<Chapters> {
+pub fn read_chapters(folder: &str, lang: Lang) -> Result<Chapters> {
     let mut config = Config::default();
     config.book.src = Path::new(folder).join(folder_of(lang));
     config.build.create_missing = false;
-    Ok(MDBook::load_with_config(sources(), config)?.book)
+    Ok(MDBook::load_with_config(static_folder(), config)?.book)
 }
 
 /// The folder of a language.
@@ -119,7 +119,7 @@ fn write_both_languages(
     book: &Book,
     out: &Path,
     shared: &[(&str, String)],
-    chapters: impl Fn(Lang, &Runs) -> Result<Chapters> + Sync,
+    chapters: impl Fn(Lang, &RunCache) -> Result<Chapters> + Sync,
 ) -> Result<()> {
     let write = |lang, folder| {
         let (out, runs) = (std::path::absolute(out.join(folder))?, book.runs());
@@ -137,7 +137,7 @@ fn write_both_languages(
 /// Writes the way into a place for those who name no language.
 fn write_redirect(out: &Path, place: Place, shared: &[(&str, String)]) -> Result<()> {
     let root = "../".repeat(place.folder().split('/').count());
-    let page = link_assets(&source("book/choose.html")?, shared).replace("[[root]]", &root);
+    let page = link_assets(&read_static("book/choose.html")?, shared).replace("[[root]]", &root);
     let page = page.replace("[[english]]", place.name(Lang::En)).replace("[[chinese]]", place.name(Lang::Zh));
     Ok(fs::write(out.join("index.html"), page)?)
 }
@@ -155,10 +155,10 @@ fn recreate_folder(folder: &Path) -> Result<PathBuf> {
 /// hash of the content.
 fn write_assets(out: &Path) -> Result<Vec<(&'static str, String)>> {
     let files = [
-        ("book.css", style("book/book.css")? + &source("book/lesson.css")? + &source("book/laboratory.css")?),
-        ("early.js", source("book/early.js")?),
-        ("book.js", source("book/book.js")? + &source("book/knob.js")? + &source("book/laboratory.js")?),
-        ("choose.js", source("book/choose.js")?),
+        ("book.css", style("book/book.css")? + &read_static("book/lesson.css")? + &read_static("book/laboratory.css")?),
+        ("early.js", read_static("book/early.js")?),
+        ("book.js", read_static("book/book.js")? + &read_static("book/knob.js")? + &read_static("book/laboratory.js")?),
+        ("choose.js", read_static("book/choose.js")?),
     ];
     write_all_hashed(out, &files)
 }
@@ -168,15 +168,15 @@ fn write_assets(out: &Path) -> Result<Vec<(&'static str, String)>> {
 /// # Errors
 /// The file that cannot be read.
 pub fn style(own: &str) -> Result<String> {
-    ["styles/tokens.css", "header/header.css", "styles/pages.css", own].map(source).into_iter().collect()
+    ["styles/tokens.css", "header/header.css", "styles/pages.css", own].map(read_static).into_iter().collect()
 }
 
 /// A file below `static`.
 ///
 /// # Errors
 /// It cannot be read.
-pub fn source(file: &str) -> Result<String> {
-    fs::read_to_string(sources().join(file)).with_context(|| file.to_owned())
+pub fn read_static(file: &str) -> Result<String> {
+    fs::read_to_string(static_folder().join(file)).with_context(|| file.to_owned())
 }
 
 /// Writes files under names with a hash of their content, and tells each name beside the plain one.
@@ -208,12 +208,12 @@ pub fn link_assets(page: &str, shared: &[(&str, String)]) -> String {
 const ELEMENT: &str = "<script src=\"[[root]]figure.js\" type=\"module\"></script>\n";
 
 /// Has mdBook write the pages; tells what is in them.
-fn render(book: &Book, out: &Path, chapters: Chapters, runs: &Runs, lang: Lang) -> Result<Chapters> {
+fn render(book: &Book, out: &Path, chapters: Chapters, runs: &RunCache, lang: Lang) -> Result<Chapters> {
     let mut config = Config::default();
     config.book.title = Some(format!("Switchyard · {}", book.place.name(lang)));
-    config.book.description = Some(book.word(lang, "tagline").to_owned());
+    config.book.description = Some(book.translate(lang, "tagline").to_owned());
     config.book.language = Some(lang.tag().to_owned());
-    config.book.src = Path::new(book.source).join(folder_of(lang));
+    config.book.src = Path::new(book.source_folder).join(folder_of(lang));
     config.build.build_dir = out.to_owned();
     config.build.create_missing = false;
     config.build.use_default_preprocessors = false;
@@ -223,7 +223,7 @@ fn render(book: &Book, out: &Path, chapters: Chapters, runs: &Runs, lang: Lang) 
     config.set("output.html.smart-punctuation", false)?;
     config.set("output.html.print.enable", book.is_printable)?;
     // Chapters come from wherever the book has them from, not from a folder.
-    let mut made = MDBook::load_with_config_and_summary(sources(), config, Default::default())?;
+    let mut made = MDBook::load_with_config_and_summary(static_folder(), config, Default::default())?;
     made.book = chapters;
     let mut outcome = Ok(());
     made.book.for_each_chapter_mut(|chapter| {
@@ -261,8 +261,8 @@ fn prune(out: &Path) -> Result<()> {
 /// Puts words, names of files and the present chapter into the pages, and writes what the search reads.
 fn finish(book: &Book, out: &Path, made: &Chapters, shared: &[(&str, String)], lang: Lang) -> Result<()> {
     // The element that wakes figures up is made beside this.
-    let element = sources().join("scripts/figure.js").is_file();
-    let old_anchors = (book.place == Place::Lessons).then(|| source(learn::anchors::LIST)).transpose()?;
+    let element = static_folder().join("scripts/figure.js").is_file();
+    let old_anchors = (book.place == Place::Lessons).then(|| read_static(learn::anchors::LIST)).transpose()?;
     let mut found = Vec::new();
     let mut files: Vec<_> =
         fs::read_dir(out)?.map(|entry| entry.map(|entry| entry.path())).collect::<Result<_, _>>()?;
@@ -275,7 +275,7 @@ fn finish(book: &Book, out: &Path, made: &Chapters, shared: &[(&str, String)], l
         let print = if book.is_printable { contents::PRINT } else { "" };
         page = page.replace("[[print-link]]", print);
         if let Some(list) = &old_anchors {
-            page = learn::anchors::with_old(list, &format!("{}/{file}", folder_of(lang)), page);
+            page = learn::anchors::add_old_anchors(list, &format!("{}/{file}", folder_of(lang)), page);
         }
         if !element {
             page = page.replace(ELEMENT, "");
@@ -290,7 +290,7 @@ fn finish(book: &Book, out: &Path, made: &Chapters, shared: &[(&str, String)], l
             true => print::page(&page).replace(ELEMENT, ""),
             false => print::dedup_run_links(&page),
         };
-        for (name, english, chinese) in book.words.iter().chain(&WORDS) {
+        for (name, english, chinese) in book.translations.iter().chain(&WORDS) {
             page = page.replace(&format!("[[{name}]]"), lang.pick(english, chinese));
         }
         page = page.replace("[[other-lang]]", lang.other().tag()).replace("[[other-folder]]", folder_of(lang.other()));

@@ -11,12 +11,12 @@ use switchyard::clock::Time;
 use switchyard::session::Session;
 use switchyard::{builtin, link};
 use switchyard_picture::embed::EmbedOptions;
-use switchyard_picture::embed::offline::{self, Offline};
+use switchyard_picture::embed::offline::{self, OfflinePage};
 use switchyard_picture::player::Player;
 use switchyard_picture::still::{self, ColourScheme, FRAMES_MAX, Kind, Request, WIDTHS};
 use switchyard_picture::text::Lang;
 use switchyard_picture::theme::Theme;
-use switchyard_picture::views::Embed;
+use switchyard_picture::views::EmbedLayout;
 
 #[derive(Args)]
 pub struct Options {
@@ -133,7 +133,7 @@ fn standalone_page(options: &Options, player: &mut Player, at: Time, request: &R
         None => link::encode(session.scenario(), session.inputs(), session.now(), Some(hash)),
     };
     let wanted = EmbedOptions {
-        embed: Embed::of(request.kind),
+        embed: EmbedLayout::of(request.kind),
         scenario,
         exercise: None,
         student: None,
@@ -144,6 +144,6 @@ fn standalone_page(options: &Options, player: &mut Player, at: Time, request: &R
     };
     let page = options.page.as_deref().unwrap_or_default();
     let site = page.split('#').next().and_then(|page| page.strip_suffix("play/")).unwrap_or_default();
-    let offline = Offline { options: &wanted, lang: request.lang, title: &title, svg, site };
+    let offline = OfflinePage { options: &wanted, lang: request.lang, title: &title, svg, site };
     offline.fill(&template).map_err(|why| anyhow!(why))
 }

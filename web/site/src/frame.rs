@@ -10,7 +10,7 @@ use switchyard_picture::text::Lang;
 use switchyard_places::{Place, header};
 
 /// The words of the frame, by the names that stand there in double brackets.
-const WORDS: [book::Word; 2] = [
+const WORDS: [book::Translation; 2] = [
     ("skip", "Skip to the content", "跳到正文"),
     (
         "footer",
@@ -59,7 +59,7 @@ impl Page<'_> {
         let (lang, here) = (self.lang, folder(self.lang));
         let root = if here.is_empty() { "./".to_owned() } else { "../".repeat(here.matches('/').count()) };
         let other = format!("{root}{}", folder(lang.other()));
-        let mut page = book::link_assets(&book::source("landing/frame.html")?, &write_assets(&out.join("book"))?);
+        let mut page = book::link_assets(&book::read_static("landing/frame.html")?, &write_assets(&out.join("book"))?);
         let header = header(self.place, lang, &other);
         let parts = [
             ("header", header.as_str()),
@@ -86,15 +86,15 @@ impl Page<'_> {
 fn write_assets(out: &Path) -> Result<Vec<(&'static str, String)>> {
     fs::create_dir_all(out)?;
     let files = [
-        ("landing.css", book::style("landing/landing.css")? + &book::source("landing/gallery.css")?),
+        ("landing.css", book::style("landing/landing.css")? + &book::read_static("landing/gallery.css")?),
         (
             "landing.js",
             ["landing/landing.js", "landing/filter.js", "book/knob.js"]
-                .map(book::source)
+                .map(book::read_static)
                 .into_iter()
                 .collect::<Result<_>>()?,
         ),
-        ("early.js", book::source("book/early.js")?),
+        ("early.js", book::read_static("book/early.js")?),
     ];
     book::write_all_hashed(out, &files)
 }

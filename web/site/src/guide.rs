@@ -3,10 +3,10 @@
 
 mod scorm;
 
-use crate::book::{Book, folder_of, read, source};
+use crate::book::{Book, folder_of, read_chapters, read_static};
 use crate::learn::element::escaped;
 use crate::learn::{self, exercise::ExerciseSpec};
-use crate::sources;
+use crate::static_folder;
 use anyhow::{Context as _, Result};
 use mdbook_driver::book::Book as Chapters;
 use std::fs;
@@ -20,10 +20,10 @@ use switchyard_places::Place;
 /// The guide's book.
 pub const BOOK: Book = Book {
     place: Place::Guide,
-    source: "guide",
+    source_folder: "guide",
     chapters,
     is_printable: true,
-    words: &[
+    translations: &[
         (
             "tagline",
             "How figures, exercises and lessons of Switchyard get into a course.",
@@ -46,7 +46,7 @@ const TOOLS: [&str; 3] = ["scorm", "clip", "teach"];
 /// # Errors
 /// A file cannot be read or written.
 pub fn copy_tools(out: &Path) -> Result<()> {
-    for folder in TOOLS.map(|folder| sources().join(folder)) {
+    for folder in TOOLS.map(|folder| static_folder().join(folder)) {
         let out = out.join(folder.file_name().unwrap_or_default());
         fs::create_dir_all(&out)?;
         for entry in fs::read_dir(&folder).with_context(|| folder.display().to_string())? {
@@ -57,11 +57,11 @@ pub fn copy_tools(out: &Path) -> Result<()> {
         }
     }
     // The command line prints sheets with the same rules.
-    Ok(fs::write(out.join("teach/teach.css"), source("teach/teach.css")? + switchyard::homework::STYLE)?)
+    Ok(fs::write(out.join("teach/teach.css"), read_static("teach/teach.css")? + switchyard::homework::STYLE)?)
 }
 
-fn chapters(lang: Lang, _: &learn::runs::Runs) -> Result<Chapters> {
-    let mut book = read(BOOK.source, lang)?;
+fn chapters(lang: Lang, _: &learn::runs::RunCache) -> Result<Chapters> {
+    let mut book = read_chapters(BOOK.source_folder, lang)?;
     let mut outcome = Ok(());
     book.for_each_chapter_mut(|chapter| match expand_markers(&chapter.content, lang) {
         Ok(text) => chapter.content = text,
@@ -82,7 +82,7 @@ fn expand_markers(text: &str, lang: Lang) -> Result<String> {
 
 fn expand_marker(marker: &str, lang: Lang) -> Result<String> {
     if let Some(name) = marker.strip_prefix("scenario ") {
-        let file = sources().join("guide/scenarios").join(format!("{name}.yaml"));
+        let file = static_folder().join("guide/scenarios").join(format!("{name}.yaml"));
         return Ok(format!("```yaml\n{}```", fs::read_to_string(file)?));
     }
     match marker {
@@ -100,7 +100,7 @@ fn expand_marker(marker: &str, lang: Lang) -> Result<String> {
 
 /// The content security policy of a page.
 fn page_csp(file: &str) -> Result<String> {
-    let page = fs::read_to_string(sources().join(file))?;
+    let page = fs::read_to_string(static_folder().join(file))?;
     let (_, rest) = page.split_once("http-equiv=\"Content-Security-Policy\"").context("the page has a policy")?;
     let (_, rest) = rest.split_once("content=\"").context("a policy has content")?;
     Ok(rest.split('"').next().unwrap_or_default().to_owned())
@@ -124,7 +124,7 @@ fn keys(lang: Lang) -> String {
 
 /// The exercises with their lessons and what counts as solved.
 fn exercises(lang: Lang) -> Result<String> {
-    let lessons = read(learn::BOOK.source, lang)?;
+    let lessons = read_chapters(learn::BOOK.source_folder, lang)?;
     let head = [
         lang.pick("Exercise", "练习"),
         lang.pick("Lesson", "课程"),

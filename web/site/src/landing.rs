@@ -6,7 +6,7 @@ use crate::book::{self, contents};
 use crate::frame::Page;
 use crate::learn::chapter::FIGURE;
 use crate::learn::element::{escaped, replace};
-use crate::learn::runs::Runs;
+use crate::learn::runs::RunCache;
 use crate::learn::{self, figure, history, marker};
 use crate::{LANGUAGES, gallery, reference};
 use anyhow::{Context as _, Result};
@@ -37,8 +37,8 @@ pub fn build(out: &Path) -> Result<()> {
     Ok(())
 }
 
-fn body(lang: Lang, folder: &str, runs: &Runs) -> Result<String> {
-    let body = marker::fill(&book::source(&format!("landing/{folder}.html"))?, runs, lang)?;
+fn body(lang: Lang, folder: &str, runs: &RunCache) -> Result<String> {
+    let body = marker::fill(&book::read_static(&format!("landing/{folder}.html"))?, runs, lang)?;
     let mut count = 0;
     let body = replace(&body, FIGURE, |element| {
         count += 1;
@@ -70,7 +70,7 @@ fn fingerprint() -> Result<String> {
 
 /// The lessons by their titles, in order, as their contents have them.
 fn lessons(lang: Lang, folder: &str) -> Result<String> {
-    let book = book::read(learn::BOOK.source, lang)?;
+    let book = book::read_chapters(learn::BOOK.source_folder, lang)?;
     let item = |item: &BookItem| match item {
         BookItem::PartTitle(title) => format!("</ol></div><div><h3>{}</h3><ol>", escaped(title)),
         BookItem::Chapter(chapter) => {

@@ -21,17 +21,17 @@ pub mod anchors;
 pub mod lint;
 pub mod words;
 
-use crate::book::{Book, read};
+use crate::book::{Book, read_chapters};
 use std::path::PathBuf;
 use switchyard_places::Place;
 
 /// The lessons' book.
 pub const BOOK: Book = Book {
     place: Place::Lessons,
-    source: "learn",
-    chapters: |lang, _| formula::typeset_book(read("learn", lang)?),
+    source_folder: "learn",
+    chapters: |lang, _| formula::typeset_book(read_chapters("learn", lang)?),
     is_printable: true,
-    words: &[
+    translations: &[
         (
             "tagline",
             "29 lessons on scheduling, consensus and consistency, in which every figure is computed.",
@@ -46,6 +46,6 @@ pub const BOOK: Book = Book {
 };
 
 /// Where the lessons' sources are.
-pub fn sources() -> PathBuf {
-    crate::sources().join("learn")
+pub fn lessons_folder() -> PathBuf {
+    crate::static_folder().join("learn")
 }

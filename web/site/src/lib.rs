@@ -21,7 +21,7 @@ use switchyard_picture::text::Lang;
 pub const LANGUAGES: [(Lang, &str); 2] = [(Lang::En, "en"), (Lang::Zh, "zh")];
 
 /// The folder `static`. `SWITCHYARD_SOURCES` names that of another checkout.
-pub fn sources() -> PathBuf {
+pub fn static_folder() -> PathBuf {
     let own = || Path::new(env!("CARGO_MANIFEST_DIR")).ancestors().nth(2).expect("it lies in web/site").join("static");
     std::env::var_os("SWITCHYARD_SOURCES").map_or_else(own, PathBuf::from)
 }

@@ -9,10 +9,10 @@ pub mod examples;
 pub mod fields;
 mod types;
 
-use crate::book::{Book, folder_of, source};
+use crate::book::{Book, folder_of, read_static};
 use crate::learn::element::escaped;
-use crate::learn::runs::Runs;
-use crate::sources;
+use crate::learn::runs::RunCache;
+use crate::static_folder;
 use anyhow::Result;
 use mdbook_driver::book::{Book as Chapters, BookItem, Chapter};
 use std::fs;
@@ -23,10 +23,10 @@ use switchyard_places::Place;
 /// The manual's book. It is too long for one printed page.
 pub const BOOK: Book = Book {
     place: Place::Manual,
-    source: "manual",
+    source_folder: "manual",
     chapters,
     is_printable: false,
-    words: &[
+    translations: &[
         (
             "tagline",
             "Tutorials, how-to guides, and the reference of commands and scenario fields.",
@@ -54,7 +54,7 @@ pub fn copy_nodes(out: &Path) -> Result<()> {
     for (language, ending) in NODES {
         let out = out.join(BOOK.place.folder()).join("nodes").join(language);
         fs::create_dir_all(&out)?;
-        for entry in fs::read_dir(sources().join("manual/nodes").join(language))? {
+        for entry in fs::read_dir(static_folder().join("manual/nodes").join(language))? {
             let entry = entry?;
             if entry.path().extension().is_some_and(|found| found == ending) {
                 fs::copy(entry.path(), out.join(entry.file_name()))?;
@@ -84,9 +84,9 @@ fn nodes(table: &str, lang: Lang) -> String {
 }
 
 /// Reads the table of contents line by line: mdBook's reader wants a file for each chapter in each language.
-fn chapters(lang: Lang, runs: &Runs) -> Result<Chapters> {
+fn chapters(lang: Lang, runs: &RunCache) -> Result<Chapters> {
     let mut items = Vec::new();
-    for line in source(&format!("manual/{}/SUMMARY.md", folder_of(lang)))?.lines().skip(1) {
+    for line in read_static(&format!("manual/{}/SUMMARY.md", folder_of(lang)))?.lines().skip(1) {
         if let Some(part) = line.strip_prefix("# ") {
             items.push(BookItem::PartTitle(part.to_owned()));
         } else if let Some((name, file)) = line.trim_start_matches(['-', ' ', '[']).split_once("](") {
@@ -96,17 +96,17 @@ fn chapters(lang: Lang, runs: &Runs) -> Result<Chapters> {
     Ok(Chapters::new_with_items(items))
 }
 
-fn chapter(name: &str, file: &str, lang: Lang, runs: &Runs) -> Result<Chapter> {
-    let text = source(&format!("manual/{}/{file}", folder_of(lang))).or_else(|_| {
-        source(&format!("manual/en/{file}")).map(|text| text.replacen('\n', &format!("\n\n{ENGLISH_ONLY}\n"), 1))
+fn chapter(name: &str, file: &str, lang: Lang, runs: &RunCache) -> Result<Chapter> {
+    let text = read_static(&format!("manual/{}/{file}", folder_of(lang))).or_else(|_| {
+        read_static(&format!("manual/en/{file}")).map(|text| text.replacen('\n', &format!("\n\n{ENGLISH_ONLY}\n"), 1))
     })?;
     let mut text = add_captions(&text, lang);
     let mut below = Vec::new();
     if text.contains("\n{{commands}}") {
-        text = text.replace("{{commands}}", &source("manual/commands.md")?);
+        text = text.replace("{{commands}}", &read_static("manual/commands.md")?);
     }
     if text.contains("\n{{nodes}}") {
-        text = text.replace("{{nodes}}", &nodes(&source("manual/nodes/examples.md")?, lang));
+        text = text.replace("{{nodes}}", &nodes(&read_static("manual/nodes/examples.md")?, lang));
     }
     if text.contains("\n{{fields}}") {
         let (top_level, pages) = fields::pages(lang, runs)?;

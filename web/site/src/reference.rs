@@ -10,8 +10,8 @@ pub mod lessons;
 pub mod protocol;
 pub mod page;
 
-use crate::book::{Book, read};
-use crate::learn::runs::Runs;
+use crate::book::{Book, read_chapters};
+use crate::learn::runs::RunCache;
 use anyhow::{Context as _, Result, ensure};
 use lessons::Lessons;
 use mdbook_driver::book::{Book as Chapters, BookItem, Chapter};
@@ -23,10 +23,10 @@ use switchyard_places::Place;
 /// by far. Each page has a form for paper, an overview fits on two sheets.
 pub const BOOK: Book = Book {
     place: Place::Reference,
-    source: "reference",
+    source_folder: "reference",
     chapters,
     is_printable: false,
-    words: &[
+    translations: &[
         (
             "tagline",
             "Every policy with its source, its parameters, and a run that shows it.",
@@ -42,8 +42,8 @@ pub const BOOK: Book = Book {
 /// Where an overview has the table of its family.
 const ENTRIES: &str = "{{entries}}";
 
-fn chapters(lang: Lang, runs: &Runs) -> Result<Chapters> {
-    let mut book = read(BOOK.source, lang)?;
+fn chapters(lang: Lang, runs: &RunCache) -> Result<Chapters> {
+    let mut book = read_chapters(BOOK.source_folder, lang)?;
     let lessons = Lessons::read(lang)?;
     let mut outcome = Ok(());
     for item in &mut book.items {
@@ -58,7 +58,7 @@ fn chapters(lang: Lang, runs: &Runs) -> Result<Chapters> {
 }
 
 /// Puts its family's pages below an overview; the start has none.
-fn fill(chapter: &mut Chapter, lang: Lang, runs: &Runs, lessons: &Lessons) -> Result<()> {
+fn fill(chapter: &mut Chapter, lang: Lang, runs: &RunCache, lessons: &Lessons) -> Result<()> {
     let file = chapter.path.clone().unwrap_or_default();
     let key = file.file_stem().unwrap_or_default().to_string_lossy();
     let Some(family) = FAMILIES.iter().find(|family| family.name == key) else {

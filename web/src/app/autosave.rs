@@ -6,7 +6,9 @@ use crate::browser;
 use crate::browser::save;
 use crate::state::offer::{Offer, SaveCommand};
 use crate::state::race::LaneRequest;
-use crate::state::saved::{ClosedTab, Entry, Recovery, alive, file, find_closed_tabs, import, is_worth_keeping, store};
+use crate::state::saved::{
+    ClosedTab, Recovery, SavedRun, alive, file, find_closed_tabs, import, is_worth_keeping, store,
+};
 use crate::state::{Banner, Command, Dialog, share};
 use gloo_timers::callback::Timeout;
 use std::cell::Cell;
@@ -121,13 +123,13 @@ impl App {
         if !text.is_empty() && text.len() <= LINK_LIMIT && text != self.autosave.last_saved {
             let id = self.autosave.id.get_or_insert_with(|| {
                 let id = store::new_id();
-                alive::hold(&id);
+                alive::hold_tab_lock(&id);
                 id
             });
             let name = self.autosave.name.clone().unwrap_or_default();
             let left =
                 ClosedTab { address: self.last_fragment.clone(), whole: self.last_fragment == text, declined: false };
-            let entry = Entry { left: Some(left), ..Entry::of(&link, id.clone(), &name, store::now_ms()) };
+            let entry = SavedRun { left: Some(left), ..SavedRun::of(&link, id.clone(), &name, store::now_ms()) };
             self.autosave.last_saved.clone_from(&text);
             browser::store(RECOVERY_FLAG, "1");
             let refused = Rc::clone(&self.autosave.storage_failed);
@@ -184,7 +186,7 @@ impl App {
         let Some(Offer::Continue(entry)) = self.ui_mut().offer.take() else { return };
         let left = entry.left.clone().map(|left| ClosedTab { declined: true, ..left });
         // Offered again, if need be.
-        spawn_local(async move { drop(store::put(&[(Entry { left, ..*entry }, None)]).await) });
+        spawn_local(async move { drop(store::put(&[(SavedRun { left, ..*entry }, None)]).await) });
     }
 
     /// Does what is requested about kept runs.
@@ -195,7 +197,7 @@ impl App {
             SaveCommand::Saved(Ok(name)) => {
                 self.discard_autosave();
                 // The sheet has said so itself.
-                if self.ui.dialog != Dialog::Saved {
+                if self.ui.dialog != Dialog::SavedRuns {
                     self.show_note(cx, lang.fill(Text::SavedAs, &[&name]));
                 }
                 self.autosave.name = Some(name);
@@ -224,7 +226,7 @@ impl App {
                 });
             }
             SaveCommand::Notify(said) => {
-                self.ui_mut().dialog = Dialog::Saved;
+                self.ui_mut().dialog = Dialog::SavedRuns;
                 self.show_note(cx, said);
             }
             SaveCommand::Fail(title, detail) => self.ui_mut().banner = Some(Banner::error(title, detail)),
@@ -235,7 +237,7 @@ impl App {
     fn run_and_name(&self) -> (RunLink, String) {
         let link = share::link_of(&self.player.session().borrow(), &self.ui);
         let name = self.autosave.name.clone();
-        let name = name.unwrap_or_else(|| Entry::of(&link, String::new(), "", 0).localised_title(self.ui.lang));
+        let name = name.unwrap_or_else(|| SavedRun::of(&link, String::new(), "", 0).localised_title(self.ui.lang));
         (link, name)
     }
 
@@ -265,14 +267,14 @@ impl App {
         }
     }
 
-    fn fetch(&mut self, entry: Box<Entry>) {
+    fn fetch(&mut self, entry: Box<SavedRun>) {
         let (emit, lang) = (self.emit.clone(), self.ui.lang);
         let ui = self.ui_mut();
         (ui.offer, ui.dialog) = (None, Dialog::None);
         spawn_local(async move {
             emit.emit(Command::Saved(match store::link(&entry.id).await {
                 Ok(text) => {
-                    switchyard_interpreter::ready_for(|| library::probe_for_script(&text)).await;
+                    switchyard_interpreter::preload_if_needed(|| library::probe_for_script(&text)).await;
                     SaveCommand::Open(entry, text)
                 }
                 Err(trouble) => {
@@ -283,7 +285,7 @@ impl App {
     }
 
     /// Shows a kept run; what a tab left is kept on under its number.
-    fn open_stored(&mut self, cx: &Context<Self>, entry: Entry, text: &str) {
+    fn open_stored(&mut self, cx: &Context<Self>, entry: SavedRun, text: &str) {
         if !self.follow_link(text) {
             return;
         }
@@ -297,7 +299,7 @@ impl App {
 
     fn adopt(&mut self, id: String) {
         if self.autosave.id.is_none() {
-            alive::hold(&id);
+            alive::hold_tab_lock(&id);
             self.autosave.id = Some(id);
             self.mark_dirty();
         }

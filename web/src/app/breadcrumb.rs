@@ -23,7 +23,7 @@ pub fn describe(command: &Command) -> String {
             "change the branches"
         }
         Command::Jump(kind, way) => return format!("jump {way:?} to {}", kind.name()),
-        Command::StopWhen(_) | Command::RemoveStop(_) => "change the stops",
+        Command::AddBreakpoint(_) | Command::RemoveBreakpoint(_) => "change the stops",
         Command::Select(Selected::Replica(node)) => return format!("look at {node}"),
         Command::Select(Selected::Worker(node)) => return format!("look at {node}"),
         Command::Select(Selected::Task(task)) => return format!("look at {task}"),
@@ -39,7 +39,7 @@ pub fn describe(command: &Command) -> String {
         Command::ShowPicture(_) => "picture",
         Command::Share => "share",
         Command::ToggleDialog(_) | Command::CloseDialog => "dialog",
-        Command::Race(_) | Command::RaceTruth | Command::ShowRaceTab(_) | Command::Lanes(_) => "race",
+        Command::Race(_) | Command::RaceExactPredictor | Command::ShowRaceTab(_) | Command::Lanes(_) => "race",
         Command::Sweep(_) => "sweep",
         Command::Jobs(_) => "jobs",
         Command::Columns(_) => "columns",
@@ -67,7 +67,7 @@ pub fn describe(command: &Command) -> String {
         | Command::HideNote
         | Command::DragFile(_)
         | Command::FocusFilter
-        | Command::Back
+        | Command::CloseTopmost
         | Command::Database(_) => "page",
     };
     word.to_owned()

@@ -3,14 +3,14 @@
 use super::breadcrumb::describe;
 use super::builtin::identify_builtin;
 use super::{App, Msg, script};
-use crate::state::cluster::Dump;
-use crate::state::exercise::Task;
-use crate::state::jobs::{Jobs, JobsRequest};
+use crate::state::cluster::ClusterDump;
+use crate::state::exercise::ActiveExercise;
+use crate::state::jobs::{JobTable, JobsRequest};
 use crate::state::offer::Offer;
 use crate::state::present::PresentRequest;
 use crate::state::script::EditorState;
-use crate::state::share::{self, Shared};
-use crate::state::{Banner, Command, Dialog, Layout, Pane, Selected, Ui, about};
+use crate::state::share::{self, LoadedLink};
+use crate::state::{Banner, Command, Dialog, Layout, Pane, Selected, Ui, about_attribute};
 use crate::{address, browser, crash_box};
 use gloo_timers::callback::Timeout;
 use std::rc::Rc;
@@ -34,7 +34,7 @@ const ADDRESS_MS: u32 = 400;
 /// The run that the page opens on: the one in the address, or the default one.
 pub fn first_run(ui: &mut Ui) -> Player {
     let fragment = address::fragment();
-    if let Some(jobs) = Jobs::of_fragment(&fragment)
+    if let Some(jobs) = JobTable::of_fragment(&fragment)
         && let Ok(player) = Player::new(jobs.config())
     {
         ui.jobs = Some(jobs);
@@ -47,7 +47,7 @@ pub fn first_run(ui: &mut Ui) -> Player {
         return player;
     }
     let named = address::scenario().and_then(|key| index_of(&key));
-    if let Some(key) = address::role()
+    if let Some(key) = address::script_role()
         && !link::is_link(&fragment)
         && let Some(player) = script::initial_player(ui, &key, named.and_then(library::builtin))
     {
@@ -55,11 +55,11 @@ pub fn first_run(ui: &mut Ui) -> Player {
     }
     let fragment = if named.is_some() { String::new() } else { fragment };
     if !fragment.is_empty() {
-        ui.cluster = Dump::of_link(&fragment);
+        ui.cluster = ClusterDump::of_link(&fragment);
     }
     if !fragment.is_empty() && ui.cluster.is_none() {
         match share::open_fragment(&fragment) {
-            Ok(shared) => return load_shared(ui, shared),
+            Ok(shared) => return apply_loaded_link(ui, shared),
             Err(detail) => {
                 let detail = ui.lang.translate_error(&detail);
                 ui.banner = Some(Banner::error(ui.lang.translate(Text::LinkFailed).to_owned(), detail));
@@ -74,7 +74,7 @@ pub fn first_run(ui: &mut Ui) -> Player {
     if ui.cluster.is_some() {
         player.set_playing(false);
     }
-    (ui.builtin, ui.scale) = identify_builtin(&player);
+    (ui.builtin_index, ui.scaled_workers) = identify_builtin(&player);
     crash_box::remember_seed(player.session().borrow().scenario().seed);
     player
 }
@@ -86,7 +86,7 @@ fn index_of(key: &str) -> Option<usize> {
 
 /// The run of an exercise, at its start; `None` and a banner when the key or the link names none.
 fn exercise(ui: &mut Ui, key: &str) -> Option<Player> {
-    let opened = Task::parse(key).map_err(|detail| {
+    let opened = ActiveExercise::parse(key).map_err(|detail| {
         Banner::error(ui.lang.translate(Text::LinkFailed).to_owned(), ui.lang.translate_error(&detail))
     });
     let task = opened.map_err(|banner| ui.banner = Some(banner)).ok()?;
@@ -94,24 +94,25 @@ fn exercise(ui: &mut Ui, key: &str) -> Option<Player> {
     player.open_exercise_at(task.assignment.file().at);
     ui.tab = panel::initial_tab(ui.tab, &player.session().borrow());
     ui.editor = EditorState::of(task.scenario(), Some(&task));
-    ui.task = Some(Rc::new(task));
+    ui.exercise = Some(Rc::new(task));
     crash_box::remember_seed(player.session().borrow().scenario().seed);
     Some(player)
 }
 
 /// Shows what was shared; language, theme and layout stay the reader's own.
-fn load_shared(ui: &mut Ui, mut shared: Shared) -> Player {
-    if let Some(turned) = &shared.shown.knob
-        && !turned.origin.runs_like(shared.player.session().borrow().scenario())
+fn apply_loaded_link(ui: &mut Ui, mut shared: LoadedLink) -> Player {
+    if let Some(turned) = &shared.ui.knob
+        && !turned.base_scenario.runs_like(shared.player.session().borrow().scenario())
     {
-        shared.player.set_baseline((*turned.origin).clone().into());
+        shared.player.set_baseline((*turned.base_scenario).clone().into());
     }
     let banner = shared.banner(ui.lang);
-    let (builtin, scale) = identify_builtin(&shared.player);
-    let task = Task::of_config(shared.player.session().borrow().config(), ui.task.as_deref()).map(Rc::new);
-    let editor = EditorState::of(shared.player.session().borrow().scenario(), task.as_deref());
+    let (builtin_index, scaled_workers) = identify_builtin(&shared.player);
+    let exercise =
+        ActiveExercise::of_config(shared.player.session().borrow().config(), ui.exercise.as_deref()).map(Rc::new);
+    let editor = EditorState::of(shared.player.session().borrow().scenario(), exercise.as_deref());
     let Ui { lang, theme, layout, .. } = *ui;
-    *ui = Ui { builtin, scale, lang, theme, layout, banner, task, editor, ..shared.shown };
+    *ui = Ui { builtin_index, scaled_workers, lang, theme, layout, banner, exercise, editor, ..shared.ui };
     crash_box::remember_seed(shared.player.session().borrow().scenario().seed);
     shared.player
 }
@@ -120,7 +121,7 @@ impl App {
     /// Does what `command` asks for. The match has no wildcard, so a command that does nothing does not compile.
     #[deny(clippy::wildcard_enum_match_arm)]
     pub(super) fn on_command(&mut self, cx: &Context<Self>, command: Command) {
-        crash_box::remember(describe(&command));
+        crash_box::record_action(describe(&command));
         self.track_command(&command);
         if self.ui.cluster.is_some() {
             self.leave_cluster_for(&command);
@@ -132,29 +133,29 @@ impl App {
             Command::Seek(to) => self.player.seek_gradually(to),
             Command::SeekEnd => self.player.seek_end(),
             Command::Replay => self.player.replay(),
-            Command::ExplainEvent(seq) => self.ask_why(seq),
-            Command::VisitCause(seq) => self.visit(seq),
+            Command::ExplainEvent(seq) => self.explain_event(seq),
+            Command::VisitCause(seq) => self.visit_event(seq),
             Command::SetSpeed(speed) => self.player.set_speed(speed),
             Command::ApplyInput(input) => self.apply_input(cx, input),
 
-            Command::SwitchBranch(branch) => self.switch(branch),
+            Command::SwitchBranch(branch) => self.switch_branch(branch),
             Command::Undo => self.undo_or_redo(cx, false),
             Command::Redo => self.undo_or_redo(cx, true),
             Command::Fork => self.fork(),
-            Command::RenameBranch(branch, name) => self.rename(branch, &name),
-            Command::DeleteBranch(branch) => self.delete(branch),
-            Command::Compare(branch) => self.compare(branch),
+            Command::RenameBranch(branch, name) => self.rename_branch(branch, &name),
+            Command::DeleteBranch(branch) => self.delete_branch(branch),
+            Command::Compare(branch) => self.compare_branch(branch),
             Command::Jump(kind, direction) => self.jump(cx, kind, direction),
             Command::SetJumpTarget(kind) => self.ui_mut().jump_target = kind,
-            Command::StopWhen(sentence) => self.stop_when(sentence),
-            Command::RemoveStop(place) => self.player.remove_stop(place),
+            Command::AddBreakpoint(sentence) => self.add_breakpoint(sentence),
+            Command::RemoveBreakpoint(place) => self.player.remove_stop(place),
 
             Command::OpenBuiltin(place) => self.begin_builtin(place),
             Command::OpenScaled(workers) => self.begin_scaled(workers),
             Command::Begin(config, at) => self.begin_at(*config, at),
             Command::OpenText(text) => self.apply_scenario_text(&text),
             Command::BrowseFiles => browser::click("open-file"),
-            Command::OpenFile(name, bytes) => self.open(cx, name, bytes),
+            Command::OpenFile(name, bytes) => self.open_file(cx, name, bytes),
             Command::Columns(request) => self.change_columns(cx, request),
             Command::ReadFailed(name, detail) => self.refuse_file(&name, &detail),
             Command::TryPolicy(input) => self.try_policy(cx, input),
@@ -175,17 +176,17 @@ impl App {
             Command::Script(request) => self.change_script(request),
             Command::Present(request) => self.change_present(cx, request),
             Command::Race(open) => self.open_race(open),
-            Command::RaceTruth => self.race_truth(),
+            Command::RaceExactPredictor => self.race_exact_predictor(),
             Command::ShowRaceTab(tab) => self.ui_mut().race.iter_mut().for_each(|race| race.tab = tab),
             Command::Lanes(request) => self.change_lanes(request),
             Command::Sweep(request) => self.change_sweep(cx, request),
 
             Command::Select(subject) => select(self.ui_mut(), subject),
-            Command::ShowPicture(shown) => self.ui_mut().picture = Some(shown),
+            Command::ShowPicture(shown) => self.ui_mut().prefers_picture = Some(shown),
             Command::SetKnob(place) => self.turn_knob(place),
             Command::Focus(subject) => self.ui_mut().remember_focus(subject),
-            Command::ShowPanel(tab) => self.ui_mut().show(tab),
-            Command::PinPanel(pinned) => self.set_layout(Layout { pinned, ..self.ui.layout }),
+            Command::ShowPanel(tab) => self.ui_mut().show_panel(tab),
+            Command::PinPanel(pinned_tab) => self.set_layout(Layout { pinned_tab, ..self.ui.layout }),
             Command::WidenPanel(is_wide) => self.ui_mut().has_wide_panel = is_wide,
             Command::SetLayout(layout) => self.set_layout(layout),
             Command::ShowPane(pane) => self.ui_mut().pane = pane,
@@ -198,9 +199,9 @@ impl App {
             Command::DismissBanner => self.ui_mut().banner = None,
             Command::ShowNote(said) => self.show_note(cx, said.to_owned()),
             Command::HideNote => self.ui_mut().note = None,
-            Command::DragFile(dropping) => self.ui_mut().dropping = dropping,
+            Command::DragFile(dropping) => self.ui_mut().is_dragging_file = dropping,
             Command::FocusFilter => focus_event_filter(self.ui_mut()),
-            Command::Back => self.close_topmost(cx),
+            Command::CloseTopmost => self.close_topmost(cx),
         }
         self.schedule_address(cx);
         self.schedule_autosave(cx);
@@ -208,7 +209,7 @@ impl App {
 
     pub(super) fn apply_input(&mut self, cx: &Context<Self>, input: Input) {
         // Where nothing is left to happen, another policy would change nothing: the run begins again under it.
-        if self.frame.at_end() && input.sets_policy() && self.ui.task.is_none() {
+        if self.frame.at_end() && input.sets_policy() && self.ui.exercise.is_none() {
             self.player.replay();
             self.show_note(cx, self.ui.lang.translate(Text::RunAgain).to_owned());
         }
@@ -223,8 +224,8 @@ impl App {
         let (Some((key, _)), Some(scenario)) = (library::builtins().nth(place), library::builtin(place)) else {
             return;
         };
-        if self.begin(Ok(scenario), "") && self.ui.embed.is_none() {
-            address::push(key);
+        if self.begin_scenario(Ok(scenario), "") && self.ui.embed.is_none() {
+            address::push_fragment(key);
             self.last_fragment = address::fragment();
         }
     }
@@ -232,12 +233,12 @@ impl App {
     fn begin_scaled(&mut self, workers: u16) {
         let Some(scenario) = library::builtin(0) else { return };
         let own = cost::worker_count(&scenario) == u32::from(workers);
-        self.begin(Ok(if own { scenario } else { cost::scaled(&scenario, workers) }), "");
+        self.begin_scenario(Ok(if own { scenario } else { cost::scaled(&scenario, workers) }), "");
     }
 
     fn begin_at(&mut self, scenario: RunConfig, at: Option<Time>) {
         self.ui_mut().dialog = Dialog::None;
-        if self.begin(Ok(scenario), "")
+        if self.begin_scenario(Ok(scenario), "")
             && let Some(at) = at
         {
             self.player.seek(at);
@@ -246,7 +247,7 @@ impl App {
     }
 
     fn apply_scenario_text(&mut self, text: &str) {
-        if self.begin(library::parse(text), "") {
+        if self.begin_scenario(library::parse(text), "") {
             self.mark_dirty();
             self.ui_mut().dialog = Dialog::None;
         }
@@ -280,8 +281,8 @@ impl App {
         match () {
             () if self.ui.dialog != Dialog::None => self.ui_mut().dialog = Dialog::None,
             () if self.ui.banner.is_some() => self.ui_mut().banner = None,
-            () if self.ui.present.is_some() => self.change_present(cx, PresentRequest::End),
-            () if self.frame.compared.is_some() => self.player.compare(None),
+            () if self.ui.presentation.is_some() => self.change_present(cx, PresentRequest::End),
+            () if self.frame.compared.is_some() => self.player.compare_branch(None),
             () if self.ui.race.is_some() => self.open_race(false),
             () if self.ui.jobs.is_some() => self.change_jobs(JobsRequest::Close),
             () => {
@@ -306,7 +307,7 @@ impl App {
     }
 
     /// Begins another scenario, or says why not. True when it began.
-    pub(super) fn begin(&mut self, scenario: Result<impl Into<RunConfig>, OpenError>, name: &str) -> bool {
+    pub(super) fn begin_scenario(&mut self, scenario: Result<impl Into<RunConfig>, OpenError>, name: &str) -> bool {
         let begun = scenario.and_then(|scenario| self.player.load(scenario).map_err(OpenError::from));
         match begun {
             Ok(()) => {
@@ -334,18 +335,19 @@ impl App {
         self.stop_reading();
         let (builtin, scale) = identify_builtin(&self.player);
         let tab = panel::initial_tab(self.ui.tab, &self.player.session().borrow());
-        let task = Task::of_config(self.player.session().borrow().config(), self.ui.task.as_deref()).map(Rc::new);
+        let task = ActiveExercise::of_config(self.player.session().borrow().config(), self.ui.exercise.as_deref())
+            .map(Rc::new);
         let writing = EditorState::of(self.player.session().borrow().scenario(), task.as_deref());
         let ui = self.ui_mut();
-        (ui.task, ui.editor) = (task, writing);
+        (ui.exercise, ui.editor) = (task, writing);
         ui.tab = tab;
-        (ui.builtin, ui.scale) = (builtin, scale);
+        (ui.builtin_index, ui.scaled_workers) = (builtin, scale);
         ui.forget_selection();
-        (ui.picture, ui.knob) = (None, None);
+        (ui.prefers_picture, ui.knob) = (None, None);
         (ui.jobs, ui.cluster) = (None, None);
         ui.banner = None;
         crash_box::remember_seed(self.player.session().borrow().scenario().seed);
-        self.follow_scenario();
+        self.carry_over_race();
     }
 
     fn share(&mut self) {
@@ -371,11 +373,11 @@ impl App {
     /// tells its length.
     pub(super) fn write_address(&mut self) -> Result<String, usize> {
         let fragment =
-            self.ui.cluster.as_ref().map_or_else(|| share::fragment_of(&self.player, &self.ui), Dump::fragment);
+            self.ui.cluster.as_ref().map_or_else(|| share::fragment_of(&self.player, &self.ui), ClusterDump::fragment);
         let fragment = if fragment.len() > FRAGMENT_MAX { Err(fragment.len()) } else { Ok(fragment) };
         // The address of a figure is its author's.
         if self.ui.embed.is_none() {
-            address::write(fragment.as_deref().unwrap_or_default());
+            address::replace_fragment(fragment.as_deref().unwrap_or_default());
         }
         // Read back: a browser may refuse to write, and spells some characters its own way.
         self.last_fragment = address::fragment();
@@ -392,32 +394,32 @@ impl App {
         let named =
             address::scenario().and_then(|key| index_of(&key)).or((fragment.is_empty() && was_named).then_some(0));
         if let Some(scenario) = named.and_then(library::builtin) {
-            self.begin(Ok(scenario), "");
+            self.begin_scenario(Ok(scenario), "");
             return self.player.set_playing(!browser::prefers_reduced_motion());
         }
         if fragment.is_empty() || self.ui.cluster.is_none() && fragment == share::fragment_of(&self.player, &self.ui) {
             return;
         }
-        if let Some(jobs) = Jobs::of_fragment(&fragment) {
+        if let Some(jobs) = JobTable::of_fragment(&fragment) {
             if jobs.practice.is_some() { self.apply_jobs(jobs) } else { self.change_jobs(JobsRequest::Open) }
-        } else if let Some(Ok(task)) = fragment.strip_prefix("exercise=").map(Task::parse) {
-            self.begin_task(task);
-        } else if !(fragment.starts_with("write") && self.follow_write() || self.follow_link(&fragment)) {
+        } else if let Some(Ok(task)) = fragment.strip_prefix("exercise=").map(ActiveExercise::parse) {
+            self.begin_exercise(task);
+        } else if !(fragment.starts_with("write") && self.open_editor_link() || self.follow_link(&fragment)) {
             self.schedule_address(cx);
         }
     }
 
     /// Opens a link, or says why not: then the run is left alone. True when it was opened.
     pub(super) fn follow_link(&mut self, fragment: &str) -> bool {
-        if let Some(dump) = Dump::of_link(fragment).filter(|_| self.ui.embed.is_none()) {
+        if let Some(dump) = ClusterDump::of_link(fragment).filter(|_| self.ui.embed.is_none()) {
             self.emit.emit(Command::Cluster(Some(dump)));
             return true;
         }
         match share::open_fragment(fragment) {
             Ok(shared) => {
-                let player = load_shared(self.ui_mut(), shared);
+                let player = apply_loaded_link(self.ui_mut(), shared);
                 self.player.replace(player);
-                (self.background, self.loading_file) = (None, None);
+                (self.sweep_worker, self.loading_file) = (None, None);
                 self.discard_autosave();
                 true
             }
@@ -433,25 +435,25 @@ impl App {
 
 fn select(ui: &mut Ui, subject: Selected) {
     if subject == Selected::System {
-        return_focus(ui.subject);
+        return_focus(ui.selected);
     }
-    ui.subject = subject;
+    ui.selected = subject;
     ui.forget_event();
     // What an exercise allows stands beside the stage: the stage stays.
-    if ui.task.is_none() && (ui.pane != Pane::Panel || subject != Selected::System) {
+    if ui.exercise.is_none() && (ui.pane != Pane::Panel || subject != Selected::System) {
         ui.pane = if subject == Selected::System { Pane::Stage } else { Pane::Details };
     }
 }
 
 fn focus_event_filter(ui: &mut Ui) {
-    ui.show(if ui.layout.pinned_beside(ui.tab) == Some(Tab::Events) { ui.tab } else { Tab::Events });
+    ui.show_panel(if ui.layout.pinned_beside(ui.tab) == Some(Tab::Events) { ui.tab } else { Tab::Events });
     // The filter is there after the next drawing.
     browser::focus_soon("event-filter".to_owned());
 }
 
 /// Keys that were at work in the inspector go back to where its subject stands on the stage.
 fn return_focus(subject: Selected) {
-    if let Some(word) = about(subject).filter(|_| browser::focus_is_in(".side")) {
+    if let Some(word) = about_attribute(subject).filter(|_| browser::focus_is_in(".side")) {
         let place = if browser::element_exists("field") && word.starts_with("worker") {
             "field".to_owned()
         } else {

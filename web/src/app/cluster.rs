@@ -3,24 +3,24 @@
 use super::App;
 use crate::browser;
 use crate::shell::files;
-use crate::state::cluster::Dump;
+use crate::state::cluster::ClusterDump;
 use crate::state::present::PresentRequest;
 use crate::state::{Command, Dialog};
 use yew::Context;
 
 impl App {
     /// Shows a cluster, or the run again.
-    pub(super) fn change_cluster(&mut self, cx: &Context<Self>, dump: Option<Dump>) {
+    pub(super) fn change_cluster(&mut self, cx: &Context<Self>, dump: Option<ClusterDump>) {
         if self.ui.embed.is_some() {
             // A figure in another page shows runs only.
             return dump
                 .iter()
-                .filter_map(Dump::only_file)
+                .filter_map(ClusterDump::only_file)
                 .for_each(|file| files::read(file.clone(), self.emit.clone()));
         }
         self.change_present(cx, PresentRequest::End);
         self.open_race(false);
-        self.player.compare(None);
+        self.player.compare_branch(None);
         self.player.set_playing(false);
         let ui = self.ui_mut();
         (ui.cluster, ui.jobs, ui.banner, ui.dialog) = (dump, None, None, Dialog::None);
@@ -33,7 +33,7 @@ impl App {
             command,
             Command::Cluster(_)
                 | Command::CloseDialog
-                | Command::ToggleDialog(Dialog::Menu | Dialog::Help | Dialog::Palette | Dialog::Saved)
+                | Command::ToggleDialog(Dialog::Menu | Dialog::Help | Dialog::Palette | Dialog::SavedRuns)
                 | Command::Share
                 | Command::LinkCopied(_)
                 | Command::SwitchLanguage
@@ -47,7 +47,7 @@ impl App {
                 | Command::ShowNote(_)
                 | Command::DismissBanner
                 | Command::HideNote
-                | Command::Back
+                | Command::CloseTopmost
         );
         if !stays {
             self.ui_mut().cluster = None;

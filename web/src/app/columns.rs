@@ -1,11 +1,11 @@
 //! Handling of tables whose headings are not all understood.
 
 use super::App;
-use crate::state::columns::{Mapping, Origin, Request};
+use crate::state::columns::{ColumnDialog, Origin, Request};
 use crate::state::jobs::JobsRequest;
 use crate::state::{Banner, Dialog};
 use std::rc::Rc;
-use switchyard::import::table::Chooser;
+use switchyard::import::table::ColumnChooser;
 use switchyard::jobs;
 use switchyard_picture::library::{OpenError, describe_error};
 use switchyard_picture::text::Text;
@@ -13,9 +13,9 @@ use yew::Context;
 
 impl App {
     /// Asks at once about a table that was refused for its headings. For any other, the banner leads to the choice.
-    pub(super) fn offer_columns(&mut self, mapping: Option<Mapping>) {
+    pub(super) fn offer_columns(&mut self, mapping: Option<ColumnDialog>) {
         let ui = self.ui_mut();
-        if mapping.as_ref().is_some_and(|mapping| mapping.chooser.is_refused() && !mapping.is_answered) {
+        if mapping.as_ref().is_some_and(|mapping| mapping.chooser.needs_choice() && !mapping.is_answered) {
             (ui.dialog, ui.banner) = (Dialog::Columns, None);
         } else if ui.dialog == Dialog::Columns {
             ui.dialog = Dialog::None;
@@ -23,13 +23,14 @@ impl App {
         if let Some(banner) = &mut ui.banner {
             banner.offers_columns = mapping.is_some();
         }
-        ui.mapping = mapping.map(Rc::new);
+        ui.column_mapping = mapping.map(Rc::new);
     }
 
     /// Fills the table of jobs from a row on, unless the reader has to choose first.
     pub(super) fn paste_table(&mut self, row: usize, text: String) {
-        let mapping = Chooser::of(&text).map(|chooser| Mapping::new(Origin::Paste(row, text.as_str().into()), chooser));
-        if mapping.as_ref().is_none_or(|mapping| !mapping.chooser.is_refused()) {
+        let mapping = ColumnChooser::of(&text)
+            .map(|chooser| ColumnDialog::new(Origin::Paste(row, text.as_str().into()), chooser));
+        if mapping.as_ref().is_none_or(|mapping| !mapping.chooser.needs_choice()) {
             self.edit_jobs(JobsRequest::Paste(row, text));
         }
         if mapping.is_some() {
@@ -45,7 +46,7 @@ impl App {
             // A banner would lie under the sheet.
             Request::Show => (ui.dialog, ui.banner) = (Dialog::Columns, None),
             Request::Pick(column, heading) => {
-                if let Some(mapping) = &mut ui.mapping {
+                if let Some(mapping) = &mut ui.column_mapping {
                     Rc::make_mut(mapping).chooser.pick(column, heading);
                 }
             }
@@ -54,12 +55,12 @@ impl App {
     }
 
     fn apply_columns(&mut self, cx: &Context<Self>) {
-        let Some(mapping) = self.ui.mapping.clone() else { return };
-        let (lang, map) = (self.ui.lang, mapping.chooser.map());
+        let Some(mapping) = self.ui.column_mapping.clone() else { return };
+        let (lang, map) = (self.ui.lang, mapping.chooser.column_map());
         self.ui_mut().dialog = Dialog::None;
         match &mapping.origin {
             Origin::File(name, bytes) => {
-                let answered = Mapping { is_answered: true, ..Mapping::clone(&mapping) };
+                let answered = ColumnDialog { is_answered: true, ..ColumnDialog::clone(&mapping) };
                 self.import(cx, name.clone(), Rc::clone(bytes), Some(map.clone()), Some(answered));
             }
             Origin::Paste(row, text) => match jobs::table::apply_column_map(text, map) {

@@ -4,7 +4,7 @@ use super::App;
 use crate::dialogs::database::truncate;
 use crate::state::database::Request;
 use crate::state::{Banner, Dialog};
-use switchyard_database::Replay;
+use switchyard_database::ReplayOutcome;
 use switchyard_picture::library;
 use switchyard_picture::text::Text;
 use yew::Context;
@@ -30,18 +30,18 @@ impl App {
         let Some(run) = opened.contents.runs.get(&number) else { return };
         let name = lang.fill(Text::DatabaseRun, &[&number.to_string(), &opened.name]);
         let scenario = library::parse(&run.scenario);
-        let replay = scenario.as_ref().map_or(Replay::Untried, |scenario| run.replay(scenario));
-        if !self.begin(scenario, &name) {
+        let replay = scenario.as_ref().map_or(ReplayOutcome::Untried, |scenario| run.replay(scenario));
+        if !self.begin_scenario(scenario, &name) {
             return;
         }
         let (version, kept) = (truncate(&run.version), truncate(&run.fingerprint));
         self.ui_mut().banner = Some(match replay {
-            Replay::Same => return self.show_note(cx, lang.fill(Text::DatabaseSame, &[&name])),
-            Replay::Other(here) => Banner::error(
+            ReplayOutcome::Same => return self.show_note(cx, lang.fill(Text::DatabaseSame, &[&name])),
+            ReplayOutcome::Other(here) => Banner::error(
                 lang.translate(Text::DatabaseOther).to_owned(),
                 lang.fill(Text::DatabaseFingerprints, &[&version, &kept, &here.to_string()]),
             ),
-            Replay::Untried => {
+            ReplayOutcome::Untried => {
                 Banner::notice(lang.fill(Text::Opened, &[&name]), lang.fill(Text::DatabaseUntried, &[&version]))
             }
         });

@@ -4,7 +4,7 @@ use super::builtin::identify_builtin;
 use super::{App, Msg};
 use crate::shell::host_messages;
 use crate::shell::topbar::title;
-use crate::state::exercise::Task;
+use crate::state::exercise::ActiveExercise;
 use crate::state::script::EditorState;
 use crate::state::{Banner, Command, Scene, Ui, share};
 use crate::widgets::knob::knob;
@@ -17,7 +17,7 @@ use switchyard::ids::Seq;
 use switchyard::link::RunLink;
 use switchyard::scenario::{Input, Step};
 use switchyard_picture::embed::EmbedOptions;
-use switchyard_picture::embed::host_messages::{HostCommand, events};
+use switchyard_picture::embed::host_messages::{HostCommand, event_lines};
 use switchyard_picture::player::Player;
 use switchyard_picture::share::ViewRequest;
 use switchyard_picture::subject::Picture;
@@ -30,7 +30,7 @@ use yew::{Context, Html, MouseEvent, TargetCast, html};
 #[derive(Default)]
 pub struct Embedding {
     /// What the address asked for.
-    wanted: Option<EmbedOptions>,
+    options: Option<EmbedOptions>,
     /// The first event that was not told yet, and the edition of the run that it is of.
     next_to_post: (u64, Seq),
     /// The height that was asked for last.
@@ -56,24 +56,25 @@ fn start_player(ui: &mut Ui) -> (Player, Embedding) {
         }
     };
     apply_view(ui, shown, &player, &wanted);
-    (player, Embedding { wanted: Some(wanted), ..Embedding::default() })
+    (player, Embedding { options: Some(wanted), ..Embedding::default() })
 }
 
 /// Shows what was asked for, in the language and theme that were asked for.
 fn apply_view(ui: &mut Ui, shown: ViewRequest, player: &Player, wanted: &EmbedOptions) {
     let shown = share::ui_for(shown, player);
-    let (builtin, scale) = identify_builtin(player);
+    let (builtin_index, scaled_workers) = identify_builtin(player);
     *ui = Ui {
-        builtin,
-        scale,
+        builtin_index,
+        scaled_workers,
         lang: wanted.lang.unwrap_or(ui.lang),
         theme: wanted.theme.unwrap_or(ui.theme),
         banner: ui.banner.take(),
-        task: wanted.exercise.as_deref().and_then(|text| Task::parse(text).ok()).map(Rc::new),
+        exercise: wanted.exercise.as_deref().and_then(|text| ActiveExercise::parse(text).ok()).map(Rc::new),
         ..shown
     };
     // A figure shows a script's run; only an exercise brings the editor.
-    ui.editor = ui.task.as_deref().and_then(|task| EditorState::of(player.session().borrow().scenario(), Some(task)));
+    ui.editor =
+        ui.exercise.as_deref().and_then(|task| EditorState::of(player.session().borrow().scenario(), Some(task)));
     crash_box::remember_seed(player.session().borrow().scenario().seed);
 }
 
@@ -96,7 +97,7 @@ pub fn listener(cx: &Context<App>) -> Option<EventListener> {
     Some(EventListener::new(&window, "message", move |event| {
         let Some(event) = event.dyn_ref::<MessageEvent>() else { return };
         match host_messages::parse_order(event) {
-            Some((id, Ok(order))) => link.send_message(Msg::Order(id, order)),
+            Some((id, Ok(order))) => link.send_message(Msg::HostCommand(id, order)),
             Some((id, Err(error))) => host_messages::answer(id, Err(error)),
             None => {}
         }
@@ -105,7 +106,7 @@ pub fn listener(cx: &Context<App>) -> Option<EventListener> {
 
 impl App {
     /// Does what the page around this one orders, and answers.
-    pub(super) fn execute(&mut self, cx: &Context<Self>, id: f64, order: HostCommand) {
+    pub(super) fn execute_host_command(&mut self, cx: &Context<Self>, id: f64, order: HostCommand) {
         let mut done = Ok(());
         match order {
             HostCommand::Play => self.on_command(cx, Command::Play(true)),
@@ -119,14 +120,16 @@ impl App {
             HostCommand::State => {}
             HostCommand::LoadVariant(link) => done = self.replace_run(link),
             HostCommand::Theme(theme) => {
-                self.embedding.wanted.iter_mut().for_each(|wanted| wanted.theme = Some(theme));
+                self.embedding.options.iter_mut().for_each(|wanted| wanted.theme = Some(theme));
                 self.ui_mut().theme = theme;
                 self.apply_theme();
             }
             HostCommand::Act(input) => done = self.player.act(*input).map(drop).map_err(|rejected| rejected.0),
         }
-        let state =
-            switchyard_picture::embed::host_messages::state(&self.player.session().borrow(), self.player.playing());
+        let state = switchyard_picture::embed::host_messages::state_json(
+            &self.player.session().borrow(),
+            self.player.playing(),
+        );
         host_messages::answer(id, done.map(|()| state));
     }
 
@@ -134,7 +137,7 @@ impl App {
     fn replace_run(&mut self, link: String) -> Result<(), String> {
         let (config, at) =
             RunLink::decode(&link).map(|it| (it.to_config(), it.link.at)).map_err(|it| it.to_string())?;
-        if self.ui.task.is_some() {
+        if self.ui.exercise.is_some() {
             return Err("vary: an exercise keeps its scenario".to_owned());
         }
         let (mut to, mut plays) = (self.player.destination(), self.player.playing());
@@ -145,7 +148,7 @@ impl App {
         }
         self.player.seek(to);
         self.player.set_playing(plays);
-        if let Some(wanted) = &mut self.embedding.wanted {
+        if let Some(wanted) = &mut self.embedding.options {
             wanted.scenario = link;
         }
         Ok(())
@@ -153,9 +156,9 @@ impl App {
 
     /// Goes back to what the address asked for; on the playground, to the start of the exercise.
     pub(super) fn restart(&mut self) {
-        let Some(wanted) = self.embedding.wanted.clone() else {
-            if let Some(task) = self.ui.task.as_deref().cloned() {
-                self.begin_task(task);
+        let Some(wanted) = self.embedding.options.clone() else {
+            if let Some(task) = self.ui.exercise.as_deref().cloned() {
+                self.begin_exercise(task);
             }
             return;
         };
@@ -167,7 +170,7 @@ impl App {
 
     /// Puts a policy in force in an exercise, and plays. A new try keeps the speed, and what else was done at the start.
     pub(super) fn try_policy(&mut self, cx: &Context<Self>, input: Input) {
-        if let Some(task) = self.ui.task.clone().filter(|task| task.starts_over_for_policy(self.frame.at_end())) {
+        if let Some(task) = self.ui.exercise.clone().filter(|task| task.starts_over_for_policy(self.frame.at_end())) {
             let at = task.assignment.file().at;
             let is_kept = |step: &&Step| step.at == at && discriminant(&step.input) != discriminant(&input);
             let kept = task.inputs.iter().filter(is_kept).take(task.assignment.exercise().inputs_max.saturating_sub(1));
@@ -185,18 +188,19 @@ impl App {
     /// Begins the exercise anew, since an id chooses its seed.
     pub(super) fn set_student(&mut self, id: &str) {
         address::set_student(id);
-        if let Some(wanted) = &mut self.embedding.wanted {
+        if let Some(wanted) = &mut self.embedding.options {
             wanted.student = Some(id.to_owned());
         }
-        self.ui_mut().task = self.ui.task.as_ref().map(|task| Rc::new(Task::for_student((*task.assignment).clone())));
+        self.ui_mut().exercise =
+            self.ui.exercise.as_ref().map(|task| Rc::new(ActiveExercise::for_student((*task.assignment).clone())));
         self.restart();
     }
 
     /// Begins an exercise, paused at its moment.
-    pub(super) fn begin_task(&mut self, task: Task) {
+    pub(super) fn begin_exercise(&mut self, task: ActiveExercise) {
         if self.player.load(task.scenario().clone()).is_ok() {
             self.player.open_exercise_at(task.assignment.file().at);
-            self.ui_mut().task = Some(Rc::new(task));
+            self.ui_mut().exercise = Some(Rc::new(task));
             self.on_scenario_loaded();
         }
     }
@@ -209,7 +213,7 @@ impl App {
     }
 
     fn post_all(&mut self, first: bool) {
-        let (Some(_), Some(wanted)) = (self.ui.embed, &self.embedding.wanted) else { return };
+        let (Some(_), Some(wanted)) = (self.ui.embed, &self.embedding.options) else { return };
         let height = match &self.ui.editor {
             Some(_) => editor_height(browser::width()),
             None => {
@@ -224,12 +228,12 @@ impl App {
         if first {
             host_messages::post(&[
                 ("event", "ready".into()),
-                ("state", switchyard_picture::embed::host_messages::state(&session, self.player.playing()).into()),
+                ("state", switchyard_picture::embed::host_messages::state_json(&session, self.player.playing()).into()),
             ]);
         }
         let (edition, next) = self.embedding.next_to_post;
         let from = if edition == session.edition() { next } else { next.min(session.world().next_seq()) };
-        let (lines, next) = events(&session, from);
+        let (lines, next) = event_lines(&session, from);
         self.embedding.next_to_post = (session.edition(), next.max(from));
         if !lines.is_empty() {
             host_messages::post(&[("event", "event".into()), ("lines", lines.into())]);
@@ -238,27 +242,27 @@ impl App {
 
     /// Grades what was done in an exercise, and passes a completion code on: to the page around this one, and to the lessons.
     pub(super) fn grade(&mut self) {
-        if self.ui.task.is_some() {
-            self.grade_task();
+        if self.ui.exercise.is_some() {
+            self.grade_exercise();
         }
     }
 
-    fn grade_task(&mut self) {
-        let Some(task) = self.ui.task.clone().filter(|task| task.assignment.coding().is_none()) else { return };
+    fn grade_exercise(&mut self) {
+        let Some(task) = self.ui.exercise.clone().filter(|task| task.assignment.coding().is_none()) else { return };
         let session = self.player.session().borrow();
         let graded = (!task.is_graded_for(session.inputs())).then(|| task.graded(session.inputs()));
         drop(session);
         let seen = graded.as_ref().unwrap_or(&task).reveal_solved(self.frame.view.now, self.frame.at_end());
         let Some(graded) = seen.or(graded) else { return };
         if let Some(code) = graded.code() {
-            graded.remember(code);
+            graded.store_code(code);
             if self.ui.embed.is_some() {
                 host_messages::post(&[("event", "solved".into()), ("code", JsValue::from(code))]);
             } else {
                 graded.store_for_lessons(code);
             }
         }
-        self.ui_mut().task = Some(Rc::new(graded));
+        self.ui_mut().exercise = Some(Rc::new(graded));
     }
 
     /// Where the run can be looked at in full.
@@ -266,7 +270,7 @@ impl App {
         let run = share::fragment_of(&self.player, &self.ui);
         // The playground knows a built-in exercise by its scenario; any other, and the student, by the address alone.
         let is_addressed = |it: &&Assignment| it.is_own() || it.coding().is_some() || it.student().is_some();
-        let Some(assignment) = self.ui.task.as_ref().map(|task| &*task.assignment).filter(is_addressed) else {
+        let Some(assignment) = self.ui.exercise.as_ref().map(|task| &*task.assignment).filter(is_addressed) else {
             return address::playground(&run);
         };
         let exercise = if assignment.is_own() { assignment.link() } else { assignment.exercise().key.to_owned() };
@@ -290,7 +294,7 @@ pub fn footer(scene: &Scene) -> Html {
     html! {
         <nav class="embed-foot" aria-label="Switchyard">
             <button class="plain" data-testid="reset" onclick={scene.on(Command::Reset)}>{ lang.translate(Text::Reset) }</button>
-            if scene.ui.embed.is_some_and(|embed| embed.controls && embed.knob && !embed.main_only) && scene.ui.editor.is_none() && scene.ui.task.is_none() { { knob(scene) } }
+            if scene.ui.embed.is_some_and(|embed| embed.controls && embed.knob && !embed.main_only) && scene.ui.editor.is_none() && scene.ui.exercise.is_none() { { knob(scene) } }
             if !address::site().is_empty() {
                 <a href={address::playground("")} target="_blank" rel="noopener" data-testid="outside" {onclick}>{ lang.translate(Text::OpenOutside) }</a>
             }

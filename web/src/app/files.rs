@@ -3,20 +3,20 @@
 use super::{App, Msg};
 use crate::background;
 use crate::state::Banner;
-use crate::state::columns::{Mapping, Origin};
-use crate::state::exercise::Task;
+use crate::state::columns::{ColumnDialog, Origin};
+use crate::state::exercise::ActiveExercise;
 use crate::state::offer::SaveCommand;
 use crate::state::saved::file;
 use std::rc::Rc;
 use switchyard::exercise::Assignment;
-use switchyard::import::table::{Chooser, ColumnMap};
+use switchyard::import::table::{ColumnChooser, ColumnMap};
 use switchyard_picture::library::{self, OpenResult};
 use switchyard_picture::text::{Lang, Text, TranslateError as _};
 use yew::Context;
 
 impl App {
     /// Opens a file as a link, as a script, as a list of saved runs, or as a scenario.
-    pub(super) fn open(&mut self, cx: &Context<Self>, name: String, bytes: Vec<u8>) {
+    pub(super) fn open_file(&mut self, cx: &Context<Self>, name: String, bytes: Vec<u8>) {
         if name.ends_with(".rhai") {
             return self.open_script(&name, &bytes);
         }
@@ -25,8 +25,8 @@ impl App {
             return;
         }
         if let Some(text) = str::from_utf8(&bytes).ok().filter(|text| Assignment::is_file(text)) {
-            return match Task::parse(text) {
-                Ok(task) => self.begin_task(task),
+            return match ActiveExercise::parse(text) {
+                Ok(task) => self.begin_exercise(task),
                 Err(detail) => self.refuse_file(&name, &detail),
             };
         }
@@ -34,8 +34,8 @@ impl App {
             return self.on_save_command(cx, SaveCommand::Import(name, bytes));
         }
         let bytes = Rc::new(bytes);
-        let mapping = Chooser::of_file(&name, &bytes)
-            .map(|chooser| Mapping::new(Origin::File(name.clone(), Rc::clone(&bytes)), chooser));
+        let mapping = ColumnChooser::of_file(&name, &bytes)
+            .map(|chooser| ColumnDialog::new(Origin::File(name.clone(), Rc::clone(&bytes)), chooser));
         self.import(cx, name, bytes, None, mapping);
     }
 
@@ -46,13 +46,13 @@ impl App {
         name: String,
         bytes: Rc<Vec<u8>>,
         columns: Option<ColumnMap>,
-        mapping: Option<Mapping>,
+        mapping: Option<ColumnDialog>,
     ) {
         self.ui_mut().note = Some(self.ui.lang.fill(Text::Opening, &[&name]));
         (self.loading_file, self.note_timer) = (Some(name.clone()), None);
         cx.link().send_future(async move {
             let opened = background::open(&name, &bytes, columns.as_ref()).await;
-            Msg::Opened(name, Box::new(opened), mapping)
+            Msg::FileOpened(name, Box::new(opened), mapping)
         });
     }
 
@@ -64,7 +64,13 @@ impl App {
     }
 
     /// Begins the scenario of a file and tells what of the file is not used, or tells why it cannot begin.
-    pub(super) fn begin_file(&mut self, cx: &Context<Self>, name: &str, opened: OpenResult, mapping: Option<Mapping>) {
+    pub(super) fn begin_file(
+        &mut self,
+        cx: &Context<Self>,
+        name: &str,
+        opened: OpenResult,
+        mapping: Option<ColumnDialog>,
+    ) {
         if self.loading_file.as_deref() != Some(name) {
             return;
         }
@@ -73,7 +79,7 @@ impl App {
             Ok(contents) => (Ok(contents.config), contents.ignored),
             Err(refusal) => (Err(refusal), Vec::new()),
         };
-        match self.begin(opened, name) {
+        match self.begin_scenario(opened, name) {
             true if ignored.is_empty() => self.show_note(cx, self.ui.lang.fill(Text::Opened, &[name])),
             true => {
                 let title = self.ui.lang.fill(Text::OpenedWithout, &[name]);

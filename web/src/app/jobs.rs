@@ -3,7 +3,7 @@
 use super::{App, builtin};
 use crate::browser;
 use crate::modes::jobs::results_tsv;
-use crate::state::jobs::{Jobs, JobsRequest};
+use crate::state::jobs::{JobTable, JobsRequest};
 use crate::state::{Command, Selected};
 use switchyard_picture::player::Player;
 use switchyard_picture::text::Text;
@@ -13,8 +13,8 @@ impl App {
     pub(super) fn change_jobs(&mut self, request: JobsRequest) {
         match request {
             JobsRequest::Open => {
-                let own = Jobs::of_config(self.player.session().borrow().config(), "", None);
-                self.apply_jobs(own.unwrap_or_else(Jobs::example));
+                let own = JobTable::of_config(self.player.session().borrow().config(), "", None);
+                self.apply_jobs(own.unwrap_or_else(JobTable::example));
                 browser::focus_soon("stage".to_owned());
             }
             JobsRequest::Close => {
@@ -41,7 +41,7 @@ impl App {
     }
 
     /// Shows this table and lets its jobs be the run; a table without jobs leaves the run as it is.
-    pub(super) fn apply_jobs(&mut self, jobs: Jobs) {
+    pub(super) fn apply_jobs(&mut self, jobs: JobTable) {
         let (set, _) = jobs.job_set();
         if !set.jobs.is_empty()
             && let Ok(player) = Player::new(set.config(jobs.method))
@@ -53,8 +53,8 @@ impl App {
         self.open_race(false);
         let known = builtin::identify_builtin(&self.player);
         let ui = self.ui_mut();
-        (ui.builtin, ui.scale) = known;
-        ui.subject = Selected::System;
+        (ui.builtin_index, ui.scaled_workers) = known;
+        ui.selected = Selected::System;
         ui.forget_event();
         ui.banner = None;
         (ui.jobs, ui.cluster, ui.editor) = (Some(jobs), None, None);

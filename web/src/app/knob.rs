@@ -9,15 +9,15 @@ use switchyard_picture::text::Text;
 
 impl App {
     pub(super) fn turn_knob(&mut self, index: usize) {
-        let (frame, experiment) = (self.frame.clone(), self.experiment.clone());
-        let unturned = || KnobState::new(frame.session().scenario().clone(), self.ui.builtin, 0);
+        let (frame, experiment) = (self.frame.clone(), self.knob_comparison.clone());
+        let unturned = || KnobState::new(frame.session().scenario().clone(), self.ui.builtin_index, 0);
         let mut turned = self.ui.knob.clone().unwrap_or_else(unturned);
         let Some((knob, chosen)) = experiment.knob() else { return };
         if let [Some(outcome), Some(_)] = &experiment.outcomes {
             turned.tried.insert(chosen, outcome.clone());
         }
         turned.choice = index;
-        let Some(scenario) = turned.applied(knob) else { return };
+        let Some(scenario) = turned.chosen_scenario(knob) else { return };
         let at = (!frame.playing).then(|| self.player.destination());
         let loaded = scenario.map_err(OpenError::from).and_then(|mut scenario| {
             if index != knob.chosen {
@@ -26,7 +26,7 @@ impl App {
                 scenario.summary = self.ui.lang.fill(Text::KnobTurned, &words.map(String::as_str));
             }
             let [config, origin] =
-                [scenario, (*turned.origin).clone()].map(|it| frame.session().config().with_scenario(it));
+                [scenario, (*turned.base_scenario).clone()].map(|it| frame.session().config().with_scenario(it));
             Ok(self.rerun(config, Some((turned, origin)))?)
         });
         match (loaded, at) {
@@ -53,7 +53,7 @@ impl App {
         self.stop_reading();
         let known = identify_builtin(&self.player);
         let ui = self.ui_mut();
-        ((ui.builtin, ui.scale), ui.knob, ui.banner) = (known, turned, None);
+        ((ui.builtin_index, ui.scaled_workers), ui.knob, ui.banner) = (known, turned, None);
         ui.forget_selection();
         if let Some(speed) = speed {
             self.player.set_speed(speed);

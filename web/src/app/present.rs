@@ -2,7 +2,7 @@
 
 use super::{App, Msg};
 use crate::browser;
-use crate::state::present::{Present, PresentRequest};
+use crate::state::present::{PresentRequest, Presentation};
 use crate::state::{Command, Dialog, Direction, Pane};
 use gloo_events::EventListener;
 use switchyard::clock::Time;
@@ -15,7 +15,7 @@ const SEARCH_MS: f64 = 2_000.0;
 
 impl App {
     pub(super) fn change_present(&mut self, cx: &Context<Self>, request: PresentRequest) {
-        let shown = self.ui.present;
+        let shown = self.ui.presentation;
         match (request, shown) {
             (PresentRequest::Begin, _) => {
                 let dark = match self.ui.theme {
@@ -23,34 +23,34 @@ impl App {
                     theme => theme == Theme::Dark,
                 };
                 self.open_race(false);
-                self.player.compare(None);
+                self.player.compare_branch(None);
                 if self.ui.jobs.is_some() {
                     // The run of a table stands at its end.
                     self.player.seek(Time::ZERO);
                 }
                 let ui = self.ui_mut();
                 (ui.jobs, ui.dialog, ui.banner, ui.pane) = (None, Dialog::None, None, Pane::Stage);
-                ui.present = Some(Present { dark, blank: false });
+                ui.presentation = Some(Presentation { dark, blank: false });
             }
             (PresentRequest::End, Some(_)) => {
-                self.ui_mut().present = None;
+                self.ui_mut().presentation = None;
                 self.fullscreen_listener = None;
                 browser::set_fullscreen(false);
             }
             (PresentRequest::ToggleDark, Some(shown)) => {
-                self.ui_mut().present = Some(Present { dark: !shown.dark, ..shown })
+                self.ui_mut().presentation = Some(Presentation { dark: !shown.dark, ..shown })
             }
             (PresentRequest::Blank, Some(shown)) => {
-                self.ui_mut().present = Some(Present { blank: !shown.blank, ..shown })
+                self.ui_mut().presentation = Some(Presentation { blank: !shown.blank, ..shown })
             }
             (PresentRequest::Cue(way), Some(shown)) => {
-                self.ui_mut().present = Some(Present { blank: false, ..shown });
+                self.ui_mut().presentation = Some(Presentation { blank: false, ..shown });
                 self.cue(cx, way);
             }
             (_, None) => {}
         }
         self.apply_theme();
-        if self.ui.present.is_some() && self.fullscreen_listener.is_none() {
+        if self.ui.presentation.is_some() && self.fullscreen_listener.is_none() {
             // A link opens without the whole screen: a browser gives it for a key or a click alone.
             self.fullscreen_listener = fullscreen_listener(cx);
             browser::set_fullscreen(true);

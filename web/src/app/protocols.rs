@@ -6,13 +6,13 @@ use web_sys::Document;
 
 impl App {
     pub(super) fn collect_lanes(&mut self, document: &Document) {
-        let new = self.frame.protocols.iter().skip(self.lane_painters.len());
+        let new = self.frame.protocol_frames.iter().skip(self.lane_painters.len());
         self.lane_painters.extend(new.map(|lane| Painter::new(lane.side)));
-        self.lane_painters.iter_mut().for_each(|painter| painter.collect(document));
+        self.lane_painters.iter_mut().for_each(|painter| painter.collect_elements(document));
     }
 
     pub(super) fn paint_lanes(&mut self, document: &Document, measure: bool) {
-        for (painter, lane) in self.lane_painters.iter_mut().zip(&self.frame.protocols) {
+        for (painter, lane) in self.lane_painters.iter_mut().zip(&self.frame.protocol_frames) {
             if measure {
                 painter.measure(document);
             }

@@ -1,7 +1,7 @@
 //! Handling of requests about the race: its lanes through the player, its sweep through the background worker.
 
 use super::{App, Msg};
-use crate::background::{Background, Sweep, WorkerMessage};
+use crate::background::{BackgroundWorker, SweepStatus, WorkerMessage};
 use crate::state::race::{LaneRequest, Race, SweepRequest};
 use crate::state::{Banner, Selected};
 use std::rc::Rc;
@@ -43,7 +43,8 @@ const WORTH_RACING: &[(&str, &[&str])] = &[
 pub fn initial_choices(scenario: &Scenario, key: Option<&str>) -> Vec<LaneChoice> {
     let own = LaneChoice::of(scenario);
     if let Some(role) = scripted_role(scenario).filter(|_| scenario.lanes.is_empty()) {
-        let rivals = rivals::keys(role).iter().filter_map(|key| rivals::with_builtin(&scenario.policies, role, key));
+        let rivals =
+            rivals::rival_keys(role).iter().filter_map(|key| rivals::with_builtin(&scenario.policies, role, key));
         return [own].into_iter().chain(rivals.map(|policies| LaneChoice::new(policies, Vec::new()))).collect();
     }
     let known = WORTH_RACING.iter().find(|(known, _)| Some(*known) == key).map_or(&[][..], |(_, lanes)| lanes);
@@ -74,19 +75,19 @@ fn next_choice(choices: &[LaneChoice]) -> LaneChoice {
 impl App {
     /// Opens the race with lanes that suit the scenario, or closes it.
     pub(super) fn open_race(&mut self, open: bool) {
-        self.background = None;
+        self.sweep_worker = None;
         self.player.end_race();
         self.ui_mut().race = None;
         if !open {
             return;
         }
         let scenario = self.player.session().borrow().scenario().clone();
-        let key = self.ui.builtin.and_then(|place| library::builtins().nth(place)).map(|(key, _)| key);
+        let key = self.ui.builtin_index.and_then(|place| library::builtins().nth(place)).map(|(key, _)| key);
         self.start_race(initial_choices(&scenario, key));
     }
 
     /// Opens the race of the run as it is against one in which every length is known: what the prediction cost.
-    pub(super) fn race_truth(&mut self) {
+    pub(super) fn race_exact_predictor(&mut self) {
         self.open_race(false);
         let own = LaneChoice::of(self.player.session().borrow().scenario());
         let predict = Policies::default().predict;
@@ -96,14 +97,14 @@ impl App {
     fn start_race(&mut self, choices: Vec<LaneChoice>) {
         let ui = self.ui_mut();
         ui.race = Some(Race::of(choices));
-        ui.subject = Selected::System;
+        ui.selected = Selected::System;
         if !self.restart_race() {
             self.ui_mut().race = None;
         }
     }
 
     /// After another scenario began: the race goes on with it, where there is something to race with.
-    pub(super) fn follow_scenario(&mut self) {
+    pub(super) fn carry_over_race(&mut self) {
         if self.ui.race.is_some() {
             let view = self.player.view();
             self.open_race((!view.classes.is_empty() || view.metrics.resilience.is_some()) && !view.workers.is_empty());
@@ -113,7 +114,7 @@ impl App {
     /// Lets the lanes begin anew, as they are chosen and with everything that was done by hand. False when they cannot.
     pub(super) fn restart_race(&mut self) -> bool {
         let Some(race) = &self.ui.race else { return true };
-        let Err(refused) = self.player.race(&race.choices) else { return true };
+        let Err(refused) = self.player.begin_race(&race.lane_choices) else { return true };
         let title = self.ui.lang.fill(Text::RefusedAction, &[&self.ui.lang.translate_error(&refused.to_string())]);
         self.ui_mut().banner = Some(Banner::error(title, String::new()));
         false
@@ -125,12 +126,14 @@ impl App {
         let Some(race) = &mut ui.race else { return };
         let before = race.clone();
         match request {
-            LaneRequest::Add if race.choices.len() < LANES_MAX => race.choices.push(next_choice(&race.choices)),
-            LaneRequest::Remove(place) if race.choices.len() > LANES_MIN && place < race.choices.len() => {
-                race.choices.remove(place);
+            LaneRequest::Add if race.lane_choices.len() < LANES_MAX => {
+                race.lane_choices.push(next_choice(&race.lane_choices))
+            }
+            LaneRequest::Remove(place) if race.lane_choices.len() > LANES_MIN && place < race.lane_choices.len() => {
+                race.lane_choices.remove(place);
             }
             LaneRequest::Bind(place, binding) => {
-                if let Some(LaneChoice { policies, .. }) = race.choices.get_mut(place) {
+                if let Some(LaneChoice { policies, .. }) = race.lane_choices.get_mut(place) {
                     policies.binding = binding;
                     if binding == Binding::Early {
                         // Placement rules choose among nodes with room, which only late binding looks for.
@@ -139,21 +142,21 @@ impl App {
                 }
             }
             LaneRequest::Set(place, input) => {
-                if let Some(choice) = race.choices.get_mut(place) {
+                if let Some(choice) = race.lane_choices.get_mut(place) {
                     choice.policies.set(&input);
                 }
             }
             LaneRequest::Script(place) => {
-                if let Some(choice) = race.choices.get_mut(place) {
+                if let Some(choice) = race.lane_choices.get_mut(place) {
                     choice.policies = own;
                 }
             }
             LaneRequest::Add | LaneRequest::Remove(_) => return,
         }
         // What was swept was another race.
-        race.sweep = Sweep::Idle;
+        race.sweep = SweepStatus::Idle;
         match self.restart_race() {
-            true => self.background = None,
+            true => self.sweep_worker = None,
             false => self.ui_mut().race = Some(before),
         }
     }
@@ -163,21 +166,21 @@ impl App {
         let ui = self.ui_mut();
         let Some(race) = &mut ui.race else { return };
         match request {
-            SweepRequest::Plan(plan) => race.plan = plan,
+            SweepRequest::Plan(plan) => race.sweep_plan = plan,
             SweepRequest::Cancel => {
                 let known = race.sweep.curves().filter(|curves| !curves.points.is_empty()).cloned();
-                race.sweep = known.map_or(Sweep::Idle, Sweep::Done);
-                self.background = None;
+                race.sweep = known.map_or(SweepStatus::Idle, SweepStatus::Done);
+                self.sweep_worker = None;
             }
             SweepRequest::Start => {
                 let tell = cx.link().callback(Msg::FromWorker);
-                let job = race.plan.job(config, &race.choices);
-                match job.and_then(|job| Background::start(&job, &tell)) {
+                let job = race.sweep_plan.job(config, &race.lane_choices);
+                match job.and_then(|job| BackgroundWorker::start(&job, &tell)) {
                     Ok(background) => {
-                        race.sweep = Sweep::Running(0.0, Rc::new(Curves::default()));
-                        self.background = Some(background);
+                        race.sweep = SweepStatus::Running(0.0, Rc::new(Curves::default()));
+                        self.sweep_worker = Some(background);
                     }
-                    Err(why) => race.sweep = Sweep::Failed(why),
+                    Err(why) => race.sweep = SweepStatus::Failed(why),
                 }
             }
         }
@@ -186,18 +189,18 @@ impl App {
     /// The background worker told something.
     pub(super) fn on_worker_message(&mut self, message: WorkerMessage) {
         // What was told by a worker that has ended since is about nothing any more.
-        if self.background.is_none() {
+        if self.sweep_worker.is_none() {
             return;
         }
         let Some(race) = &mut self.ui_mut().race else { return };
         match message {
             WorkerMessage::Ready | WorkerMessage::Written(_) => {}
-            WorkerMessage::Progress(share, curves) => race.sweep = Sweep::Running(share, Rc::new(curves)),
-            WorkerMessage::Done(curves) => race.sweep = Sweep::Done(Rc::new(curves)),
-            WorkerMessage::Failed(why) => race.sweep = Sweep::Failed(why),
+            WorkerMessage::Progress(share, curves) => race.sweep = SweepStatus::Running(share, Rc::new(curves)),
+            WorkerMessage::Done(curves) => race.sweep = SweepStatus::Done(Rc::new(curves)),
+            WorkerMessage::Failed(why) => race.sweep = SweepStatus::Failed(why),
         }
-        if !matches!(race.sweep, Sweep::Running(..)) {
-            self.background = None;
+        if !matches!(race.sweep, SweepStatus::Running(..)) {
+            self.sweep_worker = None;
         }
     }
 }
@@ -232,7 +235,7 @@ mod tests {
         switchyard_script::install();
         for role in switchyard::script::Role::ALL {
             let script = switchyard::script::Script::new(role.examples().next().unwrap().source);
-            let mut scenario = switchyard_picture::script::sample(role).0.scripted(role, script);
+            let mut scenario = switchyard_picture::script::sample_scenario(role).0.scripted(role, script);
             scenario.lanes.clear();
             let choices = initial_choices(&scenario, None);
             let scripted: Vec<_> = choices.iter().map(|choice| choice.policies.script(role).is_some()).collect();

@@ -12,13 +12,13 @@ use switchyard::clock::Time;
 use switchyard::scenario::{RunConfig, Scenario};
 use switchyard::script::{Fault, Role, Script};
 use switchyard_picture::player::Player;
-use switchyard_picture::script::{compile, role_in, sample, trial};
+use switchyard_picture::script::{compile, role_in, sample_scenario, trial_fault};
 use switchyard_picture::text::Text;
 
 /// The run for `write` in the address: the scenario that it names, or the role's sample. `None` where the role decides nothing.
 pub fn initial_player(ui: &mut Ui, key: &str, named: Option<Scenario>) -> Option<Player> {
     let role = parse_role(key)?;
-    let (scenario, at) = named.map_or_else(|| sample(role), |named| (named, Time::ZERO));
+    let (scenario, at) = named.map_or_else(|| sample_scenario(role), |named| (named, Time::ZERO));
     ui.editor = Some(EditorState::of_role(Some(&scenario).filter(|it| it.suits(role))?, role));
     let mut player = Player::new(scenario).ok()?;
     player.seek(at);
@@ -41,7 +41,7 @@ impl App {
                 browser::focus_soon("stage".to_owned());
             }
             ScriptRequest::Try(source) => self.try_source(source),
-            ScriptRequest::Slide(name, value) => {
+            ScriptRequest::SetParam(name, value) => {
                 let Some((role, script)) = self.active_script() else { return };
                 // A value at which the script fails is shown as the run's halt.
                 let outcome = self.run_again(self.with_script(role, script.with(&name, value)));
@@ -53,8 +53,8 @@ impl App {
     }
 
     /// Follows `#write` in the address; false when it names no role.
-    pub(super) fn follow_write(&mut self) -> bool {
-        address::role().and_then(|key| parse_role(&key)).map(|role| self.open_sample(role)).is_some()
+    pub(super) fn open_editor_link(&mut self) -> bool {
+        address::script_role().and_then(|key| parse_role(&key)).map(|role| self.open_sample(role)).is_some()
     }
 
     /// Opens a `.rhai` file in the editor of the role whose function it defines.
@@ -64,7 +64,7 @@ impl App {
         let refusal = |why| Some(Banner::error(lang.fill(Text::FileFailed, &[name]), lang.translate(why).to_owned()));
         let Some(role) = role_in(&source).or(open) else { return self.ui_mut().banner = refusal(Text::ScriptNoRole) };
         if open != Some(role) {
-            if open.is_some() && self.ui.task.is_some() {
+            if open.is_some() && self.ui.exercise.is_some() {
                 return self.ui_mut().banner = refusal(Text::ScriptOtherRole);
             }
             self.open_editor(role);
@@ -74,29 +74,30 @@ impl App {
 
     fn open_editor(&mut self, role: Role) {
         self.open_race(false);
-        self.player.compare(None);
+        self.player.compare_branch(None);
         let scenario = self.player.session().borrow().scenario().clone();
-        let is_asked = self.ui.task.as_ref().map(|task| task.assignment.coding().is_some_and(|it| it.role() == role));
+        let is_asked =
+            self.ui.exercise.as_ref().map(|task| task.assignment.coding().is_some_and(|it| it.role() == role));
         if is_asked == Some(true) {
             return;
         }
-        if is_asked.is_some() || !scenario.suits(role) || !self.frame.protocols.is_empty() {
+        if is_asked.is_some() || !scenario.suits(role) || !self.frame.protocol_frames.is_empty() {
             return self.open_sample(role);
         }
         let ui = self.ui_mut();
-        (ui.jobs, ui.cluster, ui.knob, ui.subject) = (None, None, None, Selected::System);
+        (ui.jobs, ui.cluster, ui.knob, ui.selected) = (None, None, None, Selected::System);
         ui.editor = Some(EditorState::of_role(&scenario, role));
         browser::focus_soon("script".to_owned());
     }
 
     fn open_sample(&mut self, role: Role) {
-        let (scenario, at) = sample(role);
+        let (scenario, at) = sample_scenario(role);
         let writing = EditorState::of_role(&scenario, role);
         self.open_race(false);
-        if self.begin(Ok(scenario), "") {
+        if self.begin_scenario(Ok(scenario), "") {
             self.player.seek(at);
             self.player.set_playing(false);
-            (self.ui_mut().editor, self.ui_mut().task) = (Some(writing), None);
+            (self.ui_mut().editor, self.ui_mut().exercise) = (Some(writing), None);
         }
     }
 
@@ -117,10 +118,10 @@ impl App {
                 self.mark_dirty();
             }
             let scenario = self.with_script(role, script);
-            trial(&scenario).map_or_else(|| self.run_again(scenario), Err)
+            trial_fault(&scenario).map_or_else(|| self.run_again(scenario), Err)
         });
-        if self.ui.task.is_some() || role.examples().all(|example| *example.source != *source) {
-            let key = self.ui.task.as_ref().map_or_else(|| role.key().to_owned(), |task| task.draft_key());
+        if self.ui.exercise.is_some() || role.examples().all(|example| *example.source != *source) {
+            let key = self.ui.exercise.as_ref().map_or_else(|| role.key().to_owned(), |task| task.draft_key());
             Draft::save(&key, self.active_script().as_ref().map_or("", |(_, script)| script.source()), &source);
         }
         let status = outcome.map_or_else(Status::Faulty, |()| Status::Running);
@@ -130,7 +131,7 @@ impl App {
     /// The run on the screen under a script, with what was done by hand.
     fn with_script(&self, role: Role, script: Script) -> RunConfig {
         let session = self.player.session().borrow();
-        if let Some(coding) = self.ui.task.as_ref().and_then(|task| task.assignment.coding()) {
+        if let Some(coding) = self.ui.exercise.as_ref().and_then(|task| task.assignment.coding()) {
             return coding.scenario(&script, session.scenario().seed).into();
         }
         let mut config = session.to_config();
@@ -153,7 +154,7 @@ impl App {
         self.player.set_playing(was_playing);
         let known = identify_builtin(&self.player);
         let ui = self.ui_mut();
-        (ui.builtin, ui.scale) = known;
+        (ui.builtin_index, ui.scaled_workers) = known;
         ui.forget_event();
         Ok(())
     }
@@ -166,7 +167,7 @@ impl App {
 
     /// The end of the run is what a test has measured.
     fn show_seed(&mut self, seed: u64) {
-        let (Some(task), Some((_, script))) = (self.ui.task.clone(), self.active_script()) else { return };
+        let (Some(task), Some((_, script))) = (self.ui.exercise.clone(), self.active_script()) else { return };
         let Some(coding) = task.assignment.coding() else { return };
         let outcome = self.run_again(coding.scenario(&script, seed));
         self.report_error(outcome);
@@ -177,7 +178,7 @@ impl App {
 
     /// A code exercise has no completion code: the script is what is handed in.
     fn post_solved(&self) {
-        let (Some(task), Some((_, script))) = (&self.ui.task, self.active_script()) else { return };
+        let (Some(task), Some((_, script))) = (&self.ui.exercise, self.active_script()) else { return };
         if self.ui.embed.is_some() {
             host_messages::post(&[("event", "solved".into()), ("code", "".into()), ("script", script.source().into())]);
         } else {

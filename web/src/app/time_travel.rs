@@ -3,7 +3,7 @@
 use super::App;
 use crate::browser;
 use crate::dialogs::branches::action_label;
-use crate::dialogs::stops::category_text;
+use crate::dialogs::breakpoints::category_text;
 use crate::state::{Banner, Dialog, Direction, Pane, Selected};
 use switchyard::ids::Seq;
 use switchyard::predicate::EventCategory;
@@ -17,8 +17,8 @@ use yew::Context;
 const SEARCH_MS: f64 = 2_500.0;
 
 impl App {
-    pub(super) fn switch(&mut self, branch: BranchId) {
-        self.player.switch(branch);
+    pub(super) fn switch_branch(&mut self, branch: BranchId) {
+        self.player.switch_branch(branch);
         self.restart_race();
     }
 
@@ -27,22 +27,22 @@ impl App {
         self.restart_race();
     }
 
-    pub(super) fn rename(&mut self, branch: BranchId, name: &str) {
-        let renamed = self.player.rename(branch, name);
+    pub(super) fn rename_branch(&mut self, branch: BranchId, name: &str) {
+        let renamed = self.player.rename_branch(branch, name);
         self.report_rejection(renamed);
     }
 
-    pub(super) fn delete(&mut self, branch: BranchId) {
-        let deleted = self.player.delete(branch);
+    pub(super) fn delete_branch(&mut self, branch: BranchId) {
+        let deleted = self.player.delete_branch(branch);
         self.report_rejection(deleted);
         self.restart_race();
     }
 
-    pub(super) fn compare(&mut self, branch: Option<BranchId>) {
+    pub(super) fn compare_branch(&mut self, branch: Option<BranchId>) {
         if self.ui.race.is_some() {
             self.open_race(false);
         }
-        self.player.compare(branch);
+        self.player.compare_branch(branch);
         self.ui_mut().dialog = Dialog::None;
     }
 
@@ -57,14 +57,14 @@ impl App {
         self.ui_mut().jump_target = kind;
     }
 
-    pub(super) fn stop_when(&mut self, sentence: String) {
+    pub(super) fn add_breakpoint(&mut self, sentence: String) {
         let mistake = self.player.stop_when(&sentence).err();
         self.ui_mut().parse_error = mistake.map(|mistake| (sentence, mistake));
     }
 
     /// Goes to an event, and shows its causes.
-    pub(super) fn ask_why(&mut self, seq: Seq) {
-        self.visit(seq);
+    pub(super) fn explain_event(&mut self, seq: Seq) {
+        self.visit_event(seq);
         self.ui_mut().explained_event = Some(seq);
         // A drawer and a narrow page show one pane, and the causes are in the inspector.
         if browser::has_drawer() || self.frame.view.broken_at == Some(seq) && self.ui.pane == Pane::Stage {
@@ -74,10 +74,10 @@ impl App {
 
     /// Undoes, or does again, and says what.
     pub(super) fn undo_or_redo(&mut self, cx: &Context<Self>, again: bool) {
-        let run = self.frame.run;
+        let run = self.frame.run_id;
         let Some(deed) = self.player.undo(again) else { return };
-        if self.player.run() != run {
-            self.background = None;
+        if self.player.run_id() != run {
+            self.sweep_worker = None;
             self.on_scenario_loaded();
         }
         self.restart_race();
@@ -86,7 +86,7 @@ impl App {
     }
 
     /// Goes to an event, and looks at what it is about.
-    pub(super) fn visit(&mut self, seq: Seq) {
+    pub(super) fn visit_event(&mut self, seq: Seq) {
         self.player.set_playing(false);
         let at = self.player.session().borrow().trace().get(seq).map(|event| event.at);
         if let Some(at) = at {
@@ -112,8 +112,8 @@ impl App {
             },
         };
         let ui = self.ui_mut();
-        ui.subject = subject;
-        ui.event = Some(seq);
+        ui.selected = subject;
+        ui.selected_event = Some(seq);
     }
 
     /// Says why something was not done.
@@ -125,11 +125,11 @@ impl App {
     }
 
     /// Says what stopped the run, if something just did, and picks the event.
-    pub(super) fn show_hit(&mut self, cx: &Context<Self>) {
-        let Some((sentence, seq)) = self.player.take_hit() else { return };
+    pub(super) fn show_breakpoint_hit(&mut self, cx: &Context<Self>) {
+        let Some((sentence, seq)) = self.player.take_stop_hit() else { return };
         self.player.note_stop(&sentence, seq);
         self.frame = self.player.frame();
-        if self.ui.present.is_some() {
+        if self.ui.presentation.is_some() {
             // The sentence above the stage tells it.
             return;
         }

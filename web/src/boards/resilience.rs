@@ -51,7 +51,7 @@ pub(crate) fn parts(scene: &Scene, view: &ResilienceView) -> Html {
             if let Some(figures) = &view.clients {
                 { clients::overview(scene, figures) }
                 { clients::layers(scene, figures) }
-                if scene.ui.task.is_none() { <remedy::Controls ..scene.clone() /> }
+                if scene.ui.exercise.is_none() { <remedy::Controls ..scene.clone() /> }
                 { clients::failures(scene, figures) }
             }
             { view.detector.as_ref().map(|figures| supervision::detection(scene, figures)) }

@@ -4,7 +4,7 @@ use crate::browser;
 use crate::state::action::ActionContext;
 use crate::state::{self, Command, Scene};
 use crate::widgets::dialog::Modal;
-use crate::widgets::draft::Draft;
+use crate::widgets::draft::DraftInput;
 use crate::widgets::icons::icon;
 use switchyard::clock::Time;
 use switchyard::scenario::{Input, Step};
@@ -167,10 +167,10 @@ fn branch_row(scene: &Scene, branch: &BranchView) -> Html {
     };
     html! {
         <li key={id.0} class={classes!("branch", shown.then_some("shown"))} data-testid={format!("branch-{}", id.0)}>
-            <Draft value={branch.name.as_deref().unwrap_or_default().to_owned()}>
+            <DraftInput value={branch.name.as_deref().unwrap_or_default().to_owned()}>
                 <input type="text" maxlength={NAME_MAX.to_string()} placeholder={name.clone()}
                     aria-label={scene.fill(Text::BranchRename, &[&name])} data-testid={format!("name-{}", id.0)} {onchange} />
-            </Draft>
+            </DraftInput>
             <p class="soft">
                 if own.is_empty() { <span>{ scene.translate(Text::BranchNothing) }</span> }
                 { for own.iter().take(6).map(|step| html! {

@@ -19,7 +19,7 @@ pub fn database(scene: &Scene) -> Html {
 }
 
 /// A button that leads back to the database that was opened last.
-pub fn return_path(scene: &Scene) -> Html {
+pub fn reopen_button(scene: &Scene) -> Html {
     let Some(opened) = &scene.ui.database else { return html! {} };
     html! {
         <button class="plain boxed" data-testid="database-again" title={opened.name.clone()}

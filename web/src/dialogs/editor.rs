@@ -45,7 +45,7 @@ impl Component for Editor {
 
     fn create(cx: &Context<Self>) -> Self {
         // A script may be typed here, and each key has the text read at once.
-        wasm_bindgen_futures::spawn_local(switchyard_interpreter::ready());
+        wasm_bindgen_futures::spawn_local(switchyard_interpreter::preload());
         let session = cx.props().frame.session();
         let base = session.config().to_yaml();
         let original = if session.inputs().is_empty() { base.clone() } else { session.to_config().to_yaml() };

@@ -2,7 +2,7 @@
 
 mod view;
 
-use crate::background::{Background, Job, WorkerMessage};
+use crate::background::{BackgroundWorker, Job, WorkerMessage};
 use crate::browser::save;
 use crate::state::Scene;
 use crate::widgets::dialog::Modal;
@@ -15,16 +15,16 @@ use switchyard::builtin;
 use switchyard::clock::Time;
 use switchyard::link::RunLink;
 use switchyard::scenario::from_text;
-use switchyard_picture::embed::offline::{Offline, TEMPLATE};
-use switchyard_picture::embed::snippet::{Form, PICTURE_LIMIT, Snippet, data_url};
+use switchyard_picture::embed::offline::{OfflinePage, TEMPLATE};
+use switchyard_picture::embed::snippet::{PICTURE_LIMIT, Snippet, SnippetForm, data_url};
 use switchyard_picture::embed::{EmbedOptions, VALUE_BYTES_MAX};
 use switchyard_picture::numbers::format_time;
 use switchyard_picture::panel::Tab;
 use switchyard_picture::share;
-use switchyard_picture::still::{self, ColourScheme, Order};
+use switchyard_picture::still::{self, ColourScheme, ExportRequest};
 use switchyard_picture::text::{Lang, Text};
 use switchyard_picture::theme::Theme;
-use switchyard_picture::views::Embed;
+use switchyard_picture::views::EmbedLayout;
 use wasm_bindgen::JsCast;
 use wasm_bindgen_futures::spawn_local;
 use web_sys::MessageEvent;
@@ -73,7 +73,7 @@ pub struct Sizes {
 /// What the dialog is told.
 pub enum Msg {
     /// Another way to put it in.
-    Form(Form),
+    Form(SnippetForm),
     /// With the stage, or without.
     Stage(bool),
     /// Another panel below it.
@@ -119,14 +119,14 @@ pub enum Msg {
 /// The dialog.
 pub struct EmbedDialog {
     /// The run at this moment as a link's text, and from the start on.
-    runs: [String; 2],
+    run_links: [String; 2],
     /// The key of the scenario, when it is a built-in one with which nothing was done.
     key: Option<&'static str>,
     at: Time,
     title: String,
     starts_now: bool,
-    form: Form,
-    embed: Embed,
+    form: SnippetForm,
+    embed: EmbedLayout,
     autoplay: bool,
     theme: Option<Theme>,
     lang: Option<Lang>,
@@ -134,12 +134,12 @@ pub struct EmbedDialog {
     /// Where the picture is, when that was chosen.
     location: Option<PictureLocation>,
     width: Option<u32>,
-    running: bool,
+    is_preview_running: bool,
     preview_height: u32,
     svg: Option<Rc<str>>,
     /// How many pictures were ordered that have not come.
     pending_count: usize,
-    background: Option<Background>,
+    background: Option<BackgroundWorker>,
     sizes: Option<Sizes>,
     copied: Option<bool>,
     /// A file is on its way.
@@ -157,23 +157,23 @@ impl Component for EmbedDialog {
         let session = scene.frame.session();
         let now = session.now();
         let hash = session.fingerprint().value();
-        let runs =
+        let run_links =
             [(now, Some(hash)), (Time::ZERO, None)].map(|(at, hash)| RunLink::of_branch(&session, at, hash).encode());
         let mut dialog = Self {
-            runs,
+            run_links,
             key: session.config().as_scenario().and_then(builtin::key_of).filter(|_| session.inputs().is_empty()),
             at: now,
             title: still::title(&scene.frame, scene.ui.lang),
             starts_now: true,
-            form: Form::Element,
-            embed: Embed { subject: scene.ui.shows_picture(&scene.frame), ..Embed::STAGE },
+            form: SnippetForm::Element,
+            embed: EmbedLayout { starts_with_picture: scene.ui.shows_picture(&scene.frame), ..EmbedLayout::STAGE },
             autoplay: false,
             theme: None,
             lang: None,
             height: None,
             location: None,
             width: None,
-            running: false,
+            is_preview_running: false,
             preview_height: 0,
             svg: None,
             pending_count: 0,
@@ -232,7 +232,7 @@ impl Component for EmbedDialog {
             Msg::Height(height) => self.height = height,
             Msg::Location(place) => self.location = Some(place),
             Msg::Width(width) => self.width = width,
-            Msg::Run(running) => self.running = running,
+            Msg::Run(running) => self.is_preview_running = running,
             Msg::PreviewHeight(height) => self.preview_height = height,
             Msg::FromWorker(message) => self.on_worker_message(message),
             Msg::Sizes(sizes) => self.sizes = Some(sizes),
@@ -307,12 +307,12 @@ impl EmbedDialog {
 
     /// The run as a link's text.
     fn run(&self) -> &str {
-        &self.runs[usize::from(!self.starts_now)]
+        &self.run_links[usize::from(!self.starts_now)]
     }
 
     /// Whether the run is a file beside the page, which the element fetches; a frame cannot.
     fn is_sibling_file(&self) -> bool {
-        self.form == Form::Element && self.key.is_none() && self.run().len() > share::FRAGMENT_MAX
+        self.form == SnippetForm::Element && self.key.is_none() && self.run().len() > share::FRAGMENT_MAX
     }
 
     /// The run in the playground.
@@ -339,7 +339,7 @@ impl EmbedDialog {
     /// The address of the picture, as the snippet has it.
     fn picture_url(&self) -> String {
         match (self.location(), self.key, &self.svg) {
-            (PictureLocation::Site, Some(key), _) if self.embed.subject => {
+            (PictureLocation::Site, Some(key), _) if self.embed.starts_with_picture => {
                 format!("{}embed/stills/{key}.subject.svg", address::site())
             }
             (PictureLocation::Site, Some(key), _) => format!("{}embed/stills/{key}.svg", address::site()),
@@ -365,16 +365,16 @@ impl EmbedDialog {
     /// Orders the still picture of what is chosen; the worker is fetched when it is first asked.
     fn draw(&mut self, cx: &Context<Self>) {
         let colour_scheme = if self.theme == Some(Theme::Dark) { ColourScheme::Dark } else { ColourScheme::Light };
-        let job = Job::Write(Order {
+        let job = Job::Write(ExportRequest {
             run: self.run().to_owned(),
-            what: self.embed.kind().key().to_owned(),
+            what: self.embed.figure_kind().key().to_owned(),
             lang: self.lang.unwrap_or(cx.props().ui.lang).tag().to_owned(),
             colour_scheme: colour_scheme.class_name().to_owned(),
             width: 960,
             caption: true,
             link: None,
         });
-        match Background::start_or_ask(&mut self.background, &job, &cx.link().callback(Msg::FromWorker)) {
+        match BackgroundWorker::start_or_send(&mut self.background, &job, &cx.link().callback(Msg::FromWorker)) {
             Ok(()) => self.pending_count += 1,
             Err(why) => self.problem = Some(why),
         }
@@ -419,7 +419,7 @@ impl EmbedDialog {
         if wanted.scenario.len() > VALUE_BYTES_MAX {
             return Err(format!("scenario has more than {VALUE_BYTES_MAX} bytes"));
         }
-        let offline = Offline { options: &wanted, lang, title: &self.title, svg, site: &site };
+        let offline = OfflinePage { options: &wanted, lang, title: &self.title, svg, site: &site };
         let moment = format_time(if self.starts_now { self.at } else { Time::ZERO }).replace(':', "-");
         save::text(&offline.fill(template)?, &format!("switchyard-figure-{moment}.html"))
     }

@@ -6,7 +6,7 @@
 mod clip;
 
 use crate::address;
-use crate::background::{Background, Job, WorkerMessage};
+use crate::background::{BackgroundWorker, Job, WorkerMessage};
 use crate::browser::save;
 use crate::state::Scene;
 use crate::widgets::dialog::Modal;
@@ -16,7 +16,7 @@ use std::collections::VecDeque;
 use std::rc::Rc;
 use switchyard::link::RunLink;
 use switchyard_picture::numbers::format_time;
-use switchyard_picture::still::{ColourScheme, Data, Kind, Order, Request};
+use switchyard_picture::still::{ColourScheme, DataExport, ExportRequest, Kind, Request};
 use switchyard_picture::text::Text;
 use yew::{Component, Context, Html, html};
 
@@ -40,7 +40,7 @@ pub enum Msg {
     /// The figure is to be saved, as it is or as dots.
     Save(bool),
     /// Data is to be saved.
-    Write(Data),
+    Write(DataExport),
     /// The dots came to nothing.
     Failed(String),
 }
@@ -48,7 +48,7 @@ pub enum Msg {
 /// What an answer of the worker is for.
 enum ExportPurpose {
     Preview,
-    File(Data, String),
+    File(DataExport, String),
 }
 
 /// The sheet.
@@ -64,7 +64,7 @@ pub struct Export {
     svg: Option<Rc<str>>,
     /// What comes back, in order.
     pending: VecDeque<ExportPurpose>,
-    background: Option<Background>,
+    background: Option<BackgroundWorker>,
     problem: Option<String>,
 }
 
@@ -164,7 +164,7 @@ impl Component for Export {
                         }
                         <h3>{ scene.translate(Text::ExportData) }</h3>
                         <div class="export-files">
-                            { for Data::ALL.map(|data| html! {
+                            { for DataExport::ALL.map(|data| html! {
                                 <button class="plain boxed" data-testid={format!("save-{}", data.extension())}
                                     onclick={link.callback(move |_| Msg::Write(data))}>{ scene.translate(data.label()) }</button>
                             }) }
@@ -179,8 +179,8 @@ impl Component for Export {
 
 impl Export {
     /// The order for `what`, with the choices as they are.
-    fn build_order(&self, cx: &Context<Self>, what: &str) -> Order {
-        Order {
+    fn build_order(&self, cx: &Context<Self>, what: &str) -> ExportRequest {
+        ExportRequest {
             run: self.run.clone(),
             what: what.to_owned(),
             lang: cx.props().ui.lang.tag().to_owned(),
@@ -194,7 +194,7 @@ impl Export {
     /// Asks the worker for something; it is fetched when it is first asked.
     fn send_order(&mut self, cx: &Context<Self>, what: &str, wanted: ExportPurpose) {
         let job = Job::Write(self.build_order(cx, what));
-        match Background::start_or_ask(&mut self.background, &job, &cx.link().callback(Msg::FromWorker)) {
+        match BackgroundWorker::start_or_send(&mut self.background, &job, &cx.link().callback(Msg::FromWorker)) {
             Ok(()) => {
                 self.pending.push_back(wanted);
                 self.problem = None;
@@ -206,7 +206,9 @@ impl Export {
     fn on_worker_message(&mut self, message: WorkerMessage) {
         match message {
             WorkerMessage::Written(text) => match self.pending.pop_front() {
-                Some(ExportPurpose::File(Data::Database, name)) => self.problem = save::database(&text, &name).err(),
+                Some(ExportPurpose::File(DataExport::Database, name)) => {
+                    self.problem = save::database(&text, &name).err()
+                }
                 Some(ExportPurpose::File(_, name)) => self.problem = save::text(&text, &name).err(),
                 // Of several that were asked for, the last is the one that is meant.
                 Some(ExportPurpose::Preview)

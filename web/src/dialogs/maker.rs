@@ -15,19 +15,19 @@ use crate::browser::{self, save};
 use crate::state::{Command, Scene};
 use crate::widgets::dialog::Modal;
 use crate::widgets::stylesheet::Stylesheet;
-use draft::{CapturedRun, Draft, Finding, Line};
+use draft::{CapturedRun, Draft, GoalRow, Solvability};
 use gloo_events::EventListener;
 use std::rc::Rc;
 use switchyard::exercise::Assignment;
 use switchyard::scenario::{Scenario, from_text, to_yaml};
 use switchyard::script::Role;
 use switchyard_picture::embed::EmbedOptions;
-use switchyard_picture::embed::snippet::{Form, Snippet};
+use switchyard_picture::embed::snippet::{Snippet, SnippetForm};
 use switchyard_picture::numbers::format_time;
 use switchyard_picture::script::scripted_role;
 use switchyard_picture::still;
 use switchyard_picture::text::Text;
-use switchyard_picture::views::Embed;
+use switchyard_picture::views::EmbedLayout;
 use wasm_bindgen::JsCast as _;
 use web_sys::HtmlElement;
 use yew::{Component, Context, Html, classes, html};
@@ -59,20 +59,20 @@ pub enum Msg {
 pub struct Edit(Box<dyn FnOnce(&mut Draft)>);
 
 /// The sheet.
-pub struct Maker {
+pub struct ExerciseMaker {
     draft: Draft,
     /// What is offered for the draft's scenario.
     actions: Vec<&'static str>,
-    conditions: Rc<[Line]>,
+    conditions: Rc<[GoalRow]>,
     /// The roles that decide something in it, that of its script first.
     roles: Vec<Role>,
-    built: Result<(Assignment, Finding), String>,
+    built: Result<(Assignment, Solvability), String>,
     status: String,
     /// Ends the edit of a field before a reload, so that it is kept too.
     _unload_listener: Option<EventListener>,
 }
 
-impl Component for Maker {
+impl Component for ExerciseMaker {
     type Message = Msg;
     type Properties = Scene;
 
@@ -132,7 +132,7 @@ fn capture_run(scene: &Scene) -> CapturedRun {
     CapturedRun::of(&scene.frame.session(), title)
 }
 
-impl Maker {
+impl ExerciseMaker {
     fn of(draft: Draft, scene: &Scene) -> Self {
         let scenario = draft.run.parsed();
         let mut roles: Vec<_> =
@@ -174,11 +174,11 @@ impl Maker {
             |usual, of_code| scene.translate(if self.draft.code.is_some() { of_code } else { usual }).to_owned();
         let (key, finding) = match &self.built {
             Err(lack) => ("lacking", lack.clone()),
-            Ok((_, Finding::Idle)) => ("idle", status(Text::MakeIdle, Text::MakeCodeIdle)),
-            Ok((_, Finding::Trivial(source))) => ("idle", scene.fill(Text::MakeCodeTrivial, &[source])),
-            Ok((_, Finding::Solved)) => ("solved", status(Text::MakeSolved, Text::MakeCodeSolved)),
-            Ok((_, Finding::Untried)) => ("untried", status(Text::MakeUntried, Text::MakeCodeUntried)),
-            Ok((assignment, Finding::Answer(place, at))) => {
+            Ok((_, Solvability::SolvedWithoutInput)) => ("idle", status(Text::MakeIdle, Text::MakeCodeIdle)),
+            Ok((_, Solvability::Trivial(source))) => ("idle", scene.fill(Text::MakeCodeTrivial, &[source])),
+            Ok((_, Solvability::Solved)) => ("solved", status(Text::MakeSolved, Text::MakeCodeSolved)),
+            Ok((_, Solvability::Untried)) => ("untried", status(Text::MakeUntried, Text::MakeCodeUntried)),
+            Ok((assignment, Solvability::Answer(place, at))) => {
                 let choice = assignment.file().choices[*place].said(scene.ui.lang.tag());
                 ("answer", scene.fill(Text::MakeAnswer, &[choice, &format_time(*at)]))
             }
@@ -221,7 +221,7 @@ impl Maker {
     /// A frame: course systems take no scripts, and it needs no still picture beside it.
     fn iframe_snippet(&self, assignment: &Assignment) -> String {
         let wanted = EmbedOptions {
-            embed: Embed::STAGE,
+            embed: EmbedLayout::STAGE,
             scenario: String::new(),
             exercise: Some(assignment.link()),
             student: None,
@@ -233,7 +233,7 @@ impl Maker {
         let title = if self.draft.title.is_empty() { &self.draft.run.title } else { &self.draft.title };
         let site = &address::site();
         Snippet {
-            form: Form::Frame,
+            form: SnippetForm::Frame,
             options: &wanted,
             height: None,
             site,

@@ -7,10 +7,10 @@ use super::database;
 use crate::browser::save;
 use crate::state::offer::SaveCommand;
 use crate::state::saved::store::{self, Listing, StorageError};
-use crate::state::saved::{self, Entry, NAME_MAX, alive, file, import};
+use crate::state::saved::{self, NAME_MAX, SavedRun, alive, file, import};
 use crate::state::{Command, Scene, share};
 use crate::widgets::dialog::Modal;
-use crate::widgets::draft::Draft;
+use crate::widgets::draft::DraftInput;
 use crate::widgets::icons::icon;
 use crate::{address, browser};
 use pictures::{PictureMsg, Pictures};
@@ -33,7 +33,7 @@ pub enum Msg {
     /// Deletes a run.
     Delete(String),
     /// It is deleted, and was this.
-    Deleted(Box<(Entry, String)>),
+    Deleted(Box<(SavedRun, String)>),
     /// Puts back what was deleted last.
     Restore,
     /// Hands out a run as a file, or all of them.
@@ -47,17 +47,17 @@ pub enum Msg {
 }
 
 /// The dialog.
-pub struct Saved {
+pub struct SavedRunsDialog {
     listing: Option<Listing>,
     error: Option<StorageError>,
     /// What was done last, in words.
     status: String,
-    deleted: Vec<(Entry, String)>,
+    deleted: Vec<(SavedRun, String)>,
     pictures: Pictures,
     name: NodeRef,
 }
 
-impl Component for Saved {
+impl Component for SavedRunsDialog {
     type Message = Msg;
     type Properties = Scene;
 
@@ -164,19 +164,19 @@ impl Component for Saved {
                     if self.saved().next().is_some() {
                         <button class="plain boxed" data-testid="export-runs" onclick={link.callback(|_| Msg::Export(None))}>{ icon("download") }{ scene.translate(Text::ExportRuns) }</button>
                     }
-                    { database::return_path(scene) }
+                    { database::reopen_button(scene) }
                 </footer>
             </Modal>
         }
     }
 }
 
-impl Saved {
-    fn entry(&self, id: &str) -> Option<&Entry> {
+impl SavedRunsDialog {
+    fn entry(&self, id: &str) -> Option<&SavedRun> {
         self.listing.as_ref()?.entries.iter().find(|entry| entry.id == id)
     }
 
-    fn saved(&self) -> impl Iterator<Item = &Entry> {
+    fn saved(&self) -> impl Iterator<Item = &SavedRun> {
         self.listing.iter().flat_map(|listing| &listing.entries).filter(|entry| entry.left.is_none())
     }
 
@@ -209,7 +209,10 @@ impl Saved {
         let name = if name.trim().is_empty() { entry.localised_title(lang) } else { name.trim().to_owned() };
         let name = name.chars().take(NAME_MAX).collect::<String>();
         let status = lang.fill(Text::SavedRenamed, &[&name]);
-        self.run_then_reload(cx, async move { store::put(&[(Entry { name, ..entry }, None)]).await.map(|()| status) });
+        self.run_then_reload(
+            cx,
+            async move { store::put(&[(SavedRun { name, ..entry }, None)]).await.map(|()| status) },
+        );
     }
 
     /// What a tab left becomes a saved run.
@@ -220,13 +223,13 @@ impl Saved {
         let name = saved::free_name(&entry.localised_title(lang), &known);
         let status = lang.fill(Text::SavedAs, &[&name]);
         self.run_then_reload(cx, async move {
-            store::put(&[(Entry { name, left: None, ..entry }, None)]).await.map(|()| status)
+            store::put(&[(SavedRun { name, left: None, ..entry }, None)]).await.map(|()| status)
         });
     }
 
     fn export(&self, cx: &Context<Self>, id: Option<String>) {
         let lang = cx.props().ui.lang;
-        let runs: Vec<Entry> =
+        let runs: Vec<SavedRun> =
             self.saved().filter(|entry| id.as_ref().is_none_or(|id| entry.id == *id)).cloned().collect();
         let alone = id.is_some();
         self.run_then_reload(cx, async move {
@@ -267,7 +270,7 @@ impl Saved {
     }
 
     /// A kept run.
-    fn line(&self, cx: &Context<Self>, entry: &Entry) -> Html {
+    fn line(&self, cx: &Context<Self>, entry: &SavedRun) -> Html {
         let (scene, link) = (cx.props(), cx.link());
         let lang = scene.ui.lang;
         let (id, name) = (&entry.id, display_name(entry, lang));
@@ -293,9 +296,9 @@ impl Saved {
             <li key={id.clone()} class="branch saved-run" data-testid="saved-run">
                 { self.pictures.show(id) }
                 if saved {
-                    <Draft value={entry.name.clone()}>
+                    <DraftInput value={entry.name.clone()}>
                         <input type="text" maxlength={NAME_MAX.to_string()} aria-label={scene.fill(Text::BranchRename, &[&name])} data-testid="run-name" {onchange} />
-                    </Draft>
+                    </DraftInput>
                 } else {
                     <strong>{ &name }</strong>
                 }
@@ -320,7 +323,7 @@ impl Saved {
 }
 
 /// Reads what is kept, without what tabs that are still there, this one included, keep for themselves.
-fn read(cx: &Context<Saved>) {
+fn read(cx: &Context<SavedRunsDialog>) {
     let link = cx.link().clone();
     spawn_local(async move {
         let listed = store::entries().await;
@@ -337,14 +340,14 @@ fn read(cx: &Context<Saved>) {
 }
 
 /// What a kept run is called: the state of a tab has no name of its own.
-fn display_name(entry: &Entry, lang: Lang) -> String {
+fn display_name(entry: &SavedRun, lang: Lang) -> String {
     if entry.left.is_some() || entry.name.is_empty() { entry.localised_title(lang) } else { entry.name.clone() }
 }
 
 /// The title of the present scenario: the name of a run that gets none.
 fn title(scene: &Scene) -> String {
     let run = share::link_of(&scene.frame.session(), &scene.ui);
-    Entry::of(&run, String::new(), "", 0).localised_title(scene.ui.lang)
+    SavedRun::of(&run, String::new(), "", 0).localised_title(scene.ui.lang)
 }
 
 /// The files that were chosen.

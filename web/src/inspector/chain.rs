@@ -8,7 +8,7 @@ use switchyard::causality::{Chain, EdgeKind, Link, Origin, chain};
 use switchyard::ids::Seq;
 use switchyard_picture::numbers::format_time;
 use switchyard_picture::text::{Lang, Text};
-use switchyard_picture::wording::vocabulary::mistake;
+use switchyard_picture::wording::vocabulary::mistake_question;
 use switchyard_picture::{causes, wording};
 use yew::{Html, Properties, classes, component, html, use_memo};
 
@@ -26,18 +26,18 @@ pub(super) struct Props {
 /// The question that was asked last: why the picked event happened. What led to an event never changes, so it is looked up
 /// once.
 #[component]
-pub(super) fn Question(props: &Props) -> Html {
+pub(super) fn CauseChain(props: &Props) -> Html {
     let Props { scene, asked } = props;
     let asked = *asked;
     let frame = &scene.frame;
-    let found = use_memo((frame.run, frame.branch, asked), |_| chain(&frame.session(), asked));
-    let story = use_memo((frame.run, frame.branch, asked), |_| causes::of_violation(&frame.trace(), asked));
+    let found = use_memo((frame.run_id, frame.branch, asked), |_| chain(&frame.session(), asked));
+    let story = use_memo((frame.run_id, frame.branch, asked), |_| causes::of_violation(&frame.trace(), asked));
     let Some(found) = found.as_ref() else { return html! {} };
     html! {
         <section class="question" data-testid="why-chain" aria-label={scene.translate(Text::WhyChain)}>
             <h3 aria-level="2">{ scene.translate(Text::WhyChain) }</h3>
             if let Some(steps) = &*story {
-                if let Some(rule) = mistake(&frame.view, scene.ui.lang) { <p data-testid="why-mistake">{ scene.fill(Text::ChainMistake, &[rule]) }</p> }
+                if let Some(rule) = mistake_question(&frame.view, scene.ui.lang) { <p data-testid="why-mistake">{ scene.fill(Text::ChainMistake, &[rule]) }</p> }
                 <ol class="thread" data-testid="why-story">{ for steps.iter().map(|seq| line(scene, EdgeKind::Cause, *seq, false)) }</ol>
                 <details><summary>{ scene.translate(Text::ChainWhole) }</summary>{ cause_chain(scene, found) }</details>
             } else {
@@ -57,7 +57,7 @@ fn event(scene: &Scene, asked: Seq) -> Html {
     let session = scene.frame.session();
     let Some(event) = session.trace().get(asked) else { return html! {} };
     html! {
-        <article class={classes!("why", (scene.ui.event == Some(asked)).then_some("picked"))}>
+        <article class={classes!("why", (scene.ui.selected_event == Some(asked)).then_some("picked"))}>
             <h4 aria-level="3">{ wording::sentence(&scene.frame, scene.ui.lang, event) }</h4>
             <p class="source">
                 <button class="link" onclick={scene.on(Command::VisitCause(asked))}>{ format!("{} · {asked}", format_time(event.at)) }</button>
@@ -104,7 +104,7 @@ fn aside(scene: &Scene, (how, seq): (EdgeKind, Seq)) -> Html {
 fn line(scene: &Scene, how: EdgeKind, seq: Seq, beside: bool) -> Html {
     let session = scene.frame.session();
     let Some(event) = session.trace().get(seq) else { return html! {} };
-    let here = scene.ui.event == Some(seq);
+    let here = scene.ui.selected_event == Some(seq);
     let request = if beside { Command::ExplainEvent(seq) } else { Command::VisitCause(seq) };
     html! {
         <li key={format!("{}{beside}", seq.0)} class={classes!(beside.then_some("beside"), here.then_some("picked"))} data-testid={if beside { "cause-beside" } else { "cause" }}>

@@ -7,7 +7,7 @@ use switchyard::ids::{ContainerId, Seq};
 use switchyard::view::ContainerView;
 use switchyard_picture::layout::card;
 use switchyard_picture::numbers::{format_duration, format_time, format_trimmed};
-use switchyard_picture::scan::Scan;
+use switchyard_picture::scan::EventScan;
 use switchyard_picture::text::Text;
 use switchyard_picture::wording::container::{status_text, stop_text};
 use yew::{Html, Properties, component, html, use_mut_ref};
@@ -25,10 +25,10 @@ pub(super) struct Props {
 #[component]
 pub(super) fn ContainerTimeline(props: &Props) -> Html {
     let Props { scene, id } = props;
-    let scan = use_mut_ref(|| (*id, Scan::default()));
+    let scan = use_mut_ref(|| (*id, EventScan::default()));
     let mut scan = scan.borrow_mut();
     if scan.0 != *id {
-        *scan = (*id, Scan::default());
+        *scan = (*id, EventScan::default());
     }
     scan.1.update(&scene.frame, |event| event.kind.container() == Some(*id));
     let seen: Vec<Seq> = scan.1.range(0..scan.1.len()).collect();

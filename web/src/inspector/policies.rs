@@ -4,7 +4,7 @@
 use super::parts::action_buttons;
 use crate::browser;
 use crate::state::{Command, Scene, filter_callback};
-use crate::widgets::draft::Draft;
+use crate::widgets::draft::DraftInput;
 use crate::widgets::script::editor_button;
 use std::str::FromStr;
 use switchyard::balance::Balance;
@@ -62,7 +62,7 @@ pub(super) fn editor_link(scene: &Scene, role: Role) -> Html {
 }
 
 /// A family's table without its type, so that one chooser serves every family.
-pub(crate) struct Table {
+pub(crate) struct PolicyTable {
     /// Keys and names.
     pub(crate) choices: Vec<(&'static str, &'static str)>,
     /// Of the policy in force.
@@ -70,7 +70,7 @@ pub(crate) struct Table {
     pub(crate) params: &'static [Param],
 }
 
-impl Table {
+impl PolicyTable {
     pub(crate) fn of<F: Family>(lang: Lang, key: &str) -> Option<Self> {
         let entry = F::entry_of(key)?;
         let script = (key == script::KEY).then_some(entry);
@@ -90,7 +90,7 @@ impl Table {
 struct FamilyOptions {
     label: Text,
     id: &'static str,
-    table: Table,
+    table: PolicyTable,
     /// The input that puts the policy with this key in force.
     choose: fn(&str) -> Option<Input>,
     /// The input that changes one parameter of the policy in force.
@@ -103,28 +103,28 @@ impl FamilyOptions {
             PolicyFamily::Queue => Self {
                 label: Text::QueueDiscipline,
                 id: "queue-policy",
-                table: Table::of::<Queue>(lang, key)?,
+                table: PolicyTable::of::<Queue>(lang, key)?,
                 choose: |key| Policy::new(key).map(Input::SetQueue),
                 adjust: |policy, key, value| with_param(policy, key, value).map(Input::SetQueue),
             },
             PolicyFamily::Place => Self {
                 label: Text::PlacementRule,
                 id: "place-policy",
-                table: Table::of::<Place>(lang, key)?,
+                table: PolicyTable::of::<Place>(lang, key)?,
                 choose: |key| Policy::new(key).map(Input::SetPlace),
                 adjust: |policy, key, value| with_param(policy, key, value).map(Input::SetPlace),
             },
             PolicyFamily::Balance => Self {
                 label: Text::Balancer,
                 id: "balance-policy",
-                table: Table::of::<Balance>(lang, key)?,
+                table: PolicyTable::of::<Balance>(lang, key)?,
                 choose: |key| Policy::new(key).map(Input::SetBalance),
                 adjust: |policy, key, value| with_param(policy, key, value).map(Input::SetBalance),
             },
             PolicyFamily::Predict => Self {
                 label: Text::Predictor,
                 id: "predict-policy",
-                table: Table::of::<Predict>(lang, key)?,
+                table: PolicyTable::of::<Predict>(lang, key)?,
                 choose: |key| Policy::new(key).map(Input::SetPredict),
                 adjust: |policy, key, value| with_param(policy, key, value).map(Input::SetPredict),
             },
@@ -283,7 +283,7 @@ pub(crate) fn control(id: &str, param: &'static Param, value: Value, set: &Callb
         parse_value(kind, &event.target_dyn_into::<HtmlInputElement>()?.value()).filter(|value| kind.allows(value))
     });
     html! {
-        <Draft value={format_value(&value)}><input type="text" inputmode="decimal" data-testid={testid} title={kind.to_string()} {onchange} /></Draft>
+        <DraftInput value={format_value(&value)}><input type="text" inputmode="decimal" data-testid={testid} title={kind.to_string()} {onchange} /></DraftInput>
     }
 }
 

@@ -33,7 +33,7 @@ pub(super) fn replica(scene: &Scene, id: ReplicaId) -> Html {
         scene.frame.session().scenario().control.as_ref().and_then(ControlPolicy::abilities).unwrap_or_default();
     let about = match health {
         Some(health) => scene.translate(health).to_owned(),
-        None => words.fill(Text::RoleInTerm, &[words.role(node), &words.label(node.replica.current_term)]),
+        None => words.fill(Text::RoleInTerm, &[words.role_label(node), &words.term_label(node.replica.current_term)]),
     };
     let toggles: &[&'static str] = match node.health {
         Health::Crashed if node.repairing => &["crash"],

@@ -1,6 +1,6 @@
 //! Choosers for the clients' patience and the six families of resilience, made from the core's tables.
 
-use super::policies::{Table, control, editor_link, policy_view, with_param};
+use super::policies::{PolicyTable, control, editor_link, policy_view, with_param};
 use crate::boards::resilience;
 use crate::browser;
 use crate::state::{Command, Scene, filter_callback};
@@ -16,7 +16,7 @@ use yew::{Callback, Event, Html, html};
 /// The section of the inspector: folded in a run that uses none of it.
 pub fn section(scene: &Scene) -> Html {
     let (view, session) = (scene.frame.view.metrics.resilience.as_ref(), scene.frame.session());
-    let form = Form { lang: scene.ui.lang, prefix: "", emit: scene.emit.reform(Command::ApplyInput) };
+    let form = ResilienceForm { lang: scene.ui.lang, prefix: "", emit: scene.emit.reform(Command::ApplyInput) };
     let errors = view.map(|view| view.errors.clone()).unwrap_or_default();
     let rate = form.field(
         Text::ErrorRate,
@@ -61,7 +61,7 @@ enum Edit {
 }
 
 /// Where choosers stand.
-pub struct Form<'a> {
+pub struct ResilienceForm<'a> {
     /// The language.
     pub lang: Lang,
     /// What their ids for tests begin with.
@@ -70,7 +70,7 @@ pub struct Form<'a> {
     pub emit: Callback<Input>,
 }
 
-impl Form<'_> {
+impl ResilienceForm<'_> {
     /// All of them; that of spares where there are some.
     pub fn all(&self, policies: &Policies, spares: bool) -> Html {
         let timeout = policies.detect.as_ref().and_then(|detect| {
@@ -134,7 +134,7 @@ impl Form<'_> {
     ) -> Html {
         let slot = |place: usize| {
             let (own, all) = (policies.get(place).map(policy_view), policies.to_vec());
-            let table = Table::of::<F>(self.lang, own.as_ref().map_or(F::TABLE[0].key, |own| own.key))?;
+            let table = PolicyTable::of::<F>(self.lang, own.as_ref().map_or(F::TABLE[0].key, |own| own.key))?;
             let edit = filter_callback(&self.emit, move |edit| {
                 let new = match edit {
                     Edit::Key(key) => Policy::new(&key),
@@ -156,7 +156,7 @@ impl Form<'_> {
     fn slot(
         &self,
         (label, id): (Text, String),
-        table: &Table,
+        table: &PolicyTable,
         own: Option<&PolicyView>,
         empty: Option<Text>,
         edit: &Callback<Edit>,

@@ -1,7 +1,7 @@
 //! The size of the default scenario: one slider from 5 to 5,000 workers, and what each size costs in messages.
 
 use crate::state::{Command, Scene};
-use crate::widgets::draft::Draft;
+use crate::widgets::draft::DraftInput;
 use crate::widgets::drawing::drawing;
 use gloo_timers::callback::Timeout;
 use switchyard::clock::{Duration, SECOND, Time};
@@ -86,10 +86,10 @@ impl Component for Scale {
                 <h3>{ scene.translate(Text::ScaleTitle) }</h3>
                 <label class="field">
                     <span>{ scene.fill(Text::ScaleWorkers, &[&count]) }</span>
-                    <Draft value={place.to_string()}>
+                    <DraftInput value={place.to_string()}>
                         <input type="range" min="0" max={(SIZES.len() - 1).to_string()} aria-valuetext={count.clone()}
                             data-testid="scale-slider" {onchange} />
-                    </Draft>
+                    </DraftInput>
                 </label>
                 <details ontoggle={cx.link().callback(move |_| Msg::Open(!open))} open={open}>
                     <summary data-testid="cost">{ scene.translate(Text::CostTitle) }</summary>

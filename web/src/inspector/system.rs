@@ -23,7 +23,7 @@ use yew::{Html, html};
 /// Nothing is selected: the scenario, where tasks stand, the policies, and what can be done.
 pub(super) fn system(scene: &Scene) -> Html {
     let lang = scene.ui.lang;
-    let key = scene.ui.builtin.and_then(|place| library::builtins().nth(place)).map_or("", |(key, _)| key);
+    let key = scene.ui.builtin_index.and_then(|place| library::builtins().nth(place)).map_or("", |(key, _)| key);
     let title = scenario_title(lang, key).map_or_else(|| scene.frame.session().scenario().title.clone(), str::to_owned);
     let summary = whole_summary(scene);
     let title = if title.is_empty() { scene.translate(Text::System).to_owned() } else { title };
@@ -39,7 +39,7 @@ pub(super) fn system(scene: &Scene) -> Html {
             { messages(scene) }
             if works { { policies(scene) }{ resilience::section(scene) } }
             { actions(scene) }
-            if let Some(workers) = scene.ui.scale { <Scale scene={scene.clone()} {workers} /> }
+            if let Some(workers) = scene.ui.scaled_workers { <Scale scene={scene.clone()} {workers} /> }
             { fingerprint(scene) }
         </>
     }

@@ -8,7 +8,7 @@ use switchyard::clock::Time;
 use switchyard::ids::{Seq, TaskId};
 use switchyard::view::{TaskDetail, TaskStatus};
 use switchyard_picture::numbers::{format_duration, format_time, format_trimmed};
-use switchyard_picture::scan::Scan;
+use switchyard_picture::scan::EventScan;
 use switchyard_picture::text::Text;
 use switchyard_picture::wording;
 use switchyard_picture::wording::decision;
@@ -28,10 +28,10 @@ pub(super) struct Props {
 #[component]
 pub(super) fn TaskTimeline(props: &Props) -> Html {
     let Props { scene, id } = props;
-    let scan = use_mut_ref(|| (*id, Scan::default()));
+    let scan = use_mut_ref(|| (*id, EventScan::default()));
     let mut scan = scan.borrow_mut();
     if scan.0 != *id {
-        *scan = (*id, Scan::default());
+        *scan = (*id, EventScan::default());
     }
     scan.1.update(&scene.frame, |event| event.kind.task() == Some(*id));
     let seen: Vec<Seq> = scan.1.range(0..scan.1.len()).collect();
@@ -111,7 +111,7 @@ pub(super) fn reasons(scene: &Scene, seen: &[Seq]) -> Html {
 fn is_decision(scene: &Scene, seq: Seq) -> bool {
     let session = scene.frame.session();
     let event = session.trace().get(seq).filter(|_| seq < scene.frame.view.next);
-    event.is_some_and(|event| decision::decision(&event.kind).is_some())
+    event.is_some_and(|event| decision::decision_reason(&event.kind).is_some())
 }
 
 pub(super) fn history(scene: &Scene, seen: &[Seq]) -> Html {
@@ -121,7 +121,7 @@ pub(super) fn history(scene: &Scene, seen: &[Seq]) -> Html {
         <ol class="history">
             { for lines.map(|event| {
                 let future = event.seq >= scene.frame.view.next;
-                let picked = scene.ui.event == Some(event.seq);
+                let picked = scene.ui.selected_event == Some(event.seq);
                 html! {
                     <li key={event.seq.0} class={classes!(future.then_some("future"), picked.then_some("picked"))}>
                         <button onclick={scene.on(Command::ExplainEvent(event.seq))}>

@@ -7,7 +7,7 @@ use switchyard::trace::{Candidate, CandidateId, Event, EventKind, Verdict};
 use switchyard_picture::numbers::format_time;
 use switchyard_picture::text::{Lang, Text};
 use switchyard_picture::wording::container::verdict_text;
-use switchyard_picture::wording::decision::{RuleText, Scale, among_text, candidate_name, decision, title};
+use switchyard_picture::wording::decision::{RuleText, ScoreKind, among_text, candidate_name, decision_reason, title};
 use switchyard_picture::wording::{incident, raft};
 use yew::{Html, classes, html};
 
@@ -19,29 +19,29 @@ pub fn card(scene: &Scene, seq: Seq) -> Html {
     let frame = &scene.frame;
     let session = frame.session();
     let Some(event) = session.trace().get(seq) else { return html! {} };
-    let (rule, among, candidates) = match (&event.kind, decision(&event.kind)) {
+    let (rule, among, candidates) = match (&event.kind, decision_reason(&event.kind)) {
         (_, Some(why)) => {
             let rule = RuleText::of(scene.ui.lang, why.rule);
             (rule, among_text(scene.ui.lang, why.among), session.trace().candidates(seq).copied().collect())
         }
         (EventKind::Consensus { note }, None) => {
-            (RuleText { name: "", source: raft::source(note), scale: None }, String::new(), Vec::new())
+            (RuleText { name: "", source: raft::citation(note), score_kind: None }, String::new(), Vec::new())
         }
         (EventKind::Protocol { .. }, None) => {
             let source = session.scenario().control.as_ref().map_or("", |control| control.entry().source);
-            (RuleText { name: "", source, scale: None }, String::new(), Vec::new())
+            (RuleText { name: "", source, score_kind: None }, String::new(), Vec::new())
         }
         (EventKind::Resilience(what), None) => {
             let [name, source] = incident::rule(scene.ui.lang, **what).unwrap_or_default();
-            (RuleText { name, source, scale: None }, String::new(), Vec::new())
+            (RuleText { name, source, score_kind: None }, String::new(), Vec::new())
         }
         (EventKind::SubmitRepeated { .. }, None) => {
             let source = "Ongaro, dissertation, section 6.3";
-            (RuleText { name: "", source, scale: None }, String::new(), Vec::new())
+            (RuleText { name: "", source, score_kind: None }, String::new(), Vec::new())
         }
         (EventKind::ReadAnswered { .. } | EventKind::ReadRefused { .. }, None) => {
             let source = "Ongaro, dissertation, section 6.4";
-            (RuleText { name: "", source, scale: None }, String::new(), Vec::new())
+            (RuleText { name: "", source, score_kind: None }, String::new(), Vec::new())
         }
         (
             EventKind::Fenced { .. }
@@ -51,12 +51,12 @@ pub fn card(scene: &Scene, seq: Seq) -> Html {
             | EventKind::ContainerBackedOff { .. }
             | EventKind::ContainerStopping { .. },
             None,
-        ) => (RuleText { name: "", source: "", scale: None }, String::new(), Vec::new()),
+        ) => (RuleText { name: "", source: "", score_kind: None }, String::new(), Vec::new()),
         _ => return html! {},
     };
-    let among_all = decision(&event.kind).map_or(0, |why| why.among);
+    let among_all = decision_reason(&event.kind).map_or(0, |why| why.among);
     let future = seq >= frame.view.next;
-    let picked = scene.ui.event == Some(seq);
+    let picked = scene.ui.selected_event == Some(seq);
     let kept = session.has_funnel(seq);
     html! {
         <article class={classes!("why", future.then_some("future"), picked.then_some("picked"))} data-testid="why" key={seq.0}>
@@ -89,10 +89,10 @@ fn table(scene: &Scene, rule: &RuleText, candidates: &[Candidate], among: u32) -
             Verdict::Chosen => ("won", "✓", lang.translate(Text::Chosen).to_owned()),
             Verdict::Passed => ("", "", String::new()),
             Verdict::Proved => ("bound", "✓", lang.translate(Text::SearchProved).to_owned()),
-            Verdict::Unproved => ("bound", "", gap(lang, rule.scale, candidates, candidate.score)),
+            Verdict::Unproved => ("bound", "", gap(lang, rule.score_kind, candidates, candidate.score)),
             other => ("out", "✕", lang.translate(verdict_text(other)).to_owned()),
         };
-        let score = match (candidate.verdict, rule.scale) {
+        let score = match (candidate.verdict, rule.score_kind) {
             (Verdict::Chosen | Verdict::Passed | Verdict::Proved | Verdict::Unproved, Some(scale)) => {
                 scale.format(candidate.score)
             }
@@ -106,7 +106,7 @@ fn table(scene: &Scene, rule: &RuleText, candidates: &[Candidate], among: u32) -
     };
     html! {
         <table>
-            if let Some(scale) = rule.scale {
+            if let Some(scale) = rule.score_kind {
                 <caption>{ caption(lang, scale, candidates) }</caption>
             }
             <tbody>{ for candidates.iter().take(CANDIDATES_MAX).map(row) }</tbody>
@@ -118,7 +118,7 @@ fn table(scene: &Scene, rule: &RuleText, candidates: &[Candidate], among: u32) -
 }
 
 /// What the numbers are; where a search has found a plan, they are about all of it.
-fn caption(lang: Lang, scale: Scale, candidates: &[Candidate]) -> String {
+fn caption(lang: Lang, scale: ScoreKind, candidates: &[Candidate]) -> String {
     let said = lang.translate(scale.name());
     match candidates.iter().any(|candidate| candidate.who == CandidateId::Bound) {
         true => lang.fill(Text::OfPlan, &[said]),
@@ -127,7 +127,7 @@ fn caption(lang: Lang, scale: Scale, candidates: &[Candidate]) -> String {
 }
 
 /// How far the plan that was chosen may be from the best.
-fn gap(lang: Lang, scale: Option<Scale>, candidates: &[Candidate], bound: i64) -> String {
+fn gap(lang: Lang, scale: Option<ScoreKind>, candidates: &[Candidate], bound: i64) -> String {
     match Candidate::chosen_score(candidates).zip(scale) {
         Some((chosen, scale)) => lang.fill(Text::SearchGap, &[&scale.format((chosen - bound).abs())]),
         None => lang.translate(Text::SearchUnproved).to_owned(),

@@ -23,12 +23,12 @@ mod view;
 
 use crate::browser;
 use crate::state::Scene;
-use crate::state::cluster::Dump;
+use crate::state::cluster::ClusterDump;
 use switchyard_picture::actions::Action;
 use yew::{Html, html};
 
 /// The view, in the place of the stage.
-pub fn cluster(scene: &Scene, dump: &Dump) -> Html {
+pub fn cluster(scene: &Scene, dump: &ClusterDump) -> Html {
     html! { <view::View scene={scene.clone()} dump={dump.clone()} /> }
 }
 

@@ -6,7 +6,7 @@ use crate::dialogs::branches::{input_label, name_of, seek_on};
 use crate::shell::marks::{group_marks, sign};
 use crate::shell::transport::density;
 use crate::stage::scene_view;
-use crate::state::{Command, Scene, Selected, about};
+use crate::state::{Command, Scene, Selected, about_attribute};
 use crate::widgets::icons::icon;
 use crate::widgets::plot;
 use crate::widgets::stylesheet::Stylesheet;
@@ -14,7 +14,7 @@ use switchyard::clock::Time;
 use switchyard::session::{BranchPoint, Contrast, Differs};
 use switchyard::trace::Event;
 use switchyard_picture::chart::gantt::Window;
-use switchyard_picture::frame::{ComparedBranch, Side};
+use switchyard_picture::frame::{ComparedBranch, StageSide};
 use switchyard_picture::numbers::{format_decimal, format_time};
 use switchyard_picture::text::Text;
 use switchyard_picture::wording;
@@ -54,7 +54,7 @@ pub fn compare(scene: &Scene, beside: &ComparedBranch) -> Html {
 
 /// The style of tasks that are somewhere else.
 fn task_style(contrast: &Contrast) -> String {
-    let marks = contrast.tasks.iter().take(TASKS_MARKED).filter_map(|task| about(Selected::Task(*task)));
+    let marks = contrast.tasks.iter().take(TASKS_MARKED).filter_map(|task| about_attribute(Selected::Task(*task)));
     let all = marks.flat_map(|word| [".run", ".chip"].map(|mark| format!(".compare {mark}[data-about~=\"{word}\"]")));
     match all.collect::<Vec<_>>() {
         all if all.is_empty() => String::new(),
@@ -111,7 +111,7 @@ fn describe_event(scene: &Scene, event: Option<&Event>, parted: Time) -> String 
 
 /// One branch: its timeline, its stage, and what happened there last.
 fn branch_view(scene: &Scene, beside: &ComparedBranch, name: &str) -> Html {
-    let (view, place) = (&scene.frame.view, usize::from(scene.frame.side == Side::Compared));
+    let (view, place) = (&scene.frame.view, usize::from(scene.frame.side == StageSide::Compared));
     let tally = &view.tally;
     let counts = [tally.completed, tally.running, tally.waiting + tally.submitting].map(|count| count.to_string());
     let label = scene.fill(Text::CompareColumn, &[name, &counts[0], &counts[1], &counts[2]]);
@@ -132,16 +132,16 @@ fn branch_view(scene: &Scene, beside: &ComparedBranch, name: &str) -> Html {
 /// Density, marks, the parting and the playhead of one branch.
 fn strip(scene: &Scene, beside: &ComparedBranch) -> Html {
     let (reach, timeline) = (scene.frame.timeline_end, &scene.frame.timeline);
-    let place = |at: Time| plot::left(Window { from: Time::ZERO, to: reach }.percent(at));
+    let place = |at: Time| plot::left_style(Window { from: Time::ZERO, to: reach }.percent(at));
     let seek = seek_on(scene, ".compare-strip", reach);
     let parted = beside.branch_point.as_ref().map(|parting| parting.at);
     html! {
         <div class="compare-strip" onpointerdown={seek.clone()} onpointermove={seek}>
             <svg class="density" viewBox={format!("0 0 {COLUMNS} 20")} preserveAspectRatio="none" aria-hidden="true">
-                <path d={density(&timeline.heights(reach, COLUMNS))} />
+                <path d={density(&timeline.density_heights(reach, COLUMNS))} />
             </svg>
             <div class="rail"></div>
-            { for group_marks(timeline.notable(), reach.0 as f64 / 30.0).map(|group| {
+            { for group_marks(timeline.marks(), reach.0 as f64 / 30.0).map(|group| {
                 let (class, sign) = sign(group);
                 html! { <span key={group[0].seq.0} {class} ~style={place(group[0].at)} aria-hidden="true">{ sign }</span> }
             }) }

@@ -6,9 +6,9 @@
 mod allowed_inputs;
 mod prediction;
 
-use crate::state::exercise::{GoalStatus, Task};
+use crate::state::exercise::{ActiveExercise, GoalStatus};
 use crate::state::{Command, Scene};
-use crate::widgets::draft::Draft;
+use crate::widgets::draft::DraftInput;
 use crate::{address, browser};
 use prediction::Prediction;
 use switchyard::exercise::{Goal, RuleViolation, Words};
@@ -22,7 +22,7 @@ use web_sys::HtmlInputElement;
 use yew::{Event, Html, TargetCast as _, classes, html};
 
 /// The exercise beside the figure.
-pub fn sidebar(scene: &Scene, task: &Task) -> Html {
+pub fn sidebar(scene: &Scene, task: &ActiveExercise) -> Html {
     let (file, exercise) = (task.assignment.file(), task.assignment.exercise());
     if !file.choices.is_empty() {
         return html! { <Prediction ..scene.clone() /> };
@@ -58,7 +58,7 @@ pub fn sidebar(scene: &Scene, task: &Task) -> Html {
                 { solved_notice(scene, Text::Solved, code) }
             } else {
                 if let Some(foul) = foul { <p class="bad" role="status" data-testid="task-foul">{ foul }</p> }
-                { allowed_inputs::deeds(scene, task) }
+                { allowed_inputs::input_controls(scene, task) }
             }
         </section>
     }
@@ -100,7 +100,7 @@ fn goal(scene: &Scene, mark: GoalStatus, goal: &Goal, predicate: &Predicate) -> 
 }
 
 /// The student's id: as a field where the address asks for one.
-fn student(scene: &Scene, task: &Task) -> Html {
+fn student(scene: &Scene, task: &ActiveExercise) -> Html {
     let id = task.assignment.student().unwrap_or_default().to_owned();
     if !address::asks_for_student() {
         return html! { if !id.is_empty() { <small data-testid="student">{ scene.fill(Text::TaskFor, &[&id]) }</small> } };
@@ -111,7 +111,7 @@ fn student(scene: &Scene, task: &Task) -> Html {
     html! {
         <label class="field">
             <span>{ scene.translate(Text::TaskStudent) }</span>
-            <Draft value={id}><input type="text" maxlength="100" spellcheck="false" autocapitalize="off" data-testid="student" {onchange} /></Draft>
+            <DraftInput value={id}><input type="text" maxlength="100" spellcheck="false" autocapitalize="off" data-testid="student" {onchange} /></DraftInput>
         </label>
     }
 }

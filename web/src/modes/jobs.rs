@@ -9,7 +9,7 @@ mod grid;
 mod settings;
 mod practice;
 
-use crate::state::jobs::{Jobs, JobsRequest};
+use crate::state::jobs::{JobTable, JobsRequest};
 use crate::state::practice::PracticeRequest;
 use crate::state::{self, Command, Scene};
 use crate::widgets::icons::icon;
@@ -60,16 +60,16 @@ pub fn format_time(time: Duration) -> String {
 }
 
 /// The way back to the table that practice has replaced.
-fn restore_button(scene: &Scene, jobs: &Jobs) -> Html {
+fn restore_button(scene: &Scene, jobs: &JobTable) -> Html {
     html! {
-        if jobs.set_aside.is_some() {
+        if jobs.rows_before_practice.is_some() {
             <button class="plain boxed" data-testid="jobs-restore" onclick={scene.on(Command::Jobs(JobsRequest::Restore))}>{ scene.translate(Text::JobsRestore) }</button>
         }
     }
 }
 
 /// The view.
-pub fn jobs(scene: &Scene, jobs: &Jobs) -> Html {
+pub fn jobs(scene: &Scene, jobs: &JobTable) -> Html {
     let (title, content) = match &jobs.practice {
         Some(practice) => (Text::PracticeTitle, practice::practice(scene, jobs, practice)),
         None => (Text::JobsTitle, solution_view(scene, jobs)),
@@ -82,7 +82,7 @@ pub fn jobs(scene: &Scene, jobs: &Jobs) -> Html {
     }
 }
 
-fn solution_view(scene: &Scene, jobs: &Jobs) -> Html {
+fn solution_view(scene: &Scene, jobs: &JobTable) -> Html {
     let (set, places) = jobs.job_set();
     let methods = Method::ALL.into_iter().filter(|method| method.discipline().suits(&set.jobs));
     let shown: Vec<_> = methods.map(|method| (method, set.solve(method).ok().flatten())).collect();
@@ -106,7 +106,7 @@ fn solution_view(scene: &Scene, jobs: &Jobs) -> Html {
                         { chart::chart(scene, &set, jobs.method, &places, solution, &axis) }
                         { chart::formulas(scene, &set) }
                     } else {
-                        <p class="jobs-none" role="status">{ scene.translate(Text::JobsTooMany) }</p>
+                        <p class="jobs-none" role="status">{ scene.translate(Text::JobsQuantumTooSmall) }</p>
                     }
                     { compare(scene, jobs, &set, &places, &shown, &axis) }
                 </div>
@@ -115,7 +115,7 @@ fn solution_view(scene: &Scene, jobs: &Jobs) -> Html {
     }
 }
 
-fn files(scene: &Scene, jobs: &Jobs) -> Html {
+fn files(scene: &Scene, jobs: &JobTable) -> Html {
     let button = |key: &'static str, label: Text, command: Command| {
         html! { <button class="plain boxed" data-testid={key} onclick={scene.on(command)}>{ scene.translate(label) }</button> }
     };
@@ -126,7 +126,7 @@ fn files(scene: &Scene, jobs: &Jobs) -> Html {
             { button("jobs-copy", Text::JobsCopy, Command::Jobs(JobsRequest::Copy)) }
             <button class="plain boxed" data-testid="jobs-watch" onclick={scene.on(Command::Jobs(JobsRequest::Close))}>
                 { icon("play") }{ scene.translate(Text::JobsWatch) }</button>
-            { button("jobs-practice", Text::PracticeBegin, Command::Jobs(JobsRequest::Practice(PracticeRequest::Table(1, false)))) }
+            { button("jobs-practice", Text::PracticeBegin, Command::Jobs(JobsRequest::Practice(PracticeRequest::Begin(1, false)))) }
             { restore_button(scene, jobs) }
             <a data-testid="jobs-homework" href={homework(scene.ui.lang, jobs)} target="_blank">{ scene.translate(Text::JobsHomework) }</a>
         </div>
@@ -134,7 +134,7 @@ fn files(scene: &Scene, jobs: &Jobs) -> Html {
 }
 
 /// The address of the guide's homework page with this table in its form: see `static/teach/homework.js`.
-fn homework(lang: Lang, jobs: &Jobs) -> String {
+fn homework(lang: Lang, jobs: &JobTable) -> String {
     let rows: Vec<_> =
         table::rows_of(&jobs.job_set().0).iter().map(|row| row.join("\t").trim_end().to_owned()).collect();
     let rows: String = rows.join("\n").bytes().map(|byte| format!("%{byte:02X}")).collect();
@@ -153,7 +153,7 @@ fn homework(lang: Lang, jobs: &Jobs) -> String {
 /// The same jobs under each discipline: its strip, its averages. A click shows its chart.
 fn compare(
     scene: &Scene,
-    jobs: &Jobs,
+    jobs: &JobTable,
     set: &JobSet,
     places: &[usize],
     shown: &[(Method, Option<Solution>)],
@@ -210,7 +210,7 @@ fn fault(lang: Lang, fault: Fault) -> &'static str {
 }
 
 /// The results as a table for spreadsheets and documents: a row for each job, and the averages.
-pub fn results_tsv(lang: Lang, jobs: &Jobs) -> Option<String> {
+pub fn results_tsv(lang: Lang, jobs: &JobTable) -> Option<String> {
     let (set, _) = jobs.job_set();
     let schedule = set.solve(jobs.method).ok()??.schedule;
     let head = [

@@ -12,7 +12,7 @@ use crate::stage::caption::Caption;
 use crate::stage::picture::picture;
 use crate::stage::scene_view;
 use crate::state::action::ActionContext;
-use crate::state::present::{Present, PresentRequest};
+use crate::state::present::{PresentRequest, Presentation};
 use crate::state::{Command, Scene};
 use crate::widgets::headline::summary;
 use crate::widgets::icons::icon;
@@ -44,7 +44,7 @@ const STYLESHEET: &str = include_str!("present/style.css");
 const MERGE_DISTANCE: f64 = 0.025;
 
 /// The page in this mode.
-pub fn present(scene: &Scene, present: Present) -> Html {
+pub fn present(scene: &Scene, present: Presentation) -> Html {
     let has_picture = scene.ui.shows_picture(&scene.frame);
     let said = stage_caption(scene).map_or_else(
         || html! { <Caption ..scene.clone() /> },
@@ -57,7 +57,7 @@ pub fn present(scene: &Scene, present: Present) -> Html {
             <main class="parts">
                 <div class="said" aria-live="polite">{ said }</div>
                 <section class="stage" id="stage" data-testid="stage" aria-label={scene.translate(Text::Stage)} tabindex="-1">
-                    if has_picture { { picture(scene) } } else if scene.frame.protocols.is_empty() { { scene_view(scene) } } else { { rings(scene) } }
+                    if has_picture { { picture(scene) } } else if scene.frame.protocol_frames.is_empty() { { scene_view(scene) } } else { { rings(scene) } }
                     if !has_picture && view.control.is_empty() && !view.classes.is_empty() && view.workers.len() < FEW_WORKERS {
                         // Who runs when is what such a run is about.
                         <div class="chart-wide" ~style={format!("zoom:{}", format_decimal(browser::width() / CHART_WIDTH, 3))}><Gantt ..scene.clone() /></div>
@@ -87,8 +87,8 @@ fn stage_caption(scene: &Scene) -> Option<StageCaption> {
 /// The question that is open, or what was decided last.
 fn question(scene: &Scene) -> StageCaption {
     let (frame, lang) = (&scene.frame, scene.ui.lang);
-    if !frame.protocols.is_empty() {
-        let said = protocols::headline(&frame.protocols, lang).unwrap_or_else(|| title(scene));
+    if !frame.protocol_frames.is_empty() {
+        let said = protocols::headline(&frame.protocol_frames, lang).unwrap_or_else(|| title(scene));
         return StageCaption { text: said, detail: String::new() };
     }
     let trace = frame.trace();
@@ -169,7 +169,8 @@ fn decision_caption(scene: &Scene, event: &Event) -> StageCaption {
         },
         EventKind::TaskStarted { task, .. } => StageCaption {
             text: lang.fill(Text::ToldNext, &[&frame.task_name(*task)]),
-            detail: decision::brief(&scene.frame, scene.ui.lang, event.seq).map_or_else(String::new, |(_, rule)| rule),
+            detail: decision::brief_explanation(&scene.frame, scene.ui.lang, event.seq)
+                .map_or_else(String::new, |(_, rule)| rule),
         },
         EventKind::ReplicaCrashed { .. } => {
             let detail = wording::status::after_crash(frame, lang);
@@ -185,7 +186,7 @@ fn footer(scene: &Scene) -> Html {
     let reach = frame.timeline_end.0.max(1) as f64;
     let share = |at: Time| (at.0 as f64 / reach * 100.0).clamp(0.0, 100.0);
     // What comes is not told before it is asked.
-    let past = frame.timeline.notable().partition_point(|notable| notable.seq < frame.view.next);
+    let past = frame.timeline.marks().partition_point(|notable| notable.seq < frame.view.next);
     let now = frame.view.now;
     let leaders = frame.timeline.term_history().leaders().into_iter().filter(|(_, from, _)| *from <= now);
     html! {
@@ -197,7 +198,7 @@ fn footer(scene: &Scene) -> Html {
                     let end = end.unwrap_or(now).min(now);
                     html! { <i class={term_class(term)} ~style={format!("left:{:.2}%;width:{:.2}%", share(from), share(end) - share(from))}></i> }
                 }) }
-                { for group_marks(&frame.timeline.notable()[..past], reach * MERGE_DISTANCE).map(|group| {
+                { for group_marks(&frame.timeline.marks()[..past], reach * MERGE_DISTANCE).map(|group| {
                     let (class, sign) = sign(group);
                     html! { <span {class} ~style={format!("left:{:.2}%", share(group[0].at))}>{ sign }</span> }
                 }) }

@@ -26,7 +26,7 @@ const STYLESHEET: &str = include_str!("protocols/style.css");
 
 /// The view.
 pub fn protocols(scene: &Scene) -> Html {
-    let (lanes, lang) = (&scene.frame.protocols, scene.ui.lang);
+    let (lanes, lang) = (&scene.frame.protocol_frames, scene.ui.lang);
     let said = protocols::headline(lanes, lang).unwrap_or_else(|| headline::summary(scene));
     let node = selected(scene);
     let log_of = node
@@ -57,27 +57,27 @@ pub fn protocols(scene: &Scene) -> Html {
                         { scene.translate(Text::ProtocolsOther) }</button>
                 }
             </aside>
-            <footer>{ protocols::conditions(&scene.frame, lang) }</footer>
+            <footer>{ protocols::conditions_text(&scene.frame, lang) }</footer>
         </section>
     }
 }
 
 /// The lanes without the table.
 pub fn rings(scene: &Scene) -> Html {
-    let names = protocols::names(&scene.frame.protocols, scene.ui.lang);
-    let lanes = scene.frame.protocols.iter().zip(names).enumerate();
+    let names = protocols::lane_names(&scene.frame.protocol_frames, scene.ui.lang);
+    let lanes = scene.frame.protocol_frames.iter().zip(names).enumerate();
     let cards = lanes.map(|(place, (lane, name))| lane::card(scene, place, lane, name));
     html! { <div class="protocol-lanes" id="yard"><Stylesheet text={STYLESHEET} />{ for cards }</div> }
 }
 
 fn selected(scene: &Scene) -> Option<&ControlView> {
-    if let Selected::Replica(id) = scene.ui.subject { scene.frame.replica(id) } else { None }
+    if let Selected::Replica(id) = scene.ui.selected { scene.frame.replica(id) } else { None }
 }
 
 /// The one button: for the selected node, for a node that is down, or for the leader of each lane.
 fn primary_action(scene: &Scene) -> (String, Option<Command>) {
     let frame = &scene.frame;
-    let mut lanes = frame.protocols.iter().zip(protocols::names(&frame.protocols, scene.ui.lang));
+    let mut lanes = frame.protocol_frames.iter().zip(protocols::lane_names(&frame.protocol_frames, scene.ui.lang));
     if let Some((lane, name)) = lanes.find(|(lane, _)| lane.view.broken.is_some() && scene.ui.embed.is_none()) {
         return (scene.translate(Text::LookCloser).to_owned(), Some(lane::open_lane(lane, &name)));
     }
@@ -94,7 +94,7 @@ fn primary_action(scene: &Scene) -> (String, Option<Command>) {
         Some(node) => act(Text::LeadCrashWorker, &node.name, Input::Crash),
         None => {
             let (label, command) = act(Text::LeadCrash, LEADER, Input::Crash);
-            (label, command.filter(|_| frame.protocols.iter().all(|lane| lane.leader().is_some())))
+            (label, command.filter(|_| frame.protocol_frames.iter().all(|lane| lane.leader().is_some())))
         }
     }
 }
@@ -108,7 +108,7 @@ fn table(scene: &Scene, title: Text, rows: &[Row], last: Html) -> Html {
             </td>
         }
     };
-    let names = protocols::names(&scene.frame.protocols, scene.ui.lang);
+    let names = protocols::lane_names(&scene.frame.protocol_frames, scene.ui.lang);
     html! {
         <table>
             <thead><tr><th scope="col">{ scene.translate(title) }</th>{ for names.iter().map(|name| html! { <th scope="col">{ name }</th> }) }</tr></thead>

@@ -31,7 +31,7 @@ pub fn race(scene: &Scene, race: &Race) -> Html {
         RaceTab::Lanes => lanes(scene, race),
         RaceTab::Sweep => sweep::sweep(scene, race),
     };
-    let full = race.choices.len() == LANES_MAX;
+    let full = race.lane_choices.len() == LANES_MAX;
     let add = if full { Callback::noop() } else { scene.on(Command::Lanes(LaneRequest::Add)) };
     html! {
         <section class="race" id="stage" data-testid="race-view" aria-label={scene.translate(Text::Race)} tabindex="-1">
@@ -96,11 +96,11 @@ impl SharedAxes {
 }
 
 fn lanes(scene: &Scene, race: &Race) -> Html {
-    let lanes: Rc<[LaneState]> = scene.frame.lanes.clone().unwrap_or_else(|| Rc::new([]));
+    let lanes: Rc<[LaneState]> = scene.frame.race_lanes.clone().unwrap_or_else(|| Rc::new([]));
     let course = SharedAxes::of(&scene.frame, &lanes);
     let shortfalls = shortfalls(&lanes.iter().map(|lane| Work::of(&lane.view)).collect::<Vec<_>>());
     let table = metrics::table(scene, &lanes, &shortfalls);
-    let may_go = race.choices.len() > LANES_MIN;
+    let may_go = race.lane_choices.len() > LANES_MIN;
     html! {
         <>
             { resilience::styles() }
@@ -110,9 +110,9 @@ fn lanes(scene: &Scene, race: &Race) -> Html {
                 <p class="verdict" data-testid="race-verdict">{ metrics::verdict(scene, &table, &shortfalls) }</p>
             }
             <ol class="racers">
-                { for (0..race.choices.len()).map(|place| html! {
+                { for (0..race.lane_choices.len()).map(|place| html! {
                     <li key={place} class="racer" data-testid={format!("lane-{place}")}>
-                        { lane::head(scene, place, &race.choices, may_go) }
+                        { lane::head(scene, place, &race.lane_choices, may_go) }
                         if let Some(moment) = lanes.get(place) {
                             if let Some(chart) = resilience::lane_chart(scene, &moment.view.metrics, lanes.iter().map(|lane| &lane.view.metrics)) {
                                 { chart }

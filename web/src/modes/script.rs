@@ -11,7 +11,7 @@ use crate::state::script::{EditorState, ScriptRequest, Status};
 use crate::state::{Command, Scene, filter_callback};
 use crate::widgets::icons::icon;
 use crate::widgets::stylesheet::Stylesheet;
-use code::Code;
+use code::CodeField;
 use rivals::Comparison;
 use std::rc::Rc;
 use switchyard::script::{self, Role, Script, Slider};
@@ -45,7 +45,7 @@ fn Editor(Props { scene, state }: &Props) -> Html {
     let sliders = use_memo((role, script.clone()), |(role, script)| {
         script.as_ref().and_then(|script| script::sliders(*role, script).ok()).unwrap_or_default()
     });
-    let task = scene.ui.task.as_ref();
+    let task = scene.ui.exercise.as_ref();
     html! {
         <div class="desk" data-testid="desk">
             <Stylesheet text={STYLESHEET} />
@@ -91,10 +91,10 @@ fn code_editor(scene: &Scene, writing: &EditorState, script: Option<&Script>, sl
             <header>
                 <h3 id="desk-title">{ scene.translate(Text::ScriptYours) }</h3>
                 // An example may be the solution of an exercise.
-                if scene.ui.task.is_none() { { examples(scene, writing) } } else { { exercise::start_over(scene) } }
+                if scene.ui.exercise.is_none() { { examples(scene, writing) } } else { { exercise::start_over_button(scene) } }
                 { download(scene, writing) }
             </header>
-            <Code key={writing.role.key()} source={Rc::clone(&writing.source)} {fault} {stopped} lang={scene.ui.lang} {ontry} />
+            <CodeField key={writing.role.key()} source={Rc::clone(&writing.source)} {fault} {stopped} lang={scene.ui.lang} {ontry} />
             <p class="desk-note" role="status" data-testid="script-status">{ note }</p>
             { printed_output(scene, writing.role) }
             { names::sliders(scene, sliders) }
@@ -128,7 +128,7 @@ fn Loading(Props { scene, state }: &Props) -> Html {
         let (source, is_wanted) = (Rc::clone(&state.source), Rc::new(()));
         let wanted = Rc::downgrade(&is_wanted);
         spawn_local(async move {
-            switchyard_interpreter::ready().await;
+            switchyard_interpreter::preload().await;
             if wanted.upgrade().is_some() {
                 emit.emit(Command::Script(ScriptRequest::Try(source)));
             }
@@ -171,7 +171,7 @@ fn examples(scene: &Scene, writing: &EditorState) -> Html {
 }
 
 fn download(scene: &Scene, writing: &EditorState) -> Html {
-    let name = format!("{}.rhai", scene.ui.task.as_ref().map_or(writing.role.key(), |task| task.assignment.name()));
+    let name = format!("{}.rhai", scene.ui.exercise.as_ref().map_or(writing.role.key(), |task| task.assignment.name()));
     let (label, source, emit) = (scene.fill(Text::QuoteSave, &[&name]), Rc::clone(&writing.source), scene.emit.clone());
     let onclick = move |_| {
         if let Err(why) = save::text(&source, &name) {

@@ -7,7 +7,7 @@ use crate::state::{Command, Scene, Selection, about_event};
 use switchyard::ids::Seq;
 use switchyard::trace::{Adjustment, DiskEvent, Event, EventKind, Incident, Site};
 use switchyard_picture::numbers::format_time;
-use switchyard_picture::scan::Scan;
+use switchyard_picture::scan::EventScan;
 use switchyard_picture::text::Text;
 use switchyard_picture::wording::container::service_of;
 use switchyard_picture::{timeline, wording};
@@ -123,7 +123,7 @@ impl Scope {
     fn matches(self, event: &Event) -> bool {
         match self {
             Self::Anywhere => true,
-            Self::Selected(selection) => selection.touches(&about_event(event)),
+            Self::Selected(selection) => selection.matches_about(&about_event(event)),
             Self::At(Site::Worker(node)) => timeline::node_of(event) == Some(node),
             Self::At(site) => event.site == site,
         }
@@ -169,7 +169,7 @@ pub enum Msg {
 /// The panel.
 pub struct Events {
     filter: Filter,
-    scan: Scan,
+    scan: EventScan,
     list: NodeRef,
     /// The height of a line.
     line_height: usize,
@@ -186,7 +186,7 @@ impl Component for Events {
     type Properties = Scene;
 
     fn create(cx: &Context<Self>) -> Self {
-        let (filter, scan, list) = <(Filter, Scan, NodeRef)>::default();
+        let (filter, scan, list) = <(Filter, EventScan, NodeRef)>::default();
         let line_height = LINE_HEIGHTS[usize::from(browser::is_touch_device())];
         let mut events =
             Self { filter, scan, list, line_height, visible_range: (0, 16), follows: true, last_scroll_top: -1 };
@@ -323,7 +323,7 @@ impl Events {
                 <div class="event-space" ~style={format!("height:{}px", (self.scan.len() - hidden) * self.line_height)}>
                     { for lines.into_iter().filter_map(|(line, seq)| Some((line, session.trace().get(seq)?))).map(|(line, event)| {
                         let future = event.seq >= scene.frame.view.next;
-                        let picked = scene.ui.event == Some(event.seq);
+                        let picked = scene.ui.selected_event == Some(event.seq);
                         html! {
                             <div key={event.seq.0} role="listitem" class={classes!("event", future.then_some("future"), picked.then_some("picked"))}
                                 ~style={format!("top:{}px", line * self.line_height)} data-testid="event" data-about={about_event(event)}>

@@ -4,7 +4,7 @@
 //! goes to the moment when the bar began.
 
 use crate::browser;
-use crate::state::{Command, Scene, Selected, about, filter_callback};
+use crate::state::{Command, Scene, Selected, about_attribute, filter_callback};
 use crate::widgets::arrows::FocusMove;
 use crate::widgets::drawing::drawing;
 use std::cmp::Reverse;
@@ -128,7 +128,7 @@ impl Component for Gantt {
                 <div class="gantt-names">
                     { for rows.iter().map(|row| html! {
                         // For the pointer alone: keys reach the same worker by its card, without a stop for each row here.
-                        <span key={row.node.0} ~style={format!("height:{}px", row.lanes * height)} data-about={about(Selected::Worker(row.node))}
+                        <span key={row.node.0} ~style={format!("height:{}px", row.lanes * height)} data-about={about_attribute(Selected::Worker(row.node))}
                             onclick={scene.on(Command::Select(Selected::Worker(row.node)))}>{ &row.name }</span>
                     }) }
                 </div>

@@ -69,7 +69,7 @@ impl State {
 
 /// What can be seen of a task.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(super) struct Mark {
+pub(super) struct VertexMark {
     pub state: State,
     /// Its number, once it arrived.
     pub task: Option<TaskId>,
@@ -78,7 +78,7 @@ pub(super) struct Mark {
 }
 
 /// What stays the same for a whole run.
-pub(super) struct Plan {
+pub(super) struct GraphModel {
     pub vertices: Vec<VertexView>,
     picture: GraphLayout,
     /// The work on the critical path.
@@ -92,13 +92,13 @@ enum GraphLayout {
 }
 
 /// Two plans are equal only when they are the same one.
-impl PartialEq for Plan {
+impl PartialEq for GraphModel {
     fn eq(&self, other: &Self) -> bool {
         std::ptr::eq(self, other)
     }
 }
 
-impl Plan {
+impl GraphModel {
     fn new(vertices: Vec<VertexView>, narrow: bool) -> Self {
         let item = |vertex: &VertexView| Item {
             layer: vertex.level as usize,
@@ -117,23 +117,23 @@ impl Plan {
 }
 
 /// The run and the room that a plan was made for.
-type CachedPlan = Option<(u32, bool, Rc<Plan>)>;
+type CachedModel = Option<(u32, bool, Rc<GraphModel>)>;
 
 /// The panel: figures with the look that each state has, and the picture.
 #[component]
 pub fn Graph(scene: &Scene) -> Html {
-    let known = use_mut_ref(|| CachedPlan::None);
+    let known = use_mut_ref(|| CachedModel::None);
     let mut known = known.borrow_mut();
     let session = scene.frame.session();
-    let (run, narrow) = (scene.frame.run, browser::is_narrow());
+    let (run, narrow) = (scene.frame.run_id, browser::is_narrow());
     if known.as_ref().is_none_or(|(of, room, _)| (*of, *room) != (run, narrow)) {
-        *known = Some((run, narrow, Rc::new(Plan::new(session.graph(), narrow))));
+        *known = Some((run, narrow, Rc::new(GraphModel::new(session.graph(), narrow))));
     }
     let Some((.., plan)) = &*known else { return html! {} };
-    let mark = |it: &VertexProgress| Mark { state: State::of(it), task: it.task, node: it.node };
-    let marks: Rc<[Mark]> = session.graph_progress().iter().map(mark).collect();
+    let mark = |it: &VertexProgress| VertexMark { state: State::of(it), task: it.task, node: it.node };
+    let marks: Rc<[VertexMark]> = session.graph_progress().iter().map(mark).collect();
     let nodes: Rc<[String]> = scene.frame.view.workers.iter().map(|worker| worker.name.clone()).collect();
-    let chosen = match scene.ui.subject {
+    let chosen = match scene.ui.selected {
         Selected::Task(id) => marks.iter().position(|mark| mark.task == Some(id)),
         _ => None,
     };
@@ -147,7 +147,7 @@ pub fn Graph(scene: &Scene) -> Html {
 }
 
 /// How many there are, in each state; the critical path.
-fn summary(scene: &Scene, plan: &Plan, marks: &[Mark]) -> Html {
+fn summary(scene: &Scene, plan: &GraphModel, marks: &[VertexMark]) -> Html {
     let figure = |number: String, text: Text| html! { <span><b>{ number }</b>{ " " }{ scene.translate(text) }</span> };
     let state = |state: State| {
         let (class, sign, text) = state.appearance();
@@ -171,8 +171,8 @@ fn summary(scene: &Scene, plan: &Plan, marks: &[Mark]) -> Html {
 /// What the picture is a function of.
 #[derive(Clone, PartialEq, Properties)]
 pub(super) struct Props {
-    pub plan: Rc<Plan>,
-    pub marks: Rc<[Mark]>,
+    pub plan: Rc<GraphModel>,
+    pub marks: Rc<[VertexMark]>,
     /// Names of nodes, by their ids.
     pub nodes: Rc<[String]>,
     /// The task that is looked at.
@@ -199,7 +199,7 @@ impl Props {
         }
     }
 
-    fn node(&self, mark: &Mark) -> Option<&str> {
+    fn node(&self, mark: &VertexMark) -> Option<&str> {
         let node = mark.node.filter(|_| mark.state != State::Held)?;
         self.nodes.get(node.index()).map(String::as_str)
     }

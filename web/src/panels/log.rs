@@ -6,7 +6,7 @@
 //!
 //! Cells have no keys: in another part of a long log they show other entries, and are not made anew.
 
-use crate::state::{Command, Scene, Selected, about, about_entry, filter_callback, subject_of};
+use crate::state::{Command, Scene, Selected, about_attribute, about_entry, filter_callback, parse_about};
 use switchyard::view::{ControlView, Health};
 use switchyard_picture::layout::log::{LogCell, entry};
 use switchyard_picture::layout::ring::term_class;
@@ -47,7 +47,7 @@ pub fn panel(scene: &Scene) -> Html {
 fn on_select(scene: &Scene) -> Callback<MouseEvent> {
     filter_callback(&scene.emit, |event: MouseEvent| {
         let cell = event.target_dyn_into::<Element>()?.closest(".cell[data-about]").ok()??;
-        Some(Command::Select(subject_of(cell.get_attribute("data-about")?.split(' ').next()?)?))
+        Some(Command::Select(parse_about(cell.get_attribute("data-about")?.split(' ').next()?)?))
     })
 }
 
@@ -59,7 +59,7 @@ fn row(scene: &Scene, node: &ControlView, leader: Option<&ControlView>, start: u
     html! {
         <tr key={node.id.0} class={classes!((node.health == Health::Crashed).then_some("off"))}>
             <th scope="row">
-                <span class={classes!("who", term_class(words.ordinal(replica.current_term)))} data-about={about(Selected::Replica(node.id))}>
+                <span class={classes!("who", term_class(words.ordinal(replica.current_term)))} data-about={about_attribute(Selected::Replica(node.id))}>
                     <i class={lead.then_some("leads")}></i>
                     <button class="link" onclick={scene.on(Command::Select(Selected::Replica(node.id)))}>{ &node.name }</button>
                     // Its log ends before the first column.

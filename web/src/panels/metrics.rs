@@ -41,12 +41,12 @@ impl Component for Metrics {
     fn create(cx: &Context<Self>) -> Self {
         let frame = &cx.props().frame;
         let series = Rc::new(frame.view.metrics.series.clone());
-        Self { run_key: (frame.run, frame.branch), until: frame.view.now, series }
+        Self { run_key: (frame.run_id, frame.branch), until: frame.view.now, series }
     }
 
     fn changed(&mut self, cx: &Context<Self>, _old: &Scene) -> bool {
         let frame = &cx.props().frame;
-        if self.run_key != (frame.run, frame.branch) || frame.view.now >= self.until {
+        if self.run_key != (frame.run_id, frame.branch) || frame.view.now >= self.until {
             *self = Self::create(cx);
         }
         true
@@ -86,7 +86,7 @@ fn metrics(scene: &Scene, series: &Series, until: Time) -> Html {
             if metrics.prediction_error > 0.0 {
                 <p class="soft">
                     { scene.translate(Text::TruthNote) }{ " " }
-                    <button class="link" data-testid="metrics-race-truth" onclick={scene.on(Command::RaceTruth)}>{ scene.translate(Text::RaceTruth) }</button>
+                    <button class="link" data-testid="metrics-race-truth" onclick={scene.on(Command::RaceExactPredictor)}>{ scene.translate(Text::RaceTruth) }</button>
                 </p>
             }
             <div class="charts">

@@ -1,6 +1,6 @@
 //! The queues panel: waiting tasks, in the order in which they would run.
 
-use crate::state::{Command, Scene, Selected, about};
+use crate::state::{Command, Scene, Selected, about_attribute};
 use switchyard::scenario::Binding;
 use switchyard::view::{Health, QueueView};
 use switchyard_picture::layout::card::Chip;
@@ -42,23 +42,23 @@ fn row(scene: &Scene, name: &str, subject: Selected, queue: &QueueView) -> Html 
     let now = scene.frame.view.now;
     let limit = queue.limit.map_or(String::new(), |limit| format!(" / {limit}"));
     html! {
-        <tr key={name.to_owned()} data-about={about(subject)}>
+        <tr key={name.to_owned()} data-about={about_attribute(subject)}>
             <th scope="row"><button class="link" onclick={scene.on(Command::Select(subject))}>{ name }</button></th>
             <td class="number">{ queue.length }{ limit }</td>
             <td><div class="waiting-line">
                 if let Some(first) = queue.tasks.first() {
-                    <button class="first" data-about={about(Selected::Task(first.id))} onclick={scene.on(Command::Select(Selected::Task(first.id)))}>
+                    <button class="first" data-about={about_attribute(Selected::Task(first.id))} onclick={scene.on(Command::Select(Selected::Task(first.id)))}>
                         { &first.name }<span class="soft">{ " " }{ format_duration(first.remaining) }</span>
                     </button>
                 }
                 { for queue.tasks.iter().take(ROW_TASKS_MAX).map(|task| Chip::of(task, now)).map(|chip| html! {
                     <button key={chip.id.0} class={format!("chip c-{} age-{}", chip.class, chip.age)} tabindex="-1"
-                        data-about={about(Selected::Task(chip.id))} aria-label={chip.name.clone()}
+                        data-about={about_attribute(Selected::Task(chip.id))} aria-label={chip.name.clone()}
                         onclick={scene.on(Command::Select(Selected::Task(chip.id)))} />
                 }) }
                 { for queue.blocked.iter().take(ROW_TASKS_MAX).map(|blocked| Chip::of(&blocked.task, now)).map(|chip| html! {
                     <button key={chip.id.0} class={format!("chip c-{} io", chip.class)} tabindex="-1"
-                        data-about={about(Selected::Task(chip.id))} aria-label={io_title(scene, &chip)}
+                        data-about={about_attribute(Selected::Task(chip.id))} aria-label={io_title(scene, &chip)}
                         onclick={scene.on(Command::Select(Selected::Task(chip.id)))} />
                 }) }
                 if queue.length > queue.tasks.len().min(ROW_TASKS_MAX) {

@@ -95,7 +95,7 @@ pub fn panel(scene: &Scene) -> Html {
         (false, true) => LOOSE_BELOW,
     };
     let layout = Layers::of(&items, sizes);
-    let chosen = match scene.ui.subject {
+    let chosen = match scene.ui.selected {
         Selected::Service(id) => id,
         Selected::Container(id) => scene.frame.container(id).map_or(ServiceId(0), |container| container.service),
         _ => ServiceId(0),
@@ -147,7 +147,7 @@ fn service_box(scene: &Scene, layout: &Layers, service: &ServiceView, chosen: Se
         counts += &format!(" · {}", scene.fill(Text::UpdatedShort, &[&service.updated.to_string()]));
     }
     let share = f64::from(done.min(service.desired)) / f64::from(service.desired.max(1));
-    let looked_at = scene.ui.subject == Selected::Service(service.id);
+    let looked_at = scene.ui.selected == Selected::Service(service.id);
     let label = scene.fill(Text::ServiceLabel, &[&service.name, scene.translate(words), &counts]);
     let id = service.id;
     let look = scene.on(Command::Select(Selected::Service(id)));

@@ -9,7 +9,7 @@ mod paint;
 mod point;
 
 use crate::browser::{self, ResizeWatcher};
-use crate::state::{Command, Scene, Selected, about};
+use crate::state::{Command, Scene, Selected, about_attribute};
 use crate::widgets::animation_frame::AnimationFrame;
 use crate::widgets::colour::Colours;
 use paint::{AXIS, Canvas, Picture};
@@ -17,7 +17,7 @@ use point::ArrowTarget;
 use switchyard::causality::{Chain, Cone, chain, cone};
 use switchyard::clock::{Duration, Time};
 use switchyard::ids::Seq;
-use switchyard_picture::layout::space_time::backdrop::{self, Classes, Interval};
+use switchyard_picture::layout::space_time::backdrop::{self, Interval, TaskClasses};
 use switchyard_picture::layout::space_time::marks::Marks;
 use switchyard_picture::layout::space_time::plan::{self, Owner, Rows, SPANS, Window};
 use switchyard_picture::numbers::{format_duration, format_time};
@@ -65,14 +65,14 @@ pub struct SpaceTime {
     body: NodeRef,
     canvas: NodeRef,
     animation_frame: AnimationFrame,
-    resizing: Option<ResizeWatcher>,
+    resize_watcher: Option<ResizeWatcher>,
     /// The height that is there for all lanes.
     available_height: f64,
     colours: Option<(Theme, Lang, Colours)>,
     rows: Rows,
     marks: Marks,
     intervals: Vec<Interval>,
-    classes: Classes,
+    classes: TaskClasses,
     /// The place in [`SPANS`].
     zoom: usize,
     target: Option<PointerTarget>,
@@ -91,13 +91,13 @@ impl Component for SpaceTime {
             body: NodeRef::default(),
             canvas: NodeRef::default(),
             animation_frame: AnimationFrame::new(cx.link().callback(|_| Msg::Tick)),
-            resizing: None,
+            resize_watcher: None,
             available_height: 0.0,
             colours: None,
             rows: Rows::default(),
             marks: Marks::default(),
             intervals: Vec::new(),
-            classes: Classes::default(),
+            classes: TaskClasses::default(),
             zoom,
             target: None,
             has_focus: false,
@@ -121,7 +121,7 @@ impl Component for SpaceTime {
             }
             Msg::Leave => return !self.has_focus && self.set_target(cx, None),
             Msg::Go(way) => {
-                let next = self.next(cx, way);
+                let next = self.neighbour_event(cx, way);
                 return next.is_some() && self.set_target(cx, next);
             }
             Msg::Focus(held) => {
@@ -139,13 +139,13 @@ impl Component for SpaceTime {
 
     fn changed(&mut self, cx: &Context<Self>, old: &Scene) -> bool {
         let frame = &cx.props().frame;
-        if (old.frame.run, old.frame.branch) != (frame.run, frame.branch) {
+        if (old.frame.run_id, old.frame.branch) != (frame.run_id, frame.branch) {
             self.target = None;
         }
-        if old.frame.run != frame.run {
+        if old.frame.run_id != frame.run_id {
             self.zoom = plan::best_span_index(frame.session().trace());
         }
-        if old.frame.run != frame.run || (!frame.playing && old.frame.playing) {
+        if old.frame.run_id != frame.run_id || (!frame.playing && old.frame.playing) {
             self.colours = None;
         }
         self.follow(cx.props());
@@ -189,7 +189,7 @@ impl Component for SpaceTime {
 
     fn rendered(&mut self, cx: &Context<Self>, first: bool) {
         if first {
-            self.resizing = browser::watch_size("spacetime", cx.link().callback(|()| Msg::Resized));
+            self.resize_watcher = browser::watch_size("spacetime", cx.link().callback(|()| Msg::Resized));
             if self.measure() {
                 cx.link().send_message(Msg::Zoom(0));
             }
@@ -210,7 +210,7 @@ impl SpaceTime {
     /// Takes in what happened since, all but the messages.
     fn follow(&mut self, scene: &Scene) {
         let frame = &scene.frame;
-        let looked_at = match scene.ui.subject {
+        let looked_at = match scene.ui.selected {
             Selected::Worker(id) => Some(id),
             _ => None,
         };
@@ -256,13 +256,13 @@ impl SpaceTime {
             marks: &self.marks,
             intervals: &self.intervals,
             trace: session.trace(),
-            classes: &self.classes.known,
-            task: match scene.ui.subject {
+            classes: &self.classes.by_task,
+            task: match scene.ui.selected {
                 Selected::Task(task) => Some(task),
                 _ => None,
             },
-            row: self.rows.owners.iter().position(|owner| subject_of(*owner) == Some(scene.ui.subject)),
-            picked: scene.ui.event,
+            row: self.rows.owners.iter().position(|owner| subject_of(*owner) == Some(scene.ui.selected)),
+            picked: scene.ui.selected_event,
             cone: self.target.as_ref().and_then(|aim| aim.cone.as_ref()),
             chain: &thread,
         };
@@ -364,6 +364,6 @@ fn name(scene: &Scene, owner: Owner, lane: f64) -> Html {
     };
     html! {
         <span ~style={format!("height:{lane}px")}
-            data-about={about(subject)} onclick={scene.on(Command::Select(subject))}>{ name }</span>
+            data-about={about_attribute(subject)} onclick={scene.on(Command::Select(subject))}>{ name }</span>
     }
 }

@@ -27,12 +27,12 @@ pub fn height_splitter(scene: &Scene) -> Html {
         let now = target.parent_element()?.get_bounding_client_rect().height();
         Some(layout.with_height(now + way * STEP.0, browser::height()))
     };
-    let default = Layout { height: None, ..layout };
+    let default = Layout { panel_height: None, ..layout };
     splitter(
         scene,
         "upper",
         Text::PanelsHeight,
-        layout.height.map_or(29, |height| (f64::from(height) / browser::height() * 100.0) as u32),
+        layout.panel_height.map_or(29, |height| (f64::from(height) / browser::height() * 100.0) as u32),
         move_to,
         step,
         default,

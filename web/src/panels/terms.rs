@@ -1,7 +1,7 @@
 //! Terms over time: a lane for each control node, coloured by term; elections are striped, leaderships are solid, and who is
 //! down is dotted. A click goes to where the stretch began.
 
-use crate::state::{Command, Scene, Selected, about};
+use crate::state::{Command, Scene, Selected, about_attribute};
 use crate::widgets::plot;
 use switchyard::clock::Time;
 use switchyard::consensus::Role;
@@ -22,7 +22,7 @@ pub fn panel(scene: &Scene) -> Html {
             { for frame.view.control.iter().map(|node| lane(scene, node, reach)) }
             <div class="lane"><span></span>{ plot::axis(Time::ZERO, reach, 8) }</div>
             <div class="lane-now" ~style={format!("--lanes:{}", frame.view.control.len())} aria-hidden="true">
-                <span class="gantt-now" ~style={plot::left(frame.view.now.0 as f64 / reach.0.max(1) as f64 * 100.0)}></span>
+                <span class="gantt-now" ~style={plot::left_style(frame.view.now.0 as f64 / reach.0.max(1) as f64 * 100.0)}></span>
             </div>
             <p class="soft">{ scene.vocabulary().translate(Text::TermsLegend) }</p>
         </div>
@@ -31,7 +31,7 @@ pub fn panel(scene: &Scene) -> Html {
 
 fn lane(scene: &Scene, node: &ControlView, reach: Time) -> Html {
     html! {
-        <div class="lane" key={node.id.0} data-about={about(Selected::Replica(node.id))}>
+        <div class="lane" key={node.id.0} data-about={about_attribute(Selected::Replica(node.id))}>
             <button class="link" onclick={scene.on(Command::Select(Selected::Replica(node.id)))}>{ &node.name }</button>
             <div class="line">
                 { for scene.frame.timeline.term_history().of(node.id).map(|(span, end)| role_span(scene, node, span, end, reach)) }
@@ -56,7 +56,7 @@ fn role_span(scene: &Scene, node: &ControlView, span: RoleSpan, end: Option<Time
     };
     let words = scene.vocabulary();
     let name = span.role.map_or(scene.translate(Text::Crashed), |role| words.role_name(role));
-    let period = words.label(span.period);
+    let period = words.term_label(span.period);
     let title =
         format!("{} · {} · {}", node.name, words.fill(Text::RoleInTerm, &[name, &period]), format_time(span.from));
     let said = if class == "leader" { period.clone() } else { String::new() };

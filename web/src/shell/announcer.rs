@@ -30,8 +30,8 @@ pub struct Announcer {
 
 impl Announcer {
     /// Takes in what happened until this frame, at `now_ms` of the page's clock.
-    pub fn follow(&mut self, frame: &Frame, lang: Lang, now_ms: f64) {
-        let (place, view) = ((frame.run, Some(frame.branch)), &frame.view);
+    pub fn update(&mut self, frame: &Frame, lang: Lang, now_ms: f64) {
+        let (place, view) = ((frame.run_id, Some(frame.branch)), &frame.view);
         let from = std::mem::replace(&mut self.next, view.next);
         let same = std::mem::replace(&mut self.run_key, place) == place;
         let played = std::mem::replace(&mut self.playing, frame.playing);

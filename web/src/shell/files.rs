@@ -7,8 +7,8 @@ mod folder;
 
 use crate::browser::read::{self, bytes};
 use crate::state::Command;
-use crate::state::cluster::{Dump, Source};
-use crate::state::database::{Opened, Refusal, Request, WAL_SUFFIX};
+use crate::state::cluster::{ClusterDump, Source};
+use crate::state::database::{OpenedDatabase, Refusal, Request, WAL_SUFFIX};
 use js_sys::{Array, Function, Reflect};
 use std::rc::Rc;
 use switchyard::cluster::{is_dump, is_manifest_name};
@@ -89,7 +89,7 @@ fn as_cluster(mut files: Vec<File>) -> Command {
         return too_many(files[0].name());
     }
     files.sort_by_cached_key(File::name);
-    Command::Cluster(Some(Dump::new(Source::Files(files))))
+    Command::Cluster(Some(ClusterDump::new(Source::Files(files))))
 }
 
 fn too_many(name: String) -> Command {
@@ -130,7 +130,7 @@ pub fn read(file: File, emit: Callback<Command>) {
 /// Fetches the interpreter if a file has a script, so that opening it blocks nothing. A long file is not read twice for that.
 async fn preload_interpreter(bytes: &[u8]) {
     if let Some(text) = str::from_utf8(bytes).ok().filter(|text| text.len() <= HEAD_BYTES as usize) {
-        switchyard_interpreter::ready_for(|| library::probe_for_script(text)).await;
+        switchyard_interpreter::preload_if_needed(|| library::probe_for_script(text)).await;
     }
 }
 
@@ -143,7 +143,7 @@ pub fn has_files(event: &DragEvent) -> bool {
 pub async fn open_database(file: &File, head: &[u8], all: &[File]) -> Option<Command> {
     let name = file.name();
     if is_log(head) && !all.iter().any(|other| other.name() + WAL_SUFFIX == name) {
-        return Some(Command::Database(Request::Refuse(name, Refusal::LogAlone)));
+        return Some(Command::Database(Request::Refuse(name, Refusal::WalWithoutDatabase)));
     }
     if !is_database(head) {
         return None;
@@ -158,7 +158,7 @@ pub async fn open_database(file: &File, head: &[u8], all: &[File]) -> Option<Com
     }
     Some(Command::Database(match Contents::read(&bytes[0], &bytes[1]) {
         Ok(contents) => {
-            Request::Show(Opened { name: name.into(), contents: Rc::new(contents), has_log: log.is_some() })
+            Request::Show(OpenedDatabase { name: name.into(), contents: Rc::new(contents), has_wal: log.is_some() })
         }
         Err(unread) => Request::Refuse(name, Refusal::Unreadable(unread)),
     }))

@@ -13,7 +13,7 @@ use switchyard::trace::Violation;
 use switchyard::view::{ControlView, Health, WorkerView};
 use switchyard_picture::text::Text;
 use switchyard_picture::wording::describe_violation;
-use switchyard_picture::wording::vocabulary::{mistake, profile};
+use switchyard_picture::wording::vocabulary::{mistake_question, profile};
 use yew::Html;
 
 /// What is said, and what is offered.
@@ -54,7 +54,7 @@ impl Headline {
         if let Some(violation) = &view.broken {
             return Self::of_violation(scene, violation);
         }
-        if let Some(question) = mistake(view, scene.ui.lang).filter(|_| view.classes.is_empty()) {
+        if let Some(question) = mistake_question(view, scene.ui.lang).filter(|_| view.classes.is_empty()) {
             return Self { message: question.to_owned(), offer: None };
         }
         match () {

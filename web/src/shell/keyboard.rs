@@ -36,7 +36,7 @@ pub fn action_for(event: &KeyboardEvent) -> Option<&'static Action> {
 
 /// Hands the keys that turn slides to the page around a figure, before any control sees them. Arrows stay with a control that
 /// has a use for them.
-pub fn remote_action(document: &Document) -> EventListener {
+pub fn forward_slide_keys(document: &Document) -> EventListener {
     let options = EventListenerOptions { phase: EventListenerPhase::Capture, passive: false };
     EventListener::new_with_options(document, "keydown", options, |event| {
         let Some(event) = event.dyn_ref::<KeyboardEvent>() else { return };

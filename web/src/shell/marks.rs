@@ -7,7 +7,7 @@ use switchyard_diagram::svg::Font;
 use switchyard_picture::frame::Frame;
 use switchyard_picture::numbers::{format_decimal, format_time};
 use switchyard_picture::text::{Lang, Text};
-use switchyard_picture::timeline::{Mark, TimelineMark};
+use switchyard_picture::timeline::{MarkKind, TimelineMark};
 use switchyard_picture::wording;
 use web_sys::HtmlElement;
 use yew::{Html, PointerEvent, TargetCast, classes, html};
@@ -23,7 +23,7 @@ const FONT: Font = Font { size: 13.5, bold: true };
 pub fn marks(scene: &Scene) -> Html {
     let (frame, lang, width) = (&scene.frame, scene.ui.lang, browser::timeline_px());
     let (known, reach) = (frame.final_frame.as_ref().unwrap_or(frame), frame.timeline_end.0.max(1) as f64);
-    let groups: Vec<_> = group_marks(known.timeline.notable(), reach * MARK_PX / width).collect();
+    let groups: Vec<_> = group_marks(known.timeline.marks(), reach * MARK_PX / width).collect();
     let x = |group: &[TimelineMark]| (group[0].at.0 as f64 / reach).min(1.0) * width;
     let result = frame.final_frame.as_ref().map(|_| scene.translate(Text::MarkResult));
     let result = result.filter(|text| groups.last().is_none_or(|last| x(last) + FONT.width(text) + MARK_PX < width));
@@ -72,18 +72,21 @@ pub(crate) fn group_marks(mut rest: &[TimelineMark], near: f64) -> impl Iterator
 
 /// The gravest mark of a group; of those that are equally grave, the first.
 fn most_severe(group: &[TimelineMark]) -> &TimelineMark {
-    let find = |mark| group.iter().find(|notable| notable.mark == mark);
-    [Mark::Crash, Mark::Down, Mark::Elected, Mark::Recovered].into_iter().find_map(find).unwrap_or(&group[0])
+    let find = |mark| group.iter().find(|notable| notable.kind == mark);
+    [MarkKind::Crash, MarkKind::Down, MarkKind::Elected, MarkKind::Recovered]
+        .into_iter()
+        .find_map(find)
+        .unwrap_or(&group[0])
 }
 
 /// The class and the sign of a group.
 pub(crate) fn sign(group: &[TimelineMark]) -> (&'static str, &'static str) {
-    match most_severe(group).mark {
-        Mark::Crash => ("mark bad", "✕"),
-        Mark::Elected => ("mark", "♛"),
-        Mark::Down => ("mark bad", "!"),
-        Mark::Recovered => ("mark good", "↑"),
-        Mark::Change => ("mark", "◆"),
+    match most_severe(group).kind {
+        MarkKind::Crash => ("mark bad", "✕"),
+        MarkKind::Elected => ("mark", "♛"),
+        MarkKind::Down => ("mark bad", "!"),
+        MarkKind::Recovered => ("mark good", "↑"),
+        MarkKind::Change => ("mark", "◆"),
     }
 }
 
@@ -124,14 +127,14 @@ mod tests {
         let marks = [0, 5, 10, 11, 30].map(|at| TimelineMark {
             at: Time(at),
             seq: Seq(at),
-            mark: Mark::Down,
+            kind: MarkKind::Down,
             node: None,
             site: Site::Gateway,
             name: Text::MarkAlarm,
         });
         let sizes: Vec<_> = group_marks(&marks, 10.0).map(<[_]>::len).collect();
         assert_eq!(sizes, [3, 1, 1]);
-        let pair = [marks[0], TimelineMark { mark: Mark::Crash, ..marks[1] }];
+        let pair = [marks[0], TimelineMark { kind: MarkKind::Crash, ..marks[1] }];
         assert_eq!(sign(&pair), ("mark bad", "✕"));
     }
 }

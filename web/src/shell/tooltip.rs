@@ -4,7 +4,7 @@
 //! goes at once, so that it is not in the way of the next click. It never takes the pointer.
 
 use crate::browser;
-use crate::state::{Scene, Selected, subject_of};
+use crate::state::{Scene, Selected, parse_about};
 use crate::widgets::glossary::TERM;
 use gloo_events::EventListener;
 use gloo_timers::callback::Timeout;
@@ -12,7 +12,7 @@ use switchyard::causality::cause;
 use switchyard::ids::Seq;
 use switchyard::trace::{Event, Site};
 use switchyard::view::{Health, TaskStatus};
-use switchyard_picture::frame::Side;
+use switchyard_picture::frame::StageSide;
 use switchyard_picture::numbers::format_time;
 use switchyard_picture::text::{Text, meaning};
 use switchyard_picture::wording;
@@ -46,7 +46,7 @@ pub struct Spot {
     /// The word that has this meaning.
     term: Option<String>,
     /// Which stage it is on.
-    side: Side,
+    side: StageSide,
     x: f64,
     y: f64,
 }
@@ -96,10 +96,10 @@ impl Component for Tooltip {
     fn view(&self, cx: &Context<Self>) -> Html {
         let Some(Spot { words, term, side, x, y }) = self.over.as_ref().filter(|_| self.shown) else { return html! {} };
         let mut scene = cx.props().clone();
-        if let Some(lane) = cx.props().frame.protocols.iter().find(|lane| lane.side == *side) {
+        if let Some(lane) = cx.props().frame.protocol_frames.iter().find(|lane| lane.side == *side) {
             scene.frame = lane.clone();
         }
-        if let (Side::Compared, Some(beside)) = (side, &cx.props().frame.compared) {
+        if let (StageSide::Compared, Some(beside)) = (side, &cx.props().frame.compared) {
             scene.frame = beside.frame.clone();
         }
         let card = match term {
@@ -145,16 +145,17 @@ fn card_of(scene: &Scene, word: &str) -> Option<Card> {
         let lines = vec![scene.vocabulary().reword(meaning(scene.ui.lang, Text::FigTerm)?).into_owned()];
         return Some(Card { title: scene.vocabulary().translate(Text::FigTerm), lines });
     }
-    let (frame, subject) = (&scene.frame, subject_of(word)?);
+    let (frame, subject) = (&scene.frame, parse_about(word)?);
     let session = frame.session();
     let card = |title: String, state: String| {
         // Reasons are read in the branch that is shown.
-        if frame.side == Side::Compared {
+        if frame.side == StageSide::Compared {
             return Some(Card { title, lines: vec![state] });
         }
         let recent = || session.trace().until(frame.view.next).rev().take(LOOK_BACK);
-        let decided = recent().find(|event| is_about(event, subject) && decision::decision(&event.kind).is_some());
-        let brief = decided.and_then(|event| decision::brief(&scene.frame, scene.ui.lang, event.seq));
+        let decided =
+            recent().find(|event| is_about(event, subject) && decision::decision_reason(&event.kind).is_some());
+        let brief = decided.and_then(|event| decision::brief_explanation(&scene.frame, scene.ui.lang, event.seq));
         let noted = || {
             let noted = recent().find(|event| is_about(event, subject) && event.kind.milestone().is_some());
             noted.map(|event| wording::sentence(frame, scene.ui.lang, event))
@@ -168,7 +169,7 @@ fn card_of(scene: &Scene, word: &str) -> Option<Card> {
         Some(Card { title, lines })
     };
     match subject {
-        Selected::Task(_) if frame.side == Side::Compared => None,
+        Selected::Task(_) if frame.side == StageSide::Compared => None,
         Selected::Task(id) => {
             let detail = session.task(id)?;
             let status = match detail.status {
@@ -199,9 +200,9 @@ fn card_of(scene: &Scene, word: &str) -> Option<Card> {
             let learner = node.replica.membership.learners.contains(id);
             let role = match node.health {
                 Health::Crashed => scene.translate(Text::Crashed),
-                _ => scene.vocabulary().role(node),
+                _ => scene.vocabulary().role_label(node),
             };
-            let period = scene.vocabulary().label(node.replica.current_term);
+            let period = scene.vocabulary().term_label(node.replica.current_term);
             let mut card = card(node.name.clone(), scene.vocabulary().fill(Text::RoleInTerm, &[role, &period]))?;
             let label = role_text(node.replica.role, learner);
             card.lines.extend(
@@ -224,7 +225,7 @@ fn event(scene: &Scene, seq: Seq) -> Option<Card> {
     let (frame, lang) = (&scene.frame, scene.ui.lang);
     let session = frame.session();
     let event = session.trace().get(seq)?;
-    let rule = decision::brief(&scene.frame, scene.ui.lang, seq).map(|(_, rule)| rule);
+    let rule = decision::brief_explanation(&scene.frame, scene.ui.lang, seq).map(|(_, rule)| rule);
     let cause = cause(&session, seq).and_then(|(_, cause)| session.trace().get(cause));
     let cause = cause.map(|cause| format!("← {}", wording::sentence(frame, lang, cause)));
     let title = format!("{} · {}", format_time(event.at), wording::sentence(frame, lang, event));
@@ -282,7 +283,7 @@ fn over(event: &web_sys::Event, at: Option<(f64, f64)>) -> Msg {
     Msg::Over(Spot {
         words,
         term,
-        side: lane.map_or(if there { Side::Compared } else { Side::Shown }, Side::Lane),
+        side: lane.map_or(if there { StageSide::Compared } else { StageSide::Shown }, StageSide::Lane),
         x,
         y,
     })

@@ -34,7 +34,7 @@ pub fn transport(scene: &Scene) -> Html {
             <output class="clock" id="clock" data-testid="time" aria-label={scene.translate(Text::Time)}>
                 // Written by the painter, which is the only one that knows the time of every frame.
             </output>
-            if frame.behind { <span class="behind" aria-hidden="true">{ "⌛" }</span> }
+            if frame.is_behind { <span class="behind" aria-hidden="true">{ "⌛" }</span> }
         </footer>
     }
 }
@@ -94,7 +94,7 @@ fn timeline(scene: &Scene) -> Html {
             aria-valuemin="0" aria-valuemax={(reach.0 / 1_000).to_string()} aria-valuenow={(frame.view.now.0 / 1_000).to_string()}
             aria-valuetext={format_time(frame.view.now)} onpointerdown={seek.clone()} onpointermove={seek} {onkeydown}>
             <svg class="density" viewBox={format!("0 0 {COLUMNS} 20")} preserveAspectRatio="none" aria-hidden="true">
-                <path d={density(&frame.final_frame.as_ref().unwrap_or(frame).timeline.heights(reach, COLUMNS))} />
+                <path d={density(&frame.final_frame.as_ref().unwrap_or(frame).timeline.density_heights(reach, COLUMNS))} />
             </svg>
             <div class="rail">
                 <div class="known" ~style={format!("width:{}%", format_decimal(share(frame.known_until).min(100.0), 2))}></div>
@@ -153,7 +153,7 @@ fn stops(scene: &Scene) -> Html {
     let title = format!("{} (b)", scene.translate(Text::StopsAction));
     html! {
         <button class={classes!("plain", "square", "stops", (count > 0).then_some("set"))} data-testid="open-stops" title={title}
-            aria-label={scene.translate(Text::StopsAction)} onclick={scene.on(Command::ToggleDialog(Dialog::Stops))}>
+            aria-label={scene.translate(Text::StopsAction)} onclick={scene.on(Command::ToggleDialog(Dialog::Breakpoints))}>
             { icon("stop") }if count > 0 { <sup>{ count }</sup> }
         </button>
     }

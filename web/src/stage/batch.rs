@@ -18,7 +18,7 @@ extern "C" {
 
 /// Marks of one kind, by their looks.
 #[derive(Default)]
-pub(super) struct Batch {
+pub(super) struct DrawBatch {
     /// The places of the marks of each look.
     by_style: Vec<Vec<f32>>,
     /// What is handed over: looks and how many have them, and all places.
@@ -26,7 +26,7 @@ pub(super) struct Batch {
     coordinates: Vec<f32>,
 }
 
-impl Batch {
+impl DrawBatch {
     /// One more mark of a look.
     pub(super) fn add<const N: usize>(&mut self, look: usize, place: [f32; N]) {
         if self.by_style.len() <= look {

@@ -5,7 +5,7 @@
 use crate::browser;
 use crate::state::{Command, Layout, Scene};
 use crate::widgets::icons::icon;
-use crate::widgets::next::next;
+use crate::widgets::next::next_button;
 use crate::widgets::script::editor_button;
 use switchyard_picture::script::role_of;
 use switchyard_picture::subject::Picture;
@@ -57,8 +57,8 @@ impl Component for Caption {
         let scene = cx.props();
         let story = caption(scene);
         let now = browser::now_ms();
-        let same =
-            scene.frame.run == old.frame.run && (scene.ui.lang, scene.ui.picture) == (old.ui.lang, old.ui.picture);
+        let same = scene.frame.run_id == old.frame.run_id
+            && (scene.ui.lang, scene.ui.prefers_picture) == (old.ui.lang, old.ui.prefers_picture);
         // A sentence about an election would contradict a headline that has its result.
         let same = same && scene.frame.leader().map(|it| it.id) == old.frame.leader().map(|it| it.id);
         let waits = scene.frame.playing && same && story.text != self.story.text && now - self.since_ms < READ_MS;
@@ -76,7 +76,7 @@ impl Component for Caption {
     fn view(&self, cx: &Context<Self>) -> Html {
         let scene = cx.props();
         let StageCaption { text: said, detail } = &self.story;
-        if scene.ui.present.is_some() {
+        if scene.ui.presentation.is_some() {
             return html! { <><p data-testid="said">{ said }</p><p data-testid="said-more">{ detail }</p></> };
         }
         let layout = scene.ui.layout;
@@ -86,11 +86,11 @@ impl Component for Caption {
             <div class="caption">
                 <p data-testid="narration"><strong>{ said }</strong>if !detail.is_empty() { { " " }<span>{ detail }</span> }</p>
                 if scene.ui.has_picture(&scene.frame) { { switch(scene) } }
-                if scene.ui.embed.is_none() && scene.ui.task.is_none() && scene.ui.editor.is_none() {
+                if scene.ui.embed.is_none() && scene.ui.exercise.is_none() && scene.ui.editor.is_none() {
                     <button class="plain boxed" data-testid="closer" aria-pressed={layout.shows_details.to_string()} onclick={scene.on(Command::SetLayout(shows_details))}>
                         { scene.translate(label) }{ icon(if layout.shows_details { "down" } else { "up" }) }
                     </button>
-                    if scene.frame.at_end() { { next(scene) } }
+                    if scene.frame.at_end() { { next_button(scene) } }
                 }
             </div>
         }

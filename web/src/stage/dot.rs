@@ -1,6 +1,6 @@
 //! The mark of one message: a circle whose shape and colour say what it is, with a sign inside an answer.
 
-use super::style::Style;
+use super::style::MessageStyle;
 use switchyard_picture::layout::geometry::Point;
 use switchyard_picture::layout::message::{MINUS, PLUS};
 use switchyard_picture::numbers;
@@ -15,7 +15,7 @@ pub(super) struct Dot {
     sign: Option<Element>,
     granted: Option<bool>,
     /// `None` while it stands for nothing.
-    style: Option<Style>,
+    style: Option<MessageStyle>,
     at: Option<Point>,
 }
 
@@ -45,7 +45,7 @@ impl Dot {
         self.set_label(document, layer, None);
     }
 
-    pub(super) fn set_style(&mut self, look: Style) {
+    pub(super) fn set_style(&mut self, look: MessageStyle) {
         if self.style != Some(look) {
             write(&self.circle, "class", &look.class());
             self.style = Some(look);

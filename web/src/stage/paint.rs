@@ -2,12 +2,12 @@
 //!
 //! Messages on their tracks, the progress of running tasks, the clock and the playheads are written straight into the DOM,
 //! and only where something changed. Yew owns all other attributes and never touches these. Over a map of many workers
-//! messages are a [`Swarm`] instead. What moves is asked of the world, not of a view: a view tells much more and costs as
+//! messages are a [`MessageSwarm`] instead. What moves is asked of the world, not of a view: a view tells much more and costs as
 //! much. A paused page is not painted.
 
 use super::dot::{Dot, write};
-use super::style::Style;
-use super::swarm::Swarm;
+use super::style::MessageStyle;
+use super::swarm::MessageSwarm;
 use crate::browser;
 use crate::state::tiles::Tiles;
 use std::collections::BTreeMap;
@@ -18,7 +18,7 @@ use switchyard::order::Gather as _;
 use switchyard::trace::Site;
 use switchyard::view::MessageView;
 use switchyard::world::World;
-use switchyard_picture::frame::Side;
+use switchyard_picture::frame::StageSide;
 use switchyard_picture::layout::geometry::{self, Point, Rect, Track};
 use switchyard_picture::layout::tracks::StageLayout;
 use switchyard_picture::numbers;
@@ -52,8 +52,8 @@ struct TimerArc {
 
 /// Where a message begins and ends that leaves a worker on the map or goes to one.
 fn map_endpoints(
-    plan: &StageLayout,
-    side: Side,
+    layout: &StageLayout,
+    side: StageSide,
     message: &MessageView,
     frame: Rect,
     tiles: &Tiles,
@@ -64,26 +64,26 @@ fn map_endpoints(
         _ => return None,
     };
     let tile = tiles.centre(side, node, frame)?;
-    let post = plan.rects.get(&other).copied().unwrap_or(plan.hub).disc_border(tile);
+    let post = layout.rects.get(&other).copied().unwrap_or(layout.hub).disc_border(tile);
     Some(if outward { [post, tile] } else { [tile, post] })
 }
 
 /// Paints what moves on one stage.
 pub struct Painter {
-    side: Side,
+    side: StageSide,
     bars: Vec<ProgressBar>,
     dots: Vec<Dot>,
     arcs: Vec<TimerArc>,
     plan: StageLayout,
     /// Tracks that messages have taken, from one place to another.
     tracks: BTreeMap<(Site, Site), Track>,
-    swarm: Option<Swarm>,
+    swarm: Option<MessageSwarm>,
     reduced_motion: bool,
 }
 
 impl Painter {
     /// Paints the stage of this side.
-    pub fn new(side: Side) -> Self {
+    pub fn new(side: StageSide) -> Self {
         Self {
             side,
             bars: Vec::new(),
@@ -97,7 +97,7 @@ impl Painter {
     }
 
     /// Finds the bars and arcs that Yew has drawn since.
-    pub fn collect(&mut self, document: &Document) {
+    pub fn collect_elements(&mut self, document: &Document) {
         let known = std::mem::take(&mut self.bars);
         self.arcs.clear();
         let Some(scene_view) = self.element(document, "yard") else { return };
@@ -145,11 +145,11 @@ impl Painter {
         let mut rects: BTreeMap<_, _> = sites(&scene_view).into_iter().gather();
         let mut clients = rects.iter().filter(|(site, _)| matches!(site, Site::Client(_))).map(|(_, place)| place.x);
         let first = clients.next();
-        let in_column = clients.all(|x| first.is_some_and(|first| (x - first).abs() < 1.0));
+        let clients_in_column = clients.all(|x| first.is_some_and(|first| (x - first).abs() < 1.0));
         if shown {
             rects.insert(Site::Gateway, gateway);
         }
-        self.plan = StageLayout { rects, hub, grid: rect(&scene_view, "grid").unwrap_or_default(), in_column };
+        self.plan = StageLayout { rects, hub, grid: rect(&scene_view, "grid").unwrap_or_default(), clients_in_column };
         if let Some(path) = self.element(document, "rails") {
             write(&path, "d", &self.plan.rails());
         }
@@ -163,7 +163,7 @@ impl Painter {
             .query_selector(".map-frame")
             .ok()
             .flatten()
-            .and_then(|map| Swarm::over(&scene_view, relative_rect(&scene_view, &map)));
+            .and_then(|map| MessageSwarm::over(&scene_view, relative_rect(&scene_view, &map)));
         self.dots.iter_mut().for_each(Dot::clear_position);
     }
 
@@ -226,14 +226,14 @@ impl Painter {
         for message in world.messages() {
             let share = self.progress(&message, now);
             if let Some(swarm) = &mut swarm {
-                if let Some(ends) = map_endpoints(&self.plan, self.side, &message, swarm.frame, tiles) {
-                    swarm.add(Style::of(&message, world), ends, share);
+                if let Some(ends) = map_endpoints(&self.plan, self.side, &message, swarm.viewport, tiles) {
+                    swarm.add(MessageStyle::of(&message, world), ends, share);
                     continue;
                 }
                 // Control nodes are few, and their answers have signs.
                 let votes = matches!((message.from, message.to), (Site::Control(_), Site::Control(_)));
                 if let Some(point) = self.position(&message, share).filter(|_| !votes) {
-                    swarm.add(Style::of(&message, world), [point; 2], 0.0);
+                    swarm.add(MessageStyle::of(&message, world), [point; 2], 0.0);
                     continue;
                 }
             }
@@ -243,7 +243,7 @@ impl Painter {
                 self.dots.push(dot);
             }
             let dot = &mut self.dots[used];
-            dot.set_style(Style::of(&message, world));
+            dot.set_style(MessageStyle::of(&message, world));
             dot.set_label(document, &layer, message.granted);
             dot.move_to(point);
             used += 1;

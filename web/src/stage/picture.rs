@@ -2,7 +2,7 @@
 
 use super::roving_focus;
 use crate::browser;
-use crate::state::{Command, Scene, Selected, Ui, about};
+use crate::state::{Command, Scene, Selected, Ui, about_attribute};
 use crate::widgets::mirror::{Mirrored, mirror};
 use crate::widgets::stylesheet::Stylesheet;
 use switchyard_diagram::svg::{Colour, Element, FONT_FAMILY, SvgBuilder, number};
@@ -87,8 +87,10 @@ impl PicturePainter {
             self.content.clear();
         }
         if is_new || may_differ {
-            let (shape, [width, height]) =
-                (drawing.get_bounding_client_rect(), if ui.present.is_some() { PRESENTED_SIZE_MAX } else { SIZE_MAX });
+            let (shape, [width, height]) = (
+                drawing.get_bounding_client_rect(),
+                if ui.presentation.is_some() { PRESENTED_SIZE_MAX } else { SIZE_MAX },
+            );
             let zoom = (shape.width() / width).min(shape.height() / height).max(1.0);
             self.size = [shape.width() / zoom, shape.height() / zoom];
         }
@@ -100,7 +102,7 @@ impl PicturePainter {
             let _ = drawing.set_attribute("viewBox", &view_box);
         }
         let mut elements = pen.take();
-        annotate(&mut elements, ui.subject, &mut true);
+        annotate(&mut elements, ui.selected, &mut true);
         self.content = mirror(document, &drawing, std::mem::take(&mut self.content), elements);
         if !frame.playing || browser::now_ms() - self.described_ms > DESCRIPTION_INTERVAL_MS {
             self.described_ms = browser::now_ms();
@@ -129,7 +131,7 @@ fn annotate(elements: &mut [Element], chosen: Selected, is_first: &mut bool) {
         add("data-member", "");
         add("tabindex", roving_focus::tabindex(std::mem::take(is_first)));
         if let Some(subject) = selected(touch) {
-            add("data-about", &about(subject).unwrap_or_default());
+            add("data-about", &about_attribute(subject).unwrap_or_default());
             add("aria-pressed", if subject == chosen { "true" } else { "false" });
         }
         let shown = visible_text(&mut element.children);

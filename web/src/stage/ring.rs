@@ -8,12 +8,12 @@
 use super::dot::coordinate;
 use super::parts::inspect;
 use super::roving_focus;
-use crate::state::{Command, Scene, Selected, about};
+use crate::state::{Command, Scene, Selected, about_attribute};
 use crate::widgets::glossary::TERM;
 use switchyard::consensus::Role;
 use switchyard::trace::Site;
 use switchyard::view::{Health, View};
-use switchyard_picture::frame::Side;
+use switchyard_picture::frame::StageSide;
 use switchyard_picture::layout::partitions;
 use switchyard_picture::layout::ring::{
     Ballot, CROWN, ControlNodeModel, ballot_at, centre_label, seat_at, side_of, term_class,
@@ -38,7 +38,7 @@ pub fn ring(scene: &Scene) -> Html {
             { for nodes.iter().enumerate().map(|(index, node)| html! {
                 <Glyph key={node.id.0} model={ControlNodeModel::of(node, nodes, vocabulary)} {index} {count} {vocabulary}
                     differs={scene.frame.contrast.control.contains(&node.id)} side={scene.frame.side}
-                    chosen={scene.ui.subject == Selected::Replica(node.id)} is_tab_stop={stop == Some(Selected::Replica(node.id))} emit={scene.emit.clone()} />
+                    chosen={scene.ui.selected == Selected::Replica(node.id)} is_tab_stop={stop == Some(Selected::Replica(node.id))} emit={scene.emit.clone()} />
             }) }
         </div>
     }
@@ -66,7 +66,7 @@ fn mesh(view: &View) -> Html {
             (false, true) => ("cut half", Some([x1, y1, x2, y2])),
         };
         let arrow = open.map(|line| {
-            let (x, y, angle) = partitions::arrow(line);
+            let (x, y, angle) = partitions::midpoint_and_angle(line);
             let [x, y, angle] = [x, y, angle].map(|value| coordinate(value, 2));
             html! { <path class="way" transform={format!("translate({x} {y}) rotate({angle})")} d="M-1.8 -1.7L1.9 0L-1.8 1.7z" /> }
         });
@@ -104,7 +104,7 @@ struct Props {
     is_tab_stop: bool,
     /// True when it is not the same in the branch that is compared.
     differs: bool,
-    side: Side,
+    side: StageSide,
     emit: Callback<Command>,
 }
 
@@ -123,10 +123,10 @@ fn Glyph(props: &Props) -> Html {
     let rest = vocabulary.fill(Text::ReplicaLabel, &[&model.term_label, rest]);
     let side = side_of([x, y]);
     html! {
-        <button class={classes!("seat", side, model.shape(), health, term_class(model.term), model.leased.then_some("leased"), chosen.then_some("chosen"), differs.then_some("differs"))}
+        <button class={classes!("seat", side, model.shape_class(), health, term_class(model.term), model.leased.then_some("leased"), chosen.then_some("chosen"), differs.then_some("differs"))}
             ~style={format!("left:{}%;top:{}%", numbers::format_decimal(x, 2), numbers::format_decimal(y, 2))}
-            data-site={format!("control-{}", id.0)} data-testid={format!("control-{}", model.name)} data-role={model.shape()}
-            data-health={health} data-term={model.term_label.clone()} id={stage.id(&format!("at-control-{}", id.0))} data-member="" data-about={about(subject)}
+            data-site={format!("control-{}", id.0)} data-testid={format!("control-{}", model.name)} data-role={model.shape_class()}
+            data-health={health} data-term={model.term_label.clone()} id={stage.id(&format!("at-control-{}", id.0))} data-member="" data-about={about_attribute(subject)}
             tabindex={roving_focus::tabindex(*is_tab_stop)} onfocus={hold} aria-pressed={chosen.to_string()} onclick={inspect(emit, subject)}>
             <svg viewBox="0 0 80 80" aria-hidden="true">
                 <circle class="rim" cx="40" cy="40" r="36" />
@@ -175,7 +175,7 @@ pub fn legend(scene: &Scene) -> Html {
 }
 
 fn body(model: &ControlNodeModel) -> Html {
-    match model.shape() {
+    match model.shape_class() {
         "learner" => html! { <rect class="body" x="15" y="15" width="50" height="50" rx="12" /> },
         _ => html! { <circle class="body" cx="40" cy="40" r="29" /> },
     }

@@ -45,7 +45,7 @@ pub fn tab_stop(ui: &Ui, mut members: impl Iterator<Item = Selected>, first: Opt
         if ui.last_focused.contains(&Some(member)) {
             return Some(member);
         }
-        if member == ui.subject {
+        if member == ui.selected {
             chosen = Some(member);
         }
         any = any.or(Some(member));
@@ -166,10 +166,10 @@ mod tests {
         let mut ui = Ui::default();
         assert_eq!(tab_stop(&ui, ring(), leader), leader);
         assert_eq!(tab_stop(&ui, ring(), None), Some(Selected::Replica(ReplicaId(0))));
-        ui.subject = Selected::Replica(ReplicaId(1));
-        assert_eq!(tab_stop(&ui, ring(), leader), Some(ui.subject));
+        ui.selected = Selected::Replica(ReplicaId(1));
+        assert_eq!(tab_stop(&ui, ring(), leader), Some(ui.selected));
         ui.last_focused[1] = Some(Selected::Worker(NodeId(0)));
-        assert_eq!(tab_stop(&ui, ring(), leader), Some(ui.subject), "what had the focus is in another group");
+        assert_eq!(tab_stop(&ui, ring(), leader), Some(ui.selected), "what had the focus is in another group");
         ui.last_focused[0] = Some(Selected::Replica(ReplicaId(0)));
         assert_eq!(tab_stop(&ui, ring(), leader), ui.last_focused[0]);
     }

@@ -15,7 +15,7 @@ const TINTS: usize = CLASSES + TERMS + 1;
 
 /// How a message looks.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(super) struct Style {
+pub(super) struct MessageStyle {
     shape: Shape,
     /// Its place among the colours.
     tint: u8,
@@ -34,7 +34,7 @@ enum Shape {
     Heartbeat,
 }
 
-impl Style {
+impl MessageStyle {
     /// How this message looks: shape by its kind, colour by the class of its task, or by the sender's term where control
     /// nodes talk to each other.
     pub(super) fn of(message: &MessageView, world: &World) -> Self {
@@ -130,7 +130,7 @@ mod tests {
 
     #[test]
     fn every_look_has_its_own_number() {
-        assert!(Style::all().count() > 100);
-        assert!(Style::all().enumerate().all(|(number, look)| look.index() == number));
+        assert!(MessageStyle::all().count() > 100);
+        assert!(MessageStyle::all().enumerate().all(|(number, look)| look.index() == number));
     }
 }

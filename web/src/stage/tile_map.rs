@@ -5,7 +5,7 @@
 //! pinch and by the wheel, and is moved by scrolling. It is one stop of the tab key: arrows go from tile to tile. Where the
 //! tiles stand is written on [`Tiles`](crate::state::tiles::Tiles), for the painter of what moves above them.
 
-use super::batch::{self, Batch};
+use super::batch::{self, DrawBatch};
 use crate::browser::{self, ResizeWatcher};
 use crate::state::{Command, Scene, Selected};
 use crate::widgets::colour::Colours;
@@ -48,7 +48,7 @@ pub enum Msg {
 
 /// What a plan is made for: the size of the map, and who stands where.
 #[derive(Default, PartialEq)]
-struct PlanKey {
+struct LayoutKey {
     width: f64,
     height: f64,
     workers: Vec<(NodeId, RegionId)>,
@@ -72,20 +72,20 @@ impl TileStyle {
 pub struct TileMap {
     frame: NodeRef,
     canvas: NodeRef,
-    resizing: Option<ResizeWatcher>,
+    resize_watcher: Option<ResizeWatcher>,
     /// The box that it has to fit.
     available_size: (f64, f64),
     zoom: f64,
     /// What lies beyond the upper left corner, as it was told last: asking would make the browser lay out.
     scroll: (i32, i32),
-    plan: MapLayout,
+    layout: MapLayout,
     /// What the plan was made for.
-    plan_key: PlanKey,
+    layout_key: LayoutKey,
     colours: Option<(Theme, Lang, Colours)>,
     /// How each tile was painted last, and whether some had frames.
     painted: Vec<TileStyle>,
     framed: bool,
-    batch: Batch,
+    batch: DrawBatch,
     target: Option<NodeId>,
     /// Fingers that are down, and how far apart two of them were last.
     fingers: Vec<(i32, f64, f64)>,
@@ -99,16 +99,16 @@ impl Component for TileMap {
         Self {
             frame: NodeRef::default(),
             canvas: NodeRef::default(),
-            resizing: None,
+            resize_watcher: None,
             available_size: (0.0, 0.0),
             zoom: 1.0,
             scroll: (0, 0),
-            plan: MapLayout::default(),
-            plan_key: PlanKey::default(),
+            layout: MapLayout::default(),
+            layout_key: LayoutKey::default(),
             colours: None,
             painted: Vec::new(),
             framed: false,
-            batch: Batch::default(),
+            batch: DrawBatch::default(),
             target: None,
             fingers: Vec::new(),
         }
@@ -124,17 +124,17 @@ impl Component for TileMap {
                 return false;
             }
             Msg::Point(x, y) => {
-                let found = self.plan.at(x, y);
+                let found = self.layout.at(x, y);
                 return std::mem::replace(&mut self.target, found) != found;
             }
             Msg::Finger(id, place) => return self.pinch(id, place),
             Msg::Leave => return self.target.take().is_some(),
             Msg::Go(columns, rows) => {
-                let here = self.target.or(match cx.props().ui.subject {
+                let here = self.target.or(match cx.props().ui.selected {
                     Selected::Worker(id) => Some(id),
                     _ => None,
                 });
-                self.target = self.plan.neighbour(here, columns, rows);
+                self.target = self.layout.neighbour(here, columns, rows);
             }
             Msg::Zoom(by) => {
                 self.zoom = by.map_or(1.0, |by| (self.zoom * by).clamp(1.0, ZOOM_MAX));
@@ -156,7 +156,7 @@ impl Component for TileMap {
         let count = scene.frame.view.workers.iter().filter(|worker| worker.health != Health::Removed).count();
         let link = cx.link();
         let (width, height) = (self.available_size.0 * self.zoom, self.available_size.1 * self.zoom);
-        let chosen = match scene.ui.subject {
+        let chosen = match scene.ui.selected {
             Selected::Worker(id) => Some(id),
             _ => None,
         };
@@ -225,7 +225,7 @@ impl Component for TileMap {
 
     fn rendered(&mut self, cx: &Context<Self>, first: bool) {
         if first {
-            self.resizing =
+            self.resize_watcher =
                 browser::watch_size(&cx.props().frame.side.id("field"), cx.link().callback(|()| Msg::Resized));
             if self.measure() {
                 return cx.link().send_message(Msg::Zoom(Some(1.0)));
@@ -302,12 +302,12 @@ impl TileMap {
         let shown: Vec<&WorkerView> = view.workers.iter().filter(|worker| worker.health != Health::Removed).collect();
         let (width, height) = (self.available_size.0 * self.zoom, self.available_size.1 * self.zoom);
         let workers = shown.iter().map(|worker| (worker.id, worker.region)).collect();
-        let planned = PlanKey { width, height, workers };
-        let anew = self.plan_key != planned;
+        let planned = LayoutKey { width, height, workers };
+        let anew = self.layout_key != planned;
         if anew {
             let regions = shown.iter().map(|worker| (worker.id, worker.region, worker.region_name.as_str()));
-            self.plan = MapLayout::of(regions, width, height);
-            self.plan_key = planned;
+            self.layout = MapLayout::of(regions, width, height);
+            self.layout_key = planned;
         }
         self.publish_layout(cx);
         let Some(canvas) = self.canvas.cast::<HtmlCanvasElement>() else { return };
@@ -328,7 +328,7 @@ impl TileMap {
             self.names(&pen, colours);
         }
         let fine = faces.len() <= TILES_MAX;
-        for (place, (face, tile)) in faces.iter().zip(&self.plan.tiles).enumerate() {
+        for (place, (face, tile)) in faces.iter().zip(&self.layout.tiles).enumerate() {
             if !all && self.painted[place] == *face {
                 continue;
             }
@@ -354,7 +354,7 @@ impl TileMap {
         pen.set_global_alpha(1.0);
         pen.set_fill_style_str(&colours.soft);
         pen.set_font(&format!("11px {}", colours.font_family));
-        for (name, x, y) in &self.plan.names {
+        for (name, x, y) in &self.layout.names {
             // A name that the canvas does not draw is told by the tiles.
             let _ = pen.fill_text(name, *x, *y);
         }
@@ -366,7 +366,7 @@ impl TileMap {
             return;
         }
         pen.begin_path();
-        for tile in workers.iter().filter_map(|id| self.plan.tile(*id)) {
+        for tile in workers.iter().filter_map(|id| self.layout.tile(*id)) {
             pen.rect(tile.x - 0.5, tile.y - 0.5, tile.side() + 1.0, tile.side() + 1.0);
         }
         pen.set_global_alpha(1.0);
@@ -378,7 +378,7 @@ impl TileMap {
     /// Tells the painter where the tiles stand.
     fn publish_layout(&self, cx: &Context<Self>) {
         let scene = cx.props();
-        let centres = self.plan.tiles.iter().map(|tile| {
+        let centres = self.layout.tiles.iter().map(|tile| {
             let half = tile.side() / 2.0;
             (tile.id, [(tile.x + half) as f32, (tile.y + half) as f32])
         });
@@ -387,7 +387,7 @@ impl TileMap {
 
     /// A frame around the tile of a worker.
     fn tile_outline(&self, id: Option<NodeId>, class: &'static str) -> Html {
-        let Some(tile) = id.and_then(|id| self.plan.tile(id)) else { return html! {} };
+        let Some(tile) = id.and_then(|id| self.layout.tile(id)) else { return html! {} };
         let side = tile.side() + 2.0;
         let style = format!("left:{}px;top:{}px;width:{side}px;height:{side}px", tile.x - 1.0, tile.y - 1.0);
         html! { <span class={class} ~style={style}></span> }

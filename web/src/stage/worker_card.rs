@@ -5,8 +5,8 @@
 
 use super::parts::{cut_mark, inspect};
 use super::roving_focus;
-use crate::state::{Command, Selected, about};
-use switchyard_picture::frame::Side;
+use crate::state::{Command, Selected, about_attribute};
+use switchyard_picture::frame::StageSide;
 use switchyard_picture::layout::card::{WorkerModel, container_class};
 use switchyard_picture::numbers;
 use switchyard_picture::text::{Lang, Text};
@@ -21,7 +21,7 @@ pub(super) struct Props {
     pub is_tab_stop: bool,
     /// True when it is not the same in the branch that is compared.
     pub differs: bool,
-    pub side: Side,
+    pub side: StageSide,
     pub emit: Callback<Command>,
 }
 
@@ -40,17 +40,17 @@ pub(super) fn WorkerCard(props: &Props) -> Html {
             lang.translate(condition_text),
             &model.running_count.to_string(),
             &model.waiting_count.to_string(),
-            &model.busy.to_string(),
+            &model.busy_percent.to_string(),
         ],
     );
     if *differs {
         label = format!("{label}, {}", lang.translate(Text::Differs));
     }
-    let state = model.state(*lang);
+    let state = model.state_label(*lang);
     html! {
         <article class={classes!("card", condition, chosen.then_some("chosen"), differs.then_some("differs"))} data-testid="card" data-site={format!("worker-{}", model.id.0)}
-            data-about={about(Selected::Worker(model.id))}
-            ~style={format!("--busy:{}%", model.busy)}>
+            data-about={about_attribute(Selected::Worker(model.id))}
+            ~style={format!("--busy:{}%", model.busy_percent)}>
             <button class="card-name" aria-label={label} aria-pressed={chosen.to_string()}
                 data-testid={format!("worker-{}", model.name)} data-health={condition} id={side.id(&format!("at-worker-{}", model.id.0))} data-member=""
                 tabindex={roving_focus::tabindex(*is_tab_stop)} onfocus={hold} onclick={inspect(emit, subject)}>
@@ -60,7 +60,7 @@ pub(super) fn WorkerCard(props: &Props) -> Html {
             <div class={classes!("runs", (model.running_count > 1).then_some("many"))}>
                 { for model.running.iter().map(|chip| html! {
                     <div key={chip.id.0} class={format!("run c-{} age-{}", chip.class, chip.age)} data-testid="run" data-name={chip.name.clone()}
-                        data-about={about(Selected::Task(chip.id))} onclick={look(Selected::Task(chip.id))}>
+                        data-about={about_attribute(Selected::Task(chip.id))} onclick={look(Selected::Task(chip.id))}>
                         <div class="run-done" data-run={format!("{}:{}", model.id.0, chip.id.0)}></div>
                     </div>
                 }) }
@@ -68,11 +68,11 @@ pub(super) fn WorkerCard(props: &Props) -> Html {
             <div class="slots">
                 { for model.waiting.iter().map(|chip| html! {
                     <button key={chip.id.0} class={format!("chip c-{} age-{}", chip.class, chip.age)} data-testid="slot" tabindex="-1"
-                        data-name={chip.name.clone()} data-about={about(Selected::Task(chip.id))} aria-label={chip.name.clone()} onclick={look(Selected::Task(chip.id))} />
+                        data-name={chip.name.clone()} data-about={about_attribute(Selected::Task(chip.id))} aria-label={chip.name.clone()} onclick={look(Selected::Task(chip.id))} />
                 }) }
                 { for model.blocked.iter().map(|chip| html! {
                     <button key={chip.id.0} class={format!("chip c-{} io", chip.class)} data-testid="io" tabindex="-1"
-                        data-name={chip.name.clone()} data-about={about(Selected::Task(chip.id))} aria-label={format!("{} · {}", chip.name, lang.translate(Text::DoingIo))} onclick={look(Selected::Task(chip.id))} />
+                        data-name={chip.name.clone()} data-about={about_attribute(Selected::Task(chip.id))} aria-label={format!("{} · {}", chip.name, lang.translate(Text::DoingIo))} onclick={look(Selected::Task(chip.id))} />
                 }) }
                 { for (model.waiting.len() + model.blocked.len()..model.slots).map(|_| html! { <span class="chip vacant" /> }) }
                 if model.waiting_count > model.waiting.len() {
@@ -90,7 +90,7 @@ pub(super) fn WorkerCard(props: &Props) -> Html {
                         if model.shows_names {
                             return html! {
                                 <button key={container.id.0} class="pod" data-testid="crate" tabindex="-1" data-name={title.clone()}
-                                    data-about={about(Selected::Container(container.id))} aria-label={title} onclick={look}>
+                                    data-about={about_attribute(Selected::Container(container.id))} aria-label={title} onclick={look}>
                                     <span class={format!("crate c-{} {}", container.service, container_class(container.status))}></span>
                                     { &container.name }
                                 </button>
@@ -98,7 +98,7 @@ pub(super) fn WorkerCard(props: &Props) -> Html {
                         }
                         html! {
                             <button key={container.id.0} class={format!("crate c-{} {}", container.service, container_class(container.status))}
-                                data-testid="crate" tabindex="-1" data-name={title.clone()} data-about={about(Selected::Container(container.id))} aria-label={title}
+                                data-testid="crate" tabindex="-1" data-name={title.clone()} data-about={about_attribute(Selected::Container(container.id))} aria-label={title}
                                 onclick={look} />
                         }
                     }) }
@@ -107,7 +107,7 @@ pub(super) fn WorkerCard(props: &Props) -> Html {
                     }
                 </div>
             }
-            <div class="meters">{ meter(lang.translate(Text::Cpu), model.used[0]) }{ meter(lang.translate(Text::Memory), model.used[1]) }</div>
+            <div class="meters">{ meter(lang.translate(Text::Cpu), model.used_percent[0]) }{ meter(lang.translate(Text::Memory), model.used_percent[1]) }</div>
         </article>
     }
 }

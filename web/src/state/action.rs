@@ -8,7 +8,7 @@ mod service;
 
 pub use node::input_command;
 
-use super::cluster::{Dump, Source};
+use super::cluster::{ClusterDump, Source};
 use super::command::Command;
 use super::direction::Direction;
 use super::jobs::JobsRequest;
@@ -39,7 +39,7 @@ pub struct ActionContext<'a> {
     /// The moment.
     pub frame: &'a Frame,
     /// What the inspector looks at.
-    pub subject: Selected,
+    pub selected: Selected,
     /// The language of reasons.
     pub lang: Lang,
     /// What jumps lead to.
@@ -47,7 +47,7 @@ pub struct ActionContext<'a> {
     /// Whether this is a figure in another page.
     pub embedded: bool,
     /// Whether an exercise or a prediction is set.
-    pub has_task: bool,
+    pub has_exercise: bool,
     /// Whether the run is presented.
     pub is_presenting: bool,
     /// Whether the stage shows a picture, where it can.
@@ -59,13 +59,13 @@ impl<'a> ActionContext<'a> {
     pub fn of(frame: &'a Frame, ui: &Ui) -> Self {
         Self {
             frame,
-            subject: ui.subject,
+            selected: ui.selected,
             picture: ui.has_picture(frame).then(|| ui.shows_picture(frame)),
             lang: ui.lang,
             jump_target: ui.jump_target,
             embedded: ui.embed.is_some(),
-            has_task: ui.task.is_some(),
-            is_presenting: ui.present.is_some(),
+            has_exercise: ui.exercise.is_some(),
+            is_presenting: ui.presentation.is_some(),
         }
     }
 
@@ -90,7 +90,7 @@ fn rule(s: &ActionContext, verb: Verb) -> Result<Command, String> {
         Verb::JumpForward => jump_forward(s),
         Verb::JumpBefore => jump(s, Direction::Back),
         Verb::JumpAfter => jump(s, Direction::Forward),
-        Verb::Stops => Ok(Command::ToggleDialog(Dialog::Stops)),
+        Verb::Stops => Ok(Command::ToggleDialog(Dialog::Breakpoints)),
         Verb::CueOn => when_presenting(s, PresentRequest::Cue(Direction::Forward)),
         Verb::CueBack => when_presenting(s, PresentRequest::Cue(Direction::Back)),
         Verb::Undo => undo(s),
@@ -145,7 +145,7 @@ fn rule(s: &ActionContext, verb: Verb) -> Result<Command, String> {
         Verb::AddWorker => add_worker(s),
         Verb::Race => race(s),
         Verb::Protocols => Ok(Command::ToggleDialog(Dialog::Protocols)),
-        Verb::RaceTruth => race_truth(s),
+        Verb::RaceTruth => race_exact_predictor(s),
         Verb::Jobs => jobs(s),
         Verb::Write => write_script(s),
         Verb::Cluster => cluster(s),
@@ -158,7 +158,7 @@ fn rule(s: &ActionContext, verb: Verb) -> Result<Command, String> {
         Verb::Edit => Ok(Command::ToggleDialog(Dialog::Editor)),
         Verb::Open => Ok(Command::BrowseFiles),
         Verb::Save => Ok(Command::Saved(SaveCommand::Save)),
-        Verb::Saved => Ok(Command::ToggleDialog(Dialog::Saved)),
+        Verb::Saved => Ok(Command::ToggleDialog(Dialog::SavedRuns)),
         Verb::Share => Ok(Command::Share),
         Verb::Export => Ok(Command::ToggleDialog(Dialog::Export)),
         Verb::Embed => embed(s),
@@ -167,7 +167,7 @@ fn rule(s: &ActionContext, verb: Verb) -> Result<Command, String> {
         Verb::Language => Ok(Command::SwitchLanguage),
         Verb::Palette => Ok(Command::ToggleDialog(Dialog::Palette)),
         Verb::Help => Ok(Command::ToggleDialog(Dialog::Help)),
-        Verb::Back => Ok(Command::Back),
+        Verb::Back => Ok(Command::CloseTopmost),
     }
 }
 
@@ -194,7 +194,7 @@ fn to_start(s: &ActionContext) -> Result<Command, String> {
 
 /// After a rewind, back to where the run had come. From there to its result, which a figure or an exercise may be asking for.
 fn to_end(s: &ActionContext) -> Result<Command, String> {
-    let may_skip = !s.embedded && !s.has_task;
+    let may_skip = !s.embedded && !s.has_exercise;
     match s.frame.known_until {
         end if s.frame.view.now < end => Ok(Command::Seek(end)),
         _ if may_skip && !s.frame.at_end() => Ok(Command::SeekEnd),
@@ -246,12 +246,16 @@ fn jobs(s: &ActionContext) -> Result<Command, String> {
 
 /// Shows the example, which says how to open a cluster of one's own.
 fn cluster(s: &ActionContext) -> Result<Command, String> {
-    if s.embedded { refuse(s, Text::QuotedAlready) } else { Ok(Command::Cluster(Some(Dump::new(Source::Example)))) }
+    if s.embedded {
+        refuse(s, Text::QuotedAlready)
+    } else {
+        Ok(Command::Cluster(Some(ClusterDump::new(Source::Example))))
+    }
 }
 
 /// Makes an exercise of the run, where it is not in another page.
 fn make_exercise(s: &ActionContext) -> Result<Command, String> {
-    if s.embedded { refuse(s, Text::QuotedAlready) } else { Ok(Command::ToggleDialog(Dialog::Maker)) }
+    if s.embedded { refuse(s, Text::QuotedAlready) } else { Ok(Command::ToggleDialog(Dialog::ExerciseMaker)) }
 }
 
 /// Writes what puts the run into another page, where it is not in one.
@@ -272,7 +276,7 @@ fn when_presenting(s: &ActionContext, request: PresentRequest) -> Result<Command
 
 /// Opens the race where there is something to race with, and closes it.
 fn race(s: &ActionContext) -> Result<Command, String> {
-    match s.frame.lanes.is_some() {
+    match s.frame.race_lanes.is_some() {
         true => Ok(Command::Race(false)),
         false if s.frame.view.metrics.resilience.is_some() => Ok(Command::Race(true)),
         false if s.frame.view.classes.is_empty() || s.frame.view.workers.is_empty() => refuse(s, Text::RaceNothing),
@@ -281,10 +285,10 @@ fn race(s: &ActionContext) -> Result<Command, String> {
 }
 
 /// Opens the race against the truth, where work is predicted at all.
-fn race_truth(s: &ActionContext) -> Result<Command, String> {
+fn race_exact_predictor(s: &ActionContext) -> Result<Command, String> {
     match race(s)? {
         Command::Race(true) if s.frame.view.predict_policy.key == "exact" => refuse(s, Text::NothingPredicted),
-        Command::Race(true) => Ok(Command::RaceTruth),
+        Command::Race(true) => Ok(Command::RaceExactPredictor),
         other => Ok(other),
     }
 }

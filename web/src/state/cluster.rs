@@ -20,15 +20,15 @@ pub enum Source {
 
 /// A cluster that was opened. The same files opened again are another dump: they may have changed.
 #[derive(Clone, Debug)]
-pub struct Dump(pub(crate) Rc<Source>);
+pub struct ClusterDump(pub(crate) Rc<Source>);
 
-impl PartialEq for Dump {
+impl PartialEq for ClusterDump {
     fn eq(&self, other: &Self) -> bool {
         Rc::ptr_eq(&self.0, &other.0)
     }
 }
 
-impl Dump {
+impl ClusterDump {
     /// The dump of a source.
     pub fn new(source: Source) -> Self {
         Self(Rc::new(source))
@@ -67,7 +67,7 @@ mod tests {
     #[test]
     fn a_link_leads_to_a_cluster_or_to_a_run() {
         let links = ["cluster", "https://example.org/play/#k1.eJw\n", "jobs", "https://example.org/cluster"];
-        let fragments = links.map(|link| Dump::of_link(link).map(|dump| dump.fragment()));
+        let fragments = links.map(|link| ClusterDump::of_link(link).map(|dump| dump.fragment()));
         assert_eq!(fragments, [Some("cluster".into()), Some("k1.eJw".into()), None, None]);
     }
 }

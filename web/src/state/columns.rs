@@ -1,22 +1,22 @@
 //! A table whose headings the reader maps to columns.
 
 use std::rc::Rc;
-use switchyard::import::table::Chooser;
+use switchyard::import::table::ColumnChooser;
 
 /// The table, and the choices so far.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct Mapping {
+pub struct ColumnDialog {
     /// Where it came from.
     pub origin: Origin,
     /// Its headings and their columns.
-    pub chooser: Chooser,
+    pub chooser: ColumnChooser,
     /// True once the reader has chosen: the sheet then opens only on request.
     pub is_answered: bool,
 }
 
-impl Mapping {
+impl ColumnDialog {
     /// That of a table as it came.
-    pub fn new(origin: Origin, chooser: Chooser) -> Self {
+    pub fn new(origin: Origin, chooser: ColumnChooser) -> Self {
         Self { origin, chooser, is_answered: false }
     }
 }

@@ -1,6 +1,6 @@
 //! Commands: every request that a component can send to the root.
 
-use super::cluster::Dump;
+use super::cluster::ClusterDump;
 use super::columns;
 use super::database;
 use super::direction::Direction;
@@ -66,9 +66,9 @@ pub enum Command {
     /// Chooses what the keys jump to.
     SetJumpTarget(EventCategory),
     /// Stops the run when a sentence becomes true.
-    StopWhen(String),
+    AddBreakpoint(String),
     /// Waits for the sentence at this index no longer.
-    RemoveStop(usize),
+    RemoveBreakpoint(usize),
     /// Puts a policy in force in an exercise, from its start if no action is left.
     TryPolicy(Input),
     /// Looks at something.
@@ -132,11 +132,11 @@ pub enum Command {
     /// Puts the cursor into the event filter.
     FocusFilter,
     /// Closes what lies on top; at last, looks at the whole system.
-    Back,
+    CloseTopmost,
     /// Opens the race, or closes it.
     Race(bool),
     /// Opens the race of the predictor in force against the truth.
-    RaceTruth,
+    RaceExactPredictor,
     /// Shows a part of the race.
     ShowRaceTab(RaceTab),
     /// Changes the lanes.
@@ -150,7 +150,7 @@ pub enum Command {
     /// Opens the script editor, or changes the script.
     Script(ScriptRequest),
     /// Shows a Kubernetes cluster, or the run again.
-    Cluster(Option<Dump>),
+    Cluster(Option<ClusterDump>),
     /// Shows a database of runs and sweeps, or begins one of its runs.
     Database(database::Request),
     /// Saves runs, and opens those that are kept.

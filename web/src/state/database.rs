@@ -12,7 +12,7 @@ pub(crate) const WAL_SUFFIX: &str = "-wal";
 #[derive(Clone, PartialEq)]
 pub enum Request {
     /// Shows one that was read.
-    Show(Opened),
+    Show(OpenedDatabase),
     /// Says why the file of this name was not.
     Refuse(String, Refusal),
     /// Begins the scenario of the run with this number.
@@ -25,27 +25,27 @@ pub enum Refusal {
     /// What the reader says.
     Unreadable(ReadFailure),
     /// A write-ahead log came without its database.
-    LogAlone,
+    WalWithoutDatabase,
 }
 
 /// A database that was read. The same file opened again is another one: it may have grown.
 #[derive(Clone)]
-pub struct Opened {
+pub struct OpenedDatabase {
     /// The file's name.
     pub name: Rc<str>,
     /// What it holds.
     pub contents: Rc<Contents>,
     /// True when its write-ahead log came with it.
-    pub has_log: bool,
+    pub has_wal: bool,
 }
 
-impl PartialEq for Opened {
+impl PartialEq for OpenedDatabase {
     fn eq(&self, other: &Self) -> bool {
         Rc::ptr_eq(&self.contents, &other.contents)
     }
 }
 
-impl fmt::Debug for Opened {
+impl fmt::Debug for OpenedDatabase {
     fn fmt(&self, f: &mut fmt::Formatter) -> fmt::Result {
         f.write_str(&self.name)
     }
@@ -61,7 +61,9 @@ impl Refusal {
                 lang.fill(Text::DatabaseNewer, &[&version.to_string(), &Contents::VERSION.to_string()])
             }
             Self::Unreadable(ReadFailure::Damaged) => lang.fill(Text::DatabaseDamaged, &[name]),
-            Self::LogAlone => lang.fill(Text::DatabaseLogAlone, &[name.strip_suffix(WAL_SUFFIX).unwrap_or(name)]),
+            Self::WalWithoutDatabase => {
+                lang.fill(Text::DatabaseLogAlone, &[name.strip_suffix(WAL_SUFFIX).unwrap_or(name)])
+            }
         }
     }
 }

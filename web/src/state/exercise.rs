@@ -13,7 +13,7 @@ const STORAGE_KEY: &str = "learn";
 
 /// The exercise that the run is for, and how far what was done comes.
 #[derive(Clone, Debug)]
-pub struct Task {
+pub struct ActiveExercise {
     pub(crate) assignment: Rc<Assignment>,
     /// What was done when it was graded last.
     pub(crate) inputs: Vec<Step>,
@@ -25,7 +25,7 @@ pub struct Task {
     is_seen: bool,
 }
 
-impl PartialEq for Task {
+impl PartialEq for ActiveExercise {
     fn eq(&self, other: &Self) -> bool {
         // The rest follows from these.
         Rc::ptr_eq(&self.assignment, &other.assignment) && self.inputs == other.inputs && self.is_seen == other.is_seen
@@ -43,7 +43,7 @@ pub(crate) enum GoalStatus {
     Missed,
 }
 
-impl Task {
+impl ActiveExercise {
     /// An exercise, nothing done yet.
     pub fn new(assignment: Assignment) -> Self {
         Self { assignment: Rc::new(assignment), inputs: Vec::new(), outcome: None, code: None, is_seen: false }
@@ -97,7 +97,7 @@ impl Task {
     }
 
     /// Keeps a code over a reload, also in a figure, whose address holds no run.
-    pub fn remember(&self, code: &str) {
+    pub fn store_code(&self, code: &str) {
         browser::store(&self.storage_key("code"), code);
     }
 
@@ -184,7 +184,7 @@ mod tests {
     use super::*;
     use switchyard::scenario::from_text;
 
-    fn marks(task: &Task, now: u64, over: bool) -> String {
+    fn marks(task: &ActiveExercise, now: u64, over: bool) -> String {
         let sign = |mark: &GoalStatus| match mark {
             GoalStatus::Open => '-',
             GoalStatus::Reached(_) => '+',
@@ -195,7 +195,7 @@ mod tests {
 
     #[test]
     pub(crate) fn goals_are_ticked_when_they_are_reached() {
-        let task = Task::new(Assignment::builtin("queues").unwrap());
+        let task = ActiveExercise::new(Assignment::builtin("queues").unwrap());
         assert_eq!(marks(&task, 60, true), "---", "nothing was done");
         let late =
             task.graded(&from_text::<Vec<Step>>("[{at: 5s, pause: server}, {at: 50s, resume: server}]").unwrap());

@@ -8,11 +8,11 @@ use switchyard::scenario::RunConfig;
 
 /// What was typed.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct Jobs {
+pub struct JobTable {
     /// The cells.
     pub rows: Vec<Row>,
     /// Each [`Field`] as it was typed.
-    pub typed: [String; 3],
+    pub setting_texts: [String; 3],
     /// The method whose chart is shown.
     pub method: Method,
     /// What textbooks settle differently.
@@ -20,7 +20,7 @@ pub struct Jobs {
     /// There while the table is a seed's, and the chart is the student's to draw.
     pub practice: Option<Practice>,
     /// The rows that practice has replaced, until others are typed.
-    pub set_aside: Option<Vec<Row>>,
+    pub rows_before_practice: Option<Vec<Row>>,
 }
 
 /// A setting that is typed.
@@ -82,16 +82,16 @@ pub enum JobsRequest {
     Copy,
 }
 
-impl Jobs {
+impl JobTable {
     fn new(rows: Vec<Row>, method: Method, settings: Settings) -> Self {
         let [quantum, switch] = [settings.rules.quantum, settings.context_switch].map(|time| table::number(time.0));
         Self {
             rows,
-            typed: [quantum, Level::format_all(&settings.levels), switch],
+            setting_texts: [quantum, Level::format_all(&settings.levels), switch],
             method,
             settings,
             practice: None,
-            set_aside: None,
+            rows_before_practice: None,
         }
     }
 
@@ -142,7 +142,7 @@ impl Jobs {
     pub fn change(&mut self, request: JobsRequest) -> bool {
         let (rows, rules) = (self.rows.clone(), (self.settings.clone(), self.method));
         if matches!(request, JobsRequest::Type(..) | JobsRequest::Paste(..)) {
-            self.set_aside = None;
+            self.rows_before_practice = None;
         }
         match request {
             JobsRequest::Type(place, column, text) => {
@@ -163,22 +163,22 @@ impl Jobs {
             JobsRequest::Choose(method) => self.method = method,
             JobsRequest::Set(field, text) => {
                 field.parse_into(&text, &mut self.settings);
-                self.typed[field as usize] = text;
+                self.setting_texts[field as usize] = text;
             }
             JobsRequest::ArrivalFirst(first) => self.settings.rules.arrival_first = first,
             JobsRequest::LargerFirst(first) => self.settings.rules.larger_first = first,
             JobsRequest::NextBurst(is_on) => self.settings.next_burst = is_on,
             JobsRequest::PreemptedToBack(is_on) => self.settings.preempted_to_back = is_on,
-            JobsRequest::Practice(PracticeRequest::Table(seed, has_io)) => {
+            JobsRequest::Practice(PracticeRequest::Begin(seed, has_io)) => {
                 if self.practice.is_none() {
-                    self.set_aside.get_or_insert_with(|| rows.clone());
+                    self.rows_before_practice.get_or_insert_with(|| rows.clone());
                 }
                 self.begin_practice(seed, has_io);
             }
             JobsRequest::Practice(PracticeRequest::End) => self.practice = None,
             JobsRequest::Practice(request) => self.practice.iter_mut().for_each(|it| it.change(request)),
             JobsRequest::Restore => {
-                (self.rows, self.practice) = (self.set_aside.take().unwrap_or_else(|| rows.clone()), None)
+                (self.rows, self.practice) = (self.rows_before_practice.take().unwrap_or_else(|| rows.clone()), None)
             }
             JobsRequest::Open | JobsRequest::Close | JobsRequest::Copy | JobsRequest::Remove(_) => {}
         }
@@ -213,8 +213,8 @@ mod tests {
 
     #[test]
     fn practice_keeps_the_typed_table_and_a_chart_whose_question_stays() {
-        let (mut jobs, practice) = (Jobs::example(), JobsRequest::Practice);
-        assert!(jobs.change(practice(PracticeRequest::Table(1, false))));
+        let (mut jobs, practice) = (JobTable::example(), JobsRequest::Practice);
+        assert!(jobs.change(practice(PracticeRequest::Begin(1, false))));
         // The first job runs first, so the second slot is the first that is open.
         for request in [PracticeRequest::Fill(Some(0)), PracticeRequest::MoveBy(99), PracticeRequest::Check] {
             assert!(!jobs.change(practice(request)));
@@ -223,10 +223,10 @@ mod tests {
         assert_eq!(jobs.practice.as_ref().map(|it| it.cursor), Some(1));
         assert!(jobs.change(JobsRequest::Set(Field::ContextSwitch, "1".to_owned())));
         assert!(jobs.practice.as_ref().unwrap().answer.is_empty());
-        for request in [practice(PracticeRequest::Table(2, true)), practice(PracticeRequest::End), JobsRequest::Restore]
+        for request in [practice(PracticeRequest::Begin(2, true)), practice(PracticeRequest::End), JobsRequest::Restore]
         {
             jobs.change(request);
         }
-        assert_eq!((jobs.rows, jobs.practice, jobs.set_aside), (Jobs::example().rows, None, None));
+        assert_eq!((jobs.rows, jobs.practice, jobs.rows_before_practice), (JobTable::example().rows, None, None));
     }
 }

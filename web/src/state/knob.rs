@@ -12,9 +12,9 @@ use switchyard_picture::text::Lang;
 #[derive(Clone, Debug)]
 pub struct KnobState {
     /// The scenario as it was written.
-    pub origin: Rc<Scenario>,
+    pub base_scenario: Rc<Scenario>,
     /// Its place among the built-in ones.
-    pub builtin: Option<usize>,
+    pub builtin_index: Option<usize>,
     /// The place of the value.
     pub choice: usize,
     /// The outcomes of the values that were tried before, by their indices.
@@ -24,29 +24,29 @@ pub struct KnobState {
 // A scenario may have a million tasks, and choices are compared for every frame.
 impl PartialEq for KnobState {
     fn eq(&self, other: &Self) -> bool {
-        Rc::ptr_eq(&self.origin, &other.origin) && self.choice == other.choice
+        Rc::ptr_eq(&self.base_scenario, &other.base_scenario) && self.choice == other.choice
     }
 }
 
 impl KnobState {
     /// The knob of `origin`, with nothing tried yet.
-    pub fn new(origin: Scenario, builtin: Option<usize>, choice: usize) -> Self {
-        Self { origin: Rc::new(origin), builtin, choice, tried: BTreeMap::new() }
+    pub fn new(origin: Scenario, builtin_index: Option<usize>, choice: usize) -> Self {
+        Self { base_scenario: Rc::new(origin), builtin_index, choice, tried: BTreeMap::new() }
     }
 
     /// The knob with all its values.
     pub fn knob(&self, lang: Lang) -> Option<Knob> {
-        (Picture::of(&self.origin)?.knob)(&self.origin, lang)
+        (Picture::of(&self.base_scenario)?.knob)(&self.base_scenario, lang)
     }
 
     /// The scenario with the chosen value.
-    pub fn applied(&self, knob: &Knob) -> Option<Result<Scenario, ScenarioError>> {
-        Some(knob.choices.get(self.choice)?.apply_to(&self.origin))
+    pub fn chosen_scenario(&self, knob: &Knob) -> Option<Result<Scenario, ScenarioError>> {
+        Some(knob.choices.get(self.choice)?.apply_to(&self.base_scenario))
     }
 
     /// Its word in a link, such as `metastable/1`. The origin of another scenario would double the link.
     pub fn link_token(&self) -> Option<String> {
-        Some(format!("{}/{}", library::builtins().nth(self.builtin?)?.0, self.choice))
+        Some(format!("{}/{}", library::builtins().nth(self.builtin_index?)?.0, self.choice))
     }
 
     /// Reads the word. A link is untrusted, and may be of another version: the word counts only if it leads to the link's run.
@@ -54,13 +54,13 @@ impl KnobState {
         let (key, choice) = word.split_once('/')?;
         let index = library::builtins().position(|(known, _)| known == key)?;
         let state = Self::new(library::builtin(index)?, Some(index), choice.parse().ok()?);
-        state.applied(&state.knob(Lang::En)?)?.ok()?.runs_like(config.as_scenario()?).then_some(state)
+        state.chosen_scenario(&state.knob(Lang::En)?)?.ok()?.runs_like(config.as_scenario()?).then_some(state)
     }
 }
 
 /// The knob of a run with the outcomes that it compares. Each is computed once, for all who show it.
 #[derive(Clone, Default)]
-pub struct Experiment {
+pub struct KnobComparison {
     /// The run and the language of the knob.
     key: Option<(u32, Lang)>,
     knob: Option<Rc<Knob>>,
@@ -71,21 +71,21 @@ pub struct Experiment {
     pub outcomes: [Option<Rc<Outcome>>; 2],
 }
 
-impl PartialEq for Experiment {
+impl PartialEq for KnobComparison {
     fn eq(&self, other: &Self) -> bool {
         (self.key, self.chosen, &self.ends) == (other.key, other.chosen, &other.ends)
     }
 }
 
-impl Experiment {
+impl KnobComparison {
     /// Computes what is new in `frame`.
-    pub fn follow(&mut self, frame: &Frame, ui: &super::Ui) {
+    pub fn update(&mut self, frame: &Frame, ui: &super::Ui) {
         let (turned, lang) = (ui.knob.as_ref(), ui.lang);
         // These views have no knob, and the table of jobs makes a new run with each key.
         if ui.jobs.is_some() || ui.cluster.is_some() {
             return;
         }
-        if self.key.replace((frame.run, lang)) != self.key {
+        if self.key.replace((frame.run_id, lang)) != self.key {
             let own = || (Picture::of_kind(frame.picture_kind)?.knob)(frame.session().scenario(), lang);
             self.knob = turned.map_or_else(own, |turned| turned.knob(lang)).map(Rc::new);
         }

@@ -14,9 +14,9 @@ const SPLITS: [u32; 2] = [250, 750];
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Layout {
     /// The panel that stands beside the chosen one.
-    pub pinned: Option<Tab>,
+    pub pinned_tab: Option<Tab>,
     /// The height of the panels in CSS pixels, if the user chose one.
-    pub height: Option<u32>,
+    pub panel_height: Option<u32>,
     /// The share of the width that the first panel has, in thousandths.
     pub split: u32,
     /// True while there is room for two panels side by side.
@@ -32,8 +32,8 @@ pub struct Layout {
 impl Default for Layout {
     fn default() -> Self {
         Self {
-            pinned: None,
-            height: None,
+            pinned_tab: None,
+            panel_height: None,
             split: 500,
             wide: true,
             shows_details: false,
@@ -47,14 +47,14 @@ impl Layout {
     /// As it was left the last time.
     pub fn load() -> Self {
         let number = |key: &str| browser::load(key).and_then(|text| text.parse().ok());
-        let pinned = browser::load("pinned").and_then(|key| Tab::from_key(&key));
+        let pinned_tab = browser::load("pinned").and_then(|key| Tab::from_key(&key));
         let split = number("split").unwrap_or(500).clamp(SPLITS[0], SPLITS[1]);
         let shows_details = browser::load("closer").is_some_and(|word| word == "yes");
         let auto_slowdown = browser::load("eased").is_none_or(|word| word == "yes");
         let cluster_first = browser::load("cluster").is_some_and(|word| word == "yes");
         Self {
-            pinned,
-            height: number("panels"),
+            pinned_tab,
+            panel_height: number("panels"),
             split,
             wide: browser::is_wide(),
             shows_details,
@@ -65,8 +65,8 @@ impl Layout {
 
     /// Lets the browser remember it.
     pub fn save(&self) {
-        browser::store("pinned", self.pinned.map_or("", Tab::key));
-        browser::store("panels", &self.height.map_or_else(String::new, |height| height.to_string()));
+        browser::store("pinned", self.pinned_tab.map_or("", Tab::key));
+        browser::store("panels", &self.panel_height.map_or_else(String::new, |height| height.to_string()));
         browser::store("split", &self.split.to_string());
         for (key, value) in
             [("closer", self.shows_details), ("eased", self.auto_slowdown), ("cluster", self.cluster_first)]
@@ -79,7 +79,7 @@ impl Layout {
     #[must_use]
     pub fn with_height(self, wanted: f64, window: f64) -> Self {
         let most = (window as u32).saturating_sub(RESERVED_HEIGHT).max(PANEL_HEIGHT_MIN);
-        Self { height: Some((wanted.max(0.0) as u32).clamp(PANEL_HEIGHT_MIN, most)), ..self }
+        Self { panel_height: Some((wanted.max(0.0) as u32).clamp(PANEL_HEIGHT_MIN, most)), ..self }
     }
 
     /// The same with another division between the two panels.
@@ -90,12 +90,12 @@ impl Layout {
 
     /// The panel that stands beside `chosen`, where there is room for it.
     pub fn pinned_beside(&self, chosen: Tab) -> Option<Tab> {
-        self.pinned.filter(|pinned| self.wide && *pinned != chosen)
+        self.pinned_tab.filter(|pinned| self.wide && *pinned != chosen)
     }
 
     /// What the style sheet reads.
     pub fn style(&self) -> String {
-        let height = self.height.map_or_else(String::new, |height| format!("--panels:{height}px;"));
+        let height = self.panel_height.map_or_else(String::new, |height| format!("--panels:{height}px;"));
         format!("{height}--split:{}%", numbers::format_trimmed(f64::from(self.split) / 10.0, 1))
     }
 }
@@ -107,15 +107,15 @@ mod tests {
     #[test]
     fn sizes_stay_within_the_window() {
         let layout = Layout::default();
-        assert_eq!(layout.with_height(400.0, 900.0).height, Some(400));
-        assert_eq!(layout.with_height(5_000.0, 900.0).height, Some(560));
-        assert_eq!(layout.with_height(-3.0, 200.0).height, Some(PANEL_HEIGHT_MIN));
+        assert_eq!(layout.with_height(400.0, 900.0).panel_height, Some(400));
+        assert_eq!(layout.with_height(5_000.0, 900.0).panel_height, Some(560));
+        assert_eq!(layout.with_height(-3.0, 200.0).panel_height, Some(PANEL_HEIGHT_MIN));
         assert_eq!([100.0, 333.0, 990.0].map(|split| layout.with_split(split).split), [250, 333, 750]);
     }
 
     #[test]
     fn no_panel_stands_beside_itself() {
-        let layout = Layout { pinned: Some(Tab::Gantt), ..Layout::default() };
+        let layout = Layout { pinned_tab: Some(Tab::Gantt), ..Layout::default() };
         assert_eq!((layout.pinned_beside(Tab::Lanes), layout.pinned_beside(Tab::Gantt)), (Some(Tab::Gantt), None));
         assert_eq!(Layout { wide: false, ..layout }.pinned_beside(Tab::Lanes), None);
     }

@@ -3,8 +3,8 @@
 //! It is derived and not stored, because a mode may cover another: a race that is opened under the table of jobs shows when
 //! the table is closed. Presenting and embedding are no modes; they frame one.
 
-use super::cluster::Dump;
-use super::jobs::Jobs;
+use super::cluster::ClusterDump;
+use super::jobs::JobTable;
 use super::race::Race;
 use super::script::EditorState;
 use super::ui::Ui;
@@ -14,9 +14,9 @@ use switchyard_picture::frame::{ComparedBranch, Frame};
 #[derive(Clone, Copy)]
 pub enum Mode<'a> {
     /// A Kubernetes cluster.
-    Cluster(&'a Dump),
+    Cluster(&'a ClusterDump),
     /// The table of jobs.
-    Jobs(&'a Jobs),
+    Jobs(&'a JobTable),
     /// The same tasks under several policies.
     Race(&'a Race),
     /// Two branches side by side.

@@ -1,6 +1,6 @@
 //! Requests about saved runs, and what the page offers to do with one.
 
-use super::saved::{Entry, store};
+use super::saved::{SavedRun, store};
 use switchyard_picture::numbers::format_time;
 use switchyard_picture::text::{Lang, Text};
 
@@ -18,9 +18,9 @@ pub enum SaveCommand {
     /// Takes the offer away.
     Decline,
     /// Opens a kept run.
-    Fetch(Box<Entry>),
+    Fetch(Box<SavedRun>),
     /// This is the link of the kept run.
-    Open(Box<Entry>, String),
+    Open(Box<SavedRun>, String),
     /// What the page shows is what the tab with this number kept.
     Adopt(String),
     /// Takes the runs of a file among those that are saved.
@@ -35,7 +35,7 @@ pub enum SaveCommand {
 #[derive(Clone, Debug, PartialEq)]
 pub enum Offer {
     /// To go on with what a tab left behind.
-    Continue(Box<Entry>),
+    Continue(Box<SavedRun>),
     /// To save the run as a file, because of this.
     File(String),
 }

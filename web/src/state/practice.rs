@@ -23,7 +23,7 @@ pub struct Practice {
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum PracticeRequest {
     /// The table of this seed, with or without I/O.
-    Table(u32, bool),
+    Begin(u32, bool),
     /// Fills in the slot at the cursor, which moves on.
     Fill(Option<usize>),
     /// Erases that slot, or the one before a blank one.
@@ -40,7 +40,7 @@ pub enum PracticeRequest {
 
 impl Practice {
     /// The first slot that is wrong, or else the first that is blank; `None` when the chart is right.
-    pub fn first_open(&self) -> Option<usize> {
+    pub fn first_unsolved_slot(&self) -> Option<usize> {
         let slots = self.slots.as_ref()?;
         let is_blank = |slot: &usize| self.answer.get(*slot).is_none_or(Option::is_none);
         slots.first_wrong(&self.answer).or_else(|| (0..slots.jobs.len()).find(is_blank))
@@ -60,8 +60,10 @@ impl Practice {
             }
             PracticeRequest::MoveBy(slots) => self.cursor = self.cursor.saturating_add_signed(slots).min(last),
             PracticeRequest::MoveTo(slot) => self.cursor = slot.min(last),
-            PracticeRequest::Check => (self.cursor, self.is_checked) = (self.first_open().unwrap_or(self.cursor), true),
-            PracticeRequest::Table(..) | PracticeRequest::End => {}
+            PracticeRequest::Check => {
+                (self.cursor, self.is_checked) = (self.first_unsolved_slot().unwrap_or(self.cursor), true)
+            }
+            PracticeRequest::Begin(..) | PracticeRequest::End => {}
         }
     }
 }

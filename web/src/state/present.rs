@@ -5,14 +5,14 @@ use switchyard_picture::theme::Theme;
 
 /// What is chosen for the room.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
-pub struct Present {
+pub struct Presentation {
     /// Light ink on dark ground, or black on white.
     pub dark: bool,
     /// Nothing is shown, so that the class looks elsewhere.
     pub blank: bool,
 }
 
-impl Present {
+impl Presentation {
     /// The theme of the room.
     pub fn theme(self) -> Theme {
         if self.dark { Theme::Dark } else { Theme::Projector }

@@ -1,6 +1,6 @@
 //! The state of a race, and the requests that change it.
 
-use crate::background::{Plan, Sweep};
+use crate::background::{SweepPlan, SweepStatus};
 use switchyard::scenario::{Binding, Input};
 use switchyard_picture::race::LaneChoice;
 use switchyard_picture::text::Text;
@@ -9,19 +9,19 @@ use switchyard_picture::text::Text;
 #[derive(Clone, Debug, PartialEq)]
 pub struct Race {
     /// The policies of the lanes.
-    pub choices: Vec<LaneChoice>,
+    pub lane_choices: Vec<LaneChoice>,
     /// What is shown of it.
     pub tab: RaceTab,
     /// What a sweep would do, or does.
-    pub plan: Plan,
+    pub sweep_plan: SweepPlan,
     /// How far the sweep is.
-    pub sweep: Sweep,
+    pub sweep: SweepStatus,
 }
 
 impl Race {
     /// A race of these lanes, nothing swept yet.
-    pub fn of(choices: Vec<LaneChoice>) -> Self {
-        Self { choices, tab: RaceTab::Lanes, plan: Plan::default(), sweep: Sweep::Idle }
+    pub fn of(lane_choices: Vec<LaneChoice>) -> Self {
+        Self { lane_choices, tab: RaceTab::Lanes, sweep_plan: SweepPlan::default(), sweep: SweepStatus::Idle }
     }
 }
 
@@ -75,7 +75,7 @@ pub enum LaneRequest {
 #[derive(Clone, PartialEq)]
 pub enum SweepRequest {
     /// Another plan.
-    Plan(Plan),
+    Plan(SweepPlan),
     /// Begins it.
     Start,
     /// Ends it.

@@ -1,7 +1,7 @@
 //! Saved runs in the browser's storage: those saved under a name, and the autosaved state of a closed tab.
 //!
 //! A kept run is the text of a link ([`switchyard::link`]): scenario, branches with what was done, moment, view and hashes.
-//! Beside it stands an [`Entry`], which says what it is without its being opened. Whatever is read back, from the browser's
+//! Beside it stands an [`SavedRun`], which says what it is without its being opened. Whatever is read back, from the browser's
 //! storage or from a file, is untrusted, and is validated as any link is.
 //!
 //! When a tab's state is offered again. A tab keeps its state only after something was done in it by hand: who came by
@@ -43,7 +43,7 @@ const OFFER_TTL_MS: u64 = 86_400_000;
 /// What is known of a kept run without opening it.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
-pub struct Entry {
+pub struct SavedRun {
     /// Its key.
     pub id: String,
     /// What a person called it.
@@ -85,7 +85,7 @@ impl ClosedTab {
     }
 }
 
-impl Entry {
+impl SavedRun {
     /// What is known of this run.
     pub fn of(shared: &RunLink, id: String, name: &str, now_ms: u64) -> Self {
         let link = &shared.link;
@@ -148,7 +148,7 @@ pub fn fresh_id(now_ms: u64, chance: f64) -> String {
 }
 
 /// A name for a new run: `wanted`, with a number behind it where it is taken.
-pub fn free_name(wanted: &str, taken: &[Entry]) -> String {
+pub fn free_name(wanted: &str, taken: &[SavedRun]) -> String {
     let wanted = truncate(wanted.trim(), NAME_MAX - 6);
     let free = |name: &String| !taken.iter().any(|entry| entry.left.is_none() && entry.name == *name);
     // `Run 2` is followed by `Run 3`.
@@ -178,7 +178,7 @@ pub enum Recovery {
     /// Nothing that it would speak of.
     Nothing,
     /// A state to offer.
-    Offer(Entry),
+    Offer(SavedRun),
     /// What it opened by its address is all that the tab with this number knew.
     Same(String),
 }
@@ -186,18 +186,18 @@ pub enum Recovery {
 /// What a page that was opened at `address` finds among the kept runs, and the keys of states that are too old or too many.
 /// `alive` are the numbers of tabs that are still there.
 pub fn find_closed_tabs(
-    entries: &[Entry],
+    entries: &[SavedRun],
     alive: &BTreeSet<String>,
     address: &str,
     now_ms: u64,
 ) -> (Recovery, Vec<String>) {
-    let mut gone: Vec<(&Entry, &ClosedTab)> = entries
+    let mut gone: Vec<(&SavedRun, &ClosedTab)> = entries
         .iter()
         .filter(|entry| !alive.contains(&entry.id))
         .filter_map(|entry| Some((entry, entry.left.as_ref()?)))
         .collect();
     gone.sort_by_key(|(entry, _)| std::cmp::Reverse(entry.kept_ms));
-    let age = |entry: &Entry| now_ms.saturating_sub(entry.kept_ms);
+    let age = |entry: &SavedRun| now_ms.saturating_sub(entry.kept_ms);
     let fresh = gone.iter().take(CLOSED_TABS_MAX).filter(|(entry, _)| age(entry) <= CLOSED_TAB_TTL_MS).count();
     let old = gone.split_off(fresh).into_iter().map(|(entry, _)| entry.id.clone()).collect();
     let same = gone.iter().find(|(_, left)| left.is_restored_by(address));
@@ -224,12 +224,12 @@ mod tests {
     use switchyard::session::Session;
     use switchyard_picture::library;
 
-    fn entry(id: &str, name: &str, kept_ms: u64) -> Entry {
-        Entry::of(&RunLink::to(library::builtin(0).unwrap().into()), id.to_owned(), name, kept_ms)
+    fn entry(id: &str, name: &str, kept_ms: u64) -> SavedRun {
+        SavedRun::of(&RunLink::to(library::builtin(0).unwrap().into()), id.to_owned(), name, kept_ms)
     }
 
-    fn left(id: &str, kept_ms: u64, left: ClosedTab) -> Entry {
-        Entry { left: Some(left), ..entry(id, "", kept_ms) }
+    fn left(id: &str, kept_ms: u64, left: ClosedTab) -> SavedRun {
+        SavedRun { left: Some(left), ..entry(id, "", kept_ms) }
     }
 
     #[test]
@@ -239,24 +239,24 @@ mod tests {
         session.seek(Time(3_000_000));
         session.act(Input::Crash("w1".to_owned())).unwrap();
         let link = RunLink::of(&session);
-        let entry = Entry::of(&link, "1".to_owned(), "Mine", 5);
+        let entry = SavedRun::of(&link, "1".to_owned(), "Mine", 5);
         assert_eq!(
             entry.describe(Lang::En),
             ["at 0:03.000", "simulated until 0:09.000", "2 branches", "1 thing done by hand"]
         );
         assert_eq!(entry.localised_title(Lang::En), link.link.scenario.title);
         assert_ne!(entry.localised_title(Lang::Zh), link.link.scenario.title);
-        assert_eq!(Entry::parse(&entry.serialise()), Some(entry));
+        assert_eq!(SavedRun::parse(&entry.serialise()), Some(entry));
     }
 
     #[test]
     fn what_is_read_back_is_checked() {
         let good = entry("1", "Mine", 5).serialise();
-        assert!(Entry::parse(&good).is_some());
-        assert_eq!(Entry::parse("nonsense"), None);
-        assert_eq!(Entry::parse(&good.replace("\"name\"", "\"nmae\"")), None);
-        assert_eq!(Entry::parse(&good.replace("\"id\":\"1\"", "\"id\":\"\"")), None);
-        let long = Entry::parse(&good.replace("Mine", &"x".repeat(5_000))).unwrap();
+        assert!(SavedRun::parse(&good).is_some());
+        assert_eq!(SavedRun::parse("nonsense"), None);
+        assert_eq!(SavedRun::parse(&good.replace("\"name\"", "\"nmae\"")), None);
+        assert_eq!(SavedRun::parse(&good.replace("\"id\":\"1\"", "\"id\":\"\"")), None);
+        let long = SavedRun::parse(&good.replace("Mine", &"x".repeat(5_000))).unwrap();
         assert_eq!(long.name.len(), NAME_MAX);
     }
 
@@ -292,7 +292,7 @@ mod tests {
             left("alive", now, ClosedTab::default()),
         ];
         let alive = BTreeSet::from(["alive".to_owned()]);
-        let offered = |entries: &[Entry], address: &str| match find_closed_tabs(entries, &alive, address, now).0 {
+        let offered = |entries: &[SavedRun], address: &str| match find_closed_tabs(entries, &alive, address, now).0 {
             Recovery::Offer(entry) => Some(entry.id),
             _ => None,
         };

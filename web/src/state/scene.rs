@@ -17,7 +17,7 @@ pub struct Scene {
     /// The person's choices.
     pub ui: Rc<Ui>,
     /// The knob, and what it compares.
-    pub experiment: super::knob::Experiment,
+    pub knob_comparison: super::knob::KnobComparison,
     /// Commands go up here.
     pub emit: Callback<Command>,
     /// Where many workers stand, for the painter.

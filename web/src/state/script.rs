@@ -4,7 +4,7 @@
 //! only while it has a fault, or waits for the interpreter.
 
 use super::draft::Draft;
-use super::exercise::Task;
+use super::exercise::ActiveExercise;
 use crate::browser;
 use std::rc::Rc;
 use switchyard::scenario::Scenario;
@@ -35,9 +35,9 @@ pub enum Status {
 
 impl EditorState {
     /// The editor of a run that has a script, or of an exercise that asks for one.
-    pub fn of(scenario: &Scenario, task: Option<&Task>) -> Option<Self> {
+    pub fn of(scenario: &Scenario, task: Option<&ActiveExercise>) -> Option<Self> {
         match task {
-            Some(task) => Self::of_task(scenario, task),
+            Some(task) => Self::of_exercise(scenario, task),
             None => scripted_role(scenario).map(|role| Self::of_role(scenario, role)),
         }
     }
@@ -60,7 +60,7 @@ impl EditorState {
     }
 
     /// At the start of an exercise, the student goes on with what the browser has kept.
-    fn of_task(scenario: &Scenario, task: &Task) -> Option<Self> {
+    fn of_exercise(scenario: &Scenario, task: &ActiveExercise) -> Option<Self> {
         let coding = task.assignment.coding()?;
         if scenario != task.scenario() {
             return Some(Self::of_role(scenario, coding.role()));
@@ -84,7 +84,7 @@ pub enum ScriptRequest {
     /// Puts this source in force, if it works.
     Try(Rc<str>),
     /// Gives a parameter a value.
-    Slide(String, f64),
+    SetParam(String, f64),
     /// Shows the exercise's run with this seed.
     Seed(u64),
     /// Every test of the exercise has passed.

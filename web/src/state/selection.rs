@@ -1,6 +1,6 @@
 //! The selection, which all views share.
 //!
-//! Whatever a view draws says what it is about, in its `data-about` attribute: a word for each thing, as [`about`] spells
+//! Whatever a view draws says what it is about, in its `data-about` attribute: a word for each thing, as [`about_attribute`] spells
 //! it. The selection is one rule of style for these words. So a view marks what is selected without being drawn anew, and
 //! a new view takes part by saying what its marks are about.
 
@@ -14,14 +14,14 @@ use switchyard_picture::wording::container::service_of;
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub struct Selection {
     /// What the inspector looks at.
-    pub subject: Selected,
+    pub selected: Selected,
     /// The event that was picked.
     pub event: Option<Seq>,
 }
 
 impl Selection {
     /// True when a mark about these things is selected.
-    pub fn touches(&self, words: &str) -> bool {
+    pub fn matches_about(&self, words: &str) -> bool {
         self.words().any(|word| words.split(' ').any(|other| other == word))
     }
 
@@ -48,12 +48,12 @@ impl Selection {
     /// The words of what is selected.
     fn words(&self) -> impl Iterator<Item = String> {
         let event = self.event.map(|event| format!("event-{}", event.0));
-        word(self.subject).into_iter().chain(event)
+        word(self.selected).into_iter().chain(event)
     }
 }
 
 /// The word for a subject, for a `data-about` attribute; the whole system has none.
-pub fn about(subject: Selected) -> Option<String> {
+pub fn about_attribute(subject: Selected) -> Option<String> {
     word(subject)
 }
 
@@ -71,7 +71,7 @@ fn word(subject: Selected) -> Option<String> {
 }
 
 /// The subject of a word.
-pub fn subject_of(word: &str) -> Option<Selected> {
+pub fn parse_about(word: &str) -> Option<Selected> {
     let Some((kind, number)) = word.split_once('-') else {
         return match word {
             "gateway" => Some(Selected::Gateway),
@@ -152,18 +152,21 @@ mod tests {
     #[test]
     fn words_lead_back_to_their_subjects() {
         for subject in [Selected::Gateway, Selected::Control, Selected::Worker(NodeId(12)), Selected::Task(TaskId(7))] {
-            assert_eq!(about(subject).and_then(|word| subject_of(&word)), Some(subject));
+            assert_eq!(about_attribute(subject).and_then(|word| parse_about(&word)), Some(subject));
         }
-        assert_eq!((subject_of("event-3"), subject_of("nothing"), about(Selected::System)), (None, None, None));
+        assert_eq!(
+            (parse_about("event-3"), parse_about("nothing"), about_attribute(Selected::System)),
+            (None, None, None)
+        );
     }
 
     #[test]
     fn a_selection_touches_what_says_the_same_word_and_nothing_longer() {
-        let selection = Selection { subject: Selected::Task(TaskId(1)), event: Some(Seq(4)) };
-        assert!(selection.touches("event-9 task-1"));
-        assert!(selection.touches("event-4"));
-        assert!(!selection.touches("task-12 worker-1 event-40"));
-        assert!(!Selection::default().touches("task-1"));
+        let selection = Selection { selected: Selected::Task(TaskId(1)), event: Some(Seq(4)) };
+        assert!(selection.matches_about("event-9 task-1"));
+        assert!(selection.matches_about("event-4"));
+        assert!(!selection.matches_about("task-12 worker-1 event-40"));
+        assert!(!Selection::default().matches_about("task-1"));
         assert!(selection.style().contains(".chip[data-about~=\"task-1\"]"));
         assert_eq!(Selection::default().style(), "");
     }

@@ -1,10 +1,10 @@
 //! Links: from a run to the fragment of an address, and back.
 
-use super::jobs::Jobs;
+use super::jobs::JobTable;
 use super::knob::KnobState;
-use super::present::Present;
+use super::present::Presentation;
 use super::race::Race;
-use super::selection::{about, subject_of};
+use super::selection::{about_attribute, parse_about};
 use super::ui::{Banner, Ui};
 use switchyard::ids::Seq;
 use switchyard::link::RunLink;
@@ -24,17 +24,17 @@ pub fn link_of(session: &Session, ui: &Ui) -> RunLink {
     let mut shared = RunLink::of(session);
     let link = &mut shared.link;
     if let Some(race) = &ui.race {
-        link.lanes = race.choices.iter().map(|choice| choice.policies.clone()).collect();
-        if race.choices.iter().any(|choice| !choice.overrides.is_empty()) {
-            link.lane_sets = race.choices.iter().map(|choice| choice.overrides.clone()).collect();
+        link.lanes = race.lane_choices.iter().map(|choice| choice.policies.clone()).collect();
+        if race.lane_choices.iter().any(|choice| !choice.overrides.is_empty()) {
+            link.lane_sets = race.lane_choices.iter().map(|choice| choice.overrides.clone()).collect();
         }
     }
     let words = [
         ("tab", Some(ui.tab.key().to_owned()).filter(|_| ui.tab != Tab::default())),
-        ("stage", ui.picture.map(|picture| if picture { "subject" } else { "cluster" }.to_owned())),
-        ("on", about(ui.subject)),
-        ("event", ui.event.map(|event| event.0.to_string())),
-        ("present", ui.present.map(|present| present.link_token().to_owned())),
+        ("stage", ui.prefers_picture.map(|picture| if picture { "subject" } else { "cluster" }.to_owned())),
+        ("on", about_attribute(ui.selected)),
+        ("event", ui.selected_event.map(|event| event.0.to_string())),
+        ("present", ui.presentation.map(|present| present.link_token().to_owned())),
         ("knob", ui.knob.as_ref().and_then(KnobState::link_token)),
         ("jobs", ui.jobs.as_ref().map(|jobs| jobs.settings.to_link_word())),
         ("practice", ui.jobs.as_ref().and_then(|jobs| Some(jobs.practice.as_ref()?.seed.to_string()))),
@@ -44,16 +44,16 @@ pub fn link_of(session: &Session, ui: &Ui) -> RunLink {
 }
 
 /// What a fragment leads to.
-pub struct Shared {
+pub struct LoadedLink {
     /// The run, paused at its moment.
     pub player: Player,
     /// What there is to say about it: it did not come out as it was shared.
     pub departure: Option<(Departure, String)>,
     /// What was shown of it; of everything else the defaults.
-    pub shown: Ui,
+    pub ui: Ui,
 }
 
-impl Shared {
+impl LoadedLink {
     /// The same in words.
     pub fn banner(&self, lang: Lang) -> Option<Banner> {
         self.departure.as_ref().map(|departed| departure_banner(lang, departed))
@@ -71,9 +71,9 @@ pub fn departure_banner(lang: Lang, (departure, engine): &(Departure, String)) -
 ///
 /// # Errors
 /// Why the link cannot be opened, in words.
-pub fn open_fragment(fragment: &str) -> Result<Shared, String> {
+pub fn open_fragment(fragment: &str) -> Result<LoadedLink, String> {
     let OpenedLink { player, divergence, view_request } = read(fragment)?;
-    Ok(Shared { shown: ui_for(view_request, &player), player, departure: divergence })
+    Ok(LoadedLink { ui: ui_for(view_request, &player), player, departure: divergence })
 }
 
 /// The choices that a link or the address of a figure stands for; of everything else the defaults.
@@ -83,18 +83,18 @@ pub fn ui_for(shown: ViewRequest, player: &Player) -> Ui {
     let tab = word("tab").and_then(Tab::from_key);
     let mut ui = Ui {
         tab: tab.unwrap_or_else(|| panel::initial_tab(Tab::default(), &session)),
-        subject: word("on").and_then(subject_of).unwrap_or_default(),
-        picture: word("stage").filter(|_| shown.embed.is_none()).map(|word| word == "subject"),
-        event: word("event").and_then(|word| word.parse().ok()).map(Seq),
-        present: word("present").map(|word| Present { dark: word == "dark", blank: false }),
-        jobs: word("jobs").and_then(|rules| Jobs::of_config(session.config(), rules, word("practice"))),
+        selected: word("on").and_then(parse_about).unwrap_or_default(),
+        prefers_picture: word("stage").filter(|_| shown.embed.is_none()).map(|word| word == "subject"),
+        selected_event: word("event").and_then(|word| word.parse().ok()).map(Seq),
+        presentation: word("present").map(|word| Presentation { dark: word == "dark", blank: false }),
+        jobs: word("jobs").and_then(|rules| JobTable::of_config(session.config(), rules, word("practice"))),
         knob: word("knob").and_then(|word| KnobState::of_link_token(word, session.config())),
         race: shown.lanes.map(Race::of),
         ..Ui::default()
     };
     if let Some(embed) = shown.embed {
         ui.tab = embed.panel.unwrap_or_else(|| panel::initial_tab(ui.tab, &session));
-        (ui.embed, ui.present) = (Some(embed), None);
+        (ui.embed, ui.presentation) = (Some(embed), None);
     }
     ui
 }
@@ -120,23 +120,27 @@ mod tests {
         let node = player.view().workers[0].name.clone();
         player.act(Input::Crash(node)).unwrap();
         player.seek(Time(9_500_000));
-        let ui = Ui { tab: Tab::Events, subject: Selected::Worker(NodeId(2)), event: Some(Seq(40)), ..Ui::default() };
+        let ui = Ui {
+            tab: Tab::Events,
+            selected: Selected::Worker(NodeId(2)),
+            selected_event: Some(Seq(40)),
+            ..Ui::default()
+        };
         let shared = open_fragment(&fragment_of(&player, &ui)).unwrap();
-        assert_eq!((shared.departure.is_none(), &shared.shown), (true, &ui));
+        assert_eq!((shared.departure.is_none(), &shared.ui), (true, &ui));
         assert_eq!(shared.player.view(), player.view());
     }
 
     #[test]
     fn a_link_opens_the_same_table_of_jobs() {
-        let mut jobs = Jobs::example();
+        let mut jobs = JobTable::example();
         jobs.change(jobs::JobsRequest::LargerFirst(true));
         jobs.change(jobs::JobsRequest::Set(jobs::Field::Levels, "1 SJF".to_owned()));
         jobs.change(jobs::JobsRequest::Set(jobs::Field::ContextSwitch, "0.5".to_owned()));
-        jobs.change(jobs::JobsRequest::Practice(crate::state::practice::PracticeRequest::Table(7, true)));
+        jobs.change(jobs::JobsRequest::Practice(crate::state::practice::PracticeRequest::Begin(7, true)));
         let mut player = Player::new(jobs.config()).unwrap();
         player.seek(Time::NEVER);
-        let shown =
-            open_fragment(&fragment_of(&player, &Ui { jobs: Some(jobs.clone()), ..Ui::default() })).unwrap().shown;
+        let shown = open_fragment(&fragment_of(&player, &Ui { jobs: Some(jobs.clone()), ..Ui::default() })).unwrap().ui;
         assert_eq!(shown.jobs, Some(jobs));
     }
 
@@ -152,10 +156,10 @@ mod tests {
     fn a_link_keeps_the_knob_if_that_leads_to_its_run() {
         let index = library::builtins().position(|(key, _)| key == "metastable");
         let turned = KnobState::new(library::builtin(index.unwrap()).unwrap(), index, 1);
-        let player = Player::new(turned.applied(&turned.knob(Lang::En).unwrap()).unwrap().unwrap()).unwrap();
+        let player = Player::new(turned.chosen_scenario(&turned.knob(Lang::En).unwrap()).unwrap().unwrap()).unwrap();
         for (choice, kept) in [(1, Some("metastable/1")), (2, None), (99, None)] {
             let ui = Ui { knob: Some(KnobState { choice, ..turned.clone() }), ..Ui::default() };
-            let shown = open_fragment(&fragment_of(&player, &ui)).unwrap().shown;
+            let shown = open_fragment(&fragment_of(&player, &ui)).unwrap().ui;
             assert_eq!(shown.knob.and_then(|turned| turned.link_token()).as_deref(), kept);
         }
     }
@@ -180,7 +184,7 @@ mod tests {
         other.policies.queue = switchyard::policy::Policy::new("sjf").unwrap();
         let race = Race::of(vec![own, other]);
         let racing = |race: &Race| fragment_of(&player, &Ui { race: Some(race.clone()), ..Ui::default() });
-        assert_eq!(open_fragment(&racing(&race)).unwrap().shown.race, Some(race));
+        assert_eq!(open_fragment(&racing(&race)).unwrap().ui.race, Some(race));
         let alone = Race::of(vec![LaneChoice::of(player.session().borrow().scenario())]);
         let refused = open_fragment(&racing(&alone)).err();
         assert_eq!(refused.as_deref(), Some("a race has 2 to 6 lanes, not 1"));
@@ -193,7 +197,7 @@ mod tests {
         choices.remove(1);
         let (player, race) = (Player::new(scenario).unwrap(), Some(Race::of(choices)));
         let fragment = fragment_of(&player, &Ui { race: race.clone(), ..Ui::default() });
-        assert_eq!(open_fragment(&fragment).unwrap().shown.race, race);
+        assert_eq!(open_fragment(&fragment).unwrap().ui.race, race);
         let link = link::decode(&fragment).unwrap();
         let names: Vec<_> =
             switchyard::race::of_link(&link.lanes, &link.lane_sets).into_iter().map(|it| it.name).collect();

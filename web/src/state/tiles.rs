@@ -3,7 +3,7 @@
 use std::cell::RefCell;
 use std::rc::Rc;
 use switchyard::ids::NodeId;
-use switchyard_picture::frame::Side;
+use switchyard_picture::frame::StageSide;
 use switchyard_picture::layout::geometry::{Point, Rect};
 use yew::Callback;
 
@@ -39,7 +39,7 @@ impl Tiles {
     /// Takes down the middle of each worker's tile, the size of what is in sight of the map, and where it begins.
     pub fn set_layout(
         &self,
-        side: Side,
+        side: StageSide,
         tiles: impl Iterator<Item = (NodeId, [f32; 2])>,
         viewport: (f64, f64),
         scroll: (i32, i32),
@@ -52,7 +52,7 @@ impl Tiles {
             centres[id.index()] = Some(centre);
         }
         let layouts = TileLayout { centres, viewport, scroll };
-        let known = &self.layouts[usize::from(side == Side::Compared)];
+        let known = &self.layouts[usize::from(side == StageSide::Compared)];
         if *known.borrow() != layouts {
             *known.borrow_mut() = layouts;
             self.moved.emit(());
@@ -60,8 +60,8 @@ impl Tiles {
     }
 
     /// Where a worker's tile is when the map is in sight in this box: at its edge when the tile is not in sight.
-    pub fn centre(&self, side: Side, id: NodeId, frame: Rect) -> Option<Point> {
-        let layouts = self.layouts[usize::from(side == Side::Compared)].borrow();
+    pub fn centre(&self, side: StageSide, id: NodeId, frame: Rect) -> Option<Point> {
+        let layouts = self.layouts[usize::from(side == StageSide::Compared)].borrow();
         let [x, y] = layouts.centres.get(id.index()).copied()??;
         let within = |centre: f32, scrolled: i32, room: f64| (f64::from(centre) - f64::from(scrolled)).clamp(0.0, room);
         Some(Point {
@@ -80,12 +80,12 @@ mod tests {
         let tiles = Tiles::default();
         let frame = Rect { x: 100.0, y: 50.0, width: 202.0, height: 102.0 };
         tiles.set_layout(
-            Side::Shown,
+            StageSide::Shown,
             [(NodeId(1), [10.0, 90.0]), (NodeId(2), [390.0, 10.0])].into_iter(),
             (200.0, 100.0),
             (0, 40),
         );
-        let at = |id| tiles.centre(Side::Shown, NodeId(id), frame).map(|point| (point.x, point.y));
+        let at = |id| tiles.centre(StageSide::Shown, NodeId(id), frame).map(|point| (point.x, point.y));
         assert_eq!([at(0), at(1), at(2), at(3)], [None, Some((110.0, 100.0)), Some((300.0, 50.0)), None]);
     }
 
@@ -94,8 +94,9 @@ mod tests {
         let told = Rc::new(RefCell::new(0));
         let count = Rc::clone(&told);
         let tiles = Tiles::new(Callback::from(move |()| *count.borrow_mut() += 1));
-        let lay =
-            |x, down| tiles.set_layout(Side::Shown, [(NodeId(0), [x, 1.0])].into_iter(), (200.0, 100.0), (0, down));
+        let lay = |x, down| {
+            tiles.set_layout(StageSide::Shown, [(NodeId(0), [x, 1.0])].into_iter(), (200.0, 100.0), (0, down))
+        };
         [(1.0, 0), (1.0, 0), (1.0, 8), (2.0, 8), (2.0, 8)].into_iter().for_each(|(x, down)| lay(x, down));
         assert_eq!(*told.borrow(), 3);
     }

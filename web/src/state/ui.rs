@@ -1,14 +1,14 @@
 //! UI state: the user's choices, none of which change the run.
 
-use super::cluster::Dump;
-use super::columns::Mapping;
-use super::database::Opened;
-use super::exercise::Task;
-use super::jobs::Jobs;
+use super::cluster::ClusterDump;
+use super::columns::ColumnDialog;
+use super::database::OpenedDatabase;
+use super::exercise::ActiveExercise;
+use super::jobs::JobTable;
 use super::knob::KnobState;
 use super::layout::Layout;
 use super::offer::Offer;
-use super::present::Present;
+use super::present::Presentation;
 use super::race::Race;
 use super::script::EditorState;
 use super::selection::{Selected, Selection};
@@ -20,7 +20,7 @@ use switchyard_picture::library;
 use switchyard_picture::panel::Tab;
 use switchyard_picture::text::{Lang, Text, scenario_title};
 use switchyard_picture::theme::Theme;
-use switchyard_picture::views::Embed;
+use switchyard_picture::views::EmbedLayout;
 
 /// What a phone shows: there is room for one.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
@@ -56,7 +56,7 @@ pub struct Banner {
     pub field: String,
     /// True when nothing went wrong.
     pub is_notice: bool,
-    /// True when it is about the table in [`Ui::mapping`], and leads to the choice of its columns.
+    /// True when it is about the table in [`Ui::column_mapping`], and leads to the choice of its columns.
     pub offers_columns: bool,
 }
 
@@ -87,17 +87,17 @@ pub enum Dialog {
     /// The branches.
     Branches,
     /// What stops the run, and where to jump.
-    Stops,
+    Breakpoints,
     /// Figures and data as files.
     Export,
     /// What puts this run into another page.
     Embed,
     /// The form that makes an exercise of this run.
-    Maker,
+    ExerciseMaker,
     /// Every verb and every place to go to.
     Palette,
     /// Runs that the browser keeps.
-    Saved,
+    SavedRuns,
     /// The protocols and their mistakes.
     Protocols,
     /// The cluster that is shown, as a link or a file.
@@ -116,11 +116,11 @@ pub struct Ui {
     /// Light or dark.
     pub theme: Theme,
     /// What the inspector looks at.
-    pub subject: Selected,
+    pub selected: Selected,
     /// What had the focus on the stage last: of the ring, and of the workers.
     pub last_focused: [Option<Selected>; 2],
     /// The event that was picked.
-    pub event: Option<Seq>,
+    pub selected_event: Option<Seq>,
     /// The event whose causes are shown: the one that was picked first, while the reader walks along them.
     pub explained_event: Option<Seq>,
     /// The panel under the stage.
@@ -138,33 +138,33 @@ pub struct Ui {
     /// A short note that goes away by itself.
     pub note: Option<String>,
     /// The built-in scenario that runs; `None` for one of the reader's own.
-    pub builtin: Option<usize>,
+    pub builtin_index: Option<usize>,
     /// How many workers it has, when it is the default one, at this or another size.
-    pub scale: Option<u16>,
+    pub scaled_workers: Option<u16>,
     /// Whether the stage shows the picture of this scenario or the whole cluster, where the reader has chosen.
-    pub picture: Option<bool>,
+    pub prefers_picture: Option<bool>,
     /// The picture's knob, when it was turned.
     pub knob: Option<KnobState>,
     /// True while a file is dragged over the page.
-    pub dropping: bool,
+    pub is_dragging_file: bool,
     /// How the page is divided.
     pub layout: Layout,
     /// What a figure in another page shows; `None` on the playground.
-    pub embed: Option<Embed>,
+    pub embed: Option<EmbedLayout>,
     /// The table of jobs that stands where the stage and the panels stood.
-    pub jobs: Option<Jobs>,
+    pub jobs: Option<JobTable>,
     /// The Kubernetes cluster that stands there.
-    pub cluster: Option<Dump>,
+    pub cluster: Option<ClusterDump>,
     /// The database that was opened last.
-    pub database: Option<Opened>,
+    pub database: Option<OpenedDatabase>,
     /// The last table whose headings were not all understood.
-    pub mapping: Option<Rc<Mapping>>,
+    pub column_mapping: Option<Rc<ColumnDialog>>,
     /// The exercise that the run is for.
-    pub task: Option<Rc<Task>>,
+    pub exercise: Option<Rc<ActiveExercise>>,
     /// The script editor, while it is open.
     pub editor: Option<EditorState>,
     /// The room, while the run is presented.
-    pub present: Option<Present>,
+    pub presentation: Option<Presentation>,
     /// The race that stands where the stage and the panels stood.
     pub race: Option<Race>,
     /// What jumps lead to.
@@ -176,37 +176,37 @@ pub struct Ui {
 impl Ui {
     /// What is selected.
     pub fn selection(&self) -> Selection {
-        Selection { subject: self.subject, event: self.event }
+        Selection { selected: self.selected, event: self.selected_event }
     }
 
     /// Whether panels and inspector are shown: when they were asked for, and where what was shared needs them. The
     /// script editor takes their room.
     pub fn shows_details(&self) -> bool {
-        let is_asked = self.layout.shows_details || self.event.is_some() || self.pane == Pane::Panel;
+        let is_asked = self.layout.shows_details || self.selected_event.is_some() || self.pane == Pane::Panel;
         is_asked && self.editor.is_none()
     }
 
     /// Whether the timeline grows with the run. The opening scenario is about what the reader does, seconds apart, and has no
     /// result to go to.
     pub fn has_growing_timeline(&self) -> bool {
-        self.builtin == Some(0) && self.embed.is_none() && !self.shows_details() && self.present.is_none()
+        self.builtin_index == Some(0) && self.embed.is_none() && !self.shows_details() && self.presentation.is_none()
     }
 
     /// Whether the run is computed ahead. Its marks and result would give away what a figure, an exercise or a lecture asks.
     pub fn looks_ahead(&self) -> bool {
-        let is_asking = self.embed.is_some() || self.task.is_some() || self.present.is_some();
+        let is_asking = self.embed.is_some() || self.exercise.is_some() || self.presentation.is_some();
         let is_hidden = self.cluster.is_some() || self.jobs.is_some();
-        !(is_asking || is_hidden || self.editor.is_some() || self.builtin == Some(0))
+        !(is_asking || is_hidden || self.editor.is_some() || self.builtin_index == Some(0))
     }
 
     /// The index of the built-in scenario that runs, also with its knob turned.
-    pub fn origin(&self) -> Option<usize> {
-        self.builtin.or(self.knob.as_ref().and_then(|turned| turned.builtin))
+    pub fn base_builtin_index(&self) -> Option<usize> {
+        self.builtin_index.or(self.knob.as_ref().and_then(|turned| turned.builtin_index))
     }
 
     /// The key of that scenario.
-    pub fn origin_key(&self) -> Option<&'static str> {
-        Some(library::builtins().nth(self.origin()?)?.0)
+    pub fn base_builtin_key(&self) -> Option<&'static str> {
+        Some(library::builtins().nth(self.base_builtin_index()?)?.0)
     }
 
     /// What the scenario that runs is called.
@@ -214,9 +214,9 @@ impl Ui {
         let (lang, session) = (self.lang, frame.session());
         let own = Some(session.scenario().title.as_str()).filter(|own| !own.is_empty());
         (self.cluster.as_ref().map(|_| lang.translate(Text::ClusterTitle)))
-            .or_else(|| self.task.as_ref()?.title(lang))
+            .or_else(|| self.exercise.as_ref()?.title(lang))
             .or_else(|| self.editor.as_ref().map(|_| lang.translate(Text::ScriptTitle)))
-            .or_else(|| scenario_title(lang, self.origin_key()?))
+            .or_else(|| scenario_title(lang, self.base_builtin_key()?))
             .or(own)
             .unwrap_or(lang.translate(Text::OwnScenario))
             .to_owned()
@@ -224,23 +224,23 @@ impl Ui {
 
     /// True when protocols side by side stand in the place of the stage.
     pub fn shows_protocols(&self, frame: &Frame) -> bool {
-        !frame.protocols.is_empty() && frame.compared.is_none() && self.embed.is_none_or(|embed| embed.stage)
+        !frame.protocol_frames.is_empty() && frame.compared.is_none() && self.embed.is_none_or(|embed| embed.stage)
     }
 
     /// True when the stage can show a picture. Figures with `views=stage` are written for the whole cluster.
     pub fn has_picture(&self, frame: &Frame) -> bool {
         frame.picture_kind != switchyard::subject::PictureKind::Cluster
-            && (self.editor.is_some() || self.embed.is_none_or(|embed| embed.subject))
+            && (self.editor.is_some() || self.embed.is_none_or(|embed| embed.starts_with_picture))
     }
 
     /// True when it does.
     pub fn shows_picture(&self, frame: &Frame) -> bool {
-        self.has_picture(frame) && self.picture.unwrap_or(self.embed.is_some() || !self.layout.cluster_first)
+        self.has_picture(frame) && self.prefers_picture.unwrap_or(self.embed.is_some() || !self.layout.cluster_first)
     }
 
     /// The theme that is shown: the room's while the run is presented.
     pub fn shown_theme(&self) -> Theme {
-        self.present.map_or(self.theme, Present::theme)
+        self.presentation.map_or(self.theme, Presentation::theme)
     }
 
     /// Whether time slows down by itself around elections; figures in other pages keep to their clock.
@@ -249,9 +249,9 @@ impl Ui {
     }
 
     /// Opens a panel, on a phone too, and in the place of the script editor.
-    pub fn show(&mut self, tab: Tab) {
+    pub fn show_panel(&mut self, tab: Tab) {
         (self.tab, self.pane) = (tab, Pane::Panel);
-        self.editor.take_if(|_| self.task.is_none());
+        self.editor.take_if(|_| self.exercise.is_none());
     }
 
     /// Remembers what has the focus on the stage, so that the tab key leads back to it.
@@ -261,12 +261,12 @@ impl Ui {
 
     /// Nothing is selected any more: it was of another run.
     pub fn forget_selection(&mut self) {
-        (self.subject, self.last_focused) = (Selected::System, [None; 2]);
+        (self.selected, self.last_focused) = (Selected::System, [None; 2]);
         self.forget_event();
     }
 
     /// No event is picked any more, and nothing is asked.
     pub fn forget_event(&mut self) {
-        (self.event, self.explained_event) = (None, None);
+        (self.selected_event, self.explained_event) = (None, None);
     }
 }

@@ -1,7 +1,7 @@
 //! A field that keeps what is being typed or dragged while the page is drawn anew.
 //!
 //! Yew writes the `value` of an `<input>` at every render, and a playing run renders ten times a second. A field that reports
-//! on `change` therefore has no `value` of its own, and stands in a [`Draft`].
+//! on `change` therefore has no `value` of its own, and stands in a [`DraftInput`].
 
 use std::rc::Rc;
 use web_sys::HtmlInputElement;
@@ -18,13 +18,13 @@ pub struct Props {
 }
 
 /// Writes the value in force into its field when that value changes, and when an edit ends.
-pub struct Draft {
+pub struct DraftInput {
     field: NodeRef,
     /// The value that was written last; `None` once an edit has ended, which may have been refused or rounded.
     written: Option<AttrValue>,
 }
 
-impl Component for Draft {
+impl Component for DraftInput {
     type Message = ();
     type Properties = Props;
 

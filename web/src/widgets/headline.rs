@@ -10,7 +10,7 @@ use yew::{Callback, Html, html};
 /// A sentence with its button, and the knob of the picture.
 pub fn line(scene: &Scene, said: String, offer: Option<(String, Option<Command>)>) -> Html {
     // The opening scenario is about the page itself, and has no lesson.
-    let has_links = scene.ui.origin().is_some_and(|index| index > 0);
+    let has_links = scene.ui.base_builtin_index().is_some_and(|index| index > 0);
     // Each part keeps its slot, so that the knob is not made anew while it is held.
     html! {
         <div class="lead">
@@ -24,14 +24,14 @@ pub fn line(scene: &Scene, said: String, offer: Option<(String, Option<Command>)
 
 /// The sentence; in its place, once the knob is turned, how the whole run differs.
 fn sentence(scene: &Scene, said: String) -> Html {
-    let (knob, outcomes, frame) = (scene.experiment.knob(), &scene.experiment.outcomes, &scene.frame);
+    let (knob, outcomes, frame) = (scene.knob_comparison.knob(), &scene.knob_comparison.outcomes, &scene.frame);
     let is_known =
         outcomes.iter().all(Option::is_some) || frame.is_looking_ahead && frame.session().inputs().is_empty();
     let is_compared = is_known && frame.view.broken.is_none();
     let Some((knob, chosen)) = knob.filter(|(knob, chosen)| is_compared && *chosen != knob.chosen) else {
         return html! { <p data-testid="lead">{ said }</p> };
     };
-    let [setting, before] = [chosen, knob.chosen].map(|index| knob.setting(index));
+    let [setting, before] = [chosen, knob.chosen].map(|index| knob.setting_label(index));
     let [said, more] = match outcomes {
         [Some(own), Some(earlier)] => own.sentences(earlier, scene.ui.lang, [&setting, &before]),
         _ => [scene.fill(Text::KnobComparing, &[&setting]), scene.fill(Text::KnobAgainst, &[&before])],
@@ -41,7 +41,7 @@ fn sentence(scene: &Scene, said: String) -> Html {
 
 /// Links to the lesson and the reference page of a built-in scenario. `static/header/header.js` defines the element.
 pub fn related(scene: &Scene) -> Html {
-    let of = scene.ui.origin_key().map(|key| format!("play/#{key}"));
+    let of = scene.ui.base_builtin_key().map(|key| format!("play/#{key}"));
     html! { <switchyard-related {of} lang={scene.ui.lang.tag()} /> }
 }
 
@@ -78,8 +78,11 @@ pub fn summary(scene: &Scene) -> String {
 /// What it says beside that sentence.
 pub fn description(scene: &Scene) -> String {
     let text = whole_summary(scene);
-    let said =
-        if scene.ui.builtin.is_some_and(|place| place > 0) { 0 } else { first_sentence(scene.ui.lang, &text).len() };
+    let said = if scene.ui.builtin_index.is_some_and(|place| place > 0) {
+        0
+    } else {
+        first_sentence(scene.ui.lang, &text).len()
+    };
     text[said..].trim().to_owned()
 }
 
@@ -90,7 +93,7 @@ pub fn whole_summary(scene: &Scene) -> String {
 }
 
 fn key(scene: &Scene) -> Option<&'static str> {
-    Some(library::builtins().nth(scene.ui.builtin?)?.0)
+    Some(library::builtins().nth(scene.ui.builtin_index?)?.0)
 }
 
 fn first_sentence(lang: Lang, text: &str) -> &str {

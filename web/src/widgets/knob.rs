@@ -20,9 +20,9 @@ pub fn has_policy_by_hand(frame: &Frame) -> bool {
 }
 
 fn control(scene: &Scene) -> Html {
-    let Some((knob, chosen)) = scene.experiment.knob() else { return html! {} };
+    let Some((knob, chosen)) = scene.knob_comparison.knob() else { return html! {} };
     // A figure and a lecture have one line for it, beside other controls.
-    let is_compact = scene.ui.embed.is_some() || scene.ui.present.is_some();
+    let is_compact = scene.ui.embed.is_some() || scene.ui.presentation.is_some();
     if knob.is_numeric || is_compact { slider(scene, knob, chosen) } else { segments(scene, knob, chosen) }
 }
 
@@ -43,7 +43,7 @@ fn slider(scene: &Scene, knob: &Knob, chosen: usize) -> Html {
 }
 
 fn segments(scene: &Scene, knob: &Knob, chosen: usize) -> Html {
-    let outcomes = &scene.experiment.outcomes;
+    let outcomes = &scene.knob_comparison.outcomes;
     let mut tried = scene.ui.knob.as_ref().map(|turned| turned.tried.clone()).unwrap_or_default();
     tried.extend([chosen, knob.chosen].into_iter().zip(outcomes).filter_map(|(index, it)| Some((index, it.clone()?))));
     // Each segment shows the measure of the headline, or else one in which any value differs.

@@ -6,8 +6,9 @@ use switchyard_picture::text::{Text, scenario_title};
 use yew::{Html, html};
 
 /// The button.
-pub fn next(scene: &Scene) -> Html {
-    let knob = scene.experiment.knob().filter(|(knob, _)| !knob.is_numeric && scene.ui.shows_picture(&scene.frame));
+pub fn next_button(scene: &Scene) -> Html {
+    let knob =
+        scene.knob_comparison.knob().filter(|(knob, _)| !knob.is_numeric && scene.ui.shows_picture(&scene.frame));
     let choice = knob.and_then(|(knob, chosen)| {
         let was_tried = |index: &usize| scene.ui.knob.as_ref().is_some_and(|it| it.tried.contains_key(index));
         let index =
@@ -15,7 +16,7 @@ pub fn next(scene: &Scene) -> Html {
         Some((scene.fill(Text::NextChoice, &[knob.choices[index].short_label()]), Command::SetKnob(index)))
     });
     let scenario = || {
-        let index = library::next(scene.ui.origin()?)?;
+        let index = library::next_builtin(scene.ui.base_builtin_index()?)?;
         let (key, title) = library::builtins().nth(index)?;
         let title = scenario_title(scene.ui.lang, key).unwrap_or(title);
         Some((scene.fill(Text::NextScenario, &[title]), Command::OpenBuiltin(index)))

@@ -31,12 +31,12 @@ pub fn axis(from: Time, to: Time, most: u64) -> Html {
     let tick = |(at, label): (Time, String)| {
         let share = at.since(from).0 as f64 / width;
         let class = (share < 0.01).then_some("left").or((share > 0.97).then_some("right"));
-        html! { <span {class} ~style={left(share * 100.0)}>{ label }</span> }
+        html! { <span {class} ~style={left_style(share * 100.0)}>{ label }</span> }
     };
-    html! { <div class="axis" aria-hidden="true">{ for ticks::times(from, to, most).into_iter().map(tick) }</div> }
+    html! { <div class="axis" aria-hidden="true">{ for ticks::time_ticks(from, to, most).into_iter().map(tick) }</div> }
 }
 
 /// The style of a mark at so many percent of a chart's width.
-pub fn left(percent: f64) -> String {
+pub fn left_style(percent: f64) -> String {
     format!("left:{}%", format_decimal(percent, 2))
 }

@@ -15,7 +15,7 @@ pub fn editor_button(scene: &Scene, role: Role, id: &str) -> Html {
     let name = format!("{label}: {}", scene.translate(role_texts(role)[0]));
     let is_open = scene.ui.editor.as_ref().is_some_and(|writing| writing.role == role);
     html! {
-        if scene.ui.embed.is_none() && scene.ui.task.is_none() && !is_open {
+        if scene.ui.embed.is_none() && scene.ui.exercise.is_none() && !is_open {
             <button class="plain boxed write" data-testid={format!("{id}-{}", role.key())} title={name.clone()} aria-label={name}
                 onclick={scene.on(Command::Script(ScriptRequest::Open(role)))}>{ icon("write") }<span class="word">{ label }</span></button>
         }
@@ -30,13 +30,13 @@ pub fn halt_notice(scene: &Scene) -> Html {
 
 fn notice(scene: &Scene, role: Role) -> Html {
     let is_edited = matches!(Mode::of(&scene.frame, &scene.ui), Mode::Script(writing) if writing.role == role);
-    if is_edited && scene.ui.present.is_none() {
+    if is_edited && scene.ui.presentation.is_none() {
         return html! {};
     }
     html! {
         <div class="broken-rule" role="alert" data-testid="halt">
             <p>{ halt_sentence(scene.ui.lang, &scene.frame.session()) }</p>
-            if scene.ui.embed.is_none() && scene.ui.present.is_none() {
+            if scene.ui.embed.is_none() && scene.ui.presentation.is_none() {
                 <button class="link" onclick={scene.on(Command::Script(ScriptRequest::Open(role)))}>{ scene.translate(Text::ScriptEdit) }</button>
             }
         </div>

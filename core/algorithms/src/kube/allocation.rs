@@ -137,8 +137,8 @@ impl<'a> FitScorer<'a> {
         let part = |(name, weight): &(String, i64)| {
             let resource = scored_resource(cluster, template, name)?;
             let requested = match resource {
-                CPU | MEMORY => template.demand.nonzero[resource],
-                other => template.demand.other(other),
+                CPU | MEMORY => template.demand.nonzero_requested[resource],
+                other => template.demand.other_request(other),
             };
             Some(Part { resource, weight: *weight, requested })
         };
@@ -163,7 +163,7 @@ impl<'a> FitScorer<'a> {
         let (mut sum, mut weights) = (0, 0);
         self.parts.for_each(cluster, node, room, |part, share| {
             if share.allocatable != 0 {
-                sum += part.weight * score(share.allocatable, share.nonzero + part.requested);
+                sum += part.weight * score(share.allocatable, share.nonzero_requested + part.requested);
                 weights += part.weight;
             }
         });
@@ -181,7 +181,7 @@ impl<'a> FitScorer<'a> {
         let (mut sum, mut weights) = (0, 0);
         self.parts.for_each(cluster, node, room, |part, share| {
             if share.allocatable != 0 {
-                let score = shape.at(percentage(share.allocatable, share.nonzero + part.requested));
+                let score = shape.at(percentage(share.allocatable, share.nonzero_requested + part.requested));
                 if score > 0 {
                     sum += part.weight * score;
                     weights += part.weight;
@@ -215,8 +215,8 @@ impl BalanceScorer {
         let part = |name: &String| {
             let resource = scored_resource(cluster, template, name)?;
             let requested = match resource {
-                CPU | MEMORY => template.demand.real[resource],
-                other => template.demand.other(other),
+                CPU | MEMORY => template.demand.requested[resource],
+                other => template.demand.other_request(other),
             };
             Some(Part { resource, weight: 1, requested })
         };
@@ -265,8 +265,8 @@ fn fraction(part: &Part, share: &ResourceUsage) -> Option<f64> {
 /// the same weight.
 #[derive(Clone, Copy, Debug)]
 pub(super) struct FastScores {
-    real: [i64; 2],
-    nonzero: [i64; 2],
+    requested: [i64; 2],
+    nonzero_requested: [i64; 2],
     /// Of fit and of balanced allocation.
     weights: [i64; 2],
 }
@@ -278,7 +278,7 @@ impl FastScores {
         let is_even = *allocated.1.strategy == Strategy::LeastAllocated && by_fit[0].weight == by_fit[1].weight;
         let asked = |parts: &[Part; 2]| [parts[0].requested, parts[1].requested];
         let weights = [allocated.0, balanced.0];
-        is_even.then(|| Self { real: asked(by_balance), nonzero: asked(by_fit), weights })
+        is_even.then(|| Self { requested: asked(by_balance), nonzero_requested: asked(by_fit), weights })
     }
 
     /// Their weighted sum; `None` when the node lacks one of the two resources.
@@ -288,13 +288,14 @@ impl FastScores {
             return None;
         }
         let least = |share: &ResourceUsage, asked| {
-            let taken = share.nonzero + asked;
+            let taken = share.nonzero_requested + asked;
             if taken > share.allocatable { 0 } else { percent(share.allocatable - taken, share.allocatable) }
         };
         let fraction =
             |share: &ResourceUsage, asked| ((share.requested + asked) as f64 / share.allocatable as f64).min(1.0);
-        let deviation = ((fraction(&room.cpu, self.real[0]) - fraction(&room.memory, self.real[1])) / 2.0).abs();
-        let fit = (least(&room.cpu, self.nonzero[0]) + least(&room.memory, self.nonzero[1])) / 2;
+        let deviation =
+            ((fraction(&room.cpu, self.requested[0]) - fraction(&room.memory, self.requested[1])) / 2.0).abs();
+        let fit = (least(&room.cpu, self.nonzero_requested[0]) + least(&room.memory, self.nonzero_requested[1])) / 2;
         Some(self.weights[0] * fit + self.weights[1] * score_of(deviation))
     }
 }
@@ -308,7 +309,7 @@ fn score_of(deviation: f64) -> i64 {
 /// The id of a resource, unless no node has it, or it is extended and the pod does not ask for it.
 fn scored_resource(cluster: &Cluster, template: &Template, name: &str) -> Option<ResourceId> {
     let resource = cluster.resource_id(name)?;
-    (resource <= EPHEMERAL_STORAGE || template.demand.other(resource) > 0).then_some(resource)
+    (resource <= EPHEMERAL_STORAGE || template.demand.other_request(resource) > 0).then_some(resource)
 }
 
 #[cfg(test)]

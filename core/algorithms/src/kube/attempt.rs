@@ -3,7 +3,7 @@
 use super::allocation::{BalanceScorer, FitScorer};
 use super::cluster::{Bound, Cluster, NodeCapacity, NodeId, NodeStatus, Template, TemplateId};
 use super::funnel::{PluginScore, Reason, Rejection};
-use super::image::Locality;
+use super::image::ImageScorer;
 use super::interpod::{self, PodFilter};
 use super::profile::{Filter, Plugin, Profile};
 use super::spread::{self, SpreadFilter};
@@ -47,7 +47,7 @@ impl<'a> Attempt<'a> {
 
     /// True when only room and marks of nodes can keep the pod away.
     pub(super) fn needs_only_capacity(&self) -> bool {
-        self.spread.is_none() && self.pods.is_none() && !self.template.selective
+        self.spread.is_none() && self.pods.is_none() && !self.template.selects_nodes
     }
 
     /// Looks at nodes from `start` on until enough may take the pod, and calls `each` with those; how many were looked at.
@@ -58,11 +58,11 @@ impl<'a> Attempt<'a> {
         start: usize,
         mut each: impl FnMut(NodeId, &NodeCapacity),
     ) -> usize {
-        let (all, there) = (self.cluster.len(), self.cluster.node_count());
+        let (all, there) = (self.cluster.node_id_count(), self.cluster.node_count());
         let enough = Some(profile.sampling.enough(there)).filter(|enough| *enough < there).unwrap_or(usize::MAX);
         let (mut left, mut looked_at) = (0, 0);
         for range in [start..all, 0..start] {
-            for (node, mark, room) in self.cluster.rows(range) {
+            for (node, mark, room) in self.cluster.node_rows(range) {
                 if left == enough {
                     return looked_at;
                 }
@@ -118,7 +118,7 @@ pub(super) fn is_eligible(cluster: &Cluster, template: &Template, node: NodeId) 
 fn is_eligible_row(cluster: &Cluster, template: &Template, node: NodeId, mark: NodeStatus) -> bool {
     match mark {
         NodeStatus::Gone => false,
-        NodeStatus::Plain if !template.selective => true,
+        NodeStatus::Plain if !template.selects_nodes => true,
         NodeStatus::Unschedulable if template.avoids_unschedulable => false,
         NodeStatus::Plain | NodeStatus::Tainted | NodeStatus::Unschedulable => {
             cluster.existing_node(node).suits(&template.pod)
@@ -208,7 +208,7 @@ impl Scorer<'_> {
                 column.extend(nodes.iter().map(|node| taint::raw_score(pod, cluster.existing_node(*node))));
             }
             Plugin::NodeAffinity if !self.prefers_nodes() => return RawScores::Skipped,
-            Plugin::NodeAffinity => column.extend(nodes.iter().map(|node| self.affinity(*node))),
+            Plugin::NodeAffinity => column.extend(nodes.iter().map(|node| self.node_affinity_score(*node))),
             Plugin::PodTopologySpread => return any(spread::raw_scores(cluster, template, nodes, column)),
             Plugin::InterPodAffinity => {
                 return any(interpod::raw_scores(cluster, template, self.profile, nodes, column));
@@ -224,7 +224,7 @@ impl Scorer<'_> {
                 column.extend(nodes.iter().map(|node| balanced.score(cluster, *node, cluster.capacity_of(*node))));
             }
             Plugin::ImageLocality => {
-                let Some(images) = Locality::new(cluster, template) else { return RawScores::Same(0) };
+                let Some(images) = ImageScorer::new(cluster, template) else { return RawScores::Same(0) };
                 column.extend(nodes.iter().map(|node| images.score(*node)));
             }
         }
@@ -235,7 +235,7 @@ impl Scorer<'_> {
         !self.template.pod.node_affinity.preferred.is_empty() || !self.profile.added_affinity.is_empty()
     }
 
-    pub(super) fn affinity(&self, node: NodeId) -> i64 {
+    pub(super) fn node_affinity_score(&self, node: NodeId) -> i64 {
         affinity::raw_score(&self.template.pod, &self.profile.added_affinity, self.cluster.existing_node(node))
     }
 }

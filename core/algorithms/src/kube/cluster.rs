@@ -63,7 +63,7 @@ pub(super) struct Template {
     /// The images of its containers with their tags, those of init containers too.
     pub(super) images: Vec<String>,
     /// True when labels or the name of a node decide whether it can go there.
-    pub(super) selective: bool,
+    pub(super) selects_nodes: bool,
     pub(super) avoids_unschedulable: bool,
 }
 
@@ -85,14 +85,14 @@ pub struct Cluster {
     /// The domains of each topology that a template names, computed on demand and kept until labels of nodes change.
     topologies: BTreeMap<String, Arc<OnceLock<Domains>>>,
     /// The bound pods of each template.
-    bound: Vec<BTreeSet<PodId>>,
+    pods_by_template: Vec<BTreeSet<PodId>>,
     pods: Vec<Option<Bound>>,
     free: Vec<PodId>,
     namespaces: BTreeMap<String, Labels>,
     /// The nodes that have each image, ascending, with its size there.
     images: BTreeMap<String, Vec<(NodeId, i64)>>,
     /// How many nodes have taints that make them less welcome.
-    soft_tainted: u32,
+    soft_tainted_count: u32,
 }
 
 impl Default for Cluster {
@@ -109,12 +109,12 @@ impl Default for Cluster {
             by_template: BTreeMap::new(),
             by_label: Arc::default(),
             topologies: BTreeMap::new(),
-            bound: Vec::new(),
+            pods_by_template: Vec::new(),
             pods: Vec::new(),
             free: Vec::new(),
             namespaces: BTreeMap::new(),
             images: BTreeMap::new(),
-            soft_tainted: 0,
+            soft_tainted_count: 0,
         }
     }
 }
@@ -164,7 +164,8 @@ impl Cluster {
     /// What a pod of a template takes of a node: the resources of which it requests more than nothing.
     pub fn requests(&self, template: TemplateId) -> impl Iterator<Item = (&str, i64)> {
         let demand = &self.template(template).demand;
-        let all = [CPU, MEMORY].map(|id| (id, demand.real[id])).into_iter().chain(demand.others.iter().copied());
+        let all =
+            [CPU, MEMORY].map(|id| (id, demand.requested[id])).into_iter().chain(demand.other_requests.iter().copied());
         all.filter(|(_, amount)| *amount > 0).map(|(id, amount)| (self.resource_name(id), amount))
     }
 
@@ -214,7 +215,7 @@ impl Cluster {
         }
         if let Some(old) = self.nodes[place].take() {
             self.by_name.remove(&old.name);
-            self.soft_tainted -= u32::from(has_soft_taint(&old));
+            self.soft_tainted_count -= u32::from(has_soft_taint(&old));
             for image in old.images.keys() {
                 let holders = self.images.get_mut(image).expect("the node has it");
                 holders.remove(holders.partition_point(|(other, _)| *other < id));
@@ -237,7 +238,7 @@ impl Cluster {
             node.images = node.images.into_iter().map(|(image, size)| (image::with_tag(&image), size)).gather();
             self.statuses[place] = NodeStatus::of(&node);
             self.by_name.insert(node.name.clone(), id);
-            self.soft_tainted += u32::from(has_soft_taint(&node));
+            self.soft_tainted_count += u32::from(has_soft_taint(&node));
             for (image, size) in &node.images {
                 let holders = self.images.entry(image.clone()).or_default();
                 holders.insert(holders.partition_point(|(other, _)| *other < id), (id, *size));
@@ -259,7 +260,7 @@ impl Cluster {
         let demand = Demand::new(&pod, |resource| self.intern_resource(resource))?;
         let containers = pod.init_containers.iter().chain(&pod.containers);
         let images = containers.map(|container| image::with_tag(&container.image)).collect();
-        let selective =
+        let selects_nodes =
             pod.node_name.is_some() || !pod.node_selector.is_empty() || pod.node_affinity.required.is_some();
         let id = TemplateId(self.templates.len() as u32);
         Arc::make_mut(&mut self.by_label).add(id, &pod);
@@ -270,8 +271,8 @@ impl Cluster {
         let avoids_unschedulable = taint::avoids_unschedulable(&pod);
         let pod = Arc::new(pod);
         self.by_template.insert(pod.clone(), id);
-        self.bound.push(BTreeSet::new());
-        self.templates.push(Arc::new(Template { pod, demand, images, selective, avoids_unschedulable }));
+        self.pods_by_template.push(BTreeSet::new());
+        self.templates.push(Arc::new(Template { pod, demand, images, selects_nodes, avoids_unschedulable }));
         Ok(id)
     }
 
@@ -295,7 +296,7 @@ impl Cluster {
         });
         self.pods[pod.0 as usize] = Some(bound);
         self.pods_by_node[bound.node.index()].push(pod);
-        self.bound[bound.template.0 as usize].insert(pod);
+        self.pods_by_template[bound.template.0 as usize].insert(pod);
         Ok(pod)
     }
 
@@ -304,7 +305,7 @@ impl Cluster {
         let bound = self.pods.get_mut(pod.0 as usize)?.take()?;
         let template = self.templates[bound.template.0 as usize].clone();
         self.add_usage(bound.node, &template.demand, -1);
-        self.bound[bound.template.0 as usize].remove(&pod);
+        self.pods_by_template[bound.template.0 as usize].remove(&pod);
         let on = &mut self.pods_by_node[bound.node.index()];
         on.retain(|other| *other != pod);
         self.free.push(pod);
@@ -328,22 +329,24 @@ impl Cluster {
     fn can_add(&self, node: NodeId, demand: &Demand) -> bool {
         let room = &self.capacities[node.index()];
         let pairs = [(room.cpu, CPU), (room.memory, MEMORY)];
-        let main = pairs.iter().all(|(share, id)| share.nonzero.checked_add(demand.nonzero[*id]).is_some());
+        let main = pairs
+            .iter()
+            .all(|(share, id)| share.nonzero_requested.checked_add(demand.nonzero_requested[*id]).is_some());
         let more = |(id, amount): &(ResourceId, i64)| self.usage(*id, node).requested.checked_add(*amount).is_some();
-        main && demand.others.iter().all(more) && room.pods < u32::MAX
+        main && demand.other_requests.iter().all(more) && room.pods < u32::MAX
     }
 
     fn add_usage(&mut self, node: NodeId, demand: &Demand, sign: i64) {
         let room = &mut self.capacities[node.index()];
         for (share, id) in [(&mut room.cpu, CPU), (&mut room.memory, MEMORY)] {
-            share.requested += sign * demand.real[id];
-            share.nonzero += sign * demand.nonzero[id];
+            share.requested += sign * demand.requested[id];
+            share.nonzero_requested += sign * demand.nonzero_requested[id];
         }
         room.pods = room.pods.wrapping_add_signed(sign as i32);
-        for (id, amount) in &demand.others {
+        for (id, amount) in &demand.other_requests {
             let share = self.usage_mut(*id, node.index());
             share.requested += sign * amount;
-            share.nonzero += sign * amount;
+            share.nonzero_requested += sign * amount;
         }
     }
 

@@ -30,11 +30,11 @@ pub(super) const QUANTITY_MAX: i64 = 1 << 53;
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub(super) struct Demand {
     /// CPU and memory.
-    pub(super) real: [i64; 2],
+    pub(super) requested: [i64; 2],
     /// The same with what containers count for that say nothing.
-    pub(super) nonzero: [i64; 2],
+    pub(super) nonzero_requested: [i64; 2],
     /// The other resources that they ask more than 0 of.
-    pub(super) others: Vec<(ResourceId, i64)>,
+    pub(super) other_requests: Vec<(ResourceId, i64)>,
 }
 
 impl Demand {
@@ -42,8 +42,8 @@ impl Demand {
     pub(super) fn new(pod: &PodTemplate, mut id: impl FnMut(&str) -> ResourceId) -> Result<Self, Invalid> {
         let mut demand = Self::default();
         for (place, resource) in RESOURCES[..2].iter().enumerate() {
-            demand.real[place] = amount(pod, resource, 0)?;
-            demand.nonzero[place] = amount(pod, resource, DEFAULTS[place])?;
+            demand.requested[place] = amount(pod, resource, 0)?;
+            demand.nonzero_requested[place] = amount(pod, resource, DEFAULTS[place])?;
         }
         let containers = pod.containers.iter().chain(&pod.init_containers);
         let named = containers.flat_map(|container| container.requests.keys().chain(container.limits.keys()));
@@ -53,15 +53,15 @@ impl Demand {
         for name in names.into_iter().filter(|name| !RESOURCES[..2].contains(name)) {
             let amount = amount(pod, name, 0)?;
             if amount > 0 {
-                demand.others.push((id(name), amount));
+                demand.other_requests.push((id(name), amount));
             }
         }
         Ok(demand)
     }
 
     /// How much of one of the other resources they take.
-    pub(super) fn other(&self, resource: ResourceId) -> i64 {
-        self.others.iter().find(|(id, _)| *id == resource).map_or(0, |(_, amount)| *amount)
+    pub(super) fn other_request(&self, resource: ResourceId) -> i64 {
+        self.other_requests.iter().find(|(id, _)| *id == resource).map_or(0, |(_, amount)| *amount)
     }
 }
 
@@ -113,22 +113,22 @@ mod tests {
             ..PodTemplate::default()
         };
         let demand = demand(&pod);
-        assert_eq!(demand.real, [305, 50]);
+        assert_eq!(demand.requested, [305, 50]);
         // The second container says nothing of memory, the second init container nothing of CPU.
-        assert_eq!(demand.nonzero, [305, 30 + (200 << 20)]);
-        assert_eq!(demand.others, [(EPHEMERAL_STORAGE + 1, 1)]);
+        assert_eq!(demand.nonzero_requested, [305, 30 + (200 << 20)]);
+        assert_eq!(demand.other_requests, [(EPHEMERAL_STORAGE + 1, 1)]);
     }
 
     #[test]
     fn what_is_not_said_is_a_default_and_what_is_0_stays_0() {
         let silent = PodTemplate { containers: vec![Container::default()], ..PodTemplate::default() };
-        assert_eq!((demand(&silent).real, demand(&silent).nonzero), ([0, 0], [100, 200 << 20]));
+        assert_eq!((demand(&silent).requested, demand(&silent).nonzero_requested), ([0, 0], [100, 200 << 20]));
         let zero = PodTemplate { containers: vec![container(&[("cpu", 0), ("memory", 0)])], ..PodTemplate::default() };
-        assert_eq!(demand(&zero).nonzero, [0, 0]);
+        assert_eq!(demand(&zero).nonzero_requested, [0, 0]);
         assert_eq!(demand(&PodTemplate::default()), Demand::default());
         let limited = Container { limits: quantities(&[("cpu", 7)]), ..Container::default() };
         let limited = PodTemplate { containers: vec![limited], ..PodTemplate::default() };
-        assert_eq!(demand(&limited).real, [7, 0]);
+        assert_eq!(demand(&limited).requested, [7, 0]);
     }
 
     #[test]

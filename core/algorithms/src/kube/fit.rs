@@ -12,9 +12,9 @@ use super::funnel::Reason;
 pub(super) fn fits<'a>(demand: &Demand, room: &NodeCapacity, share: impl Fn(ResourceId) -> &'a ResourceUsage) -> bool {
     let lacks = |asked: i64, share: &ResourceUsage| asked > 0 && asked > share.free();
     room.pods < room.pods_max
-        && !lacks(demand.real[CPU], &room.cpu)
-        && !lacks(demand.real[MEMORY], &room.memory)
-        && !demand.others.iter().any(|(id, asked)| lacks(*asked, share(*id)))
+        && !lacks(demand.requested[CPU], &room.cpu)
+        && !lacks(demand.requested[MEMORY], &room.memory)
+        && !demand.other_requests.iter().any(|(id, asked)| lacks(*asked, share(*id)))
 }
 
 /// Everything that it lacks.
@@ -24,8 +24,8 @@ pub(super) fn shortages(cluster: &Cluster, demand: &Demand, node: NodeId) -> Vec
     if room.pods >= room.pods_max {
         reasons.push(Reason::TooManyPods { pods: room.pods, max: room.pods_max });
     }
-    let main = [(CPU, demand.real[CPU]), (MEMORY, demand.real[MEMORY])];
-    for (resource, asked) in main.into_iter().chain(demand.others.iter().copied()) {
+    let main = [(CPU, demand.requested[CPU]), (MEMORY, demand.requested[MEMORY])];
+    for (resource, asked) in main.into_iter().chain(demand.other_requests.iter().copied()) {
         let share = cluster.usage(resource, node);
         if asked > 0 && asked > share.free() {
             reasons.push(Reason::Insufficient {

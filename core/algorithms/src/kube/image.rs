@@ -18,7 +18,7 @@ pub fn with_tag(image: &str) -> String {
 }
 
 /// The score of `ImageLocality` for one pod.
-pub(super) struct Locality<'a> {
+pub(super) struct ImageScorer<'a> {
     /// For each of its images that some node has, those nodes and its size there.
     nodes_by_image: Vec<&'a [(NodeId, i64)]>,
     nodes: usize,
@@ -26,7 +26,7 @@ pub(super) struct Locality<'a> {
     max: i64,
 }
 
-impl<'a> Locality<'a> {
+impl<'a> ImageScorer<'a> {
     /// `None` when the pod's images are too rare or too small to count on any node, so that all score 0.
     pub(super) fn new(cluster: &'a Cluster, template: &Template) -> Option<Self> {
         let nodes_by_image: Vec<_> =

@@ -99,9 +99,9 @@ impl TemplateNodes {
         let alone = NodeLocalPlugins::new(scorer.cluster, scorer.template, scorer.profile);
         let cluster = scorer.cluster;
         let mut members: Vec<(i64, i64, Vec<NodeId>)> = Vec::new();
-        let mut positions = vec![None; cluster.len()];
+        let mut positions = vec![None; cluster.node_id_count()];
         for (id, node) in cluster.nodes().filter(|(id, _)| is_eligible(cluster, scorer.template, *id)) {
-            let (affinity, taints) = (scorer.affinity(id), taint::raw_score(&scorer.template.pod, node));
+            let (affinity, taints) = (scorer.node_affinity_score(id), taint::raw_score(&scorer.template.pod, node));
             let same = members.iter().position(|class| (class.0, class.1) == (affinity, taints));
             let class = same.unwrap_or_else(|| {
                 members.push((affinity, taints, Vec::new()));

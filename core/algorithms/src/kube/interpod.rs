@@ -130,7 +130,7 @@ impl<'a> PodFilter<'a> {
         let pod = &*template.pod;
         let asks = !pod.affinity.is_empty() || !pod.anti_affinity.is_empty();
         let of = |other| Some((other, PairAffinity::new(cluster, pod, cluster.pod_template(other))?));
-        let between: Vec<_> = cluster.related(pod).into_iter().filter_map(of).collect();
+        let between: Vec<_> = cluster.related_templates(pod).into_iter().filter_map(of).collect();
         let mut there: Vec<_> = between.iter().filter_map(|(id, _)| Some((cluster.first_pod_of(*id)?, *id))).collect();
         if !asks && there.is_empty() {
             return None;
@@ -233,7 +233,7 @@ pub(super) fn raw_scores(
     let pod = &*template.pod;
     let mut tallies = DomainCounts::new();
     let mut any = false;
-    for other in cluster.related(pod) {
+    for other in cluster.related_templates(pod) {
         for (key, weight) in preferences(cluster, profile, pod, cluster.pod_template(other)) {
             cluster.pods_of(other).for_each(|bound| any |= tallies.add(cluster, key, bound.node, weight));
         }
@@ -275,7 +275,7 @@ pub(super) fn is_relevant(cluster: &Cluster, template: &Template, profile: &Prof
             && (PairAffinity::new(cluster, pod, other).is_some()
                 || !preferences(cluster, profile, pod, other).is_empty())
     };
-    pod.has_terms() || cluster.related(pod).into_iter().any(concerned)
+    pod.has_terms() || cluster.related_templates(pod).into_iter().any(concerned)
 }
 
 /// 0 for the least, 100 for the most, 0 for all when they are the same. A double, as upstream has it: 29 of 100 are 28.

@@ -4,9 +4,9 @@ use super::allocation::{BalanceScorer, FastScores, FitScorer};
 use super::attempt::Attempt;
 use super::cluster::{Cluster, NodeCapacity, NodeId, NodeStatus, Template};
 use super::fit;
-use super::image::Locality;
-use super::leaders::TopNodes;
+use super::image::ImageScorer;
 use super::profile::{Plugin, Profile};
+use super::top_nodes::TopNodes;
 
 /// Below every score: the node may not take the pod.
 const INFEASIBLE: i64 = i64::MIN;
@@ -19,7 +19,7 @@ pub(super) struct NodeLocalPlugins<'a> {
     /// `None` when it says nothing.
     balanced: Option<(i64, BalanceScorer)>,
     /// `None` when it gives 0 to every node.
-    images: Option<(i64, Locality<'a>)>,
+    images: Option<(i64, ImageScorer<'a>)>,
     /// The first two where they are what they mostly are.
     fast: Option<FastScores>,
 }
@@ -31,7 +31,7 @@ impl<'a> NodeLocalPlugins<'a> {
         let fit = (weight(Plugin::NodeResourcesFit), fit);
         let balanced = BalanceScorer::new(cluster, template, &profile.balanced_resources);
         let balanced = balanced.map(|balanced| (weight(Plugin::NodeResourcesBalancedAllocation), balanced));
-        let images = Locality::new(cluster, template).map(|images| (weight(Plugin::ImageLocality), images));
+        let images = ImageScorer::new(cluster, template).map(|images| (weight(Plugin::ImageLocality), images));
         let both = balanced.as_ref();
         let fast = both.and_then(|(weight, balanced)| FastScores::new((fit.0, &fit.1), (*weight, balanced)));
         Self { cluster, template, fit, balanced, images, fast }
@@ -66,11 +66,11 @@ impl<'a> NodeLocalPlugins<'a> {
     /// those this is a loop of its own, a few comparisons and the arithmetic.
     pub(super) fn offer_all(&self, attempt: &Attempt, leaders: &mut TopNodes) {
         let (cluster, demand) = (self.cluster, &self.template.demand);
-        let plain = attempt.needs_only_capacity() && demand.others.is_empty() && self.images.is_none();
+        let plain = attempt.needs_only_capacity() && demand.other_requests.is_empty() && self.images.is_none();
         let even = self.fast.filter(|_| plain);
         // What is not asked for is never lacking.
-        let [cpu, memory] = demand.real.map(|asked| if asked == 0 { i64::MIN } else { asked });
-        for (node, mark, room) in cluster.rows(0..cluster.len()) {
+        let [cpu, memory] = demand.requested.map(|asked| if asked == 0 { i64::MIN } else { asked });
+        for (node, mark, room) in cluster.node_rows(0..cluster.node_id_count()) {
             let quick = even.filter(|_| mark == NodeStatus::Plain).and_then(|even| {
                 if cpu > room.cpu.free() || memory > room.memory.free() || room.pods >= room.pods_max {
                     return Some(INFEASIBLE);

@@ -91,7 +91,7 @@ fn victims(
     order::sort_by_key(&mut lower, |(_, bound)| {
         // The sign turned over, so that what is below 0 comes after what is not.
         let importance = !(priority(bound) as u32 ^ 1 << 31);
-        let start = order::unsigned(bound.start);
+        let start = order::unsigned_key(bound.start);
         (u64::from(importance) << 32 | start >> 32, start as u32)
     });
     let mut trial = Trial::new(cluster, attempt.clone(), template, node);
@@ -158,7 +158,7 @@ struct Trial<'a> {
 
 impl<'a> Trial<'a> {
     fn new(cluster: &'a Cluster, attempt: Attempt<'a>, template: TemplateId, node: NodeId) -> Self {
-        let others = &cluster.template(template).demand.others;
+        let others = &cluster.template(template).demand.other_requests;
         let other_usage = others.iter().map(|(resource, _)| (*resource, *cluster.usage(*resource, node))).collect();
         Self { cluster, attempt, template, node, capacity: *cluster.capacity_of(node), other_usage }
     }
@@ -167,10 +167,10 @@ impl<'a> Trial<'a> {
     fn count(&mut self, bound: &Bound, sign: i64) {
         let demand = &self.cluster.template(bound.template).demand;
         self.capacity.pods = self.capacity.pods.wrapping_add_signed(sign as i32);
-        self.capacity.cpu.requested += sign * demand.real[CPU];
-        self.capacity.memory.requested += sign * demand.real[MEMORY];
+        self.capacity.cpu.requested += sign * demand.requested[CPU];
+        self.capacity.memory.requested += sign * demand.requested[MEMORY];
         for (resource, share) in &mut self.other_usage {
-            share.requested += sign * demand.other(*resource);
+            share.requested += sign * demand.other_request(*resource);
         }
         self.attempt.update(bound, sign);
     }

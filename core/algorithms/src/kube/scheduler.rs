@@ -7,11 +7,11 @@ use super::funnel::{Funnel, NodeVerdict, Outcome, PluginScore, Rejection};
 use super::history::{Change, History};
 use super::index::Index;
 use super::label::Labels;
-use super::leaders::TopNodes;
 use super::node::Node;
 use super::node_local::NodeLocalPlugins;
 use super::pod::PodTemplate;
 use super::profile::{Plugin, Profile, Sampling, Search, Tie};
+use super::top_nodes::TopNodes;
 use switchyard_base::rng::Rng;
 
 /// Where a pod goes.
@@ -126,7 +126,7 @@ impl Scheduler {
                 nodes.push(node);
                 totals.push(alone.score(node, room));
             });
-            self.start = (self.start + looked_at).checked_rem(cluster.len()).unwrap_or(0);
+            self.start = (self.start + looked_at).checked_rem(cluster.node_id_count()).unwrap_or(0);
         }
         let same = scorer.add_relative_scores(nodes, totals, column);
         nodes.iter().zip(&*totals).for_each(|(node, total)| top_nodes.offer(*node, *total));
@@ -188,12 +188,13 @@ fn verdicts(cluster: &Cluster, profile: &Profile, template: TemplateId, start: u
     let mut left = Vec::new();
     let looked_at = attempt.for_each_feasible(profile, start, |node, _| left.push(node));
     let scores = Scorer { cluster, template: cluster.template(template), profile }.explain(&left);
-    let mut outcomes: Vec<Option<Outcome>> = vec![None; cluster.len()];
+    let mut outcomes: Vec<Option<Outcome>> = vec![None; cluster.node_id_count()];
     for (node, plugins) in left.into_iter().zip(scores) {
         let total = plugins.iter().map(|plugin| plugin.weighted).sum();
         outcomes[node.index()] = Some(Outcome::Scored { plugins, total });
     }
-    let was_looked_at = |node: NodeId| (node.index() + cluster.len() - start) % cluster.len() < looked_at;
+    let was_looked_at =
+        |node: NodeId| (node.index() + cluster.node_id_count() - start) % cluster.node_id_count() < looked_at;
     let verdict = |(id, node): (NodeId, &Node)| {
         let outcome = outcomes[id.index()].take().unwrap_or_else(|| match was_looked_at(id) {
             true => Outcome::Rejected(attempt.rejections(id)),

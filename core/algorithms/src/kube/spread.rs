@@ -112,7 +112,7 @@ impl SpreadConstraint {
     fn includes(&self, cluster: &Cluster, template: &Template, node: NodeId) -> bool {
         let (pod, node) = (&*template.pod, || cluster.existing_node(node));
         (self.node_affinity_policy == NodePolicy::Ignore
-            || !template.selective
+            || !template.selects_nodes
             || affinity::matches_required(pod, node()))
             && (self.node_taints_policy == NodePolicy::Ignore || taint::untolerated(pod, node()).is_none())
     }
@@ -132,7 +132,7 @@ impl<'a> Spread<'a> {
         let constraints = pod.spread.iter().filter(|constraint| constraint.when_unsatisfiable == when);
         let spread = |constraint: &'a SpreadConstraint| {
             let selector = constraint.selector.as_ref().filter(|_| constraint.counts(pod));
-            let candidates = selector.map_or(&[][..], |selector| cluster.candidates(selector)).iter().copied();
+            let candidates = selector.map_or(&[][..], |selector| cluster.candidate_templates(selector)).iter().copied();
             let counted = candidates.filter(|other| constraint.matches(pod, cluster.pod_template(*other))).collect();
             Self { constraint, domains: cluster.domains(&constraint.topology_key), counted }
         };
@@ -287,7 +287,7 @@ pub(super) fn raw_scores(cluster: &Cluster, template: &Template, nodes: &[NodeId
         let Spread { constraint, domains, .. } = spread;
         let by_node = domains.key == HOSTNAME;
         let (counts, size) = if by_node {
-            let mut counts = vec![0; cluster.len()];
+            let mut counts = vec![0; cluster.node_id_count()];
             spread.hosts(cluster).for_each(|node| counts[node.index()] += 1);
             (counts, candidates.len())
         } else {

@@ -10,7 +10,7 @@ mod columns;
 mod completion;
 
 use super::fit::{Fit, Order, bins, pack};
-use super::{Best, Budget, Meter, Search, greatest_common_divisor};
+use super::{Best, Budget, Search, StepMeter, greatest_common_divisor};
 
 pub use bounds::{area_bound, martello_toth_bound};
 
@@ -108,7 +108,7 @@ pub fn search(capacity: u64, items: &[u64], budget: Budget) -> Result<Search<Vec
     if let Some(large) = items.iter().position(|&item| item > capacity) {
         return Err(large);
     }
-    let mut meter = Meter::new(budget);
+    let mut meter = StepMeter::new(budget);
     let vectors: Vec<Vec<u64>> = items.iter().map(|&item| vec![item]).collect();
     let rules = [(Fit::First, Order::DecreasingSum), (Fit::Best, Order::DecreasingSum), (Fit::First, Order::Given)];
     let packings = rules.map(|(fit, order)| pack(&vectors, &[capacity], fit, order).expect("every item fits a bin"));
@@ -128,7 +128,7 @@ pub fn search(capacity: u64, items: &[u64], budget: Budget) -> Result<Search<Vec
 
 /// Whether items, each of which fits a bin, fit into so many bins: `Some` when that is known, with the bin of each
 /// item when they do.
-pub(super) fn fits(capacity: u64, items: &[u64], bins: usize, meter: &mut Meter) -> Option<Option<Vec<usize>>> {
+pub(super) fn fits(capacity: u64, items: &[u64], bins: usize, meter: &mut StepMeter) -> Option<Option<Vec<usize>>> {
     if martello_toth_bound(capacity, items) > bins {
         return Some(None);
     }
@@ -144,7 +144,12 @@ pub(super) fn fits(capacity: u64, items: &[u64], bins: usize, meter: &mut Meter)
 }
 
 /// A packing into less than `known` bins, if one was found, and the bound that no packing beats.
-fn minimise_bins(kinds: &ItemKinds, known: usize, bound: usize, meter: &mut Meter) -> (Option<Vec<Pattern>>, usize) {
+fn minimise_bins(
+    kinds: &ItemKinds,
+    known: usize,
+    bound: usize,
+    meter: &mut StepMeter,
+) -> (Option<Vec<Pattern>>, usize) {
     let (mut better, mut bound) = columns::round(kinds, known, bound, meter);
     // From below: the first number of bins that is not refuted is the optimum.
     while bound < better.as_ref().map_or(known, Vec::len) {

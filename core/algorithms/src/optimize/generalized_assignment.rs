@@ -7,7 +7,7 @@
 //! thousandths, so the bound is exact. For the most profit instead of the least cost, turn the costs round.
 
 use super::knapsack::knapsack;
-use super::{Best, Budget, Meter, Search};
+use super::{Best, Budget, Search, StepMeter};
 use switchyard_base::order::Sort as _;
 
 /// What a cost of 1 is counted as.
@@ -33,7 +33,7 @@ const KNAPSACK_BUDGET: Budget = Budget(10_000_000);
 /// ```
 pub fn search(cost: &[Vec<i64>], load: &[Vec<u64>], capacity: &[u64], budget: Budget) -> Search<Vec<usize>> {
     let jobs = cost.first().map_or(0, Vec::len);
-    let mut tree = Tree { cost, load, best: None, meter: Meter::new(budget), is_truncated: false };
+    let mut tree = Tree { cost, load, best: None, meter: StepMeter::new(budget), is_truncated: false };
     let start = Node { agent: vec![None; jobs], free: capacity.to_vec(), spent: 0, price: vec![0; jobs] };
     let bound = if tree.meter.has_left() { tree.explore(start, PRICE_ROUNDS.0) } else { 0 };
     let proved = !tree.is_truncated;
@@ -46,7 +46,7 @@ struct Tree<'a> {
     cost: &'a [Vec<i64>],
     load: &'a [Vec<u64>],
     best: Option<Best<Vec<usize>>>,
-    meter: Meter,
+    meter: StepMeter,
     /// True once something was left out for want of steps.
     is_truncated: bool,
 }

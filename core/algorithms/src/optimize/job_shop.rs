@@ -12,7 +12,7 @@ mod windows;
 mod edges;
 mod branch;
 
-use super::{Best, Budget, Meter, Search};
+use super::{Best, Budget, Search, StepMeter};
 use branch::{Branch, Verdict};
 use schedule::Sequence;
 use tabu::Tabu;
@@ -36,16 +36,21 @@ struct Shop {
     time: Vec<i64>,
     machine: Vec<usize>,
     /// Whether it is the first and whether it is the last of its job.
-    first: Vec<bool>,
-    last: Vec<bool>,
+    is_first: Vec<bool>,
+    is_last: Vec<bool>,
     /// The operations that each machine has to do, those of no time left out.
     by_machine: Vec<Vec<usize>>,
 }
 
 impl Shop {
     fn new(machines: usize, jobs: &[Vec<Operation>]) -> Self {
-        let mut shop =
-            Self { time: vec![], machine: vec![], first: vec![], last: vec![], by_machine: vec![Vec::new(); machines] };
+        let mut shop = Self {
+            time: vec![],
+            machine: vec![],
+            is_first: vec![],
+            is_last: vec![],
+            by_machine: vec![Vec::new(); machines],
+        };
         for job in jobs {
             for (step, operation) in job.iter().enumerate() {
                 let number = shop.len();
@@ -54,8 +59,8 @@ impl Shop {
                 }
                 shop.time.push(operation.time as i64);
                 shop.machine.push(operation.machine);
-                shop.first.push(step == 0);
-                shop.last.push(step + 1 == job.len());
+                shop.is_first.push(step == 0);
+                shop.is_last.push(step + 1 == job.len());
             }
         }
         shop
@@ -67,14 +72,14 @@ impl Shop {
 
     /// What its job does next.
     #[inline]
-    fn next(&self, operation: usize) -> Option<usize> {
-        (!self.last[operation]).then_some(operation + 1)
+    fn job_successor(&self, operation: usize) -> Option<usize> {
+        (!self.is_last[operation]).then_some(operation + 1)
     }
 
     /// What its job does before.
     #[inline]
-    fn previous(&self, operation: usize) -> Option<usize> {
-        (!self.first[operation]).then(|| operation - 1)
+    fn job_predecessor(&self, operation: usize) -> Option<usize> {
+        (!self.is_first[operation]).then(|| operation - 1)
     }
 }
 
@@ -90,7 +95,7 @@ impl Shop {
 /// ```
 pub fn solve(machines: usize, jobs: &[Vec<Operation>], budget: Budget) -> Search<Vec<Vec<u64>>> {
     let shop = Shop::new(machines, jobs);
-    let mut meter = Meter::new(budget);
+    let mut meter = StepMeter::new(budget);
     let (best, bound) = search(&shop, &mut meter);
     let value = best.makespan(&shop);
     let mut starts = best.starts.into_iter().map(|start| start as u64);
@@ -111,7 +116,7 @@ impl Schedule {
 }
 
 /// The best schedule found, and the bound that none beats.
-fn search(shop: &Shop, meter: &mut Meter) -> (Schedule, i64) {
+fn search(shop: &Shop, meter: &mut StepMeter) -> (Schedule, i64) {
     let mut best = Sequence::dispatched(shop, &mut |ready| ready.most_work_left()).schedule();
     let Some(mut windows) = Windows::new(shop) else {
         // More operations on one machine than the windows can tell apart.

@@ -7,7 +7,7 @@
 //! items cannot lift above the best. The table is a list of states, not an array over the capacity: a capacity of
 //! 10¹⁵ costs no more than one of 10³.
 
-use super::{Best, Budget, Meter, Search};
+use super::{Best, Budget, Search, StepMeter};
 use switchyard_base::order::Sort as _;
 
 /// The most selections that are remembered.
@@ -98,7 +98,7 @@ struct Core<'a> {
     states: Vec<State>,
     nodes: Vec<Node>,
     best: State,
-    meter: Meter,
+    meter: StepMeter,
 }
 
 impl<'a> Core<'a> {
@@ -111,7 +111,7 @@ impl<'a> Core<'a> {
         }
         let guess = State { weight, profit, node: 0 };
         let nodes = vec![Node { parent: 0, item: 0 }];
-        let meter = Meter::new(budget);
+        let meter = StepMeter::new(budget);
         Self { items, capacity, split, left: split, right: split, states: vec![guess], nodes, best: guess, meter }
     }
 

@@ -7,7 +7,7 @@
 
 use super::bin_packing::fits;
 use super::knapsack::knapsack;
-use super::{Best, Budget, Meter, Search};
+use super::{Best, Budget, Search, StepMeter};
 use switchyard_base::order::Sort as _;
 
 /// The machine of each job, for the least makespan. There is a machine; all lengths together fit 62 bits.
@@ -19,7 +19,7 @@ use switchyard_base::order::Sort as _;
 /// assert_eq!(found.optimum().unwrap().value, 9);
 /// ```
 pub fn search(machines: usize, lengths: &[u64], budget: Budget) -> Search<Vec<usize>> {
-    let mut meter = Meter::new(budget);
+    let mut meter = StepMeter::new(budget);
     let mut longest_first: Vec<usize> = (0..lengths.len()).collect();
     longest_first.order_by_key(|&job| std::cmp::Reverse(lengths[job]));
     let mut best = longest_first_schedule(machines, lengths, &longest_first);
@@ -34,7 +34,7 @@ pub fn search(machines: usize, lengths: &[u64], budget: Budget) -> Search<Vec<us
     while low < makespan(machines, lengths, &best) {
         let high = makespan(machines, lengths, &best);
         let middle = low + (high - low) / 2;
-        let mut part = Meter::new(Budget(meter.budget.saturating_sub(meter.steps) / 2));
+        let mut part = StepMeter::new(Budget(meter.budget.saturating_sub(meter.steps) / 2));
         let found = fits(middle, lengths, machines, &mut part);
         meter.spend(part.steps);
         match found {
@@ -52,7 +52,7 @@ pub fn search(machines: usize, lengths: &[u64], budget: Budget) -> Search<Vec<us
 }
 
 /// Divides the jobs of the most loaded machine and of another anew, as long as that is sooner.
-fn even_out(machines: usize, lengths: &[u64], machine_of: &mut [usize], bound: u64, meter: &mut Meter) {
+fn even_out(machines: usize, lengths: &[u64], machine_of: &mut [usize], bound: u64, meter: &mut StepMeter) {
     let mut load = loads(machines, lengths, machine_of);
     let division = Budget(meter.budget / (10 * machines as u64));
     'sooner: while let Some((longest, last)) =

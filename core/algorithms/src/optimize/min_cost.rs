@@ -9,7 +9,7 @@
 mod packing;
 
 use super::knapsack::knapsack;
-use super::{Best, Budget, Meter, Search};
+use super::{Best, Budget, Search, StepMeter};
 use packing::Packing;
 use std::cmp::Reverse;
 use std::collections::BinaryHeap;
@@ -60,7 +60,7 @@ type Set = u128;
 /// assert_eq!(search(&nodes[..1], &items, &[], Budget::SECONDS).best, None);
 /// ```
 pub fn search(nodes: &[Node], items: &[Vec<u64>], apart: &[(usize, usize)], budget: Budget) -> Search<Vec<usize>> {
-    let mut meter = Meter::new(budget);
+    let mut meter = StepMeter::new(budget);
     let resources = nodes.first().map_or(0, |node| node.capacity.len());
     if nodes.len() > NODES_MAX || items.len() > ITEMS_MAX || resources > RESOURCES_MAX {
         return Search { best: None, bound: 0, proved: false, steps: 0 };
@@ -74,7 +74,7 @@ pub fn search(nodes: &[Node], items: &[Vec<u64>], apart: &[(usize, usize)], budg
 }
 
 /// The node with no more of each resource than items can take there: with little of one, much of another is no use.
-fn tightened(node: &Node, items: &[Vec<u64>], meter: &mut Meter) -> Node {
+fn tightened(node: &Node, items: &[Vec<u64>], meter: &mut StepMeter) -> Node {
     let mut node = node.clone();
     let fitting: Vec<&Vec<u64>> =
         items.iter().filter(|item| item.iter().zip(&node.capacity).all(|(item, capacity)| item <= capacity)).collect();
@@ -142,7 +142,7 @@ impl<'a> Sets<'a> {
     }
 
     /// A placement on all nodes, done without one after the other of the dearest, as far as that goes at once.
-    fn first_answer(&mut self, packing: &Packing, meter: &mut Meter) -> Option<Best<Vec<usize>>> {
+    fn first_answer(&mut self, packing: &Packing, meter: &mut StepMeter) -> Option<Best<Vec<usize>>> {
         let mut set = (0..self.nodes.len()).map(|node| 1 << node).sum::<Set>();
         let mut answer = self.pack(set, packing, FIRST_ANSWER_STEPS, meter)??;
         for node in self.order.clone() {
@@ -155,7 +155,7 @@ impl<'a> Sets<'a> {
     }
 
     /// Packs into a set, unless it is known that it does not suffice.
-    fn pack(&mut self, set: Set, packing: &Packing, steps: u64, meter: &mut Meter) -> Option<Option<Vec<usize>>> {
+    fn pack(&mut self, set: Set, packing: &Packing, steps: u64, meter: &mut StepMeter) -> Option<Option<Vec<usize>>> {
         let mut shapes = vec![0; self.nodes.len()];
         for node in (0..self.nodes.len()).filter(|node| set >> node & 1 == 1) {
             shapes[self.shape[node]] += 1;
@@ -165,7 +165,7 @@ impl<'a> Sets<'a> {
         if self.refuted.iter().any(is_less) {
             return Some(None);
         }
-        let mut part = Meter::new(Budget(steps.min(meter.budget.saturating_sub(meter.steps))));
+        let mut part = StepMeter::new(Budget(steps.min(meter.budget.saturating_sub(meter.steps))));
         let packed = packing.pack(set, &mut part);
         meter.spend(part.steps);
         if packed == Some(None) {
@@ -185,7 +185,7 @@ impl<'a> Sets<'a> {
         &mut self,
         packing: &Packing,
         mut best: Option<Best<Vec<usize>>>,
-        meter: &mut Meter,
+        meter: &mut StepMeter,
     ) -> (Option<Best<Vec<usize>>>, i64, bool) {
         self.enqueue(self.free, 0, 0);
         while let Some(Reverse(next)) = self.waiting.pop() {
@@ -210,7 +210,7 @@ impl<'a> Sets<'a> {
     }
 
     /// Every set with one more node; of nodes that are alike, the first.
-    fn grow(&mut self, from: Waiting, meter: &mut Meter) {
+    fn grow(&mut self, from: Waiting, meter: &mut StepMeter) {
         for place in from.from..self.order.len() {
             let node = self.order[place];
             let is_new = !self.order[from.from..place].iter().any(|&other| self.nodes[other] == self.nodes[node]);

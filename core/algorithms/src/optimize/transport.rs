@@ -6,7 +6,7 @@
 //! negative, so Dijkstra's way finds it. It is a linear program, so an item may be split; where sinks are bins, the cost is
 //! a bound for items that may not be. Whole numbers throughout.
 
-use super::{Budget, Meter};
+use super::{Budget, StepMeter};
 
 /// How much goes where.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -37,7 +37,7 @@ pub fn transport(supply: &[u64], room: &[u64], cost: &[Vec<Option<i64>>], budget
         source_potential: vec![0; supply.len()],
         sink_potential: vec![0; room.len()],
     };
-    let mut meter = Meter::new(budget);
+    let mut meter = StepMeter::new(budget);
     for (source, &amount) in supply.iter().enumerate() {
         network.send(source, amount, &mut meter)?;
     }
@@ -74,7 +74,7 @@ struct ShortestPaths {
 }
 
 impl Network<'_> {
-    fn send(&mut self, source: usize, mut left: u64, meter: &mut Meter) -> Option<()> {
+    fn send(&mut self, source: usize, mut left: u64, meter: &mut StepMeter) -> Option<()> {
         let least = |(sink, cost): (usize, &Option<i64>)| Some(self.sink_potential[sink] - i128::from((*cost)?));
         self.source_potential[source] = self.cost[source].iter().enumerate().filter_map(least).max().unwrap_or(0);
         while left > 0 {
@@ -107,7 +107,7 @@ impl Network<'_> {
     }
 
     /// Dijkstra's way, to the nearest sink with room.
-    fn shortest_paths(&self, from: usize, meter: &mut Meter) -> Option<ShortestPaths> {
+    fn shortest_paths(&self, from: usize, meter: &mut StepMeter) -> Option<ShortestPaths> {
         let (sources, sinks) = (self.amount.len(), self.free.len());
         let mut ways = ShortestPaths {
             source: vec![None; sources],

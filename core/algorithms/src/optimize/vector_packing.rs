@@ -8,7 +8,7 @@
 
 use super::bin_packing::martello_toth_bound;
 use super::fit::{Fit, Order, Shares, bins, pack};
-use super::{Best, Budget, Meter, Search, members};
+use super::{Best, Budget, Search, StepMeter, set_bits};
 use std::cmp::Reverse;
 use std::collections::BTreeSet;
 use switchyard_base::order::Sort as _;
@@ -48,7 +48,7 @@ pub fn search(capacity: &[u64], items: &[Vec<u64>], budget: Budget) -> Result<Se
             }
         }
     }
-    let mut meter = Meter::new(budget);
+    let mut meter = StepMeter::new(budget);
     let mut bound = bound(capacity, items);
     if bound < bins(&best) && items.len() <= ITEMS_MAX {
         let mut completion = Completion::new(capacity, items);
@@ -126,7 +126,7 @@ impl Completion {
     }
 
     /// Whether all fit into so many bins: `Some` when that is known, with the bin of each given item when they do.
-    fn complete(&mut self, bins: usize, meter: &mut Meter) -> Option<Option<Vec<usize>>> {
+    fn complete(&mut self, bins: usize, meter: &mut StepMeter) -> Option<Option<Vec<usize>>> {
         let total = |resource: usize| self.items.iter().map(|item| u128::from(item[resource])).sum::<u128>();
         let spare = |(resource, &capacity): (usize, &u64)| {
             (u128::from(capacity) * bins as u128).checked_sub(total(resource)).map(|spare| spare as u64)
@@ -141,13 +141,13 @@ impl Completion {
         }
         let mut packing = vec![0; self.items.len()];
         for (bin, &set) in self.bins.iter().enumerate() {
-            members(set).for_each(|item| packing[self.input_index[item]] = bin);
+            set_bits(set).for_each(|item| packing[self.input_index[item]] = bin);
         }
         Some(Some(packing))
     }
 
     /// Fills what is left into so many bins that may waste so much of each resource together.
-    fn fill(&mut self, left: Set, bins_left: usize, spare: &[u64], meter: &mut Meter) -> bool {
+    fn fill(&mut self, left: Set, bins_left: usize, spare: &[u64], meter: &mut StepMeter) -> bool {
         if left == 0 {
             return true;
         }
@@ -166,7 +166,7 @@ impl Completion {
         self.is_complete &= ways.len() <= FILLINGS_MAX;
         ways.order_by_key(|&(share, set)| (Reverse(share), Reverse(set.reverse_bits())));
         for (_, set) in ways {
-            let held = |resource: usize| members(set).map(|item| self.items[item][resource]).sum::<u64>();
+            let held = |resource: usize| set_bits(set).map(|item| self.items[item][resource]).sum::<u64>();
             let spare = spare.iter().zip(&self.capacity).enumerate();
             let spare: Vec<u64> =
                 spare.map(|(resource, (spare, capacity))| spare - (capacity - held(resource))).collect();
@@ -199,16 +199,16 @@ struct OpenBin<'a> {
 
 impl OpenBin<'_> {
     /// Adds items from this one on.
-    fn extend(&mut self, held: Set, from: usize, room: Vec<u64>, meter: &mut Meter) {
+    fn extend(&mut self, held: Set, from: usize, room: Vec<u64>, meter: &mut StepMeter) {
         if self.fillings.len() > FILLINGS_MAX || !meter.spend(20) {
             return;
         }
         let candidates = self.left & u128::MAX.checked_shl(from as u32).unwrap_or(0);
-        let fitting = members(candidates).filter(|&item| self.fits(item, &room));
+        let fitting = set_bits(candidates).filter(|&item| self.fits(item, &room));
         let Some(next) = fitting.clone().next() else {
             let wastes_little = room.iter().zip(self.spare).all(|(room, spare)| room <= spare);
             if wastes_little && !self.is_dominated(held, &room) {
-                let share = members(held).map(|item| self.search.share[item]).sum();
+                let share = set_bits(held).map(|item| self.search.share[item]).sum();
                 self.fillings.push((share, held));
             }
             return;
@@ -238,9 +238,9 @@ impl OpenBin<'_> {
     /// Whether something that is left could come in, alone or for one that is nowhere larger.
     fn is_dominated(&self, held: Set, room: &[u64]) -> bool {
         let free = self.left & !held;
-        members(free).any(|item| self.fits(item, room))
-            || members(held).any(|out| {
-                members(free & self.search.dominators[out]).any(|larger| {
+        set_bits(free).any(|item| self.fits(item, room))
+            || set_bits(held).any(|out| {
+                set_bits(free & self.search.dominators[out]).any(|larger| {
                     let (larger, out) = (&self.search.items[larger], &self.search.items[out]);
                     larger != out && larger.iter().zip(out).zip(room).all(|((larger, out), room)| larger - out <= *room)
                 })
@@ -250,7 +250,7 @@ impl OpenBin<'_> {
 
 #[cfg(test)]
 mod tests {
-    use super::{Budget, Completion, Meter};
+    use super::{Budget, Completion, StepMeter};
     use switchyard_base::rng::Rng;
 
     /// Whether each item can go to some bin, tried in every way.
@@ -278,7 +278,7 @@ mod tests {
             let items: Vec<Vec<u64>> = (0..8).map(|_| item()).collect();
             let mut completion = Completion::new(&capacity, &items);
             for bins in 1..=4 {
-                let found = completion.complete(bins, &mut Meter::new(Budget::SECONDS));
+                let found = completion.complete(bins, &mut StepMeter::new(Budget::SECONDS));
                 let packing = found.expect("small cases are decided");
                 let expected = fits(&items, &mut vec![capacity.clone(); bins]);
                 assert_eq!(packing.is_some(), expected, "{capacity:?} {items:?} {bins}");

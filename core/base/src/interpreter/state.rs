@@ -136,16 +136,16 @@ impl Datum {
 /// Each path has 2 cells: its content, which changes with every edit at or below it, and its identity, which changes when it is
 /// replaced. A read sees the content of its path and the identities of that path's parents. A collision of hashes makes a
 /// result be computed again, and never keeps a stale one.
-pub type Cell = u64;
+pub type CellHash = u64;
 
 /// The cells of a read of the value at a path. The empty path reads the whole state.
-pub fn cells_read(path: &[Key]) -> impl Iterator<Item = Cell> {
+pub fn cells_read(path: &[Key]) -> impl Iterator<Item = CellHash> {
     prefix_hashes(path).enumerate().map(|(depth, content)| if depth == path.len() { content } else { !content })
 }
 
 impl Edit {
     /// The cells that it changes.
-    pub fn cells(&self) -> impl Iterator<Item = Cell> {
+    pub fn cells(&self) -> impl Iterator<Item = CellHash> {
         let moves_entries = matches!(self.change, Change::Insert(_) | Change::Remove);
         let path = &self.path[..self.path.len().saturating_sub(moves_entries.into())];
         prefix_hashes(path).chain(prefix_hashes(path).last().map(|content| !content))
@@ -153,7 +153,7 @@ impl Edit {
 }
 
 /// FNV-1a of each prefix of a path, from the empty one on.
-fn prefix_hashes(path: &[Key]) -> impl Iterator<Item = Cell> {
+fn prefix_hashes(path: &[Key]) -> impl Iterator<Item = CellHash> {
     let longer = path.iter().scan(FNV_START, |hash, key| {
         *hash = match key {
             Key::Index(index) => fnv(fnv(*hash, 256), *index as u64),

@@ -9,7 +9,7 @@ pub(super) struct Entry<T> {
 
 impl<T> Entry<T> {
     #[inline]
-    pub fn before(&self, other: &Self) -> bool {
+    pub fn is_before(&self, other: &Self) -> bool {
         // One comparison of 128 bits has no branch: which of two siblings is earlier cannot be predicted.
         let key = |entry: &Self| u128::from(entry.at) << 64 | u128::from(entry.order);
         key(self) < key(other)
@@ -65,7 +65,7 @@ impl<T: Copy> Heap<T> {
     fn sift_up(&mut self, mut place: usize, entry: Entry<T>) {
         while place > 0 {
             let parent = (place - 1) / 4;
-            if !entry.before(&self.0[parent]) {
+            if !entry.is_before(&self.0[parent]) {
                 break;
             }
             self.0[place] = self.0[parent];
@@ -88,7 +88,7 @@ impl<T: Copy> Heap<T> {
                     None => break,
                 },
             };
-            if !least.before(&entry) {
+            if !least.is_before(&entry) {
                 break;
             }
             heap[place] = *least;
@@ -101,5 +101,5 @@ impl<T: Copy> Heap<T> {
 /// The earlier of two entries with their places.
 #[inline]
 fn earlier<'a, T>(left: (usize, &'a Entry<T>), right: (usize, &'a Entry<T>)) -> (usize, &'a Entry<T>) {
-    std::hint::select_unpredictable(right.1.before(left.1), right, left)
+    std::hint::select_unpredictable(right.1.is_before(left.1), right, left)
 }

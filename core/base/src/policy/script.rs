@@ -15,7 +15,7 @@ pub const INDEX: usize = 255;
 
 /// How a family takes scripts.
 #[doc(hidden)]
-pub struct Scripted<T: ?Sized> {
+pub struct ScriptSupport<T: ?Sized> {
     /// Describes it as the table describes the others. Its `build` is not called.
     pub entry: Entry<T>,
     /// Compiles a script, and looks for the family's function in it.

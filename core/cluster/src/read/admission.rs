@@ -1,6 +1,6 @@
 //! The pods of a snapshot: the importer's admission, then claims and host ports, which become resources of the nodes.
 
-use super::draft::Draft;
+use super::draft::PodDraft;
 use super::pod::{Spec, controller};
 use super::storage::Storage;
 use crate::detail::Detail;
@@ -11,10 +11,10 @@ use std::collections::BTreeSet;
 use std::sync::Arc;
 use switchyard_algorithms::kube::{Node, NodeId, Scheduler};
 use switchyard_base::yaml::ReadError;
-use switchyard_import::kubernetes::admission::{self, Admitted, Bound, Denial, Stage};
+use switchyard_import::kubernetes::admission::{self, AdmittedPod, Denial, LimitBound, PodStage};
 use switchyard_import::kubernetes::object::Object;
 use switchyard_import::kubernetes::spec::{HOST_PORT_CAPACITY, PORT_PREFIX};
-use switchyard_import::kubernetes::value::invalid;
+use switchyard_import::kubernetes::value::to_read_error;
 
 /// The most resources, host ports and topologies of volumes together: the scheduler keeps each for every node.
 const RESOURCES_MAX: usize = 2_000;
@@ -28,53 +28,59 @@ pub struct Admission {
 
 impl Admission {
     /// Takes note of an object that pods refer to.
-    pub fn take(&mut self, object: &Object) -> Result<(), ReadError> {
-        if self.api_server.take(object)? { Ok(()) } else { self.storage.take(object) }
+    pub fn add_object(&mut self, object: &Object) -> Result<(), ReadError> {
+        if self.api_server.try_add(object)? { Ok(()) } else { self.storage.add_object(object) }
     }
 
     /// The pod of a spec, not yet bound.
-    pub fn admit(&mut self, scheduler: &mut Scheduler, spec: &Spec, stage: Stage) -> Result<Pod, ReadError> {
-        let Admitted { template, charge, unknown, denial } = self.api_server.admit(&spec.pod, stage);
-        let traits =
-            PodFacts { containers: spec.pod.amounts.names(), unchecked: spec.unchecked.clone(), ..PodFacts::default() };
-        let mut pod = Draft { spec, stage, template, traits, charge };
+    pub fn admit(&mut self, scheduler: &mut Scheduler, spec: &Spec, stage: PodStage) -> Result<Pod, ReadError> {
+        let AdmittedPod { template, charge: quota_charge, unknown_classes, denial } =
+            self.api_server.admit(&spec.pod, stage);
+        let facts = PodFacts {
+            containers: spec.pod.amounts.container_names(),
+            unchecked: spec.unchecked.clone(),
+            ..PodFacts::default()
+        };
+        let mut pod = PodDraft { spec, stage, template, facts, quota_charge };
         pod.add_default_spread();
-        unknown.iter().for_each(|(kind, name)| pod.lacks(kind, name));
-        let denial = denial.filter(|_| stage == Stage::New || spec.is_unsubmitted());
-        let mut hold = denial.map(sentence).or(pod.external_hold(scheduler.cluster()));
+        unknown_classes.iter().for_each(|(kind, name)| pod.note_unchecked(kind, name));
+        let denial = denial.filter(|_| stage == PodStage::New || spec.is_unsubmitted());
+        let mut hold_reason = denial.map(sentence).or(pod.external_hold(scheduler.cluster()));
         for claim in &spec.claims {
-            hold = hold.or(self.storage.mount(scheduler.cluster(), &mut pod, claim));
+            hold_reason = hold_reason.or(self.storage.mount(scheduler.cluster(), &mut pod, claim));
         }
-        let Draft { mut template, traits, charge, .. } = pod;
+        let PodDraft { mut template, facts, quota_charge, .. } = pod;
         template.overhead.extend(spec.pod.ports.clone());
         let containers = template.containers.iter().chain(&template.init_containers);
-        self.register(containers.flat_map(|container| container.requests.keys()).chain(template.overhead.keys()))?;
+        self.register_resources(
+            containers.flat_map(|container| container.requests.keys()).chain(template.overhead.keys()),
+        )?;
         Ok(Pod {
             name: format!("{}/{}", template.namespace, spec.name),
             workload: None,
-            controller: controller(&spec.owner),
+            controller: controller(&spec.owner_kind),
             ordinal: None,
-            template: scheduler.template(template).map_err(invalid)?,
-            bound: None,
-            nominated: None,
+            template: scheduler.template(template).map_err(to_read_error)?,
+            bound_id: None,
+            nominated_node: None,
             phase: Phase::Pending,
             created: None,
-            startup: spec.startup,
-            grace: spec.grace,
+            startup_seconds: spec.startup_seconds,
+            grace_seconds: spec.grace_seconds,
             toleration_seconds: spec.pod.unreachable_seconds,
             has_local_data: spec.has_local_data,
             safe_to_evict: spec.safe_to_evict,
-            charge: Arc::new(charge),
-            traits: Arc::new(traits),
+            quota_charge: Arc::new(quota_charge),
+            facts: Arc::new(facts),
             budgets: Vec::new(),
-            hold,
+            hold_reason,
             message: None,
             replacement: None,
         })
     }
 
     /// Counts the names of resources against their bound.
-    pub fn register<'a>(&mut self, names: impl Iterator<Item = &'a String>) -> Result<(), ReadError> {
+    pub fn register_resources<'a>(&mut self, names: impl Iterator<Item = &'a String>) -> Result<(), ReadError> {
         for name in names {
             if !self.resources.contains(name) {
                 self.resources.insert(name.clone());
@@ -90,7 +96,7 @@ impl Admission {
     pub fn add_ports_and_volumes(&self, node: &mut Node) {
         let ports = self.resources.iter().filter(|name| name.starts_with(PORT_PREFIX));
         node.allocatable.extend(ports.map(|port| (port.clone(), HOST_PORT_CAPACITY)));
-        self.storage.add_ports_and_volumes(node);
+        self.storage.add_volumes(node);
     }
 
     pub fn add_all_ports_and_volumes(&self, scheduler: &mut Scheduler) {
@@ -111,11 +117,11 @@ fn sentence(denial: Denial) -> Sentence {
         Denial::AboveLimit { who, request, limit } => {
             not_created().with_detail(Detail::AboveLimit, &[&who, &request, &limit])
         }
-        Denial::Range { range, who, bound, what } => {
+        Denial::LimitRange { range, who, bound, what } => {
             let detail = match bound {
-                Bound::Min => Detail::BelowMinimum,
-                Bound::Max => Detail::AboveMaximum,
-                Bound::Ratio => Detail::AboveRatio,
+                LimitBound::Min => Detail::BelowMinimum,
+                LimitBound::Max => Detail::AboveMaximum,
+                LimitBound::Ratio => Detail::AboveRatio,
             };
             not_created().with_detail(detail, &[&range, &who, &what])
         }

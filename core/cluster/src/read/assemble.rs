@@ -1,9 +1,9 @@
 //! Assembly of a snapshot: pods on their nodes, under their workloads, budgets and quotas.
 
-use super::family::Family;
-use super::owner::{Model, Owner};
+use super::owner::{ModelPod, Owner};
 use super::pod::{Spec, phase};
 use super::shape::{DO_NOT_DISRUPT, NO_SCALE_DOWN};
+use super::workload_builder::WorkloadBuilder;
 use super::{Admission, Item, rules, status};
 use crate::detail::Detail;
 use crate::pod::{Controller, Phase, Pod};
@@ -14,11 +14,11 @@ use std::mem::take;
 use std::sync::Arc;
 use switchyard_algorithms::kube::{Labels, Profile, Scheduler, Search};
 use switchyard_base::yaml::{Node, ReadError};
-use switchyard_import::kubernetes::admission::Stage;
+use switchyard_import::kubernetes::admission::PodStage;
 use switchyard_import::kubernetes::object::{Key, Object};
 use switchyard_import::kubernetes::quota;
 use switchyard_import::kubernetes::value::{
-    annotation, condition, holds, invalid, number, own_labels, text_at, timestamp,
+    annotation, condition, is_condition_true, number_at, own_labels, text_at, timestamp_at, to_read_error,
 };
 
 /// Four times what Kubernetes supports.
@@ -39,9 +39,9 @@ struct Assembly {
     /// The owners of ReplicaSets.
     parents: BTreeMap<Key, Key>,
     /// The place of each workload in `families`.
-    family_indices: BTreeMap<Key, usize>,
+    builder_indices: BTreeMap<Key, usize>,
     /// The workloads, in the order of the snapshot's.
-    families: Vec<Family>,
+    builders: Vec<WorkloadBuilder>,
     /// The workloads that the files have as objects, until they join their pods.
     owners: BTreeMap<Key, Owner>,
     /// The pods without nodes.
@@ -68,17 +68,17 @@ pub fn snapshot(items: &[Item]) -> Result<Snapshot, Refusal> {
         budgets: Vec::new(),
         quotas: Vec::new(),
         admission: Admission::default(),
-        protected: Vec::new(),
+        protected_nodes: Vec::new(),
         now: 0,
         notes: Vec::new(),
     };
-    let (parents, family_indices, owners) = (BTreeMap::new(), BTreeMap::new(), BTreeMap::new());
-    let (families, unbound) = (Vec::new(), Vec::new());
+    let (parents, builder_indices, owners) = (BTreeMap::new(), BTreeMap::new(), BTreeMap::new());
+    let (builders, unbound) = (Vec::new(), Vec::new());
     let mut assembly = Assembly {
         snapshot,
         parents,
-        family_indices,
-        families,
+        builder_indices,
+        builders,
         owners,
         unbound,
         orphan_count: 0,
@@ -95,9 +95,9 @@ impl Assembly {
     /// All that pods refer to.
     fn add_config_object(&mut self, object: &Object) -> Result<(), ReadError> {
         let (snapshot, node) = (&mut self.snapshot, object.node);
-        let heartbeat = condition(node, "Ready").and_then(|ready| timestamp(ready, &["lastHeartbeatTime"]));
+        let heartbeat = condition(node, "Ready").and_then(|ready| timestamp_at(ready, &["lastHeartbeatTime"]));
         snapshot.now =
-            snapshot.now.max(heartbeat.max(timestamp(node, &["metadata", "creationTimestamp"])).unwrap_or(0));
+            snapshot.now.max(heartbeat.max(timestamp_at(node, &["metadata", "creationTimestamp"])).unwrap_or(0));
         let namespace = object.namespace()?;
         if snapshot.cluster().namespace(&namespace).is_none() {
             set_namespace(&mut snapshot.scheduler, namespace, Labels::new());
@@ -105,10 +105,10 @@ impl Assembly {
         match object.kind.as_str() {
             "Node" => {
                 let read = rules::node(object)?;
-                snapshot.admission.register(read.allocatable.keys())?;
-                let id = snapshot.scheduler.add_node(read).map_err(invalid)?;
+                snapshot.admission.register_resources(read.allocatable.keys())?;
+                let id = snapshot.scheduler.add_node(read).map_err(to_read_error)?;
                 if [NO_SCALE_DOWN, DO_NOT_DISRUPT].iter().any(|key| annotation(node, key) == Some("true")) {
-                    snapshot.protected.push(id);
+                    snapshot.protected_nodes.push(id);
                 }
             }
             "Namespace" => set_namespace(&mut snapshot.scheduler, object.name()?, own_labels(node)?),
@@ -119,7 +119,7 @@ impl Assembly {
             "PodDisruptionBudget" => snapshot.budgets.push(rules::budget(object)?),
             "ResourceQuota" if quota::has_unknown_scopes(node) => self.scoped_quotas += 1,
             "ResourceQuota" => snapshot.quotas.extend(quota::quotas(object)?),
-            _ => snapshot.admission.take(object)?,
+            _ => snapshot.admission.add_object(object)?,
         }
         Ok(())
     }
@@ -132,29 +132,29 @@ impl Assembly {
         let Some(spec) = Spec::of(object)? else { return Ok(()) };
         let (mut pod, on) = (self.existing(&spec, node)?, spec.pod.node_name.clone());
         let is_unsubmitted = spec.is_unsubmitted();
-        let model = Model { spec, is_edited: number(node, &["metadata", "generation"]) > Some(1) };
-        pod.workload = self.owner(object)?.filter(|owner| owner.kind != "Node").map(|key| self.family(key));
+        let model = ModelPod { spec, is_edited: number_at(node, &["metadata", "generation"]) > Some(1) };
+        pod.workload = self.owner(object)?.filter(|owner| owner.kind != "Node").map(|key| self.builder_index(key));
         let mut next = match pod.workload {
-            Some(place) => self.families[place].join(&pod, model),
-            None => Owner::default().replacement(&model, None),
+            Some(place) => self.builders[place].add_pod(&pod, model),
+            None => Owner::default().replacement_spec(&model, None),
         };
         // What keeps a pod from being ready may do the same to its replacement.
         next.unchecked.extend((pod.phase == Phase::Unready).then(|| format!("Ready=False ({})", next.name)));
-        pod.replacement = Some(Arc::new(self.admit(next, Stage::New)?));
+        pod.replacement = Some(Arc::new(self.admit(next, PodStage::New)?));
         match on.map(|name| self.snapshot.cluster().node_named(&name)) {
             Some(Some(on)) => {
-                let start = timestamp(node, &["status", "startTime"]).or(pod.created).unwrap_or(0);
-                let id = self.snapshot.scheduler.bind(pod.template, on, start).map_err(invalid)?;
+                let start = timestamp_at(node, &["status", "startTime"]).or(pod.created).unwrap_or(0);
+                let id = self.snapshot.scheduler.bind(pod.template, on, start).map_err(to_read_error)?;
                 if pod.phase == Phase::Terminating {
                     self.snapshot.scheduler.terminate(id);
                 }
-                self.snapshot.pods.push(Pod { bound: Some(id), nominated: None, hold: None, ..pod });
+                self.snapshot.pods.push(Pod { bound_id: Some(id), nominated_node: None, hold_reason: None, ..pod });
             }
             Some(None) => self.orphan_count += 1,
             None if pod.phase == Phase::Terminating => {}
             None => {
                 let state = match condition(node, "PodScheduled") {
-                    Some(scheduled) if !holds(scheduled) => PendingStage::Rejected,
+                    Some(scheduled) if !is_condition_true(scheduled) => PendingStage::Rejected,
                     _ if is_unsubmitted => PendingStage::Unsubmitted,
                     _ => PendingStage::Waiting,
                 };
@@ -170,27 +170,27 @@ impl Assembly {
         // Replicas on different nodes are admitted as one.
         resized.pod.node_name = None;
         resized.pod.amounts.resize(node)?;
-        let (pod, cluster) = (self.admit(resized, Stage::Existing)?, self.snapshot.cluster());
+        let (pod, cluster) = (self.admit(resized, PodStage::Existing)?, self.snapshot.cluster());
         let ordinal = spec.name.rsplit_once('-').and_then(|(_, number)| number.parse().ok());
         Ok(Pod {
             ordinal: ordinal.filter(|_| pod.controller == Controller::Stateful),
             phase: phase(node),
-            created: timestamp(node, &["metadata", "creationTimestamp"]),
-            nominated: text_at(node, &["status", "nominatedNodeName"]).and_then(|it| cluster.node_named(it)),
+            created: timestamp_at(node, &["metadata", "creationTimestamp"]),
+            nominated_node: text_at(node, &["status", "nominatedNodeName"]).and_then(|it| cluster.node_named(it)),
             message: condition(node, "PodScheduled").and_then(|it| text_at(it, &["message"])).map(str::to_owned),
             ..pod
         })
     }
 
     /// Replicas follow each other in a dump, and most are admitted as the one before was.
-    fn admit(&mut self, mut spec: Spec, stage: Stage) -> Result<Pod, ReadError> {
+    fn admit(&mut self, mut spec: Spec, stage: PodStage) -> Result<Pod, ReadError> {
         let Snapshot { admission, scheduler, .. } = &mut self.snapshot;
         // What admission knows of claims and runtime classes depends on the pods that came before.
         if !spec.claims.is_empty() || !spec.pod.runtime_class.is_empty() {
             return admission.admit(scheduler, &spec, stage);
         }
-        let (name, startup) =
-            (format!("{}/{}", spec.pod.template.namespace, take(&mut spec.name)), take(&mut spec.startup));
+        let (name, startup_seconds) =
+            (format!("{}/{}", spec.pod.template.namespace, take(&mut spec.name)), take(&mut spec.startup_seconds));
         let pod = match &mut self.admitted[stage as usize] {
             Some((last, pod)) if *last == spec => pod,
             other => {
@@ -198,16 +198,16 @@ impl Assembly {
                 &other.insert((spec, pod)).1
             }
         };
-        Ok(Pod { name, startup, ..pod.clone() })
+        Ok(Pod { name, startup_seconds, ..pod.clone() })
     }
 
     /// A workload without pods. Each template is admitted here once, so that an error has its place.
     fn add_podless(&mut self, object: &Object) -> Result<(), ReadError> {
         let key = object.key()?;
         if self.owners.get(&key).is_some_and(|owner| owner.template.is_some()) {
-            self.family(key.clone());
+            self.builder_index(key.clone());
         }
-        match self.family_indices.get(&key).and_then(|place| self.families[*place].owner.template.as_ref()) {
+        match self.builder_indices.get(&key).and_then(|place| self.builders[*place].owner.template.as_ref()) {
             Some(template) => self.snapshot.admit_new(template).map(drop),
             None => Ok(()),
         }
@@ -218,11 +218,11 @@ impl Assembly {
         Ok(self.parents.get(&owner).cloned().or_else(|| pod.deployment(&owner)).or(Some(owner)))
     }
 
-    fn family(&mut self, key: Key) -> usize {
-        *self.family_indices.entry(key).or_insert_with_key(|key| {
+    fn builder_index(&mut self, key: Key) -> usize {
+        *self.builder_indices.entry(key).or_insert_with_key(|key| {
             let owner = self.owners.remove(key).unwrap_or_default();
-            self.families.push(Family::new(key.clone(), owner));
-            self.families.len() - 1
+            self.builders.push(WorkloadBuilder::new(key.clone(), owner));
+            self.builders.len() - 1
         })
     }
 
@@ -233,8 +233,8 @@ impl Assembly {
             unsubmitted.extend((state == PendingStage::Unsubmitted).then_some(snapshot.pods.len()));
             snapshot.pods.push(pod);
         }
-        for family in &self.families {
-            let workload = family.workload(&mut snapshot)?;
+        for family in &self.builders {
+            let workload = family.build(&mut snapshot)?;
             snapshot.workloads.push(workload);
         }
         snapshot.admission.add_all_ports_and_volumes(&mut snapshot.scheduler);
@@ -243,10 +243,10 @@ impl Assembly {
         status::count_quotas(&mut snapshot, &unsubmitted);
         status::hold_unschedulable(&mut snapshot, &rejected);
         let mut absent = 0_usize;
-        for (place, Family { owner, pods, .. }) in self.families.iter().enumerate() {
-            let fewer = snapshot.workloads[place].replicas.saturating_sub(*pods);
-            let is_short = fewer > 0 || owner.failure.is_some();
-            if is_short && !status::add_refused(&mut snapshot, place, owner.failure.as_deref()) {
+        for (place, WorkloadBuilder { owner, pod_count, .. }) in self.builders.iter().enumerate() {
+            let fewer = snapshot.workloads[place].replicas.saturating_sub(*pod_count);
+            let is_short = fewer > 0 || owner.failure_message.is_some();
+            if is_short && !status::add_refused(&mut snapshot, place, owner.failure_message.as_deref()) {
                 absent = absent.saturating_add(fewer as usize);
             }
         }
@@ -254,7 +254,7 @@ impl Assembly {
         let notes = [
             (Phrase::AbsentPods, absent),
             (Phrase::StrayPods, self.orphan_count),
-            (Phrase::UnknownClaims, storage.unknown.len()),
+            (Phrase::UnknownClaims, storage.unknown_claims.len()),
             (Phrase::ScopedQuotas, self.scoped_quotas),
             (Phrase::NoBudgets, usize::from(snapshot.budgets.is_empty())),
         ];

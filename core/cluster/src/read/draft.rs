@@ -2,44 +2,47 @@
 
 use super::pod::Spec;
 use crate::node::{HOSTNAME, ZONES};
-use crate::pod::{OWN_LABELS, PodFacts, REVISION};
+use crate::pod::{PER_POD_LABELS, PodFacts, REVISION_LABEL};
 use crate::sentence::{Phrase, Sentence};
 use switchyard_algorithms::kube::{Cluster, PodTemplate, Quantities, Requirement, SpreadConstraint, WhenUnsatisfiable};
-use switchyard_import::kubernetes::admission::Stage;
-use switchyard_import::kubernetes::quota::Charge;
+use switchyard_import::kubernetes::admission::PodStage;
+use switchyard_import::kubernetes::quota::QuotaCharge;
 
 /// The label of a namespace by which Pod Security Admission refuses pods.
 pub const POD_SECURITY_LABEL: &str = "pod-security.kubernetes.io/enforce";
 
-pub struct Draft<'a> {
+pub struct PodDraft<'a> {
     pub spec: &'a Spec,
-    pub stage: Stage,
+    pub stage: PodStage,
     pub template: PodTemplate,
-    pub traits: PodFacts,
-    pub charge: Charge,
+    pub facts: PodFacts,
+    pub quota_charge: QuotaCharge,
 }
 
-impl Draft<'_> {
+impl PodDraft<'_> {
     /// Notes an object that the files lack, or a field that is not simulated.
-    pub fn lacks(&mut self, kind: &str, name: &str) {
-        self.traits.unchecked.push(format!("{kind} {name}").trim_end().to_owned());
+    pub fn note_unchecked(&mut self, kind: &str, name: &str) {
+        self.facts.unchecked.push(format!("{kind} {name}").trim_end().to_owned());
     }
 
     /// The scheduler spreads the pods of a ReplicaSet or a StatefulSet that have no constraints of their own. The pod's labels
     /// stand for its owner's selector.
     pub fn add_default_spread(&mut self) {
         let is_spread =
-            ["Deployment", "ReplicaSet", "ReplicationController", "StatefulSet"].contains(&&*self.spec.owner);
+            ["Deployment", "ReplicaSet", "ReplicationController", "StatefulSet"].contains(&&*self.spec.owner_kind);
         if !is_spread || !self.template.spread.is_empty() || self.spec.pod.node_name.is_some() {
             return;
         }
-        let shared =
-            self.template.labels.iter().filter(|(key, _)| *key != REVISION && !OWN_LABELS.contains(&key.as_str()));
+        let shared = self
+            .template
+            .labels
+            .iter()
+            .filter(|(key, _)| *key != REVISION_LABEL && !PER_POD_LABELS.contains(&key.as_str()));
         let selector = Some(shared.map(|(key, value)| Requirement::equals(key, value)).collect());
         let soft = SpreadConstraint {
             selector,
             when_unsatisfiable: WhenUnsatisfiable::ScheduleAnyway,
-            match_label_keys: vec![REVISION.to_owned()],
+            match_label_keys: vec![REVISION_LABEL.to_owned()],
             optional: true,
             ..SpreadConstraint::default()
         };
@@ -51,23 +54,24 @@ impl Draft<'_> {
     /// with a new one is not known.
     pub fn external_hold(&mut self, cluster: &Cluster) -> Option<Sentence> {
         let spec = self.spec;
-        if self.stage == Stage::Existing {
-            let gated = spec.gate.as_ref().map(|gate| Phrase::Gated.with(&[gate]));
+        if self.stage == PodStage::Existing {
+            let gated = spec.scheduling_gate.as_ref().map(|gate| Phrase::Gated.with(&[gate]));
             return gated.or_else(|| Some(Phrase::OtherScheduler.with(&[spec.pod.scheduler.as_ref()?])));
         }
         let security =
             cluster.namespace(&spec.pod.template.namespace).and_then(|labels| labels.get(POD_SECURITY_LABEL));
         let security = security.filter(|level| *level != "privileged" && !spec.pod.was_admitted);
-        let fields = [("schedulingGates", spec.gate.as_ref()), ("schedulerName", spec.pod.scheduler.as_ref())];
+        let fields =
+            [("schedulingGates", spec.scheduling_gate.as_ref()), ("schedulerName", spec.pod.scheduler.as_ref())];
         for (field, value) in fields.into_iter().chain([(POD_SECURITY_LABEL, security)]) {
-            value.into_iter().for_each(|value| self.lacks(field, value));
+            value.into_iter().for_each(|value| self.note_unchecked(field, value));
         }
         None
     }
 
     /// A claim that is created with the pod counts in quotas.
     pub fn charge_claim(&mut self, class: &str, size: i64) {
-        let amounts: &mut Quantities = &mut self.charge.amounts;
+        let amounts: &mut Quantities = &mut self.quota_charge.amounts;
         for prefix in [String::new(), format!("{class}.storageclass.storage.k8s.io/")] {
             for (name, amount) in [("persistentvolumeclaims", 1), ("requests.storage", size)] {
                 let sum = amounts.entry(format!("{prefix}{name}")).or_default();

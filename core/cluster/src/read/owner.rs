@@ -5,13 +5,13 @@
 use super::pod::Spec;
 use super::rules::count;
 use super::storage::{Claim, MountedClaim, Storage};
-use crate::budget::Count;
-use crate::pod::{OWN_LABELS, REVISION, Update};
+use crate::budget::IntOrPercent;
+use crate::pod::{PER_POD_LABELS, REVISION_LABEL, UpdateStrategy};
 use switchyard_base::yaml::{Node, ReadError};
 use switchyard_import::kubernetes::object::Object;
-use switchyard_import::kubernetes::objects;
-use switchyard_import::kubernetes::value::{at, condition, holds, number, text_at};
-use switchyard_import::tree::{read, whole};
+use switchyard_import::kubernetes::read_list;
+use switchyard_import::kubernetes::value::{at, condition, is_condition_true, number_at, text_at};
+use switchyard_import::tree::{read, whole_number};
 
 /// What a workload's status says of the template of its pods.
 #[derive(Clone, Debug, Default)]
@@ -32,12 +32,12 @@ enum Progress {
 pub struct Owner {
     pub template: Option<Spec>,
     pub replicas: Option<u32>,
-    pub update: Option<Update>,
+    pub update_strategy: Option<UpdateStrategy>,
     /// `podManagementPolicy: Parallel`.
     pub is_parallel: bool,
     pub first_ordinal: u32,
     /// Why the cluster does not create its pods, in its words.
-    pub failure: Option<String>,
+    pub failure_message: Option<String>,
     /// `volumeClaimTemplates`, each with what the names of its claims begin with.
     claims: Vec<(String, Claim)>,
     /// Pods below this ordinal keep their revision.
@@ -52,29 +52,30 @@ impl Owner {
             Ok((format!("{}-{name}-", text_at(it, &["metadata", "name"]).unwrap_or_default()), Claim::template(it)?))
         };
         let failure = condition(node, "ReplicaFailure");
-        let failure = failure.filter(|it| holds(it) && text_at(it, &["reason"]) != Some("FailedDelete"));
+        let failure = failure.filter(|it| is_condition_true(it) && text_at(it, &["reason"]) != Some("FailedDelete"));
         Ok(Self {
             template: Spec::of(object)?,
-            replicas: read(node, "spec", |spec| read(spec, "replicas", |it| whole(it, i32::MAX as u32)))?.flatten(),
-            update: read(node, "spec", |spec| read(spec, "strategy", strategy))?.flatten(),
+            replicas: read(node, "spec", |spec| read(spec, "replicas", |it| whole_number(it, i32::MAX as u32)))?
+                .flatten(),
+            update_strategy: read(node, "spec", |spec| read(spec, "strategy", strategy))?.flatten(),
             is_parallel: text_at(node, &["spec", "podManagementPolicy"]) == Some("Parallel"),
-            first_ordinal: number(node, &["spec", "ordinals", "start"]).unwrap_or(0),
-            failure: failure.map(|it| text_at(it, &["message"]).unwrap_or("ReplicaFailure").to_owned()),
-            claims: read(node, "spec", |spec| objects(spec, "volumeClaimTemplates", claim))?.unwrap_or_default(),
-            partition: number(node, &["spec", "updateStrategy", "rollingUpdate", "partition"]).unwrap_or(0),
+            first_ordinal: number_at(node, &["spec", "ordinals", "start"]).unwrap_or(0),
+            failure_message: failure.map(|it| text_at(it, &["message"]).unwrap_or("ReplicaFailure").to_owned()),
+            claims: read(node, "spec", |spec| read_list(spec, "volumeClaimTemplates", claim))?.unwrap_or_default(),
+            partition: number_at(node, &["spec", "updateStrategy", "rollingUpdate", "partition"]).unwrap_or(0),
             progress: progress(object),
         })
     }
 
     /// What is created in the place of a pod.
-    pub fn replacement(&self, pod: &Model, ordinal: Option<u32>) -> Spec {
+    pub fn replacement_spec(&self, pod: &ModelPod, ordinal: Option<u32>) -> Spec {
         let is_kept =
             matches!(self.progress, Progress::Rolling { .. }) || ordinal.is_some_and(|it| it < self.partition);
         match &self.template {
             Some(template) if !is_kept && !self.is_current(pod) => {
                 let mut spec = self.with_claims(revised(template, Some(&pod.spec)), ordinal);
                 let own =
-                    pod.spec.pod.template.labels.iter().filter(|(key, _)| OWN_LABELS[..2].contains(&key.as_str()));
+                    pod.spec.pod.template.labels.iter().filter(|(key, _)| PER_POD_LABELS[..2].contains(&key.as_str()));
                 spec.pod.template.labels.extend(own.map(|(key, value)| (key.clone(), value.clone())));
                 spec
             }
@@ -83,8 +84,8 @@ impl Owner {
     }
 
     /// What is created for one more replica; `None` without a template and a pod.
-    pub fn next(&self, newest: Option<&Model>, ordinal: Option<u32>) -> Option<Spec> {
-        let Some(Model { spec: pod, .. }) = newest.filter(|pod| self.is_current(pod)) else {
+    pub fn next_spec(&self, newest: Option<&ModelPod>, ordinal: Option<u32>) -> Option<Spec> {
+        let Some(ModelPod { spec: pod, .. }) = newest.filter(|pod| self.is_current(pod)) else {
             return Some(self.with_claims(revised(self.template.as_ref()?, newest.map(|it| &it.spec)), ordinal));
         };
         let mut spec = self.copy(pod);
@@ -94,7 +95,7 @@ impl Owner {
             if spec.claims.len() < pod.claims.len() && self.claims.is_empty() {
                 spec.unchecked.push("volumeClaimTemplates".to_owned());
             }
-            spec.pod.template.labels.retain(|key, _| !OWN_LABELS[..2].contains(&key.as_str()));
+            spec.pod.template.labels.retain(|key, _| !PER_POD_LABELS[..2].contains(&key.as_str()));
         }
         Some(self.with_claims(spec, ordinal))
     }
@@ -104,9 +105,9 @@ impl Owner {
         self.claims.iter().any(|(stem, _)| storage.has_claim(namespace, &format!("{stem}{ordinal}")))
     }
 
-    fn is_current(&self, Model { spec, is_edited }: &Model) -> bool {
+    fn is_current(&self, ModelPod { spec, is_edited }: &ModelPod) -> bool {
         let Some(template) = &self.template else { return true };
-        match (&self.progress, spec.pod.template.labels.get(OWN_LABELS[2])) {
+        match (&self.progress, spec.pod.template.labels.get(PER_POD_LABELS[2])) {
             (Progress::Rolling { updated: 0 }, _) => false,
             (Progress::Revision(present), Some(own)) if present != own => false,
             (Progress::Done, _) | (Progress::Revision(_), Some(_)) if !is_edited => true,
@@ -131,7 +132,7 @@ impl Owner {
 }
 
 /// A pod as the model of others.
-pub struct Model {
+pub struct ModelPod {
     pub spec: Spec,
     /// True when its spec has changed since its creation, as by a resize.
     pub is_edited: bool,
@@ -140,30 +141,31 @@ pub struct Model {
 /// A pod of a template that has none yet. Containers that only the older pod has may be a webhook's, and come again.
 fn revised(template: &Spec, older: Option<&Spec>) -> Spec {
     let mut spec = template.clone();
-    if spec.owner == "Deployment" {
-        spec.pod.template.labels.insert(REVISION.to_owned(), "next".to_owned());
+    if spec.owner_kind == "Deployment" {
+        spec.pod.template.labels.insert(REVISION_LABEL.to_owned(), "next".to_owned());
     }
-    let parts = older.into_iter().flat_map(|older| &older.pod.amounts.parts);
-    let added = parts.filter(|part| template.pod.amounts.parts.iter().all(|own| own.name != part.name));
+    let parts = older.into_iter().flat_map(|older| &older.pod.amounts.containers);
+    let added = parts.filter(|part| template.pod.amounts.containers.iter().all(|own| own.name != part.name));
     spec.unchecked.extend(added.map(|part| format!("MutatingWebhook ({})", part.name)));
     spec
 }
 
-fn strategy(node: &Node) -> Result<Update, ReadError> {
+fn strategy(node: &Node) -> Result<UpdateStrategy, ReadError> {
     if text_at(node, &["type"]) == Some("Recreate") {
-        return Ok(Update::Rolling { surge: Count::Pods(0), unavailable: Count::Percent(100) });
+        return Ok(UpdateStrategy::Rolling { surge: IntOrPercent::Pods(0), unavailable: IntOrPercent::Percent(100) });
     }
     // A surge may be above 100 %, which starts no more pods than 100 % does.
-    let bound = |key| at(node, &["rollingUpdate", key]).map(|it| count(it).unwrap_or(Count::Percent(100)));
-    let [surge, unavailable] = ["maxSurge", "maxUnavailable"].map(|key| bound(key).unwrap_or(Count::Percent(25)));
-    Ok(Update::Rolling { surge, unavailable })
+    let bound = |key| at(node, &["rollingUpdate", key]).map(|it| count(it).unwrap_or(IntOrPercent::Percent(100)));
+    let [surge, unavailable] =
+        ["maxSurge", "maxUnavailable"].map(|key| bound(key).unwrap_or(IntOrPercent::Percent(25)));
+    Ok(UpdateStrategy::Rolling { surge, unavailable })
 }
 
 fn progress(object: &Object) -> Progress {
-    let status = |key| number(object.node, &["status", key]);
+    let status = |key| number_at(object.node, &["status", key]);
     let updated = status("updatedReplicas").unwrap_or(0);
     match (object.kind.as_str(), status("replicas"), text_at(object.node, &["status", "updateRevision"])) {
-        _ if status("observedGeneration") < number(object.node, &["metadata", "generation"]) => Progress::Unknown,
+        _ if status("observedGeneration") < number_at(object.node, &["metadata", "generation"]) => Progress::Unknown,
         ("StatefulSet", _, Some(revision)) => Progress::Revision(revision.to_owned()),
         ("Deployment", Some(replicas), _) if updated < replicas => Progress::Rolling { updated },
         ("Deployment", Some(_), _) => Progress::Done,

@@ -6,9 +6,11 @@ use crate::pod::{Controller, Phase};
 use switchyard_algorithms::kube::NodeAffinity;
 use switchyard_base::yaml::{Node, ReadError};
 use switchyard_import::kubernetes::object::Object;
-use switchyard_import::kubernetes::objects;
+use switchyard_import::kubernetes::read_list;
 use switchyard_import::kubernetes::spec::PodSpec;
-use switchyard_import::kubernetes::value::{annotation, at, condition, holds, list, seconds, text_at, timestamp};
+use switchyard_import::kubernetes::value::{
+    annotation, at, condition, is_condition_true, list_at, seconds, text_at, timestamp_at,
+};
 use switchyard_import::tree::{read, required};
 
 /// The seconds from binding to readiness where the files do not show them, besides the delay of a readiness probe.
@@ -21,16 +23,16 @@ const STARTUP_MAX: i64 = 900;
 pub struct Spec {
     pub name: String,
     /// The kind of its owner; `Pod` without one.
-    pub owner: String,
+    pub owner_kind: String,
     pub pod: PodSpec,
     pub claims: Vec<MountedClaim>,
-    pub gate: Option<String>,
+    pub scheduling_gate: Option<String>,
     /// The fields and kinds that matter for it and are not looked at.
     pub unchecked: Vec<String>,
     /// True when it was read from a pod that has a node, so that its claims exist.
     pub was_bound: bool,
-    pub startup: u32,
-    pub grace: u32,
+    pub startup_seconds: u32,
+    pub grace_seconds: u32,
     pub has_local_data: bool,
     pub safe_to_evict: Option<bool>,
 }
@@ -46,25 +48,28 @@ impl Spec {
         Self::read(object, node, object.kind.clone()).map(Some).map_err(|error| error.within("template").within("spec"))
     }
 
-    fn read(object: &Object, node: &Node, owner: String) -> Result<Self, ReadError> {
+    fn read(object: &Object, node: &Node, owner_kind: String) -> Result<Self, ReadError> {
         let (name, mut pod) = (object.name()?, PodSpec::read(node, object.namespace()?, &mut Err)?);
-        if controller(&owner) == Controller::Daemon && pod.node_name.is_some() {
+        if controller(&owner_kind) == Controller::Daemon && pod.node_name.is_some() {
             // Each names its own node, which would make a template of every pod.
             pod.template.node_affinity = NodeAffinity::default();
         }
         required(node, "spec", |spec| {
-            let has_devices = !list(spec, &["resourceClaims"]).is_empty();
+            let has_devices = !list_at(spec, &["resourceClaims"]).is_empty();
             Ok(Self {
-                claims: objects(spec, "volumes", |it| MountedClaim::of(&name, it))?.into_iter().flatten().collect(),
-                gate: list(spec, &["schedulingGates"]).iter().find_map(|it| text_at(it, &["name"])).map(str::to_owned),
+                claims: read_list(spec, "volumes", |it| MountedClaim::of(&name, it))?.into_iter().flatten().collect(),
+                scheduling_gate: list_at(spec, &["schedulingGates"])
+                    .iter()
+                    .find_map(|it| text_at(it, &["name"]))
+                    .map(str::to_owned),
                 unchecked: has_devices.then(|| "resourceClaims".to_owned()).into_iter().collect(),
                 was_bound: object.kind == "Pod" && pod.node_name.is_some(),
-                startup: startup(node),
-                grace: read(spec, "terminationGracePeriodSeconds", seconds)?.unwrap_or(30),
-                has_local_data: list(spec, &["volumes"]).iter().any(is_local),
+                startup_seconds: startup(node),
+                grace_seconds: read(spec, "terminationGracePeriodSeconds", seconds)?.unwrap_or(30),
+                has_local_data: list_at(spec, &["volumes"]).iter().any(is_local),
                 safe_to_evict: safe_to_evict(node),
                 name,
-                owner,
+                owner_kind,
                 pod,
             })
         })
@@ -79,7 +84,7 @@ impl Spec {
 
     /// True for a Pod without an owner that admission has yet to see.
     pub fn is_unsubmitted(&self) -> bool {
-        self.owner == "Pod" && self.pod.is_unsubmitted()
+        self.owner_kind == "Pod" && self.pod.is_unsubmitted()
     }
 }
 
@@ -109,7 +114,7 @@ pub fn phase(pod: &Node) -> Phase {
         Phase::Terminating
     } else if text_at(pod, &["status", "phase"]) == Some("Pending") || at(pod, &["spec", "nodeName"]).is_none() {
         Phase::Pending
-    } else if condition(pod, "Ready").is_none_or(holds) {
+    } else if condition(pod, "Ready").is_none_or(is_condition_true) {
         Phase::Ready
     } else {
         Phase::Unready
@@ -117,13 +122,15 @@ pub fn phase(pod: &Node) -> Phase {
 }
 
 fn startup(pod: &Node) -> u32 {
-    let ready = condition(pod, "Ready").filter(|it| holds(it)).and_then(|it| timestamp(it, &["lastTransitionTime"]));
-    match ready.zip(timestamp(pod, &["status", "startTime"])).map(|(ready, start)| ready - start) {
+    let ready = condition(pod, "Ready")
+        .filter(|it| is_condition_true(it))
+        .and_then(|it| timestamp_at(it, &["lastTransitionTime"]));
+    match ready.zip(timestamp_at(pod, &["status", "startTime"])).map(|(ready, start)| ready - start) {
         Some(took @ 0..=STARTUP_MAX) => took.max(1) as u32,
         _ => {
             let delay = |container| seconds(at(container, &["readinessProbe", "initialDelaySeconds"])?).ok();
             STARTUP_DEFAULT
-                .saturating_add(list(pod, &["spec", "containers"]).iter().filter_map(delay).max().unwrap_or(0))
+                .saturating_add(list_at(pod, &["spec", "containers"]).iter().filter_map(delay).max().unwrap_or(0))
         }
     }
 }

@@ -1,14 +1,14 @@
 //! Nodes and disruption budgets.
 
-use crate::budget::{Budget, Count, Rule};
+use crate::budget::{Budget, IntOrPercent, Rule};
 use crate::node;
 use switchyard_algorithms::kube;
 use switchyard_base::yaml::{Node, ReadError, Value};
 use switchyard_import::kubernetes::node::read_node;
 use switchyard_import::kubernetes::object::Object;
 use switchyard_import::kubernetes::placement::selector;
-use switchyard_import::kubernetes::value::{condition, list, number, text_at};
-use switchyard_import::tree::{field, read, required, whole};
+use switchyard_import::kubernetes::value::{condition, list_at, number_at, text_at};
+use switchyard_import::tree::{field, read, required, whole_number};
 
 pub fn node(object: &Object) -> Result<kube::Node, ReadError> {
     required(object.node, "status", |_| Ok(()))?;
@@ -17,9 +17,9 @@ pub fn node(object: &Object) -> Result<kube::Node, ReadError> {
     if node.unschedulable {
         node::cordon(&mut node);
     }
-    for image in list(object.node, &["status", "images"]) {
+    for image in list_at(object.node, &["status", "images"]) {
         if let Some(Node { value: Value::Unsigned(size), .. }) = field(image, "sizeBytes") {
-            let names = list(image, &["names"]).iter().filter_map(|name| text_at(name, &[]));
+            let names = list_at(image, &["names"]).iter().filter_map(|name| text_at(name, &[]));
             node.images.extend(names.map(|name| (name.to_owned(), *size as i64)));
         }
     }
@@ -28,7 +28,7 @@ pub fn node(object: &Object) -> Result<kube::Node, ReadError> {
 
 pub fn budget(object: &Object) -> Result<Budget, ReadError> {
     let (namespace, name) = (object.namespace()?, object.name()?);
-    let reported = number(object.node, &["status", "disruptionsAllowed"]).map(|allowed| {
+    let reported_status = number_at(object.node, &["status", "disruptionsAllowed"]).map(|allowed| {
         let message = condition(object.node, "DisruptionAllowed").and_then(|it| text_at(it, &["message"]));
         let message = message.filter(|it| !it.is_empty()).map(|it| format!(", {it}")).unwrap_or_default();
         (i64::from(allowed), format!("PodDisruptionBudget {name}: disruptionsAllowed={allowed}{message}"))
@@ -41,18 +41,18 @@ pub fn budget(object: &Object) -> Result<Budget, ReadError> {
             selector: read(spec, "selector", selector)?,
             rule: read(spec, "maxUnavailable", count)?.map_or(least, Rule::MaxUnavailable),
             allows_unready: text_at(spec, &["unhealthyPodEvictionPolicy"]) == Some("AlwaysAllow"),
-            expected: 0,
-            unscaled: None,
-            healthy: 0,
-            reported,
-            withheld: 0,
+            expected_pods: 0,
+            unscalable_workload: None,
+            healthy_pods: 0,
+            reported_status,
+            withheld_evictions: 0,
         })
     })
 }
 
-pub fn count(node: &Node) -> Result<Count, ReadError> {
+pub fn count(node: &Node) -> Result<IntOrPercent, ReadError> {
     match text_at(node, &[]).and_then(|text| text.strip_suffix('%')?.parse().ok()) {
-        Some(percent @ 0..=100) => Ok(Count::Percent(percent)),
-        _ => whole(node, u32::MAX).map(Count::Pods),
+        Some(percent @ 0..=100) => Ok(IntOrPercent::Percent(percent)),
+        _ => whole_number(node, u32::MAX).map(IntOrPercent::Pods),
     }
 }

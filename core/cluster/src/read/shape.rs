@@ -1,7 +1,7 @@
 //! The fields of objects that answers depend on. All others are skipped in large files, and are never shared.
 
 use Shape::{Fields, Image, Labels, Name, Plain, Quantities, Text};
-use switchyard_import::kubernetes::placement::{PREFERRED, REQUIRED};
+use switchyard_import::kubernetes::placement::{PREFERRED_AFFINITY, REQUIRED_AFFINITY};
 
 /// What a value holds. A list has the shape of its items.
 #[derive(Clone, Copy)]
@@ -209,8 +209,8 @@ static TAINT: Shape = Fields(&[
 ]);
 
 static AFFINITY: Shape = Fields(&[
-    (REQUIRED, &TERM),
-    (PREFERRED, &Fields(&[("weight", &Plain), ("preference", &SELECTOR), ("podAffinityTerm", &TERM)])),
+    (REQUIRED_AFFINITY, &TERM),
+    (PREFERRED_AFFINITY, &Fields(&[("weight", &Plain), ("preference", &SELECTOR), ("podAffinityTerm", &TERM)])),
 ]);
 
 static TERM: Shape = Fields(&[

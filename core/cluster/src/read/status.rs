@@ -34,18 +34,21 @@ pub fn select_budgets(snapshot: &mut Snapshot) {
         select(pod);
         pod.replacement.iter_mut().for_each(|next| select(Arc::make_mut(next)));
     }
-    workloads.iter_mut().flat_map(|workload| workload.later.iter_mut().chain([&mut workload.next])).for_each(select);
+    workloads
+        .iter_mut()
+        .flat_map(|workload| workload.later_pods.iter_mut().chain([&mut workload.next_pod]))
+        .for_each(select);
 }
 
 pub fn count_budgets(snapshot: &mut Snapshot) {
     let (Snapshot { pods, workloads, budgets, .. }, mut counted) = (snapshot, BTreeSet::new());
     for (pod, place) in pods.iter().flat_map(|pod| pod.budgets.iter().map(move |place| (pod, *place))) {
         let budget = &mut budgets[place];
-        budget.healthy += i64::from(pod.phase == Phase::Ready);
+        budget.healthy_pods += i64::from(pod.phase == Phase::Ready);
         if let Some(workload) = pod.workload.filter(|it| counted.insert((place, *it))).map(|it| &workloads[it]) {
-            budget.expected = budget.expected.saturating_add(workload.replicas as usize);
+            budget.expected_pods = budget.expected_pods.saturating_add(workload.replicas as usize);
             if ["/job/", "/daemonset/"].iter().any(|kind| workload.name.contains(kind)) {
-                budget.unscaled = Some(workload.name.clone());
+                budget.unscalable_workload = Some(workload.name.clone());
             }
         }
     }
@@ -56,15 +59,15 @@ pub fn count_budgets(snapshot: &mut Snapshot) {
 pub fn count_quotas(snapshot: &mut Snapshot, unsubmitted: &[usize]) {
     let Snapshot { pods, quotas, .. } = snapshot;
     let existing = pods.iter().enumerate().filter(|(index, _)| unsubmitted.binary_search(index).is_err());
-    quota::count(quotas, existing.map(|(_, pod)| (&*pod.charge, 1)));
+    quota::charge_existing(quotas, existing.map(|(_, pod)| (&*pod.quota_charge, 1)));
     for index in unsubmitted {
         let pod = &mut pods[*index];
-        if pod.hold.as_ref().is_some_and(|hold| hold.values.starts_with(&not_created().values)) {
+        if pod.hold_reason.as_ref().is_some_and(|hold| hold.values.starts_with(&not_created().values)) {
             continue;
         }
         match quota::first_refusal(quotas, pod) {
-            None => quota::charge(quotas, &pod.charge, 1),
-            hold => pod.hold = hold,
+            None => quota::charge(quotas, &pod.quota_charge, 1),
+            hold => pod.hold_reason = hold,
         }
     }
 }
@@ -77,14 +80,16 @@ pub fn hold_unschedulable(snapshot: &mut Snapshot, rejected: &[usize]) {
     for place in rejected {
         let pod = &snapshot.pods[*place];
         let template = pod.template;
-        if pod.hold.is_some() || explained.contains(&template) {
+        if pod.hold_reason.is_some() || explained.contains(&template) {
             continue;
         }
         let is_first = known.is_none_or(|(last, _)| last != template);
         if is_first {
             let has_room = snapshot.scheduler.schedule(template).node.is_some();
-            known =
-                Some((template, if has_room { room(&snapshot.seen_by(&snapshot.pods[*place]), template) } else { 0 }));
+            known = Some((
+                template,
+                if has_room { room(&snapshot.with_nominated_bound(&snapshot.pods[*place]), template) } else { 0 },
+            ));
         }
         let Some((_, nodes @ 1..)) = known else {
             explained.insert(template);
@@ -93,7 +98,7 @@ pub fn hold_unschedulable(snapshot: &mut Snapshot, rejected: &[usize]) {
         let pod = &mut snapshot.pods[*place];
         let words = pod.message.as_deref().unwrap_or("PodScheduled=False");
         let hold = Phrase::FitsNow.with(&[&nodes]).with_detail(Detail::ClusterSays, &[&words]);
-        pod.hold = Some(hold.clone());
+        pod.hold_reason = Some(hold.clone());
         // The pods of a StatefulSet or a DaemonSet differ in their volumes or their nodes.
         match pod.workload.filter(|_| pod.controller == Controller::Replicated) {
             Some(workload) if is_first => hold_workload(snapshot, workload, &hold),
@@ -104,31 +109,31 @@ pub fn hold_unschedulable(snapshot: &mut Snapshot, rejected: &[usize]) {
 
 /// Adds a pod that stands for those that a workload wants and does not get; false when nothing is known to refuse them.
 pub fn add_refused(snapshot: &mut Snapshot, workload: usize, failure: Option<&str>) -> bool {
-    let next = &snapshot.workloads[workload].next;
+    let next = &snapshot.workloads[workload].next_pod;
     let over_quota = quota::first_refusal(&snapshot.quotas, next);
-    let explained = next.hold.clone().filter(|hold| hold.phrase == Phrase::Gated).or(over_quota);
+    let explained = next.hold_reason.clone().filter(|hold_reason| hold_reason.phrase == Phrase::Gated).or(over_quota);
     let (pod, message) = (next.clone(), failure.map(str::to_owned));
-    let hold = explained.or_else(|| {
-        let hold = not_created().with_detail(Detail::ClusterSays, &[&failure?]);
-        snapshot.workloads[workload].next.hold = None;
-        hold_workload(snapshot, workload, &hold);
-        Some(hold)
+    let hold_reason = explained.or_else(|| {
+        let hold_reason = not_created().with_detail(Detail::ClusterSays, &[&failure?]);
+        snapshot.workloads[workload].next_pod.hold_reason = None;
+        hold_workload(snapshot, workload, &hold_reason);
+        Some(hold_reason)
     });
-    let is_refused = hold.is_some();
-    snapshot.pods.extend(is_refused.then_some(Pod { hold, message, ..pod }));
+    let is_refused = hold_reason.is_some();
+    snapshot.pods.extend(is_refused.then_some(Pod { hold_reason, message, ..pod }));
     is_refused
 }
 
 fn hold_workload(snapshot: &mut Snapshot, place: usize, hold: &Sentence) {
     let workload = &mut snapshot.workloads[place];
-    for pod in workload.later.iter_mut().chain([&mut workload.next]) {
-        pod.hold.get_or_insert_with(|| hold.clone());
+    for pod in workload.later_pods.iter_mut().chain([&mut workload.next_pod]) {
+        pod.hold_reason.get_or_insert_with(|| hold.clone());
     }
     snapshot.pods.iter_mut().filter(|pod| pod.workload == Some(place)).for_each(|pod| hold_replacement(pod, hold));
 }
 
 fn hold_replacement(pod: &mut Pod, hold: &Sentence) {
     if let Some(next) = &mut pod.replacement {
-        Arc::make_mut(next).hold.get_or_insert_with(|| hold.clone());
+        Arc::make_mut(next).hold_reason.get_or_insert_with(|| hold.clone());
     }
 }

@@ -7,17 +7,17 @@ mod objects;
 
 pub use objects::{Claim, MountedClaim};
 
-use super::draft::Draft;
+use super::draft::PodDraft;
 use crate::detail::Detail;
 use crate::node::{self, HOSTNAME};
 use crate::pod::{ClaimBinding, Mount};
 use crate::resource::{UNLIMITED, VOLUME};
 use crate::sentence::{Phrase, Sentence};
-use objects::{Class, Volume};
+use objects::{StorageClass, Volume};
 use std::collections::{BTreeMap, BTreeSet};
 use switchyard_algorithms::kube::{Cluster, Node, NodeTerm, PodTerm, Requirement};
 use switchyard_base::yaml::ReadError;
-use switchyard_import::kubernetes::admission::Stage;
+use switchyard_import::kubernetes::admission::PodStage;
 use switchyard_import::kubernetes::object::Object;
 
 /// Where a claim can get its volume: terms of which a node has to meet one, each with the number of volumes there.
@@ -28,24 +28,24 @@ pub struct Storage {
     /// By `namespace/name`.
     claims: BTreeMap<String, Claim>,
     volumes: BTreeMap<String, Volume>,
-    classes: Vec<Class>,
+    classes: Vec<StorageClass>,
     /// The supplies that are resources, each named by its place.
     sources: Vec<VolumeSource>,
     /// True when a claim is ReadWriteOncePod: then all nodes are one domain of the topology [`VOLUME`].
     has_exclusive: bool,
     /// Claims that pods name, whose volumes are not in the files.
-    pub unknown: BTreeSet<String>,
+    pub unknown_claims: BTreeSet<String>,
 }
 
 impl Storage {
     /// Takes note of an object of one of these kinds.
-    pub fn take(&mut self, object: &Object) -> Result<(), ReadError> {
+    pub fn add_object(&mut self, object: &Object) -> Result<(), ReadError> {
         match object.kind.as_str() {
             "PersistentVolumeClaim" => {
                 self.claims.insert(format!("{}/{}", object.namespace()?, object.name()?), Claim::of(object.node)?);
             }
             "PersistentVolume" => drop(self.volumes.insert(object.name()?, Volume::of(object.node)?)),
-            "StorageClass" => self.classes.push(Class::of(object)?),
+            "StorageClass" => self.classes.push(StorageClass::of(object)?),
             _ => {}
         }
         Ok(())
@@ -57,19 +57,19 @@ impl Storage {
 
     /// Whether drivers may have limits for the claims.
     pub fn has_drivers(&self) -> bool {
-        !self.claims.is_empty() && self.classes.iter().any(|class| class.provisions)
+        !self.claims.is_empty() && self.classes.iter().any(|class| class.can_provision)
     }
 
     /// Ties a pod to the nodes on which a claim has or gets a volume, or says why the claim holds the pod back.
-    pub fn mount(&mut self, cluster: &Cluster, pod: &mut Draft, wanted: &MountedClaim) -> Option<Sentence> {
+    pub fn mount(&mut self, cluster: &Cluster, pod: &mut PodDraft, wanted: &MountedClaim) -> Option<Sentence> {
         let (name, key) = (&wanted.name, format!("{}/{}", pod.template.namespace, wanted.name));
         let unbound = || Phrase::ClaimUnbound.with(&[name]);
-        let existing = self.claims.get(&key).filter(|_| !wanted.is_ephemeral || pod.stage == Stage::Existing);
+        let existing = self.claims.get(&key).filter(|_| !wanted.is_ephemeral || pod.stage == PodStage::Existing);
         let Some(claim) = existing.or(wanted.template.as_ref()).cloned() else {
             // Files without any of these kinds were printed without them.
             if pod.spec.was_bound || self.claims.is_empty() && self.volumes.is_empty() && self.classes.is_empty() {
-                pod.lacks("PersistentVolumeClaim", name);
-                self.unknown.insert(key);
+                pod.note_unchecked("PersistentVolumeClaim", name);
+                self.unknown_claims.insert(key);
                 return None;
             }
             return Some(unbound().with_detail(Detail::ClaimMissing, &[name]));
@@ -79,7 +79,7 @@ impl Storage {
         } else if claim.has_only("ReadWriteOncePod") {
             self.exclude_others(pod, name);
         } else if wanted.template.is_none() && (claim.has_only("ReadWriteOnce") || claim.volume.is_empty()) {
-            pod.traits.unshared.push(format!("PersistentVolumeClaim {name} ({})", claim.modes.join(", ")));
+            pod.facts.unchecked_if_shared.push(format!("PersistentVolumeClaim {name} ({})", claim.modes.join(", ")));
         }
         match self.volumes.get(&claim.volume) {
             _ if claim.is_deleted => Some(unbound().with_detail(Detail::ClaimDeleted, &[name])),
@@ -93,8 +93,8 @@ impl Storage {
                 None
             }
             None => {
-                pod.lacks("PersistentVolume", &claim.volume);
-                self.unknown.insert(key);
+                pod.note_unchecked("PersistentVolume", &claim.volume);
+                self.unknown_claims.insert(key);
                 None
             }
         }
@@ -107,11 +107,17 @@ impl Storage {
     }
 
     /// A claim without a volume takes a free one that suits it, or has one provisioned.
-    fn bind(&mut self, cluster: &Cluster, pod: &mut Draft, wanted: &MountedClaim, claim: &Claim) -> Option<Sentence> {
+    fn bind(
+        &mut self,
+        cluster: &Cluster,
+        pod: &mut PodDraft,
+        wanted: &MountedClaim,
+        claim: &Claim,
+    ) -> Option<Sentence> {
         let (name, class_name) = (&wanted.name, self.class_of(claim).to_owned());
         let class = self.classes.iter().rfind(|class| class.name == class_name);
         if self.classes.is_empty() && (!class_name.is_empty() || claim.class.is_none() && !claim.exists) {
-            pod.lacks("StorageClass", &class_name);
+            pod.note_unchecked("StorageClass", &class_name);
             return None;
         }
         let supply = self.volume_source(&format!("{}/{name}", pod.template.namespace), claim, class, wanted);
@@ -120,7 +126,7 @@ impl Storage {
             let unbound = Phrase::ClaimUnbound.with(&[name]);
             return match class {
                 _ if !claim.exists && !supply.is_empty() => {
-                    pod.lacks("PersistentVolume", &format!("({name}, volumeBindingMode: Immediate)"));
+                    pod.note_unchecked("PersistentVolume", &format!("({name}, volumeBindingMode: Immediate)"));
                     None
                 }
                 None if !class_name.is_empty() => Some(unbound.with_detail(Detail::ClassMissing, &[&class_name])),
@@ -131,7 +137,7 @@ impl Storage {
         if supply.iter().all(|it| it.1 == 1)
             && supply.iter().any(|(terms, _)| !node::format_terms(terms).contains(HOSTNAME))
         {
-            pod.traits.unshared.push(format!("PersistentVolume ({class_name})"));
+            pod.facts.unchecked_if_shared.push(format!("PersistentVolume ({class_name})"));
         }
         if let Some(selected) = &claim.selected_node {
             self.confine(
@@ -147,7 +153,13 @@ impl Storage {
         None
     }
 
-    fn volume_source(&self, key: &str, claim: &Claim, class: Option<&Class>, wanted: &MountedClaim) -> VolumeSource {
+    fn volume_source(
+        &self,
+        key: &str,
+        claim: &Claim,
+        class: Option<&StorageClass>,
+        wanted: &MountedClaim,
+    ) -> VolumeSource {
         let reach = |volume: &Volume| volume.affinity.clone().unwrap_or_else(everywhere);
         let suitable = || self.volumes.values().filter(|volume| volume.suits(claim, self.class_of(claim)));
         if let Some(reserved) = suitable().find(|volume| volume.claim.as_deref() == Some(key)) {
@@ -156,7 +168,7 @@ impl Storage {
         // Pods that name one claim share its volume.
         let each = if wanted.template.is_some() { 1 } else { UNLIMITED };
         let free = suitable().filter(|volume| volume.claim.is_none() && claim.selected_node.is_none());
-        let provisioned = class.filter(|class| class.provisions).map(|class| class.topologies.clone());
+        let provisioned = class.filter(|class| class.can_provision).map(|class| class.topologies.clone());
         let provisioned = provisioned.map(|terms| (if terms.is_empty() { everywhere() } else { terms }, UNLIMITED));
         free.map(|volume| (reach(volume), each)).chain(provisioned).collect()
     }
@@ -164,8 +176,8 @@ impl Storage {
     fn confine(
         &mut self,
         cluster: &Cluster,
-        pod: &mut Draft,
-        (claim, tie): (&str, ClaimBinding),
+        pod: &mut PodDraft,
+        (claim, binding): (&str, ClaimBinding),
         supply: VolumeSource,
     ) {
         let known = self.sources.iter().position(|known| *known == supply);
@@ -178,16 +190,16 @@ impl Storage {
             && volume_count(&supply, &node::twin(only)) == 0
         {
             pod.template.node_name = Some(only.name.clone());
-            return pod.traits.mounts.push(Mount { claim: claim.to_owned(), tie, resource: None });
+            return pod.facts.mounts.push(Mount { claim: claim.to_owned(), binding, resource: None });
         }
         let resource = format!("{VOLUME}{}", known.unwrap_or(self.sources.len()));
         *pod.template.overhead.entry(resource.clone()).or_default() += 1;
-        pod.traits.mounts.push(Mount { claim: claim.to_owned(), tie, resource: Some(resource) });
+        pod.facts.mounts.push(Mount { claim: claim.to_owned(), binding, resource: Some(resource) });
         self.sources.extend(known.is_none().then_some(supply));
     }
 
     /// ReadWriteOncePod is an anti-affinity between the pods of a claim, over all nodes.
-    fn exclude_others(&mut self, pod: &mut Draft, claim: &str) {
+    fn exclude_others(&mut self, pod: &mut PodDraft, claim: &str) {
         self.has_exclusive = true;
         let label = format!("{VOLUME}{claim}");
         let selector = Some([Requirement::equals(&label, "")].into_iter().collect());
@@ -196,7 +208,7 @@ impl Storage {
     }
 
     /// Gives a node the volumes that it reaches.
-    pub fn add_ports_and_volumes(&self, node: &mut Node) {
+    pub fn add_volumes(&self, node: &mut Node) {
         node.allocatable.retain(|name, _| !name.starts_with(VOLUME));
         for (place, supply) in self.sources.iter().enumerate() {
             let count = volume_count(supply, node);

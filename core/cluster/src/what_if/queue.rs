@@ -26,12 +26,12 @@ impl Queue {
         }
     }
 
-    /// The pod to be tried, which is then [`Self::done`] or [`Self::park`]ed.
+    /// The pod to be tried, which is then [`Self::pop_scheduled`] or [`Self::park`]ed.
     pub fn next(&mut self) -> Option<(TemplateId, usize)> {
         self.active.pop().map(|(_, Reverse(pod), template)| (template, pod))
     }
 
-    pub fn done(&mut self, cluster: &Cluster, template: TemplateId) {
+    pub fn pop_scheduled(&mut self, cluster: &Cluster, template: TemplateId) {
         self.by_template.get_mut(&template).and_then(VecDeque::pop_front);
         self.activate(cluster, template);
     }
@@ -41,7 +41,7 @@ impl Queue {
         self.parked.insert(template);
     }
 
-    pub fn lines(&self) -> impl Iterator<Item = (&TemplateId, &VecDeque<usize>)> {
+    pub fn pods_by_template(&self) -> impl Iterator<Item = (&TemplateId, &VecDeque<usize>)> {
         self.by_template.iter()
     }
 
@@ -49,7 +49,7 @@ impl Queue {
     pub fn on_pod(&mut self, cluster: &Cluster, changed: TemplateId) {
         let changed = cluster.pod_template(changed);
         let selects = |own: &PodTemplate, other: &PodTemplate| selectors(own).any(|it| it.matches(&other.labels));
-        for template in cluster.related(changed) {
+        for template in cluster.related_templates(changed) {
             let pod = cluster.pod_template(template);
             if self.parked.contains(&template) && (selects(pod, changed) || selects(changed, pod)) {
                 self.unpark(cluster, template);

@@ -100,7 +100,7 @@ impl<'a> Run<'a> {
         };
         for pod in &snapshot.pods {
             let place = run.track(pod.clone());
-            if pod.is_unscheduled() && pod.hold.is_none() {
+            if pod.is_unscheduled() && pod.hold_reason.is_none() {
                 run.queue.push(cluster, pod.template, place);
             } else if pod.phase == Phase::Terminating {
                 run.events.push(Reverse((0, Event::Gone(place))));
@@ -160,11 +160,11 @@ impl<'a> Run<'a> {
             Event::Restarted(node) => self.on_restarted(node),
             Event::Gone(place) => {
                 let tracked = &mut self.pods[place];
-                quota::charge(&mut self.quotas, &tracked.pod.charge, -1);
+                quota::charge(&mut self.quotas, &tracked.pod.quota_charge, -1);
                 self.uncreated.extend(tracked.successor.take());
                 let is_confirmed = !tracked.is_cut_off;
                 if let Some(bound) =
-                    tracked.pod.bound.take_if(|_| is_confirmed).and_then(|id| self.scheduler.unbind(id))
+                    tracked.pod.bound_id.take_if(|_| is_confirmed).and_then(|id| self.scheduler.unbind(id))
                 {
                     self.queue.on_pod(self.scheduler.cluster(), bound.template);
                     self.queue.on_capacity(self.scheduler.cluster(), bound.node);
@@ -177,15 +177,15 @@ impl<'a> Run<'a> {
         let pod = &mut self.pods[place].pod;
         let change = isize::from(phase == Phase::Ready) - isize::from(pod.phase == Phase::Ready);
         pod.phase = phase;
-        pod.budgets.iter().for_each(|budget| self.budgets[*budget].healthy += change as i64);
-        self.availability.count(self.now, pod, change);
+        pod.budgets.iter().for_each(|budget| self.budgets[*budget].healthy_pods += change as i64);
+        self.availability.record_change(self.now, pod, change);
         self.note_readiness(place);
     }
 
     fn evict(&mut self) {
         for place in std::mem::take(&mut self.evicting) {
             let TrackedPod { pod, note, .. } = &mut self.pods[place];
-            if budget::allow_eviction(&self.budgets, pod) {
+            if budget::allows_eviction(&self.budgets, pod) {
                 let note = note.take();
                 self.replace(place, note);
             } else {
@@ -199,8 +199,8 @@ impl<'a> Run<'a> {
         self.set_phase(place, Phase::Terminating);
         let TrackedPod { pod, gone_at, .. } = &mut self.pods[place];
         *gone_at = self.now;
-        if let Some(id) = pod.bound {
-            *gone_at += u64::from(pod.grace);
+        if let Some(id) = pod.bound_id {
+            *gone_at += u64::from(pod.grace_seconds);
             self.scheduler.terminate(id);
             self.queue.on_pod(self.scheduler.cluster(), pod.template);
         }
@@ -211,9 +211,9 @@ impl<'a> Run<'a> {
     fn replace(&mut self, place: usize, note: Option<Sentence>) {
         let TrackedPod { ref pod, is_cut_off, .. } = self.pods[place];
         let bound =
-            pod.bound.filter(|_| pod.phase != Phase::Terminating).and_then(|id| self.scheduler.cluster().pod(id));
+            pod.bound_id.filter(|_| pod.phase != Phase::Terminating).and_then(|id| self.scheduler.cluster().pod(id));
         let Some(node) = bound.map(|bound| bound.node) else { return };
-        let mut next = pod.replica();
+        let mut next = pod.replacement_pod();
         self.delete(place);
         let controller = next.controller;
         match controller {
@@ -245,12 +245,12 @@ impl<'a> Run<'a> {
         for place in std::mem::take(&mut self.uncreated) {
             let pod = &self.pods[place].pod;
             if self.ahead_of(pod).is_some()
-                || pod.hold.is_some()
-                || quota::refusing_quota(&self.quotas, &pod.charge).is_some()
+                || pod.hold_reason.is_some()
+                || quota::refusing_quota(&self.quotas, &pod.quota_charge).is_some()
             {
                 self.uncreated.push(place);
             } else {
-                quota::charge(&mut self.quotas, &pod.charge, 1);
+                quota::charge(&mut self.quotas, &pod.quota_charge, 1);
                 self.queue.push(self.scheduler.cluster(), pod.template, place);
             }
         }
@@ -260,7 +260,7 @@ impl<'a> Run<'a> {
         self.create();
         while let Some((template, place)) = self.queue.next() {
             if self.pods[place].pod.phase == Phase::Terminating {
-                self.queue.done(self.scheduler.cluster(), template);
+                self.queue.pop_scheduled(self.scheduler.cluster(), template);
                 continue;
             }
             let free = self.scheduler.schedule(template).node.map(|node| (node, self.now));
@@ -268,7 +268,7 @@ impl<'a> Run<'a> {
                 self.queue.park(self.scheduler.cluster(), template);
                 continue;
             };
-            self.queue.done(self.scheduler.cluster(), template);
+            self.queue.pop_scheduled(self.scheduler.cluster(), template);
             self.bind(place, node, at);
             if free.is_none() {
                 self.create();
@@ -299,18 +299,18 @@ impl<'a> Run<'a> {
         let TrackedPod { pod, from, note, .. } = &mut self.pods[place];
         let id =
             self.scheduler.bind(pod.template, node, self.snapshot.now + at as i64).expect("the node has room for it");
-        pod.bound = Some(id);
+        pod.bound_id = Some(id);
         let sharers = match pod.workload {
-            scaled if scaled.is_some() && scaled == self.availability.scaled => usize::MAX,
+            scaled if scaled.is_some() && scaled == self.availability.scaled_workload => usize::MAX,
             workload => workload.map_or(1, |place| self.snapshot.workloads[place].sharer_count()),
         };
         self.caveats.unchecked.extend(pod.unchecked(sharers).map(str::to_owned));
         let has_returned = self.draining.contains(&node) && pod.controller != Controller::Daemon;
-        self.caveats.returned.extend(has_returned.then(|| pod.name.clone()));
+        self.caveats.returned_pods.extend(has_returned.then(|| pod.name.clone()));
         self.pod_indices.resize(self.pod_indices.len().max(id.0 as usize + 1), 0);
         self.pod_indices[id.0 as usize] = place;
         self.queue.on_pod(self.scheduler.cluster(), pod.template);
-        let (name, ready) = (|id| self.snapshot.node(id).name.clone(), at + u64::from(pod.startup));
+        let (name, ready) = (|id| self.snapshot.node(id).name.clone(), at + u64::from(pod.startup_seconds));
         self.events.push(Reverse((ready, Event::Ready(place))));
         let (from, down) = from.map_or((None, 0), |(node, down)| (Some(name(node)), down));
         self.moves.push(Move {

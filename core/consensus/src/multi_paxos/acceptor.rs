@@ -40,7 +40,7 @@ impl<C: Value, S: Value> MultiPaxos<C, S> {
         if !self.admit(from, ballot, out) {
             return;
         }
-        let accepted = self.state.from(first).filter(|(_, instance)| instance.ballot != Ballot::NONE);
+        let accepted = self.state.instances_from(first).filter(|(_, instance)| instance.ballot != Ballot::NONE);
         let report = Report {
             checkpoint: self.state.checkpoint.clone().filter(|checkpoint| first <= checkpoint.index),
             accepted: accepted.map(|(index, instance)| (index, instance.ballot, instance.entry.clone())).collect(),
@@ -71,7 +71,7 @@ impl<C: Value, S: Value> MultiPaxos<C, S> {
         out.send_with(from, || Message::Accepted { ballot, first, last });
         let mut index = self.commit.next();
         while index <= commit
-            && let Some(last) = self.confirm(index, commit, ballot)
+            && let Some(last) = self.mark_chosen(index, commit, ballot)
         {
             index = last.next();
         }

@@ -91,7 +91,7 @@ impl<C: Value, S: Value> Storage<C, S> {
 
     /// The instances from `first` on that have a value.
     #[doc(hidden)]
-    pub fn from(&self, first: Index) -> impl Iterator<Item = (Index, Instance<'_, C>)> {
+    pub fn instances_from(&self, first: Index) -> impl Iterator<Item = (Index, Instance<'_, C>)> {
         self.runs[self.run_index(first)..].iter().flat_map(move |run| {
             (first.max(run.first).0..run.last.next().0).map(Index).map(|index| (index, run.instance(index)))
         })
@@ -103,7 +103,11 @@ impl<C: Value, S: Value> Storage<C, S> {
             Some(run) if last <= run.last => {
                 run.entries.cut(first.since(run.first) as usize, last.next().since(first) as usize)
             }
-            _ => self.from(first).take_while(|(index, _)| *index <= last).map(|(_, it)| it.entry.clone()).collect(),
+            _ => self
+                .instances_from(first)
+                .take_while(|(index, _)| *index <= last)
+                .map(|(_, it)| it.entry.clone())
+                .collect(),
         }
     }
 

@@ -8,7 +8,7 @@ impl<C: Value, S: Value> MultiPaxos<C, S> {
     /// The leader of `ballot` says that the instances up to `commit` are chosen. A value of another ballot may not be the one
     /// it means. Returns the end of the run at `index`, if that is chosen now.
     #[inline]
-    pub(super) fn confirm(&mut self, index: Index, commit: Index, ballot: Ballot) -> Option<Index> {
+    pub(super) fn mark_chosen(&mut self, index: Index, commit: Index, ballot: Ballot) -> Option<Index> {
         let Some(run) = self.state.run_mut(index, commit) else {
             return (self.skips_holes && self.skip_hole(index)).then_some(index);
         };
@@ -33,7 +33,7 @@ impl<C: Value, S: Value> MultiPaxos<C, S> {
         self.leader = Some(from);
         let mut index = self.commit.next();
         while index <= commit.min(self.state.last()) {
-            index = self.confirm(index, commit, ballot).unwrap_or(index).next();
+            index = self.mark_chosen(index, commit, ballot).unwrap_or(index).next();
         }
         self.execute(out);
         if self.commit < commit {

@@ -2,7 +2,7 @@
 
 use super::instances::Instance;
 use super::{Message, Mistake, MultiPaxos, Report, Timer, Why, Write};
-use crate::serve::{Serve, Waiting};
+use crate::serve::{CommitWaiters, Serve};
 use crate::{Ballot, Checkpoint, Entries, Entry, Index, Outbox, Payload, Protocol as _, Role, Value};
 use switchyard_base::ids::ReplicaId;
 
@@ -11,9 +11,9 @@ impl<C: Value, S: Value> Serve for MultiPaxos<C, S> {
     fn replicate(&mut self, entries: Entries<C>, out: &mut Outbox<Self>) {
         let (ballot, first, commit) = (self.state.promised, self.state.last().next(), self.commit);
         let last = self.state.last().plus(entries.len());
-        if self.sent.next() == first && last <= self.window_end() {
+        if self.last_sent.next() == first && last <= self.window_end() {
             out.send_all(self.group.others(), || Message::Accept { ballot, first, entries: entries.clone(), commit });
-            self.sent = last;
+            self.last_sent = last;
         }
         self.accept(ballot, first, entries, out);
         self.propose_accepted(out);
@@ -24,7 +24,7 @@ impl<C: Value, S: Value> Serve for MultiPaxos<C, S> {
         out.note(Why::Prepared { ballot, first });
         self.persist(Write::Promise(ballot), out);
         (self.role, self.leader, self.promises) = (Role::Candidate, None, self.group.only_self());
-        self.reported.clear();
+        self.reported_values.clear();
         self.params.common.set_timeout(Timer::Failure, out);
         out.send_all(self.group.others(), || Message::Prepare { ballot, first });
         self.count_promises(out);
@@ -37,7 +37,7 @@ impl<C: Value, S: Value> Serve for MultiPaxos<C, S> {
         }
     }
 
-    fn waiting(&mut self) -> &mut Waiting {
+    fn waiting(&mut self) -> &mut CommitWaiters {
         &mut self.waiting
     }
 }
@@ -47,7 +47,7 @@ impl<C: Value, S: Value> MultiPaxos<C, S> {
         if self.role == Role::Candidate && ballot == self.state.promised && !self.promises.contains(from) {
             self.promises = self.promises.with(from);
             self.install(report.checkpoint, out);
-            self.reported.extend(report.accepted);
+            self.reported_values.extend(report.accepted);
             self.count_promises(out);
         }
     }
@@ -58,7 +58,7 @@ impl<C: Value, S: Value> MultiPaxos<C, S> {
         }
         let ballot = self.state.promised;
         out.note(Why::Leads { ballot, promises: self.promises });
-        (self.role, self.leader, self.sent) = (Role::Leader, Some(self.group.id), self.commit);
+        (self.role, self.leader, self.last_sent) = (Role::Leader, Some(self.group.id), self.commit);
         out.cancel_timer(Timer::Failure);
         self.on_heartbeat(out);
         self.recover(out);
@@ -70,7 +70,7 @@ impl<C: Value, S: Value> MultiPaxos<C, S> {
     /// Accepts in each open instance the value of the highest ballot that was reported, or else a no-op.
     fn recover(&mut self, out: &mut Outbox<Self>) {
         let adopts = self.params.mistake != Some(Mistake::NoAdoption);
-        for (index, ballot, entry) in std::mem::take(&mut self.reported) {
+        for (index, ballot, entry) in std::mem::take(&mut self.reported_values) {
             if self.state.get(index).is_none_or(|own| adopts && !own.chosen && own.ballot < ballot) {
                 self.state.accept(ballot, index, Entries::one(entry));
             }
@@ -110,9 +110,9 @@ impl<C: Value, S: Value> MultiPaxos<C, S> {
     #[inline]
     fn fill_window(&mut self, out: &mut Outbox<Self>) {
         let end = self.window_end().min(self.state.last());
-        if self.sent < end {
-            self.send_open(self.sent.next(), end, out);
-            self.sent = end;
+        if self.last_sent < end {
+            self.send_open(self.last_sent.next(), end, out);
+            self.last_sent = end;
         }
     }
 
@@ -169,7 +169,7 @@ impl<C: Value, S: Value> MultiPaxos<C, S> {
 
     pub(super) fn on_heartbeat(&mut self, out: &mut Outbox<Self>) {
         out.send_all(self.group.others(), || Message::Commit { ballot: self.state.promised, commit: self.commit });
-        self.send_open(self.commit.next(), self.sent, out);
+        self.send_open(self.commit.next(), self.last_sent, out);
         self.params.common.set_heartbeat(Timer::Heartbeat, out);
     }
 

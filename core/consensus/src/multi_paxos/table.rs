@@ -2,7 +2,7 @@
 
 use super::Mistake;
 use crate::common::{HEARTBEAT, KeyedValues, NODES, SNAPSHOT_ENTRIES, TIMEOUT_MAX, TIMEOUT_MIN, reads};
-use crate::table::{SESSIONS, SYNC, count};
+use crate::table::{SESSIONS, SYNC, count_param};
 use crate::{Abilities, AnyParams, Common, Plan, Reads, Settings};
 use switchyard_base::clock::Duration;
 use switchyard_base::policy::{Entry, Measure, Param, Values};
@@ -29,7 +29,7 @@ const PARAMS: &[Param] = &[
     TIMEOUT_MIN,
     TIMEOUT_MAX,
     HEARTBEAT,
-    count("window", "The most instances that are proposed ahead of the last one applied.", 1, WINDOW as i64),
+    count_param("window", "The most instances that are proposed ahead of the last one applied.", 1, WINDOW as i64),
     SNAPSHOT_ENTRIES,
     reads(Reads::ReadIndex),
     SYNC,

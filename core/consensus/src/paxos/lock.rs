@@ -5,23 +5,23 @@
 
 use super::decree::{Decree, Step};
 use super::{Acceptor, Message, Paxos, Synod, Timer, Why, Write};
-use crate::serve::{Serve, Waiting};
+use crate::serve::{CommitWaiters, Serve};
 use crate::{Ballot, Edit, Entries, Entry, Index, Outbox, Payload, Role, Suffix, Value};
 use switchyard_base::ids::ReplicaId;
 
 impl<C: Value, S: Value> Serve for Paxos<C, S> {
     fn replicate(&mut self, entries: Entries<C>, out: &mut Outbox<Self>) {
-        self.assigned = self.assigned.plus(entries.len());
+        self.last_assigned = self.last_assigned.plus(entries.len());
         self.queue.extend_from_slice(&entries);
         self.propose_queue(out);
     }
 
     fn campaign(&mut self, out: &mut Outbox<Self>) {
-        out.note(Why::WantsLock { lock: self.lock(), decree: self.first_unchosen() });
+        out.note(Why::WantsLock { lock: self.lock_ballot(), decree: self.first_unchosen() });
         self.role = Role::Candidate;
         self.params.common.set_timeout(Timer::Failure, out);
         self.params.common.set_heartbeat(Timer::Heartbeat, out);
-        let value = Entries::one(Entry { term: self.lock().outbid(self.group.id).0, payload: Payload::Noop });
+        let value = Entries::one(Entry { term: self.lock_ballot().outbid(self.group.id).0, payload: Payload::Noop });
         self.in_decree(self.first_unchosen(), out, |decree, steps| decree.propose(value, steps));
     }
 
@@ -29,21 +29,21 @@ impl<C: Value, S: Value> Serve for Paxos<C, S> {
         if let Some(edit) = self.chosen.compact(index, state) {
             out.note(Why::Compacted { index });
             out.persist(Write::Chosen(edit));
-            self.stored = self.stored.max(index);
+            self.stored_index = self.stored_index.max(index);
         }
     }
 
-    fn waiting(&mut self) -> &mut Waiting {
+    fn waiting(&mut self) -> &mut CommitWaiters {
         &mut self.waiting
     }
 
     fn next_index(&self) -> Index {
-        self.assigned.next()
+        self.last_assigned.next()
     }
 }
 
 impl<C: Value, S: Value> Paxos<C, S> {
-    pub(super) fn lock(&self) -> Ballot {
+    pub(super) fn lock_ballot(&self) -> Ballot {
         Ballot(self.chosen.log().last_term())
     }
 
@@ -71,9 +71,9 @@ impl<C: Value, S: Value> Paxos<C, S> {
         for step in steps {
             match step {
                 Step::Persist(acceptor) => {
-                    if out.is_whole() && self.stored < self.chosen.last() {
-                        out.persist(Write::Chosen(Edit::Replace(self.chosen.after(self.stored))));
-                        self.stored = self.chosen.last();
+                    if out.is_whole() && self.stored_index < self.chosen.last() {
+                        out.persist(Write::Chosen(Edit::Replace(self.chosen.suffix_after(self.stored_index))));
+                        self.stored_index = self.chosen.last();
                     }
                     out.persist(Write::Acceptor(index, acceptor));
                 }
@@ -83,7 +83,7 @@ impl<C: Value, S: Value> Paxos<C, S> {
             }
         }
         if self.decrees.get(&self.first_unchosen()).is_some_and(|decree| decree.chosen.is_some()) {
-            self.advance(self.lock(), out);
+            self.advance(self.lock_ballot(), out);
         }
     }
 
@@ -101,7 +101,7 @@ impl<C: Value, S: Value> Paxos<C, S> {
             }
             self.in_decree(index, out, |decree, steps| decree.on_message(from, message, steps));
         } else if asks {
-            out.send(from, Message::Values(self.chosen.after(index.previous())));
+            out.send(from, Message::Values(self.chosen.suffix_after(index.previous())));
         }
     }
 
@@ -111,7 +111,7 @@ impl<C: Value, S: Value> Paxos<C, S> {
             return;
         }
         out.note(Why::Learned { index: values.last(), from });
-        let lock = self.lock();
+        let lock = self.lock_ballot();
         // A host has to see each entry of its own leadership applied, and a snapshot skips them.
         if self.role == Role::Leader && values.previous > self.chosen.last() {
             self.follow(out);
@@ -125,14 +125,14 @@ impl<C: Value, S: Value> Paxos<C, S> {
         while let Some(value) = self.decrees.get_mut(&self.first_unchosen()).and_then(|decree| decree.chosen.take()) {
             self.chosen.append(value);
         }
-        let (lock, last) = (self.lock(), self.chosen.last());
+        let (lock, last) = (self.lock_ballot(), self.chosen.last());
         self.decrees.retain(|decree, _| *decree > last);
         self.chosen.execute(last, out);
         out.cancel_timer(Timer::Retry);
         match self.role {
             Role::Candidate if lock == before.outbid(self.group.id) => {
                 out.note(Why::HoldsLock { lock });
-                (self.role, self.assigned) = (Role::Leader, last);
+                (self.role, self.last_assigned) = (Role::Leader, last);
                 out.cancel_timer(Timer::Failure);
                 out.lead(lock.0);
             }
@@ -147,7 +147,7 @@ impl<C: Value, S: Value> Paxos<C, S> {
     }
 
     fn follow(&mut self, out: &mut Outbox<Self>) {
-        out.note(Why::Follows { lock: self.lock(), holder: self.lock().owner() });
+        out.note(Why::Follows { lock: self.lock_ballot(), holder: self.lock_ballot().owner() });
         self.role = Role::Follower;
         self.queue.clear();
         self.waiting.abandon(out);
@@ -165,21 +165,21 @@ impl<C: Value, S: Value> Paxos<C, S> {
     pub(super) fn on_heartbeat(&mut self, out: &mut Outbox<Self>) {
         self.params.common.set_heartbeat(Timer::Heartbeat, out);
         if self.role == Role::Leader {
-            out.send_all(self.group.others(), || Message::Alive { lock: self.lock(), last: self.chosen.last() });
+            out.send_all(self.group.others(), || Message::Alive { lock: self.lock_ballot(), last: self.chosen.last() });
         }
         self.in_decree(self.first_unchosen(), out, Decree::resend);
     }
 
     pub(super) fn on_alive(&mut self, from: ReplicaId, lock: Ballot, last: Index, out: &mut Outbox<Self>) {
-        if lock < self.lock() {
-            return out.send(from, Message::Values(self.chosen.after(last)));
+        if lock < self.lock_ballot() {
+            return out.send(from, Message::Values(self.chosen.suffix_after(last)));
         }
         if self.role != Role::Leader {
             self.params.common.set_timeout(Timer::Failure, out);
         }
         if last > self.chosen.last() {
             // The holder is alive and ahead, so the decree in which a candidate asks for the lock is over.
-            if self.role == Role::Candidate && lock == self.lock() {
+            if self.role == Role::Candidate && lock == self.lock_ballot() {
                 self.follow(out);
             }
             out.send(from, Message::Learn { last: self.chosen.last() });

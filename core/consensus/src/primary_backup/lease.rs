@@ -13,45 +13,45 @@ use switchyard_base::clock::Duration;
 #[doc(hidden)]
 pub struct Lease {
     /// The last that was sent.
-    pub sent: u64,
+    pub sent_ping: u64,
     /// The last that earned a lease.
-    pub granted: u64,
+    pub granted_ping: u64,
     /// The last whose time is over.
-    lapsed: u64,
+    lapsed_ping: u64,
 }
 
 impl Lease {
     pub fn after(ping: u64) -> Self {
-        Self { sent: ping, granted: ping, lapsed: ping }
+        Self { sent_ping: ping, granted_ping: ping, lapsed_ping: ping }
     }
 
-    pub fn runs(&self) -> bool {
-        self.granted > self.lapsed
+    pub fn is_running(&self) -> bool {
+        self.granted_ping > self.lapsed_ping
     }
 }
 
 impl<C: Value, S: Value> PrimaryBackup<C, S> {
     /// Servers ping one after the other, so the first of them is the first primary.
     pub(super) fn start_server(&mut self, out: &mut Outbox<Self>) {
-        self.durable.starts += 1;
+        self.durable.start_count += 1;
         out.persist((self.durable, None));
         let wait = Duration(self.params.interval().0 * u64::from(self.group.id.0) / self.group.others().len() as u64);
         out.set_timer(Timer::Ping, wait, wait);
     }
 
     pub(super) fn ping(&mut self, out: &mut Outbox<Self>) {
-        self.lease.sent += 1;
-        out.set_timer(Timer::Hold(self.lease.sent), self.params.hold(), self.params.hold());
+        self.lease.sent_ping += 1;
+        out.set_timer(Timer::Hold(self.lease.sent_ping), self.params.hold(), self.params.hold());
         out.set_timer(Timer::Ping, self.params.interval(), self.params.interval());
-        out.send(self.service_id(), Message::Ping { view: self.durable.complete, ping: self.lease.sent });
+        out.send(self.service_id(), Message::Ping { view: self.durable.synced_view, ping: self.lease.sent_ping });
         if self.is_primary() {
             self.resend(out);
         }
     }
 
     pub(super) fn on_view(&mut self, view: View, lease: bool, ping: u64, out: &mut Outbox<Self>) {
-        if lease && ping <= self.lease.sent {
-            self.lease.granted = self.lease.granted.max(ping);
+        if lease && ping <= self.lease.sent_ping {
+            self.lease.granted_ping = self.lease.granted_ping.max(ping);
         }
         self.enter(view, out);
         self.begin_serving(out);
@@ -68,12 +68,12 @@ impl<C: Value, S: Value> PrimaryBackup<C, S> {
             self.resend(out);
         } else {
             out.note(Why::Follows { view: view.number, primary });
-            self.on_lapsed(self.lease.granted, out);
+            self.on_lapsed(self.lease.granted_ping, out);
         }
     }
 
     pub(super) fn begin_serving(&mut self, out: &mut Outbox<Self>) {
-        if !self.serving && self.is_primary() && self.is_view_acked() && self.lease.runs() {
+        if !self.serving && self.is_primary() && self.is_view_acked() && self.lease.is_running() {
             out.note(Why::Serves { view: self.durable.view.number });
             self.serving = true;
             self.waiting.lead_after(self.durable.view.number, self.log.last());
@@ -82,8 +82,8 @@ impl<C: Value, S: Value> PrimaryBackup<C, S> {
     }
 
     pub(super) fn on_lapsed(&mut self, ping: u64, out: &mut Outbox<Self>) {
-        self.lease.lapsed = self.lease.lapsed.max(ping);
-        if self.serving && !self.lease.runs() {
+        self.lease.lapsed_ping = self.lease.lapsed_ping.max(ping);
+        if self.serving && !self.lease.is_running() {
             out.note(Why::LeaseOver { view: self.durable.view.number });
             self.serving = false;
             self.waiting.abandon(out);

@@ -1,7 +1,7 @@
 //! A primary and its backups: the whole state once a view, then each write.
 
 use super::{Message, Mistake, PrimaryBackup, View, Why};
-use crate::serve::{Serve, Waiting};
+use crate::serve::{CommitWaiters, Serve};
 use crate::{Edit, Entries, Index, Outbox, Suffix, Value};
 use switchyard_base::ids::ReplicaId;
 
@@ -29,7 +29,7 @@ impl<C: Value, S: Value> Serve for PrimaryBackup<C, S> {
         }
     }
 
-    fn waiting(&mut self) -> &mut Waiting {
+    fn waiting(&mut self) -> &mut CommitWaiters {
         &mut self.waiting
     }
 }
@@ -44,18 +44,18 @@ impl<C: Value, S: Value> PrimaryBackup<C, S> {
     pub(super) fn resend(&mut self, out: &mut Outbox<Self>) {
         let (view, commit, last) = (self.durable.view, self.log.commit(), self.log.last());
         if !self.is_view_acked() {
-            let sync = || Message::Sync { view, log: self.log.after(Index::ZERO), commit };
+            let sync = || Message::Sync { view, log: self.log.suffix_after(Index::ZERO), commit };
             out.send_all(view.backups.difference(self.synced), sync);
             return self.count_synced(out);
         }
-        let is_idle = self.overdue == last;
+        let is_idle = self.resend_up_to == last;
         for backup in view.backups.iter() {
-            if self.acks.of(backup) < self.overdue || is_idle && self.announced_commit < commit {
-                let Suffix { previous, entries, .. } = *self.log.after(self.acks.of(backup));
+            if self.acks.of(backup) < self.resend_up_to || is_idle && self.announced_commit < commit {
+                let Suffix { previous, entries, .. } = *self.log.suffix_after(self.acks.of(backup));
                 out.send(backup, Message::Replicate { view: view.number, first: previous.next(), entries, commit });
             }
         }
-        self.overdue = last;
+        self.resend_up_to = last;
         if is_idle {
             self.announced_commit = commit;
         }
@@ -66,7 +66,7 @@ impl<C: Value, S: Value> PrimaryBackup<C, S> {
         self.enter(view, out);
         if !self.is_view_acked() {
             out.note(Why::TookState { index: log.last() });
-            self.durable.complete = view.number;
+            self.durable.synced_view = view.number;
             let edit = self.log.replace(log, out);
             out.persist((self.durable, Some(edit)));
             self.log.execute(commit, out);
@@ -84,7 +84,7 @@ impl<C: Value, S: Value> PrimaryBackup<C, S> {
 
     fn count_synced(&mut self, out: &mut Outbox<Self>) {
         if self.durable.view.backups.difference(self.synced).is_empty() {
-            (self.durable.complete, self.overdue) = (self.durable.view.number, self.log.last());
+            (self.durable.synced_view, self.resend_up_to) = (self.durable.view.number, self.log.last());
             out.persist((self.durable, None));
             self.count_acks(out);
             self.begin_serving(out);

@@ -47,7 +47,7 @@ impl<C: Value, S: Value> PrimaryBackup<C, S> {
         if lease {
             self.grant_lease(out);
             if has == view.number && !self.is_view_acked() {
-                self.durable.complete = has;
+                self.durable.synced_view = has;
                 out.persist((self.durable, None));
             }
         }

@@ -2,7 +2,7 @@
 
 use super::Mistake;
 use crate::common::{KeyedValues, SNAPSHOT_ENTRIES};
-use crate::table::{SESSIONS, SYNC, time};
+use crate::table::{SESSIONS, SYNC, duration_param};
 use crate::{Abilities, AnyParams, CONTROL_NODES, Plan, Settings};
 use switchyard_base::clock::Duration;
 use switchyard_base::policy::{Entry, Measure, Param, ParamKind, Values};
@@ -40,7 +40,7 @@ const PARAMS: &[Param] = &[
         help: "How many backups a view should have; the other servers are spares.",
         kind: ParamKind::Integer { min: 0, max: CONTROL_NODES - 2, default: 1 },
     },
-    time("lease", "How long the service waits for a silent primary; servers ping four times as often.", 150),
+    duration_param("lease", "How long the service waits for a silent primary; servers ping four times as often.", 150),
     Param {
         key: "drift",
         help: "How far a clock may drift, as a fraction; the primary ends its lease early by twice that.",

@@ -38,7 +38,7 @@ impl<C: Value, S: Value> Raft<C, S> {
                 Appended::Accepted { match_index }
             }
             Err(rule) => {
-                let hint = self.hint(previous);
+                let hint = self.conflict_hint(previous);
                 let LastEntry { term: prev_log_term, index: prev_log_index } = previous;
                 let own_term = self.storage.log.term_at(prev_log_index);
                 out.note(Why::AppendRejected {
@@ -65,7 +65,7 @@ impl<C: Value, S: Value> Raft<C, S> {
     }
 
     /// The last entry that the leader's log may share, going by its term at `previous`.
-    fn hint(&self, previous: LastEntry) -> Option<(Index, Term)> {
+    fn conflict_hint(&self, previous: LastEntry) -> Option<(Index, Term)> {
         let index = self.storage.log.conflict_by_term(previous.index, previous.term);
         let term = self.storage.log.term_at(index).filter(|_| self.params.fast_backtracking)?;
         Some((index, term))

@@ -50,7 +50,7 @@ impl<C: Value, S: Value> Raft<C, S> {
         out.note(Why::CommitAdvanced { from: self.commit_index, to: index, term });
         self.commit(index, out);
         if self.role == Role::Leader {
-            self.begin_waiting_reads(out);
+            self.begin_early_reads(out);
             if self.params.eager_commit {
                 self.send_heartbeats(out);
             }

@@ -10,7 +10,7 @@ impl<C: Value, S: Value> Raft<C, S> {
     /// have it may be the only ones whose logs are good enough, and none of them a voter (dissertation section 4.2.2).
     pub(super) fn may_campaign(&self) -> bool {
         let was_voter = || {
-            let before = self.storage.membership_at(self.membership_index.previous(), self.initial);
+            let before = self.storage.membership_at(self.membership_index.previous(), self.initial_membership);
             self.membership_index > self.commit_index && before.1.votes(self.id)
         };
         self.membership.votes(self.id) || was_voter()
@@ -52,7 +52,7 @@ impl<C: Value, S: Value> Raft<C, S> {
         }
         self.role = Role::Follower;
         self.leader = leader;
-        (self.granted, self.refused) = (ReplicaSet::EMPTY, ReplicaSet::EMPTY);
+        (self.votes_granted, self.votes_refused) = (ReplicaSet::EMPTY, ReplicaSet::EMPTY);
         self.set_election_timer(out);
         out.note(Why::BecameFollower { term, leader, reason });
     }
@@ -101,7 +101,7 @@ impl<C: Value, S: Value> Raft<C, S> {
     }
 
     fn ask_for_votes(&mut self, term: Term, campaign: Campaign, out: &mut RaftOutbox<C, S>) {
-        (self.granted, self.refused) = (ReplicaSet::EMPTY.with(self.id), ReplicaSet::EMPTY);
+        (self.votes_granted, self.votes_refused) = (ReplicaSet::EMPTY.with(self.id), ReplicaSet::EMPTY);
         self.set_election_timer(out);
         let LastEntry { term: last_log_term, index: last_log_index } = self.last_entry();
         for voter in self.membership.voters.union(self.membership.outgoing).without(self.id).iter() {
@@ -204,8 +204,8 @@ impl<C: Value, S: Value> Raft<C, S> {
 
     /// The first answer of a voter counts.
     fn count_vote(&mut self, from: ReplicaId, granted: bool, out: &mut RaftOutbox<C, S>) {
-        if !self.granted.contains(from) && !self.refused.contains(from) {
-            let votes = if granted { &mut self.granted } else { &mut self.refused };
+        if !self.votes_granted.contains(from) && !self.votes_refused.contains(from) {
+            let votes = if granted { &mut self.votes_granted } else { &mut self.votes_refused };
             *votes = votes.with(from);
         } else if granted && !self.params.rules.votes_are_a_set {
             self.count_duplicate_vote();
@@ -215,7 +215,7 @@ impl<C: Value, S: Value> Raft<C, S> {
             from,
             granted,
             pre_vote: self.role == Role::PreCandidate,
-            votes: voters.intersection(self.granted).len() as u8,
+            votes: voters.intersection(self.votes_granted).len() as u8,
             needed: quorum::majority(voters.len()) as u8,
         });
         self.count_votes(out);
@@ -225,14 +225,15 @@ impl<C: Value, S: Value> Raft<C, S> {
     #[cold]
     #[inline(never)]
     fn count_duplicate_vote(&mut self) {
-        if let Some(voter) = self.membership.voters.difference(self.granted).iter().next() {
-            (self.granted, self.refused) = (self.granted.with(voter), self.refused.without(voter));
+        if let Some(voter) = self.membership.voters.difference(self.votes_granted).iter().next() {
+            (self.votes_granted, self.votes_refused) =
+                (self.votes_granted.with(voter), self.votes_refused.without(voter));
         }
     }
 
     /// A candidate that cannot win any more waits for its timeout, as in the paper; a pre-candidate follows again.
     fn count_votes(&mut self, out: &mut RaftOutbox<C, S>) {
-        let result = quorum::vote(&self.quorum_membership(), self.granted, self.refused);
+        let result = quorum::vote(&self.quorum_membership(), self.votes_granted, self.votes_refused);
         match (self.role, result) {
             (Role::PreCandidate, VoteResult::Won) => self.become_candidate(Campaign::Election, out),
             (Role::PreCandidate, VoteResult::Lost) => {
@@ -248,17 +249,17 @@ impl<C: Value, S: Value> Raft<C, S> {
         let term = self.storage.current_term;
         out.note(Why::BecameLeader {
             term,
-            granted: self.granted.len() as u8,
+            granted: self.votes_granted.len() as u8,
             voters: self.membership.voters.union(self.membership.outgoing).len() as u8,
         });
         self.role = Role::Leader;
         self.leader = Some(self.id);
-        (self.granted, self.refused) = (ReplicaSet::EMPTY, ReplicaSet::EMPTY);
+        (self.votes_granted, self.votes_refused) = (ReplicaSet::EMPTY, ReplicaSet::EMPTY);
         self.incoming_snapshot = None;
         self.waiting_reads.clear();
         self.leadership.peers.clear();
-        self.leadership.confirmed_round = self.leadership.round;
-        self.leadership.lapsed_round = self.leadership.round;
+        self.leadership.confirmed_round = self.leadership.heartbeat_round;
+        self.leadership.lapsed_round = self.leadership.heartbeat_round;
         self.leadership.gave_up_lease = false;
         self.leadership.is_ready = false;
         self.sync_peers(self.storage.log.last_index());

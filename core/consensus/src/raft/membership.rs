@@ -84,7 +84,7 @@ impl<C: Value, S: Value> Raft<C, S> {
 
     /// The log has changed: the members may have, too.
     pub(super) fn refresh_membership(&mut self, out: &mut RaftOutbox<C, S>) {
-        let (index, membership) = self.storage.membership(self.initial);
+        let (index, membership) = self.storage.membership(self.initial_membership);
         if (index, membership) == (self.membership_index, self.membership) {
             return;
         }

@@ -58,14 +58,14 @@ impl<C: Value, S: Value> Raft<C, S> {
 
     fn set_campaign(&mut self, role: Role) {
         self.role = role;
-        self.granted = ReplicaSet::EMPTY.with(self.id);
+        self.votes_granted = ReplicaSet::EMPTY.with(self.id);
     }
 
     fn set_leader(&mut self, matched: &[(ReplicaId, Index)], next: &[(ReplicaId, Index)]) {
         let given = |of: &[(ReplicaId, Index)], id| of.iter().find(|(peer, _)| *peer == id).map(|(_, index)| *index);
         self.role = Role::Leader;
         self.leader = Some(self.id);
-        self.leadership.round = 1;
+        self.leadership.heartbeat_round = 1;
         let last = self.storage.log.last_index();
         self.sync_peers(last);
         for peer in &mut self.leadership.peers {

@@ -17,7 +17,7 @@ use switchyard_base::ids::ReplicaId;
 
 /// A read that waits for its round.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
-struct Pending {
+struct PendingRead {
     origin: ReadOrigin,
     index: Index,
     round: u64,
@@ -35,7 +35,7 @@ struct ReadOrigin {
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
 pub(super) struct ReadQueue {
     /// Those that wait for their round, in the order of the rounds.
-    pending: VecDeque<Pending>,
+    pending: VecDeque<PendingRead>,
     /// Those that wait until an entry of this term is committed.
     early: Vec<ReadOrigin>,
 }
@@ -65,7 +65,7 @@ impl<C: Value, S: Value> Raft<C, S> {
     pub(super) fn on_read(&mut self, id: RequestId, reads: Reads, out: &mut RaftOutbox<C, S>) {
         if reads == Reads::Local {
             let index = self.last_applied;
-            out.note(Why::ReadConfirmed { index, rule: ReadRule::Local, round: self.leadership.round });
+            out.note(Why::ReadConfirmed { index, rule: ReadRule::Local, round: self.leadership.heartbeat_round });
             return out.respond(Response::ReadAt { id, index });
         }
         match (self.role, self.leader) {
@@ -99,7 +99,7 @@ impl<C: Value, S: Value> Raft<C, S> {
 
     fn read_as_leader(&mut self, origin: ReadOrigin, out: &mut RaftOutbox<C, S>) {
         if self.leadership.reads.len() >= READS_MAX {
-            return self.answer(origin, Err(Refusal::Busy), out);
+            return self.answer_read(origin, Err(Refusal::Busy), out);
         }
         if !self.committed_in_term() && self.params.rules.read_after_commit {
             out.note(Why::ReadWaits { commit_index: self.commit_index, term: self.storage.current_term });
@@ -108,24 +108,24 @@ impl<C: Value, S: Value> Raft<C, S> {
         let index = self.commit_index;
         if origin.reads == Reads::Lease && self.holds_lease() {
             out.note(Why::ReadConfirmed { index, rule: ReadRule::Lease, round: self.leadership.confirmed_round });
-            return self.answer(origin, Ok(index), out);
+            return self.answer_read(origin, Ok(index), out);
         }
         self.begin_round(out);
-        self.leadership.reads.pending.push_back(Pending { origin, index, round: self.leadership.round });
+        self.leadership.reads.pending.push_back(PendingRead { origin, index, round: self.leadership.heartbeat_round });
         self.send_heartbeats(out);
         self.confirm_round(out);
     }
 
     /// The next round of heartbeats begins.
     pub(super) fn begin_round(&mut self, out: &mut RaftOutbox<C, S>) {
-        self.leadership.round += 1;
+        self.leadership.heartbeat_round += 1;
         if self.params.reads == Reads::Lease {
-            out.set_timer(Timer::Lease(self.leadership.round), self.params.lease, self.params.lease);
+            out.set_timer(Timer::Lease(self.leadership.heartbeat_round), self.params.lease, self.params.lease);
         }
     }
 
     /// Reads that came before anything was committed in this term begin now.
-    pub(super) fn begin_waiting_reads(&mut self, out: &mut RaftOutbox<C, S>) {
+    pub(super) fn begin_early_reads(&mut self, out: &mut RaftOutbox<C, S>) {
         if !self.leadership.reads.early.is_empty() && self.committed_in_term() {
             for asker in std::mem::take(&mut self.leadership.reads.early) {
                 self.read_as_leader(asker, out);
@@ -135,7 +135,7 @@ impl<C: Value, S: Value> Raft<C, S> {
 
     /// A peer answered a round: a quorum may have.
     pub(super) fn confirm_round(&mut self, out: &mut RaftOutbox<C, S>) {
-        let (own, peers) = (self.leadership.round, &self.leadership.peers);
+        let (own, peers) = (self.leadership.heartbeat_round, &self.leadership.peers);
         let answered = |id| match id == self.id {
             true => Index(own),
             false => peers.iter().find(|peer| peer.id == id).map_or(Index::ZERO, |peer| Index(peer.answered_round)),
@@ -147,7 +147,7 @@ impl<C: Value, S: Value> Raft<C, S> {
         self.leadership.confirmed_round = round;
         while let Some(pending) = self.leadership.reads.pending.pop_front_if(|pending| pending.round <= round) {
             out.note(Why::ReadConfirmed { index: pending.index, rule: ReadRule::QuorumAnswered, round });
-            self.answer(pending.origin, Ok(pending.index), out);
+            self.answer_read(pending.origin, Ok(pending.index), out);
         }
     }
 
@@ -159,7 +159,7 @@ impl<C: Value, S: Value> Raft<C, S> {
         }
     }
 
-    fn answer(&self, asker: ReadOrigin, result: Result<Index, Refusal>, out: &mut RaftOutbox<C, S>) {
+    fn answer_read(&self, asker: ReadOrigin, result: Result<Index, Refusal>, out: &mut RaftOutbox<C, S>) {
         let ReadOrigin { id, replica, .. } = asker;
         match (replica, result) {
             (Some(to), _) => {
@@ -174,7 +174,7 @@ impl<C: Value, S: Value> Raft<C, S> {
     pub(super) fn fail_reads(&mut self, out: &mut RaftOutbox<C, S>) {
         let ReadQueue { pending, early } = std::mem::take(&mut self.leadership.reads);
         for asker in pending.into_iter().map(|pending| pending.origin).chain(early) {
-            self.answer(asker, Err(Refusal::LeadershipLost), out);
+            self.answer_read(asker, Err(Refusal::LeadershipLost), out);
         }
     }
 

@@ -21,7 +21,7 @@ pub(super) struct Peer {
     pub(super) answered_round: u64,
     /// The round that began when this leader last stepped back in its log. What it answers to earlier rounds tells of
     /// messages that were given up: it says what the peer has, not whether what was sent since arrives.
-    pub(super) since_round: u64,
+    pub(super) backtrack_round: u64,
 }
 
 /// How entries flow to a peer.
@@ -45,7 +45,7 @@ impl Peer {
             progress: Progress::Probe { sent: false },
             active: false,
             answered_round: 0,
-            since_round: 0,
+            backtrack_round: 0,
         }
     }
 }
@@ -139,7 +139,7 @@ impl<C: Value, S: Value> Raft<C, S> {
                 prev_log_term: previous.term,
                 entries: entries.clone(),
                 leader_commit: self.commit_index,
-                round: self.leadership.round,
+                round: self.leadership.heartbeat_round,
             });
         }
         true
@@ -185,7 +185,7 @@ impl<C: Value, S: Value> Raft<C, S> {
             prev_log_term,
             entries,
             leader_commit: self.commit_index,
-            round: self.leadership.round,
+            round: self.leadership.heartbeat_round,
         });
     }
 
@@ -274,7 +274,7 @@ impl<C: Value, S: Value> Raft<C, S> {
         peer.match_index = peer.match_index.max(match_index);
         peer.next_index = peer.next_index.max(peer.match_index.next());
         match peer.progress {
-            Progress::Probe { .. } if round >= peer.since_round => {
+            Progress::Probe { .. } if round >= peer.backtrack_round => {
                 // Found: the logs are the same up to `match_index`, whatever was guessed before.
                 peer.next_index = peer.match_index.next();
                 peer.progress = Progress::Replicate;
@@ -322,7 +322,7 @@ impl<C: Value, S: Value> Raft<C, S> {
             Progress::Probe { .. } => prev != peer.next_index.previous(),
             Progress::Replicate => false,
         };
-        if moot || round < peer.since_round {
+        if moot || round < peer.backtrack_round {
             let term = self.storage.current_term;
             return out.note(Why::Ignored { from: Some(peer.id), term, timer: None });
         }
@@ -333,9 +333,9 @@ impl<C: Value, S: Value> Raft<C, S> {
             (None, _) => prev.previous(),
         };
         self.begin_round(out);
-        let since_round = self.leadership.round;
+        let since_round = self.leadership.heartbeat_round;
         let peer = &mut self.leadership.peers[place];
-        peer.since_round = since_round;
+        peer.backtrack_round = since_round;
         let from = peer.next_index;
         peer.next_index = meet.max(peer.match_index).next();
         peer.progress = Progress::Probe { sent: false };

@@ -34,7 +34,7 @@ impl<C: Value, S: Value> Raft<C, S> {
     pub(super) fn on_snapshot_taken(&mut self, index: Index, state: S, bytes: u64, out: &mut RaftOutbox<C, S>) {
         let term = self.storage.log.term_at(index).filter(|_| index <= self.last_applied);
         let Some(last_included_term) = term.filter(|_| index > self.snapshot_index()) else { return };
-        let membership = self.storage.membership_at(index, self.initial);
+        let membership = self.storage.membership_at(index, self.initial_membership);
         let snapshot = Snapshot { last_included_index: index, last_included_term, membership, state, bytes };
         let base = Index(index.0.saturating_sub(self.params.trailing_entries)).max(self.storage.log.base_index());
         self.persist(Write::Snapshot { snapshot, base }, out);
@@ -62,7 +62,7 @@ impl<C: Value, S: Value> Raft<C, S> {
             offset,
             length,
             state: done.then(|| (snapshot.state.clone(), bytes)),
-            round: self.leadership.round,
+            round: self.leadership.heartbeat_round,
         };
         out.send(peer.id, message);
     }
@@ -117,10 +117,10 @@ impl<C: Value, S: Value> Raft<C, S> {
             let commit_index = self.commit_index;
             out.note(Why::SnapshotIgnored { last_included_index: index, commit_index });
         } else {
-            received = self.receive(index, last_included_term, offset, length);
+            received = self.receive_chunk(index, last_included_term, offset, length);
             if let Some((state, bytes)) = state.filter(|(_, bytes)| received == *bytes) {
                 let snapshot = Snapshot { last_included_index: index, last_included_term, membership, state, bytes };
-                self.install(snapshot, out);
+                self.install_snapshot(snapshot, out);
                 installed = true;
             }
         }
@@ -129,7 +129,7 @@ impl<C: Value, S: Value> Raft<C, S> {
     }
 
     /// How much of the snapshot has arrived, this piece included if it comes next.
-    fn receive(&mut self, index: Index, term: Term, offset: u64, length: u64) -> u64 {
+    fn receive_chunk(&mut self, index: Index, term: Term, offset: u64, length: u64) -> u64 {
         let arriving = match &mut self.incoming_snapshot {
             Some(arriving) if (arriving.index, arriving.term) == (index, term) => arriving,
             other => other.insert(IncomingSnapshot { index, term, received: 0 }),
@@ -140,7 +140,7 @@ impl<C: Value, S: Value> Raft<C, S> {
         arriving.received
     }
 
-    fn install(&mut self, snapshot: Snapshot<S>, out: &mut RaftOutbox<C, S>) {
+    fn install_snapshot(&mut self, snapshot: Snapshot<S>, out: &mut RaftOutbox<C, S>) {
         let Snapshot { last_included_index: index, last_included_term, state, .. } = snapshot.clone();
         self.incoming_snapshot = None;
         self.persist(Write::Snapshot { snapshot, base: index }, out);

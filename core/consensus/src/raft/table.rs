@@ -2,7 +2,7 @@
 
 use super::{Mistake, Params, Reads, Rules};
 use crate::common::{HEARTBEAT, KeyedValues, NODES, SNAPSHOT_ENTRIES, TIMEOUT_MAX, TIMEOUT_MIN};
-use crate::table::{SESSIONS, SYNC, count, flag, time};
+use crate::table::{SESSIONS, SYNC, count_param, duration_param, flag_param};
 use crate::{Abilities, AnyParams, Common, Plan, Settings};
 use switchyard_base::clock::Duration;
 use switchyard_base::policy::{Entry, Measure, Param, ParamKind, Values};
@@ -30,29 +30,33 @@ const PARAMS: &[Param] = &[
     TIMEOUT_MIN,
     TIMEOUT_MAX,
     HEARTBEAT,
-    flag(
+    flag_param(
         "pre_vote",
         "Ask whether an election could be won before starting one, so a returning node deposes no leader.",
         true,
     ),
-    flag("check_quorum", "A leader that hears from no majority steps down.", true),
-    flag("leader_stickiness", "Refuse votes while a leader is heard; leases need it.", true),
-    flag("fast_backtracking", "A refused append reports where the logs may diverge, so whole terms are skipped.", true),
-    flag("pipelining", "Send entries without waiting for the answer to those before.", true),
-    count("append_entries_max", "The most entries in one message.", 1, 256),
-    count("in_flight_entries_max", "The most entries on the way to one follower.", 1, 4_096),
-    flag("eager_commit", "Tell followers of a commit at once: fresher followers, more messages.", false),
+    flag_param("check_quorum", "A leader that hears from no majority steps down.", true),
+    flag_param("leader_stickiness", "Refuse votes while a leader is heard; leases need it.", true),
+    flag_param(
+        "fast_backtracking",
+        "A refused append reports where the logs may diverge, so whole terms are skipped.",
+        true,
+    ),
+    flag_param("pipelining", "Send entries without waiting for the answer to those before.", true),
+    count_param("append_entries_max", "The most entries in one message.", 1, 256),
+    count_param("in_flight_entries_max", "The most entries on the way to one follower.", 1, 4_096),
+    flag_param("eager_commit", "Tell followers of a commit at once: fresher followers, more messages.", false),
     SNAPSHOT_ENTRIES,
-    count("trailing_entries", "Entries kept behind a snapshot, for followers a little behind.", 0, 0),
-    count("snapshot_chunk_bytes", "The most bytes of a snapshot in one message.", 1, 65_536),
+    count_param("trailing_entries", "Entries kept behind a snapshot, for followers a little behind.", 0, 0),
+    count_param("snapshot_chunk_bytes", "The most bytes of a snapshot in one message.", 1, 65_536),
     Param {
         key: "reads",
         help: "How reads are answered: by a majority, by a lease that trusts clocks, or at once and perhaps stale.",
         kind: ParamKind::Choice { options: &["read_index", "lease", "local"], default: 0 },
     },
-    time("lease", "How long a lease lasts; shorter than the shortest election timeout.", 120),
-    count("catch_up_entries", "How many entries a learner may lack to become a voter.", 0, 64),
-    time(
+    duration_param("lease", "How long a lease lasts; shorter than the shortest election timeout.", 120),
+    count_param("catch_up_entries", "How many entries a learner may lack to become a voter.", 0, 64),
+    duration_param(
         "transfer_timeout",
         "How long a transfer may take before the leader goes on; 300 ms: an election timeout.",
         TRANSFER_TIMEOUT,

@@ -15,9 +15,9 @@ impl<C: Value, S: Value> Raft<C, S> {
         let leads = self.role == Role::Leader;
         let snapshot = self.storage.snapshot.as_ref();
         let votes = Votes {
-            granted: self.granted,
-            refused: self.refused,
-            pending: voters.difference(self.granted).difference(self.refused),
+            granted: self.votes_granted,
+            refused: self.votes_refused,
+            pending: voters.difference(self.votes_granted).difference(self.votes_refused),
         };
         ReplicaView {
             id: self.id,

@@ -1,7 +1,7 @@
 //! Normal operation (section 4.1) and state transfer (section 5.2).
 
 use super::{Message, State, Timer, Vr, Why};
-use crate::serve::{Serve, Waiting};
+use crate::serve::{CommitWaiters, Serve};
 use crate::{Edit, Entries, Index, Outbox, Value};
 use switchyard_base::ids::ReplicaId;
 
@@ -31,7 +31,7 @@ impl<C: Value, S: Value> Serve for Vr<C, S> {
         }
     }
 
-    fn waiting(&mut self) -> &mut Waiting {
+    fn waiting(&mut self) -> &mut CommitWaiters {
         &mut self.waiting
     }
 }
@@ -141,12 +141,12 @@ impl<C: Value, S: Value> Vr<C, S> {
         if !self.is_normal_in(view) {
             self.on_start_view(view, state, out);
         } else if state.log.last() > self.log.last() {
-            self.take_state(state, out);
+            self.adopt_state(state, out);
         }
     }
 
     /// Takes the primary's log, and acknowledges what is open in it.
-    pub(super) fn take_state(&mut self, state: State<C, S>, out: &mut Outbox<Self>) {
+    pub(super) fn adopt_state(&mut self, state: State<C, S>, out: &mut Outbox<Self>) {
         let edit = self.log.replace(state.log, out);
         self.persist_log(edit, out);
         self.log.execute(state.commit, out);

@@ -53,14 +53,14 @@ impl<C: Value, S: Value> Vr<C, S> {
         if self.mode != Mode::Recovering || nonce != self.numbers.starts {
             return;
         }
-        let (quorum, latest) = (self.responses.answered.with(from), self.responses.latest.max(view));
-        (self.responses.answered, self.responses.latest) = (quorum, latest);
+        let (quorum, latest) = (self.responses.answered.with(from), self.responses.highest_view.max(view));
+        (self.responses.answered, self.responses.highest_view) = (quorum, latest);
         if let Some(state) = state {
             self.responses.offer(view, state);
         }
         // The answers have to meet every majority that this replica may have been part of: f + 1 of 2f + 1.
         let enough = !self.group.is_majority(self.group.all.difference(quorum)) && latest >= self.numbers.view;
-        if let Some((view, state)) = self.responses.best.take_if(|(view, _)| enough && *view == latest) {
+        if let Some((view, state)) = self.responses.best_log.take_if(|(view, _)| enough && *view == latest) {
             out.note(Why::Recovered { quorum });
             self.on_start_view(view, state, out);
         }

@@ -2,7 +2,7 @@
 
 use super::Mistake;
 use crate::common::{HEARTBEAT, KeyedValues, NODES, SNAPSHOT_ENTRIES, TIMEOUT_MAX, TIMEOUT_MIN, reads};
-use crate::table::{SESSIONS, SYNC, flag};
+use crate::table::{SESSIONS, SYNC, flag_param};
 use crate::{Abilities, AnyParams, Common, Plan, Reads, Settings};
 use switchyard_base::clock::Duration;
 use switchyard_base::policy::{Entry, Measure, Param, Values};
@@ -27,7 +27,7 @@ const PARAMS: &[Param] = &[
     TIMEOUT_MIN,
     TIMEOUT_MAX,
     HEARTBEAT,
-    flag("disk", "Write the log to disk: slower, but it survives the crash of a majority.", false),
+    flag_param("disk", "Write the log to disk: slower, but it survives the crash of a majority.", false),
     SNAPSHOT_ENTRIES,
     reads(Reads::ReadIndex),
     SYNC,

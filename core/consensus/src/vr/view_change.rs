@@ -9,26 +9,26 @@ use switchyard_base::ids::ReplicaId;
 #[derive(Clone, Debug, Hash)]
 pub(super) struct Responses<C, S> {
     /// The other replicas that sent StartViewChange.
-    pub asking: ReplicaSet,
+    pub start_change_senders: ReplicaSet,
     /// The replicas that sent DoViewChange or RecoveryResponse.
     pub answered: ReplicaSet,
     /// The highest view in a RecoveryResponse.
-    pub latest: u64,
+    pub highest_view: u64,
     /// The best log with its view, and the highest commit number of all.
-    pub best: Option<(u64, State<C, S>)>,
+    pub best_log: Option<(u64, State<C, S>)>,
 }
 
 impl<C, S> Default for Responses<C, S> {
     fn default() -> Self {
-        Self { asking: ReplicaSet::EMPTY, answered: ReplicaSet::EMPTY, latest: 0, best: None }
+        Self { start_change_senders: ReplicaSet::EMPTY, answered: ReplicaSet::EMPTY, highest_view: 0, best_log: None }
     }
 }
 
 impl<C, S> Responses<C, S> {
     /// The log of the later view is the better one, and within a view the longer.
     pub fn offer(&mut self, view: u64, state: State<C, S>) {
-        match &mut self.best {
-            None => self.best = Some((view, state)),
+        match &mut self.best_log {
+            None => self.best_log = Some((view, state)),
             Some((best_view, best)) => {
                 best.commit = best.commit.max(state.commit);
                 if (view, state.log.last()) > (*best_view, best.log.last()) {
@@ -77,12 +77,12 @@ impl<C: Value, S: Value> Vr<C, S> {
     }
 
     fn has_change_quorum(&self) -> bool {
-        self.group.is_majority(self.responses.asking.with(self.group.id))
+        self.group.is_majority(self.responses.start_change_senders.with(self.group.id))
     }
 
     pub(super) fn on_start_view_change(&mut self, from: ReplicaId, view: u64, out: &mut Outbox<Self>) {
         if self.join_change(view, out) && !self.has_change_quorum() {
-            self.responses.asking = self.responses.asking.with(from);
+            self.responses.start_change_senders = self.responses.start_change_senders.with(from);
             self.send_log(out);
         }
     }
@@ -116,8 +116,8 @@ impl<C: Value, S: Value> Vr<C, S> {
         self.responses.answered = self.responses.answered.with(from);
         let quorum = self.responses.answered;
         let enough = quorum.contains(self.group.id) && self.group.is_majority(quorum);
-        if let Some((_, best)) = self.responses.best.take_if(|_| enough) {
-            self.enter(view, best, out);
+        if let Some((_, best)) = self.responses.best_log.take_if(|_| enough) {
+            self.install_view(view, best, out);
             let state = self.state_after(Index::ZERO);
             out.send_all(self.group.others(), || Message::StartView { view, state: state.clone() });
             self.begin_view(quorum, out);
@@ -126,16 +126,16 @@ impl<C: Value, S: Value> Vr<C, S> {
 
     pub(super) fn on_start_view(&mut self, view: u64, state: State<C, S>, out: &mut Outbox<Self>) {
         if view >= self.numbers.view && !self.is_normal_in(view) {
-            self.enter(view, state, out);
+            self.install_view(view, state, out);
             self.begin_view(ReplicaSet::EMPTY, out);
         }
     }
 
-    fn enter(&mut self, view: u64, state: State<C, S>, out: &mut Outbox<Self>) {
+    fn install_view(&mut self, view: u64, state: State<C, S>, out: &mut Outbox<Self>) {
         self.advance_view(view, out);
         (self.mode, self.numbers.last_normal_view) = (Mode::Normal, view);
         (self.acks, self.responses) = (Acks::default(), Responses::default());
-        self.take_state(state, out);
+        self.adopt_state(state, out);
     }
 
     /// Takes up its part in a view whose log it has. A primary chose that log among those of `quorum`.

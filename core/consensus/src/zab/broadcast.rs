@@ -1,7 +1,7 @@
 //! Broadcast: Propose, Ack, Commit (DSN paper, phase 3), and the heartbeats by which each side notices the other's loss.
 
 use super::{Message, Mistake, Phase, Timer, Why, Write, Zab, Zxid};
-use crate::serve::{Serve, Waiting};
+use crate::serve::{CommitWaiters, Serve};
 use crate::{Edit, Entries, Index, Outbox, ReplicaSet, Value};
 use switchyard_base::ids::ReplicaId;
 
@@ -27,7 +27,7 @@ impl<C: Value, S: Value> Serve for Zab<C, S> {
         }
     }
 
-    fn waiting(&mut self) -> &mut Waiting {
+    fn waiting(&mut self) -> &mut CommitWaiters {
         &mut self.waiting
     }
 }

@@ -48,7 +48,7 @@ impl<C: Value, S: Value> Zab<C, S> {
             let write = self.adopt_history(history, out);
             if self.params.mistake != Some(Mistake::AckBeforeDisk) {
                 self.persist(write, out);
-            } else if let Some(earlier) = self.unwritten.replace(write) {
+            } else if let Some(earlier) = self.deferred_write.replace(write) {
                 out.persist(earlier);
             }
         }
@@ -79,7 +79,7 @@ impl<C: Value, S: Value> Zab<C, S> {
     }
 
     fn full_history(&self) -> History<C, S> {
-        History { log: self.history.after(Index::ZERO), last: self.last_zxid }
+        History { log: self.history.suffix_after(Index::ZERO), last: self.last_zxid }
     }
 
     /// This replica's history with the entries of `leaders` that have later zxids: a DIFF without its TRUNC (ZOOKEEPER-1154).
@@ -153,9 +153,9 @@ impl<C: Value, S: Value> Zab<C, S> {
         self.connect(from, out);
         if self.phase == Phase::Discovery {
             let own = (self.current_epoch, self.last_zxid);
-            let (epoch, zxid) = self.best.as_ref().map_or(own, |(_, epoch, best)| (*epoch, best.last));
+            let (epoch, zxid) = self.best_history.as_ref().map_or(own, |(_, epoch, best)| (*epoch, best.last));
             if (self.effective_epoch(current), history.last) > (self.effective_epoch(epoch), zxid) {
-                self.best = Some((from, current, history));
+                self.best_history = Some((from, current, history));
             }
             self.followers.promised = self.followers.promised.with(from);
             self.count_promises(out);
@@ -167,7 +167,7 @@ impl<C: Value, S: Value> Zab<C, S> {
             return;
         }
         let (owner, _, history) =
-            self.best.take().unwrap_or_else(|| (self.group.id, self.current_epoch, self.full_history()));
+            self.best_history.take().unwrap_or_else(|| (self.group.id, self.current_epoch, self.full_history()));
         out.note(Why::ChoseHistory { owner, zxid: history.last });
         let write = self.adopt_history(history, out);
         self.persist(write, out);

@@ -2,7 +2,7 @@
 
 use super::Mistake;
 use crate::common::{HEARTBEAT, KeyedValues, NODES, SNAPSHOT_ENTRIES, TIMEOUT_MAX, TIMEOUT_MIN, reads};
-use crate::table::{SESSIONS, SYNC, time};
+use crate::table::{SESSIONS, SYNC, duration_param};
 use crate::{Abilities, AnyParams, Common, Plan, Reads, Settings};
 use switchyard_base::clock::Duration;
 use switchyard_base::policy::{Entry, Measure, Param, Values};
@@ -30,7 +30,7 @@ const PARAMS: &[Param] = &[
     TIMEOUT_MIN,
     TIMEOUT_MAX,
     HEARTBEAT,
-    time("settle", "How long a vote with a majority waits for a better one.", SETTLE),
+    duration_param("settle", "How long a vote with a majority waits for a better one.", SETTLE),
     SNAPSHOT_ENTRIES,
     reads(Reads::Local),
     SYNC,

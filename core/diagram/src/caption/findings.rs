@@ -1,7 +1,7 @@
 //! Sentences for the findings of the weaker models, of fencing and of transactions.
 
 use crate::Language;
-use crate::words::{Labels, key_name};
+use crate::labels::{Labels, key_name};
 use switchyard_history::verdict::{Anomaly, Dependency, Edge, Finding};
 use switchyard_text::{count, translate};
 

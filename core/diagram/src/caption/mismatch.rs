@@ -1,7 +1,7 @@
 //! Sentences for an operation that fits in no order, and for what rules out each alternative.
 
 use crate::Scale;
-use crate::words::Labels;
+use crate::labels::Labels;
 use switchyard_history::verdict::{Alternative, Mismatch, Obstacle};
 use switchyard_history::{Action, Consistency, Model, Value, Verdict};
 use switchyard_text::{count, translate};

@@ -4,8 +4,8 @@ use super::layout::{Event, Layout, STUB_DROP};
 use super::scene::{Columns, Scene};
 use crate::Message;
 use crate::canvas::Canvas;
-use crate::clock::Clock;
 use crate::svg::{Colour, Font, Style};
+use crate::time_format::TimeFormat;
 use switchyard_text::{shortened, translate};
 
 const FONT: Font = Font::plain(10.5);
@@ -104,7 +104,7 @@ impl Arrow {
     }
 }
 
-pub(super) fn sentence(message: &Message, [from, to]: [String; 2], clock: Clock) -> String {
+pub(super) fn sentence(message: &Message, [from, to]: [String; 2], clock: TimeFormat) -> String {
     let (language, sent) = (clock.language, clock.moment(message.sent));
     let what = match shortened(&message.label, 200) {
         label if label.is_empty() => translate!(language, "a message", "一条消息"),

@@ -5,7 +5,7 @@
 
 use super::notes::{self, Note};
 use super::scene::{Columns, Scene};
-use crate::clock::Clock;
+use crate::time_format::TimeFormat;
 use crate::{Scale, Severity};
 use std::collections::BTreeMap;
 
@@ -49,7 +49,7 @@ pub(super) struct Layout {
     pub bottom: f64,
 }
 
-pub(super) fn lay_out(scene: &Scene, columns: Columns, top: f64, clock: Clock) -> Layout {
+pub(super) fn lay_out(scene: &Scene, columns: Columns, top: f64, clock: TimeFormat) -> Layout {
     let mut layout = Layout { events: events(scene), ..Layout::default() };
     // By column, the height from which it is free, and the last message that it sent.
     let mut free = vec![top; columns.count];
@@ -108,7 +108,7 @@ pub(super) fn lay_out(scene: &Scene, columns: Columns, top: f64, clock: Clock) -
 }
 
 /// The lane, text and tone of a mark or of a span's beginning. A duration comes first, since a long text is cut.
-fn event_label(scene: &Scene, event: Event, clock: Clock) -> (usize, String, Severity) {
+fn event_label(scene: &Scene, event: Event, clock: TimeFormat) -> (usize, String, Severity) {
     match event {
         Event::Mark(index) => {
             let mark = scene.marks[index];

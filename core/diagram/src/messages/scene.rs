@@ -1,11 +1,11 @@
 //! The selection of the lanes, messages, marks and spans that are shown.
 
-use crate::window::Budget;
+use crate::window::WindowBudget;
 use crate::{Mark, Message, Options, Recording, Severity, Span};
 use std::collections::BTreeSet;
 use std::ptr;
 
-const BUDGET: Budget = Budget { whole: 240, part: super::PAGE, max: 400 };
+const BUDGET: WindowBudget = WindowBudget { whole: 240, part: super::PAGE, max: 400 };
 const LANES_MAX: usize = 40;
 const LANE_WIDTH_MIN: f64 = 30.0;
 /// More messages that never arrive would hide those that do.

@@ -1,16 +1,16 @@
 //! Arrows between the operations of a finding.
 
-use super::Case;
+use super::JudgedHistory;
 use super::scene::{Bar, Scene};
 use crate::canvas::Canvas;
+use crate::labels::key_name;
 use crate::svg::{Colour, Font, Style};
-use crate::words::key_name;
 use switchyard_history::verdict::Dependency;
 
 type Curve = [(f64, f64); 4];
 
 /// The arrows whose ends are both shown, each with its label.
-pub(super) fn arrows(case: &Case, scene: &Scene) -> Vec<(Curve, String)> {
+pub(super) fn arrows(case: &JudgedHistory, scene: &Scene) -> Vec<(Curve, String)> {
     let bar = |operation| scene.bars.iter().find(|bar| bar.operation == operation);
     let links = case.index.links.iter().filter(|link| link.from != link.to);
     let arrow = |link: &super::index::Link| {

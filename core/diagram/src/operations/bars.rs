@@ -1,6 +1,6 @@
 //! One bar: its shape, its label and its sentence.
 
-use super::Case;
+use super::JudgedHistory;
 use super::scene::{Bar, Scene, end};
 use crate::canvas::Canvas;
 use crate::svg::{Area, Colour, Font, Style};
@@ -29,7 +29,7 @@ pub(super) enum Kind {
     Culprit,
 }
 
-pub(super) fn kind(case: &Case, scene: &Scene, bar: &Bar) -> Kind {
+pub(super) fn kind(case: &JudgedHistory, scene: &Scene, bar: &Bar) -> Kind {
     let operation = case.words.operation(bar.operation);
     let straddles = scene.line.is_some_and(|line| operation.called <= line && line < end(operation));
     match operation.outcome {
@@ -51,7 +51,7 @@ pub(super) fn changes_state(operation: &Operation) -> bool {
 }
 
 /// The whole label, with the token that a write carries.
-pub(super) fn label(case: &Case, operation: usize) -> String {
+pub(super) fn label(case: &JudgedHistory, operation: usize) -> String {
     let label = case.words.label(operation);
     match case.index.tokens.get(&operation) {
         Some((token, _)) => translate!(case.words.language, "{label}, token {token}", "{label}, 令牌 {token}"),
@@ -60,7 +60,7 @@ pub(super) fn label(case: &Case, operation: usize) -> String {
 }
 
 /// The lines of the longest label that fits on the bar, and whether that is the whole one.
-pub(super) fn lines(case: &Case, scene: &Scene, bar: &Bar) -> (Vec<String>, bool) {
+pub(super) fn lines(case: &JudgedHistory, scene: &Scene, bar: &Bar) -> (Vec<String>, bool) {
     let (words, operation, room) = (case.words, bar.operation, label_area(scene, bar).width - 5.0);
     let whole = label(case, operation);
     let parts: Vec<_> = whole.split(", ").map(str::to_owned).collect();
@@ -119,7 +119,7 @@ pub(super) fn draw(pen: &mut Canvas, scene: &Scene, bar: &Bar, (kind, colour): (
     pen.take(area);
 }
 
-pub(super) fn sentence(case: &Case, bar: &Bar) -> String {
+pub(super) fn sentence(case: &JudgedHistory, bar: &Bar) -> String {
     let (words, language) = (case.words, case.words.language);
     let operation = words.operation(bar.operation);
     let (client, label) = (words.client(bar.operation), label(case, bar.operation));

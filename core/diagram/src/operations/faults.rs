@@ -1,6 +1,6 @@
 //! Faults that last, such as a pause, along the row of the client that they befall. They explain its silence.
 
-use super::Case;
+use super::JudgedHistory;
 use super::scene::Scene;
 use crate::canvas::Canvas;
 use crate::svg::{Colour, Font, Style};
@@ -16,7 +16,7 @@ pub(super) struct Fault<'r> {
     pub row: usize,
 }
 
-pub(super) fn faults<'r>(recording: &'r Recording, case: &Case, scene: &Scene) -> Vec<Fault<'r>> {
+pub(super) fn faults<'r>(recording: &'r Recording, case: &JudgedHistory, scene: &Scene) -> Vec<Fault<'r>> {
     let rows: Vec<_> = scene.rows.iter().map(|&client| case.words.row(client)).collect();
     let is_shown =
         |span: &&Span| span.tone == Severity::Fault && span.from < scene.window.1 && span.to > scene.window.0;
@@ -28,7 +28,7 @@ pub(super) fn faults<'r>(recording: &'r Recording, case: &Case, scene: &Scene) -
 }
 
 impl Fault<'_> {
-    pub fn stop(&self, case: &Case, scene: &Scene, id: usize) -> Stop {
+    pub fn stop(&self, case: &JudgedHistory, scene: &Scene, id: usize) -> Stop {
         let (words, span) = (case.words, self.span);
         let (client, text) = (words.row(scene.rows[self.row]), shortened(span.text.of(words.language), 300));
         let (from, to) = (words.clock.moment(span.from), words.clock.moment(span.to));
@@ -42,7 +42,7 @@ impl Fault<'_> {
         pen.polyline(&ends, Style::line(Colour::of(Severity::Fault), 5.0).dash("2 3"));
     }
 
-    pub fn draw_label(&self, pen: &mut Canvas, case: &Case, scene: &Scene, y: f64) {
+    pub fn draw_label(&self, pen: &mut Canvas, case: &JudgedHistory, scene: &Scene, y: f64) {
         let (from, to) = (scene.axis.x(self.span.from), scene.axis.x(self.span.to));
         let label = FONT.cut(&shortened(self.span.text.of(case.words.language), 60), (to - from).max(50.0));
         pen.tag(&[0.5, 0.3, 0.7].map(|part| (from + (to - from) * part, y)), FONT, Colour::of(Severity::Fault), &label);

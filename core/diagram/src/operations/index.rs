@@ -11,7 +11,7 @@ const LINKS_MAX: usize = 24;
 
 /// Every `usize` here is a place in the history's operations.
 #[derive(Clone, Debug, Default)]
-pub(crate) struct Index {
+pub(crate) struct HistoryIndex {
     /// That of the first culprit, and then the others in their order.
     pub keys: Vec<Value>,
     /// By operation, the colour of its value. It does not change when the window moves.
@@ -34,7 +34,7 @@ pub(crate) struct Link {
     pub dependency: Option<(Dependency, Value)>,
 }
 
-impl Index {
+impl HistoryIndex {
     pub fn new(history: &History, consistency: Consistency, verdict: &Verdict) -> Self {
         let mut index = Self { colours: colours(history), ..Self::default() };
         if let Some(misfit) = &verdict.misfit {

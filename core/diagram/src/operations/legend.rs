@@ -1,15 +1,15 @@
 //! The legend of a picture of operations: its shapes, and what it leaves out.
 
-use super::Case;
+use super::JudgedHistory;
 use super::bars::{self, Kind};
-use super::plan::Plan;
+use super::plan::RowLayout;
 use super::scene::Scene;
+use crate::labels::key_name;
 use crate::window;
-use crate::words::key_name;
 use std::collections::BTreeSet;
 use switchyard_text::translate;
 
-pub(super) fn shapes(case: &Case, scene: &Scene, plan: &Plan) -> Vec<String> {
+pub(super) fn shapes(case: &JudgedHistory, scene: &Scene, plan: &RowLayout) -> Vec<String> {
     let language = case.words.language;
     let kinds: BTreeSet<_> = scene.bars.iter().map(|bar| bars::kind(case, scene, bar)).collect();
     let explain = |kind| match kind {
@@ -29,7 +29,7 @@ pub(super) fn shapes(case: &Case, scene: &Scene, plan: &Plan) -> Vec<String> {
     kinds.into_iter().map(explain).chain((!plan.points.is_empty()).then_some(points)).collect()
 }
 
-pub(super) fn omissions(case: &Case, scene: &Scene) -> Vec<String> {
+pub(super) fn omissions(case: &JudgedHistory, scene: &Scene) -> Vec<String> {
     let (language, keys, left_out) = (case.words.language, case.index.keys.len(), scene.left_out);
     let key = scene.key.filter(|_| keys > 1).map(key_name);
     let sentences = [

@@ -1,6 +1,6 @@
 //! The order as points on the bars, and what the object holds along it as a band.
 
-use super::Case;
+use super::JudgedHistory;
 use super::bars::changes_state;
 use super::scene::{Bar, ROW_FONT, Scene};
 use crate::canvas::Canvas;
@@ -44,7 +44,7 @@ pub(crate) fn up_to_mismatch(history: &History, verdict: &Verdict) -> Verdict {
 ///
 /// A verdict's points often share one moment. Here each is put in the middle between a pass that pushes them apart to
 /// the right and one that pushes them to the left; both keep the order, and every point within its bar.
-pub(super) fn points(case: &Case, scene: &Scene) -> Vec<Point> {
+pub(super) fn points(case: &JudgedHistory, scene: &Scene) -> Vec<Point> {
     let place = |(bar, it): (usize, &Bar)| Some((it.place?, bar));
     let mut placed: Vec<_> = scene.bars.iter().enumerate().filter_map(place).collect();
     placed.retain(|((_, at), _)| at.is_none_or(|at| (scene.window.0..=scene.window.1).contains(&at)));
@@ -77,7 +77,7 @@ pub(super) fn points(case: &Case, scene: &Scene) -> Vec<Point> {
 }
 
 /// Replays the order. An operation that changes nothing takes the colour of the state that it finds.
-pub(super) fn band(case: &Case, scene: &Scene, points: &[Point], colours: &mut [Colour]) -> Vec<Interval> {
+pub(super) fn band(case: &JudgedHistory, scene: &Scene, points: &[Point], colours: &mut [Colour]) -> Vec<Interval> {
     let history = case.words.history;
     let Some(key) = scene.key.filter(|_| history.model != Model::Transactions) else { return Vec::new() };
     let order = case.verdict.order.iter().filter(|point| history.operations[point.operation].key == *key);

@@ -1,6 +1,6 @@
 //! The vertical layout: which labels fit, and the heights of the rows.
 
-use super::Case;
+use super::JudgedHistory;
 use super::bars::{self, LINE_HEIGHT};
 use super::order::{self, NUMBER_HEIGHT, Point};
 use super::scene::Scene;
@@ -11,7 +11,7 @@ const FEW_BARS: usize = 12;
 /// With more rows than these, rows are flat and have no numbers, which would double the picture's height.
 const FEW_ROWS: usize = 12;
 
-pub(super) struct Plan {
+pub(super) struct RowLayout {
     pub points: Vec<Point>,
     pub has_numbers: bool,
     /// By bar, the lines on it.
@@ -24,9 +24,9 @@ pub(super) struct Plan {
     pub bottom: f64,
 }
 
-impl Plan {
+impl RowLayout {
     /// Also gives the scene's bars their heights.
-    pub fn new(case: &Case, scene: &mut Scene) -> Self {
+    pub fn new(case: &JudgedHistory, scene: &mut Scene) -> Self {
         let points = order::points(case, scene);
         let numbers_fit = points.iter().filter(|point| point.has_room).count() * 4 >= points.len() * 3;
         let has_numbers =
@@ -57,7 +57,7 @@ impl Plan {
         plan
     }
 
-    fn stack_rows(&mut self, case: &Case, scene: &mut Scene) {
+    fn stack_rows(&mut self, case: &JudgedHistory, scene: &mut Scene) {
         let (is_flat, has_arrows) = (scene.rows.len() > FEW_ROWS, !case.index.links.is_empty());
         let height = match self.labels.iter().map(Vec::len).max().unwrap_or(0) {
             lines if is_flat => lines.max(1) as f64 * LINE_HEIGHT + 1.0,

@@ -1,10 +1,10 @@
 //! The selection of the operations that are shown, and their horizontal layout.
 
-use super::Case;
+use super::JudgedHistory;
 use crate::Options;
 use crate::axis::Axis;
 use crate::svg::{Area, Font};
-use crate::window::Budget;
+use crate::window::WindowBudget;
 use std::collections::{BTreeMap, BTreeSet};
 use switchyard_history::{Consistency, Model, Operation, Value};
 
@@ -39,7 +39,7 @@ pub(super) struct Bar {
 }
 
 impl<'h> Scene<'h> {
-    pub fn new(case: &Case<'h>, options: &Options, width: f64) -> Self {
+    pub fn new(case: &JudgedHistory<'h>, options: &Options, width: f64) -> Self {
         let (operations, index) = (&case.words.history.operations, case.index);
         let key = case.key(options);
         let is_shown = |&operation: &usize| key.is_none_or(|key| operations[operation].key == *key);
@@ -48,7 +48,7 @@ impl<'h> Scene<'h> {
         starts.sort_unstable();
         let ends = all.iter().map(|&operation| end(&operations[operation]));
         let whole = (starts[0], ends.fold(starts[0], i64::max));
-        let budget = Budget { whole: 120, part: super::page_size(width), max: BARS_MAX };
+        let budget = WindowBudget { whole: 120, part: super::page_size(width), max: BARS_MAX };
         let focus = if index.culprits.iter().any(is_shown) { case.focus() } else { Vec::new() };
         let window = budget.window(&starts, whole, &focus, options.window);
 
@@ -104,7 +104,7 @@ pub(super) fn end(operation: &Operation) -> i64 {
 }
 
 /// The clients and operations that are drawn. Those that the story names have the first claim.
-fn select_visible(case: &Case, inside: &[usize]) -> (Vec<usize>, Vec<usize>) {
+fn select_visible(case: &JudgedHistory, inside: &[usize]) -> (Vec<usize>, Vec<usize>) {
     let (named, others): (Vec<_>, Vec<_>) = inside.iter().partition(|&&operation| case.index.names(operation));
     let (mut rows, mut kept) = (BTreeSet::new(), Vec::new());
     for operation in named.into_iter().chain(others) {
@@ -119,7 +119,7 @@ fn select_visible(case: &Case, inside: &[usize]) -> (Vec<usize>, Vec<usize>) {
 }
 
 /// Time is to scale unless long pauses would leave the bars too narrow. Which bars overlap is the same either way.
-fn axis(case: &Case, shown: &[usize], window: (i64, i64), edges: (f64, f64)) -> Axis {
+fn axis(case: &JudgedHistory, shown: &[usize], window: (i64, i64), edges: (f64, f64)) -> Axis {
     let operations = &case.words.history.operations;
     let answered = || shown.iter().filter_map(|&index| Some([operations[index].called, operations[index].answered?]));
     let narrow = |axis: &Axis| {

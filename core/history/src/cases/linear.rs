@@ -4,7 +4,7 @@
 //! they do for Jepsen. In a key-value store the argument begins with the key: `key`, `[key, value]`, `[key, from, to]`.
 
 use super::{JsonInput, Problem};
-use crate::read::events::{Call, Events};
+use crate::read::events::{Call, HistoryBuilder};
 use crate::read::words::{self, Verb};
 use crate::{Error, History, Holds, Model, Outcome, Place, Value, Verdict, Work, order};
 use serde_json::{Value as Json, json};
@@ -33,7 +33,7 @@ pub(super) fn holds(verdict: &Verdict) -> Json {
 
 /// The line of an operation is the number of its event.
 fn history(model: Model, events: &[JsonInput]) -> Result<History, Problem> {
-    let mut paired = Events::default();
+    let mut paired = HistoryBuilder::default();
     for (line, event) in events.iter().enumerate() {
         let [client, kind, third, argument, more] = event.tuple()?;
         let (client, at) = (client.required_value("a client")?, line as i64);

@@ -2,7 +2,7 @@
 
 use super::{JsonInput, Problem};
 use crate::Value;
-use crate::history::Names;
+use crate::history::NameInterner;
 use crate::store::etcd::{self, Compare, Etcd, Request, Target};
 use crate::store::zookeeper::{Answer, Command, Mode, Refusal, ZooKeeper};
 use serde_json::{Value as Json, json};
@@ -13,7 +13,7 @@ use std::collections::BTreeMap;
 const STEPS_MAX: usize = 1_000;
 
 pub(super) fn zookeeper(case: &JsonInput) -> Result<Json, Problem> {
-    let (mut tree, mut sessions) = (ZooKeeper::default(), Names::default());
+    let (mut tree, mut sessions) = (ZooKeeper::default(), NameInterner::default());
     let (mut results, mut events) = (Vec::new(), Vec::new());
     for step in case.field("steps")?.items_at_most(STEPS_MAX)? {
         let [session, word, path, more] = step.tuple()?;

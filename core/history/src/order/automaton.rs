@@ -19,7 +19,7 @@ pub(super) enum Rule {
     /// A place in `Automaton::suffixes`.
     Append(u32),
     /// A place in `Automaton::transitions`.
-    Ask(u32),
+    AskModel(u32),
 }
 
 impl Rule {
@@ -67,7 +67,7 @@ impl<'h> Automaton<'h> {
             }
             _ => {
                 self.transitions.push((operation, BTreeMap::new()));
-                Rule::Ask(self.transitions.len() as u32 - 1)
+                Rule::AskModel(self.transitions.len() as u32 - 1)
             }
         }
     }
@@ -84,14 +84,14 @@ impl<'h> Automaton<'h> {
                 self.unpaid_work += cost;
                 Some(next)
             }
-            Rule::Ask(place) => self.cached_step(state, place as usize),
+            Rule::AskModel(place) => self.cached_step(state, place as usize),
         }
     }
 
     pub(super) fn state(&mut self, value: &Value) -> State {
         match &self.prefixes {
             Some(prefixes) => prefixes.state(value),
-            None => self.intern(self.model.state_of(value)),
+            None => self.intern(self.model.canonical_state(value)),
         }
     }
 

@@ -18,7 +18,7 @@ pub(super) struct Item {
     /// Its place in the history.
     pub(super) operation: usize,
     /// The number of its key.
-    pub(super) object: usize,
+    pub(super) key_index: usize,
     pub(super) rule: Rule,
     pub(super) is_read_only: bool,
     pub(super) called: i64,
@@ -26,9 +26,9 @@ pub(super) struct Item {
     pub(super) deadline: i64,
     /// Answered: its lane, and the item that follows it there.
     pub(super) lane: usize,
-    pub(super) next: usize,
+    pub(super) next_in_lane: usize,
     /// Not answered: its client's last answered item before it, unless real time says as much.
-    pub(super) after: usize,
+    pub(super) predecessor: usize,
     /// Not answered: an earlier item that does the same, and is used up first.
     pub(super) twin: usize,
 }
@@ -36,9 +36,9 @@ pub(super) struct Item {
 pub(super) struct Items {
     /// The answered in the order of their answers, then the others in the order of their calls.
     pub(super) all: Vec<Item>,
-    pub(super) answered: usize,
+    pub(super) answered_count: usize,
     /// The first item of each lane.
-    pub(super) heads: Vec<usize>,
+    pub(super) lane_heads: Vec<usize>,
     /// The first state of each object.
     pub(super) states: Vec<State>,
 }
@@ -56,33 +56,33 @@ impl Items {
         let mut by_answer: Vec<_> = chosen.iter().enumerate().map(answer).collect();
         by_answer.sort_unstable();
         let (mut objects, mut states, mut by_call) = (BTreeMap::new(), Vec::new(), vec![0; chosen.len()]);
-        let item = |(place, &(answered, call)): (usize, &(i64, usize))| {
+        let item = |(place, &(answered_count, call)): (usize, &(i64, usize))| {
             by_call[call] = place;
             let operation = &operations[chosen[call]];
-            let object = if keeps == OrderConstraints::RealTime {
+            let key_index = if keeps == OrderConstraints::RealTime {
                 0
             } else {
                 *objects.entry(&operation.key).or_insert(states.len())
             };
-            if object == states.len() {
+            if key_index == states.len() {
                 states.push(automaton.state(&history.start(&operation.key)));
             }
             Item {
                 operation: chosen[call],
-                object,
+                key_index,
                 rule: automaton.rule(operation),
                 is_read_only: operation.is_read_only(),
                 called: operation.called,
-                deadline: if keeps == OrderConstraints::RealTime { answered } else { i64::MAX },
+                deadline: if keeps == OrderConstraints::RealTime { answered_count } else { i64::MAX },
                 lane: NONE,
-                next: NONE,
-                after: NONE,
+                next_in_lane: NONE,
+                predecessor: NONE,
                 twin: NONE,
             }
         };
         let all: Vec<_> = by_answer.iter().enumerate().map(item).collect();
-        let answered = all.partition_point(|item| operations[item.operation].answered.is_some());
-        let mut items = Self { all, answered, heads: Vec::new(), states };
+        let answered_count = all.partition_point(|item| operations[item.operation].answered.is_some());
+        let mut items = Self { all, answered_count, lane_heads: Vec::new(), states };
         items.link(history, &by_call);
         items
     }
@@ -94,7 +94,7 @@ impl Items {
         let mut first_end = 0;
         for &place in by_call {
             let operation = &history.operations[self.all[place].operation];
-            let is_answered = place < self.answered;
+            let is_answered = place < self.answered_count;
             let last = if is_answered {
                 last_of_client.insert(operation.client, place)
             } else {
@@ -103,12 +103,12 @@ impl Items {
             // What does not precede this call precedes no earlier one, so `own` is still the end of its lane.
             let own = last.filter(|&last| !self.all[last].precedes(&self.all[place]));
             if is_answered {
-                while self.all[first_end].next != NONE {
+                while self.all[first_end].next_in_lane != NONE {
                     first_end += 1;
                 }
                 self.append(own.or(self.all[first_end].precedes(&self.all[place]).then_some(first_end)), place);
             } else if let Some(own) = own {
-                self.all[place].after = own;
+                self.all[place].predecessor = own;
             } else {
                 self.all[place].twin = twins.insert((&operation.key, &operation.action), place).unwrap_or(NONE);
             }
@@ -118,11 +118,11 @@ impl Items {
     /// Puts an item after the end of a lane, or into a new one.
     fn append(&mut self, end: Option<usize>, place: usize) {
         if let Some(end) = end {
-            self.all[end].next = place;
+            self.all[end].next_in_lane = place;
             self.all[place].lane = self.all[end].lane;
         } else {
-            self.all[place].lane = self.heads.len();
-            self.heads.push(place);
+            self.all[place].lane = self.lane_heads.len();
+            self.lane_heads.push(place);
         }
     }
 }

@@ -13,7 +13,7 @@
 use super::OrderConstraints;
 use super::mismatch::{required_state, state_after, written_state};
 use super::registers;
-use super::search::{End, Search};
+use super::search::{Search, SearchOutcome};
 use crate::{Action, History, Model, Value, Work};
 use std::collections::BTreeMap;
 
@@ -37,7 +37,7 @@ impl<'h> KeySearch<'h> {
     }
 
     /// Goes on for `share` units of work an operation, and for a quarter of what is left at most.
-    pub(super) fn take_turn(&mut self, work: &mut Work, share: u64) -> Option<End> {
+    pub(super) fn take_turn(&mut self, work: &mut Work, share: u64) -> Option<SearchOutcome> {
         let (history, most) = (self.history, share.saturating_mul(self.chosen.len().max(TURN_LENGTH_MIN) as u64));
         let pause = |work: Work| Work(work.0 - most.min(work.0.div_ceil(4)));
         if let Some(end) = self.search.run(work, pause(*work)) {
@@ -47,19 +47,19 @@ impl<'h> KeySearch<'h> {
             if history.model == Model::Transactions
                 && let Some(order) = registers::order(history, self.chosen, Work(work.0 / 2))
             {
-                return Some(End::Found(order));
+                return Some(SearchOutcome::Found(order));
             }
             self.blocker = first_stale_read(history, self.chosen);
             self.relaxed = Search::new(history, self.chosen, OrderConstraints::RealTime).relaxed().map(Box::new);
         }
         if let Some(end) = self.relaxed.as_mut().and_then(|generous| generous.run(work, pause(*work))) {
             self.relaxed = None;
-            if let End::Stuck(end) = end {
+            if let SearchOutcome::Stuck(end) = end {
                 let walls = self.blocker.into_iter().chain([end.operation]);
                 self.blocker = walls.min_by_key(|&wall| (history.operations[wall].answered, wall));
             }
         }
-        self.blocker.filter(|&wall| self.search.has_reached(wall)).map(|_| End::Stuck(self.search.dead_end()))
+        self.blocker.filter(|&wall| self.search.has_reached(wall)).map(|_| SearchOutcome::Stuck(self.search.dead_end()))
     }
 }
 

@@ -85,8 +85,10 @@ impl Case<'_> {
 /// The one state in which an operation fits.
 pub(super) fn required_state(model: Model, operation: &Operation) -> Option<Value> {
     match &operation.action {
-        Action::Read if matches!(model, Model::Register | Model::KeyValue) => Some(model.state_of(operation.answer()?)),
-        Action::Cas(from, _) if !operation.was_refused() => Some(model.state_of(from)),
+        Action::Read if matches!(model, Model::Register | Model::KeyValue) => {
+            Some(model.canonical_state(operation.answer()?))
+        }
+        Action::Cas(from, _) if !operation.was_refused() => Some(model.canonical_state(from)),
         Action::Acquire => Some(Value::Flag(operation.was_refused())),
         Action::Release => Some(Value::Flag(!operation.was_refused())),
         _ => None,
@@ -96,9 +98,9 @@ pub(super) fn required_state(model: Model, operation: &Operation) -> Option<Valu
 /// The state that an operation brings about, whatever it finds.
 pub(super) fn written_state(model: Model, operation: &Operation) -> Option<Value> {
     match &operation.action {
-        Action::Write(value) => Some(model.state_of(value)),
+        Action::Write(value) => Some(model.canonical_state(value)),
         _ if operation.was_refused() => None,
-        Action::Cas(_, value) => Some(model.state_of(value)),
+        Action::Cas(_, value) => Some(model.canonical_state(value)),
         Action::Acquire => Some(Value::Flag(true)),
         Action::Release => Some(Value::Flag(false)),
         _ => None,

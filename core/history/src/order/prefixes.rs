@@ -90,7 +90,7 @@ impl<'h> Prefixes<'h> {
     /// The text of a state; none for [`UNREAD`] and for lists.
     pub(super) fn value(&self, state: State) -> Option<Value> {
         let (first, length) = self.locate(state).filter(|_| !self.of_lists)?;
-        Some(Model::KeyValue.state_of(&str::from_utf8(&self.sought[first][..length]).ok()?.into()))
+        Some(Model::KeyValue.canonical_state(&str::from_utf8(&self.sought[first][..length]).ok()?.into()))
     }
 
     fn locate(&self, state: State) -> Option<(usize, usize)> {

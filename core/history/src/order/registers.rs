@@ -24,7 +24,7 @@ pub(super) fn order(history: &History, chosen: &[usize], mut work: Work) -> Opti
     let mut search = Search::new(history, chosen)?;
     // Each move is an item, with the length of the path that it continues.
     let (mut memory, mut moves) = (VisitedSet::default(), Vec::new());
-    while let Some(front) = search.items.heads.iter().copied().min().filter(|front| *front != NONE) {
+    while let Some(front) = search.items.lane_heads.iter().copied().min().filter(|front| *front != NONE) {
         let mut cost = 0;
         if memory.insert_if_new(search.hash, &[], &mut cost) {
             let depth = search.path.len();
@@ -141,7 +141,7 @@ impl Search {
             self.registers[self.versions[*write].key].writers.insert(item);
         }
         self.transactions.push(transaction);
-        if item >= self.items.answered && self.is_awaited(item) {
+        if item >= self.items.answered_count && self.is_awaited(item) {
             self.optional.insert(item);
         }
     }
@@ -150,17 +150,18 @@ impl Search {
     fn moves(&self, front: usize, cost: &mut usize) -> Vec<usize> {
         let all = &self.items.all;
         let is_called = |item: &usize| all.get(*item).is_some_and(|it| it.called <= all[front].deadline);
-        let answered = self.items.heads.iter().copied().filter(is_called);
+        let answered = self.items.lane_heads.iter().copied().filter(is_called);
         let mut moves = Vec::new();
-        *cost += self.items.heads.len();
+        *cost += self.items.lane_heads.len();
         for item in answered.chain(self.optional.iter().copied().take_while(is_called)) {
             *cost += 2 * self.transactions[item].size();
-            let follows_client = all.get(all[item].after).is_none_or(|it| self.items.heads[it.lane] > all[item].after);
+            let follows_client =
+                all.get(all[item].predecessor).is_none_or(|it| self.items.lane_heads[it.lane] > all[item].predecessor);
             if !follows_client || !self.fits(item) {
                 continue;
             }
             let Transaction { writes, .. } = &self.transactions[item];
-            match (self.is_awaited(item), item < self.items.answered) {
+            match (self.is_awaited(item), item < self.items.answered_count) {
                 (false, false) => {}
                 (false, true) if !writes.iter().any(|write| self.hides_version(item, *write)) => return vec![item],
                 _ => moves.push(item),
@@ -201,7 +202,7 @@ impl Search {
     fn place(&mut self, item: usize) {
         self.path.push(item);
         match self.items.all[item] {
-            it if item < self.items.answered => self.items.heads[it.lane] = it.next,
+            it if item < self.items.answered_count => self.items.lane_heads[it.lane] = it.next_in_lane,
             _ => drop(self.optional.remove(&item)),
         }
         self.apply(
@@ -218,7 +219,7 @@ impl Search {
     fn undo(&mut self) {
         let Some(item) = self.path.pop() else { return };
         match self.items.all[item] {
-            it if item < self.items.answered => self.items.heads[it.lane] = item,
+            it if item < self.items.answered_count => self.items.lane_heads[it.lane] = item,
             _ => drop(self.optional.insert(item)),
         }
         self.apply(

@@ -20,7 +20,7 @@ use crate::{History, Value, Work};
 /// The most states that a dead end tells of.
 const STATES_MAX: usize = 8;
 
-pub(super) enum End {
+pub(super) enum SearchOutcome {
     /// Places in the history, in an order that explains them.
     Found(Vec<usize>),
     Stuck(DeadEnd),
@@ -81,7 +81,7 @@ impl<'h> Search<'h> {
         Self {
             automaton,
             constraints,
-            used: vec![0; (items.all.len() - items.answered).div_ceil(64)],
+            used: vec![0; (items.all.len() - items.answered_count).div_ceil(64)],
             items,
             placed: 0,
             hash: 0,
@@ -96,7 +96,7 @@ impl<'h> Search<'h> {
 
     /// The search in which writes without an answer can happen again and again; none when there is no such write.
     pub(super) fn relaxed(self) -> Option<Self> {
-        let has_any = self.items.all[self.items.answered..].iter().any(|item| item.rule.leaves_one_state());
+        let has_any = self.items.all[self.items.answered_count..].iter().any(|item| item.rule.leaves_one_state());
         has_any.then_some(Self { reuses_open_writes: true, ..self })
     }
 
@@ -106,16 +106,18 @@ impl<'h> Search<'h> {
     }
 
     /// Searches until the end, or until `work` is down to `pause`; another call goes on from there.
-    pub(super) fn run(&mut self, work: &mut Work, pause: Work) -> Option<End> {
+    pub(super) fn run(&mut self, work: &mut Work, pause: Work) -> Option<SearchOutcome> {
         while work.0 > pause.0 {
             if std::mem::replace(&mut self.has_begun, true) {
-                let Some(next) = self.moves.pop() else { return Some(End::Stuck(self.dead_end())) };
+                let Some(next) = self.moves.pop() else { return Some(SearchOutcome::Stuck(self.dead_end())) };
                 self.backtrack_to(next.depth);
                 self.place(next.item, next.state);
             }
             let front = self.place_reads(*work);
             if front == NONE {
-                return Some(End::Found(self.path.iter().map(|(item, _)| self.items.all[*item].operation).collect()));
+                return Some(SearchOutcome::Found(
+                    self.path.iter().map(|(item, _)| self.items.all[*item].operation).collect(),
+                ));
             }
             if self.visited.insert_if_new(self.hash, &self.used, &mut self.automaton.unpaid_work) {
                 self.note_progress(front);
@@ -129,20 +131,20 @@ impl<'h> Search<'h> {
     /// Rule 2. Gives the *front*, the first answered item that is not placed.
     fn place_reads(&mut self, work: Work) -> usize {
         loop {
-            let front = self.items.heads.iter().copied().min().unwrap_or(NONE);
+            let front = self.items.lane_heads.iter().copied().min().unwrap_or(NONE);
             if front == NONE || self.is_over_budget(work) {
                 return front;
             }
             let (deadline, depth) = (self.items.all[front].deadline, self.path.len());
-            self.automaton.unpaid_work += 4 + self.items.heads.len();
-            for lane in 0..self.items.heads.len() {
-                while let Some(item) = self.items.all.get(self.items.heads[lane])
+            self.automaton.unpaid_work += 4 + self.items.lane_heads.len();
+            for lane in 0..self.items.lane_heads.len() {
+                while let Some(item) = self.items.all.get(self.items.lane_heads[lane])
                     && item.is_read_only
                     && item.called <= deadline
                     && !self.is_over_budget(work)
-                    && let Some(state) = self.automaton.step(self.items.states[item.object], item.rule)
+                    && let Some(state) = self.automaton.step(self.items.states[item.key_index], item.rule)
                 {
-                    self.place(self.items.heads[lane], state);
+                    self.place(self.items.lane_heads[lane], state);
                 }
             }
             if self.path.len() == depth {
@@ -154,27 +156,27 @@ impl<'h> Search<'h> {
     /// Rules 4 and 5.
     fn add_moves(&mut self, front: usize, work: Work) {
         let (first, due) = (self.moves.len(), self.items.all[front]);
-        for lane in 0..self.items.heads.len() {
-            let head = self.items.heads[lane];
+        for lane in 0..self.items.lane_heads.len() {
+            let head = self.items.lane_heads[lane];
             let is_ready =
                 self.items.all.get(head).is_some_and(|item| !item.is_read_only && item.called <= due.deadline);
             if is_ready && !self.is_over_budget(work) {
                 self.add_move(head);
             }
         }
-        for place in self.items.answered..self.items.all.len() {
+        for place in self.items.answered_count..self.items.all.len() {
             let item = &self.items.all[place];
             if item.called > due.deadline || self.is_over_budget(work) {
                 break;
             }
             self.automaton.unpaid_work += 1;
             let waits = |other| other != NONE && !self.is_placed(other);
-            if !self.is_placed(place) && !waits(item.after) && !waits(item.twin) {
+            if !self.is_placed(place) && !waits(item.predecessor) && !waits(item.twin) {
                 self.add_move(place);
             }
         }
         let needed = if let Rule::Swap(from, _) = due.rule { Some(from) } else { None };
-        let answered = self.items.answered;
+        let answered = self.items.answered_count;
         self.moves[first..].sort_unstable_by_key(|next| {
             let helps = next.item == front || Some(next.state) == needed;
             std::cmp::Reverse((next.item >= answered, next.state == UNREAD, !helps, next.item))
@@ -183,14 +185,14 @@ impl<'h> Search<'h> {
 
     fn add_move(&mut self, place: usize) {
         let item = &self.items.all[place];
-        let now = self.items.states[item.object];
+        let now = self.items.states[item.key_index];
         let Some(state) = self.automaton.step(now, item.rule) else { return };
-        if place >= self.items.answered && state == now {
+        if place >= self.items.answered_count && state == now {
             return;
         }
         if let Some(&(last, before)) = self.path.last()
-            && last >= self.items.answered
-            && self.items.all[last].object == item.object
+            && last >= self.items.answered_count
+            && self.items.all[last].key_index == item.key_index
             && self.automaton.step(before, item.rule) == Some(state)
         {
             return;
@@ -205,9 +207,9 @@ impl<'h> Search<'h> {
     }
 
     fn is_placed(&self, item: usize) -> bool {
-        match item.checked_sub(self.items.answered) {
+        match item.checked_sub(self.items.answered_count) {
             Some(bit) => self.used[bit / 64] >> (bit % 64) & 1 == 1,
-            None => self.items.heads[self.items.all[item].lane] > item,
+            None => self.items.lane_heads[self.items.all[item].lane] > item,
         }
     }
 
@@ -215,8 +217,8 @@ impl<'h> Search<'h> {
         let before = self.flip(item, state);
         self.path.push((item, before));
         self.automaton.unpaid_work += 2;
-        if item < self.items.answered {
-            self.items.heads[self.items.all[item].lane] = self.items.all[item].next;
+        if item < self.items.answered_count {
+            self.items.lane_heads[self.items.all[item].lane] = self.items.all[item].next_in_lane;
             self.placed += 1;
         }
     }
@@ -226,8 +228,8 @@ impl<'h> Search<'h> {
             && let Some((item, before)) = self.path.pop()
         {
             self.flip(item, before);
-            if item < self.items.answered {
-                self.items.heads[self.items.all[item].lane] = item;
+            if item < self.items.answered_count {
+                self.items.lane_heads[self.items.all[item].lane] = item;
                 self.placed -= 1;
             }
         }
@@ -236,12 +238,12 @@ impl<'h> Search<'h> {
 
     /// What placing and taking back have in common. Gives the state that `state` replaces.
     fn flip(&mut self, item: usize, state: State) -> State {
-        match item.checked_sub(self.items.answered) {
+        match item.checked_sub(self.items.answered_count) {
             Some(_) if self.reuses_open_writes && self.items.all[item].rule.leaves_one_state() => {}
             Some(bit) => self.used[bit / 64] ^= 1 << (bit % 64),
             None => self.hash ^= zobrist_hash(item as u64),
         }
-        let object = self.items.all[item].object;
+        let object = self.items.all[item].key_index;
         let before = std::mem::replace(&mut self.items.states[object], state);
         if before != state {
             let of = |state: State| zobrist_hash((object as u64 + 1) << 32 | u64::from(state));
@@ -259,7 +261,7 @@ impl<'h> Search<'h> {
             furthest.states.clear();
             (furthest.progress, furthest.front, furthest.shared) = (progress, front, self.path.len());
         }
-        let state = self.items.states[self.items.all[front].object];
+        let state = self.items.states[self.items.all[front].key_index];
         let is_as_far = progress == furthest.progress && front == furthest.front;
         if is_as_far && furthest.states.len() < STATES_MAX && !furthest.states.contains(&state) {
             furthest.states.push(state);

@@ -1,7 +1,7 @@
 //! Pairs calls with their answers. A client has one call open at a time; if it calls again, the first stays unanswered.
 
 use super::words::{self, Verb};
-use crate::history::Names;
+use crate::history::NameInterner;
 use crate::{Action, History, Model, Operation, Outcome, Place, Value};
 
 /// What a client asks.
@@ -13,14 +13,14 @@ pub(crate) struct Call {
 }
 
 #[derive(Default)]
-pub(crate) struct Events {
-    clients: Names,
+pub(crate) struct HistoryBuilder {
+    clients: NameInterner,
     /// For each client its open call.
     open: Vec<Option<usize>>,
     operations: Vec<Operation>,
 }
 
-impl Events {
+impl HistoryBuilder {
     pub(crate) fn call(&mut self, client: &Value, call: Call, at: i64) -> Result<(), String> {
         let Call { verb: (verb, name), key, argument, place } = call;
         let (action, client) = (verb.action(argument)?, self.client_index(client));

@@ -4,7 +4,7 @@
 //! Knossos: `:time` is taken only where it agrees with that, since threads stamp it before they write.
 
 use super::edn::{Reader, atom};
-use super::events::{Call, Events};
+use super::events::{Call, HistoryBuilder};
 use super::words::{self, Verb};
 use super::{START, with_operations};
 use crate::{Error, History, Model, Outcome, Place, Value};
@@ -136,7 +136,7 @@ fn name_anonymous_clients(events: &mut [Event]) -> Result<(), Error> {
 fn pair_events(mut events: Vec<Event>, left_out: &mut Vec<usize>) -> Result<History, Error> {
     split_independent_keys(&mut events);
     let has_times = events.iter().all(|event| event.time.is_some()) && events.is_sorted_by(|a, b| a.time < b.time);
-    let mut paired = Events::default();
+    let mut paired = HistoryBuilder::default();
     for (number, event) in events.into_iter().enumerate() {
         let (place, at) = (event.place, event.time.filter(|_| has_times).unwrap_or(number as i64));
         // An operation that was never called and did not succeed says nothing.
@@ -150,7 +150,7 @@ fn pair_events(mut events: Vec<Event>, left_out: &mut Vec<usize>) -> Result<Hist
     Ok(History { decimals: if has_times { DECIMALS } else { 0 }, ..paired.finish(Model::Register) })
 }
 
-fn add(events: &mut Events, event: Event, at: i64) -> Result<(), String> {
+fn add(events: &mut HistoryBuilder, event: Event, at: i64) -> Result<(), String> {
     let Event { process, kind, verb: (verb, name), key, value, place, .. } = event;
     let call = |argument| Call { verb: (verb, name), key, argument, place };
     if kind == Kind::Invoke {

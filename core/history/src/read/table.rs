@@ -9,7 +9,7 @@ mod times;
 
 use super::edn;
 use super::words::{self, Verb};
-use crate::history::Names;
+use crate::history::NameInterner;
 use crate::{Error, History, Model, Operation, Outcome, Value};
 use cells::Cell;
 
@@ -42,7 +42,7 @@ pub(super) fn read(text: &str) -> Result<History, Error> {
     };
     let has_items = has(Verb::Add) && !rows.iter().all(is_sum);
     let style = Style { decimals: decimals.min(DECIMALS_MAX), has_appends: has(Verb::Append), has_items };
-    let mut clients = Names::default();
+    let mut clients = NameInterner::default();
     let mut operations: Vec<_> =
         rows.iter().map(|row| row.operation(&style, &mut clients)).collect::<Result<_, _>>()?;
     operations.sort_by_key(|operation| (operation.called, operation.answered.unwrap_or(i64::MAX)));
@@ -134,7 +134,7 @@ impl Row {
         Ok(Self { client, verb, key, value, called, answered, result })
     }
 
-    fn operation(&self, style: &Style, clients: &mut Names) -> Result<Operation, Error> {
+    fn operation(&self, style: &Style, clients: &mut NameInterner) -> Result<Operation, Error> {
         let ((verb, name), value) = (self.verb, self.value(style)?);
         let called = time(&self.called, style.decimals)?;
         let is_open = ["", "-", "?", "inf", "never"].contains(&&*self.answered.text.to_lowercase());

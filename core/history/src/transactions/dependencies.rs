@@ -1,6 +1,6 @@
 //! The edges between committed transactions, and the anomalies that need no cycle to be seen.
 
-use super::versions::{Key, Versions};
+use super::versions::{KeyVersions, Versions};
 use crate::verdict::Dependency::{self, Rr, Rw, Wr, Ww};
 use crate::verdict::{Anomaly, Edge, Finding};
 use crate::work::Exhausted;
@@ -20,7 +20,7 @@ pub(super) struct Dependencies {
 struct Read<'a, 'h> {
     reader: usize,
     name: &'h Value,
-    key: &'a Key<'h>,
+    key: &'a KeyVersions<'h>,
     seen: &'h [Value],
     /// True when only the last of `seen` needs a look.
     is_sound: bool,
@@ -32,7 +32,7 @@ struct Read<'a, 'h> {
 impl Dependencies {
     pub(super) fn collect(&mut self, history: &History, versions: &Versions, work: &mut Work) -> Result<(), Exhausted> {
         for (name, key) in &versions.keys {
-            for (version, next) in key.next.iter().filter_map(|(version, next)| Some(((*version)?, next))) {
+            for (version, next) in key.successors.iter().filter_map(|(version, next)| Some(((*version)?, next))) {
                 next.iter()
                     .for_each(|next| self.add(edge(key.writes[version].writer, Ww, key.writes[next].writer, name)));
             }
@@ -55,7 +55,7 @@ impl Dependencies {
                     continue;
                 };
                 let is_initial = value == history.initial_of(name) && !key.writes.contains_key(value);
-                let seen = if is_initial { &[] } else { key.seen(value) };
+                let seen = if is_initial { &[] } else { key.values_read(value) };
                 let read =
                     Read { reader, name, key, seen, is_sound: key.is_sound(seen), own_writes, written_count: *written };
                 work.spend(own_writes.len() + if read.is_sound { 0 } else { 8 * seen.len() })?;
@@ -88,7 +88,7 @@ impl Dependencies {
         if read.is_sound {
             return;
         }
-        if let Some((other, _)) = key.longest.filter(|(_, longest)| !longest.starts_with(seen)) {
+        if let Some((other, _)) = key.longest_read.filter(|(_, longest)| !longest.starts_with(seen)) {
             self.add_anomaly(Anomaly::IncompatibleOrder, vec![edge(other, Rr, reader, name)]);
         }
         if seen.iter().collect::<BTreeSet<_>>().len() < seen.len() {
@@ -122,7 +122,7 @@ impl Dependencies {
         if let Some(version) = seen.last() {
             self.add(edge(key.writes[version].writer, Wr, reader, name));
         }
-        for next in key.next.get(&seen.last()).into_iter().flatten() {
+        for next in key.successors.get(&seen.last()).into_iter().flatten() {
             work.spend(32 + name.copy_cost())?;
             self.add(edge(reader, Rw, key.writes[next].writer, name));
         }
@@ -135,7 +135,7 @@ impl Dependencies {
         updaters: &mut BTreeMap<(&'h Value, Option<&'h Value>), usize>,
     ) {
         let Read { reader, name, key, seen, .. } = *read;
-        let (Some(last), Some(next)) = (read.own_writes.last(), key.next.get(&seen.last())) else { return };
+        let (Some(last), Some(next)) = (read.own_writes.last(), key.successors.get(&seen.last())) else { return };
         let rival = match next.first().map(|next| key.writes[next]) {
             // An append that no read returns comes after all that one does.
             Some(next) if next.rank.is_some() => {

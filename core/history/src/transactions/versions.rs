@@ -8,7 +8,7 @@ use crate::{Access, Action, Error, History, Value};
 use std::collections::{BTreeMap, BTreeSet};
 
 pub(super) struct Versions<'h> {
-    pub(super) keys: BTreeMap<&'h Value, Key<'h>>,
+    pub(super) keys: BTreeMap<&'h Value, KeyVersions<'h>>,
     /// For each transaction: it was answered, or one that was has read from it.
     pub(super) committed: Vec<bool>,
     /// True when some register has versions of which the order is not known.
@@ -16,16 +16,16 @@ pub(super) struct Versions<'h> {
 }
 
 #[derive(Default)]
-pub(super) struct Key<'h> {
+pub(super) struct KeyVersions<'h> {
     pub(super) is_list: bool,
     pub(super) writes: BTreeMap<&'h Value, Write>,
     /// The longest read of a list, and whose it is.
-    pub(super) longest: Option<(usize, &'h [Value])>,
+    pub(super) longest_read: Option<(usize, &'h [Value])>,
     /// How many items at the start of `longest` are committed, and each there once. Most reads are such a prefix, and need
     /// no look at their items.
     sound_len: usize,
     /// The versions that are known to follow each; none is the initial one.
-    pub(super) next: BTreeMap<Option<&'h Value>, Vec<&'h Value>>,
+    pub(super) successors: BTreeMap<Option<&'h Value>, Vec<&'h Value>>,
 }
 
 #[derive(Clone, Copy)]
@@ -77,7 +77,7 @@ impl<'h> Versions<'h> {
             for (value, write) in &versions {
                 let first = versions.partition_point(|(_, later)| !operation(write).precedes(operation(later)));
                 if let Some((later, _)) = soonest.get(first) {
-                    key.next.entry(Some(*value)).or_default().push(*later);
+                    key.successors.entry(Some(*value)).or_default().push(*later);
                 }
             }
         }
@@ -109,11 +109,12 @@ impl<'h> Versions<'h> {
         for (reader, operation) in history.operations.iter().enumerate().filter(|(_, it)| it.answer().is_some()) {
             for access in operation.accesses() {
                 let (Access::Read(_, value), Some(key)) = (access, self.keys.get_mut(access.key())) else { continue };
-                let seen = key.seen(value);
-                let known =
-                    key.longest.map_or(0, |(_, longest)| longest.iter().zip(seen).take_while(|(a, b)| a == b).count());
-                if key.is_list && key.longest.is_none_or(|(_, longest)| longest.len() < seen.len()) {
-                    key.longest = Some((reader, seen));
+                let seen = key.values_read(value);
+                let known = key
+                    .longest_read
+                    .map_or(0, |(_, longest)| longest.iter().zip(seen).take_while(|(a, b)| a == b).count());
+                if key.is_list && key.longest_read.is_none_or(|(_, longest)| longest.len() < seen.len()) {
+                    key.longest_read = Some((reader, seen));
                 }
                 for write in seen[known..].iter().filter_map(|value| key.writes.get(value)) {
                     self.committed[write.writer] |= history.operations[write.writer].answered.is_none();
@@ -123,9 +124,9 @@ impl<'h> Versions<'h> {
     }
 }
 
-impl<'h> Key<'h> {
+impl<'h> KeyVersions<'h> {
     /// The written values that a read shows.
-    pub(super) fn seen(&self, value: &'h Value) -> &'h [Value] {
+    pub(super) fn values_read(&self, value: &'h Value) -> &'h [Value] {
         match value {
             Value::List(items) if self.is_list || items.is_empty() => items,
             Value::Nil => &[],
@@ -135,7 +136,7 @@ impl<'h> Key<'h> {
 
     /// True when a read of a list shows committed items in their order, each once.
     pub(super) fn is_sound(&self, seen: &[Value]) -> bool {
-        self.longest.is_some_and(|(_, longest)| longest[..self.sound_len].starts_with(seen))
+        self.longest_read.is_some_and(|(_, longest)| longest[..self.sound_len].starts_with(seen))
     }
 
     /// Puts the committed among `values` in a row, and gives the last.
@@ -146,7 +147,7 @@ impl<'h> Key<'h> {
                 self.writes.get_mut(value).filter(|write| committed[write.writer] && write.rank.is_none())
             {
                 write.rank = Some(rank);
-                self.next.insert(last.replace(value), vec![value]);
+                self.successors.insert(last.replace(value), vec![value]);
                 rank += 1;
             }
         }
@@ -159,13 +160,13 @@ impl<'h> Key<'h> {
     }
 
     fn order_list(&mut self, committed: &[bool]) {
-        let longest = self.longest.map_or(&[][..], |(_, longest)| longest);
+        let longest = self.longest_read.map_or(&[][..], |(_, longest)| longest);
         let last = self.chain(longest, committed);
         let is_ranked =
             |(place, item): &(usize, &Value)| self.writes.get(item).is_some_and(|it| it.rank == Some(*place));
         self.sound_len = longest.iter().enumerate().take_while(is_ranked).count();
         let unread = self.unranked(committed).map(|(value, _)| value).collect();
-        self.next.insert(last, unread);
+        self.successors.insert(last, unread);
     }
 
     /// True when the order is known in full: no version has two that may be next.
@@ -174,9 +175,9 @@ impl<'h> Key<'h> {
             let read = follows.get(&(write.writer, name)).copied();
             let is_version =
                 |read: &&Value| self.writes.get(read).is_some_and(|it| committed[it.writer] && it.is_final);
-            self.next.entry(read.filter(is_version).filter(|read| *read != value)).or_default().push(value);
+            self.successors.entry(read.filter(is_version).filter(|read| *read != value)).or_default().push(value);
         }
-        self.next.values().all(|next| next.len() == 1)
+        self.successors.values().all(|next| next.len() == 1)
     }
 }
 

@@ -16,8 +16,8 @@ pub(super) struct Call<'h> {
     /// The invocation again if the history ends before the outcome.
     pub(super) end: &'h Entry,
     /// The indexes of the 2 entries. They order events, since many can share an instant of virtual time.
-    pub(super) invoked: usize,
-    pub(super) ended: usize,
+    pub(super) invoke_index: usize,
+    pub(super) end_index: usize,
 }
 
 /// For each operation of a client, in order, the index of its invocation and that of its outcome.
@@ -34,9 +34,17 @@ pub fn operations(history: &[Entry]) -> Vec<(usize, Option<usize>)> {
     operations
 }
 
-pub(super) fn pair(history: &[Entry]) -> Vec<Call<'_>> {
-    let call = |invoked: usize, ended: usize| Call { invoke: &history[invoked], end: &history[ended], invoked, ended };
-    operations(history).into_iter().map(|(invoked, ended)| call(invoked, ended.unwrap_or(invoked))).collect()
+pub(super) fn pair_calls(history: &[Entry]) -> Vec<Call<'_>> {
+    let call = |invoke_index: usize, end_index: usize| Call {
+        invoke: &history[invoke_index],
+        end: &history[end_index],
+        invoke_index,
+        end_index,
+    };
+    operations(history)
+        .into_iter()
+        .map(|(invoke_index, end_index)| call(invoke_index, end_index.unwrap_or(invoke_index)))
+        .collect()
 }
 
 impl<'h> Call<'h> {
@@ -54,14 +62,14 @@ impl<'h> Call<'h> {
     }
 
     /// Such as `4.2 s`.
-    pub(super) fn time(&self) -> String {
+    pub(super) fn time_text(&self) -> String {
         let milliseconds = self.end.time / 1_000_000;
         let seconds = format!("{}.{:03}", milliseconds / 1_000, milliseconds % 1_000);
         format!("{} s", seconds.trim_end_matches('0').trim_end_matches('.'))
     }
 
     /// Why it is not `ok`, such as `n1 did not answer in time`.
-    pub(super) fn failure(&self) -> String {
+    pub(super) fn failure_text(&self) -> String {
         let what = match &self.end.error {
             None | Some(Failure::Timeout) => "did not answer in time".to_owned(),
             Some(error @ Failure::Error(code, _)) => format!("answered with error {code} ({})", error.name()),
@@ -71,16 +79,17 @@ impl<'h> Call<'h> {
     }
 
     /// The finding about an operation whose value is not `expected`.
-    pub(super) fn malformed(&self, expected: &str) -> Finding {
-        let (f, node, time, value) = (self.invoke.f, self.node(), self.time(), format_json(&self.end.value));
+    pub(super) fn malformed_finding(&self, expected: &str) -> Finding {
+        let (f, node, time, value) = (self.invoke.f, self.node(), self.time_text(), format_json(&self.end.value));
         let sentence = format!("the {f} on {node} at {time} has the value {value}: expected {expected}");
-        Finding::new("malformed", sentence, [self.ended]).with_rules(Rules::Strict)
+        Finding::new("malformed", sentence, [self.end_index]).with_rules(Rules::Strict)
     }
 
     /// The operation for the crate's general checkers. Its place is its line in `history.edn`.
     pub(super) fn operation(&self, key: Value, action: Action, outcome: Outcome) -> Operation {
-        let (called, answered) = (self.invoked as i64, (outcome != Outcome::Unknown).then_some(self.ended as i64));
-        let place = Place { line: self.invoked + 1, column: 1 };
+        let (called, answered) =
+            (self.invoke_index as i64, (outcome != Outcome::Unknown).then_some(self.end_index as i64));
+        let place = Place { line: self.invoke_index + 1, column: 1 };
         Operation { client: 0, name: self.invoke.f, key, action, outcome, called, answered, place }
     }
 }
@@ -99,7 +108,7 @@ pub(super) fn history<'c>(model: Model, all: impl IntoIterator<Item = (&'c Call<
 }
 
 /// The strict demand that every node which is asked for a final read answers one.
-pub(super) fn final_reads(calls: &[Call]) -> Option<Finding> {
+pub(super) fn check_final_reads(calls: &[Call]) -> Option<Finding> {
     let mut nodes: BTreeMap<&str, &Call> = BTreeMap::new();
     for call in calls.iter().filter(|call| call.invoke.is_final && call.invoke.f == "read") {
         let best = nodes.entry(&call.invoke.node).or_insert(call);
@@ -108,7 +117,9 @@ pub(super) fn final_reads(calls: &[Call]) -> Option<Finding> {
         }
     }
     let finding = match nodes.values().find(|call| call.answer().is_none()) {
-        Some(call) => Finding::new("no-final-read", format!("a final read failed: {}", call.failure()), [call.ended]),
+        Some(call) => {
+            Finding::new("no-final-read", format!("a final read failed: {}", call.failure_text()), [call.end_index])
+        }
         None if nodes.is_empty() => Finding::new("no-final-read", "there is no final read".to_owned(), []).undecided(),
         None => return None,
     };
@@ -116,7 +127,7 @@ pub(super) fn final_reads(calls: &[Call]) -> Option<Finding> {
 }
 
 /// JSON in an order, and with 1 spelling of each object.
-pub(super) fn comparable(json: &Json) -> Value {
+pub(super) fn canonical_value(json: &Json) -> Value {
     match json {
         Json::Null => Value::Nil,
         Json::Bool(flag) => Value::Flag(*flag),
@@ -125,10 +136,10 @@ pub(super) fn comparable(json: &Json) -> Value {
             .as_i64()
             .map_or_else(|| Value::Map(vec![(Value::Int(0), Value::Text(number.to_string()))]), Value::Int),
         Json::String(text) => text.as_str().into(),
-        Json::Array(items) => Value::List(items.iter().map(comparable).collect()),
+        Json::Array(items) => Value::List(items.iter().map(canonical_value).collect()),
         Json::Object(fields) => {
             let mut fields: Vec<_> =
-                fields.iter().map(|(key, value)| (key.as_str().into(), comparable(value))).collect();
+                fields.iter().map(|(key, value)| (key.as_str().into(), canonical_value(value))).collect();
             fields.sort();
             Value::Map(fields)
         }

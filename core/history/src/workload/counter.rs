@@ -3,7 +3,7 @@
 //! The strict rules also want a final read from every node. And they hold each earlier read between the sums of the negative
 //! and of the positive adds so far: a node may have heard of any of those, and of no others.
 
-use super::calls::{Call, final_reads};
+use super::calls::{Call, check_final_reads};
 use super::report::{CheckResult, EXAMPLES_MAX, Finding, Rules};
 use super::{Edn, Kind};
 use crate::Work;
@@ -23,7 +23,7 @@ pub(super) fn check(calls: &[Call], work: Work) -> CheckResult {
         };
         match value.as_number().and_then(serde_json::Number::as_i128) {
             Some(number) => numbers.push((call, number)),
-            None => part.add_finding("malformed", || call.malformed("an integer")),
+            None => part.add_finding("malformed", || call.malformed_finding("an integer")),
         }
     }
     let (finals, earlier): (Vec<_>, Vec<_>) = reads.into_iter().partition(|(call, _)| call.invoke.is_final);
@@ -39,7 +39,7 @@ pub(super) fn check(calls: &[Call], work: Work) -> CheckResult {
         let sentence = "no final read was answered, so no sum was checked".to_owned();
         part.findings.push(Finding::new("no-sum", sentence, []).undecided());
     }
-    part.findings.extend(final_reads(calls).into_iter().chain(impossible_read(&adds, &earlier)));
+    part.findings.extend(check_final_reads(calls).into_iter().chain(impossible_read(&adds, &earlier)));
     part.summary = format!("no final read differs from the sum of the adds, among {}", finals.len());
     part
 }
@@ -49,7 +49,7 @@ fn check_finals(finals: &[(&Call, i128)], ranges: &Ranges, part: &mut CheckResul
     let finding = |(call, value): &(&Call, i128)| {
         let sentence =
             format!("the final read of {} is {value}, but the adds sum to {}", call.node(), format_ranges(ranges));
-        Finding::new("wrong-sum", sentence, [call.ended])
+        Finding::new("wrong-sum", sentence, [call.end_index])
     };
     let errors: Vec<_> = finals.iter().filter(|(_, it)| !is_acceptable(*it)).take(EXAMPLES_MAX).map(finding).collect();
     part.fields.extend([
@@ -86,12 +86,12 @@ fn impossible_read(adds: &[(&Call, i128)], reads: &[(&Call, i128)]) -> Option<Fi
         bounds.push((bounds[place].0 + delta.min(0), bounds[place].1 + delta.max(0)));
     }
     reads.iter().find_map(|(read, value)| {
-        let (low, high) = bounds[adds.partition_point(|(add, _)| add.invoked < read.ended)];
+        let (low, high) = bounds[adds.partition_point(|(add, _)| add.invoke_index < read.end_index)];
         (!(low..=high).contains(value)).then(|| {
-            let (node, time, range) = (read.node(), read.time(), format_ranges(&[(low, high)]));
+            let (node, time, range) = (read.node(), read.time_text(), format_ranges(&[(low, high)]));
             let sentence =
                 format!("the read of {node} at {time} is {value}, but the adds until then allow only {range}");
-            Finding::new("impossible-read", sentence, [read.ended]).with_rules(Rules::Strict)
+            Finding::new("impossible-read", sentence, [read.end_index]).with_rules(Rules::Strict)
         })
     })
 }

@@ -21,7 +21,7 @@ fn finding(call: &Call) -> Finding {
         Some(answer) => {
             ("wrong-echo", format!("{} answered {} to the echo of {payload}", call.node(), format_json(answer)))
         }
-        None => ("no-echo", format!("the echo of {payload} did not come back: {}", call.failure())),
+        None => ("no-echo", format!("the echo of {payload} did not come back: {}", call.failure_text())),
     };
-    Finding::new(name, sentence, [call.invoked, call.ended])
+    Finding::new(name, sentence, [call.invoke_index, call.end_index])
 }

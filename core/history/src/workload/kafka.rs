@@ -66,7 +66,7 @@ impl Errors {
         let (count, examples) = self.0.entry(name).or_default();
         *count += 1;
         if examples.len() < EXAMPLES_MAX {
-            examples.push(Finding::new(name, sentence(), calls.iter().map(|call| call.ended)));
+            examples.push(Finding::new(name, sentence(), calls.iter().map(|call| call.end_index)));
         }
     }
 }

@@ -3,7 +3,7 @@
 //! Maelstrom leaves failed operations out. But errors 20 and 22 are observations, of an empty register and of one that does
 //! not hold `from`, so the strict rules want a place in the order for them too.
 
-use super::calls::{self, Call, comparable, format_json, items};
+use super::calls::{self, Call, canonical_value, format_json, items};
 use super::report::{CheckResult, Finding, Rules, validity};
 use super::{Edn, Failure, Kind};
 use crate::verdict::Mismatch;
@@ -21,7 +21,7 @@ pub(super) fn check(calls: &[Call], work: Work) -> CheckResult {
     for call in calls {
         match operation(call) {
             Some(operation) => registers.entry(operation.key.clone()).or_default().push((call, operation)),
-            None => part.add_finding("malformed", || call.malformed("a key and a value")),
+            None => part.add_finding("malformed", || call.malformed_finding("a key and a value")),
         }
     }
     let (mut results, mut failures) = (Vec::new(), Vec::new());
@@ -64,7 +64,7 @@ fn check_register(register: &Register, work: Work, part: &mut CheckResult) -> (H
     let mut result = vec![("valid?", validity(verdict.holds))];
     if let Some(misfit) = &verdict.misfit {
         let lines = describe(&history, Consistency::Linearizable, &verdict);
-        result.extend([("op", lenient[misfit.operation].0.ended.into()), ("explanation", lines.into())]);
+        result.extend([("op", lenient[misfit.operation].0.end_index.into()), ("explanation", lines.into())]);
     }
     (verdict.holds, Edn::map(result))
 }
@@ -80,13 +80,13 @@ fn operation(call: &Call) -> Option<Operation> {
     let [key, argument] = items(&call.invoke.value) else { return None };
     let action = match (call.invoke.f, items(argument)) {
         ("read", _) => Action::Read,
-        ("write", _) => Action::Write(comparable(argument)),
-        ("cas", [from, to]) => Action::Cas(comparable(from), comparable(to)),
+        ("write", _) => Action::Write(canonical_value(argument)),
+        ("cas", [from, to]) => Action::Cas(canonical_value(from), canonical_value(to)),
         _ => return None,
     };
     let code = if let Some(Failure::Error(code, _)) = call.end.error { Some(code) } else { None };
     let (action, outcome) = match (call.outcome(), action, code) {
-        (Kind::Ok, Action::Read, _) => (Action::Read, Outcome::Ok(comparable(call.end.value.get(1)?))),
+        (Kind::Ok, Action::Read, _) => (Action::Read, Outcome::Ok(canonical_value(call.end.value.get(1)?))),
         (Kind::Ok, action, _) => (action, Outcome::Ok(Value::Nil)),
         (Kind::Fail, Action::Read | Action::Cas(..), Some(KEY_DOES_NOT_EXIST)) => {
             (Action::Read, Outcome::Ok(Value::Nil))
@@ -95,7 +95,7 @@ fn operation(call: &Call) -> Option<Operation> {
         (Kind::Fail, action, _) => (action, Outcome::Failed),
         (_, action, _) => (action, Outcome::Unknown),
     };
-    Some(call.operation(comparable(key), action, outcome))
+    Some(call.operation(canonical_value(key), action, outcome))
 }
 
 fn finding(rules: Rules, key: &str, call: &Call, misfit: &Mismatch) -> Finding {
@@ -105,7 +105,7 @@ fn finding(rules: Rules, key: &str, call: &Call, misfit: &Mismatch) -> Finding {
         f => format!("a {f}"),
     };
     let answer = match call.answer() {
-        None => format!("{} to {what}", call.failure()),
+        None => format!("{} to {what}", call.failure_text()),
         Some(_) if call.invoke.f == "read" => format!("{node} answered {what} with {}", format_json(argument)),
         Some(_) => format!("{node} accepted {what}"),
     };
@@ -116,6 +116,6 @@ fn finding(rules: Rules, key: &str, call: &Call, misfit: &Mismatch) -> Finding {
         false => format!("when the key held {}", states.join(" or ")),
     };
     let name = if rules == Rules::Strict { "wrong-error" } else { "not-linearizable" };
-    let sentence = format!("key {key} is not linearizable: at {} {answer}, {why}", call.time());
-    Finding::new(name, sentence, [call.invoked, call.ended])
+    let sentence = format!("key {key} is not linearizable: at {} {answer}, {why}", call.time_text());
+    Finding::new(name, sentence, [call.invoke_index, call.end_index])
 }

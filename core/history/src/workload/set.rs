@@ -7,7 +7,7 @@
 //! That 1 read may be any node's, so the strict rules look at every final read. They also reject values that nobody added,
 //! and values that a read has twice.
 
-use super::calls::{Call, comparable, final_reads, format_json};
+use super::calls::{Call, canonical_value, check_final_reads, format_json};
 use super::report::{CheckResult, EXAMPLES_MAX, Finding, Latencies, Missing, Rules};
 use super::{Edn, Kind};
 use crate::Value;
@@ -46,7 +46,8 @@ pub(super) fn check(calls: &[Call]) -> CheckResult {
     }
     let missing: Vec<_> = elements.iter().filter(|it| it.known.is_some() && it.finally_absent.is_some()).collect();
     let first = missing.first().and_then(|it| it.missing_finding("missing", it.finally_absent?, missing.len()));
-    part.findings.extend(first.map(|finding| finding.with_rules(Rules::Strict)).into_iter().chain(final_reads(calls)));
+    part.findings
+        .extend(first.map(|finding| finding.with_rules(Rules::Strict)).into_iter().chain(check_final_reads(calls)));
 
     let mut stale: Vec<_> = stable.iter().copied().filter(|element| element.latency(element.absent) > 0).collect();
     let values = |elements: &[&Element]| Edn::list(elements.iter().map(|element| element.value().clone()));
@@ -79,7 +80,7 @@ pub(super) fn check(calls: &[Call]) -> CheckResult {
 fn elements<'c>(calls: &'c [Call<'c>], part: &mut CheckResult) -> Vec<Element<'c>> {
     let (mut elements, mut places) = (Vec::new(), BTreeMap::<Value, usize>::new());
     for add in calls.iter().filter(|call| call.invoke.f != "read") {
-        places.entry(comparable(&add.invoke.value)).or_insert_with(|| {
+        places.entry(canonical_value(&add.invoke.value)).or_insert_with(|| {
             let known = add.answer().map(|_| add);
             elements.push(Element { add, known, present: None, absent: None, finally_absent: None, copies: 0 });
             elements.len() - 1
@@ -90,21 +91,21 @@ fn elements<'c>(calls: &'c [Call<'c>], part: &mut CheckResult) -> Vec<Element<'c
     let mut seen = vec![(usize::MAX, 0); elements.len()];
     for read in calls.iter().rev().filter(|call| call.invoke.f == "read" && call.answer().is_some()) {
         let Json::Array(values) = &read.end.value else {
-            part.add_finding("malformed", || read.malformed("a list"));
+            part.add_finding("malformed", || read.malformed_finding("a list"));
             continue;
         };
-        let added = elements.partition_point(|element| element.add.invoked < read.ended);
+        let added = elements.partition_point(|element| element.add.invoke_index < read.end_index);
         for value in values {
-            let Some(&place) = places.get(&comparable(value)).filter(|place| **place < added) else {
+            let Some(&place) = places.get(&canonical_value(value)).filter(|place| **place < added) else {
                 part.add_finding("unexpected", || {
                     strict_finding("unexpected", read, value, ", which no client had sent")
                 });
                 continue;
             };
-            seen[place] = (read.invoked, if seen[place].0 == read.invoked { seen[place].1 + 1 } else { 1 });
+            seen[place] = (read.invoke_index, if seen[place].0 == read.invoke_index { seen[place].1 + 1 } else { 1 });
             elements[place].on_present(read, seen[place].1, part);
         }
-        let is_absent = |place: &usize| seen[*place].0 != read.invoked;
+        let is_absent = |place: &usize| seen[*place].0 != read.invoke_index;
         for place in never_absent.range(..added).copied().filter(is_absent).collect::<Vec<_>>() {
             never_absent.remove(&place);
             elements[place].absent = Some(read);
@@ -117,14 +118,14 @@ fn elements<'c>(calls: &'c [Call<'c>], part: &mut CheckResult) -> Vec<Element<'c
 }
 
 fn strict_finding(name: &str, read: &Call, value: &Json, fault: &str) -> Finding {
-    let sentence = format!("the read of {} at {} has {}{fault}", read.node(), read.time(), format_json(value));
-    Finding::new(name, sentence, [read.ended]).with_rules(Rules::Strict)
+    let sentence = format!("the read of {} at {} has {}{fault}", read.node(), read.time_text(), format_json(value));
+    Finding::new(name, sentence, [read.end_index]).with_rules(Rules::Strict)
 }
 
 impl<'c> Element<'c> {
     fn on_present(&mut self, read: &'c Call<'c>, copies: usize, part: &mut CheckResult) {
         self.present.get_or_insert(read);
-        self.known = self.known.filter(|known| known.ended < read.ended).or(Some(read));
+        self.known = self.known.filter(|known| known.end_index < read.end_index).or(Some(read));
         self.copies = self.copies.max(copies);
         if copies > 1 {
             part.add_finding("duplicated", || strict_finding("duplicated", read, self.value(), " more than once"));
@@ -139,10 +140,10 @@ impl<'c> Element<'c> {
     }
 
     fn outcome(&self) -> AddOutcome {
-        let [present, absent] = [self.present, self.absent].map(|read| read.map(|read| read.invoked));
+        let [present, absent] = [self.present, self.absent].map(|read| read.map(|read| read.invoke_index));
         match self.known {
             _ if present > absent => AddOutcome::Stable,
-            Some(known) if absent > Some(known.ended) => AddOutcome::Lost,
+            Some(known) if absent > Some(known.end_index) => AddOutcome::Lost,
             _ => AddOutcome::NeverRead,
         }
     }
@@ -156,22 +157,23 @@ impl<'c> Element<'c> {
     /// The finding that `read` lacks this value, which is the first of `count`.
     fn missing_finding(&self, name: &str, read: &Call, count: usize) -> Option<Finding> {
         let known = self.known?;
-        let which = if read.invoke.is_final { "final read".to_owned() } else { format!("read at {}", read.time()) };
+        let which =
+            if read.invoke.is_final { "final read".to_owned() } else { format!("read at {}", read.time_text()) };
         let verb = if known.invoke.f == "read" { "returned" } else { "acknowledged" };
         let others = if count > 1 { format!(" (1 of {count} {name} values)") } else { String::new() };
-        let (node, value, witness, time) = (read.node(), format_json(self.value()), known.node(), known.time());
+        let (node, value, witness, time) = (read.node(), format_json(self.value()), known.node(), known.time_text());
         let sentence = format!("{node} lacks {value} in its {which}, though {witness} {verb} it at {time}{others}");
         let missing =
-            Missing { node: read.invoke.node.clone(), value: self.value().clone(), invoked: self.add.invoked };
-        Some(Finding { missing: Some(missing), ..Finding::new(name, sentence, [known.ended, read.ended]) })
+            Missing { node: read.invoke.node.clone(), value: self.value().clone(), invoked: self.add.invoke_index };
+        Some(Finding { missing: Some(missing), ..Finding::new(name, sentence, [known.end_index, read.end_index]) })
     }
 
     fn staleness(&self) -> Edn {
         Edn::map([
             ("element", self.value().clone().into()),
             ("stable-latency", self.latency(self.absent).into()),
-            ("known", self.known.map(|known| known.ended).into()),
-            ("last-absent", self.absent.map(|read| read.invoked).into()),
+            ("known", self.known.map(|known| known.end_index).into()),
+            ("last-absent", self.absent.map(|read| read.invoke_index).into()),
         ])
     }
 }

@@ -5,7 +5,7 @@ use super::report::{CheckResult, Finding, Rules};
 use super::{Edn, Kind};
 use std::collections::BTreeMap;
 
-pub(super) fn counts(calls: &[Call]) -> CheckResult {
+pub(super) fn check_counts(calls: &[Call]) -> CheckResult {
     let mut functions: BTreeMap<&str, Vec<Call>> = BTreeMap::new();
     calls.iter().for_each(|call| functions.entry(call.invoke.f).or_default().push(*call));
     let (mut findings, mut by_f) = (Vec::new(), Vec::new());
@@ -13,8 +13,8 @@ pub(super) fn counts(calls: &[Call]) -> CheckResult {
         // A crash is the client's own doing, and has no answer.
         let is_valid = f == "crash" || count(&calls, Kind::Ok) > 0;
         if !is_valid {
-            let sentence = format!("no {f} succeeded, of {}: at first {}", calls.len(), calls[0].failure());
-            findings.push(Finding::new("never-ok", sentence, [calls[0].ended]));
+            let sentence = format!("no {f} succeeded, of {}: at first {}", calls.len(), calls[0].failure_text());
+            findings.push(Finding::new("never-ok", sentence, [calls[0].end_index]));
         }
         by_f.push((f, Edn::map([("valid?", is_valid.into())].into_iter().chain(outcomes(&calls)))));
     }
@@ -26,15 +26,15 @@ pub(super) fn counts(calls: &[Call]) -> CheckResult {
     CheckResult { findings, fields, ..CheckResult::default() }
 }
 
-pub(super) fn availability(calls: &[Call], demanded: Option<f64>) -> CheckResult {
+pub(super) fn check_availability(calls: &[Call], demanded: Option<f64>) -> CheckResult {
     let (ok, all) = (count(calls, Kind::Ok), calls.len());
     let fraction = if all == 0 { 1.0 } else { ok as f64 / all as f64 };
     let first = calls.iter().filter(|call| call.answer().is_none()).min_by_key(|call| call.invoke.f == "crash");
     let finding = demanded.filter(|demanded| fraction < *demanded).zip(first).map(|(demanded, call)| {
-        let (failure, time) = (call.failure(), call.time());
+        let (failure, time) = (call.failure_text(), call.time_text());
         let sentence =
             format!("{ok} of {all} operations succeeded, below the availability of {demanded}: at {time} {failure}");
-        Finding::new("unavailable", sentence, [call.ended])
+        Finding::new("unavailable", sentence, [call.end_index])
     });
     CheckResult {
         findings: Vec::from_iter(finding),

@@ -6,7 +6,7 @@
 
 mod interleaved;
 
-use super::calls::{self, Call, comparable, items};
+use super::calls::{self, Call, canonical_value, items};
 use super::report::{CheckResult, Finding, Rules};
 use super::{Edn, Kind, Options, Workload};
 use crate::transactions::{self, Isolation};
@@ -58,7 +58,7 @@ impl<'c> Run<'c> {
         };
         for call in calls {
             let Some(asked) = accesses(&call.invoke.value) else {
-                part.add_finding("malformed", || call.malformed("a list of steps"));
+                part.add_finding("malformed", || call.malformed_finding("a list of steps"));
                 continue;
             };
             let is_answer =
@@ -69,7 +69,9 @@ impl<'c> Run<'c> {
                 _ => (asked, Outcome::Unknown),
             };
             if call.answer().is_some() && outcome == Outcome::Unknown {
-                part.add_finding("malformed", || call.malformed("the steps of the request, with its reads filled in"));
+                part.add_finding("malformed", || {
+                    call.malformed_finding("the steps of the request, with its reads filled in")
+                });
             }
             all.push((call, call.operation(Value::Nil, Action::Transaction(steps), outcome)));
         }
@@ -132,7 +134,7 @@ impl<'c> Run<'c> {
         let sentence = self.sentence(found);
         let verdict::Finding::Anomaly { anomaly, edges } = found else {
             let read =
-                if let verdict::Finding::ThinAir { read } = found { Some(self.calls[*read].ended) } else { None };
+                if let verdict::Finding::ThinAir { read } = found { Some(self.calls[*read].end_index) } else { None };
             return (Finding::new("unexpected", sentence, read).with_rules(Rules::Strict), READ_UNCOMMITTED);
         };
         let level = match (anomaly, anomaly.forbidden_from()) {
@@ -149,7 +151,8 @@ impl<'c> Run<'c> {
             _ if edges.iter().all(|edge| edge.key == edges[0].key) => ("cyclic-versions".to_owned(), Rules::Maelstrom),
             name => (name, Rules::Strict),
         };
-        let mut entries: Vec<_> = edges.iter().flat_map(|it| [it.from, it.to]).map(|it| self.calls[it].ended).collect();
+        let mut entries: Vec<_> =
+            edges.iter().flat_map(|it| [it.from, it.to]).map(|it| self.calls[it].end_index).collect();
         entries.sort_unstable();
         entries.dedup();
         (Finding::new(&name, sentence, entries).with_rules(rules), level)
@@ -177,7 +180,7 @@ fn accesses(steps: &Json) -> Option<Vec<Access>> {
             "append" => Access::Append,
             _ => return None,
         };
-        Some(kind(comparable(key), comparable(value)))
+        Some(kind(canonical_value(key), canonical_value(value)))
     };
     steps.as_array()?.iter().map(access).collect()
 }

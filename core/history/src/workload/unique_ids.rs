@@ -1,7 +1,7 @@
 //! `unique-ids`: no 2 answers have equal ids. Ids are any JSON, compared by structure.
 
 use super::Edn;
-use super::calls::{Call, comparable, format_json};
+use super::calls::{Call, canonical_value, format_json};
 use super::report::{CheckResult, Finding};
 use std::collections::BTreeMap;
 
@@ -11,10 +11,10 @@ const DUPLICATED_MAX: usize = 48;
 pub(super) fn check(calls: &[Call]) -> CheckResult {
     let mut ids: BTreeMap<_, Vec<&Call>> = BTreeMap::new();
     for call in calls.iter().filter(|call| call.answer().is_some()) {
-        ids.entry(comparable(&call.end.value)).or_default().push(call);
+        ids.entry(canonical_value(&call.end.value)).or_default().push(call);
     }
     let mut duplicated: Vec<_> = ids.values().filter(|calls| calls.len() > 1).collect();
-    duplicated.sort_by_key(|calls| calls[1].ended);
+    duplicated.sort_by_key(|calls| calls[1].end_index);
     let id = |calls: &Vec<&Call>| Edn::from(calls[0].end.value.clone());
     let counts = duplicated.iter().take(DUPLICATED_MAX).map(|calls| (id(calls), calls.len().into()));
     let acknowledged: usize = ids.values().map(Vec::len).sum();
@@ -33,8 +33,8 @@ pub(super) fn check(calls: &[Call]) -> CheckResult {
 }
 
 fn finding(first: &Call, second: &Call) -> Finding {
-    let (id, entries) = (&first.end.value, [first.ended, second.ended]);
-    let [one, other] = [first, second].map(|call| format!("{} at {}", call.node(), call.time()));
+    let (id, entries) = (&first.end.value, [first.end_index, second.end_index]);
+    let [one, other] = [first, second].map(|call| format!("{} at {}", call.node(), call.time_text()));
     let sentence = format!("the id {} was given out twice, by {one} and by {other}", format_json(id));
     Finding::new("duplicated", sentence, entries)
 }

@@ -38,17 +38,17 @@ pub fn label_as_kubelet(labels: &mut Labels) {
 }
 
 /// The name that a label goes by today.
-pub fn newer(key: &str) -> &str {
+pub fn canonical_key(key: &str) -> &str {
     LEGACY_LABELS.iter().find(|(older, _)| *older == key).map_or(key, |(_, newer)| newer)
 }
 
 /// Whether a kubelet says this of most machines.
-pub fn is_common(key: &str, value: &str) -> bool {
-    KUBELET_LABELS.iter().any(|(known, values)| *known == newer(key) && values[0] == value)
+pub fn is_default_label(key: &str, value: &str) -> bool {
+    KUBELET_LABELS.iter().any(|(known, values)| *known == canonical_key(key) && values[0] == value)
 }
 
 /// What a kubelet may say but for these values.
 pub fn other_value(key: &str, values: &[String]) -> Option<String> {
-    let (_, known) = KUBELET_LABELS.iter().find(|(known, _)| *known == newer(key))?;
+    let (_, known) = KUBELET_LABELS.iter().find(|(known, _)| *known == canonical_key(key))?;
     known.iter().find(|value| !values.iter().any(|other| other == *value)).map(|value| (*value).to_owned())
 }

@@ -6,7 +6,7 @@
 //! such as zones. Where containers are said to be on nodes that no file describes, the machines are those.
 
 use super::NODE_COUNT;
-use super::labels::{Labels, label_as_kubelet, newer, other_value};
+use super::labels::{Labels, canonical_key, label_as_kubelet, other_value};
 use std::collections::{BTreeMap, BTreeSet};
 use switchyard_scenario::{Expression, HOSTNAME, Match, Operator, ServiceSpec, Unsatisfied};
 
@@ -66,7 +66,7 @@ impl Machine {
                 Operator::NotIn => other_value(&expression.key, values),
                 Operator::DoesNotExist => None,
             };
-            if changed.labels.insert(newer(&expression.key).to_owned(), value?).is_some() {
+            if changed.labels.insert(canonical_key(&expression.key).to_owned(), value?).is_some() {
                 return None;
             }
         }
@@ -156,7 +156,7 @@ fn add_labels_or_nodes(
 }
 
 /// The places of the machines that a service may be on, or is on.
-pub fn places(service: &ServiceSpec, machines: &[Machine]) -> Vec<usize> {
+pub fn eligible_machines(service: &ServiceSpec, machines: &[Machine]) -> Vec<usize> {
     let wish = required_terms(service);
     let takes = |machine: &Machine| match service.placed_on.is_empty() {
         true => machine.meets(&wish),

@@ -2,7 +2,7 @@
 
 use super::files::{Files, is_same_file};
 use super::text::flag;
-use crate::tree::{each, entries, field, one_of, read, text};
+use crate::tree::{entries, field, one_of, read, read_each, text};
 use std::collections::{BTreeMap, BTreeSet};
 use switchyard_base::hint::{hint, short};
 use switchyard_base::yaml::{Mark, Node, Pair, ReadError, Value};
@@ -54,7 +54,7 @@ impl Reader<'_, '_> {
             self.dependencies.conditions.insert(name.to_owned(), condition);
             return Ok(());
         }
-        if self.files.incomplete || !is_same_file(mark, self.service.key_mark) {
+        if self.files.has_missing_file || !is_same_file(mark, self.service.key_mark) {
             self.files.ignored.add(format!("{} depends on {}, which is not defined", self.service.key, short(name)));
             return Ok(());
         }
@@ -64,7 +64,7 @@ impl Reader<'_, '_> {
     }
 
     fn list(&mut self, node: &Node, name_of: fn(&str) -> &str) -> Result<(), ReadError> {
-        let listed = each(node, |item| Ok((item.mark, text(item)?)))?;
+        let listed = read_each(node, |item| Ok((item.mark, text(item)?)))?;
         let mut listed = listed.iter().enumerate();
         listed.try_for_each(|(place, (mark, word))| {
             self.add(*mark, name_of(word), Condition::Started).map_err(|error| error.within_list(place))
@@ -101,7 +101,7 @@ impl Reader<'_, '_> {
         }
         let modes = ["network_mode", "ipc", "pid", "net"].map(|key| read(node, key, text));
         let modes = modes.into_iter().collect::<Result<Vec<_>, _>>()?;
-        let volumes = read(node, "volumes_from", |list| each(list, text))?.unwrap_or_default();
+        let volumes = read(node, "volumes_from", |list| read_each(list, text))?.unwrap_or_default();
         // `service:name`, and for volumes `name:ro`, too. A container of another project is no service here.
         let of_modes = modes.iter().flatten().filter_map(|mode| mode.strip_prefix("service:"));
         let of_volumes = volumes.iter().map(|volume| volume.split(':').next().unwrap_or(volume));

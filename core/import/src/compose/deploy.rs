@@ -4,7 +4,7 @@ use super::restart;
 use super::text::integer;
 use crate::assumed::NODE_COUNT;
 use crate::quantity::parse_memory;
-use crate::tree::{Ignored, each, field, labels, note_unused_keys, one_of, read, text, unexpected};
+use crate::tree::{Ignored, field, labels, note_unused_keys, one_of, read, read_each, text, unexpected};
 use switchyard_base::hint::short;
 use switchyard_base::yaml::{Node, ReadError, Value};
 use switchyard_scenario::{
@@ -30,7 +30,7 @@ const MODES: [(&str, Mode); 4] = [
 ];
 
 pub(super) fn deploy(node: &Node, spec: &mut ServiceSpec, ignored: &mut Ignored) -> Result<(), ReadError> {
-    if let Some(replicas) = read(node, "replicas", count)? {
+    if let Some(replicas) = read(node, "replicas", replica_count)? {
         spec.replicas = replicas;
     }
     match read(node, "mode", |it| one_of(it, &MODES))?.unwrap_or(Mode::Replicated) {
@@ -38,7 +38,7 @@ pub(super) fn deploy(node: &Node, spec: &mut ServiceSpec, ignored: &mut Ignored)
         Mode::Global => (spec.kind, spec.replicas) = (ServiceKind::Daemon, 1),
         Mode::Job => {
             spec.kind = ServiceKind::Job;
-            spec.parallelism = read(node, "max_concurrent", count)?.filter(|most| *most > 0);
+            spec.parallelism = read(node, "max_concurrent", replica_count)?.filter(|most| *most > 0);
         }
         Mode::GlobalJob => {
             (spec.kind, spec.replicas) = (ServiceKind::Job, NODE_COUNT);
@@ -68,7 +68,7 @@ pub(super) fn deploy(node: &Node, spec: &mut ServiceSpec, ignored: &mut Ignored)
 }
 
 /// How many containers.
-pub(super) fn count(node: &Node) -> Result<u16, ReadError> {
+pub(super) fn replica_count(node: &Node) -> Result<u16, ReadError> {
     Ok(integer(node, CONTAINERS as u32)? as u16)
 }
 
@@ -86,8 +86,8 @@ fn read_amounts(node: &Node, amounts: &mut Amounts, ignored: &mut Ignored) -> Re
 
 /// Devices that a container needs, such as a GPU. Docker lets containers share them: so they only say which nodes will do.
 fn devices(node: &Node, spec: &mut ServiceSpec) -> Result<(), ReadError> {
-    let capabilities = |device: &Node| read(device, "capabilities", |list| each(list, text));
-    for device in each(node, capabilities)?.into_iter().flatten().flatten() {
+    let capabilities = |device: &Node| read(device, "capabilities", |list| read_each(list, text));
+    for device in read_each(node, capabilities)?.into_iter().flatten().flatten() {
         // Others, such as `utility`, are parts of a driver.
         if ["gpu", "tpu"].contains(&device.as_str()) {
             require(spec, Expression { key: device, operator: Operator::Exists, values: Vec::new() });
@@ -123,7 +123,7 @@ pub(super) fn one_by_one() -> UpdateStrategy {
 }
 
 fn update(node: &Node, ignored: &mut Ignored) -> Result<UpdateStrategy, ReadError> {
-    let at_a_time = read(node, "parallelism", count)?.unwrap_or(1);
+    let at_a_time = read(node, "parallelism", replica_count)?.unwrap_or(1);
     let portion = if at_a_time == 0 { Portion::Percent(100) } else { Portion::Count(at_a_time) };
     let start_first = read(node, "order", |it| one_of(it, &[("stop-first", false), ("start-first", true)]))?;
     note_unused_keys(node, &["parallelism", "order"], "deploy.update_config", ignored)?;
@@ -140,7 +140,7 @@ fn placement(node: &Node, spec: &mut ServiceSpec, ignored: &mut Ignored) -> Resu
             let pairs = labels(map).map_err(|error| error.within("constraints"))?;
             pairs.into_iter().map(|(key, value)| format!("{key}=={value}")).collect()
         }
-        _ => read(node, "constraints", |list| each(list, text))?.unwrap_or_default(),
+        _ => read(node, "constraints", |list| read_each(list, text))?.unwrap_or_default(),
     };
     for constraint in constraints {
         match expression(&constraint) {
@@ -149,11 +149,11 @@ fn placement(node: &Node, spec: &mut ServiceSpec, ignored: &mut Ignored) -> Resu
         }
     }
     let spread = |node: &Node| read(node, "spread", text);
-    for label in read(node, "preferences", |list| each(list, spread))?.unwrap_or_default().into_iter().flatten() {
+    for label in read(node, "preferences", |list| read_each(list, spread))?.unwrap_or_default().into_iter().flatten() {
         let unsatisfied = Unsatisfied::ScheduleAnyway;
         spec.spread.push(Spread { topology: label_of(&label), unsatisfied, ..Spread::default() });
     }
-    if let Some(most) = read(node, "max_replicas_per_node", count)?.filter(|most| *most > 0) {
+    if let Some(most) = read(node, "max_replicas_per_node", replica_count)?.filter(|most| *most > 0) {
         let min_domains = Some(spec.replicas.div_ceil(most).max(1));
         spec.spread.push(Spread { max_skew: most, min_domains, ..Spread::default() });
     }

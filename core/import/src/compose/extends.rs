@@ -77,7 +77,7 @@ fn resolve_service<'a>(
     }
     let mut base = match file {
         None => resolve_service(services, find(services, &name, extends)?, path, chain, project, files)?,
-        Some(file) => match project.other(&there, extends.mark, files)? {
+        Some(file) => match project.load_extended_file(&there, extends.mark, files)? {
             Some(other) => {
                 let none = Node { mark: other.mark, value: Value::Null };
                 let services = field(&other, "services").unwrap_or(&none);

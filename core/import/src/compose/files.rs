@@ -20,13 +20,13 @@ pub(super) struct Files<'b> {
     /// How many bytes may still be read.
     bytes_left: usize,
     /// Whether a file with services was not there.
-    pub incomplete: bool,
+    pub has_missing_file: bool,
     pub ignored: Ignored,
 }
 
 impl<'b> Files<'b> {
     pub fn new(loader: FileLoader<'b>) -> Self {
-        Self { loader, names: Vec::new(), bytes_left: TEXT_LIMIT, incomplete: false, ignored: Ignored::default() }
+        Self { loader, names: Vec::new(), bytes_left: TEXT_LIMIT, has_missing_file: false, ignored: Ignored::default() }
     }
 
     /// The text of the file at `path`, seen from the first one; `None` where there is none.
@@ -75,7 +75,7 @@ impl<'b> Files<'b> {
             return error;
         }
         let there = ScenarioError { line: error.line % LINES_PER_FILE, ..error };
-        ScenarioError::whole(format!("{}, {there}", short(&self.names[file])))
+        ScenarioError::without_position(format!("{}, {there}", short(&self.names[file])))
     }
 }
 

@@ -4,7 +4,7 @@ use super::extends;
 use super::files::{Files, folder, join, owned};
 use super::merge::merge;
 use super::variables::Variables;
-use crate::tree::{each, entries, field, text};
+use crate::tree::{entries, field, read_each, text};
 use std::borrow::Cow;
 use std::collections::BTreeMap;
 use std::rc::Rc;
@@ -33,7 +33,7 @@ pub(super) struct Project {
 
 impl Project {
     /// The project of the first file, with its `.env`.
-    pub fn first(name: &str, files: &mut Files) -> Result<Self, ReadError> {
+    pub fn for_root_file(name: &str, files: &mut Files) -> Result<Self, ReadError> {
         let mut project = Self { chain: vec![name.to_owned()], ..Self::default() };
         project.load_env_file(".env", Mark::default(), files)?;
         Ok(project)
@@ -41,7 +41,7 @@ impl Project {
 
     /// What the first file says, with all that it leads to. One that has the name which `docker compose up` looks for is
     /// read with what overrides it, as there.
-    pub fn read_first<'t>(&mut self, name: &str, text: &'t str, files: &mut Files) -> Result<Node<'t>, ReadError> {
+    pub fn read_root_file<'t>(&mut self, name: &str, text: &'t str, files: &mut Files) -> Result<Node<'t>, ReadError> {
         let mut root = self.read(name, text, files)?;
         let is_usual = ["compose", "docker-compose"]
             .iter()
@@ -95,7 +95,12 @@ impl Project {
     }
 
     /// Another file, for a service of it that is extended; `None` where there is none.
-    pub fn other(&mut self, path: &str, mark: Mark, files: &mut Files) -> Result<Option<Rc<Node<'static>>>, ReadError> {
+    pub fn load_extended_file(
+        &mut self,
+        path: &str,
+        mark: Mark,
+        files: &mut Files,
+    ) -> Result<Option<Rc<Node<'static>>>, ReadError> {
         if let Some(known) = self.extended_files.get(path) {
             return Ok(known.clone());
         }
@@ -164,7 +169,7 @@ impl Project {
         let mut whole: Option<Node> = None;
         for path in &paths {
             let Some(text) = files.yaml(path, entry.mark)? else {
-                files.incomplete = true;
+                files.has_missing_file = true;
                 files.ignored.add(format!("{} is included but missing: its services are left out", short(path)));
                 continue;
             };
@@ -174,7 +179,7 @@ impl Project {
                 None => whole = Some(there),
             }
         }
-        self.variables.asked(project.variables);
+        self.variables.merge_lookups(project.variables);
         Ok(whole)
     }
 
@@ -182,7 +187,7 @@ impl Project {
     fn load_env_file(&mut self, path: &str, mark: Mark, files: &mut Files) -> Result<bool, ReadError> {
         let text = files.text(path, mark)?;
         if let Some(text) = &text {
-            self.variables.read(path, text, &mut files.ignored);
+            self.variables.load_dotenv(path, text, &mut files.ignored);
         }
         Ok(text.is_some())
     }
@@ -201,7 +206,7 @@ struct Entry {
 impl Entry {
     fn read(node: &Node) -> Result<Self, ReadError> {
         let several = |node: &Node| match node.value {
-            Value::List(_) => each(node, text),
+            Value::List(_) => read_each(node, text),
             _ => text(node).map(|path| vec![path]),
         };
         let part = |key: &str| match field(node, key) {

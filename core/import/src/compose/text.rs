@@ -6,7 +6,7 @@ use switchyard_base::yaml::{Node, ReadError, Value};
 
 /// A whole number from 0 to `most`.
 pub(super) fn integer(node: &Node, most: u32) -> Result<u32, ReadError> {
-    let Value::Text(word) = &node.value else { return tree::whole(node, most) };
+    let Value::Text(word) = &node.value else { return tree::whole_number(node, most) };
     let parsed = word.trim().parse().ok().filter(|number| *number <= most);
     parsed.ok_or_else(|| unexpected(node, &format!("a whole number from 0 to {most}")))
 }

@@ -41,7 +41,7 @@ impl Variables {
     }
 
     /// Sets what a `.env` file says. What has a value keeps it; of two lines of the file the last counts.
-    pub fn read(&mut self, path: &str, text: &str, ignored: &mut Ignored) {
+    pub fn load_dotenv(&mut self, path: &str, text: &str, ignored: &mut Ignored) {
         let mut all = self.clone();
         let (lines, wrong) = dotenv::lines(text);
         if let Some(number) = wrong {
@@ -57,7 +57,7 @@ impl Variables {
     }
 
     /// Takes over what was asked of `other`, which began as a copy.
-    pub fn asked(&mut self, other: Self) {
+    pub fn merge_lookups(&mut self, other: Self) {
         self.expanded_bytes = other.expanded_bytes;
         self.unset.extend(other.unset);
         self.required.extend(other.required);
@@ -258,7 +258,7 @@ mod tests {
             text += &format!("A{level}=$A{0}$A{0}$A{0}$A{0}\n", level - 1);
         }
         let mut variables = Variables::default();
-        variables.read(".env", &text, &mut Ignored::default());
+        variables.load_dotenv(".env", &text, &mut Ignored::default());
         assert!(variables.known.values().map(String::len).sum::<usize>() <= 2 * TEXT_LIMIT);
     }
 }

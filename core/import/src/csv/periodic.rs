@@ -59,7 +59,7 @@ fn gcd(a: u64, b: u64) -> u64 {
 pub(super) fn sources(mut tasks: Vec<TaskSpec>) -> Result<Vec<Source>, ScenarioError> {
     let most = SOURCES - 1;
     if tasks.iter().filter(|task| task.period.is_some()).count() > most {
-        return Err(ScenarioError::whole(format!("more than {most} periodic tasks")));
+        return Err(ScenarioError::without_position(format!("more than {most} periodic tasks")));
     }
     let (is_small, mut sources) = (tasks.len() < CLASSES_MAX, vec![Source::default()]);
     for task in &mut tasks {

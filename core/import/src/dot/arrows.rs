@@ -36,7 +36,7 @@ pub(super) fn of(graph: &Graph) -> Result<(Arrows, Option<String>), ReadError> {
         let note = format!("an arrow means \"depends on\" here, as {tool} draws it: what it leads to runs first");
         return Ok((Arrows::DependsOn, Some(note)));
     }
-    let has_arrows = graph.vertices.iter().any(|vertex| !vertex.before.is_empty());
+    let has_arrows = graph.vertices.iter().any(|vertex| !vertex.predecessors.is_empty());
     let note = "an arrow leads to what runs later; where it means \"depends on\", write arrows=depends_on into the graph, or \
                 call switchyard import dependencies";
     Ok((Arrows::RunsBefore, (has_arrows && !runs_before(graph)).then(|| note.to_owned())))

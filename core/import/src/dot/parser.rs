@@ -24,7 +24,7 @@ pub(super) struct Graph {
 pub(super) struct Vertex {
     pub name: String,
     /// Those that an arrow leads from.
-    pub before: BTreeSet<usize>,
+    pub predecessors: BTreeSet<usize>,
     pub attributes: Attributes,
 }
 
@@ -62,7 +62,8 @@ fn without_vertices(mut graph: Graph, gone: &BTreeSet<usize>) -> Graph {
     let mut positions = 0..;
     graph.vertices.retain(|_| positions.next().is_some_and(|vertex| !gone.contains(&vertex)));
     for vertex in &mut graph.vertices {
-        vertex.before = vertex.before.iter().filter(|other| !gone.contains(other)).map(|other| place(*other)).collect();
+        vertex.predecessors =
+            vertex.predecessors.iter().filter(|other| !gone.contains(other)).map(|other| place(*other)).collect();
     }
     graph
 }
@@ -246,7 +247,11 @@ impl<'a> Parser<'a> {
                     return Err(ReadError::unlocated(format!("more than {TASKS} vertices")));
                 }
                 self.positions.insert(name.clone(), place);
-                self.graph.vertices.push(Vertex { name, before: BTreeSet::new(), attributes: block.defaults.clone() });
+                self.graph.vertices.push(Vertex {
+                    name,
+                    predecessors: BTreeSet::new(),
+                    attributes: block.defaults.clone(),
+                });
                 place
             }
         };
@@ -284,7 +289,7 @@ impl<'a> Parser<'a> {
                 if self.arrows > ARROWS_MAX {
                     return Err(ReadError::unlocated(format!("more than {ARROWS_MAX} arrows")));
                 }
-                self.graph.vertices[*to].before.extend(&pair[0]);
+                self.graph.vertices[*to].predecessors.extend(&pair[0]);
             }
         }
         Ok(())

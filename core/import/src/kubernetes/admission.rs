@@ -3,11 +3,11 @@
 //! Priority classes, runtime classes and limit ranges apply to new pods; an existing pod keeps what it was given. A class is
 //! known to be missing only when the files have others of its kind. Quotas come last, and are in [`super::quota`].
 
-use super::limits::{self, Limit};
+use super::limits::{self, LimitRangeItem};
 use super::object::Object;
 use super::placement::tolerations;
 use super::priority;
-use super::quota::Charge;
+use super::quota::QuotaCharge;
 use super::spec::{PodSpec, pin};
 use super::value::{quantities, text_at};
 use crate::tree::{labels, read};
@@ -18,7 +18,7 @@ pub(super) const PRIORITY_CLASS: &str = "PriorityClass";
 const RUNTIME_CLASS: &str = "RuntimeClass";
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Stage {
+pub enum PodStage {
     /// The pod is in the cluster.
     Existing,
     /// It is about to be created.
@@ -27,11 +27,11 @@ pub enum Stage {
 
 /// A pod after admission.
 #[derive(Clone, Debug, Default)]
-pub struct Admitted {
+pub struct AdmittedPod {
     pub template: PodTemplate,
-    pub charge: Charge,
+    pub charge: QuotaCharge,
     /// The classes that it names and of whose kind the files have none, each by kind and name.
-    pub unknown: Vec<(&'static str, String)>,
+    pub unknown_classes: Vec<(&'static str, String)>,
     /// Why such a pod is not created. It does not remove one that exists.
     pub denial: Option<Denial>,
 }
@@ -44,10 +44,10 @@ pub enum Denial {
         name: String,
     },
     /// `what` is the bound with its resource; for a ratio, the resource alone.
-    Range {
+    LimitRange {
         range: String,
         who: String,
-        bound: Bound,
+        bound: LimitBound,
         what: String,
     },
     AboveLimit {
@@ -59,7 +59,7 @@ pub enum Denial {
 
 /// A bound of a LimitRange.
 #[derive(Clone, Copy, Debug)]
-pub enum Bound {
+pub enum LimitBound {
     Min,
     Max,
     Ratio,
@@ -82,12 +82,12 @@ pub struct Admission {
     runtimes: Vec<Class>,
     /// Runtime classes that are known only by the overhead of their pods.
     seen_runtimes: Vec<Class>,
-    limits: Vec<Limit>,
+    limits: Vec<LimitRangeItem>,
 }
 
 impl Admission {
     /// Takes note of a class or a limit range. False for other kinds.
-    pub fn take(&mut self, object: &Object) -> Result<bool, ReadError> {
+    pub fn try_add(&mut self, object: &Object) -> Result<bool, ReadError> {
         let (node, mut template) = (object.node, PodTemplate::default());
         match object.kind.as_str() {
             PRIORITY_CLASS => {
@@ -106,27 +106,27 @@ impl Admission {
                 })?;
                 self.runtimes.push(Class { name: object.name()?, template });
             }
-            "LimitRange" => self.limits.extend(Limit::all(object)?),
+            "LimitRange" => self.limits.extend(LimitRangeItem::read_all(object)?),
             _ => return Ok(false),
         }
         Ok(true)
     }
 
-    pub fn admit(&mut self, spec: &PodSpec, stage: Stage) -> Admitted {
-        let mut pod = Admitted { template: spec.template.clone(), ..Admitted::default() };
+    pub fn admit(&mut self, spec: &PodSpec, stage: PodStage) -> AdmittedPod {
+        let mut pod = AdmittedPod { template: spec.template.clone(), ..AdmittedPod::default() };
         let denials = [
             self.apply_priority(spec, stage, &mut pod),
             self.apply_runtime(spec, stage, &mut pod),
             self.apply_limits(spec, stage, &mut pod),
         ];
         pod.denial = denials.into_iter().flatten().next();
-        if let Some(name) = spec.node_name.as_ref().filter(|_| stage == Stage::New) {
+        if let Some(name) = spec.node_name.as_ref().filter(|_| stage == PodStage::New) {
             pin(&mut pod.template, name);
         }
         pod
     }
 
-    fn apply_priority(&self, spec: &PodSpec, stage: Stage, pod: &mut Admitted) -> Option<Denial> {
+    fn apply_priority(&self, spec: &PodSpec, stage: PodStage, pod: &mut AdmittedPod) -> Option<Denial> {
         let name = spec.priority_class.as_str();
         let class = match name {
             "system-cluster-critical" => Some((2_000_000_000, false)),
@@ -134,7 +134,7 @@ impl Admission {
             _ => find(&self.priorities, name).map(|class| (class.priority, class.never_preempts)),
         };
         let (priority, never_preempts) = class.unwrap_or_default();
-        let is_anew = stage == Stage::New && spec.was_admitted && class.is_some();
+        let is_anew = stage == PodStage::New && spec.was_admitted && class.is_some();
         pod.template.priority = spec.priority.filter(|_| !is_anew).unwrap_or(priority);
         pod.template.never_preempts = spec.never_preempts.filter(|_| !is_anew).unwrap_or(never_preempts);
         if class.is_some() || name.is_empty() {
@@ -143,16 +143,16 @@ impl Admission {
         if self.has_all(&self.priorities) {
             return Some(Denial::NoSuchClass { kind: PRIORITY_CLASS, name: name.to_owned() });
         }
-        pod.unknown.extend(spec.priority.is_none().then(|| (PRIORITY_CLASS, name.to_owned())));
+        pod.unknown_classes.extend(spec.priority.is_none().then(|| (PRIORITY_CLASS, name.to_owned())));
         None
     }
 
-    fn apply_runtime(&mut self, spec: &PodSpec, stage: Stage, pod: &mut Admitted) -> Option<Denial> {
+    fn apply_runtime(&mut self, spec: &PodSpec, stage: PodStage, pod: &mut AdmittedPod) -> Option<Denial> {
         let name = &spec.runtime_class;
         let seen = find(&self.seen_runtimes, name);
         match find(&self.runtimes, name) {
             _ if name.is_empty() => {}
-            _ if spec.was_admitted && stage == Stage::Existing => {
+            _ if spec.was_admitted && stage == PodStage::Existing => {
                 let template = PodTemplate { overhead: spec.template.overhead.clone(), ..PodTemplate::default() };
                 self.seen_runtimes.extend(seen.is_none().then(|| Class { name: name.clone(), template }));
             }
@@ -168,22 +168,22 @@ impl Admission {
             None if spec.was_admitted => {}
             None => {
                 pod.template.overhead.extend(seen.map(|class| class.overhead.clone()).unwrap_or_default());
-                pod.unknown.push((RUNTIME_CLASS, name.clone()));
+                pod.unknown_classes.push((RUNTIME_CLASS, name.clone()));
             }
         }
         None
     }
 
-    fn apply_limits(&self, spec: &PodSpec, stage: Stage, pod: &mut Admitted) -> Option<Denial> {
+    fn apply_limits(&self, spec: &PodSpec, stage: PodStage, pod: &mut AdmittedPod) -> Option<Denial> {
         let mut amounts = spec.amounts.clone();
         let limits = || self.limits.iter().filter(|limit| limit.namespace == spec.template.namespace);
         // A pod of a cluster has been admitted, perhaps before there was a limit range.
-        if stage == Stage::New || !spec.was_admitted {
+        if stage == PodStage::New || !spec.was_admitted {
             limits().for_each(|limit| limit.give_defaults(&mut amounts));
         }
-        let total = amounts.fill(&mut pod.template);
+        let total = amounts.apply_to_template(&mut pod.template);
         let denial = limits().find_map(|limit| limit.denial(&amounts, &total));
-        pod.charge = Charge::new(spec, &pod.template, &amounts, total);
+        pod.charge = QuotaCharge::new(spec, &pod.template, &amounts, total);
         denial.or_else(|| limits::above_limit(&amounts))
     }
 

@@ -2,40 +2,40 @@
 //!
 //! Existing pods count first, then the workloads in the order of the file. A job gives its share of a quota back when it ends.
 
-use super::admission::{Admitted, Bound, Denial, PRIORITY_CLASS};
+use super::admission::{AdmittedPod, Denial, LimitBound, PRIORITY_CLASS};
 use super::constraints::{add_anti_affinity, match_nothing};
-use super::pod::{Converted, set_demand};
-use super::quota::{self, Charge, Quota};
+use super::pod::{ConvertedService, set_demand};
+use super::quota::{self, Quota, QuotaCharge};
 use super::resource::amount;
-use super::{Context, Namespaced};
+use super::{Context, NamespacedService};
 use crate::assumed;
 use switchyard_algorithms::kube::{Effect, Node, PodTemplate, Taint};
 use switchyard_base::hint::short;
 use switchyard_scenario::{ServiceKind, ServiceSpec};
 
-pub fn create(services: &mut [Namespaced], quotas: &mut [Quota], cx: &mut Context) {
-    let existing = services.iter().flat_map(|placed| &placed.converted.existing);
-    quota::count(quotas, existing.map(|(pod, count)| (&pod.charge, *count as i64)));
+pub fn admit_replicas(services: &mut [NamespacedService], quotas: &mut [Quota], cx: &mut Context) {
+    let existing = services.iter().flat_map(|placed| &placed.converted.existing_pods);
+    quota::charge_existing(quotas, existing.map(|(pod, count)| (&pod.charge, *count as i64)));
     if !quotas.is_empty() {
         cx.ignored.add("quotas limit the pods at the start of a run, and not later scaling or updates");
     }
-    for Namespaced { converted, .. } in services {
+    for NamespacedService { converted, .. } in services {
         note_unknown_classes(converted, cx);
-        if converted.next.denial.is_some() || !quotas.is_empty() {
+        if converted.next_pod.denial.is_some() || !quotas.is_empty() {
             admit(converted, quotas, cx);
         }
     }
 }
 
 /// The containers of a service are alike, so replicas without a node that differ from those with one become a second service.
-pub fn split(made: &mut Converted, cx: &mut Context) -> Option<ServiceSpec> {
-    let Converted { service, next, existing, is_held, .. } = made;
+pub fn split_unplaced(made: &mut ConvertedService, cx: &mut Context) -> Option<ServiceSpec> {
+    let ConvertedService { service, next_pod, existing_pods, is_held, .. } = made;
     let placed = service.placed_on.len() as u16;
     if service.kind == ServiceKind::Daemon || service.replicas <= placed || placed == 0 && !*is_held {
         return None;
     }
     let mut rest = ServiceSpec { replicas: service.replicas - placed, placed_on: Vec::new(), ..service.clone() };
-    set_demand(&mut rest, existing.get(usize::from(placed > 0)).map_or(next, |(pending, _)| pending));
+    set_demand(&mut rest, existing_pods.get(usize::from(placed > 0)).map_or(next_pod, |(pending, _)| pending));
     if *is_held {
         cx.ignored.add(format!("pods of {} wait for a scheduling gate or a volume: no node matches them", rest.name));
         rest.affinity.node.required = vec![match_nothing()];
@@ -52,8 +52,8 @@ pub fn split(made: &mut Converted, cx: &mut Context) -> Option<ServiceSpec> {
     Some(rest)
 }
 
-fn admit(made: &mut Converted, quotas: &mut [Quota], cx: &mut Context) {
-    let Converted { service, next: Admitted { template, charge, denial, .. }, existing, .. } = made;
+fn admit(made: &mut ConvertedService, quotas: &mut [Quota], cx: &mut Context) {
+    let ConvertedService { service, next_pod: AdmittedPod { template, charge, denial, .. }, existing_pods, .. } = made;
     let is_job = service.kind == ServiceKind::Job;
     let wanted = match service.kind {
         ServiceKind::Daemon if cx.nodes.is_empty() => assumed::NODE_COUNT.into(),
@@ -61,8 +61,8 @@ fn admit(made: &mut Converted, quotas: &mut [Quota], cx: &mut Context) {
         _ if is_job && denial.is_none() => service.replicas.min(service.parallelism.unwrap_or(u16::MAX)).into(),
         _ => service.replicas.into(),
     };
-    let existing: usize = existing.iter().map(|(_, count)| count).sum();
-    let missing = wanted.saturating_sub(existing) as i64;
+    let existing_pods: usize = existing_pods.iter().map(|(_, count)| count).sum();
+    let missing = wanted.saturating_sub(existing_pods) as i64;
     let tightest = quota::tightest_quota(quotas, charge).filter(|(_, room)| *room < missing);
     let (room, cause) = match (&*denial, tightest) {
         (Some(denial), _) if missing > 0 => (0, Some(denial_text(denial))),
@@ -73,7 +73,7 @@ fn admit(made: &mut Converted, quotas: &mut [Quota], cx: &mut Context) {
         quota::charge(quotas, charge, room);
     }
     let Some(cause) = cause else { return };
-    let (name, created) = (&service.name, u16::try_from(existing + room as usize).unwrap_or(u16::MAX));
+    let (name, created) = (&service.name, u16::try_from(existing_pods + room as usize).unwrap_or(u16::MAX));
     if is_job && created > 0 && denial.is_none() {
         cx.ignored.add(format!("the parallelism of {name} is {created}, not {wanted}: {cause}"));
         service.parallelism = Some(created);
@@ -104,12 +104,15 @@ fn gets_daemon(node: &Node, pod: &PodTemplate) -> bool {
 }
 
 /// Existing pods show what their classes gave them.
-fn note_unknown_classes(Converted { service, next, existing, .. }: &Converted, cx: &mut Context) {
-    for (kind, class) in &next.unknown {
+fn note_unknown_classes(
+    ConvertedService { service, next_pod, existing_pods, .. }: &ConvertedService,
+    cx: &mut Context,
+) {
+    for (kind, class) in &next_pod.unknown_classes {
         let (class, name) = (short(class), &service.name);
         if *kind == PRIORITY_CLASS && service.priority == 0 {
             cx.ignored.add(format!("the priority class {class} is not in the file: {name} has priority 0"));
-        } else if *kind != PRIORITY_CLASS && existing.is_empty() {
+        } else if *kind != PRIORITY_CLASS && existing_pods.is_empty() {
             cx.ignored.add(format!("the runtime class {class} is not in the file: {name} may lack its overhead"));
         }
     }
@@ -119,20 +122,20 @@ fn denial_text(denial: &Denial) -> String {
     match denial {
         Denial::NoSuchClass { kind, name } => format!("the {kind} {name} is not among those of the cluster"),
         Denial::AboveLimit { who, request, limit } => format!("{who} asks for {request}, and its limit is {limit}"),
-        Denial::Range { range, who, bound, what } => match bound {
-            Bound::Min => format!("the LimitRange {range} requires {who} to request at least {what}"),
-            Bound::Max => format!("the LimitRange {range} requires {who} to have a limit of at most {what}"),
-            Bound::Ratio => {
+        Denial::LimitRange { range, who, bound, what } => match bound {
+            LimitBound::Min => format!("the LimitRange {range} requires {who} to request at least {what}"),
+            LimitBound::Max => format!("the LimitRange {range} requires {who} to have a limit of at most {what}"),
+            LimitBound::Ratio => {
                 format!("the LimitRange {range} requires {who} to have a {what} limit nearer to its request")
             }
         },
     }
 }
 
-fn quota_text(quota: &Quota, pod: &Charge) -> String {
+fn quota_text(quota: &Quota, pod: &QuotaCharge) -> String {
     let Quota { name, resource, .. } = quota;
     let [hard, used, asked] = [quota.hard, quota.used, quota.usage_of(pod)].map(|it| amount(resource, it));
-    match quota.unstated(pod) {
+    match quota.container_lacking_resource(pod) {
         Some(_) => format!("the ResourceQuota {name} requires every container to state {resource}"),
         None => {
             format!("the ResourceQuota {name} limits {resource} to {hard}; {used} is used, and each pod needs {asked}")

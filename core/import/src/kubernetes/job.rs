@@ -2,10 +2,10 @@
 
 use super::Context;
 use super::object::Object;
-use super::pod::{Converted, from_spec, read_spec};
-use super::workload::{count, template};
+use super::pod::{ConvertedService, from_spec, read_spec};
+use super::workload::{replica_count, template};
 use crate::assumed;
-use crate::tree::{entries, field, flag, items, note_unused_keys, read, required, text, whole};
+use crate::tree::{entries, field, flag, items, note_unused_keys, read, required, text, whole_number};
 use switchyard_base::clock::Duration;
 use switchyard_base::yaml::{Node, ReadError};
 use switchyard_scenario::{CONTAINERS, RestartPolicy, ServiceKind};
@@ -14,7 +14,7 @@ use switchyard_scenario::{CONTAINERS, RestartPolicy, ServiceKind};
 pub const VOLCANO: &str = "batch.volcano.sh";
 
 /// The pods that an object makes; `None` for kinds that make none.
-pub fn workload(object: &Object, cx: &mut Context) -> Result<Option<Vec<Converted>>, ReadError> {
+pub fn workload(object: &Object, cx: &mut Context) -> Result<Option<Vec<ConvertedService>>, ReadError> {
     let made = match (object.kind.as_str(), object.group.as_str()) {
         ("Job", VOLCANO) => volcano_job(object, cx)?,
         ("Job", _) => {
@@ -33,7 +33,12 @@ pub fn workload(object: &Object, cx: &mut Context) -> Result<Option<Vec<Converte
 }
 
 /// `restart` is what a controller fills in for pods that name no policy; the API server refuses a Job without any.
-fn job(name: String, spec: &Node, restart: Option<RestartPolicy>, cx: &mut Context) -> Result<Converted, ReadError> {
+fn job(
+    name: String,
+    spec: &Node,
+    restart: Option<RestartPolicy>,
+    cx: &mut Context,
+) -> Result<ConvertedService, ReadError> {
     let mut made = template(name, spec, cx)?;
     if ["template", "spec", "restartPolicy"].into_iter().try_fold(spec, field).is_none() {
         let missing = "\"restartPolicy\" is missing: the pods of a Job are restarted OnFailure or Never";
@@ -42,16 +47,16 @@ fn job(name: String, spec: &Node, restart: Option<RestartPolicy>, cx: &mut Conte
     if made.service.restart.policy == Some(RestartPolicy::Always) {
         return Err(ReadError::at(spec.mark, "the pods of a Job are restarted OnFailure or Never, not Always"));
     }
-    let parallelism = read(spec, "parallelism", count)?;
-    let completions = read(spec, "completions", count)?.or(parallelism).unwrap_or(1);
-    work(&mut made, completions);
+    let parallelism = read(spec, "parallelism", replica_count)?;
+    let completions = read(spec, "completions", replica_count)?.or(parallelism).unwrap_or(1);
+    make_job(&mut made, completions);
     made.service.parallelism = Some(parallelism.unwrap_or(1)).filter(|at_once| *at_once > 0);
     if parallelism == Some(0) {
         made.service.replicas = 0;
         cx.ignored.add(format!("{} has a parallelism of 0, so it has no pods", made.service.name));
     }
     apply_suspend(std::slice::from_mut(&mut made), spec, cx)?;
-    made.service.backoff_limit = Some(read(spec, "backoffLimit", |it| whole(it, u32::MAX))?.unwrap_or(6));
+    made.service.backoff_limit = Some(read(spec, "backoffLimit", |it| whole_number(it, u32::MAX))?.unwrap_or(6));
     let used = [
         "backoffLimit",
         "completionMode",
@@ -69,9 +74,9 @@ fn job(name: String, spec: &Node, restart: Option<RestartPolicy>, cx: &mut Conte
 }
 
 /// A suspended job has no pods: so Kueue holds one until there is room for it. True when `spec` says so.
-fn apply_suspend(parts: &mut [Converted], spec: &Node, cx: &mut Context) -> Result<bool, ReadError> {
+fn apply_suspend(parts: &mut [ConvertedService], spec: &Node, cx: &mut Context) -> Result<bool, ReadError> {
     let is_suspended = read(spec, "suspend", flag)?.unwrap_or(false);
-    for Converted { service, .. } in parts.iter_mut().filter(|_| is_suspended) {
+    for ConvertedService { service, .. } in parts.iter_mut().filter(|_| is_suspended) {
         service.replicas = 0;
         cx.ignored.add(format!("{} is suspended, so it has no pods: write suspend: false to see it run", service.name));
     }
@@ -79,7 +84,7 @@ fn apply_suspend(parts: &mut [Converted], spec: &Node, cx: &mut Context) -> Resu
 }
 
 /// So many pods that end after their work.
-pub fn work(made: &mut Converted, pods: u16) {
+pub fn make_job(made: &mut ConvertedService, pods: u16) {
     let service = &mut made.service;
     service.kind = ServiceKind::Job;
     service.work = Some(assumed::JOB_DURATION);
@@ -93,7 +98,7 @@ pub fn work(made: &mut Converted, pods: u16) {
 }
 
 /// The job of a CronJob, once.
-fn cron(object: &Object, cx: &mut Context) -> Result<Converted, ReadError> {
+fn cron(object: &Object, cx: &mut Context) -> Result<ConvertedService, ReadError> {
     let name = object.name()?;
     required(object.node, "spec", |spec| {
         let mut made = required(spec, "jobTemplate", |template| {
@@ -110,7 +115,7 @@ fn cron(object: &Object, cx: &mut Context) -> Result<Converted, ReadError> {
 }
 
 /// A job of Volcano: several tasks, each with pods of its own.
-fn volcano_job(object: &Object, cx: &mut Context) -> Result<Vec<Converted>, ReadError> {
+fn volcano_job(object: &Object, cx: &mut Context) -> Result<Vec<ConvertedService>, ReadError> {
     let name = object.name()?;
     cx.ignored.add(format!("the pods of the Volcano job {name} start one by one, not as a gang"));
     required(object.node, "spec", |spec| {
@@ -126,7 +131,7 @@ fn volcano_job(object: &Object, cx: &mut Context) -> Result<Vec<Converted>, Read
 }
 
 /// A job of Kubeflow: a map of roles, such as a master and workers. `None` for other kinds of that group.
-fn kubeflow_job(object: &Object, cx: &mut Context) -> Result<Option<Vec<Converted>>, ReadError> {
+fn kubeflow_job(object: &Object, cx: &mut Context) -> Result<Option<Vec<ConvertedService>>, ReadError> {
     let Some(spec) = field(object.node, "spec") else { return Ok(None) };
     let Some(specs) = entries(spec)?.iter().find(|pair| pair.key.ends_with("ReplicaSpecs")) else { return Ok(None) };
     let name = object.name()?;
@@ -140,8 +145,8 @@ fn kubeflow_job(object: &Object, cx: &mut Context) -> Result<Option<Vec<Converte
 }
 
 /// Pods alike of a job that has others too. `class` is the priority class of pods that name none.
-fn part(name: String, node: &Node, class: &str, cx: &mut Context) -> Result<Converted, ReadError> {
-    let pods = read(node, "replicas", count)?.unwrap_or(1);
+fn part(name: String, node: &Node, class: &str, cx: &mut Context) -> Result<ConvertedService, ReadError> {
+    let pods = read(node, "replicas", replica_count)?.unwrap_or(1);
     let mut made = required(node, "template", |template| {
         let mut spec = read_spec(template, cx)?;
         if spec.priority_class.is_empty() {
@@ -149,12 +154,12 @@ fn part(name: String, node: &Node, class: &str, cx: &mut Context) -> Result<Conv
         }
         from_spec(name, template, spec, cx)
     })?;
-    work(&mut made, pods);
+    make_job(&mut made, pods);
     Ok(made)
 }
 
 /// A set of Jobs, each of them several times.
-fn job_set(object: &Object, cx: &mut Context) -> Result<Vec<Converted>, ReadError> {
+fn job_set(object: &Object, cx: &mut Context) -> Result<Vec<ConvertedService>, ReadError> {
     let name = object.name()?;
     required(object.node, "spec", |spec| {
         let jobs = required(spec, "replicatedJobs", |jobs| Ok(items(jobs)?.to_vec()))?;
@@ -162,7 +167,7 @@ fn job_set(object: &Object, cx: &mut Context) -> Result<Vec<Converted>, ReadErro
         for (place, one) in jobs.iter().enumerate() {
             let mut read_one = || {
                 let own = required(one, "name", text)?;
-                let times = read(one, "replicas", count)?.unwrap_or(1);
+                let times = read(one, "replicas", replica_count)?.unwrap_or(1);
                 let mut made = required(one, "template", |template| {
                     required(template, "spec", |spec| {
                         job(format!("{name}-{own}"), spec, Some(RestartPolicy::OnFailure), cx)

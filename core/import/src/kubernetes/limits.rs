@@ -1,10 +1,10 @@
 //! Limit ranges, as the admission plugin LimitRanger applies them to a new pod: defaults first, then bounds.
 
-use super::admission::{Bound, Denial};
+use super::admission::{Denial, LimitBound};
 use super::amounts::{Amounts, merge};
 use super::object::Object;
-use super::objects;
-use super::resource::{amount, named};
+use super::read_list;
+use super::resource::{amount, format_with_resource};
 use super::value::{quantities, text_at};
 use crate::quantity::quantity;
 use crate::tree::{entries, read, required};
@@ -13,7 +13,7 @@ use switchyard_base::yaml::{Node, Pair, ReadError};
 
 /// One entry of a LimitRange.
 #[derive(Clone, Debug)]
-pub struct Limit {
+pub struct LimitRangeItem {
     pub namespace: String,
     name: String,
     /// `Container`, `Pod` or `PersistentVolumeClaim`.
@@ -25,10 +25,10 @@ pub struct Limit {
     ratios: Vec<(String, f64)>,
 }
 
-impl Limit {
+impl LimitRangeItem {
     /// With the API server's defaults: the limit is `default`, else `max`; the request `defaultRequest`, else the limit,
     /// else `min`.
-    pub fn all(object: &Object) -> Result<Vec<Self>, ReadError> {
+    pub fn read_all(object: &Object) -> Result<Vec<Self>, ReadError> {
         let (namespace, name) = (object.namespace()?, object.name()?);
         let ratio = |pair: &Pair| Ok((pair.key.to_string(), quantity(&pair.node)?));
         let one = |node: &Node| {
@@ -42,12 +42,12 @@ impl Limit {
             let (namespace, name) = (namespace.clone(), name.clone());
             Ok(Self { namespace, name, kind, defaults, min, max, ratios: ratios.unwrap_or_default() })
         };
-        required(object.node, "spec", |spec| objects(spec, "limits", one))
+        required(object.node, "spec", |spec| read_list(spec, "limits", one))
     }
 
     pub fn give_defaults(&self, amounts: &mut Amounts) {
         if self.kind == "Container" {
-            amounts.parts.iter_mut().for_each(|part| merge(&mut part.amounts, &self.defaults, |own, _| own));
+            amounts.containers.iter_mut().for_each(|part| merge(&mut part.amounts, &self.defaults, |own, _| own));
         }
     }
 
@@ -55,7 +55,7 @@ impl Limit {
     pub fn denial(&self, amounts: &Amounts, total: &Container) -> Option<Denial> {
         match self.kind.as_str() {
             "Container" => {
-                amounts.parts.iter().find_map(|part| self.violation(display_name(&part.name), &part.amounts))
+                amounts.containers.iter().find_map(|part| self.violation(display_name(&part.name), &part.amounts))
             }
             "Pod" => self.violation("Pod", total),
             _ => None,
@@ -63,7 +63,7 @@ impl Limit {
     }
 
     fn violation(&self, who: &str, Container { requests, limits, .. }: &Container) -> Option<Denial> {
-        let denial = |bound, what| Denial::Range { range: self.name.clone(), who: who.to_owned(), bound, what };
+        let denial = |bound, what| Denial::LimitRange { range: self.name.clone(), who: who.to_owned(), bound, what };
         let is_below = |(name, min): &(&String, &i64)| requests.get(*name).is_none_or(|own| own < min);
         let is_above = |(name, max): &(&String, &i64)| limits.get(*name).max(requests.get(*name)) > Some(max);
         let is_unlimited = |(name, _): &(&String, &i64)| !limits.contains_key(*name);
@@ -72,21 +72,21 @@ impl Limit {
             _ => true,
         };
         if let Some((name, min)) = self.min.iter().find(is_below) {
-            return Some(denial(Bound::Min, named(name, *min)));
+            return Some(denial(LimitBound::Min, format_with_resource(name, *min)));
         }
         if let Some((name, max)) = self.max.iter().find(|it| is_above(it) || is_unlimited(it)) {
-            return Some(denial(Bound::Max, named(name, *max)));
+            return Some(denial(LimitBound::Max, format_with_resource(name, *max)));
         }
-        self.ratios.iter().find(is_apart).map(|(name, _)| denial(Bound::Ratio, name.clone()))
+        self.ratios.iter().find(is_apart).map(|(name, _)| denial(LimitBound::Ratio, name.clone()))
     }
 }
 
 /// A default limit may be below a stated request, and then the pod is invalid.
 pub fn above_limit(amounts: &Amounts) -> Option<Denial> {
-    amounts.parts.iter().find_map(|part| {
+    amounts.containers.iter().find_map(|part| {
         let Container { requests, limits, .. } = &part.amounts;
         let (name, limit) = limits.iter().find(|(name, limit)| requests.get(*name) > Some(limit))?;
-        let (request, limit) = (named(name, requests[name]), amount(name, *limit));
+        let (request, limit) = (format_with_resource(name, requests[name]), amount(name, *limit));
         Some(Denial::AboveLimit { who: display_name(&part.name).to_owned(), request, limit })
     })
 }

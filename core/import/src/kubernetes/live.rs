@@ -3,14 +3,14 @@
 //! An owner and its dependents are merged: a Deployment, its ReplicaSets and their pods are one service, whose
 //! containers are placed where the pods are. Pods whose owner is not in the file are grouped by its name.
 
-use super::admission::{Admitted, Stage};
+use super::admission::{AdmittedPod, PodStage};
 use super::constraints::one_of;
-use super::object::{Key, OWN_LABELS, Object, REVISION};
-use super::pod::{Converted, from_spec, is_held, read_spec, set_demand};
+use super::object::{Key, Object, PER_POD_LABELS, REVISION_LABEL};
+use super::pod::{ConvertedService, from_spec, is_held, read_spec, set_demand};
 use super::spec::PodSpec;
 use super::value::{at, text_at};
 use super::{Context, ENTRIES_MAX, job, workload};
-use crate::tree::{field, items, read, text, whole};
+use crate::tree::{field, items, read, text, whole_number};
 use std::collections::{BTreeMap, BTreeSet};
 use switchyard_base::yaml::{Node, ReadError, Value};
 use switchyard_scenario::{EvictionDelay, HOSTNAME, Match, Portion, ServiceKind, UpdateStrategy};
@@ -54,12 +54,14 @@ impl Pod<'_, '_, '_> {
         Ok(PodSpec { node_name: None, ..spec })
     }
 
-    fn service(&self, name: &str, cx: &mut Context) -> Result<Converted, ReadError> {
+    fn service(&self, name: &str, cx: &mut Context) -> Result<ConvertedService, ReadError> {
         from_spec(name.to_owned(), self.object.node, self.spec(cx)?, cx).map_err(|error| self.object.locate(error))
     }
 
     fn revision(&self) -> Option<&str> {
-        [REVISION, OWN_LABELS[2]].iter().find_map(|key| text_at(self.object.node, &["metadata", "labels", key]))
+        [REVISION_LABEL, PER_POD_LABELS[2]]
+            .iter()
+            .find_map(|key| text_at(self.object.node, &["metadata", "labels", key]))
     }
 }
 
@@ -176,9 +178,15 @@ fn controller_of(pod: &Object, owner: &Key, node: Option<&str>) -> Result<Key, R
 }
 
 /// Puts the containers of a service where its pods are.
-pub fn settle(made: &mut Converted, object: &Object, pods: &[Pod], cx: &mut Context) -> Result<(), ReadError> {
+pub fn place_existing_pods(
+    made: &mut ConvertedService,
+    object: &Object,
+    pods: &[Pod],
+    cx: &mut Context,
+) -> Result<(), ReadError> {
     let status = field(object.node, "status");
-    let done = status.map(|status| read(status, "succeeded", |it| whole(it, u16::MAX.into()))).transpose()?.flatten();
+    let done =
+        status.map(|status| read(status, "succeeded", |it| whole_number(it, u16::MAX.into()))).transpose()?.flatten();
     let service = &mut made.service;
     match object.kind.as_str() {
         "Job" => service.replicas = service.replicas.saturating_sub(done.unwrap_or(0) as u16),
@@ -195,32 +203,32 @@ pub fn settle(made: &mut Converted, object: &Object, pods: &[Pod], cx: &mut Cont
 
 /// Takes requests and priorities from existing pods, which have what admission added to their template. Replicas are alike
 /// but for their revision, so one with a node stands for all with one, and one without for the others.
-fn observe(made: &mut Converted, pods: &[Pod], cx: &mut Context) -> Result<(), ReadError> {
+fn observe(made: &mut ConvertedService, pods: &[Pod], cx: &mut Context) -> Result<(), ReadError> {
     let (bound, pending): (Vec<_>, Vec<_>) = pods.iter().partition(|pod| pod.node.is_some());
-    made.existing.clear();
+    made.existing_pods.clear();
     made.is_held = pending.first().is_some_and(|pod| is_held(pod.object.node));
     for group in [&bound, &pending].into_iter().filter(|group| !group.is_empty()) {
         let spec = group[0].spec(cx).or_else(|_| pods[0].spec(cx))?;
-        let pod = cx.admission.admit(&spec, Stage::Existing);
+        let pod = cx.admission.admit(&spec, PodStage::Existing);
         let other = group.iter().find(|other| other.revision() != group[0].revision());
         if let Some(other) = other.and_then(|other| other.spec(cx).ok())
-            && cx.admission.admit(&other, Stage::Existing).charge.requests().ne(pod.charge.requests())
+            && cx.admission.admit(&other, PodStage::Existing).charge.requests().ne(pod.charge.requests())
         {
             let (name, model) = (&made.service.name, group[0].object.name().unwrap_or_default());
             cx.ignored.add(format!("the pods of {name} ask for different amounts: those of {model} are used"));
         }
         if spec.covers(&made.spec) {
-            let admitted = cx.admission.admit(&spec, Stage::New);
+            let admitted = cx.admission.admit(&spec, PodStage::New);
             // The node affinity of a daemon's pod names only its own node.
-            made.next = Admitted { template: std::mem::take(&mut made.next.template), ..admitted };
+            made.next_pod = AdmittedPod { template: std::mem::take(&mut made.next_pod.template), ..admitted };
         }
-        made.existing.push((pod, group.len()));
+        made.existing_pods.push((pod, group.len()));
     }
-    set_demand(&mut made.service, &made.existing[0].0);
+    set_demand(&mut made.service, &made.existing_pods[0].0);
     Ok(())
 }
 
-fn assign_nodes(made: &mut Converted, pods: &[Pod], cx: &mut Context) {
+fn assign_nodes(made: &mut ConvertedService, pods: &[Pod], cx: &mut Context) {
     let service = &mut made.service;
     let mut placed: Vec<String> = pods.iter().filter_map(|pod| pod.node.clone()).collect();
     if !cx.nodes.is_empty() {
@@ -247,8 +255,8 @@ fn assign_nodes(made: &mut Converted, pods: &[Pod], cx: &mut Context) {
 }
 
 /// The services of pods whose maker is not in the file: one for all that are alike.
-pub fn adopt(maker: &Key, pods: Vec<Pod>, cx: &mut Context) -> Result<Vec<Converted>, ReadError> {
-    let mut groups: Vec<(Converted, Vec<Pod>)> = Vec::new();
+pub fn orphan_services(maker: &Key, pods: Vec<Pod>, cx: &mut Context) -> Result<Vec<ConvertedService>, ReadError> {
+    let mut groups: Vec<(ConvertedService, Vec<Pod>)> = Vec::new();
     let is_known = CONTROLLER_KINDS.contains(&maker.kind.as_str()) || maker.kind == "Node";
     let mut has_pending = false;
     for one in pods {
@@ -276,7 +284,7 @@ pub fn adopt(maker: &Key, pods: Vec<Pod>, cx: &mut Context) -> Result<Vec<Conver
         let service = &mut made.service;
         service.replicas = pods.len().min(u16::MAX.into()) as u16;
         // Each pod has these of its own.
-        for own in &OWN_LABELS[..2] {
+        for own in &PER_POD_LABELS[..2] {
             service.labels.remove(*own);
         }
         match maker.kind.as_str() {
@@ -291,14 +299,14 @@ pub fn adopt(maker: &Key, pods: Vec<Pod>, cx: &mut Context) -> Result<Vec<Conver
                 service.update = UpdateStrategy { surge: Portion::Count(0), unavailable: Portion::Count(1) };
                 service.eviction_delay = EvictionDelay::Never;
                 // Without its template, no node is known to lack a pod.
-                made.next.template.node_affinity.required = Some(Vec::new());
+                made.next_pod.template.node_affinity.required = Some(Vec::new());
                 drop_node_names(&mut service.affinity.node.required);
                 let hosts: BTreeSet<_> = pods.iter().filter_map(|pod| Some(cx.hostname(pod.node.as_ref()?))).collect();
                 if maker.kind == "Node" && hosts.len() <= ENTRIES_MAX {
                     service.affinity.node.required = vec![vec![one_of(HOSTNAME, hosts.into_iter().collect())]];
                 }
             }
-            "Job" | "CronJob" => job::work(&mut made, pods.len().min(u16::MAX.into()) as u16),
+            "Job" | "CronJob" => job::make_job(&mut made, pods.len().min(u16::MAX.into()) as u16),
             _ => workload::spread_by_default(&mut made),
         }
         observe(&mut made, &pods, cx)?;

@@ -5,8 +5,8 @@ use super::object::Object;
 use super::placement::taint;
 use super::pod::scenario_amounts;
 use super::spec::{NOT_READY, UNREACHABLE};
-use super::value::{at, condition, holds, own_labels, quantities};
-use super::{Context, DEFAULT_POD_CAPACITY, ENTRIES_MAX, objects};
+use super::value::{at, condition, is_condition_true, own_labels, quantities};
+use super::{Context, DEFAULT_POD_CAPACITY, ENTRIES_MAX, read_list};
 use crate::assumed;
 use crate::tree::{field, flag, read, text};
 use switchyard_algorithms::kube::{Effect, HOSTNAME, Node, Taint};
@@ -28,11 +28,11 @@ pub fn read_node(object: &Object) -> Result<Node, ReadError> {
         node.allocatable.remove("pods").map_or(DEFAULT_POD_CAPACITY, |pods| u32::try_from(pods).unwrap_or(u32::MAX)),
     );
     read(object.node, "spec", |spec| {
-        node.taints = objects(spec, "taints", taint)?;
+        node.taints = read_list(spec, "taints", taint)?;
         read(spec, "unschedulable", flag).map(|flag| node.unschedulable = flag == Some(true))
     })?;
     // The taints follow a cordon and a condition within seconds.
-    let is_down = !condition(object.node, "Ready").is_none_or(holds);
+    let is_down = !condition(object.node, "Ready").is_none_or(is_condition_true);
     for (keys, applies) in [(&[UNSCHEDULABLE][..], node.unschedulable), (&[NOT_READY, UNREACHABLE], is_down)] {
         if applies && !node.taints.iter().any(|taint| keys.contains(&taint.key.as_str())) {
             node.taints.push(Taint { key: keys[0].to_owned(), value: String::new(), effect: Effect::NoSchedule });
@@ -46,7 +46,7 @@ pub(super) fn node(object: &Object, cx: &mut Context) -> Result<NodeSpec, ReadEr
     let mut node = read_node(object)?;
     assumed::label_as_kubelet(&mut node.labels);
     let amounts = scenario_amounts(&mut node.allocatable.iter().map(|(name, amount)| (name.as_str(), *amount)));
-    let images = read(object.node, "status", |status| objects(status, "images", |it| objects(it, "names", text)))?;
+    let images = read(object.node, "status", |status| read_list(status, "images", |it| read_list(it, "names", text)))?;
     let (name, mut labels) = (node.name.clone(), node.labels.clone());
     if at(object.node, &["metadata", "labels", HOSTNAME]).is_none() {
         // A run gives each node this label by itself.
@@ -58,9 +58,9 @@ pub(super) fn node(object: &Object, cx: &mut Context) -> Result<NodeSpec, ReadEr
     let spec = NodeSpec {
         name: Some(name.clone()),
         labels,
-        cpu: amounts.cpu.unwrap_or(assumed::HOST[0]),
-        memory: amounts.memory.unwrap_or(assumed::HOST[1]),
-        disk: amounts.disk.unwrap_or(assumed::HOST[2]),
+        cpu: amounts.cpu.unwrap_or(assumed::HOST_CAPACITY[0]),
+        memory: amounts.memory.unwrap_or(assumed::HOST_CAPACITY[1]),
+        disk: amounts.disk.unwrap_or(assumed::HOST_CAPACITY[2]),
         extended: amounts.extended,
         containers: node.pods_max,
         taints: node.taints.iter().map(scenario_taint).collect(),

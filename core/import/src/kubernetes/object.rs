@@ -7,9 +7,9 @@ use crate::tree::{entries, field, items, read, required, text, unexpected};
 use switchyard_base::yaml::{Node, ReadError, Value};
 
 /// The label that tells the ReplicaSets of a Deployment apart.
-pub const REVISION: &str = "pod-template-hash";
+pub const REVISION_LABEL: &str = "pod-template-hash";
 /// The labels in which the pods of a StatefulSet differ: name, ordinal and revision.
-pub const OWN_LABELS: [&str; 3] =
+pub const PER_POD_LABELS: [&str; 3] =
     ["statefulset.kubernetes.io/pod-name", "apps.kubernetes.io/pod-index", "controller-revision-hash"];
 /// The deepest nesting of lists that is read.
 const DEPTH_MAX: usize = 4;
@@ -77,7 +77,7 @@ impl Object<'_, '_> {
 
     /// The Deployment of a pod whose `owner` is a ReplicaSet, which is named after it and the hash of its template.
     pub fn deployment(&self, owner: &Key) -> Option<Key> {
-        let hash = text(at(self.node, &["metadata", "labels", REVISION])?).ok()?;
+        let hash = text(at(self.node, &["metadata", "labels", REVISION_LABEL])?).ok()?;
         let name = owner.name.strip_suffix(&hash)?.strip_suffix('-')?;
         (owner.kind == "ReplicaSet").then(|| Key {
             kind: "Deployment".to_owned(),

@@ -1,6 +1,6 @@
 //! Templates of OpenShift: their parameters are filled in with the values that they have by default.
 
-use crate::tree::{each, field, read, required, text};
+use crate::tree::{field, read, read_each, required, text};
 use std::borrow::Cow;
 use std::collections::BTreeMap;
 use switchyard_base::yaml::{Node, ReadError, Value};
@@ -17,7 +17,7 @@ pub fn fill(document: &mut Node) -> Result<(), ReadError> {
         Ok((name.clone(), value.unwrap_or_else(|| name.to_lowercase())))
     };
     let values: BTreeMap<String, String> =
-        each(parameters, parameter).map_err(|error| error.within("parameters"))?.into_iter().collect();
+        read_each(parameters, parameter).map_err(|error| error.within("parameters"))?.into_iter().collect();
     fill_in(document, &values);
     Ok(())
 }

@@ -1,32 +1,33 @@
 //! Scheduling constraints in the scheduler's own types: selectors, affinities, tolerations, topology spread.
 
-use super::objects;
-use super::value::{invalid, list, text_at};
-use crate::tree::{labels, one_of, read, required, text, whole};
+use super::read_list;
+use super::value::{list_at, text_at, to_read_error};
+use crate::tree::{labels, one_of, read, required, text, whole_number};
 use switchyard_algorithms::kube::{
     Effect, NodePolicy, NodeTerm, Operator, PodTemplate, PodTerm, Requirement, Selector, SpreadConstraint, Taint,
     Toleration, TolerationOperator, Weighted, WhenUnsatisfiable,
 };
 use switchyard_base::yaml::{Node, ReadError};
 
-pub const REQUIRED: &str = "requiredDuringSchedulingIgnoredDuringExecution";
-pub const PREFERRED: &str = "preferredDuringSchedulingIgnoredDuringExecution";
+pub const REQUIRED_AFFINITY: &str = "requiredDuringSchedulingIgnoredDuringExecution";
+pub const PREFERRED_AFFINITY: &str = "preferredDuringSchedulingIgnoredDuringExecution";
 
 /// A template with the constraints of a pod's `spec`.
 pub(super) fn constraints(spec: &Node) -> Result<PodTemplate, ReadError> {
     let mut pod = PodTemplate {
         node_selector: read(spec, "nodeSelector", labels)?.unwrap_or_default(),
         tolerations: tolerations(spec)?,
-        spread: objects(spec, "topologySpreadConstraints", spread)?,
+        spread: read_list(spec, "topologySpreadConstraints", spread)?,
         ..PodTemplate::default()
     };
     read(spec, "affinity", |affinity| {
-        let terms = |it: &Node| Ok((objects(it, REQUIRED, pod_term)?, preferred(it, "podAffinityTerm", pod_term)?));
+        let terms =
+            |it: &Node| Ok((read_list(it, REQUIRED_AFFINITY, pod_term)?, preferred(it, "podAffinityTerm", pod_term)?));
         (pod.affinity, pod.preferred_affinity) = read(affinity, "podAffinity", terms)?.unwrap_or_default();
         (pod.anti_affinity, pod.preferred_anti_affinity) =
             read(affinity, "podAntiAffinity", terms)?.unwrap_or_default();
         read(affinity, "nodeAffinity", |nodes| {
-            pod.node_affinity.required = read(nodes, REQUIRED, node_terms)?;
+            pod.node_affinity.required = read(nodes, REQUIRED_AFFINITY, node_terms)?;
             pod.node_affinity.preferred = preferred(nodes, "preference", node_term)?;
             Ok(())
         })
@@ -42,20 +43,20 @@ pub fn selector(node: &Node) -> Result<Selector, ReadError> {
 /// same, and say it of the next revision too.
 fn pod_selector(term: &Node) -> Result<Option<Selector>, ReadError> {
     let is_merged =
-        |it: &Node| list(term, &["matchLabelKeys"]).iter().any(|key| text_at(key, &[]) == text_at(it, &["key"]));
+        |it: &Node| list_at(term, &["matchLabelKeys"]).iter().any(|key| text_at(key, &[]) == text_at(it, &["key"]));
     read(term, "labelSelector", |node| selector_without(node, &is_merged))
 }
 
 fn selector_without(node: &Node, is_dropped: &dyn Fn(&Node) -> bool) -> Result<Selector, ReadError> {
     let exact = read(node, "matchLabels", labels)?.unwrap_or_default();
     let exact = exact.into_iter().map(|(key, value)| Requirement::equals(key, value));
-    let others = objects(node, "matchExpressions", |it| Ok(Some(requirement(it)?).filter(|_| !is_dropped(it))))?;
+    let others = read_list(node, "matchExpressions", |it| Ok(Some(requirement(it)?).filter(|_| !is_dropped(it))))?;
     Ok(exact.chain(others.into_iter().flatten()).collect())
 }
 
 fn requirement(node: &Node) -> Result<Requirement, ReadError> {
     let operator = required(node, "operator", |it| one_of(it, &Operator::ALL))?;
-    let values = objects(node, "values", text)?;
+    let values = read_list(node, "values", text)?;
     let fault = |message: &str| Err(ReadError::at(node.mark, message).within("values"));
     match operator {
         Operator::In | Operator::NotIn if values.is_empty() => fault("expected at least one value"),
@@ -63,28 +64,27 @@ fn requirement(node: &Node) -> Result<Requirement, ReadError> {
         Operator::Gt | Operator::Lt if values.len() != 1 || values[0].parse::<i64>().is_err() => {
             fault("expected one whole number, in quotes")
         }
-        _ => {
-            Requirement::new(required(node, "key", text)?, operator, values).map_err(|it| invalid(it).or_at(node.mark))
-        }
+        _ => Requirement::new(required(node, "key", text)?, operator, values)
+            .map_err(|it| to_read_error(it).or_at(node.mark)),
     }
 }
 
 pub fn node_terms(node: &Node) -> Result<Vec<NodeTerm>, ReadError> {
-    objects(node, "nodeSelectorTerms", node_term)
+    read_list(node, "nodeSelectorTerms", node_term)
 }
 
 fn node_term(node: &Node) -> Result<NodeTerm, ReadError> {
-    Ok(NodeTerm { labels: selector(node)?, fields: objects(node, "matchFields", requirement)?.into_iter().collect() })
+    Ok(NodeTerm { labels: selector(node)?, fields: read_list(node, "matchFields", requirement)?.into_iter().collect() })
 }
 
 fn pod_term(node: &Node) -> Result<PodTerm, ReadError> {
     Ok(PodTerm {
         selector: pod_selector(node)?,
         topology_key: required(node, "topologyKey", text)?,
-        namespaces: objects(node, "namespaces", text)?,
+        namespaces: read_list(node, "namespaces", text)?,
         namespace_selector: read(node, "namespaceSelector", selector)?,
-        match_label_keys: objects(node, "matchLabelKeys", text)?,
-        mismatch_label_keys: objects(node, "mismatchLabelKeys", text)?,
+        match_label_keys: read_list(node, "matchLabelKeys", text)?,
+        mismatch_label_keys: read_list(node, "mismatchLabelKeys", text)?,
     })
 }
 
@@ -93,8 +93,11 @@ fn preferred<T>(
     key: &str,
     term: fn(&Node) -> Result<T, ReadError>,
 ) -> Result<Vec<Weighted<T>>, ReadError> {
-    objects(node, PREFERRED, |it| {
-        Ok(Weighted { weight: required(it, "weight", |it| whole(it, 100))? as i32, term: required(it, key, term)? })
+    read_list(node, PREFERRED_AFFINITY, |it| {
+        Ok(Weighted {
+            weight: required(it, "weight", |it| whole_number(it, 100))? as i32,
+            term: required(it, key, term)?,
+        })
     })
 }
 
@@ -104,20 +107,20 @@ fn spread(node: &Node) -> Result<SpreadConstraint, ReadError> {
     let policy =
         |key| read(node, key, |it| one_of(it, &[("Honor", NodePolicy::Honor), ("Ignore", NodePolicy::Ignore)]));
     Ok(SpreadConstraint {
-        max_skew: required(node, "maxSkew", |it| whole(it, u32::MAX))?,
+        max_skew: required(node, "maxSkew", |it| whole_number(it, u32::MAX))?,
         topology_key: required(node, "topologyKey", text)?,
         when_unsatisfiable: read(node, "whenUnsatisfiable", |it| one_of(it, &whens))?.unwrap_or_default(),
         selector: pod_selector(node)?,
-        min_domains: read(node, "minDomains", |it| whole(it, u32::MAX))?,
+        min_domains: read(node, "minDomains", |it| whole_number(it, u32::MAX))?,
         node_affinity_policy: policy("nodeAffinityPolicy")?.unwrap_or(NodePolicy::Honor),
         node_taints_policy: policy("nodeTaintsPolicy")?.unwrap_or(NodePolicy::Ignore),
-        match_label_keys: objects(node, "matchLabelKeys", text)?,
+        match_label_keys: read_list(node, "matchLabelKeys", text)?,
         optional: false,
     })
 }
 
 pub(super) fn tolerations(node: &Node) -> Result<Vec<Toleration>, ReadError> {
-    objects(node, "tolerations", toleration)
+    read_list(node, "tolerations", toleration)
 }
 
 fn toleration(node: &Node) -> Result<Toleration, ReadError> {

@@ -1,11 +1,11 @@
 //! The service of an admitted pod, and notes on what a service cannot express.
 
-use super::admission::{Admitted, Stage};
-use super::placement::{PREFERRED, REQUIRED};
+use super::admission::{AdmittedPod, PodStage};
+use super::placement::{PREFERRED_AFFINITY, REQUIRED_AFFINITY};
 use super::probe::{probes, slowest};
 use super::resource::amount;
-use super::spec::{PodSpec, confine};
-use super::value::{at, condition, holds, list, text_at};
+use super::spec::{PodSpec, require_node};
+use super::value::{at, condition, is_condition_true, list_at, text_at};
 use super::{Context, constraints};
 use crate::assumed;
 use crate::quantity::MEBIBYTE;
@@ -15,13 +15,13 @@ use switchyard_base::yaml::{Node, ReadError};
 use switchyard_scenario::{Amounts, EvictionDelay, Image, Restart, RestartPolicy, ServiceSpec};
 
 /// A service, and what decides which of its pods are created.
-pub struct Converted {
+pub struct ConvertedService {
     pub service: ServiceSpec,
     pub spec: PodSpec,
     /// The pod that is created next.
-    pub next: Admitted,
+    pub next_pod: AdmittedPod,
     /// The pods that a cluster has already: one like them, and their number.
-    pub existing: Vec<(Admitted, usize)>,
+    pub existing_pods: Vec<(AdmittedPod, usize)>,
     /// True when a gate or a volume keeps its pods from getting a node.
     pub is_held: bool,
 }
@@ -115,7 +115,7 @@ const LIST_KEYS: [(&str, &str, &[&str]); 4] = [
 ];
 
 /// A pod, or the template of one: the object with `spec`.
-pub fn pod(name: String, node: &Node, cx: &mut Context) -> Result<Converted, ReadError> {
+pub fn pod(name: String, node: &Node, cx: &mut Context) -> Result<ConvertedService, ReadError> {
     from_spec(name, node, read_spec(node, cx)?, cx)
 }
 
@@ -124,33 +124,34 @@ pub fn read_spec(node: &Node, cx: &mut Context) -> Result<PodSpec, ReadError> {
     spec.amounts.resize(node).or_else(|error| cx.leave_out(error))?;
     let has_claim =
         |volume: &Node| ["persistentVolumeClaim", "ephemeral"].iter().any(|key| field(volume, key).is_some());
-    if list(node, &["spec", "volumes"]).iter().any(has_claim) {
+    if list_at(node, &["spec", "volumes"]).iter().any(has_claim) {
         cx.ignored.add("volumes are assumed to be available on every node");
     }
     Ok(spec)
 }
 
 /// The service of `spec`, which was read from `node`.
-pub fn from_spec(name: String, node: &Node, spec: PodSpec, cx: &mut Context) -> Result<Converted, ReadError> {
-    let mut next = cx.admission.admit(&spec, if spec.was_admitted { Stage::Existing } else { Stage::New });
+pub fn from_spec(name: String, node: &Node, spec: PodSpec, cx: &mut Context) -> Result<ConvertedService, ReadError> {
+    let mut next_pod = cx.admission.admit(&spec, if spec.was_admitted { PodStage::Existing } else { PodStage::New });
     if let Some(node) = spec.node_name.as_ref().filter(|_| spec.was_admitted) {
-        confine(&mut next.template, node);
+        require_node(&mut next_pod.template, node);
     }
     let mut service = required(node, "spec", |node| service(name, node, &spec, cx))?;
-    set_demand(&mut service, &next);
-    constraints::apply(&mut service, &spec, &next.template, cx);
-    Ok(Converted { service, spec, next, existing: Vec::new(), is_held: false })
+    set_demand(&mut service, &next_pod);
+    constraints::apply(&mut service, &spec, &next_pod.template, cx);
+    Ok(ConvertedService { service, spec, next_pod, existing_pods: Vec::new(), is_held: false })
 }
 
 /// Whether a Pod without a node waits for what a run does not simulate: a gate, or a volume that its scheduler names.
 pub fn is_held(pod: &Node) -> bool {
-    let message = condition(pod, "PodScheduled").filter(|it| !holds(it)).and_then(|it| text_at(it, &["message"]));
-    !list(pod, &["spec", "schedulingGates"]).is_empty()
+    let message =
+        condition(pod, "PodScheduled").filter(|it| !is_condition_true(it)).and_then(|it| text_at(it, &["message"]));
+    !list_at(pod, &["spec", "schedulingGates"]).is_empty()
         || message.is_some_and(|message| message.contains("volume") || message.contains("Volume"))
 }
 
 /// Gives a service the requests and the priority of a pod.
-pub fn set_demand(service: &mut ServiceSpec, pod: &Admitted) {
+pub fn set_demand(service: &mut ServiceSpec, pod: &AdmittedPod) {
     service.requests = scenario_amounts(&mut pod.charge.requests());
     (service.priority, service.preempts) = (pod.template.priority, !pod.template.never_preempts);
 }
@@ -171,7 +172,7 @@ pub fn scenario_amounts(quantities: &mut dyn Iterator<Item = (&str, i64)>) -> Am
 
 /// What only a run needs of a pod: its image, probes and restarts.
 fn service(name: String, node: &Node, spec: &PodSpec, cx: &mut Context) -> Result<ServiceSpec, ReadError> {
-    let containers = list(node, &["containers"]).len();
+    let containers = list_at(node, &["containers"]).len();
     if containers == 0 {
         return Err(ReadError::at(node.mark, "a pod has at least one container").within("containers"));
     }
@@ -185,7 +186,10 @@ fn service(name: String, node: &Node, spec: &PodSpec, cx: &mut Context) -> Resul
         name,
         replicas: 1,
         start: assumed::START_DELAY,
-        image: Image { name: spec.amounts.parts[0].amounts.image.clone(), size: assumed::IMAGE_MB * containers as f64 },
+        image: Image {
+            name: spec.amounts.containers[0].amounts.image.clone(),
+            size: assumed::IMAGE_MB * containers as f64,
+        },
         startup: slowest(probes(node, "startupProbe")?),
         liveness: probes(node, "livenessProbe")?.into_iter().next(),
         readiness: slowest(probes(node, "readinessProbe")?),
@@ -198,9 +202,10 @@ fn service(name: String, node: &Node, spec: &PodSpec, cx: &mut Context) -> Resul
 
 /// A stated request above a stated limit makes the manifest itself invalid.
 fn check_limits(node: &Node, spec: &PodSpec) -> Result<(), ReadError> {
-    let numbered = |key| list(node, &[key]).iter().enumerate().map(move |(index, container)| (key, index, container));
+    let numbered =
+        |key| list_at(node, &[key]).iter().enumerate().map(move |(index, container)| (key, index, container));
     for ((key, index, container), part) in
-        numbered("containers").chain(numbered("initContainers")).zip(&spec.amounts.parts)
+        numbered("containers").chain(numbered("initContainers")).zip(&spec.amounts.containers)
     {
         let requests = &part.amounts.requests;
         if let Some((name, limit)) = part.amounts.limits.iter().find(|(name, limit)| requests.get(*name) > Some(limit))
@@ -216,11 +221,11 @@ fn check_limits(node: &Node, spec: &PodSpec) -> Result<(), ReadError> {
 
 /// What of a pod is taken for something else, or not used.
 fn note_ignored(name: &str, node: &Node, spec: &PodSpec, cx: &mut Context) -> Result<(), ReadError> {
-    let (containers, ignored) = (list(node, &["containers"]).len(), &mut cx.ignored);
+    let (containers, ignored) = (list_at(node, &["containers"]).len(), &mut cx.ignored);
     if containers > 1 {
         ignored.add(format!("the {containers} containers of a pod of {name} are taken as one"));
     }
-    if spec.amounts.parts.len() > containers {
+    if spec.amounts.containers.len() > containers {
         ignored.add(format!("the init containers of {name} take no time, and hold room for the pod"));
     }
     if spec.scheduler.is_some() {
@@ -228,15 +233,16 @@ fn note_ignored(name: &str, node: &Node, spec: &PodSpec, cx: &mut Context) -> Re
     }
     note_unused_keys(node, KEYS, "a pod", ignored)?;
     for (key, whose, used) in LIST_KEYS {
-        list(node, &[key]).iter().try_for_each(|item| note_unused_keys(item, used, whose, ignored))?;
+        list_at(node, &[key]).iter().try_for_each(|item| note_unused_keys(item, used, whose, ignored))?;
     }
     let Some(affinity) = field(node, "affinity") else { return Ok(()) };
     note_unused_keys(affinity, &["nodeAffinity", "podAffinity", "podAntiAffinity"], "affinity", ignored)?;
     let used =
         ["labelSelector", "matchLabelKeys", "mismatchLabelKeys", "namespaceSelector", "namespaces", "topologyKey"];
     for key in ["podAffinity", "podAntiAffinity"] {
-        let preferred = list(affinity, &[key, PREFERRED]).iter().filter_map(|it| field(it, "podAffinityTerm"));
-        for term in list(affinity, &[key, REQUIRED]).iter().chain(preferred) {
+        let preferred =
+            list_at(affinity, &[key, PREFERRED_AFFINITY]).iter().filter_map(|it| field(it, "podAffinityTerm"));
+        for term in list_at(affinity, &[key, REQUIRED_AFFINITY]).iter().chain(preferred) {
             note_unused_keys(term, &used, "a pod affinity", ignored)?;
         }
     }

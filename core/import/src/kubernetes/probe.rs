@@ -1,14 +1,14 @@
 //! Probes of a pod's containers. A service has one container, so it gets one probe of each kind.
 
-use super::objects;
-use crate::tree::{read, whole};
+use super::read_list;
+use crate::tree::{read, whole_number};
 use switchyard_base::clock::Duration;
 use switchyard_base::yaml::{Node, ReadError};
 use switchyard_scenario::Health;
 
 /// The probes under `key` in the containers of a pod's `spec`.
 pub fn probes(spec: &Node, key: &str) -> Result<Vec<Health>, ReadError> {
-    Ok(objects(spec, "containers", |container| read(container, key, probe))?.into_iter().flatten().collect())
+    Ok(read_list(spec, "containers", |container| read(container, key, probe))?.into_iter().flatten().collect())
 }
 
 /// The probe that passes last: a pod is ready when all its containers are.
@@ -21,7 +21,7 @@ pub fn slowest(probes: Vec<Health>) -> Option<Health> {
 fn probe(probe: &Node) -> Result<Health, ReadError> {
     let number = |key: &str, default: u32| {
         Ok::<_, ReadError>(
-            read(probe, key, |it| whole(it, 1_000_000_000))?.filter(|number| *number > 0).unwrap_or(default),
+            read(probe, key, |it| whole_number(it, 1_000_000_000))?.filter(|number| *number > 0).unwrap_or(default),
         )
     };
     let seconds = |key: &str, default: u32| Ok::<_, ReadError>(Duration::from_secs(number(key, default)?.into()));

@@ -2,9 +2,9 @@
 
 use super::amounts::{Amounts, merge};
 use super::object::Object;
-use super::objects;
+use super::read_list;
 use super::spec::PodSpec;
-use super::value::{at, invalid, list, quantities};
+use super::value::{at, list_at, quantities, to_read_error};
 use crate::tree::{one_of, read, required, text};
 use switchyard_algorithms::kube::{Container, Labels, Operator, PodTemplate, Quantities, Requirement, Selector};
 use switchyard_base::yaml::{Node, ReadError};
@@ -14,7 +14,7 @@ const REQUIRED: [&str; 4] = ["requests.cpu", "requests.memory", "limits.cpu", "l
 
 /// What a pod counts for in quotas.
 #[derive(Clone, Debug, Default)]
-pub struct Charge {
+pub struct QuotaCharge {
     namespace: String,
     /// `pods`, `requests.cpu`, ...
     pub amounts: Quantities,
@@ -33,11 +33,11 @@ pub struct Quota {
     pub resource: String,
     pub hard: i64,
     pub used: i64,
-    /// Selects among the scopes of a [`Charge`].
+    /// Selects among the scopes of a [`QuotaCharge`].
     scopes: Selector,
 }
 
-impl Charge {
+impl QuotaCharge {
     /// `total` is the sum over `amounts`, without the overhead of `pod`.
     pub(super) fn new(spec: &PodSpec, pod: &PodTemplate, amounts: &Amounts, mut total: Container) -> Self {
         let mut charge = Self { namespace: pod.namespace.clone(), ..Self::default() };
@@ -45,8 +45,8 @@ impl Charge {
             Some(("requests", name)) => amounts.requests.contains_key(name),
             other => other.is_some_and(|(_, name)| amounts.limits.contains_key(name)),
         };
-        let unstated = |key| Some((key, amounts.parts.iter().find(|it| !states(&it.amounts, key))?.name.clone()));
-        charge.unstated.extend(REQUIRED.into_iter().filter(|_| amounts.whole.is_none()).filter_map(unstated));
+        let unstated = |key| Some((key, amounts.containers.iter().find(|it| !states(&it.amounts, key))?.name.clone()));
+        charge.unstated.extend(REQUIRED.into_iter().filter(|_| amounts.pod_level.is_none()).filter_map(unstated));
         let is_best_effort = ["cpu", "memory"].iter().all(|name| total.requests.get(*name).is_none_or(|it| *it == 0));
         let required = pod.affinity.iter().chain(&pod.anti_affinity);
         let preferred = pod.preferred_affinity.iter().chain(&pod.preferred_anti_affinity).map(|it| &it.term);
@@ -76,27 +76,27 @@ impl Charge {
 
 impl Quota {
     /// What the pod counts for here; `None` when a container does not state it.
-    pub fn asked(&self, pod: &Charge) -> Option<i64> {
-        self.unstated(pod).is_none().then(|| self.usage_of(pod))
+    pub fn requested_by(&self, pod: &QuotaCharge) -> Option<i64> {
+        self.container_lacking_resource(pod).is_none().then(|| self.usage_of(pod))
     }
 
-    pub fn usage_of(&self, pod: &Charge) -> i64 {
+    pub fn usage_of(&self, pod: &QuotaCharge) -> i64 {
         pod.amounts.get(&self.resource).copied().unwrap_or(0)
     }
 
     /// The first container that does not state the resource, although it has to.
-    pub fn unstated<'a>(&self, pod: &'a Charge) -> Option<&'a str> {
+    pub fn container_lacking_resource<'a>(&self, pod: &'a QuotaCharge) -> Option<&'a str> {
         pod.unstated.iter().find(|(resource, _)| *resource == self.resource).map(|(_, name)| name.as_str())
     }
 
-    fn covers(&self, pod: &Charge) -> bool {
+    fn covers(&self, pod: &QuotaCharge) -> bool {
         self.namespace == pod.namespace && self.scopes.matches(&pod.scopes)
     }
 }
 
 /// The quota that admits the fewest more of a pod, and how many.
-pub fn tightest_quota<'a>(quotas: &'a [Quota], pod: &Charge) -> Option<(&'a Quota, i64)> {
-    let room = |quota: &'a Quota| match quota.asked(pod) {
+pub fn tightest_quota<'a>(quotas: &'a [Quota], pod: &QuotaCharge) -> Option<(&'a Quota, i64)> {
+    let room = |quota: &'a Quota| match quota.requested_by(pod) {
         Some(asked) => Some((quota, (quota.hard - quota.used).max(0).checked_div(asked)?)),
         None => Some((quota, 0)),
     };
@@ -104,12 +104,12 @@ pub fn tightest_quota<'a>(quotas: &'a [Quota], pod: &Charge) -> Option<(&'a Quot
 }
 
 /// The quota that refuses a pod.
-pub fn refusing_quota<'a>(quotas: &'a [Quota], pod: &Charge) -> Option<&'a Quota> {
+pub fn refusing_quota<'a>(quotas: &'a [Quota], pod: &QuotaCharge) -> Option<&'a Quota> {
     tightest_quota(quotas, pod).filter(|(_, room)| *room == 0).map(|(quota, _)| quota)
 }
 
 /// Counts so many of a pod in, or out.
-pub fn charge(quotas: &mut [Quota], pod: &Charge, pods: i64) {
+pub fn charge(quotas: &mut [Quota], pod: &QuotaCharge, pods: i64) {
     for quota in quotas.iter_mut().filter(|quota| quota.covers(pod)) {
         quota.used = quota.used.saturating_add(pods.saturating_mul(quota.usage_of(pod))).max(0);
     }
@@ -117,7 +117,7 @@ pub fn charge(quotas: &mut [Quota], pod: &Charge, pods: i64) {
 
 /// Counts the existing pods in, each kind with its number. A quota's status also counts pods that are not in the files; a
 /// manifest of a quota has no status.
-pub fn count<'a>(quotas: &mut [Quota], existing: impl Iterator<Item = (&'a Charge, i64)>) {
+pub fn charge_existing<'a>(quotas: &mut [Quota], existing: impl Iterator<Item = (&'a QuotaCharge, i64)>) {
     let reported: Vec<i64> = quotas.iter_mut().map(|quota| std::mem::take(&mut quota.used)).collect();
     existing.for_each(|(pod, pods)| charge(quotas, pod, pods));
     quotas.iter_mut().zip(reported).for_each(|(quota, reported)| quota.used = quota.used.max(reported));
@@ -125,17 +125,18 @@ pub fn count<'a>(quotas: &mut [Quota], existing: impl Iterator<Item = (&'a Charg
 
 /// Links of the second release hold a `scopeSelector` without its content.
 pub fn has_unknown_scopes(quota: &Node) -> bool {
-    at(quota, &["spec", "scopeSelector"]).is_some_and(|selector| list(selector, &["matchExpressions"]).is_empty())
+    at(quota, &["spec", "scopeSelector"]).is_some_and(|selector| list_at(selector, &["matchExpressions"]).is_empty())
 }
 
 fn scopes(spec: &Node) -> Result<Selector, ReadError> {
-    let named = |it: &Node| Requirement::new(text(it)?, Operator::Exists, Vec::new()).map_err(invalid);
+    let named = |it: &Node| Requirement::new(text(it)?, Operator::Exists, Vec::new()).map_err(to_read_error);
     let expression = |it: &Node| {
         let operator = required(it, "operator", |it| one_of(it, &Operator::ALL))?;
-        Requirement::new(required(it, "scopeName", text)?, operator, objects(it, "values", text)?).map_err(invalid)
+        Requirement::new(required(it, "scopeName", text)?, operator, read_list(it, "values", text)?)
+            .map_err(to_read_error)
     };
-    let selected = read(spec, "scopeSelector", |it| objects(it, "matchExpressions", expression))?;
-    Ok(objects(spec, "scopes", named)?.into_iter().chain(selected.into_iter().flatten()).collect())
+    let selected = read(spec, "scopeSelector", |it| read_list(it, "matchExpressions", expression))?;
+    Ok(read_list(spec, "scopes", named)?.into_iter().chain(selected.into_iter().flatten()).collect())
 }
 
 /// The lines of a quota, each with the usage that its status reports.

@@ -29,6 +29,6 @@ pub fn amount(resource: &str, value: i64) -> String {
 }
 
 /// An amount with its resource: `1.6 cpu`.
-pub fn named(resource: &str, value: i64) -> String {
+pub fn format_with_resource(resource: &str, value: i64) -> String {
     format!("{} {resource}", amount(resource, value))
 }

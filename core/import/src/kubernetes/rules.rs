@@ -3,10 +3,10 @@
 use super::constraints::expressions;
 use super::object::{Key, Object};
 use super::placement::selector;
-use super::pod::Converted;
+use super::pod::ConvertedService;
 use super::quota::{self, Quota};
-use super::{Context, Namespaced, creation};
-use crate::tree::{Ignored, field, note_unused_keys, read, required, text, unexpected, whole};
+use super::{Context, NamespacedService, creation};
+use crate::tree::{Ignored, field, note_unused_keys, read, required, text, unexpected, whole_number};
 use switchyard_base::hint::short;
 use switchyard_base::yaml::{Node, ReadError, Value};
 use switchyard_scenario::{Budget, CONTAINERS, Match, Portion};
@@ -47,7 +47,7 @@ struct Scaler {
 
 impl Rules {
     /// Takes an object, if it is one of these. False when it is not.
-    pub fn take(&mut self, object: &Object, cx: &mut Context) -> Result<bool, ReadError> {
+    pub fn try_add(&mut self, object: &Object, cx: &mut Context) -> Result<bool, ReadError> {
         let node = object.node;
         match (object.kind.as_str(), object.group.as_str()) {
             ("PodDisruptionBudget", _) => {
@@ -64,27 +64,27 @@ impl Rules {
                 Err(error) => cx.leave_out(object.locate(error))?,
             },
             ("LimitRange" | "RuntimeClass", _) => {
-                cx.admission.take(object).map(drop).or_else(|error| cx.leave_out(object.locate(error)))?;
+                cx.admission.try_add(object).map(drop).or_else(|error| cx.leave_out(object.locate(error)))?;
             }
             ("HorizontalPodAutoscaler", _) => self.scalers.push(scaler(object, ["minReplicas", "maxReplicas"], 1)?),
             ("ScaledObject", "keda.sh") => {
                 self.scalers.push(scaler(object, ["minReplicaCount", "maxReplicaCount"], 0)?);
             }
-            _ => return cx.admission.take(object),
+            _ => return cx.admission.try_add(object),
         }
         Ok(true)
     }
 
     /// Does to workloads what these say.
-    pub fn apply(&mut self, services: &mut [Namespaced], cx: &mut Context) {
+    pub fn apply(&mut self, services: &mut [NamespacedService], cx: &mut Context) {
         clamp_replicas(services, self, cx);
-        creation::create(services, &mut self.quotas, cx);
+        creation::admit_replicas(services, &mut self.quotas, cx);
         apply_budgets(services, &self.budgets, cx);
     }
 }
 
 /// Keeps replicas within what their autoscalers allow.
-fn clamp_replicas(services: &mut [Namespaced], rules: &Rules, cx: &mut Context) {
+fn clamp_replicas(services: &mut [NamespacedService], rules: &Rules, cx: &mut Context) {
     for scaler in &rules.scalers {
         let (kind, name) = &scaler.target;
         let is_target = |key: &Key| key.kind == *kind && key.name == *name && key.namespace == scaler.namespace;
@@ -93,7 +93,7 @@ fn clamp_replicas(services: &mut [Namespaced], rules: &Rules, cx: &mut Context) 
             cx.ignored
                 .add(format!("the autoscaler {own} is not simulated: {name}, which it scales, is not in the file"));
         }
-        for Namespaced { converted, .. } in services.iter_mut().filter(|placed| is_target(&placed.key)) {
+        for NamespacedService { converted, .. } in services.iter_mut().filter(|placed| is_target(&placed.key)) {
             let service = &mut converted.service;
             // An autoscaler leaves alone what was scaled to nothing.
             if service.replicas > 0 {
@@ -127,10 +127,10 @@ fn no_behavior_note(name: &str) -> String {
 }
 
 /// Gives each budget to the services that it selects.
-fn apply_budgets(services: &mut [Namespaced], budgets: &[DisruptionBudget], cx: &mut Context) {
+fn apply_budgets(services: &mut [NamespacedService], budgets: &[DisruptionBudget], cx: &mut Context) {
     for DisruptionBudget { name, namespace, labels, budget } in budgets {
         let mut any = false;
-        for Namespaced { converted: Converted { service, .. }, key } in services.iter_mut() {
+        for NamespacedService { converted: ConvertedService { service, .. }, key } in services.iter_mut() {
             let matches = labels.as_ref().is_some_and(|all| all.iter().all(|label| label.holds(&service.labels)));
             if !matches || key.namespace != *namespace {
                 continue;
@@ -163,7 +163,7 @@ fn budget(spec: &Node, cx: &mut Context) -> Result<(Option<Match>, Budget), Read
 }
 
 fn scaler(object: &Object, [min, max]: [&str; 2], fewest: u16) -> Result<Scaler, ReadError> {
-    let count = |node: &Node| Ok::<_, ReadError>(whole(node, u32::MAX)?.min(CONTAINERS as u32) as u16);
+    let count = |node: &Node| Ok::<_, ReadError>(whole_number(node, u32::MAX)?.min(CONTAINERS as u32) as u16);
     required(object.node, "spec", |spec| {
         let target = required(spec, "scaleTargetRef", |target| {
             let kind = read(target, "kind", text)?.unwrap_or_else(|| "Deployment".to_owned());

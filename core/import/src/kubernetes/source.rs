@@ -47,7 +47,7 @@ pub fn starts_as_manifest(text: &str) -> bool {
 }
 
 /// Whether a text that is no scenario by these keys of its first document is about Kubernetes all the same.
-pub fn claims(text: &str, keys: &[String]) -> bool {
+pub fn is_kubernetes(text: &str, keys: &[String]) -> bool {
     let has = |key: &str| keys.iter().any(|known| known == key);
     let said = |word: &str| text.contains(&format!("{word}:")) || text.contains(&format!("\"{word}\""));
     let is_comment = |line: &str| line.trim().is_empty() || line.starts_with('#') || line.trim_end() == "---";
@@ -97,11 +97,11 @@ pub fn explain_value(text: &str, error: ScenarioError) -> ScenarioError {
 }
 
 fn error_at(Mark { line, column }: Mark, message: &str) -> ScenarioError {
-    ScenarioError { line, column, ..ScenarioError::whole(message) }
+    ScenarioError { line, column, ..ScenarioError::without_position(message) }
 }
 
 /// Whether a service has its name and image: those of a template may have yet to be filled in, and be YAML all the same.
-pub fn check(service: &ServiceSpec, mark: Mark) -> Result<(), ReadError> {
+pub fn check_rendered(service: &ServiceSpec, mark: Mark) -> Result<(), ReadError> {
     match action(&service.name).or_else(|| action(&service.image.name)) {
         Some((_, helm)) => Err(ReadError::at(mark, if helm { TEMPLATE_HINT } else { UNFILLED_HINT })),
         None => Ok(()),

@@ -2,8 +2,8 @@
 
 use super::amounts::Amounts;
 use super::placement::constraints;
-use super::value::{at, list, own_labels, quantities, seconds, text_at};
-use super::{objects, priority};
+use super::value::{at, list_at, own_labels, quantities, seconds, text_at};
+use super::{priority, read_list};
 use crate::tree::{field, read, required, text};
 use switchyard_algorithms::kube::{
     Effect, NodeAffinity, NodeTerm, PodTemplate, Quantities, Requirement, Taint, Toleration, TolerationOperator,
@@ -95,19 +95,19 @@ impl PodSpec {
 }
 
 /// The term that only the node of this name meets.
-pub fn node_named(name: &str) -> NodeTerm {
+pub fn node_name_term(name: &str) -> NodeTerm {
     NodeTerm { fields: [Requirement::equals("metadata.name", name)].into_iter().collect(), ..NodeTerm::default() }
 }
 
 /// Confines a pod to the node of this name.
-pub(super) fn confine(pod: &mut PodTemplate, name: &str) {
+pub(super) fn require_node(pod: &mut PodTemplate, name: &str) {
     let terms = pod.node_affinity.required.get_or_insert_with(|| vec![NodeTerm::default()]);
-    terms.iter_mut().for_each(|term| term.fields = node_named(name).fields);
+    terms.iter_mut().for_each(|term| term.fields = node_name_term(name).fields);
 }
 
 /// A pod that names its node passes no scheduler. The kubelet checks room, ports, labels and `NoExecute` taints.
 pub(super) fn pin(pod: &mut PodTemplate, name: &str) {
-    confine(pod, name);
+    require_node(pod, name);
     let (operator, effect) = (TolerationOperator::Exists, Some(Effect::NoSchedule));
     pod.tolerations.push(Toleration { operator, effect, ..Toleration::default() });
     (pod.spread, pod.affinity, pod.anti_affinity, pod.never_preempts) = (Vec::new(), Vec::new(), Vec::new(), true);
@@ -116,9 +116,11 @@ pub(super) fn pin(pod: &mut PodTemplate, name: &str) {
 fn host_ports(spec: &Node) -> Quantities {
     let key = if text_at(spec, &["hostNetwork"]) == Some("true") { "containerPort" } else { "hostPort" };
     let sidecars =
-        list(spec, &["initContainers"]).iter().filter(|it| text_at(it, &["restartPolicy"]) == Some("Always"));
+        list_at(spec, &["initContainers"]).iter().filter(|it| text_at(it, &["restartPolicy"]) == Some("Always"));
     let mut taken = Quantities::new();
-    for port in list(spec, &["containers"]).iter().chain(sidecars).flat_map(|container| list(container, &["ports"])) {
+    for port in
+        list_at(spec, &["containers"]).iter().chain(sidecars).flat_map(|container| list_at(container, &["ports"]))
+    {
         let Some(number) = field(port, key).and_then(|it| text(it).ok()).filter(|it| it != "0") else { continue };
         let name = format!("{number}/{}", text_at(port, &["protocol"]).unwrap_or("TCP"));
         match text_at(port, &["hostIP"]).filter(|address| !["", "0.0.0.0"].contains(address)) {
@@ -135,7 +137,7 @@ fn host_ports(spec: &Node) -> Quantities {
 /// The first toleration that matches counts. Admission gives 300 s to a pod without one.
 fn unreachable_seconds(spec: &Node, pod: &PodTemplate) -> Result<Option<u32>, ReadError> {
     let taint = Taint { key: UNREACHABLE.to_owned(), value: String::new(), effect: Effect::NoExecute };
-    let times = objects(spec, "tolerations", |it| read(it, "tolerationSeconds", seconds))?;
+    let times = read_list(spec, "tolerations", |it| read(it, "tolerationSeconds", seconds))?;
     let first = pod.tolerations.iter().position(|toleration| toleration.tolerates(&taint));
     Ok(first.map_or(Some(300), |index| times[index]))
 }

@@ -2,7 +2,7 @@
 
 use super::resource::is_cpu;
 use crate::quantity::quantity;
-use crate::tree::{entries, field, items, labels, read, unexpected, whole};
+use crate::tree::{entries, field, items, labels, read, unexpected, whole_number};
 use switchyard_algorithms::kube::{Invalid, Labels, Quantities};
 use switchyard_base::order::Gather as _;
 use switchyard_base::yaml::{Node, Pair, ReadError, Value};
@@ -22,12 +22,12 @@ pub fn text_at<'n>(node: &'n Node, path: &[&str]) -> Option<&'n str> {
 }
 
 /// The whole number at the end of some keys.
-pub fn number(node: &Node, path: &[&str]) -> Option<u32> {
-    whole(at(node, path)?, i32::MAX as u32).ok()
+pub fn number_at(node: &Node, path: &[&str]) -> Option<u32> {
+    whole_number(at(node, path)?, i32::MAX as u32).ok()
 }
 
 /// The items at the end of some keys.
-pub fn list<'n, 'a>(node: &'n Node<'a>, path: &[&str]) -> &'n [Node<'a>] {
+pub fn list_at<'n, 'a>(node: &'n Node<'a>, path: &[&str]) -> &'n [Node<'a>] {
     at(node, path).and_then(|list| items(list).ok()).unwrap_or_default()
 }
 
@@ -40,10 +40,10 @@ pub fn annotation<'n>(object: &'n Node, key: &str) -> Option<&'n str> {
 }
 
 pub fn condition<'n, 'a>(object: &'n Node<'a>, kind: &str) -> Option<&'n Node<'a>> {
-    list(object, &["status", "conditions"]).iter().find(|condition| text_at(condition, &["type"]) == Some(kind))
+    list_at(object, &["status", "conditions"]).iter().find(|condition| text_at(condition, &["type"]) == Some(kind))
 }
 
-pub fn holds(condition: &Node) -> bool {
+pub fn is_condition_true(condition: &Node) -> bool {
     matches!(text_at(condition, &["status"]), Some("True" | "true"))
 }
 
@@ -65,12 +65,12 @@ pub fn seconds(node: &Node) -> Result<u32, ReadError> {
     match node.value {
         Value::Unsigned(seconds) => Ok(u32::try_from(seconds).unwrap_or(u32::MAX)),
         Value::Negative(_) => Ok(0),
-        _ => whole(node, u32::MAX).map_err(|_| unexpected(node, "a whole number")),
+        _ => whole_number(node, u32::MAX).map_err(|_| unexpected(node, "a whole number")),
     }
 }
 
 /// A moment as the API server writes it, `2026-03-01T09:30:00Z`, in seconds since 1970.
-pub fn timestamp(node: &Node, path: &[&str]) -> Option<i64> {
+pub fn timestamp_at(node: &Node, path: &[&str]) -> Option<i64> {
     let text = text_at(node, path)?;
     let number = |from: usize, digits: usize| text.get(from..from + digits)?.parse::<u16>().ok().map(i64::from);
     // In a year that begins in March the leap day is the last.
@@ -80,6 +80,6 @@ pub fn timestamp(node: &Node, path: &[&str]) -> Option<i64> {
     Some(((days * 24 + number(11, 2)?) * 60 + number(14, 2)?) * 60 + number(17, 2)?)
 }
 
-pub fn invalid(invalid: Invalid) -> ReadError {
+pub fn to_read_error(invalid: Invalid) -> ReadError {
     ReadError::unlocated(invalid.to_string())
 }

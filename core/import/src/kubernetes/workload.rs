@@ -1,15 +1,15 @@
 //! Long-running workloads: their replicas, update strategy and pod template. Those that run to completion are in `job`.
 
 use super::object::Object;
-use super::pod::{Converted, is_held, pod};
+use super::pod::{ConvertedService, is_held, pod};
 use super::rules::{portion, surge};
 use super::{Context, job};
-use crate::tree::{field, note_unused_keys, one_of, read, required, text, whole};
+use crate::tree::{field, note_unused_keys, one_of, read, required, text, whole_number};
 use switchyard_base::yaml::{Node, ReadError};
 use switchyard_scenario::{CONTAINERS, EvictionDelay, Portion, ServiceKind, Spread, Unsatisfied, UpdateStrategy};
 
 /// The pods that an object makes; `None` for kinds that make none.
-pub fn workload(object: &Object, cx: &mut Context) -> Result<Option<Vec<Converted>>, ReadError> {
+pub fn workload(object: &Object, cx: &mut Context) -> Result<Option<Vec<ConvertedService>>, ReadError> {
     let made = match (object.kind.as_str(), object.group.as_str()) {
         ("Pod", _) => vec![bare_pod(object, cx)?],
         ("Deployment" | "ReplicaSet" | "ReplicationController" | "DeploymentConfig" | "CloneSet" | "Rollout", _) => {
@@ -24,26 +24,26 @@ pub fn workload(object: &Object, cx: &mut Context) -> Result<Option<Vec<Converte
 }
 
 /// The pods that the template in `of` describes.
-pub fn template(name: String, of: &Node, cx: &mut Context) -> Result<Converted, ReadError> {
+pub fn template(name: String, of: &Node, cx: &mut Context) -> Result<ConvertedService, ReadError> {
     required(of, "template", |template| pod(name, template, cx))
 }
 
-pub fn count(node: &Node) -> Result<u16, ReadError> {
-    Ok(whole(node, CONTAINERS as u32)? as u16)
+pub fn replica_count(node: &Node) -> Result<u16, ReadError> {
+    Ok(whole_number(node, CONTAINERS as u32)? as u16)
 }
 
 /// A pod that nothing looks after: where it is, it stays.
-fn bare_pod(object: &Object, cx: &mut Context) -> Result<Converted, ReadError> {
+fn bare_pod(object: &Object, cx: &mut Context) -> Result<ConvertedService, ReadError> {
     let mut made = pod(object.name()?, object.node, cx)?;
     made.service.eviction_delay = EvictionDelay::Never;
     made.is_held = made.spec.node_name.is_none() && is_held(object.node);
     if !made.spec.is_unsubmitted() {
-        made.existing.push((made.next.clone(), 1));
+        made.existing_pods.push((made.next_pod.clone(), 1));
     }
     Ok(made)
 }
 
-fn deployment(object: &Object, cx: &mut Context) -> Result<Option<Converted>, ReadError> {
+fn deployment(object: &Object, cx: &mut Context) -> Result<Option<ConvertedService>, ReadError> {
     let name = object.name()?;
     required(object.node, "spec", |spec| {
         if let (None, Some(_)) = (field(spec, "template"), field(spec, "workloadRef")) {
@@ -51,7 +51,7 @@ fn deployment(object: &Object, cx: &mut Context) -> Result<Option<Converted>, Re
             return Ok(None);
         }
         let mut made = template(name, spec, cx)?;
-        made.service.replicas = read(spec, "replicas", count)?.unwrap_or(1);
+        made.service.replicas = read(spec, "replicas", replica_count)?.unwrap_or(1);
         for key in ["strategy", "updateStrategy"] {
             if let Some(update) = read(spec, key, |node| strategy(node, cx))? {
                 made.service.update = update;
@@ -126,12 +126,12 @@ fn in_place_strategy(spec: &Node, what: &str, cx: &mut Context) -> Result<Update
     Ok(update.flatten().unwrap_or(default))
 }
 
-fn stateful_set(object: &Object, cx: &mut Context) -> Result<Converted, ReadError> {
+fn stateful_set(object: &Object, cx: &mut Context) -> Result<ConvertedService, ReadError> {
     let name = object.name()?;
     required(object.node, "spec", |spec| {
         let mut made = template(name, spec, cx)?;
         let service = &mut made.service;
-        service.replicas = read(spec, "replicas", count)?.unwrap_or(1);
+        service.replicas = read(spec, "replicas", replica_count)?.unwrap_or(1);
         let policies = [("OrderedReady", true), ("Parallel", false)];
         service.ordered = read(spec, "podManagementPolicy", |it| one_of(it, &policies))?.unwrap_or(true);
         service.update = in_place_strategy(spec, "StatefulSet", cx)?;
@@ -158,7 +158,7 @@ fn stateful_set(object: &Object, cx: &mut Context) -> Result<Converted, ReadErro
     })
 }
 
-fn daemon_set(object: &Object, cx: &mut Context) -> Result<Converted, ReadError> {
+fn daemon_set(object: &Object, cx: &mut Context) -> Result<ConvertedService, ReadError> {
     let name = object.name()?;
     required(object.node, "spec", |spec| {
         let mut made = template(name, spec, cx)?;
@@ -172,7 +172,7 @@ fn daemon_set(object: &Object, cx: &mut Context) -> Result<Converted, ReadError>
 }
 
 /// A service of Knative has the pods that it begins with, or its fewest.
-fn knative(object: &Object, cx: &mut Context) -> Result<Converted, ReadError> {
+fn knative(object: &Object, cx: &mut Context) -> Result<ConvertedService, ReadError> {
     let name = object.name()?;
     required(object.node, "spec", |spec| {
         let notes =
@@ -194,7 +194,7 @@ fn knative(object: &Object, cx: &mut Context) -> Result<Converted, ReadError> {
 }
 
 /// What the scheduler does with pods that say nothing of how evenly they are to lie.
-pub fn spread_by_default(made: &mut Converted) {
+pub fn spread_by_default(made: &mut ConvertedService) {
     if !made.service.spread.is_empty() {
         return;
     }

@@ -31,14 +31,14 @@ const USED: [usize; 8] = [1, 3, 4, 6, 7, 8, 11, 14];
 /// What is used of a line; `None` for -1.
 pub(super) struct Job {
     pub number: i64,
-    pub submit: Option<Duration>,
-    pub run: Option<Duration>,
+    pub submit_time: Option<Duration>,
+    pub run_time: Option<Duration>,
     /// Those that it was given, or else those that it asked for.
     pub processors: Option<u32>,
     /// True when the log says that it was given none.
     unplaced: bool,
     /// The time that was asked for.
-    pub requested: Option<Duration>,
+    pub requested_time: Option<Duration>,
     /// Kilobytes for each processor.
     pub memory: Option<f64>,
     status: i8,
@@ -81,11 +81,11 @@ impl Job {
         let time = |place: usize| known(place).and_then(Duration::from_secs_f64);
         Ok(Self {
             number: numbers[0] as i64,
-            submit: time(1),
-            run: time(3),
+            submit_time: time(1),
+            run_time: time(3),
             processors: above_zero(4).or(above_zero(7)).map(|count| count as u32),
             unplaced: numbers[4] == 0.0,
-            requested: time(8).filter(|time| !time.is_zero()),
+            requested_time: time(8).filter(|time| !time.is_zero()),
             memory: above_zero(6),
             status: numbers[10] as i8,
             user: whole(11),
@@ -101,18 +101,18 @@ impl Job {
 
     /// Whether it was cancelled (5) or failed while it waited.
     pub fn never_started(&self) -> bool {
-        self.run.is_none_or(Duration::is_zero) && (self.status == 5 || self.unplaced)
+        self.run_time.is_none_or(Duration::is_zero) && (self.status == 5 || self.unplaced)
     }
 
     /// Takes in a later part of the same job.
     pub fn join(&mut self, part: &Self) {
-        self.run = match (self.run, part.run) {
+        self.run_time = match (self.run_time, part.run_time) {
             (Some(a), Some(b)) => Some(Duration(a.0.saturating_add(b.0))),
             (a, b) => a.or(b),
         };
         self.processors = self.processors.max(part.processors);
         self.unplaced &= part.unplaced;
-        self.requested = self.requested.or(part.requested);
+        self.requested_time = self.requested_time.or(part.requested_time);
         self.memory = if part.memory > self.memory { part.memory } else { self.memory };
     }
 }

@@ -24,7 +24,7 @@ const CPU: [&str; 4] = ["cpu", "compute", "计算", "计算时间"];
 #[derive(Clone, Debug)]
 pub(super) struct BurstColumn {
     /// Its index in a row, and what one of its numbers is in seconds.
-    pub cell: (usize, f64),
+    pub position: (usize, f64),
     /// `None` for the CPU; empty for I/O that overlaps.
     pub device: Option<String>,
 }
@@ -43,11 +43,11 @@ pub(super) fn columns(header: &StringRecord) -> Vec<BurstColumn> {
             None => return None,
         };
         let is_bare_cpu = device.is_none().then_some(word == "cpu");
-        Some((BurstColumn { cell: (index, seconds.unwrap_or(1.0)), device }, is_bare_cpu))
+        Some((BurstColumn { position: (index, seconds.unwrap_or(1.0)), device }, is_bare_cpu))
     };
     let (all, bare): (Vec<_>, Vec<_>) = header.iter().enumerate().filter_map(column).unzip();
     let follows = |pair: &[BurstColumn]| {
-        pair[0].cell.0 + 1 == pair[1].cell.0 && pair[0].device.is_some() != pair[1].device.is_some()
+        pair[0].position.0 + 1 == pair[1].position.0 && pair[0].device.is_some() != pair[1].device.is_some()
     };
     // Beside a column for the length, `cpu` is the number of processors.
     let has_processors = bare.contains(&Some(true)) && bare.contains(&Some(false));

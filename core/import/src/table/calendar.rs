@@ -108,7 +108,7 @@ impl Date {
     }
 
     /// The two numbers of which either may be the day.
-    pub fn ambiguous(&self) -> Option<[i64; 2]> {
+    pub fn ambiguous_numbers(&self) -> Option<[i64; 2]> {
         self.is_ambiguous.then_some(self.numbers)
     }
 

@@ -17,7 +17,7 @@ const HEADINGS_MAX: usize = 200;
 /// The headings of a table that is not fully understood, and the columns that they are so far.
 #[doc(hidden)]
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct Chooser {
+pub struct ColumnChooser {
     /// Each once, with its cell of the first row.
     headings: Vec<(String, String)>,
     /// The index in `headings` of each column that the table has.
@@ -27,13 +27,13 @@ pub struct Chooser {
     is_refused: bool,
 }
 
-impl Chooser {
+impl ColumnChooser {
     /// `None` for a text without a header, and for a table whose columns are all read or are results.
     pub fn of(text: &str) -> Option<Self> {
         let (head, map) = (sheet::head(text), ColumnMap::default());
         if let Ok(mut sheet) = Sheet::find(head, &map) {
             let survey = Survey::of(&mut sheet);
-            survey.unused(&sheet).find(|place| !Heading::of(&sheet.header[*place]).is_result())?;
+            survey.unused_columns(&sheet).find(|place| !Heading::of(&sheet.header[*place]).is_result())?;
             let first = sheet.rows().1.filter_map(Result::ok).find(|row| !is_rule(row))?;
             return Some(Self::new(&sheet.header, &first, &sheet.columns));
         }
@@ -67,7 +67,8 @@ impl Chooser {
                 "cpu" => "nodes",
                 _ => column,
             };
-            let heading = columns.get(column).or(columns.get(stand_in)).and_then(|(place, _)| header.get(place));
+            let heading =
+                columns.position_of(column).or(columns.position_of(stand_in)).and_then(|(place, _)| header.get(place));
             let index = headings.iter().position(|(known, _)| Some(known.as_str()) == heading);
             picks.extend(index.map(|index| (column, index)));
         }
@@ -75,7 +76,7 @@ impl Chooser {
     }
 
     /// True when the table cannot be read until the user chooses.
-    pub fn is_refused(&self) -> bool {
+    pub fn needs_choice(&self) -> bool {
         self.is_refused
     }
 
@@ -114,7 +115,7 @@ impl Chooser {
     }
 
     /// What to read the table with.
-    pub fn map(&self) -> &ColumnMap {
+    pub fn column_map(&self) -> &ColumnMap {
         &self.map
     }
 }

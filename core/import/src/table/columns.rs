@@ -129,14 +129,14 @@ impl Columns {
         if !columns.is_mapped("length") {
             columns.bursts = bursts::columns(row);
         }
-        if let Some(first) = columns.bursts.iter().find(|burst| burst.device.is_none()).map(|burst| burst.cell) {
-            columns.put("length", Some(first));
+        if let Some(first) = columns.bursts.iter().find(|burst| burst.device.is_none()).map(|burst| burst.position) {
+            columns.set_position("length", Some(first));
             columns.with_unit.extend((first.1 != 1.0).then_some(first.0));
             ranks[index_of("length").unwrap_or_default()] = 0;
         }
         let is_digit = |letter: char| letter.is_ascii_digit();
         for (place, cell) in row.iter().enumerate() {
-            if cell.trim().is_empty() || columns.reads(place) {
+            if cell.trim().is_empty() || columns.reads_column(place) {
                 continue;
             }
             columns.is_transposed |=
@@ -157,14 +157,14 @@ impl Columns {
             }
         }
         // In `Deadline (D)` the letter is a symbol, unless lengths are in days too.
-        if let Some((place, _)) = columns.get("deadline").filter(|(place, _)| lettered.contains(place))
-            && columns.get("length").is_none_or(|(place, _)| !lettered.contains(&place))
+        if let Some((place, _)) = columns.position_of("deadline").filter(|(place, _)| lettered.contains(place))
+            && columns.position_of("length").is_none_or(|(place, _)| !lettered.contains(&place))
         {
-            columns.put("deadline", Some((place, 1.0)));
+            columns.set_position("deadline", Some((place, 1.0)));
         }
         if !columns.has("length") && symbols[0].is_some() && (symbols[1].is_some() || columns.has("period")) {
             for ((column, _), place) in SYMBOLS.into_iter().zip(symbols) {
-                columns.put_unless_mapped(column, columns.get(column).or(place));
+                columns.set_unless_mapped(column, columns.position_of(column).or(place));
             }
         }
         columns.apply_fallbacks();
@@ -189,21 +189,21 @@ impl Columns {
     fn apply_fallbacks(&mut self) {
         for (column, others) in [("length", &["start", "end"][..]), ("deadline", &["due"]), ("arrival", &["phase"])] {
             if others.iter().all(|other| self.is_mapped(other) && self.has(other)) {
-                self.put_unless_mapped(column, None);
+                self.set_unless_mapped(column, None);
             }
         }
         if self.has("arrival") || !self.has("period") {
-            self.put("phase", None);
+            self.set_position("phase", None);
         }
-        let arrival = ["arrival", "phase", "start", "time"].into_iter().find_map(|column| self.get(column));
-        self.put_unless_mapped("arrival", arrival);
-        self.put("time", None);
+        let arrival = ["arrival", "phase", "start", "time"].into_iter().find_map(|column| self.position_of(column));
+        self.set_unless_mapped("arrival", arrival);
+        self.set_position("time", None);
         // Wall time is what a job asked for, or else what it took.
         let column = if self.has_length() { "estimate" } else { "length" };
-        self.put_unless_mapped(column, self.get(column).or(self.get("walltime")));
-        self.put("walltime", None);
+        self.set_unless_mapped(column, self.position_of(column).or(self.position_of("walltime")));
+        self.set_position("walltime", None);
         if self.has("deadline") || self.is_mapped("deadline") && !self.is_mapped("due") {
-            self.put("due", None);
+            self.set_position("due", None);
         }
     }
 
@@ -229,16 +229,16 @@ impl Columns {
     }
 
     /// Says where a column stands and what one of its numbers is, or that there is none.
-    pub fn put(&mut self, column: &str, place: Option<(usize, f64)>) {
+    pub fn set_position(&mut self, column: &str, place: Option<(usize, f64)>) {
         if let Some(known) = index_of(column) {
             self.positions[known] = place;
         }
     }
 
     /// The same, unless the user has said.
-    pub fn put_unless_mapped(&mut self, column: &str, place: Option<(usize, f64)>) {
+    pub fn set_unless_mapped(&mut self, column: &str, place: Option<(usize, f64)>) {
         if !self.is_mapped(column) {
-            self.put(column, place);
+            self.set_position(column, place);
         }
     }
 
@@ -257,26 +257,26 @@ impl Columns {
     }
 
     /// The place of a column in a row, and what one of its numbers is in seconds or megabytes.
-    pub fn get(&self, column: &str) -> Option<(usize, f64)> {
+    pub fn position_of(&self, column: &str) -> Option<(usize, f64)> {
         self.positions[index_of(column)?]
     }
 
     pub fn has(&self, column: &str) -> bool {
-        self.get(column).is_some()
+        self.position_of(column).is_some()
     }
 
     /// Column `place` of a table without names for its tasks is what they are called.
-    pub fn name_at(&mut self, place: usize) {
+    pub fn set_name_column(&mut self, place: usize) {
         self.positions[3] = Some((place, 1.0));
         self.width = self.width.max(place + 1);
     }
 
     /// True when the column at `place` is read.
-    pub fn reads(&self, place: usize) -> bool {
+    pub fn reads_column(&self, place: usize) -> bool {
         self.positions
             .iter()
             .flatten()
-            .chain(self.bursts.iter().map(|burst| &burst.cell))
+            .chain(self.bursts.iter().map(|burst| &burst.position))
             .any(|(known, _)| *known == place)
     }
 }

@@ -9,12 +9,12 @@ pub struct TableError {
     /// The message, at its place.
     pub error: ScenarioError,
     /// The column for which no heading was found.
-    pub missing: Option<&'static str>,
+    pub unmatched_column: Option<&'static str>,
 }
 
 impl From<ScenarioError> for TableError {
     fn from(error: ScenarioError) -> Self {
-        Self { error, missing: None }
+        Self { error, unmatched_column: None }
     }
 }
 

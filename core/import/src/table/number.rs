@@ -23,13 +23,13 @@ pub(super) enum SeparatorRole {
 pub(super) struct NumberFormat {
     pub comma: SeparatorRole,
     pub point: SeparatorRole,
-    pub dates: DateOrder,
+    pub date_order: DateOrder,
 }
 
 impl NumberFormat {
     /// Before any cell was seen.
     pub const UNCLEAR: Self =
-        Self { comma: SeparatorRole::Unclear, point: SeparatorRole::Unclear, dates: DateOrder::Unclear };
+        Self { comma: SeparatorRole::Unclear, point: SeparatorRole::Unclear, date_order: DateOrder::Unclear };
     /// In a table whose columns commas separate: its programs write points before fractions.
     pub const ENGLISH: Self = Self { comma: SeparatorRole::Thousands, point: SeparatorRole::Fraction, ..Self::UNCLEAR };
 
@@ -78,7 +78,7 @@ impl NumberFormat {
     }
 
     /// Reads a number; `Err` says what was expected instead.
-    pub fn number(&self, cell: &str) -> Result<f64, NumberError> {
+    pub fn parse_number(&self, cell: &str) -> Result<f64, NumberError> {
         let cell = &*to_half_width(cell);
         let grouping = |letter: char| matches!(letter, ' ' | '\'' | '’' | '\u{a0}' | '\u{202f}' | '\u{2009}');
         let joined: Cow<str> = match cell.contains(grouping) {
@@ -98,7 +98,7 @@ impl NumberFormat {
     }
 
     /// Reads a number with or without a unit, in what `unit` counts; a bare one is `own` of that.
-    pub fn measured(&self, cell: &str, own: f64, unit: fn(&str) -> Option<f64>) -> Result<f64, NumberError> {
+    pub fn parse_amount(&self, cell: &str, own: f64, unit: fn(&str) -> Option<f64>) -> Result<f64, NumberError> {
         self.parse_with_unit(cell, unit).map(|(number, each)| number * each.unwrap_or(own))
     }
 
@@ -114,12 +114,12 @@ impl NumberFormat {
             "" => None,
             word => Some(unit(&word.to_lowercase()).ok_or(NumberError::NoNumber)?),
         };
-        Ok((self.number(cell[..end].trim_end())?, each))
+        Ok((self.parse_number(cell[..end].trim_end())?, each))
     }
 
     /// Reads a number of processors or nodes: `1K` of Slurm is 1024, `500m` of Kubernetes is half of one, and of a range
     /// `2-4` the least counts.
-    pub fn count(&self, cell: &str) -> Result<f64, NumberError> {
+    pub fn parse_count(&self, cell: &str) -> Result<f64, NumberError> {
         let unit = |word: &str| match word.trim_end_matches('s') {
             "k" => Some(1_024.0),
             "m" => Some(1e-3),
@@ -128,17 +128,17 @@ impl NumberFormat {
         };
         let is_whole = |part: &str| part.parse::<u32>().is_ok();
         let range = cell.split_once('-').filter(|(least, most)| is_whole(least) && is_whole(most));
-        self.measured(range.map_or(cell, |(least, _)| least), 1.0, unit)
+        self.parse_amount(range.map_or(cell, |(least, _)| least), 1.0, unit)
     }
 
     /// Reads a length of time whose bare numbers are so many `seconds` each, a clock, or a date as the time since 1970. A
     /// clock of two numbers begins with one that counts `first` seconds.
-    pub fn time(&self, cell: &str, seconds: f64, first: f64) -> Result<Duration, NumberError> {
+    pub fn parse_time(&self, cell: &str, seconds: f64, first: f64) -> Result<Duration, NumberError> {
         let cell = &*to_half_width(cell);
         let read = match (calendar::parse_clock(cell, first), Date::read(cell)) {
             (Some(clock), _) => clock,
-            (None, Some(date)) => date.unix_seconds(self.dates).ok_or(NumberError::AmbiguousDate)?,
-            (None, None) => self.measured(cell, seconds, time_unit).or_else(|why| {
+            (None, Some(date)) => date.unix_seconds(self.date_order).ok_or(NumberError::AmbiguousDate)?,
+            (None, None) => self.parse_amount(cell, seconds, time_unit).or_else(|why| {
                 clock::sum_of_terms(cell, seconds, &|term| self.parse_with_unit(term, time_unit).ok()).ok_or(why)
             })?,
         };
@@ -147,7 +147,7 @@ impl NumberFormat {
 
     /// True for what is meant as a time, even if it is too long or an ambiguous date.
     pub fn is_time(&self, cell: &str) -> bool {
-        !matches!(self.time(cell, 1.0, HOUR), Err(NumberError::NoNumber | NumberError::Ambiguous))
+        !matches!(self.parse_time(cell, 1.0, HOUR), Err(NumberError::NoNumber | NumberError::Ambiguous))
     }
 }
 
@@ -229,7 +229,7 @@ mod tests {
 
     #[test]
     fn clocks_and_dates_are_times() {
-        let seconds = |cell: &str| NumberFormat::ENGLISH.time(cell, 1.0, HOUR).map(|time| time.as_secs_f64());
+        let seconds = |cell: &str| NumberFormat::ENGLISH.parse_time(cell, 1.0, HOUR).map(|time| time.as_secs_f64());
         assert_eq!(seconds("01:02:03"), Ok(3_723.0));
         assert_eq!(seconds("2-00:00:01.5"), Ok(172_801.5));
         assert_eq!(seconds("0:30"), Ok(1_800.0));
@@ -259,7 +259,7 @@ mod tests {
             (&[], "1,2,3", Err(NumberError::NoNumber)),
         ];
         for (cells, text, expected) in cases {
-            assert_eq!(learnt(cells).number(text), expected, "{text} beside {cells:?}");
+            assert_eq!(learnt(cells).parse_number(text), expected, "{text} beside {cells:?}");
         }
     }
 }

@@ -19,16 +19,16 @@ pub(super) fn recognise(header: &StringRecord, columns: &mut Columns) -> bool {
     let marks: [&[&str]; 6] =
         [&["hash"], &["nativeid"], &["%cpu"], &["peakrss"], &["status", "exit"], &["submit", "duration"]];
     if let Some(realtime) = find("realtime").filter(|_| marks.into_iter().any(has_all)) {
-        columns.put_unless_mapped("length", Some((realtime, 1.0)));
+        columns.set_unless_mapped("length", Some((realtime, 1.0)));
         if let Some(limit) = find("time") {
-            if columns.get("arrival").is_some_and(|(place, _)| place == limit) {
-                columns.put_unless_mapped("arrival", None);
+            if columns.position_of("arrival").is_some_and(|(place, _)| place == limit) {
+                columns.set_unless_mapped("arrival", None);
             }
-            columns.put_unless_mapped("estimate", Some((limit, 1.0)));
+            columns.set_unless_mapped("estimate", Some((limit, 1.0)));
         }
         for (column, unit) in [("length", 1e-3), ("estimate", 1e-3), ("memory", MB_PER_BYTE), ("disk", MB_PER_BYTE)] {
-            let bare = columns.get(column).filter(|(place, _)| !columns.has_unit(*place));
-            columns.put(column, bare.map(|(place, _)| (place, unit)).or(columns.get(column)));
+            let bare = columns.position_of(column).filter(|(place, _)| !columns.has_unit(*place));
+            columns.set_position(column, bare.map(|(place, _)| (place, unit)).or(columns.position_of(column)));
         }
         return true;
     }

@@ -53,7 +53,7 @@ pub(super) struct Notes {
     all: Vec<String>,
     skipped: usize,
     /// Rows that are steps of jobs.
-    pub steps: usize,
+    pub step_rows: usize,
     remarks: [usize; REMARKS.len()],
     /// The first clock of two numbers that is taken for hours and minutes.
     ambiguous_clock: Option<String>,
@@ -63,7 +63,7 @@ pub(super) struct Notes {
     /// For each of [`TIMES`].
     units: [Units; TIMES.len()],
     /// The note about many unused columns, which goes after all others.
-    pub last: Option<String>,
+    pub trailing_note: Option<String>,
 }
 
 impl Notes {
@@ -78,7 +78,7 @@ impl Notes {
     }
 
     /// How many jobs are left out.
-    pub fn left_out(&self) -> usize {
+    pub fn left_out_count(&self) -> usize {
         self.remarks[Remark::Unstarted as usize] + self.remarks[Remark::Unmeasured as usize]
     }
 
@@ -96,14 +96,14 @@ impl Notes {
     /// Tells which columns are not read, and which stand for others.
     pub fn note_header(&mut self, sheet: &Sheet, survey: &Survey) {
         let Sheet { header, columns, .. } = sheet;
-        let headings: Vec<_> = survey.unused(sheet).map(|place| &header[place]).collect();
+        let headings: Vec<_> = survey.unused_columns(sheet).map(|place| &header[place]).collect();
         if headings.len() <= UNUSED_MAX {
             headings.into_iter().for_each(|heading| self.add(unused_note(heading)));
         } else {
             let first: Vec<_> = headings.iter().copied().take(UNUSED_MAX).map(short).collect();
-            self.last = Some(format!("{} columns are not used: {}, ...", headings.len(), first.join(", ")));
+            self.trailing_note = Some(format!("{} columns are not used: {}, ...", headings.len(), first.join(", ")));
         }
-        let head = |column: &str| columns.get(column).map(|(place, _)| short(&header[place]));
+        let head = |column: &str| columns.position_of(column).map(|(place, _)| short(&header[place]));
         if let (None, Some(start), Some(end)) = (head("length"), head("start"), head("end")) {
             self.add(format!("no column says how long tasks run: a length is the time from {start:?} to {end:?}"));
         }
@@ -120,7 +120,7 @@ impl Notes {
                 );
             }
         }
-        if survey.is_log && columns.has("start") && columns.get("start") == columns.get("arrival") {
+        if survey.is_log && columns.has("start") && columns.position_of("start") == columns.position_of("arrival") {
             self.add("no column says when jobs were submitted: each arrives when it started");
         }
         if let Some(arrival) = head("arrival").filter(|_| survey.may_be_serial) {
@@ -133,16 +133,17 @@ impl Notes {
     /// Takes in a row that is a task.
     pub fn note_row(&mut self, row: &Row, header: &StringRecord) {
         let is_unnamed = |(place, head): (usize, &str)| {
-            head.is_empty() && !row.columns.reads(place) && !row.record.get(place).unwrap_or("").is_empty()
+            head.is_empty() && !row.columns.reads_column(place) && !row.record.get(place).unwrap_or("").is_empty()
         };
         self.has_unnamed |= header.iter().enumerate().any(is_unnamed);
         if self.ambiguous_clock.is_none() && row.counts_hours() {
-            let bare = |column| row.text(column).filter(|_| row.columns.get(column).is_some_and(|(_, it)| it == 1.0));
+            let bare =
+                |column| row.text(column).filter(|_| row.columns.position_of(column).is_some_and(|(_, it)| it == 1.0));
             let mut cells = ["arrival", "length", "deadline", "estimate", "period"].into_iter().filter_map(bare);
             self.ambiguous_clock = cells.find(|cell| calendar::is_two_part_clock(cell)).map(short);
         }
         if row.survey.epoch != Epoch::Run && row.survey.slurm.is_none() {
-            let is_bare = row.text("length").is_some_and(|cell| row.survey.number_format.number(cell).is_ok());
+            let is_bare = row.text("length").is_some_and(|cell| row.survey.number_format.parse_number(cell).is_ok());
             self.has_bare_lengths |= is_bare;
         }
         self.rows += 1;
@@ -153,8 +154,10 @@ impl Notes {
 
     fn note_units(&mut self, row: &Row) {
         for (units, column) in self.units.iter_mut().zip(TIMES) {
-            let (Some(cell), Some((place, each))) = (row.text(column), row.columns.get(column)) else { continue };
-            let number = row.survey.number_format.number(cell).ok();
+            let (Some(cell), Some((place, each))) = (row.text(column), row.columns.position_of(column)) else {
+                continue;
+            };
+            let number = row.survey.number_format.parse_number(cell).ok();
             let word = cell[cell.trim_end_matches(char::is_alphabetic).len()..].to_lowercase();
             match number.and(row.columns.has_unit(place).then_some(each)).or(time_unit(&word)) {
                 Some(1.0) => units.has_seconds = true,
@@ -167,7 +170,7 @@ impl Notes {
     /// A table seldom has two units on purpose, but bare numbers are documented as seconds and stay so. A column that has both
     /// bare numbers and units gets no note.
     fn note_mixed_units(&mut self, sheet: &Sheet) {
-        let head = |column: &str| sheet.columns.get(column).map(|(place, _)| short(&sheet.header[place]));
+        let head = |column: &str| sheet.columns.position_of(column).map(|(place, _)| short(&sheet.header[place]));
         let all = self.units.into_iter().zip(TIMES);
         let other =
             all.clone().find(|(units, _)| units.has_other && !units.has_none).and_then(|(_, column)| head(column));
@@ -183,10 +186,10 @@ impl Notes {
 
     /// Tells what is assumed of all tasks, and gives every note.
     pub fn sentences(mut self, tasks: &[TaskSpec], sheet: &Sheet, epoch: Epoch) -> Vec<String> {
-        if self.steps > 0 {
-            self.add(format!("job steps left out, as a job includes its steps: {}", self.steps));
+        if self.step_rows > 0 {
+            self.add(format!("job steps left out, as a job includes its steps: {}", self.step_rows));
         }
-        let all = tasks.len() + self.left_out();
+        let all = tasks.len() + self.left_out_count();
         for (count, what) in self.remarks.into_iter().zip(REMARKS).filter(|(count, _)| *count > 0) {
             self.add(format!("{count} of {all} jobs {what}"));
         }
@@ -195,7 +198,7 @@ impl Notes {
         // Books mean either; deadlines that no task could meet as instants are lengths of time.
         let is_after_end = |task: &TaskSpec| task.deadline.is_some_and(|it| it.0 >= task.arrival.0 + task.work.0);
         let is_plain = |(place, _): (usize, f64)| !sheet.header[place].to_lowercase().contains("rel");
-        if sheet.columns.get("deadline").is_some_and(is_plain)
+        if sheet.columns.position_of("deadline").is_some_and(is_plain)
             && epoch == Epoch::Run
             && tasks.iter().all(is_after_end)
             && tasks.iter().any(|task| task.arrival.0 > 0)
@@ -219,14 +222,14 @@ impl Notes {
         }
         match epoch {
             Epoch::Run => {}
-            Epoch::Calendar | Epoch::Serial => self.add("arrivals are dates: they count from the first one"),
+            Epoch::Calendar | Epoch::SpreadsheetDays => self.add("arrivals are dates: they count from the first one"),
             Epoch::Unix(unit) => self.add(format!("arrivals are Unix times in {unit}: they count from the first one")),
             Epoch::Midnight => self.add("arrivals are times of day: they count from the first one"),
             Epoch::Overnight => self.add("arrivals are times of day and pass midnight: they count from the first one"),
         }
         // Beside clocks a bare length is often minutes, and beside milliseconds or days it is often those.
         let is_in_doubt = !matches!(epoch, Epoch::Calendar | Epoch::Unix("s"));
-        if let Some((place, 1.0)) = sheet.columns.get("length").filter(|_| self.has_bare_lengths && is_in_doubt)
+        if let Some((place, 1.0)) = sheet.columns.position_of("length").filter(|_| self.has_bare_lengths && is_in_doubt)
             && !sheet.columns.has_unit(place)
         {
             let head = short(&sheet.header[place]);

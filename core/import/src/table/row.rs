@@ -47,7 +47,7 @@ pub(super) struct Row<'r> {
 impl<'r> Row<'r> {
     /// What stands in a column, when it is there and says something.
     pub fn text(&self, column: &str) -> Option<&'r str> {
-        self.record.get(self.columns.get(column)?.0).filter(|cell| !is_empty(cell))
+        self.record.get(self.columns.position_of(column)?.0).filter(|cell| !is_empty(cell))
     }
 
     /// The same for a column of numbers.
@@ -112,7 +112,7 @@ impl<'r> Row<'r> {
 
     fn error(&self, column: &str, message: String) -> ScenarioError {
         let line = self.record.position().map_or(0, |position| position.line() as u32);
-        let place = self.columns.get(column).map_or(1, |(place, _)| place as u32 + 1);
+        let place = self.columns.position_of(column).map_or(1, |(place, _)| place as u32 + 1);
         ScenarioError { line, column: place, path: column.to_owned(), message }
     }
 
@@ -145,13 +145,13 @@ impl<'r> Row<'r> {
 
     /// The time in a column, whose bare numbers are so many seconds; a clock of two numbers begins with those of `first`.
     fn parse_duration(&self, column: &str, first: f64) -> Result<Option<Duration>, ScenarioError> {
-        let (Some(cell), Some((_, unit))) = (self.numeric_cell(column), self.columns.get(column)) else {
+        let (Some(cell), Some((_, unit))) = (self.numeric_cell(column), self.columns.position_of(column)) else {
             return Ok(None);
         };
         let first = if unit == 60.0 || unit == HOUR { unit } else { first };
         self.survey
             .number_format
-            .time(cell, unit, first)
+            .parse_time(cell, unit, first)
             .map(Some)
             .map_err(|why| self.number_error(column, cell, why, EXPECTED_TIME))
     }
@@ -177,7 +177,7 @@ impl<'r> Row<'r> {
         let (seconds, cell) = (time.as_secs_f64(), self.text(column).unwrap_or_default());
         Ok(Some(Time(match self.survey.epoch {
             // The number counts days, and its 6 decimals tell the second.
-            Epoch::Serial => ((seconds * DAY + 0.5) as u64).saturating_mul(SECOND).min(LONGEST),
+            Epoch::SpreadsheetDays => ((seconds * DAY + 0.5) as u64).saturating_mul(SECOND).min(LONGEST),
             Epoch::Overnight if seconds < DAY / 2.0 && calendar::parse_clock(cell, HOUR).is_some() => {
                 time.0 + DAY as u64 * SECOND
             }
@@ -232,10 +232,15 @@ impl<'r> Row<'r> {
         range: std::ops::RangeInclusive<f64>,
         what: &str,
     ) -> Result<Option<f64>, ScenarioError> {
-        let (Some(cell), Some((_, unit))) = (self.numeric_cell(column), self.columns.get(column)) else {
+        let (Some(cell), Some((_, unit))) = (self.numeric_cell(column), self.columns.position_of(column)) else {
             return Ok(None);
         };
-        self.check_range((column, cell), self.survey.number_format.measured(cell, unit, number::size_unit), range, what)
+        self.check_range(
+            (column, cell),
+            self.survey.number_format.parse_amount(cell, unit, number::size_unit),
+            range,
+            what,
+        )
     }
 
     fn amount(&self, column: &str) -> Result<Option<f64>, ScenarioError> {
@@ -258,7 +263,7 @@ impl<'r> Row<'r> {
             },
             false => self.survey.number_format,
         };
-        self.check_range((column, cell), numerals.count(cell), 0.0..=AMOUNT_MAX, EXPECTED_AMOUNT)
+        self.check_range((column, cell), numerals.parse_count(cell), 0.0..=AMOUNT_MAX, EXPECTED_AMOUNT)
     }
 
     /// The processors of a task, or else its nodes.
@@ -277,9 +282,12 @@ impl<'r> Row<'r> {
             (_, Some(each)) => (each, self.cpu()?),
             _ => (cell.trim_end_matches('?'), None),
         };
-        let unit = self.columns.get("memory").map_or(1.0, |(_, unit)| unit);
-        let read =
-            self.survey.number_format.measured(each, unit, number::size_unit).map(|each| each * times.unwrap_or(1.0));
+        let unit = self.columns.position_of("memory").map_or(1.0, |(_, unit)| unit);
+        let read = self
+            .survey
+            .number_format
+            .parse_amount(each, unit, number::size_unit)
+            .map(|each| each * times.unwrap_or(1.0));
         // A log with larger jobs does without memory.
         let most = if self.survey.slurm.is_some() { f64::MAX } else { AMOUNT_MAX };
         self.check_range(
@@ -343,15 +351,16 @@ impl<'r> Row<'r> {
     /// The bursts of their own columns, or of a length such as `3 (2) 2`; `None` for a plain length.
     pub fn bursts(&self) -> Result<Option<Bursts>, ScenarioError> {
         const EXPECTED: &str = "a list of bursts such as 3 (2) 2";
-        let time = |cell: &str, unit: f64| self.survey.number_format.time(cell, unit, 60.0);
+        let time = |cell: &str, unit: f64| self.survey.number_format.parse_time(cell, unit, 60.0);
         if self.columns.bursts.is_empty() {
-            let listed = self.text("length").filter(|cell| cell.contains(['(', '（'])).zip(self.columns.get("length"));
+            let listed =
+                self.text("length").filter(|cell| cell.contains(['(', '（'])).zip(self.columns.position_of("length"));
             let Some((cell, (_, unit))) = listed else { return Ok(None) };
             let bursts = Bursts::parse(cell, |cell| time(cell, unit).ok());
             return bursts.map(Some).ok_or_else(|| self.number_error("length", cell, NumberError::NoNumber, EXPECTED));
         }
         let mut bursts = Bursts::default();
-        for BurstColumn { cell: (index, unit), device } in &self.columns.bursts {
+        for BurstColumn { position: (index, unit), device } in &self.columns.bursts {
             let Some(cell) = self.record.get(*index).filter(|cell| !is_placeholder(cell)) else { continue };
             let placed = |why| ScenarioError {
                 column: *index as u32 + 1,
@@ -362,7 +371,7 @@ impl<'r> Row<'r> {
                 Some(device) => bursts.push_io(length, device),
                 None => bursts.push_cpu(length),
             }
-            if !bursts.alternate() {
+            if !bursts.is_alternating() {
                 let message = "expected a CPU burst between two of I/O".to_owned();
                 return Err(ScenarioError { column: *index as u32 + 1, ..self.error("length", message) });
             }

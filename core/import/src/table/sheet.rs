@@ -182,7 +182,7 @@ pub(crate) fn resembles_table(text: &str) -> bool {
     let (first, rest) = (&rows[0], &rows[1..]);
     let columns = Columns::of(first, &map);
     let may_be_prose = separator == Separator::Blank && (rest.len() < 2 || numbers(&rest[0]) < 2);
-    let is_header = || !may_be_prose || (0..first.len()).any(|place| columns.reads(place));
+    let is_header = || !may_be_prose || (0..first.len()).any(|place| columns.reads_column(place));
     // The end of the head may cut its last row.
     rest.iter().take(HEAD_LINES_MAX / 2).all(|row| numbers(row) > 0 && row.len() == first.len())
         && if rest.is_empty() { numbers(first) > 1 } else { numbers(first) > 0 || is_header() }
@@ -296,7 +296,7 @@ fn no_header_error(head: &str, map: &ColumnMap) -> TableError {
         };
     }
     let Some((separator, rows)) = cells(head) else {
-        return ScenarioError::whole(
+        return ScenarioError::without_position(
             "there is no table here: expected a row that names its columns, such as name,arrival,length",
         )
         .into();
@@ -345,7 +345,7 @@ fn guess_columns(rows: &[StringRecord]) -> Vec<&'static str> {
 }
 
 fn missing_column(column: &'static str, header: &StringRecord, hint: &str) -> TableError {
-    TableError { error: missing_error(column, header, hint), missing: Some(column) }
+    TableError { error: missing_error(column, header, hint), unmatched_column: Some(column) }
 }
 
 fn missing_error(column: &str, header: &StringRecord, hint: &str) -> ScenarioError {

@@ -33,7 +33,7 @@ const UNFINISHED: [&str; 3] = ["RUNN", "SUSP", "RESI"];
 
 /// What is known of a table of Slurm's.
 #[derive(Default)]
-pub(super) struct Accounting {
+pub(super) struct SlurmTable {
     /// The place of `State`.
     state: Option<usize>,
     /// The place of `AllocTRES` or `ReqTRES`.
@@ -46,7 +46,7 @@ pub(super) struct Accounting {
 
 /// What a row is about.
 #[derive(Clone, Copy, PartialEq)]
-pub(super) enum Entry {
+pub(super) enum RowKind {
     Job,
     /// A component of a heterogeneous job.
     Component,
@@ -58,13 +58,13 @@ pub(super) enum Entry {
     Truncated,
 }
 
-impl Accounting {
+impl SlurmTable {
     /// Tells a table of Slurm's by its header or by the steps among its `ids`, and picks the columns that mean most there.
     pub fn of(header: &StringRecord, columns: &mut Columns, ids: &[String]) -> Option<Self> {
         let words: Vec<String> = header.iter().map(|cell| Heading::of(cell).word).collect();
         let find = |names: &[&str]| names.iter().find_map(|name| words.iter().position(|word| word == name));
         let has = |names: &[&str]| find(names).is_some();
-        let length = columns.get("length").map_or("elapsed", |(place, _)| &words[place]);
+        let length = columns.position_of("length").map_or("elapsed", |(place, _)| &words[place]);
         let is_cpu_time = ["cputime", "cputimeraw"].contains(&length);
         let is_named = has(&SLURM_HEADINGS) || has(&["jobid"]) && has(&["submit", "elapsed", "eligible", "state"]);
         let has_steps = ids.iter().any(|id| id.ends_with(".batch") || id.ends_with(".extern"));
@@ -73,50 +73,50 @@ impl Accounting {
         }
         let mut has_cpu_time = false;
         match find(&["elapsed", "elapsedraw"]) {
-            Some(place) if is_cpu_time => columns.put_unless_mapped("length", Some((place, 1.0))),
+            Some(place) if is_cpu_time => columns.set_unless_mapped("length", Some((place, 1.0))),
             None if is_cpu_time && columns.has("start") && columns.has("end") => {
-                columns.put_unless_mapped("length", None)
+                columns.set_unless_mapped("length", None)
             }
             _ => has_cpu_time = is_cpu_time,
         }
         if let Some(place) = find(&["alloccpus"]) {
-            columns.put_unless_mapped("cpu", Some((place, 1.0)));
+            columns.set_unless_mapped("cpu", Some((place, 1.0)));
         }
         if let Some(place) = find(&["timelimitraw"]).filter(|_| !columns.has("estimate")) {
-            columns.put_unless_mapped("estimate", Some((place, 60.0)));
+            columns.set_unless_mapped("estimate", Some((place, 60.0)));
         }
         let resources = find(&["alloctres", "reqtres"]).filter(|_| !columns.has("cpu") || !columns.has("memory"));
         Some(Self { state: find(&["state"]), resources, has_cpu_time, jobs: BTreeSet::new() })
     }
 
     /// True when the column at `place` is one of those that only this reads.
-    pub fn reads(&self, place: usize) -> bool {
+    pub fn reads_column(&self, place: usize) -> bool {
         [self.state, self.resources].contains(&Some(place))
     }
 
     /// Learns which jobs have a row.
-    pub fn learn(&mut self, id: &str) {
+    pub fn record_job(&mut self, id: &str) {
         if step_of(id).is_none() && !id.ends_with('+') {
             self.jobs.insert(id.to_owned());
         }
     }
 
     /// What the row with this id and name is, below the job `above`.
-    pub fn entry(&self, id: Option<&str>, name: Option<&str>, above: &str) -> Entry {
+    pub fn row_kind(&self, id: Option<&str>, name: Option<&str>, above: &str) -> RowKind {
         let is_named = name.is_some_and(|name| NAMED_STEPS[..2].contains(&name));
-        let Some(id) = id else { return if is_named { Entry::Step } else { Entry::Job } };
+        let Some(id) = id else { return if is_named { RowKind::Step } else { RowKind::Job } };
         match (step_of(id), id.strip_suffix('+')) {
             // A spreadsheet writes the job 7001 as 7001.0.
-            (Some((job, step)), _) if self.jobs.contains(job) || step == "extern" => Entry::Step,
+            (Some((job, step)), _) if self.jobs.contains(job) || step == "extern" => RowKind::Step,
             (Some((job, _)), _) if above.strip_suffix(".0") == Some(job) && !id.ends_with(char::is_numeric) => {
-                Entry::Step
+                RowKind::Step
             }
-            (Some((_, "0")), _) => Entry::Job,
-            (Some(_), _) => Entry::LoneStep,
-            (None, Some(stem)) if is_named || above.starts_with(stem) && !above.ends_with('+') => Entry::Step,
-            (None, Some(_)) => Entry::Truncated,
-            (None, None) if id.contains('+') => Entry::Component,
-            (None, None) => Entry::Job,
+            (Some((_, "0")), _) => RowKind::Job,
+            (Some(_), _) => RowKind::LoneStep,
+            (None, Some(stem)) if is_named || above.starts_with(stem) && !above.ends_with('+') => RowKind::Step,
+            (None, Some(_)) => RowKind::Truncated,
+            (None, None) if id.contains('+') => RowKind::Component,
+            (None, None) => RowKind::Job,
         }
     }
 
@@ -149,7 +149,7 @@ fn step_of(id: &str) -> Option<(&str, &str)> {
 }
 
 /// Slurm's priorities have 32 bits and the largest goes first: each task gets the rank of its own, counted from 0.
-pub(super) fn rank(tasks: &mut [TaskSpec], priorities: &[Option<u32>]) {
+pub(super) fn rank_priorities(tasks: &mut [TaskSpec], priorities: &[Option<u32>]) {
     let key = |priority: &u32| u128::from(u32::MAX - priority);
     let mut known: Vec<u128> = priorities.iter().flatten().map(key).collect();
     order::sort(&mut known);

@@ -1,7 +1,7 @@
 //! Tables whose headings the user maps to columns, by a flag or in a form.
 
 use switchyard_import::open_mapped;
-use switchyard_import::table::{Chooser, ColumnMap, read_mapped};
+use switchyard_import::table::{ColumnChooser, ColumnMap, read_mapped};
 
 const ORDERS: &str = "Tilaus;Saapui;Kesto (ms);Huom\nA;0;2;x\nB;1;4,5;y\n";
 
@@ -53,7 +53,7 @@ fn what_cannot_be_mapped_is_named() {
     assert!(tasks(ORDERS, &map("arrival=Saapui")).contains("\"length\" is missing"));
     assert!(tasks("name,length\na,1\n", &map("cpu=cores")).contains("\"cores\" is missing"));
     assert!(ColumnMap::default().set("wrok", "x").unwrap_err().ends_with("(did you mean \"work\"?)"));
-    let missing = |text: &str| read_mapped(text, &ColumnMap::default()).unwrap_err().missing;
+    let missing = |text: &str| read_mapped(text, &ColumnMap::default()).unwrap_err().unmatched_column;
     assert_eq!(
         [ORDERS, "arival,length\n1,2\n", "length\nx1,2\n"].map(missing),
         [Some("length"), Some("arrival"), None]
@@ -62,37 +62,37 @@ fn what_cannot_be_mapped_is_named() {
 
 #[test]
 fn a_refused_table_is_read_once_its_length_is_chosen() {
-    let mut chooser = Chooser::of_file("orders.txt", ORDERS.as_bytes()).unwrap();
+    let mut chooser = ColumnChooser::of_file("orders.txt", ORDERS.as_bytes()).unwrap();
     assert_eq!(chooser.headings()[2], ("Kesto (ms)".to_owned(), "2".to_owned()));
-    assert!(chooser.is_refused() && !chooser.is_complete());
+    assert!(chooser.needs_choice() && !chooser.is_complete());
     chooser.pick("arrival", Some(2));
     chooser.pick("length", Some(2));
     assert_eq!((chooser.heading_of("arrival"), chooser.is_complete()), (None, true));
     chooser.pick("arrival", Some(1));
-    assert_eq!(tasks(ORDERS, chooser.map()), "? 0s 2ms, ? 1s 4.5ms");
-    let opened = open_mapped("orders.txt", ORDERS.as_bytes(), chooser.map()).unwrap();
+    assert_eq!(tasks(ORDERS, chooser.column_map()), "? 0s 2ms, ? 1s 4.5ms");
+    let opened = open_mapped("orders.txt", ORDERS.as_bytes(), chooser.column_map()).unwrap();
     assert_eq!(opened.config.scenario.workload[0].tasks.len(), 2);
 }
 
 #[test]
 fn a_chooser_begins_with_the_columns_that_are_read() {
     let text = "Sheet 1\npid,burst,Saapui\nP1,5,2\n";
-    let mut chooser = Chooser::of(text).unwrap();
+    let mut chooser = ColumnChooser::of(text).unwrap();
     assert_eq!(["name", "length", "arrival"].map(|column| chooser.heading_of(column)), [Some(0), Some(1), None]);
-    assert!(!chooser.is_refused());
+    assert!(!chooser.needs_choice());
     chooser.pick("arrival", Some(2));
     chooser.pick("name", None);
-    assert_eq!(tasks(text, chooser.map()), "? 2s 5s");
+    assert_eq!(tasks(text, chooser.column_map()), "? 2s 5s");
     let doubtful = "name,arival,length\na,1,2\n";
-    assert_eq!(tasks(doubtful, Chooser::of(doubtful).unwrap().map()), "a 0s 2s");
+    assert_eq!(tasks(doubtful, ColumnChooser::of(doubtful).unwrap().column_map()), "a 0s 2s");
 }
 
 #[test]
 fn there_is_nothing_to_choose_without_an_unknown_heading() {
     for text in ["pid,burst,waiting time\nP1,5,0\n", "P1 0 8\nP2 1 4\n", "P1 0 8, P2 1 4", "some words\nand more\n", ""]
     {
-        assert_eq!(Chooser::of(text), None, "{text}");
+        assert_eq!(ColumnChooser::of(text), None, "{text}");
     }
-    assert!(Chooser::of_file("a.txt", b"Tilaus Saapui Kesto\nA 0 2\nB 1 5\n").is_some());
-    assert_eq!(Chooser::of_file("a.yaml", ORDERS.as_bytes()), None);
+    assert!(ColumnChooser::of_file("a.txt", b"Tilaus Saapui Kesto\nA 0 2\nB 1 5\n").is_some());
+    assert_eq!(ColumnChooser::of_file("a.yaml", ORDERS.as_bytes()), None);
 }

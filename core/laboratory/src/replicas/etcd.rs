@@ -41,11 +41,11 @@ struct Tracer {
 
 /// One line of JSON for each event of `steps`, from a start that keeps its events.
 pub(crate) fn etcd_trace(mut replicas: Replicas, steps: &[Step]) -> String {
-    let known = vec![(Status::default(), None); replicas.all().len()];
+    let known = vec![(Status::default(), None); replicas.replica_set().len()];
     let mut tracer = Tracer { voters: replicas.membership.voters, known, sent: Vec::new(), lines: Vec::new() };
-    replicas.all().iter().for_each(|id| tracer.emit_line("InitState", id, None));
+    replicas.replica_set().iter().for_each(|id| tracer.emit_line("InitState", id, None));
     for step in steps {
-        replicas.take(step);
+        replicas.take_step(step);
     }
     for event in replicas.events.into_iter().flatten() {
         tracer.on_event(event);

@@ -7,14 +7,14 @@ use switchyard_trace::predicate::{Facts, Gauge, Names, NodeGroup, NodeState, Tas
 
 impl Replicas {
     pub fn names(&self) -> Names<'static> {
-        let control = self.all().iter().map(super::step::name).collect();
+        let control = self.replica_set().iter().map(super::step::replica_name).collect();
         let figures =
             Box::new(|_: &str| Err("a schedule has no metrics: ask about roles, term of, log of or commit of".into()));
         Names { workers: Vec::new(), control, tasks: Vec::new(), figures: Some(figures) }
     }
 
     pub fn meets(&self, condition: &Condition) -> bool {
-        condition.holds(self.broken.map(|(promise, _)| promise), |sentence| sentence.holds(self, self.last_events))
+        condition.holds(self.violation.map(|(promise, _)| promise), |sentence| sentence.holds(self, self.last_events))
     }
 
     fn status(&self, name: &str) -> Option<Status> {

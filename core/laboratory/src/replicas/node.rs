@@ -28,8 +28,8 @@ pub(super) struct Node {
     pub timers: Vec<AnyTimer>,
     register: Register,
     /// What its clients wait for. A read has the place of the latest write that was known when it began.
-    pub writes: Vec<u8>,
-    pub reads: Vec<(RequestId, Index)>,
+    pub pending_writes: Vec<u8>,
+    pub pending_reads: Vec<(RequestId, Index)>,
 }
 
 impl Node {
@@ -49,8 +49,14 @@ impl Replicas {
             replica.break_rule(mistake);
         }
         let (status, register) = (replica.status(), Register::default());
-        let node =
-            Arc::new(Node { replica, storage, timers: Vec::new(), register, writes: Vec::new(), reads: Vec::new() });
+        let node = Arc::new(Node {
+            replica,
+            storage,
+            timers: Vec::new(),
+            register,
+            pending_writes: Vec::new(),
+            pending_reads: Vec::new(),
+        });
         match self.nodes.get_mut(id.index()) {
             Some(old) => *old = node,
             None => self.nodes.push(node),
@@ -58,7 +64,7 @@ impl Replicas {
         self.apply_outbox(id, status, out);
     }
 
-    pub(super) fn call(&mut self, id: ReplicaId, handler: impl FnOnce(&mut Replica, &mut Outbox<Replica>)) {
+    pub(super) fn call_handler(&mut self, id: ReplicaId, handler: impl FnOnce(&mut Replica, &mut Outbox<Replica>)) {
         let replica = &mut Arc::make_mut(&mut self.nodes[id.index()]).replica;
         let (before, mut out) = (replica.status(), Outbox::without_notes());
         handler(replica, &mut out);
@@ -98,25 +104,25 @@ impl Replicas {
             }
         }
         if let Some(snapshot) = snapshot {
-            self.call(id, |replica, out| replica.on_request(snapshot, out));
+            self.call_handler(id, |replica, out| replica.on_request(snapshot, out));
         }
     }
 
     fn apply(&mut self, id: ReplicaId, register: Register) {
         let node = Arc::make_mut(&mut self.nodes[id.index()]);
         node.register = register;
-        if let Some(place) = node.writes.iter().position(|value| *value == register.value) {
-            node.writes.remove(place);
+        if let Some(place) = node.pending_writes.iter().position(|value| *value == register.value) {
+            node.pending_writes.remove(place);
             self.read_floor = self.read_floor.max(register.index);
-            self.note(Event::WriteAnswered(register.value));
+            self.record_event(Event::WriteAnswered(register.value));
         }
     }
 
     fn answer_read(&mut self, id: ReplicaId, request: RequestId, served: bool) {
         let node = Arc::make_mut(&mut self.nodes[id.index()]);
-        let Some(place) = node.reads.iter().position(|(waiting, _)| *waiting == request) else { return };
-        let ((_, floor), Register { value, index }) = (node.reads.remove(place), node.register);
-        self.note(Event::ReadAnswered(request, served.then_some(value)));
+        let Some(place) = node.pending_reads.iter().position(|(waiting, _)| *waiting == request) else { return };
+        let ((_, floor), Register { value, index }) = (node.pending_reads.remove(place), node.register);
+        self.record_event(Event::ReadAnswered(request, served.then_some(value)));
         if served {
             self.read_floor = self.read_floor.max(index);
             if index < floor {
@@ -133,8 +139,8 @@ impl Replicas {
         }
         let decides = now.role != Role::Follower || before.role != Role::Follower;
         if decides {
-            self.decided = self.decided.max(now.commit);
-        } else if has_leaders && now.commit > self.decided {
+            self.decided_index = self.decided_index.max(now.commit);
+        } else if has_leaders && now.commit > self.decided_index {
             self.record_violation(Guarantee::CommitConsistency, id);
         }
         let became = |role| now.role == role && (before.role, before.term) != (role, now.term);
@@ -152,7 +158,7 @@ impl Replicas {
     }
 
     fn record_violation(&mut self, promise: Guarantee, id: ReplicaId) {
-        self.broken.get_or_insert((promise, id));
+        self.violation.get_or_insert((promise, id));
         self.last_events = self.last_events.and(EventCategory::Violation.into());
     }
 }

@@ -1,10 +1,10 @@
 //! The recording and the storyboard of a schedule.
 
 use super::node::{Node, Register};
-use super::step::name;
+use super::step::replica_name;
 use super::{Replicas, Step};
 use crate::guarantee::Guarantee;
-use crate::setting::{causes, describe_replica, describe_term, join_sentences};
+use crate::protocol_params::{describe_replica, describe_term, join_sentences, violation_causes};
 use std::sync::Arc;
 use switchyard_base::ids::ReplicaId;
 use switchyard_consensus::{AnyMessage, ControlPolicy, Index, Payload, Protocol as _, RequestId, Role, Status};
@@ -38,21 +38,22 @@ struct Recorder<'a> {
 
 /// Takes `steps` from a start that keeps its events. A step that cannot be taken is left out, and a fact says so.
 pub(crate) fn record(mut replicas: Replicas, control: &ControlPolicy, steps: &[Step]) -> Recording {
-    let lanes = replicas.all().iter().map(name).collect();
+    let lanes = replicas.replica_set().iter().map(replica_name).collect();
     let recording = Recording { scale: Scale::Steps, lanes, ..Recording::default() };
     let mut recorder = Recorder { control, recording, operations: Vec::new(), at: 0, cause: None };
     recorder.record_events(&mut replicas);
     for (at, step) in (1..).zip(steps) {
         (recorder.at, recorder.cause) = (at, None);
-        if !replicas.take(step) {
+        if !replicas.take_step(step) {
             let skipped = text!("Step {at} cannot be taken: {step}.", "第 {at} 步无法执行：{step}。");
             recorder.recording.facts.push(skipped);
         }
         recorder.record_events(&mut replicas);
-        if let Some((promise, id)) = replicas.broken {
+        if let Some((promise, id)) = replicas.violation {
             recorder.mark(id, promise.violation_text(), Severity::Bad);
             // The history shows a stale read by itself.
-            let broken = ViolatedProperty { promise: promise.key(), at, text: promise.headline(Some(&name(id))) };
+            let broken =
+                ViolatedProperty { promise: promise.key(), at, text: promise.headline(Some(&replica_name(id))) };
             recorder.recording.broken = (promise != Guarantee::Linearizability).then_some(broken);
             break;
         }
@@ -65,16 +66,17 @@ pub(crate) fn storyboard(mut replicas: Replicas, control: &ControlPolicy, steps:
     let state = |(id, node): (ReplicaId, &Arc<Node>)| {
         describe_replica(
             control,
-            &name(id),
+            &replica_name(id),
             &node.replica.view(),
             node.replica.details().as_ref(),
             &format_log(control, node),
         )
     };
-    let states = |replicas: &Replicas| replicas.all().iter().zip(&replicas.nodes).map(state).collect::<Vec<_>>();
+    let states =
+        |replicas: &Replicas| replicas.replica_set().iter().zip(&replicas.nodes).map(state).collect::<Vec<_>>();
     let line = |step: &Step| {
         let before = states(&replicas);
-        replicas.take(step);
+        replicas.take_step(step);
         join_sentences(
             [step.describe()].into_iter().chain(states(&replicas).into_iter().filter(|it| !before.contains(it))),
         )
@@ -170,18 +172,19 @@ impl Recorder<'_> {
     }
 
     fn finish(mut self, replicas: &Replicas) -> Recording {
-        for (id, node) in replicas.all().iter().zip(&replicas.nodes) {
+        for (id, node) in replicas.replica_set().iter().zip(&replicas.nodes) {
             let status = node.replica.status();
             let log = format_log(self.control, node);
-            let (Text { en, zh }, commit, id) = (describe_term(self.control, status.term), status.commit, name(id));
+            let (Text { en, zh }, commit, id) =
+                (describe_term(self.control, status.term), status.commit, replica_name(id));
             let fact = text!(
                 "{id} ends in {en} with the log [{log}], {commit} committed.",
                 "{id} 最后处于{zh}，日志为 [{log}]，已提交 {commit} 条。"
             );
             self.recording.facts.push(fact);
         }
-        if let Some((broken, _)) = replicas.broken {
-            self.recording.facts.extend(causes(self.control, Some(broken)));
+        if let Some((broken, _)) = replicas.violation {
+            self.recording.facts.extend(violation_causes(self.control, Some(broken)));
         }
         let operations: Vec<_> = self.operations.into_iter().map(|(.., operation)| operation).collect();
         let clients = (1..=operations.len()).map(|number| Value::Text(format!("c{number}"))).collect();

@@ -65,18 +65,18 @@ pub struct MessageRef {
 
 impl fmt::Display for MessageRef {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        write!(f, "{} {} {}", self.kind, name(self.from), name(self.to))?;
+        write!(f, "{} {} {}", self.kind, replica_name(self.from), replica_name(self.to))?;
         if self.ordinal > 0 { write!(f, " {}", u16::from(self.ordinal) + 1) } else { Ok(()) }
     }
 }
 
 /// A replica as scenarios call control nodes.
-pub(super) fn name(id: ReplicaId) -> String {
+pub(super) fn replica_name(id: ReplicaId) -> String {
     format!("n{}", id.index() + 1)
 }
 
 fn join_names(nodes: ReplicaSet, between: &str) -> String {
-    nodes.iter().map(name).collect::<Vec<_>>().join(between)
+    nodes.iter().map(replica_name).collect::<Vec<_>>().join(between)
 }
 
 impl fmt::Display for Step {
@@ -88,10 +88,10 @@ impl fmt::Display for Step {
             | Self::Heartbeat(node)
             | Self::Write(node)
             | Self::Read(node)
-            | Self::Restart(node) => write!(f, " {}", name(*node)),
-            Self::Timer(node, place) => write!(f, " {} {}", name(*node), u16::from(*place) + 1),
+            | Self::Restart(node) => write!(f, " {}", replica_name(*node)),
+            Self::Timer(node, place) => write!(f, " {} {}", replica_name(*node), u16::from(*place) + 1),
             Self::Deliver(pick) | Self::Exchange(pick) | Self::Duplicate(pick) => write!(f, " {pick}"),
-            Self::Drop(from, to) => write!(f, " {} {}", name(*from), name(*to)),
+            Self::Drop(from, to) => write!(f, " {} {}", replica_name(*from), replica_name(*to)),
             Self::Talk(nodes) => write!(f, " {}", join_names(*nodes, " ")),
         }
     }
@@ -147,9 +147,9 @@ impl TryFrom<String> for Step {
 }
 
 impl Step {
-    pub(crate) const KINDS: usize = VERBS.len();
+    pub(crate) const VERB_COUNT: usize = VERBS.len();
 
-    /// Its kind, below [`Self::KINDS`].
+    /// Its kind, below [`Self::VERB_COUNT`].
     pub(crate) fn verb_index(&self) -> usize {
         match self {
             Self::Campaign(_) => 0,
@@ -175,7 +175,7 @@ impl Step {
             | Self::Timer(id, _)
             | Self::Write(id)
             | Self::Read(id)
-            | Self::Restart(id) => self.describe_at(&name(*id)),
+            | Self::Restart(id) => self.describe_at(&replica_name(*id)),
             Self::Deliver(pick) => {
                 let Text { en, zh } = pick.describe_arrival();
                 text!("{en}.", "{zh}。")
@@ -185,14 +185,14 @@ impl Step {
                 text!("{en}, and the answer comes back.", "{zh}，答复随即返回。")
             }
             Self::Duplicate(MessageRef { kind, from, to, .. }) => {
-                let (from, to) = (name(*from), name(*to));
+                let (from, to) = (replica_name(*from), replica_name(*to));
                 text!(
                     "The network duplicates {from}'s {kind} to {to}.",
                     "{from} 发往 {to} 的 {kind} 被网络复制了一份。"
                 )
             }
             Self::Drop(from, to) => {
-                let (from, to) = (name(*from), name(*to));
+                let (from, to) = (replica_name(*from), replica_name(*to));
                 text!("All messages from {from} to {to} are lost.", "{from} 发往 {to} 的消息全部丢失。")
             }
             Self::Talk(nodes) => {
@@ -217,7 +217,7 @@ impl Step {
 
 impl MessageRef {
     fn describe_arrival(&self) -> Text {
-        let (kind, from, to) = (&self.kind, name(self.from), name(self.to));
+        let (kind, from, to) = (&self.kind, replica_name(self.from), replica_name(self.to));
         match self.ordinal {
             0 => text!("{from}'s {kind} reaches {to}", "{from} 的 {kind} 到达 {to}"),
             _ => text!(

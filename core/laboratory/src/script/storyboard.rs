@@ -1,6 +1,6 @@
 //! The storyboard of a run of the scheduler: its faults, and the state of its replicas at each.
 
-use crate::setting::{describe_replica, join_sentences};
+use crate::protocol_params::{describe_replica, join_sentences};
 use switchyard_base::clock::Time;
 use switchyard_consensus::{ControlPolicy, ReplicaView, Term};
 use switchyard_diagram::{Text, text};

@@ -40,15 +40,15 @@ impl Sim<'_> {
     }
 
     pub fn call_at(&mut self, client: usize, command: Command, target: ReadTarget, to: usize) {
-        self.tickets += 1;
-        self.calls.insert(self.tickets, Call { client, command, began: self.now, target, to });
-        self.after(self.store.clients.timeout, client, Event::Timeout(self.tickets));
-        self.send_call(self.tickets);
+        self.last_ticket += 1;
+        self.calls.insert(self.last_ticket, Call { client, command, began: self.now, target, to });
+        self.schedule_after(self.store.clients.timeout, client, Event::Timeout(self.last_ticket));
+        self.send_call(self.last_ticket);
     }
 
     pub fn send_call(&mut self, ticket: u64) {
         if let Some(Call { client, command, target, to, .. }) = self.calls.get(&ticket).cloned() {
-            self.send(client, to, Packet::Ask { ticket, command, read_target: target });
+            self.send(client, to, Packet::ClientRequest { ticket, command, read_target: target });
         }
     }
 
@@ -59,7 +59,7 @@ impl Sim<'_> {
         let leader = leader.filter(|leader| *leader != asked);
         self.clients[client].leader = leader.unwrap_or((asked + 1) % nodes);
         call.to = first + self.clients[client].leader;
-        self.after(if leader.is_some() { Duration::ZERO } else { BACKOFF }, client, Event::Retry(ticket));
+        self.schedule_after(if leader.is_some() { Duration::ZERO } else { BACKOFF }, client, Event::Retry(ticket));
     }
 
     /// A call ends with a reply, or at its timeout without.
@@ -70,8 +70,8 @@ impl Sim<'_> {
             self.clients[client].leader = (asked + 1) % self.nodes.len();
         }
         match (&call.command, reply) {
-            (Command::Data(op), Some(reply)) => self.on_data(client, op, &reply),
-            (Command::Data(_), None) => self.finish(client, Outcome::Unknown),
+            (Command::Data(op), Some(reply)) => self.on_data_reply(client, op, &reply),
+            (Command::Data(_), None) => self.finish_operation(client, Outcome::Unknown),
             (_, reply) => self.on_recipe_reply(call, reply),
         }
     }

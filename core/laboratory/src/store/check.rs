@@ -39,7 +39,7 @@ impl Store {
         self.quorum.iter().try_for_each(|quorum| self.check_quorum(quorum))?;
         self.recipe.iter().try_for_each(|recipe| self.check_recipe(recipe))?;
         check_range("script", self.script.len(), 0..=STEPS_MAX)?;
-        let (lanes, mut written) = (self.lanes(), BTreeSet::new());
+        let (lanes, mut written) = (self.lane_names(), BTreeSet::new());
         for (place, step) in self.script.iter().enumerate() {
             self.check_step(step, &lanes, &mut written).map_err(|error| format!("script[{place}]{error}"))?;
         }
@@ -71,7 +71,7 @@ impl Store {
         require(!quorum.sloppy || has_spares, "quorum.sloppy: expected nodes above n, so that some can stand in")?;
         let is_ordered = quorum.versions == Versions::LastWriterWins;
         require(!quorum.write_back || is_ordered, "quorum.write_back: expected versions: last_writer_wins")?;
-        let clients = &self.lanes()[..self.clients.count as usize];
+        let clients = &self.lane_names()[..self.clients.count as usize];
         for (client, ahead) in &quorum.ahead {
             check_name("quorum.ahead", client, clients, &[])?;
             check_range(&format!("quorum.ahead.{client}"), *ahead, LENGTHS)?;
@@ -91,7 +91,7 @@ impl Store {
         check_range("clients.count", self.clients.count, 2..=CLIENTS_MAX)?;
         check_range("recipe.rounds", recipe.rounds, 1..=ROUNDS_MAX)?;
         match recipe.releases_any() {
-            true => require(self.runs(Kind::Lock), "recipe.mistake: expected only with kind: lock")?,
+            true => require(self.has_recipe(Kind::Lock), "recipe.mistake: expected only with kind: lock")?,
             false => check_range("recipe.permits", recipe.permits, 1..=CLIENTS_MAX)?,
         }
         check_range("recipe.ttl", recipe.ttl, PERIODS)?;

@@ -11,7 +11,7 @@ use switchyard_history::staleness::Bound;
 use switchyard_history::{Action, Consistency, History, Holds, Question, Value, Work, judge, session};
 
 /// What one verdict may cost in a search: some milliseconds.
-pub(super) const WORK: Work = Work(2_000_000);
+pub(super) const VERDICT_WORK_MAX: Work = Work(2_000_000);
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(super) enum Condition {
@@ -33,7 +33,7 @@ impl Store {
     }
 
     /// The condition of a sentence in either language; an empty one and the released name mean the default.
-    pub(super) fn condition(&self, sentence: &str) -> Result<(Condition, Text), String> {
+    pub(super) fn parse_condition(&self, sentence: &str) -> Result<(Condition, Text), String> {
         let sentence = sentence.trim().trim_end_matches('.').to_lowercase();
         let known = self.known_conditions();
         let is_default = ["", "the promise is broken", "承诺被打破"].contains(&&*sentence);
@@ -79,27 +79,31 @@ impl Store {
 impl Sim<'_> {
     pub fn holds(&self, condition: Condition) -> bool {
         match condition {
-            Condition::Guarantee if !self.journal.broken.is_empty() => true,
-            Condition::Guarantee if self.members.is_empty() => self.holds(Condition::Not(self.store.promised())),
-            Condition::Guarantee => self.fails(self.question(WORK)),
+            Condition::Guarantee if !self.journal.violations.is_empty() => true,
+            Condition::Guarantee if self.recipe_clients.is_empty() => self.holds(Condition::Not(self.store.promised())),
+            Condition::Guarantee => self.violates_model(self.question(VERDICT_WORK_MAX)),
             Condition::Not(Level::Eventual) => self.converged() == Some(false),
-            Condition::Not(level) => self.fails(level.question(self.store.staleness, WORK)),
+            Condition::Not(level) => self.violates_model(level.question(self.store.staleness, VERDICT_WORK_MAX)),
             Condition::Stale => {
                 let bound = Bound { versions: Some(0), behind: None };
-                self.fails(Some(Question { consistency: Consistency::BoundedStaleness, bound, work: WORK }))
+                self.violates_model(Some(Question {
+                    consistency: Consistency::BoundedStaleness,
+                    bound,
+                    work: VERDICT_WORK_MAX,
+                }))
             }
-            Condition::Lost => !self.lost().is_empty(),
+            Condition::Lost => !self.lost_writes().is_empty(),
             Condition::TimedOut => self.journal.timeouts > 0,
-            Condition::Refused => self.journal.refused > 0,
-            Condition::Violation(promise) => self.journal.broken.iter().any(|broken| broken.promise == promise),
+            Condition::Refused => self.journal.refused_writes > 0,
+            Condition::Violation(promise) => self.journal.violations.iter().any(|broken| broken.promise == promise),
         }
     }
 
     /// What the run and a verdict on it cost, in the units of [`Sim::work`]. The search for an order grows faster than
-    /// the history, up to [`WORK`]; the search for lost writes compares all pairs.
+    /// the history, up to [`VERDICT_WORK_MAX`]; the search for lost writes compares all pairs.
     pub fn cost(&self) -> u64 {
-        let pairs = (self.journal.entries.len() as u64).pow(2);
-        self.work + pairs.min(WORK.0 / 100) + pairs / 32
+        let pairs = (self.journal.operations.len() as u64).pow(2);
+        self.work + pairs.min(VERDICT_WORK_MAX.0 / 100) + pairs / 32
     }
 
     /// What the history is held against.
@@ -116,12 +120,13 @@ impl Sim<'_> {
 
     /// True when the run violates the model. Session guarantees are defined by the store's order of writes, which
     /// [`judge`] does not have; the counters of write-back order only the writes of one key.
-    pub fn fails(&self, question: Option<Question>) -> bool {
+    pub fn violates_model(&self, question: Option<Question>) -> bool {
         match question.zip(self.history()) {
             Some((Question { consistency: Consistency::Session(guarantees), work, .. }, history)) => {
                 let is_total = self.store.quorum.as_ref().is_none_or(|quorum| !quorum.write_back);
                 let verdict = session::check(&history, &self.write_order(&history), guarantees, work);
-                verdict.is_ok_and(|verdict| verdict.holds == Holds::No) && (is_total || self.shows_failure(question))
+                verdict.is_ok_and(|verdict| verdict.holds == Holds::No)
+                    && (is_total || self.history_violates_model(question))
             }
             Some((question, history)) => is_refuted(&history, &question),
             None => false,
@@ -129,14 +134,14 @@ impl Sim<'_> {
     }
 
     /// True when the verdict on the history alone is no.
-    pub fn shows_failure(&self, question: Option<Question>) -> bool {
+    pub fn history_violates_model(&self, question: Option<Question>) -> bool {
         question.zip(self.history()).is_some_and(|(question, history)| is_refuted(&history, &question))
     }
 
     fn write_order(&self, history: &History) -> Vec<usize> {
         let rank = |place: &usize| match (&history.operations[*place].key, &history.operations[*place].action) {
             (Value::Text(key), Action::Write(Value::Int(value))) => {
-                self.journal.ranks.get(&(key.clone(), *value as u32))
+                self.journal.write_ranks.get(&(key.clone(), *value as u32))
             }
             _ => None,
         };

@@ -3,7 +3,7 @@
 use super::Step;
 use super::network::Link;
 use super::sim::{Event, Sim};
-use crate::timed::DEFAULT_RANK;
+use crate::event_queue::DEFAULT_RANK;
 use switchyard_base::clock::{Duration, Time};
 use switchyard_diagram::{Severity, Text, text};
 use switchyard_scenario::{ALL, LEADER};
@@ -15,7 +15,7 @@ impl Sim<'_> {
         self.for_each_lane(&step.pause, Self::pause);
         self.for_each_lane(&step.resume, Self::resume);
         self.for_each_lane(&step.isolate, |sim, lane| {
-            for other in 0..sim.names.len() {
+            for other in 0..sim.lane_names.len() {
                 (sim.links[lane][other].is_cut, sim.links[other][lane].is_cut) = (true, true);
             }
             sim.mark(lane, Severity::Fault, || text!("is cut off", "被隔离"));
@@ -37,7 +37,8 @@ impl Sim<'_> {
         }
         if step.heal.is_some() {
             // Only the lanes that suffered most are marked: an isolated node, or the smaller side of a partition.
-            let impaired = |links: &Vec<Link>| links.iter().filter(|link| link.is_cut || !link.slow.is_zero()).count();
+            let impaired =
+                |links: &Vec<Link>| links.iter().filter(|link| link.is_cut || !link.extra_delay.is_zero()).count();
             let counts: Vec<_> = self.links.iter().map(impaired).collect();
             let most = counts.iter().copied().fold(1, usize::max);
             for lane in (0..counts.len()).filter(|lane| counts[*lane] == most) {
@@ -48,24 +49,24 @@ impl Sim<'_> {
     }
 
     /// True when no node is down or paused, and no link is cut or slow.
-    pub fn is_whole(&self) -> bool {
-        self.lanes[self.first_node()..].iter().all(|lane| lane.down.or(lane.paused).is_none())
-            && self.links.iter().flatten().all(|link| !link.is_cut && link.slow.is_zero())
+    pub fn is_fault_free(&self) -> bool {
+        self.lanes[self.first_node()..].iter().all(|lane| lane.down_since.or(lane.paused_since).is_none())
+            && self.links.iter().flatten().all(|link| !link.is_cut && link.extra_delay.is_zero())
     }
 
     /// Ends the span of a lane's crash or pause.
     pub fn end_outage(&mut self, lane: usize) {
-        if let Some(since) = self.lanes[lane].down.take() {
+        if let Some(since) = self.lanes[lane].down_since.take() {
             self.span(lane, since..self.now, Severity::Fault, || text!("down", "宕机"));
         }
-        if let Some(since) = self.lanes[lane].paused.take() {
+        if let Some(since) = self.lanes[lane].paused_since.take() {
             self.span(lane, since..self.now, Severity::Fault, || text!("paused", "暂停"));
         }
     }
 
     fn lanes_named(&self, name: &str) -> Vec<usize> {
         match name {
-            ALL => (0..self.names.len()).collect(),
+            ALL => (0..self.lane_names.len()).collect(),
             LEADER => self.leader().into_iter().collect(),
             name => self.lane(name).into_iter().collect(),
         }
@@ -76,11 +77,11 @@ impl Sim<'_> {
     }
 
     fn crash(&mut self, lane: usize) {
-        if self.lanes[lane].down.is_some() {
+        if self.lanes[lane].down_since.is_some() {
             return;
         }
         self.end_outage(lane);
-        self.lanes[lane].down = Some(self.now);
+        self.lanes[lane].down_since = Some(self.now);
         self.lanes[lane].deferred.clear();
         self.mark(lane, Severity::Fault, || text!("crashes", "崩溃"));
         self.work += self.events.len() as u64 / 16;
@@ -88,13 +89,13 @@ impl Sim<'_> {
         self.disconnect(lane);
         match lane.checked_sub(self.first_node()) {
             Some(node) => self.nodes.get_mut(node).into_iter().for_each(|node| node.crash()),
-            None if self.members.is_empty() => self.crash_client(lane),
-            None => self.crash_member(lane),
+            None if self.recipe_clients.is_empty() => self.crash_client(lane),
+            None => self.crash_recipe_client(lane),
         }
     }
 
     fn restart(&mut self, lane: usize) {
-        if self.lanes[lane].down.is_none() {
+        if self.lanes[lane].down_since.is_none() {
             return;
         }
         self.end_outage(lane);
@@ -110,14 +111,14 @@ impl Sim<'_> {
     }
 
     fn pause(&mut self, lane: usize) {
-        if self.lanes[lane].down.or(self.lanes[lane].paused).is_none() {
-            self.lanes[lane].paused = Some(self.now);
+        if self.lanes[lane].down_since.or(self.lanes[lane].paused_since).is_none() {
+            self.lanes[lane].paused_since = Some(self.now);
             self.mark(lane, Severity::Fault, || text!("pauses", "暂停"));
         }
     }
 
     fn resume(&mut self, lane: usize) {
-        if self.lanes[lane].paused.is_none() {
+        if self.lanes[lane].paused_since.is_none() {
             return;
         }
         self.end_outage(lane);
@@ -134,7 +135,7 @@ impl Sim<'_> {
         for &(own, lane) in &placed {
             let others: Vec<_> = placed.iter().filter(|(place, _)| *place != own).map(|(_, other)| *other).collect();
             others.iter().for_each(|other| self.links[lane][*other].is_cut = true);
-            let names: Vec<_> = others.iter().map(|other| self.names[*other].as_str()).collect();
+            let names: Vec<_> = others.iter().map(|other| self.lane_names[*other].as_str()).collect();
             let (en, zh) = (names.join(", "), names.join("、"));
             self.mark(lane, Severity::Fault, || text!("is cut off from {en}", "与 {zh} 断开"));
         }
@@ -146,7 +147,7 @@ impl Sim<'_> {
         for from in self.lanes_named(from) {
             for &to in receivers.iter().filter(|to| **to != from) {
                 let link = &mut self.links[from][to];
-                (link.is_cut, link.slow) = (link.is_cut || by.is_none(), by.unwrap_or(link.slow));
+                (link.is_cut, link.extra_delay) = (link.is_cut || by.is_none(), by.unwrap_or(link.extra_delay));
             }
             if receivers != [from] {
                 self.mark(from, Severity::Fault, || words.clone());

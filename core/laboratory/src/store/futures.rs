@@ -21,8 +21,8 @@ impl Store {
     /// What [`Self::check`] says, or that the condition is none of [`Self::conditions`].
     pub fn futures(&self, seed: u64, condition: &str, samples: u32) -> Result<Vec<Chance>, String> {
         self.check()?;
-        let (condition, _) = self.condition(condition)?;
-        let mut whole = Sim::recorded(self, seed);
+        let (condition, _) = self.parse_condition(condition)?;
+        let mut whole = Sim::with_recording(self, seed);
         whole.run_to(Time::NEVER);
         let end = self.first_moment(seed, condition).unwrap_or(whole.idle_since.unwrap_or(whole.now)).0.max(INTERVALS);
         let (mut sim, mut sentences) = (Sim::new(self, seed), whole.sentences().into_iter().peekable());

@@ -3,12 +3,12 @@
 //! It keeps the contract at the head of [`switchyard_consensus`]. Without a protocol one node applies each command at once,
 //! and its state is on its disk.
 
-use super::machine::{Command, Machine};
+use super::machine::{Command, StateMachine};
 use super::network::Packet;
 use super::serve::AcceptedCall;
 use super::sim::{DrawPurpose, Event, Sim};
 use super::{Store, Style};
-use crate::timed::DEFAULT_RANK;
+use crate::event_queue::DEFAULT_RANK;
 use std::collections::{BTreeMap, VecDeque};
 use std::sync::Arc;
 use switchyard_base::clock::{Duration, Time};
@@ -28,23 +28,23 @@ pub(super) struct Proposal {
     pub command: Command,
 }
 
-pub(super) type Replica = AnyReplica<Arc<Proposal>, Arc<Machine>>;
-pub(super) type Message = AnyMessage<Arc<Proposal>, Arc<Machine>>;
+pub(super) type Replica = AnyReplica<Arc<Proposal>, Arc<StateMachine>>;
+pub(super) type Message = AnyMessage<Arc<Proposal>, Arc<StateMachine>>;
 
 #[derive(Clone)]
 pub(super) struct Node {
     /// None while it is down, and without a protocol.
     pub replica: Option<Replica>,
-    storage: AnyStorage<Arc<Proposal>, Arc<Machine>>,
+    storage: AnyStorage<Arc<Proposal>, Arc<StateMachine>>,
     /// The effects of handlers that wait for the disk, each with whether it was idle, and when the last is due.
     pending_effects: VecDeque<(Vec<Effect<Replica>>, bool)>,
     synced_at: Time,
-    pub machine: Arc<Machine>,
+    pub machine: Arc<StateMachine>,
     pub applied: Index,
     /// The last term in which it became the leader.
     led_term: Option<Term>,
     /// The calls that it has to answer, by their tickets.
-    pub asked: BTreeMap<u64, AcceptedCall>,
+    pub accepted_calls: BTreeMap<u64, AcceptedCall>,
 }
 
 impl Node {
@@ -55,17 +55,17 @@ impl Node {
             storage: AnyStorage::default(),
             pending_effects: VecDeque::new(),
             synced_at: Time::ZERO,
-            machine: Arc::new(Machine::new(style)),
+            machine: Arc::new(StateMachine::new(style)),
             applied: Index::ZERO,
             led_term: None,
-            asked: BTreeMap::new(),
+            accepted_calls: BTreeMap::new(),
         }
     }
 
     pub fn crash(&mut self) {
         (self.replica, self.synced_at) = (None, Time::ZERO);
         self.pending_effects.clear();
-        self.asked.clear();
+        self.accepted_calls.clear();
     }
 }
 
@@ -75,13 +75,13 @@ impl Sim<'_> {
         let first = self.first_node();
         (first..first + self.nodes.len()).for_each(|lane| self.boot(lane));
         if !self.nodes.is_empty() {
-            self.step(first, true, |replica, out| replica.on_request(Request::Campaign, out));
+            self.call_handler(first, true, |replica, out| replica.on_request(Request::Campaign, out));
         }
     }
 
     pub fn boot(&mut self, lane: usize) {
         if self.bounds_staleness() {
-            self.after(Duration::ZERO, lane, Event::Tick);
+            self.schedule_after(Duration::ZERO, lane, Event::Tick);
         }
         let Plan::Replicas { nodes, params, .. } = self.plan else { return self.start_leading(lane) };
         let (id, fresh) = (self.replica_id(lane), Node::new(self.store));
@@ -139,15 +139,15 @@ impl Sim<'_> {
         self.store.control.as_ref().is_some_and(|control| control.key() == "primary_backup")
     }
 
-    pub fn on_peer(&mut self, (from, lane): (usize, usize), message: Message, is_idle: bool) {
+    pub fn on_peer_message(&mut self, (from, lane): (usize, usize), message: Message, is_idle: bool) {
         let from = self.replica_id(from);
-        self.step(lane, is_idle, |replica, out| replica.on_message(from, message, out));
+        self.call_handler(lane, is_idle, |replica, out| replica.on_message(from, message, out));
     }
 
     pub fn on_timer(&mut self, lane: usize, timer: AnyTimer, number: u64) {
         // A timer that was due during a pause may have been set anew by a message that waited before it.
         if self.events.is_current(lane, timer, number) {
-            self.step(lane, timer.alarm() != Alarm::Election, |replica, out| replica.on_timer(timer, out));
+            self.call_handler(lane, timer.alarm() != Alarm::Election, |replica, out| replica.on_timer(timer, out));
         }
     }
 
@@ -158,7 +158,12 @@ impl Sim<'_> {
     }
 
     /// Calls a handler of a node's replica, and does what it wants done.
-    pub fn step(&mut self, lane: usize, is_idle: bool, handler: impl FnOnce(&mut Replica, &mut Outbox<Replica>)) {
+    pub fn call_handler(
+        &mut self,
+        lane: usize,
+        is_idle: bool,
+        handler: impl FnOnce(&mut Replica, &mut Outbox<Replica>),
+    ) {
         let Some(replica) = &mut self.node_mut(lane).replica else { return };
         let mut out = Outbox::without_notes();
         handler(replica, &mut out);
@@ -227,7 +232,9 @@ impl Sim<'_> {
         self.answer_reads(lane);
         if let Some((index, state)) = snapshot {
             self.work += state.etcd.keys().len() as u64 / 4;
-            self.step(lane, true, |replica, out| replica.on_request(Request::Snapshot { index, state, bytes: 1 }, out));
+            self.call_handler(lane, true, |replica, out| {
+                replica.on_request(Request::Snapshot { index, state, bytes: 1 }, out)
+            });
         }
     }
 }

@@ -7,7 +7,7 @@ use super::condition::Condition;
 use super::shrink::Shrinker;
 use super::sim::Sim;
 use super::{Slow, Step, Store};
-use crate::setting::{causes, join_sentences};
+use crate::protocol_params::{join_sentences, violation_causes};
 use std::ops::Range;
 use switchyard_base::clock::{Duration, Time};
 use switchyard_base::rng::Rng;
@@ -49,7 +49,7 @@ impl Store {
         progress: &mut dyn FnMut(u64) -> bool,
     ) -> Result<Option<Counterexample>, String> {
         self.check()?;
-        let (condition, words) = self.condition(condition)?;
+        let (condition, words) = self.parse_condition(condition)?;
         for (found_at, tried) in seeds.zip(1..) {
             if let Some(store) = self.counterexample(found_at, condition) {
                 let steps_before = store.steps();
@@ -104,7 +104,7 @@ impl Store {
     }
 
     fn with_faults(&self, seed: u64, end: Time) -> Self {
-        let (mut rng, lanes, mut store) = (Rng::stream(seed, "faults"), self.lanes(), self.clone());
+        let (mut rng, lanes, mut store) = (Rng::stream(seed, "faults"), self.lane_names(), self.clone());
         let [start, end, until] = [self.clients.start.0, end.0, self.until.0].map(|micros| micros / 1_000);
         // The longest faults outlast a timeout and a lease.
         let longest =
@@ -148,15 +148,15 @@ impl Store {
     }
 
     fn storyboard(&self, seed: u64, condition: Condition, Text { en, zh }: &Text) -> Vec<Text> {
-        let mut sim = Sim::recorded(self, seed);
+        let mut sim = Sim::with_recording(self, seed);
         sim.run_to(self.first_moment(seed, condition).unwrap_or(Time::NEVER));
         let sentences = sim.sentences();
         let skipped = sentences.len().saturating_sub(STORYBOARD_MAX);
         let earlier = (skipped > 0)
             .then(|| text!("({skipped} earlier events are left out.)", "（略去此前的 {skipped} 个事件。）"));
         let events = sentences.into_iter().skip(skipped).map(|(.., words)| words);
-        let breach = sim.journal.broken.first().map(|broken| broken.text.clone());
-        let of_protocol = self.control.iter().flat_map(|control| causes(control, None));
+        let breach = sim.journal.violations.first().map(|broken| broken.text.clone());
+        let of_protocol = self.control.iter().flat_map(|control| violation_causes(control, None));
         let of_recipe = self
             .recipe
             .iter()

@@ -14,7 +14,7 @@ use switchyard_history::{Access, Action, History, Model, Operation, Outcome, Pla
 pub(super) const DRAWN_MAX: usize = 4_000;
 
 #[derive(Clone, Copy, Default, PartialEq, Eq)]
-pub(super) enum Detail {
+pub(super) enum JournalDetail {
     #[default]
     History,
     Drawn,
@@ -22,40 +22,40 @@ pub(super) enum Detail {
 
 #[derive(Clone, Default)]
 pub(super) struct Journal {
-    pub detail: Detail,
+    pub detail: JournalDetail,
     pub has_transactions: bool,
     /// The history; an operation is unknown until it is answered.
-    pub entries: Vec<Operation>,
+    pub operations: Vec<Operation>,
     /// The operations as steps of a script.
     pub steps: Vec<Step>,
     pub messages: Vec<Message>,
     pub marks: Vec<Mark>,
     pub spans: Vec<Span>,
     /// The first violation of each safety property.
-    pub broken: Vec<ViolatedProperty>,
+    pub violations: Vec<ViolatedProperty>,
     pub timeouts: usize,
     /// By key and value, the place of each write in the store's order.
-    pub ranks: BTreeMap<(String, u32), (u64, usize)>,
+    pub write_ranks: BTreeMap<(String, u32), (u64, usize)>,
     /// Writes whose place in the log another entry took after they were applied.
-    pub replaced: BTreeSet<(String, u32)>,
+    pub replaced_writes: BTreeSet<(String, u32)>,
     /// How often a client got what it waited for, and the most clients that held it at once.
     pub grants: usize,
     pub holders_max: usize,
     /// The rounds of a barrier, each with a client that has come to it.
-    pub arrived: BTreeSet<(u32, usize)>,
+    pub barrier_arrivals: BTreeSet<(u32, usize)>,
     /// The highest token that the resource has taken with its client, and how many writes it has refused.
     pub newest_writer: Option<(u64, usize)>,
-    pub refused: usize,
+    pub refused_writes: usize,
 }
 
 impl Journal {
-    pub fn new(store: &Store, detail: Detail) -> Self {
+    pub fn new(store: &Store, detail: JournalDetail) -> Self {
         Self { detail, has_transactions: store.has_transactions(), ..Self::default() }
     }
 
     /// Notes a message that has not arrived yet, and gives its place.
-    pub fn message(&mut self, (from, to): (usize, usize), sent: Time, label: &str) -> Option<usize> {
-        (self.detail == Detail::Drawn && self.messages.len() < DRAWN_MAX).then(|| {
+    pub fn record_message(&mut self, (from, to): (usize, usize), sent: Time, label: &str) -> Option<usize> {
+        (self.detail == JournalDetail::Drawn && self.messages.len() < DRAWN_MAX).then(|| {
             self.messages.push(Message { from, to, sent: sent.0 as i64, arrived: None, label: label.to_owned() });
             self.messages.len() - 1
         })
@@ -67,12 +67,12 @@ impl Sim<'_> {
     pub fn record_call(&mut self, client: usize, name: &'static str, key: &str, action: Action) -> usize {
         let (key, called) = (if key.is_empty() { Value::Nil } else { key.into() }, self.now.0 as i64);
         let (outcome, place) = (Outcome::Unknown, Place::default());
-        self.journal.entries.push(Operation { client, name, key, action, outcome, called, answered: None, place });
-        self.journal.entries.len() - 1
+        self.journal.operations.push(Operation { client, name, key, action, outcome, called, answered: None, place });
+        self.journal.operations.len() - 1
     }
 
-    pub fn answer(&mut self, op: usize, outcome: Outcome) {
-        let entry = &mut self.journal.entries[op];
+    pub fn record_answer(&mut self, op: usize, outcome: Outcome) {
+        let entry = &mut self.journal.operations[op];
         if outcome == Outcome::Unknown {
             let client = entry.client;
             self.journal.timeouts += 1;
@@ -83,21 +83,21 @@ impl Sim<'_> {
     }
 
     pub fn mark(&mut self, lane: usize, tone: Severity, words: impl FnOnce() -> Text) {
-        if self.journal.detail == Detail::Drawn && self.journal.marks.len() < DRAWN_MAX {
+        if self.journal.detail == JournalDetail::Drawn && self.journal.marks.len() < DRAWN_MAX {
             self.journal.marks.push(Mark { lane, at: self.now.0 as i64, text: words(), tone });
         }
     }
 
     pub fn span(&mut self, lane: usize, during: Range<Time>, tone: Severity, words: impl FnOnce() -> Text) {
-        if self.journal.detail == Detail::Drawn && self.journal.spans.len() < DRAWN_MAX {
+        if self.journal.detail == JournalDetail::Drawn && self.journal.spans.len() < DRAWN_MAX {
             let (from, to) = (during.start.0 as i64, during.end.0 as i64);
             self.journal.spans.push(Span { lane, from, to, text: words(), tone });
         }
     }
 
     pub fn record_violation(&mut self, promise: &'static str, text: Text) {
-        if self.journal.broken.iter().all(|broken| broken.promise != promise) {
-            self.journal.broken.push(ViolatedProperty { promise, at: self.now.0 as i64, text });
+        if self.journal.violations.iter().all(|broken| broken.promise != promise) {
+            self.journal.violations.push(ViolatedProperty { promise, at: self.now.0 as i64, text });
         }
     }
 
@@ -110,16 +110,17 @@ impl Sim<'_> {
             None if self.journal.has_transactions => (Model::Transactions, int(0)),
             None | Some(Kind::Configuration) => (Model::Register, int(0)),
         };
-        let clients = self.names[..self.first_node()].iter().map(|name| name.as_str().into()).collect();
-        Some(History { model, initial, clients, operations: self.journal.entries.clone(), decimals: 0 })
+        let clients = self.lane_names[..self.first_node()].iter().map(|name| name.as_str().into()).collect();
+        Some(History { model, initial, clients, operations: self.journal.operations.clone(), decimals: 0 })
     }
 
     /// Calls, answers and marks as sentences in the order of time, each with its moment and how it stands out.
     pub fn sentences(&self) -> Vec<(i64, Severity, Text)> {
         let (mut calls, mut answers) = (Vec::new(), Vec::new());
-        let entries = self.journal.entries.iter().filter(|it| !matches!(it.action, Action::Acquire | Action::Release));
+        let entries =
+            self.journal.operations.iter().filter(|it| !matches!(it.action, Action::Acquire | Action::Release));
         for entry in entries {
-            let (name, what) = (&self.names[entry.client], format_call(entry));
+            let (name, what) = (&self.lane_names[entry.client], format_call(entry));
             calls.push((entry.called, Severity::Plain, text!("{name} calls {what}", "{name} 发起 {what}")));
             let words = match &entry.outcome {
                 Outcome::Ok(Value::Nil) => text!("{name}'s {what} is answered", "{name} 的 {what} 得到应答"),
@@ -129,7 +130,7 @@ impl Sim<'_> {
             answers.extend(entry.answered.map(|at| (at, Severity::Plain, words)));
         }
         let marks = self.journal.marks.iter().map(|mark| {
-            let (name, Text { en, zh }) = (&self.names[mark.lane], &mark.text);
+            let (name, Text { en, zh }) = (&self.lane_names[mark.lane], &mark.text);
             (mark.at, mark.tone, text!("{name} {en}", "{name} {zh}"))
         });
         let mut all: Vec<_> = marks.chain(answers).chain(calls).collect();

@@ -1,7 +1,7 @@
 //! The replicated state machine: commands of clients, translated for etcd's data model or for ZooKeeper's.
 //!
 //! A recipe works in one directory whose items have an order: that of their create revisions in etcd, that of their
-//! sequence numbers in ZooKeeper. The machine has no clock; a leader ends a session by proposing [`Command::Expire`].
+//! sequence numbers in ZooKeeper. The machine has no clock; a leader ends a session by proposing [`Command::ExpireSession`].
 
 use super::Style;
 use super::script::Op;
@@ -31,13 +31,13 @@ pub(super) enum Command {
     Data(Op),
     /// Changes nothing but [`Machine::closed_timestamp`].
     Tick,
-    Open(Session),
-    Renew(Session),
-    Close(Session),
+    OpenSession(Session),
+    RenewSession(Session),
+    CloseSession(Session),
     /// The mistake `release_any`: deletes the first item, whichever session owns it, and closes the session.
     Unlock(Session),
     /// Closes the session, unless it was renewed after the renewal with this number.
-    Expire(Session, u64),
+    ExpireSession(Session, u64),
     /// Adds an item unless one has the name, so that it can be sent again. One with an owner ends with that session.
     Create {
         name: String,
@@ -49,9 +49,9 @@ pub(super) enum Command {
     /// Whether an item exists; the session watches it.
     Exists(Session, String),
     Delete(String),
-    Publish(u32),
+    PublishConfig(u32),
     /// The configuration; the session watches it.
-    Fetch(Session),
+    FetchConfig(Session),
 }
 
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
@@ -72,7 +72,7 @@ pub(super) struct Item {
 }
 
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub(super) struct Machine {
+pub(super) struct StateMachine {
     pub etcd: Etcd,
     /// There in ZooKeeper's style, where it holds the recipe.
     tree: Option<ZooKeeper>,
@@ -83,7 +83,7 @@ pub(super) struct Machine {
     pub closed_timestamp: Time,
 }
 
-impl Hash for Machine {
+impl Hash for StateMachine {
     fn hash<H: Hasher>(&self, state: &mut H) {
         (self.etcd.revision(), self.renewals, self.closed_timestamp).hash(state);
     }
@@ -98,13 +98,13 @@ impl Session {
 impl Command {
     pub fn label(&self) -> &'static str {
         match self {
-            Self::Data(Op::Read(_)) | Self::Fetch(_) => "Get",
-            Self::Data(Op::Write(..)) | Self::Publish(_) => "Put",
+            Self::Data(Op::Read(_)) | Self::FetchConfig(_) => "Get",
+            Self::Data(Op::Write(..)) | Self::PublishConfig(_) => "Put",
             Self::Data(_) => "Txn",
             Self::Tick => "Tick",
-            Self::Open(_) => "Grant",
-            Self::Renew(_) => "KeepAlive",
-            Self::Close(_) | Self::Expire(..) => "Revoke",
+            Self::OpenSession(_) => "Grant",
+            Self::RenewSession(_) => "KeepAlive",
+            Self::CloseSession(_) | Self::ExpireSession(..) => "Revoke",
             Self::Create { .. } => "Create",
             Self::List(_) => "List",
             Self::Exists(..) => "Watch",
@@ -114,11 +114,11 @@ impl Command {
 
     /// True for what is sent on a timer whether or not anything happens; a recording leaves it out.
     pub fn is_idle(&self) -> bool {
-        matches!(self, Self::Tick | Self::Renew(_))
+        matches!(self, Self::Tick | Self::RenewSession(_))
     }
 }
 
-impl Machine {
+impl StateMachine {
     pub fn new(style: Style) -> Self {
         let tree = (style == Style::ZooKeeper).then(|| {
             let (mut tree, create) = (ZooKeeper::default(), zookeeper::Command::Create(Value::Nil, Mode::default()));
@@ -141,21 +141,23 @@ impl Machine {
                 if let Some(holder) = self.apply(&Command::List(None), woken).items.into_iter().next() {
                     self.apply(&Command::Delete(holder.path), woken);
                 }
-                return self.apply(&Command::Close(session), woken);
+                return self.apply(&Command::CloseSession(session), woken);
             }
-            Command::Expire(session, renewal) if self.sessions.get(&session) != Some(&renewal) => {
+            Command::ExpireSession(session, renewal) if self.sessions.get(&session) != Some(&renewal) => {
                 return Reply::default();
             }
-            Command::Renew(session) | Command::Close(session) | Command::Create { owner: Some(session), .. }
+            Command::RenewSession(session)
+            | Command::CloseSession(session)
+            | Command::Create { owner: Some(session), .. }
                 if !self.sessions.contains_key(&session) =>
             {
                 return Reply::default();
             }
-            Command::Open(session) | Command::Renew(session) => {
+            Command::OpenSession(session) | Command::RenewSession(session) => {
                 self.renewals += 1;
                 self.sessions.insert(session, self.renewals);
             }
-            Command::Close(session) | Command::Expire(session, _) => drop(self.sessions.remove(&session)),
+            Command::CloseSession(session) | Command::ExpireSession(session, _) => drop(self.sessions.remove(&session)),
             _ => {}
         }
         let (succeeded, items) = match &mut self.tree {
@@ -185,9 +187,9 @@ fn apply_to_etcd(store: &mut Etcd, command: &Command, woken: &mut Vec<usize>) ->
             let items = found.map(|(key, entry)| entry.as_ref().map(|entry| item(key, entry)).unwrap_or_default());
             return (answer.succeeded, items.collect());
         }
-        Command::Tick | Command::Renew(_) | Command::Unlock(_) => {}
-        Command::Open(session) => drop(run(store, etcd::Command::Grant(lease(session)))),
-        Command::Close(session) | Command::Expire(session, _) => {
+        Command::Tick | Command::RenewSession(_) | Command::Unlock(_) => {}
+        Command::OpenSession(session) => drop(run(store, etcd::Command::Grant(lease(session)))),
+        Command::CloseSession(session) | Command::ExpireSession(session, _) => {
             drop(run(store, etcd::Command::Revoke(lease(session))))
         }
         Command::Create { name, value, owner } => {
@@ -209,10 +211,10 @@ fn apply_to_etcd(store: &mut Etcd, command: &Command, woken: &mut Vec<usize>) ->
             run(store, etcd::Command::Single(Request::Delete(path.clone())));
             return (store.revision() == next, Vec::new());
         }
-        Command::Publish(value) => {
+        Command::PublishConfig(value) => {
             run(store, etcd::Command::Single(Request::Put(DIRECTORY.to_owned(), int(*value), None)));
         }
-        Command::Fetch(session) => {
+        Command::FetchConfig(session) => {
             run(store, watch(session, DIRECTORY));
             return (true, all(store));
         }
@@ -234,7 +236,7 @@ fn transaction(op: &Op) -> etcd::Command {
 fn apply_to_tree(tree: &mut ZooKeeper, command: &Command, woken: &mut Vec<usize>) -> (bool, Vec<Item>) {
     use zookeeper::Command::{Children, Create, Delete, Exists, Get, Set};
     let mut events = Vec::new();
-    if let Command::Close(session) | Command::Expire(session, _) = command {
+    if let Command::CloseSession(session) | Command::ExpireSession(session, _) = command {
         tree.close(session.id(), &mut events);
     }
     let mut run = |session: usize, path: &str, command| tree.apply((session, path), command, &mut events).ok();
@@ -259,8 +261,8 @@ fn apply_to_tree(tree: &mut ZooKeeper, command: &Command, woken: &mut Vec<usize>
         }
         Command::Exists(session, path) => succeeded = run(session.id(), path, Exists) == Some(Answer::Exists(true)),
         Command::Delete(path) => succeeded = run(UNWATCHED, path, Delete(None)).is_some(),
-        Command::Publish(value) => drop(run(UNWATCHED, DIRECTORY, Set(int(*value), None))),
-        Command::Fetch(session) => {
+        Command::PublishConfig(value) => drop(run(UNWATCHED, DIRECTORY, Set(int(*value), None))),
+        Command::FetchConfig(session) => {
             items.push(Item { value: data(run(session.id(), DIRECTORY, Get)), ..Item::default() })
         }
         _ => {}

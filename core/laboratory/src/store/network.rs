@@ -5,14 +5,14 @@ use super::host::Message;
 use super::machine::{Command, Reply};
 use super::quorum::Version;
 use super::sim::{DrawPurpose, Event, Sim};
-use crate::timed::DEFAULT_RANK;
+use crate::event_queue::DEFAULT_RANK;
 use switchyard_base::clock::{Duration, Time};
 use switchyard_consensus::Settings as _;
 
 #[derive(Clone, Default)]
 pub(super) struct Link {
     pub is_cut: bool,
-    pub slow: Duration,
+    pub extra_delay: Duration,
     /// On a connection: when the last message arrives, and what waits for the end of a cut.
     last_arrival: Time,
     backlog: Vec<Packet>,
@@ -25,7 +25,7 @@ pub(super) enum Packet {
         op: usize,
         key: String,
     },
-    Found {
+    QueryReply {
         op: usize,
         versions: Vec<Version>,
     },
@@ -52,7 +52,7 @@ pub(super) enum Packet {
         message: Message,
         is_idle: bool,
     },
-    Ask {
+    ClientRequest {
         ticket: u64,
         command: Command,
         read_target: ReadTarget,
@@ -83,14 +83,14 @@ impl Packet {
     fn label(&self) -> &'static str {
         match self {
             Self::Query { .. } => "Get",
-            Self::Found { .. } => "Value",
+            Self::QueryReply { .. } => "Value",
             Self::Put { op: None, .. } => "Repair",
             Self::Put { home: Some(_), .. } => "HintedPut",
             Self::Put { .. } => "Put",
             Self::Stored { .. } | Self::HandedOff { .. } | Self::ResourceReply { is_accepted: true, .. } => "Ack",
             Self::Handoff { .. } => "Handoff",
             Self::Peer { message, .. } => message.name().name(),
-            Self::Ask { command, .. } => command.label(),
+            Self::ClientRequest { command, .. } => command.label(),
             Self::Reply { .. } => "Reply",
             Self::NotLeader { .. } => "NotLeader",
             Self::Notify => "Event",
@@ -102,7 +102,7 @@ impl Packet {
     fn is_idle(&self) -> bool {
         match self {
             Self::Peer { is_idle, .. } | Self::Reply { is_idle, .. } | Self::NotLeader { is_idle, .. } => *is_idle,
-            Self::Ask { command, .. } => command.is_idle(),
+            Self::ClientRequest { command, .. } => command.is_idle(),
             _ => false,
         }
     }
@@ -118,11 +118,11 @@ impl Sim<'_> {
             return link.backlog.push(packet);
         }
         let message_index =
-            if packet.is_idle() { None } else { self.journal.message((from, to), self.now, packet.label()) };
+            if packet.is_idle() { None } else { self.journal.record_message((from, to), self.now, packet.label()) };
         if link.is_cut {
             return;
         }
-        let mut arrival = self.now + latency.max(Duration(1)) + link.slow;
+        let mut arrival = self.now + latency.max(Duration(1)) + link.extra_delay;
         if is_ordered {
             arrival = arrival.max(link.last_arrival);
             link.last_arrival = arrival;
@@ -134,19 +134,19 @@ impl Sim<'_> {
         let (label, is_idle, marks) = (packet.label(), packet.is_idle(), self.journal.marks.len());
         match packet {
             Packet::Query { op, key } => self.on_query((from, to), op, &key),
-            Packet::Found { op, versions } => self.on_found((from, to), op, versions),
+            Packet::QueryReply { op, versions } => self.on_query_reply((from, to), op, versions),
             Packet::Put { op, key, versions, home } => {
-                self.keep(to, home, &key, &versions);
+                self.store_versions(to, home, &key, &versions);
                 op.into_iter().for_each(|op| self.send(to, from, Packet::Stored { op }));
             }
             Packet::Stored { op } => self.on_stored((from, to), op),
             Packet::Handoff { key, versions } => {
-                self.keep(to, None, &key, &versions);
+                self.store_versions(to, None, &key, &versions);
                 self.send(to, from, Packet::HandedOff { key, versions });
             }
             Packet::HandedOff { key, versions } => self.on_handed_off((from, to), key, &versions),
-            Packet::Peer { message, is_idle } => self.on_peer((from, to), message, is_idle),
-            Packet::Ask { ticket, command, read_target } => {
+            Packet::Peer { message, is_idle } => self.on_peer_message((from, to), message, is_idle),
+            Packet::ClientRequest { ticket, command, read_target } => {
                 self.on_client_request((from, to), ticket, command, read_target)
             }
             Packet::Reply { ticket, reply, .. } => self.on_reply(ticket, Some(reply)),
@@ -157,23 +157,23 @@ impl Sim<'_> {
         }
         // A heartbeat that tells of a commit is worth drawing after all.
         let has_told = is_idle && self.journal.marks.len() > marks;
-        if let Some(line) = if has_told { self.journal.message((from, to), sent, label) } else { line } {
+        if let Some(line) = if has_told { self.journal.record_message((from, to), sent, label) } else { line } {
             self.journal.messages[line].arrived = Some(self.now.0 as i64);
         }
     }
 
     /// Mends every link; connections send again what a cut has held up.
     pub fn heal(&mut self) {
-        for (from, to) in pairs(self.names.len()) {
+        for (from, to) in pairs(self.lane_names.len()) {
             let link = &mut self.links[from][to];
-            (link.is_cut, link.slow) = (false, Duration::ZERO);
+            (link.is_cut, link.extra_delay) = (false, Duration::ZERO);
             std::mem::take(&mut link.backlog).into_iter().for_each(|packet| self.send(from, to, packet));
         }
     }
 
     /// A crash ends the connections of a lane.
     pub fn disconnect(&mut self, lane: usize) {
-        for other in 0..self.names.len() {
+        for other in 0..self.lane_names.len() {
             self.links[lane][other].backlog.clear();
             self.links[other][lane].backlog.clear();
         }

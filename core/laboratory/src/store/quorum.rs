@@ -25,14 +25,14 @@ pub(super) struct Version {
     /// The client's clock, or with write-back a counter; then the write's place in the history, which breaks ties.
     pub stamp: (u64, usize),
     /// The writes that its client knew of, with one entry for each client. Only vectors act on it.
-    pub clock: Arc<Clock>,
+    pub vector_clock: Arc<Clock>,
 }
 
 /// What is kept of a key. Invariant: in the order of their stamps, and none replaces another.
 pub(super) type Siblings = Vec<Version>;
 
 #[derive(Clone, Default)]
-pub(super) struct Quorums {
+pub(super) struct QuorumState {
     /// By node and key. Like the hints it is on disk.
     pub data: Vec<BTreeMap<String, Siblings>>,
     /// By node, what it keeps for a replica's lane and a key.
@@ -42,7 +42,7 @@ pub(super) struct Quorums {
     /// By their places in the history.
     rounds: Vec<Round>,
     /// Every write with its key.
-    pub written: Vec<(String, Version)>,
+    pub all_writes: Vec<(String, Version)>,
 }
 
 /// One operation.
@@ -59,7 +59,7 @@ struct Round {
     newest: Siblings,
 }
 
-impl Quorums {
+impl QuorumState {
     pub fn new(store: &Store) -> Self {
         let nodes = store.quorum.as_ref().map_or(0, Quorum::ring_size);
         Self { data: vec![BTreeMap::new(); nodes], hints: vec![BTreeMap::new(); nodes], ..Self::default() }
@@ -78,17 +78,17 @@ impl<'a> Sim<'a> {
         (0..ring).map(move |step| first + (start + step) % ring)
     }
 
-    pub fn begin_round(&mut self, client: usize, op: usize, asked: Op) {
+    pub fn begin_quorum_round(&mut self, client: usize, op: usize, asked: Op) {
         let (key, value) = match asked {
             Op::Read(key) => (key, None),
             Op::Write(key, value) => (key, Some(value)),
             Op::Cas(_) | Op::Transaction(_) => unreachable!("the check refuses them with quorums"),
         };
-        self.quorums.rounds.push(Round { key, value, ..Round::default() });
-        self.after(self.store.clients.timeout, client, Event::Deadline(op));
+        self.quorum_state.rounds.push(Round { key, value, ..Round::default() });
+        self.schedule_after(self.store.clients.timeout, client, Event::Deadline(op));
         match value {
             Some(value) if !self.quorum().write_back => {
-                let ahead = self.quorum().ahead.get(&self.names[client]).copied().unwrap_or_default();
+                let ahead = self.quorum().ahead.get(&self.lane_names[client]).copied().unwrap_or_default();
                 self.write(client, op, value, (self.now + ahead).0);
             }
             _ => self.begin_phase(client, op),
@@ -97,19 +97,19 @@ impl<'a> Sim<'a> {
 
     pub fn on_query(&mut self, (client, lane): (usize, usize), op: usize, key: &str) {
         let (node, rule) = (lane - self.first_node(), self.quorum().versions);
-        let mut versions = self.quorums.data[node].get(key).cloned().unwrap_or_default();
-        for home in self.preference_list(key).filter(|_| !self.quorums.hints[node].is_empty()) {
-            if let Some(hinted) = self.quorums.hints[node].get(&(home, key.to_owned())) {
+        let mut versions = self.quorum_state.data[node].get(key).cloned().unwrap_or_default();
+        for home in self.preference_list(key).filter(|_| !self.quorum_state.hints[node].is_empty()) {
+            if let Some(hinted) = self.quorum_state.hints[node].get(&(home, key.to_owned())) {
                 merge(&mut versions, hinted, rule);
             }
         }
         self.work += versions.len() as u64;
-        self.send(lane, client, Packet::Found { op, versions });
+        self.send(lane, client, Packet::QueryReply { op, versions });
     }
 
-    pub fn on_found(&mut self, (lane, client): (usize, usize), op: usize, versions: Siblings) {
+    pub fn on_query_reply(&mut self, (lane, client): (usize, usize), op: usize, versions: Siblings) {
         let (quorum, is_open) = (self.quorum(), self.is_open(client, op));
-        let round = &mut self.quorums.rounds[op];
+        let round = &mut self.quorum_state.rounds[op];
         if round.is_storing {
             return;
         }
@@ -136,25 +136,25 @@ impl<'a> Sim<'a> {
     }
 
     pub fn on_stored(&mut self, (lane, client): (usize, usize), op: usize) {
-        self.quorums.rounds[op].answered.insert(lane);
-        if self.is_open(client, op) && self.quorums.rounds[op].answered.len() >= self.quorum().w as usize {
+        self.quorum_state.rounds[op].answered.insert(lane);
+        if self.is_open(client, op) && self.quorum_state.rounds[op].answered.len() >= self.quorum().w as usize {
             self.end_round(client, op);
         }
     }
 
     /// A node stores versions as a replica, or as a hint for `home`.
-    pub fn keep(&mut self, lane: usize, home: Option<usize>, key: &str, versions: &[Version]) {
+    pub fn store_versions(&mut self, lane: usize, home: Option<usize>, key: &str, versions: &[Version]) {
         let (node, rule) = (lane - self.first_node(), self.quorum().versions);
-        if home.is_some() && self.quorums.hints[node].is_empty() {
-            self.after(HANDOFF_INTERVAL, lane, Event::Handoff);
+        if home.is_some() && self.quorum_state.hints[node].is_empty() {
+            self.schedule_after(HANDOFF_INTERVAL, lane, Event::Handoff);
         }
         let kept = match home {
-            Some(home) => self.quorums.hints[node].entry((home, key.to_owned())).or_default(),
-            None => self.quorums.data[node].entry(key.to_owned()).or_default(),
+            Some(home) => self.quorum_state.hints[node].entry((home, key.to_owned())).or_default(),
+            None => self.quorum_state.data[node].entry(key.to_owned()).or_default(),
         };
         self.work += (kept.len() + versions.len()) as u64;
         if merge(kept, versions, rule) {
-            let (value, home) = (read_value(kept), home.map(|home| self.names[home].clone()));
+            let (value, home) = (read_value(kept), home.map(|home| self.lane_names[home].clone()));
             self.mark(lane, Severity::Plain, || match home {
                 Some(home) => text!("keeps {key} = {value} for {home}", "替 {home} 暂存 {key} = {value}"),
                 None => store_label(key, &value),
@@ -164,7 +164,7 @@ impl<'a> Sim<'a> {
 
     /// The next nodes of the walk stand in for the replicas that are silent.
     pub fn on_quorum_timeout(&mut self, client: usize, op: usize) {
-        let round = &self.quorums.rounds[op];
+        let round = &self.quorum_state.rounds[op];
         let walk: Vec<_> = self.preference_list(&round.key).collect();
         let (homes, spares) = walk.split_at(self.quorum().n as usize);
         let silent: Vec<_> = homes.iter().copied().filter(|home| !round.answered.contains(home)).collect();
@@ -175,14 +175,14 @@ impl<'a> Sim<'a> {
 
     pub fn on_deadline(&mut self, client: usize, op: usize) {
         if self.is_open(client, op) {
-            self.finish(client, Outcome::Unknown);
+            self.finish_operation(client, Outcome::Unknown);
         }
     }
 
     pub fn on_handoff(&mut self, lane: usize) {
-        let hints = self.quorums.hints[lane - self.first_node()].clone();
+        let hints = self.quorum_state.hints[lane - self.first_node()].clone();
         if !hints.is_empty() {
-            self.after(HANDOFF_INTERVAL, lane, Event::Handoff);
+            self.schedule_after(HANDOFF_INTERVAL, lane, Event::Handoff);
         }
         self.work += hints.len() as u64;
         hints.into_iter().for_each(|((home, key), versions)| self.send(lane, home, Packet::Handoff { key, versions }));
@@ -190,38 +190,38 @@ impl<'a> Sim<'a> {
 
     pub fn on_handed_off(&mut self, (home, lane): (usize, usize), key: String, versions: &[Version]) {
         let (node, hint) = (lane - self.first_node(), (home, key));
-        if self.quorums.hints[node].get(&hint).is_some_and(|kept| kept == versions) {
-            self.quorums.hints[node].remove(&hint);
+        if self.quorum_state.hints[node].get(&hint).is_some_and(|kept| kept == versions) {
+            self.quorum_state.hints[node].remove(&hint);
         }
     }
 
     fn is_open(&self, client: usize, op: usize) -> bool {
-        self.clients[client].open.is_some_and(|(open, _)| open == op)
+        self.clients[client].open_operation.is_some_and(|(open, _)| open == op)
     }
 
     fn write(&mut self, client: usize, op: usize, value: u32, stamp: u64) {
-        let round = &mut self.quorums.rounds[op];
-        let context = self.quorums.contexts.entry((client, round.key.clone())).or_default();
-        *context.0.entry(self.names[client].clone()).or_default() += 1;
-        let version = Version { value, stamp: (stamp, op), clock: Arc::new(context.clone()) };
-        self.journal.ranks.insert((round.key.clone(), value), version.stamp);
-        self.quorums.written.push((round.key.clone(), version.clone()));
+        let round = &mut self.quorum_state.rounds[op];
+        let context = self.quorum_state.contexts.entry((client, round.key.clone())).or_default();
+        *context.0.entry(self.lane_names[client].clone()).or_default() += 1;
+        let version = Version { value, stamp: (stamp, op), vector_clock: Arc::new(context.clone()) };
+        self.journal.write_ranks.insert((round.key.clone(), value), version.stamp);
+        self.quorum_state.all_writes.push((round.key.clone(), version.clone()));
         (round.newest, round.is_storing) = (vec![version], true);
         self.begin_phase(client, op);
     }
 
     fn begin_phase(&mut self, client: usize, op: usize) {
-        self.quorums.rounds[op].answered.clear();
-        for lane in self.preference_list(&self.quorums.rounds[op].key).take(self.quorum().n as usize) {
+        self.quorum_state.rounds[op].answered.clear();
+        for lane in self.preference_list(&self.quorum_state.rounds[op].key).take(self.quorum().n as usize) {
             self.request(client, op, lane, None);
         }
         if self.quorum().sloppy {
-            self.after(Duration(self.store.clients.timeout.0 / 4), client, Event::QuorumTimeout(op));
+            self.schedule_after(Duration(self.store.clients.timeout.0 / 4), client, Event::QuorumTimeout(op));
         }
     }
 
     fn request(&mut self, client: usize, op: usize, lane: usize, home: Option<usize>) {
-        let round = &self.quorums.rounds[op];
+        let round = &self.quorum_state.rounds[op];
         let packet = match round.is_storing {
             true => Packet::Put { op: Some(op), key: round.key.clone(), versions: round.newest.clone(), home },
             false => Packet::Query { op, key: round.key.clone() },
@@ -233,11 +233,11 @@ impl<'a> Sim<'a> {
         if !self.quorum().read_repair {
             return;
         }
-        let Round { key, newest, found, .. } = self.quorums.rounds[op].clone();
+        let Round { key, newest, found, .. } = self.quorum_state.rounds[op].clone();
         let homes: Vec<_> = self.preference_list(&key).take(self.quorum().n as usize).collect();
         for (place, (lane, versions)) in found.iter().enumerate() {
             if *versions != newest && homes.contains(lane) {
-                self.quorums.rounds[op].found[place].1.clone_from(&newest);
+                self.quorum_state.rounds[op].found[place].1.clone_from(&newest);
                 self.send(
                     client,
                     *lane,
@@ -248,11 +248,11 @@ impl<'a> Sim<'a> {
     }
 
     fn end_round(&mut self, client: usize, op: usize) {
-        let round = &self.quorums.rounds[op];
-        let context = self.quorums.contexts.entry((client, round.key.clone())).or_default();
-        round.newest.iter().for_each(|version| context.merge(&version.clock));
+        let round = &self.quorum_state.rounds[op];
+        let context = self.quorum_state.contexts.entry((client, round.key.clone())).or_default();
+        round.newest.iter().for_each(|version| context.merge(&version.vector_clock));
         let answer = if round.value.is_some() { Value::Nil } else { read_value(&round.newest) };
-        self.finish(client, Outcome::Ok(answer));
+        self.finish_operation(client, Outcome::Ok(answer));
     }
 }
 
@@ -260,7 +260,7 @@ impl<'a> Sim<'a> {
 pub(super) fn merge(kept: &mut Siblings, versions: &[Version], rule: Versions) -> bool {
     let replaces = |new: &Version, old: &Version| match rule {
         Versions::LastWriterWins => new.stamp >= old.stamp,
-        Versions::Vectors => new.clock.covers(&old.clock),
+        Versions::Vectors => new.vector_clock.covers(&old.vector_clock),
     };
     let mut has_changed = false;
     for version in versions {

@@ -8,7 +8,7 @@ use super::call::Call;
 use super::machine::{Command, Item, Reply, Session, int};
 use super::sim::{Event, Sim};
 use super::{Kind, Recipe};
-use crate::timed::DEFAULT_RANK;
+use crate::event_queue::DEFAULT_RANK;
 use switchyard_base::clock::Time;
 use switchyard_diagram::{Severity, text};
 use switchyard_history::{Action, Outcome, Value};
@@ -43,7 +43,7 @@ pub(super) enum Phase {
 
 /// A client's place in its program.
 #[derive(Clone, Default)]
-pub(super) struct Member {
+pub(super) struct RecipeClient {
     pub phase: Phase,
     /// Its number is that of the round, from 1.
     pub session: Session,
@@ -52,14 +52,14 @@ pub(super) struct Member {
     /// When the round began, or when it got what it holds.
     pub since: Time,
     /// Its last renewal was sent `ttl` before this, so its lease cannot end earlier.
-    pub lease: Time,
+    pub lease_expiry: Time,
     /// The token of what it holds, the item that it is taking, or the configuration that it has.
     pub value: u32,
     /// An event has come since it last looked.
     is_notified: bool,
 }
 
-impl Member {
+impl RecipeClient {
     pub fn new(client: usize) -> Self {
         Self { session: Session { client: client as u8, number: 0 }, ..Self::default() }
     }
@@ -69,7 +69,7 @@ impl Member {
     }
 
     /// The name of its item in this round.
-    pub fn name(&self) -> String {
+    pub fn item_name(&self) -> String {
         format!("{}.{}", self.session.client, self.session.number)
     }
 }
@@ -82,11 +82,11 @@ impl<'a> Sim<'a> {
     /// Ends a round, and thinks before the next one.
     pub fn end_round_and_think(&mut self, client: usize) {
         self.calls.retain(|_, call| call.client != client);
-        let (recipe, member) = (self.recipe(), &self.members[client]);
+        let (recipe, member) = (self.recipe(), &self.recipe_clients[client]);
         let is_watcher = recipe.kind == Kind::Configuration && client > 0;
         let is_done = if is_watcher { member.value } else { member.session.number } >= recipe.rounds;
         let session = member.session;
-        self.members[client].phase = if is_done { Phase::Done } else { Phase::Thinking };
+        self.recipe_clients[client].phase = if is_done { Phase::Done } else { Phase::Thinking };
         if !is_done {
             self.events.push(
                 self.think_end(client),
@@ -97,10 +97,10 @@ impl<'a> Sim<'a> {
         }
     }
 
-    pub fn crash_member(&mut self, client: usize) {
+    pub fn crash_recipe_client(&mut self, client: usize) {
         self.end_holding(client);
         self.calls.retain(|_, call| call.client != client);
-        let (is_at_barrier, member) = (self.recipe().kind == Kind::Barrier, &mut self.members[client]);
+        let (is_at_barrier, member) = (self.recipe().kind == Kind::Barrier, &mut self.recipe_clients[client]);
         // The others count on its item, so it comes to the same barrier again.
         if is_at_barrier && !matches!(member.phase, Phase::Thinking | Phase::Done) {
             member.session.number -= 1;
@@ -109,7 +109,7 @@ impl<'a> Sim<'a> {
     }
 
     pub fn on_client_timer(&mut self, client: usize, cue: ClientTimer, session: Session) {
-        let member = &self.members[client];
+        let member = &self.recipe_clients[client];
         match (cue, member.phase) {
             _ if member.session != session => {}
             (ClientTimer::Begin, Phase::Thinking) => self.begin_recipe(client),
@@ -120,8 +120,8 @@ impl<'a> Sim<'a> {
     }
 
     pub fn on_notify(&mut self, client: usize) {
-        self.members[client].is_notified = true;
-        if matches!(self.members[client].phase, Phase::Waiting(_)) {
+        self.recipe_clients[client].is_notified = true;
+        if matches!(self.recipe_clients[client].phase, Phase::Waiting(_)) {
             self.poll(client);
         }
     }
@@ -137,15 +137,18 @@ impl<'a> Sim<'a> {
             }
             (_, Command::List(_), Some(reply)) => match reply.items.first() {
                 Some(head) => {
-                    self.members[client].value = head.value;
+                    self.recipe_clients[client].value = head.value;
                     self.call(client, Command::Delete(head.path.clone()));
                 }
-                None => self.wait(client),
+                None => self.wait_for_watch(client),
             },
-            (_, Command::Fetch(_), reply) => self.on_fetched(client, reply),
+            (_, Command::FetchConfig(_), reply) => self.on_fetched(client, reply),
             (_, command, reply) => {
-                let answer =
-                    if matches!(command, Command::Delete(_)) { int(self.members[client].value) } else { Value::Nil };
+                let answer = if matches!(command, Command::Delete(_)) {
+                    int(self.recipe_clients[client].value)
+                } else {
+                    Value::Nil
+                };
                 self.close_op(client, reply.map_or(Outcome::Unknown, |_| Outcome::Ok(answer)));
                 self.end_round_and_think(client);
             }
@@ -154,13 +157,13 @@ impl<'a> Sim<'a> {
 
     /// Reads what the client waits for.
     pub fn poll(&mut self, client: usize) {
-        let member = &mut self.members[client];
+        let member = &mut self.recipe_clients[client];
         (member.phase, member.is_notified) = (Phase::Calling, false);
         let session = member.session;
         let command = match self.recipe().kind {
             Kind::Configuration => {
                 self.open_op(client, "read", "config", Action::Read);
-                Command::Fetch(session)
+                Command::FetchConfig(session)
             }
             // These watch the item before their own, so that a release wakes one client.
             Kind::Lock | Kind::Election => Command::List(None),
@@ -169,44 +172,44 @@ impl<'a> Sim<'a> {
         self.call(client, command);
     }
 
-    pub fn wait(&mut self, client: usize) {
-        if self.members[client].is_notified {
+    pub fn wait_for_watch(&mut self, client: usize) {
+        if self.recipe_clients[client].is_notified {
             return self.poll(client);
         }
-        self.members[client].phase = Phase::Waiting(self.now);
-        self.after(
+        self.recipe_clients[client].phase = Phase::Waiting(self.now);
+        self.schedule_after(
             self.recipe().ttl,
             client,
-            Event::ClientTimer(ClientTimer::Poll(self.now), self.members[client].session),
+            Event::ClientTimer(ClientTimer::Poll(self.now), self.recipe_clients[client].session),
         );
     }
 
     pub fn open_op(&mut self, client: usize, name: &'static str, key: &str, action: Action) {
-        self.members[client].op = Some(self.record_call(client, name, key, action));
+        self.recipe_clients[client].op = Some(self.record_call(client, name, key, action));
     }
 
     pub fn close_op(&mut self, client: usize, outcome: Outcome) {
-        if let Some(op) = self.members[client].op.take() {
-            self.answer(op, outcome);
+        if let Some(op) = self.recipe_clients[client].op.take() {
+            self.record_answer(op, outcome);
         }
     }
 
     fn begin_recipe(&mut self, client: usize) {
-        let member = &mut self.members[client];
+        let member = &mut self.recipe_clients[client];
         member.session.number += 1;
         (member.phase, member.since) = (Phase::Calling, self.now);
-        let (name, round) = (member.name(), member.session.number);
+        let (name, round) = (member.item_name(), member.session.number);
         match self.recipe().kind {
             Kind::Lock | Kind::Election | Kind::Semaphore => self.join_wait_queue(client),
             Kind::Barrier => {
                 self.mark(client, Severity::Plain, || text!("arrives at barrier {round}", "到达第 {round} 道屏障"));
-                self.journal.arrived.insert((round, client));
+                self.journal.barrier_arrivals.insert((round, client));
                 self.call(client, Command::Create { name, value: 0, owner: None });
             }
             Kind::Queue if client < self.clients.len().div_ceil(2) => {
-                self.value += 1;
-                self.open_op(client, "enqueue", "queue", Action::Add(int(self.value)));
-                self.call(client, Command::Create { name, value: self.value, owner: None });
+                self.last_drawn_value += 1;
+                self.open_op(client, "enqueue", "queue", Action::Add(int(self.last_drawn_value)));
+                self.call(client, Command::Create { name, value: self.last_drawn_value, owner: None });
             }
             Kind::Queue => {
                 self.open_op(client, "dequeue", "queue", Action::Take);
@@ -214,7 +217,7 @@ impl<'a> Sim<'a> {
             }
             Kind::Configuration if client == 0 => {
                 self.open_op(client, "write", "config", Action::Write(int(round)));
-                self.call(client, Command::Publish(round));
+                self.call(client, Command::PublishConfig(round));
             }
             Kind::Configuration => self.poll(client),
         }
@@ -223,15 +226,17 @@ impl<'a> Sim<'a> {
     /// Items stay, and a client adds its next one only after it has passed; so their number tells when all have
     /// arrived.
     fn at_barrier(&mut self, client: usize, items: &[Item]) {
-        let (round, since) = (self.members[client].session.number, self.members[client].since);
+        let (round, since) = (self.recipe_clients[client].session.number, self.recipe_clients[client].since);
         if items.len() < round as usize * self.clients.len() {
-            return self.wait(client);
+            return self.wait_for_watch(client);
         }
         self.span(client, since..self.now, Severity::Plain, || text!("waits", "等待"));
         self.mark(client, Severity::Good, || text!("passes barrier {round}", "通过第 {round} 道屏障"));
         self.journal.grants += 1;
-        if let Some(late) = (0..self.clients.len()).find(|other| !self.journal.arrived.contains(&(round, *other))) {
-            let (name, late) = (&self.names[client], &self.names[late]);
+        if let Some(late) =
+            (0..self.clients.len()).find(|other| !self.journal.barrier_arrivals.contains(&(round, *other)))
+        {
+            let (name, late) = (&self.lane_names[client], &self.lane_names[late]);
             let words =
                 text!("{name} passes the barrier before {late} arrives.", "{late} 尚未到达，{name} 就通过了屏障。");
             self.record_violation("barrier", words);
@@ -246,9 +251,9 @@ impl<'a> Sim<'a> {
         };
         let value = reply.items.first().map_or(0, |item| item.value);
         self.close_op(client, Outcome::Ok(int(value)));
-        if std::mem::replace(&mut self.members[client].value, value) != value {
+        if std::mem::replace(&mut self.recipe_clients[client].value, value) != value {
             self.mark(client, Severity::Good, || text!("uses version {value}", "改用第 {value} 版配置"));
         }
-        if value >= self.recipe().rounds { self.end_round_and_think(client) } else { self.wait(client) }
+        if value >= self.recipe().rounds { self.end_round_and_think(client) } else { self.wait_for_watch(client) }
     }
 }

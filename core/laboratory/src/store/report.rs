@@ -1,10 +1,10 @@
 //! The end of a run: what was lost, whether replicas agree, and the recording with its facts.
 
-use super::condition::{Condition, WORK};
+use super::condition::{Condition, VERDICT_WORK_MAX};
 use super::journal::DRAWN_MAX;
 use super::machine::int;
 use super::quorum::{Siblings, Version, merge, read_value};
-use super::sim::{End, Sim};
+use super::sim::{EndReason, Sim};
 use super::wait_queue::FENCING;
 use super::{Kind, Level, Versions};
 use std::collections::{BTreeMap, BTreeSet};
@@ -19,7 +19,7 @@ impl Sim<'_> {
         // Idle timers may have run long after the last thing that is drawn.
         let arrivals = self.journal.messages.iter().map(|message| message.arrived.unwrap_or(message.sent));
         let last = arrivals.chain(self.journal.marks.iter().map(|mark| mark.at)).max().unwrap_or(0);
-        (0..self.members.len()).for_each(|client| self.end_holding(client));
+        (0..self.recipe_clients.len()).for_each(|client| self.end_holding(client));
         self.now.0 = last as u64;
         (0..self.lanes.len()).for_each(|lane| self.end_outage(lane));
         let (history, question) = (self.history(), self.question(Work::DEFAULT).or(eventual));
@@ -27,7 +27,7 @@ impl Sim<'_> {
         messages.order_by_key(|message| message.sent);
         spans.retain(|span| span.from <= span.to);
         spans.order_by_key(|span| span.from);
-        let (lanes, marks) = (self.names.to_vec(), self.journal.marks);
+        let (lanes, marks) = (self.lane_names.to_vec(), self.journal.marks);
         Recording {
             scale: Scale::Microseconds,
             causes: Vec::new(),
@@ -57,22 +57,22 @@ impl Sim<'_> {
         }
         let Some(quorum) = &self.store.quorum else { return self.logs_agree() };
         Some(self.merged_versions().iter().all(|(key, newest)| {
-            let kept = |lane: usize| self.quorums.data[lane - self.first_node()].get(*key);
+            let kept = |lane: usize| self.quorum_state.data[lane - self.first_node()].get(*key);
             self.preference_list(key).take(quorum.n as usize).all(|lane| kept(lane) == Some(newest))
         }))
     }
 
     /// The acknowledged writes that lost to a write which was answered before they began, or to a change of the log.
-    pub fn lost(&self) -> Vec<&Operation> {
-        let entries = &self.journal.entries;
+    pub fn lost_writes(&self) -> Vec<&Operation> {
+        let entries = &self.journal.operations;
         let Some(quorum) = &self.store.quorum else { return self.lost_from_log() };
         let is_lost = |(key, write): &&(String, Version)| {
             let beats = |older: &Version| match quorum.versions {
                 Versions::LastWriterWins => older.stamp > write.stamp,
-                Versions::Vectors => older.clock.covers(&write.clock),
+                Versions::Vectors => older.vector_clock.covers(&write.vector_clock),
             };
             let is_older = |other: &Version| entries[other.stamp.1].precedes(&entries[write.stamp.1]);
-            self.quorums.written.iter().any(|(own, other)| is_older(other) && own == key && beats(other))
+            self.quorum_state.all_writes.iter().any(|(own, other)| is_older(other) && own == key && beats(other))
         };
         self.acknowledged().filter(is_lost).map(|(_, write)| &entries[write.stamp.1]).collect()
     }
@@ -80,9 +80,11 @@ impl Sim<'_> {
     /// Another entry has taken a write's place, or the log of the last leader ends before it.
     fn lost_from_log(&self) -> Vec<&Operation> {
         let end = self.current_leader().filter(|_| self.has_healed()).map_or(u64::MAX, |leader| leader.applied.0);
-        let beyond = self.journal.ranks.iter().filter(|(_, (index, _))| *index > end).map(|(write, _)| write);
-        let gone: BTreeSet<_> =
-            beyond.chain(&self.journal.replaced).map(|(key, value)| (key.as_str().into(), int(*value))).collect();
+        let beyond = self.journal.write_ranks.iter().filter(|(_, (index, _))| *index > end).map(|(write, _)| write);
+        let gone: BTreeSet<_> = beyond
+            .chain(&self.journal.replaced_writes)
+            .map(|(key, value)| (key.as_str().into(), int(*value)))
+            .collect();
         let is_gone = |key: &Value, value: &Value| gone.contains(&(key.clone(), value.clone()));
         let is_lost = |entry: &&Operation| match &entry.action {
             _ if entry.answer().is_none_or(|answer| *answer == Value::Flag(false)) => false,
@@ -91,22 +93,25 @@ impl Sim<'_> {
                 entry.accesses().iter().any(|access| matches!(access, Access::Write(key, value) if is_gone(key, value)))
             }
         };
-        self.journal.entries.iter().filter(is_lost).collect()
+        self.journal.operations.iter().filter(is_lost).collect()
     }
 
     fn has_healed(&self) -> bool {
-        self.ended == Some(End::Settled) && self.is_whole()
+        self.end_reason == Some(EndReason::Settled) && self.is_fault_free()
     }
 
     fn acknowledged(&self) -> impl Iterator<Item = &(String, Version)> {
-        self.quorums.written.iter().filter(|(_, write)| self.journal.entries[write.stamp.1].answered.is_some())
+        self.quorum_state
+            .all_writes
+            .iter()
+            .filter(|(_, write)| self.journal.operations[write.stamp.1].answered.is_some())
     }
 
     /// What each key would be if all nodes met.
     fn merged_versions(&self) -> BTreeMap<&String, Siblings> {
-        let hints = self.quorums.hints.iter().flatten().map(|((_, key), versions)| (key, versions));
+        let hints = self.quorum_state.hints.iter().flatten().map(|((_, key), versions)| (key, versions));
         let mut newest = BTreeMap::<_, Siblings>::new();
-        for (key, versions) in self.quorums.data.iter().flatten().chain(hints) {
+        for (key, versions) in self.quorum_state.data.iter().flatten().chain(hints) {
             merge(newest.entry(key).or_default(), versions, self.quorum().versions);
         }
         newest.retain(|_, versions| !versions.is_empty());
@@ -115,9 +120,10 @@ impl Sim<'_> {
 
     /// The first violation that the verdict on the history does not show.
     fn unreported_violation(&self) -> Option<ViolatedProperty> {
-        let (is_shown, promised) = (self.shows_failure(self.question(WORK)), self.store.promised());
-        let noted = self.journal.broken.iter().find(|broken| broken.promise != FENCING || !is_shown);
-        if noted.is_some() || is_shown || !self.members.is_empty() || !self.holds(Condition::Not(promised)) {
+        let (is_shown, promised) =
+            (self.history_violates_model(self.question(VERDICT_WORK_MAX)), self.store.promised());
+        let noted = self.journal.violations.iter().find(|broken| broken.promise != FENCING || !is_shown);
+        if noted.is_some() || is_shown || !self.recipe_clients.is_empty() || !self.holds(Condition::Not(promised)) {
             return noted.cloned();
         }
         let Text { en, zh } = promised.violation_text();
@@ -129,7 +135,7 @@ impl Sim<'_> {
     }
 
     fn facts(&self) -> Vec<Text> {
-        let mut facts = if self.members.is_empty() { self.data_facts() } else { self.recipe_facts() };
+        let mut facts = if self.recipe_clients.is_empty() { self.data_facts() } else { self.recipe_facts() };
         let (timeouts, now) = (self.journal.timeouts, Duration(self.now.0));
         if timeouts > 0 {
             facts.push(text!(
@@ -137,12 +143,12 @@ impl Sim<'_> {
                 "有 {timeouts} 个操作超时，无法确定是否生效。",
             ));
         }
-        match self.ended {
-            Some(End::Bound) => facts.push(text!(
+        match self.end_reason {
+            Some(EndReason::CutOff) => facts.push(text!(
                 "The run was cut off at {now}, at the bound on its length.",
                 "运行在 {now} 达到长度上限，已被截断。",
             )),
-            Some(End::Until) if self.idle_since.is_none() => {
+            Some(EndReason::TimeLimit) if self.idle_since.is_none() => {
                 facts.push(text!("The time was over before the clients were done.", "客户端尚未完成，运行时间已到。"));
             }
             _ => {}
@@ -158,14 +164,15 @@ impl Sim<'_> {
 
     fn data_facts(&self) -> Vec<Text> {
         let mut facts = self.verdict_facts();
-        let lost = self.lost().len();
+        let lost = self.lost_writes().len();
         if lost > 0 || self.store.quorum.is_some() {
             facts.push(text!("Acknowledged writes that were lost: {lost}.", "已确认却丢失的写入：{lost} 次。"));
         }
         if self.store.quorum.is_some() {
             let newest = self.merged_versions();
-            let is_known =
-                |key, write: &Version| newest.get(key).into_iter().flatten().any(|it| it.clock.covers(&write.clock));
+            let is_known = |key, write: &Version| {
+                newest.get(key).into_iter().flatten().any(|it| it.vector_clock.covers(&write.vector_clock))
+            };
             let unseen = self.acknowledged().filter(|(key, write)| !is_known(key, write)).count();
             facts.push(text!(
                 "Acknowledged writes that a concurrent write replaced: {unseen}.",
@@ -195,7 +202,7 @@ impl Sim<'_> {
     fn verdict_facts(&self) -> Vec<Text> {
         let (Some(history), promised) = (self.history(), self.store.promised()) else { return Vec::new() };
         let mut facts = Vec::new();
-        let lags = staleness::lags(&history, WORK).ok().flatten().unwrap_or_default();
+        let lags = staleness::lags(&history, VERDICT_WORK_MAX).ok().flatten().unwrap_or_default();
         let stale: Vec<_> = lags.iter().filter(|lag| lag.versions > 0).map(|lag| lag.behind as u64).collect();
         if let Some(behind) = stale.iter().max() {
             let (count, reads, behind) = (stale.len(), lags.len(), Duration(behind.div_ceil(100) * 100));
@@ -210,7 +217,7 @@ impl Sim<'_> {
             let Text { en, zh } = stronger.violation_text();
             facts.push(text!("A stronger model would not hold: {en}.", "更强的一致性模型则不成立：{zh}。"));
         }
-        if !is_broken && self.shows_failure(self.question(WORK)) {
+        if !is_broken && self.history_violates_model(self.question(VERDICT_WORK_MAX)) {
             facts.push(text!(
                 "The store did not order writes as they were called; in its own order the guarantee holds.",
                 "存储对写入的排序与调用顺序不同；按存储自身的顺序，该保证成立。",
@@ -220,7 +227,7 @@ impl Sim<'_> {
     }
 
     fn recipe_facts(&self) -> Vec<Text> {
-        let (grants, most, refused) = (self.journal.grants, self.journal.holders_max, self.journal.refused);
+        let (grants, most, refused) = (self.journal.grants, self.journal.holders_max, self.journal.refused_writes);
         let recipe = self.recipe();
         match recipe.kind {
             Kind::Lock => vec![text!(
@@ -235,14 +242,14 @@ impl Sim<'_> {
                 "Permits granted: {grants}. Most holders at one moment: {most}.",
                 "许可共授予 {grants} 次；同一时刻最多有 {most} 个持有者。",
             )],
-            Kind::Barrier if self.journal.broken.is_empty() => vec![text!(
+            Kind::Barrier if self.journal.violations.is_empty() => vec![text!(
                 "Passages of the barrier: {grants}, none before all clients had arrived.",
                 "屏障共放行 {grants} 次，每次都在所有客户端到齐之后。",
             )],
             Kind::Barrier | Kind::Queue => Vec::new(),
             Kind::Configuration => {
-                let watchers = self.members.len() - 1;
-                let current = self.members[1..].iter().filter(|member| member.value == recipe.rounds).count();
+                let watchers = self.recipe_clients.len() - 1;
+                let current = self.recipe_clients[1..].iter().filter(|member| member.value == recipe.rounds).count();
                 vec![text!(
                     "Watchers that end with the last version: {current} of {watchers}.",
                     "{watchers} 个监听者中有 {current} 个最终用上了最新版本。",

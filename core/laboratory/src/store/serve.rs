@@ -39,7 +39,9 @@ impl Sim<'_> {
             ReadTarget::Leader => (self.plan == Plan::None).then_some((Index::ZERO, 0, Time::ZERO)),
         };
         let is_read = key.is_some();
-        self.node_mut(lane).asked.insert(ticket, AcceptedCall { client, is_idle: command.is_idle(), key, ready });
+        self.node_mut(lane)
+            .accepted_calls
+            .insert(ticket, AcceptedCall { client, is_idle: command.is_idle(), key, ready });
         if !is_read {
             self.propose(lane, ticket, command);
         } else if ready.is_some() {
@@ -47,21 +49,21 @@ impl Sim<'_> {
         } else {
             let leases = self.plan.params().is_some_and(|params| params.abilities().leases);
             let read = Request::ReadAs(RequestId(ticket), if leases { Reads::Lease } else { Reads::ReadIndex });
-            self.step(lane, false, |replica, out| replica.on_request(read, out));
+            self.call_handler(lane, false, |replica, out| replica.on_request(read, out));
         }
     }
 
     pub fn on_response(&mut self, lane: usize, response: Response) {
         let (ticket, leader) = match response {
             Response::ReadAt { id, index } => {
-                let asked = self.node_mut(lane).asked.get_mut(&id.0);
+                let asked = self.node_mut(lane).accepted_calls.get_mut(&id.0);
                 return asked.into_iter().for_each(|asked| asked.ready = Some((index, 0, Time::ZERO)));
             }
             Response::NotLeader { id, leader } => (id.0, leader.map(|leader| leader.index())),
             Response::Refused { id, .. } => (id.0, None),
             Response::Proposed { .. } | Response::Transferring { .. } => return,
         };
-        if let Some(AcceptedCall { client, is_idle, .. }) = self.node_mut(lane).asked.remove(&ticket) {
+        if let Some(AcceptedCall { client, is_idle, .. }) = self.node_mut(lane).accepted_calls.remove(&ticket) {
             self.send(lane, client, Packet::NotLeader { ticket, leader, is_idle });
         }
     }
@@ -71,10 +73,10 @@ impl Sim<'_> {
         let is_ready = |(index, revision, closed)| {
             node.applied >= index && node.machine.etcd.revision() >= revision && node.machine.closed_timestamp >= closed
         };
-        let ready = node.asked.iter().filter(|(_, asked)| asked.ready.is_some_and(is_ready));
+        let ready = node.accepted_calls.iter().filter(|(_, asked)| asked.ready.is_some_and(is_ready));
         let replies: Vec<_> =
             ready.filter_map(|(ticket, asked)| Some((*ticket, node.machine.read(asked.key.as_ref()?)))).collect();
-        self.work += node.asked.len() as u64 / 32;
+        self.work += node.accepted_calls.len() as u64 / 32;
         replies.into_iter().for_each(|(ticket, reply)| self.reply(lane, ticket, reply));
     }
 
@@ -92,15 +94,15 @@ impl Sim<'_> {
         match command {
             Command::Data(op) if reply.succeeded => {
                 for (key, value) in op.writes() {
-                    self.journal.ranks.insert((key.clone(), value), (index.0, 0));
+                    self.journal.write_ranks.insert((key.clone(), value), (index.0, 0));
                     self.mark(lane, Severity::Plain, || store_label(key, &int(value)));
                 }
             }
-            Command::Open(session) | Command::Renew(session) if self.is_leader(lane) => {
+            Command::OpenSession(session) | Command::RenewSession(session) if self.is_leader(lane) => {
                 self.watch_lease(lane, *session)
             }
-            Command::Expire(session, _) if reply.succeeded && self.is_leader(lane) => {
-                let client = self.names[usize::from(session.client)].clone();
+            Command::ExpireSession(session, _) if reply.succeeded && self.is_leader(lane) => {
+                let client = self.lane_names[usize::from(session.client)].clone();
                 self.mark(lane, Severity::Fault, || text!("ends the lease of {client}", "判定 {client} 的租约到期"));
             }
             _ => {}
@@ -119,14 +121,14 @@ impl Sim<'_> {
 
     pub fn on_expire(&mut self, lane: usize, session: Session, renewal: u64) {
         if self.is_leader(lane) && self.node(lane).machine.sessions.get(&session) == Some(&renewal) {
-            self.propose(lane, 0, Command::Expire(session, renewal));
+            self.propose(lane, 0, Command::ExpireSession(session, renewal));
             self.watch_lease(lane, session);
         }
     }
 
     /// The leader stamps the log with the time, so that a replica knows how stale it is when no client writes.
     pub fn on_tick(&mut self, lane: usize) {
-        self.after(Duration(self.store.staleness.0 / 4), lane, Event::Tick);
+        self.schedule_after(Duration(self.store.staleness.0 / 4), lane, Event::Tick);
         if self.is_leader(lane) {
             self.propose(lane, 0, Command::Tick);
         }
@@ -135,7 +137,7 @@ impl Sim<'_> {
     fn watch_lease(&mut self, lane: usize, session: Session) {
         if let Some((recipe, renewal)) = self.store.recipe.as_ref().zip(self.node(lane).machine.sessions.get(&session))
         {
-            self.after(recipe.ttl, lane, Event::Expire(session, *renewal));
+            self.schedule_after(recipe.ttl, lane, Event::Expire(session, *renewal));
         }
     }
 
@@ -147,25 +149,25 @@ impl Sim<'_> {
             return self.answer_reads(lane);
         }
         let proposal = consensus::Proposal { id: RequestId(ticket), stamp: Stamp::default(), command };
-        self.step(lane, is_idle, |replica, out| replica.on_request(Request::Propose(proposal), out));
+        self.call_handler(lane, is_idle, |replica, out| replica.on_request(Request::Propose(proposal), out));
     }
 
     fn reply(&mut self, lane: usize, ticket: u64, reply: Reply) {
-        if let Some(AcceptedCall { client, is_idle, .. }) = self.node_mut(lane).asked.remove(&ticket) {
+        if let Some(AcceptedCall { client, is_idle, .. }) = self.node_mut(lane).accepted_calls.remove(&ticket) {
             self.send(lane, client, Packet::Reply { ticket, reply, is_idle });
         }
     }
 
     /// A protocol with a mistake, or one that has lost its log, may apply two entries at one place.
     fn compare_with_chosen(&mut self, lane: usize, index: Index, proposal: Option<&Arc<Proposal>>) {
-        let chosen = self.chosen.entry(index).or_insert_with(|| proposal.cloned());
+        let chosen = self.chosen_entries.entry(index).or_insert_with(|| proposal.cloned());
         if chosen.as_ref() == proposal {
             return;
         }
         if let Some(Command::Data(op)) = chosen.as_ref().map(|chosen| &chosen.command) {
-            self.journal.replaced.extend(op.writes().into_iter().map(|(key, value)| (key.clone(), value)));
+            self.journal.replaced_writes.extend(op.writes().into_iter().map(|(key, value)| (key.clone(), value)));
         }
-        let name = &self.names[lane];
+        let name = &self.lane_names[lane];
         let words = text!(
             "{name} applies an entry at index {index} that differs from the one applied there before.",
             "{name} 在日志位置 {index} 应用的条目与此前在该位置应用的不同。",

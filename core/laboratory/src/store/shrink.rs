@@ -57,7 +57,7 @@ impl Shrinker {
     }
 
     fn write_out(&mut self) {
-        let mut sim = Sim::recorded(&self.store, self.seed);
+        let mut sim = Sim::with_recording(&self.store, self.seed);
         sim.run_to(Time::NEVER);
         let faults = self.store.script.iter().filter(|step| step.client.is_none()).cloned();
         let mut script: Vec<Step> = faults.chain(sim.journal.steps).collect();
@@ -133,7 +133,7 @@ fn close_gaps(store: &Store, seed: u64) -> Store {
         }
     } else {
         close_gaps.script.iter_mut().for_each(|step| step.at = Time(start + 1_000 * rng.below(16 << (seed / 2 % 4))));
-        let names = store.lanes();
+        let names = store.lane_names();
         for client in close_gaps.script.iter_mut().filter_map(|step| step.client.as_mut()) {
             client.clone_from(&names[rng.below(store.clients.count.into()) as usize]);
         }

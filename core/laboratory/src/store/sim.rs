@@ -6,14 +6,14 @@
 
 use super::call::Call;
 use super::host::{Node, Proposal};
-use super::journal::{Detail, Journal};
+use super::journal::{Journal, JournalDetail};
 use super::machine::Session;
 use super::network::{Link, Packet};
-use super::quorum::Quorums;
-use super::recipe::{ClientTimer, Member};
+use super::quorum::QuorumState;
+use super::recipe::{ClientTimer, RecipeClient};
 use super::workload::Client;
 use super::{Level, Store};
-use crate::timed::{DEFAULT_RANK, EventQueue};
+use crate::event_queue::{DEFAULT_RANK, EventQueue};
 use std::collections::BTreeMap;
 use std::sync::Arc;
 use switchyard_base::clock::{Duration, Time};
@@ -43,7 +43,7 @@ pub(super) enum Event {
     /// A client begins, or begins again after a crash.
     Start,
     /// A client calls its next drawn operation.
-    Draw,
+    DrawOperation,
     /// An operation of a quorum has waited long enough for its replicas, or for its answer.
     QuorumTimeout(usize),
     Deadline(usize),
@@ -73,8 +73,8 @@ pub(super) enum DrawPurpose {
 #[derive(Clone, Default)]
 pub(super) struct Lane {
     /// Since when it is crashed.
-    pub down: Option<Time>,
-    pub paused: Option<Time>,
+    pub down_since: Option<Time>,
+    pub paused_since: Option<Time>,
     /// What came while it was paused.
     pub deferred: Vec<Event>,
 }
@@ -84,10 +84,10 @@ pub(super) struct Sim<'a> {
     pub store: &'a Store,
     pub seed: u64,
     pub now: Time,
-    pub names: Arc<[String]>,
+    pub lane_names: Arc<[String]>,
     pub plan: Plan,
     pub latency: Sampler,
-    pub think: Sampler,
+    pub think_sampler: Sampler,
     pub keys: KeySampler,
     pub events: EventQueue<Event, AnyTimer>,
     pub work: u64,
@@ -97,46 +97,46 @@ pub(super) struct Sim<'a> {
     pub clients: Vec<Client>,
     /// How many operations are yet to be drawn, and the last value that was drawn.
     pub undrawn_count: u32,
-    pub value: u32,
+    pub last_drawn_value: u32,
     pub steps_left: usize,
-    pub quorums: Quorums,
+    pub quorum_state: QuorumState,
     /// Empty with quorums.
     pub nodes: Vec<Node>,
     /// What was applied first at each place of the log, on any node.
-    pub chosen: BTreeMap<Index, Option<Arc<Proposal>>>,
+    pub chosen_entries: BTreeMap<Index, Option<Arc<Proposal>>>,
     pub calls: BTreeMap<u64, Call>,
-    pub tickets: u64,
+    pub last_ticket: u64,
     /// Empty without a recipe.
-    pub members: Vec<Member>,
+    pub recipe_clients: Vec<RecipeClient>,
     pub resource: Resource,
     pub journal: Journal,
     /// Since when clients and script have nothing left to do.
     pub idle_since: Option<Time>,
-    pub ended: Option<End>,
+    pub end_reason: Option<EndReason>,
 }
 
 #[derive(Clone, Copy, PartialEq, Eq)]
-pub(super) enum End {
+pub(super) enum EndReason {
     /// Nothing more would have happened.
     Settled,
-    Until,
-    Bound,
+    TimeLimit,
+    CutOff,
 }
 
 impl<'a> Sim<'a> {
     /// A run that keeps its history only. The store has passed its check.
     pub fn new(store: &'a Store, seed: u64) -> Self {
-        Self::with(store, seed, Journal::new(store, Detail::History))
+        Self::with(store, seed, Journal::new(store, JournalDetail::History))
     }
 
     /// A run that keeps messages, marks and spans too.
-    pub fn recorded(store: &'a Store, seed: u64) -> Self {
-        Self::with(store, seed, Journal::new(store, Detail::Drawn))
+    pub fn with_recording(store: &'a Store, seed: u64) -> Self {
+        Self::with(store, seed, Journal::new(store, JournalDetail::Drawn))
     }
 
     fn with(store: &'a Store, seed: u64, journal: Journal) -> Self {
-        let names: Arc<[String]> = store.lanes().into();
-        let (count, clients) = (names.len(), store.clients.count as usize);
+        let lane_names: Arc<[String]> = store.lane_names().into();
+        let (count, clients) = (lane_names.len(), store.clients.count as usize);
         let sampler = |distribution| Sampler::new(distribution).expect("the store has passed its check");
         let scripted = store.script.iter().filter_map(|step| step.op()?.writes().iter().map(|write| write.1).max());
         let fences = store.recipe.as_ref().is_some_and(|recipe| recipe.fencing);
@@ -144,10 +144,10 @@ impl<'a> Sim<'a> {
             store,
             seed,
             now: Time::ZERO,
-            names,
+            lane_names,
             plan: store.plan(),
             latency: sampler(&store.network.latency),
-            think: sampler(&store.clients.think),
+            think_sampler: sampler(&store.clients.think),
             keys: KeySampler::new(&store.clients.keys),
             events: EventQueue::new(),
             work: (count * count / 8 + store.script.len()) as u64,
@@ -155,25 +155,25 @@ impl<'a> Sim<'a> {
             links: vec![vec![Link::default(); count]; count],
             clients: vec![Client::default(); clients],
             undrawn_count: store.clients.operations,
-            value: scripted.max().unwrap_or(0),
+            last_drawn_value: scripted.max().unwrap_or(0),
             steps_left: store.script.len(),
-            quorums: Quorums::new(store),
+            quorum_state: QuorumState::new(store),
             nodes: if store.quorum.is_some() { Vec::new() } else { vec![Node::new(store); store.node_count()] },
-            chosen: BTreeMap::new(),
+            chosen_entries: BTreeMap::new(),
             calls: BTreeMap::new(),
-            tickets: 0,
-            members: store.recipe.iter().flat_map(|_| (0..clients).map(Member::new)).collect(),
+            last_ticket: 0,
+            recipe_clients: store.recipe.iter().flat_map(|_| (0..clients).map(RecipeClient::new)).collect(),
             resource: if fences { Resource::Fenced(0) } else { Resource::Trusting },
             journal,
             idle_since: None,
-            ended: None,
+            end_reason: None,
         };
         for (place, step) in store.script.iter().enumerate() {
             let client = step.client.as_ref().and_then(|name| sim.lane(name));
             sim.events.push(step.at, client.map_or(0, call_rank), client.unwrap_or(0), Event::Step(place));
         }
         for client in 0..clients {
-            sim.after(store.clients.start, client, Event::Start);
+            sim.schedule_after(store.clients.start, client, Event::Start);
         }
         sim.start_nodes();
         sim
@@ -181,10 +181,10 @@ impl<'a> Sim<'a> {
 
     /// Handles everything before `end`, unless the run ends earlier.
     pub fn run_to(&mut self, end: Time) {
-        while self.ended.is_none() {
+        while self.end_reason.is_none() {
             let next = self.events.next_time();
-            self.ended = self.end(next);
-            if self.ended.is_some() || next >= Some(end) {
+            self.end_reason = self.end(next);
+            if self.end_reason.is_some() || next >= Some(end) {
                 return;
             }
             let Some((at, lane, event)) = self.events.pop() else { return };
@@ -196,16 +196,16 @@ impl<'a> Sim<'a> {
         }
     }
 
-    fn end(&self, next: Option<Time>) -> Option<End> {
-        let Some(next) = next else { return Some(End::Settled) };
+    fn end(&self, next: Option<Time>) -> Option<EndReason> {
+        let Some(next) = next else { return Some(EndReason::Settled) };
         // The timers of a protocol never stop; quorums run until no message is left.
         let is_settled = |idle| self.store.quorum.is_none() && self.logs_agree() == Some(true) || next > idle + SETTLE;
         if self.idle_since.is_some_and(is_settled) {
-            Some(End::Settled)
+            Some(EndReason::Settled)
         } else if next.0 > self.store.until.0 {
-            Some(End::Until)
+            Some(EndReason::TimeLimit)
         } else {
-            (self.work >= WORK_MAX || self.journal.entries.len() >= HISTORY_MAX).then_some(End::Bound)
+            (self.work >= WORK_MAX || self.journal.operations.len() >= HISTORY_MAX).then_some(EndReason::CutOff)
         }
     }
 
@@ -219,14 +219,14 @@ impl<'a> Sim<'a> {
                     None => self.on_fault(&self.store.script[place]),
                 }
             }
-            _ if self.lanes[lane].down.is_some() => {}
-            _ if self.lanes[lane].paused.is_some() && !is_on_time => self.lanes[lane].deferred.push(event),
+            _ if self.lanes[lane].down_since.is_some() => {}
+            _ if self.lanes[lane].paused_since.is_some() && !is_on_time => self.lanes[lane].deferred.push(event),
             Event::Deliver { from, sent, message_index, packet } => {
                 self.on_packet((from, lane), sent, message_index, packet)
             }
-            Event::Start if self.members.is_empty() => self.think(lane),
+            Event::Start if self.recipe_clients.is_empty() => self.think(lane),
             Event::Start => self.end_round_and_think(lane),
-            Event::Draw => self.on_draw(lane),
+            Event::DrawOperation => self.on_draw_operation(lane),
             Event::QuorumTimeout(op) => self.on_quorum_timeout(lane, op),
             Event::Deadline(op) => self.on_deadline(lane, op),
             Event::Handoff => self.on_handoff(lane),
@@ -240,7 +240,7 @@ impl<'a> Sim<'a> {
         }
     }
 
-    pub fn after(&mut self, delay: Duration, lane: usize, event: Event) {
+    pub fn schedule_after(&mut self, delay: Duration, lane: usize, event: Event) {
         self.events.push(self.now + delay, DEFAULT_RANK, lane, event);
     }
 
@@ -250,7 +250,7 @@ impl<'a> Sim<'a> {
     }
 
     pub fn lane(&self, name: &str) -> Option<usize> {
-        self.names.iter().position(|known| known == name)
+        self.lane_names.iter().position(|known| known == name)
     }
 
     /// The lane of the first node.
@@ -258,7 +258,7 @@ impl<'a> Sim<'a> {
         self.clients.len()
     }
 
-    /// True when some read relies on [`super::machine::Machine::closed`].
+    /// True when some read relies on [`super::machine::StateMachine::closed_timestamp`].
     pub fn bounds_staleness(&self) -> bool {
         let levels = self.store.script.iter().filter_map(|step| step.consistency);
         levels.chain([self.store.consistency]).any(|level| level == Level::BoundedStaleness)

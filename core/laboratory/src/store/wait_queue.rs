@@ -16,7 +16,7 @@ use super::machine::{Command, Item, Reply, int};
 use super::network::Packet;
 use super::recipe::{ClientTimer, Phase};
 use super::sim::{Event, Sim};
-use crate::timed::DEFAULT_RANK;
+use crate::event_queue::DEFAULT_RANK;
 use switchyard_base::clock::Duration;
 use switchyard_diagram::{Severity, text};
 use switchyard_history::{Action, Outcome, Value};
@@ -30,35 +30,35 @@ pub(super) const PERMITS: &str = "permits";
 impl Sim<'_> {
     pub fn join_wait_queue(&mut self, client: usize) {
         self.open_op(client, "acquire", self.lock_key(), Action::Acquire);
-        self.call(client, Command::Open(self.members[client].session));
+        self.call(client, Command::OpenSession(self.recipe_clients[client].session));
     }
 
     pub fn on_lock_reply(&mut self, call: Call, reply: Option<Reply>) {
         let (client, ttl) = (call.client, self.recipe().ttl);
-        let member = &mut self.members[client];
+        let member = &mut self.recipe_clients[client];
         let (session, phase) = (member.session, member.phase);
         match (&call.command, reply) {
-            (Command::Close(_) | Command::Unlock(_), reply) => {
+            (Command::CloseSession(_) | Command::Unlock(_), reply) => {
                 let answer = |reply: Reply| if reply.succeeded { Value::Nil } else { Value::Flag(false) };
                 self.close_op(client, reply.map(answer).map_or(Outcome::Unknown, Outcome::Ok));
                 self.end_round_and_think(client);
             }
-            (Command::Renew(_), None) => {}
-            (Command::Renew(_), Some(_)) if matches!(phase, Phase::Writing | Phase::Leaving) => {}
+            (Command::RenewSession(_), None) => {}
+            (Command::RenewSession(_), Some(_)) if matches!(phase, Phase::Writing | Phase::Leaving) => {}
             // Opening the same session twice could revive it after its end, without its item.
-            (Command::Open(_), None) => {
+            (Command::OpenSession(_), None) => {
                 self.close_op(client, Outcome::Failed);
                 self.end_round_and_think(client);
             }
             (_, None) => self.call(client, call.command),
-            (Command::Exists(..), Some(reply)) if reply.succeeded => self.wait(client),
+            (Command::Exists(..), Some(reply)) if reply.succeeded => self.wait_for_watch(client),
             (Command::Exists(..), Some(_)) => self.poll(client),
             (_, Some(Reply { succeeded: false, .. })) => self.lose_lease(client),
-            (Command::Renew(_), Some(_)) => member.lease = member.lease.max(call.began + ttl),
-            (Command::Open(_), Some(_)) => {
-                member.lease = call.began + ttl;
-                let name = member.name();
-                self.after(Duration(ttl.0 / 3), client, Event::ClientTimer(ClientTimer::Renew, session));
+            (Command::RenewSession(_), Some(_)) => member.lease_expiry = member.lease_expiry.max(call.began + ttl),
+            (Command::OpenSession(_), Some(_)) => {
+                member.lease_expiry = call.began + ttl;
+                let name = member.item_name();
+                self.schedule_after(Duration(ttl.0 / 3), client, Event::ClientTimer(ClientTimer::Renew, session));
                 self.call(client, Command::Create { name, value: session.client.into(), owner: Some(session) });
             }
             (Command::List(_), Some(reply)) => self.on_wait_queue(client, &reply.items),
@@ -67,28 +67,32 @@ impl Sim<'_> {
     }
 
     pub fn on_lock_timer(&mut self, client: usize, cue: ClientTimer) {
-        let member = &self.members[client];
-        let (session, lease, token) = (member.session, member.lease, member.value);
+        let member = &self.recipe_clients[client];
+        let (session, lease, token) = (member.session, member.lease_expiry, member.value);
         match (cue, member.phase) {
             (ClientTimer::Renew, Phase::Calling | Phase::Waiting(_) | Phase::Holding | Phase::Writing) => {
-                self.after(Duration(self.recipe().ttl.0 / 3), client, Event::ClientTimer(ClientTimer::Renew, session));
-                self.call(client, Command::Renew(session));
+                self.schedule_after(
+                    Duration(self.recipe().ttl.0 / 3),
+                    client,
+                    Event::ClientTimer(ClientTimer::Renew, session),
+                );
+                self.call(client, Command::RenewSession(session));
             }
             (ClientTimer::LeaseExpiry, Phase::Holding) if self.now < lease => {
                 self.events.push(lease, DEFAULT_RANK, client, Event::ClientTimer(cue, session));
             }
             (ClientTimer::LeaseExpiry, Phase::Holding) => self.lose_lease(client),
             (ClientTimer::WorkDone, Phase::Holding) if self.recipe().kind == Kind::Lock => {
-                self.value += 1;
-                self.open_op(client, "write", "file", Action::Write(int(self.value)));
-                self.members[client].phase = Phase::Writing;
-                let op = self.journal.entries.len() - 1;
-                self.after(
+                self.last_drawn_value += 1;
+                self.open_op(client, "write", "file", Action::Write(int(self.last_drawn_value)));
+                self.recipe_clients[client].phase = Phase::Writing;
+                let op = self.journal.operations.len() - 1;
+                self.schedule_after(
                     self.store.clients.timeout,
                     client,
                     Event::ClientTimer(ClientTimer::WriteTimeout(op), session),
                 );
-                self.send(client, self.names.len() - 1, Packet::ResourceWrite { op, token: token.into() });
+                self.send(client, self.lane_names.len() - 1, Packet::ResourceWrite { op, token: token.into() });
             }
             (ClientTimer::WorkDone, Phase::Holding) => self.leave(client),
             (ClientTimer::WriteTimeout(op), _) => self.on_resource_reply(client, op, None),
@@ -98,16 +102,16 @@ impl Sim<'_> {
 
     /// A write reaches the resource.
     pub fn on_resource_write(&mut self, (client, lane): (usize, usize), op: usize, token: u64) {
-        let (is_accepted, name) = (self.resource.write(token), self.names[client].clone());
+        let (is_accepted, name) = (self.resource.write(token), self.lane_names[client].clone());
         let newer = self.journal.newest_writer.filter(|(highest, _)| *highest > token);
         if !is_accepted {
-            self.journal.refused += 1;
+            self.journal.refused_writes += 1;
             self.mark(lane, Severity::Good, || text!("refuses token {token} of {name}", "拒绝 {name} 的令牌 {token}"));
         } else if let Some((highest, other)) = newer {
             self.mark(lane, Severity::Bad, || {
                 text!("takes the old token {token} of {name}", "接受了 {name} 的旧令牌 {token}")
             });
-            let other = &self.names[other];
+            let other = &self.lane_names[other];
             let words = text!(
                 "The resource takes a write of {name} with token {token} after one of {other} with token {highest}.",
                 "资源在接受 {other} 持令牌 {highest} 的写入之后，又接受了 {name} 持令牌 {token} 的写入。",
@@ -122,7 +126,7 @@ impl Sim<'_> {
 
     /// The resource has answered a write, or the client has given up on it.
     pub fn on_resource_reply(&mut self, client: usize, op: usize, is_taken: Option<bool>) {
-        if self.members[client].op == Some(op) {
+        if self.recipe_clients[client].op == Some(op) {
             let outcome = |is_taken| if is_taken { Outcome::Ok(Value::Nil) } else { Outcome::Failed };
             self.close_op(client, is_taken.map_or(Outcome::Unknown, outcome));
             self.leave(client);
@@ -131,9 +135,10 @@ impl Sim<'_> {
 
     /// Ends the span in which the client took itself for a holder.
     pub fn end_holding(&mut self, client: usize) {
-        let (kind, member) = (self.recipe().kind, &self.members[client]);
+        let (kind, member) = (self.recipe().kind, &self.recipe_clients[client]);
         if matches!(member.phase, Phase::Holding | Phase::Writing) {
-            let (token, end) = (member.value, if self.steps_down() { member.lease.min(self.now) } else { self.now });
+            let (token, end) =
+                (member.value, if self.steps_down() { member.lease_expiry.min(self.now) } else { self.now });
             self.span(client, member.since..end, Severity::Good, || match kind {
                 Kind::Election => text!("leader", "领导者"),
                 Kind::Semaphore => text!("has a permit", "持有许可"),
@@ -155,33 +160,36 @@ impl Sim<'_> {
     }
 
     fn on_wait_queue(&mut self, client: usize, items: &[Item]) {
-        let member = &self.members[client];
-        let own = format!("/{}-", member.name());
+        let member = &self.recipe_clients[client];
+        let own = format!("/{}-", member.item_name());
         match items.iter().position(|item| item.path.contains(&own)) {
             None => self.lose_lease(client),
-            Some(place) if place >= self.permits() && self.recipe().kind == Kind::Semaphore => self.wait(client),
+            Some(place) if place >= self.permits() && self.recipe().kind == Kind::Semaphore => {
+                self.wait_for_watch(client)
+            }
             Some(place) if place >= self.permits() => {
                 self.call(client, Command::Exists(member.session, items[place - 1].path.clone()));
             }
-            Some(_) if self.steps_down() && self.now >= member.lease => self.lose_lease(client),
+            Some(_) if self.steps_down() && self.now >= member.lease_expiry => self.lose_lease(client),
             Some(place) => self.hold(client, items[place].order as u32),
         }
     }
 
     fn hold(&mut self, client: usize, token: u32) {
-        let (kind, member) = (self.recipe().kind, &mut self.members[client]);
+        let (kind, member) = (self.recipe().kind, &mut self.recipe_clients[client]);
         (member.phase, member.since, member.value) = (Phase::Holding, self.now, token);
-        let (session, lease) = (member.session, member.lease);
+        let (session, lease) = (member.session, member.lease_expiry);
         self.close_op(client, Outcome::Ok(int(token)));
         self.journal.grants += 1;
-        self.after(self.recipe().hold, client, Event::ClientTimer(ClientTimer::WorkDone, session));
+        self.schedule_after(self.recipe().hold, client, Event::ClientTimer(ClientTimer::WorkDone, session));
         if self.steps_down() {
             self.events.push(lease, DEFAULT_RANK, client, Event::ClientTimer(ClientTimer::LeaseExpiry, session));
         }
         // A lock's holder does not step down, so it is expected to overlap with the next once its lease is over.
         let ends_with_lease = self.steps_down() || kind == Kind::Lock;
-        let holders = self.members.iter().zip(self.names.iter()).filter(|(member, _)| {
-            matches!(member.phase, Phase::Holding | Phase::Writing) && (!ends_with_lease || self.now < member.lease)
+        let holders = self.recipe_clients.iter().zip(self.lane_names.iter()).filter(|(member, _)| {
+            matches!(member.phase, Phase::Holding | Phase::Writing)
+                && (!ends_with_lease || self.now < member.lease_expiry)
         });
         let names: Vec<_> = holders.map(|(_, name)| name.as_str()).collect();
         let (count, en, zh) = (names.len(), names.join(" and "), names.join("、"));
@@ -210,16 +218,16 @@ impl Sim<'_> {
 
     fn leave(&mut self, client: usize) {
         self.end_holding(client);
-        self.members[client].phase = Phase::Leaving;
+        self.recipe_clients[client].phase = Phase::Leaving;
         self.open_op(client, "release", self.lock_key(), Action::Release);
-        let session = self.members[client].session;
+        let session = self.recipe_clients[client].session;
         if self.recipe().releases_any() {
             self.mark(client, Severity::Plain, || {
                 text!("releases the lock, without checking its owner", "不核对持有者就释放锁")
             });
             return self.call(client, Command::Unlock(session));
         }
-        self.call(client, Command::Close(session));
+        self.call(client, Command::CloseSession(session));
     }
 
     fn lose_lease(&mut self, client: usize) {

@@ -1,7 +1,7 @@
 //! Clients that read and write: which operation comes next, and what a session remembers for its guarantees.
 
 use super::call::ReadTarget;
-use super::journal::Detail;
+use super::journal::JournalDetail;
 use super::machine::{Command, Reply, int};
 use super::script::Op;
 use super::sim::{DrawPurpose, Event, Sim, call_rank};
@@ -15,7 +15,7 @@ use switchyard_history::{Access, Action, Outcome, Value};
 #[derive(Clone, Default)]
 pub(super) struct Client {
     /// The operation that it waits for, by its place in the history, and how it is served.
-    pub open: Option<(usize, Level)>,
+    pub open_operation: Option<(usize, Level)>,
     /// True while a drawn operation is due.
     is_thinking: bool,
     /// Steps of the script that wait for the open operation.
@@ -34,55 +34,55 @@ pub(super) struct Client {
 
 impl Sim<'_> {
     pub fn is_done(&self, client: usize) -> bool {
-        let Client { open, backlog, .. } = &self.clients[client];
-        self.lanes[client].down.is_some()
-            || match self.members.get(client) {
+        let Client { open_operation, backlog, .. } = &self.clients[client];
+        self.lanes[client].down_since.is_some()
+            || match self.recipe_clients.get(client) {
                 Some(member) => member.is_done(),
-                None => open.is_none() && backlog.is_empty() && self.undrawn_count == 0,
+                None => open_operation.is_none() && backlog.is_empty() && self.undrawn_count == 0,
             }
     }
 
     /// The end of a think time. It is a whole millisecond, so that a shrunk script has short times.
     pub fn think_end(&self, client: usize) -> Time {
-        let end = self.now + self.think.sample(&mut self.rng_for(DrawPurpose::Think, client));
+        let end = self.now + self.think_sampler.sample(&mut self.rng_for(DrawPurpose::Think, client));
         Time((end.0 / 1_000 + 1) * 1_000)
     }
 
     pub fn think(&mut self, client: usize) {
         if self.undrawn_count > 0 && self.now.0 >= self.store.clients.start.0 && !self.clients[client].is_thinking {
             self.clients[client].is_thinking = true;
-            self.events.push(self.think_end(client), call_rank(client), client, Event::Draw);
+            self.events.push(self.think_end(client), call_rank(client), client, Event::DrawOperation);
         }
     }
 
-    pub fn on_draw(&mut self, client: usize) {
+    pub fn on_draw_operation(&mut self, client: usize) {
         self.clients[client].is_thinking = false;
-        if self.undrawn_count == 0 || self.clients[client].open.is_some() {
+        if self.undrawn_count == 0 || self.clients[client].open_operation.is_some() {
             return;
         }
         self.undrawn_count -= 1;
         let op = self.draw(client, &mut self.rng_for(DrawPurpose::Operation, client));
-        self.begin(client, Step::from_op(self.now, &self.names[client], op));
+        self.begin(client, Step::from_op(self.now, &self.lane_names[client], op));
     }
 
     pub fn on_script_step(&mut self, client: usize, step: usize) {
-        if self.lanes[client].down.is_none() {
+        if self.lanes[client].down_since.is_none() {
             self.clients[client].backlog.push_back(step);
             self.call_script_step(client);
         }
     }
 
     pub fn call_script_step(&mut self, client: usize) {
-        let is_free = self.clients[client].open.is_none() && self.lanes[client].paused.is_none();
+        let is_free = self.clients[client].open_operation.is_none() && self.lanes[client].paused_since.is_none();
         if let Some(step) = self.clients[client].backlog.pop_front_if(|_| is_free) {
             self.begin(client, self.store.script[step].clone());
         }
     }
 
     /// The open operation of a client is over, with an answer or without.
-    pub fn finish(&mut self, client: usize, outcome: Outcome) {
-        if let Some((op, _)) = self.clients[client].open.take() {
-            self.answer(op, outcome);
+    pub fn finish_operation(&mut self, client: usize, outcome: Outcome) {
+        if let Some((op, _)) = self.clients[client].open_operation.take() {
+            self.record_answer(op, outcome);
         }
         self.call_script_step(client);
         self.think(client);
@@ -92,14 +92,14 @@ impl Sim<'_> {
     pub fn crash_client(&mut self, client: usize) {
         self.calls.retain(|_, call| call.client != client);
         let own = &mut self.clients[client];
-        (own.open, own.is_thinking) = (None, false);
+        (own.open_operation, own.is_thinking) = (None, false);
         own.backlog.clear();
     }
 
     /// The log has answered the open operation.
-    pub fn on_data(&mut self, client: usize, op: &Op, reply: &Reply) {
+    pub fn on_data_reply(&mut self, client: usize, op: &Op, reply: &Reply) {
         let own = &mut self.clients[client];
-        let Some((place, level)) = own.open else { return };
+        let Some((place, level)) = own.open_operation else { return };
         let mut found = Vec::new();
         for (key, item) in op.reads().iter().zip(&reply.items) {
             let overlay = own.own.get(key).filter(|_| matches!(level, Level::Causal | Level::Session));
@@ -120,15 +120,15 @@ impl Sim<'_> {
             own.values.insert(key.clone(), value);
         }
         let answer = match op {
-            _ if matches!(self.journal.entries[place].action, Action::Transaction(_)) => {
-                self.journal.entries[place].action = as_transaction(op, Some((&found, reply.succeeded)));
+            _ if matches!(self.journal.operations[place].action, Action::Transaction(_)) => {
+                self.journal.operations[place].action = as_transaction(op, Some((&found, reply.succeeded)));
                 Value::Nil
             }
             Op::Read(_) => int(found.first().copied().unwrap_or(0)),
             Op::Cas(_) => Value::Flag(reply.succeeded),
             Op::Write(..) | Op::Transaction(_) => Value::Nil,
         };
-        self.finish(client, Outcome::Ok(answer));
+        self.finish_operation(client, Outcome::Ok(answer));
     }
 
     fn draw(&mut self, client: usize, rng: &mut Rng) -> Op {
@@ -137,13 +137,17 @@ impl Sim<'_> {
         if kind < read {
             return Op::Read(key);
         }
-        self.value += 1;
+        self.last_drawn_value += 1;
         if kind < read + write {
-            Op::Write(key, self.value)
+            Op::Write(key, self.last_drawn_value)
         } else if kind < read + write + cas {
-            Op::Cas(Cas { from: self.clients[client].values.get(&key).copied().unwrap_or(0), key, to: self.value })
+            Op::Cas(Cas {
+                from: self.clients[client].values.get(&key).copied().unwrap_or(0),
+                key,
+                to: self.last_drawn_value,
+            })
         } else {
-            let write = [(key_name(self.keys.sample(rng)), self.value)].into();
+            let write = [(key_name(self.keys.sample(rng)), self.last_drawn_value)].into();
             Op::Transaction(Transaction { read: vec![key], write })
         }
     }
@@ -163,17 +167,17 @@ impl Sim<'_> {
         let place = self.record_call(client, name, key, action);
         let level =
             if step.read.is_some() { step.consistency.unwrap_or(self.store.consistency) } else { Level::Linearizable };
-        self.clients[client].open = Some((place, level));
+        self.clients[client].open_operation = Some((place, level));
         if self.store.quorum.is_some() {
-            self.begin_round(client, place, op);
+            self.begin_quorum_round(client, place, op);
         } else if let Some(need) = self.read_target(client, level) {
             let via = step.via.as_ref().and_then(|name| self.lane(name)).unwrap_or_else(|| self.any_replica(client));
-            step.via = Some(self.names[via].clone());
+            step.via = Some(self.lane_names[via].clone());
             self.call_at(client, Command::Data(op), need, via);
         } else {
             self.call(client, Command::Data(op));
         }
-        if self.journal.detail == Detail::Drawn {
+        if self.journal.detail == JournalDetail::Drawn {
             self.journal.steps.push(Step { at: self.now, ..step });
         }
     }

@@ -21,12 +21,12 @@ const FORGED_SERIALS: u64 = 1_000_000;
 pub(super) struct AttackerState {
     pub knowledge: Knowledge,
     /// All that it was given or has read.
-    pub seen: Vec<Term>,
+    pub seen_terms: Vec<Term>,
     /// Each term that it sent, with the length of `seen` at that moment.
-    pub sent: Vec<(usize, Term)>,
+    pub sent_terms: Vec<(usize, Term)>,
     pub attack_steps: Vec<AttackStep>,
-    pub read: u32,
-    pub dropped: u32,
+    pub read_count: u32,
+    pub dropped_count: u32,
     /// The last packet read from each sender.
     recorded: BTreeMap<usize, Packet>,
     /// The links on which it drops, and until when.
@@ -38,7 +38,7 @@ pub(super) struct AttackerState {
 }
 
 pub(super) struct AttackStep {
-    pub what: Text,
+    pub description: Text,
     pub outcome: AttackOutcome,
     /// What it sends under which name, and to which lane.
     forgery: Option<([usize; 2], Body)>,
@@ -67,7 +67,11 @@ impl Sim<'_> {
         }
         for (place, attempt) in attacker.script.iter().enumerate() {
             for repetition in 0..u64::from(attempt.times) {
-                self.after(attempt.at.0 + repetition * attempt.every.0, self.attacker(), Event::Attempt(place));
+                self.schedule_after(
+                    attempt.at.0 + repetition * attempt.every.0,
+                    self.attacker_lane(),
+                    Event::Attempt(place),
+                );
             }
         }
     }
@@ -94,12 +98,12 @@ impl Sim<'_> {
                 let (lane, what) =
                     (self.lane(of), text!("erases entry {entry} of the log of {of}", "删除 {of} 日志的第 {entry} 条"));
                 let outcome = match self.is_captured(lane) {
-                    true if self.node_mut(lane).log.erase(*entry as usize) => AttackOutcome::Succeeded,
+                    true if self.node_mut(lane).audit_log.erase(*entry as usize) => AttackOutcome::Succeeded,
                     true => AttackOutcome::MissingInput,
                     false => AttackOutcome::NotCapable,
                 };
                 if outcome == AttackOutcome::Succeeded {
-                    self.mark(self.attacker(), Severity::Fault, what.clone());
+                    self.mark(self.attacker_lane(), Severity::Fault, what.clone());
                 }
                 self.record_step(what, outcome);
             }
@@ -111,7 +115,7 @@ impl Sim<'_> {
         let ends = [packet.from, packet.to];
         let is_handshake = self.decrypt(packet).is_some_and(|body| body.is_handshake());
         if self.can(Power::Read, ends) {
-            self.attacker_state.read += 1;
+            self.attacker_state.read_count += 1;
             self.learn(packet.term.clone());
             if !is_handshake {
                 self.attacker_state.recorded.insert(packet.from, packet.clone());
@@ -132,7 +136,7 @@ impl Sim<'_> {
             };
             self.record_step(text!("alters a command of {client}", "篡改 {client} 的命令"), outcome);
         }
-        self.attacker_state.dropped += u32::from(is_taken);
+        self.attacker_state.dropped_count += u32::from(is_taken);
         is_taken
     }
 
@@ -147,12 +151,12 @@ impl Sim<'_> {
         }
     }
 
-    pub fn on_accepted(&mut self, attack_step: usize) {
+    pub fn on_attack_accepted(&mut self, attack_step: usize) {
         self.attacker_state.attack_steps[attack_step].outcome = AttackOutcome::Succeeded;
     }
 
     /// False where the attacker goes on with a handshake.
-    pub fn on_refused(&mut self, attack_step: usize, refusal: Refusal) -> bool {
+    pub fn on_attack_refused(&mut self, attack_step: usize, refusal: Refusal) -> bool {
         let AttackStep { outcome, forgery, .. } = &mut self.attacker_state.attack_steps[attack_step];
         let Some((ends, _)) = forgery.clone().filter(|_| refusal == Refusal::NotEncrypted) else {
             *outcome = AttackOutcome::Refused(refusal);
@@ -160,7 +164,7 @@ impl Sim<'_> {
         };
         let key = Key::Ephemeral(self.events.next_number());
         self.learn(Term::PrivateKey(key));
-        let term = self.best_envelope(ends, Body::Hello.with([Term::PublicKey(key)]));
+        let term = self.best_envelope(ends, Body::Hello.content_with([Term::PublicKey(key)]));
         self.inject(Packet {
             from: ends[0],
             to: ends[1],
@@ -255,13 +259,13 @@ impl Sim<'_> {
             self.attacker_state.knowledge.can_derive(&packet.term),
             "the attacker builds its messages from what it knows"
         );
-        self.attacker_state.sent.push((self.attacker_state.seen.len(), packet.term.clone()));
+        self.attacker_state.sent_terms.push((self.attacker_state.seen_terms.len(), packet.term.clone()));
         let label = format!("{} ({})", packet.label, self.name(packet.from));
-        self.transmit([self.attacker(), packet.to], Packet { label, ..packet });
+        self.transmit([self.attacker_lane(), packet.to], Packet { label, ..packet });
     }
 
-    fn record_step(&mut self, what: Text, outcome: AttackOutcome) -> usize {
-        self.attacker_state.attack_steps.push(AttackStep { what, outcome, forgery: None });
+    fn record_step(&mut self, description: Text, outcome: AttackOutcome) -> usize {
+        self.attacker_state.attack_steps.push(AttackStep { description, outcome, forgery: None });
         self.attacker_state.attack_steps.len() - 1
     }
 
@@ -274,14 +278,14 @@ impl Sim<'_> {
     }
 
     fn learn(&mut self, term: Term) {
-        self.attacker_state.seen.push(term.clone());
+        self.attacker_state.seen_terms.push(term.clone());
         for term in self.attacker_state.knowledge.learn(term).to_vec() {
             match term {
                 Term::Nonce(Nonce::Input { client, .. }) => self.on_input_known(client),
                 Term::Nonce(Nonce::Token { client, .. }) => {
                     let client = self.name(client);
                     self.mark(
-                        self.attacker(),
+                        self.attacker_lane(),
                         Severity::Fault,
                         text!("has the token of {client}", "得到 {client} 的令牌"),
                     );

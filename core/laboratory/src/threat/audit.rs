@@ -47,7 +47,7 @@ impl AuditLog {
         last.is_some_and(|last| self.head.as_ref().is_none_or(|head| *head == last))
     }
 
-    pub fn is_whole(&self) -> bool {
+    pub fn is_complete(&self) -> bool {
         self.stored.len() == self.written
     }
 }

@@ -41,7 +41,7 @@ struct PendingHandshake {
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub(super) struct HandshakeCost {
     pub handshakes: u32,
-    pub held: u32,
+    pub held_messages: u32,
     pub longest_wait: u64,
 }
 
@@ -55,7 +55,7 @@ impl Sim<'_> {
         let mut sessions = self.endpoints[from].sessions.iter();
         let key =
             sessions.find(|session| session.peer == to && session.is_confirmed).map(|session| session.key.clone());
-        if key.is_none() && self.threat.has(Defence::Encryption) {
+        if key.is_none() && self.threat.has_defence(Defence::Encryption) {
             return self.hold(from, to, body, origin);
         }
         let label = body.label();
@@ -78,14 +78,14 @@ impl Sim<'_> {
             opening.hello_sent = Some(now);
             let key = opening.key;
             self.leak(from, Term::PrivateKey(key));
-            let term = self.envelope(from, to, Body::Hello.with([Term::PublicKey(key)]));
+            let term = self.envelope(from, to, Body::Hello.content_with([Term::PublicKey(key)]));
             self.transmit([from, to], Packet { from, to, term, label: Body::Hello.label(), origin: Origin::Honest });
         }
     }
 
     /// A content with the proofs that the defences ask of its sender.
     fn envelope(&mut self, from: usize, to: usize, content: Term) -> Term {
-        let has = |defence| self.threat.has(defence);
+        let has = |defence| self.threat.has_defence(defence);
         let (shows, signs) = match Body::of(&content) {
             _ if from >= self.threat.clients.len() => (has(Defence::Certificates), has(Defence::Certificates)),
             Some(Body::Command(_)) => (has(Defence::Tokens), has(Defence::Signatures)),
@@ -103,7 +103,7 @@ impl Sim<'_> {
         let is_client = lane < self.threat.clients.len();
         let lifetime = if is_client { self.threat.token_lifetime.0 } else { self.threat.certificate_lifetime.0 };
         let period = lifetime * 2 / 3;
-        let generation = if is_client || self.threat.has(Defence::Rotation) { self.now / period } else { 0 };
+        let generation = if is_client || self.threat.has_defence(Defence::Rotation) { self.now / period } else { 0 };
         let subject = match is_client {
             true => Term::Nonce(Nonce::Token { client: lane, generation }),
             false => Term::PublicKey(Key::Identity { lane, generation }),
@@ -119,7 +119,7 @@ impl Sim<'_> {
 
     pub fn refuse(&mut self, lane: usize, origin: Origin, refusal: Refusal) {
         let is_news = match origin {
-            Origin::AttackStep(attack_step) => self.on_refused(attack_step, refusal),
+            Origin::AttackStep(attack_step) => self.on_attack_refused(attack_step, refusal),
             _ => self.refusals.insert((lane, refusal)) || matches!(refusal, Refusal::Role | Refusal::Quota),
         };
         if is_news {
@@ -131,7 +131,10 @@ impl Sim<'_> {
     fn receive(&mut self, packet: &Packet) -> Result<(), Refusal> {
         let letter = self.open(packet).and_then(|term| SignedMessage::of(&term).ok_or(Refusal::Unreadable))?;
         let body = Body::of(&letter.content).ok_or(Refusal::Unreadable)?;
-        if self.threat.has(Defence::Encryption) && !body.is_handshake() && !matches!(packet.term, Term::Encrypted(..)) {
+        if self.threat.has_defence(Defence::Encryption)
+            && !body.is_handshake()
+            && !matches!(packet.term, Term::Encrypted(..))
+        {
             return Err(Refusal::NotEncrypted);
         }
         self.authenticate(packet, &letter, body)?;
@@ -150,7 +153,7 @@ impl Sim<'_> {
         match (session, &plaintext.items()[..]) {
             (Some(session), &[&Term::Name(from), &Term::Number(number), letter]) if from == packet.from => {
                 session.is_confirmed = true;
-                session.received.insert(number).then(|| letter.clone()).ok_or(Refusal::RecordSeen)
+                session.received.insert(number).then(|| letter.clone()).ok_or(Refusal::ReplayedRecord)
             }
             _ => Err(Refusal::Unreadable),
         }
@@ -170,13 +173,13 @@ impl Sim<'_> {
             true => Ok(()),
             false => Err(Refusal::NoSignature),
         };
-        if from >= self.threat.clients.len() && self.threat.has(Defence::Certificates) {
+        if from >= self.threat.clients.len() && self.threat.has_defence(Defence::Certificates) {
             signed_by(valid(Refusal::NoCertificate, Refusal::CertificateExpired)?.key())?;
         }
-        if matches!(body, Body::Command(_)) && self.threat.has(Defence::Tokens) {
+        if matches!(body, Body::Command(_)) && self.threat.has_defence(Defence::Tokens) {
             valid(Refusal::NoToken, Refusal::TokenExpired)?;
         }
-        if matches!(body, Body::Command(_)) && self.threat.has(Defence::Signatures) {
+        if matches!(body, Body::Command(_)) && self.threat.has_defence(Defence::Signatures) {
             signed_by(Key::Identity { lane: from, generation: 0 })?;
         }
         Ok(())
@@ -186,9 +189,9 @@ impl Sim<'_> {
     fn on_hello(&mut self, &Packet { from: peer, to: lane, origin, .. }: &Packet, lock: &Term) {
         let key = Term::Nonce(Nonce::Session { ends: [peer, lane], number: self.events.next_number() });
         self.leak(lane, key.clone());
-        let term = self.envelope(lane, peer, Body::Welcome.with([Term::encrypted(lock.clone(), key.clone())]));
+        let term = self.envelope(lane, peer, Body::Welcome.content_with([Term::encrypted(lock.clone(), key.clone())]));
         self.endpoints[lane].sessions.push(Session { peer, key, is_confirmed: false, received: BTreeSet::new() });
-        let back = if matches!(origin, Origin::AttackStep(_)) { self.attacker() } else { peer };
+        let back = if matches!(origin, Origin::AttackStep(_)) { self.attacker_lane() } else { peer };
         self.transmit([lane, back], Packet { from: lane, to: peer, term, label: Body::Welcome.label(), origin });
     }
 
@@ -202,10 +205,10 @@ impl Sim<'_> {
         let held = std::mem::take(&mut opening.held);
         endpoint.pending_handshakes.remove(&peer);
         endpoint.sessions.push(Session { peer, key: key.clone(), is_confirmed: true, received: BTreeSet::new() });
-        self.cost.handshakes += 1;
+        self.handshake_cost.handshakes += 1;
         for (since, body, origin) in held {
-            self.cost.held += 1;
-            self.cost.longest_wait = self.cost.longest_wait.max(self.now - since);
+            self.handshake_cost.held_messages += 1;
+            self.handshake_cost.longest_wait = self.handshake_cost.longest_wait.max(self.now - since);
             self.send(lane, peer, body, origin);
         }
     }

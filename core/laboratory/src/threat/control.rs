@@ -5,7 +5,7 @@
 use super::audit::AuditLog;
 use super::envelope::{Body, Command, Refusal};
 use super::scheduler::{LogEntry, Scheduler};
-use super::sim::{Event, Origin, Packet, Sim, TIMEOUT};
+use super::sim::{Event, Origin, Packet, SUSPICION_TIMEOUT, Sim};
 use super::{Action, Defence};
 use std::collections::BTreeMap;
 use switchyard_base::clock::Time;
@@ -23,7 +23,7 @@ pub(super) type RaftMessage = raft::Message<LogEntry, ()>;
 pub(super) struct Node {
     pub raft: Replica,
     pub scheduler: Scheduler,
-    pub log: AuditLog,
+    pub audit_log: AuditLog,
     /// When each worker's last heartbeat came, or this node became the leader.
     last_heartbeats: BTreeMap<usize, u64>,
 }
@@ -37,12 +37,13 @@ impl Sim<'_> {
         for lane in lanes.clone() {
             let mut out = Outbox::without_notes();
             let boot = Boot { id: self.replica_id(lane), params, membership, storage: raft::Storage::default() };
-            let (raft, log) = (Replica::start(boot, &mut out), AuditLog::new(self.threat.has(Defence::AuditChain)));
-            let node = Node { raft, scheduler: Scheduler::default(), log, last_heartbeats: BTreeMap::new() };
+            let (raft, audit_log) =
+                (Replica::start(boot, &mut out), AuditLog::new(self.threat.has_defence(Defence::AuditChain)));
+            let node = Node { raft, scheduler: Scheduler::default(), audit_log, last_heartbeats: BTreeMap::new() };
             self.nodes.insert(lane, node);
             self.perform(lane, Origin::Honest, out);
         }
-        self.step(lanes.start, Origin::Honest, |raft, out| raft.on_request(Request::Campaign, out));
+        self.call_handler(lanes.start, Origin::Honest, |raft, out| raft.on_request(Request::Campaign, out));
     }
 
     /// Where clients and workers send: the running leader of the latest term, or n1 without one.
@@ -52,7 +53,8 @@ impl Sim<'_> {
     }
 
     pub fn is_leader(&self, lane: usize) -> bool {
-        !self.crashed.contains_key(&lane) && self.nodes.get(&lane).is_some_and(|node| node.raft.role() == Role::Leader)
+        !self.crash_times.contains_key(&lane)
+            && self.nodes.get(&lane).is_some_and(|node| node.raft.role() == Role::Leader)
     }
 
     pub fn node_mut(&mut self, lane: usize) -> &mut Node {
@@ -80,22 +82,23 @@ impl Sim<'_> {
             }
             Body::Done(task) => self.propose(lane, LogEntry::Done(*task)),
             Body::Assign(task, command) => self.on_assign(lane, *task, command),
-            Body::Stop(task) if self.runs(lane, *task) => self.stop_task(lane),
-            Body::Raft(message) if self.keeps_commits(lane, message) => {
+            Body::Stop(task) if self.is_running(lane, *task) => self.stop_task(lane),
+            Body::Raft(message) if self.check_commits_kept(lane, message) => {
                 let (from, answer) =
                     (self.replica_id(from), if origin == Origin::Idle { origin } else { Origin::Honest });
-                self.step(lane, answer, |raft, out| raft.on_message(from, message.clone(), out));
+                self.call_handler(lane, answer, |raft, out| raft.on_message(from, message.clone(), out));
             }
             _ => {}
         }
-        attack_step.into_iter().for_each(|attack_step| self.on_accepted(attack_step));
+        attack_step.into_iter().for_each(|attack_step| self.on_attack_accepted(attack_step));
         Ok(())
     }
 
-    pub fn detect(&mut self, lane: usize) {
+    pub fn detect_failures(&mut self, lane: usize) {
         for worker in self.threat.worker_lanes() {
             let node = &self.nodes[&lane];
-            let is_silent = node.last_heartbeats.get(&worker).is_some_and(|heard| self.now >= heard + TIMEOUT);
+            let is_silent =
+                node.last_heartbeats.get(&worker).is_some_and(|heard| self.now >= heard + SUSPICION_TIMEOUT);
             if self.is_leader(lane) && is_silent && !node.scheduler.suspected.contains(&worker) {
                 self.propose(lane, LogEntry::Suspect(worker));
             }
@@ -103,7 +106,12 @@ impl Sim<'_> {
     }
 
     /// Calls a handler of a node's replica. `answer` is the origin of its acknowledgements.
-    pub fn step(&mut self, lane: usize, answer: Origin, handler: impl FnOnce(&mut Replica, &mut Outbox<Replica>)) {
+    pub fn call_handler(
+        &mut self,
+        lane: usize,
+        answer: Origin,
+        handler: impl FnOnce(&mut Replica, &mut Outbox<Replica>),
+    ) {
         let (mut out, led) = (Outbox::without_notes(), self.is_leader(lane));
         handler(&mut self.node_mut(lane).raft, &mut out);
         if !led && self.is_leader(lane) {
@@ -117,7 +125,7 @@ impl Sim<'_> {
 
     fn propose(&mut self, lane: usize, command: LogEntry) {
         let proposal = Proposal { id: RequestId(self.events.next_number()), stamp: Stamp::default(), command };
-        self.step(lane, Origin::Honest, |raft, out| raft.on_request(Request::Propose(proposal), out));
+        self.call_handler(lane, Origin::Honest, |raft, out| raft.on_request(Request::Propose(proposal), out));
     }
 
     fn perform(&mut self, lane: usize, answer: Origin, out: Outbox<Replica>) {
@@ -156,8 +164,8 @@ impl Sim<'_> {
 
     /// Every replica applies an order; the first to do so is a leader, and acts on it.
     fn apply(&mut self, lane: usize, index: Index, order: &LogEntry) {
-        let (threat, is_first) = (self.threat, index > self.ledger.applied);
-        self.ledger.applied = self.ledger.applied.max(index);
+        let (threat, is_first) = (self.threat, index > self.checker.applied);
+        self.checker.applied = self.checker.applied.max(index);
         let scheduler = &mut self.node_mut(lane).scheduler;
         match *order {
             LogEntry::Command { ref command, attack_step } => self.apply_command(lane, command, attack_step, is_first),
@@ -170,7 +178,7 @@ impl Sim<'_> {
                 }
             }
             LogEntry::Trust(worker) => _ = scheduler.suspected.remove(&worker),
-            LogEntry::Done(task) => _ = scheduler.end(task),
+            LogEntry::Done(task) => _ = scheduler.end_task(task),
         }
         while let Some((worker, task, command)) = self.node_mut(lane).scheduler.place(threat) {
             if is_first {
@@ -182,21 +190,21 @@ impl Sim<'_> {
     fn apply_command(&mut self, lane: usize, command: &Command, attack_step: Option<usize>, is_first: bool) {
         let (threat, node) = (self.threat, self.node_mut(lane));
         let outcome = node.scheduler.authorize(threat, command).map(|()| {
-            node.log.append(Body::Command(command.clone()).with([]));
+            node.audit_log.append(Body::Command(command.clone()).content_with([]));
             node.scheduler.execute(threat, command)
         });
         match outcome {
             _ if !is_first => {}
             Err(refusal) => {
                 // A task that was refused by the rules is not owed a start.
-                self.ledger.settled.push(command.clone());
+                self.checker.settled_commands.push(command.clone());
                 self.refuse(lane, attack_step.map_or(Origin::Honest, Origin::AttackStep), refusal);
             }
             Ok(stopping) => {
-                attack_step.into_iter().for_each(|attack_step| self.on_accepted(attack_step));
+                attack_step.into_iter().for_each(|attack_step| self.on_attack_accepted(attack_step));
                 self.on_executed(lane, command);
                 if let Action::Cancel(task) = command.action {
-                    self.ledger.settled.extend(self.nodes[&lane].scheduler.task(task).cloned());
+                    self.checker.settled_commands.extend(self.nodes[&lane].scheduler.task(task).cloned());
                     stopping.into_iter().for_each(|worker| self.send(lane, worker, Body::Stop(task), Origin::Honest));
                 }
             }

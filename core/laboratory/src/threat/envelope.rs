@@ -51,13 +51,13 @@ pub(super) struct Credential {
 pub(super) enum Refusal {
     NotEncrypted,
     Unreadable,
-    RecordSeen,
+    ReplayedRecord,
     NoCertificate,
     CertificateExpired,
     NoToken,
     TokenExpired,
     NoSignature,
-    SerialSeen,
+    ReplayedSerial,
     Role,
     Quota,
     NotLeader,
@@ -77,10 +77,10 @@ impl Body {
                 .collect(),
             _ => Vec::new(),
         };
-        self.with(inputs)
+        self.content_with(inputs)
     }
 
-    pub fn with(self, enclosures: impl IntoIterator<Item = Term, IntoIter: DoubleEndedIterator>) -> Term {
+    pub fn content_with(self, enclosures: impl IntoIterator<Item = Term, IntoIter: DoubleEndedIterator>) -> Term {
         Term::pair(Term::Payload(Rc::new(self)), Term::list(enclosures))
     }
 
@@ -154,13 +154,13 @@ impl Refusal {
         match self {
             Self::NotEncrypted => text!("not encrypted", "未加密"),
             Self::Unreadable => text!("unknown session", "会话未知"),
-            Self::RecordSeen => text!("record seen before", "该记录已收到过"),
+            Self::ReplayedRecord => text!("record seen before", "该记录已收到过"),
             Self::NoCertificate => text!("no certificate", "没有证书"),
             Self::CertificateExpired => text!("certificate expired", "证书已过期"),
             Self::NoToken => text!("no token", "没有令牌"),
             Self::TokenExpired => text!("token expired", "令牌已过期"),
             Self::NoSignature => text!("no valid signature", "没有有效签名"),
-            Self::SerialSeen => text!("sequence number used before", "序号已用过"),
+            Self::ReplayedSerial => text!("sequence number used before", "序号已用过"),
             Self::Role => text!("beyond the role", "超出角色权限"),
             Self::Quota => text!("over the quota", "超出配额"),
             Self::NotLeader => text!("not the leader", "不是领导者"),

@@ -2,7 +2,7 @@
 
 use super::control::RaftMessage;
 use super::envelope::{Command, Refusal};
-use super::sim::{Sim, TIMEOUT};
+use super::sim::{SUSPICION_TIMEOUT, Sim};
 use std::collections::BTreeMap;
 use switchyard_consensus::{Index, Protocol as _, Term, raft};
 use switchyard_diagram::{Severity, Text, ViolatedProperty, text};
@@ -20,14 +20,14 @@ pub(super) enum Guarantee {
 }
 
 #[derive(Default)]
-pub(super) struct Ledger {
+pub(super) struct Checker {
     /// The first violation of each property.
-    pub broken: BTreeMap<Guarantee, ViolatedProperty>,
+    pub violations: BTreeMap<Guarantee, ViolatedProperty>,
     /// The commands that clients really sent.
-    pub issued: Vec<Command>,
+    pub issued_commands: Vec<Command>,
     executed: Vec<Command>,
     /// The commands whose tasks have started, or were cancelled or refused.
-    pub settled: Vec<Command>,
+    pub settled_commands: Vec<Command>,
     /// The last entry that any replica has applied.
     pub applied: Index,
     leaders: BTreeMap<Term, usize>,
@@ -69,7 +69,7 @@ impl Sim<'_> {
     /// Raft's assumptions do not hold beyond a second leader, so the run ends there.
     pub fn on_elected(&mut self, lane: usize) {
         let term = self.nodes[&lane].raft.term();
-        let Some(other) = self.ledger.leaders.insert(term, lane).filter(|other| *other != lane) else {
+        let Some(other) = self.checker.leaders.insert(term, lane).filter(|other| *other != lane) else {
             return self.mark(lane, Severity::Good, text!("leads in term {term}", "成为任期 {term} 的领导者"));
         };
         let (first, second) = (self.name(other.min(lane)), self.name(other.max(lane)));
@@ -85,7 +85,7 @@ impl Sim<'_> {
     }
 
     /// False, and the run ends, if a leader tells a node to replace an entry that it knows to be committed.
-    pub fn keeps_commits(&mut self, lane: usize, message: &RaftMessage) -> bool {
+    pub fn check_commits_kept(&mut self, lane: usize, message: &RaftMessage) -> bool {
         let raft::Message::AppendEntries { term, prev_log_index, prev_log_term, entries, .. } = message else {
             return true;
         };
@@ -110,7 +110,7 @@ impl Sim<'_> {
 
     pub fn on_executed(&mut self, lane: usize, command: &Command) {
         let (client, label) = (self.name(command.client), command.action.label());
-        if !self.ledger.issued.contains(command) {
+        if !self.checker.issued_commands.contains(command) {
             let sentence = text!(
                 "“{label}” takes effect in the name of {client}, who never sent it.",
                 "“{label}”以 {client} 的名义生效，而 {client} 从未发出过它。"
@@ -121,7 +121,7 @@ impl Sim<'_> {
                 text!("obeys a forged command", "执行了伪造的命令"),
                 sentence,
             );
-        } else if self.ledger.executed.contains(command) {
+        } else if self.checker.executed.contains(command) {
             let sentence = text!(
                 "{client} sent “{label}” once, and it takes effect twice.",
                 "{client} 只发出一次“{label}”，它却生效了两次。"
@@ -133,7 +133,7 @@ impl Sim<'_> {
                 sentence,
             );
         }
-        self.ledger.executed.push(command.clone());
+        self.checker.executed.push(command.clone());
     }
 
     pub fn on_input_known(&mut self, client: usize) {
@@ -144,14 +144,14 @@ impl Sim<'_> {
         );
         self.record_violation(
             Guarantee::Confidentiality,
-            self.attacker(),
+            self.attacker_lane(),
             text!("reads a secret input", "读到机密输入"),
             sentence,
         );
     }
 
     pub fn on_start_due(&mut self, command: &Command) {
-        if self.ledger.settled.contains(command) {
+        if self.checker.settled_commands.contains(command) {
             return;
         }
         let (client, patience, leader) = (self.name(command.client), self.threat.patience, self.leader());
@@ -173,8 +173,8 @@ impl Sim<'_> {
 
     /// A leader believes a heartbeat. A whole timeout after the crash none of the worker's own is on its way.
     pub fn on_heartbeat(&mut self, lane: usize, worker: usize) {
-        let is_long_dead = self.crashed.get(&worker).is_some_and(|crash| self.now > crash + TIMEOUT);
-        if is_long_dead && !self.ledger.broken.contains_key(&Guarantee::Detection) {
+        let is_long_dead = self.crash_times.get(&worker).is_some_and(|crash| self.now > crash + SUSPICION_TIMEOUT);
+        if is_long_dead && !self.checker.violations.contains_key(&Guarantee::Detection) {
             let (leader, worker) = (self.name(lane), self.name(worker));
             let sentence = text!(
                 "{worker} is dead, and {leader} believes it is alive.",
@@ -191,11 +191,11 @@ impl Sim<'_> {
 
     pub fn audit(&mut self) {
         for lane in self.threat.control_lanes() {
-            let (log, node) = (&self.nodes[&lane].log, self.name(lane));
+            let (log, node) = (&self.nodes[&lane].audit_log, self.name(lane));
             if !log.verify() {
-                self.ledger.failed_audits.push(lane);
+                self.checker.failed_audits.push(lane);
                 self.mark(lane, Severity::Good, text!("the audit finds the edit", "审计发现日志被改动"));
-            } else if !log.is_whole() {
+            } else if !log.is_complete() {
                 let sentence = text!(
                     "An entry is gone from the audit log of {node}, and the audit finds nothing.",
                     "{node} 的审计日志少了一条记录，审计却毫无察觉。"
@@ -212,7 +212,7 @@ impl Sim<'_> {
 
     fn record_violation(&mut self, promise: Guarantee, lane: usize, mark: Text, text: Text) {
         self.mark(lane, Severity::Bad, mark);
-        self.ledger.broken.entry(promise).or_insert(ViolatedProperty {
+        self.checker.violations.entry(promise).or_insert(ViolatedProperty {
             promise: promise.key(),
             at: self.now as i64,
             text,

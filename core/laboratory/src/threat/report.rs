@@ -10,17 +10,17 @@ use switchyard_diagram::{Recording, Text, text};
 use switchyard_scenario::is_default;
 
 /// Runs the scenario, and again with each switch the other way under the same seed.
-pub(super) fn race(threat: &Threat, seed: u64) -> Recording {
+pub(super) fn compare_defences(threat: &Threat, seed: u64) -> Recording {
     let sim = Sim::run(threat, seed);
     let mut facts = vec![sim.knowledge_text()];
     facts.extend(sim.attack_facts());
-    facts.extend(sim.ledger.broken.values().skip(1).map(|broken| broken.text.clone()));
-    let (mut cost, mut idle) = (sim.cost, Vec::new());
+    facts.extend(sim.checker.violations.values().skip(1).map(|broken| broken.text.clone()));
+    let (mut cost, mut idle) = (sim.handshake_cost, Vec::new());
     for defence in Defence::ALL {
-        let switched = threat.switched(defence);
+        let switched = threat.with_toggled(defence);
         let other = Sim::run(&switched, seed);
-        if defence == Defence::Encryption && switched.has(defence) {
-            cost = other.cost;
+        if defence == Defence::Encryption && switched.has_defence(defence) {
+            cost = other.handshake_cost;
         }
         match sim.difference(&other, defence) {
             Some(fact) => facts.push(fact),
@@ -39,7 +39,7 @@ pub(super) fn race(threat: &Threat, seed: u64) -> Recording {
         let end = Duration(sim.end);
         facts.push(text!("The run ends at {end}: it has too many events.", "事件过多，运行在 {end} 提前结束。"));
     }
-    Recording { broken: sim.ledger.broken.into_values().next(), facts, ..sim.recording }
+    Recording { broken: sim.checker.violations.into_values().next(), facts, ..sim.recording }
 }
 
 impl Sim<'_> {
@@ -68,17 +68,16 @@ impl Sim<'_> {
     }
 
     fn attack_facts(&self) -> Vec<Text> {
-        let (read, dropped) = (self.attacker_state.read, self.attacker_state.dropped);
+        let (read, dropped) = (self.attacker_state.read_count, self.attacker_state.dropped_count);
         let traffic = text!(
             "Of the cluster's messages it reads {read} and drops {dropped}.",
             "集群的消息中，它读取了 {read} 条，拦下了 {dropped} 条。"
         );
-        let deeds =
-            self.attacker_state.attack_steps.iter().map(|attack_step| {
-                join_texts([attack_step.what.clone(), outcome_text(attack_step.outcome)], [": ", "："])
-            });
+        let deeds = self.attacker_state.attack_steps.iter().map(|attack_step| {
+            join_texts([attack_step.description.clone(), outcome_text(attack_step.outcome)], [": ", "："])
+        });
         let deeds = tally(deeds).into_iter().map(|Text { en, zh }| text!("It {en}.", "它{zh}。"));
-        let audits = self.ledger.failed_audits.iter().map(|lane| self.name(*lane)).map(|node| {
+        let audits = self.checker.failed_audits.iter().map(|lane| self.name(*lane)).map(|node| {
             text!("The log of {node} does not lead to the auditor's hash.", "{node} 的日志与审计方保存的哈希值不符。")
         });
         (!is_default(&self.threat.attacker)).then_some(traffic).into_iter().chain(deeds).chain(audits).collect()
@@ -86,7 +85,7 @@ impl Sim<'_> {
 
     /// The properties that only one of two runs keeps; none if they agree.
     fn difference(&self, other: &Sim<'_>, defence: Defence) -> Option<Text> {
-        let (here, there) = (&self.ledger.broken, &other.ledger.broken);
+        let (here, there) = (&self.checker.violations, &other.checker.violations);
         let kept = here.keys().filter(|promise| !there.contains_key(promise)).map(|promise| promise.claim());
         let lost = there.keys().filter(|promise| !here.contains_key(promise)).map(|promise| promise.claim());
         let lost = lost.map(|Text { en, zh }| text!("it no longer holds that {en}", "“{zh}”不再成立"));
@@ -95,7 +94,7 @@ impl Sim<'_> {
             return None;
         }
         let (Text { en: name, zh: name_zh }, Text { en, zh }) = (defence.title(), join_texts(changes, ["; ", "；"]));
-        Some(match other.threat.has(defence) {
+        Some(match other.threat.has_defence(defence) {
             true => text!("With {name} on, {en}.", "开启{name_zh}后，{zh}。"),
             false => text!("With {name} off, {en}.", "关闭{name_zh}后，{zh}。"),
         })
@@ -112,16 +111,16 @@ fn outcome_text(outcome: AttackOutcome) -> Text {
     }
 }
 
-fn encryption_cost(HandshakeCost { handshakes, held, longest_wait }: HandshakeCost, threat: &Threat) -> Text {
+fn encryption_cost(HandshakeCost { handshakes, held_messages, longest_wait }: HandshakeCost, threat: &Threat) -> Text {
     let wait = longest_wait.div_ceil(1000);
-    let Text { en, zh } = match threat.has(Defence::Encryption) {
+    let Text { en, zh } = match threat.has_defence(Defence::Encryption) {
         true => text!("costs", "的代价是"),
         false => text!("would cost", "如果开启，代价是"),
     };
     let plural = if handshakes == 1 { "" } else { "s" };
     text!(
-        "Encryption {en} {handshakes} handshake{plural}, delaying {held} of the messages by up to {wait} ms.",
-        "链路加密{zh} {handshakes} 次握手，{held} 条消息因此等待，最长等待 {wait} 毫秒。"
+        "Encryption {en} {handshakes} handshake{plural}, delaying {held_messages} of the messages by up to {wait} ms.",
+        "链路加密{zh} {handshakes} 次握手，{held_messages} 条消息因此等待，最长等待 {wait} 毫秒。"
     )
 }
 

@@ -37,8 +37,8 @@ enum State {
 
 impl Scheduler {
     pub fn authorize(&mut self, threat: &Threat, command: &Command) -> Result<(), Refusal> {
-        if threat.has(Defence::Signatures) && !self.serials.insert((command.client, command.serial)) {
-            return Err(Refusal::SerialSeen);
+        if threat.has_defence(Defence::Signatures) && !self.serials.insert((command.client, command.serial)) {
+            return Err(Refusal::ReplayedSerial);
         }
         let needed = match command.action {
             Action::Submit { .. } => Role::User,
@@ -46,13 +46,13 @@ impl Scheduler {
             Action::Cancel(_) | Action::Drain(_) => Role::Operator,
             _ => Role::Admin,
         };
-        if threat.has(Defence::Roles) && threat.clients[command.client].role < needed {
+        if threat.has_defence(Defence::Roles) && threat.clients[command.client].role < needed {
             return Err(Refusal::Role);
         }
         let unfinished =
             self.tasks.iter().filter(|(task, state)| task.client == command.client && *state != State::Finished);
         let is_submit = matches!(command.action, Action::Submit { .. });
-        if threat.has(Defence::Quotas) && is_submit && unfinished.count() >= threat.quota.into() {
+        if threat.has_defence(Defence::Quotas) && is_submit && unfinished.count() >= threat.quota.into() {
             return Err(Refusal::Quota);
         }
         Ok(())
@@ -62,7 +62,7 @@ impl Scheduler {
     pub fn execute(&mut self, threat: &Threat, command: &Command) -> Option<usize> {
         match &command.action {
             Action::Submit { .. } => self.tasks.push((command.clone(), State::Waiting)),
-            Action::Cancel(task) => return self.end(*task),
+            Action::Cancel(task) => return self.end_task(*task),
             Action::Drain(worker) => self.drained.extend(threat.names().iter().position(|name| name == worker)),
             Action::Policy(policy) => self.policy = *policy,
             Action::Crash | Action::Campaign => {}
@@ -71,7 +71,7 @@ impl Scheduler {
     }
 
     /// Returns the worker that had the task.
-    pub fn end(&mut self, task: u32) -> Option<usize> {
+    pub fn end_task(&mut self, task: u32) -> Option<usize> {
         let (_, state) = self.tasks.get_mut((task as usize).checked_sub(1)?)?;
         if let State::RunningOn(worker) = std::mem::replace(state, State::Finished) { Some(worker) } else { None }
     }

@@ -4,10 +4,10 @@ use super::attacker::AttackerState;
 use super::channel::{Endpoint, HandshakeCost};
 use super::control::Node;
 use super::envelope::{Body, Command, Refusal};
-use super::guarantee::Ledger;
+use super::guarantee::Checker;
 use super::term::Term;
 use super::{Action, Threat};
-use crate::timed::{DEFAULT_RANK, EventQueue};
+use crate::event_queue::{DEFAULT_RANK, EventQueue};
 use std::collections::{BTreeMap, BTreeSet};
 use switchyard_base::clock::{Duration, Time};
 use switchyard_base::rng::Rng;
@@ -15,9 +15,9 @@ use switchyard_consensus::{Protocol as _, Request, raft};
 use switchyard_diagram::{Mark, Message, Recording, Scale, Severity, Span, Text, text};
 
 /// The period of the workers' heartbeats and of the detector's look at them, in microseconds.
-const HEARTBEAT: u64 = 100_000;
+const HEARTBEAT_INTERVAL: u64 = 100_000;
 /// The silence after which a worker is suspected.
-pub(super) const TIMEOUT: u64 = 300_000;
+pub(super) const SUSPICION_TIMEOUT: u64 = 300_000;
 /// A run ends early after so many events, and says so.
 const EVENTS_MAX: u64 = 10_000;
 
@@ -30,15 +30,15 @@ pub(super) struct Sim<'a> {
     pub is_cut_short: bool,
     pub events: EventQueue<Event, raft::Timer>,
     /// When each node that is down crashed.
-    pub crashed: BTreeMap<usize, u64>,
+    pub crash_times: BTreeMap<usize, u64>,
     /// By lane.
     pub endpoints: Vec<Endpoint>,
     pub nodes: BTreeMap<usize, Node>,
     /// The task of each busy worker, and its place among the spans.
     running: BTreeMap<usize, (u32, usize)>,
     pub attacker_state: AttackerState,
-    pub ledger: Ledger,
-    pub cost: HandshakeCost,
+    pub checker: Checker,
+    pub handshake_cost: HandshakeCost,
     /// Each receiver's reasons so far: only the first refusal of the cluster's own messages is marked.
     pub refusals: BTreeSet<(usize, Refusal)>,
     pub recording: Recording,
@@ -88,13 +88,13 @@ impl<'a> Sim<'a> {
             end: threat.until.0,
             is_cut_short: false,
             events: EventQueue::new(),
-            crashed: BTreeMap::new(),
+            crash_times: BTreeMap::new(),
             endpoints,
             nodes: BTreeMap::new(),
             running: BTreeMap::new(),
             attacker_state: AttackerState::default(),
-            ledger: Ledger::default(),
-            cost: HandshakeCost::default(),
+            checker: Checker::default(),
+            handshake_cost: HandshakeCost::default(),
             refusals: BTreeSet::new(),
             recording: Recording { scale: Scale::Microseconds, lanes, ..Recording::default() },
         };
@@ -106,7 +106,7 @@ impl<'a> Sim<'a> {
                 (sim.end, sim.is_cut_short) = (at, true);
                 break;
             }
-            if !sim.crashed.contains_key(&lane) {
+            if !sim.crash_times.contains_key(&lane) {
                 sim.on_event(lane, event);
             }
         }
@@ -121,10 +121,10 @@ impl<'a> Sim<'a> {
         self.init_attacker();
         self.boot();
         for (place, step) in threat.script.iter().enumerate() {
-            self.after(step.at.0, self.lane(&step.who), Event::Step(place));
+            self.schedule_after(step.at.0, self.lane(&step.who), Event::Step(place));
         }
         for lane in threat.control_lanes().chain(threat.worker_lanes()) {
-            self.after(HEARTBEAT, lane, Event::Tick);
+            self.schedule_after(HEARTBEAT_INTERVAL, lane, Event::Tick);
         }
     }
 
@@ -136,17 +136,17 @@ impl<'a> Sim<'a> {
                 if let Some(place) = drawn {
                     self.recording.messages[place].arrived = Some(self.now as i64);
                 }
-                if lane == self.attacker() { self.on_intercepted(&packet) } else { self.on_packet(&packet) }
+                if lane == self.attacker_lane() { self.on_intercepted(&packet) } else { self.on_packet(&packet) }
             }
             Event::Tick => {
-                self.after(HEARTBEAT, lane, Event::Tick);
+                self.schedule_after(HEARTBEAT_INTERVAL, lane, Event::Tick);
                 match self.nodes.contains_key(&lane) {
-                    true => self.detect(lane),
+                    true => self.detect_failures(lane),
                     false => self.send(lane, self.leader(), Body::Heartbeat, Origin::Idle),
                 }
             }
-            Event::Timer(timer) => self.step(lane, Origin::Honest, |raft, out| raft.on_timer(timer, out)),
-            Event::Finish(task) if self.runs(lane, task) => {
+            Event::Timer(timer) => self.call_handler(lane, Origin::Honest, |raft, out| raft.on_timer(timer, out)),
+            Event::Finish(task) if self.is_running(lane, task) => {
                 self.stop_task(lane);
                 self.send(lane, self.leader(), Body::Done(task), Origin::Honest);
             }
@@ -158,17 +158,19 @@ impl<'a> Sim<'a> {
     fn on_step(&mut self, lane: usize, action: Action) {
         match action {
             Action::Crash => {
-                self.crashed.insert(lane, self.now);
+                self.crash_times.insert(lane, self.now);
                 self.stop_task(lane);
                 self.mark(lane, Severity::Fault, text!("crashes", "崩溃"));
             }
-            Action::Campaign => self.step(lane, Origin::Honest, |raft, out| raft.on_request(Request::Campaign, out)),
+            Action::Campaign => {
+                self.call_handler(lane, Origin::Honest, |raft, out| raft.on_request(Request::Campaign, out))
+            }
             action => {
-                let earlier = self.ledger.issued.iter().filter(|command| command.client == lane).count();
+                let earlier = self.checker.issued_commands.iter().filter(|command| command.client == lane).count();
                 let command = Command { client: lane, serial: earlier as u64 + 1, action };
-                self.ledger.issued.push(command.clone());
+                self.checker.issued_commands.push(command.clone());
                 if matches!(command.action, Action::Submit { .. }) {
-                    self.after(self.threat.patience.0, lane, Event::StartDue(command.clone()));
+                    self.schedule_after(self.threat.patience.0, lane, Event::StartDue(command.clone()));
                 }
                 self.send(lane, self.leader(), Body::Command(command), Origin::Honest);
             }
@@ -180,18 +182,19 @@ impl<'a> Sim<'a> {
         let Action::Submit { work: Duration(work), .. } = command.action else { return };
         self.stop_task(worker);
         self.running.insert(worker, (task, self.recording.spans.len()));
-        self.after(work, worker, Event::Finish(task));
+        self.schedule_after(work, worker, Event::Finish(task));
         let (at, client) = (self.now as i64, self.name(command.client));
-        let is_wanted = self.ledger.issued.contains(command) && !self.ledger.settled.contains(command);
+        let is_wanted =
+            self.checker.issued_commands.contains(command) && !self.checker.settled_commands.contains(command);
         let (text, tone) = (
             text!("t{task} of {client}", "{client} 的 t{task}"),
             if is_wanted { Severity::Good } else { Severity::Fault },
         );
         self.recording.spans.push(Span { lane: worker, from: at, to: at, text, tone });
-        self.ledger.settled.push(command.clone());
+        self.checker.settled_commands.push(command.clone());
     }
 
-    pub fn runs(&self, worker: usize, task: u32) -> bool {
+    pub fn is_running(&self, worker: usize, task: u32) -> bool {
         self.running.get(&worker).is_some_and(|running| running.0 == task)
     }
 
@@ -211,15 +214,15 @@ impl<'a> Sim<'a> {
         // A link's delay is drawn once: it keeps its order, and it is the same under every switch.
         let least = self.threat.latency.0;
         let delay = least + Rng::at(self.seed, [from as u64, to as u64]).below(least / 5 + 1);
-        let is_taken = ![from, to].contains(&self.attacker()) && self.tap(&packet);
-        let to = if is_taken { self.attacker() } else { to };
+        let is_taken = ![from, to].contains(&self.attacker_lane()) && self.tap(&packet);
+        let to = if is_taken { self.attacker_lane() } else { to };
         if let Some(place) = drawn {
             self.recording.messages[place].to = to;
         }
-        self.after(delay, to, Event::Arrive(packet, drawn));
+        self.schedule_after(delay, to, Event::Arrive(packet, drawn));
     }
 
-    pub fn after(&mut self, delay: u64, lane: usize, event: Event) {
+    pub fn schedule_after(&mut self, delay: u64, lane: usize, event: Event) {
         self.events.push(Time(self.now + delay), DEFAULT_RANK, lane, event);
     }
 
@@ -231,7 +234,7 @@ impl<'a> Sim<'a> {
         self.recording.marks.push(Mark { lane, at: self.now as i64, text, tone });
     }
 
-    pub fn attacker(&self) -> usize {
+    pub fn attacker_lane(&self) -> usize {
         self.endpoints.len()
     }
 

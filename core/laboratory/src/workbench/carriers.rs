@@ -13,7 +13,7 @@ use switchyard_history::workload::Missing;
 
 /// What became of a value on its way to a node.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub(super) struct Loss {
+pub(super) struct LostValue {
     pub missing: Missing,
     /// The `id`s of the messages between servers that carried it to a node that lacked it.
     pub carriers: Vec<usize>,
@@ -24,7 +24,7 @@ pub(super) struct Loss {
 
 impl Run {
     /// None where the journal shows no reason.
-    pub(super) fn loss(&self, missing: &Missing) -> Option<Loss> {
+    pub(super) fn trace_lost_value(&self, missing: &Missing) -> Option<LostValue> {
         let (call, Missing { node: name, value, .. }) = (self.history.get(missing.invoked)?, missing);
         let place = |name: &str| self.test.nodes.iter().position(|known| known == name);
         let (origin, node, since) = (place(&call.node)?, place(name)?, Time(call.time / 1_000));
@@ -69,7 +69,7 @@ impl Run {
                 (failed.last().map_or(since, |sent| sent.at), format!("{name} never learned {value}: {why}"))
             }
         };
-        Some(Loss { missing: missing.clone(), carriers, at, sentence })
+        Some(LostValue { missing: missing.clone(), carriers, at, sentence })
     }
 }
 

@@ -33,13 +33,13 @@ pub(super) struct Worker {
     /// The operations that it has yet to do; those of the script have their time.
     pub queue: VecDeque<(Option<Time>, Operation)>,
     /// Of `kafka`: the next offset of each assigned key.
-    pub positions: BTreeMap<String, i64>,
+    pub next_offsets: BTreeMap<String, i64>,
     /// Of `kafka`: the value of a poll whose commit is open.
-    pub polled: Option<Value>,
+    pub uncommitted_poll: Option<Value>,
 }
 
 /// The workers of `lin-kv` that share a key.
-pub(super) struct Group {
+pub(super) struct KeyGroup {
     key: u64,
     processes: BTreeSet<u64>,
 }
@@ -47,9 +47,19 @@ pub(super) struct Group {
 impl Worker {
     /// The first `nodes` workers initialise the nodes, and have no process.
     pub fn new(worker: usize, nodes: usize) -> Self {
-        let (process, queue, positions) = (worker.saturating_sub(nodes) as u64, VecDeque::new(), BTreeMap::new());
+        let (process, queue, next_offsets) = (worker.saturating_sub(nodes) as u64, VecDeque::new(), BTreeMap::new());
         let (node, client) = (worker % nodes, worker);
-        Self { node, client, msg_id: 0, process, awaited: None, open: None, queue, positions, polled: None }
+        Self {
+            node,
+            client,
+            msg_id: 0,
+            process,
+            awaited: None,
+            open: None,
+            queue,
+            next_offsets,
+            uncommitted_poll: None,
+        }
     }
 
     pub fn is_free(&self) -> bool {
@@ -61,7 +71,7 @@ impl Worker {
     }
 }
 
-impl Group {
+impl KeyGroup {
     pub fn all(test: &Test) -> Vec<Self> {
         let count = test.concurrency / (2 * test.nodes.len());
         (0..count as u64).map(|key| Self { key, processes: BTreeSet::new() }).collect()
@@ -74,7 +84,7 @@ impl Host<'_> {
         while self.workers[worker].awaited.is_none() {
             let Some((at, operation)) = self.workers[worker].queue.pop_front() else { return };
             if let Some(at) = at {
-                let call = Call { at, worker: Some(worker - self.members.len()), operation: operation.clone() };
+                let call = Call { at, worker: Some(worker - self.hosted_nodes.len()), operation: operation.clone() };
                 let place = self.run.script.calls.partition_point(|earlier| earlier.at <= at);
                 self.run.script.calls.insert(place, call);
                 self.run.invocations.insert(place, self.run.history.len());
@@ -89,7 +99,7 @@ impl Host<'_> {
             Workload::Kafka => &[Operation::Crash, Operation::Rewind, Operation::Poll],
             _ => &[Operation::Read],
         };
-        let mut workers: Vec<_> = (self.members.len()..self.workers.len()).collect();
+        let mut workers: Vec<_> = (self.hosted_nodes.len()..self.workers.len()).collect();
         let mut rng = Rng::stream(self.script.seed, "final reads");
         (1..workers.len()).rev().for_each(|last| workers.swap(last, rng.below(last as u64 + 1) as usize));
         for worker in workers {
@@ -127,8 +137,10 @@ impl Host<'_> {
                 let key = key.to_string();
                 ("send", json!([["send", key, message]]), json!({"key": key, "msg": message}))
             }
-            Operation::Poll => ("poll", json!([["poll"]]), json!({"offsets": self.workers[worker].positions})),
-            Operation::Assign { keys, unpolled } => return self.assign(worker, self.logs.keys(&keys, unpolled)),
+            Operation::Poll => ("poll", json!([["poll"]]), json!({"offsets": self.workers[worker].next_offsets})),
+            Operation::Assign { keys, unpolled } => {
+                return self.assign(worker, self.kafka_offsets.keys_to_assign(&keys, unpolled));
+            }
             Operation::Rewind => return self.rewind(worker),
             Operation::Crash => {
                 self.invoke(worker, "crash", Value::Null);
@@ -136,16 +148,16 @@ impl Host<'_> {
             }
         };
         self.invoke(worker, f, value);
-        self.request(worker, f, fields);
+        self.send_request(worker, f, fields);
     }
 
     /// The key of a worker of `lin-kv`, and whether it is one of those that read.
     fn register_key(&mut self, worker: usize) -> (u64, bool) {
-        let (nodes, process) = (self.members.len(), self.workers[worker].process);
-        let (place, fresh) = (worker - nodes, self.groups.iter().map(|group| group.key + 1).fold(0, u64::max));
-        let group = &mut self.groups[place / (2 * nodes)];
+        let (nodes, process) = (self.hosted_nodes.len(), self.workers[worker].process);
+        let (place, fresh) = (worker - nodes, self.key_groups.iter().map(|group| group.key + 1).fold(0, u64::max));
+        let group = &mut self.key_groups[place / (2 * nodes)];
         if group.processes.insert(process) && group.processes.len() > PROCESSES_MAX.max(2 * nodes) {
-            *group = Group { key: fresh, processes: [process].into() };
+            *group = KeyGroup { key: fresh, processes: [process].into() };
         }
         (group.key, place % (2 * nodes) < nodes)
     }
@@ -159,9 +171,9 @@ impl Host<'_> {
     }
 
     /// `body` has the fields besides `type` and `msg_id`.
-    pub fn request(&mut self, worker: usize, request: &'static str, mut body: Value) {
+    pub fn send_request(&mut self, worker: usize, request: &'static str, mut body: Value) {
         let client_timeout =
-            if worker < self.members.len() { self.test.init_timeout } else { self.test.client_timeout() };
+            if worker < self.hosted_nodes.len() { self.test.init_timeout } else { self.test.client_timeout() };
         let worker = &mut self.workers[worker];
         (worker.awaited, worker.msg_id) = (Some(request), worker.msg_id + 1);
         let Worker { node, client, msg_id, .. } = *worker;
@@ -194,9 +206,9 @@ impl Host<'_> {
     }
 
     fn take_awaited(&mut self, client: usize, msg_id: Option<u64>) -> Option<(usize, &'static str)> {
-        let worker = &mut self.workers[self.clients[client]];
+        let worker = &mut self.workers[self.worker_of_client[client]];
         let request = worker.awaited.take_if(|_| worker.client == client && Some(worker.msg_id) == msg_id)?;
-        Some((self.clients[client], request))
+        Some((self.worker_of_client[client], request))
     }
 
     fn on_outcome(
@@ -206,12 +218,14 @@ impl Host<'_> {
         outcome: Result<Value, Failure>,
         line: &str,
     ) -> Result<(), Abort> {
-        let Some(open) = self.workers[worker].open else { return self.on_setup(worker, request, outcome.err(), line) };
+        let Some(open) = self.workers[worker].open else {
+            return self.on_setup_answer(worker, request, outcome.err(), line);
+        };
         let (Entry { f, value: asked, .. }, workload) = (&self.run.history[open], self.test.workload);
         let is_poll = *f == "poll";
         match (outcome, *f) {
             (Ok(answer), _) if workload == Workload::Kafka => {
-                self.on_log_answer(worker, request, asked.clone(), answer)
+                self.on_kafka_answer(worker, request, asked.clone(), answer)
             }
             (Ok(answer), "read") if workload == Workload::LinKv => {
                 self.complete(worker, Kind::Ok, Some(json!([asked[0], answer])), None);
@@ -219,7 +233,7 @@ impl Host<'_> {
             (Ok(answer), "echo" | "generate" | "read" | "txn") => self.complete(worker, Kind::Ok, Some(answer), None),
             (Ok(_), _) => self.complete(worker, Kind::Ok, None, None),
             (Err(failure), f) => {
-                let polled = self.workers[worker].polled.take();
+                let polled = self.workers[worker].uncommitted_poll.take();
                 self.complete(worker, kind_of(&failure, workload, f), polled, Some(failure));
             }
         }
@@ -246,9 +260,9 @@ impl Host<'_> {
         worker.process += self.test.concurrency as u64;
         let keeps_client = [Workload::UniqueIds, Workload::LinKv, Workload::TxnRwRegister, Workload::TxnListAppend];
         if !keeps_client.contains(&self.test.workload) {
-            (worker.client, worker.msg_id) = (self.clients.len(), 0);
-            worker.positions.clear();
-            self.clients.push(place);
+            (worker.client, worker.msg_id) = (self.worker_of_client.len(), 0);
+            worker.next_offsets.clear();
+            self.worker_of_client.push(place);
         }
     }
 }

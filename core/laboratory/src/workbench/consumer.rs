@@ -4,7 +4,7 @@
 
 use super::generator::Operation;
 use super::host::{Event, Host, Phase};
-use crate::timed::DEFAULT_RANK;
+use crate::event_queue::DEFAULT_RANK;
 use serde_json::{Map, Value, json};
 use std::collections::{BTreeMap, BTreeSet};
 use switchyard_base::clock::Duration;
@@ -16,7 +16,7 @@ const POLL_INTERVAL: Duration = Duration::from_millis(200);
 
 /// What all clients together know of each key.
 #[derive(Default)]
-pub(super) struct Logs(BTreeMap<String, Log>);
+pub(super) struct KafkaOffsets(BTreeMap<String, Log>);
 
 #[derive(Default)]
 struct Log {
@@ -26,9 +26,9 @@ struct Log {
     polled: Option<i64>,
 }
 
-impl Logs {
+impl KafkaOffsets {
     /// The keys of an `assign`.
-    pub fn keys(&self, drawn: &[u64], unpolled: bool) -> BTreeSet<String> {
+    pub fn keys_to_assign(&self, drawn: &[u64], unpolled: bool) -> BTreeSet<String> {
         let behind = self.0.iter().filter(|(_, log)| unpolled && log.polled < log.sent).map(|(key, _)| key.clone());
         drawn.iter().map(u64::to_string).chain(behind).collect()
     }
@@ -37,27 +37,27 @@ impl Logs {
 impl Host<'_> {
     pub fn assign(&mut self, worker: usize, keys: BTreeSet<String>) {
         self.invoke(worker, "assign", json!(keys));
-        self.request(worker, "list_committed_offsets", json!({"keys": keys}));
+        self.send_request(worker, "list_committed_offsets", json!({"keys": keys}));
     }
 
     pub fn rewind(&mut self, worker: usize) {
-        self.invoke(worker, "assign", self.logs.0.keys().map(String::as_str).collect());
-        self.workers[worker].positions = self.logs.0.keys().map(|key| (key.clone(), 0)).collect();
+        self.invoke(worker, "assign", self.kafka_offsets.0.keys().map(String::as_str).collect());
+        self.workers[worker].next_offsets = self.kafka_offsets.0.keys().map(|key| (key.clone(), 0)).collect();
         self.complete(worker, Kind::Ok, None, None);
     }
 
     /// `asked` is the value of the invocation, and `answer` has the form that `request` demands.
-    pub fn on_log_answer(&mut self, worker: usize, request: &str, asked: Value, answer: Value) {
+    pub fn on_kafka_answer(&mut self, worker: usize, request: &str, asked: Value, answer: Value) {
         let value = match request {
             "send" => {
                 let (key, message) = (&asked[0][1], &asked[0][2]);
-                let log = self.logs.0.entry(key.as_str().unwrap_or_default().to_owned()).or_default();
+                let log = self.kafka_offsets.0.entry(key.as_str().unwrap_or_default().to_owned()).or_default();
                 log.sent = log.sent.max(answer.as_i64());
                 Some(json!([["send", key, [answer, message]]]))
             }
             "list_committed_offsets" => {
                 let keys = || asked.as_array().into_iter().flatten().filter_map(Value::as_str);
-                let positions = &mut self.workers[worker].positions;
+                let positions = &mut self.workers[worker].next_offsets;
                 // Many nodes list -1 for a key without a commit.
                 let position = |key: &str| positions.get(key).copied().or(answer[key].as_i64()).unwrap_or(0).max(0);
                 *positions = keys().map(|key| (key.to_owned(), position(key))).collect();
@@ -66,12 +66,12 @@ impl Host<'_> {
             "poll" => {
                 let (value, offsets) = self.on_polled(worker, answer);
                 if !offsets.is_empty() {
-                    self.workers[worker].polled = Some(value);
-                    return self.request(worker, "commit_offsets", json!({"offsets": offsets}));
+                    self.workers[worker].uncommitted_poll = Some(value);
+                    return self.send_request(worker, "commit_offsets", json!({"offsets": offsets}));
                 }
                 Some(value)
             }
-            _ => self.workers[worker].polled.take(),
+            _ => self.workers[worker].uncommitted_poll.take(),
         };
         self.complete(worker, Kind::Ok, value, None);
     }
@@ -85,9 +85,9 @@ impl Host<'_> {
             }
             let highest = entries.as_array().into_iter().flatten().filter_map(|entry| entry[0].as_i64()).max();
             let Some(highest) = highest else { continue };
-            let position = self.workers[worker].positions.entry(key.clone()).or_default();
+            let position = self.workers[worker].next_offsets.entry(key.clone()).or_default();
             *position = highest.saturating_add(1).max(*position);
-            let log = self.logs.0.entry(key.clone()).or_default();
+            let log = self.kafka_offsets.0.entry(key.clone()).or_default();
             log.polled = log.polled.max(Some(highest));
             offsets.insert(key.clone(), highest.into());
         }
@@ -98,13 +98,13 @@ impl Host<'_> {
     pub fn poll_again_later(&mut self, place: usize) -> bool {
         let (Phase::Final(began), worker) = (self.phase, &mut self.workers[place]) else { return false };
         let is_behind = |(key, log): (&String, &Log)| {
-            log.sent.max(log.polled).is_some_and(|last| worker.positions.get(key).is_none_or(|next| *next <= last))
+            log.sent.max(log.polled).is_some_and(|last| worker.next_offsets.get(key).is_none_or(|next| *next <= last))
         };
-        if self.now + POLL_INTERVAL > began + FINAL_POLL_DURATION || !self.logs.0.iter().any(is_behind) {
+        if self.now + POLL_INTERVAL > began + FINAL_POLL_DURATION || !self.kafka_offsets.0.iter().any(is_behind) {
             return false;
         }
         // A poll without an answer has cost the worker its client, and the keys with it.
-        worker.queue.extend(worker.positions.is_empty().then_some((None, Operation::Rewind)));
+        worker.queue.extend(worker.next_offsets.is_empty().then_some((None, Operation::Rewind)));
         worker.queue.push_back((None, Operation::Poll));
         self.schedule(self.now + POLL_INTERVAL, DEFAULT_RANK, Event::Proceed(place));
         true

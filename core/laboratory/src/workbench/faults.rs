@@ -13,12 +13,12 @@ use switchyard_history::workload::{Entry, Failure, Workload};
 
 /// What the host knows of a node.
 #[derive(Clone, Default)]
-pub(super) struct Member {
+pub(super) struct HostedNode {
     pub health: Health,
     /// What has come due while it was paused or starting again, in that order.
     pub deferred: Vec<Event>,
     /// The latest second in which it sent messages, and how many.
-    pub sent: (u64, u32),
+    pub sent_in_second: (u64, u32),
     /// How often it was started.
     start_count: u64,
     /// The `id` of its latest `init`.
@@ -36,18 +36,24 @@ pub(super) enum Health {
 }
 
 impl Host<'_> {
-    pub fn start(&mut self, node: usize) -> Result<(), Abort> {
-        let member = &mut self.members[node];
+    pub fn start_node(&mut self, node: usize) -> Result<(), Abort> {
+        let member = &mut self.hosted_nodes[node];
         (member.health, member.start_count) = (Health::Starting, member.start_count + 1);
         member.init_id = self.run.journal.messages.len();
         let seed = Rng::at(self.script.seed, [u64::MAX - member.start_count, node as u64]).bits();
         self.nodes.send_input(self.now, node, Input::Start(seed))?;
-        self.request(node, "init", json!({"node_id": self.test.nodes[node], "node_ids": self.test.nodes}));
+        self.send_request(node, "init", json!({"node_id": self.test.nodes[node], "node_ids": self.test.nodes}));
         Ok(())
     }
 
     /// Takes the answer to `init` or `topology`, in `line`.
-    pub fn on_setup(&mut self, node: usize, request: &str, failure: Option<Failure>, line: &str) -> Result<(), Abort> {
+    pub fn on_setup_answer(
+        &mut self,
+        node: usize,
+        request: &str,
+        failure: Option<Failure>,
+        line: &str,
+    ) -> Result<(), Abort> {
         let refusal = |why: String| Abort::by(node, format!("answered {request} wrongly: {why}")).with_line(line);
         match failure {
             Some(Failure::Malformed(why)) => Err(refusal(why)),
@@ -71,11 +77,11 @@ impl Host<'_> {
     fn send_topology(&mut self, initialised: usize) {
         let nodes = match self.phase {
             Phase::Initialising if !self.workers.iter().all(Worker::is_free) => return,
-            Phase::Initialising => 0..self.members.len(),
+            Phase::Initialising => 0..self.hosted_nodes.len(),
             _ => initialised..initialised + 1,
         };
         let body = json!({"topology": self.topology()});
-        nodes.for_each(|node| self.request(node, "topology", body.clone()));
+        nodes.for_each(|node| self.send_request(node, "topology", body.clone()));
     }
 
     fn topology(&self) -> Map<String, Value> {
@@ -88,12 +94,12 @@ impl Host<'_> {
     /// True for what a node must not get yet. `init` is its first line. After a restart it is asked nothing before it is ready,
     /// but hears answers, which it may need for that.
     pub fn must_wait(&self, lane: usize, event: &Event) -> bool {
-        match (self.members.get(lane).map(|member| member.health), event) {
+        match (self.hosted_nodes.get(lane).map(|member| member.health), event) {
             (Some(Health::Paused), _) => true,
             (Some(Health::Starting), Event::Deliver(id, line) | Event::Duplicate(id, line)) => {
                 let messages = &self.run.journal.messages;
                 let is_setup = messages[*id].from == Address::Client(lane);
-                let has_init = messages[self.members[lane].init_id].delivery != Delivery::Pending;
+                let has_init = messages[self.hosted_nodes[lane].init_id].delivery != Delivery::Pending;
                 let is_wanted = self.phase == Phase::Initialising || line.contains("\"in_reply_to\"");
                 !(is_setup || has_init && is_wanted)
             }
@@ -102,8 +108,8 @@ impl Host<'_> {
     }
 
     fn wake(&mut self, node: usize) {
-        self.members[node].health = Health::Up;
-        for event in std::mem::take(&mut self.members[node].deferred) {
+        self.hosted_nodes[node].health = Health::Up;
+        for event in std::mem::take(&mut self.hosted_nodes[node].deferred) {
             self.events.push(self.now, FIRST_RANK, node, event);
         }
     }
@@ -111,30 +117,30 @@ impl Host<'_> {
     pub fn begin_fault(&mut self, fault: usize) -> Result<(), Abort> {
         let effect = &self.script.faults[fault].effect;
         match *effect {
-            Effect::Kill(node) if self.members[node].health != Health::Down => self.kill(node)?,
-            Effect::Pause(node) if self.members[node].health == Health::Up => {
-                self.members[node].health = Health::Paused;
+            Effect::Kill(node) if self.hosted_nodes[node].health != Health::Down => self.kill(node)?,
+            Effect::Pause(node) if self.hosted_nodes[node].health == Health::Up => {
+                self.hosted_nodes[node].health = Health::Paused;
                 self.nodes.send_input(self.now, node, Input::Pause)?;
             }
             Effect::Kill(_) | Effect::Pause(_) => return Ok(()),
             Effect::Cut(_) | Effect::Loss | Effect::Duplicate => {}
         }
-        self.faults.push(fault);
+        self.active_faults.push(fault);
         self.run.outages.push((fault, self.now..Time::NEVER));
         self.record_fault(effect, effect.names()[0]);
         Ok(())
     }
 
-    pub fn end(&mut self, fault: usize) -> Result<(), Abort> {
-        let Some(place) = self.faults.iter().position(|lasting| *lasting == fault) else { return Ok(()) };
-        self.faults.remove(place);
+    pub fn end_fault(&mut self, fault: usize) -> Result<(), Abort> {
+        let Some(place) = self.active_faults.iter().position(|lasting| *lasting == fault) else { return Ok(()) };
+        self.active_faults.remove(place);
         let outage = self.run.outages.iter_mut().rfind(|outage| outage.0 == fault);
         outage.expect("it was entered when it began").1.end = self.now;
         let effect = &self.script.faults[fault].effect;
         self.record_fault(effect, effect.names()[1]);
         match *effect {
-            Effect::Kill(node) => self.start(node),
-            Effect::Pause(node) if self.members[node].health == Health::Paused => {
+            Effect::Kill(node) => self.start_node(node),
+            Effect::Pause(node) if self.hosted_nodes[node].health == Health::Paused => {
                 self.wake(node);
                 self.nodes.send_input(self.now, node, Input::Resume)
             }
@@ -143,12 +149,12 @@ impl Host<'_> {
     }
 
     fn kill(&mut self, node: usize) -> Result<(), Abort> {
-        self.members[node].health = Health::Down;
+        self.hosted_nodes[node].health = Health::Down;
         self.workers[node].give_up();
         self.events.cancel_timer(node, ());
         self.nodes.send_input(self.now, node, Input::Kill)?;
         // The messages that waited are delivered to a node that is down, and so are dropped.
-        let waiting = std::mem::take(&mut self.members[node].deferred);
+        let waiting = std::mem::take(&mut self.hosted_nodes[node].deferred);
         waiting.into_iter().try_for_each(|event| self.on_event(node, event))
     }
 

@@ -2,7 +2,7 @@
 //!
 //! What depends on the run is left open: a call goes to the next free worker, the key of `lin-kv` is that of the worker's
 //! group, and a consumer of `kafka` polls from where it stands. The keys of `kafka` and of transactions are drawn as slots, which
-//! [`Keys`] resolves when a call is made, so that a dropped call uses up no key.
+//! [`KeySlots`] resolves when a call is made, so that a dropped call uses up no key.
 
 use super::Test;
 use serde::{Deserialize, Serialize};
@@ -77,7 +77,7 @@ impl Operation {
 }
 
 /// In the order of time.
-pub(super) fn calls(test: &Test, seed: u64) -> Vec<Call> {
+pub(super) fn draw_calls(test: &Test, seed: u64) -> Vec<Call> {
     let mut generator = Generator { test, rng: Rng::stream(seed, "operations"), value_count: 0 };
     let call = |at, operation| Call { at, worker: None, operation };
     let mut calls: Vec<_> =
@@ -156,13 +156,13 @@ impl Generator<'_> {
 }
 
 /// The keys in use.
-pub(super) struct Keys {
+pub(super) struct KeySlots {
     /// For each slot its key, and the number of writes to that.
     slots: Vec<(u64, u64)>,
     writes_max: u64,
 }
 
-impl Keys {
+impl KeySlots {
     pub fn new(test: &Test) -> Self {
         Self { slots: (0..test.key_count as u64).map(|key| (key, 0)).collect(), writes_max: test.max_writes_per_key }
     }

@@ -1,7 +1,7 @@
 //! What a run shows beside its verdict: likely mistakes of the node, and doubts that come from the machine.
 
 use super::run::Symptom;
-use super::{Reason, Run, count};
+use super::{FailureReason, Run, count};
 use serde_json::Value;
 use std::collections::{BTreeMap, BTreeSet};
 use switchyard_base::clock::Duration;
@@ -25,28 +25,29 @@ impl Run {
     }
 
     /// Why a failure in real time may be the machine's, as a clause.
-    pub(super) fn timing_caveat(&self, reason: &Reason) -> Option<String> {
+    pub(super) fn timing_caveat(&self, reason: &FailureReason) -> Option<String> {
         let lag = self.lag?;
         match reason.name.as_str() {
             // Latencies add up over hops, and messages on a timer are spread over fewer operations.
-            "threshold" => (self.overload())
+            "threshold" => (self.overload_text())
                 .or_else(|| {
-                    (lag.wait > Duration::from_millis(1)).then(|| format!("nodes waited {} for a processor", lag.wait))
+                    (lag.mean_wait > Duration::from_millis(1))
+                        .then(|| format!("nodes waited {} for a processor", lag.mean_wait))
                 })
                 .or_else(|| {
                     (2 * self.script.calls.len() < self.planned_count)
                         .then(|| "most operations were dropped".to_owned())
                 }),
-            name => self.overload().filter(|_| TIMING_FINDINGS.contains(&name)),
+            name => self.overload_text().filter(|_| TIMING_FINDINGS.contains(&name)),
         }
     }
 
     /// How the machine fell behind, as a clause.
-    pub(super) fn overload(&self) -> Option<String> {
+    pub(super) fn overload_text(&self) -> Option<String> {
         let lag = self.lag?;
-        let starved = || format!("a node waited for a processor during {:.0} % of the run", lag.share * 100.0);
-        let late = || format!("the host was up to {:.1} s late", lag.host.as_secs_f64());
-        (lag.share > 0.1).then(starved).or_else(|| (lag.host > Duration::SECOND).then(late))
+        let starved = || format!("a node waited for a processor during {:.0} % of the run", lag.wait_share_max * 100.0);
+        let late = || format!("the host was up to {:.1} s late", lag.host_delay_max.as_secs_f64());
+        (lag.wait_share_max > 0.1).then(starved).or_else(|| (lag.host_delay_max > Duration::SECOND).then(late))
     }
 
     /// The transactions that succeeded, in the order of their invocations: the invocation and the outcome.

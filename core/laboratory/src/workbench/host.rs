@@ -2,16 +2,16 @@
 //!
 //! The loop asks the nodes for outputs until its next event is due. That is all it knows of clocks.
 
-use super::clients::{Group, Worker};
-use super::consumer::Logs;
-use super::faults::{Health, Member};
-use super::generator::{Call, Keys};
+use super::clients::{KeyGroup, Worker};
+use super::consumer::KafkaOffsets;
+use super::faults::{Health, HostedNode};
+use super::generator::{Call, KeySlots};
 use super::journal::Journal;
 use super::nemesis::Effect;
 use super::network::LATENCY_MIN;
 use super::services::Services;
 use super::{Abort, Input, Nodes, Notice, Output, Run, Script, Test};
-use crate::timed::{DEFAULT_RANK, EventQueue};
+use crate::event_queue::{DEFAULT_RANK, EventQueue};
 use std::collections::BTreeMap;
 use std::sync::Arc;
 use switchyard_base::clock::{Duration, Time};
@@ -39,7 +39,7 @@ pub(super) enum Event {
     Call(usize),
     /// A place in the script's faults.
     BeginFault(usize),
-    End(usize),
+    EndFault(usize),
     TimeLimit,
     FinalReads,
     /// A worker goes on with what it has queued.
@@ -66,22 +66,22 @@ pub(super) struct Host<'a> {
     /// A node's lane is its place. Events of no node have the lane after theirs.
     pub events: EventQueue<Event, ()>,
     pub phase: Phase,
-    pub members: Vec<Member>,
+    pub hosted_nodes: Vec<HostedNode>,
     /// The places of the faults that last.
-    pub faults: Vec<usize>,
+    pub active_faults: Vec<usize>,
     pub latency: Sampler,
     /// For each link, when it was last used and how often before in that instant.
-    pub links: BTreeMap<u64, (Time, u64)>,
+    pub link_usage: BTreeMap<u64, (Time, u64)>,
     pub services: Services,
     /// The bytes of the messages that have not arrived yet.
-    pub in_flight: usize,
+    pub bytes_in_flight: usize,
     /// First a worker for each node that initialises it, then those of the workload.
     pub workers: Vec<Worker>,
     /// For each client that was ever opened, its worker.
-    pub clients: Vec<usize>,
-    pub groups: Vec<Group>,
-    pub logs: Logs,
-    keys: Keys,
+    pub worker_of_client: Vec<usize>,
+    pub key_groups: Vec<KeyGroup>,
+    pub kafka_offsets: KafkaOffsets,
+    keys: KeySlots,
     pub run: Run,
 }
 
@@ -90,7 +90,7 @@ impl Test {
     pub fn run(&self, script: &Script, nodes: &mut dyn Nodes) -> Run {
         let mut host = Host::new(self, script, nodes);
         host.run.abort = host.play().err();
-        Run { ended: host.now, ..host.run }
+        Run { ended_at: host.now, ..host.run }
     }
 }
 
@@ -106,24 +106,24 @@ impl<'a> Host<'a> {
             now: Time::ZERO,
             events: EventQueue::new(),
             phase: Phase::Initialising,
-            members: vec![Member::default(); count],
-            faults: Vec::new(),
+            hosted_nodes: vec![HostedNode::default(); count],
+            active_faults: Vec::new(),
             latency: Sampler::new(&test.latency_distribution.with_mean(test.latency)).expect("the test was checked"),
-            links: BTreeMap::new(),
+            link_usage: BTreeMap::new(),
             services: Services::new(script.seed),
-            in_flight: 0,
+            bytes_in_flight: 0,
             workers: (0..count + test.concurrency).map(|worker| Worker::new(worker, count)).collect(),
-            clients: (0..count + test.concurrency).collect(),
-            groups: Group::all(test),
-            logs: Logs::default(),
-            keys: Keys::new(test),
+            worker_of_client: (0..count + test.concurrency).collect(),
+            key_groups: KeyGroup::all(test),
+            kafka_offsets: KafkaOffsets::default(),
+            keys: KeySlots::new(test),
             run: Run {
                 test: test.clone(),
                 script: played,
                 history: Vec::new(),
                 abort: None,
-                began: None,
-                ended: Time::ZERO,
+                initialised_at: None,
+                ended_at: Time::ZERO,
                 lag: None,
                 planned_count: script.calls.len(),
                 symptoms: BTreeMap::new(),
@@ -135,10 +135,10 @@ impl<'a> Host<'a> {
     }
 
     fn play(&mut self) -> Result<(), Abort> {
-        (0..self.members.len()).try_for_each(|node| self.start(node))?;
+        (0..self.hosted_nodes.len()).try_for_each(|node| self.start_node(node))?;
         while self.phase != Phase::Over {
             let due = self.events.next_time().expect("every phase has set its end, or waits for a timeout");
-            if let Some((at, node, output)) = self.nodes.listen(due)? {
+            if let Some((at, node, output)) = self.nodes.next_output(due)? {
                 self.now = self.now.max(at);
                 self.on_output(node, output)?;
             } else if let Some((at, lane, event)) = self.events.pop() {
@@ -165,18 +165,18 @@ impl<'a> Host<'a> {
 
     pub fn on_event(&mut self, lane: usize, event: Event) -> Result<(), Abort> {
         if self.must_wait(lane, &event) {
-            self.members[lane].deferred.push(event);
+            self.hosted_nodes[lane].deferred.push(event);
             return Ok(());
         }
         match event {
             Event::Deliver(id, line) => self.on_deliver(id, &line)?,
             Event::Duplicate(id, line) => self.on_duplicate(lane, id, &line)?,
-            Event::Alarm if self.members[lane].health == Health::Down => {}
+            Event::Alarm if self.hosted_nodes[lane].health == Health::Down => {}
             Event::Alarm => self.nodes.send_input(self.now, lane, Input::Alarm)?,
             Event::Timeout(client, msg_id) => self.on_timeout(client, msg_id)?,
             Event::Call(place) => self.on_call(place),
             Event::BeginFault(fault) => self.begin_fault(fault)?,
-            Event::End(fault) => self.end(fault)?,
+            Event::EndFault(fault) => self.end_fault(fault)?,
             Event::TimeLimit => self.phase = Phase::Draining,
             Event::FinalReads => {
                 self.phase = Phase::Final(self.now);
@@ -190,7 +190,7 @@ impl<'a> Host<'a> {
     fn on_call(&mut self, place: usize) {
         self.schedule_call(place + 1);
         let Call { at, worker, operation } = &self.script.calls[place];
-        let (first, count) = (self.members.len(), self.test.concurrency);
+        let (first, count) = (self.hosted_nodes.len(), self.test.concurrency);
         let start = Rng::at(self.script.seed, [u64::MAX, place as u64]).below(count as u64) as usize;
         let free = || (0..count).map(|it| (start + it) % count).find(|it| self.workers[first + it].is_free());
         let Some(worker) = worker.or_else(free) else { return };
@@ -215,14 +215,14 @@ impl<'a> Host<'a> {
             Workload::Broadcast | Workload::GSet | Workload::GCounter | Workload::PnCounter | Workload::Kafka
         );
         match self.phase {
-            Phase::Initialising if self.members.iter().all(|member| member.health == Health::Up) => {
+            Phase::Initialising if self.hosted_nodes.iter().all(|member| member.health == Health::Up) => {
                 self.start_operations();
                 self.nodes.notify(Notice::Operating)?;
             }
             Phase::Draining if has_final_reads && are_free() => {
                 self.phase = Phase::Recovering;
-                for fault in self.faults.clone() {
-                    self.schedule(self.now, FIRST_RANK, Event::End(fault));
+                for fault in self.active_faults.clone() {
+                    self.schedule(self.now, FIRST_RANK, Event::EndFault(fault));
                 }
                 self.schedule(self.now + RECOVERY, LAST_RANK, Event::FinalReads);
             }
@@ -233,12 +233,12 @@ impl<'a> Host<'a> {
     }
 
     fn start_operations(&mut self) {
-        (self.phase, self.run.began) = (Phase::Operating, Some(self.now));
+        (self.phase, self.run.initialised_at) = (Phase::Operating, Some(self.now));
         for (place, fault) in self.script.faults.iter().enumerate() {
             self.schedule(self.absolute_time(fault.from), FIRST_RANK, Event::BeginFault(place));
             // The last cut outlasts the open operations, as in Maelstrom: a node that waits for its end is not available.
             if fault.until.0 < self.test.time_limit.0 || !matches!(fault.effect, Effect::Cut(_)) {
-                self.schedule(self.absolute_time(fault.until), FIRST_RANK, Event::End(place));
+                self.schedule(self.absolute_time(fault.until), FIRST_RANK, Event::EndFault(place));
             }
         }
         self.schedule_call(0);
@@ -246,12 +246,12 @@ impl<'a> Host<'a> {
     }
 
     fn absolute_time(&self, at: Time) -> Time {
-        self.run.began.unwrap_or_default() + Duration(at.0)
+        self.run.initialised_at.unwrap_or_default() + Duration(at.0)
     }
 
     /// For an event of no node.
     pub fn schedule(&mut self, at: Time, rank: u8, event: Event) {
-        self.events.push(at, rank, self.members.len(), event);
+        self.events.push(at, rank, self.hosted_nodes.len(), event);
     }
 
     /// The time of the history.

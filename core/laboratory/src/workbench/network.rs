@@ -11,7 +11,7 @@ use super::nemesis::Effect;
 use super::run::Symptom;
 use super::services::SERVICES;
 use super::{Abort, Input, Notice, format_seconds};
-use crate::timed::DEFAULT_RANK;
+use crate::event_queue::DEFAULT_RANK;
 use serde_json::Value;
 use std::collections::BTreeMap;
 use std::sync::Arc;
@@ -32,12 +32,13 @@ const IN_FLIGHT_MAX: usize = 256_000_000;
 impl Host<'_> {
     pub fn on_line(&mut self, node: usize, line: &str) -> Result<(), Abort> {
         let abort = |what: &str| Abort::by(node, what).with_line(line);
-        let (second, member) = (self.now.0 / SECOND, &mut self.members[node]);
-        member.sent = (second, if member.sent.0 == second { member.sent.1 + 1 } else { 1 });
-        if member.sent.1 > MESSAGE_RATE_MAX {
+        let (second, member) = (self.now.0 / SECOND, &mut self.hosted_nodes[node]);
+        member.sent_in_second =
+            (second, if member.sent_in_second.0 == second { member.sent_in_second.1 + 1 } else { 1 });
+        if member.sent_in_second.1 > MESSAGE_RATE_MAX {
             return Err(abort(&format!("floods the network with more than {MESSAGE_RATE_MAX} messages in a second")));
         }
-        if self.in_flight > IN_FLIGHT_MAX || self.run.journal.messages.len() >= MESSAGES_MAX {
+        if self.bytes_in_flight > IN_FLIGHT_MAX || self.run.journal.messages.len() >= MESSAGES_MAX {
             let megabytes = IN_FLIGHT_MAX / 1_000_000;
             return Err(abort(&format!("exceeds the run's {MESSAGES_MAX} messages, or {megabytes} MB on their way")));
         }
@@ -53,12 +54,12 @@ impl Host<'_> {
             None => format!("{{\"id\":{id},{}", &line.trim()[1..]),
         };
         self.send(Address::Node(node), ends, line.into());
-        let is_busy = (self.members[node].sent.1 as usize).is_multiple_of(STORM_SAMPLE);
+        let is_busy = (self.hosted_nodes[node].sent_in_second.1 as usize).is_multiple_of(STORM_SAMPLE);
         if let Some(storm) =
-            (is_busy && !self.run.symptoms.contains_key(&Symptom::Storm)).then(|| self.storm(node)).flatten()
+            (is_busy && !self.run.symptoms.contains_key(&Symptom::MessageStorm)).then(|| self.storm(node)).flatten()
         {
-            self.nodes.notify(Notice::Storm(node, &storm))?;
-            self.run.symptoms.insert(Symptom::Storm, storm);
+            self.nodes.notify(Notice::MessageStorm(node, &storm))?;
+            self.run.symptoms.insert(Symptom::MessageStorm, storm);
         }
         Ok(())
     }
@@ -107,7 +108,7 @@ impl Host<'_> {
 
     fn address(&self, name: &str) -> Option<Address> {
         if let Some(number) = name.strip_prefix('c') {
-            return number.parse().ok().filter(|number| *number < self.clients.len()).map(Address::Client);
+            return number.parse().ok().filter(|number| *number < self.worker_of_client.len()).map(Address::Client);
         }
         let node = self.test.nodes.iter().position(|known| known == name).map(Address::Node);
         node.or_else(|| SERVICES.iter().position(|known| *known == name).map(Address::Service))
@@ -124,7 +125,7 @@ impl Host<'_> {
         let mut rng = self.rng_for(src, to);
         let (mut delivery, mut is_duplicated) = (Delivery::Pending, false);
         if let (Address::Node(src), Address::Node(to)) = (src, to) {
-            for fault in self.faults.iter().filter(|_| src != to) {
+            for fault in self.active_faults.iter().filter(|_| src != to) {
                 let mut is_hit = || rng.unit() < self.test.nemesis_probability;
                 match &self.script.faults[*fault].effect {
                     Effect::Cut(links) if links.contains(&(src, to)) => delivery = Delivery::Cut,
@@ -145,7 +146,7 @@ impl Host<'_> {
         if delivery != Delivery::Pending {
             return;
         }
-        let lane = if let Address::Node(node) = to { node } else { self.members.len() };
+        let lane = if let Address::Node(node) = to { node } else { self.hosted_nodes.len() };
         let copy = is_duplicated.then(|| Event::Duplicate(id, line.clone()));
         let (mut arrival, length) = (self.now, line.len());
         for event in [Event::Deliver(id, line)].into_iter().chain(copy) {
@@ -155,7 +156,7 @@ impl Host<'_> {
                 // A request that is forwarded under its client's name may go round in a circle.
                 arrival = arrival + LATENCY_MIN;
             }
-            self.in_flight += length;
+            self.bytes_in_flight += length;
             self.events.push(arrival, DEFAULT_RANK, lane, event);
         }
     }
@@ -169,19 +170,19 @@ impl Host<'_> {
             Address::Client(_) => 0x80,
         };
         let link = number(src) << 8 | number(to);
-        let (latest, count) = self.links.entry(link).or_default();
+        let (latest, count) = self.link_usage.entry(link).or_default();
         (*latest, *count) = (self.now, if *latest == self.now { *count + 1 } else { 0 });
         Rng::at(self.script.seed, [*count << 16 | link, self.now.0])
     }
 
     pub fn on_deliver(&mut self, id: usize, line: &str) -> Result<(), Abort> {
-        self.in_flight -= line.len();
+        self.bytes_in_flight -= line.len();
         let sent = &mut self.run.journal.messages[id];
         sent.delivery = Delivery::Arrived(self.now);
         let parsed =
             |line: &str| serde_json::from_str::<Value>(line).expect("it was parsed or written when it was sent");
         match sent.to {
-            Address::Node(node) if self.members[node].health == Health::Down => sent.delivery = Delivery::Dropped,
+            Address::Node(node) if self.hosted_nodes[node].health == Health::Down => sent.delivery = Delivery::Dropped,
             Address::Node(node) => self.nodes.send_input(self.now, node, Input::Line(line))?,
             Address::Client(client) if self.test.workload == Workload::UniqueIds => {
                 self.on_answer(client, parsed(&quote_long_integers(line))["body"].take(), line)?;
@@ -193,8 +194,8 @@ impl Host<'_> {
     }
 
     pub fn on_duplicate(&mut self, node: usize, id: usize, line: &str) -> Result<(), Abort> {
-        self.in_flight -= line.len();
-        if self.members[node].health == Health::Down {
+        self.bytes_in_flight -= line.len();
+        if self.hosted_nodes[node].health == Health::Down {
             return Ok(());
         }
         self.run.journal.duplicates.push((id, self.now));

@@ -10,7 +10,7 @@ pub trait Nodes {
     /// The next output of any node, with its time; none once `until` has come without one.
     ///
     /// In virtual time an output has the time of the input that caused it, and `until` comes as soon as all nodes are idle.
-    fn listen(&mut self, until: Time) -> Result<Option<(Time, usize, Output)>, Abort>;
+    fn next_output(&mut self, until: Time) -> Result<Option<(Time, usize, Output)>, Abort>;
 
     /// Tells of a turn in the run while it lasts.
     fn notify(&mut self, _notice: Notice) -> Result<(), Abort> {
@@ -25,7 +25,7 @@ pub enum Notice<'s> {
     /// All nodes are initialised, and the operations begin.
     Operating,
     /// This node sends one message over and over, as the sentence says. Only the first storm is told.
-    Storm(usize, &'s str),
+    MessageStorm(usize, &'s str),
 }
 
 /// What happens to a node.

@@ -1,11 +1,11 @@
 //! A run as a recording for the space-time diagram. Servers have lanes; an operation is a mark on the lane of its node.
 
 use super::answers::RESERVED;
-use super::carriers::Loss;
+use super::carriers::LostValue;
 use super::journal::{Address, Delivery, SentMessage};
 use super::nemesis::Effect;
 use super::services::SERVICES;
-use super::{Reason, Run, format_seconds};
+use super::{FailureReason, Run, format_seconds};
 use std::collections::BTreeMap;
 use std::ops::Range;
 use switchyard_base::clock::Time;
@@ -19,9 +19,9 @@ const EVENTS_MAX: usize = 50_000;
 
 impl Run {
     /// All messages between servers, with the operations and the faults.
-    pub fn recording(&self, reason: Option<&Reason>) -> Recording {
+    pub fn recording(&self, reason: Option<&FailureReason>) -> Recording {
         let messages = &self.journal.messages;
-        let focus = reason.map_or(Time::ZERO, |reason| reason.loss.as_ref().map_or(reason.at, |loss| loss.at));
+        let focus = reason.map_or(Time::ZERO, |reason| reason.lost_value.as_ref().map_or(reason.at, |loss| loss.at));
         let ids: Vec<_> = (0..messages.len()).filter(|id| !messages[*id].to.is_client()).collect();
         let ids: Vec<_> = ids.into_iter().filter(|id| !messages[*id].from.is_client()).collect();
         let operations = operations(&self.history);
@@ -38,8 +38,8 @@ impl Run {
     }
 
     /// For a lost value, only its broadcast, the messages that spread it and the final reads; else the whole recording.
-    pub fn excerpt(&self, reason: Option<&Reason>) -> Recording {
-        let Some(Loss { missing, carriers, .. }) = reason.and_then(|it| it.loss.as_ref()) else {
+    pub fn excerpt(&self, reason: Option<&FailureReason>) -> Recording {
+        let Some(LostValue { missing, carriers, .. }) = reason.and_then(|it| it.lost_value.as_ref()) else {
             return self.recording(reason);
         };
         let mut operations = operations(&self.history);
@@ -53,7 +53,12 @@ impl Run {
         recording
     }
 
-    fn recording_of(&self, ids: &[usize], operations: &[(usize, Option<usize>)], reason: Option<&Reason>) -> Recording {
+    fn recording_of(
+        &self,
+        ids: &[usize],
+        operations: &[(usize, Option<usize>)],
+        reason: Option<&FailureReason>,
+    ) -> Recording {
         let mut recording = Recording { scale: Scale::Microseconds, ..Recording::default() };
         recording.lanes.clone_from(&self.test.nodes);
         let again: BTreeMap<_, _> = self.journal.duplicates.iter().copied().collect();
@@ -76,11 +81,11 @@ impl Run {
         recording
     }
 
-    fn mark(&self, (call, outcome): (usize, Option<usize>), reason: Option<&Reason>) -> Mark {
+    fn mark(&self, (call, outcome): (usize, Option<usize>), reason: Option<&FailureReason>) -> Mark {
         let is_cited =
             reason.is_some_and(|it| it.entries.iter().any(|index| *index == call || Some(*index) == outcome));
         let (call, outcome) = (&self.history[call], outcome.map(|index| &self.history[index]));
-        let lost = reason.and_then(|it| it.loss.as_ref()).map(|loss| &loss.missing.value);
+        let lost = reason.and_then(|it| it.lost_value.as_ref()).map(|loss| &loss.missing.value);
         let finally_read = outcome.filter(|it| it.is_final).and_then(|it| it.value.as_array());
         let at = format_seconds(Time(call.time / 1_000));
         let (text, tone) = match (lost, finally_read) {
@@ -96,7 +101,7 @@ impl Run {
     }
 
     fn draw_fault(&self, effect: &Effect, time: &Range<Time>, recording: &mut Recording) {
-        let (names, from, to) = (&self.test.nodes, time.start.0 as i64, time.end.min(self.ended).0 as i64);
+        let (names, from, to) = (&self.test.nodes, time.start.0 as i64, time.end.min(self.ended_at).0 as i64);
         let mut span = |lane, text| recording.spans.push(Span { lane, from, to, text, tone: Severity::Fault });
         match effect {
             Effect::Kill(node) => span(*node, text!("down", "宕机")),

@@ -20,9 +20,9 @@ pub struct Run {
     /// Why it ended early, if it did.
     pub abort: Option<Abort>,
     /// When the initialisation was over, if it ever was.
-    pub began: Option<Time>,
+    pub initialised_at: Option<Time>,
     /// When the run was over.
-    pub ended: Time,
+    pub ended_at: Time,
     /// How far the machine fell behind; none in virtual time.
     pub lag: Option<Lag>,
     /// The number of calls in the script that was played, of which some may have found no free worker.
@@ -41,17 +41,17 @@ pub struct Run {
 #[non_exhaustive]
 pub struct Lag {
     /// The longest time by which the host was late for an event.
-    pub host: Duration,
+    pub host_delay_max: Duration,
     /// The mean time that a node waited for a processor whenever it had work.
-    pub wait: Duration,
+    pub mean_wait: Duration,
     /// The largest share of the run that a node spent waiting for a processor.
-    pub share: f64,
+    pub wait_share_max: f64,
 }
 
 /// Something in the messages that points at a mistake.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub(super) enum Symptom {
-    Storm,
+    MessageStorm,
     NoReplyId,
     WrongMessageId,
     UnknownRequest,
@@ -72,7 +72,7 @@ impl Run {
         let id = (0..runs[0].len().max(runs[1].len())).find(|id| sent(*id)[0] != sent(*id)[1])?;
         let [first, second] = [self, other].map(|run| match run.journal.messages.get(id) {
             Some(sent) => sent.describe(&run.test),
-            None => format!("at {} it is over", format_seconds(run.ended)),
+            None => format!("at {} it is over", format_seconds(run.ended_at)),
         });
         Some(format!(
             "2 runs of seed {} part at message {id}: in one, {first}; in the other, {second}",
@@ -81,7 +81,7 @@ impl Run {
     }
 
     /// Every message as a line of text, with its time and its fate.
-    pub fn messages(&self) -> impl Iterator<Item = String> {
+    pub fn message_lines(&self) -> impl Iterator<Item = String> {
         self.journal.messages.iter().map(|sent| format!("{} ({})", sent.describe(&self.test), sent.delivery.describe()))
     }
 
@@ -91,7 +91,7 @@ impl Run {
         let silent = |node| {
             let last = messages.iter().rposition(|sent| sent.from == Address::Node(node))?;
             let asked = messages[last..].iter().find(|sent| sent.to == Address::Node(node) && sent.from.is_client())?;
-            (asked.at + self.test.client_timeout() <= self.ended).then(|| (node, asked.describe(&self.test)))
+            (asked.at + self.test.client_timeout() <= self.ended_at).then(|| (node, asked.describe(&self.test)))
         };
         (0..self.test.nodes.len()).filter_map(silent).collect()
     }

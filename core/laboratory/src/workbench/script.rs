@@ -27,7 +27,7 @@ pub struct Script {
 impl Script {
     /// The script of a seed, for a test that has passed [`Test::check`].
     pub fn draw(test: &Test, seed: u64) -> Self {
-        let (faults, calls) = (nemesis::faults(test, seed), generator::calls(test, seed));
+        let (faults, calls) = (nemesis::faults(test, seed), generator::draw_calls(test, seed));
         Self { version: VERSION, seed, faults, calls, has_slots: true }
     }
 
@@ -77,7 +77,7 @@ impl Script {
     }
 
     /// Such as "1 fault and 2 operations".
-    pub fn size(&self) -> String {
+    pub fn size_text(&self) -> String {
         format!("{} and {}", count(self.faults.len(), "fault"), count(self.calls.len(), "operation"))
     }
 }

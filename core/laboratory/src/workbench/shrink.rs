@@ -3,7 +3,7 @@
 //! A trial starts every node anew, and so costs far more than a step of the laboratory's own systems. The first candidates are
 //! therefore guesses: only the calls that the checker cites, or those up to the last of them.
 
-use super::{Reason, Run, Script, Verdict};
+use super::{FailureReason, Run, Script, Verdict};
 use crate::shrink::shrink as delta_debug;
 use switchyard_history::Holds;
 use switchyard_history::workload::{Rules, operations};
@@ -29,7 +29,7 @@ pub fn shrink(run: Run, verdict: Verdict, rules: Rules, trial: Trial) -> (Run, V
 struct Shrinker<'t> {
     run: Run,
     verdict: Verdict,
-    reason: Reason,
+    reason: FailureReason,
     rules: Rules,
     trial: Trial<'t>,
     trials: usize,

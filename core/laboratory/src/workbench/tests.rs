@@ -46,7 +46,7 @@ impl Nodes for Flood {
         Ok(())
     }
 
-    fn listen(&mut self, _: Time) -> Result<Option<(Time, usize, Output)>, Abort> {
+    fn next_output(&mut self, _: Time) -> Result<Option<(Time, usize, Output)>, Abort> {
         Ok(self.outputs.pop_front())
     }
 }
@@ -84,8 +84,8 @@ fn a_fault_that_loses_a_value_is_named_and_shrinks_to_1_fault_and_1_value() {
         let test = Test { nemeses: vec![nemesis], nemesis_interval: Duration::from_secs(2), ..challenge("3b") };
         let (large, mut trial) = (run(&test), |script: &Script| test.run(script, &mut Flood::default()));
         let (small, verdict) = shrink(large.clone(), large.judge(), Rules::Strict, &mut trial);
-        assert!(verdict.sentence(Rules::Strict).contains(words), "{nemesis:?}: {:?}", verdict.strict);
-        assert_eq!(small.script.size(), "1 fault and 1 operation");
+        assert!(verdict.sentence(Rules::Strict).contains(words), "{nemesis:?}: {:?}", verdict.strict_failure);
+        assert_eq!(small.script.size_text(), "1 fault and 1 operation");
         assert_eq!(trial(&Script::parse(&large.script.to_json(), &test).unwrap()).history, large.history);
     }
 }
@@ -94,7 +94,7 @@ fn a_fault_that_loses_a_value_is_named_and_shrinks_to_1_fault_and_1_value() {
 fn pauses_delay_messages_and_duplicates_repeat_them_but_neither_loses_any() {
     let nemeses = vec![Nemesis::Pause, Nemesis::Duplicate];
     let run = run(&Test { nemeses, nemesis_interval: Duration::from_secs(2), ..challenge("3b") });
-    assert_eq!(run.judge().strict, None);
+    assert_eq!(run.judge().strict_failure, None);
     assert!(!run.journal.duplicates.is_empty());
     assert!(
         run.journal
@@ -124,10 +124,10 @@ fn every_node_has_the_last_final_read_with_some_seed() {
 
 #[test]
 fn on_a_machine_that_fell_behind_a_late_value_is_unknown() {
-    let judged = |name, host, wait, share| {
+    let judged = |name, host, wait, wait_share_max| {
         let mut run = run(&Test { time_limit: Duration::from_secs(2), ..challenge(name) });
-        run.lag = Some(Lag { host: Duration::from_millis(host), wait: Duration(wait), share });
-        run.judge().strict.map(|reason| reason.holds)
+        run.lag = Some(Lag { host_delay_max: Duration::from_millis(host), mean_wait: Duration(wait), wait_share_max });
+        run.judge().strict_failure.map(|reason| reason.holds)
     };
     assert_eq!(judged("3c", 20, 2_000, 0.01), Some(Holds::No));
     assert_eq!([judged("3c", 2_000, 0, 0.0), judged("3c", 0, 0, 0.5)], [Some(Holds::Unknown); 2]);

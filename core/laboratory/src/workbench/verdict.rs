@@ -1,6 +1,6 @@
 //! The verdict on a run: what the checkers found, the thresholds of a challenge, and the reason from the journal.
 
-use super::carriers::Loss;
+use super::carriers::LostValue;
 use super::clients::is_exception;
 use super::{Run, Thresholds, count};
 use std::collections::BTreeMap;
@@ -13,9 +13,9 @@ use switchyard_history::workload::{Edn, Entry, Failure, Finding, Kind, Latencies
 #[non_exhaustive]
 pub struct Verdict {
     /// Why it is not valid by Maelstrom's rules, or misses a threshold.
-    pub lenient: Option<Reason>,
+    pub lenient_failure: Option<FailureReason>,
     /// The same by the strict rules. Invariant: some, if `lenient` is.
-    pub strict: Option<Reason>,
+    pub strict_failure: Option<FailureReason>,
     /// What was checked.
     pub summary: String,
     /// Sentences about likely mistakes of the node.
@@ -29,7 +29,7 @@ pub struct Verdict {
 /// Why a run is not valid.
 #[derive(Clone, Debug, PartialEq, Eq)]
 #[non_exhaustive]
-pub struct Reason {
+pub struct FailureReason {
     /// Its kind, such as `lost`.
     pub name: String,
     /// Invariant: no or unknown.
@@ -40,21 +40,21 @@ pub struct Reason {
     pub(super) entries: Vec<usize>,
     /// When the last of them was made.
     pub(super) at: Time,
-    pub(super) loss: Option<Loss>,
+    pub(super) lost_value: Option<LostValue>,
 }
 
 impl Verdict {
     /// Why the run is not valid under `rules`; none if it is.
-    pub fn reason(&self, rules: Rules) -> Option<&Reason> {
-        if rules == Rules::Strict { self.strict.as_ref() } else { self.lenient.as_ref() }
+    pub fn reason(&self, rules: Rules) -> Option<&FailureReason> {
+        if rules == Rules::Strict { self.strict_failure.as_ref() } else { self.lenient_failure.as_ref() }
     }
 
     /// The verdict under `rules`, with its reason.
     pub fn sentence(&self, rules: Rules) -> String {
         match self.reason(rules) {
             None => format!("Valid: {}.", self.summary),
-            Some(Reason { holds: Holds::Unknown, sentence, .. }) => format!("Unknown: {sentence}."),
-            Some(Reason { sentence, .. }) => format!("Invalid: {sentence}."),
+            Some(FailureReason { holds: Holds::Unknown, sentence, .. }) => format!("Unknown: {sentence}."),
+            Some(FailureReason { sentence, .. }) => format!("Invalid: {sentence}."),
         }
     }
 }
@@ -69,49 +69,58 @@ impl Run {
             self.test.thresholds.and_then(|it| it.missed_text(messages_per_operation, report.stable_latencies));
         let mut parts = vec![("net", self.journal.statistics(operations)), ("exceptions", self.exceptions())];
         parts.extend(self.test.thresholds.map(|it| ("thresholds", it.result_edn(missed.as_deref()))));
-        let whole = |name: &str, sentence| Reason {
+        let whole = |name: &str, sentence| FailureReason {
             name: name.to_owned(),
             holds: Holds::No,
             sentence,
             entries: Vec::new(),
-            at: self.ended,
-            loss: None,
+            at: self.ended_at,
+            lost_value: None,
         };
         let missed = missed.map(|sentence| whole("threshold", sentence));
         let isolated =
             (self.test.needs_replication && self.test.nodes.len() > 1).then(|| self.isolated_node()).flatten();
         let isolated =
             isolated.map(|node| whole("not-replicated", format!("{node} never reads what another node has written")));
-        let [lenient, strict] = [(Rules::Maelstrom, None), (Rules::Strict, isolated)].map(|(rules, isolated)| {
-            let found = report.findings.iter().filter(|finding| finding.rules <= rules);
-            let all = found.map(|finding| self.explain(finding)).chain(missed.clone()).chain(isolated);
-            let mut undecided = None;
-            for reason in all.map(|reason| self.unless_host_was_slow(reason)) {
-                if reason.holds == Holds::No {
-                    return Some(reason);
+        let [lenient_failure, strict_failure] =
+            [(Rules::Maelstrom, None), (Rules::Strict, isolated)].map(|(rules, isolated)| {
+                let found = report.findings.iter().filter(|finding| finding.rules <= rules);
+                let all = found.map(|finding| self.explain(finding)).chain(missed.clone()).chain(isolated);
+                let mut undecided = None;
+                for reason in all.map(|reason| self.unless_host_was_slow(reason)) {
+                    if reason.holds == Holds::No {
+                        return Some(reason);
+                    }
+                    undecided.get_or_insert(reason);
                 }
-                undecided.get_or_insert(reason);
-            }
-            undecided
-        });
-        [report.verdict, report.strict] = [&lenient, &strict].map(|it| it.as_ref().map_or(Holds::Yes, |it| it.holds));
+                undecided
+            });
+        [report.verdict, report.strict] =
+            [&lenient_failure, &strict_failure].map(|it| it.as_ref().map_or(Holds::Yes, |it| it.holds));
         let (facts, results) = (self.facts(&report, operations, messages_per_operation), report.results(parts));
-        Verdict { hints: self.hints(strict.is_some()), lenient, strict, summary: report.summary, facts, results }
+        Verdict {
+            hints: self.hints(strict_failure.is_some()),
+            lenient_failure,
+            strict_failure,
+            summary: report.summary,
+            facts,
+            results,
+        }
     }
 
-    fn unless_host_was_slow(&self, reason: Reason) -> Reason {
+    fn unless_host_was_slow(&self, reason: FailureReason) -> FailureReason {
         let Some(doubt) = self.timing_caveat(&reason).filter(|_| reason.holds == Holds::No) else { return reason };
         let sentence = format!("{}. The machine may be the cause: {doubt}", reason.sentence);
-        Reason { holds: Holds::Unknown, sentence, ..reason }
+        FailureReason { holds: Holds::Unknown, sentence, ..reason }
     }
 
-    fn explain(&self, finding: &Finding) -> Reason {
+    fn explain(&self, finding: &Finding) -> FailureReason {
         let Finding { name, holds, sentence, mut entries, missing, .. } = finding.clone();
         let last = entries.iter().filter_map(|index| self.history.get(*index)).map(|entry| entry.time / 1_000).max();
         entries.extend(missing.as_ref().map(|missing| missing.invoked));
-        let loss = missing.and_then(|missing| self.loss(&missing));
-        let sentence = loss.as_ref().map_or(sentence, |loss| loss.sentence.clone());
-        Reason { name, holds, sentence, entries, at: last.map_or(self.ended, Time), loss }
+        let lost_value = missing.and_then(|missing| self.trace_lost_value(&missing));
+        let sentence = lost_value.as_ref().map_or(sentence, |lost_value| lost_value.sentence.clone());
+        FailureReason { name, holds, sentence, entries, at: last.map_or(self.ended_at, Time), lost_value }
     }
 
     fn facts(&self, report: &Report, operations: usize, ratio: f64) -> Vec<String> {
@@ -127,7 +136,7 @@ impl Run {
         facts.extend((10 * made < 9 * planned).then(|| {
             format!("Only {made} of {planned} planned operations were made: the others found no free client.")
         }));
-        facts.extend(self.overload().map(|how| format!("The machine fell behind: {how}.")));
+        facts.extend(self.overload_text().map(|how| format!("The machine fell behind: {how}.")));
         facts.push(self.faults());
         facts.extend(self.latencies());
         facts.extend(report.stable_latencies.map(|Latencies { median, p95, max, .. }| {

@@ -24,7 +24,7 @@ pub struct Attempt {
     /// The cells that may hold what was handed in.
     pub answers: Vec<String>,
     /// Why a file of the student could not be read.
-    pub unread: Option<String>,
+    pub read_error: Option<String>,
 }
 
 /// The rows of a table; `None` for any other text.
@@ -49,7 +49,7 @@ fn known_heading_count(cells: &[String]) -> usize {
 }
 
 fn has_code(cells: &[String]) -> bool {
-    cells.iter().any(|cell| !pasted::codes(cell).is_empty())
+    cells.iter().any(|cell| !pasted::extract_codes(cell).is_empty())
 }
 
 fn header(rows: &[Record]) -> Option<usize> {
@@ -77,7 +77,7 @@ fn read(head: &[String], rows: &[Record]) -> Vec<Attempt> {
         fields[0].0 = Field::Skipped;
     }
     let cell = |cells: &[String], column: usize| {
-        let text = pasted::name(&pasted::without_codes(cells.get(column).map_or("", String::as_str)));
+        let text = pasted::clean_name(&pasted::without_codes(cells.get(column).map_or("", String::as_str)));
         if NON_STUDENTS.contains(&&*text.to_lowercase()) { String::new() } else { text }
     };
     let columns = |wanted: Field| {
@@ -118,11 +118,11 @@ fn read(head: &[String], rows: &[Record]) -> Vec<Attempt> {
         };
         let answers: Vec<_> =
             of(|it| !matches!(it, Field::Skipped | Field::ReadFailure)).map(|it| it.1.clone()).collect();
-        let unread = of(|it| it == Field::ReadFailure).next().map(|it| it.1.clone());
+        let read_error = of(|it| it == Field::ReadFailure).next().map(|it| it.1.clone());
         let student = Student { name, id, mail, aliases: [all(&ids), all(&accounts), all(&mails)].concat() };
         let is_summary =
             student.label().is_empty() && !answers.iter().any(|it| it.contains("SY1.") || it.contains('{'));
-        (!is_summary).then_some(Attempt { line: *line, student, answers, unread })
+        (!is_summary).then_some(Attempt { line: *line, student, answers, read_error })
     };
     rows.iter().filter_map(attempt).collect()
 }

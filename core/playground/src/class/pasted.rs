@@ -14,7 +14,7 @@ const WRAPS_MAX: usize = 60;
 const NAME_MAX: usize = 80;
 const CODE_MAX: usize = 4_100;
 /// What mail programs and word processors put into long words.
-pub const INVISIBLE: [char; 5] = ['\u{ad}', '\u{200b}', '\u{200c}', '\u{2060}', '\u{feff}'];
+pub const INVISIBLE_CHARS: [char; 5] = ['\u{ad}', '\u{200b}', '\u{200c}', '\u{2060}', '\u{feff}'];
 /// What a mail's first header is called, and words that mark a header row.
 const SENDER: [&str; 3] = ["from:", "发件人:", "发件人："];
 const HEADINGS: [&str; 6] = ["name", "code", "codes", "姓名", "学号", "完成码"];
@@ -28,7 +28,7 @@ pub struct PastedCode {
 
 /// All codes and students in the order of the text.
 pub fn read(text: &str) -> Vec<PastedCode> {
-    let text = text.replace(INVISIBLE, "").replace("\r\n", "\n");
+    let text = text.replace(INVISIBLE_CHARS, "").replace("\r\n", "\n");
     let lines: Vec<_> = text.split(['\n', '\r']).map(|line| line.trim_start_matches(['>', ' '])).collect();
     let (mut found, mut in_mail, mut next) = (Vec::<PastedCode>::new(), false, 0);
     // The student whom a code alone in its line belongs to.
@@ -42,7 +42,7 @@ pub fn read(text: &str) -> Vec<PastedCode> {
         let is_row = line.contains('\t') || line.trim_start_matches('"').starts_with([',', ';', '|']);
         in_mail = sender.is_some() || in_mail && (!is_row || codes.is_empty());
         if codes.is_empty() {
-            let name = name(sender.unwrap_or(line));
+            let name = clean_name(sender.unwrap_or(line));
             if !name.is_empty() && (sender.is_some() || !(in_mail || found.is_empty() && is_heading(line, &name))) {
                 above.clone_from(&name);
                 found.push(PastedCode { line: number, name, code: String::new() });
@@ -53,7 +53,7 @@ pub fn read(text: &str) -> Vec<PastedCode> {
             next += join_wrapped(last, &lines[next..]);
         }
         let is_label = |own: &String| name_in(&codes[0]).is_some_and(|exercise| exercise.eq_ignore_ascii_case(own));
-        let own = Some(name(&rest)).filter(|own| !in_mail && !is_label(own)).unwrap_or_default();
+        let own = Some(clean_name(&rest)).filter(|own| !in_mail && !is_label(own)).unwrap_or_default();
         // A row with an empty cell for the name does not belong to the row above.
         let name = if own.is_empty() && !is_row { above.clone() } else { own };
         if name != above {
@@ -66,11 +66,11 @@ pub fn read(text: &str) -> Vec<PastedCode> {
 }
 
 /// The codes in a cell or a file. One that is wrapped is joined, also where its line breaks have become blanks.
-pub fn codes(text: &str) -> Vec<String> {
+pub fn extract_codes(text: &str) -> Vec<String> {
     if !text.contains(CODE_PREFIX) {
         return Vec::new();
     }
-    let text = text.replace(INVISIBLE, "").replace("<br>", " ").replace("<br />", " ").replace("</p><p>", " ");
+    let text = text.replace(INVISIBLE_CHARS, "").replace("<br>", " ").replace("<br />", " ").replace("</p><p>", " ");
     let words: Vec<_> =
         text.split_whitespace().map(|it| it.trim_start_matches('>')).filter(|it| !it.is_empty()).collect();
     let of_word = |(index, word): (usize, &&str)| {
@@ -105,7 +105,7 @@ fn split(line: &str) -> (Vec<String>, String) {
         codes.push(rest[start..end.min(start + CODE_MAX)].to_owned());
         rest = &rest[end..];
     }
-    (codes, before.filter(|before| !name(before).is_empty()).unwrap_or(rest).to_owned())
+    (codes, before.filter(|before| !clean_name(before).is_empty()).unwrap_or(rest).to_owned())
 }
 
 /// The characters of base64url that a text begins with.
@@ -143,7 +143,7 @@ fn is_heading(line: &str, name: &str) -> bool {
 }
 
 /// The cells of a text as one name, without separators, quotes, bullets, and the timestamps of forms.
-pub fn name(text: &str) -> String {
+pub fn clean_name(text: &str) -> String {
     let is_timestamp = |cell: &str| {
         let digits = cell.split(" GMT").next().unwrap_or(cell).trim().trim_end_matches(['A', 'P', 'M']);
         digits.contains(':')

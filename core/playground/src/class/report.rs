@@ -29,14 +29,14 @@ impl Class {
             format!("Students: {students}. Valid codes: {solved} of {codes}. Identical to another's: {identical}."),
             format!("学生 {students} 人；完成码 {codes} 个，其中有效 {solved} 个，与他人相同 {identical} 个。"),
         );
-        match self.unread() {
+        match self.unchecked_count() {
             0 => counts,
             unread => counts + &self.lang.pick(format!(" Not read: {unread}."), format!("无法读取 {unread} 项。")),
         }
     }
 
     /// The number of entries that could not be checked: files that were not read, damaged codes, and those of unknown exercises.
-    pub fn unread(&self) -> usize {
+    pub fn unchecked_count(&self) -> usize {
         self.entries.iter().filter(|entry| entry.is_unreadable()).count()
     }
 

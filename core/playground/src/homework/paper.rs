@@ -264,7 +264,7 @@ fn worked_solution(lang: Lang, set: &JobSet, schedule: &Schedule) -> Vec<Markup>
     };
     let count = jobs.len();
     // Two more decimals than the table has.
-    let unit = (10_u64.pow(walk::step(set).ilog10()) / 100).max(1);
+    let unit = (10_u64.pow(walk::time_step(set).ilog10()) / 100).max(1);
     let mean = |of: fn(&Times) -> Duration| {
         let sum = schedule.times.iter().map(|times| of(times).0).sum();
         format!("{} ÷ {count} {}", number(sum), format_result(schedule.mean(of), unit))

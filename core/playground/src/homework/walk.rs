@@ -19,7 +19,7 @@ const TRIES_MIN: usize = 12;
 const TRIES_MAX: usize = 400;
 
 /// Where the search stands.
-pub struct Walk {
+pub struct VariantSearch {
     rng: Rng,
     difficulty: Difficulty,
     ranges: Ranges,
@@ -42,7 +42,7 @@ struct Ranges {
     due: RangeInclusive<u64>,
 }
 
-impl Walk {
+impl VariantSearch {
     /// `None` when the table has no difficulty: see [`Difficulty::of`].
     pub fn new(table: JobSet, methods: &[Method], seed: u32) -> Option<Self> {
         let (difficulty, jobs) = (Difficulty::of(&table, methods)?, table.jobs.clone());
@@ -132,7 +132,7 @@ impl Walk {
 
 impl Ranges {
     fn of(table: &JobSet) -> Self {
-        let (jobs, step) = (&table.jobs, step(table));
+        let (jobs, step) = (&table.jobs, time_step(table));
         let bounds = |of: fn(&Job) -> Option<u64>| {
             let all = jobs.iter().filter_map(of).map(|micros| micros / step);
             (all.clone().min().unwrap_or(1), all.max().unwrap_or(1))
@@ -158,7 +158,7 @@ impl Ranges {
 }
 
 /// The largest of 1, 0.5, 0.1, 0.05 and so on that divides all times of the table, in microseconds.
-pub fn step(set: &JobSet) -> u64 {
+pub fn time_step(set: &JobSet) -> u64 {
     let of_job = |job: &Job| [job.arrival.0, job.burst.0, job.deadline.unwrap_or_default().0];
     let times = || set.jobs.iter().flat_map(of_job).chain(set.io.iter().flatten().map(|burst| burst.after.0));
     let mut steps = (1..=6).rev().flat_map(|power| [10_u64.pow(power), 10_u64.pow(power) / 2]);

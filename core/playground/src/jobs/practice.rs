@@ -11,19 +11,19 @@ use switchyard_session::session::Session;
 use switchyard_trace::trace::{Candidate, EventKind};
 
 /// The jobs of a table.
-pub const JOBS: usize = 4;
+pub const JOB_COUNT: usize = 4;
 /// The most slots that are filled in by hand.
 const SLOTS_MAX: u64 = 80;
 
 /// The table of a seed, with the columns that a method reads. Priorities differ, and the processor has work from the start until the last job arrives.
 pub fn table(seed: u32, has_io: bool, method: Method) -> Vec<Row> {
     let mut rng = Rng::stream(seed.into(), "practice");
-    let (mut priorities, mut arrival, mut work) = ((1..=JOBS).collect::<Vec<_>>(), 0, 0);
+    let (mut priorities, mut arrival, mut work) = ((1..=JOB_COUNT).collect::<Vec<_>>(), 0, 0);
     let row = |job: usize| {
         // The first job is long, so that others arrive while it runs.
         let burst = if job == 0 { 4 + rng.below(3) } else { 1 + rng.below(5) };
         let (first, length) = (1 + rng.below(burst.max(2) - 1), 2 + rng.below(3));
-        let bursts = match has_io && job < JOBS - 1 && first < burst {
+        let bursts = match has_io && job < JOB_COUNT - 1 && first < burst {
             true => format!("{first} (disk {length}) {}", burst - first),
             false => burst.to_string(),
         };
@@ -37,7 +37,7 @@ pub fn table(seed: u32, has_io: bool, method: Method) -> Vec<Row> {
         arrival = (arrival + 1 + rng.below(3)).min(work - 1);
         row
     };
-    (0..JOBS).map(row).collect()
+    (0..JOB_COUNT).map(row).collect()
 }
 
 /// A Gantt chart in slots of equal length, up to the end of its last bar.
@@ -72,20 +72,20 @@ impl Slots {
 }
 
 /// A job, and the number by which its method compares it; `None` where only the order of the queue counts.
-pub type Ranked = (usize, Option<f64>);
+pub type RankedJob = (usize, Option<f64>);
 
 /// The processor and the ready queue once everything of a moment has happened.
 #[derive(Clone, Debug, PartialEq)]
-pub struct Moment {
+pub struct QueueSnapshot {
     /// The job that runs, or that the processor switches to.
-    pub running: Option<Ranked>,
+    pub running: Option<RankedJob>,
     /// The next first.
-    pub ready: Vec<Ranked>,
+    pub ready: Vec<RankedJob>,
     /// The jobs that do I/O or wait for a device.
     pub in_io: Vec<usize>,
 }
 
-impl Moment {
+impl QueueSnapshot {
     /// `None` when the jobs cannot run.
     pub fn of(set: &JobSet, method: Method, at: Time) -> Option<Self> {
         let mut session = Session::from_config(set.config(method)).ok()?;

@@ -2,7 +2,7 @@
 
 use switchyard_base::clock::{Duration, SECOND, Time};
 use switchyard_playground::homework::{Homework, HomeworkOptions};
-use switchyard_playground::jobs::practice::{self, Moment, Slots};
+use switchyard_playground::jobs::practice::{self, QueueSnapshot, Slots};
 use switchyard_playground::jobs::table::{self, Row};
 use switchyard_playground::jobs::{Discipline, JobSet, Method, Schedule, Settings};
 
@@ -87,9 +87,9 @@ fn practice_finds_any_wrong_slot_and_knows_who_runs_there() {
         assert_eq!(slots.first_wrong(&right), None);
         for (slot, job) in slots.jobs.iter().enumerate() {
             let mut answer = right.clone();
-            answer[slot] = Some(Some(job.map_or(0, |job| (job + 1) % practice::JOBS)));
+            answer[slot] = Some(Some(job.map_or(0, |job| (job + 1) % practice::JOB_COUNT)));
             assert_eq!(slots.first_wrong(&answer), Some(slot));
-            let running = Moment::of(&set, method, slots.start(slot)).unwrap().running.map(|(job, _)| job);
+            let running = QueueSnapshot::of(&set, method, slots.start(slot)).unwrap().running.map(|(job, _)| job);
             assert!(running == *job || job.is_none() && seed > 18, "seed {seed}, slot {slot}");
         }
     }
@@ -100,7 +100,7 @@ fn practice_finds_any_wrong_slot_and_knows_who_runs_there() {
 fn a_moment_has_the_ready_queue_in_its_order_with_what_is_compared() {
     let set = job_set(&table::pasted("P1 0 8, P2 1 4, P3 2 9, P4 3 5"), "2");
     let moment =
-        |method, at: u64| Moment::of(&set, method, Time(at * SECOND)).map(|it| (it.running.unwrap(), it.ready));
+        |method, at: u64| QueueSnapshot::of(&set, method, Time(at * SECOND)).map(|it| (it.running.unwrap(), it.ready));
     assert_eq!(moment(SRTF, 5), Some(((3, Some(5.0)), vec![(0, Some(7.0)), (2, Some(9.0))])));
     assert_eq!(moment(Method::Hrrn, 8), Some(((1, Some(2.75)), vec![(3, Some(2.0)), (2, Some(1.666))])));
     assert_eq!(moment(Method::Of(Discipline::RoundRobin), 4), Some(((2, None), vec![(0, None), (3, None), (1, None)])));

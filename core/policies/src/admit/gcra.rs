@@ -57,13 +57,13 @@ impl Admitter for Gcra {
 
 #[cfg(test)]
 mod tests {
-    use crate::admit::admitted;
+    use crate::admit::admission_pattern;
 
     #[test]
     fn it_decides_as_a_token_bucket() {
         let arrivals: Vec<_> = (0..300).map(|step| (step * step / 4, 0, 0)).collect();
-        let decided = admitted("gcra: {interval: 100ms, tolerance: 200ms}", &arrivals);
+        let decided = admission_pattern("gcra: {interval: 100ms, tolerance: 200ms}", &arrivals);
         assert!(decided.starts_with("+++-"));
-        assert_eq!(decided, admitted("token_bucket: {rate: 10, burst: 3}", &arrivals));
+        assert_eq!(decided, admission_pattern("token_bucket: {rate: 10, burst: 3}", &arrivals));
     }
 }

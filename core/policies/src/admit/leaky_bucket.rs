@@ -45,10 +45,13 @@ impl Admitter for Bucket {
 
 #[cfg(test)]
 mod tests {
-    use crate::admit::admitted;
+    use crate::admit::admission_pattern;
 
     #[test]
     fn a_place_is_free_when_an_attempt_leaves() {
-        assert_eq!(admitted("leaky_bucket: {rate: 10, queue: 1}", &[0, 0, 99, 100].map(|ms| (ms, 0, 0))), "++-+");
+        assert_eq!(
+            admission_pattern("leaky_bucket: {rate: 10, queue: 1}", &[0, 0, 99, 100].map(|ms| (ms, 0, 0))),
+            "++-+"
+        );
     }
 }

@@ -32,10 +32,10 @@ impl Admitter for TailDrop {
 
 #[cfg(test)]
 mod tests {
-    use crate::admit::admitted;
+    use crate::admit::admission_pattern;
 
     #[test]
     fn the_last_place_is_given() {
-        assert_eq!(admitted("queue_length", &[(0, 19, 0), (0, 20, 0)]), "+-");
+        assert_eq!(admission_pattern("queue_length", &[(0, 19, 0), (0, 20, 0)]), "+-");
     }
 }

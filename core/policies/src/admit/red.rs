@@ -62,10 +62,10 @@ impl Admitter for Red {
 
 #[cfg(test)]
 mod tests {
-    use crate::admit::admitted;
+    use crate::admit::admission_pattern;
 
     #[test]
     fn the_count_spaces_drops_evenly() {
-        assert_eq!(admitted("red: {weight: 1, max_p: 0.5}", &[(0, 10, 0); 10]), "+++-++-++-");
+        assert_eq!(admission_pattern("red: {weight: 1, max_p: 0.5}", &[(0, 10, 0); 10]), "+++-++-++-");
     }
 }

@@ -60,11 +60,11 @@ impl Admitter for Bucket {
 
 #[cfg(test)]
 mod tests {
-    use crate::admit::admitted;
+    use crate::admit::admission_pattern;
 
     #[test]
     fn ten_tenths_are_a_token() {
         let arrivals: Vec<_> = (0..=10).map(|step| (step * 10, 0, 0)).collect();
-        assert_eq!(admitted("token_bucket: {rate: 10, burst: 1}", &arrivals), "+---------+");
+        assert_eq!(admission_pattern("token_bucket: {rate: 10, burst: 1}", &arrivals), "+---------+");
     }
 }

@@ -29,7 +29,7 @@ pub(super) const ENTRY: Entry<dyn Balancer> = Entry {
         MINIMUM_RING_SIZE,
     ],
     build: |values| {
-        let ring = RingHashing::new(RingHash::at(values.choice(1)), values.integer(2) as u64);
+        let ring = RingHashing::new(RingHash::from_index(values.choice(1)), values.integer(2) as u64);
         Box::new(BoundedLoad { factor: factor(values), ring })
     },
 };

@@ -23,7 +23,7 @@ impl Circle {
             return Some(Self { ring: ketama::ring(&members), hash: None });
         }
         let first = policy.entry().params.iter().position(|param| param.key == ring_hash::HASH.key)?;
-        let (hash, minimum) = (RingHash::at(policy.values().choice(first)), policy.values().integer(first + 1));
+        let (hash, minimum) = (RingHash::from_index(policy.values().choice(first)), policy.values().integer(first + 1));
         let hosts: Vec<_> = members.iter().map(|node| (node.id, &*node.name, node.weight)).collect();
         Some(Self { ring: ring_hash::ring(hash, &hosts, minimum as u64, POINTS_MAX), hash: Some(hash) })
     }
@@ -35,7 +35,7 @@ impl Circle {
     }
 
     /// The place of a key.
-    pub fn place(&self, key: Key) -> f64 {
+    pub fn key_position(&self, key: Key) -> f64 {
         let key = key.to_string();
         turn_fraction(
             self.hash.map_or_else(|| u64::from(CRC32.checksum(key.as_bytes())) << 32, |hash| hash.hash(key.as_bytes())),
@@ -49,7 +49,7 @@ pub fn turn_fraction(hash: u64) -> f64 {
 }
 
 /// With bounded loads, the most tasks that a node of `weight` may have, when `tasks` are on nodes of the `total` weight.
-pub fn bound(policy: &BalancePolicy, tasks: u64, weight: u32, total: u64) -> Option<u64> {
+pub fn task_limit(policy: &BalancePolicy, tasks: u64, weight: u32, total: u64) -> Option<u64> {
     (policy.key() == bounded_load::ENTRY.key && total > 0)
         .then(|| bounded_load::load_bound(bounded_load::factor(policy.values()), tasks, weight, total))
 }

@@ -9,7 +9,7 @@
 
 use super::hash::CRC32;
 use super::ring::{POINTS_MAX, Point, Ring};
-use super::walk::{Members, first_eligible, in_service};
+use super::walk::{MemberSnapshot, first_eligible, in_service};
 use super::{Balancer, Context, NodeState, Request};
 use switchyard_base::ids::NodeId;
 use switchyard_base::policy::{Entry, Measure};
@@ -29,14 +29,14 @@ pub(super) const ENTRY: Entry<dyn Balancer> = Entry {
 
 #[derive(Clone, Default)]
 struct Ketama {
-    members: Members,
+    members: MemberSnapshot,
     ring: Ring,
 }
 
 impl Balancer for Ketama {
     fn pick(&mut self, cx: &mut Context, request: &Request, nodes: &[NodeState]) -> Option<NodeId> {
         let members = in_service(nodes);
-        if self.members.change(&members) {
+        if self.members.update_if_changed(&members) {
             self.ring = ring(&members);
         }
         first_eligible(cx, nodes, self.ring.walk(CRC32.checksum(request.key.to_string().as_bytes()).into()))

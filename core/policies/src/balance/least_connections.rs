@@ -6,7 +6,7 @@
 //! nginx's lowering of a weight after errors is left out.
 
 use super::smooth_weighted_round_robin::RoundRobinState;
-use super::tiers::{self, Tiers};
+use super::tiers::{self, LoadTiers};
 use super::{Balancer, Context, NodeState, Request};
 use std::cmp::Ordering;
 use switchyard_base::candidate::CANDIDATES;
@@ -30,7 +30,7 @@ const INDEX_AFTER: u32 = 32;
 struct LeastConnections {
     round_robin: RoundRobinState,
     /// While there is an index, it has the credits.
-    index: Option<Tiers>,
+    index: Option<LoadTiers>,
     passes: u32,
 }
 
@@ -69,7 +69,7 @@ impl Balancer for LeastConnections {
             self.passes += 1;
             return self.pick_by_scan(cx, nodes);
         }
-        let index = self.index.get_or_insert_with(|| Tiers::new(nodes, &self.round_robin.credits));
+        let index = self.index.get_or_insert_with(|| LoadTiers::new(nodes, &self.round_robin.credits));
         changed.iter().for_each(|node| index.update(&nodes[node.index()]));
         let chosen = &nodes[index.pick()?.index()];
         // Of all that a pass notes, an event keeps the first few and the chosen one.
@@ -103,12 +103,12 @@ mod tests {
     fn held_requests_go_where_nginx_sends_them() {
         // A letter is a request that stays; a number ends the request of that number.
         let script = "r - 0 r r - 2 r r r r - 5 - 3 - 4 r r r - 7 - 9 r - 10 r r r - 13 r - 12 r";
-        assert_eq!(Driver::new("least_connections").held(&[1, 1, 1], script), "abccaacabcaaacca");
+        assert_eq!(Driver::new("least_connections").run_script(&[1, 1, 1], script), "abccaacabcaaacca");
     }
 
     #[test]
     fn weights_are_shares_of_the_load() {
-        assert_eq!(Driver::new("least_connections").held(&[2, 1], "r r r r r r"), "ababaa");
+        assert_eq!(Driver::new("least_connections").run_script(&[2, 1], "r r r r r r"), "ababaa");
     }
 
     #[test]

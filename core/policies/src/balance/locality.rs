@@ -26,9 +26,9 @@ pub(super) const HEALTHY_PANIC_THRESHOLD: Param = Param {
 #[derive(Clone, Copy, Debug, Default)]
 pub(super) struct Locality {
     pub region: RegionId,
-    pub nodes: u64,
+    pub node_count: u64,
     /// How many of them are up.
-    pub up: u64,
+    pub up_count: u64,
     /// The sum of their weights.
     pub weight: u64,
     /// True when one of them can be chosen.
@@ -44,8 +44,8 @@ pub(super) fn localities(nodes: &[NodeState]) -> Vec<Locality> {
             place
         });
         let locality = &mut found[place];
-        locality.nodes += 1;
-        locality.up += u64::from(node.up);
+        locality.node_count += 1;
+        locality.up_count += u64::from(node.up);
         locality.weight += u64::from(node.weight);
         locality.has_capacity |= node.eligible;
     }

@@ -37,14 +37,14 @@ struct LocalityWeighted {
 impl LocalityWeighted {
     fn panics(&self, localities: &[Locality]) -> bool {
         let sum = |count: fn(&Locality) -> u64| localities.iter().map(count).sum::<u64>();
-        let (up, nodes) = (sum(|locality| locality.up), sum(|locality| locality.nodes));
+        let (up, nodes) = (sum(|locality| locality.up_count), sum(|locality| locality.node_count));
         health(up, nodes, self.factor) < 100 && 100 * up < self.threshold * nodes
     }
 
     /// A region among those that have room.
     fn draw(&self, cx: &mut Context, localities: &[Locality]) -> Option<RegionId> {
         let with_room = || localities.iter().filter(|locality| locality.has_capacity);
-        let share = |region: &Locality| region.weight * health(region.up, region.nodes, self.factor);
+        let share = |region: &Locality| region.weight * health(region.up_count, region.node_count, self.factor);
         let total: u64 = with_room().map(share).sum();
         let mut left = if total > 0 { cx.rng.below(total) } else { 0 };
         let drawn = with_room().find(|locality| match left.checked_sub(share(locality)) {

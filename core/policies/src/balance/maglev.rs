@@ -10,7 +10,7 @@
 //! the next slot.
 
 use super::hash::xxhash64;
-use super::walk::{Members, first_eligible};
+use super::walk::{MemberSnapshot, first_eligible};
 use super::{Balancer, Context, NodeState, Request};
 use std::cmp::Reverse;
 use std::collections::BinaryHeap;
@@ -32,23 +32,24 @@ pub(super) const ENTRY: Entry<dyn Balancer> = Entry {
     }],
     build: |values| {
         let slots = (values.integer(0) as u64..).find(|size| is_prime(*size)).expect("there is always a larger prime");
-        Box::new(Maglev { slots, members: Members::default(), table: Arc::default() })
+        Box::new(Maglev { slots, members: MemberSnapshot::default(), table: Arc::default() })
     },
 };
 
 #[derive(Clone)]
 struct Maglev {
     slots: u64,
-    members: Members,
+    members: MemberSnapshot,
     table: Arc<[NodeId]>,
 }
 
 impl Balancer for Maglev {
     fn pick(&mut self, cx: &mut Context, request: &Request, nodes: &[NodeState]) -> Option<NodeId> {
         let members: Vec<_> = nodes.iter().filter(|node| node.up).collect();
-        if self.members.change(&members) {
+        if self.members.update_if_changed(&members) {
             let hosts: Vec<_> = members.iter().map(|node| (&*node.name, node.weight)).collect();
-            self.table = table(&by_name(&hosts, self.slots), self.slots).iter().map(|host| members[*host].id).collect();
+            self.table =
+                table(&table_members(&hosts, self.slots), self.slots).iter().map(|host| members[*host].id).collect();
         }
         if self.table.is_empty() {
             return None;
@@ -78,7 +79,7 @@ pub struct TableMember {
 }
 
 /// The hosts, each with its name and weight, in the order of their turns. Those of weight 0 take no part.
-pub fn by_name(hosts: &[(&str, u32)], slots: u64) -> Vec<TableMember> {
+pub fn table_members(hosts: &[(&str, u32)], slots: u64) -> Vec<TableMember> {
     let mut places: Vec<usize> = (0..hosts.len()).filter(|host| hosts[*host].1 > 0).collect();
     places.order_by_key(|host| hosts[*host].0);
     let filler = |host: usize| {
@@ -119,7 +120,7 @@ mod tests {
     use crate::balance::test_driver::{Driver, keyed_request, nodes};
 
     fn filled(hosts: &[(&str, u32)], slots: u64) -> Vec<usize> {
-        table(&by_name(hosts, slots), slots)
+        table(&table_members(hosts, slots), slots)
     }
 
     #[test]

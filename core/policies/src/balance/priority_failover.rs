@@ -38,10 +38,11 @@ struct PriorityFailover {
 impl PriorityFailover {
     /// The percentage of tasks that each level gets.
     fn loads(&self, levels: &[Locality]) -> Vec<u64> {
-        let healths: Vec<_> = levels.iter().map(|level| health(level.up, level.nodes, self.factor)).collect();
-        let panics = |level: &Locality| 100 * level.up < self.threshold * level.nodes;
+        let healths: Vec<_> =
+            levels.iter().map(|level| health(level.up_count, level.node_count, self.factor)).collect();
+        let panics = |level: &Locality| 100 * level.up_count < self.threshold * level.node_count;
         match healths.iter().sum::<u64>() < 100 && levels.iter().all(panics) {
-            true => percents(&levels.iter().map(|level| level.nodes).collect::<Vec<_>>()),
+            true => percents(&levels.iter().map(|level| level.node_count).collect::<Vec<_>>()),
             false => loads(&healths),
         }
     }

@@ -9,7 +9,7 @@
 
 use super::hash::{HASHES, RingHash};
 use super::ring::{POINTS_MAX, Point, Ring};
-use super::walk::{Members, first_eligible, in_service};
+use super::walk::{MemberSnapshot, first_eligible, in_service};
 use super::{Balancer, Context, NodeState, Request};
 use switchyard_base::ids::NodeId;
 use switchyard_base::policy::{Entry, Measure, Param, ParamKind};
@@ -35,26 +35,26 @@ pub(super) const ENTRY: Entry<dyn Balancer> = Entry {
     source: "Envoy: ring hash load balancer; Karger et al.: Consistent Hashing and Random Trees (1997)",
     measure: Measure::Turn,
     params: &[HASH, MINIMUM_RING_SIZE],
-    build: |values| Box::new(RingHashing::new(RingHash::at(values.choice(0)), values.integer(1) as u64)),
+    build: |values| Box::new(RingHashing::new(RingHash::from_index(values.choice(0)), values.integer(1) as u64)),
 };
 
 #[derive(Clone)]
 pub(super) struct RingHashing {
     hash: RingHash,
     minimum: u64,
-    members: Members,
+    members: MemberSnapshot,
     ring: Ring,
 }
 
 impl RingHashing {
     pub(super) fn new(hash: RingHash, minimum: u64) -> Self {
-        Self { hash, minimum, members: Members::default(), ring: Ring::default() }
+        Self { hash, minimum, members: MemberSnapshot::default(), ring: Ring::default() }
     }
 
     /// The nodes in the order in which a key would have them.
     pub(super) fn walk(&mut self, request: &Request, nodes: &[NodeState]) -> impl Iterator<Item = NodeId> {
         let members = in_service(nodes);
-        if self.members.change(&members) {
+        if self.members.update_if_changed(&members) {
             let hosts: Vec<_> = members.iter().map(|node| (node.id, &*node.name, node.weight)).collect();
             self.ring = ring(self.hash, &hosts, self.minimum, POINTS_MAX);
         }
@@ -73,7 +73,7 @@ impl Balancer for RingHashing {
 }
 
 /// How many points a ring has for the whole weight, as Envoy reckons it.
-pub fn scale(weights: impl Iterator<Item = u32> + Clone, minimum: u64, maximum: u64) -> f64 {
+pub fn ring_scale(weights: impl Iterator<Item = u32> + Clone, minimum: u64, maximum: u64) -> f64 {
     let total: f64 = weights.clone().map(f64::from).sum();
     let least = weights.filter(|weight| *weight > 0).min().map_or(1.0, |least| f64::from(least) / total);
     ((least * minimum as f64).ceil() / least).min(maximum as f64)
@@ -83,7 +83,7 @@ pub fn scale(weights: impl Iterator<Item = u32> + Clone, minimum: u64, maximum: 
 pub fn ring(hash: RingHash, hosts: &[(NodeId, &str, u32)], minimum: u64, maximum: u64) -> Ring {
     let weights = hosts.iter().map(|(_, _, weight)| *weight);
     let total: f64 = weights.clone().map(f64::from).sum();
-    let scale = scale(weights, minimum, maximum);
+    let scale = ring_scale(weights, minimum, maximum);
     let mut points: Vec<Point> = Vec::new();
     let mut target = 0.0;
     for (node, name, weight) in hosts.iter().filter(|(_, _, weight)| *weight > 0) {

@@ -44,7 +44,7 @@ impl Driver {
     }
 
     /// `r` is a request that stays, `- k` ends the k-th; the picks.
-    pub(crate) fn held(&mut self, weights: &[u32], script: &str) -> String {
+    pub(crate) fn run_script(&mut self, weights: &[u32], script: &str) -> String {
         let mut nodes = nodes(weights);
         let mut picks: Vec<NodeId> = Vec::new();
         let mut words = script.split(' ');

@@ -21,14 +21,14 @@ struct Tier {
 }
 
 #[derive(Clone)]
-pub(super) struct Tiers {
+pub(super) struct LoadTiers {
     /// Invariant: none is empty.
     tiers: Vec<Tier>,
     /// By node: its tier and its debt there, or its credit while it is not eligible.
     node_states: Vec<(Option<Load>, i64)>,
 }
 
-impl Tiers {
+impl LoadTiers {
     pub fn new(nodes: &[NodeState], credits: &[i64]) -> Self {
         let node_states = (0..nodes.len()).map(|place| (None, credits.get(place).copied().unwrap_or(0))).collect();
         let mut tiers = Self { tiers: Vec::new(), node_states };

@@ -10,11 +10,11 @@ const VISITED_MAX: usize = 64;
 
 /// The nodes that a table was made of, to see when it has to be made anew.
 #[derive(Clone, Debug, Default)]
-pub(super) struct Members(Vec<(NodeId, u32)>);
+pub(super) struct MemberSnapshot(Vec<(NodeId, u32)>);
 
-impl Members {
+impl MemberSnapshot {
     /// True when `nodes`, or their weights, are others than at the last call.
-    pub fn change(&mut self, nodes: &[&NodeState]) -> bool {
+    pub fn update_if_changed(&mut self, nodes: &[&NodeState]) -> bool {
         let same = |(known, node): (&(NodeId, u32), &&NodeState)| *known == (node.id, node.weight);
         if self.0.len() == nodes.len() && self.0.iter().zip(nodes).all(same) {
             return false;

@@ -33,18 +33,18 @@ pub(super) const ENTRY: Entry<Detector> = Entry {
 #[derive(Clone, Copy)]
 pub struct Row {
     pub counter: u64,
-    pub renewed: Time,
+    pub renewed_at: Time,
 }
 
 impl Row {
     pub fn merge(&mut self, counter: u64, now: Time, forget: Duration) {
-        if counter > self.counter || now.since(self.renewed) >= forget {
-            *self = Self { counter, renewed: now };
+        if counter > self.counter || now.since(self.renewed_at) >= forget {
+            *self = Self { counter, renewed_at: now };
         }
     }
 
     pub fn is_alive(self, now: Time, fail: Duration) -> bool {
-        now.since(self.renewed) < fail
+        now.since(self.renewed_at) < fail
     }
 }
 
@@ -59,7 +59,7 @@ struct Gossip {
 impl Gossip {
     fn table(&mut self, cx: &Context) -> &mut Vec<Row> {
         self.tables.resize_with(cx.members, Vec::new);
-        self.tables[cx.me].resize(cx.members, Row { counter: 0, renewed: cx.now });
+        self.tables[cx.me].resize(cx.members, Row { counter: 0, renewed_at: cx.now });
         &mut self.tables[cx.me]
     }
 }
@@ -68,7 +68,7 @@ impl Membership for Gossip {
     fn on_period(&mut self, cx: &mut Context) {
         let (fail, target) = (self.fail_timeout, cx.random_peer());
         let table = self.table(cx);
-        table[cx.me] = Row { counter: table[cx.me].counter + 1, renewed: cx.now };
+        table[cx.me] = Row { counter: table[cx.me].counter + 1, renewed_at: cx.now };
         let alive = table.iter().enumerate().filter(|(_, row)| row.is_alive(cx.now, fail));
         let news = alive.map(|(member, row)| (member, row.counter)).collect();
         cx.sends.push((target, Message { kind: Kind::Gossip, origin: cx.me, target, news }));
@@ -82,9 +82,9 @@ impl Membership for Gossip {
         for &(member, counter) in message.news.iter().filter(|news| news.0 != cx.me) {
             let old = table[member];
             table[member].merge(counter, cx.now, forget);
-            if !old.is_alive(cx.now, self.fail_timeout) && table[member].renewed > old.renewed {
-                status_log.note(member, old.renewed, Status::Suspect);
-                status_log.note(member, old.renewed + self.fail_timeout, Status::Confirm);
+            if !old.is_alive(cx.now, self.fail_timeout) && table[member].renewed_at > old.renewed_at {
+                status_log.note(member, old.renewed_at, Status::Suspect);
+                status_log.note(member, old.renewed_at + self.fail_timeout, Status::Confirm);
                 status_log.note(member, cx.now, Status::Alive);
             }
         }
@@ -92,20 +92,20 @@ impl Membership for Gossip {
 
     fn suspicion(&self, member: usize, now: Time) -> f64 {
         let row = self.tables.get(OBSERVER).and_then(|table| table.get(member));
-        row.map_or(0.0, |row| now.since(row.renewed).0 as f64 / self.fail_timeout.0 as f64)
+        row.map_or(0.0, |row| now.since(row.renewed_at).0 as f64 / self.fail_timeout.0 as f64)
     }
 
     /// Gossip has no suspicion of its own: that status stands for a counter that has not risen since.
     fn opinion(&self, me: usize, member: usize, now: Time) -> Opinion {
         let Some(row) = self.tables.get(me).and_then(|table| table.get(member)) else { return Opinion::default() };
         let mut changes = self.status_logs.get(me).map_or_else(Vec::new, |status_log| status_log.changes_of(member));
-        changes.push((row.renewed, Status::Suspect));
+        changes.push((row.renewed_at, Status::Suspect));
         changes.extend(
-            (!row.is_alive(now, self.fail_timeout)).then_some((row.renewed + self.fail_timeout, Status::Confirm)),
+            (!row.is_alive(now, self.fail_timeout)).then_some((row.renewed_at + self.fail_timeout, Status::Confirm)),
         );
         Opinion {
             changes,
-            timeout_fraction: now.since(row.renewed).0 as f64 / self.fail_timeout.0 as f64,
+            timeout_fraction: now.since(row.renewed_at).0 as f64 / self.fail_timeout.0 as f64,
             counter: Some(row.counter),
         }
     }
@@ -117,7 +117,7 @@ mod tests {
 
     #[test]
     fn old_news_revives_only_a_forgotten_member() {
-        let mut row = Row { counter: 7, renewed: Time::ZERO };
+        let mut row = Row { counter: 7, renewed_at: Time::ZERO };
         let alive = [19, 20].map(|now| {
             row.merge(7, Time(now), Duration(20));
             row.is_alive(Time(now), Duration(10))

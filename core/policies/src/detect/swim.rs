@@ -255,7 +255,7 @@ impl Membership for Swim {
 }
 
 /// The expected number of periods until one of the other members pings a crashed one: section 3.1.
-pub fn first_detection(members: f64) -> f64 {
+pub fn periods_to_detection(members: f64) -> f64 {
     1.0 / (1.0 - libm::pow(1.0 - 1.0 / (members - 1.0), members - 1.0))
 }
 

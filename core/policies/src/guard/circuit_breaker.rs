@@ -129,11 +129,11 @@ impl Gate for Breaker {
 
 #[cfg(test)]
 mod tests {
-    use crate::guard::passed;
+    use crate::guard::permit_pattern;
 
     #[test]
     fn old_failures_leave_the_window_and_a_failed_trial_opens_it_again() {
-        assert_eq!(passed("circuit_breaker: {size: 4, wait: 2s, trials: 1}", "foooffoofoooo"), "foooff--f--oo");
-        assert_eq!(passed("circuit_breaker: {window: time, size: 2, minimum: 3}", "fffff"), "fffff");
+        assert_eq!(permit_pattern("circuit_breaker: {size: 4, wait: 2s, trials: 1}", "foooffoofoooo"), "foooff--f--oo");
+        assert_eq!(permit_pattern("circuit_breaker: {window: time, size: 2, minimum: 3}", "fffff"), "fffff");
     }
 }

@@ -132,11 +132,11 @@ impl Gate for Breaker {
 
 #[cfg(test)]
 mod tests {
-    use crate::guard::passed;
+    use crate::guard::permit_pattern;
 
     #[test]
     fn a_success_starts_the_count_again_unless_a_ratio_decides() {
-        assert_eq!(passed("consecutive_breaker: {failures: 2, wait: 2s}", "ffofffoooo"), "ffofff--oo");
-        assert_eq!(passed("consecutive_breaker: {failures: 2, ratio: 0.6}", "fofo"), "fof-");
+        assert_eq!(permit_pattern("consecutive_breaker: {failures: 2, wait: 2s}", "ffofffoooo"), "ffofff--oo");
+        assert_eq!(permit_pattern("consecutive_breaker: {failures: 2, ratio: 0.6}", "fofo"), "fof-");
     }
 }

@@ -31,18 +31,18 @@ impl Budget {
         Self { percent: values.real(0), minimum: values.count(1) }
     }
 
-    pub fn retries(&self, in_flight: u32) -> u32 {
+    pub fn retry_limit(&self, in_flight: u32) -> u32 {
         floor(self.percent * f64::from(in_flight) / 100.0).max(self.minimum)
     }
 }
 
 impl Gate for Budget {
     fn permit(&mut self, call: &Call) -> Permit {
-        Permit::unless(call.retry && call.retrying >= self.retries(call.in_flight), Failure::BudgetSpent)
+        Permit::unless(call.retry && call.retrying >= self.retry_limit(call.in_flight), Failure::BudgetSpent)
     }
 
     fn level(&self, call: &Call) -> [f64; 2] {
-        let allowed = self.retries(call.in_flight);
+        let allowed = self.retry_limit(call.in_flight);
         [allowed.saturating_sub(call.retrying), allowed].map(f64::from)
     }
 }
@@ -53,6 +53,6 @@ mod tests {
 
     #[test]
     fn the_limit_is_rounded_down_and_has_a_floor() {
-        assert_eq!([0, 24, 25].map(|calls| Budget { percent: 20.0, minimum: 3 }.retries(calls)), [3, 4, 5]);
+        assert_eq!([0, 24, 25].map(|calls| Budget { percent: 20.0, minimum: 3 }.retry_limit(calls)), [3, 4, 5]);
     }
 }

@@ -70,11 +70,11 @@ impl Gate for Budget {
 
 #[cfg(test)]
 mod tests {
-    use crate::guard::passed;
+    use crate::guard::permit_pattern;
 
     #[test]
     fn five_requests_pay_for_a_retry_and_the_reserve_returns() {
-        assert_eq!(passed("finagle_budget: {reserve: 0}", "oooororr"), "oooo-or-");
-        assert_eq!(passed("finagle_budget: {reserve: 0.5, ttl: 4s}", "rrrrrrr"), "rr--rr-");
+        assert_eq!(permit_pattern("finagle_budget: {reserve: 0}", "oooororr"), "oooo-or-");
+        assert_eq!(permit_pattern("finagle_budget: {reserve: 0.5, ttl: 4s}", "rrrrrrr"), "rr--rr-");
     }
 }

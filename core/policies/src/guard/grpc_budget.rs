@@ -50,10 +50,10 @@ impl Gate for Throttle {
 
 #[cfg(test)]
 mod tests {
-    use crate::guard::passed;
+    use crate::guard::permit_pattern;
 
     #[test]
     fn retries_need_more_than_half_of_the_bucket() {
-        assert_eq!(passed("grpc_budget", "frrrrrorr"), "frrrr-or-");
+        assert_eq!(permit_pattern("grpc_budget", "frrrrrorr"), "frrrr-or-");
     }
 }

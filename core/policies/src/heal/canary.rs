@@ -80,13 +80,13 @@ impl Healer for Canary {
 
 #[cfg(test)]
 mod tests {
-    use crate::heal::{Signal, healed};
+    use crate::heal::{Signal, remedy_log};
     use switchyard_base::{clock::Duration, ids::NodeId};
 
     #[test]
     fn a_slower_a_failing_and_a_silent_canary_are_rolled_back() {
         let answer = |ok, took, canary| (1, Signal::Answer { node: NodeId(0), ok, took: Duration(took), canary });
-        let verdict = |last| healed("canary", &[(0, Signal::Change), answer(true, 100, false), last]);
+        let verdict = |last| remedy_log("canary", &[(0, Signal::Change), answer(true, 100, false), last]);
         assert_eq!(verdict(answer(true, 119, true)), "0 Trial, 30 Promote");
         for worse in [answer(true, 121, true), answer(false, 1, true), answer(true, 1, false)] {
             assert_eq!(verdict(worse), "0 Trial, 30 RollBack");

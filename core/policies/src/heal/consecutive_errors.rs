@@ -3,7 +3,7 @@
 //! Timeouts and slow answers count as errors, so it finds a grey worker whose heartbeats are in order. The count starts anew
 //! whether or not the limit allows the ejection. With fewer than ten workers the default limit allows none.
 
-use super::ejection::{BASE, CAP, Ejections, INTERVAL, PERCENT, SLOW};
+use super::ejection::{BASE_EJECTION_TIME, EJECTED_PERCENT_MAX, EJECTION_TIME_MAX, Ejections, INTERVAL, SLOW};
 use super::{Context, Healer, Signal};
 use switchyard_base::clock::Time;
 use switchyard_base::policy::{Entry, Measure, Param};
@@ -16,9 +16,9 @@ pub(super) const ENTRY: Entry<dyn Healer> = Entry {
     measure: Measure::Count,
     params: &[
         INTERVAL,
-        BASE,
-        CAP,
-        PERCENT,
+        BASE_EJECTION_TIME,
+        EJECTION_TIME_MAX,
+        EJECTED_PERCENT_MAX,
         SLOW,
         Param::integer("errors", 1, 1_000_000, 5, "Errors in a row that eject a worker."),
     ],
@@ -35,8 +35,8 @@ impl Healer for Consecutive {
     fn on(&mut self, cx: &mut Context, signal: Signal) {
         match signal {
             Signal::Answer { node, ok, took, .. } => {
-                let good = ok && took <= self.ejections.slow;
-                let Some(host) = self.ejections.host(node) else { return };
+                let good = ok && took <= self.ejections.slow_threshold;
+                let Some(host) = self.ejections.host_unless_ejected(node) else { return };
                 host.errors = if good { 0 } else { (host.errors + 1) % self.errors };
                 if !good && host.errors == 0 {
                     self.ejections.eject(cx, node);
@@ -54,14 +54,14 @@ impl Healer for Consecutive {
 
 #[cfg(test)]
 mod tests {
-    use crate::heal::{Signal, healed};
+    use crate::heal::{Signal, remedy_log};
     use switchyard_base::{clock::Duration, ids::NodeId};
 
     #[test]
     fn slow_answers_eject_up_to_the_limit() {
         let slow = [0, 0, 1, 1]
             .map(|node| (1, Signal::Answer { node: NodeId(node), ok: true, took: Duration::SECOND, canary: false }));
-        let done = healed("consecutive_errors: {errors: 2, slow: 999ms, max_percent: 20}", &slow);
+        let done = remedy_log("consecutive_errors: {errors: 2, slow: 999ms, max_percent: 20}", &slow);
         assert_eq!(done, "1 Eject, 1 Withheld, 40 Return");
     }
 }

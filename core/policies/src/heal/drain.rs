@@ -49,6 +49,6 @@ mod tests {
     fn one_worker_is_drained_at_a_time() {
         let [a, b] = [0, 1].map(NodeId);
         let signals = [(1, Signal::Warned(a)), (2, Signal::Warned(b)), (3, Signal::Up(a)), (4, Signal::Warned(b))];
-        assert_eq!(crate::heal::healed("drain", &signals), "1 Drain, 2 Withheld, 3 Uncordon, 4 Drain");
+        assert_eq!(crate::heal::remedy_log("drain", &signals), "1 Drain, 2 Withheld, 3 Uncordon, 4 Drain");
     }
 }

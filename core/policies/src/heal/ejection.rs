@@ -8,10 +8,10 @@ use switchyard_base::ids::NodeId;
 use switchyard_base::policy::{Param, Values};
 
 pub(super) const INTERVAL: Param = Param::millis("interval", 1, 10_000, "The time between two sweeps.");
-pub(super) const BASE: Param =
+pub(super) const BASE_EJECTION_TIME: Param =
     Param::millis("base", 0, 30_000, "Length of the first ejection; each further one adds as much.");
-pub(super) const CAP: Param = Param::millis("cap", 0, 300_000, "Maximum ejection time.");
-pub(super) const PERCENT: Param =
+pub(super) const EJECTION_TIME_MAX: Param = Param::millis("cap", 0, 300_000, "Maximum ejection time.");
+pub(super) const EJECTED_PERCENT_MAX: Param =
     Param::real("max_percent", 0.0, 100.0, 10.0, "Maximum percentage of workers ejected at once.");
 pub(super) const SLOW: Param = Param::millis("slow", 0, 60_000, "An answer that takes longer counts as an error.");
 
@@ -30,7 +30,7 @@ pub(super) struct Ejections {
     base: Duration,
     cap: Duration,
     percent: f64,
-    pub slow: Duration,
+    pub slow_threshold: Duration,
     pub hosts: Vec<Host>,
     pub next_sweep: Time,
 }
@@ -38,20 +38,20 @@ pub(super) struct Ejections {
 impl Ejections {
     /// From values that begin with the five parameters above.
     pub fn new(values: &Values) -> Self {
-        let [interval, base, cap, slow] = [0, 1, 2, 4].map(|place| values.duration(place));
+        let [interval, base, cap, slow_threshold] = [0, 1, 2, 4].map(|place| values.duration(place));
         Self {
             interval,
             base,
             cap,
             percent: values.real(3),
-            slow,
+            slow_threshold,
             hosts: Vec::new(),
             next_sweep: Time::ZERO + interval,
         }
     }
 
     /// `None` while it is ejected.
-    pub fn host(&mut self, node: NodeId) -> Option<&mut Host> {
+    pub fn host_unless_ejected(&mut self, node: NodeId) -> Option<&mut Host> {
         self.hosts.resize(self.hosts.len().max(node.index() + 1), Host::default());
         Some(&mut self.hosts[node.index()]).filter(|host| host.ejected_until.is_none())
     }

@@ -52,11 +52,11 @@ impl Healer for Migrate {
 
 #[cfg(test)]
 mod tests {
-    use crate::heal::healed;
+    use crate::heal::remedy_log;
 
     #[test]
     fn tasks_move_from_the_gap_on() {
-        assert_eq!(healed("migrate: {interval: 40s, gap: 12}", &[]), "40 Migrate, 80 Migrate");
-        assert_eq!(healed("migrate: {gap: 13}", &[]), "");
+        assert_eq!(remedy_log("migrate: {interval: 40s, gap: 12}", &[]), "40 Migrate, 80 Migrate");
+        assert_eq!(remedy_log("migrate: {gap: 13}", &[]), "");
     }
 }

@@ -31,12 +31,12 @@ impl Healer for Quarantine {
 
 #[cfg(test)]
 mod tests {
-    use crate::heal::{Signal, healed};
+    use crate::heal::{Signal, remedy_log};
     use switchyard_base::ids::TaskId;
 
     #[test]
     fn the_first_loss_is_forgiven() {
         let losses = [1, 2].map(|times| (times.into(), Signal::Lost { task: TaskId(0), times }));
-        assert_eq!(healed("quarantine", &losses), "2 Quarantine");
+        assert_eq!(remedy_log("quarantine", &losses), "2 Quarantine");
     }
 }

@@ -58,6 +58,6 @@ mod tests {
     fn a_worker_that_returns_is_kept_and_the_stock_runs_out() {
         let [a, b, c] = [0, 1, 2].map(NodeId);
         let signals = [(0, Signal::Down(a)), (1, Signal::Down(b)), (2, Signal::Down(c)), (3, Signal::Up(a))];
-        assert_eq!(crate::heal::healed("replace: {machines: 1}", &signals), "61 Replace, 62 Withheld");
+        assert_eq!(crate::heal::remedy_log("replace: {machines: 1}", &signals), "61 Replace, 62 Withheld");
     }
 }

@@ -83,7 +83,7 @@ mod tests {
     #[test]
     fn waits_double_and_the_budget_puts_a_restart_off() {
         let downs = [0, 10, 20].map(|second| (second, Signal::Down(NodeId(0))));
-        let done = crate::heal::healed("restart: {base: 1s, restarts: 2, window: 60s}", &downs);
+        let done = crate::heal::remedy_log("restart: {base: 1s, restarts: 2, window: 60s}", &downs);
         assert_eq!(done, "1 Restart, 12 Restart, 24 Withheld, 61 Restart");
     }
 }

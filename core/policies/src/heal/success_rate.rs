@@ -3,7 +3,7 @@
 //! The threshold is the mean less `deviations` standard deviations, among at least `hosts` workers with `volume` answers each. A
 //! failure of all workers ejects none. Two bad workers of five raise the deviation so much that both stay.
 
-use super::ejection::{BASE, CAP, Ejections, INTERVAL, PERCENT, SLOW};
+use super::ejection::{BASE_EJECTION_TIME, EJECTED_PERCENT_MAX, EJECTION_TIME_MAX, Ejections, INTERVAL, SLOW};
 use super::{Context, Healer, Signal};
 use std::mem::take;
 use switchyard_base::clock::Time;
@@ -18,9 +18,9 @@ pub(super) const ENTRY: Entry<dyn Healer> = Entry {
     measure: Measure::Ratio,
     params: &[
         INTERVAL,
-        BASE,
-        CAP,
-        PERCENT,
+        BASE_EJECTION_TIME,
+        EJECTION_TIME_MAX,
+        EJECTED_PERCENT_MAX,
         SLOW,
         Param::integer("volume", 0, 1_000_000_000, 100, "Minimum responses per interval to judge a worker."),
         Param::integer("hosts", 0, 10_000, 5, "Minimum workers with enough responses."),
@@ -60,8 +60,8 @@ impl Healer for SuccessRate {
     fn on(&mut self, cx: &mut Context, signal: Signal) {
         match signal {
             Signal::Answer { node, ok, took, .. } => {
-                let bad = !ok || took > self.ejections.slow;
-                if let Some(host) = self.ejections.host(node) {
+                let bad = !ok || took > self.ejections.slow_threshold;
+                if let Some(host) = self.ejections.host_unless_ejected(node) {
                     (host.answers, host.errors) = (host.answers + 1, host.errors + u32::from(bad));
                 }
             }
@@ -88,7 +88,7 @@ impl Healer for SuccessRate {
 
 #[cfg(test)]
 mod tests {
-    use crate::heal::{Signal, healed};
+    use crate::heal::{Signal, remedy_log};
     use switchyard_base::{clock::Duration, ids::NodeId};
 
     #[test]
@@ -96,7 +96,10 @@ mod tests {
         for (bad, expected) in [(1, "10 Eject, 40 Return"), (2, ""), (5, "")] {
             let answer =
                 |node| (1, Signal::Answer { node: NodeId(node), ok: node >= bad, took: Duration::ZERO, canary: false });
-            assert_eq!(healed("success_rate: {volume: 1, max_percent: 50}", &[0, 1, 2, 3, 4].map(answer)), expected);
+            assert_eq!(
+                remedy_log("success_rate: {volume: 1, max_percent: 50}", &[0, 1, 2, 3, 4].map(answer)),
+                expected
+            );
         }
     }
 }

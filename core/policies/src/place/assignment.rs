@@ -61,11 +61,11 @@ impl Placer for Assignment {
 
 #[cfg(test)]
 mod tests {
-    use crate::place::mapping::places;
+    use crate::place::mapping::placed_nodes;
     use switchyard_base::ids::NodeId;
 
     #[test]
     fn the_long_task_has_the_fast_node_though_the_short_one_came_first() {
-        assert_eq!(places("assignment", &[2, 9], &[3, 1]), [1, 0].map(NodeId));
+        assert_eq!(placed_nodes("assignment", &[2, 9], &[3, 1]), [1, 0].map(NodeId));
     }
 }

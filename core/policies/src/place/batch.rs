@@ -18,7 +18,7 @@ pub(super) struct Plan {
     /// No plan is better than this.
     pub bound: i64,
     /// Whether no plan is better than this one.
-    pub proved: bool,
+    pub is_optimal: bool,
 }
 
 /// Makes a plan for what waits now; `None` when nothing can go.
@@ -26,20 +26,20 @@ type Solve = fn(&[Request], &[NodeState]) -> Option<Plan>;
 
 /// A rule that plans for a window of waiting tasks.
 #[derive(Clone, Debug)]
-pub(super) struct Batched {
+pub(super) struct BatchPlacer {
     window: usize,
     solve: Solve,
     batch: Batch,
 }
 
-impl Batched {
+impl BatchPlacer {
     /// With the values of a leaf's parameters, of which the window is the first.
     pub fn new(values: &Values, solve: Solve) -> Self {
         Self { window: values.integer(0) as usize, solve, batch: Batch::default() }
     }
 }
 
-impl Placer for Batched {
+impl Placer for BatchPlacer {
     fn window(&self) -> usize {
         self.window
     }
@@ -60,7 +60,7 @@ struct Batch {
     remaining: VecDeque<(TaskId, NodeId)>,
     value: i64,
     bound: i64,
-    proved: bool,
+    is_optimal: bool,
 }
 
 impl Batch {
@@ -70,10 +70,11 @@ impl Batch {
         let next = known.or_else(|| {
             let plan = solve(waiting, nodes)?;
             self.remaining = plan.pairs.iter().map(|(place, node)| (waiting[*place].task, *node)).collect();
-            (self.at, self.value, self.bound, self.proved) = (Some(cx.now), plan.value, plan.bound, plan.proved);
+            (self.at, self.value, self.bound, self.is_optimal) =
+                (Some(cx.now), plan.value, plan.bound, plan.is_optimal);
             self.pop(waiting, nodes)
         })?;
-        cx.note_search(next.node, self.value, self.bound, self.proved);
+        cx.note_search(next.node, self.value, self.bound, self.is_optimal);
         Some(next)
     }
 

@@ -4,7 +4,7 @@
 //! et al. (2011) have it; of equals the first node. The bounds are those of first fit. Tasks that leave open gaps again,
 //! and the tightest of them is filled first, so that wide ones stay wide.
 
-use super::size::{Order, PARAMS, free_share_after};
+use super::size::{PARAMS, TaskOrder, free_share_after};
 use super::{Context, NodeState, Placement, Placer, Request};
 use switchyard_base::policy::{Entry, Measure};
 
@@ -15,12 +15,12 @@ pub(super) const ENTRY: Entry<dyn Placer> = Entry {
     source: "Johnson 1974; Garey and Johnson 1979, section 6.1; over several resources the sum of shares, Panigrahy et al. 2011",
     measure: Measure::Ratio,
     params: PARAMS,
-    build: |values| Box::new(BestFit { order: Order::of(values) }),
+    build: |values| Box::new(BestFit { order: TaskOrder::of(values) }),
 };
 
 #[derive(Clone, Copy, Debug)]
 struct BestFit {
-    order: Order,
+    order: TaskOrder,
 }
 
 impl Placer for BestFit {
@@ -29,7 +29,7 @@ impl Placer for BestFit {
     }
 
     fn place(&mut self, cx: &mut Context, waiting: &[Request], nodes: &[NodeState]) -> Option<Placement> {
-        self.order.places(waiting, nodes).into_iter().find_map(|task| {
+        self.order.task_indices(waiting, nodes).into_iter().find_map(|task| {
             let request = &waiting[task];
             let fitting = nodes.iter().filter(|node| node.can_take(request));
             let node = fitting

@@ -3,7 +3,7 @@
 //! Johnson, *Fast Algorithms for Bin Packing* (1974): never more than ⌊1.7 OPT⌋ bins, and 11/9 OPT + 6/9 when the largest
 //! items come first (`decreasing`). Nodes are the bins, and tasks leave them again, which the theorems leave out.
 
-use super::size::{Order, PARAMS};
+use super::size::{PARAMS, TaskOrder};
 use super::{Context, NodeState, Placement, Placer, Request};
 use switchyard_base::policy::{Entry, Measure};
 
@@ -14,12 +14,12 @@ pub(super) const ENTRY: Entry<dyn Placer> = Entry {
     source: "Johnson 1974; Garey and Johnson 1979, section 6.1",
     measure: Measure::Turn,
     params: PARAMS,
-    build: |values| Box::new(FirstFit { order: Order::of(values) }),
+    build: |values| Box::new(FirstFit { order: TaskOrder::of(values) }),
 };
 
 #[derive(Clone, Copy, Debug)]
 struct FirstFit {
-    order: Order,
+    order: TaskOrder,
 }
 
 impl Placer for FirstFit {
@@ -28,7 +28,7 @@ impl Placer for FirstFit {
     }
 
     fn place(&mut self, cx: &mut Context, waiting: &[Request], nodes: &[NodeState]) -> Option<Placement> {
-        self.order.places(waiting, nodes).into_iter().find_map(|task| {
+        self.order.task_indices(waiting, nodes).into_iter().find_map(|task| {
             let node = nodes.iter().find(|node| node.can_take(&waiting[task]))?.id;
             cx.note(node, i64::from(node.0) + 1);
             Some(Placement { task, node })

@@ -8,8 +8,8 @@
 //! assignment gives each node one task, this gives it several. What comes later is left out.
 
 use super::Placer;
-use super::assignment_problem::{PARAMS, Problem, Solution};
-use super::batch::{Batched, Plan};
+use super::assignment_problem::{AssignmentProblem, PARAMS, Solution};
+use super::batch::{BatchPlacer, Plan};
 use switchyard_algorithms::optimize::Budget;
 use switchyard_algorithms::optimize::generalized_assignment::search;
 use switchyard_base::policy::{Entry, Measure};
@@ -21,28 +21,28 @@ pub(super) const ENTRY: Entry<dyn Placer> = Entry {
     source: "Fisher, Jaikumar and Van Wassenhove 1986",
     measure: Measure::Duration,
     params: PARAMS,
-    build: |values| Box::new(Batched::new(values, |waiting, nodes| plan(&Problem::new(waiting, nodes)?))),
+    build: |values| Box::new(BatchPlacer::new(values, |waiting, nodes| plan(&AssignmentProblem::new(waiting, nodes)?))),
 };
 
 /// Steps of one plan: some milliseconds.
 const BUDGET: Budget = Budget(500_000);
 
-fn plan(question: &Problem) -> Option<Plan> {
-    let (tasks, nodes) = (question.tasks(), question.nodes());
-    let load = |node: usize, task: usize| match question.time(task, node) {
-        Some(_) => question.size(task),
-        None => question.room(node) + 1,
+fn plan(question: &AssignmentProblem) -> Option<Plan> {
+    let (tasks, nodes) = (question.task_count(), question.node_count());
+    let load = |node: usize, task: usize| match question.run_time(task, node) {
+        Some(_) => question.cpu_demand(task),
+        None => question.free_cpu(node) + 1,
     };
-    let cost = |node: usize, task: usize| question.time(task, node).unwrap_or(0);
+    let cost = |node: usize, task: usize| question.run_time(task, node).unwrap_or(0);
     let mut costs: Vec<Vec<i64>> = (0..nodes).map(|node| (0..tasks).map(|task| cost(node, task)).collect()).collect();
     let mut loads: Vec<Vec<u64>> = (0..nodes).map(|node| (0..tasks).map(|task| load(node, task)).collect()).collect();
     // One agent more has room for all that waits.
-    costs.push(vec![question.wait; tasks]);
+    costs.push(vec![question.wait_cost; tasks]);
     loads.push(vec![0; tasks]);
-    let room: Vec<u64> = (0..nodes).map(|node| question.room(node)).chain([0]).collect();
+    let room: Vec<u64> = (0..nodes).map(|node| question.free_cpu(node)).chain([0]).collect();
     let found = search(&costs, &loads, &room, BUDGET);
     let answer: Solution = found.best?.answer.iter().map(|&node| (node < nodes).then_some(node)).collect();
-    Some(question.plan(&answer, found.bound))
+    Some(question.to_plan(&answer, found.bound))
 }
 
 #[cfg(test)]

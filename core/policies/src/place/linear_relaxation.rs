@@ -9,8 +9,8 @@
 //! plan may be from the best. Nothing is searched for, so it takes many tasks where the exact rule runs out of steps.
 
 use super::Placer;
-use super::assignment_problem::{PARAMS, Problem, Solution};
-use super::batch::{Batched, Plan};
+use super::assignment_problem::{AssignmentProblem, PARAMS, Solution};
+use super::batch::{BatchPlacer, Plan};
 use switchyard_algorithms::optimize::Budget;
 use switchyard_algorithms::optimize::transport::transport;
 use switchyard_base::order::Sort as _;
@@ -23,7 +23,7 @@ pub(super) const ENTRY: Entry<dyn Placer> = Entry {
     source: "Shmoys and Tardos 1993, section 2",
     measure: Measure::Duration,
     params: PARAMS,
-    build: |values| Box::new(Batched::new(values, |waiting, nodes| plan(&Problem::new(waiting, nodes)?))),
+    build: |values| Box::new(BatchPlacer::new(values, |waiting, nodes| plan(&AssignmentProblem::new(waiting, nodes)?))),
 };
 
 /// Far above what the largest window takes.
@@ -32,17 +32,17 @@ const BUDGET: Budget = Budget(100_000_000);
 /// The cost of a thousandth of a processor is counted in so many parts of a microsecond: 2 to this power.
 const PARTS: u32 = 20;
 
-fn plan(question: &Problem) -> Option<Plan> {
-    let (tasks, nodes) = (question.tasks(), question.nodes());
-    let sizes: Vec<u64> = (0..tasks).map(|task| question.size(task)).collect();
+fn plan(question: &AssignmentProblem) -> Option<Plan> {
+    let (tasks, nodes) = (question.task_count(), question.node_count());
+    let sizes: Vec<u64> = (0..tasks).map(|task| question.cpu_demand(task)).collect();
     let unit = |task: usize, cost: i64| (cost << PARTS) / sizes[task] as i64;
     // One sink more has room for all that waits.
     let row = |task: usize| {
-        let times = (0..nodes).map(|node| question.time(task, node));
-        times.chain([Some(question.wait)]).map(|cost| Some(unit(task, cost?))).collect()
+        let times = (0..nodes).map(|node| question.run_time(task, node));
+        times.chain([Some(question.wait_cost)]).map(|cost| Some(unit(task, cost?))).collect()
     };
     let costs: Vec<Vec<Option<i64>>> = (0..tasks).map(row).collect();
-    let mut room: Vec<u64> = (0..nodes).map(|node| question.room(node)).chain([sizes.iter().sum()]).collect();
+    let mut room: Vec<u64> = (0..nodes).map(|node| question.free_cpu(node)).chain([sizes.iter().sum()]).collect();
     let relaxed = transport(&sizes, &room, &costs, BUDGET)?;
     // Units were rounded down, and the value of a plan is whole.
     let bound = (relaxed.cost + (1 << PARTS) - 1) >> PARTS;
@@ -57,13 +57,13 @@ fn plan(question: &Problem) -> Option<Plan> {
     rest.order_by_key(|&task| relaxed.amount[task][nodes] == sizes[task]);
     for task in rest {
         let fitting = (0..nodes).filter(|&node| room[node] >= sizes[task]);
-        let shortest = fitting.filter_map(|node| Some((question.time(task, node)?, node))).min();
+        let shortest = fitting.filter_map(|node| Some((question.run_time(task, node)?, node))).min();
         if let Some((_, node)) = shortest {
             answer[task] = Some(node);
             room[node] -= sizes[task];
         }
     }
-    Some(question.plan(&answer, bound as i64))
+    Some(question.to_plan(&answer, bound as i64))
 }
 
 #[cfg(test)]

@@ -34,7 +34,7 @@ impl Placer for Mapper {
     }
 
     fn place(&mut self, cx: &mut Context, waiting: &[Request], nodes: &[NodeState]) -> Option<Placement> {
-        next(self.rule, cx, waiting, nodes)
+        next_placement(self.rule, cx, waiting, nodes)
     }
 
     fn boxed_clone(&self) -> Box<dyn Placer> {
@@ -44,7 +44,7 @@ impl Placer for Mapper {
 
 /// The next task to give out under `rule`: the one whose mapped start is earliest, of those that are first on a node
 /// with room for them.
-fn next(rule: Rule, cx: &mut Context, waiting: &[Request], nodes: &[NodeState]) -> Option<Placement> {
+fn next_placement(rule: Rule, cx: &mut Context, waiting: &[Request], nodes: &[NodeState]) -> Option<Placement> {
     let machines: Vec<&NodeState> = nodes.iter().filter(|node| node.up).collect();
     if machines.is_empty() || waiting.is_empty() {
         return None;
@@ -90,7 +90,7 @@ fn ready_time(node: &NodeState) -> u64 {
 
 /// The nodes of some tasks in the order of their ids, for the tests of the leaves.
 #[cfg(test)]
-pub(super) fn places(policy: &str, works: &[u64], speeds: &[u32]) -> Vec<switchyard_base::ids::NodeId> {
+pub(super) fn placed_nodes(policy: &str, works: &[u64], speeds: &[u32]) -> Vec<switchyard_base::ids::NodeId> {
     use crate::place::PlacePolicy;
     use crate::place::pack::{node, request};
     use switchyard_base::clock::{Duration, Time};

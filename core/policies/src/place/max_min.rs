@@ -21,11 +21,11 @@ pub(super) const ENTRY: Entry<dyn Placer> = Entry {
 
 #[cfg(test)]
 mod tests {
-    use crate::place::mapping::places;
+    use crate::place::mapping::placed_nodes;
     use switchyard_base::ids::NodeId;
 
     #[test]
     fn the_long_one_has_a_node_for_itself() {
-        assert_eq!(places("max_min", &[6, 2, 2, 1], &[1, 1]), [0, 1, 1, 1].map(NodeId));
+        assert_eq!(placed_nodes("max_min", &[6, 2, 2, 1], &[1, 1]), [0, 1, 1, 1].map(NodeId));
     }
 }

@@ -7,8 +7,8 @@
 //! how far it may be from that. How long tasks run is left out.
 
 use super::Placer;
-use super::batch::Batched;
-use super::node_selection::{PARAMS, cheapest};
+use super::batch::BatchPlacer;
+use super::node_selection::{PARAMS, cheapest_plan};
 use switchyard_base::policy::{Entry, Measure};
 
 pub(super) const ENTRY: Entry<dyn Placer> = Entry {
@@ -18,7 +18,9 @@ pub(super) const ENTRY: Entry<dyn Placer> = Entry {
     source: "Friesen and Langston 1986",
     measure: Measure::Ratio,
     params: PARAMS,
-    build: |values| Box::new(Batched::new(values, |waiting, nodes| cheapest(waiting, nodes, |node| node.price))),
+    build: |values| {
+        Box::new(BatchPlacer::new(values, |waiting, nodes| cheapest_plan(waiting, nodes, |node| node.price)))
+    },
 };
 
 #[cfg(test)]

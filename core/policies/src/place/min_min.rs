@@ -21,11 +21,11 @@ pub(super) const ENTRY: Entry<dyn Placer> = Entry {
 
 #[cfg(test)]
 mod tests {
-    use crate::place::mapping::places;
+    use crate::place::mapping::placed_nodes;
     use switchyard_base::ids::NodeId;
 
     #[test]
     fn the_short_ones_go_first_and_the_long_one_waits() {
-        assert_eq!(places("min_min", &[6, 2, 2, 1], &[1, 1]), [1, 1, 0, 0].map(NodeId));
+        assert_eq!(placed_nodes("min_min", &[6, 2, 2, 1], &[1, 1]), [1, 1, 0, 0].map(NodeId));
     }
 }

@@ -4,7 +4,7 @@
 //! is not looked at again in the paper; here tasks leave, so after the last node comes the first again. The search goes
 //! once round, and stays where it was when nothing has room.
 
-use super::size::{Order, PARAMS};
+use super::size::{PARAMS, TaskOrder};
 use super::{Context, NodeState, Placement, Placer, Request};
 use switchyard_base::policy::{Entry, Measure};
 
@@ -15,12 +15,12 @@ pub(super) const ENTRY: Entry<dyn Placer> = Entry {
     source: "Johnson 1974; Garey and Johnson 1979, section 6.1",
     measure: Measure::Turn,
     params: PARAMS,
-    build: |values| Box::new(NextFit { order: Order::of(values), last_index: 0 }),
+    build: |values| Box::new(NextFit { order: TaskOrder::of(values), last_index: 0 }),
 };
 
 #[derive(Clone, Copy, Debug)]
 struct NextFit {
-    order: Order,
+    order: TaskOrder,
     /// The place of the node that took the last task.
     last_index: usize,
 }
@@ -31,7 +31,7 @@ impl Placer for NextFit {
     }
 
     fn place(&mut self, cx: &mut Context, waiting: &[Request], nodes: &[NodeState]) -> Option<Placement> {
-        self.order.places(waiting, nodes).into_iter().find_map(|task| {
+        self.order.task_indices(waiting, nodes).into_iter().find_map(|task| {
             let turn = (0..nodes.len()).map(|step| (step, (self.last_index + step) % nodes.len()));
             let (step, place) = turn.into_iter().find(|(_, place)| nodes[*place].can_take(&waiting[task]))?;
             self.last_index = place;

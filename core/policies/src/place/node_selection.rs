@@ -21,7 +21,7 @@ pub(super) const PARAMS: &[Param] = &[Param {
 const BUDGET: u64 = 1_000_000;
 
 /// The cheapest way to place what waits, when `cost` is what it costs to use an idle node.
-pub(super) fn cheapest(waiting: &[Request], nodes: &[NodeState], cost: fn(&NodeState) -> u64) -> Option<Plan> {
+pub(super) fn cheapest_plan(waiting: &[Request], nodes: &[NodeState], cost: fn(&NodeState) -> u64) -> Option<Plan> {
     let is_open = |node: &&NodeState| waiting.iter().any(|task| node.can_take(task));
     let mut open: Vec<&NodeState> = nodes.iter().filter(is_open).collect();
     let mut tasks: Vec<usize> =
@@ -40,7 +40,7 @@ pub(super) fn cheapest(waiting: &[Request], nodes: &[NodeState], cost: fn(&NodeS
             let named = first_alike(&room, &best.answer);
             let pairs = tasks.iter().zip(named).map(|(task, node)| (*task, open[node].id)).collect();
             let bound = if is_cut { 0 } else { found.bound.min(best.value) };
-            return Some(Plan { pairs, value: best.value, bound, proved: found.proved && !is_cut });
+            return Some(Plan { pairs, value: best.value, bound, is_optimal: found.proved && !is_cut });
         }
         steps = steps.saturating_sub(found.steps);
         tasks.pop();

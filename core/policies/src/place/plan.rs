@@ -21,18 +21,18 @@ const WINDOW: usize = 10_000;
 
 /// A rule that makes a schedule of the whole graph.
 #[derive(Clone, Debug)]
-pub(super) struct Planner {
+pub(super) struct GraphPlanner {
     rule: fn(&Dag) -> Schedule,
     plan: Plan,
 }
 
-impl Planner {
+impl GraphPlanner {
     pub fn new(rule: fn(&Dag) -> Schedule) -> Self {
         Self { rule, plan: Plan::default() }
     }
 }
 
-impl Placer for Planner {
+impl Placer for GraphPlanner {
     fn window(&self) -> usize {
         WINDOW
     }
@@ -169,7 +169,7 @@ impl Tasks {
 /// Where a graph of three tasks goes, for the tests of the leaves: one on its own, of 6.4 s, and one of 6 s whose data
 /// takes a second to the next, of 1 s; on a node of speed 1 and one of speed 2.
 #[cfg(test)]
-pub(super) fn places(policy: &str) -> Vec<NodeId> {
+pub(super) fn placed_nodes(policy: &str) -> Vec<NodeId> {
     use crate::place::PlacePolicy;
     use crate::place::pack::{node, request};
     use switchyard_base::clock::{Duration, Time};

@@ -38,12 +38,12 @@ pub(super) const PARAMS: &[Param] = &[
 
 /// Which of the waiting tasks comes next.
 #[derive(Clone, Copy, Debug)]
-pub(super) struct Order {
+pub(super) struct TaskOrder {
     decreasing: bool,
     window: usize,
 }
 
-impl Order {
+impl TaskOrder {
     pub fn of(values: &Values) -> Self {
         Self { decreasing: values.flag(0), window: values.integer(1) as usize }
     }
@@ -54,7 +54,7 @@ impl Order {
 
     /// The places of the waiting tasks in the order in which they are tried: the queue's, or by falling size beside the
     /// largest node. With the queue's order only its head is tried: what does not fit blocks what comes after it.
-    pub fn places(self, waiting: &[Request], nodes: &[NodeState]) -> Vec<usize> {
+    pub fn task_indices(self, waiting: &[Request], nodes: &[NodeState]) -> Vec<usize> {
         let mut places: Vec<usize> = (0..waiting.len().min(self.window())).collect();
         if self.decreasing {
             let most = |amount: fn(&Resources) -> u32| nodes.iter().map(|node| amount(&node.capacity)).max();

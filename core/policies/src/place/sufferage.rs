@@ -21,11 +21,11 @@ pub(super) const ENTRY: Entry<dyn Placer> = Entry {
 
 #[cfg(test)]
 mod tests {
-    use crate::place::mapping::places;
+    use crate::place::mapping::placed_nodes;
     use switchyard_base::ids::NodeId;
 
     #[test]
     fn the_fast_node_goes_to_the_task_that_would_lose_most() {
-        assert_eq!(places("sufferage", &[6, 9], &[2, 3]), [0, 1].map(NodeId));
+        assert_eq!(placed_nodes("sufferage", &[6, 9], &[2, 3]), [0, 1].map(NodeId));
     }
 }

@@ -8,8 +8,8 @@
 //! is not moved.
 
 use super::Placer;
-use super::batch::Batched;
-use super::node_selection::{PARAMS, cheapest};
+use super::batch::BatchPlacer;
+use super::node_selection::{PARAMS, cheapest_plan};
 use switchyard_base::policy::{Entry, Measure};
 
 pub(super) const ENTRY: Entry<dyn Placer> = Entry {
@@ -19,7 +19,7 @@ pub(super) const ENTRY: Entry<dyn Placer> = Entry {
     source: "Panigrahy et al. 2011; Korf 2003",
     measure: Measure::Count,
     params: PARAMS,
-    build: |values| Box::new(Batched::new(values, |waiting, nodes| cheapest(waiting, nodes, |_| 1))),
+    build: |values| Box::new(BatchPlacer::new(values, |waiting, nodes| cheapest_plan(waiting, nodes, |_| 1))),
 };
 
 #[cfg(test)]

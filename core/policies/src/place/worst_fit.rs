@@ -4,7 +4,7 @@
 //! sum of the shares of each resource; of equals the first node. It evens out the load of nodes, which is what it is for
 //! here.
 
-use super::size::{Order, PARAMS, free_share_after};
+use super::size::{PARAMS, TaskOrder, free_share_after};
 use super::{Context, NodeState, Placement, Placer, Request};
 use std::cmp::Reverse;
 use switchyard_base::policy::{Entry, Measure};
@@ -16,12 +16,12 @@ pub(super) const ENTRY: Entry<dyn Placer> = Entry {
     source: "Johnson 1974; Garey and Johnson 1979, section 6.1",
     measure: Measure::Ratio,
     params: PARAMS,
-    build: |values| Box::new(WorstFit { order: Order::of(values) }),
+    build: |values| Box::new(WorstFit { order: TaskOrder::of(values) }),
 };
 
 #[derive(Clone, Copy, Debug)]
 struct WorstFit {
-    order: Order,
+    order: TaskOrder,
 }
 
 impl Placer for WorstFit {
@@ -30,7 +30,7 @@ impl Placer for WorstFit {
     }
 
     fn place(&mut self, cx: &mut Context, waiting: &[Request], nodes: &[NodeState]) -> Option<Placement> {
-        self.order.places(waiting, nodes).into_iter().find_map(|task| {
+        self.order.task_indices(waiting, nodes).into_iter().find_map(|task| {
             let request = &waiting[task];
             let fitting = nodes.iter().filter(|node| node.can_take(request));
             let node = fitting

@@ -43,13 +43,13 @@ struct ExponentialAverage {
 }
 
 /// What comes after `before` when so much was observed.
-pub fn next(alpha: f64, before: f64, observed: f64) -> f64 {
+pub fn next_average(alpha: f64, before: f64, observed: f64) -> f64 {
     alpha * observed + (1.0 - alpha) * before
 }
 
 impl ExponentialAverage {
     fn average(&self, task: &Features) -> f64 {
-        self.averages.of(task).copied().flatten().unwrap_or(self.initial.0 as f64)
+        self.averages.get(task).copied().flatten().unwrap_or(self.initial.0 as f64)
     }
 }
 
@@ -59,7 +59,7 @@ impl Predictor for ExponentialAverage {
     }
 
     fn learn(&mut self, task: &Features, work: Duration) {
-        *self.averages.get_mut(task) = Some(next(self.alpha, self.average(task), work.0 as f64));
+        *self.averages.get_mut(task) = Some(next_average(self.alpha, self.average(task), work.0 as f64));
     }
 
     fn boxed_clone(&self) -> Box<dyn Predictor> {

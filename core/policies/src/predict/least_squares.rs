@@ -51,14 +51,14 @@ struct LeastSquares {
 /// What was learnt of some tasks.
 #[derive(Clone)]
 struct Observations {
-    line: Line<FEATURE_COUNT>,
+    line: LinearModel<FEATURE_COUNT>,
     shortest: f64,
     longest: f64,
 }
 
 /// A line through points, one after the other.
 #[derive(Clone)]
-pub struct Line<const N: usize> {
+pub struct LinearModel<const N: usize> {
     /// Upper triangular.
     r: [[f64; N]; N],
     z: [f64; N],
@@ -69,7 +69,7 @@ const INITIAL_DIAGONAL: f64 = 1e-8;
 /// Less than this is nothing: forgotten, or never seen.
 const NEGLIGIBLE: f64 = 1e-150;
 
-impl<const N: usize> Line<N> {
+impl<const N: usize> LinearModel<N> {
     /// A line that begins with so little of nothing; with 0 it is that of ordinary least squares.
     pub fn new(start: f64) -> Self {
         let mut r = [[0.0; N]; N];
@@ -119,14 +119,14 @@ fn feature_vector(task: &Features) -> [f64; FEATURE_COUNT] {
 
 impl Predictor for LeastSquares {
     fn predict(&self, task: &Features) -> Option<Duration> {
-        let Some(Some(past)) = self.observations.of(task) else { return Some(self.initial) };
+        let Some(Some(past)) = self.observations.get(task) else { return Some(self.initial) };
         let seconds: f64 = past.line.theta().iter().zip(feature_vector(task)).map(|(theta, x)| theta * x).sum();
         Some(to_duration(seconds.clamp(past.shortest / 2.0, past.longest * 2.0) * 1e6))
     }
 
     fn learn(&mut self, task: &Features, work: Duration) {
         let (seconds, forgetting) = (work.0 as f64 / 1e6, self.forgetting);
-        let new = || Observations { line: Line::new(INITIAL_DIAGONAL), shortest: seconds, longest: seconds };
+        let new = || Observations { line: LinearModel::new(INITIAL_DIAGONAL), shortest: seconds, longest: seconds };
         let past = self.observations.get_mut(task).get_or_insert_with(new);
         past.line.learn(feature_vector(task), seconds, forgetting);
         past.shortest = past.shortest.min(seconds);
@@ -185,7 +185,7 @@ mod tests {
 
     #[test]
     fn one_task_after_the_other_leads_to_the_line_through_all() {
-        let mut line = Line::new(0.0);
+        let mut line = LinearModel::new(0.0);
         for (x, y) in NORRIS {
             line.learn([1.0, x], y, 1.0);
         }

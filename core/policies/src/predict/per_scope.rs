@@ -31,7 +31,7 @@ impl<T: Clone + Default> PerScope<T> {
     }
 
     /// What is known of those like `task`; `None` when that is nothing.
-    pub fn of(&self, task: &Features) -> Option<&T> {
+    pub fn get(&self, task: &Features) -> Option<&T> {
         self.known.get(self.index(task))
     }
 

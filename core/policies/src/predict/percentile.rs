@@ -56,7 +56,7 @@ struct Percentile {
 
 impl Predictor for Percentile {
     fn predict(&self, task: &Features) -> Option<Duration> {
-        let Some(recent) = self.recent.of(task).filter(|recent| !recent.is_empty()) else { return Some(self.initial) };
+        let Some(recent) = self.recent.get(task).filter(|recent| !recent.is_empty()) else { return Some(self.initial) };
         let mut lengths: Vec<u128> = recent.iter().map(|length| length.0.into()).collect();
         sort(&mut lengths);
         let rank = nearest_rank(lengths.len() as u64, self.percent);

@@ -20,7 +20,7 @@ mod plan;
 mod reference;
 
 use super::{Cluster, EnqueueReason, Item, QueueDiscipline};
-use plan::{Plan, Slot};
+use plan::{Plan, ReservedSlot};
 use profile::{Amounts, fits};
 use std::collections::BTreeSet;
 use switchyard_base::clock::Time;
@@ -57,7 +57,7 @@ impl Backfill {
     }
 
     /// Gives a task other room than it had, or none.
-    fn set_slot(&mut self, place: usize, slot: Option<Slot>) {
+    fn set_slot(&mut self, place: usize, slot: Option<ReservedSlot>) {
         let Some(Waiting { item, slot: had }) = self.waiting.get_mut(place) else { return };
         if let Some(had) = had.take() {
             self.starts.remove(&(had.start, place));
@@ -72,7 +72,7 @@ impl Backfill {
         while let Some((_, place)) = self.starts.first().copied().filter(|(start, _)| *start < now) {
             let Some(Waiting { item, slot: Some(slot) }) = self.waiting.get(place).cloned() else { return };
             self.plan.remove(slot, &item);
-            let slot = Slot { start: now, ..slot };
+            let slot = ReservedSlot { start: now, ..slot };
             self.plan.insert(slot, &item);
             self.set_slot(place, Some(slot));
         }
@@ -83,7 +83,7 @@ impl Backfill {
         let places: Vec<usize> = self.starts.iter().map(|(_, place)| *place).collect();
         places.into_iter().all(|place| {
             let Some(Waiting { item, slot: Some(slot) }) = self.waiting.get(place).cloned() else { return true };
-            let slot = Slot { start: slot.start.max(now), ..slot };
+            let slot = ReservedSlot { start: slot.start.max(now), ..slot };
             self.set_slot(place, Some(slot));
             self.plan.insert(slot, &item)
         })
@@ -100,14 +100,14 @@ impl Backfill {
 
     /// Lets each task move to the earliest room there is for it.
     fn reserve(&mut self) {
-        if let Some(mut freed) = self.plan.freed.take() {
+        if let Some(mut freed) = self.plan.max_freed.take() {
             let mut from = 0;
             while let Some(place) = self.waiting.find(from, |least| fits(&freed, &least.need())) {
                 if place >= self.front {
                     break;
                 }
                 self.find_gap(place);
-                freed = max_amounts(freed, self.plan.freed);
+                freed = max_amounts(freed, self.plan.max_freed);
                 from = place + 1;
             }
         }
@@ -122,7 +122,7 @@ impl Backfill {
 
     fn find_gap(&mut self, place: usize) {
         let Some(Waiting { item, slot }) = self.waiting.get(place) else { return };
-        let Some(earlier) = self.plan.earliest(item, *slot) else { return };
+        let Some(earlier) = self.plan.earliest_slot(item, *slot) else { return };
         match *slot {
             Some(slot) => self.plan.shift(slot, earlier, item),
             None => drop(self.plan.insert(earlier, item)),
@@ -132,10 +132,11 @@ impl Backfill {
 
     /// The first of those without room that can run now and be done before that delays a reservation.
     fn backfill_candidate(&self) -> Option<(usize, NodeId)> {
-        let gaps = self.plan.gaps(&self.waiting.least().need());
-        let place = self.waiting.find(self.front, |least| gaps.node(&least.need(), least.work).is_some())?;
+        let gaps = self.plan.gaps(&self.waiting.min_request().need());
+        let place =
+            self.waiting.find(self.front, |least| gaps.first_fitting_node(&least.need(), least.work).is_some())?;
         let item = &self.waiting.get(place)?.item;
-        Some((place, gaps.node(&item.demand.amounts(), item.remaining)?))
+        Some((place, gaps.first_fitting_node(&item.demand.amounts(), item.remaining)?))
     }
 
     fn take(&mut self, place: usize) -> Option<Waiting> {
@@ -149,8 +150,8 @@ impl Backfill {
 
     /// Makes place for one more.
     fn compact(&mut self) {
-        self.front = self.waiting.before(self.front);
-        self.next = self.next.map(|(place, node)| (self.waiting.before(place), node));
+        self.front = self.waiting.count_before(self.front);
+        self.next = self.next.map(|(place, node)| (self.waiting.count_before(place), node));
         self.waiting.compact();
         let slots = self.waiting.iter().enumerate();
         self.starts = slots.filter_map(|(place, waiting)| Some((waiting.slot?.start, place))).collect();

@@ -7,7 +7,7 @@
 //! back from an I/O there or at its own, whichever is more: neither can claim the time it was away. Ties go to the
 //! earlier arrival, then to the lower id. Preemption at wake-up, groups and balancing between processors are left out.
 
-use super::ordered::Ordered;
+use super::task_heap::TaskHeap;
 use super::{EnqueueReason, Item, QueueDiscipline};
 use switchyard_base::clock::{Duration, LONGEST, Time};
 use switchyard_base::ids::TaskId;
@@ -33,7 +33,7 @@ pub(super) const ENTRY: Entry<dyn QueueDiscipline> = Entry {
     ],
     build: |values| {
         Box::new(Cfs {
-            waiting: Ordered::default(),
+            waiting: TaskHeap::default(),
             weights: 0,
             latency: values.duration(0),
             granularity: values.duration(1),
@@ -50,7 +50,7 @@ const VIRTUAL_TIME_MAX: i64 = i64::MAX / 8;
 
 #[derive(Clone)]
 struct Cfs {
-    waiting: Ordered,
+    waiting: TaskHeap,
     /// Invariant: the sum of the weights of those that wait.
     weights: u64,
     latency: Duration,
@@ -142,7 +142,7 @@ impl QueueDiscipline for Cfs {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::queue::one_worker::{format_bars, item, read, run};
+    use crate::queue::one_worker::{format_bars, item, parse_policy, run};
 
     fn weighted(jobs: &[(u64, u64, u32)]) -> Vec<Item> {
         let jobs = jobs.iter().zip(0..);
@@ -152,21 +152,21 @@ mod tests {
     /// Operating Systems: Three Easy Pieces, chapter 9: nice −5 and 0 have the weights 3121 and 1024.
     #[test]
     fn slices_are_shares_of_the_latency() {
-        let bars = run(&mut *read("cfs").build(), &weighted(&[(0, 36_142, 3_121), (0, 11_858, 1_024)]));
+        let bars = run(&mut *parse_policy("cfs").build(), &weighted(&[(0, 36_142, 3_121), (0, 11_858, 1_024)]));
         assert_eq!(format_bars(&bars), "P1 0-36141 P2 36141-47999 P1 47999-48000");
     }
 
     #[test]
     fn a_slice_is_never_below_the_granularity() {
         let jobs: Vec<_> = (0..10).map(|_| (0, 12_000, 1_024)).collect();
-        let bars = run(&mut *read("cfs").build(), &weighted(&jobs));
+        let bars = run(&mut *parse_policy("cfs").build(), &weighted(&jobs));
         assert!(bars[..10].iter().all(|(_, start, end)| end - start == 6_000), "{bars:?}");
     }
 
     #[test]
     fn an_arrival_starts_where_the_others_are() {
         let policy = r#"{"cfs": {"sched_latency": "2us", "min_granularity": "1us"}}"#;
-        let bars = run(&mut *read(policy).build(), &weighted(&[(0, 14, 1_024), (10, 3, 1_024)]));
+        let bars = run(&mut *parse_policy(policy).build(), &weighted(&[(0, 14, 1_024), (10, 3, 1_024)]));
         assert_eq!(format_bars(&bars), "P1 0-10 P2 10-12 P1 12-13 P2 13-14 P1 14-17");
     }
 }

@@ -27,11 +27,11 @@ pub(super) const ENTRY: Entry<dyn QueueDiscipline> = Entry {
 
 #[cfg(test)]
 mod tests {
-    use crate::queue::one_machine::{gantt, promised};
+    use crate::queue::one_machine::{gantt, promised_starts};
 
     #[test]
     fn every_task_has_a_reservation() {
-        assert_eq!(promised("conservative", 4, "0,10,c3 1,5,c2 2,9,c2 3,12,c1"), [Some(10), Some(10), Some(15)]);
+        assert_eq!(promised_starts("conservative", 4, "0,10,c3 1,5,c2 2,9,c2 3,12,c1"), [Some(10), Some(10), Some(15)]);
     }
 
     #[test]
@@ -39,7 +39,7 @@ mod tests {
         // Promised: J3 at 10, J4 from 4 to 10. J1 ends at 2 instead of 10. Anew in the order of arrival, J3 would run from
         // 4 to 9 and J4 only then; instead J4 moves to 2, then J3 to 8.
         let jobs = "0,2,c1,e10 0,4,c1 0,5,c2 0,6,c1";
-        assert_eq!(promised("conservative", 2, jobs), [Some(10), Some(4)]);
+        assert_eq!(promised_starts("conservative", 2, jobs), [Some(10), Some(4)]);
         assert_eq!(gantt("conservative", 2, jobs), "J1 0-2 J2 0-4 J4 2-8 J3 8-13");
     }
 

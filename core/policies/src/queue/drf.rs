@@ -10,7 +10,7 @@
 //! changes, as Mesos does. Resources of which the cluster has none do not count.
 
 use super::QueueDiscipline;
-use super::tenants::{Amounts, RECLAIM, Share, Tenants};
+use super::tenants::{Amounts, RECLAIM, Share, TenantQueues};
 use switchyard_base::policy::{Entry, Measure, Param, ParamKind};
 
 pub(super) const ENTRY: Entry<dyn QueueDiscipline> = Entry {
@@ -27,14 +27,14 @@ pub(super) const ENTRY: Entry<dyn QueueDiscipline> = Entry {
         },
         RECLAIM,
     ],
-    build: |values| Tenants::boxed(dominant_share, values),
+    build: |values| TenantQueues::boxed(dominant_share, values),
 };
 
 fn dominant_share(held: &Amounts, total: &Amounts) -> Share {
-    let mut most = Share { part: 0, of: 1 };
+    let mut most = Share { numerator: 0, denominator: 1 };
     for (held, total) in held.iter().zip(total).filter(|(_, total)| **total > 0) {
-        let share = Share { part: *held, of: u128::from(*total) };
-        if u128::from(most.part) * share.of < u128::from(share.part) * most.of {
+        let share = Share { numerator: *held, denominator: u128::from(*total) };
+        if u128::from(most.numerator) * share.denominator < u128::from(share.numerator) * most.denominator {
             most = share;
         }
     }

@@ -25,7 +25,7 @@ pub(super) const ENTRY: Entry<dyn QueueDiscipline> = Entry {
 
 #[cfg(test)]
 mod tests {
-    use crate::queue::one_machine::{gantt, promised};
+    use crate::queue::one_machine::{gantt, promised_starts};
 
     #[test]
     fn a_short_task_fills_the_gap_before_the_first() {
@@ -46,7 +46,7 @@ mod tests {
         let jobs = "0,10,c3 1,5,c2 2,9,c2 3,12,c1";
         assert_eq!(gantt("easy", 4, jobs), "J1 0-10 J4 3-15 J2 10-15 J3 15-24");
         assert_eq!(gantt("conservative", 4, jobs), "J1 0-10 J2 10-15 J3 10-19 J4 15-27");
-        assert_eq!(promised("easy", 4, jobs), [Some(10), None]);
+        assert_eq!(promised_starts("easy", 4, jobs), [Some(10), None]);
     }
 
     #[test]

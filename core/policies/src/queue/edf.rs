@@ -10,7 +10,7 @@
 //! rule, earliest due date, which is optimal when all arrive together.
 
 use super::QueueDiscipline;
-use super::by_key::{ByKey, time_key};
+use super::keyed_queue::{KeyedQueue, time_key};
 use switchyard_base::policy::{Entry, Measure, Param, ParamKind};
 
 pub(super) const ENTRY: Entry<dyn QueueDiscipline> = Entry {
@@ -24,7 +24,7 @@ pub(super) const ENTRY: Entry<dyn QueueDiscipline> = Entry {
         help: "Whether a task with an earlier deadline preempts a running task.",
         kind: ParamKind::Flag { default: true },
     }],
-    build: |values| ByKey::boxed(|item| time_key(item.deadline), values.flag(0)),
+    build: |values| KeyedQueue::boxed(|item| time_key(item.deadline), values.flag(0)),
 };
 
 #[cfg(test)]

@@ -2,7 +2,7 @@
 //!
 //! Silberschatz, Galvin and Gagne, *Operating System Concepts*, chapter 5. Nothing is left out.
 
-use super::{EnqueueReason, Item, QueueDiscipline, window};
+use super::{EnqueueReason, Item, QueueDiscipline, top_k};
 use std::collections::VecDeque;
 use switchyard_base::clock::{Duration, Time};
 use switchyard_base::ids::TaskId;
@@ -60,7 +60,7 @@ impl QueueDiscipline for Fcfs {
         // Keys never fall along the queue, so only ties with the last of the first can stand further back.
         let disordered = self.waiting.get(count.saturating_sub(1)).filter(|last| last.queued < self.ordered_from);
         let end = disordered.map_or(count, |last| self.waiting.partition_point(|item| item.queued <= last.queued));
-        window::first(count, &|item| self.key(now, item), &|is| self.waiting.iter().take(end).any(is))
+        top_k::first(count, &|item| self.key(now, item), &|is| self.waiting.iter().take(end).any(is))
     }
 
     fn key(&self, _now: Time, item: &Item) -> i64 {

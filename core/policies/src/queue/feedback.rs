@@ -7,7 +7,7 @@
 //! On level i a quantum is `quantum` times `growth` to the power of i: 1 and 2 are the book's two versions. After an
 //! I/O a task returns to the end of its level. Raising tasks that have waited long on the lowest level is left out.
 
-use super::levels::{LEVELS_MAX, Levels, Position};
+use super::levels::{LEVELS_MAX, LevelPosition, Levels};
 use super::{EnqueueReason, Item, QueueDiscipline};
 use switchyard_base::clock::{Duration, LONGEST, Time};
 use switchyard_base::ids::TaskId;
@@ -54,7 +54,7 @@ struct Feedback {
 
 impl Feedback {
     fn level_of(&self, item: &Item) -> usize {
-        Position::of(item).level.min(self.waiting.lowest())
+        LevelPosition::of(item).level.min(self.waiting.lowest())
     }
 }
 
@@ -90,7 +90,7 @@ impl QueueDiscipline for Feedback {
     }
 
     fn key(&self, _now: Time, item: &Item) -> i64 {
-        Position::of(item).key()
+        LevelPosition::of(item).key()
     }
 
     fn slice(&self, item: &Item) -> Option<Duration> {

@@ -1,6 +1,6 @@
 //! The cost of a discipline's decision while tasks wait in it: see [`switchyard_support::growth`].
 
-use super::one_worker::{item, read};
+use super::one_worker::{item, parse_policy};
 use super::{Cluster, EnqueueReason, Held, Item, Machine, Queue, QueueDiscipline};
 use switchyard_base::clock::{Duration, Time};
 use switchyard_base::ids::{NodeId, Resources, TenantId};
@@ -35,7 +35,7 @@ impl Busy {
     fn new(policy: &str, waiting: u32) -> Self {
         let capacity = Resources { cpu: 16, memory: 0, disk: 0 };
         let machine = Machine { node: NodeId(0), up: true, capacity, free: capacity, speed: 1_000 };
-        let (queue, rng) = (read(policy).build(), Rng::stream(1, "growth"));
+        let (queue, rng) = (parse_policy(policy).build(), Rng::stream(1, "growth"));
         let mut busy = Self { queue, machine, held: Vec::new(), rng, now: Time(0), next: 0 };
         (0..waiting).for_each(|_| busy.arrive());
         busy.fill();

@@ -5,7 +5,7 @@
 //! none starves. Time waited is what has passed since the task's arrival less what it ran. Ties go to the earlier
 //! arrival, then to the lower id. The length is taken as known; there is no preemption.
 
-use super::kinetic::{Kinetic, Order};
+use super::kinetic::{KineticOrder, KineticTournament};
 use super::{EnqueueReason, Item, QueueDiscipline};
 use std::cmp::Ordering;
 use switchyard_base::clock::{Duration, Time};
@@ -19,19 +19,19 @@ pub(super) const ENTRY: Entry<dyn QueueDiscipline> = Entry {
     source: "Brinch Hansen: An Analysis of Response Ratio Scheduling (1971)",
     measure: Measure::ResponseRatio,
     params: &[],
-    build: |_| Box::new(Hrrn { waiting: Kinetic::new(Ratio) }),
+    build: |_| Box::new(Hrrn { waiting: KineticTournament::new(Ratio) }),
 };
 
 #[derive(Clone)]
 struct Hrrn {
-    waiting: Kinetic<Ratio>,
+    waiting: KineticTournament<Ratio>,
 }
 
 /// Ratios are straight lines over time: two of them cross once.
 #[derive(Clone)]
 struct Ratio;
 
-impl Order for Ratio {
+impl KineticOrder for Ratio {
     fn precedes(&self, now: Time, a: &Item, b: &Item) -> (bool, Time) {
         let first = compare(now, a, b).is_lt();
         (first, if first { overtakes(now, b, a) } else { overtakes(now, a, b) })
@@ -122,7 +122,7 @@ mod tests {
 
     #[test]
     fn ratios_are_compared_exactly() {
-        let mut queue = Hrrn { waiting: Kinetic::new(Ratio) };
+        let mut queue = Hrrn { waiting: KineticTournament::new(Ratio) };
         // 3,000,000 / 3,000,001 is more than 2,999,999 / 3,000,000 by one part in 10¹³.
         queue.enqueue(Time(0), item(0, 1, 3_000_000, 0), EnqueueReason::Arrived);
         queue.enqueue(Time(0), item(1, 0, 3_000_001, 0), EnqueueReason::Arrived);
@@ -139,7 +139,7 @@ mod tests {
     fn the_first_is_the_one_that_a_search_finds() {
         let plain = |now: Time, items: &[Item]| items.iter().min_by(|a, b| compare(now, a, b)).map(|item| item.task);
         for seed in 0..20 {
-            let mut queue = Hrrn { waiting: Kinetic::new(Ratio) };
+            let mut queue = Hrrn { waiting: KineticTournament::new(Ratio) };
             agrees_with_a_search(seed, &mut queue, any_item, plain, |item| Some(item.task));
         }
     }

@@ -9,13 +9,13 @@ use switchyard_base::clock::Time;
 use switchyard_base::ids::TaskId;
 
 /// What decides a match.
-pub(super) trait Order: Clone + Send {
+pub(super) trait KineticOrder: Clone + Send {
     /// Whether `a` goes before `b` at `now`, and a later moment until which that surely stays so.
     fn precedes(&self, now: Time, a: &Item, b: &Item) -> (bool, Time);
 }
 
 #[derive(Clone)]
-pub(super) struct Kinetic<O> {
+pub(super) struct KineticTournament<O> {
     pub order: O,
     waiting: Vec<Item>,
     /// The final is the first; the match at place p is between the winners of 2p + 1 and 2p + 2. Matches of the first
@@ -33,7 +33,7 @@ struct Match {
 
 const UNPLAYED: Match = Match { winner: 0, until: Time::ZERO };
 
-impl<O: Order> Kinetic<O> {
+impl<O: KineticOrder> KineticTournament<O> {
     pub fn new(order: O) -> Self {
         Self { order, waiting: Vec::new(), matches: Vec::new() }
     }

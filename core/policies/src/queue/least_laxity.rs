@@ -12,8 +12,8 @@
 //! come last. On one worker it meets all deadlines that can be met, as far as ticks are short; the laxity is that on a worker
 //! of speed 1.
 
-use super::by_key::time_key;
-use super::kinetic::{Kinetic, Order};
+use super::keyed_queue::time_key;
+use super::kinetic::{KineticOrder, KineticTournament};
 use super::{EnqueueReason, Item, QueueDiscipline};
 use switchyard_base::clock::{Duration, LONGEST, Time};
 use switchyard_base::ids::TaskId;
@@ -39,14 +39,14 @@ pub(super) const ENTRY: Entry<dyn QueueDiscipline> = Entry {
     ],
     build: |values| {
         let (tick, hysteresis) = (values.duration(0), values.duration(1));
-        Box::new(LeastLaxity { waiting: Kinetic::new(Laxity { hysteresis }), tick })
+        Box::new(LeastLaxity { waiting: KineticTournament::new(Laxity { hysteresis }), tick })
     },
 };
 
 #[derive(Clone)]
 struct LeastLaxity {
     /// A task's mark is 0 when it waits, [`RUNS`] when it runs, and [`ran_until_mark`] a moment when a tick ended then.
-    waiting: Kinetic<Laxity>,
+    waiting: KineticTournament<Laxity>,
     tick: Duration,
 }
 
@@ -80,7 +80,7 @@ impl Laxity {
     }
 }
 
-impl Order for Laxity {
+impl KineticOrder for Laxity {
     fn precedes(&self, now: Time, a: &Item, b: &Item) -> (bool, Time) {
         let fresh = [a, b].iter().any(|item| item.mark == ran_until_mark(now));
         let until = if fresh { now + Duration(1) } else { Time::NEVER };
@@ -170,7 +170,7 @@ mod tests {
             let plain = |now: Time, items: &[Item]| {
                 items.iter().min_by_key(|item| order.sort_key(now, item)).map(|item| item.task)
             };
-            let mut queue = LeastLaxity { waiting: Kinetic::new(order.clone()), tick: Duration(1) };
+            let mut queue = LeastLaxity { waiting: KineticTournament::new(order.clone()), tick: Duration(1) };
             agrees_with_a_search(seed, &mut queue, any_item, plain, |item| Some(item.task));
         }
     }

@@ -18,27 +18,27 @@ const SPENT_BITS: u32 = 16;
 
 /// Where a task stands.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(super) struct Position {
+pub(super) struct LevelPosition {
     /// 0 is the highest.
     pub level: usize,
     /// How many slices it has used up on this level.
-    pub spent: i64,
+    pub slices_spent: i64,
     /// Its place among those of its level.
     pub turn: i64,
 }
 
-impl Position {
+impl LevelPosition {
     pub fn of(item: &Item) -> Self {
         let fields = item.mark >> TURN_BITS;
         Self {
             level: (fields >> SPENT_BITS) as usize,
-            spent: fields & SPENT_MAX,
+            slices_spent: fields & SPENT_MAX,
             turn: item.mark << (64 - TURN_BITS) >> (64 - TURN_BITS),
         }
     }
 
-    pub fn mark(self) -> i64 {
-        ((self.level as i64) << SPENT_BITS | self.spent) << TURN_BITS | (self.turn & ((1 << TURN_BITS) - 1))
+    pub fn to_mark(self) -> i64 {
+        ((self.level as i64) << SPENT_BITS | self.slices_spent) << TURN_BITS | (self.turn & ((1 << TURN_BITS) - 1))
     }
 
     /// The level first, then the turn.
@@ -76,24 +76,24 @@ impl Levels {
         self.levels.len() - 1
     }
 
-    pub fn push_back(&mut self, level: usize, spent: i64, item: Item) {
+    pub fn push_back(&mut self, level: usize, slices_spent: i64, item: Item) {
         let Level { waiting, tail, .. } = &mut self.levels[level];
         *tail += 1;
-        waiting.push_back(Item { mark: Position { level, spent, turn: *tail }.mark(), ..item });
+        waiting.push_back(Item { mark: LevelPosition { level, slices_spent, turn: *tail }.to_mark(), ..item });
     }
 
-    pub fn push_front(&mut self, level: usize, spent: i64, item: Item) {
+    pub fn push_front(&mut self, level: usize, slices_spent: i64, item: Item) {
         let Level { waiting, head, .. } = &mut self.levels[level];
-        waiting.push_front(Item { mark: Position { level, spent, turn: *head }.mark(), ..item });
+        waiting.push_front(Item { mark: LevelPosition { level, slices_spent, turn: *head }.to_mark(), ..item });
         *head -= 1;
     }
 
     /// Puts a task back where its mark says.
     pub fn put_back(&mut self, item: Item) {
-        let Position { level, turn, .. } = Position::of(&item);
+        let LevelPosition { level, turn, .. } = LevelPosition::of(&item);
         let Level { waiting, head, tail } = &mut self.levels[level];
         (*head, *tail) = ((*head).min(turn - 1), (*tail).max(turn));
-        let place = waiting.iter().position(|other| Position::of(other).turn > turn).unwrap_or(waiting.len());
+        let place = waiting.iter().position(|other| LevelPosition::of(other).turn > turn).unwrap_or(waiting.len());
         waiting.insert(place, item);
     }
 
@@ -142,8 +142,8 @@ impl Levels {
 
 /// The task at the highest level, with a fresh slice.
 pub(super) fn raised(item: &Item, shift: i64) -> Item {
-    let turn = Position::of(item).turn + shift;
-    Item { mark: Position { level: 0, spent: 0, turn }.mark(), unspent: Duration::ZERO, ..*item }
+    let turn = LevelPosition::of(item).turn + shift;
+    Item { mark: LevelPosition { level: 0, slices_spent: 0, turn }.to_mark(), unspent: Duration::ZERO, ..*item }
 }
 
 #[cfg(test)]
@@ -154,16 +154,16 @@ mod tests {
     #[test]
     fn a_mark_holds_a_place() {
         for place in [
-            Position { level: 0, spent: 0, turn: 0 },
-            Position { level: 63, spent: SPENT_MAX, turn: -(1 << 39) },
-            Position { level: 1, spent: 7, turn: (1 << 39) - 1 },
-            Position { level: 0, spent: 0, turn: -1 },
+            LevelPosition { level: 0, slices_spent: 0, turn: 0 },
+            LevelPosition { level: 63, slices_spent: SPENT_MAX, turn: -(1 << 39) },
+            LevelPosition { level: 1, slices_spent: 7, turn: (1 << 39) - 1 },
+            LevelPosition { level: 0, slices_spent: 0, turn: -1 },
         ] {
-            let marked = Item { mark: place.mark(), ..item(0, 0, 1, 0) };
-            assert_eq!(Position::of(&marked), place);
+            let marked = Item { mark: place.to_mark(), ..item(0, 0, 1, 0) };
+            assert_eq!(LevelPosition::of(&marked), place);
             assert_eq!(level_of(place.key()), place.level as i64);
         }
-        assert_eq!(Position::of(&item(0, 0, 1, 0)), Position { level: 0, spent: 0, turn: 0 });
+        assert_eq!(LevelPosition::of(&item(0, 0, 1, 0)), LevelPosition { level: 0, slices_spent: 0, turn: 0 });
     }
 
     #[test]

@@ -91,7 +91,7 @@ impl QueueDiscipline for Lottery {
     fn enqueue(&mut self, _now: Time, item: Item, _entrance: EnqueueReason) {
         let other = self.remove(item.task).filter(|other| other.attempt > item.attempt);
         let item = other.unwrap_or(item);
-        self.tickets.give(item.task, tickets(&item));
+        self.tickets.insert(item.task, tickets(&item));
         self.waiting.insert(item.task, item);
     }
 
@@ -107,7 +107,7 @@ impl QueueDiscipline for Lottery {
 
     fn remove(&mut self, task: TaskId) -> Option<Item> {
         let item = self.waiting.remove(&task)?;
-        self.tickets.take(task, tickets(&item));
+        self.tickets.remove(task, tickets(&item));
         Some(item)
     }
 
@@ -144,7 +144,7 @@ impl QueueDiscipline for Lottery {
 
 #[cfg(test)]
 mod tests {
-    use crate::queue::one_worker::{item, read, run};
+    use crate::queue::one_worker::{item, parse_policy, run};
     use crate::queue::{Item, one_worker};
 
     fn weighted(jobs: &[(u64, u32)]) -> Vec<Item> {
@@ -157,13 +157,13 @@ mod tests {
     fn recorded_draws_name_the_winners() {
         let policy = r#"{"lottery": {"quantum": "1us", "draws": [651593, 788724, 93859, 28347, 835765, 432767, 762280,
             2106, 445387, 721540, 228762, 945271]}}"#;
-        let bars = run(&mut *read(policy).build(), &weighted(&[(1, 84), (7, 25), (4, 44)]));
+        let bars = run(&mut *parse_policy(policy).build(), &weighted(&[(1, 84), (7, 25), (4, 44)]));
         assert_eq!(one_worker::format_bars(&bars), "P3 0-1 P1 1-2 P2 2-3 P3 3-6 P2 6-12");
     }
 
     #[test]
     fn looking_twice_draws_once() {
-        let policy = read(r#"{"lottery": {"draws": [0, 1]}}"#);
+        let policy = parse_policy(r#"{"lottery": {"draws": [0, 1]}}"#);
         let mut queue = policy.build();
         for item in weighted(&[(9, 1), (9, 1)]) {
             queue.enqueue(item.queued, item, crate::queue::EnqueueReason::Arrived);

@@ -5,7 +5,7 @@
 //! lower id. With one worker it is the worst order for the mean wait.
 
 use super::QueueDiscipline;
-use super::by_key::ByKey;
+use super::keyed_queue::KeyedQueue;
 use switchyard_base::policy::{Entry, Measure};
 
 pub(super) const ENTRY: Entry<dyn QueueDiscipline> = Entry {
@@ -15,7 +15,7 @@ pub(super) const ENTRY: Entry<dyn QueueDiscipline> = Entry {
     source: "Graham: Bounds on Multiprocessing Timing Anomalies (1969)",
     measure: Measure::Longest,
     params: &[],
-    build: |_| ByKey::boxed(|item| -(item.work.0 as i64), false),
+    build: |_| KeyedQueue::boxed(|item| -(item.work.0 as i64), false),
 };
 
 #[cfg(test)]

@@ -8,7 +8,7 @@
 //! guaranteed; other minima, and hierarchies of tenants, are left out.
 
 use super::QueueDiscipline;
-use super::tenants::{RECLAIM, Share, Tenants};
+use super::tenants::{RECLAIM, Share, TenantQueues};
 use switchyard_base::policy::{Entry, Measure, Param, ParamKind};
 
 pub(super) const ENTRY: Entry<dyn QueueDiscipline> = Entry {
@@ -25,7 +25,7 @@ pub(super) const ENTRY: Entry<dyn QueueDiscipline> = Entry {
         },
         RECLAIM,
     ],
-    build: |values| Tenants::boxed(|held, _total| Share { part: held[0], of: 1_000 }, values),
+    build: |values| TenantQueues::boxed(|held, _total| Share { numerator: held[0], denominator: 1_000 }, values),
 };
 
 #[cfg(test)]

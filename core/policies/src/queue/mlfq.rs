@@ -22,8 +22,8 @@
 //! the default, and entries beyond the levels say nothing. With late binding
 //! a task that runs feels a boost when it comes back.
 
-use super::levels::{LEVELS_MAX, Levels, Position, SPENT_MAX, TURN_MAX, raised};
-use super::ordered::Ordered;
+use super::levels::{LEVELS_MAX, LevelPosition, Levels, SPENT_MAX, TURN_MAX, raised};
+use super::task_heap::TaskHeap;
 use super::{EnqueueReason, Item, QueueDiscipline};
 use switchyard_base::clock::{Duration, LONGEST, Time};
 use switchyard_base::ids::TaskId;
@@ -87,7 +87,7 @@ pub(super) const ENTRY: Entry<dyn QueueDiscipline> = Entry {
         let order: Vec<_> = (0..levels).map(|level| LevelDiscipline::of(level, &values.0)).collect();
         let sjf_levels = (0..levels).filter(|level| order[*level] == LevelDiscipline::Sjf);
         Box::new(Mlfq {
-            by_length: sjf_levels.map(|level| (level, Ordered::default())).collect(),
+            by_length: sjf_levels.map(|level| (level, TaskHeap::default())).collect(),
             order,
             preempted_to_back: values.flag(6),
             waiting: Levels::new(levels),
@@ -137,7 +137,7 @@ const RUNNING: i64 = SPENT_MAX;
 struct Mlfq {
     waiting: Levels,
     /// The levels of shortest first, the highest first, with their tasks. In `waiting` they are empty.
-    by_length: Vec<(usize, Ordered<i64>)>,
+    by_length: Vec<(usize, TaskHeap<i64>)>,
     /// By level.
     order: Vec<LevelDiscipline>,
     quantum: Vec<Duration>,
@@ -153,17 +153,17 @@ struct Mlfq {
 
 impl Mlfq {
     /// Level and slices spent of a task that has used up one more slice.
-    fn charged(&self, Position { level, spent, .. }: Position) -> (usize, i64) {
-        match spent + 1 >= self.allotment[level] {
+    fn charged(&self, LevelPosition { level, slices_spent, .. }: LevelPosition) -> (usize, i64) {
+        match slices_spent + 1 >= self.allotment[level] {
             true => ((level + 1).min(self.waiting.lowest()), 0),
-            false => (level, spent + 1),
+            false => (level, slices_spent + 1),
         }
     }
 
     /// Puts a task on a level of shortest first, or gives it back when `level` is of another kind.
     fn push_by_length(&mut self, level: usize, item: Item) -> Option<Item> {
         let Some((_, tasks)) = self.by_length.iter_mut().find(|(own, _)| *own == level) else { return Some(item) };
-        let mark = Position { level, spent: 0, turn: 0 }.mark();
+        let mark = LevelPosition { level, slices_spent: 0, turn: 0 }.to_mark();
         tasks.push_by_arrival(item.remaining.0 as i64, Item { mark, unspent: Duration::ZERO, ..item });
         None
     }
@@ -176,9 +176,9 @@ impl Mlfq {
     }
 
     /// A level that there is: a mark may be of another leader's making.
-    fn position_of(&self, item: &Item) -> Position {
-        let place = Position::of(item);
-        Position { level: place.level.min(self.waiting.lowest()), ..place }
+    fn position_of(&self, item: &Item) -> LevelPosition {
+        let place = LevelPosition::of(item);
+        LevelPosition { level: place.level.min(self.waiting.lowest()), ..place }
     }
 }
 
@@ -186,7 +186,7 @@ impl QueueDiscipline for Mlfq {
     fn enqueue(&mut self, _now: Time, item: Item, reason: EnqueueReason) {
         let mut place = self.position_of(&item);
         if self.order[place.level] != LevelDiscipline::RoundRobin {
-            place.spent = 0;
+            place.slices_spent = 0;
         }
         let level = match reason {
             EnqueueReason::Arrived => 0,
@@ -197,15 +197,15 @@ impl QueueDiscipline for Mlfq {
         match reason {
             EnqueueReason::Arrived => self.waiting.push_back(0, 0, Item { unspent: Duration::ZERO, ..item }),
             EnqueueReason::Preempted if self.preempted_to_back => {
-                self.waiting.push_back(place.level, place.spent, Item { unspent: Duration::ZERO, ..item });
+                self.waiting.push_back(place.level, place.slices_spent, Item { unspent: Duration::ZERO, ..item });
             }
-            EnqueueReason::Preempted => self.waiting.put_back(Item { mark: place.mark(), ..item }),
+            EnqueueReason::Preempted => self.waiting.put_back(Item { mark: place.to_mark(), ..item }),
             EnqueueReason::Expired => {
                 let (level, spent) = self.charged(place);
                 self.waiting.push_back(level, spent, Item { unspent: Duration::ZERO, ..item });
             }
-            EnqueueReason::Unblocked if self.bump => self.waiting.push_front(place.level, place.spent, item),
-            EnqueueReason::Unblocked => self.waiting.push_back(place.level, place.spent, item),
+            EnqueueReason::Unblocked if self.bump => self.waiting.push_front(place.level, place.slices_spent, item),
+            EnqueueReason::Unblocked => self.waiting.push_back(place.level, place.slices_spent, item),
         }
     }
 
@@ -216,7 +216,7 @@ impl QueueDiscipline for Mlfq {
     fn dequeue(&mut self, _now: Time) -> Option<Item> {
         let Some(index) = self.next_by_length() else { return self.waiting.pop() };
         let item = self.by_length[index].1.pop()?;
-        Some(Item { mark: Position { spent: RUNNING, ..Position::of(&item) }.mark(), ..item })
+        Some(Item { mark: LevelPosition { slices_spent: RUNNING, ..LevelPosition::of(&item) }.to_mark(), ..item })
     }
 
     fn remove(&mut self, task: TaskId) -> Option<Item> {
@@ -236,8 +236,8 @@ impl QueueDiscipline for Mlfq {
         let place = self.position_of(item);
         match self.order[place.level] {
             // No task of its own level has a smaller key than one that runs.
-            LevelDiscipline::Sjf if place.spent == RUNNING => Position { turn: 0, ..place }.key(),
-            LevelDiscipline::Sjf => Position { turn: (item.remaining.0 as i64).min(TURN_MAX), ..place }.key(),
+            LevelDiscipline::Sjf if place.slices_spent == RUNNING => LevelPosition { turn: 0, ..place }.key(),
+            LevelDiscipline::Sjf => LevelPosition { turn: (item.remaining.0 as i64).min(TURN_MAX), ..place }.key(),
             _ => place.key(),
         }
     }
@@ -264,13 +264,13 @@ impl QueueDiscipline for Mlfq {
         let mut place = self.position_of(item);
         let over = item.unspent.is_zero() && self.order[place.level] == LevelDiscipline::RoundRobin;
         if self.stay {
-            place.spent = 0;
+            place.slices_spent = 0;
             item.unspent = Duration::ZERO;
         }
         if over {
-            (place.level, place.spent) = self.charged(place);
+            (place.level, place.slices_spent) = self.charged(place);
         }
-        item.mark = place.mark();
+        item.mark = place.to_mark();
     }
 
     fn next_boost(&self, now: Time) -> Option<Time> {

@@ -5,7 +5,7 @@
 //! tenant, `w2` its weight, `e9` what its work is predicted to be. Jobs are called J1, J2, ... in their order, and shown in
 //! the order of their starts.
 
-use super::one_worker::{item, read};
+use super::one_worker::{item, parse_policy};
 use super::{Cluster, EnqueueReason, Held, Item, Machine, QueueDiscipline};
 use switchyard_base::clock::{Duration, Time};
 use switchyard_base::ids::{NodeId, Resources, TenantId};
@@ -24,7 +24,7 @@ pub(crate) fn gantt_with_memory(policy: &str, processors: u32, memory: u32, jobs
 }
 
 /// The starts that those who wait are promised when the last job has arrived, in the order of the queue.
-pub(crate) fn promised(policy: &str, processors: u32, jobs: &str) -> Vec<Option<u64>> {
+pub(crate) fn promised_starts(policy: &str, processors: u32, jobs: &str) -> Vec<Option<u64>> {
     let mut bench = Harness::new(policy, processors, 0, jobs);
     while !bench.arrivals.is_empty() {
         bench.turn();
@@ -51,7 +51,7 @@ impl Harness {
         arrivals.sort_by_key(|item| std::cmp::Reverse((item.arrival, item.task)));
         let capacity = Resources { cpu: processors, memory, disk: 0 };
         let machine = Machine { node: NodeId(0), up: true, capacity, free: capacity, speed: 1_000 };
-        Self { queue: read(policy).build(), machine, arrivals, running: Vec::new(), now: 0, done: Vec::new() }
+        Self { queue: parse_policy(policy).build(), machine, arrivals, running: Vec::new(), now: 0, done: Vec::new() }
     }
 
     /// Goes to the next moment at which something happens; false when nothing does.

@@ -31,7 +31,7 @@ pub(crate) fn gantt(policy: &str, jobs: &str) -> String {
         items.push(item);
         ios.push(io);
     }
-    format_bars(&run_with_io(&mut *read(policy).build(), &items, &ios))
+    format_bars(&run_with_io(&mut *parse_policy(policy).build(), &items, &ios))
 }
 
 pub(crate) fn format_bars(bars: &[Bar]) -> String {
@@ -42,7 +42,7 @@ pub(crate) fn format_bars(bars: &[Bar]) -> String {
 /// A task, and when it ran: from, until.
 pub(crate) type Bar = (TaskId, u64, u64);
 
-pub(crate) fn read(policy: &str) -> QueuePolicy {
+pub(crate) fn parse_policy(policy: &str) -> QueuePolicy {
     QueuePolicy::new(policy).unwrap_or_else(|| serde_json::from_str(policy).unwrap())
 }
 

@@ -18,7 +18,7 @@
 mod aging;
 mod search_tree;
 
-use super::ordered::Ordered;
+use super::task_heap::TaskHeap;
 use super::{EnqueueReason, Item, QueueDiscipline};
 use aging::AgingQueue;
 use switchyard_base::clock::{Duration, LONGEST, Time};
@@ -70,7 +70,7 @@ pub(super) const ENTRY: Entry<dyn QueueDiscipline> = Entry {
             waiting: if ages {
                 Waiting::Aging(AgingQueue::new(interval, step))
             } else {
-                Waiting::Fixed(Ordered::default())
+                Waiting::Fixed(TaskHeap::default())
             },
             preemptive: values.flag(0),
             quantum: values.duration(3),
@@ -98,7 +98,7 @@ struct Priority {
 
 #[derive(Clone)]
 enum Waiting {
-    Fixed(Ordered),
+    Fixed(TaskHeap),
     Aging(AgingQueue),
 }
 

@@ -9,7 +9,7 @@
 //! come last. An arrival takes the worker only when its period is strictly shorter; ties go to the earlier arrival, then
 //! to the lower id. A task that is past its deadline runs on. Locks, and so priority inheritance, are left out.
 
-use super::by_key::{ByKey, time_key};
+use super::keyed_queue::{KeyedQueue, time_key};
 use super::{Item, QueueDiscipline};
 use switchyard_base::clock::Time;
 use switchyard_base::policy::{Entry, Measure, Param, ParamKind};
@@ -25,7 +25,7 @@ pub(super) const ENTRY: Entry<dyn QueueDiscipline> = Entry {
         help: "What is compared: the period, or the time from arrival to deadline (deadline monotonic).",
         kind: ParamKind::Choice { options: &["period", "deadline"], default: 0 },
     }],
-    build: |values| ByKey::boxed(if values.choice(0) == 0 { period } else { relative_deadline }, true),
+    build: |values| KeyedQueue::boxed(if values.choice(0) == 0 { period } else { relative_deadline }, true),
 };
 
 fn period(item: &Item) -> i64 {

@@ -5,7 +5,7 @@
 //! left out.
 
 use super::QueueDiscipline;
-use super::by_key::{ByKey, NEXT_BURST};
+use super::keyed_queue::{KeyedQueue, NEXT_BURST};
 use switchyard_base::policy::{Entry, Measure};
 
 pub(super) const ENTRY: Entry<dyn QueueDiscipline> = Entry {
@@ -16,8 +16,8 @@ pub(super) const ENTRY: Entry<dyn QueueDiscipline> = Entry {
     measure: Measure::Duration,
     params: &[NEXT_BURST],
     build: |values| match values.flag(0) {
-        true => ByKey::by_next_burst(false),
-        false => ByKey::boxed(|item| item.work.0 as i64, false),
+        true => KeyedQueue::by_next_burst(false),
+        false => KeyedQueue::boxed(|item| item.work.0 as i64, false),
     },
 };
 

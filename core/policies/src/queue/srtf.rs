@@ -6,7 +6,7 @@
 //! earlier arrival, then to the lower id. The work is taken as known.
 
 use super::QueueDiscipline;
-use super::by_key::{ByKey, NEXT_BURST};
+use super::keyed_queue::{KeyedQueue, NEXT_BURST};
 use switchyard_base::policy::{Entry, Measure};
 
 pub(super) const ENTRY: Entry<dyn QueueDiscipline> = Entry {
@@ -17,8 +17,8 @@ pub(super) const ENTRY: Entry<dyn QueueDiscipline> = Entry {
     measure: Measure::Duration,
     params: &[NEXT_BURST],
     build: |values| match values.flag(0) {
-        true => ByKey::by_next_burst(true),
-        false => ByKey::boxed(|item| item.remaining.0 as i64, true),
+        true => KeyedQueue::by_next_burst(true),
+        false => KeyedQueue::boxed(|item| item.remaining.0 as i64, true),
     },
 };
 

@@ -7,7 +7,7 @@
 //! that comes back from an I/O, joins at the pass of the last that was put to run and cannot save up for later.
 //! Ticket transfers and changes are left out.
 
-use super::ordered::Ordered;
+use super::task_heap::TaskHeap;
 use super::{EnqueueReason, Item, QueueDiscipline};
 use switchyard_base::clock::{Duration, LONGEST, Time};
 use switchyard_base::ids::TaskId;
@@ -33,7 +33,7 @@ pub(super) const ENTRY: Entry<dyn QueueDiscipline> = Entry {
     ],
     build: |values| {
         Box::new(Stride {
-            waiting: Ordered::default(),
+            waiting: TaskHeap::default(),
             quantum: values.duration(0),
             stride_numerator: values.integer(1),
             pass: 0,
@@ -46,7 +46,7 @@ const VIRTUAL_TIME_MAX: i64 = i64::MAX / 8;
 
 #[derive(Clone)]
 struct Stride {
-    waiting: Ordered,
+    waiting: TaskHeap,
     quantum: Duration,
     stride_numerator: i64,
     /// The highest pass at which a task was put to run.
@@ -125,7 +125,7 @@ impl QueueDiscipline for Stride {
 #[cfg(test)]
 mod tests {
     use crate::queue::Item;
-    use crate::queue::one_worker::{format_bars, item, read, run};
+    use crate::queue::one_worker::{format_bars, item, parse_policy, run};
 
     fn weighted(jobs: &[(u64, u64, u32)]) -> Vec<Item> {
         let jobs = jobs.iter().zip(0..);
@@ -137,13 +137,13 @@ mod tests {
     /// Operating Systems: Three Easy Pieces, the table of chapter 9: A B C C C A C C.
     #[test]
     fn who_has_come_least_far_runs_next() {
-        let bars = run(&mut *read(POLICY).build(), &weighted(&[(0, 2, 100), (0, 1, 50), (0, 5, 250)]));
+        let bars = run(&mut *parse_policy(POLICY).build(), &weighted(&[(0, 2, 100), (0, 1, 50), (0, 5, 250)]));
         assert_eq!(format_bars(&bars), "P1 0-1 P2 1-2 P3 2-5 P1 5-6 P3 6-8");
     }
 
     #[test]
     fn a_late_arrival_does_not_make_up_for_the_time_before() {
-        let bars = run(&mut *read(POLICY).build(), &weighted(&[(0, 6, 1), (4, 4, 1)]));
+        let bars = run(&mut *parse_policy(POLICY).build(), &weighted(&[(0, 6, 1), (4, 4, 1)]));
         assert_eq!(format_bars(&bars), "P1 0-4 P2 4-5 P1 5-6 P2 6-7 P1 7-8 P2 8-10");
     }
 }

@@ -26,17 +26,17 @@ pub(super) type Amounts = [u64; 3];
 /// A fraction; the denominator is above 0.
 #[derive(Clone, Copy, Debug)]
 pub(super) struct Share {
-    pub part: u64,
-    pub of: u128,
+    pub numerator: u64,
+    pub denominator: u128,
 }
 
 impl Share {
     fn is_less_than(&self, other: &Self) -> bool {
-        u128::from(self.part) * other.of < u128::from(other.part) * self.of
+        u128::from(self.numerator) * other.denominator < u128::from(other.numerator) * self.denominator
     }
 
     pub fn thousandths(&self) -> i64 {
-        i64::try_from(u128::from(self.part) * 1_000 / self.of).unwrap_or(i64::MAX)
+        i64::try_from(u128::from(self.numerator) * 1_000 / self.denominator).unwrap_or(i64::MAX)
     }
 }
 
@@ -44,7 +44,7 @@ impl Share {
 pub(super) type ShareOf = fn(held: &Amounts, total: &Amounts) -> Share;
 
 #[derive(Clone)]
-pub(super) struct Tenants {
+pub(super) struct TenantQueues {
     share_of: ShareOf,
     weighted: bool,
     reclaims: bool,
@@ -67,7 +67,7 @@ struct Tenant {
     weight: u32,
 }
 
-impl Tenants {
+impl TenantQueues {
     /// `values` are those of a leaf's parameters: `weighted` and [`RECLAIM`].
     pub(super) fn boxed(share_of: ShareOf, values: &Values) -> Box<dyn QueueDiscipline> {
         Box::new(Self {
@@ -105,8 +105,8 @@ impl Tenants {
     }
 
     fn weigh(&self, held: &Amounts, weight: u32) -> Share {
-        let Share { part, of } = (self.share_of)(held, &self.total);
-        Share { part, of: of * u128::from(if self.weighted { weight.max(1) } else { 1 }) }
+        let Share { numerator, denominator } = (self.share_of)(held, &self.total);
+        Share { numerator, denominator: denominator * u128::from(if self.weighted { weight.max(1) } else { 1 }) }
     }
 
     /// The tasks that make way for the tenant with the smallest share that has a claim, if it goes before the chosen one.
@@ -133,7 +133,7 @@ impl Tenants {
     }
 }
 
-impl QueueDiscipline for Tenants {
+impl QueueDiscipline for TenantQueues {
     fn enqueue(&mut self, _now: Time, item: Item, reason: EnqueueReason) {
         self.waiting += 1;
         let made_way = self.reclaims && reason == EnqueueReason::Preempted;

@@ -40,7 +40,7 @@ impl Tickets {
     }
 
     /// Gives tickets to a task that has none.
-    pub fn give(&mut self, holder: TaskId, count: u64) {
+    pub fn insert(&mut self, holder: TaskId, count: u64) {
         let mut at = 0;
         for place in 0..DIGITS {
             let digit = digit(holder, place);
@@ -57,7 +57,7 @@ impl Tickets {
     }
 
     /// Takes all the tickets of a task.
-    pub fn take(&mut self, holder: TaskId, count: u64) {
+    pub fn remove(&mut self, holder: TaskId, count: u64) {
         let mut at = 0;
         for place in 0..DIGITS {
             let digit = digit(holder, place);
@@ -100,10 +100,10 @@ mod tests {
         for _ in 0..20_000 {
             let holder = TaskId(rng.below(300) as u32 * rng.below(3) as u32 * 4_000_000);
             match plain.remove(&holder) {
-                Some(count) => tickets.take(holder, count),
+                Some(count) => tickets.remove(holder, count),
                 None => {
                     let count = 1 + rng.below(1_000_000);
-                    tickets.give(holder, count);
+                    tickets.insert(holder, count);
                     plain.insert(holder, count);
                 }
             }

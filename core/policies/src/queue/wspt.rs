@@ -5,7 +5,7 @@
 //! lower id. With `preemptive` it is the work that remains, and an arrival with strictly less for its weight takes over:
 //! with equal weights that is shortest remaining time first.
 
-use super::by_key::ByKey;
+use super::keyed_queue::KeyedQueue;
 use super::{Item, QueueDiscipline};
 use switchyard_base::clock::Duration;
 use switchyard_base::policy::{Entry, Measure, Param, ParamKind};
@@ -22,8 +22,8 @@ pub(super) const ENTRY: Entry<dyn QueueDiscipline> = Entry {
         kind: ParamKind::Flag { default: false },
     }],
     build: |values| match values.flag(0) {
-        true => ByKey::boxed(|item| per_weight(item.remaining, item), true),
-        false => ByKey::boxed(|item| per_weight(item.work, item), false),
+        true => KeyedQueue::boxed(|item| per_weight(item.remaining, item), true),
+        false => KeyedQueue::boxed(|item| per_weight(item.work, item), false),
     },
 };
 

@@ -4,29 +4,29 @@
 use super::runner::Runner;
 use super::{Role, Script, entry, records};
 use switchyard_base::clock::Time;
-use switchyard_base::interpreter::{Datum, Record};
-use switchyard_base::policy::script::Scripted;
+use switchyard_base::interpreter::{Datum, RecordKind};
+use switchyard_base::policy::script::ScriptSupport;
 use switchyard_base::policy::{Entry, Family};
 use switchyard_base::rng::Rng;
 
 /// The family of autoscalers' rules, which has scripts alone.
-pub struct Rules;
+pub struct AutoscalerFamily;
 
-impl Family for Rules {
-    type Object = Recommender;
+impl Family for AutoscalerFamily {
+    type Object = ScriptedAutoscaler;
     const NAME: &'static str = "autoscaler";
-    const TABLE: &'static [Entry<Recommender>] = &[];
-    const SCRIPTED: Option<&'static Scripted<Recommender>> = Some(&Scripted {
+    const TABLE: &'static [Entry<ScriptedAutoscaler>] = &[];
+    const SCRIPTED: Option<&'static ScriptSupport<ScriptedAutoscaler>> = Some(&ScriptSupport {
         entry: entry("Recommends as many replicas as `replicas(metrics)` of a script returns."),
         check: |script| super::sliders(Role::Autoscaler, script).map(drop),
-        build: |script| Box::new(Recommender::new(script, Rng::at(0, [0, 0]))),
+        build: |script| Box::new(ScriptedAutoscaler::new(script, Rng::at(0, [0, 0]))),
     });
 }
 
 /// What an autoscaler has measured. The names of a script tell what each is.
 #[derive(Clone, Debug, Default)]
 #[allow(missing_docs)]
-pub struct Metrics {
+pub struct AutoscalerMetrics {
     pub replicas: u32,
     pub ready: u32,
     pub value: f64,
@@ -38,36 +38,36 @@ pub struct Metrics {
     pub service: String,
 }
 
-impl Metrics {
+impl AutoscalerMetrics {
     /// As a script sees it.
-    pub fn record(&self) -> Datum {
+    pub fn to_record(&self) -> Datum {
         let Self { replicas, ready, value, target, busy, slots, backlog, .. } = *self;
         let numbers = [replicas.into(), ready.into(), value, target, busy, slots.into(), backlog].map(Datum::Real);
         let others = [records::seconds(self.now.0), Datum::Text(self.service.clone())];
-        Datum::Record(Record::Metrics, numbers.into_iter().chain(others).collect())
+        Datum::Record(RecordKind::Metrics, numbers.into_iter().chain(others).collect())
     }
 }
 
 /// The script of one service.
 #[derive(Clone)]
-pub struct Recommender {
+pub struct ScriptedAutoscaler {
     runner: Runner,
     rng: Rng,
     /// What it was shown last.
-    pub metrics: Option<Metrics>,
+    pub last_metrics: Option<AutoscalerMetrics>,
 }
 
-impl Recommender {
+impl ScriptedAutoscaler {
     /// With the script's first state.
     pub fn new(script: &Script, rng: Rng) -> Self {
-        Self { runner: Runner::new(Role::Autoscaler, script), rng, metrics: None }
+        Self { runner: Runner::new(Role::Autoscaler, script), rng, last_metrics: None }
     }
 
     /// The replicas that it asks for; `None` after an error.
-    pub fn recommend(&mut self, metrics: Metrics) -> Option<u32> {
-        let record = self.metrics.insert(metrics).record();
+    pub fn recommend(&mut self, metrics: AutoscalerMetrics) -> Option<u32> {
+        let record = self.last_metrics.insert(metrics).to_record();
         let value = self.runner.call("replicas", vec![record], self.rng.bits())?.value;
-        let replicas = self.runner.number("replicas", &value, f64::NEG_INFINITY, "a number")?;
+        let replicas = self.runner.require_number("replicas", &value, f64::NEG_INFINITY, "a number")?;
         Some(u32::from(libm::ceil(replicas) as u16))
     }
 }

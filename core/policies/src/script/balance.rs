@@ -5,10 +5,10 @@ use super::{Role, entry, records, score};
 use crate::balance::{Balancer, Context, NodeState, Request};
 use crate::queue::Item;
 use switchyard_base::ids::NodeId;
-use switchyard_base::interpreter::{Datum, Record};
-use switchyard_base::policy::script::Scripted;
+use switchyard_base::interpreter::{Datum, RecordKind};
+use switchyard_base::policy::script::ScriptSupport;
 
-pub(crate) const SCRIPTED: Scripted<dyn Balancer> = Scripted {
+pub(crate) const SCRIPTED: ScriptSupport<dyn Balancer> = ScriptSupport {
     entry: entry("Gives each task to the node that `pick(task, nodes)` of a script returns."),
     check: |script| super::sliders(Role::Balance, script).map(drop),
     build: |script| Box::new(ScriptedBalancer { runner: Runner::new(Role::Balance, script), shown: None }),
@@ -32,11 +32,11 @@ impl Balancer for ScriptedBalancer {
         let task = records::request_record(&self.runner.script, request, self.shown.as_ref(), cx.now);
         let arguments = vec![task, Datum::List(offered().map(records::node).collect())];
         let name = match self.runner.call("pick", arguments, cx.rng.bits())?.value {
-            Datum::Record(Record::Node, mut fields) => fields.swap_remove(0),
+            Datum::Record(RecordKind::Node, mut fields) => fields.swap_remove(0),
             other => other,
         };
         let Some(chosen) = offered().find(|node| matches!(&name, Datum::Text(name) if **name == *node.name)) else {
-            return self.runner.refuse("pick", &name, "one of the nodes that were offered");
+            return self.runner.reject_return_value("pick", &name, "one of the nodes that were offered");
         };
         offered().for_each(|node| cx.note(node.id, score(node.active.into())));
         Some(chosen.id)

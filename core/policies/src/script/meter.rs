@@ -3,14 +3,14 @@
 //! The traits of policies are released, and return none of these. So the meter is ambient: it belongs to the thread, and holds
 //! nothing between steps. A view of the world is metered as a step is, and its error and lines are dropped.
 
-use super::{Fault, Halt, Printed, Role};
+use super::{Fault, Halt, PrintedLine, Role};
 use std::cell::RefCell;
 use switchyard_base::clock::Time;
 use switchyard_base::interpreter::PRINTED_MAX;
 
 struct Meter {
-    allowed: u64,
-    spent: u64,
+    operations_allowed: u64,
+    operations_spent: u64,
     failed: Option<(Role, Fault)>,
     /// `None` in a view. At most 1 more than a run keeps, which tells it that some are left out.
     printed: Option<Vec<(Role, String)>>,
@@ -18,13 +18,13 @@ struct Meter {
 
 /// What the scripts of a step did.
 #[derive(Default)]
-pub struct Reading {
+pub struct MeterReading {
     /// Their operations.
-    pub spent: u64,
+    pub operations_spent: u64,
     /// The error that stops the run.
     pub halt: Option<Halt>,
     /// Their lines, in order.
-    pub printed: Vec<Printed>,
+    pub printed: Vec<PrintedLine>,
 }
 
 thread_local! {
@@ -32,20 +32,20 @@ thread_local! {
 }
 
 /// Starts a step whose scripts may take so many operations.
-pub fn start(allowed: u64) {
-    METER.set(Some(Meter { allowed, spent: 0, failed: None, printed: Some(Vec::new()) }));
+pub fn start(operations_allowed: u64) {
+    METER.set(Some(Meter { operations_allowed, operations_spent: 0, failed: None, printed: Some(Vec::new()) }));
 }
 
 /// Ends the step.
-pub fn stop(at: Time) -> Reading {
-    let Some(Meter { spent, failed, printed, .. }) = METER.take() else { return Reading::default() };
-    let printed = printed.into_iter().flatten().map(|(role, text)| Printed { role, text, at }).collect();
-    Reading { spent, halt: failed.map(|(role, fault)| Halt { role, fault, at }), printed }
+pub fn stop(at: Time) -> MeterReading {
+    let Some(Meter { operations_spent, failed, printed, .. }) = METER.take() else { return MeterReading::default() };
+    let printed = printed.into_iter().flatten().map(|(role, text)| PrintedLine { role, text, at }).collect();
+    MeterReading { operations_spent, halt: failed.map(|(role, fault)| Halt { role, fault, at }), printed }
 }
 
 /// Meters what only looks at a run, apart from any step that is under way.
-pub fn meter_separately<T>(allowed: u64, look: impl FnOnce() -> T) -> T {
-    let outer = METER.replace(Some(Meter { allowed, spent: 0, failed: None, printed: None }));
+pub fn meter_separately<T>(operations_allowed: u64, look: impl FnOnce() -> T) -> T {
+    let outer = METER.replace(Some(Meter { operations_allowed, operations_spent: 0, failed: None, printed: None }));
     let seen = look();
     METER.set(outer);
     seen
@@ -55,8 +55,8 @@ pub fn meter_separately<T>(allowed: u64, look: impl FnOnce() -> T) -> T {
 pub(super) fn spend(operations: u64) -> bool {
     METER.with_borrow_mut(|meter| {
         meter.as_mut().is_none_or(|meter| {
-            meter.spent += operations;
-            meter.spent <= meter.allowed
+            meter.operations_spent += operations;
+            meter.operations_spent <= meter.operations_allowed
         })
     })
 }

@@ -6,9 +6,9 @@ use super::{Role, entry, records, score};
 use crate::place::{Context, NodeState, Placement, Placer, Request};
 use crate::queue::Item;
 use switchyard_base::interpreter::Datum;
-use switchyard_base::policy::script::Scripted;
+use switchyard_base::policy::script::ScriptSupport;
 
-pub(crate) const SCRIPTED: Scripted<dyn Placer> = Scripted {
+pub(crate) const SCRIPTED: ScriptSupport<dyn Placer> = ScriptSupport {
     entry: entry("Places each task on the node with the highest `score(task, node)` of a script."),
     check: |script| super::sliders(Role::Place, script).map(drop),
     build: |script| Box::new(ScriptedPlacer { runner: Runner::new(Role::Place, script), shown: None }),
@@ -34,7 +34,7 @@ impl Placer for ScriptedPlacer {
             if value == Datum::Unit {
                 continue;
             }
-            let number = self.runner.number("score", &value, f64::NEG_INFINITY, "a number, or ()")?;
+            let number = self.runner.require_number("score", &value, f64::NEG_INFINITY, "a number, or ()")?;
             cx.note(node.id, score(number));
             if best.is_none_or(|(highest, _)| number > highest) {
                 best = Some((number, node.id));

@@ -5,19 +5,19 @@
 //! Nothing is decided between events: a waiting task whose key falls below that of a running one takes its place at the next
 //! arrival or completion.
 
-use super::readers::Readers;
+use super::key_reads::KeyReads;
 use super::runner::Runner;
 use super::{Role, Script, entry, meter, records, score};
-use crate::queue::ordered::Ordered;
+use crate::queue::task_heap::TaskHeap;
 use crate::queue::{EnqueueReason, Item, QueueDiscipline};
 use switchyard_base::candidate::CANDIDATES;
 use switchyard_base::clock::{Duration, LONGEST, Time};
 use switchyard_base::ids::TaskId;
-use switchyard_base::interpreter::{Datum, Returned};
-use switchyard_base::policy::script::Scripted;
+use switchyard_base::interpreter::{CallResult, Datum};
+use switchyard_base::policy::script::ScriptSupport;
 use switchyard_base::rng::Rng;
 
-pub(crate) const SCRIPTED: Scripted<dyn QueueDiscipline> = Scripted {
+pub(crate) const SCRIPTED: ScriptSupport<dyn QueueDiscipline> = ScriptSupport {
     entry: entry("Runs the task with the smallest `key(task, now)` of a script."),
     check: |script| super::sliders(Role::Queue, script).map(drop),
     build: |script| Box::new(ScriptedQueue::new(script)),
@@ -31,9 +31,9 @@ struct ScriptedQueue {
     runner: Runner,
     rng: Rng,
     /// The mark of a task is its turn, here and while it runs.
-    waiting: Ordered<Key>,
+    waiting: TaskHeap<Key>,
     /// `None` when the script has no function that could change the state.
-    readers: Option<Readers>,
+    readers: Option<KeyReads>,
     turns: i64,
     /// The last moment that it was told, for `remove`, which is told none.
     latest: Time,
@@ -51,10 +51,10 @@ impl ScriptedQueue {
     fn new(script: &Script) -> Self {
         let (runner, rng) = (Runner::new(Role::Queue, script), Rng::at(0, [0, 0]));
         Self {
-            readers: (runner.has("enqueued") || runner.has("dequeued")).then(Readers::default),
+            readers: (runner.has_function("enqueued") || runner.has_function("dequeued")).then(KeyReads::default),
             runner,
             rng,
-            waiting: Ordered::default(),
+            waiting: TaskHeap::default(),
             turns: 0,
             latest: Time::ZERO,
             reads_now: false,
@@ -67,10 +67,10 @@ impl ScriptedQueue {
     }
 
     /// The key of a task, and the call that tells what it depends on.
-    fn compute(&self, now: Time, item: &Item) -> Option<(Key, Returned)> {
+    fn compute(&self, now: Time, item: &Item) -> Option<(Key, CallResult)> {
         let returned = self.runner.call_pure("key", self.arguments(now, item))?;
         let ordered = |value: &Datum, expected: &str| {
-            let number = self.runner.number("key", value, f64::NEG_INFINITY, expected)?;
+            let number = self.runner.require_number("key", value, f64::NEG_INFINITY, expected)?;
             Some(total_order_bits(number.to_bits().cast_signed()))
         };
         let mut key = [i64::MIN; 4];
@@ -80,10 +80,12 @@ impl ScriptedQueue {
                     *part = ordered(value, "a number")?;
                 }
             }
-            value @ Datum::List(_) => return self.runner.refuse("key", value, "a list of 1 to 4 numbers"),
-            value @ Datum::Unit if self.runner.has("dequeued") && self.runner.script.source().contains(".id") => {
+            value @ Datum::List(_) => return self.runner.reject_return_value("key", value, "a list of 1 to 4 numbers"),
+            value @ Datum::Unit
+                if self.runner.has_function("dequeued") && self.runner.script.source().contains(".id") =>
+            {
                 let expected = "a number; attempts of one task share task.id, so keep state under task.turn";
-                return self.runner.refuse("key", value, expected);
+                return self.runner.reject_return_value("key", value, expected);
             }
             value => key[0] = ordered(value, "a number")?,
         }
@@ -114,7 +116,7 @@ impl ScriptedQueue {
 
     /// Calls `enqueued` or `dequeued`, if the script has it.
     fn notify(&mut self, function: &str, item: &Item) {
-        if self.runner.has(function)
+        if self.runner.has_function(function)
             && let Some(returned) = self.runner.call(function, self.arguments(self.latest, item), self.rng.bits())
             && self
                 .readers
@@ -138,7 +140,7 @@ impl QueueDiscipline for ScriptedQueue {
     fn peek(&mut self, now: Time) -> Option<&Item> {
         self.latest = now;
         if !self.is_current(now) {
-            self.readers.iter_mut().for_each(Readers::clear);
+            self.readers.iter_mut().for_each(KeyReads::clear);
             std::mem::take(&mut self.waiting).iter().for_each(|waiting| self.push(now, waiting.item));
             self.keyed_at = Some(now);
         }
@@ -163,7 +165,7 @@ impl QueueDiscipline for ScriptedQueue {
     }
 
     fn first(&self, now: Time, count: usize) -> Vec<Item> {
-        let mut all = Ordered::default();
+        let mut all = TaskHeap::default();
         for waiting in self.waiting.iter() {
             let fresh = if self.is_current(now) { None } else { self.compute(now, &waiting.item) };
             all.push_by_arrival(fresh.map_or(waiting.key, |(key, _)| key), waiting.item);
@@ -188,17 +190,20 @@ impl QueueDiscipline for ScriptedQueue {
     }
 
     fn preemptive(&self) -> bool {
-        let answer = self.runner.has("preemptive").then(|| self.runner.call_pure("preemptive", Vec::new())).flatten();
+        let answer =
+            self.runner.has_function("preemptive").then(|| self.runner.call_pure("preemptive", Vec::new())).flatten();
         match answer.map(|returned| returned.value) {
             Some(Datum::Flag(flag)) => flag,
-            other => other.and_then(|value| self.runner.refuse("preemptive", &value, "true or false")).unwrap_or(false),
+            other => other
+                .and_then(|value| self.runner.reject_return_value("preemptive", &value, "true or false"))
+                .unwrap_or(false),
         }
     }
 
     fn slice(&self, item: &Item) -> Option<Duration> {
-        let task = self.runner.has("quantum").then(|| records::task(&self.runner.script, item, item.mark))?;
+        let task = self.runner.has_function("quantum").then(|| records::task(&self.runner.script, item, item.mark))?;
         let value = Some(self.runner.call_pure("quantum", vec![task])?.value).filter(|value| *value != Datum::Unit)?;
-        let seconds = self.runner.number("quantum", &value, 1e-6, "seconds above 0, or ()")?;
+        let seconds = self.runner.require_number("quantum", &value, 1e-6, "seconds above 0, or ()")?;
         Some(Duration((score(seconds) as u64).min(LONGEST)))
     }
 

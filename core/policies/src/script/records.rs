@@ -7,7 +7,7 @@ use crate::balance::{NodeState, Request};
 use crate::queue::{Item, RemainingWork};
 use switchyard_base::clock::{Duration, Time};
 use switchyard_base::ids::TenantId;
-use switchyard_base::interpreter::{Datum, NEVER, Record};
+use switchyard_base::interpreter::{Datum, NEVER, RecordKind};
 
 /// Microseconds as seconds.
 pub fn seconds(micros: u64) -> Datum {
@@ -41,7 +41,7 @@ fn keyed_task(script: &Script, item: &Item, turn: i64, key: Datum) -> Datum {
         key,
         Datum::Integer(item.task.0.into()),
     ];
-    Datum::Record(Record::Task, fields)
+    Datum::Record(RecordKind::Task, fields)
 }
 
 /// The task of a request: as it was `shown`, or else with what a request tells.
@@ -83,11 +83,11 @@ pub fn node(node: &NodeState) -> Datum {
         units(node.price),
         Datum::Integer(node.id.0.into()),
     ];
-    Datum::Record(Record::Node, fields)
+    Datum::Record(RecordKind::Node, fields)
 }
 
 /// A field as a script would write it, to 3 decimals.
-pub fn written(field: &Datum) -> String {
+pub fn format_field(field: &Datum) -> String {
     match field {
         Datum::Real(number) if *number >= NEVER => "NEVER".to_owned(),
         Datum::Real(number) => (libm::round(number * 1e3) / 1e3).to_string(),

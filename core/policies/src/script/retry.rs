@@ -1,14 +1,14 @@
 //! A scripted retry policy: `delay(attempt)` returns the seconds until the next attempt, or `()` to give up.
 //!
-//! A [`Schedule`] is `Copy` and cannot hold a script. It only bounds the attempts, and [`Delays`] stands beside it.
+//! A [`Schedule`] is `Copy` and cannot hold a script. It only bounds the attempts, and [`ScriptedRetry`] stands beside it.
 
 use super::runner::Runner;
 use super::{Role, Script, entry, score};
 use crate::retry::{Schedule, Turn};
 use switchyard_base::interpreter::Datum;
-use switchyard_base::policy::script::Scripted;
+use switchyard_base::policy::script::ScriptSupport;
 
-pub(crate) const SCRIPTED: Scripted<Schedule> = Scripted {
+pub(crate) const SCRIPTED: ScriptSupport<Schedule> = ScriptSupport {
     entry: entry("Waits for as long as `delay(attempt)` of a script says, or gives up."),
     check: |script| super::sliders(Role::Retry, script).map(drop),
     build: |_| Box::new(Schedule::ENDLESS),
@@ -16,9 +16,9 @@ pub(crate) const SCRIPTED: Scripted<Schedule> = Scripted {
 
 /// The script of a source's clients, who share its state.
 #[derive(Clone)]
-pub struct Delays(Runner);
+pub struct ScriptedRetry(Runner);
 
-impl Delays {
+impl ScriptedRetry {
     /// With the script's first state.
     pub fn new(script: &Script) -> Self {
         Self(Runner::new(Role::Retry, script))
@@ -28,8 +28,12 @@ impl Delays {
     pub fn delay(&mut self, turn: Turn, left: f64) -> Option<f64> {
         Schedule::ENDLESS.delay(turn, left)?;
         let value = self.0.call("delay", vec![Datum::Integer(turn.retry.into())], turn.draw.to_bits())?.value;
-        let seconds =
-            self.0.number("delay", &Some(value).filter(|it| *it != Datum::Unit)?, 0.0, "seconds from 0 up, or ()")?;
+        let seconds = self.0.require_number(
+            "delay",
+            &Some(value).filter(|it| *it != Datum::Unit)?,
+            0.0,
+            "seconds from 0 up, or ()",
+        )?;
         Some(score(seconds) as f64).filter(|delay| *delay < left.min(switchyard_base::clock::LONGEST as f64))
     }
 }

@@ -4,8 +4,8 @@ use super::{Fault, Role, Script, meter};
 use std::borrow::Cow;
 use std::cell::Cell;
 use std::sync::Arc;
-use switchyard_base::hint::{nearest, short};
-use switchyard_base::interpreter::{self, Call, Datum, Function, Outline, Reply, Request, Returned, State};
+use switchyard_base::hint::{nearest_word, short};
+use switchyard_base::interpreter::{self, Call, CallResult, Datum, Function, Reply, Request, ScriptOutline, State};
 
 /// The most operations of one call, and what each entry of a list among its arguments adds.
 const OPERATIONS_MAX: u64 = 100_000;
@@ -15,7 +15,7 @@ const OPERATIONS_PER_ENTRY: u64 = 200;
 pub(super) struct Runner {
     role: Role,
     pub script: Script,
-    outline: Arc<Result<Outline, Fault>>,
+    outline: Arc<Result<ScriptOutline, Fault>>,
     /// `None` once a call that may change it has failed, which ends the run.
     state: Option<State>,
     /// True until the lines that the top level prints were passed on.
@@ -25,7 +25,7 @@ pub(super) struct Runner {
 }
 
 /// Compiles a script, and checks that it has the functions of its role.
-pub(super) fn outline(role: Role, script: &Script) -> Result<Outline, Fault> {
+pub(super) fn compile(role: Role, script: &Script) -> Result<ScriptOutline, Fault> {
     let outline = match interpreter::ask(request(script, None)) {
         Reply::Outline(outline) => outline,
         Reply::Failed(fault) => return Err(fault),
@@ -33,7 +33,7 @@ pub(super) fn outline(role: Role, script: &Script) -> Result<Outline, Fault> {
     };
     for (place, (name, arguments)) in role.functions().iter().enumerate() {
         let signature = signature(name, arguments);
-        let near = |function: &&Function| nearest(&function.name, &[name]).is_some();
+        let near = |function: &&Function| nearest_word(&function.name, &[name]).is_some();
         let named = || outline.functions.iter().filter(|function| function.name == *name);
         match named().next() {
             _ if named().any(|function| function.arguments == arguments.len()) => {}
@@ -59,14 +59,14 @@ fn request<'a>(script: &'a Script, call: Option<Call<'a>>) -> Request<'a> {
 
 impl Runner {
     pub fn new(role: Role, script: &Script) -> Self {
-        let mut outline = outline(role, script);
+        let mut outline = compile(role, script);
         let first = outline.as_mut().map(|outline| std::mem::take(&mut outline.state));
         let state = Some(State::new(first.unwrap_or_default()));
         let (is_new, returned_at) = (Cell::new(true), Cell::new(0));
         Self { role, script: script.clone(), outline: Arc::new(outline), state, is_new, returned_at }
     }
 
-    pub fn has(&self, function: &str) -> bool {
+    pub fn has_function(&self, function: &str) -> bool {
         self.line(function).is_some()
     }
 
@@ -75,7 +75,7 @@ impl Runner {
     }
 
     /// Calls a function that may change the state and draw random numbers; `None` after an error.
-    pub fn call(&mut self, function: &str, arguments: Vec<Datum>, chance: u64) -> Option<Returned> {
+    pub fn call(&mut self, function: &str, arguments: Vec<Datum>, chance: u64) -> Option<CallResult> {
         // The interpreter edits the state in place only if it has the one reference.
         let state = self.state.take_if(|_| !meter::has_failed())?;
         let mut returned = self.run(function, arguments, state, Some(chance))?;
@@ -84,11 +84,11 @@ impl Runner {
     }
 
     /// Calls a function that may do neither.
-    pub fn call_pure(&self, function: &str, arguments: Vec<Datum>) -> Option<Returned> {
+    pub fn call_pure(&self, function: &str, arguments: Vec<Datum>) -> Option<CallResult> {
         self.run(function, arguments, self.state.clone().filter(|_| !meter::has_failed())?, None)
     }
 
-    fn run(&self, function: &str, arguments: Vec<Datum>, state: State, chance: Option<u64>) -> Option<Returned> {
+    fn run(&self, function: &str, arguments: Vec<Datum>, state: State, chance: Option<u64>) -> Option<CallResult> {
         match &*self.outline {
             Ok(outline) if self.is_new.get() => self.is_new.set(!meter::print(self.role, &outline.printed)),
             Ok(_) => {}
@@ -98,7 +98,7 @@ impl Runner {
         let operations = OPERATIONS_MAX + OPERATIONS_PER_ENTRY * entries.sum::<u64>();
         let call = Call { function, arguments, state, chance, operations };
         let reply = interpreter::ask(request(&self.script, Some(call)));
-        if let Reply::Returned(Returned { printed, .. }) | Reply::Aborted(_, printed) = &reply {
+        if let Reply::Returned(CallResult { printed, .. }) | Reply::Aborted(_, printed) = &reply {
             meter::print(self.role, printed);
         }
         let fault = match reply {
@@ -122,7 +122,7 @@ impl Runner {
     }
 
     /// Stops the run because of what a function returned.
-    pub fn refuse<T>(&self, function: &str, value: &Datum, expected: &str) -> Option<T> {
+    pub fn reject_return_value<T>(&self, function: &str, value: &Datum, expected: &str) -> Option<T> {
         let value = match value {
             Datum::Unit => "()".to_owned(),
             Datum::Flag(flag) => flag.to_string(),
@@ -140,12 +140,12 @@ impl Runner {
     }
 
     /// What a function returned, if it is a number of at least `min`.
-    pub fn number(&self, function: &str, value: &Datum, min: f64, expected: &str) -> Option<f64> {
+    pub fn require_number(&self, function: &str, value: &Datum, min: f64, expected: &str) -> Option<f64> {
         match *value {
             Datum::Integer(number) if number as f64 >= min => Some(number as f64),
             // Adding 0 makes −0 equal to 0 in every order.
             Datum::Real(number) if number >= min => Some(number + 0.0),
-            _ => self.refuse(function, value, expected),
+            _ => self.reject_return_value(function, value, expected),
         }
     }
 }

@@ -1,10 +1,10 @@
 //! Checks of the keys that were added to the released scenario.
 
-use super::{Checked, Problem};
+use super::{CheckResult, Problem};
 use crate::{Additions, Binding, IoBurst, Scenario, TaskSpec};
 use switchyard_base::clock::{Duration, LONGEST};
 
-pub(crate) fn check(additions: &Additions, scenario: &Scenario) -> Checked {
+pub(crate) fn check(additions: &Additions, scenario: &Scenario) -> CheckResult {
     check_duration("context_switch", additions.context_switch)?;
     for (source, own) in additions.workload.iter().enumerate() {
         for (index, own) in own.tasks.iter().enumerate().filter(|(_, own)| !own.io_bursts.is_empty()) {
@@ -17,7 +17,7 @@ pub(crate) fn check(additions: &Additions, scenario: &Scenario) -> Checked {
     Ok(())
 }
 
-fn check_bursts(bursts: &[IoBurst], task: &TaskSpec, binding: Binding) -> Checked {
+fn check_bursts(bursts: &[IoBurst], task: &TaskSpec, binding: Binding) -> CheckResult {
     if task.io.is_some() {
         return Err(Problem::new("io_bursts", "a task has io or io_bursts, not both"));
     }
@@ -38,6 +38,6 @@ fn check_bursts(bursts: &[IoBurst], task: &TaskSpec, binding: Binding) -> Checke
     Ok(())
 }
 
-fn check_duration(path: &str, length: Duration) -> Checked {
+fn check_duration(path: &str, length: Duration) -> CheckResult {
     if length.0 > LONGEST { Err(Problem::new(path, "a time beyond 285 years")) } else { Ok(()) }
 }

@@ -1,7 +1,7 @@
 //! Checks of batch jobs and their queues.
 
 use super::parts::{LargestNodes, Regions, check_name, check_positive, check_range, check_traits};
-use super::{Checked, Problem};
+use super::{CheckResult, Problem};
 use crate::{Batch, BatchJob, BatchStage, Binding, Scenario};
 use switchyard_base::clock::LONGEST;
 use switchyard_base::hint::hint;
@@ -12,7 +12,7 @@ const QUEUES_MAX: f64 = 200.0;
 /// The most tasks of all jobs together.
 const TASKS_MAX: f64 = 1_000_000.0;
 
-pub(super) fn check(scenario: &Scenario, batch: &Batch, largest: &LargestNodes, regions: &Regions) -> Checked {
+pub(super) fn check(scenario: &Scenario, batch: &Batch, largest: &LargestNodes, regions: &Regions) -> CheckResult {
     if scenario.policies.binding != Binding::Late {
         return Err(Problem::new("policies.binding", "jobs wait until nodes have room: say binding: late"));
     }
@@ -22,7 +22,7 @@ pub(super) fn check(scenario: &Scenario, batch: &Batch, largest: &LargestNodes, 
     check_rules(batch).and_then(|()| check_jobs(scenario, batch, largest, regions)).map_err(|it| it.within("batch"))
 }
 
-fn check_rules(batch: &Batch) -> Checked {
+fn check_rules(batch: &Batch) -> CheckResult {
     check_range("queues", batch.queues.len() as f64, 0.0, QUEUES_MAX)?;
     for (place, queue) in batch.queues.iter().enumerate() {
         let check = || {
@@ -46,7 +46,7 @@ fn check_rules(batch: &Batch) -> Checked {
     check_range("stragglers.slowdown", stragglers.slowdown, 1.0, 1_000.0)
 }
 
-fn check_jobs(scenario: &Scenario, batch: &Batch, largest: &LargestNodes, regions: &Regions) -> Checked {
+fn check_jobs(scenario: &Scenario, batch: &Batch, largest: &LargestNodes, regions: &Regions) -> CheckResult {
     check_range("jobs", batch.jobs.len() as f64, 1.0, JOBS_MAX)?;
     let mut tasks = 0.0;
     for (place, job) in batch.jobs.iter().enumerate() {
@@ -65,7 +65,7 @@ fn check_jobs(scenario: &Scenario, batch: &Batch, largest: &LargestNodes, region
     Ok(())
 }
 
-fn check_job(batch: &Batch, job: &BatchJob, before: &[BatchJob]) -> Checked {
+fn check_job(batch: &Batch, job: &BatchJob, before: &[BatchJob]) -> CheckResult {
     check_name("name", Some(&job.name))?;
     if before.iter().any(|other| other.name == job.name) {
         return Err(Problem::new("name", "another job has this name"));
@@ -91,7 +91,7 @@ fn check_job(batch: &Batch, job: &BatchJob, before: &[BatchJob]) -> Checked {
     }
 }
 
-fn check_stage(scenario: &Scenario, stage: &BatchStage) -> Checked {
+fn check_stage(scenario: &Scenario, stage: &BatchStage) -> CheckResult {
     check_name("name", stage.name.as_deref())?;
     super::parts::check_distribution("service", &stage.service)?;
     check_range("cpu", stage.cpu, 0.001, f64::MAX)?;

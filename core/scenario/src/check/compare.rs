@@ -1,6 +1,6 @@
 //! Checks of the protocols that a scenario compares, and of what it asks of its own.
 
-use super::{Checked, Problem, parts};
+use super::{CheckResult, Problem, parts};
 use crate::input::NO_CORRUPTION;
 use crate::{Compare, Scenario};
 use switchyard_consensus::ControlPolicy;
@@ -8,7 +8,7 @@ use switchyard_consensus::ControlPolicy;
 /// The most protocols beside the scenario's own. A race has at most six lanes.
 const OTHERS_MAX: usize = 5;
 
-pub(super) fn check(scenario: &Scenario) -> Checked {
+pub(super) fn check(scenario: &Scenario) -> CheckResult {
     let abilities = scenario.control.as_ref().and_then(ControlPolicy::abilities);
     if scenario.disks.is_some() && abilities.is_none() {
         return Err(Problem::new(
@@ -30,7 +30,7 @@ pub(super) fn check(scenario: &Scenario) -> Checked {
     scenario.compare.as_ref().map_or(Ok(()), |compare| check_lanes(scenario, compare, abilities.is_some()))
 }
 
-fn check_lanes(scenario: &Scenario, compare: &Compare, is_replicated: bool) -> Checked {
+fn check_lanes(scenario: &Scenario, compare: &Compare, is_replicated: bool) -> CheckResult {
     if !is_replicated || compare.with.iter().any(|other| other.abilities().is_none()) {
         return Err(Problem::new("compare", "expected a replicated control plane in every lane"));
     }

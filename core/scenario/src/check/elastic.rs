@@ -1,7 +1,7 @@
 //! Checks of autoscalers, node pools and data.
 
 use super::parts::{check_name, check_positive, check_range};
-use super::{CONTAINERS, Checked, NODES, Problem};
+use super::{CONTAINERS, CheckResult, NODES, Problem};
 use crate::{
     Autoscale, Binding, Data, HOSTNAME, Horizontal, NodeScaling, NodeSpec, Pace, PacePolicy, Pool, Portion, REGION,
     ScaleMetric, Scenario, ServiceKind,
@@ -15,7 +15,7 @@ const LIST_MAX: usize = 100;
 /// The most looks of an autoscaler in a window, a period or a season: it remembers them all.
 const SAMPLES_MAX: f64 = 100_000.0;
 
-pub(super) fn check(scenario: &Scenario, workers: usize) -> Checked {
+pub(super) fn check(scenario: &Scenario, workers: usize) -> CheckResult {
     if scenario.until.is_none() {
         return Err(Problem::new("until", "autoscalers and data never stop: set until to end the run"));
     }
@@ -27,21 +27,21 @@ pub(super) fn check(scenario: &Scenario, workers: usize) -> Checked {
 }
 
 /// Checks each place of a list.
-fn check_each(path: &str, length: usize, check: &dyn Fn(usize) -> Checked) -> Checked {
+fn check_each(path: &str, length: usize, check: &dyn Fn(usize) -> CheckResult) -> CheckResult {
     if length > LIST_MAX {
         return Err(Problem::new(path, format!("{length} entries: expected at most {LIST_MAX}")));
     }
     (0..length).try_for_each(|place| check(place).map_err(|problem| problem.within(place).within(path)))
 }
 
-fn check_autoscale(scenario: &Scenario, autoscale: &Autoscale, workers: usize) -> Checked {
+fn check_autoscale(scenario: &Scenario, autoscale: &Autoscale, workers: usize) -> CheckResult {
     let Autoscale { services, pools, nodes } = autoscale;
     check_each("services", services.len(), &|place| check_horizontal(scenario, &services[place], &services[..place]))?;
     check_each("pools", pools.len(), &|place| check_pool(&pools[place], &pools[..place], workers))?;
     check_nodes(nodes).map_err(|problem| problem.within("nodes"))
 }
 
-fn check_horizontal(scenario: &Scenario, scaler: &Horizontal, before: &[Horizontal]) -> Checked {
+fn check_horizontal(scenario: &Scenario, scaler: &Horizontal, before: &[Horizontal]) -> CheckResult {
     let Horizontal { service: name, every, schedule, .. } = scaler;
     let Some(service) = scenario.services.iter().find(|service| service.name == *name) else {
         return Err(Problem::new("service", format!("there is no service {name:?}")));
@@ -76,7 +76,7 @@ fn check_horizontal(scenario: &Scenario, scaler: &Horizontal, before: &[Horizont
     check_window("predict.season", predict.season.unwrap_or(*every), *every)
 }
 
-fn check_pace(pace: &Pace, every: Duration, percent_max: u8) -> Checked {
+fn check_pace(pace: &Pace, every: Duration, percent_max: u8) -> CheckResult {
     check_window("window", pace.window.unwrap_or_default(), every)?;
     check_each("policies", pace.policies.len(), &|place| {
         let PacePolicy { by, per } = pace.policies[place];
@@ -87,12 +87,12 @@ fn check_pace(pace: &Pace, every: Duration, percent_max: u8) -> Checked {
     })
 }
 
-fn check_window(path: &str, length: Duration, every: Duration) -> Checked {
+fn check_window(path: &str, length: Duration, every: Duration) -> CheckResult {
     check_range(path, length.as_secs_f64(), 0.0, every.as_secs_f64() * SAMPLES_MAX)
 }
 
 /// A class whose tasks run only on some nodes.
-fn check_routed(scenario: &Scenario, class: &str) -> Checked {
+fn check_routed(scenario: &Scenario, class: &str) -> CheckResult {
     match () {
         () if !scenario.classes().contains(&class) => Err(Problem::new("", format!("there is no class {class:?}"))),
         () if scenario.policies.binding == Binding::Late => {
@@ -102,7 +102,7 @@ fn check_routed(scenario: &Scenario, class: &str) -> Checked {
     }
 }
 
-fn check_pool(pool: &Pool, before: &[Pool], workers: usize) -> Checked {
+fn check_pool(pool: &Pool, before: &[Pool], workers: usize) -> CheckResult {
     check_name("name", Some(&pool.name))?;
     if before.iter().any(|other| other.name == pool.name) {
         return Err(Problem::new("name", "another pool has this name"));
@@ -117,13 +117,13 @@ fn check_pool(pool: &Pool, before: &[Pool], workers: usize) -> Checked {
     pool.spot.map_or(Ok(()), |spot| check_positive("spot.lifetime", spot.lifetime))
 }
 
-fn check_nodes(nodes: &NodeScaling) -> Checked {
+fn check_nodes(nodes: &NodeScaling) -> CheckResult {
     check_range("every", nodes.every.as_secs_f64(), 0.1, 1e6)?;
     check_range("threshold", nodes.threshold, 0.0, 1.0)?;
     check_range("at_once", nodes.at_once, 0.0, 1.0)
 }
 
-fn check_data(scenario: &Scenario, data: &Data, workers: usize) -> Checked {
+fn check_data(scenario: &Scenario, data: &Data, workers: usize) -> CheckResult {
     if workers > DATA_NODES {
         return Err(Problem::new("", format!("more than {DATA_NODES} nodes")));
     }

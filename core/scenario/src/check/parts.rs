@@ -1,6 +1,6 @@
 //! Checks that several sections share: nodes, sources, distributions, task attributes, regions.
 
-use super::{Checked, NAME_MAX, Problem, TASKS};
+use super::{CheckResult, NAME_MAX, Problem, TASKS};
 use crate::{Distribution, Input, NodeSpec, Scenario, Source, Step, TaskTraits};
 use std::collections::BTreeSet;
 use switchyard_base::clock::{Duration, LONGEST, Time};
@@ -16,21 +16,21 @@ const PRIORITY_MAX: i32 = 1_000_000;
 /// Weights of tasks lie between 1 and this.
 const WEIGHT_MAX: u32 = 1_000_000;
 
-pub(super) fn check_range(path: &str, value: f64, min: f64, max: f64) -> Checked {
+pub(super) fn check_range(path: &str, value: f64, min: f64, max: f64) -> CheckResult {
     match (min..=max).contains(&value) {
         true => Ok(()),
         false => Err(Problem::new(path, format!("{value} is out of range: expected {min} to {max}"))),
     }
 }
 
-pub(super) fn check_positive(path: &str, value: Duration) -> Checked {
+pub(super) fn check_positive(path: &str, value: Duration) -> CheckResult {
     match (1..=LONGEST).contains(&value.0) {
         true => Ok(()),
         false => Err(Problem::new(path, format!("{value} is out of range: expected a length of time above 0"))),
     }
 }
 
-pub(super) fn check_name(path: &str, name: Option<&str>) -> Checked {
+pub(super) fn check_name(path: &str, name: Option<&str>) -> CheckResult {
     let Some(name) = name else { return Ok(()) };
     match name.is_empty() || name.chars().nth(NAME_MAX).is_some() || name.chars().any(char::is_control) {
         true => {
@@ -41,7 +41,7 @@ pub(super) fn check_name(path: &str, name: Option<&str>) -> Checked {
 }
 
 impl NodeSpec {
-    pub(super) fn check(&self) -> Checked {
+    pub(super) fn check(&self) -> CheckResult {
         check_name("name", self.name.as_deref())?;
         check_name("region", self.region.as_deref())?;
         if self.count == 0 {
@@ -65,7 +65,7 @@ impl Source {
         largest: &LargestNodes,
         regions: &Regions,
         tasks: &mut usize,
-    ) -> Checked {
+    ) -> CheckResult {
         check_name("class", Some(&self.class))?;
         let defaults = self.traits();
         check_traits(&defaults, regions)?;
@@ -97,7 +97,7 @@ impl Source {
         largest: &LargestNodes,
         regions: &Regions,
         tasks: &mut usize,
-    ) -> Checked {
+    ) -> CheckResult {
         let drawn = [
             ("service", self.service.is_some()),
             ("keys", self.keys.is_some()),
@@ -136,7 +136,7 @@ impl Source {
         Ok(())
     }
 
-    fn check_keys(&self) -> Checked {
+    fn check_keys(&self) -> CheckResult {
         let Some(keys) = &self.keys else { return Ok(()) };
         if self.key.is_some() {
             return Err(Problem::new(
@@ -148,7 +148,7 @@ impl Source {
         check_range("keys.skew", keys.skew, 0.0, 10.0)
     }
 
-    fn check_generated(&self, until: Option<Time>) -> Checked {
+    fn check_generated(&self, until: Option<Time>) -> CheckResult {
         let Some(service) = &self.service else {
             return Err(Problem::new(
                 "",
@@ -172,7 +172,7 @@ impl Source {
 }
 
 /// What [`Distribution::check`] says, with its place.
-pub(super) fn check_distribution(path: &str, distribution: &Distribution) -> Checked {
+pub(super) fn check_distribution(path: &str, distribution: &Distribution) -> CheckResult {
     distribution.check().map_err(|fault| distribution_problem(fault, distribution.kind()).within(path))
 }
 
@@ -181,7 +181,7 @@ fn distribution_problem((param, message): Fault, kind: &str) -> Problem {
 }
 
 /// Checks what is said of tasks; whether a node can hold them is [`LargestNodes::check`].
-pub(super) fn check_traits(traits: &TaskTraits, regions: &Regions) -> Checked {
+pub(super) fn check_traits(traits: &TaskTraits, regions: &Regions) -> CheckResult {
     for (path, amount) in [("cpu", traits.cpu), ("memory", traits.memory), ("disk", traits.disk)] {
         check_range(path, amount.unwrap_or(0.0), 0.0, AMOUNT_MAX)?;
     }
@@ -199,7 +199,7 @@ pub(super) fn check_traits(traits: &TaskTraits, regions: &Regions) -> Checked {
     check_range("weight", traits.weight.unwrap_or(1).into(), 1.0, WEIGHT_MAX.into())?;
     check_name("tenant", traits.tenant)?;
     check_name("key", traits.key)?;
-    regions.check("region", traits.region, Region::Known)
+    regions.check("region", traits.region, RegionRule::Known)
 }
 
 /// The largest nodes: those of which no other has as much of everything.
@@ -220,7 +220,7 @@ impl LargestNodes {
     }
 
     /// Whether some node can hold such a task.
-    pub fn check(&self, traits: &TaskTraits) -> Checked {
+    pub fn check(&self, traits: &TaskTraits) -> CheckResult {
         let need = [traits.cpu.unwrap_or(1.0), traits.memory.unwrap_or(0.0), traits.disk.unwrap_or(0.0)];
         if self.0.iter().any(|size| holds(size, &need)) {
             return Ok(());
@@ -262,7 +262,7 @@ pub(super) struct Regions {
 }
 
 #[derive(Clone, Copy)]
-pub(super) enum Region {
+pub(super) enum RegionRule {
     /// One where nodes are or that the latency table names.
     Known,
     /// Any: naming it makes it one.
@@ -292,16 +292,18 @@ impl Regions {
     }
 
     /// Whether `region` may stand at `path`.
-    pub fn check(&self, path: &str, region: Option<&str>, which: Region) -> Checked {
+    pub fn check(&self, path: &str, region: Option<&str>, which: RegionRule) -> CheckResult {
         check_name(path, region)?;
         match (region, which) {
-            (Some(region), Region::Known) if !self.known.contains(region) => Err(unknown(path, region, &self.known)),
+            (Some(region), RegionRule::Known) if !self.known.contains(region) => {
+                Err(unknown(path, region, &self.known))
+            }
             _ => Ok(()),
         }
     }
 
     /// Whether something is in `region`, so that its latencies matter.
-    pub fn check_used(&self, region: &str) -> Checked {
+    pub fn check_used(&self, region: &str) -> CheckResult {
         match self.used.contains(region) {
             true => Ok(()),
             false => Err(unknown("", region, &self.used)),

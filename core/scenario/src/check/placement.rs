@@ -1,7 +1,7 @@
 //! Checks of labels, taints, tolerations, affinities and spreads.
 
 use super::parts::check_name;
-use super::{Checked, Problem};
+use super::{CheckResult, Problem};
 use crate::{Expression, NodeSpec, Operator, PodAffinity, ServiceSpec, Toleration, TolerationOperator, Unsatisfied};
 use std::collections::BTreeMap;
 
@@ -12,7 +12,7 @@ const EXTENDED_MAX: u64 = 1 << 50;
 /// What has a field of its own.
 const RESOURCES: [&str; 5] = ["cpu", "memory", "disk", "ephemeral-storage", "pods"];
 
-pub(super) fn check_node(node: &NodeSpec) -> Checked {
+pub(super) fn check_node(node: &NodeSpec) -> CheckResult {
     check_labels("labels", &node.labels)?;
     each("taints", &node.taints, |taint| check_name("key", Some(&taint.key)))?;
     each("images", &node.images, |image| check_name("", Some(image)))?;
@@ -20,7 +20,7 @@ pub(super) fn check_node(node: &NodeSpec) -> Checked {
 }
 
 /// Amounts of what nodes have a number of, by names that are not those of the three resources.
-pub(super) fn check_extended(amounts: &BTreeMap<String, u64>) -> Checked {
+pub(super) fn check_extended(amounts: &BTreeMap<String, u64>) -> CheckResult {
     let check = |(name, amount): (&String, &u64)| {
         check_name("", Some(name))?;
         match () {
@@ -39,7 +39,7 @@ pub(super) fn check_extended(amounts: &BTreeMap<String, u64>) -> Checked {
     amounts.iter().try_for_each(check).map_err(|problem| problem.within("extended"))
 }
 
-pub(super) fn check_service(service: &ServiceSpec) -> Checked {
+pub(super) fn check_service(service: &ServiceSpec) -> CheckResult {
     check_labels("labels", &service.labels)?;
     check_labels("node_selector", &service.node_selector)?;
     each("tolerations", &service.tolerations, check_toleration)?;
@@ -70,7 +70,7 @@ pub(super) fn check_service(service: &ServiceSpec) -> Checked {
     })
 }
 
-fn check_pod_affinity(affinity: &PodAffinity) -> Checked {
+fn check_pod_affinity(affinity: &PodAffinity) -> CheckResult {
     each("required", &affinity.required, |term| {
         check_name("topology", Some(&term.topology))?;
         check_keys("match_label_keys", &term.match_label_keys)?;
@@ -86,7 +86,7 @@ fn check_pod_affinity(affinity: &PodAffinity) -> Checked {
     })
 }
 
-fn check_toleration(toleration: &Toleration) -> Checked {
+fn check_toleration(toleration: &Toleration) -> CheckResult {
     match (toleration.operator, toleration.key.is_empty(), toleration.value.is_empty()) {
         (TolerationOperator::Equal, true, _) => {
             Err(Problem::new("key", "a toleration without a key tolerates everything: say operator: exists"))
@@ -98,7 +98,7 @@ fn check_toleration(toleration: &Toleration) -> Checked {
     }
 }
 
-fn check_weight(weight: u8) -> Checked {
+fn check_weight(weight: u8) -> CheckResult {
     match weight {
         1..=100 => Ok(()),
         _ => Err(Problem::new("weight", format!("{weight} is out of range: expected 1 to 100"))),
@@ -106,12 +106,12 @@ fn check_weight(weight: u8) -> Checked {
 }
 
 /// `numbers` tells whether labels may be compared as numbers.
-fn check_match(path: &str, labels: &[Expression], numbers: bool) -> Checked {
+fn check_match(path: &str, labels: &[Expression], numbers: bool) -> CheckResult {
     let within = |problem: Problem| if path.is_empty() { problem } else { problem.within(path) };
     each_in(labels, |expression| check_expression(expression, numbers)).map_err(within)
 }
 
-fn check_expression(expression: &Expression, numbers: bool) -> Checked {
+fn check_expression(expression: &Expression, numbers: bool) -> CheckResult {
     check_name("key", Some(&expression.key))?;
     let fault = |message: String| Err(Problem::new("values", message));
     let values = &expression.values;
@@ -133,22 +133,22 @@ fn check_expression(expression: &Expression, numbers: bool) -> Checked {
 }
 
 /// The names of labels.
-fn check_keys(path: &str, keys: &[String]) -> Checked {
+fn check_keys(path: &str, keys: &[String]) -> CheckResult {
     each(path, keys, |key| check_name("", Some(key)))
 }
 
-fn check_labels(path: &str, labels: &BTreeMap<String, String>) -> Checked {
+fn check_labels(path: &str, labels: &BTreeMap<String, String>) -> CheckResult {
     if labels.len() > ENTRIES_MAX {
         return Err(Problem::new(path, format!("{} labels: expected at most {ENTRIES_MAX}", labels.len())));
     }
     labels.keys().try_for_each(|key| check_name("", Some(key))).map_err(|problem| problem.within(path))
 }
 
-fn each<T>(path: &str, items: &[T], check: impl Fn(&T) -> Checked) -> Checked {
+fn each<T>(path: &str, items: &[T], check: impl Fn(&T) -> CheckResult) -> CheckResult {
     each_in(items, check).map_err(|problem| problem.within(path))
 }
 
-fn each_in<T>(items: &[T], check: impl Fn(&T) -> Checked) -> Checked {
+fn each_in<T>(items: &[T], check: impl Fn(&T) -> CheckResult) -> CheckResult {
     if items.len() > ENTRIES_MAX {
         return Err(Problem::new("", format!("{} entries: expected at most {ENTRIES_MAX}", items.len())));
     }

@@ -1,7 +1,7 @@
 //! Checks of clients, chains, errors, detectors, alarms and redundancy.
 
 use super::parts::{check_name, check_positive, check_range};
-use super::{Checked, Problem};
+use super::{CheckResult, Problem};
 use crate::{AlarmMetric, AlarmRule, Binding, Client, Errors, Input, Redundancy, Scenario, Source};
 use switchyard_base::clock::Duration;
 use switchyard_policies::detect::{Method, PEERS_MAX};
@@ -17,7 +17,7 @@ const DEPENDENT: &str = "clients cannot repeat tasks that wait for each other";
 
 /// What decides whether a run takes an input about resilience.
 #[doc(hidden)]
-pub struct Setting<'a> {
+pub struct ResilienceContext<'a> {
     pub has_end: bool,
     pub has_graph: bool,
     pub is_redundant: bool,
@@ -25,9 +25,9 @@ pub struct Setting<'a> {
     pub is_worker: &'a dyn Fn(&str) -> bool,
 }
 
-impl Setting<'_> {
+impl ResilienceContext<'_> {
     /// The path of a problem is that within the input.
-    pub fn check_input(&self, input: &Input) -> Checked {
+    pub fn check_input(&self, input: &Input) -> CheckResult {
         match input {
             _ if self.has_graph && input.needs_clients() => Err(Problem::new("", DEPENDENT)),
             Input::SetDetect(_) | Input::SetHeal(_) if !self.has_end => Err(Problem::new("", ENDLESS)),
@@ -56,15 +56,19 @@ impl Setting<'_> {
         }
     }
 
-    fn check_worker(&self, path: &str, name: &str) -> Checked {
+    fn check_worker(&self, path: &str, name: &str) -> CheckResult {
         if (self.is_worker)(name) { Ok(()) } else { Err(Problem::new(path, format!("there is no node {name:?}"))) }
     }
 }
 
 impl Scenario {
-    pub(super) fn setting<'a>(&self, workers: usize, is_worker: &'a dyn Fn(&str) -> bool) -> Setting<'a> {
+    pub(super) fn resilience_context<'a>(
+        &self,
+        workers: usize,
+        is_worker: &'a dyn Fn(&str) -> bool,
+    ) -> ResilienceContext<'a> {
         let has_graph = self.workload.iter().flat_map(|source| &source.tasks).any(|task| !task.after.is_empty());
-        Setting {
+        ResilienceContext {
             has_end: self.until.is_some(),
             has_graph,
             is_redundant: self.redundancy.is_some(),
@@ -74,9 +78,9 @@ impl Scenario {
     }
 }
 
-pub(super) fn check(scenario: &Scenario, workers: &[String]) -> Checked {
+pub(super) fn check(scenario: &Scenario, workers: &[String]) -> CheckResult {
     let is_worker = |name: &str| workers.iter().any(|worker| worker == name);
-    let (setting, policies) = (scenario.setting(workers.len(), &is_worker), &scenario.policies);
+    let (setting, policies) = (scenario.resilience_context(workers.len(), &is_worker), &scenario.policies);
     if scenario.is_supervised() && !setting.has_end {
         return Err(Problem::new("until", ENDLESS));
     }
@@ -108,7 +112,7 @@ pub(super) fn check(scenario: &Scenario, workers: &[String]) -> Checked {
         .map_err(|problem| problem.within("redundancy"))
 }
 
-fn check_source(scenario: &Scenario, source: &Source, setting: &Setting) -> Checked {
+fn check_source(scenario: &Scenario, source: &Source, setting: &ResilienceContext) -> CheckResult {
     check_optional("timeout", source.timeout)?;
     check_range("poison", source.poison, 0.0, 1.0)?;
     source.nodes.iter().try_for_each(|name| setting.check_worker("nodes", name))?;
@@ -137,7 +141,7 @@ fn check_source(scenario: &Scenario, source: &Source, setting: &Setting) -> Chec
     }
 }
 
-fn check_alarm(alarm: &AlarmRule) -> Checked {
+fn check_alarm(alarm: &AlarmRule) -> CheckResult {
     check_name("name", Some(&alarm.name))?;
     check_range("over", alarm.over.as_secs_f64(), 0.06, 1e9)?;
     match (alarm.above, alarm.below) {
@@ -151,7 +155,7 @@ fn check_alarm(alarm: &AlarmRule) -> Checked {
     }
 }
 
-fn check_redundancy(redundancy: &Redundancy, workers: usize) -> Checked {
+fn check_redundancy(redundancy: &Redundancy, workers: usize) -> CheckResult {
     if workers as f64 > UNITS_MAX {
         return Err(Problem::new("", format!("more than {UNITS_MAX} nodes")));
     }
@@ -162,6 +166,6 @@ fn check_redundancy(redundancy: &Redundancy, workers: usize) -> Checked {
     check_optional("zone_mttf", redundancy.zone_mttf).and(check_optional("region_mttf", redundancy.region_mttf))
 }
 
-fn check_optional(path: &str, length: Option<Duration>) -> Checked {
+fn check_optional(path: &str, length: Option<Duration>) -> CheckResult {
     length.map_or(Ok(()), |length| check_positive(path, length))
 }

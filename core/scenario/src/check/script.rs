@@ -2,7 +2,7 @@
 
 use super::parts::{LargestNodes, Regions, check_range, check_traits};
 use super::services::{check_rollout, check_scale, service_named};
-use super::{Checked, NODES, Problem, TASKS};
+use super::{CheckResult, NODES, Problem, TASKS};
 use crate::{
     ALL, CLIENT, CONTROL, FOLLOWER, GATEWAY, Impair, Input, LEADER, Label, NodeSpec, OTHERS, Pool, ReadWay, Scenario,
     Slow, Step, Submit,
@@ -35,7 +35,7 @@ pub(super) fn check(
     largest: &LargestNodes,
     regions: &Regions,
     tasks: usize,
-) -> Checked {
+) -> CheckResult {
     let classes = scenario.classes().into_iter().map(str::to_owned).collect();
     let stems = dynamic_prefixes(scenario);
     let specs = scenario.nodes.iter().flat_map(|spec| repeat_n(spec, spec.count.into())).collect();
@@ -70,7 +70,7 @@ pub(super) fn check(
     let mut tasks = tasks;
     let workers: BTreeSet<_> = roster.names.iter().cloned().collect();
     let is_worker = |name: &str| workers.contains(name) || has_prefix(name, &stems);
-    let setting = scenario.setting(workers.len(), &is_worker);
+    let setting = scenario.resilience_context(workers.len(), &is_worker);
     for (place, step) in order {
         match &step.input {
             Input::Crash(name) => roster.check_any("crash", name, step.at),
@@ -149,7 +149,7 @@ pub(super) fn check(
             }
             input @ (Input::Stall(spell) | Input::Warn(spell)) if roster.label(&spell.node).is_some() => roster
                 .check("node", &spell.node, step.at)
-                .and_then(|()| scenario.setting(workers.len(), &|_| true).check_input(input))
+                .and_then(|()| scenario.resilience_context(workers.len(), &|_| true).check_input(input))
                 .map_err(|problem| problem.within(input.resilience_key().unwrap_or_default())),
             input => {
                 setting.check_input(input).map_err(|problem| problem.within(input.resilience_key().unwrap_or_default()))
@@ -202,13 +202,14 @@ impl<'a> Roster<'a> {
     fn labelled(&self, label: Label, at: Time) -> impl Iterator<Item = &String> {
         let is_there =
             move |name: &&String| self.lifetimes[*name].joined <= at && self.lifetimes[*name].removed.is_none();
-        let nodes = self.names.iter().zip(&self.specs).filter(move |(name, spec)| label.is_on(name, spec));
+        let nodes = self.names.iter().zip(&self.specs).filter(move |(name, spec)| label.matches_node(name, spec));
         nodes.map(|(name, _)| name).filter(is_there)
     }
 
     /// Whether a node has the label at that time, or a pool may have such a node.
-    fn check_label(&self, path: &str, text: &str, label: Label, at: Time) -> Checked {
-        if self.labelled(label, at).next().is_some() || self.pools.iter().any(|pool| label.is_on("", &pool.node)) {
+    fn check_label(&self, path: &str, text: &str, label: Label, at: Time) -> CheckResult {
+        if self.labelled(label, at).next().is_some() || self.pools.iter().any(|pool| label.matches_node("", &pool.node))
+        {
             return Ok(());
         }
         let all = self.specs.iter().flat_map(|spec| &spec.labels).map(|(key, value)| format!("{key}={value}"));
@@ -218,7 +219,7 @@ impl<'a> Roster<'a> {
     }
 
     /// Labels at both ends would make a step for each pair of workers.
-    fn check_ends(&self, from: &str, to: &str) -> Checked {
+    fn check_ends(&self, from: &str, to: &str) -> CheckResult {
         match from.contains('=') && self.label(to).is_some() {
             true => Err(Problem::new("to", "expected a label at one end only: a partition takes more")),
             false => Ok(()),
@@ -231,7 +232,7 @@ impl<'a> Roster<'a> {
     }
 
     /// Whether `name` is a node at that time.
-    fn check(&self, path: &str, name: &str, at: Time) -> Checked {
+    fn check(&self, path: &str, name: &str, at: Time) -> CheckResult {
         if let Some(label) = self.label(name) {
             return self.check_label(path, name, label, at);
         }
@@ -263,7 +264,7 @@ impl<'a> Roster<'a> {
         }
     }
 
-    fn check_voters(&self, voters: &[String]) -> Checked {
+    fn check_voters(&self, voters: &[String]) -> CheckResult {
         let each = voters.iter().enumerate();
         let checked = |(place, name): (usize, &String)| match voters[..place].contains(name) {
             true => Err(Problem::new("", format!("{name} is listed twice"))),
@@ -279,7 +280,7 @@ impl<'a> Roster<'a> {
     }
 
     /// Whether `name` is a control node, or the word for the one that leads.
-    fn check_control(&self, path: &str, name: &str) -> Checked {
+    fn check_control(&self, path: &str, name: &str) -> CheckResult {
         let known: Vec<_> = self.controls.iter().map(String::as_str).collect();
         match (known.is_empty(), known.contains(&name) || name == LEADER || self.is_role(name, FOLLOWER)) {
             (_, true) => Ok(()),
@@ -296,7 +297,7 @@ impl<'a> Roster<'a> {
     }
 
     /// Whether `name` is a control node, or a worker at that time.
-    fn check_any(&self, path: &str, name: &str, at: Time) -> Checked {
+    fn check_any(&self, path: &str, name: &str, at: Time) -> CheckResult {
         match self.controls.iter().any(|known| known == name)
             || name == LEADER && !self.controls.is_empty()
             || self.is_role(name, FOLLOWER)
@@ -306,7 +307,7 @@ impl<'a> Roster<'a> {
         }
     }
 
-    fn check_site(&self, path: &str, name: &str, at: Time) -> Checked {
+    fn check_site(&self, path: &str, name: &str, at: Time) -> CheckResult {
         let class = name.strip_prefix(CLIENT);
         match name {
             GATEWAY => Ok(()),
@@ -317,7 +318,7 @@ impl<'a> Roster<'a> {
     }
 
     /// A worker has a factor, a control node a delay.
-    fn check_slow(&self, slow: &Slow, at: Time) -> Checked {
+    fn check_slow(&self, slow: &Slow, at: Time) -> CheckResult {
         let Slow { node, factor, delay } = slow;
         let expected = |path, what: &str| Err(Problem::new(path, what.to_owned()));
         if self.check_any("node", node, at).is_ok() && self.check("node", node, at).is_err() {
@@ -338,7 +339,7 @@ impl<'a> Roster<'a> {
     }
 
     /// Whether every name of a partition is a site, and stands in one group only.
-    fn check_groups(&self, groups: &[Vec<String>], at: Time) -> Checked {
+    fn check_groups(&self, groups: &[Vec<String>], at: Time) -> CheckResult {
         let mut seen = BTreeMap::new();
         for (place, group) in groups.iter().enumerate() {
             for (member, name) in group.iter().enumerate() {
@@ -361,7 +362,7 @@ impl<'a> Roster<'a> {
         }
     }
 
-    fn add(&mut self, spec: &'a NodeSpec, at: Time) -> Checked {
+    fn add(&mut self, spec: &'a NodeSpec, at: Time) -> CheckResult {
         spec.check()?;
         if self.names.len() + usize::from(spec.count) > NODES {
             return Err(Problem::new("count", format!("more than {NODES} nodes in all")));
@@ -377,7 +378,7 @@ impl<'a> Roster<'a> {
         Ok(())
     }
 
-    fn remove(&mut self, name: &str, at: Time) -> Checked {
+    fn remove(&mut self, name: &str, at: Time) -> CheckResult {
         self.check("remove_node", name, at)?;
         let labelled = self.label(name).map(|label| self.labelled(label, at).cloned().collect());
         for name in labelled.unwrap_or_else(|| vec![name.to_owned()]) {
@@ -390,7 +391,7 @@ impl<'a> Roster<'a> {
 }
 
 /// A leader holds a lease only where reads are set to rely on it.
-fn check_lease(scenario: &Scenario, way: ReadWay) -> Checked {
+fn check_lease(scenario: &Scenario, way: ReadWay) -> CheckResult {
     let Some(abilities) = scenario.control.as_ref().and_then(ControlPolicy::abilities) else { return Ok(()) };
     match way == ReadWay::Lease && !abilities.leases {
         true => Err(Problem::new("way", "there are no leases: set reads: lease on the control plane")),
@@ -398,7 +399,7 @@ fn check_lease(scenario: &Scenario, way: ReadWay) -> Checked {
     }
 }
 
-fn check_impair(roster: &Roster, impair: &Impair, at: Time) -> Checked {
+fn check_impair(roster: &Roster, impair: &Impair, at: Time) -> CheckResult {
     roster.check_ends(&impair.from, &impair.to)?;
     match (impair.from == ALL, impair.to == ALL) {
         (true, true) => return Err(Problem::new("to", "expected one site at least: not all at both ends")),
@@ -421,7 +422,7 @@ fn check_submit(
     largest: &LargestNodes,
     regions: &Regions,
     tasks: &mut usize,
-) -> Checked {
+) -> CheckResult {
     let classes = scenario.classes();
     if !classes.contains(&submit.class.as_str()) {
         let listed = if classes.is_empty() { "none".to_owned() } else { classes.join(", ") };

@@ -1,7 +1,7 @@
 //! Checks of services: their own fields, their dependencies, and limits on all of them together.
 
 use super::parts::{AMOUNT_MAX, check_name, check_positive, check_range};
-use super::{CONTAINERS, Checked, Problem, placement};
+use super::{CONTAINERS, CheckResult, Problem, placement};
 use crate::{
     Amounts, Budget, Condition, EvictionDelay, Fails, Health, Image, Restart, RestartPolicy, Rollout, Scenario,
     ServiceKind, ServiceSpec, Unhealthy,
@@ -10,7 +10,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use switchyard_base::clock::{Duration, LONGEST};
 use switchyard_base::hint::hint;
 
-pub(super) fn check(scenario: &Scenario) -> Checked {
+pub(super) fn check(scenario: &Scenario) -> CheckResult {
     let services = &scenario.services;
     if services.is_empty() {
         return Ok(());
@@ -76,13 +76,13 @@ pub(super) fn service_named<'s>(scenario: &'s Scenario, path: &str, name: &str) 
     found.ok_or_else(|| Problem::new(path, unknown(scenario, name)))
 }
 
-pub(super) fn check_rollout(scenario: &Scenario, rollout: &Rollout) -> Checked {
+pub(super) fn check_rollout(scenario: &Scenario, rollout: &Rollout) -> CheckResult {
     service_named(scenario, "service", &rollout.service)?;
     rollout.image.check().map_err(|problem| problem.within("image"))?;
     rollout.fails.as_ref().map_or(Ok(()), |fails| fails.check()).map_err(|problem| problem.within("fails"))
 }
 
-pub(super) fn check_scale(service: &ServiceSpec, replicas: u16) -> Checked {
+pub(super) fn check_scale(service: &ServiceSpec, replicas: u16) -> CheckResult {
     if service.kind == ServiceKind::Daemon {
         return Err(Problem::new("service", format!("{} has one container on each node that takes it", service.name)));
     }
@@ -90,7 +90,7 @@ pub(super) fn check_scale(service: &ServiceSpec, replicas: u16) -> Checked {
 }
 
 impl ServiceSpec {
-    fn check(&self) -> Checked {
+    fn check(&self) -> CheckResult {
         check_name("name", Some(&self.name))?;
         self.image.check().map_err(|problem| problem.within("image"))?;
         self.check_kind()?;
@@ -111,7 +111,7 @@ impl ServiceSpec {
                 return Err(Problem::new(path, "a time beyond 285 years"));
             }
         }
-        let part = |path: &'static str, checked: Option<Checked>| {
+        let part = |path: &'static str, checked: Option<CheckResult>| {
             checked.unwrap_or(Ok(())).map_err(|problem| problem.within(path))
         };
         let checks = [
@@ -144,7 +144,7 @@ impl ServiceSpec {
     }
 
     /// Whether its containers may be on the nodes that they are said to be on.
-    fn check_placement(&self, nodes: &BTreeSet<&str>) -> Checked {
+    fn check_placement(&self, nodes: &BTreeSet<&str>) -> CheckResult {
         let fault = |place: usize, message: String| Err(Problem::new("", message).within(place).within("placed_on"));
         if self.kind != ServiceKind::Daemon && self.placed_on.len() > usize::from(self.replicas) {
             let message = format!("{} places for {} containers", self.placed_on.len(), self.replicas);
@@ -163,7 +163,7 @@ impl ServiceSpec {
         Ok(())
     }
 
-    fn check_kind(&self) -> Checked {
+    fn check_kind(&self) -> CheckResult {
         let fault = |path: &str, message: &str| Err(Problem::new(path, message));
         match (self.kind, self.work) {
             (ServiceKind::Daemon, _) if self.replicas != 1 => {
@@ -195,7 +195,7 @@ impl ServiceSpec {
 }
 
 impl Image {
-    pub(super) fn check(&self) -> Checked {
+    pub(super) fn check(&self) -> CheckResult {
         if !self.name.is_empty() {
             check_name("name", Some(&self.name))?;
         }
@@ -208,7 +208,7 @@ impl Amounts {
         [("cpu", self.cpu), ("memory", self.memory), ("disk", self.disk)]
     }
 
-    fn check(&self) -> Checked {
+    fn check(&self) -> CheckResult {
         self.named_amounts()
             .into_iter()
             .try_for_each(|(path, amount)| check_range(path, amount.unwrap_or(0.0), 0.0, AMOUNT_MAX))?;
@@ -217,7 +217,7 @@ impl Amounts {
 }
 
 impl Health {
-    fn check(&self) -> Checked {
+    fn check(&self) -> CheckResult {
         check_positive("interval", self.interval)?;
         check_positive("timeout", self.timeout)?;
         check_positive("start_interval", self.start_interval.unwrap_or(self.interval))?;
@@ -232,13 +232,13 @@ impl Health {
 }
 
 impl Fails {
-    fn check(&self) -> Checked {
+    fn check(&self) -> CheckResult {
         super::parts::check_distribution("after", &self.after)
     }
 }
 
 impl Restart {
-    fn check(&self) -> Checked {
+    fn check(&self) -> CheckResult {
         check_positive("backoff", self.backoff)?;
         check_positive("reset", self.reset)?;
         if self.first.is_some_and(|first| first.0 > LONGEST) {
@@ -252,7 +252,7 @@ impl Restart {
 }
 
 impl Budget {
-    fn check(&self) -> Checked {
+    fn check(&self) -> CheckResult {
         match (self.min_available, self.max_unavailable) {
             (None, None) => Err(Problem::new("", "expected min_available or max_unavailable")),
             (Some(_), Some(_)) => Err(Problem::new("", "min_available and max_unavailable: expected one of them")),

@@ -3,17 +3,17 @@
 use switchyard_base::yaml::{Mark, Node, Pair, Value};
 
 /// The added keys of a map, or of each map in a list.
-pub(crate) struct Level {
+pub(crate) struct AddedKeys {
     keys: &'static [&'static str],
     /// Released keys below which there are more.
-    parts: &'static [(&'static str, Level)],
+    parts: &'static [(&'static str, AddedKeys)],
 }
 
-pub(crate) const ROOT: Level = Level { keys: &["context_switch"], parts: &[("workload", SOURCE)] };
-const SOURCE: Level = Level { keys: &[], parts: &[("tasks", TASK)] };
-const TASK: Level = Level { keys: &["io_bursts"], parts: &[] };
+pub(crate) const ROOT: AddedKeys = AddedKeys { keys: &["context_switch"], parts: &[("workload", SOURCE)] };
+const SOURCE: AddedKeys = AddedKeys { keys: &[], parts: &[("tasks", TASK)] };
+const TASK: AddedKeys = AddedKeys { keys: &["io_bursts"], parts: &[] };
 
-impl Level {
+impl AddedKeys {
     /// Takes the additions out of `node`, as a tree with the same paths; `None` when it has none.
     pub fn split<'a>(&self, node: &mut Node<'a>) -> Option<Node<'a>> {
         let value = match &mut node.value {
@@ -41,10 +41,11 @@ impl Level {
     }
 
     /// The first added key of what [`Self::split`] took.
-    pub fn first<'n, 'a>(&self, taken: &'n Node<'a>) -> Option<&'n Pair<'a>> {
-        let below = |pair: &'n Pair<'a>| self.part(&pair.key).map_or(Some(pair), |level| level.first(&pair.node));
+    pub fn first_added_key<'n, 'a>(&self, taken: &'n Node<'a>) -> Option<&'n Pair<'a>> {
+        let below =
+            |pair: &'n Pair<'a>| self.part(&pair.key).map_or(Some(pair), |level| level.first_added_key(&pair.node));
         match &taken.value {
-            Value::List(items) => items.iter().find_map(|item| self.first(item)),
+            Value::List(items) => items.iter().find_map(|item| self.first_added_key(item)),
             Value::Map(pairs) => pairs.iter().find_map(below),
             _ => None,
         }

@@ -7,9 +7,11 @@ use switchyard_base::policy::{Family, Param, ParamKind, Policy, Stack, Value};
 use switchyard_policies::queue::LevelDiscipline;
 
 /// Why a policy decides nothing, if that is so.
-fn idle_reason(cx: &Context, used: &Use) -> Option<&'static str> {
+fn idle_reason(cx: &Context, used: &PolicyUse) -> Option<&'static str> {
     Some(match (used.family, used.key) {
-        ("queue", _) if !(cx.has_tasks || cx.scenario.batch.is_some() && cx.uses.iter().any(Use::affects_jobs)) => {
+        ("queue", _)
+            if !(cx.has_tasks || cx.scenario.batch.is_some() && cx.policy_uses.iter().any(PolicyUse::affects_jobs)) =>
+        {
             NO_TASKS
         }
         // Containers are always placed by these rules.
@@ -33,7 +35,7 @@ fn idle_reason(cx: &Context, used: &Use) -> Option<&'static str> {
 }
 
 /// Why a policy does not read a parameter, if that is so.
-fn unread_reason(cx: &Context, used: &Use, param: &str) -> Option<String> {
+fn unread_reason(cx: &Context, used: &PolicyUse, param: &str) -> Option<String> {
     let (other, values): (_, &[_]) = match (used.key, param) {
         ("max_min" | "drf", "reclaim") if cx.policies.binding == Binding::Early => {
             return Some("only the central queue of late binding reclaims".to_owned());
@@ -55,7 +57,7 @@ fn unread_reason(cx: &Context, used: &Use, param: &str) -> Option<String> {
 }
 
 /// The same for a feedback queue, in which no task leaves the first level that has no quantum.
-fn unread_by_levels(used: &Use, param: &str) -> Option<&'static str> {
+fn unread_by_levels(used: &PolicyUse, param: &str) -> Option<&'static str> {
     let Value::Integer(count) = used.values[0] else { return None };
     let levels = (0..count as usize).map(|level| LevelDiscipline::of(level, used.values));
     let last = levels.enumerate().find(|(_, own)| *own != LevelDiscipline::RoundRobin);
@@ -72,15 +74,15 @@ fn uncharged_reason(cx: &Context) -> Option<&'static str> {
     if !cx.has_tasks && cx.scenario.batch.is_none() {
         return Some(NO_TASKS);
     }
-    let mut queues = cx.uses.iter().filter(|used| used.family == "queue");
-    queues.all(Use::affects_jobs).then_some("the queue discipline shares the processors, or sets its own")
+    let mut queues = cx.policy_uses.iter().filter(|used| used.family == "queue");
+    queues.all(PolicyUse::affects_jobs).then_some("the queue discipline shares the processors, or sets its own")
 }
 
 pub(super) fn notes(cx: &Context, notes: &mut Vec<Note>) {
     if !cx.additions.context_switch.is_zero() {
         notes.extend(uncharged_reason(cx).map(|cause| Note::no_effect("context_switch".to_owned(), cause)));
     }
-    for used in cx.uses.iter().filter(|used| !used.is_default()) {
+    for used in cx.policy_uses.iter().filter(|used| !used.is_default()) {
         if let Some(cause) = idle_reason(cx, used) {
             notes.push(Note::no_effect(used.path.clone(), cause));
             continue;
@@ -94,7 +96,7 @@ pub(super) fn notes(cx: &Context, notes: &mut Vec<Note>) {
 }
 
 /// A policy of any family, at the path that puts it in force.
-pub(super) struct Use<'a> {
+pub(super) struct PolicyUse<'a> {
     pub path: String,
     pub family: &'static str,
     pub key: &'static str,
@@ -102,7 +104,7 @@ pub(super) struct Use<'a> {
     values: &'a [Value],
 }
 
-impl<'a> Use<'a> {
+impl<'a> PolicyUse<'a> {
     fn of<F: Family>(path: &str, policy: &'a Policy<F>) -> Self {
         let (params, values) = (policy.entry().params, &policy.values().0);
         Self { path: path.to_owned(), family: F::NAME, key: policy.key(), params, values }
@@ -149,37 +151,37 @@ impl<'a> Use<'a> {
     }
 }
 
-pub(super) fn uses<'a>(
+pub(super) fn policy_uses<'a>(
     scenario: &'a Scenario,
     policies: &'a Policies,
     steps: &[(StepPath, &'a Input)],
-) -> Vec<Use<'a>> {
+) -> Vec<PolicyUse<'a>> {
     let mut all = vec![
-        Use::of("policies.queue", &policies.queue),
-        Use::of("policies.balance", &policies.balance),
-        Use::of("policies.place", &policies.place),
-        Use::of("policies.predict", &policies.predict),
+        PolicyUse::of("policies.queue", &policies.queue),
+        PolicyUse::of("policies.balance", &policies.balance),
+        PolicyUse::of("policies.place", &policies.place),
+        PolicyUse::of("policies.predict", &policies.predict),
     ];
-    all.extend(policies.detector.as_ref().map(|policy| Use::of("policies.detect", policy)));
-    all.extend(policies.retry.as_ref().map(|policy| Use::of("policies.retry", policy)));
-    all.extend(Use::of_stack("policies.guard", &policies.guard));
-    all.extend(Use::of_stack("policies.admit", &policies.admit));
-    all.extend(Use::of_stack("policies.heal", &policies.heal));
+    all.extend(policies.detector.as_ref().map(|policy| PolicyUse::of("policies.detect", policy)));
+    all.extend(policies.retry.as_ref().map(|policy| PolicyUse::of("policies.retry", policy)));
+    all.extend(PolicyUse::of_stack("policies.guard", &policies.guard));
+    all.extend(PolicyUse::of_stack("policies.admit", &policies.admit));
+    all.extend(PolicyUse::of_stack("policies.heal", &policies.heal));
     for (index, source) in scenario.workload.iter().enumerate() {
-        all.extend(source.retry.as_ref().map(|policy| Use::of(&format!("workload.{index}.retry"), policy)));
+        all.extend(source.retry.as_ref().map(|policy| PolicyUse::of(&format!("workload.{index}.retry"), policy)));
     }
     for (step, input) in steps {
         let path = |family: &str| format!("{step}.set_{family}");
         match input {
-            Input::SetQueue(policy) => all.push(Use::of(&path("queue"), policy)),
-            Input::SetBalance(policy) => all.push(Use::of(&path("balance"), policy)),
-            Input::SetPlace(policy) => all.push(Use::of(&path("place"), policy)),
-            Input::SetPredict(policy) => all.push(Use::of(&path("predict"), policy)),
-            Input::SetDetect(policy) => all.push(Use::of(&path("detect"), policy)),
-            Input::SetRetry(policy) => all.push(Use::of(&path("retry"), policy)),
-            Input::SetGuard(stack) => all.extend(Use::of_stack(&path("guard"), stack)),
-            Input::SetAdmit(stack) => all.extend(Use::of_stack(&path("admit"), stack)),
-            Input::SetHeal(stack) => all.extend(Use::of_stack(&path("heal"), stack)),
+            Input::SetQueue(policy) => all.push(PolicyUse::of(&path("queue"), policy)),
+            Input::SetBalance(policy) => all.push(PolicyUse::of(&path("balance"), policy)),
+            Input::SetPlace(policy) => all.push(PolicyUse::of(&path("place"), policy)),
+            Input::SetPredict(policy) => all.push(PolicyUse::of(&path("predict"), policy)),
+            Input::SetDetect(policy) => all.push(PolicyUse::of(&path("detect"), policy)),
+            Input::SetRetry(policy) => all.push(PolicyUse::of(&path("retry"), policy)),
+            Input::SetGuard(stack) => all.extend(PolicyUse::of_stack(&path("guard"), stack)),
+            Input::SetAdmit(stack) => all.extend(PolicyUse::of_stack(&path("admit"), stack)),
+            Input::SetHeal(stack) => all.extend(PolicyUse::of_stack(&path("heal"), stack)),
             _ => {}
         }
     }

@@ -9,7 +9,7 @@ use switchyard_policies::script::{Role, Script, unused};
 pub(super) fn notes(cx: &Context, notes: &mut Vec<Note>) {
     for role in Role::ALL.into_iter().filter(|role| cx.policies.script(*role).is_some()) {
         let mut at_start = cx.scenario.script.iter().filter(|step| step.at == Time::ZERO);
-        let replaces = |input: &Input| input.replaced().is_some_and(|(replaced, _)| replaced == role);
+        let replaces = |input: &Input| input.replaced_role().is_some_and(|(replaced, _)| replaced == role);
         // The notes of one moment have no steps that replace policies.
         if cx.steps.iter().any(|(_, input)| replaces(input)) && at_start.any(|step| replaces(&step.input)) {
             notes.push(Note::no_effect(format!("policies.{}", role.key()), "a step of script replaces it at time 0"));

@@ -334,7 +334,7 @@ fn a_script_brings_the_same_settings_by_overrides_as_by_a_call() {
     for (role, start) in Role::ALL.into_iter().flat_map(|role| [(role, &start), (role, &placing)]) {
         let mut called = start.policies.clone();
         called.set_script(role, Script::new("1"));
-        let overridden = start.with(switchyard_scenario::Policies::script_needs(role).as_slice()).unwrap().policies;
+        let overridden = start.with(switchyard_scenario::Policies::script_override(role).as_slice()).unwrap().policies;
         assert_eq!(called.binding, overridden.binding, "{role:?}");
         assert!(role == Role::Place || called.place == overridden.place, "{role:?}");
     }

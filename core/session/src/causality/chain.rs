@@ -8,7 +8,7 @@
 
 use super::cone::send_seq;
 use super::kinds::{can_cause, is_arrival, is_fault, is_not_in_transit, may_be_input};
-use super::silence::{Reason, before, explain_campaign, explain_death, explain_loss};
+use super::silence::{Reason, events_before, explain_campaign, explain_death, explain_loss};
 use crate::session::Session;
 use serde::Serialize;
 use switchyard_base::ids::{ContainerId, Seq, TaskId};
@@ -192,7 +192,7 @@ impl<'a> CausalHistory<'a> {
     /// The task that left a processor at the moment when this one got it.
     fn freed_by(&self, event: &Event) -> Option<(EdgeKind, Seq)> {
         let EventKind::TaskStarted { .. } = event.kind else { return None };
-        let now = before(self.trace, event.seq).take_while(|earlier| earlier.at == event.at);
+        let now = events_before(self.trace, event.seq).take_while(|earlier| earlier.at == event.at);
         let mut here = now.filter(|earlier| earlier.site == event.site);
         let left = here.find(|earlier| {
             matches!(
@@ -206,7 +206,7 @@ impl<'a> CausalHistory<'a> {
     /// What is done again and again, by a timer that nothing but the state of the node keeps going.
     fn periodic_cause(&self, event: &Event) -> Option<Reason> {
         let here = |wanted: fn(&EventKind) -> bool| {
-            let mut earlier = before(self.trace, event.seq);
+            let mut earlier = events_before(self.trace, event.seq);
             let found = earlier.find(|earlier| earlier.site == event.site && wanted(&earlier.kind))?;
             Some((EdgeKind::Since, found.seq, None))
         };
@@ -233,7 +233,7 @@ impl<'a> CausalHistory<'a> {
     /// What happened last to the same task or container, here if anything did.
     fn previous_event(&self, event: &Event, subject: Entity) -> Option<Seq> {
         let about = |earlier: &&Event| self.subject(earlier) == Some(subject) && is_not_in_transit(earlier);
-        let found = before(self.trace, event.seq).filter(about);
+        let found = events_before(self.trace, event.seq).filter(about);
         let (mut here, mut anywhere) = (None, None);
         for earlier in found.take(16) {
             anywhere = anywhere.or(Some(earlier.seq));

@@ -12,7 +12,7 @@ use switchyard_trace::trace::{DropReason, Event, EventKind, Site, Trace};
 pub(super) const LOOK_BACK_MAX: usize = 50_000;
 
 /// The events before `seq`, the newest first.
-pub(super) fn before(trace: &Trace, seq: Seq) -> impl Iterator<Item = &Event> {
+pub(super) fn events_before(trace: &Trace, seq: Seq) -> impl Iterator<Item = &Event> {
     trace.until(seq).rev().take(LOOK_BACK_MAX)
 }
 
@@ -23,7 +23,7 @@ pub(super) type Reason = (EdgeKind, Seq, Option<(EdgeKind, Seq)>);
 pub(super) fn explain_loss(trace: &Trace, event: &Event) -> Option<Reason> {
     let EventKind::MessageDropped { message, reason, .. } = event.kind else { return None };
     let sent = trace.get(message)?;
-    let stood = before(trace, event.seq).find(|earlier| match reason {
+    let stood = events_before(trace, event.seq).find(|earlier| match reason {
         DropReason::Cut => matches!(earlier.kind, EventKind::NetworkCut { .. }),
         DropReason::ReceiverDown => earlier.site == event.site && is_node_stop(&earlier.kind),
         DropReason::Lost => {
@@ -37,7 +37,7 @@ pub(super) fn explain_loss(trace: &Trace, event: &Event) -> Option<Reason> {
 /// Why a node was declared dead.
 pub(super) fn explain_death(trace: &Trace, event: &Event) -> Option<Reason> {
     let EventKind::NodeDown { node, .. } = event.kind else { return None };
-    let heard = before(trace, event.seq).find(|earlier| {
+    let heard = events_before(trace, event.seq).find(|earlier| {
         let sent = matches!(earlier.site, Site::Control(_)).then(|| send_seq(&earlier.kind)).flatten();
         matches!(earlier.kind, EventKind::MessageDelivered { .. })
             && sent.and_then(|sent| trace.get(sent)).is_some_and(|sent| sent.site == Site::Worker(node))
@@ -50,7 +50,8 @@ pub(super) fn explain_campaign(trace: &Trace, event: &Event) -> Option<Reason> {
     if !is_candidacy(&event.kind) {
         return None;
     }
-    let set = before(trace, event.seq).find(|earlier| earlier.site == event.site && sets_timer(&earlier.kind))?;
+    let set =
+        events_before(trace, event.seq).find(|earlier| earlier.site == event.site && sets_timer(&earlier.kind))?;
     let by_message = |event: &&Event| is_from_leader(&event.kind);
     let heard =
         Some(set).filter(by_message).or_else(|| set.cause.and_then(|cause| trace.get(cause)).filter(by_message));

@@ -45,7 +45,7 @@ impl Assignment {
     pub fn builtin(key: &str) -> Option<Self> {
         if let Some((key, text)) = CODE_EXERCISES.iter().find(|(known, _)| *known == key) {
             let file = ExerciseFile::parse(text).ok()?;
-            let exercise = file.rules(key, builtin::SCENARIOS).ok()?;
+            let exercise = file.to_exercise(key, builtin::SCENARIOS).ok()?;
             let coding = Some(Coding::new(file.write?, &file, &exercise.scenario).ok()?);
             return Some(Self { coding, ..Self::of(exercise, file) });
         }
@@ -56,14 +56,14 @@ impl Assignment {
     /// A built-in exercise in any of its versions, with the words of the present one, and for no student.
     pub fn released(mut exercise: Exercise) -> Option<Self> {
         let mut file = Self::builtin(exercise.key)?.file;
-        if let Some((own, student_seeds)) = super::released::version(exercise.key, exercise.version) {
+        if let Some((own, student_seeds)) = super::released::find_version(exercise.key, exercise.version) {
             (exercise.scenario.seed, file.student_seeds) = (own.scenario.seed, student_seeds);
         }
         Some(Self::of(exercise, file))
     }
 
     fn of(exercise: Exercise, file: ExerciseFile) -> Self {
-        let (name, seed) = (code::name(&exercise), exercise.scenario.seed);
+        let (name, seed) = (code::versioned_name(&exercise), exercise.scenario.seed);
         Self { name, file, exercise, choices: Vec::new(), coding: None, student: None, seed }
     }
 
@@ -125,7 +125,7 @@ impl Assignment {
         if !is_exercise && file.write.is_none() && (counts[0] > 0 || counts[1] < 2) {
             return Err("expected a goal with may and inputs_max, or 2 or more choices and no goal".to_owned());
         }
-        let exercise = file.rules(CUSTOM_KEY, builtin::SCENARIOS)?;
+        let exercise = file.to_exercise(CUSTOM_KEY, builtin::SCENARIOS)?;
         let coding = file.write.map(|role| Coding::new(role, &file, &exercise.scenario)).transpose()?;
         let mut world = crate::start::world(&exercise.scenario).map_err(|problem| problem.to_string())?;
         if !world.run_some(Time::NEVER, STEPS_MAX, &mut ()) {

@@ -99,11 +99,11 @@ pub fn is_intact(code: &str) -> bool {
 /// # Errors
 /// How far the inputs come, when they do not solve it, or why they do not count.
 pub fn code(exercise: &Exercise, inputs: &[Step]) -> Result<String, Refused> {
-    make_code(&name(exercise), exercise, None, inputs)
+    make_code(&versioned_name(exercise), exercise, None, inputs)
 }
 
 /// What codes call a built-in exercise.
-pub(super) fn name(exercise: &Exercise) -> String {
+pub(super) fn versioned_name(exercise: &Exercise) -> String {
     match exercise.version {
         1 => exercise.key.to_owned(),
         version => format!("{}-{version}", exercise.key),
@@ -147,7 +147,7 @@ pub(super) fn make_code(
 pub(super) fn find_exercise(name: &str) -> Option<(Exercise, Vec<u64>)> {
     let later = |(key, version): (&str, &str)| Some((key.to_owned(), version.parse().ok().filter(|it| *it > 1)?));
     let (key, version) = name.rsplit_once('-').and_then(later).unwrap_or_else(|| (name.to_owned(), 1));
-    released::version(&key, version)
+    released::find_version(&key, version)
 }
 
 /// Replays what a code says. The module's head has the rule by which it holds.

@@ -50,7 +50,7 @@ pub struct Coding {
 #[derive(Clone, Debug)]
 pub(super) struct Variant {
     /// Under its own policy.
-    pub plain: Scenario,
+    pub baseline: Scenario,
     /// For each test that has a reference, under that policy.
     pub references: Vec<Option<Scenario>>,
 }
@@ -74,12 +74,12 @@ impl Coding {
         }
         let variant = |sets: &[String]| {
             let sets = sets.iter().map(|set| set.split_once('=')).collect::<Option<Vec<_>>>();
-            let plain = match sets.ok_or("an exercise ends, and replaces values by path=value")? {
+            let baseline = match sets.ok_or("an exercise ends, and replaces values by path=value")? {
                 sets if sets.is_empty() => scenario.clone(),
                 sets => scenario.with(&sets).map_err(|error| error.to_string())?,
             };
-            let references = file.tests.iter().map(|test| check(test, role, &plain)).collect::<Result<_, _>>()?;
-            Ok(Variant { plain, references })
+            let references = file.tests.iter().map(|test| check(test, role, &baseline)).collect::<Result<_, _>>()?;
+            Ok(Variant { baseline, references })
         };
         let variants = [&[][..]].into_iter().chain(file.variants.iter().map(Vec::as_slice));
         let variants: Vec<_> = variants.map(variant).collect::<Result<_, String>>()?;
@@ -91,7 +91,7 @@ impl Coding {
     }
 
     pub(super) fn variant(&self, seed: u64) -> &Variant {
-        &self.variants[(seed.wrapping_sub(self.variants[0].plain.seed) % self.variants.len() as u64) as usize]
+        &self.variants[(seed.wrapping_sub(self.variants[0].baseline.seed) % self.variants.len() as u64) as usize]
     }
 
     /// What the script decides.
@@ -106,7 +106,7 @@ impl Coding {
 
     /// The seeds that a student sees: the scenario's own, and those after it.
     pub fn seeds(&self) -> Vec<u64> {
-        self.seeds_from(self.variants[0].plain.seed)
+        self.seeds_from(self.variants[0].baseline.seed)
     }
 
     /// As many seeds, from another first one.
@@ -116,7 +116,7 @@ impl Coding {
 
     /// The run of a script with one seed.
     pub fn scenario(&self, script: &Script, seed: u64) -> Scenario {
-        Scenario { seed, ..self.variant(seed).plain.clone() }.scripted(self.role, script.clone())
+        Scenario { seed, ..self.variant(seed).baseline.clone() }.scripted(self.role, script.clone())
     }
 
     /// Scripts that have no idea in them: the start, and rules that look at nothing or only at the clock. A test of an exercise

@@ -219,7 +219,7 @@ impl ExerciseFile {
     }
 
     /// Its rules, with the texts of the scenarios that keys name.
-    pub(super) fn rules(&self, key: &'static str, scenarios: &[(&str, &str)]) -> Result<Exercise, String> {
+    pub(super) fn to_exercise(&self, key: &'static str, scenarios: &[(&str, &str)]) -> Result<Exercise, String> {
         let text = match self.scenario.as_str() {
             Some(name) => match scenarios.iter().find(|(known, _)| *known == name) {
                 Some((_, text)) => (*text).to_owned(),

@@ -134,7 +134,7 @@ impl Judging {
 impl Trial {
     fn new(coding: &Coding, seed: u64) -> Self {
         let (variant, mut runs) = (coding.variant(seed), Vec::<(&Scenario, Option<Measurement>)>::new());
-        for scenario in [&variant.plain].into_iter().chain(variant.references.iter().flatten()) {
+        for scenario in [&variant.baseline].into_iter().chain(variant.references.iter().flatten()) {
             if runs.iter().all(|(known, _)| *known != scenario) {
                 let world = World::new(&Scenario { seed, ..scenario.clone() }).ok();
                 runs.push((scenario, world.and_then(|mut world| measure(coding, &mut world, STEPS_MAX).ok()?)));
@@ -145,7 +145,7 @@ impl Trial {
             let unit = reference.as_ref().map_or(Some(1.0), |scenario| measured(scenario)?.values[place])?;
             Some(Bounds { min: test.min.map(|min| min * unit), max: test.max.map(|max| max * unit) })
         });
-        Self { seed, done: measured(&variant.plain).map_or(0.0, |plain| plain.done), bounds: bounds.collect() }
+        Self { seed, done: measured(&variant.baseline).map_or(0.0, |plain| plain.done), bounds: bounds.collect() }
     }
 
     /// The metric of each test under a script, once its run has ended.

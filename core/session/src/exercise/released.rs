@@ -51,7 +51,7 @@ pub(super) fn current() -> impl Iterator<Item = (Exercise, Vec<u64>)> {
 }
 
 /// This version of an exercise, with its students' seeds; the present one when it was not released yet.
-pub(super) fn version(key: &str, version: u32) -> Option<(Exercise, Vec<u64>)> {
+pub(super) fn find_version(key: &str, version: u32) -> Option<(Exercise, Vec<u64>)> {
     if let Some((key, _, text, scenarios)) = RELEASED.iter().find(|(known, of, ..)| (*known, *of) == (key, version)) {
         return Some(read(key, text, scenarios));
     }
@@ -60,7 +60,7 @@ pub(super) fn version(key: &str, version: u32) -> Option<(Exercise, Vec<u64>)> {
 }
 
 fn read(key: &'static str, text: &str, scenarios: &[(&str, &str)]) -> (Exercise, Vec<u64>) {
-    let rules = |file: ExerciseFile| Ok((file.rules(key, scenarios)?, file.student_seeds));
+    let rules = |file: ExerciseFile| Ok((file.to_exercise(key, scenarios)?, file.student_seeds));
     ExerciseFile::parse(text).and_then(rules).expect("a test reads every exercise")
 }
 
@@ -81,7 +81,7 @@ mod tests {
     fn an_exercise_that_differs_from_its_release_has_another_version() {
         for (key, text) in EXERCISES {
             let present = exercise(key).unwrap();
-            let (released, seeds) = version(key, present.version).unwrap();
+            let (released, seeds) = find_version(key, present.version).unwrap();
             assert_eq!(seeds, ExerciseFile::parse(text).unwrap().student_seeds, "{key}");
             assert_eq!((released.key, released.version), (*key, present.version));
             assert!(

@@ -8,7 +8,7 @@ use switchyard_world::view::{BatchQueueView, BatchStatus, BatchView, View};
 /// The most jobs that get a line of their own.
 const JOBS_MAX: usize = 32;
 
-pub(super) fn batch(out: &mut String, view: &View) -> Result {
+pub(super) fn write_batch(out: &mut String, view: &View) -> Result {
     let Some(all) = view.metrics.batch.as_deref() else { return Ok(()) };
     writeln!(out, "{:<20}{:>16}{:>12}{:>12}", "job", "tasks done", "wait", "turnaround")?;
     for job in all.jobs.iter().take(JOBS_MAX) {

@@ -13,7 +13,7 @@ pub(super) fn write_mistake(out: &mut String, scenario: &Scenario) -> Result {
     broken.map_or(Ok(()), |(protocol, mistake)| writeln!(out, "{protocol} runs with a deliberate mistake: {mistake}"))
 }
 
-pub(super) fn control(out: &mut String, scenario: &Scenario, view: &View, progress: &Progress) -> Result {
+pub(super) fn write_control(out: &mut String, scenario: &Scenario, view: &View, progress: &Progress) -> Result {
     let length = out.len();
     if let (Some(control), Some(_)) = (&scenario.control, view.protocol) {
         let ControlTally { term, offices, entries, leaderless_us, .. } = view.control_tally;

@@ -3,7 +3,7 @@
 use std::fmt::{Result, Write as _};
 use switchyard_world::view::{DiskFigures, View};
 
-pub(super) fn disks(out: &mut String, view: &View) -> Result {
+pub(super) fn write_disks(out: &mut String, view: &View) -> Result {
     let Some(all) = view.metrics.disks else { return Ok(()) };
     let DiskFigures { corrupted, repaired, truncated, down, discarded_results, wrong_results, .. } = all;
     writeln!(

@@ -4,7 +4,7 @@ use super::summary::format_seconds;
 use std::fmt::{Result, Write as _};
 use switchyard_world::view::{AutoscalerView, BillLine, DataFigures, PoolFigures, RequestAdvice, View};
 
-pub(super) fn elastic(out: &mut String, view: &View) -> Result {
+pub(super) fn write_elastic(out: &mut String, view: &View) -> Result {
     let Some(all) = &view.metrics.elastic else { return Ok(()) };
     for AutoscalerView { name, replicas, peak, changes, reversals, cpu } in &all.autoscalers {
         writeln!(

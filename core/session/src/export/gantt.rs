@@ -1,6 +1,6 @@
 //! Gantt chart data as CSV: a row for each interval in which a task ran on a node. Times in seconds.
 
-use super::{io_error, seconds, text_cell};
+use super::{io_error, seconds_cell, text_cell};
 use std::collections::BTreeMap;
 use std::io::{self, Write};
 use switchyard_base::clock::Time;
@@ -53,8 +53,8 @@ impl Bars {
                 &text_cell(&name.unwrap_or_else(|| bar.task.to_string())),
                 &text_cell(&world.class_name(class)),
                 &bar.attempt.to_string(),
-                &seconds(Some(bar.start)),
-                &seconds(bar.end),
+                &seconds_cell(Some(bar.start)),
+                &seconds_cell(bar.end),
                 bar.outcome,
             ])
             .map_err(io_error)?;

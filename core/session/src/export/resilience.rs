@@ -6,7 +6,7 @@ use switchyard_base::failure::Failure;
 use switchyard_text::count;
 use switchyard_world::view::{AvailabilityFigures, ClientFigures, DetectorFigures, LayerFigures, SpareOption, View};
 
-pub(super) fn resilience(out: &mut String, view: &View) -> Result {
+pub(super) fn write_resilience(out: &mut String, view: &View) -> Result {
     let Some(all) = &view.metrics.resilience else { return Ok(()) };
     if let Some(figures) = &all.clients {
         clients(out, view, figures)?;

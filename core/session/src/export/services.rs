@@ -10,7 +10,7 @@ use switchyard_world::view::{ContainerView, ServiceView, View};
 const LINES_MAX: usize = 40;
 
 /// A line for each service, and one for each container that is pending or blocks a drain.
-pub(super) fn services(out: &mut String, view: &View) -> std::fmt::Result {
+pub(super) fn write_services(out: &mut String, view: &View) -> std::fmt::Result {
     if view.services.is_empty() {
         return Ok(());
     }

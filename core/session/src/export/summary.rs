@@ -1,7 +1,7 @@
 //! The text summary of a run, for a terminal.
 
 use super::Report;
-use super::services::services;
+use super::services::write_services;
 use std::fmt::Write;
 use switchyard_base::policy::{Family, ParamKind, Value};
 use switchyard_policies::balance::Balance;
@@ -29,12 +29,12 @@ pub fn with_progress(scenario: &Scenario, view: &View, report: &Report, progress
     let mut out = String::new();
     // Writing to a text cannot fail.
     let _ = write_header(&mut out, scenario, view);
-    let _ = super::control::control(&mut out, scenario, view, progress);
-    let _ = super::resilience::resilience(&mut out, view);
-    let _ = super::elastic::elastic(&mut out, view);
-    let _ = super::batch::batch(&mut out, view);
-    let _ = super::disks::disks(&mut out, view);
-    let _ = services(&mut out, view);
+    let _ = super::control::write_control(&mut out, scenario, view, progress);
+    let _ = super::resilience::write_resilience(&mut out, view);
+    let _ = super::elastic::write_elastic(&mut out, view);
+    let _ = super::batch::write_batch(&mut out, view);
+    let _ = super::disks::write_disks(&mut out, view);
+    let _ = write_services(&mut out, view);
     let alone = (!view.services.is_empty() || view.metrics.resilience.is_some() || view.metrics.elastic.is_some())
         && view.classes.is_empty();
     if !alone {

@@ -5,7 +5,7 @@
 
 use super::divergence::{Difference, Divergence};
 use super::metric::{FIGURES, WORK_START};
-use super::pairs::{Pairs, Sum};
+use super::pairs::{PairedTasks, PairedTotals};
 use super::setting::{LaneConfig, Refused};
 use super::work::Work;
 use switchyard_base::clock::Time;
@@ -15,7 +15,7 @@ use switchyard_world::world::World;
 
 pub(super) struct Heat {
     runners: Vec<Runner>,
-    pairs: Pairs,
+    pairs: PairedTasks,
     /// By lane but the first: where it parts from the first one.
     divergences: Vec<Divergence>,
     /// The names of what the first differences are about, while they are still known.
@@ -37,13 +37,13 @@ pub(super) struct NamedDifference {
 }
 
 /// What came of a heat, by lane.
-pub(super) struct Outcome {
+pub(super) struct HeatOutcome {
     /// In the order of [`FIGURES`].
     pub figures: Vec<Vec<Option<f64>>>,
     pub fingerprints: Vec<Fingerprint>,
-    pub sums: Vec<Sum>,
+    pub paired_totals: Vec<PairedTotals>,
     /// The first lane has none.
-    pub parted: Vec<Option<NamedDifference>>,
+    pub first_differences: Vec<Option<NamedDifference>>,
 }
 
 impl Heat {
@@ -56,7 +56,7 @@ impl Heat {
         };
         Ok(Self {
             runners: lanes.iter().map(runner).collect::<Result<_, _>>()?,
-            pairs: Pairs::new(lanes.len()),
+            pairs: PairedTasks::new(lanes.len()),
             divergences: vec![Divergence::default(); lanes.len() - 1],
             first_differences: vec![None; lanes.len()],
         })
@@ -137,7 +137,7 @@ impl Heat {
         shares.sum::<f64>() / lanes.len() as f64
     }
 
-    pub fn outcome(&self, lanes: &[LaneConfig]) -> Outcome {
+    pub fn outcome(&self, lanes: &[LaneConfig]) -> HeatOutcome {
         let figures = |(runner, lane): (&Runner, &LaneConfig)| {
             let (metrics, tally) = (runner.world.metrics(), runner.world.tally());
             let Work { offered, undone, in_flight, stuck, .. } =
@@ -145,11 +145,11 @@ impl Heat {
             let work = [offered, undone, in_flight, stuck].map(Some);
             FIGURES[..WORK_START].iter().map(|figure| figure.of(&metrics, &tally)).chain(work).collect()
         };
-        Outcome {
+        HeatOutcome {
             figures: self.runners.iter().zip(lanes).map(figures).collect(),
             fingerprints: self.runners.iter().map(|runner| runner.fingerprint).collect(),
-            sums: self.pairs.sums(),
-            parted: self.first_differences.clone(),
+            paired_totals: self.pairs.totals(),
+            first_differences: self.first_differences.clone(),
         }
     }
 }
@@ -170,7 +170,7 @@ pub(super) fn progress_of(world: &World, scenario: &Scenario) -> f64 {
 /// Sees the events of one lane.
 struct LaneSink<'a> {
     lane: usize,
-    pairs: &'a mut Pairs,
+    pairs: &'a mut PairedTasks,
     /// All for the first lane, its own for another.
     divergences: &'a mut [Divergence],
     fingerprint: &'a mut Fingerprint,
@@ -179,7 +179,7 @@ struct LaneSink<'a> {
 impl Sink for LaneSink<'_> {
     fn emit(&mut self, event: Event, candidates: &[Candidate]) {
         self.fingerprint.take(&event, candidates);
-        self.pairs.take(self.lane, &event);
+        self.pairs.on_event(self.lane, &event);
         for divergence in &mut *self.divergences {
             divergence.take(usize::from(self.lane > 0), &event);
         }

@@ -18,7 +18,7 @@ struct TaskIdentity {
 }
 
 /// A task in all lanes.
-struct Pair {
+struct PairedTask {
     task: TaskIdentity,
     /// By lane: whether it arrived there, and how it ended.
     lanes: Vec<(bool, End)>,
@@ -32,11 +32,11 @@ enum End {
 }
 
 /// The tasks of one race.
-pub(super) struct Pairs {
+pub(super) struct PairedTasks {
     /// Invariant: `open[i]` is numbered `first + i`.
-    open: VecDeque<Pair>,
+    open: VecDeque<PairedTask>,
     first: u32,
-    sums: Vec<Sum>,
+    totals: Vec<PairedTotals>,
     /// The first lane and task that is not like in the lane before.
     mismatch: Option<(usize, TaskId)>,
     /// True once a lane has clients or jobs. Attempts, later stages and copies differ between lanes by design.
@@ -45,7 +45,7 @@ pub(super) struct Pairs {
 
 /// Differences in turnaround between a lane and the first one, over the tasks that both have done.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
-pub(super) struct Sum {
+pub(super) struct PairedTotals {
     /// Microseconds, this lane less the first.
     pub difference: i128,
     pub faster: u64,
@@ -53,17 +53,23 @@ pub(super) struct Sum {
     pub slower: u64,
 }
 
-impl Pairs {
+impl PairedTasks {
     pub fn new(lanes: usize) -> Self {
-        Self { open: VecDeque::new(), first: 0, sums: vec![Sum::default(); lanes], mismatch: None, is_disabled: false }
+        Self {
+            open: VecDeque::new(),
+            first: 0,
+            totals: vec![PairedTotals::default(); lanes],
+            mismatch: None,
+            is_disabled: false,
+        }
     }
 
-    pub fn take(&mut self, lane: usize, event: &Event) {
+    pub fn on_event(&mut self, lane: usize, event: &Event) {
         match event.kind {
             EventKind::Resilience(ref incident)
                 if matches!(**incident, Incident::RequestStarted { .. } | Incident::Batch(_)) && !self.is_disabled =>
             {
-                *self = Self { is_disabled: true, ..Self::new(self.sums.len()) };
+                *self = Self { is_disabled: true, ..Self::new(self.totals.len()) };
             }
             _ if self.is_disabled => {}
             EventKind::TaskArrived { task, class, work, priority } => {
@@ -82,7 +88,7 @@ impl Pairs {
 
     /// The same at the end of the race, when every lane must have had every task.
     pub fn final_mismatch(&self) -> Option<(usize, TaskId)> {
-        let missing = |(place, pair): (usize, &Pair)| {
+        let missing = |(place, pair): (usize, &PairedTask)| {
             let lane = pair.lanes.iter().position(|(arrived, _)| !arrived)?;
             Some((lane, TaskId(self.first + place as u32)))
         };
@@ -90,17 +96,17 @@ impl Pairs {
     }
 
     /// By lane, over the tasks that have ended in all lanes.
-    pub fn sums(&self) -> Vec<Sum> {
-        let mut sums = self.sums.clone();
+    pub fn totals(&self) -> Vec<PairedTotals> {
+        let mut sums = self.totals.clone();
         self.open.iter().for_each(|pair| pair.add_to(&mut sums));
         sums
     }
 
     fn arrive(&mut self, lane: usize, task: TaskId, likeness: TaskIdentity) {
-        let lanes = self.sums.len();
+        let lanes = self.totals.len();
         let place = task.0.checked_sub(self.first).map(|place| place as usize);
         if place == Some(self.open.len()) {
-            self.open.push_back(Pair { task: likeness, lanes: vec![(false, End::Open); lanes] });
+            self.open.push_back(PairedTask { task: likeness, lanes: vec![(false, End::Open); lanes] });
         }
         match place.and_then(|place| self.open.get_mut(place)) {
             Some(pair) if pair.task == likeness => pair.lanes[lane].0 = true,
@@ -115,14 +121,14 @@ impl Pairs {
         }
         while self.open.front().is_some_and(|pair| pair.lanes.iter().all(|(_, end)| *end != End::Open)) {
             let pair = self.open.pop_front().expect("there is a front");
-            pair.add_to(&mut self.sums);
+            pair.add_to(&mut self.totals);
             self.first += 1;
         }
     }
 }
 
-impl Pair {
-    fn add_to(&self, sums: &mut [Sum]) {
+impl PairedTask {
+    fn add_to(&self, sums: &mut [PairedTotals]) {
         let End::Done(first) = self.lanes[0].1 else { return };
         for (sum, (_, end)) in sums.iter_mut().zip(&self.lanes) {
             let End::Done(turnaround) = *end else { continue };
@@ -156,27 +162,27 @@ mod tests {
 
     #[test]
     fn only_tasks_done_in_both_lanes_are_compared() {
-        let mut pairs = Pairs::new(2);
+        let mut pairs = PairedTasks::new(2);
         for lane in 0..2 {
-            (0..4).for_each(|task| pairs.take(lane, &arrives(task, 5)));
+            (0..4).for_each(|task| pairs.on_event(lane, &arrives(task, 5)));
         }
         for (lane, task, turnaround) in [(0, 0, 10), (0, 1, 20), (0, 2, 30), (1, 3, 5), (1, 1, 15), (1, 0, 12)] {
-            pairs.take(lane, &done(task, turnaround));
+            pairs.on_event(lane, &done(task, turnaround));
         }
-        let sum = Sum { difference: 2 - 5, faster: 1, alike: 0, slower: 1 };
-        assert_eq!(pairs.sums(), [Sum { alike: 3, ..Sum::default() }, sum]);
+        let sum = PairedTotals { difference: 2 - 5, faster: 1, alike: 0, slower: 1 };
+        assert_eq!(pairs.totals(), [PairedTotals { alike: 3, ..PairedTotals::default() }, sum]);
         assert_eq!((pairs.first, pairs.open.len()), (2, 2), "what has ended everywhere is forgotten");
         assert_eq!(pairs.final_mismatch(), None);
     }
 
     #[test]
     fn other_tasks_are_noticed() {
-        let mut pairs = Pairs::new(2);
-        pairs.take(0, &arrives(0, 5));
-        pairs.take(1, &arrives(0, 6));
+        let mut pairs = PairedTasks::new(2);
+        pairs.on_event(0, &arrives(0, 5));
+        pairs.on_event(1, &arrives(0, 6));
         assert_eq!(pairs.mismatch(), Some((1, TaskId(0))));
-        let mut pairs = Pairs::new(2);
-        pairs.take(0, &arrives(0, 5));
+        let mut pairs = PairedTasks::new(2);
+        pairs.on_event(0, &arrives(0, 5));
         assert_eq!((pairs.mismatch(), pairs.final_mismatch()), (None, Some((1, TaskId(0)))));
     }
 }

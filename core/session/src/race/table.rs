@@ -2,7 +2,7 @@
 
 use super::divergence::{Difference, WorkerAction};
 use super::estimate::Estimate;
-use super::heat::{NamedDifference, Outcome};
+use super::heat::{HeatOutcome, NamedDifference};
 use super::metric::FIGURES;
 use super::setting::{LaneConfig, Setting};
 use super::work::{Work, shortfalls};
@@ -65,14 +65,14 @@ impl Row {
 }
 
 impl Table {
-    pub(super) fn new(lanes: &[LaneConfig], outcomes: &[Outcome]) -> Self {
+    pub(super) fn new(lanes: &[LaneConfig], outcomes: &[HeatOutcome]) -> Self {
         let row = |(index, lane): (usize, &LaneConfig)| Row {
             setting: lane.setting.clone(),
             figures: (0..FIGURES.len()).map(|figure| estimate(outcomes, index, figure)).collect(),
             best: Vec::new(),
             fingerprint: outcomes.first().map_or(0, |first| first.fingerprints[index].value()),
             paired: (index > 0).then(|| paired(outcomes, index)).flatten(),
-            parted: outcomes.first().and_then(|first| first.parted[index].as_ref()).map(describe),
+            parted: outcomes.first().and_then(|first| first.first_differences[index].as_ref()).map(describe),
         };
         let mut table = Self { seeds: outcomes.len() as u32, lanes: lanes.iter().enumerate().map(row).collect() };
         let shortfalls = table.shortfalls();
@@ -94,14 +94,14 @@ impl Table {
 }
 
 /// A figure of a lane over the seeds in which it has one.
-fn estimate(outcomes: &[Outcome], lane: usize, index: usize) -> Option<Estimate> {
+fn estimate(outcomes: &[HeatOutcome], lane: usize, index: usize) -> Option<Estimate> {
     let values: Vec<_> = outcomes.iter().filter_map(|outcome| outcome.figures[lane][index]).collect();
     Estimate::of(&values)
 }
 
-fn paired(outcomes: &[Outcome], lane: usize) -> Option<Paired> {
-    let sums = || outcomes.iter().map(|outcome| outcome.sums[lane]);
-    let tasks = |sum: &super::pairs::Sum| sum.faster + sum.alike + sum.slower;
+fn paired(outcomes: &[HeatOutcome], lane: usize) -> Option<Paired> {
+    let sums = || outcomes.iter().map(|outcome| outcome.paired_totals[lane]);
+    let tasks = |sum: &super::pairs::PairedTotals| sum.faster + sum.alike + sum.slower;
     let means = sums().filter(|sum| tasks(sum) > 0).map(|sum| sum.difference as f64 / tasks(&sum) as f64 / 1e6);
     Some(Paired {
         difference: Estimate::of(&means.collect::<Vec<_>>())?,

@@ -73,7 +73,7 @@ impl Work {
     }
 
     pub(super) fn so_far(metrics: &Metrics, tally: &Tally) -> Self {
-        let work = Self::open(metrics, tally);
+        let work = Self::all_in_flight(metrics, tally);
         // Requests that back off have no task, so only their clients show the stall.
         let is_unanswered = metrics.clients().is_some_and(|clients| {
             let answers = clients.trend.lines.last().map_or(&[][..], Vec::as_slice);
@@ -92,7 +92,7 @@ impl Work {
 
     /// Of a run that is over. One that no `until` has cut off had nothing left to happen, so all that is open is stuck.
     pub(super) fn at_end(metrics: &Metrics, tally: &Tally, until: Option<Time>) -> Self {
-        let work = Self::open(metrics, tally);
+        let work = Self::all_in_flight(metrics, tally);
         match until {
             None | Some(Time::NEVER) => Self { in_flight: 0.0, stuck: work.in_flight, ..work },
             Some(_) => Self::so_far(metrics, tally),
@@ -100,7 +100,7 @@ impl Work {
     }
 
     /// With all that is open in flight.
-    fn open(metrics: &Metrics, tally: &Tally) -> Self {
+    fn all_in_flight(metrics: &Metrics, tally: &Tally) -> Self {
         let [offered, done, open] = match metrics.clients() {
             Some(it) => [it.requests, it.answered, it.requests.saturating_sub(it.answered + it.failed)],
             None => tasks(metrics, tally),

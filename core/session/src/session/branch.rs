@@ -35,7 +35,7 @@ impl Snapshot {
         Ok(Self { world: crate::start::world_of_config(config)?, fingerprint: Fingerprint::default() })
     }
 
-    pub fn place(&self) -> Position {
+    pub fn position(&self) -> Position {
         Position { steps: self.world.steps(), now: self.world.now() }
     }
 }
@@ -68,7 +68,7 @@ struct Record {
     spans: Spans,
     marks: Marks,
     /// The number of the first event that was never seen.
-    frontier: Seq,
+    first_unseen_seq: Seq,
 }
 
 /// Hashes every event and keeps those that are new.
@@ -80,10 +80,10 @@ struct Recorder<'a> {
 impl Sink for Recorder<'_> {
     fn emit(&mut self, event: Event, candidates: &[Candidate]) {
         self.fingerprint.take(&event, candidates);
-        if event.seq >= self.record.frontier {
-            self.record.frontier = Seq(event.seq.0 + 1);
-            self.record.spans.take(&event);
-            self.record.marks.take(event.seq, *self.fingerprint);
+        if event.seq >= self.record.first_unseen_seq {
+            self.record.first_unseen_seq = Seq(event.seq.0 + 1);
+            self.record.spans.on_event(&event);
+            self.record.marks.record_hash(event.seq, *self.fingerprint);
             self.record.trace.emit(event, candidates);
         }
     }
@@ -91,8 +91,9 @@ impl Sink for Recorder<'_> {
 
 impl Branch {
     pub fn new(id: BranchId, edition: u64, start: Snapshot, events: usize) -> Self {
-        let frontier = start.world.next_seq();
-        let record = Record { trace: Trace::new(events), spans: Spans::default(), marks: Marks::default(), frontier };
+        let first_unseen_seq = start.world.next_seq();
+        let record =
+            Record { trace: Trace::new(events), spans: Spans::default(), marks: Marks::default(), first_unseen_seq };
         Self {
             id,
             edition,
@@ -122,13 +123,13 @@ impl Branch {
         let parent = Some((self.id, until));
         let mut branch =
             Self { id, edition, parent, inputs, checkpoints, record: self.record.clone(), ..self.empty_copy() };
-        let mut moment = branch.restore(|_| true);
+        let mut moment = branch.restore_checkpoint(|_| true);
         branch.advance(&mut moment, until, u64::MAX);
         let next = moment.world.next_seq();
         branch.record.trace.truncate(next);
         branch.record.marks.truncate(next);
-        branch.record.spans = Spans::of(&branch.record.trace, &self.record.spans, next);
-        branch.record.frontier = next;
+        branch.record.spans = Spans::before_event(&branch.record.trace, &self.record.spans, next);
+        branch.record.first_unseen_seq = next;
         branch.known_until = until;
         (branch, moment)
     }
@@ -140,12 +141,12 @@ impl Branch {
     }
 
     /// Does something just after `moment`, the last that is known; the number of the first event that comes of it.
-    pub fn act(&mut self, moment: &mut Snapshot, step: Step) -> Seq {
+    pub fn apply_input(&mut self, moment: &mut Snapshot, step: Step) -> Seq {
         let at = step.at;
         self.inputs.push(step);
         if moment.world.is_lull() {
             // Heartbeats that would have been skipped went on after all.
-            *moment = self.restore(|moment| moment.world.now() < at);
+            *moment = self.restore_checkpoint(|moment| moment.world.now() < at);
         }
         self.advance(moment, Time(at.0 - 1), u64::MAX);
         let seq = moment.world.next_seq();
@@ -156,15 +157,16 @@ impl Branch {
     /// Simulates up to a moment that was known once, unless that takes more than so many steps.
     pub fn simulate_until(&mut self, to: Time, steps: u64) {
         if self.known_until < to {
-            let mut moment = self.restore(|_| true);
+            let mut moment = self.restore_checkpoint(|_| true);
             self.advance(&mut moment, to, steps);
         }
     }
 
     /// A branch that begins at a moment of this one and knows nothing before it.
     pub fn beginning_at(&self, moment: &Snapshot, events: usize) -> Self {
-        let frontier = moment.world.next_seq();
-        let record = Record { trace: Trace::new(events), spans: Spans::default(), marks: Marks::default(), frontier };
+        let first_unseen_seq = moment.world.next_seq();
+        let record =
+            Record { trace: Trace::new(events), spans: Spans::default(), marks: Marks::default(), first_unseen_seq };
         let input_count = moment.world.scheduled();
         let checkpoints = vec![Rc::new(Checkpoint { snapshot: moment.clone(), input_count })];
         // No checkpoints but this one: this run is never rewound.
@@ -174,7 +176,7 @@ impl Branch {
     /// A branch that is called the same and has nothing.
     fn empty_copy(&self) -> Self {
         let (spans, marks) = (Spans::default(), Marks::default());
-        let record = Record { trace: Trace::new(1), spans, marks, frontier: Seq(0) };
+        let record = Record { trace: Trace::new(1), spans, marks, first_unseen_seq: Seq(0) };
         Self {
             id: self.id,
             edition: self.edition,
@@ -201,8 +203,8 @@ impl Branch {
     }
 
     /// The number of the first event that was never seen.
-    pub fn frontier(&self) -> Seq {
-        self.record.frontier
+    pub fn first_unseen_seq(&self) -> Seq {
+        self.record.first_unseen_seq
     }
 
     pub fn known_until(&self) -> Time {
@@ -210,7 +212,7 @@ impl Branch {
     }
 
     /// The latest checkpoint that `is_early` enough; the start always is.
-    pub fn restore(&self, is_early: impl Fn(&Snapshot) -> bool) -> Snapshot {
+    pub fn restore_checkpoint(&self, is_early: impl Fn(&Snapshot) -> bool) -> Snapshot {
         let found = self.checkpoints.iter().rev().find(|checkpoint| is_early(&checkpoint.snapshot));
         found.unwrap_or(&self.checkpoints[0]).snapshot.clone()
     }
@@ -265,7 +267,8 @@ impl Branch {
 
     /// The moment of this branch at a place that it once was at.
     pub fn snapshot_at(&mut self, place: Position) -> Snapshot {
-        let mut moment = self.restore(|moment| moment.world.steps() <= place.steps && moment.world.now() <= place.now);
+        let mut moment =
+            self.restore_checkpoint(|moment| moment.world.steps() <= place.steps && moment.world.now() <= place.now);
         while moment.world.steps() < place.steps && self.step(&mut moment) {}
         if moment.world.now() < place.now {
             self.advance(&mut moment, place.now, u64::MAX);
@@ -293,7 +296,7 @@ impl Branch {
     /// How many steps the world had taken just before the last event before `here`; `None` when there is none.
     pub fn steps_before(&mut self, here: Seq) -> Option<u64> {
         let last = Seq(here.0.checked_sub(1)?);
-        let mut moment = self.restore(|moment| moment.world.next_seq() <= last);
+        let mut moment = self.restore_checkpoint(|moment| moment.world.next_seq() <= last);
         loop {
             let before = moment.world.steps();
             if !self.step(&mut moment) {

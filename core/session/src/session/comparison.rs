@@ -2,7 +2,7 @@
 
 use super::Session;
 use super::branch::Snapshot;
-use super::search::Search;
+use super::search::BranchPointSearch;
 use super::tree::BranchId;
 use switchyard_base::clock::Time;
 use switchyard_scenario::Step;
@@ -23,7 +23,7 @@ pub struct BranchPoint {
 pub(super) struct Comparison {
     branch: BranchId,
     pub(super) snapshot: Snapshot,
-    search: Search,
+    search: BranchPointSearch,
 }
 
 impl Session {
@@ -34,8 +34,9 @@ impl Session {
         let Some(place) = place else { return };
         let now = self.now();
         let (own, other) = (&self.branches[self.current], &self.branches[place]);
-        let snapshot = other.restore(|snapshot| snapshot.world.now() <= now);
-        self.comparison = Some(Comparison { branch: other.id, snapshot, search: Search::between(own, other) });
+        let snapshot = other.restore_checkpoint(|snapshot| snapshot.world.now() <= now);
+        self.comparison =
+            Some(Comparison { branch: other.id, snapshot, search: BranchPointSearch::between(own, other) });
         self.sync_playhead();
     }
 
@@ -53,12 +54,12 @@ impl Session {
 
     /// Where the present branch and the one beside it part, once both are known so far.
     pub fn parting(&self) -> Option<&BranchPoint> {
-        self.comparison.as_ref().and_then(|beside| beside.search.found())
+        self.comparison.as_ref().and_then(|beside| beside.search.branch_point())
     }
 
     /// The first thing done by hand that both do not have in common: what makes them part, whether one sees it yet or not.
     pub fn parting_inputs(&self) -> Option<&[Option<Step>; 2]> {
-        self.comparison.as_ref().map(|beside| beside.search.inputs())
+        self.comparison.as_ref().map(|beside| beside.search.differing_inputs())
     }
 
     /// Everything known of a branch.
@@ -78,11 +79,11 @@ impl Session {
         let Some(place) = self.branches.iter().position(|branch| branch.id == beside.branch) else { return };
         let other = &mut self.branches[place];
         if beside.snapshot.world.now() > now {
-            beside.snapshot = other.restore(|moment| moment.world.now() <= now);
+            beside.snapshot = other.restore_checkpoint(|moment| moment.world.now() <= now);
         }
         other.advance(&mut beside.snapshot, now, u64::MAX);
         let (own, other) = (&self.branches[self.current], &self.branches[place]);
-        beside.search.follow(own, other);
+        beside.search.advance(own, other);
     }
 
     /// After branches have come and gone: compares again with the same one, if it is still there.

@@ -39,14 +39,14 @@ pub enum UserAction {
 }
 
 #[derive(Default)]
-pub(super) struct History {
+pub(super) struct UndoHistory {
     undo: VecDeque<(UserAction, SessionSpec)>,
     redo: Vec<(UserAction, SessionSpec)>,
     /// Branches that are no more, of the run with this number, oldest first: what is known of them may be wanted again.
     retired_branches: VecDeque<(u32, Branch)>,
 }
 
-impl History {
+impl UndoHistory {
     /// Keeps branches for a while.
     pub fn keep_for_undo(&mut self, run: u32, branches: Vec<Branch>) {
         self.retired_branches.extend(branches.into_iter().map(|branch| (run, branch)));
@@ -63,9 +63,9 @@ impl History {
 pub(super) struct SessionSpec {
     pub run: u32,
     pub config: Rc<RunConfig>,
-    pub lines: Vec<BranchSpec>,
+    pub branches: Vec<BranchSpec>,
     pub current: BranchId,
-    pub place: Position,
+    pub position: Position,
 }
 
 /// What decides a branch.
@@ -133,9 +133,9 @@ impl Session {
         SessionSpec {
             run: self.run,
             config: Rc::clone(&self.config),
-            lines: self.branches.iter().map(line).collect(),
+            branches: self.branches.iter().map(line).collect(),
             current: self.branch(),
-            place: self.snapshot.place(),
+            position: self.snapshot.position(),
         }
     }
 
@@ -152,8 +152,8 @@ impl Session {
             };
             known.iter().rposition(same).map(|place| known.remove(place).1)
         };
-        let found: Vec<_> = outline.lines.iter().map(&mut take).collect();
-        for (line, found) in outline.lines.iter().zip(found) {
+        let found: Vec<_> = outline.branches.iter().map(&mut take).collect();
+        for (line, found) in outline.branches.iter().zip(found) {
             let mut branch = match found {
                 Some(branch) => branch,
                 None => self.rebuild_branch(line, &known),
@@ -167,7 +167,7 @@ impl Session {
             self.history.keep_for_undo(run, vec![branch]);
         }
         self.current = self.index_of(outline.current).unwrap_or(0);
-        self.snapshot = self.branches[self.current].snapshot_at(outline.place);
+        self.snapshot = self.branches[self.current].snapshot_at(outline.position);
         self.refresh_comparison();
     }
 

@@ -95,7 +95,7 @@ impl Default for Marks {
 
 impl Marks {
     /// Takes note of the hash after event `seq`.
-    pub fn take(&mut self, seq: Seq, fingerprint: Fingerprint) {
+    pub fn record_hash(&mut self, seq: Seq, fingerprint: Fingerprint) {
         if !(seq.0 + 1).is_multiple_of(self.spacing) {
             return;
         }
@@ -151,28 +151,28 @@ impl Session {
     pub(crate) fn from_config_and_tree(config: RunConfig, tree: Tree, at: Time) -> Result<Self, Problem> {
         let mut session = Self::from_config(config)?;
         // What is done follows a known moment, and there is none before the first.
-        if let Some(place) =
+        if let Some(position) =
             tree.branches.iter().position(|branch| branch.inputs.iter().any(|step| step.at == Time::ZERO))
         {
             let message = "at 0s: nothing is done by hand before the run begins".to_owned();
-            return Err(Problem { path: format!("branches.{place}.inputs"), message });
+            return Err(Problem { path: format!("branches.{position}.inputs"), message });
         }
-        let id = |place: usize| BranchId(u32::try_from(place).unwrap_or(u32::MAX));
-        let lines = tree.branches.into_iter().enumerate().map(|(place, mut branch)| {
+        let id = |position: usize| BranchId(u32::try_from(position).unwrap_or(u32::MAX));
+        let branches = tree.branches.into_iter().enumerate().map(|(position, mut branch)| {
             Step::sort_by_time(&mut branch.inputs);
             BranchSpec {
-                id: id(place),
+                id: id(position),
                 name: branch.name.map(Rc::from),
                 parent: branch.parent.map(|(parent, at)| (id(parent), at)),
                 inputs: branch.inputs,
                 known_until: branch.known_until,
             }
         });
-        let lines = lines.collect::<Vec<_>>();
-        session.next = NextIds { branch: id(lines.len()).0, ..session.next };
+        let branches = branches.collect::<Vec<_>>();
+        session.next = NextIds { branch: id(branches.len()).0, ..session.next };
         let config = Rc::clone(&session.config);
-        let place = Position { steps: 0, now: Time::ZERO };
-        session.restore_spec(SessionSpec { run: session.run, config, lines, current: id(tree.present), place });
+        let position = Position { steps: 0, now: Time::ZERO };
+        session.restore_spec(SessionSpec { run: session.run, config, branches, current: id(tree.present), position });
         if !session.advance(at.min(session.until()), OPENING_STEPS_MAX) {
             let message = format!("{at} takes more than {} million steps to reach", OPENING_STEPS_MAX / 1_000_000);
             return Err(Problem { path: "at".to_owned(), message });

@@ -28,7 +28,7 @@ pub(super) struct Spans {
 
 impl Spans {
     /// The bars as they were before event `next`, from what is kept.
-    pub fn of(trace: &Trace, all: &Self, next: Seq) -> Self {
+    pub fn before_event(trace: &Trace, all: &Self, next: Seq) -> Self {
         let mut spans = Self { classes: all.classes.clone(), first_task: all.first_task, ..Self::default() };
         // Bars older than the trace are taken over; the trace tells the rest anew.
         let first = trace.first();
@@ -46,7 +46,7 @@ impl Spans {
             }
         }
         for event in trace.iter() {
-            spans.take(event);
+            spans.on_event(event);
         }
         spans
     }
@@ -55,7 +55,7 @@ impl Spans {
         &self.bars
     }
 
-    pub fn take(&mut self, event: &Event) {
+    pub fn on_event(&mut self, event: &Event) {
         match event.kind {
             EventKind::TaskArrived { task, class, .. } => self.arrive(task, class),
             EventKind::TaskStarted { task, node, attempt, .. } => self.start(task, node, attempt, event),

@@ -54,10 +54,10 @@ impl Session {
         }
         self.push_undo(UserAction::Acted(Box::new(input.clone())));
         self.snapshot = ahead;
-        if self.snapshot.world.next_seq() < self.branches[self.current].frontier() || self.has_later_inputs() {
+        if self.snapshot.world.next_seq() < self.branches[self.current].first_unseen_seq() || self.has_later_inputs() {
             self.open_branch();
         }
-        let seq = self.branches[self.current].act(&mut self.snapshot, Step { at, input });
+        let seq = self.branches[self.current].apply_input(&mut self.snapshot, Step { at, input });
         self.sync_playhead();
         Ok(seq)
     }
@@ -178,7 +178,7 @@ impl Session {
     fn switch_to_index(&mut self, place: usize) {
         let to = self.now().min(self.branches[place].known_until());
         self.current = place;
-        self.snapshot = self.branches[place].restore(|moment| moment.world.now() <= to);
+        self.snapshot = self.branches[place].restore_checkpoint(|moment| moment.world.now() <= to);
         self.seek(to);
     }
 

@@ -121,10 +121,10 @@ impl Session {
     pub fn visit(&mut self, event: Seq) {
         let branch = &mut self.branches[self.current];
         if self.snapshot.world.next_seq() > event {
-            self.snapshot = branch.restore(|moment| moment.world.next_seq() <= event);
+            self.snapshot = branch.restore_checkpoint(|moment| moment.world.next_seq() <= event);
         } else {
             // Nearer than where we are, perhaps.
-            let nearer = branch.restore(|moment| moment.world.next_seq() <= event);
+            let nearer = branch.restore_checkpoint(|moment| moment.world.next_seq() <= event);
             if nearer.world.steps() > self.snapshot.world.steps() {
                 self.snapshot = nearer;
             }

@@ -3,7 +3,7 @@
 use super::super::Problem;
 use super::super::answer::Answer;
 use super::super::json_input::JsonInput;
-use super::{Bench, read_weights};
+use super::{BalancerHarness, read_weights};
 use serde_json::Value;
 use switchyard_base::ids::NodeId;
 use switchyard_base::order::Gather as _;
@@ -11,7 +11,7 @@ use switchyard_policies::balance::NodeState;
 use switchyard_policies::balance::hash::{HASHES, RingHash};
 use switchyard_policies::balance::jump_hash::jump;
 use switchyard_policies::balance::ketama::POINTS;
-use switchyard_policies::balance::maglev::{self, TableMember, by_name, is_prime};
+use switchyard_policies::balance::maglev::{self, TableMember, is_prime, table_members};
 use switchyard_policies::balance::ring::POINTS_MAX;
 use switchyard_policies::balance::ring_hash;
 
@@ -52,8 +52,8 @@ fn picks(case: &JsonInput, policy: &str, servers: &[&str], weights: &[u32]) -> R
     let keys = texts(case, "keys", 0, KEYS_MAX)?;
     check_steps(case, "keys", servers.len(), keys.len() as u64)?;
     let nodes = named_nodes(servers, weights);
-    let mut bench = Bench::new(policy);
-    let pick = |key: &&str| number(bench.pick_by(key, &nodes).index());
+    let mut bench = BalancerHarness::new(policy);
+    let pick = |key: &&str| number(bench.pick_by_key(key, &nodes).index());
     let picks = keys.iter().map(pick).collect();
     Ok(Answer::Record(vec![("picks", Answer::List(picks))]))
 }
@@ -64,13 +64,14 @@ pub(in super::super) fn ring_hash(case: &JsonInput) -> Result<Answer, Problem> {
     let hash = case.field("hash", "a text")?;
     let name = hash.as_text()?;
     let place = HASHES.iter().position(|known| *known == name);
-    let function = RingHash::at(place.ok_or_else(|| hash.mismatch(&format!("one of {}", HASHES.join(", "))))?);
+    let function = RingHash::from_index(place.ok_or_else(|| hash.mismatch(&format!("one of {}", HASHES.join(", "))))?);
     let hosts = texts(case, "hosts", 1, HOSTS_MAX)?;
     let weights = weights(case, hosts.len())?;
     let minimum = case.integer("minimum_ring_size", 1, POINTS_MAX as i64)?;
     let maximum = case.optional("maximum_ring_size")?;
     let maximum = maximum.map(|given| given.as_integer(minimum, POINTS_MAX as i64)).transpose()?;
-    let size = ring_hash::scale(weights.iter().copied(), minimum as u64, maximum.map_or(u64::MAX, |max| max as u64));
+    let size =
+        ring_hash::ring_scale(weights.iter().copied(), minimum as u64, maximum.map_or(u64::MAX, |max| max as u64));
     if size > POINTS_MAX as f64 {
         let message = format!("so uneven weights make a ring of {size:.0} points: expected at most {POINTS_MAX}");
         return Err(case.problem_at("weights", message));
@@ -100,7 +101,7 @@ pub(in super::super) fn maglev(case: &JsonInput) -> Result<Answer, Problem> {
         None => {
             let hosts = texts(case, "hosts", 1, HOSTS_MAX)?;
             let weights = weights(case, hosts.len())?;
-            by_name(&hosts.into_iter().zip(weights).collect::<Vec<_>>(), slots)
+            table_members(&hosts.into_iter().zip(weights).collect::<Vec<_>>(), slots)
         }
     };
     check_steps(case, "M", fillers.len(), slots)?;
@@ -135,10 +136,10 @@ pub(in super::super) fn rendezvous(case: &JsonInput) -> Result<Answer, Problem> 
     let keys = texts(case, "keys", 0, KEYS_MAX)?;
     check_steps(case, "keys", names.len() * 10, keys.len() as u64)?;
     let nodes = named_nodes(&names, &vec![1; names.len()]);
-    let mut bench = Bench::new("rendezvous");
-    let pick = |key: &&str| ((*key).to_owned(), Value::from(names[bench.pick_by(key, &nodes).index()]));
+    let mut bench = BalancerHarness::new("rendezvous");
+    let pick = |key: &&str| ((*key).to_owned(), Value::from(names[bench.pick_by_key(key, &nodes).index()]));
     let picks = keys.iter().map(pick).gather();
-    Ok(Answer::Record(vec![("picks", Answer::Given(Value::Object(picks)))]))
+    Ok(Answer::Record(vec![("picks", Answer::Verbatim(Value::Object(picks)))]))
 }
 
 fn number(number: usize) -> Answer {
@@ -147,7 +148,7 @@ fn number(number: usize) -> Answer {
 
 /// Nodes with these names and weights. Those of weight 0 take no part.
 fn named_nodes(names: &[&str], weights: &[u32]) -> Vec<NodeState> {
-    let mut nodes = Bench::nodes(weights);
+    let mut nodes = BalancerHarness::idle_nodes(weights);
     for (node, name) in nodes.iter_mut().zip(names) {
         node.name = (*name).into();
         node.eligible = node.weight > 0;

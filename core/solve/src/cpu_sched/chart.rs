@@ -26,10 +26,10 @@ pub(super) struct Chart {
     remaining: Vec<Duration>,
     bars: Vec<Bar>,
     /// Which task was put to run, each time.
-    pub starts: Vec<TaskId>,
+    pub start_order: Vec<TaskId>,
     /// Each task's time in I/O, and when its last one ends.
     pub io: Vec<(Duration, Time)>,
-    pub kind: Kind,
+    pub kind: ChartKind,
     /// The level that each task runs on.
     level: Vec<i64>,
     /// Those that run, since when; not in a plain chart.
@@ -38,7 +38,7 @@ pub(super) struct Chart {
 
 /// What a chart is of.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(super) enum Kind {
+pub(super) enum ChartKind {
     /// One task at a time on each processor.
     Plain,
     /// The same, with levels.
@@ -52,9 +52,9 @@ impl Chart {
         Self {
             remaining: vec![Duration::ZERO; tasks],
             bars: Vec::new(),
-            starts: Vec::new(),
+            start_order: Vec::new(),
             io: vec![Default::default(); tasks],
-            kind: Kind::Plain,
+            kind: ChartKind::Plain,
             level: vec![0; tasks],
             running: Vec::new(),
         }
@@ -62,11 +62,11 @@ impl Chart {
 
     fn start(&mut self, task: TaskId, at: Time, remaining: Duration, candidates: &[Candidate]) {
         self.remaining[task.index()] = remaining;
-        self.starts.push(task);
-        if self.kind == Kind::Levels {
+        self.start_order.push(task);
+        if self.kind == ChartKind::Levels {
             self.level[task.index()] = Candidate::chosen_score(candidates).map_or(0, level_of);
         }
-        if self.kind != Kind::Plain {
+        if self.kind != ChartKind::Plain {
             self.running.push((task, at));
         }
     }
@@ -76,7 +76,7 @@ impl Chart {
         let done = std::mem::take(&mut self.remaining[task.index()]).saturating_sub(remaining);
         let known = self.running.iter().position(|(other, _)| *other == task);
         let since = known.map(|place| self.running.swap_remove(place).1);
-        let start = since.filter(|_| self.kind == Kind::Shared).unwrap_or(Time(end.0 - done.0));
+        let start = since.filter(|_| self.kind == ChartKind::Shared).unwrap_or(Time(end.0 - done.0));
         if !done.is_zero() {
             self.bars.push(Bar { task, start, end, level: self.level[task.index()] });
         }
@@ -94,7 +94,7 @@ impl Chart {
     }
 
     /// The bars in the order of their starts; those of one task on one level that follow each other without a gap are one.
-    pub fn merged(&self) -> Vec<Bar> {
+    pub fn merged_bars(&self) -> Vec<Bar> {
         let mut bars = self.bars.clone();
         bars.order_by_key(|bar| (bar.start, bar.end, bar.task));
         let mut merged: Vec<Bar> = Vec::new();

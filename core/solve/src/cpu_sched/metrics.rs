@@ -22,11 +22,11 @@ pub(super) struct AnswerFormat {
     /// How many levels there are, when the trace tells them and the case does not ask for waits.
     pub levels: Option<i64>,
     /// By how much the world's times are longer than the case's.
-    pub scale: f64,
+    pub time_scale: f64,
 }
 
 pub(super) fn answer(jobs: &[Job], order: &[usize], chart: &Chart, format: AnswerFormat) -> Answer {
-    let bars = chart.merged();
+    let bars = chart.merged_bars();
     let mut first_and_last = vec![(Time::NEVER, Time::ZERO); jobs.len()];
     for bar in &bars {
         let (first, last) = &mut first_and_last[order[bar.task.index()]];
@@ -37,13 +37,13 @@ pub(super) fn answer(jobs: &[Job], order: &[usize], chart: &Chart, format: Answe
     for (&job, &(time, until)) in order.iter().zip(&chart.io) {
         (io[job], first_and_last[job].1) = (time.as_secs_f64(), first_and_last[job].1.max(until));
     }
-    let ticks = |time: Time| time.as_secs_f64() / format.scale;
+    let ticks = |time: Time| time.as_secs_f64() / format.time_scale;
     let spans = jobs.iter().zip(&first_and_last).zip(io);
     let figures: Vec<_> = spans.map(|((job, span), io)| metrics_of(job, ticks(span.0), ticks(span.1), io)).collect();
     let mean = |of: fn(&JobMetrics) -> f64| figures.iter().map(of).sum::<f64>() / figures.len() as f64;
     let row = |bar: &Bar| {
         let id = jobs[order[bar.task.index()]].id.clone();
-        let mut row = vec![Answer::Number(ticks(bar.start)), Answer::Number(ticks(bar.end)), Answer::Given(id)];
+        let mut row = vec![Answer::Number(ticks(bar.start)), Answer::Number(ticks(bar.end)), Answer::Verbatim(id)];
         // Programs that tell levels number them from the lowest.
         row.extend(format.levels.map(|levels| Answer::Number((levels - 1 - bar.level) as f64)));
         Answer::List(row)
@@ -92,10 +92,10 @@ fn per_job(job: &Job, figures: &JobMetrics, told: impl Fn(&&str) -> bool) -> Ans
         ("slowdown", figures.slowdown),
     ];
     let fields = fields.into_iter().filter(|(key, _)| told(key)).map(|(key, value)| (key, Answer::Number(value)));
-    let id = ("id", Answer::Given(job.id.clone()));
+    let id = ("id", Answer::Verbatim(job.id.clone()));
     let due = job.deadline.map(|deadline| {
         let late = figures.finish - deadline.as_secs_f64();
-        [("lateness", Answer::Number(late)), ("missed", Answer::Given((late > 0.0).into()))]
+        [("lateness", Answer::Number(late)), ("missed", Answer::Verbatim((late > 0.0).into()))]
     });
     Answer::Record(std::iter::once(id).chain(fields).chain(due.into_iter().flatten()).collect())
 }

@@ -6,7 +6,7 @@
 
 use super::bounds::check_slices;
 use super::chart::{Bar, Chart};
-use super::{JOBS_MAX, number, positive_ticks, run, ticks};
+use super::{JOBS_MAX, read_positive_ticks, read_ticks, run, time_answer};
 use crate::Problem;
 use crate::answer::Answer;
 use crate::json_input::JsonInput;
@@ -40,11 +40,11 @@ pub(super) fn solve(case: &JsonInput, policy: &QueuePolicy, context_switch: Dura
             case.problem_at("jobs", "missing: expected a list; periodic tasks are scheduled by edf, rm, dm or llf")
         );
     }
-    let params = case.settings("params")?;
+    let params = case.object_or_empty("params")?;
     // It follows from the tasks, and exercises quote it.
-    params.allow(&["utilisation"]);
+    params.mark_read(&["utilisation"]);
     let horizon = params.field("horizon", "a number of ticks above 0")?;
-    let horizon = Time(positive_ticks(&horizon)?.0);
+    let horizon = Time(read_positive_ticks(&horizon)?.0);
     let tasks = case.list("tasks")?.iter().map(read_task).collect::<Result<Vec<_>, _>>()?;
     if tasks.is_empty() || tasks.len() > 1_000 {
         return Err(case.problem_at("tasks", format!("expected 1 to 1000 tasks, not {}", tasks.len())));
@@ -65,14 +65,14 @@ pub(super) fn solve(case: &JsonInput, policy: &QueuePolicy, context_switch: Dura
     let scenario = scenarios::scenario(1, policy.clone(), vec![source]);
     let mut chart = Chart::new(jobs.len());
     run(case, scenario.into(), context_switch, &mut chart)?;
-    Ok(answer(&tasks, &jobs, &chart.merged(), horizon))
+    Ok(answer(&tasks, &jobs, &chart.merged_bars(), horizon))
 }
 
 fn read_task(task: &JsonInput) -> Result<Task, Problem> {
-    let period = positive_ticks(&task.field("period", "a number of ticks above 0")?)?;
-    let wcet = positive_ticks(&task.field("wcet", "a number of ticks above 0")?)?;
-    let deadline = task.optional("deadline")?.map_or(Ok(period), |deadline| positive_ticks(&deadline))?;
-    let offset = task.optional("offset")?.map_or(Ok(Duration::ZERO), |offset| ticks(&offset))?;
+    let period = read_positive_ticks(&task.field("period", "a number of ticks above 0")?)?;
+    let wcet = read_positive_ticks(&task.field("wcet", "a number of ticks above 0")?)?;
+    let deadline = task.optional("deadline")?.map_or(Ok(period), |deadline| read_positive_ticks(&deadline))?;
+    let offset = task.optional("offset")?.map_or(Ok(Duration::ZERO), |offset| read_ticks(&offset))?;
     Ok(Task { period, wcet, deadline, offset: Time(offset.0) })
 }
 
@@ -103,18 +103,18 @@ fn answer(tasks: &[Task], jobs: &[Job], bars: &[Bar], horizon: Time) -> Answer {
     let row = |bar: &Bar| {
         let job = jobs[bar.task.index()];
         let end = bar.end.min(horizon);
-        Answer::List(vec![number(bar.start), number(end), whole(job.task), whole(job.number as usize)])
+        Answer::List(vec![time_answer(bar.start), time_answer(end), whole(job.task), whole(job.number as usize)])
     };
     let told = |place: &usize| {
         let job = jobs[*place];
         let deadline = job.release + tasks[job.task].deadline;
         let finish = Some(finishes[*place]).filter(|finish| *finish <= horizon);
-        let or_null = |time: Option<Time>| time.map_or(Answer::Null, number);
+        let or_null = |time: Option<Time>| time.map_or(Answer::Null, time_answer);
         Answer::Record(vec![
             ("task", whole(job.task)),
             ("job", whole(job.number as usize)),
-            ("release", number(job.release)),
-            ("deadline", number(deadline)),
+            ("release", time_answer(job.release)),
+            ("deadline", time_answer(deadline)),
             ("finish", or_null(finish)),
             ("response", or_null(finish.map(|finish| Time(finish.since(job.release).0)))),
             ("missed", Answer::Flag(finish.map_or(deadline <= horizon, |finish| finish > deadline))),

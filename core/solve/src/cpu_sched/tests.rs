@@ -59,11 +59,11 @@ fn world(policy: &str, binding: Binding, jobs: &[Job]) -> Vec<(TaskId, u64, u64)
         ..scenarios::task(Time(job.arrival), Duration(job.work), Some(job.priority))
     };
     let tasks = Source { tasks: jobs.iter().map(task).collect(), ..scenarios::source("jobs") };
-    let mut scenario: Scenario = scenarios::scenario(1, one_worker::read(policy), vec![tasks]);
+    let mut scenario: Scenario = scenarios::scenario(1, one_worker::parse_policy(policy), vec![tasks]);
     scenario.policies.binding = binding;
     let mut chart = Chart::new(jobs.len());
     World::new(&scenario).expect("a good scenario").run(Time::NEVER, &mut chart);
-    chart.merged().iter().map(|bar| (bar.task, bar.start.0, bar.end.0)).collect()
+    chart.merged_bars().iter().map(|bar| (bar.task, bar.start.0, bar.end.0)).collect()
 }
 
 /// The bars of the model.
@@ -76,7 +76,7 @@ fn model(policy: &str, jobs: &[Job]) -> Vec<(TaskId, u64, u64)> {
     };
     let items: Vec<_> = jobs.iter().enumerate().map(item).collect();
     let ios: Vec<_> = jobs.iter().map(|job| job.io).collect();
-    one_worker::run_with_io(&mut *one_worker::read(policy).build(), &items, &ios)
+    one_worker::run_with_io(&mut *one_worker::parse_policy(policy).build(), &items, &ios)
 }
 
 const POLICIES: &[&str] = &[

@@ -2,7 +2,7 @@
 //! reported of a lottery.
 
 use super::chart::Chart;
-use super::{Job, number, one_or_many, positive_ticks, ticks, with_params};
+use super::{Job, one_or_many, read_positive_ticks, read_ticks, time_answer, with_params};
 use crate::Problem;
 use crate::answer::Answer;
 use crate::json_input::{JsonInput, quote_truncated};
@@ -18,7 +18,7 @@ const SHARE_MAX: i64 = 1_000_000;
 const DRAW_MAX: i64 = 1 << 53;
 
 /// The policy whose parameters are not spelt as in scenarios; `None` for any other.
-pub(super) fn policy(key: &str, params: &JsonInput) -> Result<Option<QueuePolicy>, Problem> {
+pub(super) fn read_timeshare_policy(key: &str, params: &JsonInput) -> Result<Option<QueuePolicy>, Problem> {
     let new = || QueuePolicy::new(key).expect("the table has it");
     Ok(Some(match key {
         "mlfq" => mlfq(new(), params)?,
@@ -32,7 +32,8 @@ pub(super) fn policy(key: &str, params: &JsonInput) -> Result<Option<QueuePolicy
             new().with("quantum", quantum(params)?).with("big", Value::Integer(big))
         }
         "cfs" => {
-            let time = |name| positive_ticks(&params.field(name, "a number of ticks above 0")?).map(Value::Duration);
+            let time =
+                |name| read_positive_ticks(&params.field(name, "a number of ticks above 0")?).map(Value::Duration);
             new().with("sched_latency", time("sched_latency")?).with("min_granularity", time("min_granularity")?)
         }
         _ => return Ok(None),
@@ -40,7 +41,7 @@ pub(super) fn policy(key: &str, params: &JsonInput) -> Result<Option<QueuePolicy
 }
 
 fn quantum(params: &JsonInput) -> Result<Value, Problem> {
-    positive_ticks(&params.field("quantum", "a number of ticks above 0")?).map(Value::Duration)
+    read_positive_ticks(&params.field("quantum", "a number of ticks above 0")?).map(Value::Duration)
 }
 
 /// The parameter under the name that cases give it, or under that of scenarios.
@@ -58,14 +59,15 @@ fn mlfq(policy: QueuePolicy, params: &JsonInput) -> Result<QueuePolicy, Problem>
     };
     let levels = required("levels", "num_queues", "the number of levels")?.as_integer(1, most)?;
     let quanta = required("quantum_per_level_high_to_low", "quantum", "a list of lengths, the highest level first")?;
-    let quanta = per_level(&quanta, levels)?.iter().map(positive_ticks).collect::<Result<Vec<_>, _>>()?;
+    let quanta = per_level(&quanta, levels)?.iter().map(read_positive_ticks).collect::<Result<Vec<_>, _>>()?;
     let slices =
         required("allotment_slices_per_level_high_to_low", "allotment", "a list of slices, the highest level first")?;
     let slices = per_level(&slices, levels)?;
     // No job sinks from the lowest level, so what it allots does not matter.
     let least = |place: usize| i64::from(place + 1 < levels as usize);
     let allotment = slices.iter().enumerate().map(|(place, given)| Ok(given.as_integer(least(place), 65_535)?.max(1)));
-    let boost = aliased_param(params, "boost_period", "boost")?.map_or(Ok(Duration::ZERO), |given| ticks(&given))?;
+    let boost =
+        aliased_param(params, "boost_period", "boost")?.map_or(Ok(Duration::ZERO), |given| read_ticks(&given))?;
     let flag =
         |name, plain| aliased_param(params, name, plain)?.map_or(Ok(false), |given| given.as_flag()).map(Value::Flag);
     let known = vec![
@@ -91,10 +93,10 @@ fn per_level<'a>(given: &JsonInput<'a>, levels: i64) -> Result<Vec<JsonInput<'a>
 /// The quantum is a number, or words such as `1 at every level` or `2^i at level i`.
 fn feedback(policy: QueuePolicy, params: &JsonInput) -> Result<QueuePolicy, Problem> {
     // The book's description in words.
-    params.allow(&["rule"]);
+    params.mark_read(&["rule"]);
     let given = params.field("quantum", "a number of ticks, or words such as \"2^i at level i\"")?;
     let (quantum, mut growth) = match given.value().as_str() {
-        None => (positive_ticks(&given)?, 1),
+        None => (read_positive_ticks(&given)?, 1),
         Some(text) => parse_quantum(text).ok_or_else(|| {
             given.problem(format!(
                 "expected a number of ticks, or words such as \"1 at every level\" or \"2^i at level i\", not {}",
@@ -144,7 +146,7 @@ fn lottery(policy: QueuePolicy, params: &JsonInput) -> Result<QueuePolicy, Probl
 }
 
 /// A job's tickets or weight, for the disciplines that go by them.
-pub(super) fn share(job: &JsonInput, policy: &QueuePolicy) -> Result<Option<u32>, Problem> {
+pub(super) fn read_share(job: &JsonInput, policy: &QueuePolicy) -> Result<Option<u32>, Problem> {
     let key = match policy.key() {
         "lottery" | "stride" => "tickets",
         "cfs" => "weight",
@@ -155,11 +157,11 @@ pub(super) fn share(job: &JsonInput, policy: &QueuePolicy) -> Result<Option<u32>
 
 /// Reads the I/O of every job.
 pub(super) fn read_io(params: &JsonInput, given: &[JsonInput], jobs: &mut [Job]) -> Result<(), Problem> {
-    params.allow(&["io_time"]);
+    params.mark_read(&["io_time"]);
     for (job, given) in jobs.iter_mut().zip(given) {
-        let every = given.optional("io_every")?.map_or(Ok(Duration::ZERO), |every| ticks(&every))?;
+        let every = given.optional("io_every")?.map_or(Ok(Duration::ZERO), |every| read_ticks(&every))?;
         if !every.is_zero() {
-            let length = ticks(&params.field("io_time", "a number of ticks from 0 up")?)?;
+            let length = read_ticks(&params.field("io_time", "a number of ticks from 0 up")?)?;
             job.io = Some(Io { every, length });
         }
     }
@@ -179,7 +181,7 @@ pub(super) fn held_time(policy: &QueuePolicy, length: Duration) -> Duration {
 
 /// By how much the world's times are longer than the case's. Jobs that share a processor end between ticks, and more
 /// so the more there are: they are given a thousand times as many.
-pub(super) fn scale(policy: &QueuePolicy, jobs: &[Job]) -> u64 {
+pub(super) fn time_scale(policy: &QueuePolicy, jobs: &[Job]) -> u64 {
     const TIME_SCALE: u64 = 1_000;
     let last = jobs.iter().map(|job| job.arrival.0).max().unwrap_or(0);
     let end = jobs.iter().map(|job| job.length.0).fold(last, u64::saturating_add);
@@ -189,11 +191,11 @@ pub(super) fn scale(policy: &QueuePolicy, jobs: &[Job]) -> u64 {
 
 /// `winner_sequence`, `finish`.
 pub(super) fn lottery_answer(jobs: &[Job], order: &[usize], chart: &Chart) -> Answer {
-    let id = |place: usize| Answer::Given(jobs[place].id.clone());
-    let winners = chart.starts.iter().map(|task| id(order[task.index()])).collect();
+    let id = |place: usize| Answer::Verbatim(jobs[place].id.clone());
+    let winners = chart.start_order.iter().map(|task| id(order[task.index()])).collect();
     let mut finish = vec![Answer::Number(0.0); jobs.len()];
-    for bar in chart.merged() {
-        finish[order[bar.task.index()]] = number(bar.end);
+    for bar in chart.merged_bars() {
+        finish[order[bar.task.index()]] = time_answer(bar.end);
     }
     let finish = finish.into_iter().enumerate();
     let finish = finish.map(|(place, finish)| Answer::Record(vec![("id", id(place)), ("finish", finish)]));

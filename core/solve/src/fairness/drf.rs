@@ -5,7 +5,7 @@
 use super::weights;
 use crate::Problem;
 use crate::answer::Answer;
-use crate::exact::{Fraction, fraction, number};
+use crate::exact::{Fraction, read_fraction, to_f64};
 use crate::json_input::JsonInput;
 use num_traits::{CheckedAdd, CheckedDiv, CheckedMul, Zero};
 use std::cmp::Reverse;
@@ -43,7 +43,7 @@ pub(crate) fn solve(case: &JsonInput) -> Result<Answer, Problem> {
     });
     // Cases with weights have these as text, those without as numbers where they are whole.
     let used =
-        used.map(|used| if weighted || !used.is_integer() { text(&used) } else { Answer::Number(number(&used)) });
+        used.map(|used| if weighted || !used.is_integer() { text(&used) } else { Answer::Number(to_f64(&used)) });
     let mut fields = vec![
         ("tasks", Answer::List(tasks.iter().map(|tasks| Answer::Number(*tasks as f64)).collect())),
         ("dominant_shares", Answer::List(shares.collect())),
@@ -80,14 +80,14 @@ fn read(case: &JsonInput) -> Result<Users, Problem> {
         let message = format!("expected 1 to {RESOURCES_MAX} resources, not {}", capacity.len());
         return Err(case.problem_at("capacity", message));
     }
-    let capacity = capacity.iter().map(fraction).collect::<Result<Vec<_>, _>>()?;
+    let capacity = capacity.iter().map(read_fraction).collect::<Result<Vec<_>, _>>()?;
     let users = case.list("demands")?;
     if users.is_empty() || users.len() > USERS_MAX {
         return Err(case.problem_at("demands", format!("expected 1 to {USERS_MAX} users, not {}", users.len())));
     }
     let (mut demands, mut steps) = (Vec::new(), Vec::new());
     for user in &users {
-        let demand = user.items()?.iter().map(fraction).collect::<Result<Vec<_>, _>>()?;
+        let demand = user.items()?.iter().map(read_fraction).collect::<Result<Vec<_>, _>>()?;
         if demand.len() != capacity.len() {
             let (expected, found) = (capacity.len(), demand.len());
             return Err(user.problem(format!("expected {expected} amounts, one of each resource, not {found}")));

@@ -1,6 +1,6 @@
 //! Pod affinity and topology spread.
 
-use super::{Bench, all_but, read, to_problem};
+use super::{SchedulerHarness, all_but, read, to_problem};
 use crate::Problem;
 use crate::answer::Answer;
 use crate::json_input::JsonInput;
@@ -21,7 +21,8 @@ pub(crate) fn interpod_affinity(case: &JsonInput) -> Result<Answer, Problem> {
         true => case.integer("hard_pod_affinity_weight", 0, 100)?,
         false => 1,
     };
-    let mut bench = Bench::new(case, Profile { hard_pod_affinity_weight: hard as i32, ..Profile::default() })?;
+    let mut bench =
+        SchedulerHarness::new(case, Profile { hard_pod_affinity_weight: hard as i32, ..Profile::default() })?;
     for (name, labels) in read::namespaces(case)? {
         bench.scheduler.set_namespace(name, Some(labels));
     }
@@ -32,9 +33,9 @@ pub(crate) fn interpod_affinity(case: &JsonInput) -> Result<Answer, Problem> {
     }
     let labels = read::labels(&case.field("pod_labels", "an object of labels")?)?;
     let terms = read::terms(&case.field("pod_terms", "a list")?)?;
-    let pod = bench.template(pod(read::namespace(case)?, labels, terms))?;
+    let pod = bench.add_template(pod(read::namespace(case)?, labels, terms))?;
     Ok(match is_score {
-        true => bench.scores(pod, Plugin::InterPodAffinity, &bench.all()),
+        true => bench.scores(pod, Plugin::InterPodAffinity, &bench.all_nodes()),
         false => bench.statuses(pod, Filter::InterPodAffinity),
     })
 }
@@ -54,13 +55,13 @@ pub(crate) fn topology_spread(case: &JsonInput) -> Result<Answer, Problem> {
         "PodTopologySpread filter" => false,
         _ => return Err(plugin.mismatch(r#""PodTopologySpread score" or "PodTopologySpread filter""#)),
     };
-    let mut bench = Bench::new(case, Profile::default())?;
+    let mut bench = SchedulerHarness::new(case, Profile::default())?;
     let nodes = match is_score {
         true => "candidate_nodes",
         false => "nodes",
     };
     add_nodes(&mut bench, &case.field(nodes, "an object of nodes with their labels")?)?;
-    let candidates = bench.all();
+    let candidates = bench.all_nodes();
     if is_score {
         add_nodes(&mut bench, &case.field("other_nodes", "an object of nodes with their labels")?)?;
     }
@@ -85,7 +86,7 @@ pub(crate) fn topology_spread(case: &JsonInput) -> Result<Answer, Problem> {
         false => WhenUnsatisfiable::DoNotSchedule,
     };
     let constraints = case.list("constraints")?;
-    let pod = bench.template(PodTemplate {
+    let pod = bench.add_template(PodTemplate {
         namespace: read::namespace(case)?,
         labels: labels.map(|labels| read::labels(&labels)).transpose()?.unwrap_or_default(),
         node_affinity: NodeAffinity { required, ..NodeAffinity::default() },
@@ -121,9 +122,9 @@ fn constraint(given: &JsonInput, when_unsatisfiable: WhenUnsatisfiable) -> Resul
 }
 
 /// An object of nodes with their labels.
-fn add_nodes(bench: &mut Bench, nodes: &JsonInput) -> Result<(), Problem> {
+fn add_nodes(bench: &mut SchedulerHarness, nodes: &JsonInput) -> Result<(), Problem> {
     for (name, labels) in nodes.fields()? {
-        bench.add(&labels, Node { name, labels: read::labels(&labels)?, ..Node::default() })?;
+        bench.add_node(&labels, Node { name, labels: read::labels(&labels)?, ..Node::default() })?;
     }
     Ok(())
 }

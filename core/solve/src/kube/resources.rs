@@ -1,6 +1,6 @@
 //! Resources: allocation scores, fit, and the victims of preemption.
 
-use super::{Bench, read, to_problem};
+use super::{SchedulerHarness, read, to_problem};
 use crate::Problem;
 use crate::answer::Answer;
 use crate::json_input::JsonInput;
@@ -31,11 +31,11 @@ pub(crate) fn noderesources(case: &JsonInput) -> Result<Answer, Problem> {
         }
     };
     let profile = Profile { strategy, fit_resources: resources, balanced_resources: names, ..Profile::default() };
-    let mut bench = Bench::new(case, profile)?;
+    let mut bench = SchedulerHarness::new(case, profile)?;
     for given in case.list("nodes")? {
         let name = given.text("name")?.to_owned();
         let allocatable = read::quantities(&given.field("allocatable", "an object of quantities")?)?;
-        bench.add(&given, Node { name, allocatable, ..Node::default() })?;
+        bench.add_node(&given, Node { name, allocatable, ..Node::default() })?;
     }
     for given in case.list("existing")? {
         let containers = read::containers(&given.field("requests", "an object of quantities")?)?;
@@ -43,11 +43,13 @@ pub(crate) fn noderesources(case: &JsonInput) -> Result<Answer, Problem> {
     }
     let given = case.field("pod", "an object of quantities")?;
     let containers = read::containers(&given)?;
-    let pod = bench.template(PodTemplate { containers, ..PodTemplate::default() })?;
+    let pod = bench.add_template(PodTemplate { containers, ..PodTemplate::default() })?;
     Ok(match plugin.as_text()? {
         "NodeResourcesFit filter" => bench.statuses(pod, Filter::NodeResourcesFit),
-        "NodeResourcesBalancedAllocation" => bench.scores(pod, Plugin::NodeResourcesBalancedAllocation, &bench.all()),
-        _ => bench.scores(pod, Plugin::NodeResourcesFit, &bench.all()),
+        "NodeResourcesBalancedAllocation" => {
+            bench.scores(pod, Plugin::NodeResourcesBalancedAllocation, &bench.all_nodes())
+        }
+        _ => bench.scores(pod, Plugin::NodeResourcesFit, &bench.all_nodes()),
     })
 }
 
@@ -55,11 +57,11 @@ pub(crate) fn noderesources(case: &JsonInput) -> Result<Answer, Problem> {
 /// there is no such node, it is null.
 pub(crate) fn preemption(case: &JsonInput) -> Result<Answer, Problem> {
     let capacity = case.field("node_capacity_cpu", "a whole number")?.as_integer(0, 1 << 53)?;
-    let mut bench = Bench::new(case, Profile::default())?;
+    let mut bench = SchedulerHarness::new(case, Profile::default())?;
     let mut names = Vec::new();
     for (name, pods) in case.field("nodes", "an object of nodes with their pods")?.fields()? {
         let allocatable = [("cpu".to_owned(), capacity)].into();
-        let node = bench.add(&pods, Node { name, allocatable, ..Node::default() })?;
+        let node = bench.add_node(&pods, Node { name, allocatable, ..Node::default() })?;
         for given in pods.items()? {
             let name = given.text("name")?.to_owned();
             // Who has not started yet counts as started last.
@@ -70,7 +72,7 @@ pub(crate) fn preemption(case: &JsonInput) -> Result<Answer, Problem> {
             names.push((pod, name));
         }
     }
-    let preemptor = bench.template(pod(&case.field("pod", "an object")?)?)?;
+    let preemptor = bench.add_template(pod(&case.field("pod", "an object")?)?)?;
     let found = bench.scheduler.preempt(preemptor, &[]);
     let name = |node| bench.scheduler.cluster().node(node).map(|node| Answer::Text(node.name.clone()));
     let node = found.as_ref().and_then(|found| name(found.node)).unwrap_or(Answer::Null);

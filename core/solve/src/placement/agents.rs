@@ -3,7 +3,7 @@
 use super::super::Problem;
 use super::super::answer::Answer;
 use super::super::json_input::JsonInput;
-use super::amount::Unit;
+use super::amount::AmountUnit;
 use super::{numbers, rows};
 use switchyard_algorithms::optimize::Budget;
 use switchyard_algorithms::optimize::generalized_assignment::search;
@@ -23,7 +23,8 @@ pub(in super::super) fn generalized_assignment(case: &JsonInput) -> Result<Answe
     if capacity.len() != agents {
         return Err(case.problem_at("capacity", format!("expected {agents} numbers, not {}", capacity.len())));
     }
-    let (money, size) = (Unit::of(worth.iter().flatten()), Unit::of(load.iter().flatten().chain(&capacity)));
+    let (money, size) =
+        (AmountUnit::of(worth.iter().flatten()), AmountUnit::of(load.iter().flatten().chain(&capacity)));
     let worth = worth.iter().map(|row| money.read_all(row)).collect::<Result<Vec<_>, Problem>>()?;
     let load = load.iter().map(|row| size.read_all(row)).collect::<Result<Vec<_>, Problem>>()?;
     let capacity = size.read_all(&capacity)?;
@@ -42,6 +43,6 @@ pub(in super::super) fn generalized_assignment(case: &JsonInput) -> Result<Answe
     };
     let least = best(&cost(&|it| it))?;
     let greatest = best(&cost(&|it| most - it))?.map(|value| (most * jobs as u64) as i64 - value);
-    let show = |value: Option<i64>| value.map_or(Answer::Null, |value| money.show(value as f64));
+    let show = |value: Option<i64>| value.map_or(Answer::Null, |value| money.to_answer(value as f64));
     Ok(Answer::Record(vec![("optimum_min", show(least)), ("optimum_max", show(greatest))]))
 }

@@ -14,12 +14,12 @@ const DECIMAL_SCALE: f64 = 1e6;
 
 /// What amounts of one case are counted in.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(super) enum Unit {
+pub(super) enum AmountUnit {
     One,
     Millionth,
 }
 
-impl Unit {
+impl AmountUnit {
     /// Ones when all of these are whole.
     pub(super) fn of<'a, 'b: 'a>(amounts: impl IntoIterator<Item = &'a JsonInput<'b>>) -> Self {
         let decimal = |given: &JsonInput| given.value().as_f64().is_some_and(|number| number != number.trunc());
@@ -47,7 +47,7 @@ impl Unit {
     }
 
     /// An amount as it is written.
-    pub(super) fn show(self, amount: f64) -> Answer {
+    pub(super) fn to_answer(self, amount: f64) -> Answer {
         Answer::Number(match self {
             Self::One => amount,
             Self::Millionth => amount / DECIMAL_SCALE,

@@ -3,8 +3,8 @@
 use super::super::Problem;
 use super::super::answer::Answer;
 use super::super::json_input::{JsonInput, quote_truncated};
-use super::amount::Unit;
-use super::{DIMENSION_MAX, ITEMS_MAX, list, row};
+use super::amount::AmountUnit;
+use super::{DIMENSION_MAX, ITEMS_MAX, list, read_row};
 use serde_json::{Map, json};
 use std::collections::BTreeMap;
 use switchyard_algorithms::optimize::heft::{Dag, Slot};
@@ -21,7 +21,7 @@ const CONDITIONS: [&str; 3] = ["service_started", "service_healthy", "service_co
 /// `schedule` (task: start, finish, processor), `makespan`.
 pub(in super::super) fn heft(case: &JsonInput) -> Result<Answer, Problem> {
     let computation = list(case, "computation", ITEMS_MAX)?;
-    let times = computation.iter().map(row).collect::<Result<Vec<_>, _>>()?;
+    let times = computation.iter().map(read_row).collect::<Result<Vec<_>, _>>()?;
     let processors = times.first().map_or(0, Vec::len);
     for (row, given) in times.iter().zip(&computation) {
         if row.is_empty() || row.len() > DIMENSION_MAX || row.len() != processors {
@@ -31,7 +31,7 @@ pub(in super::super) fn heft(case: &JsonInput) -> Result<Answer, Problem> {
     }
     let edges = list(case, "edges", EDGES_MAX)?;
     let edges = edges.iter().map(|edge| edge_parts(edge, times.len())).collect::<Result<Vec<_>, Problem>>()?;
-    let unit = Unit::of(times.iter().flatten().chain(edges.iter().map(|(_, _, data)| data)));
+    let unit = AmountUnit::of(times.iter().flatten().chain(edges.iter().map(|(_, _, data)| data)));
     let time = times.iter().map(|row| unit.read_all(row)).collect::<Result<Vec<_>, _>>()?;
     let data = edges.iter().map(|(from, to, data)| Ok((*from, *to, unit.read(data)?)));
     let data = data.collect::<Result<Vec<_>, Problem>>()?;
@@ -45,14 +45,14 @@ pub(in super::super) fn heft(case: &JsonInput) -> Result<Answer, Problem> {
         case.problem_at("edges", format!("a cycle, these tasks need each other: {}", format_cycle(&tasks)))
     })?;
     let schedule = dag.heft();
-    let shown = |amount: u64| unit.show(amount as f64);
+    let shown = |amount: u64| unit.to_answer(amount as f64);
     let slot = |slot: &Slot| json!([shown(slot.start), shown(slot.finish), slot.processor]);
     let slots = schedule.slots.iter().enumerate().map(|(task, place)| ((task + 1).to_string(), slot(place)));
     let order: Vec<usize> = schedule.order.iter().map(|task| task + 1).collect();
     Ok(Answer::Record(vec![
-        ("rank_u", Answer::List(dag.upward_ranks().into_iter().map(|rank| unit.show(rank)).collect())),
+        ("rank_u", Answer::List(dag.upward_ranks().into_iter().map(|rank| unit.to_answer(rank)).collect())),
         ("order", super::indices(&order)),
-        ("schedule", Answer::Given(slots.gather::<Map<_, _>>().into())),
+        ("schedule", Answer::Verbatim(slots.gather::<Map<_, _>>().into())),
         ("makespan", shown(schedule.makespan())),
     ]))
 }

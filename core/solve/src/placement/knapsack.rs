@@ -3,7 +3,7 @@
 use super::super::Problem;
 use super::super::answer::Answer;
 use super::super::json_input::JsonInput;
-use super::amount::Unit;
+use super::amount::AmountUnit;
 use switchyard_algorithms::optimize::{Budget, knapsack as search};
 
 /// `capacity`, `weights`, `profits` → `optimum`, `selection`: 1 for every item that is taken, else 0.
@@ -15,11 +15,11 @@ pub(in super::super) fn knapsack(case: &JsonInput) -> Result<Answer, Problem> {
         let message = format!("expected as many as there are weights, {}, not {}", weights.len(), profits.len());
         return Err(case.problem_at("profits", message));
     }
-    let size = Unit::of(weights.iter().chain([&capacity]));
-    let worth = Unit::of(&profits);
+    let size = AmountUnit::of(weights.iter().chain([&capacity]));
+    let worth = AmountUnit::of(&profits);
     let found =
         search::knapsack(size.read(&capacity)?, &size.read_all(&weights)?, &worth.read_all(&profits)?, Budget::SECONDS);
     let best = found.optimum().ok_or_else(|| super::gave_up(case))?;
     let selection = best.answer.iter().map(|&taken| super::integer(usize::from(taken))).collect();
-    Ok(Answer::Record(vec![("optimum", worth.show(best.value as f64)), ("selection", Answer::List(selection))]))
+    Ok(Answer::Record(vec![("optimum", worth.to_answer(best.value as f64)), ("selection", Answer::List(selection))]))
 }

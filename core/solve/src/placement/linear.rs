@@ -12,7 +12,7 @@ use switchyard_algorithms::optimize::linear::{self, Illconditioned, Program, Rel
 ///
 /// `bounds` may be `x>=0`, as without it, or a list of `[low, high]`, null for none, one pair for each variable or
 /// one for all. `A_eq` and `b_eq` may add equalities.
-pub(in super::super) fn program(case: &JsonInput) -> Result<Answer, Problem> {
+pub(in super::super) fn linear_program(case: &JsonInput) -> Result<Answer, Problem> {
     let sense = case.field("sense", "max or min")?;
     let sense = match sense.as_text()? {
         "max" => Sense::Maximise,
@@ -27,7 +27,7 @@ pub(in super::super) fn program(case: &JsonInput) -> Result<Answer, Problem> {
     let bounds = bounds(case, objective.len())?;
     let program = Program { sense, objective, rows: constraints, bounds };
     let unlike = |Illconditioned| case.problem("the numbers of this program are too unlike to be computed with");
-    let none = Answer::Given(Value::Null);
+    let none = Answer::Verbatim(Value::Null);
     let (optimum, x) = match linear::solve(&program).map_err(unlike)? {
         linear::Answer::Optimal { value, x } => {
             (Answer::Number(value), Answer::List(x.into_iter().map(Answer::Number).collect()))

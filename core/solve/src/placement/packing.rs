@@ -3,8 +3,8 @@
 use super::super::Problem;
 use super::super::answer::Answer;
 use super::super::json_input::JsonInput;
-use super::amount::Unit;
-use super::{ITEMS_MAX, indices, integer, list, numbers, row};
+use super::amount::AmountUnit;
+use super::{ITEMS_MAX, indices, integer, list, numbers, read_row};
 use serde_json::Value;
 use switchyard_algorithms::optimize::fit::{Fit, Order, bins, pack};
 use switchyard_algorithms::optimize::min_cost::{self, Node};
@@ -17,7 +17,7 @@ const RESOURCES_MAX: usize = 8;
 pub(in super::super) fn bin_packing_1d(case: &JsonInput) -> Result<Answer, Problem> {
     let capacity = case.field("capacity", "a number")?;
     let given = numbers(case, "items", ITEMS_MAX)?;
-    let unit = Unit::of(given.iter().chain([&capacity]));
+    let unit = AmountUnit::of(given.iter().chain([&capacity]));
     let (capacity, items) = (unit.read(&capacity)?, unit.read_all(&given)?);
     let found = bin_packing::search(capacity, &items, Budget::SECONDS).map_err(|item| too_large(&given[item]))?;
     let best = found.best.as_ref().ok_or_else(|| super::gave_up(case))?;
@@ -50,15 +50,16 @@ pub(in super::super) fn vector_bin_packing(case: &JsonInput) -> Result<Answer, P
         return Err(case.problem_at("capacity", "expected at least one number"));
     }
     let given = list(case, "items", ITEMS_MAX)?;
-    let demands = given.iter().map(row).collect::<Result<Vec<_>, _>>()?;
+    let demands = given.iter().map(read_row).collect::<Result<Vec<_>, _>>()?;
     for (item, given) in demands.iter().zip(&given) {
         if item.len() != capacity.len() {
             return Err(given.problem(format!("expected {} numbers, not {}", capacity.len(), item.len())));
         }
     }
     // Each resource in its own unit: cpu may be in decimals when memory is not.
-    let unit = |resource: usize| Unit::of(demands.iter().map(|item| &item[resource]).chain([&capacity[resource]]));
-    let units: Vec<Unit> = (0..capacity.len()).map(unit).collect();
+    let unit =
+        |resource: usize| AmountUnit::of(demands.iter().map(|item| &item[resource]).chain([&capacity[resource]]));
+    let units: Vec<AmountUnit> = (0..capacity.len()).map(unit).collect();
     let read = |amounts: &[JsonInput]| -> Result<Vec<u64>, Problem> {
         units.iter().zip(amounts).map(|(unit, amount)| unit.read(amount)).collect()
     };
@@ -106,7 +107,7 @@ pub(in super::super) fn heterogeneous_min_cost(case: &JsonInput) -> Result<Answe
     let mut items = vec![Vec::new(); given_items.len()];
     for resource in ["cpu", "mem"] {
         let (have, take) = (column(&given_nodes, resource)?, column(&given_items, resource)?);
-        let unit = Unit::of(have.iter().chain(&take));
+        let unit = AmountUnit::of(have.iter().chain(&take));
         for (capacity, have) in capacities.iter_mut().zip(&have) {
             capacity.push(unit.read(have)?);
         }
@@ -115,7 +116,7 @@ pub(in super::super) fn heterogeneous_min_cost(case: &JsonInput) -> Result<Answe
         }
     }
     let costs = column(&given_nodes, "cost")?;
-    let unit = Unit::of(&costs);
+    let unit = AmountUnit::of(&costs);
     let nodes = capacities.into_iter().zip(&costs);
     let nodes = nodes.map(|(capacity, cost)| Ok(Node { capacity, cost: unit.read(cost)? }));
     let nodes = nodes.collect::<Result<Vec<_>, Problem>>()?;
@@ -125,10 +126,10 @@ pub(in super::super) fn heterogeneous_min_cost(case: &JsonInput) -> Result<Answe
     if !found.proved {
         return Err(super::gave_up(case));
     }
-    let none = || Answer::Given(Value::Null);
+    let none = || Answer::Verbatim(Value::Null);
     let best = found.best.as_ref();
     Ok(Answer::Record(vec![
-        ("min_cost", best.map_or_else(none, |best| unit.show(best.value as f64))),
+        ("min_cost", best.map_or_else(none, |best| unit.to_answer(best.value as f64))),
         ("feasible", Answer::Flag(best.is_some())),
         ("assignment", best.map_or_else(none, |best| indices(&best.answer))),
     ]))

@@ -3,7 +3,7 @@
 use super::super::Problem;
 use super::super::answer::Answer;
 use super::super::json_input::JsonInput;
-use super::amount::Unit;
+use super::amount::AmountUnit;
 use super::{DIMENSION_MAX, ITEMS_MAX, list};
 use switchyard_algorithms::optimize::Budget;
 use switchyard_algorithms::optimize::job_shop::{Operation, solve};
@@ -23,7 +23,7 @@ pub(in super::super) fn job_shop(case: &JsonInput) -> Result<Answer, Problem> {
     }
     let jobs = jobs.iter().map(|job| job.iter().map(|operation| parts(operation, machines)).collect());
     let jobs = jobs.collect::<Result<Vec<Vec<_>>, Problem>>()?;
-    let unit = Unit::of(jobs.iter().flatten().map(|(_, time)| time));
+    let unit = AmountUnit::of(jobs.iter().flatten().map(|(_, time)| time));
     let mut total = 0_u128;
     let mut read = |(machine, time): &(usize, JsonInput)| {
         let time = unit.read(time)?;
@@ -36,7 +36,7 @@ pub(in super::super) fn job_shop(case: &JsonInput) -> Result<Answer, Problem> {
     }
     let found = solve(machines, &jobs, Budget::SECONDS);
     let best = found.best.as_ref().ok_or_else(|| super::gave_up(case))?;
-    Ok(Answer::Record(vec![("optimum", unit.show(best.value as f64)), ("proved", Answer::Flag(found.proved))]))
+    Ok(Answer::Record(vec![("optimum", unit.to_answer(best.value as f64)), ("proved", Answer::Flag(found.proved))]))
 }
 
 fn parts<'a>(operation: &JsonInput<'a>, machines: usize) -> Result<(usize, JsonInput<'a>), Problem> {

@@ -1,7 +1,7 @@
 //! `multi_paxos/vectors`.
 
 use super::paxos::proposal;
-use super::{Answer, JsonInput, Read, Server, Servers, answer, command, entry, suffix, word_of};
+use super::{Answer, JsonInput, ReadResult, Server, ServerNumbers, answer, command, entry, suffix, word_of};
 use serde_json::{Value, json};
 use switchyard_consensus::multi_paxos::{Accepted, Message, MultiPaxos, Params, Report, Storage, Timer, Write};
 use switchyard_consensus::{Ballot, Checkpoint, Entries, Entry, Index, Protocol as _, Role, Stamp, Term};
@@ -14,15 +14,15 @@ const INSTANCES_MAX: u64 = 10_000;
 
 /// What reading a case takes.
 struct Case {
-    servers: Servers,
+    servers: ServerNumbers,
     /// The highest instance that it may name.
     max: u64,
 }
 
-pub(crate) fn solve_vector(case: &JsonInput) -> Read<Answer> {
+pub(crate) fn solve_vector(case: &JsonInput) -> ReadResult<Answer> {
     let given = case.field("given", "an object")?;
     let compacted = Index(given.count_or("compacted", 0)?);
-    let reader = Case { servers: Servers::voters(case)?, max: compacted.0 + INSTANCES_MAX };
+    let reader = Case { servers: ServerNumbers::from_voters(case)?, max: compacted.0 + INSTANCES_MAX };
     let servers = &reader.servers;
     let mut disk = Storage::default();
     disk.write(Write::Promise(given.field_or("promised", Ballot::NONE, |ballot| servers.as_ballot(ballot))?));
@@ -30,7 +30,8 @@ pub(crate) fn solve_vector(case: &JsonInput) -> Read<Answer> {
     for (index, ballot, entry) in reader.accepted(&given)? {
         disk.write(Write::Accept(ballot, index, Entries::one(entry)));
     }
-    let mut server = Server::<MultiPaxos<_, _>>::new(servers.at(case, "self")?, servers, Params::default(), disk);
+    let mut server =
+        Server::<MultiPaxos<_, _>>::new(servers.read_id_field(case, "self")?, servers, Params::default(), disk);
     for (index, value) in reader.instances(&given, "chosen")? {
         server.replica.state.learn(index, entry(value.as_text()?));
     }
@@ -46,18 +47,18 @@ pub(crate) fn solve_vector(case: &JsonInput) -> Read<Answer> {
                 server.effects.clear();
                 for (index, value) in reader.instances(&event, "values")? {
                     let values = suffix(index.previous(), Entries::one(entry(value.as_text()?)));
-                    server.receive(Message::Values(values), servers.at(&event, "from")?);
+                    server.receive(Message::Values(values), servers.read_id_field(&event, "from")?);
                 }
             }
-            _ => server.receive(reader.message(&event)?, servers.at(&event, "from")?),
+            _ => server.receive(reader.message(&event)?, servers.read_id_field(&event, "from")?),
         }
     }
     let (status, disk) = (server.replica.status(), &server.boot.storage);
-    let chosen = server.replica.state.from(Index::ZERO).filter(|(_, instance)| instance.chosen);
+    let chosen = server.replica.state.instances_from(Index::ZERO).filter(|(_, instance)| instance.chosen);
     Ok(answer(&json!({
         "role": word_of(&ROLES, &status.role),
         "promised": servers.ballot_json(disk.promised),
-        "accepted": reader.proposals(disk.from(Index::ZERO).map(|(index, it)| (index, it.ballot, it.entry))),
+        "accepted": reader.proposals(disk.instances_from(Index::ZERO).map(|(index, it)| (index, it.ballot, it.entry))),
         "chosen": chosen.map(|(index, it)| (index.to_string(), command(it.entry))).collect::<Value>(),
         "commit": status.commit,
         "sends": server.sent_json(servers, |message| reader.message_json(message)),
@@ -65,7 +66,7 @@ pub(crate) fn solve_vector(case: &JsonInput) -> Read<Answer> {
 }
 
 impl Case {
-    fn instances<'a>(&self, given: &JsonInput<'a>, key: &str) -> Read<Vec<(Index, JsonInput<'a>)>> {
+    fn instances<'a>(&self, given: &JsonInput<'a>, key: &str) -> ReadResult<Vec<(Index, JsonInput<'a>)>> {
         let instance = |(key, value): (String, JsonInput<'a>)| match key.parse() {
             Ok(index) if (1..=self.max).contains(&index) => Ok((Index(index), value)),
             _ => Err(value.problem(format!("expected an instance from 1 to {} as the key", self.max))),
@@ -73,14 +74,14 @@ impl Case {
         given.field_or(key, Vec::new(), JsonInput::fields)?.into_iter().map(instance).collect()
     }
 
-    fn accepted(&self, given: &JsonInput) -> Read<Vec<Accepted<String>>> {
+    fn accepted(&self, given: &JsonInput) -> ReadResult<Vec<Accepted<String>>> {
         let one = |(index, it): (Index, JsonInput)| {
             Ok((index, self.servers.ballot(&it, "ballot")?, entry(it.text("value")?)))
         };
         self.instances(given, "accepted")?.into_iter().map(one).collect()
     }
 
-    fn message(&self, event: &JsonInput) -> Read<Message<String, ()>> {
+    fn message(&self, event: &JsonInput) -> ReadResult<Message<String, ()>> {
         let ballot = self.servers.ballot(event, "ballot");
         let instance = || event.integer("instance", 1, self.max as i64).map(|index| Index(index as u64));
         Ok(match event.text("type")? {

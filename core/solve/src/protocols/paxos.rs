@@ -1,15 +1,15 @@
 //! `paxos/vectors`: one decree.
 
-use super::{Answer, JsonInput, Read, Servers, answer};
+use super::{Answer, JsonInput, ReadResult, ServerNumbers, answer};
 use serde_json::{Value, json};
 use switchyard_consensus::Ballot;
 use switchyard_consensus::group::Group;
 use switchyard_consensus::paxos::decree::{Decree, Step};
 use switchyard_consensus::paxos::{Acceptor, Synod};
 
-pub(crate) fn solve_vector(case: &JsonInput) -> Read<Answer> {
-    let (servers, given) = (Servers::voters(case)?, case.field("given", "an object")?);
-    let group = Group { id: servers.at(case, "self")?, all: servers.all() };
+pub(crate) fn solve_vector(case: &JsonInput) -> ReadResult<Answer> {
+    let (servers, given) = (ServerNumbers::from_voters(case)?, case.field("given", "an object")?);
+    let group = Group { id: servers.read_id_field(case, "self")?, all: servers.all() };
     let promised = given.field_or("promised", Ballot::NONE, |ballot| servers.as_ballot(ballot))?;
     let mut disk = Acceptor { promised, accepted: accepted(&servers, &given)? };
     let mut decree = Decree::new(group, None, disk.clone());
@@ -23,7 +23,7 @@ pub(crate) fn solve_vector(case: &JsonInput) -> Read<Answer> {
             "Restart" => decree = Decree::new(group, None, disk.clone()),
             _ => {
                 let message = message(&servers, &event)?;
-                decree.on_message(servers.at(&event, "from")?, message, &mut steps);
+                decree.on_message(servers.read_id_field(&event, "from")?, message, &mut steps);
             }
         }
         sends.clear();
@@ -41,12 +41,12 @@ pub(crate) fn solve_vector(case: &JsonInput) -> Read<Answer> {
     Ok(answer(&json!({"promised": promised, "accepted": accepted, "chosen": decree.chosen, "sends": sends})))
 }
 
-fn accepted<'a>(servers: &Servers, given: &JsonInput<'a>) -> Read<Option<(Ballot, &'a str)>> {
+fn accepted<'a>(servers: &ServerNumbers, given: &JsonInput<'a>) -> ReadResult<Option<(Ballot, &'a str)>> {
     given
         .field_or("accepted", None, |accepted| Ok(Some((servers.ballot(accepted, "ballot")?, accepted.text("value")?))))
 }
 
-fn message<'a>(servers: &Servers, event: &JsonInput<'a>) -> Read<Synod<&'a str>> {
+fn message<'a>(servers: &ServerNumbers, event: &JsonInput<'a>) -> ReadResult<Synod<&'a str>> {
     let ballot = servers.ballot(event, "ballot");
     Ok(match event.text("type")? {
         "Prepare" => Synod::Prepare { ballot: ballot? },
@@ -59,11 +59,11 @@ fn message<'a>(servers: &Servers, event: &JsonInput<'a>) -> Read<Synod<&'a str>>
     })
 }
 
-pub(super) fn proposal(servers: &Servers, accepted: Option<(Ballot, &str)>) -> Value {
+pub(super) fn proposal(servers: &ServerNumbers, accepted: Option<(Ballot, &str)>) -> Value {
     accepted.map_or(Value::Null, |(ballot, value)| json!({"ballot": servers.ballot_json(ballot), "value": value}))
 }
 
-fn message_json(servers: &Servers, message: &Synod<&str>) -> Value {
+fn message_json(servers: &ServerNumbers, message: &Synod<&str>) -> Value {
     let show = |ballot| servers.ballot_json(ballot);
     match *message {
         Synod::Prepare { ballot } => json!({"type": "Prepare", "ballot": show(ballot)}),

@@ -3,7 +3,9 @@
 //! Cases speak of clocks and a replica of timers, so the host here keeps the timers that end something and lets them fire as
 //! `now` passes. One millisecond of a case is one tick of a [`Duration`].
 
-use super::{Answer, JsonInput, NUMBER_MAX, Read, Server, Servers, answer, command, commands, entry, journal, suffix};
+use super::{
+    Answer, JsonInput, NUMBER_MAX, ReadResult, Server, ServerNumbers, answer, command, commands, entry, journal, suffix,
+};
 use crate::answer::numbers;
 use serde_json::{Value, json};
 use std::collections::BTreeMap;
@@ -15,7 +17,7 @@ use switchyard_consensus::{Effect, Entries, Index, Request, RequestId, Response,
 /// The largest error of a clock, in millionths.
 const DRIFT_MAX: i64 = 999_999;
 
-pub(crate) fn lease(case: &JsonInput) -> Read<Answer> {
+pub(crate) fn lease(case: &JsonInput) -> ReadResult<Answer> {
     let lease = Duration(case.integer("leaseMs", 1, NUMBER_MAX)? as u64);
     let hold = Params { lease, drift_ppm: case.integer("driftPpm", 0, DRIFT_MAX)? as u32, ..Params::default() }.hold();
     let real = |span: Duration, clock| {
@@ -26,7 +28,7 @@ pub(crate) fn lease(case: &JsonInput) -> Read<Answer> {
 }
 
 struct Host {
-    servers: Servers,
+    servers: ServerNumbers,
     server: Server<PrimaryBackup<String, ()>>,
     now: u64,
     /// When each timer was due, or will be.
@@ -37,7 +39,7 @@ struct Host {
     pending_writes: Vec<u64>,
 }
 
-pub(crate) fn solve_vector(case: &JsonInput) -> Read<Answer> {
+pub(crate) fn solve_vector(case: &JsonInput) -> ReadResult<Answer> {
     let mut host = Host::new(case)?;
     let mut responds = Vec::new();
     for event in case.events("when")? {
@@ -45,36 +47,37 @@ pub(crate) fn solve_vector(case: &JsonInput) -> Read<Answer> {
         responds = host.responses();
     }
     let Host { servers, server, due, .. } = &host;
-    let (Durable { view, complete, .. }, id) = (server.boot.storage.0, server.boot.id);
+    let (Durable { view, synced_view, .. }, id) = (server.boot.storage.0, server.boot.id);
     let sends = server.sent_json(servers, |message| host.message_json(message));
     let mut shown = json!({"view": host.view_json(view), "sends": sends, "responds": responds});
     let (role, lease) = if servers.number(id) == 0 {
         let heard =
             |id| Some((servers.number(id).to_string(), due.get(&Timer::Silent(id))? - server.boot.params.lease.0));
-        shown["acked"] = json!(view.primary.is_some() && complete == view.number);
+        shown["acked"] = json!(view.primary.is_some() && synced_view == view.number);
         shown["lastPing"] = servers.all().iter().filter_map(heard).collect();
         ("service", Timer::Lease)
     } else {
-        shown["log"] = json!(commands(&server.replica.log.after(Index::ZERO)));
+        shown["log"] = json!(commands(&server.replica.log.suffix_after(Index::ZERO)));
         shown["commit"] = json!(server.replica.log.commit());
         let other = if view.backups.contains(id) { "backup" } else { "spare" };
-        (if view.primary == Some(id) { "primary" } else { other }, Timer::Hold(server.replica.lease.granted))
+        (if view.primary == Some(id) { "primary" } else { other }, Timer::Hold(server.replica.lease.granted_ping))
     };
     shown["role"] = json!(role);
     shown["leaseUntil"] = json!(due.get(&lease).unwrap_or(&0));
     Ok(answer(&shown))
 }
 
-fn view(servers: &Servers, given: &JsonInput) -> Read<View> {
+fn view(servers: &ServerNumbers, given: &JsonInput) -> ReadResult<View> {
     given.field_or("view", View::default(), |view| {
-        let (primary, backups) = (Some(servers.at(view, "primary")?), servers.set(view, "backups")?);
+        let (primary, backups) =
+            (Some(servers.read_id_field(view, "primary")?), servers.read_replica_set(view, "backups")?);
         Ok(View { number: Term(view.count("number")?), primary, backups })
     })
 }
 
 impl Host {
-    fn new(case: &JsonInput) -> Read<Self> {
-        let (mut servers, given) = (Servers::voters(case)?, case.field("given", "an object")?);
+    fn new(case: &JsonInput) -> ReadResult<Self> {
+        let (mut servers, given) = (ServerNumbers::from_voters(case)?, case.field("given", "an object")?);
         // Server 0 is the service, which is the last replica.
         servers.0.retain(|number| *number != 0);
         servers.0.push(0);
@@ -87,11 +90,11 @@ impl Host {
             backups: option("backups", 1, 15)? as u8,
             ..Params::default()
         };
-        let (id, view) = (servers.at(case, "self")?, view(&servers, &given)?);
+        let (id, view) = (servers.read_id_field(case, "self")?, view(&servers, &given)?);
         let is_service = servers.number(id) == 0;
         let is_complete =
             if is_service { given.field_or("acked", false, JsonInput::as_flag)? } else { view.members().contains(id) };
-        let durable = Durable { view, complete: if is_complete { view.number } else { Term(0) }, starts: 0 };
+        let durable = Durable { view, synced_view: if is_complete { view.number } else { Term(0) }, start_count: 0 };
         let server = Server::new(id, &servers, params, (durable, journal(given.commands("log")?)));
         let mut host =
             Self { servers, server, now: 0, due: BTreeMap::new(), pings: BTreeMap::new(), pending_writes: Vec::new() };
@@ -105,7 +108,7 @@ impl Host {
         if view.primary == Some(id) {
             host.pending_writes.extend(commit.next().0..=replica.log.last().0);
         }
-        host.due.insert(if is_service { Timer::Lease } else { Timer::Hold(replica.lease.granted) }, lease_until);
+        host.due.insert(if is_service { Timer::Lease } else { Timer::Hold(replica.lease.granted_ping) }, lease_until);
         for (number, when) in given.field_or("lastPing", Vec::new(), JsonInput::fields)? {
             let known = number.parse().ok().and_then(|number| host.servers.find(number));
             let id = known.ok_or_else(|| when.problem("expected one of the servers as the key"))?;
@@ -129,15 +132,15 @@ impl Host {
     fn ping(&mut self, now: u64) {
         self.server.fire(Timer::Ping);
         self.record_timers(now);
-        self.pings.insert(now, self.server.replica.lease.sent);
+        self.pings.insert(now, self.server.replica.lease.sent_ping);
     }
 
-    fn step(&mut self, event: &JsonInput) -> Read<()> {
+    fn step(&mut self, event: &JsonInput) -> ReadResult<()> {
         let kind = event.text("type")?;
         // A case may leave out the ping that an answer belongs to. An answer older than the running lease adds nothing to it.
         if kind == "View" {
             let sent = event.count("sent")?;
-            let running = self.due.get(&Timer::Hold(self.server.replica.lease.granted));
+            let running = self.due.get(&Timer::Hold(self.server.replica.lease.granted_ping));
             if !self.pings.contains_key(&sent) && running <= Some(&(sent + self.server.boot.params.hold().0)) {
                 self.ping(sent);
             }
@@ -155,7 +158,7 @@ impl Host {
                 (self.due, self.pending_writes) = Default::default();
                 self.server.restart();
             }
-            _ => self.server.receive(self.message(event)?, self.servers.at(event, "from")?),
+            _ => self.server.receive(self.message(event)?, self.servers.read_id_field(event, "from")?),
         }
         self.record_timers(self.now);
         Ok(())
@@ -176,12 +179,12 @@ impl Host {
         if self.server.boot.storage.0.view.primary != Some(self.server.boot.id) {
             self.pending_writes.clear();
         }
-        let done = self.server.applied().filter(|(index, _)| self.pending_writes.contains(index));
+        let done = self.server.applied_entries().filter(|(index, _)| self.pending_writes.contains(index));
         responds.extend(done.map(|(index, _)| json!({"type": "Done", "index": index})));
         responds
     }
 
-    fn message(&self, event: &JsonInput) -> Read<Message<String, ()>> {
+    fn message(&self, event: &JsonInput) -> ReadResult<Message<String, ()>> {
         let number = event.count("view").map(Term);
         Ok(match event.text("type")? {
             "Ping" => Message::Ping { view: number?, ping: event.count("sent")? },

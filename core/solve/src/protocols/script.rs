@@ -1,6 +1,6 @@
 //! `consensus/scripts`: who leads with whom, which command reaches whom, and what is committed in the end.
 
-use super::{Answer, JsonInput, Read, Server, Servers, answer};
+use super::{Answer, JsonInput, ReadResult, Server, ServerNumbers, answer};
 use serde_json::json;
 use std::collections::{BTreeMap, VecDeque};
 use switchyard_base::ids::ReplicaId;
@@ -18,7 +18,7 @@ pub(super) struct Cluster<P: Protocol> {
 }
 
 impl<P: Protocol<Command = String>> Cluster<P> {
-    pub fn new(servers: &Servers, params: P::Params) -> Self {
+    pub fn new(servers: &ServerNumbers, params: P::Params) -> Self {
         let servers = servers.all().iter().map(|id| Server::new(id, servers, params, P::Storage::default())).collect();
         Self { servers, messages: VecDeque::new(), committed: BTreeMap::new() }
     }
@@ -30,8 +30,8 @@ impl<P: Protocol<Command = String>> Cluster<P> {
     pub fn act(&mut self, id: ReplicaId, step: impl FnOnce(&mut Server<P>)) {
         let server = &mut self.servers[id.index()];
         step(server);
-        self.messages.extend(server.sent().map(|(to, message)| (id, to, message.clone())));
-        for (index, entry) in server.applied() {
+        self.messages.extend(server.sent_messages().map(|(to, message)| (id, to, message.clone())));
+        for (index, entry) in server.applied_entries() {
             if let Some(command) = entry.command() {
                 self.committed.insert(index, command.clone());
             }
@@ -39,7 +39,7 @@ impl<P: Protocol<Command = String>> Cluster<P> {
     }
 
     /// Delivers messages among these servers, and loses all others, until none is left.
-    pub fn flow(&mut self, among: ReplicaSet) {
+    pub fn deliver_among(&mut self, among: ReplicaSet) {
         while let Some((from, to, message)) = self.messages.pop_front() {
             if among.contains(from) && among.contains(to) {
                 self.act(to, |server| server.receive(message, from));
@@ -56,7 +56,7 @@ impl<P: Protocol<Command = String>> Cluster<P> {
                 resign(&mut self.servers[id.index()], is_behind);
             }
             self.act(id, |server| server.submit(Request::Campaign));
-            self.flow(with);
+            self.deliver_among(with);
             let after = self.status(id);
             if after.role == Role::Leader || !is_behind || after.term == before.term {
                 return after.role == Role::Leader;
@@ -68,7 +68,7 @@ impl<P: Protocol<Command = String>> Cluster<P> {
 /// Ends a leadership, so that the server can campaign anew. It is told whether a later period has begun.
 type Resign<P> = fn(&mut Server<P>, bool);
 
-pub(crate) fn solve(case: &JsonInput) -> Read<Answer> {
+pub(crate) fn solve(case: &JsonInput) -> ReadResult<Answer> {
     match case.text("protocol")? {
         "raft" => run::<Raft<_, ()>>(case, raft::Params::paper(), |server, _| server.restart()),
         "multi_paxos" => run::<MultiPaxos<_, ()>>(case, multi_paxos::Params::default(), |server, _| server.restart()),
@@ -82,18 +82,18 @@ pub(crate) fn solve(case: &JsonInput) -> Read<Answer> {
     }
 }
 
-fn run<P: Protocol<Command = String>>(case: &JsonInput, params: P::Params, resign: Resign<P>) -> Read<Answer> {
-    let servers = Servers((1..=case.integer("servers", 1, CONTROL_NODES)? as u64).collect());
+fn run<P: Protocol<Command = String>>(case: &JsonInput, params: P::Params, resign: Resign<P>) -> ReadResult<Answer> {
+    let servers = ServerNumbers((1..=case.integer("servers", 1, CONTROL_NODES)? as u64).collect());
     let mut cluster = Cluster::new(&servers, params);
     let mut elected = Vec::new();
     for step in case.events("steps")? {
         if step.optional("lead")?.is_some() {
-            let id = servers.at(&step, "lead")?;
-            elected.push(cluster.lead(id, servers.set(&step, "with")?.with(id), resign));
+            let id = servers.read_id_field(&step, "lead")?;
+            elected.push(cluster.lead(id, servers.read_replica_set(&step, "with")?.with(id), resign));
         } else {
-            let (command, id) = (step.text("propose")?, servers.at(&step, "by")?);
+            let (command, id) = (step.text("propose")?, servers.read_id_field(&step, "by")?);
             cluster.act(id, |server| server.propose(command, Stamp::default()));
-            cluster.flow(servers.set(&step, "reaches")?.with(id));
+            cluster.deliver_among(servers.read_replica_set(&step, "reaches")?.with(id));
         }
     }
     Ok(answer(&json!({"elected": elected, "committed": cluster.committed.values().collect::<Vec<_>>()})))

@@ -1,6 +1,6 @@
 //! `vr/vectors`. As in a world, the client table stands in front of the replica.
 
-use super::{Answer, JsonInput, Read, Server, Servers, answer, command, commands, entry, suffix, word_of};
+use super::{Answer, JsonInput, ReadResult, Server, ServerNumbers, answer, command, commands, entry, suffix, word_of};
 use serde_json::{Value, json};
 use switchyard_consensus::vr::{Message, Mode, Numbers, Params, State, Storage, Timer, Vr};
 use switchyard_consensus::{Admission, Entries, Index, Payload, Protocol as _, Role, SessionId, Sessions, Stamp};
@@ -34,10 +34,10 @@ impl Clients {
     }
 }
 
-pub(crate) fn solve_vector(case: &JsonInput) -> Read<Answer> {
-    let (servers, given) = (Servers::voters(case)?, case.field("given", "an object")?);
+pub(crate) fn solve_vector(case: &JsonInput) -> ReadResult<Answer> {
+    let (servers, given) = (ServerNumbers::from_voters(case)?, case.field("given", "an object")?);
     let mut server =
-        Server::<Vr<_, _>>::new(servers.at(case, "self")?, &servers, Params::default(), Storage::default());
+        Server::<Vr<_, _>>::new(servers.read_id_field(case, "self")?, &servers, Params::default(), Storage::default());
     let (view, commit) = (given.count_or("view", 0)?, Index(given.count_or("commit", 0)?));
     let numbers = Numbers { starts: 1, view, last_normal_view: given.count_or("lastNormalView", view)? };
     (server.replica.numbers, server.boot.storage.0, server.replica.mode) =
@@ -60,7 +60,7 @@ pub(crate) fn solve_vector(case: &JsonInput) -> Read<Answer> {
         "status": word_of(&MODES, &replica.mode),
         "view": replica.numbers.view,
         "lastNormalView": replica.numbers.last_normal_view,
-        "log": commands(&replica.log.after(Index::ZERO)),
+        "log": commands(&replica.log.suffix_after(Index::ZERO)),
         "commit": replica.log.commit(),
         "sends": server.sent_json(&servers, |message| vec![message_json(message)]),
         "responds": responds,
@@ -74,13 +74,13 @@ const NONCE: u64 = 2;
 fn step(
     server: &mut Server<Vr<String, ()>>,
     clients: &mut Clients,
-    servers: &Servers,
+    servers: &ServerNumbers,
     event: &JsonInput,
-) -> Read<Vec<Value>> {
+) -> ReadResult<Vec<Value>> {
     let mut responds = Vec::new();
     server.effects.clear();
     // A backup drops a request unread, and a primary a duplicate.
-    event.allow(&["client", "request", "op"]);
+    event.mark_read(&["client", "request", "op"]);
     match event.text("type")? {
         "Request" if server.replica.status().role != Role::Leader => {}
         "Request" => match clients.stamp(event.text("client")?, event.count("request")?) {
@@ -97,9 +97,9 @@ fn step(
             server.restart();
             *clients = Clients::default();
         }
-        _ => server.receive(message(event)?, servers.at(event, "from")?),
+        _ => server.receive(message(event)?, servers.read_id_field(event, "from")?),
     }
-    for (_, entry) in server.applied() {
+    for (_, entry) in server.applied_entries() {
         if let Payload::Command { stamp: stamp @ Stamp { serial: 1.., .. }, .. } = entry.payload {
             clients.executed.record(stamp, ());
             responds.extend((server.replica.status().role == Role::Leader).then(|| clients.reply(stamp)));
@@ -108,7 +108,7 @@ fn step(
     Ok(responds)
 }
 
-fn message(event: &JsonInput) -> Read<Message<String, ()>> {
+fn message(event: &JsonInput) -> ReadResult<Message<String, ()>> {
     let (view, op, nonce) = (event.count("view"), event.index("opNumber"), event.count("nonce"));
     let state = |previous| Ok(State { log: suffix(previous, event.commands("log")?), commit: event.index("commit")? });
     Ok(match event.text("type")? {

@@ -1,7 +1,7 @@
 //! `zab/vectors` and `zab/election`. The command of a transaction is its zxid, as JSON.
 
 use super::script::Cluster;
-use super::{Answer, JsonInput, Read, Server, Servers, answer, command, entry, journal, suffix, word_of};
+use super::{Answer, JsonInput, ReadResult, Server, ServerNumbers, answer, command, entry, journal, suffix, word_of};
 use serde_json::{Value, json};
 use switchyard_consensus::zab::{History, Message, Params, Phase, Storage, Timer, Zab, Zxid};
 use switchyard_consensus::{Entries, Entry, Index, Protocol as _, Role, Stamp, Term};
@@ -15,9 +15,9 @@ const PHASES: [(&str, Phase); 4] = [
 /// Whether the server's leader is the server itself.
 const ROLES: [(&str, Option<bool>); 3] = [("looking", None), ("following", Some(false)), ("leading", Some(true))];
 
-pub(crate) fn solve_vector(case: &JsonInput) -> Read<Answer> {
-    let (servers, given) = (Servers::voters(case)?, case.field("given", "an object")?);
-    let (id, History { log, last }) = (servers.at(case, "self")?, history(&given)?);
+pub(crate) fn solve_vector(case: &JsonInput) -> ReadResult<Answer> {
+    let (servers, given) = (ServerNumbers::from_voters(case)?, case.field("given", "an object")?);
+    let (id, History { log, last }) = (servers.read_id_field(case, "self")?, history(&given)?);
     let disk = Storage {
         accepted_epoch: Term(given.count_or("acceptedEpoch", 0)?),
         current_epoch: Term(given.count_or("currentEpoch", 0)?),
@@ -25,9 +25,10 @@ pub(crate) fn solve_vector(case: &JsonInput) -> Read<Answer> {
         last_zxid: last,
     };
     let mut server = Server::<Zab<_, _>>::new(id, &servers, Params::default(), disk);
-    let leader = given.choice("role", &ROLES)?.map(|leads| if leads { Ok(id) } else { servers.at(&given, "leader") });
+    let leader =
+        given.choice("role", &ROLES)?.map(|leads| if leads { Ok(id) } else { servers.read_id_field(&given, "leader") });
     let (phase, commit) = (given.choice("phase", &PHASES)?, Index(given.count_or("commit", 0)?));
-    server.replica.assume(leader.transpose()?, phase, commit, servers.set(&given, "followers")?);
+    server.replica.assume(leader.transpose()?, phase, commit, servers.read_replica_set(&given, "followers")?);
     // A case's AckNewLeader does not say which history it means: it is the one that the follower was sent.
     let mut offered = vec![Index::ZERO; servers.0.len()];
     for event in case.events("when")? {
@@ -41,12 +42,12 @@ pub(crate) fn solve_vector(case: &JsonInput) -> Read<Answer> {
             "FollowersTimeout" => server.step(|replica, out| (0..2).for_each(|_| replica.on_timer(Timer::Quorum, out))),
             "Restart" => server.restart(),
             _ => {
-                let from = servers.at(&event, "from");
+                let from = servers.read_id_field(&event, "from");
                 let offered = from.as_ref().map_or(Index::ZERO, |from| offered[from.index()]);
                 server.receive(message(&event, offered)?, from?);
             }
         }
-        for (to, message) in server.sent() {
+        for (to, message) in server.sent_messages() {
             if let Message::NewLeader { history, .. } = message {
                 offered[to.index()] = history.log.last();
             }
@@ -61,30 +62,30 @@ pub(crate) fn solve_vector(case: &JsonInput) -> Read<Answer> {
         "currentEpoch": disk.current_epoch,
         "history": zxids(disk.history.log.iter()),
         "commit": status.commit,
-        "sends": server.sent_json(&servers, |message| message_json(message, server.applied().map(|(_, entry)| entry))),
+        "sends": server.sent_json(&servers, |message| message_json(message, server.applied_entries().map(|(_, entry)| entry))),
     })))
 }
 
-pub(crate) fn election(case: &JsonInput) -> Read<Answer> {
+pub(crate) fn election(case: &JsonInput) -> ReadResult<Answer> {
     let list = case.list("servers")?;
-    let numbers = list.iter().map(|server| server.field("id", "a server")).collect::<Read<Vec<_>>>()?;
-    let servers = Servers::of(&numbers, &case.field("servers", "a list")?)?;
+    let numbers = list.iter().map(|server| server.field("id", "a server")).collect::<ReadResult<Vec<_>>>()?;
+    let servers = ServerNumbers::of(&numbers, &case.field("servers", "a list")?)?;
     let mut cluster = Cluster::<Zab<_, ()>>::new(&servers, Params::default());
     for given in &list {
-        let (id, epoch) = (servers.at(given, "id")?, Term(given.count("currentEpoch")?));
+        let (id, epoch) = (servers.read_id_field(given, "id")?, Term(given.count("currentEpoch")?));
         let last_zxid = given.field_or("lastZxid", Zxid::default(), zxid)?;
         let disk = Storage { accepted_epoch: epoch, current_epoch: epoch, last_zxid, ..Storage::default() };
         cluster.servers[id.index()] = Server::new(id, &servers, Params::default(), disk);
     }
     for timer in [Timer::Failure, Timer::Settle] {
         servers.all().iter().for_each(|id| cluster.act(id, |server| server.fire(timer)));
-        cluster.flow(servers.all());
+        cluster.deliver_among(servers.all());
     }
     let leader = servers.all().iter().find(|id| cluster.status(*id).role == Role::Leader);
     Ok(answer(&json!({"leader": leader.map(|id| servers.number(id))})))
 }
 
-fn zxid(given: &JsonInput) -> Read<Zxid> {
+fn zxid(given: &JsonInput) -> ReadResult<Zxid> {
     let [epoch, counter] = given.as_pair("an epoch and a counter")?;
     Ok(Zxid { epoch: Term(epoch.as_count()?), counter: counter.as_count()? })
 }
@@ -101,13 +102,14 @@ fn zxids<'a>(entries: impl Iterator<Item = &'a Entry<String>>) -> Vec<Value> {
     entries.map(|entry| command(entry).parse().unwrap_or_default()).collect()
 }
 
-fn history(given: &JsonInput) -> Read<History<String, ()>> {
-    let all = given.field_or("history", Vec::new(), JsonInput::items)?.iter().map(zxid).collect::<Read<Vec<_>>>()?;
+fn history(given: &JsonInput) -> ReadResult<History<String, ()>> {
+    let all =
+        given.field_or("history", Vec::new(), JsonInput::items)?.iter().map(zxid).collect::<ReadResult<Vec<_>>>()?;
     let last = all.last().copied().unwrap_or_default();
     Ok(History { log: suffix(Index::ZERO, all.into_iter().map(transaction).collect()), last })
 }
 
-fn message(event: &JsonInput, offered: Index) -> Read<Message<String, ()>> {
+fn message(event: &JsonInput, offered: Index) -> ReadResult<Message<String, ()>> {
     let epoch = event.count("epoch").map(Term);
     let zxid = || zxid(&event.field("zxid", "an epoch and a counter")?);
     Ok(match event.text("type")? {

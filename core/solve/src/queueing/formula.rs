@@ -1,8 +1,8 @@
 //! The formulas: Kleinrock, *Queueing Systems* (1975); Harchol-Balter, *Performance Modeling and Design of Computer
 //! Systems* (2013). Loads are below 1 where they have to be: the caller has looked.
 
-use super::service::Service;
-use super::{Class, Order};
+use super::service::ServiceDistribution;
+use super::{Class, ServiceOrder};
 use crate::answer::{Answer, numbers};
 
 /// W = 1 / (μ − λ), and the time in the system is exponential with that mean.
@@ -66,14 +66,14 @@ pub(super) fn unlimited(arrival_rate: f64, service_rate: f64) -> Answer {
     numbers([("L", load), ("W", 1.0 / service_rate), ("P0", libm::exp(-load))])
 }
 
-pub(super) fn general(arrival_rate: f64, service: &Service, order: Order) -> Result<Answer, String> {
+pub(super) fn general(arrival_rate: f64, service: &ServiceDistribution, order: ServiceOrder) -> Result<Answer, String> {
     let mean = service.mean();
     let load = arrival_rate * mean;
     let shared = mean / (1.0 - load);
     // Pollaczek and Khinchine.
     let wait = || Ok::<_, String>(arrival_rate * service.second_moment()? / (2.0 * (1.0 - load)));
     Ok(match order {
-        Order::FirstCome => {
+        ServiceOrder::FirstCome => {
             let wait = wait()?;
             numbers([
                 ("rho", load),
@@ -85,22 +85,22 @@ pub(super) fn general(arrival_rate: f64, service: &Service, order: Order) -> Res
             ])
         }
         // The same for every distribution of that mean, even one without a variance.
-        Order::Shared => numbers([("rho", load), ("W", shared), ("mean_slowdown", 1.0 / (1.0 - load))]),
-        Order::ShortestRemaining => numbers([
+        ServiceOrder::Shared => numbers([("rho", load), ("W", shared), ("mean_slowdown", 1.0 / (1.0 - load))]),
+        ServiceOrder::ShortestRemaining => numbers([
             ("rho", load),
             ("W", shortest_remaining(arrival_rate, service)),
             ("W_fcfs_same_load", wait()? + mean),
             ("W_ps_same_load", shared),
         ]),
-        Order::ShortestJob => numbers([("rho", load), ("W", shortest_job(arrival_rate, service)?)]),
+        ServiceOrder::ShortestJob => numbers([("rho", load), ("W", shortest_job(arrival_rate, service)?)]),
     })
 }
 
 /// Schrage and Miller (1966). With ρ(x) the load of jobs up to size x, a job of size x waits
 /// λ(∫₀ˣ t² f(t) dt + x² (1 − F(x))) / 2(1 − ρ(x))² and then takes ∫₀ˣ dt / (1 − ρ(t)). The mean of the latter over all
 /// sizes is ∫ (1 − F(t)) / (1 − ρ(t)) dt. Jobs of equal size are served first come, first served.
-fn shortest_remaining(arrival_rate: f64, service: &Service) -> f64 {
-    if let Service::Deterministic { mean } = *service {
+fn shortest_remaining(arrival_rate: f64, service: &ServiceDistribution) -> f64 {
+    if let ServiceDistribution::Deterministic { mean } = *service {
         return mean + arrival_rate * mean * mean / (2.0 * (1.0 - arrival_rate * mean));
     }
     let idle = |x: f64| 1.0 - arrival_rate * service.first_moment_up_to(x);
@@ -108,14 +108,14 @@ fn shortest_remaining(arrival_rate: f64, service: &Service) -> f64 {
         let work = service.second_moment_up_to(x) + x * x * service.survival(x);
         service.density(x) * arrival_rate * work / (2.0 * idle(x) * idle(x))
     });
-    let residence = service.start() + service.integrate(|x| service.survival(x) / idle(x));
+    let residence = service.integration_start() + service.integrate(|x| service.survival(x) / idle(x));
     wait + residence
 }
 
 /// Phipps (1956): a job of size x waits λ E[S²] / 2(1 − ρ(x))².
-fn shortest_job(arrival_rate: f64, service: &Service) -> Result<f64, String> {
+fn shortest_job(arrival_rate: f64, service: &ServiceDistribution) -> Result<f64, String> {
     let second = service.second_moment()?;
-    if let Service::Deterministic { mean } = *service {
+    if let ServiceDistribution::Deterministic { mean } = *service {
         return Ok(mean + arrival_rate * second / (2.0 * (1.0 - arrival_rate * mean)));
     }
     let wait = service.integrate(|x| {

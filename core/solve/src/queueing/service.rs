@@ -13,7 +13,7 @@ const SPAN: f64 = 6.0;
 
 /// A distribution of service times.
 #[derive(Clone, Debug)]
-pub(super) enum Service {
+pub(super) enum ServiceDistribution {
     Deterministic {
         mean: f64,
     },
@@ -50,7 +50,7 @@ pub(super) enum Service {
     },
 }
 
-impl Service {
+impl ServiceDistribution {
     pub fn read(given: &JsonInput) -> Result<Self, Problem> {
         let kind = given.text("kind")?;
         Ok(match kind.to_lowercase().replace([' ', '-'], "_").as_str() {
@@ -133,7 +133,7 @@ impl Service {
     }
 
     /// The smallest size.
-    pub fn least(&self) -> f64 {
+    pub fn min_size(&self) -> f64 {
         match *self {
             Self::Deterministic { mean } => mean,
             Self::Uniform { low, .. } | Self::BoundedPareto { low, .. } => low,
@@ -254,8 +254,8 @@ impl Service {
                 }
                 _ => {
                     let width = self.width();
-                    let x = self.least() + self.mean() * libm::exp(bend * width);
-                    (x, (x - self.least()) * slope * width)
+                    let x = self.min_size() + self.mean() * libm::exp(bend * width);
+                    (x, (x - self.min_size()) * slope * width)
                 }
             }
         };
@@ -267,10 +267,10 @@ impl Service {
     }
 
     /// Where the points of [`Service::integrate`] begin: no size worth a thought is smaller.
-    pub fn start(&self) -> f64 {
+    pub fn integration_start(&self) -> f64 {
         match self {
             Self::Uniform { low, .. } | Self::BoundedPareto { low, .. } => *low,
-            _ => self.least() + self.mean() * libm::exp(-FRAC_PI_2 * libm::sinh(SPAN) * self.width()),
+            _ => self.min_size() + self.mean() * libm::exp(-FRAC_PI_2 * libm::sinh(SPAN) * self.width()),
         }
     }
 
@@ -284,18 +284,18 @@ impl Service {
     }
 }
 
-fn read_uniform(given: &JsonInput) -> Result<Service, Problem> {
+fn read_uniform(given: &JsonInput) -> Result<ServiceDistribution, Problem> {
     let (low, high) = (given.field("low", "a number from 0 up")?, given.positive("high")?);
     match low.as_number()? {
         bound if bound < 0.0 => Err(low.mismatch("a number from 0 up")),
         bound if bound > high => Err(low.mismatch("at most high")),
-        bound if bound == high => Ok(Service::Deterministic { mean: high }),
-        bound => Ok(Service::Uniform { low: bound, high }),
+        bound if bound == high => Ok(ServiceDistribution::Deterministic { mean: high }),
+        bound => Ok(ServiceDistribution::Uniform { low: bound, high }),
     }
 }
 
 /// Its ends and its shape by the names that they have in books: k or L, p or H, α.
-fn read_bounded_pareto(given: &JsonInput) -> Result<Service, Problem> {
+fn read_bounded_pareto(given: &JsonInput) -> Result<ServiceDistribution, Problem> {
     let named = |names: &[&'static str]| {
         let name = names.iter().find(|name| given.value().get(name).is_some()).unwrap_or(&names[0]);
         given.positive(name).map(|value| (*name, value))
@@ -305,8 +305,8 @@ fn read_bounded_pareto(given: &JsonInput) -> Result<Service, Problem> {
     let (_, shape) = named(&["shape", "alpha"])?;
     match high {
         bound if bound < low => Err(given.problem_at(key, format!("expected at least the smallest size, {low}"))),
-        bound if bound == low => Ok(Service::Deterministic { mean: low }),
-        high => Ok(Service::BoundedPareto { low, high, shape }),
+        bound if bound == low => Ok(ServiceDistribution::Deterministic { mean: low }),
+        high => Ok(ServiceDistribution::BoundedPareto { low, high, shape }),
     }
 }
 

@@ -3,8 +3,8 @@
 //! Time is scaled so that a job takes a second on average, which keeps a microsecond a millionth of a job.
 
 use super::formula::class_metrics;
-use super::service::Service;
-use super::{Order, Station};
+use super::service::ServiceDistribution;
+use super::{ServiceOrder, Station};
 use crate::answer::{Answer, numbers};
 use crate::json_input::JsonInput;
 use crate::{Problem, scenarios};
@@ -36,24 +36,24 @@ pub(super) fn measure(case: &JsonInput, station: &Station, run: &JsonInput) -> R
             if *servers > SERVERS_MAX {
                 return Err(case.problem_at("params.servers", format!("expected at most {SERVERS_MAX} to simulate")));
             }
-            let service = Service::Exponential { mean: 1.0 / service_rate };
+            let service = ServiceDistribution::Exponential { mean: 1.0 / service_rate };
             let meter = plan.run(case, &[(*arrival_rate, &service)], *servers as u16, "fcfs")?;
             Ok(markov_metrics(&meter, *single))
         }
         Station::General { arrival_rate, service, order } => {
             let of = |policy| plan.run(case, &[(*arrival_rate, service)], 1, policy);
             Ok(match order {
-                Order::FirstCome => fcfs_metrics(&of("fcfs")?),
-                Order::Shared => {
+                ServiceOrder::FirstCome => fcfs_metrics(&of("fcfs")?),
+                ServiceOrder::Shared => {
                     let meter = of("processor_sharing")?;
                     numbers([("rho", meter.load()), ("W", meter.time()), ("mean_slowdown", meter.slowdown())])
                 }
-                Order::ShortestRemaining => {
+                ServiceOrder::ShortestRemaining => {
                     let meter = of("srtf")?;
                     let same_load = of("fcfs")?.time();
                     numbers([("rho", meter.load()), ("W", meter.time()), ("W_fcfs_same_load", same_load)])
                 }
-                Order::ShortestJob => {
+                ServiceOrder::ShortestJob => {
                     let meter = of("sjf")?;
                     numbers([("rho", meter.load()), ("W", meter.time())])
                 }
@@ -86,7 +86,13 @@ struct Plan {
 
 impl Plan {
     /// Runs sources of (arrival rate, service), the first with the highest priority.
-    fn run(&self, case: &JsonInput, sources: &[(f64, &Service)], servers: u16, policy: &str) -> Result<Meter, Problem> {
+    fn run(
+        &self,
+        case: &JsonInput,
+        sources: &[(f64, &ServiceDistribution)],
+        servers: u16,
+        policy: &str,
+    ) -> Result<Meter, Problem> {
         let rate: f64 = sources.iter().map(|(rate, _)| rate).sum();
         // Seconds a unit of the case's time.
         let scale = rate / sources.iter().map(|(rate, service)| rate * service.mean()).sum::<f64>();
@@ -112,24 +118,26 @@ impl Plan {
         }
     }
 
-    fn source(&self, place: usize, rate: f64, service: &Service, scale: f64) -> Result<Source, String> {
+    fn source(&self, place: usize, rate: f64, service: &ServiceDistribution, scale: f64) -> Result<Source, String> {
         let length =
             |units: f64| Duration::from_secs_f64(units * scale).ok_or_else(|| "a service time is too long".to_owned());
         let drawn = match *service {
-            Service::Deterministic { mean } => Distribution::Fixed(length(mean)?),
-            Service::Exponential { mean } => Distribution::Exponential { mean: length(mean)? },
-            Service::Uniform { low, high } => Distribution::Uniform { low: length(low)?, high: length(high)? },
-            Service::Hyperexponential { p, mean1, mean2 } => {
+            ServiceDistribution::Deterministic { mean } => Distribution::Fixed(length(mean)?),
+            ServiceDistribution::Exponential { mean } => Distribution::Exponential { mean: length(mean)? },
+            ServiceDistribution::Uniform { low, high } => {
+                Distribution::Uniform { low: length(low)?, high: length(high)? }
+            }
+            ServiceDistribution::Hyperexponential { p, mean1, mean2 } => {
                 Distribution::Hyperexponential { p, mean1: length(mean1)?, mean2: length(mean2)? }
             }
-            Service::Lognormal { mean, sigma } => Distribution::Lognormal { mean: length(mean)?, sigma },
-            Service::Pareto { scale, shape } => Distribution::Pareto { scale: length(scale)?, shape },
-            Service::Erlang { phases, mean } => {
+            ServiceDistribution::Lognormal { mean, sigma } => Distribution::Lognormal { mean: length(mean)?, sigma },
+            ServiceDistribution::Pareto { scale, shape } => Distribution::Pareto { scale: length(scale)?, shape },
+            ServiceDistribution::Erlang { phases, mean } => {
                 let phase = Sampler::new(&Distribution::Exponential { mean: length(mean / phases as f64)? })?;
                 return self.listed_source(place, rate, |rng| (0..phases).map(|_| phase.sample(rng)).sum());
             }
             // By its inverse: low (1 − u · share)^(−1/α).
-            Service::BoundedPareto { low, high, shape } => {
+            ServiceDistribution::BoundedPareto { low, high, shape } => {
                 let longest = length(high)?;
                 let share = 1.0 - libm::pow(low / high, shape);
                 return self.listed_source(place, rate, |rng| {

@@ -1,6 +1,6 @@
 //! The events that a case applies to its server.
 
-use super::{Bench, Message, entries, index, replica, replicas, term};
+use super::{Message, RaftHarness, read_entries, read_index, read_replica, read_replicas, read_term};
 use crate::Problem;
 use crate::json_input::JsonInput;
 use switchyard_base::ids::ReplicaId;
@@ -13,7 +13,7 @@ const EVENTS: &str = "RequestVote, RequestVoteReply, AppendEntries, AppendEntrie
     InstallSnapshotReply, ElectionTimeout, HeartbeatTimeout, CheckQuorumTimeout, ClientRequest, Restart, \
     TransferLeader, TimeoutNow, ReadIndex or HeartbeatRoundAck";
 
-impl Bench {
+impl RaftHarness {
     pub(super) fn on_event(&mut self, event: &JsonInput) -> Result<(), Problem> {
         self.sent.clear();
         self.last_sender = None;
@@ -37,7 +37,7 @@ impl Bench {
             }
             "Restart" => self.restart(),
             "TransferLeader" => {
-                let to = replica(&event.field("to", "a server")?)?;
+                let to = read_replica(&event.field("to", "a server")?)?;
                 self.on_request(Request::Transfer { id: RequestId(0), to });
             }
             "ReadIndex" => {
@@ -78,8 +78,8 @@ impl Bench {
     }
 
     fn message(&self, kind: &str, from: ReplicaId, event: &JsonInput) -> Result<Message, Problem> {
-        let term_of = |key: &str| event.field(key, "a term").and_then(|given| term(&given));
-        let index_of = |key: &str| event.field(key, "an index").and_then(|given| index(&given));
+        let term_of = |key: &str| event.field(key, "a term").and_then(|given| read_term(&given));
+        let index_of = |key: &str| event.field(key, "an index").and_then(|given| read_index(&given));
         let flag = |key: &str| event.optional(key)?.map(|flag| flag.as_flag()).transpose();
         let term = || term_of("term");
         Ok(match kind {
@@ -102,8 +102,8 @@ impl Bench {
                 term: term()?,
                 prev_log_index: index_of("prevLogIndex")?,
                 prev_log_term: term_of("prevLogTerm")?,
-                entries: event.optional("entries")?.map_or(Ok(Entries::empty()), |given| entries(&given))?,
-                leader_commit: event.optional("leaderCommit")?.map_or(Ok(Index::ZERO), |given| index(&given))?,
+                entries: event.optional("entries")?.map_or(Ok(Entries::empty()), |given| read_entries(&given))?,
+                leader_commit: event.optional("leaderCommit")?.map_or(Ok(Index::ZERO), |given| read_index(&given))?,
                 round: 0,
             },
             "AppendEntriesReply" => {
@@ -116,7 +116,7 @@ impl Bench {
             "InstallSnapshotReply" => {
                 let snapshot = self.server.view().snapshot.map_or(Index::ZERO, |(index, _)| index);
                 let last_included_index =
-                    event.optional("lastIncludedIndex")?.map_or(Ok(snapshot), |given| index(&given))?;
+                    event.optional("lastIncludedIndex")?.map_or(Ok(snapshot), |given| read_index(&given))?;
                 let installed = flag("success")?.unwrap_or(true);
                 Message::InstallSnapshotReply {
                     term: term()?,
@@ -136,10 +136,10 @@ impl Bench {
         let (next, _) = self.peer(from);
         let sent = next.previous();
         if event.field("success", "true or false")?.as_flag()? {
-            let match_index = event.optional("matchIndex")?.map_or(Ok(sent), |given| index(&given))?;
+            let match_index = event.optional("matchIndex")?.map_or(Ok(sent), |given| read_index(&given))?;
             return Ok(Appended::Accepted { match_index });
         }
-        let prev_log_index = event.optional("prevLogIndex")?.map_or(Ok(sent), |given| index(&given))?;
+        let prev_log_index = event.optional("prevLogIndex")?.map_or(Ok(sent), |given| read_index(&given))?;
         Ok(Appended::Rejected { prev_log_index, hint: self.hint(event)? })
     }
 
@@ -160,8 +160,8 @@ impl Bench {
             return Ok(None);
         };
         let (place, of_place) = match hint.value().is_object() {
-            true => (index(&hint.field("index", "an index")?)?, hint.optional("term")?.as_ref().map(term)),
-            false => (index(hint)?, find(&is_term).map(|(_, given)| term(given))),
+            true => (read_index(&hint.field("index", "an index")?)?, hint.optional("term")?.as_ref().map(read_term)),
+            false => (read_index(hint)?, find(&is_term).map(|(_, given)| read_term(given))),
         };
         let place = Index(place.0.saturating_sub(is_after(&plain(name)).into()));
         Ok(Some((place, of_place.transpose()?.unwrap_or(self.current_term()))))
@@ -169,8 +169,8 @@ impl Bench {
 
     /// A snapshot in one piece, unless `offset` and `done` say that it is only a part.
     fn install_snapshot(&self, term_of_leader: Term, event: &JsonInput) -> Result<Message, Problem> {
-        let last_included_index = index(&event.field("lastIncludedIndex", "an index")?)?;
-        let optional = |key: &str| event.optional(key)?.map(|list| replicas(&list)).transpose();
+        let last_included_index = read_index(&event.field("lastIncludedIndex", "an index")?)?;
+        let optional = |key: &str| event.optional(key)?.map(|list| read_replicas(&list)).transpose();
         let membership = match optional("members")? {
             None => self.boot.membership,
             Some(voters) => {
@@ -183,7 +183,7 @@ impl Bench {
         Ok(Message::InstallSnapshot {
             term: term_of_leader,
             last_included_index,
-            last_included_term: term(&event.field("lastIncludedTerm", "a term")?)?,
+            last_included_term: read_term(&event.field("lastIncludedTerm", "a term")?)?,
             membership: (last_included_index, membership),
             offset,
             length: 1,
@@ -194,5 +194,5 @@ impl Bench {
 }
 
 fn sender(event: &JsonInput) -> Result<ReplicaId, Problem> {
-    replica(&event.field("from", "a server")?)
+    read_replica(&event.field("from", "a server")?)
 }

@@ -1,6 +1,6 @@
 //! The state of a server in an answer.
 
-use super::{Bench, Message};
+use super::{Message, RaftHarness};
 use crate::answer::Answer;
 use serde_json::Value;
 use switchyard_base::ids::ReplicaId;
@@ -9,7 +9,7 @@ use switchyard_consensus::{Index, Protocol, ReplicaSet, Role, Term};
 
 type Fields = Vec<(&'static str, Answer)>;
 
-pub(super) fn server(bench: &Bench) -> Answer {
+pub(super) fn server(bench: &RaftHarness) -> Answer {
     let view = bench.server.view();
     let role = match view.role {
         Role::Follower => "follower",
@@ -28,7 +28,7 @@ pub(super) fn server(bench: &Bench) -> Answer {
     };
     let reply = bench.sent.iter().find(|(to, message)| bench.last_sender == Some(*to) && is_reply(message));
     let read = |(asked, index): &(usize, Index)| {
-        Answer::Record(vec![("ctx", Answer::Given(bench.read_contexts[*asked].clone())), ("index", number(index.0))])
+        Answer::Record(vec![("ctx", Answer::Verbatim(bench.read_contexts[*asked].clone())), ("index", number(index.0))])
     };
     Answer::Record(vec![
         ("role", text(role)),
@@ -38,9 +38,9 @@ pub(super) fn server(bench: &Bench) -> Answer {
         ("commit", number(view.commit_index.0)),
         ("leader", id(view.leader)),
         ("snapshot", log_position(index, term)),
-        ("reply", reply.map_or(Answer::Given(Value::Null), |(_, reply)| Answer::Record(message(reply)))),
+        ("reply", reply.map_or(Answer::Verbatim(Value::Null), |(_, reply)| Answer::Record(message(reply)))),
         ("sends", Answer::List(bench.sent.iter().map(|(to, sent)| sent_message(*to, sent)).collect())),
-        ("reads", Answer::List(bench.reads.iter().map(read).collect())),
+        ("reads", Answer::List(bench.answered_reads.iter().map(read).collect())),
     ])
 }
 
@@ -104,7 +104,7 @@ fn outcome_fields(outcome: Appended) -> Fields {
         }
         Appended::Stale => vec![kind, ("success", flag(false))],
         Appended::Rejected { prev_log_index, hint } => {
-            let hint = hint.map_or(Answer::Given(Value::Null), |(index, term)| log_position(index, term));
+            let hint = hint.map_or(Answer::Verbatim(Value::Null), |(index, term)| log_position(index, term));
             vec![kind, ("success", flag(false)), ("prevLogIndex", number(prev_log_index.0)), ("rejectHint", hint)]
         }
     }
@@ -119,7 +119,7 @@ fn members(set: ReplicaSet) -> Answer {
 }
 
 fn id(id: Option<ReplicaId>) -> Answer {
-    id.map_or(Answer::Given(Value::Null), |id| number(u64::from(id.0)))
+    id.map_or(Answer::Verbatim(Value::Null), |id| number(u64::from(id.0)))
 }
 
 fn number(number: u64) -> Answer {
@@ -131,5 +131,5 @@ fn text(text: &str) -> Answer {
 }
 
 fn flag(flag: bool) -> Answer {
-    Answer::Given(Value::Bool(flag))
+    Answer::Verbatim(Value::Bool(flag))
 }

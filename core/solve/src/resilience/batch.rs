@@ -1,13 +1,13 @@
 //! Exercises about gangs, borrowed quota and speculative copies.
 
-use super::{Answer, JsonInput, Problem, Solved, list, record, time, word};
+use super::{Answer, JsonInput, Problem, SolveResult, list, record, time, word};
 use switchyard_base::clock::{Duration, Time};
 use switchyard_policies::batch::gang::{self, Admission, Gang};
 use switchyard_policies::batch::reclaim::{Cohort, Preempts, Workload};
 use switchyard_policies::batch::speculate::{Late, Running};
 
 /// `slots`, `gangs`, `by`, and `pods` when that is `pod` → the `starts` of the gangs.
-pub(crate) fn gang_admit(case: &JsonInput) -> Solved {
+pub(crate) fn gang_admit(case: &JsonInput) -> SolveResult {
     let (mut names, mut gangs) = (Vec::new(), Vec::new());
     for given in case.short_list("gangs")? {
         let name = given.text("name")?;
@@ -46,7 +46,7 @@ fn name_index(given: &JsonInput, names: &[&str], expected: &str) -> Result<usize
 }
 
 /// `queues`, `running`, `incoming`, `reclaimWithinCohort`, `withinClusterQueue` → the `outcome`, and what is `preempted`.
-pub(crate) fn reclaim(case: &JsonInput) -> Solved {
+pub(crate) fn reclaim(case: &JsonInput) -> SolveResult {
     // Thousandths, so that halves of a processor add up exactly.
     let size = |given: &JsonInput| Ok::<_, Problem>((given.as_within(0.0, 1e9)? * 1e3).round() as u64);
     let queues = case.field("queues", "an object")?.fields()?;
@@ -82,7 +82,7 @@ pub(crate) fn reclaim(case: &JsonInput) -> Solved {
 
 /// `running`, `nowS`, `copies`, `copiesMax`, `slowRate`, `askerSlow`, `minimumAgeS`, `copied` → `leftS` of each task, null
 /// without progress, and the task to `copy`.
-pub(crate) fn late(case: &JsonInput) -> Solved {
+pub(crate) fn late(case: &JsonInput) -> SolveResult {
     let now = case.read("nowS", JsonInput::as_amount)?;
     let rule = Late {
         slow_rate: case.read("slowRate", JsonInput::as_amount)?,

@@ -1,6 +1,6 @@
 //! Failure detectors.
 
-use super::{Answer, JsonInput, Problem, Solved, list, millis, number, policy, record, time, word};
+use super::{Answer, JsonInput, Problem, SolveResult, list, millis, number, read_leaf_policy, record, time, word};
 use std::collections::BTreeMap;
 use switchyard_base::clock::{LONGEST, Time};
 use switchyard_policies::detect::gossip::Row;
@@ -13,18 +13,19 @@ fn phi_value(phi: f64) -> Answer {
     if phi == f64::INFINITY { word("Infinity") } else { Answer::Number(phi) }
 }
 
-pub(crate) fn phi(case: &JsonInput) -> Solved {
+pub(crate) fn phi(case: &JsonInput) -> SolveResult {
     let formula = case.field("formula", "a text")?.as_one_of(FORMULAS)?;
     let deviation = if FORMULAS[formula] == "cassandra" { 1.0 } else { case.positive("sd_ms")? };
     let (silence, mean) = (case.read("t_ms", JsonInput::as_amount)?, case.read("mean_ms", JsonInput::as_amount)?);
     record([("phi", phi_value(phi_accrual::phi(formula, silence, mean, deviation)))])
 }
 
-pub(crate) fn script(case: &JsonInput) -> Solved {
+pub(crate) fn script(case: &JsonInput) -> SolveResult {
     let names = "threshold:threshold max_sample_size:window min_std_deviation_ms:min_deviation \
         acceptable_heartbeat_pause_ms:pause first_heartbeat_estimate_ms:heartbeat";
-    let mut monitor =
-        Accrual::new(policy::<Detection>("phi_accrual", Some(&case.field("config", "an object")?), names)?.values());
+    let mut monitor = Accrual::new(
+        read_leaf_policy::<Detection>("phi_accrual", Some(&case.field("config", "an object")?), names)?.values(),
+    );
     let (mut clock, mut values) = (Time::ZERO, Vec::new());
     for op in case.list("ops")? {
         let op = op.as_row(2)?;
@@ -38,13 +39,14 @@ pub(crate) fn script(case: &JsonInput) -> Solved {
     record([("values", Answer::List(values))])
 }
 
-pub(crate) fn chen(case: &JsonInput) -> Solved {
+pub(crate) fn chen(case: &JsonInput) -> SolveResult {
     let detector =
-        policy::<Detection>("chen", Some(case), "!intervalMs:heartbeat !marginMs:margin window:window")?.build();
+        read_leaf_policy::<Detection>("chen", Some(case), "!intervalMs:heartbeat !marginMs:margin window:window")?
+            .build();
     let Method::Heartbeats(mut monitor) = detector.method else { unreachable!("Chen's detector reads heartbeats") };
     let (mut clock, mut suspected) = (Time::ZERO, Vec::new());
     let mut from = f64::MAX;
-    let deadlines = case.each("heartbeats", |heartbeat| {
+    let deadlines = case.map_list("heartbeats", |heartbeat| {
         let row = heartbeat.as_row(2)?;
         let sent = Time(row[0].as_integer(0, (LONGEST / detector.period.0) as i64)? as u64 * detector.period.0);
         let now = row[1].advance_clock(&mut clock)?;
@@ -60,10 +62,10 @@ pub(crate) fn chen(case: &JsonInput) -> Solved {
     record([("deadlinesMs", Answer::List(deadlines)), ("suspected", list(suspected, Answer::List))])
 }
 
-pub(crate) fn first_detection(case: &JsonInput) -> Solved {
+pub(crate) fn first_detection(case: &JsonInput) -> SolveResult {
     record([(
         "first_detection_expected_periods",
-        Answer::Number(swim::first_detection(case.integer("n", 2, 1_000_000_000)? as f64)),
+        Answer::Number(swim::periods_to_detection(case.integer("n", 2, 1_000_000_000)? as f64)),
     )])
 }
 
@@ -74,7 +76,7 @@ fn belief(status: &JsonInput, incarnation: &JsonInput) -> Result<Belief, Problem
     Ok(Belief { generation: 0, incarnation: incarnation.as_quantity()?, status })
 }
 
-pub(crate) fn swim(case: &JsonInput) -> Solved {
+pub(crate) fn swim(case: &JsonInput) -> SolveResult {
     let (me, mut tells, mut members) = (case.text("self")?, Vec::new(), BTreeMap::new());
     let mut own = Belief { incarnation: case.read_or("incarnation", JsonInput::as_quantity, 0)?, ..Belief::default() };
     for (name, member) in case.field("members", "an object")?.fields()? {
@@ -101,7 +103,7 @@ pub(crate) fn swim(case: &JsonInput) -> Solved {
     ])
 }
 
-pub(crate) fn gossip(case: &JsonInput) -> Solved {
+pub(crate) fn gossip(case: &JsonInput) -> SolveResult {
     let fail = case.read("failMs", JsonInput::as_millis)?;
     let forget = case.read_or("forgetMs", JsonInput::as_millis, fail + fail)?;
     let (mut clock, mut table, mut looks) = (Time::ZERO, BTreeMap::<String, Row>::new(), Vec::new());
@@ -116,7 +118,7 @@ pub(crate) fn gossip(case: &JsonInput) -> Solved {
         }
         for (name, counter) in event[1].fields()? {
             let counter = counter.as_u64()?;
-            table.entry(name).or_insert(Row { counter, renewed: now }).merge(counter, now, forget);
+            table.entry(name).or_insert(Row { counter, renewed_at: now }).merge(counter, now, forget);
         }
     }
     record([("alive", Answer::List(looks))])

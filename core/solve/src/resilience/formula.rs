@@ -1,12 +1,12 @@
 //! What formulas say of amplification, closed loops and availability. Tests hold runs against them.
 
-use super::{COUNT_MAX, JsonInput, Problem, Solved, list, number, record};
+use super::{COUNT_MAX, JsonInput, Problem, SolveResult, list, number, record};
 use switchyard_policies::standby::markov::{Chain, YEAR_MINUTES};
 
 /// Layers that retry at once make calls until one succeeds, as one layer with the product of their attempts would.
-pub(crate) fn amplification(case: &JsonInput) -> Solved {
+pub(crate) fn amplification(case: &JsonInput) -> SolveResult {
     let worst: f64 =
-        case.each("attempts", |layer| Ok(layer.as_integer(1, COUNT_MAX.into())? as f64))?.into_iter().product();
+        case.map_list("attempts", |layer| Ok(layer.as_integer(1, COUNT_MAX.into())? as f64))?.into_iter().product();
     let one = case.read("failure", JsonInput::as_share)?;
     let all = libm::pow(one, worst);
     record([
@@ -17,8 +17,8 @@ pub(crate) fn amplification(case: &JsonInput) -> Solved {
 }
 
 /// Exact mean value analysis (Reiser and Lavenberg 1980).
-pub(crate) fn closed(case: &JsonInput) -> Solved {
-    let stations = case.each("stations", |it| {
+pub(crate) fn closed(case: &JsonInput) -> SolveResult {
+    let stations = case.map_list("stations", |it| {
         Ok((it.read("demand", JsonInput::as_amount)?, it.read_or("delay", JsonInput::as_flag, false)?))
     })?;
     let think = case.read_or("thinkTime", JsonInput::as_amount, 0.0)?;
@@ -53,7 +53,7 @@ fn chain(case: &JsonInput, [failure, repair]: [&str; 2]) -> Result<Chain, Proble
     })
 }
 
-pub(crate) fn repair(case: &JsonInput) -> Solved {
+pub(crate) fn repair(case: &JsonInput) -> SolveResult {
     let chain = Chain {
         spare_failure: case.read("spareFailureRate", JsonInput::as_amount)?,
         ..chain(case, ["failureRate", "repairRate"])?
@@ -66,14 +66,14 @@ pub(crate) fn repair(case: &JsonInput) -> Solved {
     ])
 }
 
-pub(crate) fn n_plus_m(case: &JsonInput) -> Solved {
+pub(crate) fn n_plus_m(case: &JsonInput) -> SolveResult {
     let cold = chain(case, ["failure_rate", "repair_rate"])?;
     let spare_failure = if case.field("hot", "true or false")?.as_flag()? { cold.failure } else { 0.0 };
     record([("mttf", number(Chain { spare_failure, ..cold }.mttf()))])
 }
 
 /// Independent units are a chain with hot spares and a crew for each.
-pub(crate) fn k_of_n(case: &JsonInput) -> Solved {
+pub(crate) fn k_of_n(case: &JsonInput) -> SolveResult {
     let (units, up) = (case.integer("n", 1, COUNT_MAX.into())? as u32, case.read("A", JsonInput::as_share)?);
     let needed = case.integer("k", 1, units.into())? as u32;
     let chain = Chain {

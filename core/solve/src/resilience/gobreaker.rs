@@ -4,7 +4,7 @@
 //! `[second, text]`.
 
 use super::guard::try_send;
-use super::{Answer, JsonInput, Problem, Solved, list, record, word};
+use super::{Answer, JsonInput, Problem, SolveResult, list, record, word};
 use crate::answer::numbers;
 use switchyard_base::clock::{Duration, Time, unit};
 use switchyard_base::policy::{Policy, Value};
@@ -14,11 +14,11 @@ use switchyard_policies::guard::{Ended, Gate as _, Guard};
 /// The most times that one entry repeats.
 const REPEATS_MAX: u32 = 10_000;
 
-pub(crate) fn solve(case: &JsonInput) -> Solved {
+pub(crate) fn solve(case: &JsonInput) -> SolveResult {
     let mut breaker = Breaker::new(read_policy(&case.field("config", "an object")?)?.values());
     let (mut now, mut states) = (Time::ZERO, Vec::new());
     let key = if case.optional("calls")?.is_none() && case.optional("steps")?.is_some() { "steps" } else { "calls" };
-    let counts = case.each(key, |entry| {
+    let counts = case.map_list(key, |entry| {
         let mut row = if entry.value().is_array() { entry.as_row(1)? } else { vec![entry.clone()] };
         if row.len() > 1 && row[0].value().is_number() {
             now = now.max(Time::ZERO + seconds(&row.remove(0))?);
@@ -43,9 +43,10 @@ fn seconds(given: &JsonInput) -> Result<Duration, Problem> {
 }
 
 fn read_policy(config: &JsonInput) -> Result<Policy<Guard>, Problem> {
-    let mut policy = super::policy::<Guard>("consecutive_breaker", Some(config), "max_requests_half_open:trials")?
-        .with("wait", Value::Duration(config.read_or("timeout", seconds, Duration::from_secs(60))?))
-        .with("interval", Value::Duration(config.read_or("interval", seconds, Duration::ZERO)?));
+    let mut policy =
+        super::read_leaf_policy::<Guard>("consecutive_breaker", Some(config), "max_requests_half_open:trials")?
+            .with("wait", Value::Duration(config.read_or("timeout", seconds, Duration::from_secs(60))?))
+            .with("interval", Value::Duration(config.read_or("interval", seconds, Duration::ZERO)?));
     let Some(rule) = config.optional("ready_to_trip")? else { return Ok(policy) };
     let wrong = || rule.mismatch("\"consecutive failures > 5\" or \"requests >= 3 and failure ratio >= 0.6\"");
     let bounds: Vec<_> = rule.as_text()?.split('>').skip(1).collect();

@@ -1,6 +1,6 @@
 //! Retry budgets, resilience4j's breaker, and adaptive concurrency.
 
-use super::{Answer, JsonInput, Solved, list, number, policy, record, time, word};
+use super::{Answer, JsonInput, SolveResult, list, number, read_leaf_policy, record, time, word};
 use std::collections::BTreeSet;
 use switchyard_base::clock::{Duration, Time};
 use switchyard_policies::guard::{Call, Circuit, Ended, Gate, Guard, Permit, envoy_budget, gradient, grpc_budget};
@@ -18,14 +18,17 @@ pub(super) fn try_send(gate: &mut dyn Gate, now: Time, retry: bool) -> bool {
     permitted
 }
 
-pub(crate) fn budget(case: &JsonInput) -> Solved {
+pub(crate) fn budget(case: &JsonInput) -> SolveResult {
     [finagle, grpc, envoy][case.field("rule", "a text")?.as_one_of(&["finagle", "grpc", "envoy"])?](case)
 }
 
-fn finagle(case: &JsonInput) -> Solved {
-    let mut gate =
-        policy::<Guard>("finagle_budget", Some(case), "ttlMs:ttl minRetriesPerSec:reserve percentCanRetry:share")?
-            .build();
+fn finagle(case: &JsonInput) -> SolveResult {
+    let mut gate = read_leaf_policy::<Guard>(
+        "finagle_budget",
+        Some(case),
+        "ttlMs:ttl minRetriesPerSec:reserve percentCanRetry:share",
+    )?
+    .build();
     let (mut clock, mut granted, mut left) = (Time::ZERO, Vec::new(), i64::from(CALLS_MAX));
     for op in case.list("ops")? {
         let op = op.as_row(3)?;
@@ -41,12 +44,12 @@ fn finagle(case: &JsonInput) -> Solved {
     record([("granted", list(granted, number))])
 }
 
-fn grpc(case: &JsonInput) -> Solved {
+fn grpc(case: &JsonInput) -> SolveResult {
     let mut gate = grpc_budget::Throttle::new(
-        policy::<Guard>("grpc_budget", Some(case), "maxTokens:tokens tokenRatio:ratio")?.values(),
+        read_leaf_policy::<Guard>("grpc_budget", Some(case), "maxTokens:tokens tokenRatio:ratio")?.values(),
     );
     let (now, mut may) = (Time::ZERO, Vec::new());
-    let tokens = case.each("outcomes", |outcome| {
+    let tokens = case.map_list("outcomes", |outcome| {
         let ok = outcome.as_one_of(&["ok", "fail"])? == 0;
         gate.on_ended(&Ended { sent: now, now, ok, in_flight: 1 });
         may.extend((!ok).then(|| try_send(&mut gate, now, true)));
@@ -55,21 +58,25 @@ fn grpc(case: &JsonInput) -> Solved {
     record([("tokens", list(tokens, number)), ("mayRetry", list(may, Answer::Flag))])
 }
 
-fn envoy(case: &JsonInput) -> Solved {
-    let policy = policy::<Guard>("envoy_budget", Some(case), "budgetPercent:percent minRetryConcurrency:minimum")?;
+fn envoy(case: &JsonInput) -> SolveResult {
+    let policy =
+        read_leaf_policy::<Guard>("envoy_budget", Some(case), "budgetPercent:percent minRetryConcurrency:minimum")?;
     let mut gate = envoy_budget::Budget::new(policy.values());
     let in_flight = case.read("active", JsonInput::as_quantity)? + case.read("pending", JsonInput::as_quantity)?;
     let call =
         Call { retry: true, in_flight, retrying: case.read("retrying", JsonInput::as_quantity)?, ..Call::default() };
-    record([("limit", number(gate.retries(in_flight))), ("mayRetry", Answer::Flag(gate.permit(&call) == Permit::Send))])
+    record([
+        ("limit", number(gate.retry_limit(in_flight))),
+        ("mayRetry", Answer::Flag(gate.permit(&call) == Permit::Send)),
+    ])
 }
 
-pub(crate) fn breaker(case: &JsonInput) -> Solved {
+pub(crate) fn breaker(case: &JsonInput) -> SolveResult {
     let names = "window:window windowSize:size minimumCalls:minimum failureRate:failure_percent slowRate:slow_percent \
         slowMs:slow waitOpenMs:wait permittedHalfOpen:trials";
-    let mut gate = policy::<Guard>("circuit_breaker", case.optional("config")?.as_ref(), names)?.build();
+    let mut gate = read_leaf_policy::<Guard>("circuit_breaker", case.optional("config")?.as_ref(), names)?.build();
     let mut clock = Time::ZERO;
-    let calls = case.each("calls", |call| {
+    let calls = case.map_list("calls", |call| {
         let call = call.as_row(2)?;
         Ok((
             call[0].advance_clock(&mut clock)?,
@@ -96,11 +103,11 @@ pub(crate) fn breaker(case: &JsonInput) -> Solved {
     record([("permitted", list(permitted, Answer::Flag)), ("changes", list(changes, Answer::List))])
 }
 
-pub(crate) fn concurrency(case: &JsonInput) -> Solved {
+pub(crate) fn concurrency(case: &JsonInput) -> SolveResult {
     let names = "!limit:initial min:min max:max timeoutMs:slow backoffRatio:backoff !minRttMs:min_rtt bufferPercent:buffer_percent";
     let limits = if case.field("rule", "a text")?.as_one_of(&["aimd", "gradient"])? == 0 {
-        let mut gate = policy::<Guard>("aimd", Some(case), names)?.build();
-        case.each("samples", |sample| {
+        let mut gate = read_leaf_policy::<Guard>("aimd", Some(case), names)?.build();
+        case.map_list("samples", |sample| {
             let (now, ok) = (
                 Time::ZERO + sample.read("rttMs", JsonInput::as_millis)?,
                 !sample.read_or("dropped", JsonInput::as_flag, false)?,
@@ -114,8 +121,8 @@ pub(crate) fn concurrency(case: &JsonInput) -> Solved {
             Ok(gate.limit().unwrap_or(0))
         })
     } else {
-        let mut gate = gradient::Gradient::new(policy::<Guard>("gradient", Some(case), names)?.values());
-        case.each("samples", |sample| Ok(gate.adapt(sample.as_amount()? * 1e3)))
+        let mut gate = gradient::Gradient::new(read_leaf_policy::<Guard>("gradient", Some(case), names)?.values());
+        case.map_list("samples", |sample| Ok(gate.adapt(sample.as_amount()? * 1e3)))
     };
     record([("limits", list(limits?, number))])
 }

@@ -1,19 +1,19 @@
 //! Rate limits and the management of queues.
 
-use super::{Answer, JsonInput, Problem, Solved, list, millis, number, policy, record, time};
+use super::{Answer, JsonInput, Problem, SolveResult, list, millis, number, read_leaf_policy, record, time};
 use switchyard_base::clock::Time;
 use switchyard_policies::admit::{Admit, Admitter as _, Arrival, Head, gcra::Gcra, red::Red, token_bucket::Bucket};
 
 fn times(case: &JsonInput, key: &str) -> Result<Vec<Time>, Problem> {
     let mut clock = Time::ZERO;
-    case.each(key, |time| time.advance_clock(&mut clock))
+    case.map_list(key, |time| time.advance_clock(&mut clock))
 }
 
-pub(crate) fn token_bucket(case: &JsonInput) -> Solved {
+pub(crate) fn token_bucket(case: &JsonInput) -> SolveResult {
     let mut bucket =
-        Bucket::new(policy::<Admit>("token_bucket", Some(case), "!ratePerSec:rate !burst:burst")?.values());
+        Bucket::new(read_leaf_policy::<Admit>("token_bucket", Some(case), "!ratePerSec:rate !burst:burst")?.values());
     let mut clock = Time::ZERO;
-    let taken = case.each("arrivals", |arrival| {
+    let taken = case.map_list("arrivals", |arrival| {
         let row = if arrival.value().is_array() { arrival.as_row(1)? } else { vec![arrival.clone()] };
         Ok(bucket.take(row[0].advance_clock(&mut clock)?, row.get(1).map_or(Ok(1.0), JsonInput::as_amount)?))
     })?;
@@ -24,17 +24,18 @@ pub(crate) fn token_bucket(case: &JsonInput) -> Solved {
     ])
 }
 
-pub(crate) fn leaky_bucket(case: &JsonInput) -> Solved {
-    let mut bucket = policy::<Admit>("leaky_bucket", Some(case), "!ratePerSec:rate !queue:queue")?.build();
+pub(crate) fn leaky_bucket(case: &JsonInput) -> SolveResult {
+    let mut bucket = read_leaf_policy::<Admit>("leaky_bucket", Some(case), "!ratePerSec:rate !queue:queue")?.build();
     let leaves = |now| {
         bucket.admit(&Arrival { now, ..Arrival::default() }).map_or(Answer::Null, |delay| millis(now.0 as f64 + delay))
     };
     record([("leavesMs", list(times(case, "arrivals")?, leaves))])
 }
 
-pub(crate) fn gcra(case: &JsonInput) -> Solved {
-    let mut gcra =
-        Gcra::new(policy::<Admit>("gcra", Some(case), "!intervalMs:interval !toleranceMs:tolerance")?.values());
+pub(crate) fn gcra(case: &JsonInput) -> SolveResult {
+    let mut gcra = Gcra::new(
+        read_leaf_policy::<Admit>("gcra", Some(case), "!intervalMs:interval !toleranceMs:tolerance")?.values(),
+    );
     let early: Vec<_> = times(case, "arrivals")?.into_iter().map(|now| gcra.arrive(now).0 as f64).collect();
     record([
         ("allowed", list(&early, |early| Answer::Flag(*early == 0.0))),
@@ -43,11 +44,12 @@ pub(crate) fn gcra(case: &JsonInput) -> Solved {
     ])
 }
 
-pub(crate) fn red(case: &JsonInput) -> Solved {
-    let mut red =
-        Red::new(policy::<Admit>("red", Some(case), "!weight:weight !min:min !max:max !maxP:max_p")?.values());
-    let (draws, mut drawn, mut averages) = (case.each("draws", JsonInput::as_share)?, 0, Vec::new());
-    let dropped = case.each("queue", |length| {
+pub(crate) fn red(case: &JsonInput) -> SolveResult {
+    let mut red = Red::new(
+        read_leaf_policy::<Admit>("red", Some(case), "!weight:weight !min:min !max:max !maxP:max_p")?.values(),
+    );
+    let (draws, mut drawn, mut averages) = (case.map_list("draws", JsonInput::as_share)?, 0, Vec::new());
+    let dropped = case.map_list("queue", |length| {
         let arrival = Arrival {
             queue: length.as_quantity()?,
             draw: draws.get(drawn).copied().unwrap_or(0.0),
@@ -65,8 +67,8 @@ pub(crate) fn red(case: &JsonInput) -> Solved {
     record([("averages", list(averages, number)), ("dropped", list(dropped, Answer::Flag))])
 }
 
-pub(crate) fn codel(case: &JsonInput) -> Solved {
-    let mut codel = policy::<Admit>("codel", Some(case), "targetMs:target intervalMs:interval")?.build();
+pub(crate) fn codel(case: &JsonInput) -> SolveResult {
+    let mut codel = read_leaf_policy::<Admit>("codel", Some(case), "targetMs:target intervalMs:interval")?.build();
     let (arrivals, mut next, mut dropped) = (times(case, "arrivals")?, 0, Vec::new());
     let served = list(times(case, "takes")?, |now| {
         let arrived = arrivals.partition_point(|at| *at <= now);

@@ -1,6 +1,6 @@
 //! Outlier ejection.
 
-use super::{Answer, JsonInput, Solved, list, number, policy, record, time, word};
+use super::{Answer, JsonInput, SolveResult, list, number, read_leaf_policy, record, time, word};
 use switchyard_base::clock::{Duration, Time};
 use switchyard_base::ids::NodeId;
 use switchyard_base::policy::Value;
@@ -9,15 +9,15 @@ use switchyard_policies::heal::{Heal, Remedy, Signal, replay, success_rate::Succ
 /// The most sweeps times hosts.
 const EFFORT_MAX: u64 = 10_000_000;
 
-pub(crate) fn script(case: &JsonInput) -> Solved {
+pub(crate) fn script(case: &JsonInput) -> SolveResult {
     let names = "consecutive5xx:errors intervalMs:interval baseEjectionMs:base maxEjectionMs:cap maxEjectionPercent:max_percent";
-    let policy = policy::<Heal>("consecutive_errors", case.optional("config")?.as_ref(), names)?;
+    let policy = read_leaf_policy::<Heal>("consecutive_errors", case.optional("config")?.as_ref(), names)?;
     let (hosts, until, mut clock) =
         (case.integer("hosts", 1, 10_000)?, case.read("untilMs", JsonInput::as_millis)?, Time::ZERO);
     if until.0 / policy.values().duration(0).0 > EFFORT_MAX / hosts as u64 {
         return Err(case.problem_at("untilMs", format!("expected at most {} sweeps", EFFORT_MAX / hosts as u64)));
     }
-    let signals = case.each("answers", |answer| {
+    let signals = case.map_list("answers", |answer| {
         let row = answer.as_row(3)?;
         let (node, ok) = (NodeId(row[1].as_integer(0, hosts - 1)? as u16), row[2].as_one_of(&["ok", "5xx"])? == 0);
         Ok((row[0].advance_clock(&mut clock)?, Signal::Answer { node, ok, took: Duration::ZERO, canary: false }))
@@ -34,11 +34,11 @@ pub(crate) fn script(case: &JsonInput) -> Solved {
     record([("changes", list(changes, Answer::List))])
 }
 
-pub(crate) fn success_rate(case: &JsonInput) -> Solved {
+pub(crate) fn success_rate(case: &JsonInput) -> SolveResult {
     let deviations = case.read_or("stdevFactor", |factor| factor.as_within(0.0, 1e5), 1_900.0)? / 1e3;
-    let policy = policy::<Heal>("success_rate", Some(case), "requestVolume:volume minimumHosts:hosts")?
+    let policy = read_leaf_policy::<Heal>("success_rate", Some(case), "requestVolume:volume minimumHosts:hosts")?
         .with("deviations", Value::Real(deviations));
-    let counts = case.each("hosts", |host| {
+    let counts = case.map_list("hosts", |host| {
         let row = host.as_row(2)?;
         let all = row[0].as_integer(0, u32::MAX.into())?;
         Ok((all as u32, (all - row[1].as_integer(0, all)?) as u32))

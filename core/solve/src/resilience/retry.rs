@@ -1,6 +1,6 @@
 //! Schedules of retries, hedged copies, and a deadline along a chain.
 
-use super::{Answer, JsonInput, Problem, Solved, list, millis, number, policy, record, time};
+use super::{Answer, JsonInput, Problem, SolveResult, list, millis, number, read_leaf_policy, record, time};
 use switchyard_base::clock::{Duration, Time};
 use switchyard_base::policy::Value;
 use switchyard_policies::retry::{Retry, Turn};
@@ -8,10 +8,11 @@ use switchyard_scenario::{Client, Distribution, Input, NodeSpec, Policies, Scena
 use switchyard_trace::trace::{EventKind, Trace};
 use switchyard_world::world::World;
 
-pub(crate) fn schedule(case: &JsonInput) -> Solved {
+pub(crate) fn schedule(case: &JsonInput) -> SolveResult {
     let kind = case.field("policy", "a text")?.as_one_of(&["fixed", "exponential", "full", "equal", "decorrelated"])?;
     let key = ["fixed", "exponential", "full_jitter", "equal_jitter", "decorrelated_jitter"][kind];
-    let mut policy = policy::<Retry>(key, Some(case), "!attempts:attempts !baseMs:base capMs:cap factor:factor")?;
+    let mut policy =
+        read_leaf_policy::<Retry>(key, Some(case), "!attempts:attempts !baseMs:base capMs:cap factor:factor")?;
     if kind > 0 && case.optional("capMs")?.is_none() {
         policy = policy.with("cap", Value::Duration(Duration::LONGEST));
     }
@@ -43,12 +44,13 @@ pub(crate) fn schedule(case: &JsonInput) -> Solved {
     }
 }
 
-pub(crate) fn hedge(case: &JsonInput) -> Solved {
+pub(crate) fn hedge(case: &JsonInput) -> SolveResult {
     let copy = |copy: &JsonInput| match copy.value().is_object() {
         true => Ok((copy.read("fail", JsonInput::as_millis)?, true)),
         false => Ok((copy.as_millis()?, false)),
     };
-    let (copies, mut policy) = (case.each("answers", copy)?, policy::<Retry>("hedge", Some(case), "!delayMs:delay")?);
+    let (copies, mut policy) =
+        (case.map_list("answers", copy)?, read_leaf_policy::<Retry>("hedge", Some(case), "!delayMs:delay")?);
     policy
         .set("attempts", Value::Integer(copies.len() as i64))
         .map_err(|message| case.problem_at("answers", message))?;
@@ -84,7 +86,7 @@ pub(crate) fn hedge(case: &JsonInput) -> Solved {
 }
 
 /// Runs a world with a layer for each hop.
-pub(crate) fn deadline(case: &JsonInput) -> Solved {
+pub(crate) fn deadline(case: &JsonInput) -> SolveResult {
     let mut world = World::new(&chain(case)?).map_err(|problem| case.problem(problem.message))?;
     let mut trace = Trace::new(10_000);
     world.run(Time::NEVER, &mut trace);

@@ -1,6 +1,6 @@
 //! Exercises about autoscalers, and about the data that moves when nodes come and go.
 
-use super::{Answer, COUNT_MAX, JsonInput, Problem, Solved, list, number, record, word};
+use super::{Answer, COUNT_MAX, JsonInput, Problem, SolveResult, list, number, record, word};
 use switchyard_algorithms::kube::hpa::{Autoscaler, Behavior, Policy, PolicyKind, Select};
 use switchyard_base::clock::{Duration, Time};
 use switchyard_base::rng::Rng;
@@ -34,7 +34,7 @@ impl JsonInput<'_> {
 }
 
 /// `replicas`, `min`, `max`, `syncS`, `recommended`, `up`, `down` → `replicas` after each recommendation.
-pub(crate) fn hpa_over_time(case: &JsonInput) -> Solved {
+pub(crate) fn hpa_over_time(case: &JsonInput) -> SolveResult {
     let (mut replicas, min) =
         (case.read("replicas", JsonInput::as_quantity)?, case.read_or("min", JsonInput::as_quantity, 1)?);
     let max = case.integer("max", min.into(), COUNT_MAX.into())? as u32;
@@ -56,7 +56,7 @@ fn behavior(case: &JsonInput, key: &str, mut behavior: Behavior) -> Result<Behav
     let select = given.read_or("select", |it| it.as_one_of(&["max", "min", "disabled"]), 0)?;
     behavior.select = [Select::Max, Select::Min, Select::Disabled][select];
     if let Some(policies) = given.optional("policies")? {
-        behavior.policies = given.each("policies", |policy| {
+        behavior.policies = given.map_list("policies", |policy| {
             let row = policy.as_row(3)?;
             let kind = [PolicyKind::Pods, PolicyKind::Percent][row[0].as_one_of(&["pods", "percent"])?];
             Ok(Policy { kind, value: row[1].as_quantity()?, period: row[2].as_seconds()? })
@@ -69,7 +69,7 @@ fn behavior(case: &JsonInput, key: &str, mut behavior: Behavior) -> Result<Behav
 }
 
 /// `p50`, `p90`, `p95`, `historyDays`, `samples`, `marginFraction`, `minimum`, `containers` → `target` and its bounds.
-pub(crate) fn vpa(case: &JsonInput) -> Solved {
+pub(crate) fn vpa(case: &JsonInput) -> SolveResult {
     let usage = |key| case.read(key, JsonInput::as_amount);
     let confidence = vertical::confidence(case.positive("historyDays")?, case.positive("samples")?);
     let margin = case.read_or("marginFraction", JsonInput::as_amount, vertical::MARGIN)?;
@@ -81,7 +81,7 @@ pub(crate) fn vpa(case: &JsonInput) -> Solved {
 }
 
 /// `pods`, `pools`, `expander` → `nodes` that each pool would add, and the `pick`.
-pub(crate) fn nodes_up(case: &JsonInput) -> Solved {
+pub(crate) fn nodes_up(case: &JsonInput) -> SolveResult {
     use Expander::{LeastNodes, LeastWaste, MostPods, Price, Priority};
     let size = |given: &JsonInput| -> Result<Size, Problem> {
         let milli = |key| Ok((given.read(key, JsonInput::as_amount)? * 1e3).round() as u64);
@@ -111,7 +111,7 @@ pub(crate) fn nodes_up(case: &JsonInput) -> Solved {
 }
 
 /// `looks`, `threshold`, `unneededS`, `delayAfterAddS`, `lastAddS` → which nodes are `removed`, and when.
-pub(crate) fn nodes_down(case: &JsonInput) -> Solved {
+pub(crate) fn nodes_down(case: &JsonInput) -> SolveResult {
     let usual = Rule::default();
     let rule = Rule {
         threshold: case.read_or("threshold", JsonInput::as_share, usual.threshold)?,
@@ -151,7 +151,7 @@ pub(crate) fn nodes_down(case: &JsonInput) -> Solved {
 }
 
 /// `scheme`, `from`, `to`, and `slots` for that scheme → the share of keys that is `moved`.
-pub(crate) fn data_moved(case: &JsonInput) -> Solved {
+pub(crate) fn data_moved(case: &JsonInput) -> SolveResult {
     let (from, to) = (case.read("from", JsonInput::as_positive_count)?, case.read("to", JsonInput::as_positive_count)?);
     let schemes = ["modulo", "ring", "rendezvous", "jump", "ranges_even", "range_split", "slots"];
     let share = match schemes[case.field("scheme", "a text")?.as_one_of(&schemes)?] {

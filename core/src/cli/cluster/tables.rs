@@ -110,5 +110,5 @@ fn table(head: &[&str], mut rows: Vec<Vec<String>>) -> String {
         return String::new();
     }
     rows.insert(0, head.iter().map(|title| title.to_uppercase()).collect());
-    format!("\n{}", crate::cli::output::columns(&rows, "   ", 100))
+    format!("\n{}", crate::cli::output::align_columns(&rows, "   ", 100))
 }

@@ -1,10 +1,10 @@
 //! The graders of exercises that are solved by inputs, and of puzzles. Each has one test: whether it is solved.
 
 use super::submissions::{link_in, text};
-use super::{Attempt, Grader, Mark, Work};
+use super::{Attempt, GradedWork, Grader, TestResult};
 use crate::cli::verify::explain;
 use anyhow::{Result, anyhow, ensure};
-use switchyard::class::codes;
+use switchyard::class::extract_codes;
 use switchyard::clock::Time;
 use switchyard::exercise::{self, Assignment, Refused, puzzle};
 use switchyard::hint;
@@ -15,19 +15,19 @@ const TEST: &str = "The exercise is solved";
 const CODES_MAX: usize = 100;
 
 /// An exercise whose submissions are completion codes, or links of runs.
-pub struct Codes<'a> {
+pub struct CodeGrader<'a> {
     assignment: &'a Assignment,
     /// What links begin with.
     page: &'a str,
 }
 
-impl<'a> Codes<'a> {
+impl<'a> CodeGrader<'a> {
     pub fn new(assignment: &'a Assignment, page: &'a str) -> Result<Self> {
         ensure!(assignment.file().choices.is_empty(), "a prediction gives no code, so there is nothing to grade");
         Ok(Self { assignment, page })
     }
 
-    fn grade_run(&self, link: &Link) -> Result<Mark> {
+    fn grade_run(&self, link: &Link) -> Result<TestResult> {
         let exercise = self.assignment.exercise_in(&link.scenario).or_else(|| {
             // A run of an earlier version of the exercise holds too.
             exercise::of_scenario(&link.scenario).filter(|earlier| earlier.key == self.assignment.exercise().key)
@@ -37,7 +37,7 @@ impl<'a> Codes<'a> {
             return Ok(solved());
         }
         let run = format!("{}#{}", self.page, link::encode(&link.scenario, link.inputs(), Time::ZERO, None));
-        Ok(Mark { run: Some(run), ..Mark::failed("the run does not reach every goal".to_owned()) })
+        Ok(TestResult { run_link: Some(run), ..TestResult::failed("the run does not reach every goal".to_owned()) })
     }
 
     fn verify(&self, code: &str) -> Result<()> {
@@ -45,29 +45,29 @@ impl<'a> Codes<'a> {
     }
 }
 
-impl Grader for Codes<'_> {
-    fn tests(&self) -> Vec<String> {
+impl Grader for CodeGrader<'_> {
+    fn test_names(&self) -> Vec<String> {
         vec![TEST.to_owned()]
     }
 
     fn is_answer(&self, text: &str) -> bool {
-        !codes(text).is_empty() || link_in(text).is_some()
+        !extract_codes(text).is_empty() || link_in(text).is_some()
     }
 
-    fn grade(&self, attempt: &Attempt) -> Result<Work> {
+    fn grade(&self, attempt: &Attempt) -> Result<GradedWork> {
         let text = text(attempt.file)?;
-        let Some((address, link)) = codes(&text).is_empty().then(|| link_in(&text)).flatten() else {
+        let Some((address, link)) = extract_codes(&text).is_empty().then(|| link_in(&text)).flatten() else {
             return best_code(&text, attempt, |code| self.verify(code));
         };
-        let mark = self.grade_run(&link?).unwrap_or_else(|wrong| Mark::failed(wrong.to_string()));
-        Ok(Work { content: address.to_owned(), ..Work::of(vec![mark]) })
+        let mark = self.grade_run(&link?).unwrap_or_else(|wrong| TestResult::failed(wrong.to_string()));
+        Ok(GradedWork { duplicate_key: address.to_owned(), ..GradedWork::of(vec![mark]) })
     }
 }
 
 /// A lesson's puzzle, by its key.
-pub struct Puzzle(pub &'static str);
+pub struct PuzzleGrader(pub &'static str);
 
-impl Puzzle {
+impl PuzzleGrader {
     fn verify(&self, code: &str) -> Result<()> {
         match exercise::name_in(code).filter(|name| *name != self.0) {
             Some(other) => Err(explain(Refused::Unknown(hint::short(other)), self.0)),
@@ -76,36 +76,37 @@ impl Puzzle {
     }
 }
 
-impl Grader for Puzzle {
-    fn tests(&self) -> Vec<String> {
+impl Grader for PuzzleGrader {
+    fn test_names(&self) -> Vec<String> {
         vec![TEST.to_owned()]
     }
 
     fn is_answer(&self, text: &str) -> bool {
-        !codes(text).is_empty()
+        !extract_codes(text).is_empty()
     }
 
-    fn grade(&self, attempt: &Attempt) -> Result<Work> {
+    fn grade(&self, attempt: &Attempt) -> Result<GradedWork> {
         let work = best_code(&text(attempt.file)?, attempt, |code| self.verify(code))?;
         // A puzzle has a handful of solutions, so its codes are equal in any class.
-        Ok(Work { content: String::new(), ..work })
+        Ok(GradedWork { duplicate_key: String::new(), ..work })
     }
 }
 
 /// The first code of a text that holds, or else why its last does not. A damaged one may have been right, and is not read.
-fn best_code(text: &str, attempt: &Attempt, verify: impl Fn(&str) -> Result<()>) -> Result<Work> {
-    let mut work = Work::of(vec![Mark::failed("the text holds no completion code".to_owned())]);
-    let (intact, damaged): (Vec<_>, Vec<_>) = codes(text).into_iter().partition(|code| exercise::is_intact(code));
+fn best_code(text: &str, attempt: &Attempt, verify: impl Fn(&str) -> Result<()>) -> Result<GradedWork> {
+    let mut work = GradedWork::of(vec![TestResult::failed("the text holds no completion code".to_owned())]);
+    let (intact, damaged): (Vec<_>, Vec<_>) =
+        extract_codes(text).into_iter().partition(|code| exercise::is_intact(code));
     for code in intact.into_iter().take(CODES_MAX) {
-        let given_to = exercise::student_in(&code).unwrap_or_default();
+        let code_student_id = exercise::student_in(&code).unwrap_or_default();
         let mark = match verify(&code) {
-            Ok(()) if (attempt.is_other_student)(&given_to) => {
-                Mark::failed(format!("the code was given to {given_to}"))
+            Ok(()) if (attempt.is_other_student)(&code_student_id) => {
+                TestResult::failed(format!("the code was given to {code_student_id}"))
             }
             Ok(()) => solved(),
-            Err(wrong) => Mark::failed(wrong.to_string()),
+            Err(wrong) => TestResult::failed(wrong.to_string()),
         };
-        work = Work { marks: vec![mark], content: code, given_to };
+        work = GradedWork { results: vec![mark], duplicate_key: code, code_student_id };
         if work.has_passed() {
             return Ok(work);
         }
@@ -114,6 +115,6 @@ fn best_code(text: &str, attempt: &Attempt, verify: impl Fn(&str) -> Result<()>)
     Ok(work)
 }
 
-fn solved() -> Mark {
-    Mark { passed: true, found: "solved".to_owned(), run: None }
+fn solved() -> TestResult {
+    TestResult { passed: true, message: "solved".to_owned(), run_link: None }
 }

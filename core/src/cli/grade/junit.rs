@@ -1,14 +1,14 @@
 //! Marks as JUnit XML: a test suite for each submission, and a test case for each test. What was not read has errors, and no
 //! failures.
 
-use super::{Graded, Report};
+use super::{GradedSubmission, Report};
 use switchyard_diagram::escaped;
 
 pub fn xml(report: &Report) -> String {
-    let tests = report.tests.len() * report.graded.len();
+    let tests = report.test_names.len() * report.submissions.len();
     let (failures, errors) =
-        (report.graded.iter().map(failures).sum::<usize>(), report.tests.len() * report.unread_count());
-    let suites: String = report.graded.iter().map(|graded| suite(report, graded)).collect();
+        (report.submissions.iter().map(failures).sum::<usize>(), report.test_names.len() * report.unread_count());
+    let suites: String = report.submissions.iter().map(|graded| suite(report, graded)).collect();
     format!(
         "<?xml version=\"1.0\" encoding=\"UTF-8\"?>\n\
          <testsuites name=\"{}\" tests=\"{tests}\" failures=\"{failures}\" errors=\"{errors}\">\n{suites}</testsuites>\n",
@@ -16,22 +16,24 @@ pub fn xml(report: &Report) -> String {
     )
 }
 
-fn failures(graded: &Graded) -> usize {
-    graded.marks().iter().filter(|mark| !mark.passed).count()
+fn failures(graded: &GradedSubmission) -> usize {
+    graded.results().iter().filter(|mark| !mark.passed).count()
 }
 
-fn suite(report: &Report, graded: &Graded) -> String {
-    let (name, tests) = (escaped(&graded.name), report.tests.len());
-    let (failures, errors) = (failures(graded), tests - graded.marks().len());
+fn suite(report: &Report, graded: &GradedSubmission) -> String {
+    let (name, tests) = (escaped(&graded.name), report.test_names.len());
+    let (failures, errors) = (failures(graded), tests - graded.results().len());
     let mut xml =
         format!("  <testsuite name=\"{name}\" tests=\"{tests}\" failures=\"{failures}\" errors=\"{errors}\">\n");
     if let Some(seed) = report.seed {
         xml += &format!("    <properties><property name=\"seed\" value=\"{seed}\"/></properties>\n");
     }
-    for (index, test) in report.tests.iter().enumerate() {
-        let result = match graded.work.as_ref().map(|work| &work.marks[index]) {
-            Ok(mark) if mark.passed => format!("<system-out>{}</system-out>", escaped(&mark.found)),
-            Ok(mark) => format!("<failure message=\"{}\">{}</failure>", escaped(&mark.found), escaped(&mark.details())),
+    for (index, test) in report.test_names.iter().enumerate() {
+        let result = match graded.work.as_ref().map(|work| &work.results[index]) {
+            Ok(mark) if mark.passed => format!("<system-out>{}</system-out>", escaped(&mark.message)),
+            Ok(mark) => {
+                format!("<failure message=\"{}\">{}</failure>", escaped(&mark.message), escaped(&mark.details()))
+            }
             Err(reason) => format!("<error message=\"not read: {}\"/>", escaped(reason)),
         };
         xml += &format!("    <testcase classname=\"{name}\" name=\"{}\">{result}</testcase>\n", escaped(test));

@@ -1,6 +1,6 @@
 //! The grader of a challenge of `switchyard test`. A submission is a program, which runs with the rights of its grader.
 
-use super::{Attempt, Grader, Mark, Work};
+use super::{Attempt, GradedWork, Grader, TestResult};
 use crate::cli::test;
 use anyhow::{Result, anyhow};
 use std::fs::{self, Permissions};
@@ -13,13 +13,13 @@ use tempfile::TempDir;
 /// What programs begin with: a script, and the binaries of Linux, macOS and WebAssembly.
 const MAGIC: [&[u8]; 4] = [b"#!", b"\x7fELF", b"\xcf\xfa\xed\xfe", b"\0asm"];
 
-pub struct Programs {
+pub struct ProgramGrader {
     pub challenge: Challenge,
     pub seed: u32,
 }
 
-impl Grader for Programs {
-    fn tests(&self) -> Vec<String> {
+impl Grader for ProgramGrader {
+    fn test_names(&self) -> Vec<String> {
         vec![format!("The program passes challenge {}", self.challenge.name)]
     }
 
@@ -33,13 +33,13 @@ impl Grader for Programs {
         false
     }
 
-    fn grade(&self, &Attempt { file, all_files, .. }: &Attempt) -> Result<Work> {
+    fn grade(&self, &Attempt { file, all_files, .. }: &Attempt) -> Result<GradedWork> {
         file.bytes.as_ref().map_err(|error| anyhow!("{error}"))?;
         let path = Path::new(&file.path);
         let unpacked = (!path.is_file()).then(|| unpack(path.parent().unwrap_or(path), all_files)).transpose()?;
         let program = unpacked.as_ref().map_or_else(|| path.to_owned(), |folder| folder.path().join(file.name()));
         let test::Grade { is_passed, sentence } = test::grade(&program, self.challenge, self.seed.into())?;
-        Ok(Work::of(vec![Mark { passed: is_passed, found: sentence, run: None }]))
+        Ok(GradedWork::of(vec![TestResult { passed: is_passed, message: sentence, run_link: None }]))
     }
 }
 

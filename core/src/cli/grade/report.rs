@@ -9,69 +9,69 @@ use switchyard::export::text_cell;
 
 /// The result of one test for one submission.
 #[derive(Clone)]
-pub struct Mark {
+pub struct TestResult {
     pub passed: bool,
     /// What was measured, or what went wrong.
-    pub found: String,
+    pub message: String,
     /// The link to a failed run.
-    pub run: Option<String>,
+    pub run_link: Option<String>,
 }
 
-impl Mark {
-    pub fn failed(found: String) -> Self {
-        Self { passed: false, found, run: None }
+impl TestResult {
+    pub fn failed(message: String) -> Self {
+        Self { passed: false, message, run_link: None }
     }
 
     /// What was found, and the link on a line of its own.
     pub fn details(&self) -> String {
-        self.run.as_ref().map_or_else(|| self.found.clone(), |run| format!("{}\n{run}", self.found))
+        self.run_link.as_ref().map_or_else(|| self.message.clone(), |run| format!("{}\n{run}", self.message))
     }
 }
 
 /// What was read, with a mark for each test.
-pub struct Work {
-    pub marks: Vec<Mark>,
+pub struct GradedWork {
+    pub results: Vec<TestResult>,
     /// What is equal in a copy; empty where that says nothing.
-    pub content: String,
+    pub duplicate_key: String,
     /// The student id in a code, or empty.
-    pub given_to: String,
+    pub code_student_id: String,
 }
 
-impl Work {
-    pub fn of(marks: Vec<Mark>) -> Self {
-        Self { marks, content: String::new(), given_to: String::new() }
+impl GradedWork {
+    pub fn of(results: Vec<TestResult>) -> Self {
+        Self { results, duplicate_key: String::new(), code_student_id: String::new() }
     }
 
     /// Work that fails every test for one reason.
     pub fn failed(grader: &dyn Grader, reason: &str) -> Self {
-        Self::of(vec![Mark::failed(reason.to_owned()); grader.tests().len()])
+        Self::of(vec![TestResult::failed(reason.to_owned()); grader.test_names().len()])
     }
 
     pub fn score(&self) -> usize {
-        self.marks.iter().filter(|mark| mark.passed).count()
+        self.results.iter().filter(|mark| mark.passed).count()
     }
 
     pub fn has_passed(&self) -> bool {
-        self.score() == self.marks.len()
+        self.score() == self.results.len()
     }
 }
 
 /// One submission.
-pub struct Graded {
+pub struct GradedSubmission {
     pub name: String,
     pub student: Student,
     /// Or why it was not read.
-    pub work: Result<Work, String>,
+    pub work: Result<GradedWork, String>,
 }
 
-impl Graded {
+impl GradedSubmission {
     pub fn has_passed(&self) -> bool {
-        self.work.as_ref().is_ok_and(Work::has_passed)
+        self.work.as_ref().is_ok_and(GradedWork::has_passed)
     }
 
     /// None when it was not read.
-    pub fn marks(&self) -> &[Mark] {
-        self.work.as_ref().map_or(&[], |work| &work.marks)
+    pub fn results(&self) -> &[TestResult] {
+        self.work.as_ref().map_or(&[], |work| &work.results)
     }
 }
 
@@ -80,78 +80,83 @@ pub struct Report {
     /// The first seed, where scripts or programs were run.
     pub seed: Option<u32>,
     /// The names of the tests.
-    pub tests: Vec<String>,
-    pub graded: Vec<Graded>,
+    pub test_names: Vec<String>,
+    pub submissions: Vec<GradedSubmission>,
 }
 
 impl Report {
     pub fn unread_count(&self) -> usize {
-        self.graded.iter().filter(|graded| graded.work.is_err()).count()
+        self.submissions.iter().filter(|graded| graded.work.is_err()).count()
     }
 
     /// For each submission that others are equal to, the number of their group, from 1.
     fn duplicate_groups(&self) -> Vec<Option<usize>> {
-        let contents = self.graded.iter().map(|it| it.work.as_ref().map_or("", |work| &work.content));
+        let contents = self.submissions.iter().map(|it| it.work.as_ref().map_or("", |work| &work.duplicate_key));
         identical_groups(&contents.collect::<Vec<_>>())
     }
 
     /// A row for each submission, then the failed tests, then a summary.
     pub fn table(&self) -> String {
         let groups = self.duplicate_groups();
-        let numbers = (1..=self.tests.len()).map(|number| format!("test {number}"));
+        let numbers = (1..=self.test_names.len()).map(|number| format!("test {number}"));
         let identical = groups.iter().any(Option::is_some).then(|| "identical".to_owned());
         let head = ["submission", "score"].map(str::to_owned).into_iter().chain(numbers).chain(identical).collect();
-        let row = |(graded, group): (&Graded, &Option<usize>)| {
-            let marks = graded.marks().iter().map(|mark| if mark.passed { "pass" } else { "FAIL" }.to_owned());
+        let row = |(graded, group): (&GradedSubmission, &Option<usize>)| {
+            let marks = graded.results().iter().map(|mark| if mark.passed { "pass" } else { "FAIL" }.to_owned());
             let score =
-                graded.work.as_ref().map_or("not read".to_owned(), |it| format!("{}/{}", it.score(), it.marks.len()));
+                graded.work.as_ref().map_or("not read".to_owned(), |it| format!("{}/{}", it.score(), it.results.len()));
             [one_line(&graded.name), score]
                 .into_iter()
                 .chain(marks)
                 .chain(group.map(|it| format!("group {it}")))
                 .collect()
         };
-        let mut rows: Vec<Vec<_>> = [head].into_iter().chain(self.graded.iter().zip(&groups).map(row)).collect();
+        let mut rows: Vec<Vec<_>> = [head].into_iter().chain(self.submissions.iter().zip(&groups).map(row)).collect();
         let width = rows[0].len();
         rows.iter_mut().for_each(|row| row.resize(width, String::new()));
-        let mut text = output::columns(&rows, "  ", 60) + "\n";
-        text.extend((1..).zip(&self.tests).map(|(number, test)| format!("test {number}: {}\n", one_line(test))));
-        for graded in self.graded.iter().filter(|graded| !graded.has_passed()) {
+        let mut text = output::align_columns(&rows, "  ", 60) + "\n";
+        text.extend((1..).zip(&self.test_names).map(|(number, test)| format!("test {number}: {}\n", one_line(test))));
+        for graded in self.submissions.iter().filter(|graded| !graded.has_passed()) {
             text += &format!("\n{}\n", one_line(&graded.name));
             text.extend(graded.work.as_ref().err().map(|reason| format!("  not read: {}\n", one_line(reason))));
-            for (number, mark) in (1..).zip(graded.marks()).filter(|(_, mark)| !mark.passed) {
-                text += &format!("  test {number}: {}\n", one_line(&mark.found));
-                text.extend(mark.run.iter().map(|run| format!("    {run}\n")));
+            for (number, mark) in (1..).zip(graded.results()).filter(|(_, mark)| !mark.passed) {
+                text += &format!("  test {number}: {}\n", one_line(&mark.message));
+                text.extend(mark.run_link.iter().map(|run| format!("    {run}\n")));
             }
         }
-        let passed = self.graded.iter().filter(|graded| graded.has_passed()).count();
-        format!("{text}\n{}: {passed} of {} passed every test.{}\n", self.exercise, self.graded.len(), self.seed_hint())
+        let passed = self.submissions.iter().filter(|graded| graded.has_passed()).count();
+        format!(
+            "{text}\n{}: {passed} of {} passed every test.{}\n",
+            self.exercise,
+            self.submissions.len(),
+            self.seed_hint()
+        )
     }
 
     /// A row for each submission: its score, 1 or 0 for each test, its first failure, and its student. One that was not read has
     /// empty cells in place of points.
     pub fn csv(&self) -> Result<String> {
         let mut writer = csv::Writer::from_writer(Vec::new());
-        let tests = self.tests.iter().map(String::as_str);
+        let tests = self.test_names.iter().map(String::as_str);
         let ends = ["seed", "failure", "link", "state", "student", "id", "email", "code_given_to", "identical"];
         let head = ["submission", "score", "max_score"].into_iter().chain(tests).chain(ends);
         writer.write_record(head.map(|cell| text_cell(cell).into_owned()))?;
-        for (graded, group) in self.graded.iter().zip(self.duplicate_groups()) {
-            let (work, failed) = (graded.work.as_ref(), graded.marks().iter().find(|mark| !mark.passed));
+        for (graded, group) in self.submissions.iter().zip(self.duplicate_groups()) {
+            let (work, failed) = (graded.work.as_ref(), graded.results().iter().find(|mark| !mark.passed));
             let score = work.map(|work| work.score().to_string()).unwrap_or_default();
-            let mut row = vec![graded.name.clone(), score, self.tests.len().to_string()];
-            row.extend(graded.marks().iter().map(|mark| u8::from(mark.passed).to_string()));
-            row.resize(3 + self.tests.len(), String::new());
+            let mut row = vec![graded.name.clone(), score, self.test_names.len().to_string()];
+            row.extend(graded.results().iter().map(|mark| u8::from(mark.passed).to_string()));
+            row.resize(3 + self.test_names.len(), String::new());
             let Student { name, id, mail, .. } = graded.student.clone();
             let ends = [
                 self.seed.map(|seed| seed.to_string()),
-                work.err().cloned().or_else(|| failed.map(|mark| mark.found.clone())),
-                failed.and_then(|mark| mark.run.clone()),
+                work.err().cloned().or_else(|| failed.map(|mark| mark.message.clone())),
+                failed.and_then(|mark| mark.run_link.clone()),
                 Some(if work.is_ok() { "graded" } else { "not read" }.to_owned()),
                 Some(name),
                 Some(id),
                 Some(mail),
-                work.ok().map(|work| work.given_to.clone()),
+                work.ok().map(|work| work.code_student_id.clone()),
                 group.map(|group| group.to_string()),
             ];
             row.extend(ends.map(Option::unwrap_or_default));
@@ -162,7 +167,7 @@ impl Report {
 
     /// The marks of the only submission. Every text is declared as plain, so that Gradescope renders no markup of a student.
     pub fn gradescope(&self) -> Result<String> {
-        let test = |(name, mark): (&String, &Mark)| {
+        let test = |(name, mark): (&String, &TestResult)| {
             json!({
                 "name": name,
                 "name_format": "text",
@@ -174,11 +179,12 @@ impl Report {
                 "visibility": "visible",
             })
         };
-        let tests: Vec<_> = self.tests.iter().zip(self.graded.iter().flat_map(Graded::marks)).map(test).collect();
+        let tests: Vec<_> =
+            self.test_names.iter().zip(self.submissions.iter().flat_map(GradedSubmission::results)).map(test).collect();
         let said = format!("Exercise {}.{}", self.exercise, self.seed_hint());
         let mut results = json!({ "output": said, "output_format": "text", "tests": tests });
         // Gradescope shows no results that lack a score.
-        if let Some(reason) = self.graded.iter().find_map(|graded| graded.work.as_ref().err()) {
+        if let Some(reason) = self.submissions.iter().find_map(|graded| graded.work.as_ref().err()) {
             results["output"] = format!("Not read, and not graded: {reason}. Please upload it again.").into();
             results["score"] = 0.into();
         }

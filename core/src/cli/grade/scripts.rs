@@ -1,15 +1,15 @@
 //! The grader of a code exercise. A submission is a script, or the link of a run, of which only the script counts.
 
 use super::submissions::{link_in, text};
-use super::{Attempt, Grader, Mark, Work};
+use super::{Attempt, GradedWork, Grader, TestResult};
 use anyhow::{Context as _, Result, bail, ensure};
-use switchyard::class::INVISIBLE;
+use switchyard::class::INVISIBLE_CHARS;
 use switchyard::exercise::{self, Coding, Judge, Judged, Test};
 use switchyard::link::Link;
 use switchyard::script::{self, Script};
 use switchyard_office::File;
 
-pub struct Scripts<'a> {
+pub struct ScriptGrader<'a> {
     coding: &'a Coding,
     tests: &'a [Test],
     judge: Judge,
@@ -17,7 +17,7 @@ pub struct Scripts<'a> {
     page: &'a str,
 }
 
-impl<'a> Scripts<'a> {
+impl<'a> ScriptGrader<'a> {
     pub fn new(coding: &'a Coding, tests: &'a [Test], seed: u32, page: &'a str) -> Result<Self> {
         let judge = Judge::new(coding, &coding.seeds_from(seed.into()));
         if let Some(place) = judge.unbounded() {
@@ -39,19 +39,19 @@ impl<'a> Scripts<'a> {
         Ok(compiled(script).or_else(|fault| compiled(Script::new(&normalise_typography(text))).map_err(|_| fault))?)
     }
 
-    fn mark(&self, script: &Script, test: &Test, judged: &Judged) -> Mark {
+    fn mark(&self, script: &Script, test: &Test, judged: &Judged) -> TestResult {
         let found = judged.fault.as_ref().map_or_else(|| judged.claim(&test.metric).to_string(), ToString::to_string);
         let run = || format!("{}#{}", self.page, Link::to(self.coding.scenario(script, judged.seed)).encode());
-        Mark {
+        TestResult {
             passed: judged.passed,
-            found: format!("{found} (seed {})", judged.seed),
-            run: (!judged.passed).then(run),
+            message: format!("{found} (seed {})", judged.seed),
+            run_link: (!judged.passed).then(run),
         }
     }
 }
 
-impl Grader for Scripts<'_> {
-    fn tests(&self) -> Vec<String> {
+impl Grader for ScriptGrader<'_> {
+    fn test_names(&self) -> Vec<String> {
         self.tests.iter().map(|test| test.said("en").to_owned()).collect()
     }
 
@@ -64,22 +64,22 @@ impl Grader for Scripts<'_> {
         has_function(text) || link_in(text).is_some()
     }
 
-    fn grade(&self, attempt: &Attempt) -> Result<Work> {
+    fn grade(&self, attempt: &Attempt) -> Result<GradedWork> {
         let text = text(attempt.file)?;
         let link = if has_function(&text) { None } else { link_in(&text).map(|(_, link)| link).transpose()? };
         // A script that does not compile has no run to link to.
         let script = match self.script(&text, link) {
             Ok(script) => script,
-            Err(wrong) => return Ok(Work::failed(self, &format!("{wrong:#}"))),
+            Err(wrong) => return Ok(GradedWork::failed(self, &format!("{wrong:#}"))),
         };
         let judged = self.judge.judge(&script);
         let mut marks: Vec<_> = self.tests.iter().zip(&judged).map(|(test, it)| self.mark(&script, test, it)).collect();
         if self.tests.iter().zip(&marks).all(|(test, mark)| test.guard || !mark.passed) {
             for mark in marks.iter_mut().filter(|mark| mark.passed) {
-                *mark = Mark::failed(format!("{}: this earns its point only with another test", mark.found));
+                *mark = TestResult::failed(format!("{}: this earns its point only with another test", mark.message));
             }
         }
-        Ok(Work { content: script.source().split_whitespace().collect(), ..Work::of(marks) })
+        Ok(GradedWork { duplicate_key: script.source().split_whitespace().collect(), ..GradedWork::of(marks) })
     }
 }
 
@@ -90,7 +90,7 @@ fn has_function(text: &str) -> bool {
 /// A text without what word processors, pages and Chinese keyboards put in place of ASCII.
 fn normalise_typography(text: &str) -> String {
     let plain = |letter: char| match letter {
-        _ if INVISIBLE.contains(&letter) => None,
+        _ if INVISIBLE_CHARS.contains(&letter) => None,
         '“' | '”' | '„' => Some('"'),
         '‘' | '’' => Some('\''),
         '‐' | '‑' | '–' | '—' | '−' => Some('-'),

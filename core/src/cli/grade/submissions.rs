@@ -18,7 +18,7 @@ pub struct Submission {
     /// The file or folder, or in a table the student.
     pub name: String,
     /// The student's number on the roll.
-    pub student: usize,
+    pub student_index: usize,
     /// Empty when nothing was handed in.
     pub files: Vec<File>,
 }
@@ -27,14 +27,15 @@ pub struct Submission {
 pub fn read(arguments: &[String], grader: &dyn Grader, is_one: bool) -> (Vec<Submission>, Roster) {
     let (mut submissions, mut roll, mut indices) = (Vec::<Submission>::new(), Roster::default(), BTreeMap::new());
     for argument in arguments {
-        for (name, student, files) in read_submissions(argument, grader, is_one) {
+        for (name, student_index, files) in read_submissions(argument, grader, is_one) {
             // Two arguments are one student only by what a course system says.
-            let is_known = !student.id.is_empty() || !student.mail.is_empty() || name == student.name;
-            let student = roll.add(student);
-            let index = if is_known { *indices.entry(student).or_insert(submissions.len()) } else { submissions.len() };
+            let is_known = !student_index.id.is_empty() || !student_index.mail.is_empty() || name == student_index.name;
+            let student_index = roll.add(student_index);
+            let index =
+                if is_known { *indices.entry(student_index).or_insert(submissions.len()) } else { submissions.len() };
             match submissions.get_mut(index) {
                 Some(earlier) => earlier.files.extend(files),
-                None => submissions.push(Submission { name, student, files }),
+                None => submissions.push(Submission { name, student_index, files }),
             }
         }
     }
@@ -46,7 +47,7 @@ fn read_submissions(argument: &str, grader: &dyn Grader, is_one: bool) -> Vec<(S
     if !Path::new(argument).exists() && (link::is_link(argument) || exercise::name_in(argument).is_some()) {
         return vec![(hint::cut(argument, 60), Student::default(), vec![of_text(argument.to_owned())])];
     }
-    let files = input::download(argument);
+    let files = input::read_download(argument);
     let is_plain = files[0].path == argument;
     if let Some(rows) = Some(&files[0]).filter(|_| is_plain && !is_one).and_then(table) {
         let of_row = |class::Attempt { line, student, answers, .. }| {
@@ -58,7 +59,7 @@ fn read_submissions(argument: &str, grader: &dyn Grader, is_one: bool) -> Vec<(S
     let all: Vec<_> = files.iter().collect();
     let handins = by_student(&all);
     let is_whole = is_one || !is_plain && is_own_folder(&handins, grader);
-    let handins = if is_whole { vec![StudentFiles::whole(argument, all)] } else { handins };
+    let handins = if is_whole { vec![StudentFiles::single_student(argument, all)] } else { handins };
     let of_handin = |StudentFiles { path, name, id, files }| {
         (
             if is_plain { argument.to_owned() } else { path },

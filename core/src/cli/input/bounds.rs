@@ -13,7 +13,7 @@ const TASK_BYTES: u64 = 500;
 const PARSE_FACTOR: u64 = 8;
 
 /// A log or a table, loaded.
-pub fn log(incoming: Incoming) -> io::Result<Incoming> {
+pub fn load_log(incoming: Incoming) -> io::Result<Incoming> {
     let limit = memory::limit().0;
     let (mut size, mut line) = (Length { read: 0, max: limit / 4 }, 0);
     let (mut line_feeds, mut returns) = (0, 0);
@@ -34,7 +34,7 @@ pub fn log(incoming: Incoming) -> io::Result<Incoming> {
 }
 
 /// All bytes of a scenario. It may be twice as long as a log, since it says the same in more words.
-pub fn scenario(incoming: Incoming) -> io::Result<Vec<u8>> {
+pub fn load_scenario(incoming: Incoming) -> io::Result<Vec<u8>> {
     let limit = memory::limit().0;
     let (mut size, mut tasks) = (Length { read: 0, max: limit / 2 }, 0);
     let loaded = incoming.load(|block| {
@@ -56,7 +56,7 @@ struct Length {
 impl Length {
     fn add(&mut self, block: &[u8]) -> io::Result<()> {
         self.read += block.len() as u64;
-        memory::allow(block.len() as u64 * PARSE_FACTOR);
+        memory::allow_extra_bytes(block.len() as u64 * PARSE_FACTOR);
         match self.read > self.max {
             true => Err(too_much(format_args!("more than {}", Size(self.max)))),
             false => Ok(()),
@@ -65,5 +65,5 @@ impl Length {
 }
 
 fn too_much(what: std::fmt::Arguments) -> io::Error {
-    io::Error::other(format!("it has {what}: {}", memory::remedy()))
+    io::Error::other(format!("it has {what}: {}", memory::limit_hint()))
 }

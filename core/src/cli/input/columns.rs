@@ -1,6 +1,6 @@
 //! `--column`: the headings of a table that are not known by their names.
 
-use super::{LoadedScenario, bounds, multi_file, name, open};
+use super::{LoadedScenario, bounds, display_name, multi_file, open};
 use crate::cli::memory;
 use anyhow::{Context as _, Error, Result, anyhow, ensure};
 use clap::Args;
@@ -56,13 +56,14 @@ impl Columns {
         if let Some(format) = format.filter(|_| self.is_empty()) {
             return super::import(format, file);
         }
-        let no_table = || format!("--column applies to a table, and {} is none", switchyard::hint::short(&name(file)));
+        let no_table =
+            || format!("--column applies to a table, and {} is none", switchyard::hint::short(&display_name(file)));
         ensure!(file == "-" || Path::new(file).exists(), "{}: there is no such file", no_table());
         ensure!(format.or_else(|| import::format_of(file, "")).is_none_or(|format| format == Format::Csv), no_table());
-        let incoming = bounds::log(open(file)?).with_context(|| name(file))?;
+        let incoming = bounds::load_log(open(file)?).with_context(|| display_name(file))?;
         let imported = import::open_rows(Format::Csv, file, incoming, &self.map()?)
             .map_err(with_advice)
-            .with_context(|| name(file))?;
+            .with_context(|| display_name(file))?;
         memory::allow_tasks(&imported.config.scenario);
         Ok(imported)
     }
@@ -70,17 +71,17 @@ impl Columns {
     /// The text of a table of jobs, in a form that needs no columns.
     pub fn jobs(&self, file: &str) -> Result<String> {
         let text = super::decoded_text(file)?;
-        let is_refused = || import::table::Chooser::of(&text).is_some_and(|chooser| chooser.is_refused());
+        let is_refused = || import::table::ColumnChooser::of(&text).is_some_and(|chooser| chooser.needs_choice());
         if self.is_empty() && !is_refused() {
             return Ok(text);
         }
-        jobs::table::apply_column_map(&text, &self.map()?).map_err(with_advice).with_context(|| name(file))
+        jobs::table::apply_column_map(&text, &self.map()?).map_err(with_advice).with_context(|| display_name(file))
     }
 }
 
 /// An error of a table, with the flag that supplies a missing column.
-pub(super) fn with_advice(TableError { error, missing }: TableError) -> Error {
-    match missing {
+pub(super) fn with_advice(TableError { error, unmatched_column }: TableError) -> Error {
+    match unmatched_column {
         Some("length") => anyhow!("{error}\nname the heading of the tasks' lengths with --column work=HEADING"),
         Some(column) => {
             anyhow!("{error}\nname its heading with --column {column}=HEADING, or go without by --column {column}=")

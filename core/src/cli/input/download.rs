@@ -3,16 +3,16 @@
 use anyhow::{Context as _, Result, ensure};
 use std::io::{self, Read};
 use std::path::{MAIN_SEPARATOR, Path};
-use switchyard_office::{ARCHIVE_MAX, Budget, File, TEXT_MAX, is_archive, unpack};
+use switchyard_office::{ARCHIVE_MAX, File, TEXT_MAX, UnpackBudget, is_archive, unpack};
 use walkdir::WalkDir;
 
 /// The files at `path`; not empty. What cannot be had is a file with an error, and has `path` itself if that is all of it.
-pub fn download(path: &str) -> Vec<File> {
+pub fn read_download(path: &str) -> Vec<File> {
     files(path).unwrap_or_else(|error| vec![File { path: path.to_owned(), bytes: Err(format!("{error:#}")) }])
 }
 
 fn files(path: &str) -> Result<Vec<File>> {
-    let (mut budget, mut files) = (Budget::default(), Vec::new());
+    let (mut budget, mut files) = (UnpackBudget::default(), Vec::new());
     if !Path::new(path).is_dir() {
         let bytes = if path == "-" { read_bounded(io::stdin().lock())? } else { read(Path::new(path))? };
         if !is_archive(&bytes) {
@@ -21,7 +21,7 @@ fn files(path: &str) -> Result<Vec<File>> {
         files = unpack(path, &bytes, &mut budget)?;
     }
     let walk = WalkDir::new(path).min_depth(1).sort_by_file_name().into_iter();
-    let walk = walk.filter_entry(|entry| !Budget::is_ignored(&entry.file_name().to_string_lossy()));
+    let walk = walk.filter_entry(|entry| !UnpackBudget::is_ignored(&entry.file_name().to_string_lossy()));
     // A link could lead to the teacher's own files.
     for entry in
         walk.take_while(|_| path != "-").filter(|entry| entry.as_ref().map_or(true, |it| it.file_type().is_file()))

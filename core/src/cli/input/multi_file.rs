@@ -1,6 +1,6 @@
 //! Folders, and several files that are one application: Kubernetes manifests, or Compose files above each other.
 
-use super::{bytes, name, read_relative};
+use super::{bytes, display_name, read_relative};
 use anyhow::{Context as _, Result, bail, ensure};
 use std::collections::BTreeSet;
 use std::path::Path;
@@ -69,21 +69,21 @@ pub(super) fn import(sources: &[String]) -> Result<Imported> {
     };
     let (mut taken, mut notes) = (Vec::new(), Vec::new());
     for file in &files {
-        let is = || format!("{} is {}", name(&file.path), kind(file.format));
+        let is = || format!("{} is {}", display_name(&file.path), kind(file.format));
         match file.format {
             None if !file.is_named => notes.push(format!("{}: it is skipped", is())),
-            None if format == Format::Compose => taken.push((name(&file.path), file)),
+            None if format == Format::Compose => taken.push((display_name(&file.path), file)),
             Some(own @ (Format::Kubernetes | Format::Compose)) => {
                 ensure!(
                     own == format,
                     "{}, and {} is {}: run them separately",
                     is(),
-                    name(&first.path),
+                    display_name(&first.path),
                     kind(Some(format))
                 );
                 // In a folder they are variants of each other as often as parts.
                 ensure!(own != Format::Compose || file.is_named, "{}: name those to be merged, in their order", is());
-                taken.push((name(&file.path), file));
+                taken.push((display_name(&file.path), file));
             }
             _ => bail!("{}: only Kubernetes manifests, or Compose files, are run together", is()),
         }
@@ -102,7 +102,7 @@ fn read(sources: &[String]) -> Result<Vec<File>> {
             if !known.insert(fs::canonicalize(&path).unwrap_or_else(|_| path.clone().into())) {
                 continue;
             }
-            let text = import::text(&bytes(&path)?).with_context(|| name(&path))?.into_owned();
+            let text = import::text(&bytes(&path)?).with_context(|| display_name(&path))?.into_owned();
             size += text.len();
             ensure!(size <= TEXT_LIMIT, "the files have more than {} MB in all", TEXT_LIMIT / 1_000_000);
             let is_known = |format: &Format| *format != Format::Scenario || RunConfig::is_readable(&text);
@@ -132,7 +132,8 @@ fn kind(format: Option<Format>) -> &'static str {
 fn title(sources: &[String]) -> String {
     const SHOWN_MAX: usize = 3;
     let last = |source: &String| {
-        let path = fs::canonicalize(source).ok().filter(|_| is_folder(source)).unwrap_or_else(|| name(source).into());
+        let path =
+            fs::canonicalize(source).ok().filter(|_| is_folder(source)).unwrap_or_else(|| display_name(source).into());
         path.file_name().unwrap_or_default().to_string_lossy().into_owned()
     };
     let more = (sources.len() > SHOWN_MAX).then(|| "...".to_owned());

@@ -88,7 +88,7 @@ impl Draw {
 }
 
 /// Runs an experiment and tells its story; as JSON, with all that was recorded.
-pub fn report(subject: &LabInput, made_by: &MadeBy, as_json: bool, file: Option<&Path>) -> Result<ExitCode> {
+pub fn report_experiment(subject: &LabInput, made_by: &MadeBy, as_json: bool, file: Option<&Path>) -> Result<ExitCode> {
     let judged = judge_recording(subject, None)?;
     let story = judged.story(Language::En);
     let verdict = as_json.then(|| verdict(&judged)).flatten();

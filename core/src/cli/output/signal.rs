@@ -4,7 +4,7 @@
 
 mod children;
 
-pub use children::{Group, kill_groups, supervise};
+pub use children::{ProcessGroup, kill_groups, supervise};
 
 use std::ffi::{CString, OsStr, c_char, c_int};
 use std::ptr;

@@ -1,6 +1,6 @@
 //! Hands the rows of a run to SQLite, a batch in each transaction.
 
-use super::rows::{self, Owner};
+use super::rows::{self, RowOwner};
 use rusqlite::types::ValueRef;
 use rusqlite::{Connection, Result, TransactionBehavior, params_from_iter};
 use std::ops::Range;
@@ -14,7 +14,7 @@ const ROWS_PER_INSERT: usize = 32;
 pub fn run(db: &mut Connection, origin: &Origin, additions: &Additions) -> Result<i64> {
     let batch = origin.batch_with(additions, &Reached::start());
     let change = db.transaction_with_behavior(TransactionBehavior::Immediate)?;
-    let run = Owner::Run.next_number(&change)?;
+    let run = RowOwner::Run.next_number(&change)?;
     tables(&change, run, &batch)?;
     change.commit().map(|()| run)
 }
@@ -71,7 +71,7 @@ impl Rows<'_> {
             let number = |column| parameter(if equal.contains(&column) { 0 } else { place }, column);
             format!("({run},?{})", (0..width).map(|column| number(column).to_string()).collect::<Vec<_>>().join(",?"))
         };
-        let target = rows::target(db, self.table.name(), 1 + width)?;
+        let target = rows::insert_target(db, self.table.name(), 1 + width)?;
         let values = (0..at_once).map(row).collect::<Vec<_>>().join(",");
         // Unlike ABORT, FAIL needs no journal for each statement.
         let conflict = if self.table == Table::Outages { "REPLACE" } else { "FAIL" };

@@ -9,14 +9,14 @@ const SWEEP_TABLES: [&str; 6] = ["sweeps", "trial_rows", "trial_values", "trial_
 
 /// What a row belongs to.
 #[derive(Clone, Copy)]
-pub enum Owner {
+pub enum RowOwner {
     Run,
     Sweep,
 }
 
-impl Owner {
+impl RowOwner {
     /// The first column of each of its tables.
-    pub fn name(self) -> &'static str {
+    pub fn key_column(self) -> &'static str {
         match self {
             Self::Run => "run",
             Self::Sweep => "sweep",
@@ -27,7 +27,7 @@ impl Owner {
     pub fn next_number(self, db: &Connection) -> Result<i64> {
         let mut last = 0_i64;
         for table in self.tables(db)? {
-            let query = format!("SELECT coalesce(max({}), 0) FROM {table}", self.name());
+            let query = format!("SELECT coalesce(max({}), 0) FROM {table}", self.key_column());
             last = last.max(db.query_row(&query, [], |row| row.get(0))?);
         }
         Ok(last.saturating_add(1))
@@ -38,7 +38,7 @@ impl Owner {
         let change = db.transaction_with_behavior(TransactionBehavior::Immediate)?;
         let mut rows = 0;
         for table in self.tables(&change)? {
-            rows += change.execute(&format!("DELETE FROM {table} WHERE {} = ?", self.name()), [number])?;
+            rows += change.execute(&format!("DELETE FROM {table} WHERE {} = ?", self.key_column()), [number])?;
         }
         change.commit().map(|()| rows > 0)
     }
@@ -56,7 +56,7 @@ impl Owner {
 }
 
 /// A table with its first columns, such as `claims ("run", "figure")`. `ALTER TABLE` adds others behind them.
-pub fn target(db: &Connection, table: &str, columns: usize) -> Result<String> {
+pub fn insert_target(db: &Connection, table: &str, columns: usize) -> Result<String> {
     let mut query = db.prepare_cached("SELECT format('\"%w\"', name) FROM pragma_table_info(?) ORDER BY cid")?;
     let names: Vec<String> = query.query_map([table], |row| row.get(0))?.take(columns).collect::<Result<_>>()?;
     Ok(if names.is_empty() { table.to_owned() } else { format!("{table} ({})", names.join(", ")) })
@@ -64,5 +64,5 @@ pub fn target(db: &Connection, table: &str, columns: usize) -> Result<String> {
 
 /// What follows `INTO` for one row, with a parameter for each of the table's first columns.
 pub fn single_row_sql(db: &Connection, table: &str, columns: usize) -> Result<String> {
-    Ok(format!("{} VALUES ({})", target(db, table, columns)?, vec!["?"; columns].join(", ")))
+    Ok(format!("{} VALUES ({})", insert_target(db, table, columns)?, vec!["?"; columns].join(", ")))
 }

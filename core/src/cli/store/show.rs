@@ -1,6 +1,6 @@
 //! `switchyard show`: the runs and sweeps of a database, or one of them, which it can also delete.
 
-use super::rows::Owner;
+use super::rows::RowOwner;
 use crate::cli::{output, sweep};
 use anyhow::{Context as _, Result, bail, ensure};
 use clap::{ArgGroup, Args, ValueEnum};
@@ -61,10 +61,10 @@ pub fn show(options: &Options) -> Result<ExitCode> {
 
 impl Options {
     fn delete(&self, db: &mut Connection) -> Result<String> {
-        let named = self.run.map(|run| (Owner::Run, run)).or(self.sweep.map(|sweep| (Owner::Sweep, sweep)));
+        let named = self.run.map(|run| (RowOwner::Run, run)).or(self.sweep.map(|sweep| (RowOwner::Sweep, sweep)));
         let (owner, number) = named.context("expected the number of a run or a sweep")?;
-        ensure!(owner.delete(db, number)?, "there is no {} {number}", owner.name());
-        Ok(format!("deleted {} {number}\n", owner.name()))
+        ensure!(owner.delete(db, number)?, "there is no {} {number}", owner.key_column());
+        Ok(format!("deleted {} {number}\n", owner.key_column()))
     }
 
     fn text(&self, db: &Connection) -> Result<String> {

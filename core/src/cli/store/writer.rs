@@ -62,7 +62,7 @@ impl StoreWriter {
     }
 
     /// To be called between steps, at least once in a thousand.
-    pub fn pause(&mut self, world: &World, fingerprint: Fingerprint) -> Result<()> {
+    pub fn flush_if_due(&mut self, world: &World, fingerprint: Fingerprint) -> Result<()> {
         self.recorder.gather(world);
         let is_old = self.since_metrics.elapsed() >= BATCH_AGE_MAX;
         if is_old {

@@ -98,8 +98,10 @@ impl<'a> StoppingRule<'a> {
 pub fn of<'a>(design: &'a Design, trials: &Trials) -> Option<Conclusion<'a>> {
     let seeds = StoppingRule::new(design).sufficient_seeds(trials)?;
     let counted = trials.all[..seeds * design.settings.len()].iter().enumerate();
-    let mut unmet = counted.filter_map(|(place, trial)| Some((trials.at(place), trial.as_ref()?.unmet.as_ref()?)));
-    let work: Vec<_> = (0..design.settings.len()).map(|setting| trials.work(setting, seeds)).collect();
+    let mut unmet = counted.filter_map(|(place, trial)| {
+        Some((trials.replication_and_setting(place), trial.as_ref()?.unmet_claims.as_ref()?))
+    });
+    let work: Vec<_> = (0..design.settings.len()).map(|setting| trials.mean_work(setting, seeds)).collect();
     let shortfalls = shortfalls(&work);
     Some(Conclusion {
         design,
@@ -145,7 +147,7 @@ fn compare<'a>(
     let may_win = rows.len() > 1 && better != Better::Neither && !rows[best].is_barred && rows[best].estimate.is_some();
     let wins = may_win && rows.iter().filter(is_beaten).count() == rows.len() - 1;
     let against = rows[best].setting;
-    let is_reserved = trials.is_reserved && key == "utilisation";
+    let is_reserved = trials.has_reserved_utilisation && key == "utilisation";
     Comparison { figure: key, unit, better, is_reserved, against, winner: wins.then_some(against), rows }
 }
 

@@ -1,6 +1,6 @@
 //! A sweep as an indexed Job of Kubernetes. A ConfigMap carries the plan, and each part has its database on a shared volume.
 
-use super::plan::Sweep;
+use super::plan::LoadedSweep;
 use crate::cli::memory;
 use anyhow::{Result, ensure};
 use serde_json::json;
@@ -12,7 +12,7 @@ const RETRIES: u32 = 3;
 const NOBODY: u32 = 65_534;
 
 /// A list of both objects, in JSON.
-pub fn manifest(sweep: &Sweep, parts: u32, image: &str, volume: &str) -> Result<String> {
+pub fn manifest(sweep: &LoadedSweep, parts: u32, image: &str, volume: &str) -> Result<String> {
     let (plan, key) = (sweep.portable_plan()?, sweep.key());
     ensure!(
         plan.len() + sweep.scenario.len() < CONFIG_BYTES,
@@ -26,7 +26,7 @@ pub fn manifest(sweep: &Sweep, parts: u32, image: &str, volume: &str) -> Result<
     let index = "metadata.annotations['batch.kubernetes.io/job-completion-index']";
     let (part, store) = (format!("$(PART)/{parts}"), format!("/results/{key}-$(PART).db"));
     let args = ["sweep", "/plan/plan.yaml", "--part", &part, "--store", &store, "--threads", "1"];
-    let args: Vec<_> = args.map(str::to_owned).into_iter().chain(memory::flag()).collect();
+    let args: Vec<_> = args.map(str::to_owned).into_iter().chain(memory::limit_flag()).collect();
     let container = json!({
         "name": "sweep",
         "image": image,

@@ -43,7 +43,7 @@ pub(super) fn merge_file(db: &mut Connection, file: &Path) -> Result<()> {
         for (number, mut design, scenario) in trials::sweeps(&part)? {
             let theirs = Trials::read(&part, number, &design)?;
             // Of two plans that differ in their number of seeds, the larger holds.
-            let known = trials::find(db, &design, &scenario)?;
+            let known = trials::find_sweep(db, &design, &scenario)?;
             design = known.map(|(_, known)| known).filter(|known| known.seeds >= design.seeds).unwrap_or(design);
             super::stored::note_other_versions(db, &design, &scenario)?;
             let mut ours = Trials::load(db, &design, &scenario)?;
@@ -54,7 +54,7 @@ pub(super) fn merge_file(db: &mut Connection, file: &Path) -> Result<()> {
                     None => new.push((place, trial)),
                     Some(same) if same.agrees_with(&trial) => {}
                     Some(_) => {
-                        let seed = design.seed(ours.at(place).0);
+                        let seed = design.seed(ours.replication_and_setting(place).0);
                         bail!("a trial with seed {seed} has a different result here: expected parts of the same build");
                     }
                 }

@@ -37,7 +37,7 @@ struct Plan {
     scripts: BTreeMap<String, String>,
 }
 
-pub struct Sweep {
+pub struct LoadedSweep {
     pub design: Design,
     /// As YAML, with what the plan sets for all.
     pub scenario: String,
@@ -48,7 +48,7 @@ pub struct Sweep {
     plan: Plan,
 }
 
-impl Sweep {
+impl LoadedSweep {
     /// `files` are put in force before what the plan sets.
     pub fn read(file: &Path, files: &[ScriptFile], columns: &input::Columns) -> Result<Self> {
         let name = file.to_str().context("the plan's name is not in UTF-8")?;
@@ -80,10 +80,10 @@ impl Sweep {
             Ok(text)
         };
         let mut common = setting(plan.set.0.iter().map(|(path, value)| (path, value))).context("set")?;
-        scripts::inline(&mut common, &mut read).context("set")?;
+        scripts::inline_script_files(&mut common, &mut read).context("set")?;
         // The design has the scripts' texts, so an edited script starts a new sweep.
         let mut settings = settings(&plan.vary).context("vary")?;
-        settings.iter_mut().try_for_each(|setting| scripts::inline(setting, &mut read)).context("vary")?;
+        settings.iter_mut().try_for_each(|setting| scripts::inline_script_files(setting, &mut read)).context("vary")?;
         let sets: Vec<_> = files.iter().flat_map(ScriptFile::pairs).chain(pairs(&common)).collect();
         let input::LoadedScenario { config: base, mut notes, .. } =
             columns.scenario(source, &sets).context("scenario")?;
@@ -102,14 +102,14 @@ impl Sweep {
         };
         design.check().map_err(anyhow::Error::msg)?;
         let tasks: usize = base.scenario.workload.iter().map(|source| source.tasks.len()).sum();
-        memory::allow((design.trials() as u64 + design.settings.len() as u64 * tasks as u64) * ITEM_BYTES);
+        memory::allow_extra_bytes((design.trials() as u64 + design.settings.len() as u64 * tasks as u64) * ITEM_BYTES);
         let figures = design.figures.iter().map(|key| figure(key)).collect::<Result<_>>()?;
         let under = |setting: &Setting| config_for(&base, setting).with_context(|| format!("vary: {}", setting.name));
         let configs = design.settings.iter().map(under).collect::<Result<Vec<_>>>()?;
         let scenarios = configs.iter().map(|config| &config.scenario);
         notes.extend(scripts::unused_notes(files, scenarios.clone()));
         notes.extend(scripts::silenced_note(scenarios));
-        let notes = notes::of_lanes(&notes, design.settings.iter().map(|setting| &setting.name).zip(&configs));
+        let notes = notes::report_lane_notes(&notes, design.settings.iter().map(|setting| &setting.name).zip(&configs));
         Ok(Self { design, scenario: base.to_yaml(), configs, figures, notes, plan })
     }
 }

@@ -9,7 +9,7 @@ use switchyard::export::text_cell;
 use switchyard::race::{Better, Unit, Work};
 
 pub fn text(conclusion: &Conclusion) -> String {
-    let mut text = format!("{}\n{}\n", conclusion.design.title, extent(conclusion));
+    let mut text = format!("{}\n{}\n", conclusion.design.title, provenance_line(conclusion));
     for comparison in &conclusion.comparisons {
         let line = |row: &Row| {
             let note = match row.difference {
@@ -41,7 +41,7 @@ pub fn shortfall_notes(conclusion: &Conclusion) -> Vec<String> {
 }
 
 /// What made the result.
-pub fn extent(Conclusion { design, seeds, .. }: &Conclusion) -> String {
+pub fn provenance_line(Conclusion { design, seeds, .. }: &Conclusion) -> String {
     let stopped = match design.stop.filter(|_| *seeds < design.seeds as usize) {
         Some(stop) => format!(" (enough for intervals within {} of their means)", stop.within),
         None => String::new(),
@@ -90,9 +90,9 @@ pub fn trials_csv(Conclusion { design, seeds, .. }: &Conclusion, trials: &Trials
     let figures = design.figures.iter().map(String::as_str);
     csv.write_record(["setting", "seed", "fingerprint", "unmet"].into_iter().chain(figures))?;
     for (place, trial) in trials.all[..seeds * design.settings.len()].iter().flatten().enumerate() {
-        let (replication, setting) = trials.at(place);
+        let (replication, setting) = trials.replication_and_setting(place);
         let (name, fingerprint) = (&design.settings[setting].name, format!("{:016x}", trial.fingerprint));
-        let unmet = trial.unmet.as_deref().map(text_cell);
+        let unmet = trial.unmet_claims.as_deref().map(text_cell);
         csv.serialize((text_cell(name), design.seed(replication), fingerprint, unmet, &trial.values))?;
     }
     Ok(String::from_utf8(csv.into_inner()?)?)

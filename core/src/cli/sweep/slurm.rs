@@ -5,7 +5,7 @@
 mod array;
 
 use super::conclusion::StoppingRule;
-use super::plan::Sweep;
+use super::plan::LoadedSweep;
 use super::trials::Trials;
 use super::{Options, merge};
 use crate::cli::{memory, output};
@@ -17,13 +17,13 @@ use std::fs;
 use std::path::Path;
 
 /// True when the database has all trials.
-pub(super) fn is_done(sweep: &Sweep, db: &mut Connection, options: &Options) -> Result<bool> {
+pub(super) fn advance_job(sweep: &LoadedSweep, db: &mut Connection, options: &Options) -> Result<bool> {
     let folder = std::path::absolute(options.database().with_extension("parts"))?.join(sweep.key());
     fs::create_dir_all(&folder).with_context(|| format!("{} cannot be made", folder.display()))?;
     let (name, mut ended) = (format!("switchyard-{}", sweep.key()), None);
     if !options.dry_run {
         ended = Submitted::read(&folder);
-        let queued = array::queued(&name, ended.as_ref())?;
+        let queued = array::count_queued_parts(&name, ended.as_ref())?;
         if queued > 0 {
             output::eprint_line(format_args!("{queued} parts of {name} wait or run: call this again later"));
             return Ok(false);
@@ -36,13 +36,14 @@ pub(super) fn is_done(sweep: &Sweep, db: &mut Connection, options: &Options) -> 
         return Ok(true);
     }
     let missing = (0..trials.all.len()).filter(|place| trials.all[*place].is_none());
-    let parts: BTreeSet<_> = missing.map(|place| trials.at(place).0 % options.parts as usize + 1).collect();
+    let parts: BTreeSet<_> =
+        missing.map(|place| trials.replication_and_setting(place).0 % options.parts as usize + 1).collect();
     let (array, cut) = (ranges(&parts), (sweep.design.seeds, options.parts));
     if let Some(ended) = ended.filter(|ended| ended.cut == cut) {
         let failed = format!("parts {array} of job {} ended unfinished: {}", ended.job, log(&folder, &parts));
         // A call in a loop would submit for ever what cannot succeed.
         ensure!(
-            trials.count() != ended.trials,
+            trials.completed_count() != ended.trials,
             "{failed}\nthe job added no trial, so only the next call submits them again"
         );
         output::note(failed);
@@ -56,7 +57,7 @@ pub(super) fn is_done(sweep: &Sweep, db: &mut Connection, options: &Options) -> 
     } else {
         let job = array::submit(&file, &folder)?;
         output::eprint_line(format_args!("submitted parts {array} as job {job}: call this again when it has ended"));
-        Submitted { job, cut, trials: trials.count() }.write(&folder)?;
+        Submitted { job, cut, trials: trials.completed_count() }.write(&folder)?;
     }
     Ok(false)
 }
@@ -82,7 +83,7 @@ fn log(folder: &Path, parts: &BTreeSet<usize>) -> String {
 }
 
 fn script(name: &str, array: &str, parts: u32, folder: &Path) -> Result<String> {
-    let limit = memory::flag().map(|flag| format!(" {flag}")).unwrap_or_default();
+    let limit = memory::limit_flag().map(|flag| format!(" {flag}")).unwrap_or_default();
     // Slurm takes the whole path of the output for a pattern, the folder included. Its own log has the reason of a kill, too.
     let (output, redirection) = match folder.to_string_lossy().contains(['%', '\\']) {
         true => ("/dev/null", r#" >>"part-$SLURM_ARRAY_TASK_ID.log" 2>&1"#),

@@ -23,7 +23,7 @@ pub fn list(db: &Connection) -> Result<Vec<StoredSweep>> {
     for (sweep, design, _) in trials::sweeps(db)? {
         let trials = Trials::read(db, sweep, &design)?;
         let state = if conclusion::of(&design, &trials).is_some() { "finished" } else { "unfinished" };
-        let (trials, planned) = (trials.count(), design.trials());
+        let (trials, planned) = (trials.completed_count(), design.trials());
         all.push(StoredSweep { sweep, title: design.title, version: design.version, state, trials, planned });
     }
     Ok(all)
@@ -60,7 +60,7 @@ pub fn result(db: &Connection, number: u32, as_json: bool) -> Result<String> {
     let found = trials::sweeps(db)?.into_iter().find(|(sweep, ..)| *sweep == i64::from(number));
     let (sweep, design, _) = found.context("there is no such sweep")?;
     let trials = Trials::read(db, sweep, &design)?;
-    let lacking = || format!("it has {} of {} trials", trials.count(), design.trials());
+    let lacking = || format!("it has {} of {} trials", trials.completed_count(), design.trials());
     let conclusion = conclusion::of(&design, &trials).with_context(lacking)?;
     Ok(if as_json { output::json(&conclusion)? + "\n" } else { report::text(&conclusion) })
 }

@@ -2,7 +2,7 @@
 
 use super::Part;
 use super::conclusion::StoppingRule;
-use super::plan::Sweep;
+use super::plan::LoadedSweep;
 use super::trials::{Trial, Trials};
 use crate::cli::{backlog, progress};
 use anyhow::{Context as _, Result};
@@ -26,7 +26,7 @@ const THREADS_MAX: usize = 1_024;
 
 /// How many trials it ran.
 pub fn run(
-    sweep: &Sweep,
+    sweep: &LoadedSweep,
     trials: &mut Trials,
     db: &mut Connection,
     part: Option<Part>,
@@ -39,8 +39,12 @@ pub fn run(
     if is_enough(trials) {
         return Ok(0);
     }
-    let is_due = |place: &usize| trials.all[*place].is_none() && part.is_none_or(|part| part.has(trials.at(*place).0));
-    let due: Vec<_> = (0..design.trials()).filter(is_due).map(|place| (place, trials.at(place))).collect();
+    let is_due = |place: &usize| {
+        trials.all[*place].is_none()
+            && part.is_none_or(|part| part.has_replication(trials.replication_and_setting(*place).0))
+    };
+    let due: Vec<_> =
+        (0..design.trials()).filter(is_due).map(|place| (place, trials.replication_and_setting(place))).collect();
     let (next, is_over, bar) = (AtomicUsize::new(0), AtomicBool::new(false), progress::bar(due.len() as u64));
     let mut ran = 0;
     let kept = thread::scope(|scope| {
@@ -77,7 +81,7 @@ pub fn run(
 }
 
 /// `None` when the sweep is over before the trial is.
-fn trial(sweep: &Sweep, setting: usize, seed: u64, is_over: &AtomicBool) -> Result<Option<Trial>> {
+fn trial(sweep: &LoadedSweep, setting: usize, seed: u64, is_over: &AtomicBool) -> Result<Option<Trial>> {
     let mut config = sweep.configs[setting].clone();
     config.scenario.seed = seed;
     let named = || format!("{}, seed {seed}", sweep.design.settings[setting].name);
@@ -88,7 +92,7 @@ fn trial(sweep: &Sweep, setting: usize, seed: u64, is_over: &AtomicBool) -> Resu
         if is_over.load(Relaxed) {
             return Ok(None);
         }
-        backlog::check(&world).with_context(named)?;
+        backlog::check_waiting(&world).with_context(named)?;
     }
     world.check_scripts().with_context(named)?;
     let view = world.view();
@@ -98,7 +102,7 @@ fn trial(sweep: &Sweep, setting: usize, seed: u64, is_over: &AtomicBool) -> Resu
     let storable = |value: f64| value.is_finite().then_some(value + 0.0);
     Ok(Some(Trial {
         fingerprint: fingerprint.value(),
-        unmet: (!unmet.is_empty()).then(|| unmet.join("; ")),
+        unmet_claims: (!unmet.is_empty()).then(|| unmet.join("; ")),
         values: sweep.figures.iter().map(|figure| figure.of(&view.metrics, &view.tally).and_then(storable)).collect(),
         work: Some(Work::of(&view)),
     }))

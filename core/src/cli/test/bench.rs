@@ -1,7 +1,7 @@
 //! Runs of one program: which clock it gets, whether its seed can be trusted, and what is said when it crashes.
 
-use super::cluster::{Clock, Cluster, Setup};
-use super::log::Log;
+use super::cluster::{Clock, Cluster, ClusterSetup};
+use super::log::NodeLog;
 use super::preload::scratch_folder;
 use super::process::{Process, poll};
 use super::program::Program;
@@ -14,7 +14,7 @@ use std::path::Path;
 use std::time::Duration;
 use switchyard::lab::workbench::{Abort, Run, Script, Test};
 
-pub struct Bench {
+pub struct ProgramRunner {
     pub program: Program,
     /// `Auto` gives way to `Real` for good.
     pub clock: Clock,
@@ -35,7 +35,7 @@ pub struct ProcessRun {
     pub divergence: Option<String>,
 }
 
-impl Bench {
+impl ProgramRunner {
     /// Plays a script in virtual time if it may and can; else `fall_back` hears why not, before the run in real time. With
     /// `twice`, a second run beside the first shows whether the seed can be trusted. The nodes' logs go to the folder `logs`.
     pub fn play(
@@ -46,8 +46,9 @@ impl Bench {
         fall_back: &mut dyn FnMut(&str),
     ) -> Result<ProcessRun> {
         let (played, second) = std::thread::scope(|threads| {
-            let second = (twice && self.clock != Clock::Real).then(|| threads.spawn(|| self.once(test, script, None)));
-            (self.once(test, script, logs), second.map(|second| second.join().expect("a run ends without a panic")))
+            let second =
+                (twice && self.clock != Clock::Real).then(|| threads.spawn(|| self.run_once(test, script, None)));
+            (self.run_once(test, script, logs), second.map(|second| second.join().expect("a run ends without a panic")))
         });
         let mut played = played?;
         if let Some(second) = second.transpose()?.filter(|_| played.obstacle.is_none()) {
@@ -57,7 +58,7 @@ impl Bench {
             Some(why) if self.clock == Clock::Auto => {
                 fall_back(why);
                 self.clock = Clock::Real;
-                self.once(test, script, logs)
+                self.run_once(test, script, logs)
             }
             _ => Ok(played),
         }
@@ -68,14 +69,15 @@ impl Bench {
         if self.clock == Clock::Real || test.concurrency == 1 && test.nodes.len() == 1 {
             return Ok(None);
         }
-        let (folder, name, mut log) = (scratch_folder()?, &test.nodes[0], Log::default());
+        let (folder, name, mut log) = (scratch_folder()?, &test.nodes[0], NodeLog::default());
         let Ok(mut process) = Process::start(self.program.command(folder.path(), None)) else { return Ok(None) };
         let init = |id| json!({"src": "c0", "dest": name, "body": {"type": "init", "msg_id": id, "node_id": name, "node_ids": test.nodes}});
         let (began, patience) = (Stopwatch::start(), Duration::from_micros(test.init_timeout.0));
         let mut is_healthy = process.write(&[&format!("{}\n{}", init(1), init(2))]).is_ok();
         while is_healthy && process.lines.is_empty() {
             let ready = poll([&process].into_iter(), Duration::from_millis(100))[0];
-            is_healthy = process.exchange(ready, &mut log).is_ok() && !process.is_over() && began.elapsed() < patience;
+            is_healthy =
+                process.exchange(ready, &mut log).is_ok() && !process.is_output_drained() && began.elapsed() < patience;
         }
         process.stop(&mut log);
         Ok((!is_healthy).then(|| {
@@ -87,15 +89,15 @@ impl Bench {
     }
 
     /// A single run under the present clock. Its nodes have a new working folder.
-    pub fn once(&self, test: &Test, script: &Script, logs: Option<&Path>) -> Result<ProcessRun> {
+    pub fn run_once(&self, test: &Test, script: &Script, logs: Option<&Path>) -> Result<ProcessRun> {
         let log = |name: &String| {
             let path = logs.map(|folder| folder.join(format!("{name}.log")));
             let file =
                 path.map(|path| File::create(&path).with_context(|| format!("{} cannot be written", path.display())));
-            Ok(Log::new(file.transpose()?, (self.copies_logs && logs.is_some()).then(|| name.clone())))
+            Ok(NodeLog::new(file.transpose()?, (self.copies_logs && logs.is_some()).then(|| name.clone())))
         };
         let (program, folder, clock, progress) = (&self.program, scratch_folder()?, self.clock, self.progress.as_ref());
-        let setup = Setup {
+        let setup = ClusterSetup {
             program,
             folder: folder.path(),
             clock,
@@ -111,7 +113,7 @@ impl Bench {
         cluster.stop();
         let clause = |abort: &Abort| format!("{} {}", test.nodes[abort.node], abort.what);
         let crash = run.abort.as_ref().map(|abort| {
-            let (mut message, member) = (clause(abort), &cluster.members[abort.node]);
+            let (mut message, member) = (clause(abort), &cluster.nodes[abort.node]);
             message.extend(abort.line.iter().map(|line| format!("\n  the line: {line}")));
             message.extend(
                 member.last_input.iter().map(|line| format!("\n  its last input: {line}{}", member.log.tail_section())),
@@ -120,14 +122,14 @@ impl Bench {
         });
         // The preload may be why a node that has started cannot be initialised.
         let is_obstacle = |abort: &&Abort| {
-            cluster.needs_real_time || run.began.is_none() && cluster.members[abort.node].last_input.is_some()
+            cluster.needs_real_time || run.initialised_at.is_none() && cluster.nodes[abort.node].last_input.is_some()
         };
         let obstacle = run.abort.as_ref().filter(|_| clock != Clock::Real).filter(is_obstacle).map(clause);
         let silent = run.silent_nodes().into_iter().take(3).map(|(node, request)| {
-            let (name, log) = (&test.nodes[node], cluster.members[node].log.tail_section());
+            let (name, log) = (&test.nodes[node], cluster.nodes[node].log.tail_section());
             format!("{name} has hung or fallen silent: it has sent nothing since this request\n  {request}{log}")
         });
-        let flooded = cluster.members.iter().zip(&test.nodes).filter(|(member, _)| member.log.is_cut());
+        let flooded = cluster.nodes.iter().zip(&test.nodes).filter(|(member, _)| member.log.is_truncated());
         let notes = silent.chain(flooded.map(|(_, name)| format!("{name} floods its log, which is cut off"))).collect();
         Ok(ProcessRun { run, crash, notes, obstacle, divergence: None })
     }

@@ -3,8 +3,8 @@
 //! In real time all run at once. In virtual time the host hands a node a line and reads until the node says that it is idle. A
 //! node asks for that with its first line; until it has, it gets nothing but `init`. `static/manual/en/nodes.md` has the protocol.
 
-use super::contention::Waits;
-use super::log::Log;
+use super::contention::CpuWaits;
+use super::log::NodeLog;
 use super::process::{Process, poll};
 use super::program::Program;
 use super::progress::Progress;
@@ -35,7 +35,7 @@ pub enum Clock {
 }
 
 /// What all nodes of a run share.
-pub struct Setup<'a> {
+pub struct ClusterSetup<'a> {
     pub program: &'a Program,
     /// Their working folder.
     pub folder: &'a Path,
@@ -46,59 +46,59 @@ pub struct Setup<'a> {
 }
 
 pub struct Cluster<'a> {
-    setup: Setup<'a>,
+    setup: ClusterSetup<'a>,
     cores: usize,
     /// The number of lines and alarms so far.
-    inputs: u64,
+    input_count: u64,
     /// When the operations began, and the most by which the host has been late since.
     operations_start: Option<Duration>,
-    late: Duration,
+    max_lateness: Duration,
     stopwatch: Stopwatch,
     /// When the latest input was written.
-    written: Duration,
-    pub members: Vec<Member>,
+    last_input_at: Duration,
+    pub nodes: Vec<ClusterNode>,
     /// In virtual time, the node that has not become idle after its input, and that input's time. In real time, the nodes that
     /// have lines, and when those were read.
     nodes_to_read: VecDeque<(usize, Time)>,
     /// In real time, when the pipes were last read.
-    polled: Option<Time>,
+    last_poll_at: Option<Time>,
     /// True when the run was aborted for a reason that real time would not have.
     pub needs_real_time: bool,
 }
 
-pub struct Member {
+pub struct ClusterNode {
     /// What starts its process, until that is done.
     command: Option<Command>,
     process: Option<Process>,
-    pub log: Log,
+    pub log: NodeLog,
     /// The beginning of the latest message that it was given.
     pub last_input: Option<String>,
     has_joined: bool,
     /// Those of its process when the operations began.
-    waits: Waits,
+    initial_waits: CpuWaits,
 }
 
 impl<'a> Cluster<'a> {
-    pub fn new(setup: Setup<'a>, logs: Vec<Log>) -> Self {
-        let member = |log| Member {
+    pub fn new(setup: ClusterSetup<'a>, logs: Vec<NodeLog>) -> Self {
+        let member = |log| ClusterNode {
             process: None,
             log,
             last_input: None,
             command: None,
             has_joined: false,
-            waits: Waits::default(),
+            initial_waits: CpuWaits::default(),
         };
         Self {
             setup,
-            inputs: 0,
+            input_count: 0,
             operations_start: None,
-            late: Duration::ZERO,
+            max_lateness: Duration::ZERO,
             cores: crate::cli::cores(),
             stopwatch: Stopwatch::start(),
-            members: logs.into_iter().map(member).collect(),
+            nodes: logs.into_iter().map(member).collect(),
             nodes_to_read: VecDeque::new(),
-            polled: None,
-            written: Duration::ZERO,
+            last_poll_at: None,
+            last_input_at: Duration::ZERO,
             needs_real_time: false,
         }
     }
@@ -106,12 +106,13 @@ impl<'a> Cluster<'a> {
     /// How far the machine has fallen behind in real time. The nodes must still run.
     pub fn lag(&self) -> Option<Lag> {
         let length = self.stopwatch.elapsed() - self.operations_start.filter(|_| !self.is_virtual())?;
-        let waits: Vec<_> = self.members.iter().map(|member| member.waits_now().since(member.waits)).collect();
+        let waits: Vec<_> = self.nodes.iter().map(|member| member.waits_now().since(member.initial_waits)).collect();
         let (total, count) =
             waits.iter().fold((0, 0), |sum, it| (sum.0 + it.total.as_micros() as u64, sum.1 + it.count));
         let mut lag = Lag::default();
-        (lag.host, lag.wait) = (clock::Duration(self.late.as_micros() as u64), clock::Duration(total / count.max(1)));
-        lag.share = waits.iter().map(|it| it.total.div_duration_f64(length)).fold(0.0, f64::max).min(1.0);
+        (lag.host_delay_max, lag.mean_wait) =
+            (clock::Duration(self.max_lateness.as_micros() as u64), clock::Duration(total / count.max(1)));
+        lag.wait_share_max = waits.iter().map(|it| it.total.div_duration_f64(length)).fold(0.0, f64::max).min(1.0);
         Some(lag)
     }
 
@@ -121,25 +122,25 @@ impl<'a> Cluster<'a> {
 
     /// Kills all nodes, and completes their logs.
     pub fn stop(&mut self) {
-        self.members.iter().flat_map(|member| &member.process).for_each(|process| process.signal(libc::SIGKILL));
-        self.members.iter_mut().for_each(Member::stop);
+        self.nodes.iter().flat_map(|member| &member.process).for_each(|process| process.signal(libc::SIGKILL));
+        self.nodes.iter_mut().for_each(ClusterNode::stop);
     }
 
     /// The end of a node whose output is kept open by a child of its own.
     pub fn unnoticed_exit(&mut self) -> Option<Abort> {
-        let mut members = self.members.iter_mut().enumerate();
+        let mut members = self.nodes.iter_mut().enumerate();
         members.find_map(|(node, member)| Some(Abort::by(node, member.process.as_mut()?.exit_status()?)))
     }
 
     fn prepare(&mut self, now: Time, node: usize, seed: u64) {
         let command = self.setup.program.command(self.setup.folder, self.is_virtual().then_some((now, seed)));
-        (self.members[node].command, self.members[node].has_joined) = (Some(command), false);
+        (self.nodes[node].command, self.nodes[node].has_joined) = (Some(command), false);
     }
 
     /// Starts a node for its first line, and 1 more for each further core. In virtual time the others would only keep it from
     /// answering in time, and may turn out not to be needed.
     fn start_from(&mut self, node: usize) -> Result<(), String> {
-        for member in self.members[node..].iter_mut().take(self.cores) {
+        for member in self.nodes[node..].iter_mut().take(self.cores) {
             if let Some(command) = member.command.take() {
                 member.process =
                     Some(Process::start(command).map_err(|error| self.setup.program.why_not_started(&error))?);
@@ -150,15 +151,16 @@ impl<'a> Cluster<'a> {
 
     fn write(&mut self, now: Time, node: usize, line: Option<&str>) -> Result<(), String> {
         self.start_from(node)?;
-        self.inputs += 1;
-        if self.setup.clock == Clock::Auto && self.inputs > INPUTS_PER_SECOND_MAX * (now.0 / clock::SECOND).max(10) {
+        self.input_count += 1;
+        if self.setup.clock == Clock::Auto && self.input_count > INPUTS_PER_SECOND_MAX * (now.0 / clock::SECOND).max(10)
+        {
             self.needs_real_time = true;
             return Err(format!("and its peers wake more than {INPUTS_PER_SECOND_MAX} times a second"));
         }
         self.nodes_to_read.extend(self.is_virtual().then_some((node, now)));
-        let member = &mut self.members[node];
+        let member = &mut self.nodes[node];
         line.inspect(|line| member.last_input = Some(cut(line, 300)));
-        self.written = self.stopwatch.elapsed();
+        self.last_input_at = self.stopwatch.elapsed();
         let process = member.process.as_mut().expect("the host tells nothing to a node that is down");
         match (line, member.has_joined) {
             (Some(line), false) => process.write(&[line]),
@@ -170,22 +172,22 @@ impl<'a> Cluster<'a> {
     fn listen_in_real_time(&mut self, until: Time) -> Result<Option<(Time, usize, Output)>, Abort> {
         loop {
             while let Some(&(node, at)) = self.nodes_to_read.front() {
-                match self.members[node].next_line(node)? {
+                match self.nodes[node].next_line(node)? {
                     Some(line) => return Ok(Some((at, node, Output::Line(line)))),
                     None => drop(self.nodes_to_read.pop_front()),
                 }
             }
-            if self.polled >= Some(until) {
+            if self.last_poll_at >= Some(until) {
                 let late = self
                     .operations_start
                     .map(|_| self.stopwatch.elapsed().saturating_sub(Duration::from_micros(until.0)));
-                self.late = self.late.max(late.unwrap_or_default());
+                self.max_lateness = self.max_lateness.max(late.unwrap_or_default());
                 return Ok(None);
             }
             let timeout = Duration::from_micros(until.0).saturating_sub(self.stopwatch.elapsed());
-            let ready = poll(self.members.iter().flat_map(|member| &member.process), timeout);
-            let now = *self.polled.insert(Time(self.stopwatch.elapsed().as_micros() as u64));
-            let running = self.members.iter_mut().enumerate().filter(|(_, member)| member.process.is_some());
+            let ready = poll(self.nodes.iter().flat_map(|member| &member.process), timeout);
+            let now = *self.last_poll_at.insert(Time(self.stopwatch.elapsed().as_micros() as u64));
+            let running = self.nodes.iter_mut().enumerate().filter(|(_, member)| member.process.is_some());
             for ((node, member), ready) in running.zip(ready).filter(|(_, ready)| ready.contains(&true)) {
                 member.exchange(node, ready)?;
                 self.nodes_to_read.push_back((node, now));
@@ -194,9 +196,9 @@ impl<'a> Cluster<'a> {
     }
 
     fn listen_in_virtual_time(&mut self) -> Result<Option<(Time, usize, Output)>, Abort> {
-        let deadline = self.written + Duration::from_micros(self.setup.hang_timeout.0);
+        let deadline = self.last_input_at + Duration::from_micros(self.setup.hang_timeout.0);
         while let Some(&(node, now)) = self.nodes_to_read.front() {
-            let member = &mut self.members[node];
+            let member = &mut self.nodes[node];
             let Some(line) = member.next_line(node)? else {
                 let Some(timeout) = deadline.checked_sub(self.stopwatch.elapsed()) else {
                     let what = format!("did not become idle within {}", self.setup.hang_timeout);
@@ -245,20 +247,20 @@ impl Nodes for Cluster<'_> {
         if let Some(progress) = self.setup.progress {
             progress.update(|| format!("seed {} is at {:.1} s of its run", self.setup.seed, now.as_secs_f64()));
         }
-        let process = self.members[node].process.as_ref();
+        let process = self.nodes[node].process.as_ref();
         match input {
             Input::Start(seed) => self.prepare(now, node, seed),
             Input::Line(line) => self.write(now, node, Some(line)).map_err(|what| Abort::by(node, what))?,
             Input::Alarm => self.write(now, node, None).map_err(|what| Abort::by(node, what))?,
             Input::Pause => process.into_iter().for_each(|process| process.signal(libc::SIGSTOP)),
             Input::Resume => process.into_iter().for_each(|process| process.signal(libc::SIGCONT)),
-            Input::Kill => self.members[node].stop(),
+            Input::Kill => self.nodes[node].stop(),
             _ => unreachable!("the host has no other input"),
         }
         Ok(())
     }
 
-    fn listen(&mut self, until: Time) -> Result<Option<(Time, usize, Output)>, Abort> {
+    fn next_output(&mut self, until: Time) -> Result<Option<(Time, usize, Output)>, Abort> {
         if self.is_virtual() { self.listen_in_virtual_time() } else { self.listen_in_real_time(until) }
     }
 
@@ -266,12 +268,12 @@ impl Nodes for Cluster<'_> {
         match notice {
             Notice::Operating if !self.is_virtual() => {
                 self.operations_start = Some(self.stopwatch.elapsed());
-                self.members.iter_mut().for_each(|member| member.waits = member.waits_now());
+                self.nodes.iter_mut().for_each(|member| member.initial_waits = member.waits_now());
             }
-            Notice::Storm(node, _) if self.setup.clock == Clock::Auto => {
+            Notice::MessageStorm(node, _) if self.setup.clock == Clock::Auto => {
                 return Err(self.abort_virtual_time(node, "takes part in a message storm".to_owned()));
             }
-            Notice::Storm(_, sentence) if self.setup.progress.is_some() => output::note(sentence),
+            Notice::MessageStorm(_, sentence) if self.setup.progress.is_some() => output::note(sentence),
             _ => {}
         }
         Ok(())
@@ -283,14 +285,14 @@ fn runs_into_idle(line: &str) -> bool {
     line.contains("{\"idle\":") && serde_json::from_str::<Value>(line).is_err()
 }
 
-impl Member {
-    fn waits_now(&self) -> Waits {
-        self.process.as_ref().map(|process| Waits::of(process.id())).unwrap_or_default()
+impl ClusterNode {
+    fn waits_now(&self) -> CpuWaits {
+        self.process.as_ref().map(|process| CpuWaits::of(process.id())).unwrap_or_default()
     }
 
     fn next_line(&mut self, node: usize) -> Result<Option<String>, Abort> {
         let Some(process) = &mut self.process else { return Ok(None) };
-        if process.is_over() {
+        if process.is_output_drained() {
             let what = process.wait_for_exit();
             return Err(self.abort(node, what));
         }

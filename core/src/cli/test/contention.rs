@@ -5,12 +5,12 @@ use std::time::Duration;
 
 /// The waits of a process, its threads and its descendants.
 #[derive(Clone, Copy, Default)]
-pub struct Waits {
+pub struct CpuWaits {
     pub total: Duration,
     pub count: u64,
 }
 
-impl Waits {
+impl CpuWaits {
     pub fn of(process: u32) -> Self {
         let (mut waits, mut processes) = (Self::default(), vec![u64::from(process)]);
         while let Some(process) = processes.pop() {

@@ -1,6 +1,6 @@
 //! A program against a challenge, for `switchyard grade`: nothing is printed, and no file is kept.
 
-use super::bench::Bench;
+use super::bench::ProgramRunner;
 use super::cluster::Clock;
 use super::program::Program;
 use anyhow::{Result, bail};
@@ -24,7 +24,7 @@ pub struct Grade {
 /// There is no verdict: the file is no program, or no run is invalid and one is unknown.
 pub fn grade(program: &Path, challenge: Challenge, first_seed: u64) -> Result<Grade> {
     let mut bench =
-        Bench { program: Program::new(program, &[])?, clock: Clock::Auto, copies_logs: false, progress: None };
+        ProgramRunner { program: Program::new(program, &[])?, clock: Clock::Auto, copies_logs: false, progress: None };
     let (tests, mut sentence, mut unknown) = (challenge.tests(), String::new(), None);
     for (seed, test) in (first_seed..first_seed + SEEDS).flat_map(|seed| tests.iter().map(move |test| (seed, test))) {
         let played = bench.play((test, &Script::draw(test, seed)), None, false, &mut |_| {})?;

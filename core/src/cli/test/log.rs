@@ -12,7 +12,7 @@ const TAIL_BYTES: usize = 16_000;
 const TAIL_LINES: usize = 32;
 
 #[derive(Default)]
-pub struct Log {
+pub struct NodeLog {
     file: Option<File>,
     /// The node's name, if its log is copied to the console.
     console: Option<String>,
@@ -21,7 +21,7 @@ pub struct Log {
     tail: Vec<u8>,
 }
 
-impl Log {
+impl NodeLog {
     pub fn new(file: Option<File>, console: Option<String>) -> Self {
         Self { file, console, ..Self::default() }
     }
@@ -30,7 +30,7 @@ impl Log {
         if self.length <= BYTES_MAX {
             self.length += bytes.len();
             self.copy(bytes);
-            if self.is_cut() {
+            if self.is_truncated() {
                 self.copy(format!("\n[the log is cut off after {} MB]\n", BYTES_MAX / 1_000_000).as_bytes());
             }
         }
@@ -51,7 +51,7 @@ impl Log {
         }
     }
 
-    pub fn is_cut(&self) -> bool {
+    pub fn is_truncated(&self) -> bool {
         self.length > BYTES_MAX
     }
 

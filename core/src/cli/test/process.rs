@@ -2,8 +2,8 @@
 
 #![allow(unsafe_code)] // the standard library has no `poll`, and no signals
 
-use super::log::Log;
-use crate::cli::output::signal::{Group, supervise};
+use super::log::NodeLog;
+use crate::cli::output::signal::{ProcessGroup, supervise};
 use std::collections::VecDeque;
 use std::io::{self, Read, Write as _};
 use std::os::fd::AsRawFd;
@@ -19,7 +19,7 @@ const CHUNK: usize = 65_536;
 
 pub struct Process {
     child: Child,
-    group: Group,
+    group: ProcessGroup,
     stdin: ChildStdin,
     /// None after its end.
     stdout: Option<ChildStdout>,
@@ -45,7 +45,7 @@ impl Process {
         }
         supervise();
         let mut child = command.spawn()?;
-        let group = Group::of(child.id());
+        let group = ProcessGroup::of(child.id());
         let (stdin, stdout, stderr) =
             (child.stdin.take().expect("it is piped"), child.stdout.take(), child.stderr.take());
         let (unwritten, partial, lines) = Default::default();
@@ -84,7 +84,7 @@ impl Process {
     }
 
     /// Moves what the pipes that [`poll`] found ready hold or take.
-    pub fn exchange(&mut self, [stdin, stdout, stderr]: [bool; 3], log: &mut Log) -> Result<(), String> {
+    pub fn exchange(&mut self, [stdin, stdout, stderr]: [bool; 3], log: &mut NodeLog) -> Result<(), String> {
         if stdin {
             self.flush();
         }
@@ -114,7 +114,7 @@ impl Process {
     }
 
     /// True when its output has ended, and all its lines are taken.
-    pub fn is_over(&self) -> bool {
+    pub fn is_output_drained(&self) -> bool {
         self.stdout.is_none() && self.lines.is_empty()
     }
 
@@ -144,7 +144,7 @@ impl Process {
     }
 
     /// Kills it, and takes the rest of its log.
-    pub fn stop(mut self, log: &mut Log) {
+    pub fn stop(mut self, log: &mut NodeLog) {
         self.signal(libc::SIGKILL);
         read(&mut self.stderr, |bytes| log.write(bytes));
     }

@@ -4,17 +4,17 @@ use crate::cli::{output, wall_clock};
 use anyhow::{Context as _, Result};
 use std::path::{Path, PathBuf};
 use std::{fs, io};
-use switchyard::lab::workbench::{Reason, Run, Verdict};
+use switchyard::lab::workbench::{FailureReason, Run, Verdict};
 use switchyard_diagram::{Judged, Options, Theme, View};
 use switchyard_history::workload::{history_edn, history_txt, results_edn};
 
-pub struct Folder {
+pub struct RunFolder {
     store: PathBuf,
     /// Within the store.
     name: PathBuf,
 }
 
-impl Folder {
+impl RunFolder {
     /// A new one, to which `current` leads.
     pub fn create(store: &Path, workload: &str) -> Result<Self> {
         let (stamp, failure) =
@@ -33,7 +33,7 @@ impl Folder {
             }
         }
         let folder = Self { store: store.to_owned(), name };
-        fs::create_dir(folder.logs()).with_context(failure)?;
+        fs::create_dir(folder.logs_path()).with_context(failure)?;
         folder.link("current");
         Ok(folder)
     }
@@ -42,12 +42,12 @@ impl Folder {
         self.store.join(&self.name)
     }
 
-    pub fn logs(&self) -> PathBuf {
+    pub fn logs_path(&self) -> PathBuf {
         self.path().join("node-logs")
     }
 
     /// Writes all but the logs, and makes `latest` lead here. A run that was aborted has no verdict.
-    pub fn save(&self, run: &Run, verdict: Option<(&Verdict, Option<&Reason>)>, console: &str) -> Result<()> {
+    pub fn save(&self, run: &Run, verdict: Option<(&Verdict, Option<&FailureReason>)>, console: &str) -> Result<()> {
         let write = |name: &str, text: &str| output::write(Some(&self.path().join(name)), text);
         let reason = verdict.and_then(|(_, reason)| reason);
         verdict.map_or(Ok(()), |(verdict, _)| write("results.edn", &results_edn(&verdict.results)))?;

@@ -7,7 +7,7 @@ use switchyard::view::{Health, Stat, View, WorkerView};
 use switchyard::world::World;
 
 /// Metrics of one name. Its samples are what follows the name in a line, and a value.
-pub struct Family {
+pub struct MetricFamily {
     /// Without `switchyard_`, and for a counter without `_total`.
     pub name: &'static str,
     pub kind: &'static str,
@@ -17,21 +17,21 @@ pub struct Family {
 
 type Samples = Vec<(String, f64)>;
 
-const fn gauge(name: &'static str, help: &'static str, samples: fn(&View) -> Samples) -> Family {
-    Family { name, kind: "gauge", help, samples }
+const fn gauge(name: &'static str, help: &'static str, samples: fn(&View) -> Samples) -> MetricFamily {
+    MetricFamily { name, kind: "gauge", help, samples }
 }
 
-const fn counter(name: &'static str, help: &'static str, samples: fn(&View) -> Samples) -> Family {
-    Family { name, kind: "counter", help, samples }
+const fn counter(name: &'static str, help: &'static str, samples: fn(&View) -> Samples) -> MetricFamily {
+    MetricFamily { name, kind: "counter", help, samples }
 }
 
-const fn summary(name: &'static str, help: &'static str, samples: fn(&View) -> Samples) -> Family {
-    Family { name, kind: "summary", help, samples }
+const fn summary(name: &'static str, help: &'static str, samples: fn(&View) -> Samples) -> MetricFamily {
+    MetricFamily { name, kind: "summary", help, samples }
 }
 
-pub const INFO: Family = gauge("run_info", "What made the run.", |_| Vec::new());
+pub const INFO: MetricFamily = gauge("run_info", "What made the run.", |_| Vec::new());
 
-pub const FAMILIES: &[Family] = &[
+pub const FAMILIES: &[MetricFamily] = &[
     gauge("simulated_seconds", "Simulated time.", |view| one(view.now.as_secs_f64())),
     counter("tasks_arrived", "Tasks that clients sent.", |view| one(view.tally.arrived as f64)),
     counter("tasks_completed", "Tasks recorded as done.", |view| one(view.tally.completed as f64)),
@@ -80,31 +80,31 @@ pub const FAMILIES: &[Family] = &[
     }),
 ];
 
-impl Family {
+impl MetricFamily {
     /// The name in the lines of its samples.
     pub fn sample_name(&self) -> String {
         format!("switchyard_{}{}", self.name, if self.kind == "counter" { "_total" } else { "" })
     }
 
-    pub fn head(&self, name: &str) -> String {
+    pub fn help_and_type(&self, name: &str) -> String {
         format!("# HELP {name} {}\n# TYPE {name} {}\n", self.help, self.kind)
     }
 }
 
 /// The answer to a scrape, in Prometheus' text format 0.0.4.
-pub fn text(origin: &str, world: &World) -> String {
+pub fn scrape_text(origin: &str, world: &World) -> String {
     let view = world.view();
     let all = FAMILIES.iter().map(|family| (family, (family.samples)(&view)));
     let mut text = String::new();
     for (family, samples) in all.chain([(&INFO, vec![(origin.to_owned(), 1.0)])]).filter(|it| !it.1.is_empty()) {
         let name = family.sample_name();
-        text += &family.head(&name);
+        text += &family.help_and_type(&name);
         text.extend(samples.iter().map(|(rest, value)| format!("{name}{rest} {value}\n")));
     }
     text
 }
 
-pub fn origin(scenario: &Scenario, source: &str) -> String {
+pub fn info_labels(scenario: &Scenario, source: &str) -> String {
     let (policies, source) = (&scenario.policies, switchyard::hint::short(source));
     labels(&[
         ("version", env!("CARGO_PKG_VERSION")),

@@ -11,7 +11,7 @@ use switchyard::world::World;
 const SAMPLES_MAX: usize = 11_000;
 const POINTS_MAX: usize = 5_000_000;
 
-pub struct History {
+pub struct MetricsHistory {
     every: Duration,
     /// Multiples of `every`, but for the last: the end of the run, rounded up to a millisecond.
     sample_times: Vec<Time>,
@@ -21,7 +21,7 @@ pub struct History {
 
 type Points = Vec<(Time, f64)>;
 
-impl History {
+impl MetricsHistory {
     pub fn new(every: Duration) -> Self {
         Self { every, sample_times: Vec::new(), series: vec![BTreeMap::new(); FAMILIES.len()] }
     }
@@ -58,7 +58,7 @@ impl History {
         let info = BTreeMap::from([(origin.to_owned(), self.sample_times.iter().map(|at| (*at, 1.0)).collect())]);
         for (family, series) in FAMILIES.iter().zip(&self.series).chain([(&INFO, &info)]).filter(|it| !it.1.is_empty())
         {
-            out.write_all(family.head(&format!("switchyard_{}", family.name)).as_bytes())?;
+            out.write_all(family.help_and_type(&format!("switchyard_{}", family.name)).as_bytes())?;
             let mut lines: Vec<_> =
                 series.iter().flat_map(|(rest, points)| points.iter().map(move |point| (rest, point))).collect();
             if family.kind == "summary" {

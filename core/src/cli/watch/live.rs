@@ -20,7 +20,7 @@ const SERVERS: usize = 4;
 const READ_TIMEOUT: Duration = Duration::from_secs(2);
 const REQUEST_BYTES: u64 = 16_384;
 
-pub struct Live {
+pub struct MetricsServer {
     latest: Arc<Mutex<String>>,
     clock: Stopwatch,
     speed: f64,
@@ -28,7 +28,7 @@ pub struct Live {
     sample_count: u64,
 }
 
-impl Live {
+impl MetricsServer {
     pub fn serve(address: SocketAddr, options: &Options, first: String) -> Result<Self> {
         let listener = TcpListener::bind(address).with_context(|| format!("--metrics: {address} cannot be used"))?;
         let latest = Arc::new(Mutex::new(first));

@@ -1,7 +1,7 @@
 //! Name validation for predicates: nodes, tasks and metrics.
 
 use super::facts::NodeGroup;
-use super::{Name, ParseError, Quantity, Test};
+use super::{Condition, Name, ParseError, Quantity};
 use switchyard_base::hint::{hint, short};
 
 /// The names that exist in a run.
@@ -34,17 +34,17 @@ impl Names<'_> {
         self
     }
 
-    pub(super) fn check(&self, test: &Test) -> Result<(), ParseError> {
+    pub(super) fn check(&self, test: &Condition) -> Result<(), ParseError> {
         match test {
-            Test::All(tests) | Test::Any(tests) => tests.iter().try_for_each(|test| self.check(test)),
-            Test::Not(test) => self.check(test),
-            Test::Compare(left, _, right) => {
+            Condition::All(tests) | Condition::Any(tests) => tests.iter().try_for_each(|test| self.check(test)),
+            Condition::Not(test) => self.check(test),
+            Condition::Compare(left, _, right) => {
                 self.check_quantity(left)?;
                 self.check_quantity(right)
             }
-            Test::Node(name, _) => self.node(name, &[self.workers.as_slice(), &self.control].concat(), "node"),
-            Test::Task(name, _) => self.task(name),
-            Test::On(_) => Ok(()),
+            Condition::Node(name, _) => self.node(name, &[self.workers.as_slice(), &self.control].concat(), "node"),
+            Condition::Task(name, _) => self.task(name),
+            Condition::On(_) => Ok(()),
         }
     }
 

@@ -13,7 +13,7 @@
 use super::category::EventCategory;
 use super::facts::{Gauge, NodeGroup, NodeState, TaskState};
 use super::token::{Token, TokenKind, UNITS, tokens};
-use super::{Comparison, Name, ParseError, Quantity, Test, released_name};
+use super::{Comparison, Condition, Name, ParseError, Quantity, released_name};
 use switchyard_base::hint::{hint, short};
 
 /// The deepest nesting of sentences.
@@ -23,7 +23,7 @@ const NUMBERS: [&str; 11] = ["zero", "one", "two", "three", "four", "five", "six
 
 type ParseResult<T> = Result<T, ParseError>;
 
-pub(super) fn predicate(text: &str) -> ParseResult<Test> {
+pub(super) fn predicate(text: &str) -> ParseResult<Condition> {
     parse_all(text, Parser::disjunction)
 }
 
@@ -49,7 +49,7 @@ struct Parser {
 }
 
 impl Parser {
-    fn disjunction(&mut self) -> ParseResult<Test> {
+    fn disjunction(&mut self) -> ParseResult<Condition> {
         self.depth += 1;
         if self.depth > DEPTH_MAX {
             return Err(self.error(format!("conditions are nested at most {DEPTH_MAX} deep")));
@@ -59,18 +59,18 @@ impl Parser {
             tests.push(self.conjunction()?);
         }
         self.depth -= 1;
-        Ok(single(tests, Test::Any))
+        Ok(single(tests, Condition::Any))
     }
 
-    fn conjunction(&mut self) -> ParseResult<Test> {
+    fn conjunction(&mut self) -> ParseResult<Condition> {
         let mut tests = vec![self.operand()?];
         while self.take("and") {
             tests.push(self.operand()?);
         }
-        Ok(single(tests, Test::All))
+        Ok(single(tests, Condition::All))
     }
 
-    fn operand(&mut self) -> ParseResult<Test> {
+    fn operand(&mut self) -> ParseResult<Condition> {
         let mut negated = false;
         while self.take("not") {
             negated = !negated;
@@ -82,15 +82,15 @@ impl Parser {
         } else if self.take("task") {
             let name = self.name("the name of a task")?;
             self.take("is");
-            Test::Task(name, self.choice("a state of a task", &TaskState::WORDS)?)
+            Condition::Task(name, self.choice("a state of a task", &TaskState::WORDS)?)
         } else if self.take("on") {
-            Test::On(self.event_category()?)
+            Condition::On(self.event_category()?)
         } else if let Some(test) = self.amount()? {
             test
         } else {
             self.sentence()?
         };
-        Ok(if negated { Test::Not(Box::new(test)) } else { test })
+        Ok(if negated { Condition::Not(Box::new(test)) } else { test })
     }
 
     fn event_category(&mut self) -> ParseResult<EventCategory> {
@@ -106,7 +106,7 @@ impl Parser {
     }
 
     /// So many of a kind; `None` when the text does not begin like that.
-    fn amount(&mut self) -> ParseResult<Option<Test>> {
+    fn amount(&mut self) -> ParseResult<Option<Condition>> {
         let start = self.next;
         let how = match () {
             () if self.phrase(["at", "least"]) => Some(Comparison::AtLeast),
@@ -129,10 +129,10 @@ impl Parser {
             self.next = start;
             return Ok(None);
         };
-        Ok(Some(Test::Compare(kind, how, Quantity::Number(number))))
+        Ok(Some(Condition::Compare(kind, how, Quantity::Number(number))))
     }
 
-    fn sentence(&mut self) -> ParseResult<Test> {
+    fn sentence(&mut self) -> ParseResult<Condition> {
         // How a node is, when a name and a state follow one another.
         let start = self.next;
         let of_kind =
@@ -141,14 +141,14 @@ impl Parser {
             let is = self.take("is");
             let is_not = is && self.take("not");
             if let Some(state) = self.word_of(&NodeState::WORDS) {
-                let test = Test::Node(name, state);
-                return Ok(if is_not { Test::Not(Box::new(test)) } else { test });
+                let test = Condition::Node(name, state);
+                return Ok(if is_not { Condition::Not(Box::new(test)) } else { test });
             }
             self.next = start;
         }
         let left = self.quantity()?;
         let how = self.comparison()?;
-        Ok(Test::Compare(left, how, self.quantity()?))
+        Ok(Condition::Compare(left, how, self.quantity()?))
     }
 
     fn comparison(&mut self) -> ParseResult<Comparison> {
@@ -213,7 +213,7 @@ impl Parser {
     }
 
     fn number(&mut self) -> Option<f64> {
-        let number = match &self.tokens.get(self.next)?.what {
+        let number = match &self.tokens.get(self.next)?.kind {
             TokenKind::Number(value) => *value,
             TokenKind::Word(word) => NUMBERS.iter().position(|known| known == word)? as f64,
             _ => return None,
@@ -224,7 +224,7 @@ impl Parser {
 
     /// A word that stands for something.
     fn word_of<T: Copy>(&mut self, words: &[(&str, T)]) -> Option<T> {
-        let TokenKind::Word(word) = &self.tokens.get(self.next)?.what else { return None };
+        let TokenKind::Word(word) = &self.tokens.get(self.next)?.kind else { return None };
         let (_, meaning) = words.iter().find(|(known, _)| known == word)?;
         self.next += 1;
         Some(*meaning)
@@ -233,7 +233,7 @@ impl Parser {
     fn choice<T: Copy>(&mut self, what: &str, words: &[(&str, T)]) -> ParseResult<T> {
         self.word_of(words).ok_or_else(|| {
             let known: Vec<_> = words.iter().map(|(word, _)| *word).collect();
-            let near = match self.tokens.get(self.next).map(|token| &token.what) {
+            let near = match self.tokens.get(self.next).map(|token| &token.kind) {
                 Some(TokenKind::Word(word)) => hint(word, &known),
                 _ => String::new(),
             };
@@ -243,7 +243,7 @@ impl Parser {
 
     fn any_name(&mut self) -> Option<Name> {
         let token = self.tokens.get(self.next)?;
-        let (TokenKind::Word(text) | TokenKind::Name(text)) = &token.what else { return None };
+        let (TokenKind::Word(text) | TokenKind::Name(text)) = &token.kind else { return None };
         let name = Name { text: text.clone(), at: token.at };
         self.next += 1;
         Some(name)
@@ -273,7 +273,7 @@ impl Parser {
     }
 
     fn unexpected(&self, expected: &str) -> ParseError {
-        let found = self.tokens.get(self.next).map(|token| match &token.what {
+        let found = self.tokens.get(self.next).map(|token| match &token.kind {
             TokenKind::Word(text) | TokenKind::Name(text) => format!("{:?} was found", short(text)),
             TokenKind::Number(value) => format!("the number {value} was found"),
             TokenKind::Sign(sign) => format!("{sign:?} was found"),
@@ -292,7 +292,7 @@ impl Parser {
 
 impl Token {
     fn is(&self, word: &str) -> bool {
-        match &self.what {
+        match &self.kind {
             TokenKind::Word(own) => own == word,
             TokenKind::Sign(own) => *own == word,
             _ => false,
@@ -300,6 +300,6 @@ impl Token {
     }
 }
 
-fn single(mut tests: Vec<Test>, several: fn(Vec<Test>) -> Test) -> Test {
+fn single(mut tests: Vec<Condition>, several: fn(Vec<Condition>) -> Condition) -> Condition {
     if tests.len() == 1 { tests.remove(0) } else { several(tests) }
 }

@@ -5,7 +5,7 @@ use switchyard_base::hint::short;
 
 #[derive(Clone, Debug, PartialEq)]
 pub(super) struct Token {
-    pub what: TokenKind,
+    pub kind: TokenKind,
     /// The first character, counted from 1.
     pub at: usize,
     pub length: usize,
@@ -51,9 +51,9 @@ pub(super) fn tokens(text: &str) -> Result<Vec<Token>, ParseError> {
             place += 1;
             continue;
         }
-        let (what, length) =
+        let (kind, length) =
             token(&chars[place..]).map_err(|message| ParseError { at: place + 1, length: 1, message })?;
-        tokens.push(Token { what, at: place + 1, length });
+        tokens.push(Token { kind, at: place + 1, length });
         place += length;
     }
     Ok(tokens)

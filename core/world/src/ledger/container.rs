@@ -120,7 +120,7 @@ impl Containers {
     }
 
     /// A node came back empty: what stays bound to it begins there anew.
-    pub(super) fn renew(&mut self, node: NodeId) {
+    pub(super) fn restart_bound_containers(&mut self, node: NodeId) {
         let services = &self.services;
         let stays = |record: &ContainerRecord| {
             record.holds() == Some(node) && record.stop.is_none() && services[record.service.index()].stays

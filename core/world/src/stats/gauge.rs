@@ -20,7 +20,7 @@ impl Gauge {
     }
 
     /// The same, which then begins anew.
-    pub fn read(&mut self, now: Time) -> f64 {
+    pub fn take_area(&mut self, now: Time) -> f64 {
         self.set(now, self.count);
         std::mem::take(&mut self.area)
     }

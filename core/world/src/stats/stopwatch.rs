@@ -6,19 +6,19 @@ use switchyard_base::clock::{Duration, Time};
 pub(crate) struct Stopwatch {
     /// Until `changed`.
     total: Duration,
-    changed: Time,
+    changed_at: Time,
     is_on: bool,
 }
 
 impl Stopwatch {
     pub fn set(&mut self, now: Time, is_on: bool) {
         if is_on != self.is_on {
-            *self = Self { total: self.until(now), changed: now, is_on };
+            *self = Self { total: self.total_until(now), changed_at: now, is_on };
         }
     }
 
-    pub fn until(&self, now: Time) -> Duration {
-        if self.is_on { self.total + now.since(self.changed) } else { self.total }
+    pub fn total_until(&self, now: Time) -> Duration {
+        if self.is_on { self.total + now.since(self.changed_at) } else { self.total }
     }
 
     pub fn is_on(&self) -> bool {
@@ -26,7 +26,7 @@ impl Stopwatch {
     }
 
     /// When it was last started or stopped.
-    pub fn changed(&self) -> Time {
-        self.changed
+    pub fn changed_at(&self) -> Time {
+        self.changed_at
     }
 }

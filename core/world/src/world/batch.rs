@@ -15,7 +15,7 @@
 //! | `gangs` | the view of jobs that wait for room |
 //! | `speculation` | copies of slow tasks |
 //! | `metrics` | the view |
-//! | `members` | the view of single tasks |
+//! | `job_tasks` | the view of single tasks |
 
 mod plan;
 mod stages;
@@ -26,10 +26,10 @@ mod execution;
 mod gangs;
 mod speculation;
 mod metrics;
-mod members;
+mod job_tasks;
 
 use super::{Timer, World};
-use plan::Plan;
+use plan::BatchPlan;
 use std::sync::Arc;
 use switchyard_base::clock::{Duration, Time};
 use switchyard_base::ids::{Seq, TaskId};
@@ -40,25 +40,25 @@ use switchyard_trace::trace::{AnySink, Incident, JobEvent, Site};
 /// The state of all parts.
 #[derive(Clone)]
 pub(super) struct Batch {
-    plan: Arc<Plan>,
+    plan: Arc<BatchPlan>,
     /// Every task that a job has submitted, in the order of their numbers.
-    members: Vec<Member>,
+    tasks: Vec<BatchTask>,
     /// By job.
-    jobs: Vec<stages::Progress>,
+    jobs: Vec<stages::JobProgress>,
     /// By control node.
     ledgers: Vec<batch_ledger::BatchLedger>,
     /// Tasks that are cancelled and have not ended, each with the event that told so.
     cancelled: Vec<(TaskId, Option<Seq>)>,
     /// By node, as of the last look for slow tasks.
-    slow: Vec<bool>,
+    slow_nodes: Vec<bool>,
     /// When the scheduler looks again by itself.
-    wake: TimerId,
-    counts: metrics::Counts,
+    wake_timer: TimerId,
+    counts: metrics::BatchCounts,
 }
 
 /// A task of a job.
 #[derive(Clone, Copy)]
-struct Member {
+struct BatchTask {
     task: TaskId,
     job: usize,
     stage: usize,
@@ -66,16 +66,16 @@ struct Member {
     index: usize,
     is_copy: bool,
     /// The work up to its last checkpoint.
-    saved: Duration,
+    checkpointed_work: Duration,
 }
 
 impl Batch {
     fn index_of(&self, task: TaskId) -> Option<usize> {
-        self.members.binary_search_by_key(&task, |member| member.task).ok()
+        self.tasks.binary_search_by_key(&task, |member| member.task).ok()
     }
 
-    fn member(&self, task: TaskId) -> Option<Member> {
-        self.index_of(task).map(|place| self.members[place])
+    fn batch_task(&self, task: TaskId) -> Option<BatchTask> {
+        self.index_of(task).map(|place| self.tasks[place])
     }
 
     /// The event that told so, for a task that is cancelled.
@@ -85,8 +85,8 @@ impl Batch {
 
     /// About how many bytes a copy takes.
     #[inline(never)]
-    pub fn weight(&self) -> usize {
-        self.members.len() * 96 + self.jobs.len() * 256 * (1 + self.ledgers.len())
+    pub fn size_bytes(&self) -> usize {
+        self.tasks.len() * 96 + self.jobs.len() * 256 * (1 + self.ledgers.len())
     }
 }
 
@@ -94,19 +94,19 @@ impl World {
     /// Comes after the control plane is founded. `seed` is that of the tasks.
     #[inline(never)]
     pub(super) fn init_batch(&mut self, spec: &Shared<scenario::Batch>, seed: u64) -> Result<(), String> {
-        let plan = Plan::new(spec.clone(), &self.setup, self.workers.len(), seed)?;
+        let plan = BatchPlan::new(spec.clone(), &self.setup, self.workers.len(), seed)?;
         self.batch = Some(Arc::new(Batch {
-            members: Vec::new(),
-            jobs: vec![stages::Progress::default(); spec.jobs.len()],
+            tasks: Vec::new(),
+            jobs: vec![stages::JobProgress::default(); spec.jobs.len()],
             ledgers: Vec::new(),
             cancelled: Vec::new(),
-            slow: Vec::new(),
-            wake: TimerId::NONE,
-            counts: metrics::Counts::new(spec.queues.len()),
+            slow_nodes: Vec::new(),
+            wake_timer: TimerId::NONE,
+            counts: metrics::BatchCounts::new(spec.queues.len()),
             plan: Arc::new(plan),
         }));
         for (place, job) in (0..).zip(&spec.jobs) {
-            self.set_timer_at(job.arrival, Timer::Stage(place));
+            self.set_timer_at(job.arrival, Timer::BeginStage(place));
         }
         if spec.speculate {
             self.set_timer_at(Time::ZERO + spec.late.every, Timer::Speculate);
@@ -124,7 +124,7 @@ impl World {
 
     /// True for a task of a job.
     #[inline]
-    pub(super) fn is_member(&self, task: TaskId) -> bool {
+    pub(super) fn is_batch_task(&self, task: TaskId) -> bool {
         #[inline(never)]
         fn has(batch: &Batch, task: TaskId) -> bool {
             batch.index_of(task).is_some()
@@ -133,25 +133,31 @@ impl World {
     }
 
     /// True for a task of a job that was withdrawn.
-    pub(super) fn is_cancelled_member(&self, task: TaskId) -> bool {
+    pub(super) fn batch_task_cancelled(&self, task: TaskId) -> bool {
         self.batch.as_deref().is_some_and(|batch| batch.cancellation(task).is_some())
     }
 
     #[inline(never)]
     pub(super) fn on_batch_timer(&mut self, timer: Timer, sink: &mut AnySink<'_>) {
         match timer {
-            Timer::Stage(job) => self.begin_stage(job.into(), sink),
+            Timer::BeginStage(job) => self.begin_stage(job.into(), sink),
             Timer::Speculate => self.speculate(sink),
             _ => {
-                self.batch_mut().wake = TimerId::NONE;
+                self.batch_mut().wake_timer = TimerId::NONE;
                 if let Some(control) = self.serving_control() {
-                    self.controls[control.index()].dispatcher.undecided = true;
+                    self.control_nodes[control.index()].dispatcher.needs_decision = true;
                 }
             }
         }
     }
 
-    fn emit_job(&mut self, sink: &mut AnySink<'_>, site: Site, cause: Option<Seq>, what: JobEvent) -> Option<Seq> {
+    fn emit_job_event(
+        &mut self,
+        sink: &mut AnySink<'_>,
+        site: Site,
+        cause: Option<Seq>,
+        what: JobEvent,
+    ) -> Option<Seq> {
         self.emit_incident(sink, site, cause, Incident::Batch(what))
     }
 }

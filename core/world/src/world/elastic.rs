@@ -30,7 +30,7 @@ use super::{Timer, World};
 use crate::ledger::{Command, ContainerCommand};
 use crate::view::Trend;
 pub use sharding::Sharding;
-pub(super) use store::Read;
+pub(super) use store::ShardRead;
 use switchyard_base::clock::{Duration, Time};
 use switchyard_base::ids::{NodeId, Seq};
 use switchyard_scenario::{Autoscale, Scenario, Shared};
@@ -43,7 +43,7 @@ pub(super) struct Elastic {
     /// In the order of `spec.services`.
     scalers: Vec<horizontal::Scaler>,
     pools: pools::Pools,
-    store: Option<store::Store>,
+    store: Option<store::ShardStore>,
     trend: Trend,
 }
 
@@ -75,7 +75,7 @@ impl World {
         if !spec.pools.is_empty() {
             self.set_timer_at(Time::ZERO, Timer::ScaleNodes);
         }
-        self.set_timer_at(Time::ZERO, Timer::Sample);
+        self.set_timer_at(Time::ZERO, Timer::SampleTrend);
     }
 
     fn elastic(&self) -> &Elastic {
@@ -97,8 +97,8 @@ impl World {
             Timer::SpotNotice(node) => self.on_spot_notice(node, sink),
             Timer::SpotEnd(node) => self.remove_member(node, sink),
             Timer::Rebalance => self.rebalance(sink),
-            Timer::ShardCopied(node) => self.on_copied(node, sink),
-            Timer::Sample => self.sample(),
+            Timer::ShardCopied(node) => self.on_shard_copied(node, sink),
+            Timer::SampleTrend => self.sample_trend(),
             _ => unreachable!("`on_timer` gives the others to their parts"),
         }
     }
@@ -127,7 +127,7 @@ impl World {
     }
 
     /// Tells what a controller decided.
-    fn emit_decision(&mut self, sink: &mut AnySink<'_>, cause: Option<Seq>, what: Adjustment) -> Option<Seq> {
+    fn emit_control_adjustment(&mut self, sink: &mut AnySink<'_>, cause: Option<Seq>, what: Adjustment) -> Option<Seq> {
         let site = self.serving_control().map_or(Site::Gateway, Site::Control);
         self.emit_incident(sink, site, cause, Incident::Elastic(what))
     }
@@ -145,7 +145,7 @@ impl World {
 
 impl Elastic {
     /// About how many bytes a copy takes.
-    pub fn weight(&self) -> usize {
-        self.scalers.len() * 6_144 + self.store.as_ref().map_or(0, store::Store::weight)
+    pub fn size_bytes(&self) -> usize {
+        self.scalers.len() * 6_144 + self.store.as_ref().map_or(0, store::ShardStore::size_bytes)
     }
 }

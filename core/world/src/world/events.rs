@@ -29,7 +29,7 @@ impl World {
     ) -> Option<Seq> {
         let Some(fingerprint) = sink.fingerprint() else { return self.emit(sink, site, cause, kind) };
         let mut hash = *fingerprint;
-        hash.hash_head(self.next, self.now, site, cause);
+        hash.hash_head(self.next_seq, self.now, site, cause);
         hash.hash_kind(kind);
         hash.hash_candidates(&self.candidates);
         *fingerprint = hash;
@@ -40,7 +40,7 @@ impl World {
     #[cfg_attr(any(not(target_arch = "wasm32"), fast_wasm), inline(always))]
     pub(super) fn emit_note(&mut self, sink: &mut AnySink<'_>, site: Site, cause: Option<Seq>, note: &AnyNote) -> Seq {
         let Some(fingerprint) = sink.fingerprint() else { return self.emit_whole(sink, site, cause, (*note).into()) };
-        fingerprint.hash_head(self.next, self.now, site, cause);
+        fingerprint.hash_head(self.next_seq, self.now, site, cause);
         fingerprint.hash_note(note);
         fingerprint.hash_candidates(&self.candidates);
         self.count_event()
@@ -48,26 +48,26 @@ impl World {
 
     #[cfg_attr(any(not(target_arch = "wasm32"), fast_wasm), inline(always))]
     fn emit_whole(&mut self, sink: &mut AnySink<'_>, site: Site, cause: Option<Seq>, kind: EventKind) -> Seq {
-        sink.emit(Event { seq: self.next, at: self.now, site, cause, kind }, &self.candidates);
+        sink.emit(Event { seq: self.next_seq, at: self.now, site, cause, kind }, &self.candidates);
         self.count_event()
     }
 
     /// An event was emitted; returns its number.
     #[cfg_attr(any(not(target_arch = "wasm32"), fast_wasm), inline(always))]
     fn count_event(&mut self) -> Seq {
-        let seq = self.next;
-        self.next.0 += 1;
+        let seq = self.next_seq;
+        self.next_seq.0 += 1;
         self.candidates.clear();
         if self.decision.is_some() {
-            self.keep_funnel(seq);
+            self.keep_decision(seq);
         }
         seq
     }
 
     #[cold]
-    fn keep_funnel(&mut self, seq: Seq) {
+    fn keep_decision(&mut self, seq: Seq) {
         if let Some(attempt) = self.decision.take() {
-            self.funnels.keep(seq, attempt);
+            self.recent_decisions.keep(seq, attempt);
         }
     }
 }

@@ -18,7 +18,7 @@ use switchyard_base::clock::{Duration, Time};
 use switchyard_base::ids::TaskId;
 use switchyard_base::policy::Value;
 use switchyard_consensus::Settings as _;
-use waits::{Survey, Wait};
+use waits::{LivenessSurvey, Wait};
 
 /// The part of every bound that covers the fixed timers: those of the gateway, of reports, and of 16 losses in a row.
 const SLACK: Duration = Duration(10_000_000);
@@ -52,7 +52,7 @@ impl World {
             unfinished: self.unfinished(),
             cancelled: self.cancelled(),
             unavailable_us: self.unavailable().0,
-            renewals: self.counts.renewals,
+            renewals: self.counts.leadership_renewals,
         }
     }
 
@@ -63,16 +63,19 @@ impl World {
 
     /// [`Progress::unavailable_us`] alone, in constant time.
     pub fn unavailable(&self) -> Duration {
-        Duration(self.plane.as_ref().map_or(0, |_| self.now.0 - self.counts.available.until(self.now).0))
+        Duration(
+            self.replicated_plane.as_ref().map_or(0, |_| self.now.0 - self.counts.can_commit.total_until(self.now).0),
+        )
     }
 
     fn unfinished(&self) -> Option<Unfinished> {
         // The jobs that periodic tasks release as the run ends belong to the next hyperperiod.
-        let is_next =
-            |task: &Task| task.arrival == self.until() && task.traits.period.and(task.traits.deadline).is_some();
+        let is_next = |task: &Task| {
+            task.arrival == self.until() && task.attributes.period.and(task.attributes.deadline).is_some()
+        };
         let open = || self.tasks.open().filter(|(_, task)| !is_next(task));
         let (first, oldest) = open().next().or_else(|| self.tasks.open().next())?;
-        let mut survey = Survey::new(self);
+        let mut survey = LivenessSurvey::new(self);
         let bound = self.progress_bound(&survey);
         // In a world that has fallen quiet the clock stands, and every wait is for ever.
         let is_over = !self.must_decide() && self.is_quiet();
@@ -120,7 +123,7 @@ impl World {
     }
 
     /// Why tasks are unfinished of which none is stuck.
-    fn busy_cause(&self, survey: &Survey, bound: Duration) -> Cause {
+    fn busy_cause(&self, survey: &LivenessSurvey, bound: Duration) -> Cause {
         let tally = self.tally();
         let Some((_, oldest)) = self.tasks.open().next() else { return Cause::InProgress };
         let is_long = |since: Time| self.now.since(since) > bound;
@@ -132,7 +135,9 @@ impl World {
             Cause::Restarted
         } else if tally.running == 0 && tally.waiting > 0 && survey.has_false_alarm {
             Cause::FalseAlarm
-        } else if self.acting().is_some_and(|(leader, _)| self.is_congested(leader)) && is_long(oldest.arrival) {
+        } else if self.acting_dispatcher().is_some_and(|(leader, _)| self.is_congested(leader))
+            && is_long(oldest.arrival)
+        {
             Cause::Congested
         } else if has_backlog && 2 * self.abandoned_count() > tally.waiting + tally.running {
             Cause::Abandoned
@@ -152,9 +157,9 @@ impl World {
     }
 
     /// Several elections, detections and round trips: each may have to be repeated, and each may draw the tail of its time.
-    fn progress_bound(&self, survey: &Survey) -> Duration {
+    fn progress_bound(&self, survey: &LivenessSurvey) -> Duration {
         let policies = &self.active_policies.policies;
-        let election = self.plane.as_ref().map_or(0, |plane| plane.params.patience()[1].0);
+        let election = self.replicated_plane.as_ref().map_or(0, |plane| plane.params.patience()[1].0);
         let timeout = policies.detect.as_ref().map_or(0, |detect| detect.timeout.0);
         let periods = policies.detector.iter().flat_map(|detector| &detector.values().0);
         let periods = periods.map(|value| if let Value::Duration(length) = value { length.0 } else { 0 });

@@ -49,20 +49,20 @@ use switchyard_trace::trace::{AnySink, EventKind, Incident, RequeueReason, Site}
 #[derive(Clone, Default)]
 pub(super) struct Resilience {
     /// By source; empty while tasks have no clients that wait.
-    groups: Vec<callers::Group>,
+    client_groups: Vec<callers::ClientGroup>,
     requests: BTreeMap<RequestId, requests::Request>,
     attempts: BTreeMap<TaskId, requests::Attempt>,
     next_request: u32,
-    tally: tally::Tally,
+    tally: tally::ClientTally,
     /// The admission rules by layer.
-    layers: Vec<serving::Rules>,
+    admission_rules: Vec<serving::AdmissionRules>,
     errors: Errors,
     /// Of tasks that have not ended.
-    flags: BTreeMap<TaskId, serving::TaskFlags>,
+    task_flags: BTreeMap<TaskId, serving::TaskFlags>,
     detection: Option<detection::Detection>,
     healing: healing::Healing,
     alarms: Vec<alarms::Alarm>,
-    units: Option<redundancy::Units>,
+    units: Option<redundancy::RedundantUnits>,
     /// What [`Timer::Action`] stands for, with its cause.
     actions: BTreeMap<u32, (inputs::Action, Option<Seq>)>,
     /// Autoscalers and data, which share these hooks.
@@ -105,22 +105,22 @@ impl World {
     #[inline(never)]
     pub(super) fn on_resilience_timer(&mut self, due: Timer, sink: &mut AnySink<'_>) {
         match due {
-            Timer::Think(source, number) => self.on_think_end(callers::ClientId { source, number }, sink),
+            Timer::ThinkEnd(source, number) => self.on_think_end(callers::ClientId { source, number }, sink),
             Timer::Attempt(request) => self.try_attempt(request, sink),
             Timer::GiveUp(request, reason) => self.give_up(request, reason, sink),
             Timer::Timeout(task) => self.on_timeout(task, sink),
             Timer::Answer(task) => self.on_reply(task, sink),
-            Timer::Release(task) => self.on_release(task, sink),
-            Timer::Call(task) => self.call_next_layer(task, sink),
+            Timer::GatewayRelease(task) => self.on_gateway_release(task, sink),
+            Timer::CallNextLayer(task) => self.call_next_layer(task, sink),
             Timer::Expire(node, task) => self.on_expiry(node, task, sink),
             Timer::Detect => self.on_half_period(sink),
             Timer::Datagram(number) => self.on_datagram(number, sink),
-            Timer::Heal => self.signal(Signal::Due, None, sink),
+            Timer::Heal => self.signal_healers(Signal::Due, None, sink),
             Timer::Alarm(alarm) => self.evaluate_alarm(alarm, sink),
             Timer::UnitFailure(node) => self.on_failure_timer(node, sink),
             Timer::Repaired(node) => self.on_repaired(node, sink),
             Timer::Takeover(node) => self.on_takeover(node, sink),
-            Timer::Domain(domain) => self.on_domain(domain, sink),
+            Timer::FailureDomain(domain) => self.on_domain(domain, sink),
             Timer::Action(number) => self.on_action(number, sink),
             _ => unreachable!("`on_timer` gives the others to their parts"),
         }
@@ -140,10 +140,10 @@ impl World {
             }
             Command::NodeDown { node, .. } => {
                 self.count_declared_dead(node);
-                self.signal(Signal::Down(node), cause, sink);
+                self.signal_healers(Signal::Down(node), cause, sink);
             }
             Command::NodeUp { node } | Command::Join { node, .. } | Command::RemoveNode { node } => {
-                self.signal(Signal::Up(node), cause, sink)
+                self.signal_healers(Signal::Up(node), cause, sink)
             }
             _ => {}
         }
@@ -168,7 +168,7 @@ impl World {
         }
         let healing = &state.healing;
         Some(Box::new(ResilienceView {
-            clients: (!state.groups.is_empty())
+            clients: (!state.client_groups.is_empty())
                 .then(|| state.client_metrics(self.now, self.outages_until(state, self.now).0)),
             detector: state.detection.as_ref().map(|detection| detection.figures(self.now)),
             healing: healing.figures,
@@ -193,18 +193,19 @@ impl World {
 
     /// Sets a timer, unless its moment is never. At one instant answers come before timeouts.
     pub(super) fn set_timer_at(&mut self, at: Time, due: Timer) -> TimerId {
-        let rank = if matches!(due, Timer::Answer(_) | Timer::Call(_)) { Rank::Completion } else { Rank::Timer };
+        let rank =
+            if matches!(due, Timer::Answer(_) | Timer::CallNextLayer(_)) { Rank::Completion } else { Rank::Timer };
         if at.0 >= switchyard_base::clock::LONGEST {
             TimerId::NONE
         } else {
-            self.pending.set(at.max(self.now), rank, due)
+            self.event_queue.set(at.max(self.now), rank, due)
         }
     }
 
     /// The control node whose dispatcher is at work.
     pub(super) fn serving_control(&self) -> Option<ReplicaId> {
-        let control = if self.plane.is_some() { self.leader()? } else { ReplicaId(0) };
-        let node = &self.controls[control.index()];
+        let control = if self.replicated_plane.is_some() { self.leader()? } else { ReplicaId(0) };
+        let node = &self.control_nodes[control.index()];
         node.replica.as_ref().is_none_or(|replica| node.serving && replica.is_healthy()).then_some(control)
     }
 
@@ -217,20 +218,20 @@ impl World {
 impl Resilience {
     /// About how many bytes a copy takes.
     #[inline(never)]
-    pub fn weight(&self, workers: usize) -> usize {
-        let clients: usize = self.groups.iter().map(|group| group.clients.len()).sum();
+    pub fn size_bytes(&self, workers: usize) -> usize {
+        let clients: usize = self.client_groups.iter().map(|group| group.clients.len()).sum();
         let tables = self.detection.as_ref().map_or(0, |_| workers * workers.clamp(500, 1_000) * 16);
         (self.requests.len() + self.attempts.len() + clients) * 256
             + tables
-            + self.elastic.as_deref().map_or(0, Elastic::weight)
+            + self.elastic.as_deref().map_or(0, Elastic::size_bytes)
     }
 
     fn spares(&self) -> impl Iterator<Item = NodeId> {
-        self.units.iter().flat_map(redundancy::Units::idle)
+        self.units.iter().flat_map(redundancy::RedundantUnits::idle)
     }
 
     /// The workers that get no tasks although they may be up.
-    fn barred(&self) -> impl Iterator<Item = NodeId> {
+    fn barred_workers(&self) -> impl Iterator<Item = NodeId> {
         self.healing.ejected.iter().copied().chain(self.spares())
     }
 }

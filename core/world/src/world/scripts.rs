@@ -4,13 +4,13 @@
 //! scripts too.
 
 use super::World;
-use super::scheduler::policies::Choice;
+use super::scheduler::policies::PolicyChoice;
 use std::sync::Arc;
 use switchyard_base::clock::Time;
 use switchyard_base::interpreter::{Datum, PRINTED_MAX};
 use switchyard_base::policy::{Family, Policy};
 use switchyard_policies::queue::{Item, QueueDiscipline};
-use switchyard_policies::script::{Halt, Printed, Role, meter, records};
+use switchyard_policies::script::{Halt, PrintedLine, Role, meter, records};
 use switchyard_scenario::Problem;
 use switchyard_trace::trace::AnySink;
 
@@ -32,7 +32,7 @@ pub(super) struct Scripts {
     operation_count: u64,
     arrived_count: u64,
     /// The first lines, and 1 more if there were more. Checkpoints share them.
-    printed: Arc<Vec<Printed>>,
+    printed: Arc<Vec<PrintedLine>>,
 }
 
 /// Tells the script of a policy the names of the classes and tenants.
@@ -42,7 +42,7 @@ pub(super) fn share_names<F: Family>(policy: &mut Policy<F>, classes: &[String],
     }
 }
 
-impl Choice {
+impl PolicyChoice {
     pub(super) fn share_names(&mut self, classes: &[String], tenants: &[String]) {
         match self {
             Self::Queue(policy) => share_names(policy, classes, tenants),
@@ -68,7 +68,7 @@ impl World {
     }
 
     /// The first 1,000 lines that scripts have written with `print` and `debug`. They are no part of the trace.
-    pub fn script_output(&self) -> &[Printed] {
+    pub fn script_output(&self) -> &[PrintedLine] {
         self.scripts.as_ref().map_or(&[], |scripts| &scripts.printed[..scripts.printed.len().min(PRINTED_MAX)])
     }
 
@@ -93,7 +93,7 @@ impl World {
             );
             // With its scripts taken out, the world steps as any other.
             let (before, stepped) = (self.counts.arrived, self.run_steps(until, 1, sink) == 1);
-            let meter::Reading { spent, halt, printed } = meter::stop(self.now);
+            let meter::MeterReading { operations_spent, halt, printed } = meter::stop(self.now);
             self.scripts = None; // an alarm may have scheduled another script
             if self.now != scripts.instant {
                 (scripts.instant, scripts.operation_count, scripts.arrived_count) = (self.now, 0, before);
@@ -101,9 +101,9 @@ impl World {
             for line in printed.into_iter().take(PRINTED_MAX + 1 - scripts.printed.len()) {
                 Arc::make_mut(&mut scripts.printed).push(line);
             }
-            scripts.operation_count += spent;
+            scripts.operation_count += operations_spent;
             scripts.halt = halt;
-            self.steps += spent / OPERATIONS_PER_STEP;
+            self.steps += operations_spent / OPERATIONS_PER_STEP;
             if !stepped {
                 break;
             }
@@ -134,13 +134,13 @@ impl World {
                 fields.get(place).cloned()
             }),
         };
-        role.names().filter_map(|name| Some((name.name, records::written(&value(name.name)?)))).collect()
+        role.names().filter_map(|name| Some((name.name, records::format_field(&value(name.name)?)))).collect()
     }
 
     fn next_item(&self) -> Option<Item> {
         let first = |queue: &dyn QueueDiscipline| queue.first(self.now, 1).pop();
-        let running = || self.workers.iter().find_map(|worker| worker.progress(self.now).next());
+        let running = || self.workers.iter().find_map(|worker| worker.current_items(self.now).next());
         let waiting = || self.workers.iter().flat_map(|worker| worker.servers()).find_map(|it| first(&*it.queue));
-        first(&*self.dispatcher().central).or_else(waiting).or_else(running)
+        first(&*self.dispatcher().central_queue).or_else(waiting).or_else(running)
     }
 }

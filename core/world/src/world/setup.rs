@@ -31,9 +31,9 @@ pub(in crate::world) struct Setup {
     /// The keys that the scenario names; those that come later are in the world's book alone.
     pub keys: Arc<KeyNames>,
     /// The region of the control plane.
-    pub home: RegionId,
+    pub control_region: RegionId,
     /// Latency added between two regions: `distances[a * regions.len() + b]`.
-    pub distances: Vec<Duration>,
+    pub region_latencies: Vec<Duration>,
     /// By region: latitude and longitude.
     coordinates: Vec<Option<[f64; 2]>>,
     pub sources: Vec<SourceSetup>,
@@ -45,11 +45,11 @@ pub(in crate::world) struct Setup {
     /// By vertex, its source and its place there; empty without a graph.
     pub vertices: Vec<(u16, u32)>,
     /// By vertex, its work.
-    pub work: Vec<Duration>,
+    pub vertex_work: Vec<Duration>,
     /// By vertex, what it needs while it runs.
-    pub demand: Vec<Resources>,
+    pub vertex_demand: Vec<Resources>,
     /// By vertex, how long its output takes from one node to another.
-    pub fetch: Vec<Duration>,
+    pub vertex_fetch_time: Vec<Duration>,
     /// Thousandths of data that cross between nodes in a second.
     pub bandwidth: Option<u64>,
     /// The mean latency of a message within a region, and the share of messages that is lost.
@@ -63,8 +63,8 @@ pub(in crate::world) struct SourceSetup {
     pub class: ClassId,
     pub generator: Option<TaskGenerator>,
     /// Tasks written out, in the order of their arrival.
-    pub listed: Vec<ListedTask>,
-    pub traits: TaskAttributes,
+    pub listed_tasks: Vec<ListedTask>,
+    pub attributes: TaskAttributes,
 }
 
 /// How a source draws its tasks.
@@ -83,7 +83,7 @@ pub(in crate::world) struct ListedTask {
     pub class: ClassId,
     pub arrival: Time,
     pub work: Duration,
-    pub traits: TaskAttributes,
+    pub attributes: TaskAttributes,
     /// Thousandths of data that each task after it needs.
     pub output: u64,
     /// Its number among all tasks written out, in the order of the scenario.
@@ -117,17 +117,17 @@ impl Setup {
             tenant_ids: BTreeMap::new(),
             regions: vec![String::new()],
             keys: Arc::default(),
-            home: RegionId(0),
-            distances: Vec::new(),
+            control_region: RegionId(0),
+            region_latencies: Vec::new(),
             coordinates: Vec::new(),
             sources: Vec::new(),
             bursts: Vec::new(),
             services: ServiceSetup::all(scenario)?,
             graph: scenario.graph().map_err(|(.., message)| message)?,
             vertices: Vec::new(),
-            work: Vec::new(),
-            demand: Vec::new(),
-            fetch: Vec::new(),
+            vertex_work: Vec::new(),
+            vertex_demand: Vec::new(),
+            vertex_fetch_time: Vec::new(),
             bandwidth: scenario.network.bandwidth.map(|rate| (rate * 1_000.0 + 0.5) as u64),
             latency: scenario.network.latency.as_ref().map_or(Duration::ZERO, |latency| latency.mean()),
             loss: scenario.network.loss,
@@ -145,13 +145,14 @@ impl Setup {
             setup.vertices = setup.vertex_sources();
             let predictor = scenario.policies.predict.build();
             let work = |vertex| {
-                let (class, listed) = setup.listed(vertex);
-                predictor.predict(&listed.traits.features(class)).unwrap_or(listed.work)
+                let (class, listed) = setup.listed_task(vertex);
+                predictor.predict(&listed.attributes.features(class)).unwrap_or(listed.work)
             };
-            setup.work = (0..setup.vertices.len()).map(work).collect();
-            setup.demand = (0..setup.vertices.len()).map(|vertex| setup.listed(vertex).1.traits.demand).collect();
-            let fetch = |vertex| setup.transfer_time(setup.listed(vertex).1.output);
-            setup.fetch = (0..setup.vertices.len()).map(fetch).collect();
+            setup.vertex_work = (0..setup.vertices.len()).map(work).collect();
+            setup.vertex_demand =
+                (0..setup.vertices.len()).map(|vertex| setup.listed_task(vertex).1.attributes.demand).collect();
+            let fetch = |vertex| setup.transfer_time(setup.listed_task(vertex).1.output);
+            setup.vertex_fetch_time = (0..setup.vertices.len()).map(fetch).collect();
         }
         share_names(&mut setup.policies.queue, &setup.classes, &setup.tenants);
         share_names(&mut setup.policies.balance, &setup.classes, &setup.tenants);
@@ -161,13 +162,13 @@ impl Setup {
 
     /// The mean time of a message between the regions that are furthest apart.
     pub fn longest_latency(&self) -> Duration {
-        self.latency + self.distances.iter().copied().max().unwrap_or_default()
+        self.latency + self.region_latencies.iter().copied().max().unwrap_or_default()
     }
 
     /// Latency added between two regions.
     #[inline]
-    pub fn distance(&self, a: RegionId, b: RegionId) -> Duration {
-        self.distances[a.index() * self.regions.len() + b.index()]
+    pub fn region_latency(&self, a: RegionId, b: RegionId) -> Duration {
+        self.region_latencies[a.index() * self.regions.len() + b.index()]
     }
 
     /// How far apart two regions are as the crow flies, where the scenario says where they are.
@@ -179,7 +180,7 @@ impl Setup {
     /// What tasks of a class carry when nothing else is said.
     pub fn class_attributes(&self, class: ClassId) -> TaskAttributes {
         let source = self.sources.iter().find(|source| source.class == class);
-        source.map_or(TaskAttributes::NONE, |source| source.traits)
+        source.map_or(TaskAttributes::NONE, |source| source.attributes)
     }
 
     /// The region with this name; unknown ones count as the unnamed one.
@@ -189,7 +190,7 @@ impl Setup {
     }
 
     /// `traits` in the world's units, over `defaults`. Tenants must be known by now.
-    pub fn traits(&self, traits: TaskTraits<'_>, defaults: TaskAttributes) -> TaskAttributes {
+    pub fn task_attributes(&self, traits: TaskTraits<'_>, defaults: TaskAttributes) -> TaskAttributes {
         let tenant = traits.tenant.and_then(|name| self.tenant_ids.get(name).copied());
         TaskAttributes {
             priority: traits.priority.unwrap_or(defaults.priority),
@@ -229,21 +230,21 @@ impl Setup {
         let place = |name: &String| network.places.get(name).map(|place| [place.latitude, place.longitude]);
         self.coordinates = self.regions.iter().map(place).collect();
         let count = self.regions.len();
-        self.home = self.region(network.region.as_deref());
-        self.distances = vec![Duration::ZERO; count * count];
+        self.control_region = self.region(network.region.as_deref());
+        self.region_latencies = vec![Duration::ZERO; count * count];
         for (a, row) in &network.regions {
             for (b, distance) in row {
                 let [a, b] = [a, b].map(|name| self.region(Some(name)).index());
-                self.distances[a * count + b] = *distance;
-                self.distances[b * count + a] = *distance;
+                self.region_latencies[a * count + b] = *distance;
+                self.region_latencies[b * count + a] = *distance;
             }
         }
     }
 
     /// What placement rules may know beforehand of tasks that wait for each other.
-    pub fn outline(&self) -> Option<Outline<'_>> {
+    pub fn task_graph_info(&self) -> Option<Outline<'_>> {
         let graph = self.graph.as_ref()?;
-        Some(Outline { graph, work: &self.work, demand: &self.demand, fetch: &self.fetch })
+        Some(Outline { graph, work: &self.vertex_work, demand: &self.vertex_demand, fetch: &self.vertex_fetch_time })
     }
 
     /// How long so much data takes from one node to another.
@@ -254,13 +255,13 @@ impl Setup {
 
     /// The vertex of a task that is written out, by its source and its place there.
     pub fn vertex(&self, (source, place): (u16, u32)) -> usize {
-        self.sources[usize::from(source)].listed[place as usize].vertex as usize
+        self.sources[usize::from(source)].listed_tasks[place as usize].vertex as usize
     }
 
     fn vertex_sources(&self) -> Vec<(u16, u32)> {
-        let mut vertices = vec![(0, 0); self.sources.iter().map(|source| source.listed.len()).sum()];
+        let mut vertices = vec![(0, 0); self.sources.iter().map(|source| source.listed_tasks.len()).sum()];
         for (number, source) in self.sources.iter().enumerate() {
-            for (place, task) in source.listed.iter().enumerate() {
+            for (place, task) in source.listed_tasks.iter().enumerate() {
                 vertices[task.vertex as usize] = (number as u16, place as u32);
             }
         }
@@ -268,9 +269,9 @@ impl Setup {
     }
 
     /// The task written out that is a vertex of the graph, and its class.
-    pub fn listed(&self, vertex: usize) -> (ClassId, &ListedTask) {
+    pub fn listed_task(&self, vertex: usize) -> (ClassId, &ListedTask) {
         let (source, place) = self.vertices[vertex];
-        let listed = &self.sources[usize::from(source)].listed[place as usize];
+        let listed = &self.sources[usize::from(source)].listed_tasks[place as usize];
         (listed.class, listed)
     }
 
@@ -289,9 +290,9 @@ impl Setup {
         for key in std::iter::once(&source.key).chain(source.tasks.iter().map(|task| &task.key)).flatten() {
             Arc::make_mut(&mut self.keys).intern(key);
         }
-        let mut traits = self.traits(source.traits(), TaskAttributes::NONE);
+        let mut attributes = self.task_attributes(source.traits(), TaskAttributes::NONE);
         if let Some(Arrivals::Deterministic { every }) = source.arrivals {
-            traits.period = traits.period.or(Some(every));
+            attributes.period = attributes.period.or(Some(every));
         }
         let generator = match (&source.arrivals, &source.service) {
             (Some(arrivals), Some(service)) => Some(TaskGenerator {
@@ -316,22 +317,22 @@ impl Setup {
             let own = task.class.as_ref().and_then(|own| self.classes.iter().position(|known| known == own));
             own.map_or(class, |place| ClassId(place as u16))
         };
-        let written = self.sources.iter().map(|source| source.listed.len()).sum::<usize>();
-        let listed = source.tasks.iter().enumerate().map(|(place, task)| ListedTask {
+        let written = self.sources.iter().map(|source| source.listed_tasks.len()).sum::<usize>();
+        let listed_tasks = source.tasks.iter().enumerate().map(|(place, task)| ListedTask {
             vertex: (written + place) as u32,
             name: task.name.clone(),
             class: class_of(task),
             arrival: task.arrival,
             work: task.work,
-            traits: self.traits(
+            attributes: self.task_attributes(
                 task.traits(),
-                TaskAttributes { io: plans.get(&place).copied().unwrap_or(traits.io), ..traits },
+                TaskAttributes { io: plans.get(&place).copied().unwrap_or(attributes.io), ..attributes },
             ),
             output: (task.output * 1_000.0 + 0.5) as u64,
         });
-        let mut listed: Vec<_> = listed.collect();
-        sort_by_key(&mut listed, |task| (task.arrival.0, 0));
-        Ok(SourceSetup { class, generator, listed, traits })
+        let mut listed_tasks: Vec<_> = listed_tasks.collect();
+        sort_by_key(&mut listed_tasks, |task| (task.arrival.0, 0));
+        Ok(SourceSetup { class, generator, listed_tasks, attributes })
     }
 }
 

@@ -25,23 +25,23 @@ pub(super) enum Timer {
     /// A control node asks its peers again for a corrupted entry.
     Repair(ReplicaId),
     /// A leader is offered again what it refused.
-    Offer(ReplicaId),
+    RetryDrafts(ReplicaId),
     /// The operator looks how far a change of members has come.
-    Operator,
+    MembershipOperator,
     /// The gateway has no answer yet to what it asked for.
     GatewayTimeout(u8, u32),
     /// No leader acknowledged what a worker reported.
     ResendReports(NodeId),
     /// A worker may return the requests that it has refused.
-    Refuse(NodeId),
+    ReturnRefused(NodeId),
     /// An input of the script happens.
-    Script(u32),
+    ScriptStep(u32),
     /// A message arrives, or is lost.
     Deliver(u32),
     /// A lost message is sent again.
     Resend(u32),
     /// A running task ends or leaves for an I/O, or its slice is over.
-    Run {
+    TaskStop {
         node: NodeId,
         task: TaskId,
         /// Its low byte: a timer has eight bytes.
@@ -53,7 +53,7 @@ pub(super) enum Timer {
         task: TaskId,
     },
     /// A task returns from its I/O to the central queue.
-    Wake {
+    CentralUnblock {
         control: ReplicaId,
         task: TaskId,
     },
@@ -82,7 +82,7 @@ pub(super) enum Timer {
     Probe,
     // Those of `resilience`. An enum within this one would make every timer larger.
     /// A client of a closed loop has thought enough.
-    Think(u16, u32),
+    ThinkEnd(u16, u32),
     /// The next attempt at a request.
     Attempt(RequestId),
     GiveUp(RequestId, Failure),
@@ -90,9 +90,9 @@ pub(super) enum Timer {
     /// A reply has reached its client.
     Answer(TaskId),
     /// The gateway has held a task back for long enough.
-    Release(TaskId),
+    GatewayRelease(TaskId),
     /// A task's work is done, and it calls the next layer.
-    Call(TaskId),
+    CallNextLayer(TaskId),
     /// The deadline of a running task.
     Expire(NodeId, TaskId),
     /// Half a period of the detector is over.
@@ -106,7 +106,7 @@ pub(super) enum Timer {
     Repaired(NodeId),
     Takeover(NodeId),
     /// A failure domain fails, or is mended.
-    Domain(u16),
+    FailureDomain(u16),
     Action(u32),
     // Those of `elastic`.
     /// The horizontal autoscaler at this place looks.
@@ -119,10 +119,10 @@ pub(super) enum Timer {
     Rebalance,
     /// A node has received the whole of a shard.
     ShardCopied(NodeId),
-    Sample,
+    SampleTrend,
     // Those of `batch`.
     /// The next stage of the job at this place begins.
-    Stage(u16),
+    BeginStage(u16),
     /// The batch scheduler looks again.
     Reschedule,
     Speculate,
@@ -135,13 +135,13 @@ impl World {
     pub(super) fn on_timer(&mut self, timer: Timer, sink: &mut AnySink<'_>) {
         match timer {
             Timer::Arrival(source) => self.on_arrival(source, sink),
-            Timer::Run { node, task, attempt } => self.on_run_end(node, task, attempt, sink),
+            Timer::TaskStop { node, task, attempt } => self.on_run_end(node, task, attempt, sink),
             Timer::Unblock { node, task } => self.on_unblock(node, task, sink),
-            Timer::Wake { control, task } => self.on_wake(control, task, sink),
+            Timer::CentralUnblock { control, task } => self.on_central_unblock(control, task, sink),
             Timer::Boost(server) => self.on_boost(server, sink),
             Timer::BoostCentral(control) => self.on_boost_central(control, sink),
             Timer::Container { node, container } => self.on_container_due(node, container, sink),
-            Timer::Deliver(slot) => self.on_due(slot, sink),
+            Timer::Deliver(slot) => self.on_message_due(slot, sink),
             Timer::Resend(slot) => self.on_resend(slot, sink),
             Timer::Heartbeat(node) => self.on_heartbeat_due(node, sink),
             Timer::Suspect { control, node } => self.on_suspect(control, node, sink),
@@ -152,13 +152,13 @@ impl World {
             Timer::Synced(control) => self.on_synced(control, sink),
             Timer::Repair(control) => self.on_repair_due(control, sink),
             Timer::Probe => self.on_probe(sink),
-            Timer::Operator => self.on_operator(sink),
-            Timer::Offer(control) => self.on_offer(control),
+            Timer::MembershipOperator => self.on_operator(sink),
+            Timer::RetryDrafts(control) => self.on_retry_drafts(control),
             Timer::GatewayTimeout(kind, number) => self.on_gateway_timeout((kind, number), sink),
             Timer::ResendReports(node) => self.on_resend_reports(node, sink),
-            Timer::Refuse(node) => self.request_fit_check(node),
-            Timer::Script(index) => self.on_step(index as usize, sink),
-            Timer::Stage(_) | Timer::Reschedule | Timer::Speculate => self.on_batch_timer(timer, sink),
+            Timer::ReturnRefused(node) => self.request_fit_check(node),
+            Timer::ScriptStep(index) => self.on_script_step(index as usize, sink),
+            Timer::BeginStage(_) | Timer::Reschedule | Timer::Speculate => self.on_batch_timer(timer, sink),
             Timer::ScaleService(_)
             | Timer::ScaleNodes
             | Timer::Provisioned
@@ -166,7 +166,7 @@ impl World {
             | Timer::SpotEnd(_)
             | Timer::Rebalance
             | Timer::ShardCopied(_)
-            | Timer::Sample => self.on_elastic_timer(timer, sink),
+            | Timer::SampleTrend => self.on_elastic_timer(timer, sink),
             _ => self.on_resilience_timer(timer, sink),
         }
     }

@@ -132,8 +132,8 @@ impl<'a> Walk<'a> {
                 cell = &cell[4..];
             }
             if is_leaf || tree == Tree::Index {
-                let length = record::length(&mut cell)?;
-                let rowid = if tree == Tree::Table { record::varint(&mut cell)?.cast_signed() } else { 0 };
+                let length = record::read_length(&mut cell)?;
+                let rowid = if tree == Tree::Table { record::read_varint(&mut cell)?.cast_signed() } else { 0 };
                 visit(rowid, &record::decode(&self.record(tree, cell, length)?, self.encoding, &mut Vec::new())?)?;
             }
         }

@@ -57,11 +57,11 @@ pub fn decode<'a>(
     texts: &'a mut Vec<(usize, String)>,
 ) -> Result<Vec<Value<'a>>, Damaged> {
     let mut rest = record;
-    let header = length(&mut rest)?;
+    let header = read_length(&mut rest)?;
     let mut types = record.get(record.len() - rest.len()..header).ok_or(Damaged)?;
     let (mut body, mut values) = (&record[header..], Vec::new());
     while !types.is_empty() {
-        let serial = length(&mut types)?;
+        let serial = read_length(&mut types)?;
         let mut take = |count: usize| body.split_off(..count).ok_or(Damaged);
         values.push(match serial {
             _ if values.len() == COLUMNS_MAX => return Err(Damaged),
@@ -121,7 +121,7 @@ pub fn encode(values: &[Value]) -> Vec<u8> {
 }
 
 /// Takes a varint off the front: up to eight bytes of seven bits, and a ninth of eight.
-pub fn varint(bytes: &mut &[u8]) -> Result<u64, Damaged> {
+pub fn read_varint(bytes: &mut &[u8]) -> Result<u64, Damaged> {
     let mut number = 0;
     for _ in 0..8 {
         let byte = *bytes.split_off_first().ok_or(Damaged)?;
@@ -134,8 +134,8 @@ pub fn varint(bytes: &mut &[u8]) -> Result<u64, Damaged> {
 }
 
 /// A varint that counts something in memory.
-pub fn length(bytes: &mut &[u8]) -> Result<usize, Damaged> {
-    varint(bytes)?.try_into().map_err(|_| Damaged)
+pub fn read_length(bytes: &mut &[u8]) -> Result<usize, Damaged> {
+    read_varint(bytes)?.try_into().map_err(|_| Damaged)
 }
 
 /// Lengths and counts of what is in memory are below 2^56, so the ninth byte is never needed.

@@ -4,7 +4,7 @@ use super::search;
 use switchyard::lab::{Group, LabInput, builtins};
 use switchyard_diagram::{Caption, Chance, Judged, Options, Scale, View, chances, definition_of, text};
 use switchyard_history::{Criterion, Question};
-use switchyard_lab::protocol::{About, Catalogue, ConsistencyModel, DrawOptions, Reply, Request, Shown};
+use switchyard_lab::protocol::{Catalogue, ConsistencyModel, DrawOptions, RenderedSource, Reply, Request, SourceInfo};
 
 /// What the page opens with.
 const DEFAULT_BUILTIN: &str = "lock-without-fencing";
@@ -36,7 +36,7 @@ pub fn catalogue() -> Catalogue {
 /// An open subject.
 pub struct Handler {
     input: LabInput,
-    about: About,
+    about: SourceInfo,
     /// The model that was asked for last, with what came of it.
     last_check: Option<(Option<Criterion>, CheckResult)>,
     /// The condition that was asked for last, with its curve.
@@ -59,7 +59,7 @@ impl Handler {
         let input = LabInput::open(source)?;
         let known = input.about();
         let name = builtins().find(|builtin| builtin.name == source).map(|builtin| builtin.name.to_owned());
-        let about = About {
+        let about = SourceInfo {
             title: known.title,
             summary: known.summary,
             text: Some(known.text).filter(|text| text.len() <= EDITED_MAX),
@@ -91,13 +91,13 @@ impl Handler {
         })
     }
 
-    fn show(&mut self, options: &DrawOptions) -> Result<Shown, String> {
+    fn show(&mut self, options: &DrawOptions) -> Result<RenderedSource, String> {
         let requested = options.consistency.as_deref().map(criterion).transpose()?;
         let judgement = match self.last_check.take() {
             Some((known, judgement)) if known == requested => judgement,
             _ => self.check_history(requested)?,
         };
-        let mut shown = Shown { about: self.about.clone(), ..Shown::default() };
+        let mut shown = RenderedSource { about: self.about.clone(), ..RenderedSource::default() };
         match &judgement {
             CheckResult::Nothing => {}
             CheckResult::Undefined(consistency, reason) => {
@@ -204,7 +204,7 @@ mod tests {
     fn only_a_long_history_has_pages_and_it_opens_on_the_first() -> Result<(), String> {
         assert_eq!(Handler::open(STALE)?.show(&options(None))?.pages, []);
         let long: String = (1..=200).map(|it| format!("A,write,x,{it},{it}0,{it}5\n")).collect();
-        let Shown { pages, drawing, .. } = Handler::open(&long)?.show(&options(None))?;
+        let RenderedSource { pages, drawing, .. } = Handler::open(&long)?.show(&options(None))?;
         assert_eq!((pages.len(), drawing.map(|it| it.window)), (8, Some(pages[0])));
         Ok(())
     }

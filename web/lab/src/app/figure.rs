@@ -6,7 +6,7 @@ use crate::browser;
 use crate::controls::{Select, icon_button, verdict_sign};
 use crate::pager::Pager;
 use crate::picture::Picture;
-use crate::window::Move;
+use crate::window::WindowMove;
 use std::rc::Rc;
 use switchyard_diagram::{Caption, Drawing, View};
 use switchyard_text::translate;
@@ -170,20 +170,20 @@ impl Lab {
 
     fn zoom_controls(&self, cx: &Context<Self>, drawing: &Drawing) -> Option<Html> {
         let language = self.language;
-        let is_whole = Move::ZoomOut.apply(drawing.window, drawing.whole).is_none();
+        let is_whole = WindowMove::ZoomOut.apply(drawing.window, drawing.whole).is_none();
         if is_whole && drawing.stops.len() <= UNZOOMED_STOPS_MAX && self.requested.window.is_none() {
             return None;
         }
         let button = |id, label, path, window: Option<Option<(i64, i64)>>| {
             icon_button(id, label, path, window.map(|window| cx.link().callback(move |_| Message::Window(window))))
         };
-        let after = |change: Move| change.apply(drawing.window, drawing.whole).map(Some);
+        let after = |change: WindowMove| change.apply(drawing.window, drawing.whole).map(Some);
         Some(html! {
             <div class="moves" role="group" aria-label={translate!(language, "Time", "时间")}>
-                { button("earlier", translate!(language, "Earlier", "更早"), "M7 4 3 8l4 4M3 8h10", after(Move::Earlier)) }
-                { button("later", translate!(language, "Later", "更晚"), "M9 4l4 4-4 4M13 8H3", after(Move::Later)) }
-                { button("wider", translate!(language, "Zoom out", "缩小"), "M3 8h10", after(Move::ZoomOut)) }
-                { button("closer", translate!(language, "Zoom in", "放大"), "M3 8h10M8 3v10", after(Move::ZoomIn)) }
+                { button("earlier", translate!(language, "Earlier", "更早"), "M7 4 3 8l4 4M3 8h10", after(WindowMove::Earlier)) }
+                { button("later", translate!(language, "Later", "更晚"), "M9 4l4 4-4 4M13 8H3", after(WindowMove::Later)) }
+                { button("wider", translate!(language, "Zoom out", "缩小"), "M3 8h10", after(WindowMove::ZoomOut)) }
+                { button("closer", translate!(language, "Zoom in", "放大"), "M3 8h10M8 3v10", after(WindowMove::ZoomIn)) }
                 { button("reset", translate!(language, "Reset zoom", "恢复初始范围"), "M3 2.5V6h3.5M3.4 6A5 5 0 1 1 3.2 9.5", self.requested.window.map(|_| None)) }
             </div>
         })

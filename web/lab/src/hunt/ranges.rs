@@ -11,7 +11,7 @@ const LENGTH: Range<u64> = 4..2048;
 
 /// The seeds of one hunt.
 #[derive(Debug)]
-pub struct Ranges {
+pub struct SeedRanges {
     /// The first seed that no thread has been given.
     next: u64,
     end: u64,
@@ -22,7 +22,7 @@ pub struct Ranges {
     best: Option<Counterexample>,
 }
 
-impl Ranges {
+impl SeedRanges {
     /// The seeds from 0 up to `end`, for so many threads.
     pub fn new(end: u64, threads: usize) -> Self {
         Self { next: 0, end, running: vec![None; threads], done: 0, best: None }
@@ -90,7 +90,7 @@ mod tests {
 
     #[test]
     fn a_counterexample_waits_for_lower_seeds_and_not_for_higher_ones() {
-        let mut ranges = Ranges::new(100, 3);
+        let mut ranges = SeedRanges::new(100, 3);
         assert_eq!([0, 1, 2].map(|thread| ranges.assign(thread)), [Some(0..4), Some(4..8), Some(8..12)]);
         ranges.finish(1, counterexample(5));
         assert!(!ranges.is_over() && ranges.assign(1).is_none());
@@ -101,7 +101,7 @@ mod tests {
 
     #[test]
     fn without_a_counterexample_every_seed_is_tried_once() {
-        let (mut ranges, mut seeds) = (Ranges::new(10_001, 1), Vec::new());
+        let (mut ranges, mut seeds) = (SeedRanges::new(10_001, 1), Vec::new());
         while let Some(range) = ranges.assign(0) {
             ranges.advance(0, 1);
             assert!(!ranges.is_over() && ranges.tried() == range.start + 1);

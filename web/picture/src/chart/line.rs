@@ -1,7 +1,7 @@
 //! The line chart: a title, a legend, both axes and a line for each series.
 
 use super::{Coordinate, Scale};
-use crate::parts::{heading, label, small, width};
+use crate::parts::{heading_style, label, small_style, text_width};
 use std::fmt::Write as _;
 use switchyard::clock::Time;
 use switchyard_diagram::svg::{Area, Colour, Style, SvgBuilder, number};
@@ -47,7 +47,7 @@ impl<'a, X: Coordinate> LineChart<'a, X> {
         // A low chart names only the ends of its axis.
         let stride = if height < 60.0 { self.y_ticks.len().max(2) - 1 } else { 1 };
         let ticks = || self.y_ticks.iter().step_by(stride);
-        let left = ticks().map(|(_, text)| width(small(), text) + 8.0).fold(0.0, f64::max);
+        let left = ticks().map(|(_, text)| text_width(small_style(), text) + 8.0).fold(0.0, f64::max);
         let inner = Area::new(area.x + left, y, area.width - left, height);
         let end = |tick: Option<&(f64, String)>| tick.map_or(0.0, |(value, _)| *value);
         let scale =
@@ -55,14 +55,14 @@ impl<'a, X: Coordinate> LineChart<'a, X> {
         for (value, text) in ticks() {
             let y = scale.y(*value);
             pen.line([inner.x, y, inner.right(), y], Style::line(Colour::Line, 1.0));
-            pen.text(inner.x - 6.0, y + 3.0, small().end(), text);
+            pen.text(inner.x - 6.0, y + 3.0, small_style().end(), text);
         }
         if self.x_ticks.is_empty() {
             scale.draw_round_axis(pen)
         } else {
             scale.draw_axis(pen, self.x_ticks)
         }
-        pen.text(inner.middle().0, inner.bottom() + 36.0, heading().middle(), self.x_name);
+        pen.text(inner.middle().0, inner.bottom() + 36.0, heading_style().middle(), self.x_name);
         self.series.iter().for_each(|series| series.draw(pen, scale));
         for series in self.series {
             series.points.iter().for_each(|(at, value)| series.draw_marker(pen, (scale.x(*at), scale.y(*value))));
@@ -72,11 +72,11 @@ impl<'a, X: Coordinate> LineChart<'a, X> {
 
     /// Title and legend, in one row where both fit; returns their height.
     fn draw_header(&self, pen: &mut SvgBuilder, area: Area) -> f64 {
-        label(pen, (area.x, area.y + 12.0), heading(), area.width, self.title);
+        label(pen, (area.x, area.y + 12.0), heading_style(), area.width, self.title);
         let named = || self.series.iter().filter(|series| !series.name.is_empty());
-        let extent = |series: &Series<X>| width(small(), series.name) + 34.0;
+        let extent = |series: &Series<X>| text_width(small_style(), series.name) + 34.0;
         let all: f64 = named().map(extent).sum();
-        let (mut x, mut y) = match width(heading(), self.title) + all <= area.width {
+        let (mut x, mut y) = match text_width(heading_style(), self.title) + all <= area.width {
             true => (area.right() - all + 12.0, area.y + 12.0),
             false => (area.x, area.y + if self.title.is_empty() || all == 0.0 { 12.0 } else { 29.0 }),
         };
@@ -86,7 +86,7 @@ impl<'a, X: Coordinate> LineChart<'a, X> {
             }
             pen.line([x, y - 4.0, x + 16.0, y - 4.0], series.style);
             series.draw_marker(pen, (x + 8.0, y - 4.0));
-            label(pen, (x + 22.0, y), small(), area.width - 22.0, series.name);
+            label(pen, (x + 22.0, y), small_style(), area.width - 22.0, series.name);
             x += extent(series);
         }
         y - area.y + 14.0
@@ -112,13 +112,13 @@ impl<'a, X: Coordinate> Series<'a, X> {
     /// Draws its line and the area below it, without axes.
     pub fn draw(&self, pen: &mut SvgBuilder, scale: Scale<X>) {
         if let Some(fill) = self.fill {
-            pen.path(&self.area(scale), fill);
+            pen.path(&self.area_path(scale), fill);
         }
         pen.path(&self.path(scale), self.style);
     }
 
     /// The outline of the area below an unbroken line, as the data of a path.
-    pub fn area(&self, scale: Scale<X>) -> String {
+    pub fn area_path(&self, scale: Scale<X>) -> String {
         let close =
             |(at, _): &(X, f64)| format!("{}V{}H{}Z", self.path(scale), number(scale.y(0.0)), number(scale.x(*at)));
         self.points.first().filter(|(_, value)| !value.is_nan()).map(close).unwrap_or_default()
@@ -163,7 +163,7 @@ mod tests {
         assert_eq!(stepped.path(scale), "M0 10H10V0H20M30 5H40");
         assert_eq!(Series::new("", points, Style::default()).path(scale), "M0 10L10 0M30 5");
         assert_eq!(
-            Series::stepped("", vec![(1.0, 1.0), (2.0, f64::NAN)], Style::default()).area(scale),
+            Series::stepped("", vec![(1.0, 1.0), (2.0, f64::NAN)], Style::default()).area_path(scale),
             "M10 0H20V10H10Z"
         );
     }

@@ -81,7 +81,7 @@ impl Chart {
         let solid = Style::line(Colour::Accent, 2.0);
         let styles = [solid, solid.edge(Colour::Class1, 1.8).dash("5 2"), solid.edge(Colour::Class2, 1.8).dash("2 2")];
         let series = |line: &Line| {
-            let points = buckets(downsample(&line.values, joined), Duration(self.bucket_width.0 * joined as u64));
+            let points = bucket_points(downsample(&line.values, joined), Duration(self.bucket_width.0 * joined as u64));
             Series::stepped(line.name.map_or("", |name| lang.translate(name)), points, styles[line.style])
         };
         self.lines.iter().map(series).collect()
@@ -89,7 +89,7 @@ impl Chart {
 }
 
 /// The points of a staircase with a step of this length for each value.
-pub fn buckets(values: impl IntoIterator<Item = f64>, length: Duration) -> Vec<(Time, f64)> {
+pub fn bucket_points(values: impl IntoIterator<Item = f64>, length: Duration) -> Vec<(Time, f64)> {
     (0..).map(|index| Time(index * length.0)).zip(values.into_iter().chain([f64::NAN])).collect()
 }
 

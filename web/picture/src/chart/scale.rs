@@ -1,7 +1,7 @@
 //! The mapping from a chart's coordinates to pixels, and its horizontal axis.
 
 use crate::numbers::format_trimmed;
-use crate::parts::{small, width};
+use crate::parts::{small_style, text_width};
 use crate::ticks;
 use switchyard::clock::Time;
 use switchyard_diagram::svg::{Area, Colour, Style, SvgBuilder};
@@ -20,7 +20,7 @@ impl Coordinate for Time {
     }
 
     fn ticks((from, to): (Self, Self), count: u64) -> Vec<(Self, String)> {
-        ticks::times(from, to, count)
+        ticks::time_ticks(from, to, count)
     }
 }
 
@@ -68,11 +68,11 @@ impl<X: Coordinate> Scale<X> {
     pub fn draw_axis(self, pen: &mut SvgBuilder, ticks: &[(X, String)]) {
         let (area, mut free_from) = (self.area, f64::MIN);
         for (at, text) in ticks {
-            let (x, half) = (self.x(*at), width(small(), text) / 2.0);
+            let (x, half) = (self.x(*at), text_width(small_style(), text) / 2.0);
             pen.line([x, area.bottom(), x, area.bottom() + 4.0], Style::line(Colour::Strong, 1.0));
             let x = x.min(area.right() - half).max(area.x + half);
             if x - half >= free_from {
-                pen.text(x, area.bottom() + 17.0, small().middle(), text);
+                pen.text(x, area.bottom() + 17.0, small_style().middle(), text);
                 free_from = x + half + 6.0;
             }
         }

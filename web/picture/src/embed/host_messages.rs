@@ -68,7 +68,7 @@ pub fn parse_command(verb: &str, with: &str) -> Result<HostCommand, String> {
 }
 
 /// How things are, as JSON.
-pub fn state(session: &Session, playing: bool) -> String {
+pub fn state_json(session: &Session, playing: bool) -> String {
     let view = serde_json::to_value(session.view()).unwrap_or_default();
     serde_json::json!({
         "playing": playing,
@@ -81,7 +81,7 @@ pub fn state(session: &Session, playing: bool) -> String {
 
 /// The lines of the events from `from` on that have happened, the newest of them where there are too many; and the number
 /// of the next.
-pub fn events(session: &Session, from: Seq) -> (String, Seq) {
+pub fn event_lines(session: &Session, from: Seq) -> (String, Seq) {
     let next = session.world().next_seq();
     let first = Seq(from.0.max(next.0.saturating_sub(EVENTS_MAX)));
     let mut lines = Vec::new();
@@ -110,8 +110,8 @@ mod tests {
     fn events_are_told_once_and_never_too_many() {
         let mut session = Session::new(switchyard::builtin::scenario("playground").unwrap()).unwrap();
         session.seek(Time(500_000));
-        let (lines, next) = events(&session, Seq(0));
+        let (lines, next) = event_lines(&session, Seq(0));
         assert!(lines.lines().count() as u64 <= EVENTS_MAX && lines.starts_with('{'), "{lines}");
-        assert_eq!((next, events(&session, next).0.as_str()), (session.view().next, ""));
+        assert_eq!((next, event_lines(&session, next).0.as_str()), (session.view().next, ""));
     }
 }

@@ -16,7 +16,7 @@ pub const TEMPLATE: &str = "embed/offline.tpl";
 const INTERPRETER: &str = "<script type=\"text/plain\" data-interpreter>";
 
 /// What fills the gaps.
-pub struct Offline<'a> {
+pub struct OfflinePage<'a> {
     /// What is asked for.
     pub options: &'a EmbedOptions,
     /// The language of the words around the picture.
@@ -29,7 +29,7 @@ pub struct Offline<'a> {
     pub site: &'a str,
 }
 
-impl Offline<'_> {
+impl OfflinePage<'_> {
     /// The file.
     ///
     /// # Errors
@@ -82,7 +82,7 @@ mod tests {
     fn only_a_figure_with_a_script_carries_the_interpreter() {
         let carries = |field: &str, value: &str| {
             let wanted = EmbedOptions::read(|key| (key == field).then(|| value.to_owned())).unwrap();
-            let offline = Offline { options: &wanted, lang: Lang::En, title: "", svg: "", site: "" };
+            let offline = OfflinePage { options: &wanted, lang: Lang::En, title: "", svg: "", site: "" };
             offline.fill(&format!("{GAPS}\n{INTERPRETER}</script>\n")).unwrap().contains(INTERPRETER)
         };
         assert!(carries("exercise", "write-queues") && !carries("scenario", "convoy-fcfs"));
@@ -94,7 +94,7 @@ mod tests {
         let mut player = Player::new(Scenario::parse(text).unwrap()).unwrap();
         let svg = draw(&mut player, Time(1_000_000), &Request::default());
         let wanted = EmbedOptions::read(|key| (key == "scenario").then(|| text.to_owned())).unwrap();
-        let offline = Offline {
+        let offline = OfflinePage {
             options: &wanted,
             lang: Lang::Zh,
             title: "</title><b>{{ALT}}\"",

@@ -24,7 +24,7 @@ pub const PICTURE_LIMIT: usize = 32_000;
 
 /// How a figure is put into a page.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Form {
+pub enum SnippetForm {
     /// The element, which degrades to the others.
     Element,
     /// A frame, for places that take no scripts.
@@ -33,7 +33,7 @@ pub enum Form {
     Picture,
 }
 
-impl Form {
+impl SnippetForm {
     /// All of them.
     pub const ALL: [Self; 3] = [Self::Element, Self::Frame, Self::Picture];
 
@@ -51,7 +51,7 @@ impl Form {
 #[derive(Clone, Debug, PartialEq)]
 pub struct Snippet<'a> {
     /// How it is put in.
-    pub form: Form,
+    pub form: SnippetForm,
     /// What is asked for.
     pub options: &'a EmbedOptions,
     /// How high it is, in CSS pixels; without it the element is as high as it needs to be.
@@ -72,9 +72,9 @@ impl Snippet<'_> {
     /// The markup.
     pub fn markup(&self) -> String {
         match self.form {
-            Form::Element => self.element(),
-            Form::Frame => self.frame() + "\n",
-            Form::Picture => self.picture() + "\n",
+            SnippetForm::Element => self.element(),
+            SnippetForm::Frame => self.frame() + "\n",
+            SnippetForm::Picture => self.picture() + "\n",
         }
     }
 
@@ -214,7 +214,7 @@ mod tests {
     fn a_snippet_is_short_and_says_only_what_is_not_usual() {
         let wanted = wanted("leader-crash");
         let snippet = Snippet {
-            form: Form::Element,
+            form: SnippetForm::Element,
             options: &wanted,
             height: None,
             site: "https://example.org/",
@@ -230,7 +230,7 @@ mod tests {
 </div>
 ";
         assert_eq!(snippet.markup(), expected);
-        let picture = Snippet { form: Form::Picture, playground_url: "", ..snippet.clone() };
+        let picture = Snippet { form: SnippetForm::Picture, playground_url: "", ..snippet.clone() };
         assert_eq!(picture.markup(), "<img src=\"figure.svg\" alt=\"The leader crashes\" width=\"100%\" />\n");
         let mut beside = wanted.clone();
         beside.scenario = "./run.txt".to_owned();
@@ -262,7 +262,7 @@ mod tests {
             scenario in hostile(),
             title in hostile(),
             open in hostile(),
-            form in proptest::sample::select(Form::ALL.to_vec()),
+            form in proptest::sample::select(SnippetForm::ALL.to_vec()),
             panel in proptest::sample::select(vec!["stage", "gantt", "stage,lanes"]),
             more in any::<bool>(),
         ) {
@@ -283,7 +283,7 @@ mod tests {
             // An empty line would end the block in Markdown.
             prop_assert!(!markup.contains("\n\n") && markup.lines().all(|line| !line.trim().is_empty()), "{}", markup);
             let seen = seen(&markup);
-            let words = if form == Form::Element && !scenario.starts_with("./") { title.trim() } else { "" };
+            let words = if form == SnippetForm::Element && !scenario.starts_with("./") { title.trim() } else { "" };
             prop_assert_eq!(seen.words.borrow().trim().to_owned(), words);
             let tags = seen.tags.borrow();
             for (tag, attributes) in &*tags {

@@ -104,9 +104,9 @@ pub struct WorkerModel {
     /// True when there is room for their names.
     pub shows_names: bool,
     /// Percent of the time it was busy, in steps of five.
-    pub busy: u8,
+    pub busy_percent: u8,
     /// Percent of processors and memory in use; `None` where it has none.
-    pub used: [Option<u8>; 2],
+    pub used_percent: [Option<u8>; 2],
     /// Which control nodes it does not reach, in words.
     pub unreachable_label: Option<String>,
 }
@@ -165,8 +165,8 @@ impl WorkerModel {
                     status: container.status,
                 })
                 .collect(),
-            busy: (worker.utilisation * 20.0 + 0.5) as u8 * 5,
-            used: [used(0), used(1)],
+            busy_percent: (worker.utilisation * 20.0 + 0.5) as u8 * 5,
+            used_percent: [used(0), used(1)],
             unreachable_label,
         }
     }
@@ -185,7 +185,7 @@ impl WorkerModel {
     }
 
     /// What it does, in a word or two.
-    pub fn state(&self, lang: Lang) -> String {
+    pub fn state_label(&self, lang: Lang) -> String {
         match (self.health, self.running.first()) {
             _ if let ("barred", duty) = self.health_label() => lang.translate(duty).to_owned(),
             (Health::Up | Health::Slow, Some(first)) if self.running_count > 1 => {

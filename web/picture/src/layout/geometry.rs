@@ -119,10 +119,10 @@ pub fn chord(from: Rect, to: Rect) -> Track {
 
 /// From a client to the gateway. Clients that stand in a column above it have a siding beside them, so that messages do
 /// not run over names; others go straight, rim to rim.
-pub fn client_track(client: Rect, gateway: Rect, in_column: bool) -> Track {
+pub fn client_track(client: Rect, gateway: Rect, clients_in_column: bool) -> Track {
     let siding = client.x - 8.0;
     let above = client.y + client.height <= gateway.y;
-    if in_column && above && siding > gateway.x && siding < gateway.x + gateway.width {
+    if clients_in_column && above && siding > gateway.x && siding < gateway.x + gateway.width {
         let y = client.middle().y;
         return Track::new(vec![
             Point { x: client.x + 4.0, y },

@@ -89,7 +89,7 @@ pub fn clip_centre([x1, y1, x2, y2]: Line) -> Vec<Line> {
 }
 
 /// The middle of a line, and the angle in degrees at which it runs.
-pub fn arrow([x1, y1, x2, y2]: Line) -> (f64, f64, f64) {
+pub fn midpoint_and_angle([x1, y1, x2, y2]: Line) -> (f64, f64, f64) {
     ((x1 + x2) / 2.0, (y1 + y2) / 2.0, libm::atan2(y2 - y1, x2 - x1) * 360.0 / TAU)
 }
 
@@ -155,8 +155,8 @@ mod tests {
 
     #[test]
     fn arrows_stand_in_the_middle_and_point_along() {
-        assert_eq!(arrow([0.0, 0.0, 10.0, 0.0]), (5.0, 0.0, 0.0));
-        assert_eq!(arrow([0.0, 0.0, 0.0, 10.0]), (0.0, 5.0, 90.0));
+        assert_eq!(midpoint_and_angle([0.0, 0.0, 10.0, 0.0]), (5.0, 0.0, 0.0));
+        assert_eq!(midpoint_and_angle([0.0, 0.0, 0.0, 10.0]), (0.0, 5.0, 90.0));
     }
 
     #[test]

@@ -51,7 +51,7 @@ pub struct Interval {
 }
 
 /// A time in whole milliseconds, or in seconds, that stays on one line.
-pub fn seconds(value: f64) -> String {
+pub fn format_short_time(value: f64) -> String {
     let said =
         if value < 1.0 { format!("{} ms", format_decimal(value * 1_000.0, 0)) } else { numbers::format_seconds(value) };
     said.replace(' ', "\u{a0}")
@@ -66,7 +66,7 @@ fn probe(lane: &Frame) -> ProbeFigures {
 }
 
 /// What the lanes are called. Lanes with the same protocol have a letter too.
-pub fn names(lanes: &[Frame], lang: Lang) -> Vec<String> {
+pub fn lane_names(lanes: &[Frame], lang: Lang) -> Vec<String> {
     let key = |lane: &Frame| lane.view.protocol.map_or("", |protocol| protocol.key);
     let name = |(place, lane)| {
         let entry = Consensus::TABLE.iter().find(|entry| entry.key == key(lane));
@@ -86,7 +86,7 @@ fn unavailable_for(lane: &Frame) -> Option<Duration> {
 
 /// How the lanes compare, once something has happened to them.
 pub fn headline(lanes: &[Frame], lang: Lang) -> Option<String> {
-    let names = names(lanes, lang);
+    let names = lane_names(lanes, lang);
     if let Some((name, broken)) = names.iter().zip(lanes).find_map(|(name, lane)| Some((name, lane.view.broken?))) {
         return Some(lang.fill(Text::LaneBroke, &[name, lang.translate(invariant_text(broken.invariant))]));
     }
@@ -98,8 +98,8 @@ pub fn headline(lanes: &[Frame], lang: Lang) -> Option<String> {
     let is_out = |lane: &Frame| unavailable_for(lane).is_some() || probe(lane).unavailable;
     let (back, out) = (those(&|lane| !is_out(lane)), those(&is_out));
     let outages = || lanes.iter().map(|lane| probe(lane).last_outage);
-    let [least, most] = [outages().reduce(f64::min)?, outages().reduce(f64::max)?].map(seconds);
-    let after = |time: &str| those(&|lane| seconds(probe(lane).last_outage) == time);
+    let [least, most] = [outages().reduce(f64::min)?, outages().reduce(f64::max)?].map(format_short_time);
+    let after = |time: &str| those(&|lane| format_short_time(probe(lane).last_outage) == time);
     Some(match () {
         () if back.is_empty() => lang.translate(Text::LanesWho).to_owned(),
         () if !out.is_empty() => lang.fill(Text::LanesSome, &[&back, &out]),
@@ -112,11 +112,11 @@ pub fn headline(lanes: &[Frame], lang: Lang) -> Option<String> {
 pub fn status(lane: &Frame, lang: Lang) -> Cell {
     let probe = probe(lane);
     let bad = |text, value: &str| Cell { is_bad: true, ..plain(format!("× {}", lang.fill(text, &[value]))) };
-    let outage = seconds(probe.last_outage);
+    let outage = format_short_time(probe.last_outage);
     match (lane.view.broken, unavailable_for(lane)) {
         (Some(broken), _) => bad(Text::LaneBroken, lang.translate(invariant_text(broken.invariant))),
         _ if probe.unavailable => bad(Text::LaneSilent, &outage),
-        (_, Some(waited)) => bad(Text::LaneSilent, &seconds(waited.as_secs_f64())),
+        (_, Some(waited)) => bad(Text::LaneSilent, &format_short_time(waited.as_secs_f64())),
         _ if !has_probe(lane) => Cell::default(),
         _ if probe.answered == 0 => plain(lang.translate(Text::LaneStarts)),
         _ if probe.failover.is_some() => plain(format!("✓ {}", lang.fill(Text::LaneAnswersAgain, &[&outage]))),
@@ -141,7 +141,7 @@ pub fn failover(lane: &Frame, lang: Lang) -> Vec<Interval> {
 }
 
 /// A length that holds the failover of every lane. It doubles, so that bars grow and do not shrink with every frame.
-pub fn scale(lanes: &[Frame]) -> Duration {
+pub fn failover_axis_length(lanes: &[Frame]) -> Duration {
     const SCALE_MIN_US: u64 = 400_000;
     let taken = |lane: &Frame| probe(lane).failover.map(|it| it.answered.unwrap_or(lane.view.now).since(it.fault).0);
     Duration(
@@ -192,7 +192,7 @@ pub fn live_rows(lanes: &[Frame], lang: Lang) -> Vec<Row> {
         let text = match row {
             PERIOD => {
                 let latest = nodes.map(|node| node.current_term).max().unwrap_or_default();
-                format!("{word} {}", Vocabulary::of(&lane.view, lang).label(latest))
+                format!("{word} {}", Vocabulary::of(&lane.view, lang).term_label(latest))
             }
             LEADS => lane
                 .leader()
@@ -225,12 +225,12 @@ pub fn cost_rows(lanes: &[Frame], lang: Lang) -> Vec<Row> {
         Row { label: phrase(lang, ROSETTA[row]), cells: lanes.iter().map(cell).collect() }
     };
     let outage = |lane: &Frame| {
-        let timeout = lane.session().scenario().compare.as_ref().map(|it| seconds(it.timeout.as_secs_f64()));
+        let timeout = lane.session().scenario().compare.as_ref().map(|it| format_short_time(it.timeout.as_secs_f64()));
         let note = timeout.map(|timeout| lang.fill(Text::SlowerThan, &[&timeout])).unwrap_or_default();
-        Cell { note, ..plain(seconds(probe(lane).total_outage)) }
+        Cell { note, ..plain(format_short_time(probe(lane).total_outage)) }
     };
     vec![
-        found(Text::LongestOutage, |it| Cell { is_bad: it.unavailable, ..plain(seconds(it.longest_outage)) }),
+        found(Text::LongestOutage, |it| Cell { is_bad: it.unavailable, ..plain(format_short_time(it.longest_outage)) }),
         Row { label: lang.translate(Text::AllOutages), cells: lanes.iter().map(outage).collect() },
         ruled(MESSAGES, |lane| probe(lane).messages),
         ruled(ROUND_TRIPS, |lane| probe(lane).round_trips),
@@ -248,7 +248,7 @@ pub fn other_rows(lanes: &[Frame], lang: Lang) -> Vec<Row> {
 }
 
 /// The network, the client, and the timers and disks of the lanes.
-pub fn conditions(run: &Frame, lang: Lang) -> String {
+pub fn conditions_text(run: &Frame, lang: Lang) -> String {
     let session = run.session();
     let scenario = session.scenario();
     let latency = scenario.network.latency.as_ref().map_or(Duration::from_millis(1), |latency| latency.mean());
@@ -258,7 +258,7 @@ pub fn conditions(run: &Frame, lang: Lang) -> String {
         lang.fill(Text::ProbeSaid, &[&format_duration(compare.probe), &format_duration(compare.timeout)])
     }));
     let mut times: Vec<(String, Vec<String>)> = Vec::new();
-    for (control, name) in scenario.compared().iter().zip(names(&run.protocols, lang)) {
+    for (control, name) in scenario.compared().iter().zip(lane_names(&run.protocol_frames, lang)) {
         for (param, value) in control.params() {
             let Value::Duration(time) = value else { continue };
             let time = format!("{} {}", param_name(lang, control.key(), param), format_duration(*time));
@@ -268,7 +268,7 @@ pub fn conditions(run: &Frame, lang: Lang) -> String {
             }
         }
     }
-    let told = |(time, lanes): (String, Vec<_>)| match lanes.len() == run.protocols.len() {
+    let told = |(time, lanes): (String, Vec<_>)| match lanes.len() == run.protocol_frames.len() {
         true => time,
         false => format!("{time} ({})", lang.list(&lanes)),
     };
@@ -291,7 +291,7 @@ mod tests {
     fn lanes_at(key: &str, millis: u64) -> Vec<Frame> {
         let mut player = Player::new(builtin::scenario(key).expect("it is built in")).expect("it is sound");
         player.seek(Time(millis * 1_000));
-        player.settled_frame().protocols.clone()
+        player.settled_frame().protocol_frames.clone()
     }
 
     #[test]

@@ -68,8 +68,8 @@ impl ControlNodeModel {
             learner: replica.membership.learners.contains(node.id),
             is_non_member: !replica.membership.everybody().contains(node.id),
             term: words.ordinal(replica.current_term),
-            term_label: words.label(replica.current_term),
-            role_label: words.role(node),
+            term_label: words.term_label(replica.current_term),
+            role_label: words.role_label(node),
             leased: node.lease.is_some(),
             stale: node.stale,
             has_timer: node.election.is_some() && replica.role != Role::Leader || node.lease.is_some(),
@@ -92,7 +92,7 @@ impl ControlNodeModel {
         }
     }
 
-    pub fn shape(&self) -> &'static str {
+    pub fn shape_class(&self) -> &'static str {
         match self.role {
             _ if self.health == Health::Crashed => "follower",
             Role::Leader if self.stale => "leader stale",
@@ -157,7 +157,7 @@ pub fn centre_label(frame: &Frame, lang: Lang) -> Option<[String; 3]> {
         (None, None) => lang.translate(Text::RingNobody).to_owned(),
     };
     Some([
-        words.fill(Text::TermNumber, &[&words.label(term)]),
+        words.fill(Text::TermNumber, &[&words.term_label(term)]),
         said,
         lang.count(committed, Text::RingCommittedOne, Text::RingCommitted),
     ])

@@ -18,7 +18,7 @@ pub struct StageLayout {
     /// The box of all workers.
     pub grid: Rect,
     /// True when the clients stand in one column.
-    pub in_column: bool,
+    pub clients_in_column: bool,
 }
 
 impl StageLayout {
@@ -29,8 +29,8 @@ impl StageLayout {
         };
         let (start, end) = (at(from)?, at(to)?);
         let (track, forward) = match (from, to) {
-            (Site::Client(_), _) => (geometry::client_track(start, end, self.in_column), true),
-            (_, Site::Client(_)) => (geometry::client_track(end, start, self.in_column), false),
+            (Site::Client(_), _) => (geometry::client_track(start, end, self.clients_in_column), true),
+            (_, Site::Client(_)) => (geometry::client_track(end, start, self.clients_in_column), false),
             (_, Site::Worker(_)) => (geometry::worker_track(start, self.grid, end, GAP), true),
             (Site::Worker(_), _) => (geometry::worker_track(end, self.grid, start, GAP), false),
             (Site::Control(_), Site::Control(_)) => (geometry::chord(start, end), true),
@@ -48,7 +48,7 @@ impl StageLayout {
         for (site, place) in rects {
             match (site, gateway) {
                 (Site::Client(_), Some(gateway)) => {
-                    rails.push_str(&geometry::client_track(*place, *gateway, self.in_column).path());
+                    rails.push_str(&geometry::client_track(*place, *gateway, self.clients_in_column).path());
                 }
                 (Site::Worker(_), _) => rails.push_str(&geometry::worker_track(hub, grid, *place, GAP).path()),
                 _ => {}

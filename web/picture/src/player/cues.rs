@@ -22,7 +22,7 @@ impl Player {
             self.pause_at(goal);
             return true;
         }
-        let from = playback_start(now, goal, Duration(self.speed.simulated(1)));
+        let from = playback_start(now, goal, Duration(self.speed.simulated_micros(1)));
         if from > now {
             self.seek(from);
         }
@@ -34,7 +34,7 @@ impl Player {
     /// Goes back to the cue before, or to the start.
     pub fn back_to_cue(&mut self) {
         let now = self.session.borrow().now();
-        let before = self.cues.as_ref().and_then(|cues| cues.before(now));
+        let before = self.cues.as_ref().and_then(|cues| cues.previous_time(now));
         self.pause_at(before.unwrap_or(Time::ZERO));
     }
 
@@ -58,7 +58,7 @@ impl Player {
         let mut watch = self.watch.clone();
         let found = loop {
             cues.update(session.edition(), session.trace());
-            let known = cues.after(now);
+            let known = cues.next_time(now);
             if known.is_some() && watch.is_empty() {
                 break known;
             }
@@ -67,13 +67,13 @@ impl Player {
                     let sentence = watch.predicates().nth(hit.sentence).map(|sentence| sentence.text().to_owned());
                     cues.update(session.edition(), session.trace());
                     cues.add_stop(&sentence.unwrap_or_default(), session.now(), hit.event);
-                    break cues.after(now);
+                    break cues.next_time(now);
                 }
                 Advanced::Paused if !enough() => {}
                 Advanced::Paused => break None,
                 Advanced::Arrived => {
                     cues.update(session.edition(), session.trace());
-                    break cues.after(now).or(Some(session.now()).filter(|end| *end > now));
+                    break cues.next_time(now).or(Some(session.now()).filter(|end| *end > now));
                 }
             }
         };

@@ -5,7 +5,7 @@
 use crate::quorum::can_elect;
 use crate::race::LaneState;
 use crate::speed::Speed;
-use crate::timeline::{Mark, Timeline};
+use crate::timeline::{MarkKind, Timeline};
 use switchyard::clock::Duration;
 use switchyard::consensus::Role;
 use switchyard::trace::Site;
@@ -91,7 +91,7 @@ fn slow_speed(view: &View, timeline: &Timeline) -> Option<Speed> {
     let up = || view.control.iter().filter(|node| node.health != Health::Crashed);
     let led = up().any(|node| node.replica.role == Role::Leader && !node.stale);
     // Where tasks wait for the first leader, it is the tasks that a reader waits for.
-    let first = !timeline.notable().iter().any(|notable| notable.mark == Mark::Elected && notable.seq < view.next);
+    let first = !timeline.marks().iter().any(|notable| notable.kind == MarkKind::Elected && notable.seq < view.next);
     if view.control.len() < 2 || led || (first && !view.classes.is_empty()) || !can_elect(view) {
         return None;
     }

@@ -5,7 +5,7 @@ use crate::cue::is_exercise;
 use crate::frame::Frame;
 use crate::speed::Speed;
 use crate::text::Text;
-use crate::timeline::{Mark, TimelineMark};
+use crate::timeline::{MarkKind, TimelineMark};
 use switchyard::clock::Time;
 use switchyard::ids::TaskId;
 
@@ -27,7 +27,7 @@ pub(super) struct Highlights {
 impl Highlights {
     /// Those of the run that has this end: its marks from the turning point on, and each decision among a few tasks.
     pub fn of(ending: &Frame) -> Self {
-        let (marks, session) = (ending.timeline.notable(), ending.session());
+        let (marks, session) = (ending.timeline.marks(), ending.session());
         let point = turning_point(marks).unwrap_or(Time::NEVER);
         let mut times: Vec<_> = marks.iter().map(|mark| mark.at).filter(|at| *at >= point).collect();
         if is_exercise(session.scenario()) {
@@ -42,14 +42,14 @@ impl Highlights {
 
     /// The speed at `now` and the moment until which it holds, where that is faster than `chosen`.
     fn speed(&self, now: Time, chosen: Speed) -> Option<(Speed, Time)> {
-        let after = |at: Time, seconds| Time(at.0.saturating_add(chosen.simulated(seconds)));
+        let after = |at: Time, seconds| Time(at.0.saturating_add(chosen.simulated_micros(seconds)));
         let (past, coming) = self.times.split_at(self.times.partition_point(|at| *at <= now));
         let (from, next) = match past.last().filter(|at| **at > self.opening) {
             _ if now < self.opening => (Time::ZERO, self.opening),
             Some(last) => (after(*last, AFTERMATH_S), *coming.first()?),
             None => (after(self.opening, OPENING_S), *coming.first()?),
         };
-        let to = Time(next.0.saturating_sub(chosen.simulated(RUN_UP_S)));
+        let to = Time(next.0.saturating_sub(chosen.simulated_micros(RUN_UP_S)));
         let speed = (from..to).contains(&now).then(|| Speed::for_playback_time(to.since(from), FAST_FORWARD_US))?;
         (speed > chosen).then_some((speed, to))
     }
@@ -57,10 +57,10 @@ impl Highlights {
 
 /// When the first fault comes, or the first change that is more than the start or a job's next stage.
 fn turning_point(marks: &[TimelineMark]) -> Option<Time> {
-    let turns = |it: &&TimelineMark| match it.mark {
-        Mark::Crash | Mark::Down => true,
-        Mark::Change => it.name != Text::MarkStage && it.at > Time::ZERO,
-        Mark::Recovered | Mark::Elected => false,
+    let turns = |it: &&TimelineMark| match it.kind {
+        MarkKind::Crash | MarkKind::Down => true,
+        MarkKind::Change => it.name != Text::MarkStage && it.at > Time::ZERO,
+        MarkKind::Recovered | MarkKind::Elected => false,
     };
     marks.iter().find(turns).map(|mark| mark.at)
 }
@@ -75,7 +75,7 @@ impl Player {
             && !self.is_speed_chosen
             && eased == self.speed
             && session.inputs().is_empty();
-        let ending = self.ahead.as_ref().and_then(|ahead| ahead.final_frame.as_ref()).filter(|_| may_hurry);
+        let ending = self.lookahead.as_ref().and_then(|ahead| ahead.final_frame.as_ref()).filter(|_| may_hurry);
         ending.and_then(|(_, highlights)| highlights.speed(session.now(), eased)).unwrap_or((eased, Time::NEVER))
     }
 }
@@ -115,7 +115,7 @@ mod tests {
         let late = |(key, _): &(&str, &str)| {
             let (mut player, ending) = watching(key);
             let first = ending.timeline.arrival(TaskId(0)).map(|(_, at, _)| at);
-            let watched = watch(&mut player, turning_point(ending.timeline.notable()).or(first)?);
+            let watched = watch(&mut player, turning_point(ending.timeline.marks()).or(first)?);
             (watched > Duration::from_secs(10)).then(|| format!("{key}: {watched}"))
         };
         let late: Vec<_> = builtin::SCENARIOS.iter().step_by(cases(12, 1)).filter_map(late).collect();
@@ -128,7 +128,7 @@ mod tests {
             [("sessions-ketama", Text::MarkLeaves), ("mapreduce", Text::MarkCopy), ("detect-swim", Text::MarkCrashes)];
         for (key, name) in promised {
             let (mut player, ending) = watching(key);
-            let at = ending.timeline.notable().iter().find(|mark| mark.name == name).expect(key).at;
+            let at = ending.timeline.marks().iter().find(|mark| mark.name == name).expect(key).at;
             assert!(watch(&mut player, at) <= Duration::from_secs(10), "{key}");
             assert_eq!(player.frame().speed, player.frame().chosen_speed, "{key}");
         }

@@ -10,13 +10,13 @@ use switchyard::session::{Advanced, BranchId, Deed, Rejected, Watch};
 impl Player {
     /// After another scenario has taken the place of the one that ran.
     pub(super) fn reset_after_load(&mut self) {
-        self.run += 1;
+        self.run_id += 1;
         self.carry = TimeRemainder::default();
-        self.behind = false;
+        self.is_behind = false;
         self.stopped_at_violation = false;
         self.easing.reset();
-        (self.lanes, self.ahead, self.baseline, self.is_speed_chosen) = (None, None, None, false);
-        (self.hit, self.seek_target, self.link_fingerprints) = (None, None, None);
+        (self.race_lanes, self.lookahead, self.baseline, self.is_speed_chosen) = (None, None, None, false);
+        (self.stop_hit, self.seek_target, self.link_fingerprints) = (None, None, None);
         // They are looked for anew.
         self.cues = None;
         // What was waited for may name what is not there any more.
@@ -45,9 +45,9 @@ impl Player {
         deed
     }
 
-    /// Which run this is: see [`Moment::run`].
-    pub fn run(&self) -> u32 {
-        self.run
+    /// Which run this is: see [`FrameData::run_id`].
+    pub fn run_id(&self) -> u32 {
+        self.run_id
     }
 
     /// Stops the run when `sentence` becomes true.
@@ -64,7 +64,7 @@ impl Player {
     }
 
     /// What stops the run, as it was written.
-    pub fn stops(&self) -> impl Iterator<Item = &str> {
+    pub fn stop_conditions(&self) -> impl Iterator<Item = &str> {
         self.watch.predicates().map(Predicate::text)
     }
 
@@ -75,8 +75,8 @@ impl Player {
     }
 
     /// What stopped the run just now, told once: the sentence, and the event by which it became true.
-    pub fn take_hit(&mut self) -> Option<(String, Seq)> {
-        self.hit.take()
+    pub fn take_stop_hit(&mut self) -> Option<(String, Seq)> {
+        self.stop_hit.take()
     }
 
     /// Goes to the next event of a kind, or to the last before this moment, and stops. `None` when there is none, or none
@@ -106,7 +106,7 @@ impl Player {
     }
 
     /// Shows another branch.
-    pub fn switch(&mut self, branch: BranchId) {
+    pub fn switch_branch(&mut self, branch: BranchId) {
         self.session.borrow_mut().switch(branch);
     }
 
@@ -119,7 +119,7 @@ impl Player {
     ///
     /// # Errors
     /// Why it cannot be called that.
-    pub fn rename(&mut self, branch: BranchId, name: &str) -> Result<(), Rejected> {
+    pub fn rename_branch(&mut self, branch: BranchId, name: &str) -> Result<(), Rejected> {
         self.session.borrow_mut().rename(branch, name)
     }
 
@@ -127,12 +127,12 @@ impl Player {
     ///
     /// # Errors
     /// Why it has to stay.
-    pub fn delete(&mut self, branch: BranchId) -> Result<(), Rejected> {
+    pub fn delete_branch(&mut self, branch: BranchId) -> Result<(), Rejected> {
         self.session.borrow_mut().delete(branch)
     }
 
     /// Compares the present branch with another one, or no longer.
-    pub fn compare(&mut self, branch: Option<BranchId>) {
+    pub fn compare_branch(&mut self, branch: Option<BranchId>) {
         self.session.borrow_mut().compare(branch);
     }
 }

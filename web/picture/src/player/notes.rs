@@ -5,13 +5,13 @@ use switchyard::scenario::Note;
 use switchyard::session::Session;
 
 #[derive(Default)]
-pub(super) struct Notes {
+pub(super) struct NotesCache {
     /// The run, the edition of its branch, and the numbers of steps that were due and skipped.
     key: Option<(u32, u64, usize, usize)>,
     notes: Rc<[Note]>,
 }
 
-impl Notes {
+impl NotesCache {
     pub fn of(&mut self, run: u32, session: &Session) -> Rc<[Note]> {
         let (scenario, inputs, now) = (session.scenario(), session.inputs(), session.now());
         let due = scenario.script.iter().chain(inputs).filter(|step| step.at <= now).count();

@@ -1,7 +1,7 @@
 //! The lanes of a scenario that compares protocols. They follow from the scenario and the inputs, so no command opens them.
 
 use super::Player;
-use crate::frame::{Frame, FrameData, Side};
+use crate::frame::{Frame, FrameData, StageSide};
 use crate::race::{LaneState, Lanes};
 use crate::timeline::Timeline;
 use std::rc::Rc;
@@ -10,10 +10,10 @@ use switchyard::race::of_protocols;
 use switchyard::scenario::{Input, Step};
 use switchyard::session::Rejected;
 
-pub(super) struct Protocols {
+pub(super) struct ProtocolLanes {
     pub lanes: Lanes,
     /// The run and the inputs that the lanes were made from.
-    run: u32,
+    run_id: u32,
     inputs: Vec<Step>,
 }
 
@@ -21,18 +21,18 @@ impl Player {
     /// Makes the lanes anew when the scenario or the inputs are others.
     pub(super) fn sync_protocols(&mut self) {
         let session = self.session.borrow();
-        let known = self.protocols.as_ref().filter(|known| known.run == self.run);
+        let known = self.protocols.as_ref().filter(|known| known.run_id == self.run_id);
         if known.is_some_and(|known| known.inputs == session.inputs()) {
             return;
         }
         let settings = of_protocols(session.scenario());
         let lanes = if settings.is_empty() { None } else { Lanes::of(&session.to_config(), &settings).ok() };
-        self.protocols = lanes.map(|lanes| Protocols {
+        self.protocols = lanes.map(|lanes| ProtocolLanes {
             lanes: match known {
                 Some(known) => lanes.inherit_shown(&known.lanes),
                 None => lanes,
             },
-            run: self.run,
+            run_id: self.run_id,
             inputs: session.inputs().to_vec(),
         });
     }
@@ -45,12 +45,12 @@ impl Player {
     }
 }
 
-impl Protocols {
+impl ProtocolLanes {
     /// Each lane as a frame of its own, so that what draws a run draws a lane.
     pub fn frames(&self, run: &FrameData) -> Vec<Frame> {
         let frame = |(place, lane): (u8, &LaneState)| {
             let branch = lane.session().branch();
-            let moment = run.for_side(Side::Lane(place), lane.view.clone(), Timeline::new(0));
+            let moment = run.for_side(StageSide::Lane(place), lane.view.clone(), Timeline::new(0));
             Frame(Rc::new(FrameData { branch, session: Rc::clone(&lane.session), ..moment }))
         };
         (0..).zip(self.lanes.shown().iter()).map(frame).collect()

@@ -128,7 +128,7 @@ pub fn measures(role: Role) -> &'static [Measure] {
 
 /// The keys of a role's rivals: the plainest first, then the one that the verdict compares with. Autoscalers have no table: the
 /// empty key stands for the rules in the scenario.
-pub fn keys(role: Role) -> &'static [&'static str] {
+pub fn rival_keys(role: Role) -> &'static [&'static str] {
     match role {
         Role::Queue => &["fcfs", "sjf", "srtf"],
         Role::Balance => &["round_robin", "least_connections", "greedy"],
@@ -182,7 +182,7 @@ impl Rivals {
         let row = |author, config: RunConfig| {
             known(author, &config).unwrap_or_else(|| Row { author, outcome: None, config: Rc::new(config) })
         };
-        let builtin = keys(role).iter().filter_map(|key| {
+        let builtin = rival_keys(role).iter().filter_map(|key| {
             let mut config = config.clone();
             config.scenario.policies = with_builtin(&config.scenario.policies, role, key)?;
             Some(row(ScheduleAuthor::Builtin(key), config))

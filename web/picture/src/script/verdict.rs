@@ -106,7 +106,7 @@ impl Rivals {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::script::sample;
+    use crate::script::sample_scenario;
     use switchyard::scenario::Scenario;
     use switchyard::script::{Role, Script};
 
@@ -117,7 +117,7 @@ mod tests {
     }
 
     fn queue(key: &str) -> Rivals {
-        finished(&sample(Role::Queue).0, Role::Queue, &format!("fn key(task, now) {{\n{key}\n}}"))
+        finished(&sample_scenario(Role::Queue).0, Role::Queue, &format!("fn key(task, now) {{\n{key}\n}}"))
     }
 
     #[test]
@@ -164,8 +164,8 @@ mod tests {
     fn every_role_has_rivals_with_all_their_values() {
         switchyard_script::install();
         for role in Role::ALL {
-            let rivals = finished(&sample(role).0, role, role.examples().next().unwrap().source);
-            assert!(rivals.rows.len() > crate::script::rivals::keys(role).len(), "{role:?}");
+            let rivals = finished(&sample_scenario(role).0, role, role.examples().next().unwrap().source);
+            assert!(rivals.rows.len() > crate::script::rivals::rival_keys(role).len(), "{role:?}");
             for row in &rivals.rows {
                 assert!(!row.author.name(role, Lang::Zh).is_ascii(), "{:?}", row.author);
                 assert!((0..measures(role).len()).all(|place| row.value(place).is_some()), "{:?}", row.author);
@@ -176,7 +176,7 @@ mod tests {
     #[test]
     fn an_edit_runs_only_the_script_again() {
         switchyard_script::install();
-        let scenario = sample(Role::Queue).0.scripted(Role::Queue, Script::new("fn key(task, now) { 1 }"));
+        let scenario = sample_scenario(Role::Queue).0.scripted(Role::Queue, Script::new("fn key(task, now) { 1 }"));
         let again = Rivals::new(&scenario.into(), Role::Queue, Some(&queue("task.work")));
         let known: Vec<_> = again.rows.iter().map(|row| row.outcome.is_some()).collect();
         assert_eq!(known, [false, true, true, true, true]);
@@ -186,7 +186,7 @@ mod tests {
     fn there_is_no_optimum_outside_its_model() {
         switchyard_script::install();
         for (path, value) in [("nodes.0.cpu", "2"), ("script", "[{at: 2s, pause: cpu}, {at: 3s, resume: cpu}]")] {
-            let scenario = sample(Role::Queue).0.with(&[(path, value)]).unwrap();
+            let scenario = sample_scenario(Role::Queue).0.with(&[(path, value)]).unwrap();
             let rivals = finished(&scenario, Role::Queue, "fn key(task, now) { 1 }");
             assert!(rivals.rows.iter().all(|row| row.author != ScheduleAuthor::Optimum), "{path}");
         }

@@ -23,8 +23,12 @@ pub fn card(
     let (condition, _) = face.health_label();
     let off = matches!(condition, "crashed" | "suspected");
     pen.rect([x, y, width, height], 12.0, Style::fill(Colour::Panel));
-    if face.busy > 0 {
-        pen.rect([x, y, width, height], 12.0, Style::fill(Colour::Wash).fill_opacity(f64::from(face.busy) * 0.002));
+    if face.busy_percent > 0 {
+        pen.rect(
+            [x, y, width, height],
+            12.0,
+            Style::fill(Colour::Wash).fill_opacity(f64::from(face.busy_percent) * 0.002),
+        );
     }
     let inner = [x + 3.0, y + 3.0, width - 6.0, height - 6.0];
     match face.health {
@@ -64,7 +68,7 @@ pub fn card(
         bars(pen, face, worker, [left, y + height - 16.0, wide, 8.0], faded);
         return;
     }
-    let meters = face.used.iter().flatten().count() as f64 * 8.0;
+    let meters = face.used_percent.iter().flatten().count() as f64 * 8.0;
     if taskless {
         container_list(pen, lang, face, [left, y + 34.0, wide, height - 34.0 - meters - 12.0]);
         return gauges(pen, face, [left, y + height - meters - 3.0, wide], faded);
@@ -91,7 +95,7 @@ pub fn card(
 
 /// How much of its processors and memory is used.
 fn gauges(pen: &mut SvgBuilder, face: &WorkerModel, [x, y, width]: [f64; 3], faded: f64) {
-    for (place, used) in face.used.iter().flatten().enumerate() {
+    for (place, used) in face.used_percent.iter().flatten().enumerate() {
         let top = y + place as f64 * 8.0;
         let colour = if place == 0 { Colour::Soft } else { Colour::Strong };
         pen.rect([x, top, width, 4.0], 2.0, Style::fill(Colour::Line).opacity(faded));
@@ -117,7 +121,7 @@ fn header(pen: &mut SvgBuilder, lang: Lang, face: &WorkerModel, condition: &str,
         "suspected" => "? ",
         _ => "",
     };
-    let state = if small { sign.trim().to_owned() } else { format!("{sign}{}", face.state(lang)) };
+    let state = if small { sign.trim().to_owned() } else { format!("{sign}{}", face.state_label(lang)) };
     let kind = if off { TextStyle::new(12.0, Colour::Bad).bold() } else { TextStyle::new(12.0, Colour::Soft) };
     let end = if face.unreachable_label.is_some() { right - 18.0 } else { right };
     pen.text(end, line, kind.end(), &truncate(&state, 12.0, room));

@@ -24,7 +24,7 @@ use switchyard_diagram::svg::ColourScheme;
 
 /// A table or a log of a run.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Data {
+pub enum DataExport {
     /// Every event, a line of JSON each.
     Events,
     /// A row for each task.
@@ -39,7 +39,7 @@ pub enum Data {
     Database,
 }
 
-impl Data {
+impl DataExport {
     /// All of them.
     pub const ALL: [Self; 6] = [Self::Events, Self::Tasks, Self::Bars, Self::Metrics, Self::Shiviz, Self::Database];
 
@@ -70,10 +70,10 @@ impl Data {
 
 /// What is asked for. Kinds are told by their names, so that little code has to read and write them.
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
-pub struct Order {
+pub struct ExportRequest {
     /// The run and its moment, as a link's fragment.
     pub run: String,
-    /// The key of a [`Kind`], or the ending of [`Data`].
+    /// The key of a [`Kind`], or the ending of [`DataExport`].
     pub what: String,
     /// The tag of a language.
     pub lang: String,
@@ -87,14 +87,14 @@ pub struct Order {
     pub link: Option<String>,
 }
 
-impl Order {
+impl ExportRequest {
     /// What was asked for, as text.
     ///
     /// # Errors
     /// Why there is no such run, or nothing of that name.
     pub fn render(self) -> Result<String, String> {
         let (session, at) = self.session()?;
-        if let Some(data) = Data::ALL.into_iter().find(|data| data.extension() == self.what) {
+        if let Some(data) = DataExport::ALL.into_iter().find(|data| data.extension() == self.what) {
             return export_data(data, &session, at, Lang::of_tag(&self.lang)).map_err(|error| error.to_string());
         }
         Ok(draw(&mut Player::from_session(session), at, &self.request()?))
@@ -139,37 +139,37 @@ impl Order {
 const STEPS: u64 = 1_000;
 
 /// The data of a run until `at`.
-fn export_data(data: Data, session: &Session, at: Time, lang: Lang) -> io::Result<String> {
+fn export_data(data: DataExport, session: &Session, at: Time, lang: Lang) -> io::Result<String> {
     let config = session.to_config();
     let mut world = World::from_config(&config).map_err(|problem| io::Error::other(problem.to_string()))?;
     let mut out = Vec::new();
     match data {
-        Data::Events => {
+        DataExport::Events => {
             let mut lines = Lines::new(&mut out);
             run_in_batches(&mut world, at, &mut lines, |_, _| ());
             lines.check()?;
         }
-        Data::Tasks => {
+        DataExport::Tasks => {
             let mut table = Table::default();
             run_in_batches(&mut world, at, &mut table, |world, table| table.learn_names(world));
             table.write(&world, &mut out)?;
         }
-        Data::Bars => {
+        DataExport::Bars => {
             let mut bars = Bars::default();
             run_in_batches(&mut world, at, &mut bars, |world, bars| bars.learn_names(world));
             bars.write(&world, &mut out)?;
         }
-        Data::Metrics => {
+        DataExport::Metrics => {
             run_in_batches(&mut world, at, &mut (), |_, ()| ());
             let view = world.view();
             metrics::write(&view.metrics.series, view.now, &mut out)?;
         }
-        Data::Shiviz => {
+        DataExport::Shiviz => {
             let mut clocks = Clocks::default();
             run_in_batches(&mut world, at, &mut clocks, |_, _| ());
             clocks.write(&world, &mut out)?;
         }
-        Data::Database => {
+        DataExport::Database => {
             return match save(config.as_scenario().and_then(builtin::key_of).unwrap_or("page"), &config, at) {
                 Ok(file) => Ok(STANDARD.encode(file)),
                 Err(SaveFailure::Scenario(problem)) => Err(io::Error::other(problem.to_string())),
@@ -191,10 +191,10 @@ fn run_in_batches<S: Sink>(world: &mut World, to: Time, sink: &mut S, mut pause:
 mod tests {
     use super::*;
 
-    fn order(what: &str) -> Order {
+    fn order(what: &str) -> ExportRequest {
         let mut session = Session::new(builtin::scenario("playground").unwrap()).unwrap();
         session.seek(Time(4_000_000));
-        Order {
+        ExportRequest {
             run: RunLink::of_branch(&session, session.now(), None).encode(),
             what: what.to_owned(),
             lang: "en".to_owned(),
@@ -223,18 +223,18 @@ mod tests {
 
     #[test]
     fn data_ends_at_the_moment() {
-        let first = |data: Data| order(data.extension()).render().unwrap();
-        let events = first(Data::Events);
+        let first = |data: DataExport| order(data.extension()).render().unwrap();
+        let events = first(DataExport::Events);
         assert!(events.lines().count() > 500 && events.lines().all(|line| line.starts_with('{')));
-        assert!(first(Data::Tasks).starts_with("task,class,"));
-        assert!(first(Data::Bars).starts_with("node,task,class,"));
-        assert!(first(Data::Metrics).lines().any(|line| line.contains(",waiting,")));
-        assert_eq!(first(Data::Shiviz).lines().count(), 2 + 2 * events.lines().count());
+        assert!(first(DataExport::Tasks).starts_with("task,class,"));
+        assert!(first(DataExport::Bars).starts_with("node,task,class,"));
+        assert!(first(DataExport::Metrics).lines().any(|line| line.contains(",waiting,")));
+        assert_eq!(first(DataExport::Shiviz).lines().count(), 2 + 2 * events.lines().count());
     }
 
     #[test]
     fn what_does_not_exist_is_refused() {
         assert!(order("hologram").render().unwrap_err().contains("hologram"));
-        assert!(Order { run: "nonsense".to_owned(), ..order("stage") }.render().is_err());
+        assert!(ExportRequest { run: "nonsense".to_owned(), ..order("stage") }.render().is_err());
     }
 }

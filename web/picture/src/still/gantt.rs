@@ -45,7 +45,7 @@ pub fn gantt(pen: &mut SvgBuilder, frame: &Frame, lang: Lang, width: f64) -> f64
             add_to_legend(&mut legend, lang, Symbol::Hollow(span.class.0), Text::DoingIo);
         }
     }
-    let (mut all, y) = (legend::classes(frame, lang), area.bottom() + 30.0);
+    let (mut all, y) = (legend::class_legend(frame, lang), area.bottom() + 30.0);
     all.extend(legend);
     y + legend::legend(pen, &all, [MARGIN, y], width - 2.0 * MARGIN, Colour::Panel)
 }

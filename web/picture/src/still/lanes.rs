@@ -4,7 +4,7 @@
 use super::legend::{self, Legend, Symbol, add_to_legend, add_words};
 use super::text_fit::truncate;
 use crate::frame::Frame;
-use crate::layout::space_time::backdrop::{self, Classes, Interval, LaneState};
+use crate::layout::space_time::backdrop::{self, Interval, LaneState, TaskClasses};
 use crate::layout::space_time::marks::{Dot, Line, Marks, Weight};
 use crate::layout::space_time::plan::{Owner, Rows, SPANS, Window, best_span_index};
 use crate::text::{Lang, Text};
@@ -30,7 +30,7 @@ struct Picture<'a> {
     rows: Rows,
     window: Window,
     intervals: Vec<Interval>,
-    classes: Classes,
+    classes: TaskClasses,
     lane_height: f64,
     left: f64,
     right: f64,
@@ -50,7 +50,7 @@ pub fn lanes(pen: &mut SvgBuilder, frame: &Frame, lang: Lang, width: f64) -> f64
     let places = (0..=best_span_index(session.trace())).rev();
     let readable = places.map(ending).find(|(_, marks)| marks.lines.len() <= LINES_MAX);
     let (window, marks) = readable.unwrap_or_else(|| ending(0));
-    let mut classes = Classes::default();
+    let mut classes = TaskClasses::default();
     classes.update(frame);
     let lane_height = (420.0 / rows.owners.len().max(1) as f64).clamp(14.0, 34.0);
     let intervals = backdrop::intervals(frame, &rows, window);
@@ -75,7 +75,7 @@ pub fn lanes(pen: &mut SvgBuilder, frame: &Frame, lang: Lang, width: f64) -> f64
     }
     let bottom = TOP + lane_height * picture.rows.owners.len() as f64;
     pen.line([picture.right, TOP, picture.right, bottom], Style::line(Colour::Accent, 1.5));
-    legend.extend(legend::classes(frame, lang));
+    legend.extend(legend::class_legend(frame, lang));
     bottom + 12.0 + legend::legend(pen, &legend, [MARGIN, bottom + 12.0], width - 2.0 * MARGIN, Colour::Panel)
 }
 
@@ -92,7 +92,7 @@ impl Picture<'_> {
     fn background(&self, pen: &mut SvgBuilder, lang: Lang) {
         let bottom = TOP + self.lane_height * self.rows.owners.len() as f64;
         let most = ((self.right - self.left) / 110.0).max(2.0) as u64;
-        for (at, label) in ticks::times(self.window.from, self.window.to(), most) {
+        for (at, label) in ticks::time_ticks(self.window.from, self.window.to(), most) {
             let x = self.x(at);
             pen.line([x, TOP, x, bottom], Style::line(Colour::Line, 1.0));
             let x = x.clamp(self.left + 14.0, self.right - 14.0);
@@ -206,7 +206,7 @@ impl Picture<'_> {
     }
 
     fn stroke(&self, line: &Line) -> Stroke {
-        let class = line.task.and_then(|task| self.classes.known.get(task.index()));
+        let class = line.task.and_then(|task| self.classes.by_task.get(task.index()));
         match (line.kind, class) {
             (MessageKind::Heartbeat | MessageKind::LeaderBeat | MessageKind::Ack | MessageKind::AppendReply, _) => {
                 (Colour::Soft, 3, 40, line.lost)
@@ -220,7 +220,7 @@ impl Picture<'_> {
 
     fn dot(&self, pen: &mut SvgBuilder, dot: &Dot) {
         let (x, y) = (self.x(dot.at), self.y(dot.row));
-        let class = dot.task.and_then(|task| self.classes.known.get(task.index()));
+        let class = dot.task.and_then(|task| self.classes.by_task.get(task.index()));
         match dot.weight {
             Weight::Light => pen.circle(x, y, 1.3, Style::fill(Colour::Soft).fill_opacity(0.5)),
             Weight::Plain => {

@@ -90,7 +90,7 @@ pub enum Symbol {
 pub type Legend = Vec<(Symbol, String)>;
 
 /// The classes of a run.
-pub fn classes(frame: &Frame, lang: Lang) -> Legend {
+pub fn class_legend(frame: &Frame, lang: Lang) -> Legend {
     let shown = |class: &ClassView| (Symbol::Class(class.id.0), frame.class_name(lang, class.id));
     frame.view.classes.iter().take(8).map(shown).collect()
 }

@@ -16,12 +16,12 @@ const BOX: [f64; 2] = [370.0, 290.0];
 
 /// Draws the lanes of a run; tells how high they are.
 pub fn protocols(pen: &mut SvgBuilder, run: &Frame, lang: Lang, width: f64) -> f64 {
-    let lanes = &run.protocols;
+    let lanes = &run.protocol_frames;
     let labels = (width * 0.18).min(220.0);
     let column = (width - 2.0 * MARGIN - labels) / lanes.len() as f64;
     let left = |place: usize| MARGIN + labels + place as f64 * column;
     let scale = (column / BOX[0]).min(1.0);
-    for (place, (lane, name)) in lanes.iter().zip(protocols::names(lanes, lang)).enumerate() {
+    for (place, (lane, name)) in lanes.iter().zip(protocols::lane_names(lanes, lang)).enumerate() {
         let status = protocols::status(lane, lang);
         pen.text(left(place), 34.0, TextStyle::new(15.0, Colour::Text).bold(), &truncate(&name, 15.0, column - 8.0));
         let colour = if status.is_bad { Colour::Bad } else { Colour::Good };
@@ -47,13 +47,13 @@ pub fn protocols(pen: &mut SvgBuilder, run: &Frame, lang: Lang, width: f64) -> f
         [MARGIN, y],
         width - 2.0 * MARGIN,
         TextStyle::new(12.0, Colour::Soft),
-        &protocols::conditions(run, lang),
+        &protocols::conditions_text(run, lang),
     )
 }
 
 /// The table in words.
 pub fn describe(lanes: &[Frame], lang: Lang) -> Vec<String> {
-    let names = protocols::names(lanes, lang);
+    let names = protocols::lane_names(lanes, lang);
     let sentence = |row: Row| {
         let cells = names.iter().zip(&row.cells).map(|(name, cell)| format!("{name} {}", text(cell)));
         format!("{}: {}", row.label, cells.collect::<Vec<_>>().join("; "))

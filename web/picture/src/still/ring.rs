@@ -62,7 +62,7 @@ pub fn mesh(pen: &mut SvgBuilder, frame: &Frame, lang: Lang, area: Rect, legend:
         }
         if ab != ba {
             // The way that is open.
-            let (x, y, angle) = partitions::arrow(if ab { [x2, y2, x1, y1] } else { [x1, y1, x2, y2] });
+            let (x, y, angle) = partitions::midpoint_and_angle(if ab { [x2, y2, x1, y1] } else { [x1, y1, x2, y2] });
             let [x, y] = point(area, [x, y]);
             arrowhead(pen, [x, y], angle, 7.0, Colour::Bad);
         }
@@ -123,7 +123,7 @@ pub fn glyphs(pen: &mut SvgBuilder, frame: &Frame, lang: Lang, area: Rect, legen
 /// The glyph, in a box of 80 by 80.
 fn glyph(pen: &mut SvgBuilder, frame: &Frame, node: &ControlView, seat: &ControlNodeModel, place: usize, count: usize) {
     let colour = Colour::term(seat.term);
-    let shape = seat.shape();
+    let shape = seat.shape_class();
     let (leads, crashed) =
         (seat.role == Role::Leader && seat.health != Health::Crashed, seat.health == Health::Crashed);
     pen.circle(40.0, 40.0, 40.0, Style::fill(Colour::Stage));

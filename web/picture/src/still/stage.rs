@@ -75,7 +75,7 @@ pub fn stage(pen: &mut SvgBuilder, frame: &Frame, lang: Lang, width: f64, with_l
     }
     let mut all = message_legend(lang, &view.messages);
     all.extend(legend);
-    all.extend(legend::classes(frame, lang));
+    all.extend(legend::class_legend(frame, lang));
     if !view.services.is_empty() {
         all.extend(container_legend(lang));
     }
@@ -125,7 +125,7 @@ fn lay_out(view: &View, workers: &[&WorkerView], width: f64, bare: bool) -> (Sta
     let sources_high = view.classes.len().min(8) as f64 * 26.0 + 130.0;
     let beside = if below { 0.0 } else { grid_high };
     let body = (ring_high + queue).max(beside).max(if bare { 0.0 } else { sources_high });
-    let mut plan = StageLayout { in_column: true, ..StageLayout::default() };
+    let mut plan = StageLayout { clients_in_column: true, ..StageLayout::default() };
     let down = ((body - queue - ring_high) / 2.0).clamp(0.0, 60.0);
     match replicated {
         true => {
@@ -220,7 +220,7 @@ fn sources(pen: &mut SvgBuilder, frame: &Frame, lang: Lang, plan: &StageLayout) 
     pen.rect([at.x, at.y, at.width, at.height], 12.0, Style::fill(Colour::Panel).edge(Colour::Line, 1.0));
     pen.text(x, at.y + 22.0, TextStyle::new(13.5, Colour::Text).bold().middle(), lang.translate(Text::Gateway));
     let [balancer, queue] = policies_label(view, lang);
-    let rate = lang.fill(Text::RateDone, &[&numbers::format_rate(view.metrics.throughput)]);
+    let rate = lang.fill(Text::GatewayThroughput, &[&numbers::format_rate(view.metrics.throughput)]);
     for (place, line) in [balancer, queue, &rate].into_iter().enumerate() {
         let y = at.y + 41.0 + place as f64 * 18.0;
         pen.text(x, y, TextStyle::new(12.0, Colour::Soft).middle(), &truncate(line, 12.0, at.width - 12.0));

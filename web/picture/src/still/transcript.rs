@@ -23,7 +23,9 @@ pub fn transcript(player: &mut Player, frame: &Frame, request: &Request, events:
     let mut said = vec![caption];
     said.extend(super::broken_rules(frame, lang));
     match request.kind {
-        Kind::Stage if !frame.protocols.is_empty() => said.extend(protocols::describe(&frame.protocols, lang)),
+        Kind::Stage if !frame.protocol_frames.is_empty() => {
+            said.extend(protocols::describe(&frame.protocol_frames, lang))
+        }
         Kind::Stage => {
             said.extend(control(frame, lang));
             said.extend(workers(frame, lang));
@@ -62,8 +64,9 @@ fn control(frame: &Frame, lang: Lang) -> Vec<String> {
     nodes
         .map(|node| {
             let words = Vocabulary::of(&frame.view, lang);
-            let state = if node.health == Health::Crashed { lang.translate(Text::Crashed) } else { words.role(node) };
-            let rest = words.fill(Text::ReplicaLabel, &[&words.label(node.replica.current_term), state]);
+            let state =
+                if node.health == Health::Crashed { lang.translate(Text::Crashed) } else { words.role_label(node) };
+            let rest = words.fill(Text::ReplicaLabel, &[&words.term_label(node.replica.current_term), state]);
             format!("{}{rest}", node.name)
         })
         .collect()
@@ -75,7 +78,8 @@ fn workers(frame: &Frame, lang: Lang) -> Vec<String> {
         .take(ITEMS_MAX)
         .map(|worker| {
             let face = WorkerModel::of(worker, &frame.view, CardSpace::SMALL, None);
-            let counts = [worker.running.len(), worker.queue.length, usize::from(face.busy)].map(|n| n.to_string());
+            let counts =
+                [worker.running.len(), worker.queue.length, usize::from(face.busy_percent)].map(|n| n.to_string());
             let state = lang.translate(face.health_label().1);
             lang.fill(Text::WorkerLabel, &[&worker.name, state, &counts[0], &counts[1], &counts[2]])
         })

@@ -16,7 +16,7 @@ mod tests;
 
 use super::{Canvas, Picture};
 use crate::parts::{GAP, card};
-use recent::Recent;
+use recent::RecentPicks;
 use switchyard_diagram::svg::{Area, SvgBuilder};
 
 pub const PICTURE: Picture = Picture {
@@ -29,7 +29,7 @@ pub const PICTURE: Picture = Picture {
 };
 
 fn draw(pen: &mut SvgBuilder, canvas: &Canvas) -> f64 {
-    let (area, recent) = (canvas.area, Recent::of(canvas.frame));
+    let (area, recent) = (canvas.area, RecentPicks::of(canvas.frame));
     let map = map::Map::of(canvas.frame);
     let has_room = !canvas.is_low() && (map.is_none() || !canvas.is_narrow());
     let stage = if area.width >= 900.0 || !canvas.is_narrow() && canvas.is_low() && map.is_none() {
@@ -42,7 +42,7 @@ fn draw(pen: &mut SvgBuilder, canvas: &Canvas) -> f64 {
         stage
     } else {
         let (stage, below) = area.split_top(area.height - 20.0, 4.0);
-        charts::line(pen, canvas, below);
+        charts::draw_latency_summary(pen, canvas, below);
         stage
     };
     match map {
@@ -65,14 +65,14 @@ fn draw(pen: &mut SvgBuilder, canvas: &Canvas) -> f64 {
 
 /// The balancer and the queues of the workers.
 fn main(pen: &mut SvgBuilder, canvas: &Canvas) -> f64 {
-    let recent = Recent::of(canvas.frame);
+    let recent = RecentPicks::of(canvas.frame);
     let (source, rest) = header::draw(pen, canvas, &recent, canvas.area);
     columns::draw(pen, canvas, &recent, rest, Some(source));
     canvas.area.height
 }
 
 /// The card with the latencies and, where there is room, what led to them.
-fn metrics_card(pen: &mut SvgBuilder, canvas: &Canvas, recent: &Recent, area: Area) {
+fn metrics_card(pen: &mut SvgBuilder, canvas: &Canvas, recent: &RecentPicks, area: Area) {
     let inner = card(pen, area);
     let (first, second) = match () {
         () if inner.height >= 300.0 => inner.split_top(inner.height * 0.44, 18.0),

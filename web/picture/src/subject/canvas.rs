@@ -34,16 +34,20 @@ impl<'a> Canvas<'a> {
     }
 
     /// Where a time axis ends.
-    pub(super) fn end(&self) -> Time {
+    pub(super) fn axis_end(&self) -> Time {
         let view = &self.frame.view;
         if view.until == Time::NEVER { crate::ticks::timeline_end(view.now) } else { view.until }
     }
 
     /// A line of the run before the knob was turned, as far as a chart reaches. It goes first among a chart's series.
-    pub(super) fn ghost(&self, end: Time, points: impl FnOnce(&Frame) -> Vec<(Time, f64)>) -> Option<Series<'static>> {
+    pub(super) fn baseline_series(
+        &self,
+        end: Time,
+        points: impl FnOnce(&Frame) -> Vec<(Time, f64)>,
+    ) -> Option<Series<'static>> {
         let mut points = points(self.frame.baseline.as_ref()?);
         points.retain(|(at, _)| *at <= end);
-        Some(Series::stepped(self.translate(Text::EarlierRun), points, ghost_style()))
+        Some(Series::stepped(self.translate(Text::EarlierRun), points, baseline_style()))
     }
 
     pub(super) fn translate(&self, text: Text) -> &'static str {
@@ -56,7 +60,7 @@ impl<'a> Canvas<'a> {
 }
 
 /// The line of an earlier run: wide and pale, so that it also shows under a line with the same values.
-pub(super) fn ghost_style() -> Style {
+pub(super) fn baseline_style() -> Style {
     Style::line(Colour::Soft, 4.0).opacity(0.45)
 }
 
@@ -103,7 +107,7 @@ pub(super) fn button(pen: &mut SvgBuilder, touch: ClickAction, label: &str, draw
 
 /// What `draw` draws relative to a point, under a key that is unique in the picture. Tests find it by the key. The page lets it
 /// glide when the point changes, as long as it stays in the same group: so a part that moves with time is drawn without a key.
-pub(super) fn item(pen: &mut SvgBuilder, key: &str, (x, y): (f64, f64), draw: impl FnOnce(&mut SvgBuilder)) {
+pub(super) fn keyed_group(pen: &mut SvgBuilder, key: &str, (x, y): (f64, f64), draw: impl FnOnce(&mut SvgBuilder)) {
     let place = format!("translate({} {})", number(x), number(y));
     pen.within(Element::new("g").with("data-key", key).with("transform", place), draw);
 }

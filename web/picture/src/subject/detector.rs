@@ -1,7 +1,7 @@
 //! Failure detection: who watches whom, what each believes of a worker in question, and how soon and how rightly it is declared
 //! dead. A redundant service, whose spares act on such news, has its units and its availability instead.
 
-mod watch;
+mod model;
 mod lanes;
 mod traffic;
 mod circle;
@@ -11,17 +11,17 @@ mod words;
 #[cfg(test)]
 mod tests;
 
-use super::canvas::item;
-use super::requests::knob::parameter;
+use super::canvas::keyed_group;
+use super::requests::knob::parameter_knob;
 use super::{Canvas, Choice, Knob, Picture};
 use crate::numbers::{format_decimal, format_seconds, format_trimmed};
-use crate::parts::{GAP, card, heading, headline_metric, label, small, width};
+use crate::parts::{GAP, card, heading_style, headline_metric, label, small_style, text_width};
 use crate::text::{Lang, Text, policy_name};
+use model::{DetectorModel, Method};
 use switchyard::scenario::Scenario;
 use switchyard::standby::{Standby, StandbyPolicy};
 use switchyard::view::AvailabilityFigures;
 use switchyard_diagram::svg::{Area, Colour, SvgBuilder, TextStyle};
-use watch::{Method, Watch};
 
 pub const PICTURE: Picture =
     Picture { draw, main, main_height: super::MAIN_TALL, caption: words::caption, describe: words::describe, knob };
@@ -41,7 +41,7 @@ type Metric = (Text, String, Colour);
 fn draw(pen: &mut SvgBuilder, canvas: &Canvas) -> f64 {
     if let Some(figures) = canvas.frame.view.metrics.availability() {
         redundancy(pen, canvas, figures);
-    } else if let Some(watch) = Watch::of(canvas.frame) {
+    } else if let Some(watch) = DetectorModel::of(canvas.frame) {
         detection(pen, canvas, &watch);
     }
     canvas.area.height
@@ -51,13 +51,13 @@ fn draw(pen: &mut SvgBuilder, canvas: &Canvas) -> f64 {
 fn main(pen: &mut SvgBuilder, canvas: &Canvas) -> f64 {
     if canvas.frame.view.metrics.availability().is_some() {
         units::draw(pen, canvas, canvas.area);
-    } else if let Some(watch) = Watch::of(canvas.frame) {
+    } else if let Some(watch) = DetectorModel::of(canvas.frame) {
         circle::draw(pen, canvas, &watch, canvas.area);
     }
     canvas.area.height
 }
 
-fn detection(pen: &mut SvgBuilder, canvas: &Canvas, watch: &Watch) {
+fn detection(pen: &mut SvgBuilder, canvas: &Canvas, watch: &DetectorModel) {
     let Some(counts) = canvas.frame.view.metrics.detector() else { return };
     let time = if counts.detected > 0 { format_seconds(counts.time_to_detect) } else { "–".to_owned() };
     let colour = if counts.false_alarms > 0 { Colour::Bad } else { Colour::Text };
@@ -113,7 +113,7 @@ fn redundancy(pen: &mut SvgBuilder, canvas: &Canvas, counts: &AvailabilityFigure
         let right = head(pen, canvas, &figures, right);
         let [right, lower] = [right, lower].map(|area| card(pen, area));
         units::draw(pen, canvas, left);
-        units::options(pen, canvas, counts, right);
+        units::draw_spare_options(pen, canvas, counts, right);
         return units::history(pen, canvas, lower);
     }
     let area = head(pen, canvas, &figures, area);
@@ -135,17 +135,17 @@ fn head(pen: &mut SvgBuilder, canvas: &Canvas, figures: &[Metric; 3], area: Area
     for (place, (name, value, colour)) in figures.iter().enumerate() {
         let (name, big) =
             (canvas.translate(*name), TextStyle::new(if row.width < 320.0 { 13.0 } else { 16.0 }, *colour).bold());
-        item(pen, &format!("figure-{place}"), (0.0, 0.0), |pen| {
+        keyed_group(pen, &format!("figure-{place}"), (0.0, 0.0), |pen| {
             if has_cards {
                 let room = card(pen, row.cell(place, [3, 1], GAP));
                 return headline_metric(pen, Area { y: room.y - 2.0, ..room }, *colour, [name, value, ""]);
             }
-            let middle = x + width(small(), name) + 5.0;
-            if middle + width(big, value) <= row.right() {
-                pen.text(x, row.y + 16.0, small(), name);
+            let middle = x + text_width(small_style(), name) + 5.0;
+            if middle + text_width(big, value) <= row.right() {
+                pen.text(x, row.y + 16.0, small_style(), name);
                 pen.text(middle, row.y + 16.0, big, value);
             }
-            x = middle + width(big, value) + 14.0;
+            x = middle + text_width(big, value) + 14.0;
         });
     }
     rest
@@ -153,7 +153,7 @@ fn head(pen: &mut SvgBuilder, canvas: &Canvas, figures: &[Metric; 3], area: Area
 
 /// The name of a part; returns the room below it.
 fn draw_title(pen: &mut SvgBuilder, area: Area, title: &str) -> Area {
-    label(pen, (area.x, area.y + 12.0), heading(), area.width, title);
+    label(pen, (area.x, area.y + 12.0), heading_style(), area.width, title);
     area.split_top(20.0, 0.0).1
 }
 
@@ -161,7 +161,7 @@ fn knob(scenario: &Scenario, lang: Lang) -> Option<Knob> {
     let Some(redundancy) = scenario.redundancy else {
         let policy = scenario.policies.detector.as_ref()?;
         let (_, key, usual) = KEY_PARAMS.iter().find(|line| line.0 == policy.key())?;
-        return parameter(lang, "detect", policy, key, usual);
+        return parameter_knob(lang, "detect", policy, key, usual);
     };
     let (needed, count) =
         (f64::from(redundancy.needed), scenario.nodes.iter().map(|it| f64::from(it.count)).sum::<f64>());

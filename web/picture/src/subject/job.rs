@@ -5,7 +5,7 @@ mod tile;
 mod graph;
 mod stages;
 mod bag;
-mod race;
+mod straggler;
 mod chart;
 mod words;
 mod knob;

@@ -60,7 +60,7 @@ impl Choice {
 
 impl Knob {
     /// A value as a sentence names it: a number with what it measures.
-    pub fn setting(&self, index: usize) -> String {
+    pub fn setting_label(&self, index: usize) -> String {
         let choice = &self.choices[index];
         if self.is_numeric { format!("{} = {}", self.label, choice.label) } else { choice.short_label().to_owned() }
     }

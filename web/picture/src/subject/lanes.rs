@@ -7,7 +7,7 @@ use crate::chart::Scale;
 use crate::chart::bars::bar_area;
 use crate::frame::Frame;
 use crate::numbers::{format_duration, format_trimmed};
-use crate::parts::{heading, label, small, width};
+use crate::parts::{heading_style, label, small_style, text_width};
 use crate::text::{Lang, Text, name_of_key, unfinished_sentence};
 use crate::ticks;
 use crate::wording::caption::StageCaption;
@@ -78,8 +78,8 @@ pub fn time_labels(pen: &mut SvgBuilder, scale: Scale, y: f64, now: Time, times:
     let mut taken: Vec<(f64, f64)> = Vec::new();
     let present = (now, duration_label(now.since(Time::ZERO)));
     for (place, (at, text)) in [&present].into_iter().chain(times).enumerate() {
-        let kind = if place == 0 { TextStyle::new(12.0, Colour::Accent).bold() } else { small() };
-        let (x, half) = (scale.x(*at), width(kind, text) / 2.0);
+        let kind = if place == 0 { TextStyle::new(12.0, Colour::Accent).bold() } else { small_style() };
+        let (x, half) = (scale.x(*at), text_width(kind, text) / 2.0);
         let middle = x.min(scale.area.right() + 8.0 - half).max(scale.area.x - 8.0 + half);
         if taken.iter().all(|(other, reach)| (middle - other).abs() >= half + reach + 3.0) {
             pen.line([x, y, x, y + 4.0], Style::line(Colour::Strong, 1.0));
@@ -92,7 +92,7 @@ pub fn time_labels(pen: &mut SvgBuilder, scale: Scale, y: f64, now: Time, times:
 /// Round times of an axis.
 pub fn round_times(scale: Scale) -> Vec<(Time, String)> {
     let (from, to) = scale.span;
-    let mut times = ticks::times(from, to, (scale.area.width / 70.0).max(2.0) as u64);
+    let mut times = ticks::time_ticks(from, to, (scale.area.width / 70.0).max(2.0) as u64);
     if to.0 < SECONDS_MAX {
         times.iter_mut().for_each(|(at, text)| *text = format_trimmed(at.as_secs_f64(), 6));
     }
@@ -117,7 +117,7 @@ pub fn seconds_label(value: f64) -> String {
 /// A figure in one line of 18 pixels, where there is no room for [`crate::parts::figure`].
 pub fn metric_line(pen: &mut SvgBuilder, area: Area, colour: Colour, [name, value]: [&str; 2]) {
     let kind = TextStyle::new(17.0, colour).bold();
-    label(pen, (area.x, area.y + 14.0), heading(), area.width - width(kind, value) - 8.0, name);
+    label(pen, (area.x, area.y + 14.0), heading_style(), area.width - text_width(kind, value) - 8.0, name);
     pen.text(area.right(), area.y + 15.0, kind.end(), value);
 }
 
@@ -130,7 +130,7 @@ pub fn listed_tasks(scenario: &Scenario, most: usize) -> Option<Vec<&TaskSpec>> 
 
 /// Of the last moment at which something of a rank above 0 happened, the latest event of the highest rank. What befalls a
 /// node outranks everything.
-pub fn latest(frame: &Frame, rank: fn(&EventKind) -> u8) -> Option<Event> {
+pub fn latest_ranked_event(frame: &Frame, rank: fn(&EventKind) -> u8) -> Option<Event> {
     let rank = |event: &Event| match event.kind {
         EventKind::NodeCrashed { .. }
         | EventKind::NodeRestarted { .. }

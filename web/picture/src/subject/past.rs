@@ -1,6 +1,6 @@
 //! The world of a frame, and a bounded window of its recent events.
 
-use crate::frame::{Frame, Side};
+use crate::frame::{Frame, StageSide};
 use crate::text::Text;
 use std::cell::Ref;
 use switchyard::clock::Time;
@@ -25,19 +25,23 @@ pub struct Fault {
 
 pub fn world(frame: &Frame) -> Ref<'_, World> {
     Ref::map(frame.session(), |session| {
-        session.beside_world().filter(|_| frame.side == Side::Compared).unwrap_or_else(|| session.world())
+        session.beside_world().filter(|_| frame.side == StageSide::Compared).unwrap_or_else(|| session.world())
     })
 }
 
 /// The events from a moment until the frame's, as far as they are within reach.
-pub fn since<'a>(frame: &Frame, trace: &'a Trace, from: Time) -> impl DoubleEndedIterator<Item = &'a Event> + use<'a> {
+pub fn events_since<'a>(
+    frame: &Frame,
+    trace: &'a Trace,
+    from: Time,
+) -> impl DoubleEndedIterator<Item = &'a Event> + use<'a> {
     let next = frame.view.next.0;
     let first = trace.first_at(from).0.max(next.saturating_sub(LOOK_BACK));
     trace.since(Seq(first)).take(next.saturating_sub(first) as usize)
 }
 
 /// The moment from which all events are within reach.
-pub fn horizon(frame: &Frame, trace: &Trace) -> Time {
+pub fn window_start(frame: &Frame, trace: &Trace) -> Time {
     let first = frame.view.next.0.saturating_sub(LOOK_BACK).max(trace.first().0);
     if first == 0 { Time::ZERO } else { trace.get(Seq(first)).map_or(frame.view.now, |event| event.at) }
 }
@@ -45,9 +49,9 @@ pub fn horizon(frame: &Frame, trace: &Trace) -> Time {
 /// The faults so far, by their beginnings. Beyond the reach, those that inputs caused.
 pub fn faults(frame: &Frame) -> Vec<Fault> {
     let (trace, mut faults, mut next) = (frame.trace(), Vec::new(), Seq(0));
-    let horizon = horizon(frame, &trace);
+    let horizon = window_start(frame, &trace);
     let early = input_times(frame, horizon).into_iter().flat_map(|at| trace.since(trace.first_at(at)).take(4));
-    for event in early.filter(|event| event.at < horizon).chain(since(frame, &trace, horizon)) {
+    for event in early.filter(|event| event.at < horizon).chain(events_since(frame, &trace, horizon)) {
         if event.seq >= next {
             next = Seq(event.seq.0 + 1);
             update_faults(frame, &mut faults, event);

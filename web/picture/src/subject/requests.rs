@@ -13,11 +13,11 @@ pub(super) mod knob;
 #[cfg(test)]
 mod tests;
 
-use super::canvas::item;
+use super::canvas::keyed_group;
 use super::{Canvas, Picture};
-use crate::parts::{GAP, heading, label, small, width};
+use crate::parts::{GAP, heading_style, label, small_style, text_width};
 use crate::text::Text;
-use model::{Model, per_second};
+use model::{Model, format_per_second};
 use switchyard_diagram::svg::{Area, SvgBuilder, TextStyle};
 
 pub const PICTURE: Picture = Picture {
@@ -80,11 +80,17 @@ fn main(pen: &mut SvgBuilder, canvas: &Canvas) -> f64 {
 /// The goodput in one line, where the pipeline has no room for it.
 fn goodput(pen: &mut SvgBuilder, canvas: &Canvas, model: &Model, area: Area) {
     let Some(layer) = model.layers.first() else { return };
-    let (name, value) = (canvas.translate(Text::RequestsGoodput), per_second(layer.answered));
+    let (name, value) = (canvas.translate(Text::RequestsGoodput), format_per_second(layer.answered));
     let (big, y) = (TextStyle::new(21.0, layer.goodput_colour()).bold(), area.y + 18.0);
-    let x = area.x + width(heading(), name) + 8.0;
-    pen.text(area.x, y, heading(), name);
-    item(pen, "goodput", (0.0, 0.0), |pen| pen.text(x, y, big, &value));
-    let x = x + width(big, &value) + 8.0;
-    label(pen, (x, y), small(), area.right() - x, &canvas.fill(Text::RequestsOfAsked, &[&per_second(layer.requested)]));
+    let x = area.x + text_width(heading_style(), name) + 8.0;
+    pen.text(area.x, y, heading_style(), name);
+    keyed_group(pen, "goodput", (0.0, 0.0), |pen| pen.text(x, y, big, &value));
+    let x = x + text_width(big, &value) + 8.0;
+    label(
+        pen,
+        (x, y),
+        small_style(),
+        area.right() - x,
+        &canvas.fill(Text::RequestsOfAsked, &[&format_per_second(layer.requested)]),
+    );
 }

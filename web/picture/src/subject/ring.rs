@@ -15,8 +15,8 @@ mod words;
 #[cfg(test)]
 mod tests;
 
-use super::balance::knob::{balancer_param, balancers};
-use super::balance::recent::Recent;
+use super::balance::knob::{balancer_knob, balancer_param_knob};
+use super::balance::recent::RecentPicks;
 use super::{Canvas, Choice, Knob, Picture, balance};
 use crate::frame::Frame;
 use crate::parts::{GAP, card};
@@ -42,7 +42,7 @@ pub fn moved_share(frame: &Frame) -> Option<f64> {
 
 fn draw(pen: &mut SvgBuilder, canvas: &Canvas) -> f64 {
     let Some(owners) = owners_of(canvas.frame) else { return (balance::PICTURE.draw)(pen, canvas) };
-    let (area, recent) = (canvas.area, Recent::of(canvas.frame));
+    let (area, recent) = (canvas.area, RecentPicks::of(canvas.frame));
     let is_upright = area.width < 1.3 * area.height;
     let (main, side) = match is_upright {
         true => area.split_top((area.height * if canvas.is_narrow() { 0.6 } else { 0.58 }).round(), 8.0),
@@ -69,11 +69,11 @@ fn draw(pen: &mut SvgBuilder, canvas: &Canvas) -> f64 {
 /// Who owns which keys.
 fn main(pen: &mut SvgBuilder, canvas: &Canvas) -> f64 {
     let Some(owners) = owners_of(canvas.frame) else { return (balance::PICTURE.main)(pen, canvas) };
-    draw_owners(pen, canvas, &owners, &Recent::of(canvas.frame), canvas.area);
+    draw_owners(pen, canvas, &owners, &RecentPicks::of(canvas.frame), canvas.area);
     canvas.area.height
 }
 
-fn draw_owners(pen: &mut SvgBuilder, canvas: &Canvas, owners: &Owners, recent: &Recent, area: Area) {
+fn draw_owners(pen: &mut SvgBuilder, canvas: &Canvas, owners: &Owners, recent: &RecentPicks, area: Area) {
     match owners.has_ring() {
         true => wheel::draw(pen, canvas, owners, recent, area),
         false => grids::owners(pen, canvas, owners, recent, area),
@@ -85,13 +85,13 @@ type Card = fn(&mut SvgBuilder, &Canvas, &Owners, Area);
 
 fn knob(scenario: &Scenario, lang: Lang) -> Option<Knob> {
     let Some(data) = &scenario.data else {
-        let factor = balancer_param(
+        let factor = balancer_param_knob(
             scenario,
             lang.translate(Text::RingKnobFactor),
             "load_factor",
             &[1.0, 1.25, 2.0, 4.0, 100.0],
         );
-        return factor.or_else(|| Some(balancers(scenario, lang, Text::RingKnobMethod, &keys::METHODS[..6])));
+        return factor.or_else(|| Some(balancer_knob(scenario, lang, Text::RingKnobMethod, &keys::METHODS[..6])));
     };
     let nodes: u32 = scenario.nodes.iter().map(|node| u32::from(node.count)).sum();
     if nodes >= 3 && scenario.script.iter().any(|step| matches!(step.input, Input::Crash(_))) {

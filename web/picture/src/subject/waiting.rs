@@ -16,9 +16,9 @@ pub fn chart(pen: &mut SvgBuilder, canvas: &Canvas, title: Text, area: Area) -> 
         let series = &frame.view.metrics.series;
         (0..).zip(&series.waiting).map(|(index, mean)| (Time(index * series.width.0), f64::from(*mean))).collect()
     };
-    let end = canvas.end();
+    let end = canvas.axis_end();
     let own = Series::new("", points(canvas.frame), Style::line(Colour::Class0, 1.5));
-    let lines: Vec<_> = canvas.ghost(end, points).into_iter().chain([own]).collect();
+    let lines: Vec<_> = canvas.baseline_series(end, points).into_iter().chain([own]).collect();
     let top = ticks::axis_max(Series::peak(&lines, 2.0));
     LineChart::new(canvas.translate(title), &lines, (Time::ZERO, end), top, |count| format_trimmed(count, 1))
         .draw(pen, area)

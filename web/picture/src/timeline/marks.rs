@@ -1,13 +1,13 @@
 //! Which events leave a mark on the timeline, and its name.
 
-use super::Mark::{self, Change, Crash, Down, Elected, Recovered};
+use super::MarkKind::{self, Change, Crash, Down, Elected, Recovered};
 use crate::text::Text;
 use switchyard::guard::Circuit;
 use switchyard::heal::Remedy;
 use switchyard::trace::{Adjustment, DiskEvent, EventKind, Incident, JobEvent, Retirement};
 
 /// The mark of an event that is news. `{0}` in its name is the node.
-pub fn of_event(kind: &EventKind) -> Option<(Mark, Text)> {
+pub fn of_event(kind: &EventKind) -> Option<(MarkKind, Text)> {
     Some(match kind {
         EventKind::NodeCrashed { .. } | EventKind::ReplicaCrashed { .. } => (Crash, Text::MarkCrashes),
         EventKind::Broken { .. } => (Crash, Text::MarkViolation),
@@ -39,7 +39,7 @@ pub fn of_event(kind: &EventKind) -> Option<(Mark, Text)> {
     })
 }
 
-fn of_incident(incident: &Incident) -> Option<(Mark, Text)> {
+fn of_incident(incident: &Incident) -> Option<(MarkKind, Text)> {
     Some(match incident {
         Incident::CircuitChanged { state: Circuit::Open, .. } => (Down, Text::MarkOpens),
         Incident::CircuitChanged { state: Circuit::Closed, .. } => (Recovered, Text::MarkCloses),
@@ -55,7 +55,7 @@ fn of_incident(incident: &Incident) -> Option<(Mark, Text)> {
     })
 }
 
-fn of_adjustment(adjustment: &Adjustment) -> Option<(Mark, Text)> {
+fn of_adjustment(adjustment: &Adjustment) -> Option<(MarkKind, Text)> {
     Some(match adjustment {
         Adjustment::ShardsLost { .. } => (Down, Text::MarkShardsLost),
         Adjustment::NodeRetiring { reason: Retirement::SpotNotice, .. } => (Down, Text::MarkSpotNotice),
@@ -65,7 +65,7 @@ fn of_adjustment(adjustment: &Adjustment) -> Option<(Mark, Text)> {
     })
 }
 
-fn of_job(event: &JobEvent) -> Option<(Mark, Text)> {
+fn of_job(event: &JobEvent) -> Option<(MarkKind, Text)> {
     Some(match event {
         JobEvent::GangStopped { .. } | JobEvent::JobEnded { failed: true, .. } => (Down, Text::MarkJobStops),
         JobEvent::StageBegan { .. } => (Change, Text::MarkStage),

@@ -10,7 +10,7 @@ use crate::frame::Frame;
 use crate::numbers::format_duration;
 use crate::quorum::{is_awake, reaches_majority};
 use crate::text::{Lang, Text};
-use crate::timeline::{Mark, mark_of, node_of};
+use crate::timeline::{MarkKind, mark_of, node_of};
 use switchyard::clock::{Duration, Time};
 use switchyard::consensus::raft::{Campaign, Why};
 use switchyard::consensus::{Milestone, Role};
@@ -50,7 +50,9 @@ fn of_workers(frame: &Frame, lang: Lang) -> StageCaption {
     let has_tasks_only = view.tally.arrived > 0 && view.metrics.clients().is_none() && view.services.is_empty();
     match status::workers(view, lang) {
         _ if news.is_news => StageCaption { text: news.text, detail: task_summary(frame, lang) },
-        Some(said) if has_tasks_only && !frame.behind => StageCaption { text: said, detail: task_summary(frame, lang) },
+        Some(said) if has_tasks_only && !frame.is_behind => {
+            StageCaption { text: said, detail: task_summary(frame, lang) }
+        }
         _ => StageCaption { text: news.text, detail: String::new() },
     }
 }
@@ -93,7 +95,7 @@ fn is_news(event: &Event) -> bool {
         EventKind::Consensus { note } => {
             matches!(**note, Why::MembershipCommitted { .. } | Why::SnapshotInstalled { .. })
         }
-        other => mark_of(other).is_some_and(|mark| mark != Mark::Elected),
+        other => mark_of(other).is_some_and(|mark| mark != MarkKind::Elected),
     }
 }
 
@@ -108,7 +110,7 @@ fn current_state_caption(frame: &Frame, lang: Lang) -> StageCaption {
 
 /// True while time passes and the leadership has only just changed: a caption that waits to be read would skip the result.
 fn is_election_fresh(frame: &Frame) -> bool {
-    let (trace, fresh) = (frame.trace(), frame.chosen_speed.simulated(RESULT_SECONDS));
+    let (trace, fresh) = (frame.trace(), frame.chosen_speed.simulated_micros(RESULT_SECONDS));
     let past = trace.until(frame.view.next).rev().take(LOOK_BACK);
     frame.playing
         && past

@@ -17,7 +17,7 @@ use switchyard::trace::{CandidateId, DecisionReason, Event, EventKind, Rule, Ver
 const BRIEF_CANDIDATES_MAX: usize = 4;
 
 /// The decision in an event, if it holds one.
-pub fn decision(kind: &EventKind) -> Option<DecisionReason> {
+pub fn decision_reason(kind: &EventKind) -> Option<DecisionReason> {
     match kind {
         EventKind::TaskAssigned { why, .. }
         | EventKind::TaskStarted { why, .. }
@@ -29,16 +29,16 @@ pub fn decision(kind: &EventKind) -> Option<DecisionReason> {
 }
 
 /// The decision of the event `seq` in two lines: what was decided, and the rule with what it compared.
-pub fn brief(frame: &Frame, lang: Lang, seq: Seq) -> Option<(String, String)> {
+pub fn brief_explanation(frame: &Frame, lang: Lang, seq: Seq) -> Option<(String, String)> {
     let session = frame.session();
     let event = session.trace().get(seq)?;
-    let why = decision(&event.kind)?;
+    let why = decision_reason(&event.kind)?;
     let rule = RuleText::of(lang, why.rule);
     let weighed = session.trace().candidates(seq).filter(|it| matches!(it.verdict, Verdict::Chosen | Verdict::Passed));
     let compared = weighed.take(BRIEF_CANDIDATES_MAX).filter_map(|candidate| {
         let sign = if candidate.verdict == Verdict::Chosen { " ✓" } else { "" };
         let name = candidate_name(frame, lang, candidate.who);
-        Some(format!("{name} {}{sign}", rule.scale?.format(candidate.score)))
+        Some(format!("{name} {}{sign}", rule.score_kind?.format(candidate.score)))
     });
     let compared = compared.collect::<Vec<_>>().join(" · ");
     let parts = [format!("{}{}", rule.name, among_text(lang, why.among)), compared];
@@ -63,19 +63,19 @@ pub struct RuleText {
     /// The paper or book that has it.
     pub source: &'static str,
     /// `None` where it compares nothing.
-    pub scale: Option<Scale>,
+    pub score_kind: Option<ScoreKind>,
 }
 
 /// What the numbers of a decision are.
 #[derive(Clone, Copy)]
-pub enum Scale {
+pub enum ScoreKind {
     /// Those of a policy of the tables.
     Measured(Measure),
     /// Plain numbers of a script, with their name.
     Scripted(Text),
 }
 
-impl Scale {
+impl ScoreKind {
     /// One of them, with its unit.
     pub fn format(self, number: i64) -> String {
         match self {
@@ -97,13 +97,14 @@ impl RuleText {
     /// The policy at a place of its family; `numbers` is what a script of the family compares.
     fn of_policy<F: Family>(lang: Lang, place: u8, numbers: Text) -> Option<Self> {
         let entry = F::entry_at(place.into())?;
-        let scale = if entry.key == script::KEY { Scale::Scripted(numbers) } else { Scale::Measured(entry.measure) };
-        Some(Self { name: policy_name::<F>(lang, entry), source: entry.source, scale: Some(scale) })
+        let scale =
+            if entry.key == script::KEY { ScoreKind::Scripted(numbers) } else { ScoreKind::Measured(entry.measure) };
+        Some(Self { name: policy_name::<F>(lang, entry), source: entry.source, score_kind: Some(scale) })
     }
 
     /// That of a rule.
     pub fn of(lang: Lang, rule: Rule) -> Self {
-        let plain = |text: Text| Self { name: lang.translate(text), source: "", scale: None };
+        let plain = |text: Text| Self { name: lang.translate(text), source: "", score_kind: None };
         let known = |ruling: Option<Self>| ruling.unwrap_or(plain(Text::RuleOrder));
         match rule {
             Rule::Queue(place) => known(Self::of_policy::<Queue>(lang, place, Text::ScriptKey)),
@@ -116,7 +117,7 @@ impl RuleText {
             Rule::Kube => Self {
                 name: lang.translate(Text::RuleKube),
                 source: "kubernetes/kubernetes 1.33, pkg/scheduler",
-                scale: Some(Scale::Measured(Measure::Count)),
+                score_kind: Some(ScoreKind::Measured(Measure::Count)),
             },
         }
     }

@@ -6,7 +6,7 @@
 use super::StageCaption;
 use super::status::{leadership, violation};
 use super::{broken_assumptions, fill_text, incident};
-use crate::frame::{Frame, Side};
+use crate::frame::{Frame, StageSide};
 use crate::numbers::{format_decimal, format_duration, format_seconds};
 use crate::text::{Lang, Text, unfinished_sentence};
 use switchyard::clock::{Duration, Time};
@@ -19,7 +19,7 @@ const FINDINGS_MAX: usize = 2;
 /// What stands below the stage at the end.
 pub fn end_caption(frame: &Frame, lang: Lang) -> StageCaption {
     // Other stages share the session and have views of their own, so its progress is not theirs.
-    let unfinished = (frame.side == Side::Shown).then(|| frame.session().world().progress().unfinished).flatten();
+    let unfinished = (frame.side == StageSide::Shown).then(|| frame.session().world().progress().unfinished).flatten();
     let (stuck, under_way) =
         if unfinished.as_ref().is_some_and(|it| it.stuck > 0) { (unfinished, None) } else { (None, unfinished) };
     let mut all = Vec::new();
@@ -33,7 +33,7 @@ pub fn end_caption(frame: &Frame, lang: Lang) -> StageCaption {
     }
     let room = FINDINGS_MAX.saturating_sub(all.len());
     all.extend(findings(frame, lang).into_iter().take(room));
-    let cancelled = if frame.side == Side::Shown { frame.session().world().cancelled() } else { 0 };
+    let cancelled = if frame.side == StageSide::Shown { frame.session().world().cancelled() } else { 0 };
     all.extend(tasks(&frame.view, cancelled, lang));
     all.extend(under_way.map(|unfinished| unfinished_sentence(lang, &unfinished)));
     match all.split_first() {

@@ -36,7 +36,7 @@ pub fn describe_violation(frame: &Frame, lang: Lang, violation: &Violation) -> S
     };
     let name = frame.replica_name(violation.replica);
     let words = Vocabulary::of(&frame.view, lang);
-    words.fill(text, &[&name, &words.label(violation.term), &violation.index.to_string()])
+    words.fill(text, &[&name, &words.term_label(violation.term), &violation.index.to_string()])
 }
 
 /// What the protocol relies on and did not get: disks that keep what they called durable, and return it.

@@ -5,10 +5,10 @@ use crate::text::Text;
 use switchyard::race::Unit;
 
 /// The figures that are shown, by their keys in the core's table, and what they are called.
-pub const SHOWN: [(&str, Text); 9] = [
+pub const DEFAULT_METRICS: [(&str, Text); 9] = [
     ("completed", Text::DoneShort),
     (WAITING, Text::Waiting),
-    (MEAN, Text::MeanTurnaround),
+    (TURNAROUND_MEAN_KEY, Text::MeanTurnaround),
     ("wait_mean", Text::MeanWaitShort),
     ("turnaround_p50", Text::P50),
     ("turnaround_p99", Text::P99),
@@ -62,13 +62,13 @@ pub const BATCH: [(&str, Text); 7] = [
     ("batch_locality", Text::BatchLocal),
 ];
 /// What the verdict is about.
-pub const MEAN: &str = "turnaround_mean";
+pub const TURNAROUND_MEAN_KEY: &str = "turnaround_mean";
 /// How many wait now: a figure of a moment, which the core's table of whole runs does not have.
 const WAITING: &str = "waiting";
 
 /// What a race calls the figure with this key, if it shows it.
 pub fn metric_label(key: &str) -> Option<Text> {
-    [&SHOWN[..], &RESILIENCE, &ELASTIC, &BATCH, &DISKS]
+    [&DEFAULT_METRICS[..], &RESILIENCE, &ELASTIC, &BATCH, &DISKS]
         .into_iter()
         .flatten()
         .find(|(own, _)| *own == key)

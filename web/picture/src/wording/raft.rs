@@ -141,7 +141,7 @@ fn members(frame: &Frame, membership: &Membership) -> String {
 }
 
 /// Where the rule behind a decision stands in the literature.
-pub fn source(why: &Why) -> &'static str {
+pub fn citation(why: &Why) -> &'static str {
     match why {
         Why::BecameFollower { reason: FollowReason::QuorumSilent, .. } | Why::QuorumChecked { .. } => {
             "Ongaro, dissertation, section 6.2"

@@ -34,7 +34,7 @@ pub fn leadership(frame: &Frame, lang: Lang) -> String {
         Some(_) => Text::StandLeadsTwo,
         None => Text::StandLeads,
     };
-    words.fill(text, &[&leader.name, &words.label(leader.replica.current_term), deposed.unwrap_or_default()])
+    words.fill(text, &[&leader.name, &words.term_label(leader.replica.current_term), deposed.unwrap_or_default()])
 }
 
 /// What the crash of a control node means for the others.

@@ -42,7 +42,7 @@ impl Vocabulary {
     }
 
     /// A period as the protocol writes it.
-    pub fn label(self, term: Term) -> String {
+    pub fn term_label(self, term: Term) -> String {
         self.numbering.label(term)
     }
 
@@ -51,7 +51,7 @@ impl Vocabulary {
         self.numbering.ordinal(term)
     }
 
-    /// As [`Lang::say`].
+    /// As [`Lang::translate`].
     pub fn translate(self, text: Text) -> String {
         self.fill(text, &[])
     }
@@ -77,7 +77,7 @@ impl Vocabulary {
     }
 
     /// What a node is, or which phase it is in.
-    pub fn role(self, node: &ControlView) -> &'static str {
+    pub fn role_label(self, node: &ControlView) -> &'static str {
         match &node.details {
             _ if node.stale => self.lang.translate(Text::StaleLeader),
             Some(details) => phrase(self.lang, details.part),
@@ -113,7 +113,7 @@ pub fn reason(frame: &Frame, lang: Lang, at: ReplicaId, note: &AnyNote) -> Strin
 }
 
 /// The rule that a run breaks on purpose, as a question.
-pub fn mistake(view: &View, lang: Lang) -> Option<&'static str> {
+pub fn mistake_question(view: &View, lang: Lang) -> Option<&'static str> {
     question(view, lang, view.protocol?.mistake?)
 }
 
@@ -150,14 +150,14 @@ mod tests {
             player.seek(Time::NEVER);
             let frame = player.frame();
             for lang in [Lang::En, Lang::Zh] {
-                assert!(mistake(&frame.view, lang).is_some());
+                assert!(mistake_question(&frame.view, lang).is_some());
                 for said in frame.trace().until(frame.view.next).map(|event| sentence(&frame, lang, event)) {
                     let is_wrong = said.is_empty() || ["{", "term", "任期"].iter().any(|word| said.contains(word));
                     assert!(!is_wrong, "{}: {said}", rule.key);
                 }
             }
             let words = Vocabulary::of(&frame.view, Lang::Zh);
-            assert!(frame.view.control.iter().all(|node| !words.role(node).is_ascii()), "{}", rule.key);
+            assert!(frame.view.control.iter().all(|node| !words.role_label(node).is_ascii()), "{}", rule.key);
         }
     }
 }

@@ -1,6 +1,6 @@
 //! The cards of the gallery, topic by topic.
 
-use super::related::{Link, Related};
+use super::related::{Link, RelatedPages};
 use super::thumbnail;
 use crate::learn::element::escaped;
 use anyhow::{Context as _, Result};
@@ -36,7 +36,7 @@ pub struct Card {
 
 /// All topics: the playground's, then the laboratory's.
 pub fn topics(lang: Lang) -> Result<Vec<Topic>> {
-    let related = Related::read(lang)?;
+    let related = RelatedPages::read(lang)?;
     let mut topics = Vec::new();
     for group in GROUPS {
         let own = TITLES.iter().map(|(key, _)| *key).filter(|key| scenario_group(key) == group);

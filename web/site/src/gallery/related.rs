@@ -27,7 +27,7 @@ pub struct Link {
 }
 
 /// The lessons and policies of a language.
-pub struct Related {
+pub struct RelatedPages {
     lang: Lang,
     lessons: Lessons,
     policies: Vec<Policy>,
@@ -35,7 +35,7 @@ pub struct Related {
     defaults: Value,
 }
 
-impl Related {
+impl RelatedPages {
     pub fn read(lang: Lang) -> Result<Self> {
         let defaults = serde_json::to_value(Scenario::parse(DEFAULT_SCENARIO)?)?;
         Ok(Self { lang, lessons: Lessons::read(lang)?, policies: policies(lang), defaults })
@@ -58,7 +58,8 @@ impl Related {
             most(&of_topic).filter(|_| of_topic(first) == 0).or(Some(first))
         });
         let picture = PictureKind::of(&scenario);
-        let lesson = lesson.or_else(|| Picture::of_kind(picture).and_then(|_| most(&|lesson| lesson.draws(picture))));
+        let lesson =
+            lesson.or_else(|| Picture::of_kind(picture).and_then(|_| most(&|lesson| lesson.picture_count(picture))));
         let page = policy.map(|policy| {
             self.link(Place::Reference, &policy.file(), self.lang.pick("Reference: ", "参考："), &policy.name)
         });
@@ -130,7 +131,7 @@ mod tests {
 
     #[test]
     fn a_scenario_leads_to_the_page_of_its_own_policy() {
-        let related = Related::read(Lang::En).unwrap();
+        let related = RelatedPages::read(Lang::En).unwrap();
         let links = |key| related.of_scenario(key).unwrap().into_iter().map(|link| link.href).collect::<Vec<_>>();
         assert_eq!(links("convoy-fcfs"), ["../../learn/en/shortest.html", "../../reference/en/queue-fcfs.html"]);
         assert_eq!(links("detect-swim"), ["../../learn/en/detectors.html", "../../reference/en/detect-swim.html"]);

@@ -52,7 +52,7 @@ pub fn write_all(out: &Path) -> Result<()> {
 
 /// The tokens of both themes. An image does not inherit the page's, but its media query follows the page's colour scheme.
 fn style() -> Result<String> {
-    let tokens = book::source("styles/tokens.css")?;
+    let tokens = book::read_static("styles/tokens.css")?;
     let colours = |selector: &str| {
         let (block, _) = tokens.split_once(selector)?.1.split_once('}')?;
         Some(

@@ -1,6 +1,6 @@
 //! The form that makes a SCORM package. It lists the lessons; `static/scorm/form.js` does the rest.
 
-use crate::book::read;
+use crate::book::read_chapters;
 use crate::learn::{self, element::escaped};
 use anyhow::Result;
 use switchyard::exercise::{Assignment, CODE_EXERCISES};
@@ -9,7 +9,7 @@ use switchyard_picture::text::Lang;
 /// The form, hidden until its script runs. It is one line, so that Markdown leaves it as it is.
 pub fn form(lang: Lang) -> Result<String> {
     let say = |english, chinese| lang.pick(english, chinese);
-    let lessons = read(learn::BOOK.source, lang)?;
+    let lessons = read_chapters(learn::BOOK.source_folder, lang)?;
     let options = lessons.chapters().filter_map(|chapter| {
         let key = chapter.path.as_ref()?.file_stem()?.to_str().filter(|key| *key != "index")?;
         Some(format!("<option value=\"{key}\">{}</option>", escaped(&chapter.name)))

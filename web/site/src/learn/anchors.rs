@@ -4,7 +4,7 @@
 pub const LIST: &str = "learn/anchors.txt";
 
 /// The page with its old anchors, each before the heading that has taken its place. `path` is as `en/log.html`.
-pub fn with_old(list: &str, path: &str, mut page: String) -> String {
+pub fn add_old_anchors(list: &str, path: &str, mut page: String) -> String {
     for line in list.lines() {
         let mut words = line.split(' ');
         let Some(anchor) = words.next().filter(|own| *own == path).and_then(|_| words.next()) else { continue };

@@ -5,7 +5,7 @@ use super::exercise::ExerciseSpec;
 use super::history::prediction::{self, Prediction};
 use super::history::puzzle;
 use super::question::Question;
-use super::runs::Runs;
+use super::runs::RunCache;
 use super::{curve, figure, history, marker};
 use anyhow::Result;
 use switchyard_picture::text::Lang;
@@ -14,7 +14,7 @@ use switchyard_picture::text::Lang;
 pub const FIGURE: &str = "switchyard-figure";
 
 /// Writes an element as HTML. The text is its place, which keeps its parts apart from those of others.
-type Writer = fn(&Element<'_>, &str, &Runs, Lang) -> Result<String>;
+type Writer = fn(&Element<'_>, &str, &RunCache, Lang) -> Result<String>;
 
 /// The elements that are figures. [`FIGURE`] is first, since the others may write one.
 pub const FIGURES: &[(&str, Writer)] = &[
@@ -28,7 +28,7 @@ pub const FIGURES: &[(&str, Writer)] = &[
 ///
 /// # Errors
 /// The first part that cannot be written.
-pub fn expand(key: &str, markdown: &str, runs: &Runs, lang: Lang) -> Result<String> {
+pub fn expand(key: &str, markdown: &str, runs: &RunCache, lang: Lang) -> Result<String> {
     let (markdown, codes) = mask_code(markdown);
     let mut count = 0;
     let mut place = || {
@@ -101,13 +101,13 @@ fn mask_inline_code(line: &str, hide: &mut impl FnMut(String) -> String) -> Stri
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::learn::sources;
+    use crate::learn::lessons_folder;
 
     #[test]
     fn code_that_shows_how_a_lesson_is_written_stays_as_it_is() {
         let text = "a `{{nothing: b s}}` and {{convoy-fcfs: makespan s}}\n\n````markdown\n```question\nno: 1\n```\n````\n\n\
             ```html\n<switchyard-figure scenario=\"x\"></switchyard-figure>\n```\n\n`<switchyard-figure scenario=\"x\">`\n";
-        let runs = Runs::new(sources().join("scenarios"));
+        let runs = RunCache::new(lessons_folder().join("scenarios"));
         let filled = expand("a", text, &runs, Lang::En).unwrap();
         assert_eq!(filled, text.replace("{{convoy-fcfs: makespan s}}", "30\u{a0}s"));
     }

@@ -9,7 +9,7 @@ mod chart;
 use super::element::Element;
 use super::figure::{PHONE_WIDTH, WIDE_WIDTH, figure_frame, responsive_stills, split_list};
 use super::marker::parse_overrides;
-use super::runs::{Run, Runs, parse_time};
+use super::runs::{RunCache, RunSpec, parse_time};
 use anyhow::{Context as _, Result, anyhow, ensure};
 use chart::{Axis, Chart, Series};
 use exmex::Express as _;
@@ -30,7 +30,7 @@ const PIECES: u32 = 100;
 ///
 /// # Errors
 /// What is wrong with it.
-pub fn html(element: &Element<'_>, runs: &Runs, lang: Lang) -> Result<String> {
+pub fn html(element: &Element<'_>, runs: &RunCache, lang: Lang) -> Result<String> {
     let chart = chart(element, runs)?;
     Ok(figure_frame(
         element,
@@ -40,7 +40,7 @@ pub fn html(element: &Element<'_>, runs: &Runs, lang: Lang) -> Result<String> {
     ))
 }
 
-fn chart<'a>(element: &Element<'a>, runs: &Runs) -> Result<Chart<'a>> {
+fn chart<'a>(element: &Element<'a>, runs: &RunCache) -> Result<Chart<'a>> {
     element.check_attributes(&ATTRIBUTES)?;
     let numbers = |name: &str| split_list(element.get(name)).map(parse_number).collect::<Result<Vec<_>>>();
     let is_measured = !element.get("scenario").is_empty();
@@ -71,12 +71,12 @@ fn parse_number(text: &str) -> Result<f64> {
 }
 
 /// One run for each value, with the settings of `line`.
-fn measure_points(element: &Element<'_>, line: &str, places: &[f64], runs: &Runs) -> Result<Vec<(f64, f64)>> {
+fn measure_points(element: &Element<'_>, line: &str, places: &[f64], runs: &RunCache) -> Result<Vec<(f64, f64)>> {
     let values: Vec<_> = split_list(element.get("values")).collect();
     ensure!(values.len() == places.len() && values.len() <= VALUES_MAX, "up to {VALUES_MAX} values, each with its x");
     let point = |(value, x): (&str, &f64)| {
         let overrides = [parse_overrides(element.get("set"))?, parse_overrides(line)?].concat();
-        let mut run = Run { scenario: element.get("scenario").to_owned(), overrides, at: None };
+        let mut run = RunSpec { scenario: element.get("scenario").to_owned(), overrides, at: None };
         match element.get("knob") {
             "@" => run.at = Some(parse_time(value)?),
             knob => run.overrides.push((knob.to_owned(), value.to_owned())),
@@ -104,11 +104,11 @@ fn sample_formula(formula: &str, from: f64, to: f64) -> Result<Vec<(f64, f64)>> 
 mod tests {
     use super::*;
     use crate::learn::element::replace;
-    use crate::learn::sources;
+    use crate::learn::lessons_folder;
 
     /// The first and the last point of each series.
     fn ends(attributes: &str) -> Result<String> {
-        let runs = Runs::new(sources().join("scenarios"));
+        let runs = RunCache::new(lessons_folder().join("scenarios"));
         replace(&format!("<{ELEMENT} {attributes}></{ELEMENT}>"), ELEMENT, |element| {
             let ends = |series: &Series| format!("{:?}{:?}", series.points[0], series.points[series.points.len() - 1]);
             Ok(chart(element, &runs)?.series.iter().map(ends).collect())

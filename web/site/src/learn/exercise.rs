@@ -2,8 +2,8 @@
 //! that is started.
 
 use super::element::escaped;
-use super::sources;
-use super::words::Word;
+use super::lessons_folder;
+use super::words::UiText;
 use anyhow::{Context as _, Error, Result, ensure};
 use serde::Deserialize;
 use std::fs;
@@ -21,7 +21,8 @@ pub struct ExerciseSpec {
 
 /// The exercise in a lesson's file, which the program need not have been compiled with.
 fn assignment(key: &str) -> Result<Assignment> {
-    let text = fs::read_to_string(sources().join(format!("exercises/{key}.yaml"))).context("there is no file")?;
+    let text =
+        fs::read_to_string(lessons_folder().join(format!("exercises/{key}.yaml"))).context("there is no file")?;
     Assignment::parse(&text).map_err(Error::msg)
 }
 
@@ -40,7 +41,7 @@ pub fn check(key: &str) -> Result<()> {
         words.all(|words| words.say("en") != words.say("zh")) && !file.hints.is_empty(),
         "expected a title, a task, a hint and goals in both languages"
     );
-    let solution = crate::sources().join(format!("../tests/solutions/{key}.yaml"));
+    let solution = crate::static_folder().join(format!("../tests/solutions/{key}.yaml"));
     let inputs: Vec<Step> =
         from_text(&fs::read_to_string(solution).context("no solution")?).map_err(|error| anyhow::anyhow!("{error}"))?;
     let grade = |inputs| exercise.grade(inputs).map_err(|foul| anyhow::anyhow!("{foul}"));
@@ -69,20 +70,20 @@ impl ExerciseSpec {
         let goals: String =
             assignment.file().goals().map(|goal| format!("<li>{}</li>", escaped(goal.said(tag)))).collect();
         let task = format!("<p>{}</p><ol>{goals}</ol>", escaped(assignment.file().task.say(tag)));
-        Ok(frame(key, "subject", &task, &format!("[[root]]play/?exercise={key}"), lang))
+        Ok(exercise_box(key, "subject", &task, &format!("[[root]]play/?exercise={key}"), lang))
     }
 }
 
 /// The box of an exercise: its figure, which shows `task` until it is started, the link to `page`, and the place of the code.
-pub(super) fn frame(key: &str, views: &str, task: &str, page: &str, lang: Lang) -> String {
+pub(super) fn exercise_box(key: &str, views: &str, task: &str, page: &str, lang: Lang) -> String {
     format!(
         "<section class=\"exercise\" id=\"exercise\" data-exercise=\"{key}\"><p class=\"kind\">{}</p>\
          <switchyard-figure exercise=\"{key}\" views=\"{views}\" language=\"{}\">{task}</switchyard-figure>\
          <p class=\"open\"><a href=\"{page}\">{}</a></p>\
          <p class=\"code\" role=\"status\" hidden>{} <code></code></p></section>",
-        Word::Exercise.translate(lang),
+        UiText::Exercise.translate(lang),
         lang.tag(),
-        Word::Open.translate(lang),
-        Word::Code.translate(lang),
+        UiText::Open.translate(lang),
+        UiText::Code.translate(lang),
     )
 }

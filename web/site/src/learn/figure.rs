@@ -11,8 +11,8 @@
 use super::element::{Element, escaped};
 use super::funnel;
 use super::marker::{format_value, parse_overrides};
-use super::runs::{Run, Runs, parse_time};
-use super::words::{Word, value_name};
+use super::runs::{RunCache, RunSpec, parse_time};
+use super::words::{UiText, value_name};
 use anyhow::{Context as _, Result, ensure};
 use switchyard::clock::Time;
 use switchyard::link;
@@ -87,7 +87,7 @@ pub(super) fn live_views(views: &str) -> String {
 ///
 /// # Errors
 /// What is wrong with it.
-pub fn html(element: &Element<'_>, place: &str, runs: &Runs, lang: Lang) -> Result<String> {
+pub fn html(element: &Element<'_>, place: &str, runs: &RunCache, lang: Lang) -> Result<String> {
     element.check_attributes(&ATTRIBUTES)?;
     let variants = if element.get("steps").is_empty() { values(element, lang)? } else { steps(element)? };
     ensure!(variants.len() <= VALUES_MAX, "a figure has at most {VALUES_MAX} values or steps");
@@ -96,12 +96,12 @@ pub fn html(element: &Element<'_>, place: &str, runs: &Runs, lang: Lang) -> Resu
     for (number, variant) in variants.iter().enumerate() {
         let (address, picture) = picture(element, variant, runs, lang)?;
         if variants.len() > 1 {
-            choices += &choice(place, number, &variant.name);
+            choices += &knob_button(place, number, &variant.name);
         }
         if !variant.caption.is_empty() {
             sentences += &format!("<div class=\"variant v{number}\"><p class=\"said\">{}</p></div>", variant.caption);
         }
-        let (open, measured) = (Word::Open.translate(lang), metrics_html(element, &variant.run, runs, lang)?);
+        let (open, measured) = (UiText::Open.translate(lang), metrics_html(element, &variant.run, runs, lang)?);
         pictures += &format!("<div class=\"variant v{number}\">{picture}</div>");
         notes += &format!(
             "<div class=\"variant v{number}\">{measured}<p class=\"open\"><a href=\"{address}\">{open}</a></p></div>"
@@ -122,14 +122,18 @@ pub fn html(element: &Element<'_>, place: &str, runs: &Runs, lang: Lang) -> Resu
 /// What one button of a figure shows.
 struct Variant<'a> {
     name: String,
-    run: Run,
+    run: RunSpec,
     at: Time,
     /// The sentence of a step.
     caption: &'a str,
 }
 
-fn run_of(element: &Element<'_>) -> Result<Run> {
-    Ok(Run { scenario: element.get("scenario").to_owned(), overrides: parse_overrides(element.get("set"))?, at: None })
+fn run_of(element: &Element<'_>) -> Result<RunSpec> {
+    Ok(RunSpec {
+        scenario: element.get("scenario").to_owned(),
+        overrides: parse_overrides(element.get("set"))?,
+        at: None,
+    })
 }
 
 /// One for each value of the knob, or one where there is none.
@@ -162,14 +166,14 @@ fn steps<'a>(element: &Element<'a>) -> Result<Vec<Variant<'a>>> {
 }
 
 /// One button of the knob of the figure at `place`.
-pub(super) fn choice(place: &str, number: usize, name: &str) -> String {
+pub(super) fn knob_button(place: &str, number: usize, name: &str) -> String {
     let (checked, name) = (if number == 0 { " checked" } else { "" }, escaped(name));
     format!("<label><input type=\"radio\" name=\"{place}\" value=\"{number}\"{checked}><span>{name}</span></label>")
 }
 
 /// The stills between their knob and their caption.
 pub(super) fn figure_frame(element: &Element<'_>, choices: &str, stills: &str, lang: Lang) -> String {
-    let usual = if element.get("says").is_empty() { Word::Knob } else { Word::Step };
+    let usual = if element.get("says").is_empty() { UiText::Knob } else { UiText::Step };
     let label = if element.get("label").is_empty() { usual.translate(lang) } else { element.get("label") };
     let knob = match choices.is_empty() {
         true => String::new(),
@@ -181,7 +185,7 @@ pub(super) fn figure_frame(element: &Element<'_>, choices: &str, stills: &str, l
 }
 
 /// The address of a variant, and its stills with their transcript.
-fn picture(element: &Element<'_>, variant: &Variant<'_>, runs: &Runs, lang: Lang) -> Result<(String, String)> {
+fn picture(element: &Element<'_>, variant: &Variant<'_>, runs: &RunCache, lang: Lang) -> Result<(String, String)> {
     let at = variant.at;
     let mut session = Session::from_config(runs.config(&variant.run)?).context("the figure's scenario")?;
     let played = match element.get("from") {
@@ -231,12 +235,12 @@ fn transcript(player: &mut Player, lang: Lang) -> String {
     let lines: String = told.iter().rev().map(line).collect();
     format!(
         "<details class=\"transcript\"><summary>{}</summary><ol>{lines}</ol></details>",
-        Word::Transcript.translate(lang)
+        UiText::Transcript.translate(lang)
     )
 }
 
 /// The figures that the run comes to.
-fn metrics_html(element: &Element<'_>, run: &Run, runs: &Runs, lang: Lang) -> Result<String> {
+fn metrics_html(element: &Element<'_>, run: &RunSpec, runs: &RunCache, lang: Lang) -> Result<String> {
     let shown: Vec<_> = split_list(element.get("show")).collect();
     let labels: Vec<_> = split_list(element.get("labels")).collect();
     ensure!(shown.len() == labels.len(), "as many labels as figures that are shown");
@@ -248,7 +252,7 @@ fn metrics_html(element: &Element<'_>, run: &Run, runs: &Runs, lang: Lang) -> Re
             Some((name, at)) => (name, Some(parse_time(at)?)),
             None => (name, None),
         };
-        let value = format_value(runs.metric(&Run { at, ..run.clone() }, name)?, format, lang)?;
+        let value = format_value(runs.metric(&RunSpec { at, ..run.clone() }, name)?, format, lang)?;
         rows += &format!("<div><dt>{}</dt><dd>{value}</dd></div>", escaped(label));
     }
     Ok(if rows.is_empty() { rows } else { format!("<dl class=\"measured\">{rows}</dl>") })

@@ -13,8 +13,8 @@ pub mod prediction;
 pub mod puzzle;
 
 use super::element::{Element, escaped};
-use super::figure::{VALUES_MAX, choice, figure_frame, split_list};
-use super::words::Word;
+use super::figure::{VALUES_MAX, figure_frame, knob_button, split_list};
+use super::words::UiText;
 use anyhow::{Context as _, Result, ensure};
 use case::{Case, Source};
 use switchyard_picture::text::Lang;
@@ -31,12 +31,12 @@ pub fn html(element: &Element<'_>, place: &str, lang: Lang) -> Result<String> {
     element.check_attributes(&ATTRIBUTES)?;
     let names: Vec<_> = split_list(element.get("names")).collect();
     ensure!(names.len() != 1 && names.len() <= VALUES_MAX, "a knob has two to {VALUES_MAX} names");
-    let choices: String = names.iter().enumerate().map(|(number, name)| choice(place, number, name)).collect();
+    let choices: String = names.iter().enumerate().map(|(number, name)| knob_button(place, number, name)).collect();
     let steps = match element.get("steps") {
         "" => String::new(),
         _ => format!(
             " data-step=\"{}\" data-play=\"{}\" data-pause=\"{}\"",
-            Word::Step.translate(lang),
+            UiText::Step.translate(lang),
             lang.pick("Play", "播放"),
             lang.pick("Pause", "暂停")
         ),
@@ -46,7 +46,7 @@ pub fn html(element: &Element<'_>, place: &str, lang: Lang) -> Result<String> {
         let value = |attribute| split_list(element.get(attribute)).take(number + 1).last().unwrap_or_default();
         let [history, values, consistency, view] = ["history", "values", "consistency", "view"].map(value);
         let case = Case::open(Source { history, values, consistency, view })?;
-        case.expect(value("holds")).with_context(|| format!("{history} {values}"))?;
+        case.ensure_claims(value("holds")).with_context(|| format!("{history} {values}"))?;
         // The laboratory's own figure would take the place of the picture that is stepped through.
         stills += &format!("<div class=\"variant v{number}\"{steps}>{}</div>", variant(&case, steps.is_empty(), lang));
     }
@@ -65,7 +65,7 @@ fn variant(case: &Case, may_wake: bool, lang: Lang) -> String {
         ),
         false => still,
     };
-    let open = Word::Open.translate(lang);
+    let open = UiText::Open.translate(lang);
     format!(
         "{still}<p class=\"open\"><a href=\"[[root]]lab/?view={view}&amp;consistency={consistency}#{link}\">{open}</a></p>"
     )

@@ -4,7 +4,7 @@ use super::chapter::FIGURES;
 use super::element::{replace, replace_blocks};
 use super::history::prediction::{self, Prediction};
 use super::question::Question;
-use super::{formula, marker, sources};
+use super::{formula, lessons_folder, marker};
 use crate::LANGUAGES;
 use anyhow::{Context as _, Result};
 use std::collections::BTreeSet;
@@ -34,7 +34,8 @@ fn headings(lang: Lang) -> [&'static str; 3] {
 /// # Errors
 /// There is none.
 pub fn markdown(folder: &str, key: &str) -> Result<String> {
-    fs::read_to_string(sources().join(folder).join(format!("{key}.md"))).with_context(|| format!("{folder}/{key}.md"))
+    fs::read_to_string(lessons_folder().join(folder).join(format!("{key}.md")))
+        .with_context(|| format!("{folder}/{key}.md"))
 }
 
 /// What a lesson lacks, a line for each fault. Nothing is run.

@@ -12,7 +12,7 @@
 //! A run is a scenario, replaced values in parentheses, and a moment after `@`: `queues(policies.queue=sjf)@12s`. Formats are
 //! `s` (a length of time), `%` and `.1%`, `n` (a count), `x` (how many times) and `.1` to `.3` (digits after the point).
 
-use super::runs::{Run, Runs, parse_time};
+use super::runs::{RunCache, RunSpec, parse_time};
 use anyhow::{Context as _, Result, anyhow, bail, ensure};
 use switchyard_picture::numbers::{format_decimal, format_percent, format_seconds, format_trimmed};
 use switchyard_picture::text::Lang;
@@ -21,7 +21,7 @@ use switchyard_picture::text::Lang;
 ///
 /// # Errors
 /// The first marker that cannot be filled or does not hold.
-pub fn fill(text: &str, runs: &Runs, lang: Lang) -> Result<String> {
+pub fn fill(text: &str, runs: &RunCache, lang: Lang) -> Result<String> {
     let mut out = String::with_capacity(text.len());
     let mut rest = text;
     while let Some((before, after)) = rest.split_once("{{") {
@@ -59,7 +59,7 @@ fn split_marker(text: &str) -> Option<(&str, &str)> {
     Some((&text[..end], &text[end + 2..]))
 }
 
-fn expand_marker(marker: &str, runs: &Runs, lang: Lang) -> Result<String> {
+fn expand_marker(marker: &str, runs: &RunCache, lang: Lang) -> Result<String> {
     if let Some(name) = marker.strip_prefix("glyph ") {
         return super::glyph::svg(name.trim());
     }
@@ -86,7 +86,7 @@ fn colour(marker: &str) -> Result<String> {
 }
 
 /// Says when a comparison does not hold.
-fn check(claim: &str, runs: &Runs) -> Result<()> {
+fn check(claim: &str, runs: &RunCache) -> Result<()> {
     let signs = [" <= ", " >= ", " < ", " > ", " ~ ", " = "];
     let claim = claim.trim_start_matches("= ");
     let sign = signs.into_iter().find(|sign| claim.contains(sign)).context("a comparison has < <= = ~ >= or >")?;
@@ -107,7 +107,7 @@ fn check(claim: &str, runs: &Runs) -> Result<()> {
 }
 
 /// The value of an expression. Its terms stand in brackets, or bare between ` / ` and ` * `.
-fn value(text: &str, runs: &Runs) -> Result<f64> {
+fn value(text: &str, runs: &RunCache) -> Result<f64> {
     let text = text.trim();
     let is_bare =
         text.starts_with(char::is_alphabetic) && text.split('[').next().is_some_and(|it| it.contains([':', '=']));
@@ -121,7 +121,7 @@ fn value(text: &str, runs: &Runs) -> Result<f64> {
 }
 
 /// The expression with each term in brackets replaced by its value. A term may have lists in brackets of its own.
-fn with_values(text: &str, runs: &Runs) -> Result<String> {
+fn with_values(text: &str, runs: &RunCache) -> Result<String> {
     let (mut out, mut depth, mut start) = (String::new(), 0, 0);
     for (place, c) in text.char_indices() {
         match (c, depth) {
@@ -138,7 +138,7 @@ fn with_values(text: &str, runs: &Runs) -> Result<String> {
 }
 
 /// What a term stands for: a figure or a setting of a run, with a factor after `*` perhaps.
-fn term_value(text: &str, runs: &Runs) -> Result<f64> {
+fn term_value(text: &str, runs: &RunCache) -> Result<f64> {
     if let Some((term, factor)) = text.split_once(" * ") {
         return Ok(term_value(term, runs)? * value(factor, runs)?);
     }
@@ -160,7 +160,7 @@ fn term_value(text: &str, runs: &Runs) -> Result<f64> {
 ///
 /// # Errors
 /// What is wrong with it.
-pub fn parse_run(text: &str) -> Result<Run> {
+pub fn parse_run(text: &str) -> Result<RunSpec> {
     let (text, at) = match text.rsplit_once('@').filter(|(_, at)| !at.contains(')')) {
         Some((text, at)) => (text, Some(parse_time(at)?)),
         None => (text, None),
@@ -169,7 +169,7 @@ pub fn parse_run(text: &str) -> Result<Run> {
         Some((scenario, sets)) => (scenario, sets.trim().strip_suffix(')').context("( without )")?),
         None => (text, ""),
     };
-    Ok(Run { scenario: scenario.trim().to_owned(), overrides: parse_overrides(sets)?, at })
+    Ok(RunSpec { scenario: scenario.trim().to_owned(), overrides: parse_overrides(sets)?, at })
 }
 
 /// Replaced values as they are written: `policies.queue=sjf; until=20s`.
@@ -217,10 +217,10 @@ fn format_duration(value: f64) -> String {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::learn::sources;
+    use crate::learn::lessons_folder;
 
     fn filled(text: &str) -> Result<String> {
-        fill(text, &Runs::new(sources().join("scenarios")), Lang::En)
+        fill(text, &RunCache::new(lessons_folder().join("scenarios")), Lang::En)
     }
 
     #[test]

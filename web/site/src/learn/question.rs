@@ -10,8 +10,8 @@
 use super::element::escaped;
 use super::figure::{PLAYGROUND, WIDE_WIDTH, live_views, stills};
 use super::marker::{format_value, parse_overrides};
-use super::runs::{Run, Runs, parse_predicate, parse_time};
-use super::words::Word;
+use super::runs::{RunCache, RunSpec, parse_predicate, parse_time};
+use super::words::UiText;
 use anyhow::{Context as _, Result, bail, ensure};
 use serde::Deserialize;
 use std::collections::BTreeMap;
@@ -30,7 +30,7 @@ use switchyard_picture::subject::Picture;
 use switchyard_picture::text::Lang;
 use switchyard_picture::timeline::mark_of;
 use switchyard_picture::wording;
-use switchyard_picture::wording::decision::{brief, decision};
+use switchyard_picture::wording::decision::{brief_explanation, decision_reason};
 
 /// A question as chapters write it.
 #[derive(Clone, Debug, PartialEq, Deserialize)]
@@ -112,7 +112,7 @@ impl Question {
     ///
     /// # Errors
     /// The run does not decide, decided before it was asked, or decides otherwise or narrowly with another seed.
-    pub fn solve(&self, runs: &Runs, lang: Lang) -> Result<Solution> {
+    pub fn solve(&self, runs: &RunCache, lang: Lang) -> Result<Solution> {
         let measure = match (self.least.as_str(), self.most.as_str()) {
             ("", "") => None,
             (figure, "") => Some((figure, 1.0)),
@@ -138,14 +138,14 @@ impl Question {
         Ok(truth)
     }
 
-    fn run(&self, choice: &str) -> Result<Run> {
+    fn run(&self, choice: &str) -> Result<RunSpec> {
         let mut overrides = parse_overrides(&self.set)?;
         overrides.extend(parse_overrides(choice)?);
-        Ok(Run { scenario: self.scenario.clone(), overrides, at: None })
+        Ok(RunSpec { scenario: self.scenario.clone(), overrides, at: None })
     }
 
     /// The run at the moment when the first choice comes true.
-    fn first_true(&self, runs: &Runs) -> Result<(Session, Hit)> {
+    fn first_true(&self, runs: &RunCache) -> Result<(Session, Hit)> {
         let config = runs.config(&self.run("")?)?;
         let claims = self.choices.iter().map(|choice| parse_predicate(&choice.when, &config.scenario));
         let claims: Vec<_> = claims.collect::<Result<_>>()?;
@@ -160,7 +160,7 @@ impl Question {
         }
     }
 
-    fn solve_by_playing(&self, runs: &Runs, lang: Lang) -> Result<Solution> {
+    fn solve_by_playing(&self, runs: &RunCache, lang: Lang) -> Result<Solution> {
         let (session, hit) = self.first_true(runs)?;
         let chain = chain(&session, hit.event).context("the event is kept")?;
         let mut player = Player::from_session(session);
@@ -176,8 +176,8 @@ impl Question {
         let told: BTreeMap<_, _> = causes.chain(marks).map(|event| (event.seq, event)).collect();
         let line = |event: &&Event| {
             let sentence = escaped(&wording::sentence(&frame, lang, event));
-            let is_choice = decision(&event.kind).is_some_and(|why| why.among > 1);
-            let compared = brief(&frame, lang, event.seq).filter(|_| is_choice);
+            let is_choice = decision_reason(&event.kind).is_some_and(|why| why.among > 1);
+            let compared = brief_explanation(&frame, lang, event.seq).filter(|_| is_choice);
             let compared =
                 compared.map(|(_, values)| format!("<small>{}</small>", escaped(&values))).unwrap_or_default();
             format!("<li><time>{}</time> {sentence}{compared}</li>", format_time(event.at))
@@ -192,7 +192,7 @@ impl Question {
     }
 
     /// The right choice has the least of the figure times `sign`.
-    fn solve_by_comparing(&self, figure: &str, sign: f64, runs: &Runs, lang: Lang) -> Result<Solution> {
+    fn solve_by_comparing(&self, figure: &str, sign: f64, runs: &RunCache, lang: Lang) -> Result<Solution> {
         let (name, format) = figure.rsplit_once(' ').context("expected FIGURE FORMAT")?;
         let values = self.choices.iter().map(|choice| runs.metric(&self.run(&choice.set)?, name));
         let values: Vec<_> = values.collect::<Result<_>>()?;
@@ -227,7 +227,7 @@ impl Question {
     ///
     /// # Errors
     /// As for [`Question::solve`].
-    pub fn html(&self, lesson: &str, runs: &Runs, lang: Lang) -> Result<String> {
+    pub fn html(&self, lesson: &str, runs: &RunCache, lang: Lang) -> Result<String> {
         let (truth, place) = (self.solve(runs, lang)?, format!("{lesson}-{}", self.id));
         let choices = radios(&place, self.choices.iter().map(|choice| &*choice.say));
         let link = match self.at.as_str() {
@@ -236,7 +236,7 @@ impl Question {
                 let at: Time = parse_time(at)?;
                 let mut session = Session::from_config(runs.config(&self.run("")?)?)?;
                 session.seek(at);
-                let (stamp, open) = (format_time(at), Word::Open.translate(lang));
+                let (stamp, open) = (format_time(at), UiText::Open.translate(lang));
                 let link = self.playback_address(&session, &truth);
                 let drawn = stills(&mut Player::from_session(session), at, &self.views, WIDE_WIDTH, lang)?;
                 drawn + &format!("<p class=\"open\"><time>{stamp}</time> <a href=\"{link}\">{open}</a></p>")
@@ -248,14 +248,14 @@ impl Question {
              <details data-right=\"{}\"><summary>{}</summary><p class=\"answer\">{} <strong>{}</strong></p>\
              <p>{}</p><p class=\"kind\">{}</p>{}</details>{}</section>",
             live_views(&self.views),
-            Word::Predict.translate(lang),
+            UiText::Predict.translate(lang),
             escaped(&self.ask),
             truth.correct_index,
-            Word::Reveal.translate(lang),
-            Word::Answer.translate(lang),
+            UiText::Reveal.translate(lang),
+            UiText::Answer.translate(lang),
             escaped(&self.choices[truth.correct_index].say),
             escaped(&self.because),
-            Word::Why.translate(lang),
+            UiText::Why.translate(lang),
             truth.reasons,
             skip_button(lang),
         ))
@@ -280,7 +280,7 @@ fn is_bookkeeping(kind: &EventKind) -> bool {
 
 /// The button that shows what follows a question; the page's script offers it while that is folded.
 pub(super) fn skip_button(lang: Lang) -> String {
-    format!("<button type=\"button\" class=\"skip-question\" hidden>{}</button>", Word::Skip.translate(lang))
+    format!("<button type=\"button\" class=\"skip-question\" hidden>{}</button>", UiText::Skip.translate(lang))
 }
 
 /// The choices of the question at `place`, as buttons.

@@ -14,7 +14,7 @@ use switchyard::world::World;
 
 /// Which run: a scenario, what of it is replaced, and the moment that is looked at, the end without one.
 #[derive(Clone, Debug, Default, PartialEq, Eq, PartialOrd, Ord)]
-pub struct Run {
+pub struct RunSpec {
     /// A lesson's own scenario, or a built-in one.
     pub scenario: String,
     /// Paths and values, as `switchyard run --set` takes them.
@@ -24,12 +24,12 @@ pub struct Run {
 }
 
 /// The scenarios of the lessons, and the worlds that ran already.
-pub struct Runs {
+pub struct RunCache {
     folder: PathBuf,
-    worlds: RefCell<BTreeMap<Run, World>>,
+    worlds: RefCell<BTreeMap<RunSpec, World>>,
 }
 
-impl Runs {
+impl RunCache {
     /// Scenarios are looked for in `folder` first, then among those that come with the program. They may have scripts.
     pub fn new(folder: PathBuf) -> Self {
         switchyard::script::install();
@@ -66,7 +66,7 @@ impl Runs {
     ///
     /// # Errors
     /// As for [`Runs::config`], and when it has later keys.
-    pub fn scenario(&self, run: &Run) -> Result<Scenario> {
+    pub fn scenario(&self, run: &RunSpec) -> Result<Scenario> {
         self.config(run)?
             .as_scenario()
             .cloned()
@@ -77,7 +77,7 @@ impl Runs {
     ///
     /// # Errors
     /// There is none, or it does not fit what is replaced.
-    pub fn config(&self, run: &Run) -> Result<RunConfig> {
+    pub fn config(&self, run: &RunSpec) -> Result<RunConfig> {
         let name = &run.scenario;
         let sets: Vec<_> = run.overrides.iter().map(|(path, value)| (path.as_str(), value.as_str())).collect();
         let parse = |text: &str| RunConfig::parse_with(text, &sets).with_context(|| name.clone());
@@ -94,7 +94,7 @@ impl Runs {
     ///
     /// # Errors
     /// The scenario does not run.
-    pub fn with_world<T>(&self, run: &Run, look: impl FnOnce(&World) -> T) -> Result<T> {
+    pub fn with_world<T>(&self, run: &RunSpec, look: impl FnOnce(&World) -> T) -> Result<T> {
         if !self.worlds.borrow().contains_key(run) {
             let mut world = World::from_config(&self.config(run)?).with_context(|| run.scenario.clone())?;
             world.run(run.at.unwrap_or(Time::NEVER), &mut ());
@@ -107,7 +107,7 @@ impl Runs {
     ///
     /// # Errors
     /// The scenario does not run, or there is no such figure.
-    pub fn metric(&self, run: &Run, name: &str) -> Result<f64> {
+    pub fn metric(&self, run: &RunSpec, name: &str) -> Result<f64> {
         let value = self.with_world(run, |world| {
             let named = expect::figure(&world.view(), name);
             named.or_else(|| ExpectationTarget::parse(name).ok()?.value(world))
@@ -119,7 +119,7 @@ impl Runs {
     ///
     /// # Errors
     /// There is no such scenario, or no such value.
-    pub fn setting(&self, run: &Run, path: &str) -> Result<f64> {
+    pub fn setting(&self, run: &RunSpec, path: &str) -> Result<f64> {
         let scenario = serde_json::to_value(self.config(run)?)?;
         let value = scenario.pointer(&format!("/{}", path.replace('.', "/")));
         let number = |value: &serde_json::Value| {
@@ -133,7 +133,7 @@ impl Runs {
     /// # Errors
     /// The scenario does not run.
     pub fn claims(&self, name: &str) -> Result<Vec<Claim>> {
-        let run = Run { scenario: name.to_owned(), ..Run::default() };
+        let run = RunSpec { scenario: name.to_owned(), ..RunSpec::default() };
         let scenario = self.config(&run)?.scenario;
         self.with_world(&run, |world| expect::claims(&scenario, &world.view(), world))
     }

@@ -10,7 +10,7 @@ use switchyard_picture::text::{Lang, policy_name};
 
 /// A string of figures, questions and exercises.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Word {
+pub enum UiText {
     /// Over a knob.
     Knob,
     /// Before the numbers of steps.
@@ -35,7 +35,7 @@ pub enum Word {
     Code,
 }
 
-impl Word {
+impl UiText {
     /// In this language.
     pub fn translate(self, lang: Lang) -> &'static str {
         let (english, chinese) = match self {

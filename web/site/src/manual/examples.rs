@@ -1,8 +1,8 @@
 //! An example for each field, taken from a scenario that runs: a built-in one, or one of `static/manual/scenarios`.
 
 use super::schema::{ROOT, alternatives, definition, reference};
-use crate::book::source;
-use crate::learn::runs::Runs;
+use crate::book::read_static;
+use crate::learn::runs::RunCache;
 use anyhow::{Context as _, Result, anyhow};
 use serde_json::Value;
 use std::collections::BTreeMap;
@@ -30,11 +30,11 @@ pub struct Example {
 ///
 /// # Errors
 /// A scenario cannot be read.
-pub fn examples(runs: &Runs) -> Result<BTreeMap<String, Example>> {
+pub fn examples(runs: &RunCache) -> Result<BTreeMap<String, Example>> {
     let built_in = builtin::SCENARIOS.iter().map(|&(key, text)| (key.to_owned(), key.to_owned(), text.to_owned()));
     let mut scenarios: Vec<_> = built_in.collect();
     for name in runs.own_names()? {
-        let text = source(&format!("manual/scenarios/{name}.yaml"))?;
+        let text = read_static(&format!("manual/scenarios/{name}.yaml"))?;
         let config = RunConfig::parse(&text).with_context(|| name.clone())?;
         scenarios.push((name, RunLink::to(config).encode(), text));
     }

@@ -2,12 +2,13 @@
 
 use super::examples::{Example, examples};
 use super::schema::{
-    Field, Presence, ROOT, SCRIPT, SECTIONS, SHARED, Section, definition, description, family, takes_scripts, targets,
+    Field, Presence, ROOT, SCRIPT, SECTIONS, SHARED_PAGE, Section, definition, description, family,
+    referenced_sections, takes_scripts,
 };
 use super::types::{describe_type, name, values};
-use crate::book::{folder_of, source};
+use crate::book::{folder_of, read_static};
 use crate::learn::element::escaped;
-use crate::learn::runs::Runs;
+use crate::learn::runs::RunCache;
 use crate::reference;
 use crate::reference::policy::Policy;
 use anyhow::{Context as _, Result, ensure};
@@ -22,17 +23,17 @@ use switchyard_picture::text::Lang;
 /// # Errors
 /// Their file cannot be read.
 pub fn chinese() -> Result<BTreeMap<String, String>> {
-    serde_json::from_str(&source("manual/zh/fields.json")?).context("manual/zh/fields.json")
+    serde_json::from_str(&read_static("manual/zh/fields.json")?).context("manual/zh/fields.json")
 }
 
 /// The entries of the top-level fields, and the pages below them.
 ///
 /// # Errors
 /// A field has no description in this language, or no scenario uses it.
-pub fn pages(lang: Lang, runs: &Runs) -> Result<(String, Vec<Chapter>)> {
+pub fn pages(lang: Lang, runs: &RunCache) -> Result<(String, Vec<Chapter>)> {
     let writer = Writer { lang, chinese: chinese()?, examples: examples(runs)?, policies: reference::policies(lang) };
     let top_level = format!("{}\n\n{}\n", writer.entries(&SECTIONS[0])?, writer.index());
-    let names: BTreeSet<_> = SECTIONS[1..].iter().map(|section| (section.page == SHARED, &section.page)).collect();
+    let names: BTreeSet<_> = SECTIONS[1..].iter().map(|section| (section.page == SHARED_PAGE, &section.page)).collect();
     Ok((top_level, names.into_iter().map(|(_, page)| writer.page(page)).collect::<Result<_>>()?))
 }
 
@@ -45,7 +46,7 @@ struct Writer {
 
 impl Writer {
     fn page(&self, page: &str) -> Result<Chapter> {
-        let label = if page == SHARED { self.lang.pick("shared types", "通用类型") } else { page };
+        let label = if page == SHARED_PAGE { self.lang.pick("shared types", "通用类型") } else { page };
         let mut text = format!("# {}{label}\n\n", self.lang.pick("Scenario fields: ", "场景字段："));
         if let Some(field) = SECTIONS[0].fields.iter().find(|field| field.key == format!("{ROOT}.{page}")) {
             text += &format!("<p>{}</p>\n\n", self.prose(&field.key, field.description)?);
@@ -59,7 +60,8 @@ impl Writer {
     fn section(&self, section: &Section) -> Result<String> {
         let (key, name) = (section.key, name(section.key, self.lang));
         let path = escaped(&section.path);
-        let title = if section.page == SHARED { name } else { format!("<code>{path}</code> <small>{name}</small>") };
+        let title =
+            if section.page == SHARED_PAGE { name } else { format!("<code>{path}</code> <small>{name}</small>") };
         let body = match family(key) {
             Some(family) => self.policies(family),
             None => {
@@ -150,7 +152,7 @@ impl Writer {
         {
             let (parent, name) = field.key.rsplit_once('.').unwrap_or_default();
             let mut edge = vec![section.address(&field.key), field.key.clone()];
-            edge.extend(targets(field.schema).into_iter().map(|(key, _)| key.to_owned()));
+            edge.extend(referenced_sections(field.schema).into_iter().map(|(key, _)| key.to_owned()));
             graph.entry(parent.to_owned()).or_default().insert(name.to_owned(), json!(edge));
         }
         for policy in &self.policies {

@@ -9,7 +9,7 @@ use std::sync::LazyLock;
 /// The key of the scenario itself.
 pub const ROOT: &str = "Scenario";
 /// The page of the types that belong to no single top-level field.
-pub const SHARED: &str = "shared";
+pub const SHARED_PAGE: &str = "shared";
 /// The key of a scripted policy.
 pub const SCRIPT: &str = "Script";
 
@@ -25,7 +25,7 @@ pub struct Section {
     pub key: &'static str,
     /// The shortest path to it, such as `nodes[].taints[]`.
     pub path: String,
-    /// The top-level field on whose page it is, or [`SHARED`]; empty for the scenario.
+    /// The top-level field on whose page it is, or [`SHARED_PAGE`]; empty for the scenario.
     pub page: String,
     /// Its fields; those of an inline map follow the map.
     pub fields: Vec<Field>,
@@ -99,13 +99,13 @@ pub fn description(schema: &Value) -> &str {
 }
 
 /// The types with sections that a value of `schema` can have, each with what its path ends in: `[]` in a list, `.*` in a map.
-pub fn targets(schema: &'static Value) -> Vec<(&'static str, String)> {
+pub fn referenced_sections(schema: &'static Value) -> Vec<(&'static str, String)> {
     if let Some(key) = reference(schema) {
-        return if has_section(key) { vec![(key, String::new())] } else { targets(definition(key)) };
+        return if has_section(key) { vec![(key, String::new())] } else { referenced_sections(definition(key)) };
     }
-    let mut found: Vec<_> = alternatives(schema).flat_map(targets).collect();
+    let mut found: Vec<_> = alternatives(schema).flat_map(referenced_sections).collect();
     for (rule, step) in [("items", "[]"), ("additionalProperties", ".*")] {
-        let inner = schema.get(rule).map(targets).unwrap_or_default();
+        let inner = schema.get(rule).map(referenced_sections).unwrap_or_default();
         found.extend(inner.into_iter().map(|(key, rest)| (key, format!("{step}{rest}"))));
     }
     found
@@ -157,7 +157,9 @@ fn sections() -> Vec<Section> {
         for child in children {
             match all.iter().position(|known| known.key == child.key) {
                 None => all.push(child),
-                Some(twin) if twin >= level.end && all[twin].page != child.page => all[twin].page = SHARED.to_owned(),
+                Some(twin) if twin >= level.end && all[twin].page != child.page => {
+                    all[twin].page = SHARED_PAGE.to_owned()
+                }
                 Some(_) => {}
             }
         }
@@ -172,10 +174,10 @@ fn sections() -> Vec<Section> {
 fn children(parent: &Section) -> impl Iterator<Item = Section> {
     parent.fields.iter().flat_map(move |field| {
         let name = &field.key[parent.key.len() + 1..];
-        targets(field.schema).into_iter().map(move |(key, rest)| {
+        referenced_sections(field.schema).into_iter().map(move |(key, rest)| {
             let fields = fields(key);
             let page = match family(key) {
-                None if fields.is_empty() => SHARED,
+                None if fields.is_empty() => SHARED_PAGE,
                 _ if parent.key == ROOT => name,
                 // A script can switch policies too, but users look for them here.
                 Some(_) => "policies",

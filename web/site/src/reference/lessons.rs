@@ -1,13 +1,13 @@
 //! Which lesson uses which policy, read off the scenarios that its figures and questions run.
 
 use super::policy::Policy;
-use crate::book::read;
+use crate::book::read_chapters;
 use crate::learn;
 use crate::learn::chapter::FIGURE;
 use crate::learn::element::{replace, replace_blocks};
 use crate::learn::marker::parse_overrides;
 use crate::learn::question::Question;
-use crate::learn::runs::{Run, Runs};
+use crate::learn::runs::{RunCache, RunSpec};
 use anyhow::Result;
 use mdbook_driver::book::Chapter;
 use switchyard::builtin::shown::Slot as _;
@@ -37,7 +37,7 @@ impl Lesson {
     }
 
     /// How many of them have this picture.
-    pub fn draws(&self, picture: PictureKind) -> usize {
+    pub fn picture_count(&self, picture: PictureKind) -> usize {
         self.pictures.iter().filter(|own| **own == picture).count()
     }
 }
@@ -51,7 +51,7 @@ impl Lessons {
     /// # Errors
     /// The first that cannot be read.
     pub fn read(lang: Lang) -> Result<Self> {
-        let book = read(learn::BOOK.source, lang)?;
+        let book = read_chapters(learn::BOOK.source_folder, lang)?;
         let runs = learn::BOOK.runs();
         Ok(Self(book.chapters().map(|chapter| lesson(chapter, &runs)).collect::<Result<_>>()?))
     }
@@ -77,7 +77,7 @@ impl Lessons {
     }
 }
 
-fn lesson(chapter: &Chapter, runs: &Runs) -> Result<Lesson> {
+fn lesson(chapter: &Chapter, runs: &RunCache) -> Result<Lesson> {
     let mut scenarios = Vec::new();
     let mut values = Vec::new();
     let text = replace_blocks(&chapter.content, "question", |block| {
@@ -98,7 +98,7 @@ fn lesson(chapter: &Chapter, runs: &Runs) -> Result<Lesson> {
     })?;
     let stem = chapter.path.as_ref().and_then(|path| path.file_stem()).unwrap_or_default();
     let file = format!("{}.html", stem.to_string_lossy());
-    let config = |name: &String| runs.config(&Run { scenario: name.clone(), ..Run::default() });
+    let config = |name: &String| runs.config(&RunSpec { scenario: name.clone(), ..RunSpec::default() });
     let configs: Vec<_> = scenarios.iter().map(config).collect::<Result<_>>()?;
     let replicated =
         scenarios.iter().zip(&configs).any(|(name, it)| it.scenario.control.is_some() && !runs.is_own(name));

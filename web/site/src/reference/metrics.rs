@@ -1,6 +1,6 @@
 //! The figures that scenarios make claims about, in words, and their values as people read them.
 
-use crate::book::Word;
+use crate::book::Translation;
 use switchyard::scenario::Bounds;
 use switchyard_picture::numbers::{format_seconds, format_trimmed};
 use switchyard_picture::text::Lang;
@@ -122,7 +122,7 @@ const NAMES: &[(&str, &str, &str, bool)] = &[
 ];
 
 /// Which of many tasks a figure is about.
-const STATS: &[Word] = &[
+const STATS: &[Translation] = &[
     ("mean", "mean", "平均"),
     ("p50", "median of the", "中位"),
     ("p90", "90th percentile of the", "第 90 百分位的"),
@@ -134,7 +134,7 @@ const STATS: &[Word] = &[
 type Name = (&'static str, &'static str, &'static str, bool);
 
 /// The line of a figure, its statistic, and whose figure it is.
-fn parse_metric(figure: &str) -> Option<(&'static Name, Option<&'static Word>, &str)> {
+fn parse_metric(figure: &str) -> Option<(&'static Name, Option<&'static Translation>, &str)> {
     let known = |name: &str| NAMES.iter().find(|line| line.0 == name);
     if let Some(line) = known(figure) {
         return Some((line, None, ""));

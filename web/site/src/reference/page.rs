@@ -7,7 +7,7 @@ use super::policy::Policy;
 use crate::learn::chapter::FIGURE;
 use crate::learn::element::escaped;
 use crate::learn::figure::PLAYGROUND;
-use crate::learn::runs::{Run, Runs};
+use crate::learn::runs::{RunCache, RunSpec};
 use anyhow::{Context as _, Result};
 use serde_json::Value;
 use switchyard::builtin::shown::outcome;
@@ -46,11 +46,11 @@ pub fn markdown(
     policy: &Policy,
     family_info: &FamilyInfo<'_>,
     lang: Lang,
-    runs: &Runs,
+    runs: &RunCache,
     lessons: &Lessons,
 ) -> Result<String> {
     let key = policy.demo_scenario().context("no built-in scenario shows it")?;
-    let scenario = runs.scenario(&Run { scenario: key.to_owned(), ..Run::default() })?;
+    let scenario = runs.scenario(&RunSpec { scenario: key.to_owned(), ..RunSpec::default() })?;
     let page = Page { policy, family_info, lang, key, scenario };
     Ok([
         format!("# {}\n\n{}\n", policy.name, policy.summary),

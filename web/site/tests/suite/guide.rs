@@ -9,10 +9,10 @@ use switchyard_site::learn::chapter::{FIGURE, expand};
 use switchyard_site::learn::element::replace;
 use switchyard_site::learn::lint::unmarked_number;
 use switchyard_site::learn::marker;
-use switchyard_site::{LANGUAGES, guide, reference, sources};
+use switchyard_site::{LANGUAGES, guide, reference, static_folder};
 
 fn source(path: &str) -> String {
-    fs::read_to_string(sources().join(path)).unwrap_or_else(|error| panic!("{path}: {error}"))
+    fs::read_to_string(static_folder().join(path)).unwrap_or_else(|error| panic!("{path}: {error}"))
 }
 
 fn chapter(folder: &str, key: &str) -> String {
@@ -140,7 +140,7 @@ fn views_and_bounds_are_as_the_program_has_them() {
 
 /// The chapters of a book's Markdown in a language.
 fn markdown(book: &str, folder: &str) -> Vec<(String, String)> {
-    let entries = fs::read_dir(sources().join(book).join(folder)).expect("a folder for each language");
+    let entries = fs::read_dir(static_folder().join(book).join(folder)).expect("a folder for each language");
     let mut files: Vec<_> = entries.map(|entry| entry.expect("a listed file").path()).collect();
     files.sort();
     let text = |path: &std::path::PathBuf| fs::read_to_string(path).expect("a chapter in UTF-8");
@@ -150,7 +150,7 @@ fn markdown(book: &str, folder: &str) -> Vec<(String, String)> {
 #[test]
 fn a_digit_in_prose_comes_from_a_run_or_is_code() {
     let mut loose = Vec::new();
-    for book in [guide::BOOK.source, reference::BOOK.source] {
+    for book in [guide::BOOK.source_folder, reference::BOOK.source_folder] {
         for (_, folder) in LANGUAGES {
             for (file, text) in markdown(book, folder) {
                 let mut open = String::new();
@@ -189,7 +189,7 @@ fn both_languages_have_the_same_figures_and_the_same_code() {
             text.split("```sh\n").skip(1).map(|rest| rest.split("```").next().unwrap_or_default().to_owned()).collect();
         (figures, shell, text.matches("```").count())
     };
-    for book in [guide::BOOK.source, reference::BOOK.source] {
+    for book in [guide::BOOK.source_folder, reference::BOOK.source_folder] {
         for ((file, english), (_, chinese)) in markdown(book, "en").iter().zip(markdown(book, "zh")) {
             assert_eq!(parts(english), parts(&chinese), "{file}");
         }

@@ -5,23 +5,23 @@
 use switchyard::exercise::{CODE_EXERCISES, EXERCISES};
 use switchyard_picture::text::Lang;
 use switchyard_site::LANGUAGES;
-use switchyard_site::book::read;
+use switchyard_site::book::read_chapters;
 use switchyard_site::learn::lint::{markdown, problems};
 use switchyard_site::learn::question::Question;
-use switchyard_site::learn::runs::Runs;
-use switchyard_site::learn::{exercise, sources};
+use switchyard_site::learn::runs::RunCache;
+use switchyard_site::learn::{exercise, lessons_folder};
 
 /// The lessons of released versions, whose addresses stay.
 const RELEASED: [&str; 9] =
     ["queues", "starvation", "choices", "packing", "log", "election", "partition", "once", "linearizable"];
 
-fn runs() -> Runs {
-    Runs::new(sources().join("scenarios"))
+fn runs() -> RunCache {
+    RunCache::new(lessons_folder().join("scenarios"))
 }
 
 /// The key and the title of each lesson in the contents.
 fn listed(lang: Lang) -> Vec<(String, String)> {
-    let book = read("learn", lang).expect("the contents can be read");
+    let book = read_chapters("learn", lang).expect("the contents can be read");
     let lessons = book
         .chapters()
         .filter_map(|chapter| Some((chapter.path.as_ref()?.file_stem()?.to_str()?.to_owned(), chapter.name.clone())));
@@ -47,7 +47,7 @@ fn every_lesson_has_an_exercise_that_a_script_solves_and_doing_nothing_does_not(
     for key in &keys {
         exercise::check(key).unwrap_or_else(|error| panic!("{key}: {error:#}"));
     }
-    let filed = keys.iter().filter(|key| sources().join(format!("exercises/{key}.yaml")).is_file());
+    let filed = keys.iter().filter(|key| lessons_folder().join(format!("exercises/{key}.yaml")).is_file());
     assert_eq!(filed.collect::<Vec<_>>(), EXERCISES.iter().map(|(key, _)| key).collect::<Vec<_>>());
 }
 

@@ -4,7 +4,7 @@ use serde_json::Value;
 use std::collections::BTreeSet;
 use std::fs;
 use switchyard_site::manual::{BOOK, fields};
-use switchyard_site::{LANGUAGES, reference, sources};
+use switchyard_site::{LANGUAGES, reference, static_folder};
 
 /// The names of all properties in `schema`, found without the generator's help.
 fn properties(schema: &Value, found: &mut BTreeSet<String>) {
@@ -62,13 +62,13 @@ fn the_scenarios_of_the_examples_run_and_meet_their_expectations() {
 
 #[test]
 fn both_languages_list_every_chapter_and_have_the_same_examples() {
-    let read = |folder: &str, file: &str| fs::read_to_string(sources().join("manual").join(folder).join(file));
+    let read = |folder: &str, file: &str| fs::read_to_string(static_folder().join("manual").join(folder).join(file));
     let listed = LANGUAGES.map(|(_, folder)| {
         let contents = read(folder, "SUMMARY.md").unwrap();
         contents.lines().filter_map(|line| Some(line.split_once("](")?.1.replace(')', ""))).collect::<Vec<_>>()
     });
     assert_eq!(listed[0], listed[1]);
-    assert_eq!(fs::read_dir(sources().join("manual/en")).unwrap().count(), listed[0].len() + 1);
+    assert_eq!(fs::read_dir(static_folder().join("manual/en")).unwrap().count(), listed[0].len() + 1);
     // Only the English examples are run.
     let blocks = |text: String| text.split("\n```").skip(1).step_by(2).map(str::to_owned).collect::<Vec<_>>();
     for file in &listed[0] {

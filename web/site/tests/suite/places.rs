@@ -5,7 +5,7 @@ use std::path::{Path, PathBuf};
 use switchyard::lab::LabInput;
 use switchyard::{cluster, import};
 use switchyard_places::Place;
-use switchyard_site::sources;
+use switchyard_site::static_folder;
 
 fn files(folder: &Path) -> Vec<PathBuf> {
     let paths = fs::read_dir(folder).expect("a folder of the site").map(|entry| entry.expect("a listed file").path());
@@ -15,7 +15,7 @@ fn files(folder: &Path) -> Vec<PathBuf> {
 #[test]
 fn a_file_is_sent_exactly_where_it_alone_can_be_read() {
     let folders = ["scenarios", "lab/scenarios", "learn/histories", "clusters"];
-    for file in folders.into_iter().flat_map(|folder| files(&sources().join(folder))) {
+    for file in folders.into_iter().flat_map(|folder| files(&static_folder().join(folder))) {
         let (name, text) = (file.file_name().unwrap().to_string_lossy(), fs::read_to_string(&file).unwrap());
         // A case of a lesson with places for values is no file that a reader could have.
         if text.contains("$1") && file.parent().is_some_and(|folder| folder.ends_with("histories")) {

@@ -42,7 +42,7 @@ fn stall(scene: &Scene, span: Duration) -> Option<(String, Option<Command>)> {
 /// The slider and the cures.
 #[component]
 pub(super) fn Controls(scene: &Scene) -> Html {
-    let remedies = use_memo(scene.frame.run, |_| remedies(scene.frame.session().scenario()));
+    let remedies = use_memo(scene.frame.run_id, |_| remedies(scene.frame.session().scenario()));
     let millis = use_state(|| 1_000);
     let (span, setter) = (Duration::from_millis(*millis), millis.setter());
     let (Some(view), Some((label, command))) = (&scene.frame.view.metrics.resilience, stall(scene, span)) else {
@@ -75,7 +75,7 @@ pub fn headline(scene: &Scene) -> Html {
 
 #[component]
 fn Headline(scene: &Scene) -> Html {
-    let remedies = use_memo(scene.frame.run, |_| remedies(scene.frame.session().scenario()));
+    let remedies = use_memo(scene.frame.run_id, |_| remedies(scene.frame.session().scenario()));
     let (said, offer) = outage_headline(scene, &remedies).unwrap_or_else(|| (summary(scene), None));
     let play = if scene.frame.view.next == Seq(0) { Text::LeadRun } else { Text::LeadResume };
     let run = (!scene.frame.playing && !scene.frame.at_end())

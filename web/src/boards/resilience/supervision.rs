@@ -9,7 +9,7 @@ use switchyard::view::{AlarmView, AvailabilityFigures, DetectorFigures, HealingF
 use switchyard_diagram::svg::{Area, Style};
 use switchyard_picture::chart::Scale;
 use switchyard_picture::chart::line::Series;
-use switchyard_picture::chart::metrics::buckets;
+use switchyard_picture::chart::metrics::bucket_points;
 use switchyard_picture::numbers::{format_decimal, format_seconds, format_trimmed};
 use switchyard_picture::text::Text;
 use yew::{Html, classes, html};
@@ -33,7 +33,7 @@ pub(super) fn suspicion(scene: &Scene, trend: &Trend) -> Html {
     let scale = Scale::new(Area::new(0.0, 0.0, 1_000.0, 100.0), (Time::ZERO, reach));
     let area = |line: &[f32], min: f32| {
         let values = line.iter().map(|value| if *value >= min { f64::from(*value) } else { 0.0 });
-        Series::stepped("", buckets(values, trend.width), Style::default()).area(scale)
+        Series::stepped("", bucket_points(values, trend.width), Style::default()).area_path(scale)
     };
     let strip = |(node, line): (u16, &Vec<f32>)| {
         let name = scene.frame.node_name(NodeId(node));

@@ -30,7 +30,7 @@ pub fn chart(scene: &Scene, sweep: &Sweep, Comparison { figure, rows }: &Compari
         Better::Neither => None,
     };
     let label = metric_label(figure).filter(|label| !figure.contains(scene.translate(*label)));
-    let reserved = (sweep.is_reserved && figure == "utilisation").then_some(Text::DatabaseReserved);
+    let reserved = (sweep.utilisation_counts_reserved && figure == "utilisation").then_some(Text::DatabaseReserved);
     let facts = [label, (unit == Unit::Seconds).then_some(Text::DatabaseSeconds), reserved, way];
     let bars = known.is_some_and(|known| known.favours_undone_work());
     let undone = |row: &Row| sweep.shortfalls.get(&row.setting).copied().filter(|_| bars);
@@ -48,7 +48,7 @@ pub fn chart(scene: &Scene, sweep: &Sweep, Comparison { figure, rows }: &Compari
 
 /// `undone` has the share of its work that a row leaves undone, if it cannot win for that.
 fn table(scene: &Scene, rows: &[Row], axis: &Axis, undone: &dyn Fn(&Row) -> Option<f64>) -> Html {
-    let against = rows.first().map(|row| truncate(&row.against)).unwrap_or_default();
+    let against = rows.first().map(|row| truncate(&row.baseline)).unwrap_or_default();
     let label = |(tick, label): &(f64, String)| html! { <text x={percent(axis, *tick)} y="13">{ label.replace('-', "−") }</text> };
     html! {
         <table>

@@ -66,7 +66,7 @@ impl Component for Listing {
                 if runs.is_empty() && sweeps.is_empty() {
                     <p class="soft saved-none">{ scene.translate(Text::DatabaseNothing) }</p>
                 }
-                if is_growing && !opened.has_log {
+                if is_growing && !opened.has_wal {
                     <p class="db-hint" data-testid="database-log">{ scene.fill(Text::DatabaseLog, &[&opened.name]) }</p>
                 }
                 if !sweeps.is_empty() {
@@ -102,7 +102,7 @@ impl Listing {
                     <span class="db-facts">
                         <span>{ scene.ui.lang.count(design.settings.len() as u64, Text::DatabaseSetting, Text::DatabaseSettings) }</span>
                         <span>{ trials }</span>
-                        if sweep.unmet > 0 { <span class="bad">{ scene.fill(Text::DatabaseTrialsUnmet, &[&sweep.unmet.to_string()]) }</span> }
+                        if sweep.unmet_trials > 0 { <span class="bad">{ scene.fill(Text::DatabaseTrialsUnmet, &[&sweep.unmet_trials.to_string()]) }</span> }
                         <span>{ scene.fill(Text::DatabaseVersion, &[&truncate(&design.version)]) }</span>
                     </span>
                     <span class="db-verb">{ icon(if is_unfolded { "up" } else { "down" }) }</span>

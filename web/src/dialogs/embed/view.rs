@@ -2,10 +2,10 @@
 
 use super::{EmbedDialog, HEIGHTS, Msg, PICTURE_FILE, PictureLocation, RUN_FILE, WIDTHS};
 use crate::state::{Scene, filter_callback};
-use crate::widgets::draft::Draft;
+use crate::widgets::draft::DraftInput;
 use crate::widgets::form::{checkbox, chooser};
 use crate::{address, panels};
-use switchyard_picture::embed::snippet::{Form, data_url};
+use switchyard_picture::embed::snippet::{SnippetForm, data_url};
 use switchyard_picture::numbers::{format_bytes, format_time};
 use switchyard_picture::panel::Tab;
 use switchyard_picture::share;
@@ -37,10 +37,10 @@ impl EmbedDialog {
         let of_theme =
             link.callback(|place: usize| Msg::Theme([None, Some(Theme::Light), Some(Theme::Dark)][place.min(2)]));
         let of_lang = link.callback(|place: usize| Msg::Lang([None, Some(Lang::En), Some(Lang::Zh)][place.min(2)]));
-        let live = self.form != Form::Picture;
+        let live = self.form != SnippetForm::Picture;
         html! {
             <>
-                { chooser(scene, Text::QuoteForm, "embed-form", &forms, self.form.key(), link.callback(|place: usize| Msg::Form(Form::ALL[place.min(2)]))) }
+                { chooser(scene, Text::QuoteForm, "embed-form", &forms, self.form.key(), link.callback(|place: usize| Msg::Form(SnippetForm::ALL[place.min(2)]))) }
                 <p class="soft">{ scene.translate(self.form_hint()) }</p>
                 { checkbox(scene, Text::QuoteStage, "embed-stage", self.embed.stage, link.callback(Msg::Stage)) }
                 { chooser(scene, Text::QuotePanel, "embed-panel", &below, panel, of_panel) }
@@ -66,9 +66,9 @@ impl EmbedDialog {
     /// What the chosen form is for.
     fn form_hint(&self) -> Text {
         match self.form {
-            Form::Element => Text::QuoteElementTold,
-            Form::Frame => Text::QuoteFrameTold,
-            Form::Picture => Text::QuotePictureTold,
+            SnippetForm::Element => Text::QuoteElementTold,
+            SnippetForm::Frame => Text::QuoteFrameTold,
+            SnippetForm::Picture => Text::QuotePictureTold,
         }
     }
 
@@ -81,10 +81,10 @@ impl EmbedDialog {
         html! {
             <label>
                 <span>{ scene.translate(Text::QuoteHeight) }</span>
-                <Draft value={self.height.map(|height| height.to_string()).unwrap_or_default()}>
+                <DraftInput value={self.height.map(|height| height.to_string()).unwrap_or_default()}>
                     <input type="number" inputmode="numeric" min="120" max="4000" step="10" data-testid="embed-height"
                         placeholder={scene.translate(Text::QuoteHeightAuto)} {onchange} />
-                </Draft>
+                </DraftInput>
             </label>
         }
     }
@@ -113,7 +113,7 @@ impl EmbedDialog {
         let none = self.svg.is_none();
         html! {
             <>
-                if self.form != Form::Frame {
+                if self.form != SnippetForm::Frame {
                     { chooser(scene, Text::QuotePictureIs, "embed-picture", &said, place.key(), chosen) }
                     if place == PictureLocation::File {
                         <button class="plain boxed" data-testid="save-picture" disabled={none} onclick={link.callback(|_| Msg::SavePicture)}>
@@ -159,8 +159,8 @@ impl EmbedDialog {
                     data-testid={format!("embed-width-{}", width.unwrap_or(0))} onclick={link.callback(move |_| Msg::Width(width))}>{ label }</button>
             }
         };
-        let live = self.form != Form::Picture;
-        let running = live && self.running;
+        let live = self.form != SnippetForm::Picture;
+        let running = live && self.is_preview_running;
         let label = if running { Text::QuoteStop } else { Text::QuoteRun };
         let narrow = self.width.map(|width| format!("width: {width}px"));
         html! {
@@ -212,10 +212,10 @@ impl EmbedDialog {
             }
         };
         let characters = |count: usize| scene.fill(Text::QuoteCharacters, &[&count.to_string()]);
-        let weights = self.sizes.filter(|_| self.form != Form::Picture).map(|sizes| {
+        let weights = self.sizes.filter(|_| self.form != SnippetForm::Picture).map(|sizes| {
             let beside =
                 self.svg.as_ref().filter(|_| self.location() != PictureLocation::Inline).map_or(0, |drawn| drawn.len());
-            let first = if self.form == Form::Element {
+            let first = if self.form == SnippetForm::Element {
                 format_bytes(sizes.element as usize + beside)
             } else {
                 scene.translate(Text::QuoteAtOnce).to_owned()
@@ -247,7 +247,7 @@ impl EmbedDialog {
                 <textarea readonly=true rows="6" spellcheck="false" data-testid="embed-snippet" aria-label={scene.translate(Text::QuoteSnippet)} value={markup} {onfocus} />
                 <dl class="quote-facts">
                     { fact(Text::QuoteSnippet, "embed-length", characters(letters)) }
-                    if self.form != Form::Picture { { fact(Text::QuoteAddress, "embed-address", characters(address)) } }
+                    if self.form != SnippetForm::Picture { { fact(Text::QuoteAddress, "embed-address", characters(address)) } }
                     { weights }
                 </dl>
             </section>

@@ -3,16 +3,16 @@
 //! A worker of its own draws all frames, which are still figures; then `static/clip/` encodes them. Neither waits for the
 //! clock. Drawing comes first because the clip is as high as its highest frame.
 
-use crate::background::{Background, Job, WorkerMessage};
+use crate::background::{BackgroundWorker, Job, WorkerMessage};
 use crate::state::{Scene, filter_callback};
-use crate::widgets::draft::Draft;
+use crate::widgets::draft::DraftInput;
 use crate::widgets::form::chooser;
 use js_sys::{Array, Function, Promise};
 use std::rc::{Rc, Weak};
 use switchyard::clock::{Duration, Time};
 use switchyard_browser::{download, encode_clip, error_message};
 use switchyard_picture::numbers::format_time;
-use switchyard_picture::still::Order;
+use switchyard_picture::still::ExportRequest;
 use switchyard_picture::text::Text;
 use wasm_bindgen::{JsCast, JsValue};
 use wasm_bindgen_futures::{JsFuture, spawn_local};
@@ -32,7 +32,7 @@ const DEFAULT_SECS: u32 = 10;
 pub struct Props {
     pub scene: Scene,
     /// The figure that the sheet shows.
-    pub order: Order,
+    pub order: ExportRequest,
 }
 
 pub enum Msg {
@@ -57,7 +57,7 @@ struct ClipJob {
     frames: Array,
     encoded: f64,
     /// Until all frames are drawn.
-    background: Option<Background>,
+    background: Option<BackgroundWorker>,
     /// The encoding goes on while this lives.
     alive: Rc<()>,
 }
@@ -150,11 +150,11 @@ impl Clip {
             return Err(cx.props().scene.translate(Text::ClipBackwards).to_owned());
         }
         // A link cannot be followed in a video.
-        let order = Order { width: self.width, link: None, ..cx.props().order.clone() };
+        let order = ExportRequest { width: self.width, link: None, ..cx.props().order.clone() };
         let name = format!("switchyard-{}-{}.{extension}", order.what, format_time(self.from).replace(':', "-"));
         let count = self.length_secs * FRAME_RATE;
         let job = Job::Frames { order, moments: frame_times(self.from, self.to, count) };
-        let background = Some(Background::start(&job, &cx.link().callback(Msg::FromWorker))?);
+        let background = Some(BackgroundWorker::start(&job, &cx.link().callback(Msg::FromWorker))?);
         self.job = Some(ClipJob {
             extension,
             name,
@@ -216,9 +216,9 @@ fn time_field(scene: &Scene, label: Text, id: &'static str, at: Time, set: &Call
     html! {
         <label>
             <span>{ scene.translate(label) }</span>
-            <Draft value={at.as_secs_f64().to_string()}>
+            <DraftInput value={at.as_secs_f64().to_string()}>
                 <input type="number" inputmode="decimal" min="0" step="any" data-testid={id} {onchange} />
-            </Draft>
+            </DraftInput>
         </label>
     }
 }

@@ -8,7 +8,7 @@ use serde_json::Value;
 use switchyard::exercise::{ExerciseFile, Test};
 use switchyard::scenario::Scenario;
 use switchyard::script::Role;
-use switchyard_picture::script::rivals::{ScheduleAuthor, keys, measures};
+use switchyard_picture::script::rivals::{ScheduleAuthor, measures, rival_keys};
 use switchyard_picture::text::{Lang, Text};
 
 /// The most seeds that the form takes: every change runs them all.
@@ -26,18 +26,18 @@ pub struct Bound {
 
 /// What the student is to write.
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
-pub struct Code {
+pub struct CodeExercise {
     pub role: Role,
     pub start: String,
     pub seeds: u32,
     pub bounds: Vec<Bound>,
 }
 
-impl Code {
+impl CodeExercise {
     /// The form of a role, with 1 test: as good as the rival that the editor compares with.
     pub fn new(role: Role) -> Self {
         let start = role.examples().next().map_or("", |example| example.source).to_owned();
-        let rival = references(role).len().min(2).checked_sub(1);
+        let rival = reference_policies(role).len().min(2).checked_sub(1);
         Self { role, start, seeds: 3, bounds: vec![Bound { measure: 0, rival, max: 1.0 }] }
     }
 
@@ -52,7 +52,7 @@ impl Code {
 
     fn test(&self, bound: &Bound, scenario: &Scenario) -> Option<Test> {
         let (measure, max) = (measures(self.role).get(bound.measure)?, bound.max.to_string());
-        let rival = bound.rival.and_then(|place| references(self.role).get(place).copied());
+        let rival = bound.rival.and_then(|place| reference_policies(self.role).get(place).copied());
         let say = |lang: Lang| match rival.map(|key| ScheduleAuthor::Builtin(key).name(self.role, lang)) {
             Some(name) => lang.fill(Text::MakeFactorSaid, &[lang.translate(measure.label), &max, name]),
             None if measure.is_time => {
@@ -68,6 +68,6 @@ impl Code {
 }
 
 /// The keys of the built-in policies that a bound can refer to.
-pub fn references(role: Role) -> &'static [&'static str] {
-    if role == Role::Autoscaler { &[] } else { keys(role) }
+pub fn reference_policies(role: Role) -> &'static [&'static str] {
+    if role == Role::Autoscaler { &[] } else { rival_keys(role) }
 }

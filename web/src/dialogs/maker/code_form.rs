@@ -1,7 +1,7 @@
 //! The fields of a code exercise: the role, the source to begin with, the seeds and the tests.
 
-use super::Maker;
-use super::code::{Bound, Code, SEEDS_MAX, references};
+use super::ExerciseMaker;
+use super::code::{Bound, CodeExercise, SEEDS_MAX, reference_policies};
 use super::draft::Draft;
 use super::form::{edit_callback, text_callback};
 use crate::browser;
@@ -14,7 +14,7 @@ use switchyard_picture::text::Text;
 use yew::{Context, Html, html};
 
 /// A change of the code exercise, if the form still is one.
-fn edit_code<T>(edit: impl Fn(&mut Code, T) + Clone) -> impl Fn(&mut Draft, T) + Clone {
+fn edit_code<T>(edit: impl Fn(&mut CodeExercise, T) + Clone) -> impl Fn(&mut Draft, T) + Clone {
     move |draft, given| {
         if let Some(code) = &mut draft.code {
             edit(code, given);
@@ -36,16 +36,16 @@ fn numbered<'a>(names: impl Iterator<Item = &'a str>) -> Vec<(String, String)> {
     names.enumerate().map(|(place, name)| (place.to_string(), name.to_owned())).collect()
 }
 
-pub fn fields(cx: &Context<Maker>, code: &Code, roles: &[Role]) -> Html {
+pub fn fields(cx: &Context<ExerciseMaker>, code: &CodeExercise, roles: &[Role]) -> Html {
     let (scene, all) = (cx.props(), roles.to_vec());
     let names: Vec<_> =
         roles.iter().map(|role| (role.key().to_owned(), scene.translate(role_texts(*role)[0]).to_owned())).collect();
-    let choose = edit_callback(cx, edit_code(move |code, place: usize| *code = Code::new(all[place])));
+    let choose = edit_callback(cx, edit_code(move |code, place: usize| *code = CodeExercise::new(all[place])));
     let seeds = text_callback(
         cx,
         edit_code(|code, text: String| code.seeds = text.parse().unwrap_or(code.seeds).clamp(1, SEEDS_MAX)),
     );
-    let add = edit_callback(cx, edit_code(|code, _| code.bounds.extend(Code::new(code.role).bounds)));
+    let add = edit_callback(cx, edit_code(|code, _| code.bounds.extend(CodeExercise::new(code.role).bounds)));
     html! {
         <>
             <ol class="maker-lines"><li>
@@ -67,10 +67,10 @@ pub fn fields(cx: &Context<Maker>, code: &Code, roles: &[Role]) -> Html {
     }
 }
 
-fn line(cx: &Context<Maker>, code: &Code, place: usize, bound: &Bound) -> Html {
+fn line(cx: &Context<ExerciseMaker>, code: &CodeExercise, place: usize, bound: &Bound) -> Html {
     let (scene, role) = (cx.props(), code.role);
     let figures = numbered(measures(role).iter().map(|measure| scene.translate(measure.label)));
-    let rivals = references(role).iter().map(|key| ScheduleAuthor::Builtin(key).name(role, scene.ui.lang));
+    let rivals = reference_policies(role).iter().map(|key| ScheduleAuthor::Builtin(key).name(role, scene.ui.lang));
     let rivals = numbered([scene.translate(Text::MakeNoReference)].into_iter().chain(rivals));
     let measure = edit_callback(cx, edit_bound(place, |bound, chosen| bound.measure = chosen));
     let rival = edit_callback(cx, edit_bound(place, |bound, chosen: usize| bound.rival = chosen.checked_sub(1)));

@@ -3,7 +3,7 @@
 //! The exercise carries its whole scenario, never a built-in one's key: a built-in scenario may be improved, and the codes of a
 //! class have to hold after that.
 
-use super::code::Code;
+use super::code::CodeExercise;
 use super::words::fill_bilingual;
 use serde::{Deserialize, Serialize};
 use serde_json::{Value, json};
@@ -20,7 +20,7 @@ const EXTRA_RUN_US: u64 = 60_000_000;
 /// When a condition has to hold.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(rename_all = "lowercase")]
-pub enum Kind {
+pub enum GoalKind {
     /// At some moment, after the one before it.
     #[default]
     Reach,
@@ -32,9 +32,9 @@ pub enum Kind {
 
 /// A goal or a choice.
 #[derive(Clone, Debug, Default, PartialEq, Serialize, Deserialize)]
-pub struct Line {
+pub struct GoalRow {
     /// Not used for a choice.
-    pub kind: Kind,
+    pub kind: GoalKind,
     pub goal: Goal,
 }
 
@@ -68,7 +68,7 @@ impl CapturedRun {
     }
 
     /// The scenario's own inputs.
-    pub fn script(&self) -> &[Value] {
+    pub fn scenario_inputs(&self) -> &[Value] {
         self.scenario["script"].as_array().map_or(&[], Vec::as_slice)
     }
 }
@@ -80,13 +80,13 @@ pub struct Draft {
     pub run: CapturedRun,
     pub is_prediction: bool,
     /// There for a code exercise, which is no prediction.
-    pub code: Option<Code>,
+    pub code: Option<CodeExercise>,
     pub drops_script: bool,
     pub keeps_inputs: bool,
     pub may: Vec<String>,
     pub inputs_max: usize,
-    pub goals: Vec<Line>,
-    pub choices: Vec<Line>,
+    pub goals: Vec<GoalRow>,
+    pub choices: Vec<GoalRow>,
     pub title: String,
     pub task: String,
     /// One on each line.
@@ -95,9 +95,9 @@ pub struct Draft {
 
 /// What the teacher should know of an exercise before handing it out.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub enum Finding {
+pub enum Solvability {
     /// Doing nothing solves it.
-    Idle,
+    SolvedWithoutInput,
     /// This script, which has no idea in it, passes every test.
     Trivial(String),
     /// What the teacher did solves it.
@@ -124,16 +124,16 @@ impl Draft {
     }
 
     /// The choices of a prediction, the goals of an exercise.
-    pub fn lines(&self) -> &[Line] {
+    pub fn goal_rows(&self) -> &[GoalRow] {
         if self.is_prediction { &self.choices } else { &self.goals }
     }
 
-    pub fn lines_mut(&mut self) -> &mut Vec<Line> {
+    pub fn goal_rows_mut(&mut self) -> &mut Vec<GoalRow> {
         if self.is_prediction { &mut self.choices } else { &mut self.goals }
     }
 
     /// The exercise, or what keeps the form from being one.
-    pub fn build(&self, lang: Lang) -> Result<(Assignment, Finding), String> {
+    pub fn build(&self, lang: Lang) -> Result<(Assignment, Solvability), String> {
         if let Some(code) = &self.code {
             return self.assignment_of(code, lang);
         }
@@ -148,15 +148,17 @@ impl Draft {
         let exercise = assignment.exercise();
         let solves = |inputs: &[Step]| exercise.grade(inputs).is_ok_and(|grade| grade.is_solved(exercise));
         let finding = match assignment.answer() {
-            Some((place, at)) => Finding::Answer(place, at),
-            None if solves(&[]) => Finding::Idle,
-            None if !self.keeps_inputs && !self.run.inputs.is_empty() && solves(&self.run.inputs) => Finding::Solved,
-            None => Finding::Untried,
+            Some((place, at)) => Solvability::Answer(place, at),
+            None if solves(&[]) => Solvability::SolvedWithoutInput,
+            None if !self.keeps_inputs && !self.run.inputs.is_empty() && solves(&self.run.inputs) => {
+                Solvability::Solved
+            }
+            None => Solvability::Untried,
         };
         Ok((assignment, finding))
     }
 
-    fn assignment_of(&self, code: &Code, lang: Lang) -> Result<(Assignment, Finding), String> {
+    fn assignment_of(&self, code: &CodeExercise, lang: Lang) -> Result<(Assignment, Solvability), String> {
         let lacking = || lang.translate(Text::MakeNeedsTest).to_owned();
         let scenario = self.run.parsed().filter(|_| !code.bounds.is_empty()).ok_or_else(lacking)?;
         let mut file = self.base_file(Text::MakeUsualCode);
@@ -167,10 +169,10 @@ impl Draft {
         let judges: Vec<_> = coding.seeds().into_iter().map(|seed| Judge::new(coding, &[seed])).collect();
         let passes = |script: &Script| judges.iter().flat_map(|judge| judge.judge(script)).all(|judged| judged.passed);
         let finding = match (coding.trivial_scripts().into_iter().find(passes), scenario.policies.script(code.role)) {
-            (Some(trivial), _) if trivial == coding.start() => Finding::Idle,
-            (Some(trivial), _) => Finding::Trivial(trivial.source().to_owned()),
-            (None, Some(own)) if passes(own) => Finding::Solved,
-            _ => Finding::Untried,
+            (Some(trivial), _) if trivial == coding.start() => Solvability::SolvedWithoutInput,
+            (Some(trivial), _) => Solvability::Trivial(trivial.source().to_owned()),
+            (None, Some(own)) if passes(own) => Solvability::Solved,
+            _ => Solvability::Untried,
         };
         Ok((assignment, finding))
     }
@@ -188,7 +190,7 @@ impl Draft {
     }
 
     fn file(&self) -> ExerciseFile {
-        let written = || self.lines().iter().filter(|line| !line.goal.when.trim().is_empty());
+        let written = || self.goal_rows().iter().filter(|line| !line.goal.when.trim().is_empty());
         let of = |kind| written().filter(|line| line.kind == kind).map(|line| line.goal.clone()).collect();
         let mut file = self.base_file(if self.is_prediction { Text::MakeUsualQuestion } else { Text::MakeUsualTask });
         if self.is_prediction {
@@ -196,14 +198,15 @@ impl Draft {
             file.choices = written().map(|line| line.goal.clone()).collect();
         } else {
             (file.may, file.inputs_max) = (self.may.clone(), self.inputs_max);
-            (file.reach, file.never, file.end) = (of(Kind::Reach), of(Kind::Never), of(Kind::End));
+            (file.reach, file.never, file.end) = (of(GoalKind::Reach), of(GoalKind::Never), of(GoalKind::End));
         }
         file
     }
 
     /// A prediction is about the very run that was on the screen; an exercise may leave inputs to the student.
     fn scenario(&self) -> Value {
-        let mut script = if self.drops_script && !self.is_prediction { Vec::new() } else { self.run.script().to_vec() };
+        let mut script =
+            if self.drops_script && !self.is_prediction { Vec::new() } else { self.run.scenario_inputs().to_vec() };
         if self.keeps_inputs || self.is_prediction {
             script.extend(self.run.inputs.iter().map(|step| json!(step)));
         }
@@ -222,8 +225,8 @@ mod tests {
     use switchyard::builtin;
     use switchyard::scenario::{Input, from_text, to_yaml};
 
-    fn line(when: &str) -> Line {
-        Line { kind: Kind::Reach, goal: Goal::new(when, "") }
+    fn line(when: &str) -> GoalRow {
+        GoalRow { kind: GoalKind::Reach, goal: Goal::new(when, "") }
     }
 
     fn leader_crash(at: Time) -> Session {
@@ -242,12 +245,12 @@ mod tests {
         let finding = |draft: &Draft| draft.build(Lang::En).unwrap().1;
         let mut session = leader_crash(Time(3_000_000));
         let scripted = without_leader(&session);
-        assert_eq!(finding(&scripted), Finding::Idle, "the script crashes the leader");
-        assert_eq!(finding(&Draft { drops_script: true, ..scripted }), Finding::Untried);
+        assert_eq!(finding(&scripted), Solvability::SolvedWithoutInput, "the script crashes the leader");
+        assert_eq!(finding(&Draft { drops_script: true, ..scripted }), Solvability::Untried);
         session.act(Input::Crash("n3".to_owned())).unwrap();
         let acted = Draft { drops_script: true, ..without_leader(&session) };
-        assert_eq!(finding(&acted), Finding::Solved);
-        assert_eq!(finding(&Draft { keeps_inputs: true, ..acted }), Finding::Idle);
+        assert_eq!(finding(&acted), Solvability::Solved);
+        assert_eq!(finding(&Draft { keeps_inputs: true, ..acted }), Solvability::SolvedWithoutInput);
     }
 
     #[test]
@@ -270,8 +273,8 @@ mod tests {
             let choices = vec![line("n2 is down"), line("n3 is down")];
             Draft { is_prediction: true, choices, ..Draft::new(run) }.build(Lang::En).map(|(_, finding)| finding)
         };
-        assert_eq!(answer(3), Ok(Finding::Answer(1, Time(6_000_000))));
-        assert_eq!(answer(12), Ok(Finding::Answer(0, Time(16_000_000))));
+        assert_eq!(answer(3), Ok(Solvability::Answer(1, Time(6_000_000))));
+        assert_eq!(answer(12), Ok(Solvability::Answer(0, Time(16_000_000))));
         assert!(answer(25).unwrap_err().contains("no choice becomes true"));
     }
 
@@ -281,13 +284,17 @@ mod tests {
         let role = switchyard::script::Role::Queue;
         let made = |key: &str, max: f64| {
             let script = Script::new(&format!("fn key(task, now) {{ {key} }}"));
-            let session = Session::new(switchyard_picture::script::sample(role).0.scripted(role, script)).unwrap();
-            let mut code = Code::new(role);
+            let session =
+                Session::new(switchyard_picture::script::sample_scenario(role).0.scripted(role, script)).unwrap();
+            let mut code = CodeExercise::new(role);
             code.bounds[0].max = max;
             Draft { code: Some(code), ..Draft::new(CapturedRun::of(&session, String::new())) }.build(Lang::En).unwrap()
         };
         let (assignment, finding) = made("task.work", 1.0);
-        assert_eq!([finding, made("1", 1.0).1, made("1", 2.0).1], [Finding::Solved, Finding::Untried, Finding::Idle]);
+        assert_eq!(
+            [finding, made("1", 1.0).1, made("1", 2.0).1],
+            [Solvability::Solved, Solvability::Untried, Solvability::SolvedWithoutInput]
+        );
         let yaml = to_yaml(assignment.file());
         assert!(!yaml.contains("task.work") && yaml.contains("at most 1 × that of “Shortest job first”"), "{yaml}");
         assert_eq!(Assignment::parse(&assignment.link()).unwrap().file(), assignment.file());
@@ -297,11 +304,12 @@ mod tests {
     fn a_script_with_no_idea_that_passes_is_named() {
         switchyard_script::install();
         let role = switchyard::script::Role::Queue;
-        let mut code = Code { start: "fn key(task, now) { -task.work }".to_owned(), ..Code::new(role) };
+        let mut code = CodeExercise { start: "fn key(task, now) { -task.work }".to_owned(), ..CodeExercise::new(role) };
         (code.bounds[0].rival, code.bounds[0].max) = (Some(0), 1.0);
-        let run = CapturedRun::of(&Session::new(switchyard_picture::script::sample(role).0).unwrap(), String::new());
+        let run =
+            CapturedRun::of(&Session::new(switchyard_picture::script::sample_scenario(role).0).unwrap(), String::new());
         let (_, finding) = Draft { code: Some(code), ..Draft::new(run) }.build(Lang::En).unwrap();
-        assert_eq!(finding, Finding::Trivial("fn key(task, now) { 0 }".to_owned()));
+        assert_eq!(finding, Solvability::Trivial("fn key(task, now) { 0 }".to_owned()));
     }
 
     #[test]

@@ -1,8 +1,8 @@
 //! The fields of the maker.
 
-use super::code::Code;
-use super::draft::{Draft, Kind, Line};
-use super::{Edit, Maker, Msg};
+use super::code::CodeExercise;
+use super::draft::{Draft, GoalKind, GoalRow};
+use super::{Edit, ExerciseMaker, Msg};
 use crate::browser;
 use crate::widgets::form::{checkbox, chooser};
 use crate::widgets::icons::icon;
@@ -14,14 +14,17 @@ use switchyard_picture::wording::exercise::label;
 use web_sys::{HtmlInputElement, HtmlTextAreaElement};
 use yew::{Callback, Context, Event, Html, TargetCast, html};
 
-const KINDS: [(Kind, &str, Text); 3] = [
-    (Kind::Reach, "reach", Text::MakeReach),
-    (Kind::Never, "never", Text::MakeNever),
-    (Kind::End, "end", Text::MakeEnd),
+const KINDS: [(GoalKind, &str, Text); 3] = [
+    (GoalKind::Reach, "reach", Text::MakeReach),
+    (GoalKind::Never, "never", Text::MakeNever),
+    (GoalKind::End, "end", Text::MakeEnd),
 ];
 
 /// A callback that changes the form by what it is given.
-pub fn edit_callback<T: 'static>(cx: &Context<Maker>, edit: impl Fn(&mut Draft, T) + Clone + 'static) -> Callback<T> {
+pub fn edit_callback<T: 'static>(
+    cx: &Context<ExerciseMaker>,
+    edit: impl Fn(&mut Draft, T) + Clone + 'static,
+) -> Callback<T> {
     cx.link().callback(move |given| {
         let edit = edit.clone();
         Msg::Edit(Edit(Box::new(move |draft| edit(draft, given))))
@@ -29,7 +32,10 @@ pub fn edit_callback<T: 'static>(cx: &Context<Maker>, edit: impl Fn(&mut Draft, 
 }
 
 /// The same by the text of a field.
-pub fn text_callback(cx: &Context<Maker>, edit: impl Fn(&mut Draft, String) + Clone + 'static) -> Callback<Event> {
+pub fn text_callback(
+    cx: &Context<ExerciseMaker>,
+    edit: impl Fn(&mut Draft, String) + Clone + 'static,
+) -> Callback<Event> {
     edit_callback(cx, edit).reform(|event: Event| {
         let line = event.target_dyn_into::<HtmlInputElement>().map(|field| field.value());
         line.or_else(|| event.target_dyn_into::<HtmlTextAreaElement>().map(|area| area.value())).unwrap_or_default()
@@ -37,22 +43,22 @@ pub fn text_callback(cx: &Context<Maker>, edit: impl Fn(&mut Draft, String) + Cl
 }
 
 /// The same for the line at a place; a second click may come after the line has gone.
-fn edit_line<T>(place: usize, edit: fn(&mut Line, T)) -> impl Fn(&mut Draft, T) + Clone {
+fn edit_line<T>(place: usize, edit: fn(&mut GoalRow, T)) -> impl Fn(&mut Draft, T) + Clone {
     move |draft, given| {
-        if let Some(line) = draft.lines_mut().get_mut(place) {
+        if let Some(line) = draft.goal_rows_mut().get_mut(place) {
             edit(line, given);
         }
     }
 }
 
-impl Maker {
+impl ExerciseMaker {
     /// The form, with the fields of a code exercise in the place of actions and goals.
     pub(super) fn form(&self, cx: &Context<Self>, code: Option<Html>) -> Html {
         let (scene, draft) = (cx.props(), &self.draft);
         let mode = |is_prediction: bool, role: Option<Role>, text: Text, id: &'static str| {
             let onclick = edit_callback(cx, move |draft, _| {
                 draft.is_prediction = is_prediction;
-                draft.code = role.map(|role| draft.code.take().unwrap_or_else(|| Code::new(role)));
+                draft.code = role.map(|role| draft.code.take().unwrap_or_else(|| CodeExercise::new(role)));
             });
             let pressed = (draft.is_prediction == is_prediction && draft.code.is_some() == role.is_some()).to_string();
             html! { <button class="plain boxed" data-testid={id} aria-pressed={pressed} {onclick}>{ scene.translate(text) }</button> }
@@ -101,7 +107,7 @@ impl Maker {
                 <div class="verbs">
                     <label class="tick">{ scene.translate(Text::MakeUntil) }
                         <input type="number" min="0" step="any" data-testid="make-until" value={(run.until.0 as f64 / 1e6).to_string()} onchange={until} /></label>
-                    if !draft.is_prediction && !run.script().is_empty() {
+                    if !draft.is_prediction && !run.scenario_inputs().is_empty() {
                         { checkbox(scene, Text::MakeKeepScript, "make-script", !draft.drops_script, edit_callback(cx, |draft, keeps: bool| draft.drops_script = !keeps)) }
                     }
                     if !draft.is_prediction && !run.inputs.is_empty() {
@@ -134,25 +140,25 @@ impl Maker {
 
     fn lines(&self, cx: &Context<Self>) -> Html {
         let (scene, draft) = (cx.props(), &self.draft);
-        let offer = |line: &Line, words: &str| {
+        let offer = |line: &GoalRow, words: &str| {
             let (id, line) = (format!("offer-{}", line.goal.when.replace(' ', "-")), line.clone());
-            let onclick = edit_callback(cx, move |draft, _| draft.lines_mut().push(line.clone()));
+            let onclick = edit_callback(cx, move |draft, _| draft.goal_rows_mut().push(line.clone()));
             html! { <button class="plain boxed" data-testid={id} {onclick}>{ words }</button> }
         };
         html! {
             <fieldset>
                 <legend>{ scene.translate(if draft.is_prediction { Text::MakeChoices } else { Text::MakeGoals }) }</legend>
-                <ol class="maker-lines">{ for draft.lines().iter().enumerate().map(|(place, line)| self.line(cx, place, line)) }</ol>
+                <ol class="maker-lines">{ for draft.goal_rows().iter().enumerate().map(|(place, line)| self.line(cx, place, line)) }</ol>
                 <div class="maker-offers">
                     <span class="soft" id="make-offers" tabindex="-1">{ scene.translate(Text::MakeAdd) }</span>
                     { for self.conditions.iter().map(|line| offer(line, line.goal.said(scene.ui.lang.tag()))) }
-                    { offer(&Line::default(), scene.translate(Text::MakeOwn)) }
+                    { offer(&GoalRow::default(), scene.translate(Text::MakeOwn)) }
                 </div>
             </fieldset>
         }
     }
 
-    fn line(&self, cx: &Context<Self>, place: usize, line: &Line) -> Html {
+    fn line(&self, cx: &Context<Self>, place: usize, line: &GoalRow) -> Html {
         let scene = cx.props();
         let kinds = KINDS.map(|(_, key, text)| (key.to_owned(), scene.translate(text).to_owned()));
         let kind = KINDS.iter().find(|(kind, ..)| *kind == line.kind).map_or("", |(_, key, _)| key);
@@ -160,15 +166,15 @@ impl Maker {
         let when = text_callback(cx, edit_line(place, |line, text| line.goal.when = text));
         let say = text_callback(cx, edit_line(place, |line, text: String| line.goal.say = text.trim().into()));
         let remove = edit_callback(cx, move |draft, _| {
-            if place < draft.lines().len() {
-                draft.lines_mut().remove(place);
+            if place < draft.goal_rows().len() {
+                draft.goal_rows_mut().remove(place);
             }
             browser::focus("make-offers");
         });
         let name = scene.fill(Text::MakeRemove, &[&line.goal.when]);
         // A chooser that was used ignores `selected`: the key makes the lines anew when one comes or goes.
         html! {
-            <li key={format!("{place}/{}", self.draft.lines().len())} data-testid="make-line">
+            <li key={format!("{place}/{}", self.draft.goal_rows().len())} data-testid="make-line">
                 if !self.draft.is_prediction { { chooser(scene, Text::MakeWhen, "make-kind", &kinds, kind, choose) } }
                 <label><span>{ scene.translate(Text::MakeCondition) }</span>
                     <input type="text" class="maker-when" spellcheck="false" autocapitalize="off" data-testid="make-when" value={line.goal.when.clone()} onchange={when} /></label>

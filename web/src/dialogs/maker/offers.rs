@@ -1,6 +1,6 @@
 //! The actions and conditions that the form offers for a scenario, so that clicks are enough to make an exercise.
 
-use super::draft::{Kind, Line};
+use super::draft::{GoalKind, GoalRow};
 use super::words::fill_bilingual;
 use switchyard::exercise::{Goal, INPUTS};
 use switchyard::predicate::Names;
@@ -16,34 +16,34 @@ pub fn actions(names: &Names<'_>) -> Vec<&'static str> {
 }
 
 /// Conditions about these nodes, with their words.
-pub fn conditions(names: &Names<'_>) -> Vec<Line> {
+pub fn conditions(names: &Names<'_>) -> Vec<GoalRow> {
     let line = |kind, when: &str, text, name: &str| {
         let mut goal = Goal::new(when, "");
         goal.say = fill_bilingual(text, name);
-        Line { kind, goal }
+        GoalRow { kind, goal }
     };
     let mut all = Vec::new();
     if !names.control.is_empty() {
         all.extend([
             // Every run begins without a leader.
-            line(Kind::Reach, "no leader and control.offices >= 1", Text::OfferNoLeader, ""),
-            line(Kind::Reach, "exactly 1 leader", Text::OfferOneLeader, ""),
-            line(Kind::Reach, "two leaders", Text::OfferTwoLeaders, ""),
-            line(Kind::Reach, "two candidates", Text::OfferTwoCandidates, ""),
-            line(Kind::Never, "control.broken >= 1", Text::OfferViolation, ""),
+            line(GoalKind::Reach, "no leader and control.offices >= 1", Text::OfferNoLeader, ""),
+            line(GoalKind::Reach, "exactly 1 leader", Text::OfferOneLeader, ""),
+            line(GoalKind::Reach, "two leaders", Text::OfferTwoLeaders, ""),
+            line(GoalKind::Reach, "two candidates", Text::OfferTwoCandidates, ""),
+            line(GoalKind::Never, "control.broken >= 1", Text::OfferViolation, ""),
         ]);
     }
     for name in names.control.iter().take(LEADERS_MAX) {
-        all.push(line(Kind::Reach, &format!("{} leads", quoted(name)), Text::OfferLeads, name));
+        all.push(line(GoalKind::Reach, &format!("{} leads", quoted(name)), Text::OfferLeads, name));
     }
     if let Some(name) = names.workers.first() {
         all.extend([
-            line(Kind::Reach, &format!("queue of {} >= 10", quoted(name)), Text::OfferQueue, name),
-            line(Kind::Reach, &format!("{} is idle", quoted(name)), Text::OfferIdle, name),
-            line(Kind::Reach, "tally.requeued >= 1", Text::OfferRequeued, ""),
-            line(Kind::Reach, "tally.fenced >= 1", Text::OfferFenced, ""),
-            line(Kind::End, "tally.completed = tally.arrived", Text::OfferAllDone, ""),
-            line(Kind::End, "all.wait.mean < 1s", Text::OfferShortWait, ""),
+            line(GoalKind::Reach, &format!("queue of {} >= 10", quoted(name)), Text::OfferQueue, name),
+            line(GoalKind::Reach, &format!("{} is idle", quoted(name)), Text::OfferIdle, name),
+            line(GoalKind::Reach, "tally.requeued >= 1", Text::OfferRequeued, ""),
+            line(GoalKind::Reach, "tally.fenced >= 1", Text::OfferFenced, ""),
+            line(GoalKind::End, "tally.completed = tally.arrived", Text::OfferAllDone, ""),
+            line(GoalKind::End, "all.wait.mean < 1s", Text::OfferShortWait, ""),
         ]);
     }
     all
@@ -66,7 +66,7 @@ mod tests {
         for (key, _) in builtin::SCENARIOS {
             let scenario = builtin::scenario(key).unwrap();
             let names = scenario.names();
-            for Line { goal, .. } in conditions(&names) {
+            for GoalRow { goal, .. } in conditions(&names) {
                 let checked = Predicate::parse(&goal.when).and_then(|read| read.check(&names));
                 assert_eq!(checked, Ok(()), "{key}: {}", goal.when);
             }

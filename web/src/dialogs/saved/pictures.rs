@@ -1,13 +1,13 @@
 //! Small pictures of kept runs: the stage at the moment that was looked at, drawn by the background worker, one after the
 //! other, newest first, while the sheet lies there. They are of the page's language and ground, so none is stored.
 
-use crate::background::{Background, Job, WorkerMessage};
+use crate::background::{BackgroundWorker, Job, WorkerMessage};
 use crate::browser;
 use crate::browser::save;
 use crate::state::Scene;
-use crate::state::saved::{Entry, store};
+use crate::state::saved::{SavedRun, store};
 use std::collections::{BTreeMap, VecDeque};
-use switchyard_picture::still::{Kind, Order};
+use switchyard_picture::still::{ExportRequest, Kind};
 use switchyard_picture::theme::Theme;
 use wasm_bindgen_futures::spawn_local;
 use yew::{AttrValue, Callback, Html, html};
@@ -33,12 +33,12 @@ pub struct Pictures {
     waiting: VecDeque<String>,
     /// The run whose turn it is.
     current: Option<String>,
-    background: Option<Background>,
+    background: Option<BackgroundWorker>,
 }
 
 impl Pictures {
     /// Draws these, as far as they are not drawn yet.
-    pub fn enqueue(&mut self, entries: &[Entry], drawn: &Callback<PictureMsg>) {
+    pub fn enqueue(&mut self, entries: &[SavedRun], drawn: &Callback<PictureMsg>) {
         let new = entries.iter().take(PICTURES_MAX).map(|entry| &entry.id).filter(|id| !self.cache.contains_key(*id));
         self.waiting = new.cloned().collect();
         if self.current.is_none() {
@@ -81,7 +81,7 @@ impl Pictures {
             Theme::Auto => browser::is_dark(),
             theme => theme == Theme::Dark,
         };
-        let job = Job::Write(Order {
+        let job = Job::Write(ExportRequest {
             run: run.to_owned(),
             what: Kind::Stage.key().to_owned(),
             lang: scene.ui.lang.tag().to_owned(),
@@ -90,7 +90,7 @@ impl Pictures {
             caption: false,
             link: None,
         });
-        Background::start_or_ask(&mut self.background, &job, &drawn.reform(PictureMsg::FromWorker)).is_ok()
+        BackgroundWorker::start_or_send(&mut self.background, &job, &drawn.reform(PictureMsg::FromWorker)).is_ok()
     }
 
     /// The picture of a run, or its place.

@@ -36,7 +36,7 @@ pub const TABS: [(Tab, &str, Text); 4] = [
 ];
 
 #[derive(Clone, Copy, PartialEq, Eq)]
-pub enum Verb {
+pub enum ChangeKind {
     Drain,
     Lose,
     Upgrade,
@@ -44,11 +44,11 @@ pub enum Verb {
 }
 
 /// Each kind of change with its value in the chooser and its label.
-pub const VERBS: [(Verb, &str, Text); 4] = [
-    (Verb::Drain, "drain", Text::ClusterDrain),
-    (Verb::Lose, "lose", Text::ClusterLose),
-    (Verb::Upgrade, "upgrade", Text::ClusterUpgrade),
-    (Verb::Scale, "scale", Text::ClusterScale),
+pub const CHANGE_KINDS: [(ChangeKind, &str, Text); 4] = [
+    (ChangeKind::Drain, "drain", Text::ClusterDrain),
+    (ChangeKind::Lose, "lose", Text::ClusterLose),
+    (ChangeKind::Upgrade, "upgrade", Text::ClusterUpgrade),
+    (ChangeKind::Scale, "scale", Text::ClusterScale),
 ];
 
 pub struct Choices {
@@ -57,7 +57,7 @@ pub struct Choices {
     pub pod: String,
     /// The remedy whose node is marked.
     pub remedy: usize,
-    pub verb: Verb,
+    pub change_kind: ChangeKind,
     /// A node, `zone=NAME` or `pool=NAME`.
     pub nodes: String,
     pub workload: String,
@@ -75,7 +75,7 @@ pub enum Choice {
     Tab(Tab),
     Pod(String),
     Remedy(usize),
-    Verb(Verb),
+    ChangeKind(ChangeKind),
     Nodes(String),
     Workload(String),
     Replicas(Option<u32>),
@@ -94,7 +94,7 @@ impl Choices {
             tab: if overview.pending.is_empty() { Tab::WhatIf } else { Tab::Why },
             pod: overview.pending.first().map_or(&workload, |pending| &pending.pod).clone(),
             remedy: 0,
-            verb: Verb::Drain,
+            change_kind: ChangeKind::Drain,
             nodes,
             fit_workload: workload.clone(),
             workload,
@@ -113,7 +113,7 @@ impl Choices {
             Choice::Tab(tab) => self.tab = tab,
             Choice::Pod(pod) => self.pod = pod,
             Choice::Remedy(place) => self.remedy = place,
-            Choice::Verb(verb) => self.verb = verb,
+            Choice::ChangeKind(verb) => self.change_kind = verb,
             Choice::Nodes(nodes) => self.nodes = nodes,
             Choice::Workload(workload) => (self.workload, self.replicas) = (workload, None),
             Choice::Replicas(replicas) => self.replicas = replicas,
@@ -129,11 +129,11 @@ impl Choices {
         Some(match self.tab {
             Tab::Why if self.pod.is_empty() => return None,
             Tab::Why => Question::Why(self.pod.clone()),
-            Tab::WhatIf => Question::WhatIf(match self.verb {
-                Verb::Drain => Change::Drain(self.nodes.clone()),
-                Verb::Lose => Change::Lose(self.nodes.clone()),
-                Verb::Upgrade => Change::Upgrade(self.nodes.clone()),
-                Verb::Scale => Change::Scale(self.workload.clone(), self.replicas),
+            Tab::WhatIf => Question::WhatIf(match self.change_kind {
+                ChangeKind::Drain => Change::Drain(self.nodes.clone()),
+                ChangeKind::Lose => Change::Lose(self.nodes.clone()),
+                ChangeKind::Upgrade => Change::Upgrade(self.nodes.clone()),
+                ChangeKind::Scale => Change::Scale(self.workload.clone(), self.replicas),
             }),
             Tab::Fits if self.fit_workload.is_empty() => Question::Fits(self.manifest.clone()),
             Tab::Fits => Question::FitsLike(self.fit_workload.clone()),

@@ -4,7 +4,7 @@ use super::choices::{Choice, TABS};
 use super::parts::ViewContext;
 use crate::browser;
 use crate::shell::files;
-use crate::state::cluster::{Dump, Source};
+use crate::state::cluster::{ClusterDump, Source};
 use crate::state::{Command, Scene, filter_callback};
 use crate::widgets::arrows::FocusMove;
 use crate::widgets::icons::icon;
@@ -50,7 +50,7 @@ pub fn size(board: &ViewContext) -> String {
     board.scene.fill(Text::ClusterSize, &[&nodes, &pods, &pending.to_string()])
 }
 
-pub fn buttons(scene: &Scene, dump: &Dump) -> Html {
+pub fn buttons(scene: &Scene, dump: &ClusterDump) -> Html {
     let emit = scene.emit.clone();
     let onchange = move |event: Event| files::open_folder(files::take_picked_files(&event), &emit);
     let simulate = dump.only_file().cloned().map(|file| {
@@ -73,7 +73,7 @@ pub fn buttons(scene: &Scene, dump: &Dump) -> Html {
 }
 
 /// Where the cluster comes from, and that it stays here.
-pub fn origin(scene: &Scene, dump: &Dump) -> &'static str {
+pub fn origin(scene: &Scene, dump: &ClusterDump) -> &'static str {
     scene.translate(match *dump.0 {
         Source::Example => Text::ClusterExample,
         Source::Link(_) => Text::ClusterFromLink,

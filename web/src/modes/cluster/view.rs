@@ -7,11 +7,11 @@ use super::parts::{ViewContext, format_refusal, short_name};
 use super::share::{self, Request};
 use super::{capacity, head, what_if, why};
 use crate::background::cluster::{Answer, Question};
-use crate::background::{Background, WorkerMessage};
+use crate::background::{BackgroundWorker, WorkerMessage};
 use crate::browser;
 use crate::browser::save;
 use crate::shell::files;
-use crate::state::cluster::{Dump, Source};
+use crate::state::cluster::{ClusterDump, Source};
 use crate::state::{Command, Dialog, Scene};
 use crate::widgets::stylesheet::Stylesheet;
 use std::collections::VecDeque;
@@ -27,7 +27,7 @@ const FILE_NAME: &str = "cluster.json";
 #[derive(PartialEq, Properties)]
 pub struct Props {
     pub scene: Scene,
-    pub dump: Dump,
+    pub dump: ClusterDump,
 }
 
 pub enum Msg {
@@ -47,7 +47,7 @@ enum State {
 
 pub struct View {
     state: State,
-    worker: Option<Background>,
+    worker: Option<BackgroundWorker>,
     pending_question: Option<Question>,
     /// The latest last.
     answers: VecDeque<(Question, Answer)>,
@@ -149,7 +149,12 @@ impl Component for View {
 
 impl View {
     fn ask(&mut self, cx: &Context<Self>, question: Question, files: &[web_sys::File]) {
-        match Background::ask_about_cluster(&mut self.worker, &question, files, &cx.link().callback(Msg::FromWorker)) {
+        match BackgroundWorker::ask_about_cluster(
+            &mut self.worker,
+            &question,
+            files,
+            &cx.link().callback(Msg::FromWorker),
+        ) {
             Ok(()) => self.pending_question = Some(question),
             Err(why) => self.state = State::Failed(why),
         }

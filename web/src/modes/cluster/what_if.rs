@@ -1,6 +1,6 @@
 //! What-if analysis of a change: ready pods over time, problems, and pod moves.
 
-use super::choices::{Choice, VERBS, Verb};
+use super::choices::{CHANGE_KINDS, ChangeKind, Choice};
 use super::parts::{ViewContext, group, option};
 use crate::state::filter_callback;
 use switchyard::cluster::{Group, Setback, SetbackKind, WhatIf, listed, span};
@@ -13,13 +13,14 @@ const POINTS_MAX: usize = 2_000;
 
 pub fn controls(board: &ViewContext) -> Html {
     let (choices, overview) = (board.choices, board.overview);
-    let chosen = VERBS.iter().find(|(verb, ..)| *verb == choices.verb).map_or("", |(_, key, _)| key);
-    let possible = VERBS.iter().filter(|(verb, ..)| *verb != Verb::Scale || !overview.workloads.is_empty());
+    let chosen = CHANGE_KINDS.iter().find(|(verb, ..)| *verb == choices.change_kind).map_or("", |(_, key, _)| key);
+    let possible =
+        CHANGE_KINDS.iter().filter(|(verb, ..)| *verb != ChangeKind::Scale || !overview.workloads.is_empty());
     let verbs = possible.map(|(_, key, label)| option(key, board.translate(*label), chosen)).collect();
     let mut all = vec![board.chooser("cluster-change", Text::ClusterChange, verbs, |chosen| {
-        VERBS.iter().find(|(_, key, _)| *key == chosen).map(|(verb, ..)| Choice::Verb(*verb))
+        CHANGE_KINDS.iter().find(|(_, key, _)| *key == chosen).map(|(verb, ..)| Choice::ChangeKind(*verb))
     })];
-    if choices.verb == Verb::Scale {
+    if choices.change_kind == ChangeKind::Scale {
         let workloads = board.workloads(&choices.workload).into_iter().collect();
         all.push(board.chooser("cluster-workload", Text::ClusterWorkload, workloads, |it| Some(Choice::Workload(it))));
         all.push(replicas(board));

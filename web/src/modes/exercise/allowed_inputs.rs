@@ -4,7 +4,7 @@
 use crate::browser;
 use crate::inspector::policies::{Chooser, input_policy_view};
 use crate::state::action::{ActionContext, input_command};
-use crate::state::exercise::Task;
+use crate::state::exercise::ActiveExercise;
 use crate::state::{Command, Scene, Selected, filter_callback};
 use switchyard::scenario::{All, Input};
 use switchyard::subject::PictureKind;
@@ -43,7 +43,7 @@ fn family(name: &str) -> Option<PolicyFamily> {
 }
 
 /// What may be done, and how much of it is left.
-pub fn deeds(scene: &Scene, task: &Task) -> Html {
+pub fn input_controls(scene: &Scene, task: &ActiveExercise) -> Html {
     let (exercise, done) = (task.assignment.exercise(), task.inputs.len());
     let has_begun = done > 0 || scene.frame.view.now > task.assignment.file().at;
     let starts_over = has_begun && task.starts_over_for_policy(scene.frame.at_end());
@@ -69,7 +69,7 @@ pub fn deeds(scene: &Scene, task: &Task) -> Html {
     });
     html! {
         <div class="deeds">
-            { for may.filter_map(family).map(|family| html! { <Rule key={format!("{} {family:?}", task.assignment.name())} scene={scene.clone()} {family} {starts_over} /> }) }
+            { for may.filter_map(family).map(|family| html! { <PolicyForm key={format!("{} {family:?}", task.assignment.name())} scene={scene.clone()} {family} {starts_over} /> }) }
             <div class="verbs">if wants_node { { nodes(scene) } }{ for buttons }</div>
             if wants_node || exercise.inputs_max > 1 {
                 <h3>{ scene.fill(Text::TaskLeft, &[&left.to_string(), &exercise.inputs_max.to_string()]) }</h3>
@@ -85,7 +85,7 @@ pub fn deeds(scene: &Scene, task: &Task) -> Html {
 fn selected(scene: &Scene) -> Selected {
     match (&scene.frame.view.workers[..], scene.frame.view.control.is_empty()) {
         ([worker], true) => Selected::Worker(worker.id),
-        _ => scene.ui.subject,
+        _ => scene.ui.selected,
     }
 }
 
@@ -128,7 +128,7 @@ fn request(scene: &Scene, name: &str, node: Option<&String>) -> Result<Command, 
 }
 
 /// A rule that is put together first and then put in force: one action, whatever values it has.
-struct Rule {
+struct PolicyForm {
     /// What is chosen so far, as the input that puts it in force.
     chosen: Option<(PolicyView, Input)>,
     /// The parameters that the exercise sets, which are in sight from the start.
@@ -143,7 +143,7 @@ struct Props {
     starts_over: bool,
 }
 
-impl Component for Rule {
+impl Component for PolicyForm {
     type Message = Input;
     type Properties = Props;
 

@@ -21,7 +21,7 @@ impl Component for Prediction {
     type Properties = Scene;
 
     fn create(cx: &Context<Self>) -> Self {
-        let answer = cx.props().ui.task.as_ref().and_then(|task| task.assignment.answer());
+        let answer = cx.props().ui.exercise.as_ref().and_then(|task| task.assignment.answer());
         Self { answer, guess: None, is_seen: false }
     }
 
@@ -36,7 +36,7 @@ impl Component for Prediction {
 
     fn changed(&mut self, cx: &Context<Self>, old: &Scene) -> bool {
         let scene = cx.props();
-        if scene.frame.run != old.frame.run {
+        if scene.frame.run_id != old.frame.run_id {
             *self = Self::create(cx);
         }
         if let Some((_, at)) = self.answer.filter(|(_, at)| !self.is_seen && *at <= scene.frame.view.now)
@@ -53,7 +53,7 @@ impl Component for Prediction {
 
     fn view(&self, cx: &Context<Self>) -> Html {
         let scene = cx.props();
-        let (Some(task), Some((right, at))) = (&scene.ui.task, self.answer) else { return html! {} };
+        let (Some(task), Some((right, at))) = (&scene.ui.exercise, self.answer) else { return html! {} };
         let (file, tag) = (task.assignment.file(), scene.ui.lang.tag());
         let choices = file.choices.iter().enumerate().map(|(place, choice)| {
             let is_chosen = self.guess == Some(place);

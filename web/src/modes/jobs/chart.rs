@@ -11,7 +11,7 @@ use switchyard_diagram::svg::{Area, Colour, Style, TextStyle};
 use switchyard_picture::chart::Scale;
 use switchyard_picture::chart::bars::{Bars, bar_area, caption_bar};
 use switchyard_picture::numbers::format_trimmed;
-use switchyard_picture::parts::{centred_label, small};
+use switchyard_picture::parts::{centred_label, small_style};
 use switchyard_picture::text::Text;
 use yew::{Html, classes, html};
 
@@ -31,14 +31,14 @@ impl Axis {
     }
 
     fn ticks(self, area: Area) -> Vec<(Time, String)> {
-        switchyard_picture::ticks::times(Time::ZERO, self.end, (area.width / 40.0).clamp(2.0, 8.0) as u64)
+        switchyard_picture::ticks::time_ticks(Time::ZERO, self.end, (area.width / 40.0).clamp(2.0, 8.0) as u64)
     }
 
     /// The times above the charts.
     fn labels(self) -> Html {
         drawing(None, Some(18.0), move |pen, area| {
             for (at, _) in self.ticks(area) {
-                pen.text(self.scale(area).x(at), 13.0, small().middle(), &number(at.0));
+                pen.text(self.scale(area).x(at), 13.0, small_style().middle(), &number(at.0));
             }
         })
     }
@@ -159,7 +159,7 @@ fn bars(scene: &Scene, set: &JobSet, places: &[usize], solution: &Solution, axis
             let length = number(end.since(start).0);
             if is_io {
                 pen.rect(run.inset(1.0, 3.0), 4.0, Style::line(colour, 1.5));
-                centred_label(pen, run, small(), &[&format!("I/O {length}"), "I/O"]);
+                centred_label(pen, run, small_style(), &[&format!("I/O {length}"), "I/O"]);
             } else {
                 bars.add(pen, run, Style::fill(colour));
                 caption_bar(pen, run, Colour::OnClass, &[&length]);

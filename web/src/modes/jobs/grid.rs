@@ -2,7 +2,7 @@
 
 use super::fault;
 use crate::browser;
-use crate::state::jobs::{Jobs, JobsRequest};
+use crate::state::jobs::{JobTable, JobsRequest};
 use crate::state::{Command, Scene, filter_callback};
 use crate::widgets::icons::icon;
 use switchyard::jobs::JOBS_MAX;
@@ -26,7 +26,7 @@ fn id(place: usize, column: Column) -> String {
 }
 
 /// The table, with an empty row at its end for the next job.
-pub(super) fn grid(scene: &Scene, jobs: &Jobs) -> Html {
+pub(super) fn grid(scene: &Scene, jobs: &JobTable) -> Html {
     let faults = table::read_with_io(&jobs.rows).0.faults;
     let rows = jobs.rows.len() + usize::from(jobs.rows.len() < JOBS_MAX);
     let empty = Row::default();

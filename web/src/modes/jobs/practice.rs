@@ -2,11 +2,11 @@
 
 use super::{grid, names, settings};
 use crate::browser;
-use crate::state::jobs::{Jobs, JobsRequest};
+use crate::state::jobs::{JobTable, JobsRequest};
 use crate::state::practice::{Practice, PracticeRequest};
 use crate::state::{Command, Scene, filter_callback};
 use switchyard::clock::Time;
-use switchyard::jobs::practice::{JOBS, Moment, Ranked, Slots};
+use switchyard::jobs::practice::{JOB_COUNT, QueueSnapshot, RankedJob, Slots};
 use switchyard::jobs::table::{Column, number};
 use switchyard::jobs::{Discipline, JobSet, Method};
 use switchyard_picture::numbers::format_trimmed;
@@ -17,7 +17,7 @@ fn command(request: PracticeRequest) -> Command {
     Command::Jobs(JobsRequest::Practice(request))
 }
 
-pub(super) fn practice(scene: &Scene, jobs: &Jobs, practice: &Practice) -> Html {
+pub(super) fn practice(scene: &Scene, jobs: &JobTable, practice: &Practice) -> Html {
     let (set, _) = jobs.job_set();
     let Practice { seed, has_io, .. } = *practice;
     let choose = filter_callback(&scene.emit, |event: Event| {
@@ -40,7 +40,7 @@ pub(super) fn practice(scene: &Scene, jobs: &Jobs, practice: &Practice) -> Html 
                     <label class="jobs-rule">
                         <span>{ scene.translate(Text::PracticeWithIo) }</span>
                         <input type="checkbox" data-testid="practice-io" checked={has_io}
-                            onchange={scene.emit.reform(move |_| command(PracticeRequest::Table(seed, !has_io)))} />
+                            onchange={scene.emit.reform(move |_| command(PracticeRequest::Begin(seed, !has_io)))} />
                     </label>
                 </div>
                 { settings::settings(scene, jobs, &set, &[jobs.method]) }
@@ -56,7 +56,7 @@ pub(super) fn practice(scene: &Scene, jobs: &Jobs, practice: &Practice) -> Html 
 }
 
 /// The table, without its empty columns.
-fn table(scene: &Scene, jobs: &Jobs, seed: u32) -> Html {
+fn table(scene: &Scene, jobs: &JobTable, seed: u32) -> Html {
     let is_read = |column: &Column| jobs.rows.iter().any(|row| !row[column.place()].is_empty());
     let columns = || Column::ALL.into_iter().filter(is_read);
     html! {
@@ -74,7 +74,7 @@ fn board(scene: &Scene, set: &JobSet, method: Method, practice: &Practice, slots
     let (last, cursor) = (slots.jobs.len() - 1, practice.cursor);
     let given = |slot: usize| practice.answer.get(slot).copied().flatten();
     let wrong = slots.first_wrong(&practice.answer);
-    let is_solved = practice.is_checked && practice.first_open().is_none();
+    let is_solved = practice.is_checked && practice.first_unsolved_slot().is_none();
     let (fill, erase, check) = (PracticeRequest::Fill, PracticeRequest::Erase, PracticeRequest::Check);
     let onkeydown = filter_callback(&scene.emit, move |event: KeyboardEvent| {
         let request = match event.key().as_str() {
@@ -83,7 +83,9 @@ fn board(scene: &Scene, set: &JobSet, method: Method, practice: &Practice, slots
             "ArrowRight" => PracticeRequest::MoveBy(1),
             "Backspace" | "Delete" => erase,
             "Enter" => check,
-            key => fill(key.parse().ok().filter(|number| *number <= JOBS).map(|number: usize| number.checked_sub(1))?),
+            key => fill(
+                key.parse().ok().filter(|number| *number <= JOB_COUNT).map(|number: usize| number.checked_sub(1))?,
+            ),
         };
         event.prevent_default();
         event.stop_propagation();
@@ -112,7 +114,7 @@ fn board(scene: &Scene, set: &JobSet, method: Method, practice: &Practice, slots
                 { for (0..=last).map(cell) }
             </div>
             <div class="practice-pad">
-                { for (0..JOBS).map(Some).chain([None]).map(|job| html! {
+                { for (0..JOB_COUNT).map(Some).chain([None]).map(|job| html! {
                     <button class={colour(job)} data-testid={format!("fill-{}", colour(job))} onclick={scene.on(command(fill(job)))}>{ name(job) }</button>
                 }) }
                 { button("practice-erase", "plain boxed", Text::PracticeErase, erase) }
@@ -120,7 +122,7 @@ fn board(scene: &Scene, set: &JobSet, method: Method, practice: &Practice, slots
             </div>
             <div class="jobs-files">
                 { button("practice-check", first, Text::PracticeCheck, check) }
-                { button("practice-next", second, Text::PracticeNext, PracticeRequest::Table(practice.seed.wrapping_add(1), practice.has_io)) }
+                { button("practice-next", second, Text::PracticeNext, PracticeRequest::Begin(practice.seed.wrapping_add(1), practice.has_io)) }
                 { button("practice-end", "plain", Text::PracticeSolution, PracticeRequest::End) }
             </div>
             <div class={classes!("practice-verdict", wrong.map(|_| "wrong"))} role="status" data-testid="practice-verdict">
@@ -138,10 +140,10 @@ fn board(scene: &Scene, set: &JobSet, method: Method, practice: &Practice, slots
 
 /// What runs at a moment, why the student's job does not, the ready queue, and the rule.
 fn explanation(scene: &Scene, set: &JobSet, method: Method, at: Time, [right, given]: [Option<usize>; 2]) -> Html {
-    let Some(Moment { running, ready, in_io }) = Moment::of(set, method, at) else { return html! {} };
+    let Some(QueueSnapshot { running, ready, in_io }) = QueueSnapshot::of(set, method, at) else { return html! {} };
     let (name, time, [measure, rule]) =
         (|job: usize| set.jobs[job].name.as_str(), number(at.0), rule_texts(set, method));
-    let ranked = |(job, value): &Ranked| match value {
+    let ranked = |(job, value): &RankedJob| match value {
         Some(value) => {
             scene.fill(Text::PracticeRanked, &[name(*job), scene.translate(measure), &format_trimmed(*value, 2)])
         }

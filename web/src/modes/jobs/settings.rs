@@ -1,7 +1,7 @@
 //! The controls for what textbooks settle differently.
 
 use crate::browser;
-use crate::state::jobs::{Field, Jobs, JobsRequest};
+use crate::state::jobs::{Field, JobTable, JobsRequest};
 use crate::state::{Command, Scene, filter_callback};
 use switchyard::jobs::{Discipline, JobSet, Method};
 use switchyard_picture::text::Text;
@@ -9,7 +9,7 @@ use web_sys::HtmlInputElement;
 use yew::{Event, Html, InputEvent, TargetCast, html};
 
 /// Those that change anything for these jobs under any of `methods`.
-pub(super) fn settings(scene: &Scene, jobs: &Jobs, set: &JobSet, methods: &[Method]) -> Html {
+pub(super) fn settings(scene: &Scene, jobs: &JobTable, set: &JobSet, methods: &[Method]) -> Html {
     let has = |discipline| methods.contains(&Method::Of(discipline)) && discipline.suits(&set.jobs);
     let (settings, has_feedback) = (&jobs.settings, methods.contains(&Method::Feedback));
     html! {
@@ -38,7 +38,7 @@ pub(super) fn settings(scene: &Scene, jobs: &Jobs, set: &JobSet, methods: &[Meth
     }
 }
 
-fn field(scene: &Scene, jobs: &Jobs, field: Field) -> Html {
+fn field(scene: &Scene, jobs: &JobTable, field: Field) -> Html {
     let (id, label, expected) = match field {
         Field::Quantum => ("jobs-quantum", Text::JobsQuantum, Text::JobsNoNumber),
         Field::Levels => ("jobs-levels", Text::JobsLevels, Text::JobsNoLevels),
@@ -47,7 +47,7 @@ fn field(scene: &Scene, jobs: &Jobs, field: Field) -> Html {
     let oninput = filter_callback(&scene.emit, move |event: InputEvent| {
         Some(Command::Jobs(JobsRequest::Set(field, event.target_dyn_into::<HtmlInputElement>()?.value())))
     });
-    let text = &jobs.typed[field as usize];
+    let text = &jobs.setting_texts[field as usize];
     let is_wrong = field.parse_into(text, &mut jobs.settings.clone()).is_none();
     html! {
         <label class="jobs-rule">

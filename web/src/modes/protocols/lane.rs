@@ -8,7 +8,7 @@ use switchyard_picture::layout::protocols::{self, Interval};
 use switchyard_picture::layout::ring::term_class;
 use switchyard_picture::numbers::format_decimal;
 use switchyard_picture::text::{Lang, Text};
-use switchyard_picture::wording::vocabulary::{Vocabulary, mistake};
+use switchyard_picture::wording::vocabulary::{Vocabulary, mistake_question};
 use yew::{Html, classes, html};
 
 pub(super) fn card(scene: &Scene, place: usize, lane: &Frame, name: String) -> Html {
@@ -33,7 +33,7 @@ pub(super) fn card(scene: &Scene, place: usize, lane: &Frame, name: String) -> H
                 <svg class="layer above" aria-hidden="true"><g class="marks" id={lane.side.id("marks")}></g></svg>
             </div>
             { failover(scene, lane) }
-            if let Some(question) = mistake(&lane.view, lang) {
+            if let Some(question) = mistake_question(&lane.view, lang) {
                 <p class="breach" data-testid="mistake"><b>{ scene.translate(Text::RuleBroken) }</b>{ " " }{ question }</p>
             }
         </article>
@@ -51,13 +51,14 @@ pub(super) fn open_lane(lane: &Frame, name: &str) -> Command {
 
 /// From the leader's fault to the next answer, on a scale that all lanes share.
 fn failover(scene: &Scene, lane: &Frame) -> Html {
-    let (stretches, scale) = (protocols::failover(lane, scene.ui.lang), protocols::scale(&scene.frame.protocols));
+    let (stretches, scale) =
+        (protocols::failover(lane, scene.ui.lang), protocols::failover_axis_length(&scene.frame.protocol_frames));
     let bar = |stretch: &Interval| {
         let style = format!("width:{}%", format_decimal(stretch.length.0 as f64 / scale.0 as f64 * 100.0, 2));
         html! { <i class={format!("phase-{}", stretch.phase)} ~style={style}></i> }
     };
     let said = |stretch: &Interval| {
-        html! { <li><i class={format!("phase-{}", stretch.phase)}></i>{ stretch.name }{ " " }{ protocols::seconds(stretch.length.as_secs_f64()) }</li> }
+        html! { <li><i class={format!("phase-{}", stretch.phase)}></i>{ stretch.name }{ " " }{ protocols::format_short_time(stretch.length.as_secs_f64()) }</li> }
     };
     html! {
         <div class="failover" data-testid="failover">
@@ -75,7 +76,7 @@ pub(super) fn log(lane: &Frame, lang: Lang, node: Option<&ControlView>) -> Html 
         let open = (entry.index > node.replica.commit_index).then_some("open");
         html! {
             <li class={classes!(term_class(words.ordinal(entry.term)), open)}>
-                if let Some(sign) = protocols::entry_letter(entry) { <b>{ sign }</b>{ " " } }{ words.label(entry.term) }
+                if let Some(sign) = protocols::entry_letter(entry) { <b>{ sign }</b>{ " " } }{ words.term_label(entry.term) }
             </li>
         }
     };

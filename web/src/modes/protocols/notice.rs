@@ -4,12 +4,12 @@ use crate::state::{Command, Scene};
 use switchyard_picture::numbers::format_time;
 use switchyard_picture::text::Text;
 use switchyard_picture::wording::invariant_text;
-use switchyard_picture::wording::vocabulary::mistake;
+use switchyard_picture::wording::vocabulary::mistake_question;
 use yew::{Html, html};
 
 /// The notice; nothing where all rules are kept.
 pub fn notice(scene: &Scene) -> Html {
-    mistake(&scene.frame.view, scene.ui.lang).map(|question| line(scene, question)).unwrap_or_default()
+    mistake_question(&scene.frame.view, scene.ui.lang).map(|question| line(scene, question)).unwrap_or_default()
 }
 
 fn line(scene: &Scene, question: &str) -> Html {

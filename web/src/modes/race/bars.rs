@@ -7,7 +7,7 @@ use switchyard_diagram::svg::{Colour, Style};
 use switchyard_picture::chart::Scale;
 use switchyard_picture::chart::gantt::{Gantt, Window, lane_count};
 use switchyard_picture::chart::line::Series;
-use switchyard_picture::chart::metrics::buckets;
+use switchyard_picture::chart::metrics::bucket_points;
 use switchyard_picture::race::LaneState;
 use yew::Html;
 
@@ -27,7 +27,7 @@ pub(super) fn chart(lane: &LaneState, axes: &SharedAxes) -> Html {
     let height = f64::from((lane_count(&axes.rows) * ROW).min(ROWS_MAX[axes.lanes.saturating_sub(2).min(4)]));
     let SharedAxes { window, now, queue_max, .. } = *axes;
     let (spans, rows, series) = (running(lane, window), axes.rows.clone(), &lane.view.metrics.series);
-    let waiting = buckets(series.waiting.iter().copied().map(f64::from), series.width);
+    let waiting = bucket_points(series.waiting.iter().copied().map(f64::from), series.width);
     let waiting = waiting.into_iter().map(|(at, value)| (at.min(now), value)).collect();
     let queue = Series {
         fill: Some(Style::fill(Colour::Soft).fill_opacity(0.45)),

@@ -3,11 +3,11 @@
 use super::{SharedAxes, bars};
 use crate::browser;
 use crate::inspector::policies::{Chooser, policy_view};
-use crate::inspector::resilience::Form;
+use crate::inspector::resilience::ResilienceForm;
 use crate::state::race::LaneRequest;
 use crate::state::{Command, Scene, filter_callback};
 use crate::widgets::icons::icon;
-use crate::widgets::plot::left;
+use crate::widgets::plot::left_style;
 use switchyard::clock::Time;
 use switchyard::race::{Move, Work, WorkerAction};
 use switchyard::scenario::{Binding, Input};
@@ -64,9 +64,9 @@ pub(super) fn head(scene: &Scene, place: usize, choices: &[LaneChoice], may_go: 
         <div class="racer-head" role="group" aria-label={name}>
             <span class={letter_class(place)} aria-hidden="true">{ letter(place) }</span>
             if resilience.is_some() || role == Some(Role::Autoscaler) || choices.iter().any(|choice| !choice.overrides.is_empty()) {
-                <strong class="racer-name" data-testid={format!("{prefix}name")}>{ distinction(scene, place, choices) }</strong>
+                <strong class="racer-name" data-testid={format!("{prefix}name")}>{ differing_policies(scene, place, choices) }</strong>
                 <details class="params"><summary>{ scene.translate(Text::ChangePolicies) }</summary>
-                    { resilience.map(|view| Form { lang, prefix: &prefix, emit: emit.clone() }.all(policies, view.availability.is_some())) }
+                    { resilience.map(|view| ResilienceForm { lang, prefix: &prefix, emit: emit.clone() }.all(policies, view.availability.is_some())) }
                     { scheduling }
                 </details>
             } else {
@@ -93,7 +93,7 @@ pub(super) fn chart(scene: &Scene, place: usize, lane: &LaneState, course: &Shar
     let tally = &lane.view.tally;
     let counts = [tally.completed, tally.running, tally.waiting + tally.submitting].map(|count| count.to_string());
     let label = scene.fill(Text::LaneChart, &[&letter(place).to_string(), &counts[0], &counts[1], &counts[2]]);
-    let at = |at: Time| left(course.window.percent(at));
+    let at = |at: Time| left_style(course.window.percent(at));
     let onclick = {
         let (emit, window) = (scene.emit.clone(), course.window);
         Callback::from(move |event: MouseEvent| {
@@ -162,7 +162,7 @@ pub(super) fn divergence(scene: &Scene, place: usize, lanes: &[LaneState]) -> Ht
 }
 
 /// What a lane sets, and the policies by which it differs from the first. For the first, the one by which all others differ, if there is one.
-fn distinction(scene: &Scene, place: usize, choices: &[LaneChoice]) -> String {
+fn differing_policies(scene: &Scene, place: usize, choices: &[LaneChoice]) -> String {
     let others = if place == 0 { &choices[1..] } else { &choices[..1] };
     let own =
         choices[place].policies.inputs().filter(|input| others.iter().all(|other| other.policies.is_changed_by(input)));

@@ -7,7 +7,9 @@ use switchyard::race::{self, Better, Estimate, FIGURES, Unit, Work};
 use switchyard_picture::numbers::{format_decimal, format_percent, format_seconds};
 use switchyard_picture::race::{LaneState, letter};
 use switchyard_picture::text::Text;
-use switchyard_picture::wording::metrics::{BATCH, DISKS, ELASTIC, MEAN, RESILIENCE, SHOWN, format_value};
+use switchyard_picture::wording::metrics::{
+    BATCH, DEFAULT_METRICS, DISKS, ELASTIC, RESILIENCE, TURNAROUND_MEAN_KEY, format_value,
+};
 use yew::{Html, classes, html};
 
 /// The first of these in which the lanes differ gives the verdict there.
@@ -76,7 +78,7 @@ pub(super) fn table(scene: &Scene, lanes: &[LaneState], shortfalls: &[Option<Wor
         () if metrics.batch.is_some() => known(&BATCH),
         () if metrics.elastic.is_some() => known(&ELASTIC),
         () if metrics.disks.is_some() => known(&DISKS),
-        () => SHOWN.map(swapped).map(line).into(),
+        () => DEFAULT_METRICS.map(swapped).map(line).into(),
     }
 }
 
@@ -180,7 +182,7 @@ fn change(line: &MetricRow, place: usize) -> Option<String> {
 
 /// Who is ahead, in one sentence.
 pub(super) fn verdict(scene: &Scene, table: &[MetricRow], shortfalls: &[Option<Work>]) -> Html {
-    let (verdict, otherwise) = match table.iter().find(|line| line.key == MEAN) {
+    let (verdict, otherwise) = match table.iter().find(|line| line.key == TURNAROUND_MEAN_KEY) {
         None => (first_verdict(scene, table, shortfalls), Text::VerdictOpen),
         Some(mean) if mean.values.iter().all(Option::is_none) => (None, Text::VerdictNone),
         Some(mean) => (mean_verdict(scene, mean), Text::VerdictEven),

@@ -1,10 +1,10 @@
 //! The sweep: what it would do, how far it is, and its curves. The background worker does the work.
 
 use super::curves;
-use crate::background::{Plan, Sweep};
+use crate::background::{SweepPlan, SweepStatus};
 use crate::state::race::{Race, SweepRequest};
 use crate::state::{Command, Scene, filter_callback};
-use crate::widgets::draft::Draft;
+use crate::widgets::draft::DraftInput;
 use switchyard::race::load;
 use switchyard_picture::numbers::{format_percent, format_trimmed};
 use switchyard_picture::text::{Text, TranslateError as _};
@@ -14,7 +14,7 @@ use yew::{Event, Html, TargetCast, html};
 /// The sweep.
 pub(super) fn sweep(scene: &Scene, race: &Race) -> Html {
     let own = load(scene.frame.session().scenario());
-    let problem = match (&own, race.plan.loads()) {
+    let problem = match (&own, race.sweep_plan.loads()) {
         (Err(problem), _) => Some(problem.to_string()),
         (_, Err(said)) => Some(said),
         _ => None,
@@ -27,19 +27,19 @@ pub(super) fn sweep(scene: &Scene, race: &Race) -> Html {
                 (None, Ok(own)) => html! { { scene.fill(Text::SweepHint, &[&format_trimmed(*own, 3)]) } },
                 _ => html! {},
             } }</p>
-            if let Sweep::Failed(why) = &race.sweep {
+            if let SweepStatus::Failed(why) = &race.sweep {
                 <p class="bad" role="alert" data-testid="sweep-failed">{ scene.fill(Text::SweepFailed, &[&scene.ui.lang.translate_error(why)]) }</p>
             }
-            if let Some(known) = race.sweep.curves() { { curves::curves(scene, known, race.plan.high) } }
+            if let Some(known) = race.sweep.curves() { { curves::curves(scene, known, race.sweep_plan.load_max) } }
         </div>
     }
 }
 
 /// What can be chosen, and what can be done.
 fn plan(scene: &Scene, race: &Race, blocked: bool) -> Html {
-    let plan = &race.plan;
-    let running = matches!(race.sweep, Sweep::Running(..));
-    let number = |id: &'static str, label: Text, value: String, step: &'static str, set: fn(&mut Plan, f64)| {
+    let plan = &race.sweep_plan;
+    let running = matches!(race.sweep, SweepStatus::Running(..));
+    let number = |id: &'static str, label: Text, value: String, step: &'static str, set: fn(&mut SweepPlan, f64)| {
         let plan = plan.clone();
         let onchange = filter_callback(&scene.emit, move |event: Event| {
             let number = event.target_dyn_into::<HtmlInputElement>()?.value().trim().parse::<f64>().ok();
@@ -49,17 +49,17 @@ fn plan(scene: &Scene, race: &Race, blocked: bool) -> Html {
         });
         html! {
             <label class="field"><span>{ scene.translate(label) }</span>
-                <Draft {value}><input type="number" inputmode="decimal" {step} data-testid={id} disabled={running} {onchange} /></Draft>
+                <DraftInput {value}><input type="number" inputmode="decimal" {step} data-testid={id} disabled={running} {onchange} /></DraftInput>
             </label>
         }
     };
     html! {
         <div class="plan">
-            { number("sweep-low", Text::SweepLow, format_trimmed(plan.low, 4), "0.05", |plan, value| plan.low = value) }
-            { number("sweep-high", Text::SweepHigh, format_trimmed(plan.high, 4), "0.05", |plan, value| plan.high = value) }
+            { number("sweep-low", Text::SweepLow, format_trimmed(plan.load_min, 4), "0.05", |plan, value| plan.load_min = value) }
+            { number("sweep-high", Text::SweepHigh, format_trimmed(plan.load_max, 4), "0.05", |plan, value| plan.load_max = value) }
             { number("sweep-points", Text::SweepPoints, plan.points.to_string(), "1", |plan, value| plan.points = value as usize) }
             { number("sweep-seeds", Text::SweepSeeds, plan.seeds.to_string(), "1", |plan, value| plan.seeds = (value as u32).clamp(1, 1_000)) }
-            if let Sweep::Running(share, _) = &race.sweep {
+            if let SweepStatus::Running(share, _) = &race.sweep {
                 <button class="plain boxed" data-testid="sweep-cancel" onclick={scene.on(Command::Sweep(SweepRequest::Cancel))}>{ scene.translate(Text::Cancel) }</button>
                 <div class="sweep-progress"><progress max="1" value={share.to_string()} aria-label={scene.translate(Text::SweepProgress)} data-testid="sweep-progress"></progress>
                     <span class="number">{ format_percent(*share) }{ " %" }</span></div>

@@ -46,7 +46,7 @@ pub enum Msg {
     Restore,
 }
 
-pub struct Code {
+pub struct CodeField {
     area: NodeRef,
     text: Rc<str>,
     /// True when `text` has to be written into the text area.
@@ -58,7 +58,7 @@ pub struct Code {
     takes_tab: Rc<std::cell::Cell<bool>>,
 }
 
-impl Component for Code {
+impl Component for CodeField {
     type Message = Msg;
     type Properties = Props;
 
@@ -143,7 +143,7 @@ impl Component for Code {
     }
 }
 
-impl Code {
+impl CodeField {
     fn keys(&self, cx: &Context<Self>) -> Callback<KeyboardEvent> {
         let (area, takes_tab) = (self.area.clone(), Rc::clone(&self.takes_tab));
         let can_restore = self.replaced.is_some();

@@ -3,7 +3,7 @@
 //! Tests run on request, not at every pause in typing: each runs all seeds to their end.
 
 use crate::browser;
-use crate::state::exercise::Task;
+use crate::state::exercise::ActiveExercise;
 use crate::state::script::ScriptRequest;
 use crate::state::{Command, Scene};
 use gloo_timers::callback::Timeout;
@@ -23,7 +23,7 @@ const SETTLING_MS: u32 = 100;
 #[derive(PartialEq, Properties)]
 pub struct Props {
     pub scene: Scene,
-    pub task: Rc<Task>,
+    pub task: Rc<ActiveExercise>,
     /// `None` while the editor's source is not in force.
     pub script: Option<Script>,
 }
@@ -161,8 +161,8 @@ fn line(scene: &Scene, test: &Test, judged: Option<&Judged>) -> Html {
 }
 
 /// The button that brings back the source with which the exercise began.
-pub fn start_over(scene: &Scene) -> Html {
-    let Some(coding) = scene.ui.task.as_ref().and_then(|task| task.assignment.coding()) else { return html! {} };
+pub fn start_over_button(scene: &Scene) -> Html {
+    let Some(coding) = scene.ui.exercise.as_ref().and_then(|task| task.assignment.coding()) else { return html! {} };
     let onclick = scene.on(Command::Script(ScriptRequest::Try(coding.start().source().into())));
     html! { <button class="plain" data-testid="task-again" {onclick}>{ scene.translate(Text::TaskAgain) }</button> }
 }

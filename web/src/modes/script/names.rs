@@ -24,7 +24,7 @@ pub fn sliders(scene: &Scene, sliders: &[Slider]) -> Html {
         let name = slider.name.clone();
         let oninput = filter_callback(&scene.emit, move |event: InputEvent| {
             let value = event.target_dyn_into::<HtmlInputElement>()?.value().parse().ok()?;
-            Some(Command::Script(ScriptRequest::Slide(name.clone(), value)))
+            Some(Command::Script(ScriptRequest::SetParam(name.clone(), value)))
         });
         // A power of 10 keeps round values, such as the default, among the positions.
         let step =

@@ -43,7 +43,7 @@ impl Component for Comparison {
     }
 
     fn changed(&mut self, cx: &Context<Self>, old: &Props) -> bool {
-        let run = |props: &Props| (props.role, props.scene.frame.run, props.scene.frame.edition);
+        let run = |props: &Props| (props.role, props.scene.frame.run_id, props.scene.frame.edition);
         let is_new = run(cx.props()) != run(old);
         if is_new {
             self.begin(cx);

@@ -1,6 +1,6 @@
 //! A graph with its lines: a box for each task, with its name where there is room for names.
 
-use super::{Mark, Props, State, available_size, truncate_middle};
+use super::{Props, State, VertexMark, available_size, truncate_middle};
 use crate::browser;
 use switchyard::view::VertexView;
 use switchyard_picture::layout::layers::{Item, Layers, Position, Sizes};
@@ -99,7 +99,7 @@ impl Boxes {
         }
     }
 
-    fn inside(&self, props: &Props, place: usize, mark: &Mark) -> Html {
+    fn inside(&self, props: &Props, place: usize, mark: &VertexMark) -> Html {
         let (_, sign, _) = mark.state.appearance();
         let (width, height) = self.cell;
         if !self.named {

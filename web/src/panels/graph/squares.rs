@@ -1,7 +1,7 @@
 //! A graph too large for lines: a square for each task, in columns for each level. Beyond some thousands a square stands
 //! for several tasks of a level, and shows one that runs, or else the one that is least far.
 
-use super::{Mark, Props, State, available_size};
+use super::{Props, State, VertexMark, available_size};
 use crate::state::{Command, Selected};
 use std::collections::BTreeMap;
 use std::ops::Range;
@@ -119,14 +119,14 @@ impl Squares {
     }
 
     /// The task that a square shows.
-    fn shown_task(&self, cell: &Cell, marks: &[Mark]) -> usize {
+    fn shown_task(&self, cell: &Cell, marks: &[VertexMark]) -> usize {
         let of = &self.order[cell.range.clone()];
         let runs = of.iter().find(|place| marks[**place].state == State::Runs);
         *runs.or_else(|| of.iter().min_by_key(|place| marks[**place].state)).unwrap_or(&0)
     }
 
     /// The task of the square at a point.
-    fn hit(&self, (x, y): (f64, f64), marks: &[Mark]) -> Option<usize> {
+    fn hit(&self, (x, y): (f64, f64), marks: &[VertexMark]) -> Option<usize> {
         let within = |at: f64, from: u32| at >= f64::from(from) && at < f64::from(from + self.side + GAP);
         let cell = self.cells.iter().find(|cell| within(x, cell.x) && within(y, cell.y))?;
         Some(self.shown_task(cell, marks))
@@ -142,7 +142,7 @@ impl Squares {
 fn running(props: &Props) -> Html {
     let all = || props.marks.iter().enumerate().filter(|(_, mark)| mark.state == State::Runs);
     let more = all().count().saturating_sub(NAMED_MAX);
-    let button = |(place, mark): (usize, &Mark)| {
+    let button = |(place, mark): (usize, &VertexMark)| {
         let task = mark.task?;
         let onclick = props.emit.reform(move |_| Command::Select(Selected::Task(task)));
         let node = props.node(mark).unwrap_or_default().to_owned();
@@ -175,8 +175,8 @@ mod tests {
         levels.iter().map(vertex).collect()
     }
 
-    fn marks(states: &[State]) -> Vec<Mark> {
-        states.iter().map(|state| Mark { state: *state, task: None, node: None }).collect()
+    fn marks(states: &[State]) -> Vec<VertexMark> {
+        states.iter().map(|state| VertexMark { state: *state, task: None, node: None }).collect()
     }
 
     #[test]

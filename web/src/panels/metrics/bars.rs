@@ -1,7 +1,7 @@
 //! The histogram of turnaround times: two buckets per doubling.
 
 use crate::state::Scene;
-use crate::widgets::plot::left;
+use crate::widgets::plot::left_style;
 use switchyard::view::Stat;
 use switchyard_picture::numbers::{format_decimal, format_seconds};
 use switchyard_picture::text::Text;
@@ -32,7 +32,7 @@ pub fn bars(scene: &Scene, bars: &[(f64, u32)], stat: &Stat) -> Html {
         ((range - from) as f64 + ((length * 1e6 - low) / (high - low)).clamp(0.0, 1.0)) / count * 100.0
     };
     let mark = |class: &'static str, length: f64| {
-        html! { <span class={format!("quantile {class}")} ~style={left(place(length))} aria-hidden="true"></span> }
+        html! { <span class={format!("quantile {class}")} ~style={left_style(place(length))} aria-hidden="true"></span> }
     };
     let label = scene.fill(
         Text::BarsLabel,

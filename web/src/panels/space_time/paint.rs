@@ -112,7 +112,7 @@ impl Canvas {
             self.fill(&colours.accent, 0.09);
             pen.fill_rect(0.0, AXIS + row as f64 * lane, self.width, lane);
         }
-        let labels = ticks::times(picture.window.from, picture.window.to(), (self.width / 110.0).max(2.0) as u64);
+        let labels = ticks::time_ticks(picture.window.from, picture.window.to(), (self.width / 110.0).max(2.0) as u64);
         pen.begin_path();
         for row in 0..picture.rows.owners.len() {
             let y = self.y(picture.rows, row).round() + 0.5;
@@ -204,7 +204,7 @@ impl Canvas {
         let mut looks: BTreeMap<Style, Vec<[f64; 4]>> = BTreeMap::new();
         let mut crosses = Vec::new();
         for line in &picture.marks.lines {
-            let ends = self.ends(picture, line);
+            let ends = self.line_endpoints(picture, line);
             if line.lost {
                 crosses.push((ends[2], ends[3]));
             }
@@ -224,7 +224,7 @@ impl Canvas {
     }
 
     /// Where a line begins and ends: one that is lost ends three quarters of the way, where its cross stands.
-    pub fn ends(&self, picture: &Picture, line: &Line) -> [f64; 4] {
+    pub fn line_endpoints(&self, picture: &Picture, line: &Line) -> [f64; 4] {
         let (x1, y1) = (self.x(&picture.window, line.times.0), self.y(picture.rows, line.rows.0));
         let (x2, y2) = (self.x(&picture.window, line.times.1), self.y(picture.rows, line.rows.1));
         let part = if line.lost { 0.75 } else { 1.0 };

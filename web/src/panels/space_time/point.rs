@@ -65,11 +65,11 @@ impl SpaceTime {
         let (first, end) = self.marks.range;
         let session = scene.frame.session();
         let last = session.trace().until(scene.frame.view.next.min(end)).next_back().map(|event| event.seq);
-        scene.ui.event.or(last).filter(|seq| (first..end).contains(seq))
+        scene.ui.selected_event.or(last).filter(|seq| (first..end).contains(seq))
     }
 
     /// The event that lies this way, within what is shown.
-    pub(super) fn next(&self, cx: &Context<Self>, way: ArrowTarget) -> Option<Seq> {
+    pub(super) fn neighbour_event(&self, cx: &Context<Self>, way: ArrowTarget) -> Option<Seq> {
         let session = cx.props().frame.session();
         let trace = session.trace();
         let here = trace.get(self.target.as_ref()?.seq)?;

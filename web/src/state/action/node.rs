@@ -18,7 +18,7 @@ pub(super) fn on_worker(s: &ActionContext, input: impl Fn(String) -> Input) -> R
 
 /// The input for the selected worker or control node, when the run would take it.
 pub(super) fn on_node(s: &ActionContext, input: impl Fn(String) -> Input) -> Result<Command, String> {
-    match s.subject {
+    match s.selected {
         Selected::Replica(_) => on_replica(s, input),
         _ => on_worker(s, input),
     }
@@ -39,7 +39,7 @@ pub(super) fn lying_disk(s: &ActionContext, writes: u32) -> Result<Command, Stri
 /// Cuts the selected site off: a control node from its peers, while workers and the gateway still reach it; others from
 /// every site.
 pub(super) fn isolate(s: &ActionContext) -> Result<Command, String> {
-    if !matches!(s.subject, Selected::Replica(_)) {
+    if !matches!(s.selected, Selected::Replica(_)) {
         return allowed_command(s, Input::Isolate(selected_site(s)?));
     }
     let own = selected_replica(s)?;
@@ -58,7 +58,7 @@ pub(super) fn impair(s: &ActionContext) -> Result<Command, String> {
 
 /// What inputs call the selected worker, control node or gateway.
 pub(super) fn selected_site(s: &ActionContext) -> Result<String, String> {
-    match s.subject {
+    match s.selected {
         Selected::Gateway => Ok(GATEWAY.to_owned()),
         Selected::Replica(_) => selected_replica(s).map(|node| node.name.clone()),
         _ => selected(s).map(|worker| worker.name.clone()),
@@ -78,11 +78,11 @@ pub(super) fn partition_halves(s: &ActionContext) -> Result<Command, String> {
 pub(super) fn crash_leader(s: &ActionContext) -> Result<Command, String> {
     let leader = s.frame.leader().ok_or_else(|| s.lang.translate(Text::RingNobody).to_owned())?;
     // Each lane has a leader of its own.
-    allowed_command(s, Input::Crash(if s.frame.protocols.is_empty() { &leader.name } else { LEADER }.to_owned()))
+    allowed_command(s, Input::Crash(if s.frame.protocol_frames.is_empty() { &leader.name } else { LEADER }.to_owned()))
 }
 
 pub(super) fn selected_replica<'a>(s: &ActionContext<'a>) -> Result<&'a ControlView, String> {
-    let node = match s.subject {
+    let node = match s.selected {
         Selected::Replica(id) => s.frame.replica(id),
         _ => None,
     };
@@ -91,7 +91,7 @@ pub(super) fn selected_replica<'a>(s: &ActionContext<'a>) -> Result<&'a ControlV
 
 /// A worker works at half its speed; a control node takes its time over everything.
 pub(super) fn slow(s: &ActionContext) -> Result<Command, String> {
-    let slow = match s.subject {
+    let slow = match s.selected {
         Selected::Replica(_) => Slow::control(selected_replica(s)?.name.clone(), Duration::from_millis(20)),
         _ => Slow::worker(selected(s)?.name.clone(), 0.5),
     };
@@ -99,7 +99,7 @@ pub(super) fn slow(s: &ActionContext) -> Result<Command, String> {
 }
 
 pub(super) fn full_speed(s: &ActionContext) -> Result<Command, String> {
-    if let Selected::Replica(_) = s.subject {
+    if let Selected::Replica(_) = s.selected {
         return on_replica(s, |node| Input::Slow(Slow::control(node, Duration::ZERO)));
     }
     let worker = selected(s)?;
@@ -110,7 +110,7 @@ pub(super) fn full_speed(s: &ActionContext) -> Result<Command, String> {
 }
 
 pub(super) fn selected<'a>(s: &ActionContext<'a>) -> Result<&'a WorkerView, String> {
-    let worker = match s.subject {
+    let worker = match s.selected {
         Selected::Worker(id) => s.frame.worker(id),
         _ => None,
     };

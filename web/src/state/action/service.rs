@@ -9,7 +9,7 @@ use switchyard::view::ServiceView;
 use switchyard_picture::text::Text;
 
 fn selected_service<'a>(s: &ActionContext<'a>) -> Result<&'a ServiceView, String> {
-    let service = match s.subject {
+    let service = match s.selected {
         Selected::Service(id) => s.frame.service(id),
         _ => None,
     };

@@ -22,7 +22,7 @@ extern "C" {
 }
 
 /// Says that the tab with this number is there, until it is no longer.
-pub fn hold(id: &str) {
+pub fn hold_tab_lock(id: &str) {
     // A lock is held until this promise settles, which it never does.
     let forever = Closure::once_into_js(|| Promise::new(&mut |_, _| {}));
     // Without locks, see above.

@@ -1,7 +1,7 @@
 //! Kept runs as files. One is the text of its link, which the page and the command line open like any link; several are
 //! a list in JSON, each with its name, its moment of saving and its link.
 
-use super::{Entry, NAME_MAX, RUNS_MAX, truncate};
+use super::{NAME_MAX, RUNS_MAX, SavedRun, truncate};
 use serde::{Deserialize, Serialize};
 use switchyard::import;
 use switchyard::link::RunLink;
@@ -56,8 +56,8 @@ pub fn name_of(name: &str) -> String {
 }
 
 /// Several runs and their links as one file.
-pub fn list(runs: &[(Entry, String)]) -> String {
-    let listed = |(entry, link): &(Entry, String)| Listed {
+pub fn list(runs: &[(SavedRun, String)]) -> String {
+    let listed = |(entry, link): &(SavedRun, String)| Listed {
         name: entry.name.clone(),
         saved_ms: entry.kept_ms,
         link: link.clone(),
@@ -75,10 +75,10 @@ pub fn is_list(bytes: &[u8]) -> bool {
 }
 
 /// The runs of a file, and in sentences what of it cannot be read.
-pub type Runs = (Vec<ImportedRun>, Vec<String>);
+pub type ImportResult = (Vec<ImportedRun>, Vec<String>);
 
 /// Those of a list or a link; `None` for another file.
-pub fn read_links(name: &str, bytes: &[u8]) -> Option<Runs> {
+pub fn read_links(name: &str, bytes: &[u8]) -> Option<ImportResult> {
     if is_list(bytes) {
         return Some(prefix_problems(name, read_list(bytes)));
     }
@@ -87,7 +87,7 @@ pub fn read_links(name: &str, bytes: &[u8]) -> Option<Runs> {
 }
 
 /// The run of a scenario in any format that is opened elsewhere.
-pub fn of_scenario(name: &str, opened: OpenResult) -> Runs {
+pub fn of_scenario(name: &str, opened: OpenResult) -> ImportResult {
     let run = opened.map(|contents| {
         let link = RunLink::to(contents.config);
         (vec![ImportedRun { name: stem(name).to_owned(), saved_ms: None, text: link.encode(), link }], Vec::new())
@@ -103,12 +103,12 @@ fn stem(name: &str) -> &str {
     name.strip_suffix(EXTENSION).or_else(|| Some(name.rsplit_once('.')?.0)).unwrap_or(name)
 }
 
-fn prefix_problems(name: &str, read: Result<Runs, String>) -> Runs {
+fn prefix_problems(name: &str, read: Result<ImportResult, String>) -> ImportResult {
     let (runs, problems) = read.unwrap_or_else(|problem| (Vec::new(), vec![problem]));
     (runs, problems.iter().map(|problem| format!("{name}: {problem}")).collect())
 }
 
-fn read_list(bytes: &[u8]) -> Result<Runs, String> {
+fn read_list(bytes: &[u8]) -> Result<ImportResult, String> {
     let text = import::text(bytes).map_err(|error| error.to_string())?;
     let list: List = serde_json::from_str(&text).map_err(|error| error.to_string())?;
     if list.version != VERSION {
@@ -140,14 +140,14 @@ mod tests {
     use proptest::prelude::*;
     use switchyard::clock::Time;
 
-    fn read(name: &str, bytes: &[u8]) -> Runs {
+    fn read(name: &str, bytes: &[u8]) -> ImportResult {
         read_links(name, bytes).unwrap_or_else(|| of_scenario(name, library::open(name, bytes, None)))
     }
 
-    fn run(name: &str, at: u64) -> (Entry, String) {
+    fn run(name: &str, at: u64) -> (SavedRun, String) {
         let mut link = RunLink::to(library::builtin(1).unwrap().into());
         link.link.at = Time(at);
-        (Entry::of(&link, at.to_string(), name, 7 + at), link.encode())
+        (SavedRun::of(&link, at.to_string(), name, 7 + at), link.encode())
     }
 
     #[test]

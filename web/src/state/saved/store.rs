@@ -4,7 +4,7 @@
 //! browser cannot close it early. What a browser refuses is a [`StorageError`], to be told in words.
 
 use super::file::ImportedRun;
-use super::{Entry, RUNS_MAX, free_name, fresh_id};
+use super::{RUNS_MAX, SavedRun, free_name, fresh_id};
 use idb::{
     Database, DatabaseEvent, Error, Factory, ObjectStore, ObjectStoreParams, TransactionMode, TransactionResult,
 };
@@ -79,7 +79,7 @@ impl From<Error> for StorageError {
 #[derive(Default)]
 pub struct Listing {
     /// The newest first.
-    pub entries: Vec<Entry>,
+    pub entries: Vec<SavedRun>,
     /// How many could not be read.
     pub unreadable_count: usize,
 }
@@ -105,7 +105,7 @@ pub async fn entries() -> Result<Listing, StorageError> {
     database.close();
     let mut listing = Listing::default();
     for value in values {
-        match value.as_string().as_deref().and_then(Entry::parse) {
+        match value.as_string().as_deref().and_then(SavedRun::parse) {
             Some(entry) => listing.entries.push(entry),
             None => listing.unreadable_count += 1,
         }
@@ -130,7 +130,7 @@ pub async fn link(id: &str) -> Result<String, StorageError> {
 ///
 /// # Errors
 /// What the browser has against it; then nothing has changed.
-pub async fn put(runs: &[(Entry, Option<&str>)]) -> Result<(), StorageError> {
+pub async fn put(runs: &[(SavedRun, Option<&str>)]) -> Result<(), StorageError> {
     transact(|entries, links| {
         for (entry, link) in runs {
             let id = JsValue::from_str(&entry.id);
@@ -172,7 +172,7 @@ pub async fn save(link: &RunLink, text: &str, name: &str) -> Result<String, Stor
     if known.iter().filter(|entry| entry.left.is_none()).count() >= RUNS_MAX {
         return Err(StorageError::TooMany);
     }
-    let entry = Entry::of(link, new_id(), &free_name(name, &known), now_ms());
+    let entry = SavedRun::of(link, new_id(), &free_name(name, &known), now_ms());
     let name = entry.name.clone();
     put(&[(entry, Some(text))]).await?;
     Ok(name)
@@ -185,10 +185,10 @@ pub async fn save(link: &RunLink, text: &str, name: &str) -> Result<String, Stor
 pub async fn import_runs(runs: Vec<ImportedRun>) -> Result<usize, StorageError> {
     let mut known = entries().await?.entries;
     known.retain(|entry| entry.left.is_none());
-    let mut fresh: Vec<(Entry, String)> = Vec::new();
+    let mut fresh: Vec<(SavedRun, String)> = Vec::new();
     for run in runs {
         let kept_ms = run.saved_ms.filter(|moment| *moment <= now_ms()).unwrap_or_else(now_ms);
-        let entry = Entry::of(&run.link, new_id(), &run.name, kept_ms);
+        let entry = SavedRun::of(&run.link, new_id(), &run.name, kept_ms);
         let alike = known.iter().filter(|other| other.name == entry.name);
         let mut there = fresh.iter().any(|(other, text)| other.name == entry.name && *text == run.text);
         for other in alike {

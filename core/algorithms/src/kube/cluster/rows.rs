@@ -16,7 +16,7 @@ pub(in crate::kube) struct ResourceUsage {
     pub(in crate::kube) allocatable: i64,
     pub(in crate::kube) requested: i64,
     /// The same with what containers count for that say nothing of CPU or memory.
-    pub(in crate::kube) nonzero: i64,
+    pub(in crate::kube) nonzero_requested: i64,
 }
 
 impl ResourceUsage {
@@ -61,7 +61,7 @@ impl NodeStatus {
 
 impl Cluster {
     /// How many ids of nodes were given.
-    pub(in crate::kube) fn len(&self) -> usize {
+    pub(in crate::kube) fn node_id_count(&self) -> usize {
         self.nodes.len()
     }
 
@@ -85,7 +85,7 @@ impl Cluster {
 
     /// Nodes with what every decision looks at, those that are gone too.
     #[inline]
-    pub(in crate::kube) fn rows(
+    pub(in crate::kube) fn node_rows(
         &self,
         range: Range<usize>,
     ) -> impl Iterator<Item = (NodeId, NodeStatus, &NodeCapacity)> {
@@ -127,22 +127,22 @@ impl Cluster {
 
     /// The bound pods of a template.
     pub(in crate::kube) fn pods_of(&self, template: TemplateId) -> impl Iterator<Item = &Bound> {
-        self.bound[template.0 as usize].iter().filter_map(|pod| self.pod(*pod))
+        self.pods_by_template[template.0 as usize].iter().filter_map(|pod| self.pod(*pod))
     }
 
     /// The lowest id among them.
     pub(in crate::kube) fn first_pod_of(&self, template: TemplateId) -> Option<PodId> {
-        self.bound[template.0 as usize].first().copied()
+        self.pods_by_template[template.0 as usize].first().copied()
     }
 
     /// A superset of the templates that a selector matches, ascending.
-    pub(in crate::kube) fn candidates(&self, selector: &Selector) -> &[TemplateId] {
+    pub(in crate::kube) fn candidate_templates(&self, selector: &Selector) -> &[TemplateId] {
         self.by_label.candidates(selector)
     }
 
     /// A superset of the templates that select a pod or that it selects, by a term or a hard spread constraint; ascending.
     #[doc(hidden)]
-    pub fn related(&self, pod: &PodTemplate) -> Vec<TemplateId> {
+    pub fn related_templates(&self, pod: &PodTemplate) -> Vec<TemplateId> {
         self.by_label.related(pod)
     }
 
@@ -153,7 +153,7 @@ impl Cluster {
 
     /// Each node's value of such a topology's label.
     #[doc(hidden)]
-    pub fn domain_by<'a>(&'a self, key: &str) -> impl Fn(NodeId) -> Option<&'a str> {
+    pub fn domain_lookup<'a>(&'a self, key: &str) -> impl Fn(NodeId) -> Option<&'a str> {
         let domains = self.domains(key);
         move |node| Some(domains.value(domains.of(node)?))
     }
@@ -175,6 +175,6 @@ impl Cluster {
     }
 
     pub(in crate::kube) fn has_soft_taints(&self) -> bool {
-        self.soft_tainted > 0
+        self.soft_tainted_count > 0
     }
 }

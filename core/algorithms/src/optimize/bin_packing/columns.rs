@@ -10,7 +10,7 @@
 use super::bounds::kinds_bound;
 use super::{ItemKinds, Pattern};
 use crate::optimize::knapsack::knapsack;
-use crate::optimize::{Budget, Meter};
+use crate::optimize::{Budget, StepMeter};
 use switchyard_base::order::Sort as _;
 
 /// What a whole price of 1 is counted in.
@@ -34,7 +34,12 @@ struct Relaxation {
 }
 
 /// A packing into less than `known` bins, if one was found, and the bound that no packing beats.
-pub(super) fn round(kinds: &ItemKinds, known: usize, bound: usize, meter: &mut Meter) -> (Option<Vec<Pattern>>, usize) {
+pub(super) fn round(
+    kinds: &ItemKinds,
+    known: usize,
+    bound: usize,
+    meter: &mut StepMeter,
+) -> (Option<Vec<Pattern>>, usize) {
     let mut pool = kinds.first_fit_decreasing();
     let Some(relaxation) = relax(kinds, &mut pool, meter) else { return (None, bound) };
     let bound = bound.max(relaxation.bound);
@@ -56,7 +61,7 @@ fn dive(
     departures: usize,
     bins: &mut Vec<Pattern>,
     pool: &mut Pool,
-    meter: &mut Meter,
+    meter: &mut StepMeter,
 ) -> bool {
     let rest = kinds.first_fit_decreasing();
     if rest.len() <= goal {
@@ -107,7 +112,7 @@ fn dive(
 }
 
 /// Solves the program; `None` when that takes too long.
-fn relax(kinds: &ItemKinds, pool: &mut Pool, meter: &mut Meter) -> Option<Relaxation> {
+fn relax(kinds: &ItemKinds, pool: &mut Pool, meter: &mut StepMeter) -> Option<Relaxation> {
     let mut program = Program::new(kinds);
     let mut bound = 0;
     for _ in 0..100 * program.rows.len() + 100 {
@@ -168,7 +173,7 @@ impl<'a> Program<'a> {
     }
 
     /// Of the patterns in the pool that can be filled, the one that is worth most, if that is more than a bin.
-    fn best_pooled_pattern(&self, pool: &Pool, meter: &mut Meter) -> Option<Pattern> {
+    fn best_pooled_pattern(&self, pool: &Pool, meter: &mut StepMeter) -> Option<Pattern> {
         meter.spend((pool.len() * self.rows.len()) as u64 / 4);
         let worth = |pattern: &&Pattern| {
             let held = self.rows.iter().map(|&kind| f64::from(pattern[kind]));
@@ -182,7 +187,7 @@ impl<'a> Program<'a> {
     }
 
     /// The pattern that is worth most at these prices, and how much; `None` when that takes too long to find.
-    fn best_pattern(&self, prices: &[u64], meter: &mut Meter) -> Option<(u64, Pattern)> {
+    fn best_pattern(&self, prices: &[u64], meter: &mut StepMeter) -> Option<(u64, Pattern)> {
         let (mut weights, mut profits, mut row_of) = (Vec::new(), Vec::new(), Vec::new());
         for (row, &kind) in self.rows.iter().enumerate() {
             let size = self.kinds.size[kind];

@@ -7,7 +7,7 @@
 
 use super::bounds::kinds_bound;
 use super::{ItemKinds, Pattern};
-use crate::optimize::Meter;
+use crate::optimize::StepMeter;
 use std::collections::BTreeSet;
 
 /// The most ways to fill one bin that are looked at. Beyond that, nothing is refuted any more.
@@ -17,7 +17,7 @@ const FILLINGS_MAX: usize = 20_000;
 const FAILURES_MAX: usize = 200_000;
 
 /// `Some` when it is known whether they fit, with the bins when they do.
-pub(super) fn complete(kinds: &ItemKinds, bins: usize, meter: &mut Meter) -> Option<Option<Vec<Pattern>>> {
+pub(super) fn complete(kinds: &ItemKinds, bins: usize, meter: &mut StepMeter) -> Option<Option<Vec<Pattern>>> {
     let spare = i128::from(kinds.capacity) * bins as i128 - kinds.total();
     let Ok(spare) = u64::try_from(spare) else { return Some(None) };
     let spare = i64::try_from(spare).unwrap_or(i64::MAX);
@@ -41,7 +41,7 @@ struct Completion<'a> {
 
 impl Completion<'_> {
     /// Fills what is left into so many bins that may waste so much together.
-    fn fill(&mut self, bins_left: usize, spare: i64, meter: &mut Meter) -> bool {
+    fn fill(&mut self, bins_left: usize, spare: i64, meter: &mut StepMeter) -> bool {
         let Some(largest) = self.left.iter().position(|&count| count > 0) else { return true };
         if !meter.spend(20 * self.left.len() as u64) {
             self.is_complete = false;
@@ -72,7 +72,7 @@ impl Completion<'_> {
 
     /// The ways to fill a bin with this kind and smaller ones, with what they waste: the fullest first, and of those
     /// the one with the largest items.
-    fn fillings(&mut self, largest: usize, spare: i64, meter: &mut Meter) -> Vec<(i64, Pattern)> {
+    fn fillings(&mut self, largest: usize, spare: i64, meter: &mut StepMeter) -> Vec<(i64, Pattern)> {
         let sizes = &self.kinds.size;
         let mut below = vec![0; sizes.len() + 1];
         for kind in (0..sizes.len()).rev() {
@@ -104,7 +104,7 @@ struct OpenBin<'a> {
 
 impl OpenBin<'_> {
     /// Adds kinds from this one on to a bin with so much room.
-    fn extend(&mut self, from: usize, room: i64, meter: &mut Meter) {
+    fn extend(&mut self, from: usize, room: i64, meter: &mut StepMeter) {
         if self.fillings.len() > FILLINGS_MAX || !meter.spend(6) {
             return;
         }
@@ -148,7 +148,7 @@ impl OpenBin<'_> {
 
 #[cfg(test)]
 mod tests {
-    use super::{ItemKinds, Meter, complete};
+    use super::{ItemKinds, StepMeter, complete};
     use crate::optimize::Budget;
     use switchyard_base::rng::Rng;
 
@@ -175,7 +175,7 @@ mod tests {
             let items: Vec<u64> = (0..1 + rng.below(9)).map(|_| 1 + rng.below(capacity)).collect();
             let kinds = ItemKinds::new(capacity, &items);
             for bins in 1..=4 {
-                let found = complete(&kinds, bins, &mut Meter::new(Budget::SECONDS));
+                let found = complete(&kinds, bins, &mut StepMeter::new(Budget::SECONDS));
                 let packing = found.expect("small cases are decided");
                 assert_eq!(packing.is_some(), fits(&items, &mut vec![capacity; bins]), "{capacity} {items:?} {bins}");
                 seen[usize::from(packing.is_some())] += 1;

@@ -7,7 +7,7 @@
 
 use super::windows::{Mark, Windows};
 use super::{Schedule, Shop};
-use crate::optimize::Meter;
+use crate::optimize::StepMeter;
 
 pub(super) enum Verdict {
     /// There is no schedule that is better.
@@ -37,7 +37,13 @@ impl Branch {
     }
 
     /// Looks for something better than `best`, for so many steps.
-    pub(super) fn search(&mut self, windows: &mut Windows, best: &Schedule, meter: &mut Meter, steps: u64) -> Verdict {
+    pub(super) fn search(
+        &mut self,
+        windows: &mut Windows,
+        best: &Schedule,
+        meter: &mut StepMeter,
+        steps: u64,
+    ) -> Verdict {
         self.turns += 1;
         let until = meter.steps + steps;
         let root = windows.mark();
@@ -45,7 +51,7 @@ impl Branch {
         let mut open: Vec<ChoicePoint> = Vec::new();
         let verdict = loop {
             if !fits {
-                if let Some(machine) = windows.blamed {
+                if let Some(machine) = windows.conflict_machine {
                     self.weight[machine] += 1.0;
                 }
                 let Some(ChoicePoint { mark, first, second }) = open.pop() else { break Verdict::Refuted };
@@ -67,7 +73,7 @@ impl Branch {
     }
 
     /// The pair to decide, in the order to try first.
-    fn next_pair(&self, windows: &Windows, best: &Schedule, meter: &mut Meter) -> Option<(usize, usize)> {
+    fn next_pair(&self, windows: &Windows, best: &Schedule, meter: &mut StepMeter) -> Option<(usize, usize)> {
         let mut chosen: Option<(f64, usize, usize)> = None;
         for (load, weight) in windows.shop.by_machine.iter().zip(&self.weight) {
             meter.spend((load.len() * load.len()) as u64 / 2);
@@ -96,7 +102,7 @@ impl Branch {
 
 #[cfg(test)]
 mod tests {
-    use super::{Branch, Meter, Schedule, Shop, Verdict, Windows};
+    use super::{Branch, Schedule, Shop, StepMeter, Verdict, Windows};
     use crate::optimize::Budget;
     use crate::optimize::job_shop::Operation;
     use switchyard_base::rng::Rng;
@@ -128,7 +134,7 @@ mod tests {
             let mut best = Schedule { starts: starts.collect() };
             let mut windows = Windows::new(&shop).expect("machines have few operations");
             let mut branch = Branch::new(&shop);
-            let mut meter = Meter::new(Budget::SECONDS);
+            let mut meter = StepMeter::new(Budget::SECONDS);
             loop {
                 match branch.search(&mut windows, &best, &mut meter, u64::MAX / 2) {
                     Verdict::Found(better) => {

@@ -69,12 +69,12 @@ impl<'a> Sequence<'a> {
     pub(super) fn dispatched(shop: &'a Shop, choose: &mut dyn FnMut(&Ready) -> usize) -> Self {
         let mut work_left = shop.time.clone();
         for operation in (0..shop.len()).rev() {
-            work_left[operation] += shop.next(operation).map_or(0, |next| work_left[next]);
+            work_left[operation] += shop.job_successor(operation).map_or(0, |next| work_left[next]);
         }
         let mut order = vec![Vec::new(); shop.by_machine.len()];
         let mut free = vec![0; shop.by_machine.len()];
         let mut arrival = vec![0; shop.len()];
-        let mut ready: Vec<usize> = (0..shop.len()).filter(|&operation| shop.first[operation]).collect();
+        let mut ready: Vec<usize> = (0..shop.len()).filter(|&operation| shop.is_first[operation]).collect();
         loop {
             let start = |operation: usize| match shop.time[operation] {
                 0 => arrival[operation],
@@ -98,7 +98,7 @@ impl<'a> Sequence<'a> {
                 order[shop.machine[chosen]].push(chosen);
             }
             ready.retain(|&operation| operation != chosen);
-            if let Some(next) = shop.next(chosen) {
+            if let Some(next) = shop.job_successor(chosen) {
                 arrival[next] = end;
                 ready.push(next);
             }
@@ -108,7 +108,7 @@ impl<'a> Sequence<'a> {
 
     /// What its machine does before, if it needs one.
     #[inline]
-    pub(super) fn before(&self, operation: usize) -> Option<usize> {
+    pub(super) fn machine_predecessor(&self, operation: usize) -> Option<usize> {
         match (self.shop.time[operation], self.position[operation]) {
             (0, _) | (_, 0) => None,
             (_, position) => Some(self.order[self.shop.machine[operation]][position - 1]),
@@ -117,7 +117,7 @@ impl<'a> Sequence<'a> {
 
     /// What its machine does next.
     #[inline]
-    pub(super) fn after(&self, operation: usize) -> Option<usize> {
+    pub(super) fn machine_successor(&self, operation: usize) -> Option<usize> {
         match self.shop.time[operation] {
             0 => None,
             _ => self.order[self.shop.machine[operation]].get(self.position[operation] + 1).copied(),
@@ -141,8 +141,8 @@ impl<'a> Sequence<'a> {
     pub(super) fn compute_paths(&mut self) -> bool {
         self.sorted.clear();
         for operation in 0..self.shop.len() {
-            let previous = self.shop.previous(operation).is_some();
-            self.in_degree[operation] = u8::from(previous) + u8::from(self.before(operation).is_some());
+            let previous = self.shop.job_predecessor(operation).is_some();
+            self.in_degree[operation] = u8::from(previous) + u8::from(self.machine_predecessor(operation).is_some());
             if self.in_degree[operation] == 0 {
                 self.sorted.push(operation);
             }
@@ -151,9 +151,11 @@ impl<'a> Sequence<'a> {
         let mut done = 0;
         while let Some(&operation) = self.sorted.get(done) {
             done += 1;
-            self.head[operation] = self.end(self.shop.previous(operation)).max(self.end(self.before(operation)));
+            self.head[operation] = self
+                .end_time(self.shop.job_predecessor(operation))
+                .max(self.end_time(self.machine_predecessor(operation)));
             self.makespan = self.makespan.max(self.head[operation] + self.shop.time[operation]);
-            for next in [self.shop.next(operation), self.after(operation)].into_iter().flatten() {
+            for next in [self.shop.job_successor(operation), self.machine_successor(operation)].into_iter().flatten() {
                 self.in_degree[next] -= 1;
                 if self.in_degree[next] == 0 {
                     self.sorted.push(next);
@@ -162,20 +164,22 @@ impl<'a> Sequence<'a> {
         }
         for done in (0..self.sorted.len()).rev() {
             let operation = self.sorted[done];
-            self.tail[operation] = self.rest(self.shop.next(operation)).max(self.rest(self.after(operation)));
+            self.tail[operation] = self
+                .time_with_tail(self.shop.job_successor(operation))
+                .max(self.time_with_tail(self.machine_successor(operation)));
         }
         self.sorted.len() == self.shop.len()
     }
 
     /// The longest way to the end of an operation.
     #[inline]
-    pub(super) fn end(&self, operation: Option<usize>) -> i64 {
+    pub(super) fn end_time(&self, operation: Option<usize>) -> i64 {
         operation.map_or(0, |operation| self.head[operation] + self.shop.time[operation])
     }
 
     /// The longest way from the start of an operation.
     #[inline]
-    pub(super) fn rest(&self, operation: Option<usize>) -> i64 {
+    pub(super) fn time_with_tail(&self, operation: Option<usize>) -> i64 {
         operation.map_or(0, |operation| self.shop.time[operation] + self.tail[operation])
     }
 

@@ -8,7 +8,7 @@
 
 use super::schedule::Sequence;
 use super::{Schedule, Shop};
-use crate::optimize::Meter;
+use crate::optimize::StepMeter;
 use switchyard_base::rng::Rng;
 
 /// So many moves without gain, and the walk starts anew.
@@ -42,7 +42,7 @@ impl<'a> Tabu<'a> {
     }
 
     /// Looks for something better than `best` for so many steps, or until it is as good as `bound`.
-    pub(super) fn improve(&mut self, best: &mut Schedule, bound: i64, meter: &mut Meter, steps: u64) {
+    pub(super) fn improve(&mut self, best: &mut Schedule, bound: i64, meter: &mut StepMeter, steps: u64) {
         let until = meter.steps + steps;
         while best.makespan(self.shop) > bound && meter.has_left() && meter.steps < until {
             self.walks += 1;
@@ -65,7 +65,7 @@ impl<'a> Tabu<'a> {
         let mut sequence = Sequence::from_schedule(self.shop, best);
         for _ in 0..10 + self.rng.below(20) {
             let operation = self.rng.below(self.shop.len() as u64) as usize;
-            if sequence.after(operation).is_some() {
+            if sequence.machine_successor(operation).is_some() {
                 let (machine, position) = (self.shop.machine[operation], sequence.position[operation]);
                 sequence.shift(machine, position, position + 1);
                 if !sequence.compute_paths() {
@@ -77,7 +77,7 @@ impl<'a> Tabu<'a> {
         sequence
     }
 
-    fn walk(&mut self, sequence: &mut Sequence, best: &mut Schedule, bound: i64, meter: &mut Meter, until: u64) {
+    fn walk(&mut self, sequence: &mut Sequence, best: &mut Schedule, bound: i64, meter: &mut StepMeter, until: u64) {
         self.forbidden.fill(0);
         let mut best_makespan = best.makespan(self.shop);
         let (mut lowest, mut lowest_at, mut moves) = (sequence.makespan, 0, 0);
@@ -127,7 +127,7 @@ impl<'a> Tabu<'a> {
     fn critical_blocks(&mut self, sequence: &Sequence) -> Vec<(usize, usize, usize)> {
         let shop = self.shop;
         let critical = |at: i64, operation: &usize| {
-            sequence.head[*operation] == at && at + sequence.rest(Some(*operation)) == sequence.makespan
+            sequence.head[*operation] == at && at + sequence.time_with_tail(Some(*operation)) == sequence.makespan
         };
         let mut starts = (0..shop.len()).filter(|operation| critical(0, operation)).collect::<Vec<_>>();
         let mut blocks: Vec<(usize, usize, usize)> = Vec::new();
@@ -143,9 +143,9 @@ impl<'a> Tabu<'a> {
                     None => blocks.push((machine, position, position)),
                 }
             }
-            let end = sequence.end(Some(operation));
+            let end = sequence.end_time(Some(operation));
             starts.clear();
-            let next = [shop.next(operation), sequence.after(operation)];
+            let next = [shop.job_successor(operation), sequence.machine_successor(operation)];
             starts.extend(next.into_iter().flatten().filter(|next| critical(end, next)));
         }
         blocks
@@ -187,11 +187,13 @@ fn is_acyclic(sequence: &Sequence, next: Move) -> bool {
     let order = &sequence.order[next.machine];
     let (moved, reached) = (order[next.from], order[next.to]);
     if next.from < next.to {
-        let follower = sequence.shop.next(moved);
-        follower.is_none_or(|follower| follower != reached && sequence.rest(Some(reached)) > sequence.tail[follower])
+        let follower = sequence.shop.job_successor(moved);
+        follower.is_none_or(|follower| {
+            follower != reached && sequence.time_with_tail(Some(reached)) > sequence.tail[follower]
+        })
     } else {
-        let leader = sequence.shop.previous(moved);
-        leader.is_none_or(|leader| leader != reached && sequence.end(Some(reached)) > sequence.head[leader])
+        let leader = sequence.shop.job_predecessor(moved);
+        leader.is_none_or(|leader| leader != reached && sequence.end_time(Some(reached)) > sequence.head[leader])
     }
 }
 
@@ -207,15 +209,15 @@ fn estimate(sequence: &Sequence, next: Move, segment: &mut Vec<(usize, i64)>) ->
     } else {
         segment.rotate_right(1)
     }
-    let mut end = sequence.end(low.checked_sub(1).map(|position| order[position]));
+    let mut end = sequence.end_time(low.checked_sub(1).map(|position| order[position]));
     for (operation, head) in segment.iter_mut() {
-        *head = end.max(sequence.end(shop.previous(*operation)));
+        *head = end.max(sequence.end_time(shop.job_predecessor(*operation)));
         end = *head + shop.time[*operation];
     }
-    let mut rest = sequence.rest(order.get(high + 1).copied());
+    let mut rest = sequence.time_with_tail(order.get(high + 1).copied());
     let mut longest = 0;
     for &(operation, head) in segment.iter().rev() {
-        let tail = rest.max(sequence.rest(shop.next(operation)));
+        let tail = rest.max(sequence.time_with_tail(shop.job_successor(operation)));
         longest = longest.max(head + shop.time[operation] + tail);
         rest = shop.time[operation] + tail;
     }

@@ -6,7 +6,7 @@
 
 use super::Shop;
 use super::edges::{ON_MACHINE_MAX, Row, raise_heads};
-use crate::optimize::Meter;
+use crate::optimize::StepMeter;
 
 /// Something that changed, with what it was.
 #[derive(Clone, Copy)]
@@ -31,7 +31,7 @@ pub(super) struct Windows<'a> {
     pending: Vec<usize>,
     is_pending: Vec<bool>,
     /// The machine that showed the last contradiction.
-    pub(super) blamed: Option<usize>,
+    pub(super) conflict_machine: Option<usize>,
 }
 
 /// How far the changes go back.
@@ -51,7 +51,7 @@ impl<'a> Windows<'a> {
                 position[operation] = at;
                 // A job that comes twice to a machine comes in its order. The load has the operations by number.
                 for (later, &other) in load.iter().enumerate().skip(at + 1) {
-                    if (operation..other).all(|step| !shop.last[step]) {
+                    if (operation..other).all(|step| !shop.is_last[step]) {
                         successors[operation] |= 1 << later;
                     }
                 }
@@ -68,12 +68,12 @@ impl<'a> Windows<'a> {
             changes: Vec::new(),
             pending: Vec::new(),
             is_pending: vec![false; shop.by_machine.len()],
-            blamed: None,
+            conflict_machine: None,
         })
     }
 
     /// The least horizon that the windows alone do not refute, at most `above`.
-    pub(super) fn bound(&mut self, above: i64, meter: &mut Meter) -> i64 {
+    pub(super) fn bound(&mut self, above: i64, meter: &mut StepMeter) -> i64 {
         let (mut low, mut high) = (trivial_bound(self.shop), above);
         while low < high {
             let middle = low + (high - low) / 2;
@@ -103,7 +103,7 @@ impl<'a> Windows<'a> {
     }
 
     /// Sets the horizon and draws every conclusion; false when it cannot be met.
-    pub(super) fn try_horizon(&mut self, horizon: i64, meter: &mut Meter) -> bool {
+    pub(super) fn try_horizon(&mut self, horizon: i64, meter: &mut StepMeter) -> bool {
         self.horizon = horizon;
         for machine in 0..self.shop.by_machine.len() {
             self.enqueue(machine);
@@ -114,13 +114,13 @@ impl<'a> Windows<'a> {
     }
 
     /// Decides that one operation comes before another on their machine; false when that contradicts the horizon.
-    pub(super) fn decide(&mut self, first: usize, second: usize, meter: &mut Meter) -> bool {
+    pub(super) fn decide(&mut self, first: usize, second: usize, meter: &mut StepMeter) -> bool {
         self.add_successors(first, 1 << self.position[second]);
         self.enqueue(self.shop.machine[first]);
         let fits = self.raise_head(second, self.head[first] + self.shop.time[first])
             && self.raise_tail(first, self.tail[second] + self.shop.time[second]);
         if !fits {
-            self.blamed = Some(self.shop.machine[first]);
+            self.conflict_machine = Some(self.shop.machine[first]);
         }
         self.propagate(fits, meter)
     }
@@ -162,7 +162,7 @@ impl<'a> Windows<'a> {
             self.head[operation] = head;
             self.enqueue(self.shop.machine[operation]);
             head += self.shop.time[operation];
-            at = self.shop.next(operation);
+            at = self.shop.job_successor(operation);
         }
         true
     }
@@ -177,13 +177,13 @@ impl<'a> Windows<'a> {
             self.tail[operation] = tail;
             self.enqueue(self.shop.machine[operation]);
             tail += self.shop.time[operation];
-            at = self.shop.previous(operation);
+            at = self.shop.job_predecessor(operation);
         }
         true
     }
 
     /// Looks at machines until nothing changes any more; false on a contradiction.
-    fn propagate(&mut self, mut fits: bool, meter: &mut Meter) -> bool {
+    fn propagate(&mut self, mut fits: bool, meter: &mut StepMeter) -> bool {
         while let Some(machine) = self.pending.pop() {
             self.is_pending[machine] = false;
             if fits {
@@ -191,7 +191,7 @@ impl<'a> Windows<'a> {
                 meter.spend(4 * load * load + 40);
                 fits = self.propagate_machine(machine);
                 if !fits {
-                    self.blamed = Some(machine);
+                    self.conflict_machine = Some(machine);
                 }
             }
         }
@@ -275,10 +275,10 @@ fn earliest_completion(by_head: &[usize], set: u64, head: &Row, time: &Row) -> i
 fn job_heads_and_tails(shop: &Shop) -> (Vec<i64>, Vec<i64>) {
     let (mut head, mut tail) = (vec![0; shop.len()], vec![0; shop.len()]);
     for operation in 0..shop.len() {
-        head[operation] = shop.previous(operation).map_or(0, |previous| head[previous] + shop.time[previous]);
+        head[operation] = shop.job_predecessor(operation).map_or(0, |previous| head[previous] + shop.time[previous]);
     }
     for operation in (0..shop.len()).rev() {
-        tail[operation] = shop.next(operation).map_or(0, |next| tail[next] + shop.time[next]);
+        tail[operation] = shop.job_successor(operation).map_or(0, |next| tail[next] + shop.time[next]);
     }
     (head, tail)
 }

@@ -7,7 +7,7 @@
 
 use super::{Node, RESOURCES_MAX, Set};
 use crate::optimize::fit::Shares;
-use crate::optimize::{Budget, Meter, members};
+use crate::optimize::{Budget, StepMeter, set_bits};
 use std::cmp::Reverse;
 use std::collections::BTreeSet;
 use switchyard_base::order::Sort as _;
@@ -64,7 +64,7 @@ impl Packing {
     }
 
     /// `Some` when it is known whether all items fit into a set of nodes, with the node of each given item when they do.
-    pub(super) fn pack(&self, set: Set, meter: &mut Meter) -> Option<Option<Vec<usize>>> {
+    pub(super) fn pack(&self, set: Set, meter: &mut StepMeter) -> Option<Option<Vec<usize>>> {
         let mut nodes: Vec<usize> = self.order.iter().copied().filter(|node| set >> node & 1 == 1).collect();
         let room = nodes.iter().fold([0; RESOURCES_MAX], |room, &node| plus(&room, &self.capacity[node]));
         let total = self.items.iter().fold([0; RESOURCES_MAX], |total, item| plus(&total, item));
@@ -83,7 +83,7 @@ impl Packing {
         let mut turn = FIRST_TURN;
         while meter.has_left() {
             for _ in 0..2 {
-                let mut part = Meter::new(Budget(turn.min(meter.budget - meter.steps.min(meter.budget))));
+                let mut part = StepMeter::new(Budget(turn.min(meter.budget - meter.steps.min(meter.budget))));
                 let mut attempt = Attempt {
                     packing: self,
                     nodes: &nodes,
@@ -120,8 +120,8 @@ impl Packing {
     /// Whether an item that is left could come for a smaller one into a node with so much room. The smaller one fits
     /// wherever the larger would have been.
     fn could_hold_more(&self, held: Items, left: Items, room: &Amounts) -> bool {
-        members(held).any(|out| {
-            let mut larger = members(left & self.dominators[out]);
+        set_bits(held).any(|out| {
+            let mut larger = set_bits(left & self.dominators[out]);
             larger.any(|item| fits(&minus(&self.items[item], &self.items[out]), room))
         })
     }
@@ -130,7 +130,7 @@ impl Packing {
     fn node_of(&self, nodes: &[usize], held: &[Items]) -> Vec<usize> {
         let mut node_of = vec![0; self.items.len()];
         for (&node, &held) in nodes.iter().zip(held) {
-            members(held).for_each(|item| node_of[self.input_index[item]] = node);
+            set_bits(held).for_each(|item| node_of[self.input_index[item]] = node);
         }
         node_of
     }
@@ -148,7 +148,7 @@ struct Attempt<'a> {
 
 impl Attempt<'_> {
     /// Fills the next node and those after it with what is left; they may waste so much together.
-    fn fill(&mut self, left: Items, spare: Amounts, meter: &mut Meter) -> bool {
+    fn fill(&mut self, left: Items, spare: Amounts, meter: &mut StepMeter) -> bool {
         if left == 0 {
             return true;
         }
@@ -157,7 +157,7 @@ impl Attempt<'_> {
         let can_go = |item: usize| {
             self.nodes[level..].iter().any(|&node| fits(&self.packing.items[item], &self.packing.capacity[node]))
         };
-        if self.failures.contains(&(level, left)) || !members(left).all(can_go) {
+        if self.failures.contains(&(level, left)) || !set_bits(left).all(can_go) {
             return false;
         }
         let done = self.choose(left, 0, left, self.packing.capacity[node], spare, meter);
@@ -175,7 +175,7 @@ impl Attempt<'_> {
         left: Items,
         room: Amounts,
         spare: Amounts,
-        meter: &mut Meter,
+        meter: &mut StepMeter,
     ) -> bool {
         if !meter.spend(10 + u64::from(candidates.count_ones()) / 2) {
             self.gave_up = true;
@@ -184,7 +184,7 @@ impl Attempt<'_> {
         let packing = self.packing;
         let takes = |item: &usize| packing.conflicts[*item] & held == 0 && fits(&packing.items[*item], &room);
         let (mut fitting, mut all): (Items, Amounts) = (0, [0; RESOURCES_MAX]);
-        for item in members(candidates).filter(takes) {
+        for item in set_bits(candidates).filter(takes) {
             fitting |= 1 << item;
             all = plus(&all, &packing.items[item]);
         }
@@ -195,7 +195,7 @@ impl Attempt<'_> {
         }
         if fitting == 0 {
             // If one more would fit, or a larger one for one that is there, another way has it.
-            if members(left).any(|item| takes(&item)) || packing.could_hold_more(held, left, &room) {
+            if set_bits(left).any(|item| takes(&item)) || packing.could_hold_more(held, left, &room) {
                 return false;
             }
             self.held.push(held);
@@ -217,7 +217,7 @@ impl Attempt<'_> {
         // Without this one, without those like it too: which of them come in makes no difference.
         let alike =
             |item: &usize| packing.items[*item] == *demand && packing.conflicts[*item] == packing.conflicts[next];
-        let others = members(fitting).filter(|item| !alike(item)).fold(0, |others, item| others | 1 << item);
+        let others = set_bits(fitting).filter(|item| !alike(item)).fold(0, |others, item| others | 1 << item);
         self.choose(others, held, left, room, spare, meter)
     }
 }

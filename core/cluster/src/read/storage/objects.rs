@@ -5,9 +5,9 @@ use crate::read::shape::{BETA_CLASS, DEFAULT_CLASS, NO_PROVISIONER, SELECTED_NOD
 use switchyard_algorithms::kube::{Labels, NodeTerm, Operator, Requirement, Selector};
 use switchyard_base::yaml::{Node, ReadError};
 use switchyard_import::kubernetes::object::Object;
-use switchyard_import::kubernetes::objects;
 use switchyard_import::kubernetes::placement::{node_terms, selector};
-use switchyard_import::kubernetes::value::{annotation, at, invalid, list, own_labels, quantities, text_at};
+use switchyard_import::kubernetes::read_list;
+use switchyard_import::kubernetes::value::{annotation, at, list_at, own_labels, quantities, text_at, to_read_error};
 use switchyard_import::tree::{read, required, text};
 
 /// A claim that a pod mounts.
@@ -123,29 +123,30 @@ impl Volume {
 
 /// A StorageClass.
 #[derive(Clone, Debug)]
-pub struct Class {
+pub struct StorageClass {
     pub name: String,
     pub is_default: bool,
     /// `WaitForFirstConsumer`.
     pub waits_for_consumer: bool,
-    pub provisions: bool,
+    pub can_provision: bool,
     /// Where it provisions; none for everywhere.
     pub topologies: Vec<NodeTerm>,
 }
 
-impl Class {
+impl StorageClass {
     pub fn of(object: &Object) -> Result<Self, ReadError> {
         let node = object.node;
         let expression = |it: &Node| {
-            Requirement::new(required(it, "key", text)?, Operator::In, objects(it, "values", text)?).map_err(invalid)
+            Requirement::new(required(it, "key", text)?, Operator::In, read_list(it, "values", text)?)
+                .map_err(to_read_error)
         };
-        let topology = |it: &Node| Ok(term(objects(it, "matchLabelExpressions", expression)?));
+        let topology = |it: &Node| Ok(term(read_list(it, "matchLabelExpressions", expression)?));
         Ok(Self {
             name: object.name()?,
             is_default: annotation(node, DEFAULT_CLASS) == Some("true"),
             waits_for_consumer: text_at(node, &["volumeBindingMode"]) == Some("WaitForFirstConsumer"),
-            provisions: text_at(node, &["provisioner"]) != Some(NO_PROVISIONER),
-            topologies: objects(node, "allowedTopologies", topology)?,
+            can_provision: text_at(node, &["provisioner"]) != Some(NO_PROVISIONER),
+            topologies: read_list(node, "allowedTopologies", topology)?,
         })
     }
 }
@@ -155,7 +156,7 @@ fn class<'n>(node: &'n Node) -> Option<&'n str> {
 }
 
 fn modes(node: &Node) -> Vec<String> {
-    list(node, &["spec", "accessModes"]).iter().filter_map(|mode| text(mode).ok()).collect()
+    list_at(node, &["spec", "accessModes"]).iter().filter_map(|mode| text(mode).ok()).collect()
 }
 
 fn is_block(node: &Node) -> bool {

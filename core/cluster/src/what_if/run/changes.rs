@@ -25,7 +25,7 @@ impl Run<'_> {
         self.queue.on_taints(self.scheduler.cluster());
         let leaving: Vec<usize> = nodes.iter().flat_map(|id| self.movable_pods(*id)).collect();
         self.evicting.extend(&leaving);
-        self.advance(&|run| leaving.iter().all(|place| run.pods[*place].pod.bound.is_none()))
+        self.advance(&|run| leaving.iter().all(|place| run.pods[*place].pod.bound_id.is_none()))
     }
 
     /// Drains and restarts a node; false when the drain never ends.
@@ -76,15 +76,15 @@ impl Run<'_> {
         let mut own: Vec<usize> = (0..pods.len()).filter(|place| is_own(&pods[*place])).collect();
         order::sort_by_key(&mut own, |place| {
             let pod = &pods[*place];
-            let unfit = u64::from(pod.bound.is_none()) + u64::from(pod.phase != Phase::Ready);
+            let unfit = u64::from(pod.bound_id.is_none()) + u64::from(pod.phase != Phase::Ready);
             pod.ordinal.map_or((unfit, pod.created.unwrap_or(0) as u32), |ordinal| (0, ordinal))
         });
         own
     }
 
     pub fn scale(&mut self, workload: &Workload, own: &[usize], replicas: usize) {
-        let (next, pods) = (&workload.next, &self.snapshot.pods);
-        self.availability.scaled = next.workload;
+        let (next, pods) = (&workload.next_pod, &self.snapshot.pods);
+        self.availability.scaled_workload = next.workload;
         own.iter().skip(replicas).for_each(|place| self.delete(*place));
         let is_free = |ordinal: &u32| own.binary_search_by_key(&Some(*ordinal), |place| pods[*place].ordinal).is_err();
         let mut ordinals = next.ordinal.into_iter().flat_map(|first| first..).filter(is_free);

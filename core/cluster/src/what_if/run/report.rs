@@ -19,7 +19,7 @@ pub struct Caveats {
     /// What was not checked for the pods that got nodes.
     pub unchecked: Vec<String>,
     /// The pods that came back to a node during its drain.
-    pub returned: Vec<String>,
+    pub returned_pods: Vec<String>,
 }
 
 /// The ready pods, daemons aside.
@@ -27,7 +27,7 @@ pub struct Availability {
     curve: Vec<(u64, usize)>,
     workloads: Vec<Serving>,
     /// The workload whose replicas the change sets.
-    pub scaled: Option<usize>,
+    pub scaled_workload: Option<usize>,
 }
 
 #[derive(Clone, Default)]
@@ -40,15 +40,18 @@ struct Serving {
 
 impl Availability {
     pub fn of(snapshot: &Snapshot) -> Self {
-        let mut all =
-            Self { curve: vec![(0, 0)], workloads: vec![Serving::default(); snapshot.workloads.len()], scaled: None };
-        snapshot.pods.iter().filter(|pod| pod.phase == Phase::Ready).for_each(|pod| all.count(0, pod, 1));
+        let mut all = Self {
+            curve: vec![(0, 0)],
+            workloads: vec![Serving::default(); snapshot.workloads.len()],
+            scaled_workload: None,
+        };
+        snapshot.pods.iter().filter(|pod| pod.phase == Phase::Ready).for_each(|pod| all.record_change(0, pod, 1));
         all.curve.drain(..all.curve.len() - 1);
         all
     }
 
     /// Counts a pod that became ready (1) or ceased to be (-1).
-    pub fn count(&mut self, now: u64, pod: &Pod, change: isize) {
+    pub fn record_change(&mut self, now: u64, pod: &Pod, change: isize) {
         if change == 0 || pod.controller == Controller::Daemon {
             return;
         }
@@ -96,7 +99,7 @@ impl Run<'_> {
     fn hold_reason(&self, pod: &Pod) -> Option<Sentence> {
         let order =
             self.ahead_of(pod).map(|it| not_created().with_detail(Detail::AwaitsOrdinal, &[&short_key(&it.name)]));
-        order.or_else(|| pod.hold.clone()).or_else(|| quota::first_refusal(&self.quotas, pod))
+        order.or_else(|| pod.hold_reason.clone()).or_else(|| quota::first_refusal(&self.quotas, pod))
     }
 
     fn setbacks(&self) -> Vec<Setback> {
@@ -111,14 +114,17 @@ impl Run<'_> {
         );
         // A pod that was pending before is no setback, unless the change asks for it.
         let is_wanted = |place: &&usize| {
-            let is_scaled = self.availability.scaled.is_some() && pod(place).workload == self.availability.scaled;
+            let is_scaled =
+                self.availability.scaled_workload.is_some() && pod(place).workload == self.availability.scaled_workload;
             pod(place).is_unscheduled() && (**place >= self.snapshot.pods.len() || is_scaled)
         };
         let held = (0..self.snapshot.pods.len()).filter(|it| is_wanted(&it) && !self.snapshot.is_uncreated(pod(it)));
-        all.extend(held.filter_map(|place| Some((SetbackKind::Pending, place, pod(&place).hold.clone()?))));
+        all.extend(held.filter_map(|place| Some((SetbackKind::Pending, place, pod(&place).hold_reason.clone()?))));
         let name = |id: PodId| pod(&self.pod_indices[id.0 as usize]).name.as_str();
-        for (template, line) in self.queue.lines().filter(|(_, line)| line.iter().any(|place| is_wanted(&place))) {
-            let obstacles = Obstacles { cluster: self.scheduler.cluster(), pod: pod(&line[0]), name: &name };
+        for (template, line) in
+            self.queue.pods_by_template().filter(|(_, line)| line.iter().any(|place| is_wanted(&place)))
+        {
+            let obstacles = Obstacles { cluster: self.scheduler.cluster(), pod: pod(&line[0]), pod_name: &name };
             let cause = obstacles.cause(&Verdict::all(&self.scheduler, *template));
             all.extend(line.iter().filter(is_wanted).map(|place| (SetbackKind::Pending, *place, cause.clone())));
         }

@@ -1,7 +1,7 @@
 //! Each client's way through the logs: its sends go forward, and its polls go forward entry by entry.
 
 use super::Errors;
-use super::logs::{Logs, name, source};
+use super::logs::{Logs, format_call, format_key};
 use super::steps::{Step, Steps};
 use crate::workload::calls::Call;
 use std::collections::BTreeMap;
@@ -17,7 +17,7 @@ pub(super) fn check(steps: &Steps, logs: &Logs, errors: &mut Errors) {
             Step::Send { key, offset: Some(offset), .. } => {
                 if let Some((before, earlier)) = sent.insert(key, (offset, call)).filter(|(it, _)| *it > offset) {
                     errors.add("nonmonotonic-send", &[earlier, call], || {
-                        let (key, source) = (name(key), source(call));
+                        let (key, source) = (format_key(key), format_call(call));
                         format!("a client's send to key {key} got offset {offset} from {source}, after one at {before}")
                     });
                 }
@@ -38,14 +38,14 @@ pub(super) fn check(steps: &Steps, logs: &Logs, errors: &mut Errors) {
 }
 
 fn check_move(logs: &Logs, key: &str, [(from, earlier), (to, call)]: [(i64, &Call); 2], errors: &mut Errors) {
-    let ([back, skip], scope) = match earlier.invoked == call.invoked {
+    let ([back, skip], scope) = match earlier.invoke_index == call.invoke_index {
         true => (["int-nonmonotonic-poll", "int-poll-skip"], "within a poll"),
         false => (["nonmonotonic-poll", "poll-skip"], "between 2 polls of a client"),
     };
-    let moved = || format!("{scope}, {} went from offset {from} of key {} to {to}", source(call), name(key));
+    let moved = || format!("{scope}, {} went from offset {from} of key {} to {to}", format_call(call), format_key(key));
     if to <= from {
         errors.add(back, &[earlier, call], || format!("{}, which is not forward", moved()));
-    } else if let Some(next) = logs.next(key, from).filter(|next| *next < to) {
+    } else if let Some(next) = logs.next_offset(key, from).filter(|next| *next < to) {
         errors.add(skip, &[earlier, call], || format!("{}, and skipped {next}", moved()));
     }
 }

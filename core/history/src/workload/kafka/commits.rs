@@ -4,7 +4,7 @@
 //! if nobody committed it, or if a higher commit began after all commits of it and was acknowledged before the listing.
 
 use super::Errors;
-use super::logs::{name, source};
+use super::logs::{format_call, format_key};
 use super::steps::{Step, Steps};
 use crate::workload::calls::Call;
 use std::collections::BTreeMap;
@@ -24,7 +24,7 @@ const RECENT_COMMITS_MAX: usize = 64;
 pub(super) fn check(steps: &Steps, errors: &mut Errors) {
     // A listing can show every commit that began before its own end, so that is where it takes its turn.
     let mut steps: Vec<_> = steps.iter().collect();
-    steps.sort_by_key(|(call, step)| if matches!(step, Step::Assign(_)) { call.ended } else { call.invoked });
+    steps.sort_by_key(|(call, step)| if matches!(step, Step::Assign(_)) { call.end_index } else { call.invoke_index });
     let mut keys: BTreeMap<&str, Commits> = BTreeMap::new();
     for &(call, ref step) in steps {
         match step {
@@ -45,14 +45,14 @@ pub(super) fn check(steps: &Steps, errors: &mut Errors) {
 impl<'c> Commits<'c> {
     fn add(&mut self, call: &'c Call<'c>, offset: i64) {
         let end = self.ends.entry(offset).or_default();
-        *end = call.answer().map_or(usize::MAX, |_| call.ended.max(*end));
+        *end = call.answer().map_or(usize::MAX, |_| call.end_index.max(*end));
         self.acknowledged.extend(call.answer().map(|_| (offset, call)));
     }
 
     fn check(&self, assign: &Call, key: &str, listed: Option<i64>, errors: &mut Errors) {
         let said = || {
             let offset = listed.map_or("no offset".to_owned(), |offset| format!("offset {offset}"));
-            format!("{} listed {offset} as committed for key {}", source(assign), name(key))
+            format!("{} listed {offset} as committed for key {}", format_call(assign), format_key(key))
         };
         let end = listed.and_then(|offset| self.ends.get(&offset).copied());
         // Many nodes list 0 for a key without a commit, from which a client starts all the same.
@@ -60,11 +60,11 @@ impl<'c> Commits<'c> {
             return errors.add("unexpected-commit", &[assign], || format!("{}, which no client committed", said()));
         }
         let supersedes = |(offset, commit): &&(i64, &Call)| {
-            commit.ended < assign.invoked && Some(*offset) > listed && Some(commit.invoked) > end
+            commit.end_index < assign.invoke_index && Some(*offset) > listed && Some(commit.invoke_index) > end
         };
         if let Some((offset, commit)) = self.acknowledged.iter().rev().take(RECENT_COMMITS_MAX).find(supersedes) {
             errors.add("lost-commit", &[commit, assign], || {
-                format!("{}, though {} had acknowledged the commit of {offset}", said(), source(commit))
+                format!("{}, though {} had acknowledged the commit of {offset}", said(), format_call(commit))
             });
         }
     }

@@ -3,7 +3,7 @@
 use super::Errors;
 use super::steps::{Record, Step, Steps};
 use crate::Value;
-use crate::workload::calls::{Call, comparable, format_json};
+use crate::workload::calls::{Call, canonical_value, format_json};
 use crate::workload::{Edn, Kind};
 use serde_json::Value as Json;
 use std::collections::{BTreeMap, BTreeSet};
@@ -37,7 +37,7 @@ impl<'c> Logs<'c> {
                         let log = logs.entry(key).or_default();
                         for &(offset, message) in records {
                             log.add_record(call, key, (offset, message), errors);
-                            log.polled.entry(comparable(message)).or_insert((message, call));
+                            log.polled.entry(canonical_value(message)).or_insert((message, call));
                             log.highest_polled = log.highest_polled.max(Some(offset));
                         }
                     }
@@ -56,7 +56,7 @@ impl<'c> Logs<'c> {
     }
 
     /// The first offset of `key` after `offset` at which a message was seen.
-    pub(super) fn next(&self, key: &str, offset: i64) -> Option<i64> {
+    pub(super) fn next_offset(&self, key: &str, offset: i64) -> Option<i64> {
         self.0.get(key)?.records.range((Excluded(offset), Unbounded)).next().map(|(next, _)| *next)
     }
 
@@ -66,14 +66,14 @@ impl<'c> Logs<'c> {
         for &(send, ref step) in steps {
             let Step::Send { key, message, offset } = *step else { continue };
             let Some(log) = self.0.get(key) else { continue };
-            let named = || format!("message {} of key {}", format_json(message), name(key));
-            match (log.polled.get(&comparable(message)), offset) {
+            let named = || format!("message {} of key {}", format_json(message), format_key(key));
+            match (log.polled.get(&canonical_value(message)), offset) {
                 (Some((_, poll)), _) if send.outcome() == Kind::Fail => errors.add("G1a", &[send, poll], || {
-                    format!("{} was polled from {}, though {} to its send", named(), poll.node(), send.failure())
+                    format!("{} was polled from {}, though {} to its send", named(), poll.node(), send.failure_text())
                 }),
                 (None, Some(offset)) => {
                     let never =
-                        || format!("{} got offset {offset} from {}, and was never polled", named(), source(send));
+                        || format!("{} got offset {offset} from {}, and was never polled", named(), format_call(send));
                     if let Some(later) = log.highest_polled.filter(|later| *later > offset) {
                         errors.add("lost-write", &[send], || format!("{}, though offset {later} was", never()));
                     }
@@ -81,16 +81,16 @@ impl<'c> Logs<'c> {
                 }
                 _ => {}
             }
-            sent.insert((key, comparable(message)));
+            sent.insert((key, canonical_value(message)));
         }
         for (key, log) in &self.0 {
             for (_, (message, poll)) in log.polled.iter().filter(|(it, _)| !sent.contains(&(key, (*it).clone()))) {
                 errors.add("unexpected", &[poll], || {
                     format!(
                         "{} returned message {} of key {}, which nobody sent",
-                        source(poll),
+                        format_call(poll),
                         format_json(message),
-                        name(key)
+                        format_key(key)
                     )
                 });
             }
@@ -121,26 +121,27 @@ impl<'c> Log<'c> {
         let (other, first) = *self.records.entry(offset).or_insert((message, call));
         if other != message {
             errors.add("inconsistent-offsets", &[first, call], || {
-                let [one, two] =
-                    [(other, first), (message, call)].map(|(it, by)| format!("{} by {}", format_json(it), source(by)));
-                format!("offset {offset} of key {} has 2 messages: {one}, and {two}", name(key))
+                let [one, two] = [(other, first), (message, call)]
+                    .map(|(it, by)| format!("{} by {}", format_json(it), format_call(by)));
+                format!("offset {offset} of key {} has 2 messages: {one}, and {two}", format_key(key))
             });
         }
-        let (other, first) = *self.offsets.entry(comparable(message)).or_insert((offset, call));
+        let (other, first) = *self.offsets.entry(canonical_value(message)).or_insert((offset, call));
         if other != offset {
             errors.add("duplicate", &[first, call], || {
-                let [one, two] = [(other, first), (offset, call)].map(|(it, by)| format!("{it} by {}", source(by)));
-                format!("message {} of key {} has 2 offsets: {one}, and {two}", format_json(message), name(key))
+                let [one, two] =
+                    [(other, first), (offset, call)].map(|(it, by)| format!("{it} by {}", format_call(by)));
+                format!("message {} of key {} has 2 offsets: {one}, and {two}", format_json(message), format_key(key))
             });
         }
     }
 }
 
-pub(super) fn name(key: &str) -> String {
+pub(super) fn format_key(key: &str) -> String {
     format_json(&key.into())
 }
 
 /// Such as `n1 at 4.2 s`.
-pub(super) fn source(call: &Call) -> String {
-    format!("{} at {}", call.node(), call.time())
+pub(super) fn format_call(call: &Call) -> String {
+    format!("{} at {}", call.node(), call.time_text())
 }

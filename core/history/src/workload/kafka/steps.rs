@@ -28,7 +28,7 @@ pub(super) fn parse<'c>(calls: &'c [Call<'c>], part: &mut CheckResult) -> Vec<(&
     for call in calls {
         let step = step(call, &call.end.value).or_else(|| {
             part.add_finding("malformed", || {
-                call.malformed("keys that are strings, and offsets that are integers of 64 bits")
+                call.malformed_finding("keys that are strings, and offsets that are integers of 64 bits")
             });
             step(call, &call.invoke.value)
         });

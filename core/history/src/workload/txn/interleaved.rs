@@ -28,12 +28,12 @@ pub(super) fn find(history: &History, calls: &[&Call]) -> Option<Finding> {
             let Access::Read(key, value) = access else { return None };
             let writer = *writers.get(&(key, value))?;
             let (write, read) = (calls[writer], calls[reader]);
-            (write.ended < read.invoked && write.invoke.node == read.invoke.node).then_some((key, writer))
+            (write.end_index < read.invoke_index && write.invoke.node == read.invoke.node).then_some((key, writer))
         });
         let reads: Vec<_> = reads.take(READS_MAX).collect();
         let mut pairs = reads.iter().flat_map(|one| reads.iter().map(move |other| (*one, *other)));
         let ((x, first), (y, second)) = pairs.find(|&((x, first), (y, second))| {
-            let overlap = first < second && calls[second].invoked < calls[first].ended;
+            let overlap = first < second && calls[second].invoke_index < calls[first].end_index;
             overlap && x != y && written.contains(&(first, y)) && written.contains(&(second, x))
         })?;
         Some(finding([x, y], [first, second, reader].map(|it| calls[it])))
@@ -41,11 +41,11 @@ pub(super) fn find(history: &History, calls: &[&Call]) -> Option<Finding> {
 }
 
 fn finding([x, y]: [&Value; 2], calls: [&Call; 3]) -> Finding {
-    let [first, second, reader] = calls.map(|call| call.invoked + 1);
+    let [first, second, reader] = calls.map(|call| call.invoke_index + 1);
     let sentence = format!(
         "G0, dirty write: the writes of transactions interleave. In history.edn, lines {first} and {second} both wrote #{x} \
          and #{y} on {}, and line {reader} then read #{x} from the one and #{y} from the other",
         calls[2].node(),
     );
-    Finding::new("G0", sentence, calls.map(|call| call.ended)).with_rules(Rules::Strict)
+    Finding::new("G0", sentence, calls.map(|call| call.end_index)).with_rules(Rules::Strict)
 }

@@ -9,7 +9,7 @@ use super::{builtin, parsed};
 use switchyard_base::clock::Duration;
 
 fn breaks(threat: &Threat, seed: u64, promise: Guarantee) -> bool {
-    Sim::run(threat, seed).ledger.broken.contains_key(&promise)
+    Sim::run(threat, seed).checker.violations.contains_key(&promise)
 }
 
 fn fates(threat: &Threat) -> Vec<AttackOutcome> {
@@ -19,8 +19,8 @@ fn fates(threat: &Threat) -> Vec<AttackOutcome> {
 
 /// The built-in violates the property, keeps it with the defence on, and then the attacker's last step has this fate.
 fn duel(name: &str, promise: Guarantee, defence: Defence, outcome: Option<AttackOutcome>) {
-    let (open, guarded) = (builtin(name), builtin(name).switched(defence));
-    assert!(!open.has(defence));
+    let (open, guarded) = (builtin(name), builtin(name).with_toggled(defence));
+    assert!(!open.has_defence(defence));
     for seed in 0..10 {
         assert!(breaks(&open, seed, promise), "{name}, seed {seed}");
         assert!(!breaks(&guarded, seed, promise), "{name} with {defence:?}, seed {seed}");
@@ -34,8 +34,8 @@ fn refused(refusal: Refusal) -> Option<AttackOutcome> {
 
 #[test]
 fn a_replayed_submit_fails_on_numbered_records_or_signed_commands() {
-    duel("replayed-submit", Guarantee::Authenticity, Defence::Encryption, refused(Refusal::RecordSeen));
-    duel("replayed-submit", Guarantee::Authenticity, Defence::Signatures, refused(Refusal::SerialSeen));
+    duel("replayed-submit", Guarantee::Authenticity, Defence::Encryption, refused(Refusal::ReplayedRecord));
+    duel("replayed-submit", Guarantee::Authenticity, Defence::Signatures, refused(Refusal::ReplayedSerial));
 }
 
 #[test]
@@ -43,7 +43,7 @@ fn a_forged_heartbeat_fails_on_certificates() {
     duel("forged-heartbeat", Guarantee::Detection, Defence::Certificates, refused(Refusal::NoCertificate));
     let workers = |threat: Threat| threat.run(1).spans.iter().map(|span| span.lane).collect::<Vec<_>>();
     assert_eq!(workers(builtin("forged-heartbeat")), [2]);
-    assert_eq!(workers(builtin("forged-heartbeat").switched(Defence::Certificates)), [2, 3]);
+    assert_eq!(workers(builtin("forged-heartbeat").with_toggled(Defence::Certificates)), [2, 3]);
 }
 
 #[test]
@@ -60,7 +60,7 @@ fn eavesdropping_fails_on_encryption() {
 #[test]
 fn a_stolen_token_drains_nothing_beyond_its_role() {
     duel("stolen-token", Guarantee::Availability, Defence::Roles, refused(Refusal::Role));
-    let mut operator = builtin("stolen-token").switched(Defence::Roles);
+    let mut operator = builtin("stolen-token").with_toggled(Defence::Roles);
     operator.clients[0].role = Role::Operator;
     assert!(breaks(&operator, 1, Guarantee::Availability));
 }
@@ -79,7 +79,7 @@ fn a_stolen_token_expires() {
 
 #[test]
 fn a_stolen_key_serves_until_its_certificate_expires() {
-    let mut threat = builtin("forged-heartbeat").switched(Defence::Certificates).switched(Defence::Rotation);
+    let mut threat = builtin("forged-heartbeat").with_toggled(Defence::Certificates).with_toggled(Defence::Rotation);
     threat.attacker.stolen_keys = vec!["w1".to_owned()];
     threat.certificate_lifetime = Duration::from_millis(600);
     assert_eq!(
@@ -90,7 +90,7 @@ fn a_stolen_key_serves_until_its_certificate_expires() {
 
 #[test]
 fn a_stolen_key_opens_no_recorded_session() {
-    let mut threat = builtin("curious-neighbour").switched(Defence::Encryption);
+    let mut threat = builtin("curious-neighbour").with_toggled(Defence::Encryption);
     threat.attacker.stolen_keys = vec!["w1".to_owned(), "n1".to_owned()];
     assert!(!breaks(&threat, 1, Guarantee::Confidentiality));
 }
@@ -104,7 +104,7 @@ fn an_altered_command_fails_on_signatures() {
 #[test]
 fn an_edit_of_the_audit_log_shows_in_a_hash_chain() {
     duel("edited-audit-log", Guarantee::TamperEvidence, Defence::AuditChain, Some(AttackOutcome::Succeeded));
-    assert_eq!(Sim::run(&builtin("edited-audit-log").switched(Defence::AuditChain), 1).ledger.failed_audits, [1]);
+    assert_eq!(Sim::run(&builtin("edited-audit-log").with_toggled(Defence::AuditChain), 1).checker.failed_audits, [1]);
 }
 
 #[test]
@@ -170,7 +170,7 @@ fn a_handshake_delays_a_message_by_one_round_trip() {
     let sent = |threat: &Threat, label| {
         Sim::run(threat, 1).recording.messages.into_iter().find(|message| message.label == label).expect("it is sent")
     };
-    let encrypted = plain.switched(Defence::Encryption);
+    let encrypted = plain.with_toggled(Defence::Encryption);
     let (before, after) = (sent(&plain, "Drain w1").sent, sent(&encrypted, "Drain w1").sent);
     assert_eq!(Some(after), sent(&encrypted, "Welcome").arrived);
     assert!((40_000..=48_000).contains(&(after - before)));

@@ -146,13 +146,13 @@ fn in_no_run_is_anything_learned_or_sent_that_cannot_be_derived_from_what_was_se
         let threat = random_threat(seed);
         threat.check().expect("it is valid");
         let sim = Sim::run(&threat, seed);
-        let (intruder, fixpoint) = (&sim.attacker_state, Fixpoint::new(&sim.attacker_state.seen, &[]));
+        let (intruder, fixpoint) = (&sim.attacker_state, Fixpoint::new(&sim.attacker_state.seen_terms, &[]));
         assert!(intruder.knowledge.terms().iter().all(|term| fixpoint.has(term)), "seed {seed}");
         assert!(!fixpoint.has(&Term::PrivateKey(Key::Authority)));
         let leaked = fixpoint.has(&Term::Nonce(Nonce::Input { client: 0, serial: 1 }));
-        assert_eq!(leaked, sim.ledger.broken.contains_key(&Guarantee::Confidentiality), "seed {seed}");
-        if let Some((seen, term)) = intruder.sent.first() {
-            assert!(Fixpoint::new(&intruder.seen[..*seen], std::slice::from_ref(term)).has(term), "seed {seed}");
+        assert_eq!(leaked, sim.checker.violations.contains_key(&Guarantee::Confidentiality), "seed {seed}");
+        if let Some((seen, term)) = intruder.sent_terms.first() {
+            assert!(Fixpoint::new(&intruder.seen_terms[..*seen], std::slice::from_ref(term)).has(term), "seed {seed}");
             sent += 1;
         }
         leaks += u32::from(leaked);
@@ -166,7 +166,7 @@ fn with_every_defence_an_attacker_without_keys_can_only_delay() {
         let mut threat = Threat { defences: Defence::ALL.into(), ..random_threat(seed) };
         threat.attacker.captured.clear();
         threat.attacker.stolen_keys.clear();
-        let broken = Sim::run(&threat, seed).ledger.broken;
+        let broken = Sim::run(&threat, seed).checker.violations;
         assert!(broken.keys().all(|promise| *promise == Guarantee::Availability), "seed {seed}: {broken:?}");
     }
 }

@@ -14,7 +14,7 @@ use switchyard_base::ids::{NodeId, TaskId};
 
 /// Room for a task that waits.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
-pub(super) struct Slot {
+pub(super) struct ReservedSlot {
     pub start: Time,
     pub node: NodeId,
 }
@@ -28,7 +28,7 @@ pub(super) struct Plan {
     held: Vec<Held>,
     now: Time,
     /// The most that became free anywhere since this was last taken; `None` when nothing did.
-    pub freed: Option<Amounts>,
+    pub max_freed: Option<Amounts>,
 }
 
 /// As much as any task can need.
@@ -88,7 +88,7 @@ impl Plan {
         for held in self.held.clone() {
             self.reserve(held.node, self.now, held.end, &held.need);
         }
-        self.freed = Some(EVERYTHING);
+        self.max_freed = Some(EVERYTHING);
     }
 
     /// Brings the plan from what ran at the last look to what runs now. Tasks mostly keep their order.
@@ -117,7 +117,7 @@ impl Plan {
 
     fn reserve(&mut self, node: NodeId, from: Time, to: Time, need: &Amounts) {
         if let Some(place) = self.index_of(node) {
-            self.profiles[place].change(from, to, &need.map(|need| -need));
+            self.profiles[place].add_free(from, to, &need.map(|need| -need));
         }
     }
 
@@ -125,9 +125,9 @@ impl Plan {
         if from < to
             && let Some(place) = self.index_of(node)
         {
-            let most = self.profiles[place].change(from, to, need);
-            let freed = self.freed.unwrap_or(most);
-            self.freed = Some([0, 1, 2].map(|resource| freed[resource].max(most[resource])));
+            let most = self.profiles[place].add_free(from, to, need);
+            let freed = self.max_freed.unwrap_or(most);
+            self.max_freed = Some([0, 1, 2].map(|resource| freed[resource].max(most[resource])));
         }
     }
 
@@ -136,20 +136,20 @@ impl Plan {
         self.profiles.iter().any(AvailabilityProfile::is_overdrawn)
     }
 
-    fn end(&self, slot: Slot, item: &Item) -> Option<Time> {
+    fn end(&self, slot: ReservedSlot, item: &Item) -> Option<Time> {
         Some(slot.start + self.profiles[self.index_of(slot.node)?].time_for(item.remaining))
     }
 
     /// The earliest slot for a task; the lowest node on ties, `None` when no machine is large enough. With a slot that it
     /// has, one that comes before that.
-    pub fn earliest(&mut self, item: &Item, has: Option<Slot>) -> Option<Slot> {
+    pub fn earliest_slot(&mut self, item: &Item, has: Option<ReservedSlot>) -> Option<ReservedSlot> {
         let need = item.demand.amounts();
         let mut best = has;
         for course in &mut self.profiles {
             let latest = best.map_or(Time::NEVER, |best| best.start);
             let own = has.filter(|slot| slot.node == course.node).map_or(Time::NEVER, |slot| slot.start);
-            if let Some(start) = course.earliest(&need, course.time_for(item.remaining), latest, own) {
-                let slot = Slot { start, node: course.node };
+            if let Some(start) = course.earliest_start(&need, course.time_for(item.remaining), latest, own) {
+                let slot = ReservedSlot { start, node: course.node };
                 best = Some(best.map_or(slot, |best| best.min(slot)));
             }
         }
@@ -157,7 +157,7 @@ impl Plan {
     }
 
     /// Sets room aside. False when the machine is gone.
-    pub fn insert(&mut self, slot: Slot, item: &Item) -> bool {
+    pub fn insert(&mut self, slot: ReservedSlot, item: &Item) -> bool {
         let end = self.end(slot, item);
         end.is_some_and(|end| {
             self.reserve(slot.node, slot.start, end, &item.demand.amounts());
@@ -166,14 +166,14 @@ impl Plan {
     }
 
     /// Gives room back that was set aside.
-    pub fn remove(&mut self, slot: Slot, item: &Item) {
+    pub fn remove(&mut self, slot: ReservedSlot, item: &Item) {
         if let Some(end) = self.end(slot, item) {
             self.release(slot.node, slot.start.max(self.now), end, &item.demand.amounts());
         }
     }
 
     /// Moves a task's room forward. Where the two overlap, nothing changes.
-    pub fn shift(&mut self, from: Slot, to: Slot, item: &Item) {
+    pub fn shift(&mut self, from: ReservedSlot, to: ReservedSlot, item: &Item) {
         let (Some(old_end), Some(new_end)) = (self.end(from, item), self.end(to, item)) else { return };
         let need = item.demand.amounts();
         let overlap = from.node == to.node && from.start < new_end;
@@ -183,7 +183,7 @@ impl Plan {
     }
 
     /// A task begins to run in the room that was set aside for it.
-    pub fn start(&mut self, slot: Slot, item: &Item) {
+    pub fn start(&mut self, slot: ReservedSlot, item: &Item) {
         if let Some(end) = self.end(slot, item) {
             self.held.push(Held { task: item.task, node: slot.node, end, need: item.demand.amounts() });
         }
@@ -191,7 +191,7 @@ impl Plan {
 
     /// What can run from now on, on each machine: for tasks that need at least `least`.
     pub fn gaps(&self, least: &Amounts) -> Gaps<'_> {
-        let gaps = self.profiles.iter().map(|course| (course, course.room(least)));
+        let gaps = self.profiles.iter().map(|course| (course, course.free_span(least)));
         Gaps { now: self.now, gaps: gaps.filter(|(_, room)| room.fits(least, self.now + Duration(1))).collect() }
     }
 }
@@ -204,7 +204,7 @@ pub(super) struct Gaps<'a> {
 
 impl Gaps<'_> {
     /// The first machine on which a task that needs so much for so long can run now.
-    pub fn node(&self, need: &Amounts, work: Duration) -> Option<NodeId> {
+    pub fn first_fitting_node(&self, need: &Amounts, work: Duration) -> Option<NodeId> {
         let fits =
             |(course, room): &&(&AvailabilityProfile, FreeSpan)| room.fits(need, self.now + course.time_for(work));
         self.gaps.iter().find(fits).map(|(course, _)| course.node)

@@ -6,7 +6,7 @@ mod windows;
 use std::cell::OnceCell;
 use switchyard_base::clock::{Duration, Time};
 use switchyard_base::ids::NodeId;
-use windows::Bounds;
+use windows::WindowBounds;
 
 /// Amounts that may fall below zero, when more is promised than there will be.
 pub(super) type Amounts = [i64; 3];
@@ -32,19 +32,19 @@ pub(super) struct AvailabilityProfile {
     blocks: Vec<Block>,
     /// When the first step of each block begins.
     begins: Vec<Time>,
-    bounds: Bounds,
+    bounds: WindowBounds,
 }
 
 #[derive(Clone)]
 struct Block {
     steps: Vec<Step>,
     /// Empty after a change.
-    range: OnceCell<Range>,
+    range: OnceCell<FreeRange>,
 }
 
 /// Of each resource, the least and the most that is free in some steps.
 #[derive(Clone, Copy)]
-struct Range {
+struct FreeRange {
     min: Amounts,
     max: Amounts,
 }
@@ -62,7 +62,7 @@ struct StepIndex {
     step: usize,
 }
 
-impl Range {
+impl FreeRange {
     const EMPTY: Self = Self { min: [i64::MAX; 3], max: [i64::MIN; 3] };
 
     fn including(self, free: &Amounts) -> Self {
@@ -75,15 +75,15 @@ impl Block {
         Self { steps, range: OnceCell::new() }
     }
 
-    fn range(&self) -> &Range {
-        self.range.get_or_init(|| self.steps.iter().fold(Range::EMPTY, |range, step| range.including(&step.free)))
+    fn range(&self) -> &FreeRange {
+        self.range.get_or_init(|| self.steps.iter().fold(FreeRange::EMPTY, |range, step| range.including(&step.free)))
     }
 }
 
 impl AvailabilityProfile {
     pub fn new(node: NodeId, speed: u32, now: Time, free: Amounts) -> Self {
         let blocks = vec![Block::new(vec![Step { at: now, free }])];
-        Self { node, speed, blocks, begins: vec![now], bounds: Bounds::default() }
+        Self { node, speed, blocks, begins: vec![now], bounds: WindowBounds::default() }
     }
 
     /// How long some work takes here, and at least a moment.
@@ -137,8 +137,8 @@ impl AvailabilityProfile {
     }
 
     /// Adds `change` to what is free from `from` until `to`; returns the most that is free there then.
-    pub fn change(&mut self, from: Time, to: Time, change: &Amounts) -> Amounts {
-        let mut most = Range::EMPTY.max;
+    pub fn add_free(&mut self, from: Time, to: Time, change: &Amounts) -> Amounts {
+        let mut most = FreeRange::EMPTY.max;
         if from >= to {
             return most;
         }
@@ -147,14 +147,14 @@ impl AvailabilityProfile {
         let mut next = first;
         let last = loop {
             let block = &mut self.blocks[next.block];
-            let mut before = Range::EMPTY;
+            let mut before = FreeRange::EMPTY;
             while let Some(step) = block.steps.get_mut(next.step).filter(|step| step.at < to) {
                 before = before.including(&step.free);
                 step.free = zip_with(&step.free, change, |free, change| free + change);
                 next.step += 1;
             }
             block.range.take();
-            let risen = Range { max: zip_with(&before.max, change, |free, change| free + change), ..before };
+            let risen = FreeRange { max: zip_with(&before.max, change, |free, change| free + change), ..before };
             most = zip_with(&most, &risen.max, i64::max);
             if gives {
                 self.bounds.invalidate(next.block, &risen);
@@ -220,7 +220,7 @@ impl AvailabilityProfile {
     }
 
     /// How much is free from now on without a break, as far as that is enough for something that needs `least`.
-    pub fn room(&self, least: &Amounts) -> FreeSpan {
+    pub fn free_span(&self, least: &Amounts) -> FreeSpan {
         let mut free = self.blocks[0].steps[0].free;
         let mut room = vec![(self.blocks[0].steps[0].at, free)];
         for block in &self.blocks {

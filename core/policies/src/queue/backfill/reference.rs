@@ -9,7 +9,7 @@ use switchyard_base::rng::Rng;
 
 /// Room for a task that waits.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-struct Slot {
+struct ReservedSlot {
     pub start: Time,
     pub node: NodeId,
 }
@@ -53,29 +53,29 @@ impl Plan {
     }
 
     /// The earliest slot for a task; the lowest node on ties, `None` when no machine is large enough.
-    pub fn earliest(&self, item: &Item) -> Option<Slot> {
+    pub fn earliest(&self, item: &Item) -> Option<ReservedSlot> {
         let slots = self.profiles.iter().filter_map(|course| {
             let start = course.earliest(&item.demand, course.time_for(item.remaining))?;
-            Some(Slot { start, node: course.node })
+            Some(ReservedSlot { start, node: course.node })
         });
         slots.min_by_key(|slot| (slot.start, slot.node))
     }
 
     /// Whether there is room for a task at `slot`.
-    pub fn fits(&self, slot: Slot, item: &Item) -> bool {
+    pub fn fits(&self, slot: ReservedSlot, item: &Item) -> bool {
         let course = self.profiles.iter().find(|course| course.node == slot.node);
         course.is_some_and(|course| course.fits(slot.start, &item.demand, course.time_for(item.remaining)))
     }
 
     /// Sets room aside that there is.
-    pub fn insert(&mut self, slot: Slot, item: &Item) {
+    pub fn insert(&mut self, slot: ReservedSlot, item: &Item) {
         if let Some(course) = self.profile_mut(slot.node) {
             course.change(slot.start, course.time_for(item.remaining), |free| free.take(&item.demand));
         }
     }
 
     /// Gives room back that was set aside.
-    pub fn remove(&mut self, slot: Slot, item: &Item) {
+    pub fn remove(&mut self, slot: ReservedSlot, item: &Item) {
         if let Some(course) = self.profile_mut(slot.node) {
             course.change(slot.start, course.time_for(item.remaining), |free| free.give(&item.demand));
         }
@@ -145,7 +145,7 @@ struct ReferenceBackfill {
 #[derive(Clone)]
 struct Waiting {
     item: Item,
-    slot: Option<Slot>,
+    slot: Option<ReservedSlot>,
 }
 
 impl ReferenceBackfill {

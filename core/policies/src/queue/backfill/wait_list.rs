@@ -3,7 +3,7 @@
 //!
 //! A task that leaves leaves its place empty. When most places are, the others move together.
 
-use super::plan::Slot;
+use super::plan::ReservedSlot;
 use super::profile::Amounts;
 use crate::queue::Item;
 use switchyard_base::clock::Duration;
@@ -13,7 +13,7 @@ use switchyard_base::ids::{Resources, TaskId};
 #[derive(Clone)]
 pub(super) struct Waiting {
     pub item: Item,
-    pub slot: Option<Slot>,
+    pub slot: Option<ReservedSlot>,
 }
 
 /// The least of each resource, and of time, that any of some tasks asks for.
@@ -76,12 +76,12 @@ impl WaitList {
         (self.first..self.entries.len()).find(is)
     }
 
-    pub fn before(&self, place: usize) -> usize {
+    pub fn count_before(&self, place: usize) -> usize {
         self.entries[..place].iter().flatten().count()
     }
 
     /// The minimum request over all waiting tasks.
-    pub fn least(&self) -> MinRequest {
+    pub fn min_request(&self) -> MinRequest {
         self.tree.first().copied().unwrap_or(NOTHING)
     }
 

@@ -6,11 +6,11 @@
 //!
 //! A binary heap by the numbers before aging gives the order in which tasks are listed: the first of them stand in the trace
 //! as a decision's candidates, so the heap's layout is part of every fingerprint. It is that of
-//! [`Ordered`](crate::queue::ordered::Ordered), with an index that makes any removal cheap.
+//! [`TaskHeap`](crate::queue::ordered::Ordered), with an index that makes any removal cheap.
 
 use super::search_tree::SearchTree;
 use crate::queue::Item;
-use crate::queue::ordered::Waiting;
+use crate::queue::task_heap::HeapEntry;
 use std::collections::BTreeMap;
 use switchyard_base::clock::{Duration, Time};
 use switchyard_base::ids::TaskId;
@@ -23,7 +23,7 @@ pub(super) struct AgingQueue {
     /// Ranks are the number as of the run's first interval, the turn and the id.
     tree: SearchTree<(i128, i64, TaskId)>,
     /// Tasks with their keys in `tree`.
-    heap: Vec<(Waiting, u128)>,
+    heap: Vec<(HeapEntry, u128)>,
     /// Invariant: the place of each key in `heap`.
     positions: BTreeMap<u128, usize>,
     pushes: u64,
@@ -53,7 +53,7 @@ impl AgingQueue {
         self.tree.insert(((number, turn, item.task), key));
         let mut place = self.heap.len();
         self.positions.insert(key, place);
-        self.heap.push((Waiting { key: priority, tie: turn, item }, key));
+        self.heap.push((HeapEntry { key: priority, tie: turn, item }, key));
         while let Some(parent) = parent(place).filter(|parent| self.heap[place].0 > self.heap[*parent].0) {
             self.swap(place, parent);
             place = parent;
@@ -74,13 +74,13 @@ impl AgingQueue {
         self.take(place)
     }
 
-    pub fn iter(&self) -> impl ExactSizeIterator<Item = &Waiting> {
+    pub fn iter(&self) -> impl ExactSizeIterator<Item = &HeapEntry> {
         self.heap.iter().map(|(waiting, _)| waiting)
     }
 
     fn index_of_first(&self, now: Time) -> Option<usize> {
         let passed = self.tree.min_up_to(key(now.0 % self.interval.0, u64::MAX));
-        let ((number, turn, task), key) = self.tree.least()?;
+        let ((number, turn, task), key) = self.tree.min_point()?;
         let behind = ((number + i128::from(self.step), turn, task), key);
         let (_, first) = passed.map_or(behind, |passed| passed.min(behind));
         self.positions.get(&first).copied()
@@ -120,13 +120,13 @@ fn parent(place: usize) -> Option<usize> {
 mod tests {
     use super::*;
     use crate::queue::one_worker::item;
-    use crate::queue::ordered::Ordered;
+    use crate::queue::task_heap::TaskHeap;
     use switchyard_base::rng::Rng;
 
     #[test]
     fn it_chooses_and_lists_as_a_heap_that_is_searched() {
         for (interval, step) in [(1, 1), (7, 1), (90, 3), (2_000, 5)] {
-            let (mut queue, mut plain) = (AgingQueue::new(Duration(interval), step), Ordered::default());
+            let (mut queue, mut plain) = (AgingQueue::new(Duration(interval), step), TaskHeap::default());
             let (mut rng, mut now) = (Rng::stream(interval, "aging"), Time(0));
             for id in 0..3_000 {
                 now.0 += rng.below(20) * rng.below(2);
@@ -142,7 +142,7 @@ mod tests {
                         assert_eq!(queue.remove(task), plain.remove(task));
                     }
                     _ => {
-                        let rank = |it: &&Waiting| (it.key - queue.aging_credit(now, &it.item), it.tie, it.item.task);
+                        let rank = |it: &&HeapEntry| (it.key - queue.aging_credit(now, &it.item), it.tie, it.item.task);
                         let first = plain.iter().min_by_key(rank).map(|waiting| waiting.item);
                         assert_eq!(queue.first(now), first.as_ref());
                         assert_eq!(queue.pop(now), first.and_then(|first| plain.remove(first.task)));

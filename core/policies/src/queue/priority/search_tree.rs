@@ -43,7 +43,7 @@ impl<R: Copy + Ord> SearchTree<R> {
         remove(&mut self.root, key, self.top);
     }
 
-    pub fn least(&self) -> Option<Point<R>> {
+    pub fn min_point(&self) -> Option<Point<R>> {
         point(&self.root)
     }
 

@@ -5,10 +5,10 @@
 //! largest share gives first, and of its tasks the one that started last. Then, backwards, each task that need not go stays.
 //! The machine on which the fewest go is chosen; on ties, that of the largest share.
 
-use super::{Amounts, Share, Tenants, add};
+use super::{Amounts, Share, TenantQueues, add};
 use crate::queue::{Cluster, Held, Item, Machine};
 
-impl Tenants {
+impl TenantQueues {
     /// The places in `cluster.held` of the tasks that make way for `head`; `None` when it has no claim to enough.
     pub(super) fn victims(&self, head: &Item, cluster: &Cluster) -> Option<Vec<usize>> {
         let tenant = head.tenant.index();

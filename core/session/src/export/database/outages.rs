@@ -18,7 +18,7 @@ pub struct Outage {
 #[derive(Default)]
 pub struct Outages {
     /// Those that began or ended and are not written yet.
-    pub changed: Vec<Outage>,
+    pub unwritten_changes: Vec<Outage>,
     ongoing: BTreeMap<Option<Site>, Outage>,
     leaders: BTreeSet<ReplicaId>,
     count: u32,
@@ -32,7 +32,7 @@ impl Outages {
         outages
     }
 
-    pub fn follow(&mut self, event: &Event) {
+    pub fn on_event(&mut self, event: &Event) {
         let (site, cause) = match (&event.kind, event.site) {
             (EventKind::NodeCrashed { node, .. }, _) => (Site::Worker(*node), Some("crashed")),
             (EventKind::NodePaused { node }, _) => (Site::Worker(*node), Some("paused")),
@@ -71,12 +71,12 @@ impl Outages {
         if self.ongoing.get(&site).map(|outage| outage.cause) == cause {
             return;
         }
-        self.changed.extend(self.ongoing.remove(&site).map(|outage| Outage { to: Some(at), ..outage }));
+        self.unwritten_changes.extend(self.ongoing.remove(&site).map(|outage| Outage { to: Some(at), ..outage }));
         if let Some(cause) = cause {
             let outage = Outage { number: self.count, site, cause, from: at, to: None };
             self.count += 1;
             self.ongoing.insert(site, outage);
-            self.changed.push(outage);
+            self.unwritten_changes.push(outage);
         }
     }
 }

@@ -75,7 +75,7 @@ impl Origin<'_> {
         let (seed, version, mut batch) = (scenario.seed.to_string(), env!("CARGO_PKG_VERSION"), Batch::default());
         batch.add(Table::Runs, &row![&scenario.title, source, &overrides, &policies, &seed, version, all_events]);
         batch.add(Table::Runs, &reached.cells());
-        batch.add(Table::Documents, &row!["scenario", &to_yaml(&additions.among(scenario))]);
+        batch.add(Table::Documents, &row!["scenario", &to_yaml(&additions.merged_with(scenario))]);
         batch
     }
 }
@@ -142,7 +142,7 @@ impl Recorder {
             let node = self.replica_name(world, replica);
             self.batch.add(Table::RoleChanges, &row![seq.0, at, &node, role, term]);
         }
-        for outage in std::mem::take(&mut self.outages.changed) {
+        for outage in std::mem::take(&mut self.outages.unwritten_changes) {
             let (kind, node) = match outage.site {
                 Some(Site::Worker(node)) => ("worker", Some(world.node_name(node))),
                 Some(Site::Control(replica)) => ("control", Some(self.replica_name(world, replica))),
@@ -198,7 +198,7 @@ impl Sink for Recorder {
         if !self.all_events && is_routine(&event.kind) {
             return;
         }
-        self.outages.follow(&event);
+        self.outages.on_event(&event);
         if let (Some(Milestone::Became(role, term)), Site::Control(replica)) = (event.kind.milestone(), event.site) {
             let role = match role {
                 Role::Follower => "follower",

@@ -16,13 +16,13 @@ static ADOPTION: OnceLock<(CString, Vec<i32>)> = OnceLock::new();
 const ROUNDS_MAX: usize = 100;
 
 /// A process group, which is killed when this is dropped or the program ends.
-pub struct Group {
+pub struct ProcessGroup {
     id: i32,
     /// None when the table is full: then only dropping kills it.
     slot: Option<&'static AtomicI32>,
 }
 
-impl Group {
+impl ProcessGroup {
     /// The group that a child process leads.
     pub fn of(leader: u32) -> Self {
         let id = leader.cast_signed();
@@ -35,7 +35,7 @@ impl Group {
     }
 }
 
-impl Drop for Group {
+impl Drop for ProcessGroup {
     fn drop(&mut self) {
         kill(-self.id);
         self.slot.inspect(|place| place.store(0, SeqCst));

@@ -39,7 +39,7 @@ impl Submitted {
 
 /// How many parts wait or run. An array is known by its id, since a site may rename it, or by its name, since a person may have
 /// submitted the script.
-pub fn queued(name: &str, submitted: Option<&Submitted>) -> Result<usize> {
+pub fn count_queued_parts(name: &str, submitted: Option<&Submitted>) -> Result<usize> {
     let job = submitted.map_or("", |it| &it.job);
     let (id, cluster) = job.split_once(';').map_or((job, None), |(id, cluster)| (id, Some(cluster)));
     let mut squeue = Command::new("squeue");

@@ -32,7 +32,7 @@ pub(super) struct JobLedger {
     /// What those take together.
     pub used: Amounts,
     /// A node for each member that room is held for.
-    pub holds: Vec<NodeId>,
+    pub held_nodes: Vec<NodeId>,
     /// Since when it passes up nodes without its input.
     pub skipping_since: Option<Time>,
 }
@@ -46,7 +46,7 @@ pub(super) struct Assignment {
     pub is_copy: bool,
     pub since: Time,
     /// When it is expected to end.
-    pub end: Time,
+    pub expected_end: Time,
     pub recall: Option<Recall>,
 }
 
@@ -67,14 +67,14 @@ pub(super) struct Claim {
 }
 
 impl Assignment {
-    pub fn stop(&mut self, cause: Option<Seq>) {
+    pub fn request_recall(&mut self, cause: Option<Seq>) {
         self.recall.get_or_insert(Recall { cause, sent: 0, due: Time::ZERO });
     }
 }
 
 impl JobLedger {
     /// The originals of one stage that have a node.
-    pub fn placed(&self, stage: usize) -> impl Iterator<Item = &Assignment> {
+    pub fn placed_originals(&self, stage: usize) -> impl Iterator<Item = &Assignment> {
         self.assignments.iter().filter(move |given| given.stage == stage && !given.is_copy)
     }
 }
@@ -99,14 +99,14 @@ impl World {
 
     /// A task of a job was recorded, or came back.
     #[inline(never)]
-    pub(in crate::world) fn queue_member(
+    pub(in crate::world) fn queue_batch_task(
         &mut self,
         control: ReplicaId,
         task: TaskId,
         cause: Option<Seq>,
         sink: &mut AnySink<'_>,
     ) {
-        let Some(member) = self.batch().member(task) else { return };
+        let Some(member) = self.batch().batch_task(task) else { return };
         if let Some(cause) = self.batch().cancellation(task) {
             return self.reject(control, task, RejectReason::Dropped, cause, sink);
         }
@@ -117,17 +117,23 @@ impl World {
             false => waiting.insert(waiting.partition_point(|(other, _)| *other < task), (task, member.index)),
         }
         let length = waiting.len() as u32 + u32::from(member.is_copy);
-        self.controls[control.index()].dispatcher.undecided = true;
+        self.control_nodes[control.index()].dispatcher.needs_decision = true;
         self.emit(sink, Site::Control(control), cause, EventKind::TaskQueued { task, length });
     }
 
     /// A task is given to a node, of which it takes `need`.
     #[inline(never)]
-    pub(in crate::world) fn record_member(&mut self, control: ReplicaId, task: TaskId, node: NodeId, need: Resources) {
-        let Some(member) = self.batch().member(task) else { return };
-        let speed = self.controls[control.index()].dispatcher.nodes[node.index()].speed;
+    pub(in crate::world) fn record_batch_assignment(
+        &mut self,
+        control: ReplicaId,
+        task: TaskId,
+        node: NodeId,
+        need: Resources,
+    ) {
+        let Some(member) = self.batch().batch_task(task) else { return };
+        let speed = self.control_nodes[control.index()].dispatcher.nodes[node.index()].speed;
         let (since, batch) = (self.now, self.batch_mut());
-        let end = batch.expected_end(member, speed, since);
+        let expected_end = batch.expected_end(member, speed, since);
         let ledgers = &mut batch.batch_ledger_mut(control).jobs[member.job];
         ledgers.assignments.push(Assignment {
             task,
@@ -136,7 +142,7 @@ impl World {
             stage: member.stage,
             is_copy: member.is_copy,
             since,
-            end,
+            expected_end,
             recall: None,
         });
         ledgers.used = std::array::from_fn(|resource| ledgers.used[resource] + need.amounts::<i64>()[resource]);
@@ -144,8 +150,8 @@ impl World {
 
     /// A task left its node.
     #[inline(never)]
-    pub(in crate::world) fn unbook_member(&mut self, control: ReplicaId, task: TaskId) {
-        let Some(member) = self.batch().member(task) else { return };
+    pub(in crate::world) fn remove_batch_assignment(&mut self, control: ReplicaId, task: TaskId) {
+        let Some(member) = self.batch().batch_task(task) else { return };
         let BatchLedger { jobs, claim, .. } = self.batch_mut().batch_ledger_mut(control);
         let ledgers = &mut jobs[member.job];
         if let Some(place) = ledgers.assignments.iter().position(|given| given.task == task) {
@@ -160,10 +166,14 @@ impl World {
     /// Rejects the cancelled tasks that wait, and marks those with a node.
     pub(super) fn withdraw_cancelled(&mut self, control: ReplicaId, sink: &mut AnySink<'_>) {
         for (task, cause) in self.batch().cancelled.clone() {
-            let Some(member) = self.batch().member(task) else { continue };
+            let Some(member) = self.batch().batch_task(task) else { continue };
             let BatchLedger { jobs, copies, .. } = self.batch_mut().batch_ledger_mut(control);
             let ledgers = &mut jobs[member.job];
-            ledgers.assignments.iter_mut().filter(|given| given.task == task).for_each(|given| given.stop(cause));
+            ledgers
+                .assignments
+                .iter_mut()
+                .filter(|given| given.task == task)
+                .for_each(|given| given.request_recall(cause));
             let place = ledgers.waiting.binary_search_by_key(&task, |(task, _)| *task).ok();
             let original = place.and_then(|place| ledgers.waiting.remove(place));
             let copy = copies.iter().position(|copy| *copy == task).map(|place| copies.remove(place));
@@ -178,18 +188,18 @@ impl World {
         for job in 0..self.batch().jobs.len() {
             let batch = self.batch();
             let (progress, ledgers) = (&batch.jobs[job], &batch.ledgers[control.index()].jobs[job]);
-            let (stage, gang) = (progress.stage, batch.plan.stages[job][progress.stage].gang);
-            if gang == 1 || ledgers.placed(stage).count() + progress.done >= gang {
+            let (stage, gang) = (progress.stage, batch.plan.stages[job][progress.stage].gang_size);
+            if gang == 1 || ledgers.placed_originals(stage).count() + progress.done >= gang {
                 continue;
             }
-            let members = ledgers.placed(stage).filter(|given| given.recall.is_none()).count() as u32;
+            let members = ledgers.placed_originals(stage).filter(|given| given.recall.is_none()).count() as u32;
             if members > 0 {
                 let stopped = JobEvent::GangStopped { job: job as u16, members };
-                let cause = self.emit_job(sink, Site::Control(control), None, stopped);
+                let cause = self.emit_job_event(sink, Site::Control(control), None, stopped);
                 self.batch_mut().batch_ledger_mut(control).jobs[job]
                     .assignments
                     .iter_mut()
-                    .for_each(|given| given.stop(cause));
+                    .for_each(|given| given.request_recall(cause));
             }
         }
     }
@@ -198,7 +208,7 @@ impl World {
     pub(super) fn send_recalls(&mut self, control: ReplicaId, sink: &mut AnySink<'_>) -> Time {
         let (now, mut next, mut due) = (self.now, Time::NEVER, Vec::new());
         let Some(batch) = &mut self.batch else { return next };
-        let node = &mut self.controls[control.index()];
+        let node = &mut self.control_nodes[control.index()];
         for given in std::sync::Arc::make_mut(batch)
             .batch_ledger_mut(control)
             .jobs
@@ -221,7 +231,7 @@ impl World {
 
     /// Shows the tasks of jobs that wait at the leader behind those of the central queue.
     #[inline(never)]
-    pub(in crate::world) fn show_members(&self, view: &mut QueueView) {
+    pub(in crate::world) fn show_batch_tasks(&self, view: &mut QueueView) {
         let Some(ledgers) = self.serving_batch_ledger() else { return };
         let originals = ledgers.jobs.iter().flat_map(|job| &job.waiting).map(|(task, _)| task);
         let shown = originals.chain(&ledgers.copies).take(SHOWN.saturating_sub(view.tasks.len()));

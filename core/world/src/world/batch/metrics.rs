@@ -8,19 +8,19 @@ use switchyard_policies::batch::hierarchy::{Amounts, Usage};
 use switchyard_scenario::Shared;
 
 #[derive(Clone, Default)]
-pub(super) struct Counts {
+pub(super) struct BatchCounts {
     pub preempted: u64,
     /// Processor seconds.
     pub wasted: f64,
     pub copies: u32,
     pub copies_won: u32,
     /// Starts of tasks with input: away from it, and beside it.
-    pub starts: [u64; 2],
+    pub starts_by_locality: [u64; 2],
     /// By queue: since when it waits for its guarantee, and the longest such wait that is over.
     starved: Vec<(Option<Time>, Duration)>,
 }
 
-impl Counts {
+impl BatchCounts {
     pub fn new(queues: usize) -> Self {
         Self { starved: vec![(None, Duration::ZERO); queues], ..Self::default() }
     }
@@ -33,7 +33,7 @@ impl World {
         if starves.is_empty() {
             return;
         }
-        let (scheduler, plan, now) = (self.scheduler(control), &self.batch().plan, self.now);
+        let (scheduler, plan, now) = (self.batch_scheduler(control), &self.batch().plan, self.now);
         for ask in scheduler.requests() {
             for queue in plan.queues.path(plan.queue_of[ask.job]) {
                 starves[queue] |= scheduler.usage.is_owed(queue, ask.total());
@@ -59,7 +59,7 @@ impl World {
         };
         let done = || jobs.iter().filter(|job| job.status == BatchStatus::Done).filter_map(|job| job.turnaround);
         let ratio = |part: f64, whole: f64| (whole > 0.0).then(|| part / whole);
-        let [away, beside] = counts.starts.map(|starts| starts as f64);
+        let [away, beside] = counts.starts_by_locality.map(|starts| starts as f64);
         Shared::from(BatchView {
             queues: counts.starved.iter().enumerate().map(queue).collect(),
             done: done().count() as u32,
@@ -77,7 +77,7 @@ impl World {
     fn job_view(&self, job: usize) -> BatchJobView {
         let batch = self.batch();
         let (spec, progress) = (&batch.plan.spec.jobs[job], &batch.jobs[job]);
-        let stage = |(place, stage): (usize, &super::plan::Stage)| {
+        let stage = |(place, stage): (usize, &super::plan::StagePlan)| {
             let tasks = stage.tasks.len() as u32;
             let done =
                 if place < progress.stage { tasks } else { progress.done as u32 * u32::from(place == progress.stage) };
@@ -102,7 +102,7 @@ impl World {
             held: self
                 .serving_batch_ledger()
                 .and_then(|ledgers| ledgers.jobs.get(job))
-                .map_or(0, |it| it.holds.len() as u32),
+                .map_or(0, |it| it.held_nodes.len() as u32),
             stages: batch.plan.stages[job].iter().enumerate().map(stage).collect(),
         }
     }
@@ -114,14 +114,16 @@ impl World {
             .workers
             .iter()
             .filter(|worker| worker.is_reachable())
-            .map(|worker| worker.own.capacity.amounts::<i64>());
+            .map(|worker| worker.own_server.capacity.amounts::<i64>());
         let mut usage =
             batch.plan.queues.usage(up.fold([0; 3], |sum: Amounts, it| std::array::from_fn(|at| sum[at] + it[at])));
-        for running in self.workers.iter().flat_map(|worker| &worker.own.running) {
-            let Some(member) = batch.member(running.item.task) else { continue };
+        for running in self.workers.iter().flat_map(|worker| &worker.own_server.running) {
+            let Some(member) = batch.batch_task(running.item.task) else { continue };
             usage.add(batch.plan.queue_of[member.job], running.item.demand.amounts(), 1);
-            let is_current =
-                self.tasks.get(member.task).is_some_and(|it| it.attempt == running.item.attempt && it.ended.is_none());
+            let is_current = self
+                .tasks
+                .get(member.task)
+                .is_some_and(|it| it.attempt == running.item.attempt && it.ended_at.is_none());
             if !is_current || batch.cancellation(member.task).is_some() {
                 continue;
             }

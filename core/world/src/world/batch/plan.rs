@@ -11,22 +11,22 @@ use switchyard_base::rng::Rng;
 use switchyard_policies::batch::hierarchy::{Hierarchy, Queue};
 use switchyard_scenario::{Batch, BatchJob, Checkpoints, Shared};
 
-pub(super) struct Plan {
+pub(super) struct BatchPlan {
     pub spec: Shared<Batch>,
     /// Of one queue where the scenario has none.
     pub queues: Hierarchy,
     /// By job: its queue.
     pub queue_of: Vec<usize>,
     /// By queue: its jobs in the order in which they are served.
-    pub served: Vec<Vec<usize>>,
+    pub jobs_by_queue: Vec<Vec<usize>>,
     /// By job.
-    pub stages: Vec<Vec<Stage>>,
+    pub stages: Vec<Vec<StagePlan>>,
 }
 
-pub(super) struct Stage {
+pub(super) struct StagePlan {
     pub class: ClassId,
-    pub traits: TaskAttributes,
-    pub gang: usize,
+    pub attributes: TaskAttributes,
+    pub gang_size: usize,
     pub tasks: Vec<Split>,
     /// The work from one checkpoint's end to the next one's.
     period: Option<Duration>,
@@ -40,12 +40,12 @@ pub(super) struct Split {
     /// Its size beside the mean of its stage.
     pub weight: f64,
     /// Its work unless it straggles: what the scheduler expects.
-    pub expected: Duration,
+    pub expected_work: Duration,
     /// The work of the original, and of its copy.
     pub work: [Duration; 2],
 }
 
-impl Plan {
+impl BatchPlan {
     /// Blocks lie on the first `nodes` nodes.
     pub fn new(spec: Shared<Batch>, setup: &Setup, nodes: usize, seed: u64) -> Result<Self, String> {
         let mut queues = Vec::new();
@@ -58,18 +58,18 @@ impl Plan {
         let queue_of: Vec<_> = spec.jobs.iter().map(|job| spec.queue(job.queue.as_deref()).unwrap_or(0)).collect();
         let mut order: Vec<_> = (0..spec.jobs.len()).collect();
         order.order_by_key(|job| (spec.jobs[*job].priority, spec.jobs[*job].arrival));
-        let mut served = vec![Vec::new(); queues.len()];
-        order.into_iter().for_each(|job| served[queue_of[job]].push(job));
+        let mut jobs_by_queue = vec![Vec::new(); queues.len()];
+        order.into_iter().for_each(|job| jobs_by_queue[queue_of[job]].push(job));
         let mut stages = Vec::new();
         for job in &spec.jobs {
-            let stage = |place| Stage::new(&spec, (job, place), setup, nodes, seed);
+            let stage = |place| StagePlan::new(&spec, (job, place), setup, nodes, seed);
             stages.push((0..job.stages.len()).map(stage).collect::<Result<_, _>>()?);
         }
-        Ok(Self { queues: Hierarchy::new(queues), queue_of, served, stages, spec })
+        Ok(Self { queues: Hierarchy::new(queues), queue_of, jobs_by_queue, stages, spec })
     }
 }
 
-impl Stage {
+impl StagePlan {
     fn new(
         batch: &Batch,
         (job, place): (&BatchJob, usize),
@@ -90,7 +90,7 @@ impl Stage {
             let work =
                 |slowdown: f64| with_checkpoints(((plain * slowdown + 0.5) as u64).min(LONGEST), spec.checkpoint);
             let mut draw = || batch.stragglers.filter(|it| luck.unit() < it.share).map_or(1.0, |it| it.slowdown);
-            tasks.push(Split { weight, expected: work(1.0), work: [work(draw()), work(draw())] });
+            tasks.push(Split { weight, expected_work: work(1.0), work: [work(draw()), work(draw())] });
         }
         let replicas = spec.input.map_or(0, |input| usize::from(input.replicas).min(nodes));
         let mut blocks = Vec::new();
@@ -103,8 +103,8 @@ impl Stage {
         let class = setup.classes.iter().position(|class| class == job.class_of(spec));
         Ok(Self {
             class: ClassId(class.expect("the setup has the classes of jobs") as u16),
-            traits: setup.traits(job.traits_of(spec), TaskAttributes::NONE),
-            gang: spec.gang as usize,
+            attributes: setup.task_attributes(job.traits_of(spec), TaskAttributes::NONE),
+            gang_size: spec.gang as usize,
             period: spec.checkpoint.map(|checkpoint| checkpoint.every + checkpoint.cost),
             tasks,
             blocks,
@@ -113,12 +113,12 @@ impl Stage {
     }
 
     /// The nodes that hold a task's block; none for a stage without input.
-    pub fn holders(&self, index: usize) -> &[NodeId] {
+    pub fn block_holders(&self, index: usize) -> &[NodeId] {
         &self.blocks[index * self.replicas..][..self.replicas]
     }
 
     /// How much of so much work a checkpoint has saved.
-    pub fn saved(&self, done: Duration) -> Duration {
+    pub fn checkpointed_work(&self, done: Duration) -> Duration {
         self.period.map_or(Duration::ZERO, |period| Duration(done.0 / period.0 * period.0))
     }
 }

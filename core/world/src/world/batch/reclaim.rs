@@ -4,7 +4,7 @@
 //! since its last checkpoint. The minimum of a gang goes as one. Then, backwards, whatever need not go stays.
 
 use super::batch_ledger::{Assignment, Claim};
-use super::scheduler::{Scheduler, TaskRequest};
+use super::scheduler::{BatchScheduler, TaskRequest};
 use crate::world::World;
 use switchyard_base::clock::Duration;
 use switchyard_base::ids::ReplicaId;
@@ -14,12 +14,12 @@ use switchyard_trace::trace::{AnySink, JobEvent, Site};
 /// Tasks that go together, with the processor time that they lose.
 type Victims = (u128, Vec<Assignment>);
 
-impl Scheduler<'_> {
+impl BatchScheduler<'_> {
     /// The room that a job may take from other queues; `None` when that is not enough.
     pub fn claim(&mut self, ask: TaskRequest) -> Option<Claim> {
         let (own, count) = (self.batch.plan.queue_of[ask.job], ask.count as u64);
-        let (mut room, mut usage, mut taken) = (self.room.clone(), self.usage.clone(), Vec::new());
-        let mut candidates: Vec<Option<Vec<Victims>>> = vec![None; self.batch.plan.served.len()];
+        let (mut room, mut usage, mut taken) = (self.free_capacity.clone(), self.usage.clone(), Vec::new());
+        let mut candidates: Vec<Option<Vec<Victims>>> = vec![None; self.batch.plan.jobs_by_queue.len()];
         let mut fit = room.count(&ask.need);
         while fit < count {
             let mut owing = usage.order().into_iter().rev().filter(|queue| usage.may_take(own, ask.total(), *queue));
@@ -51,24 +51,24 @@ impl Scheduler<'_> {
     /// What a queue can give, the cheapest last.
     fn candidates(&mut self, queue: usize) -> Vec<Victims> {
         let mut all = Vec::new();
-        for &job in &self.batch.plan.served[queue] {
+        for &job in &self.batch.plan.jobs_by_queue[queue] {
             let (stage, progress) = (self.stage(job), &self.batch.jobs[job]);
             let mut running: Vec<_> =
                 self.ledger.jobs[job].assignments.iter().filter(|it| it.recall.is_none()).copied().collect();
             // Two queues could take the same room from each other for ever without the clock moving.
             if running.iter().any(|given| given.since == self.now) {
-                self.wake = self.wake.min(self.now + Duration::SECOND);
+                self.wake_at = self.wake_at.min(self.now + Duration::SECOND);
                 continue;
             }
             let loss = |given: &Assignment| {
                 let ran = self.now.since(given.since);
-                u128::from(ran.saturating_sub(stage.saved(ran)).0)
+                u128::from(ran.saturating_sub(stage.checkpointed_work(ran)).0)
                     * u128::from(given.need.cpu)
                     * u128::from(!given.is_copy)
             };
             running.order_by_key(loss);
             let whole = running.iter().map(loss).sum::<u128>() + 1;
-            let minimum = stage.gang.saturating_sub(progress.done);
+            let minimum = stage.gang_size.saturating_sub(progress.done);
             let core = if minimum > 1 { running.split_off(running.len().saturating_sub(minimum)) } else { Vec::new() };
             all.extend(running.iter().map(|given| (loss(given), vec![*given])));
             all.extend(Some((whole, core)).filter(|(_, core)| !core.is_empty()));
@@ -83,13 +83,15 @@ impl World {
     /// Marks the victims of a claim.
     pub(super) fn mark_victims(&mut self, control: ReplicaId, mut claim: Claim, sink: &mut AnySink<'_>) {
         let reclaimed = JobEvent::ShareReclaimed { job: claim.job as u16, tasks: claim.victims.len() as u32 };
-        let cause = self.emit_job(sink, Site::Control(control), None, reclaimed);
+        let cause = self.emit_job_event(sink, Site::Control(control), None, reclaimed);
         let batch = self.batch_mut();
         batch.counts.preempted += claim.victims.len() as u64;
         claim.victims.order_by_key(|task| *task);
         let ledgers = batch.batch_ledger_mut(control);
         let given = ledgers.jobs.iter_mut().flat_map(|job| &mut job.assignments);
-        given.filter(|given| claim.victims.binary_search(&given.task).is_ok()).for_each(|given| given.stop(cause));
+        given
+            .filter(|given| claim.victims.binary_search(&given.task).is_ok())
+            .for_each(|given| given.request_recall(cause));
         ledgers.claim = Some(claim);
     }
 }

@@ -4,12 +4,12 @@
 //! for its gang's minimum at once. A task goes to a node that holds its block; for `locality_wait` its job passes up the others
 //! (delay scheduling: Zaharia et al. 2010). Copies get what no job can use.
 //!
-//! Without latency a message is handled within its sending, so [`Scheduler`] decides one step from the books as they are, and
+//! Without latency a message is handled within its sending, so [`BatchScheduler`] decides one step from the books as they are, and
 //! the world takes it before the next is decided.
 
 use super::batch_ledger::{BatchLedger, Claim};
-use super::plan::Stage;
-use super::{Batch, Member};
+use super::plan::StagePlan;
+use super::{Batch, BatchTask};
 use crate::progress::Cause;
 use crate::world::scheduler::dispatch::Dispatcher;
 use crate::world::{Timer, World};
@@ -26,18 +26,18 @@ use switchyard_trace::trace::{AnySink, JobEvent, Rule, Site};
 const WINDOW: usize = 4_096;
 
 /// One look at the books.
-pub(super) struct Scheduler<'a> {
+pub(super) struct BatchScheduler<'a> {
     pub batch: &'a Batch,
     pub ledger: &'a BatchLedger,
     dispatcher: &'a Dispatcher,
     pub now: Time,
     /// What is free and not held for a gang.
-    pub room: FreeCapacity,
+    pub free_capacity: FreeCapacity,
     pub usage: Usage<'a>,
     /// Jobs that pass up nodes without their input.
     skipping: Vec<usize>,
     /// When another look may decide otherwise, although nothing has happened.
-    pub wake: Time,
+    pub wake_at: Time,
 }
 
 /// What a job asks for: so many tasks at once.
@@ -65,8 +65,10 @@ pub(super) enum Step {
 
 impl Batch {
     /// When a task is expected to end that starts now on a node of this speed.
-    pub(super) fn expected_end(&self, member: Member, speed: u32, now: Time) -> Time {
-        let left = self.plan.stages[member.job][member.stage].tasks[member.index].expected.saturating_sub(member.saved);
+    pub(super) fn expected_end(&self, member: BatchTask, speed: u32, now: Time) -> Time {
+        let left = self.plan.stages[member.job][member.stage].tasks[member.index]
+            .expected_work
+            .saturating_sub(member.checkpointed_work);
         now + Duration((left.0 as f64 * 1_000.0 / f64::from(speed)).min(Duration::LONGEST.0 as f64) as u64)
     }
 }
@@ -74,44 +76,45 @@ impl Batch {
 impl Dispatcher {
     /// What is free on the nodes that take tasks.
     fn free_capacity(&self) -> FreeCapacity {
-        let rule = self.rule(&Resources::default());
+        let rule = self.eligibility(&Resources::default());
         FreeCapacity(self.nodes.iter().map(|node| rule.admits(node).then_some(node.free)).collect())
     }
 }
 
-impl<'a> Scheduler<'a> {
+impl<'a> BatchScheduler<'a> {
     pub fn new(batch: &'a Batch, ledger: &'a BatchLedger, dispatcher: &'a Dispatcher, now: Time) -> Self {
         let up = dispatcher.nodes.iter().filter(|node| node.up).map(|node| node.capacity.amounts::<i64>());
         let total = up.fold([0; 3], |sum: Amounts, node| std::array::from_fn(|it| sum[it] + node[it]));
-        let room = dispatcher.free_capacity();
+        let free_capacity = dispatcher.free_capacity();
         let usage = batch.plan.queues.usage(total);
         let mut scheduler =
-            Self { batch, ledger, dispatcher, now, room, usage, skipping: Vec::new(), wake: Time::NEVER };
-        for (job, ledger) in ledger.jobs.iter().enumerate().filter(|(_, it)| it.assignments.len() + it.holds.len() > 0)
+            Self { batch, ledger, dispatcher, now, free_capacity, usage, skipping: Vec::new(), wake_at: Time::NEVER };
+        for (job, ledger) in
+            ledger.jobs.iter().enumerate().filter(|(_, it)| it.assignments.len() + it.held_nodes.len() > 0)
         {
             scheduler.usage.add(batch.plan.queue_of[job], ledger.used, 1);
             let need = scheduler.need(job);
-            for node in &ledger.holds {
-                scheduler.room.take(*node, &need);
+            for node in &ledger.held_nodes {
+                scheduler.free_capacity.take(*node, &need);
             }
         }
         scheduler
     }
 
-    pub fn stage(&self, job: usize) -> &'a Stage {
+    pub fn stage(&self, job: usize) -> &'a StagePlan {
         &self.batch.plan.stages[job][self.batch.jobs[job].stage]
     }
 
     pub fn need(&self, job: usize) -> Resources {
-        self.dispatcher.need(&self.stage(job).traits.demand)
+        self.dispatcher.need(&self.stage(job).attributes.demand)
     }
 
     /// `None` for a job that has nothing to start.
     pub fn request(&self, job: usize) -> Option<TaskRequest> {
         let (ledgers, progress) = (&self.ledger.jobs[job], &self.batch.jobs[job]);
         ledgers.waiting.front()?;
-        let missing = self.stage(job).gang.saturating_sub(progress.done);
-        let count = match if missing > 1 { ledgers.placed(progress.stage).count() } else { missing } {
+        let missing = self.stage(job).gang_size.saturating_sub(progress.done);
+        let count = match if missing > 1 { ledgers.placed_originals(progress.stage).count() } else { missing } {
             placed if placed >= missing => 1,
             0 => missing,
             _ => return None, // a broken gang, whose members are on their way back
@@ -124,7 +127,7 @@ impl<'a> Scheduler<'a> {
     pub fn requests(&self) -> Vec<TaskRequest> {
         let (plan, mut asks) = (&self.batch.plan, Vec::new());
         for queue in self.usage.order() {
-            for ask in plan.served[queue].iter().filter_map(|job| self.request(*job)) {
+            for ask in plan.jobs_by_queue[queue].iter().filter_map(|job| self.request(*job)) {
                 if self.usage.admits(queue, ask.total()) {
                     asks.push(ask);
                 } else if plan.spec.gangs != GangAdmission::Skip && self.usage.could_admit(queue, ask.total()) {
@@ -133,7 +136,7 @@ impl<'a> Scheduler<'a> {
             }
         }
         if self.batch.plan.spec.gangs == GangAdmission::OneByOne {
-            asks.order_by_key(|ask| self.ledger.jobs[ask.job].holds.len());
+            asks.order_by_key(|ask| self.ledger.jobs[ask.job].held_nodes.len());
         }
         asks
     }
@@ -146,7 +149,7 @@ impl<'a> Scheduler<'a> {
                 return Some(Step::Place(claim.job, places));
             }
             if !claim.victims.is_empty() {
-                claim.nodes.iter().for_each(|node| self.room.0[node.index()] = None);
+                claim.nodes.iter().for_each(|node| self.free_capacity.0[node.index()] = None);
             }
         }
         let may_claim = spec.reclaim && self.ledger.claim.as_ref().is_none_or(|claim| claim.victims.is_empty());
@@ -160,7 +163,8 @@ impl<'a> Scheduler<'a> {
                     None => continue,
                 }
             }
-            let fit = counted.filter(|it| it.0 == ask.need).map_or_else(|| self.room.count(&ask.need), |it| it.1);
+            let fit =
+                counted.filter(|it| it.0 == ask.need).map_or_else(|| self.free_capacity.count(&ask.need), |it| it.1);
             counted = Some((ask.need, fit));
             if fit >= ask.count as u64 {
                 reservation = reservation.or_else(|| self.reserve(&std::mem::take(&mut blocked)));
@@ -196,14 +200,14 @@ impl<'a> Scheduler<'a> {
     pub fn reserve(&self, blocked: &[TaskRequest]) -> Option<Reservation> {
         blocked.iter().find_map(|ask| {
             let given = self.ledger.jobs.iter().flat_map(|job| &job.assignments);
-            let ending = given.map(|given| (given.end.max(self.now), given.node, given.need)).collect();
-            Reservation::new(self.room.clone(), ending, ask.need, ask.count as u64)
+            let ending = given.map(|given| (given.expected_end.max(self.now), given.node, given.need)).collect();
+            Reservation::new(self.free_capacity.clone(), ending, ask.need, ask.count as u64)
         })
     }
 
     fn end_on(&self, task: TaskId, node: NodeId) -> Time {
         let speed = self.dispatcher.nodes[node.index()].speed;
-        self.batch.member(task).map_or(Time::NEVER, |member| self.batch.expected_end(member, speed, self.now))
+        self.batch.batch_task(task).map_or(Time::NEVER, |member| self.batch.expected_end(member, speed, self.now))
     }
 
     /// The best of some nodes for a task.
@@ -229,22 +233,23 @@ impl<'a> Scheduler<'a> {
     ) -> Option<Vec<(TaskId, NodeId)>> {
         let (stage, ledgers, need) = (self.stage(ask.job), &self.ledger.jobs[ask.job], &ask.need);
         let local = |(task, index): (TaskId, usize), room: &FreeCapacity, reservation: Option<&Reservation>| {
-            self.node_for((task, need), &mut stage.holders(index).iter().copied(), room, reservation)
+            self.node_for((task, need), &mut stage.block_holders(index).iter().copied(), room, reservation)
         };
-        if ask.count == 1 && !stage.holders(0).is_empty() {
-            let found =
-                |waiting: &(TaskId, usize)| Some((waiting.0, local(*waiting, &self.room, reservation.as_ref())?));
+        if ask.count == 1 && !stage.block_holders(0).is_empty() {
+            let found = |waiting: &(TaskId, usize)| {
+                Some((waiting.0, local(*waiting, &self.free_capacity, reservation.as_ref())?))
+            };
             if let Some(place) = ledgers.waiting.iter().take(WINDOW).find_map(found) {
                 return Some(vec![place]);
             }
             let until = ledgers.skipping_since.unwrap_or(self.now) + self.batch.plan.spec.locality_wait;
             if may_pass && self.now < until {
                 self.skipping.push(ask.job);
-                self.wake = self.wake.min(until);
+                self.wake_at = self.wake_at.min(until);
                 return None;
             }
         }
-        let (mut room, mut places) = (self.room.clone(), Vec::new());
+        let (mut room, mut places) = (self.free_capacity.clone(), Vec::new());
         for &(task, index) in ledgers.waiting.iter().take(ask.count) {
             let anywhere = || self.node_for((task, need), &mut room.nodes(), &room, reservation.as_ref());
             let node = local((task, index), &room, reservation.as_ref()).or_else(anywhere)?;
@@ -260,29 +265,32 @@ impl<'a> Scheduler<'a> {
     /// A gang that is placed one by one holds one more place, or starts on those that it has.
     fn hold(&self, ask: TaskRequest) -> Option<Step> {
         let ledgers = &self.ledger.jobs[ask.job];
-        if ledgers.holds.len() < ask.count {
-            return Some(Step::Hold(ask, self.room.widest(&mut self.room.nodes(), &ask.need)?));
+        if ledgers.held_nodes.len() < ask.count {
+            return Some(Step::Hold(ask, self.free_capacity.widest(&mut self.free_capacity.nodes(), &ask.need)?));
         }
-        Some(Step::Place(ask.job, ledgers.waiting.iter().map(|(task, _)| *task).zip(ledgers.holds.clone()).collect()))
+        Some(Step::Place(
+            ask.job,
+            ledgers.waiting.iter().map(|(task, _)| *task).zip(ledgers.held_nodes.clone()).collect(),
+        ))
     }
 
     /// A copy goes to a node that is not slow and does not have its original.
     fn place_copy(&self, reservation: Option<&Reservation>) -> Option<Step> {
-        self.ledger.copies.iter().filter_map(|copy| self.batch.member(*copy)).find_map(|copy| {
+        self.ledger.copies.iter().filter_map(|copy| self.batch.batch_task(*copy)).find_map(|copy| {
             let need = self.need(copy.job);
             let is_original =
-                |task| self.batch.member(task).is_some_and(|it| (it.stage, it.index) == (copy.stage, copy.index));
+                |task| self.batch.batch_task(task).is_some_and(|it| (it.stage, it.index) == (copy.stage, copy.index));
             let taken = self.ledger.jobs[copy.job]
                 .assignments
                 .iter()
                 .find(|given| is_original(given.task))
                 .map(|given| given.node);
-            let is_fit = |node: &NodeId| Some(*node) != taken && self.batch.slow.get(node.index()) != Some(&true);
-            let holders = self.stage(copy.job).holders(copy.index);
+            let is_fit = |node: &NodeId| Some(*node) != taken && self.batch.slow_nodes.get(node.index()) != Some(&true);
+            let holders = self.stage(copy.job).block_holders(copy.index);
             let on = |among: &mut dyn Iterator<Item = NodeId>| {
-                self.node_for((copy.task, &need), &mut among.filter(is_fit), &self.room, reservation)
+                self.node_for((copy.task, &need), &mut among.filter(is_fit), &self.free_capacity, reservation)
             };
-            let node = on(&mut holders.iter().copied()).or_else(|| on(&mut self.room.nodes()))?;
+            let node = on(&mut holders.iter().copied()).or_else(|| on(&mut self.free_capacity.nodes()))?;
             let is_admitted = self.usage.admits(self.batch.plan.queue_of[copy.job], need.amounts());
             is_admitted.then(|| Step::Place(copy.job, vec![(copy.task, node)]))
         })
@@ -290,23 +298,29 @@ impl<'a> Scheduler<'a> {
 }
 
 impl World {
-    pub(super) fn scheduler(&self, control: ReplicaId) -> Scheduler<'_> {
+    pub(super) fn batch_scheduler(&self, control: ReplicaId) -> BatchScheduler<'_> {
         let batch = self.batch();
-        Scheduler::new(batch, &batch.ledgers[control.index()], &self.controls[control.index()].dispatcher, self.now)
+        BatchScheduler::new(
+            batch,
+            &batch.ledgers[control.index()],
+            &self.control_nodes[control.index()].dispatcher,
+            self.now,
+        )
     }
 
     /// Why no job can start, in a cluster where nothing runs; `None` when one could.
     pub(in crate::world) fn gang_obstacle(&self) -> Option<Cause> {
-        let (control, dispatcher) = self.acting()?;
+        let (control, dispatcher) = self.acting_dispatcher()?;
         let ledgers = self.batch().ledgers.get(control.index()).filter(|ledgers| !ledgers.jobs.is_empty())?;
-        let scheduler = Scheduler::new(self.batch(), ledgers, dispatcher, self.now);
+        let scheduler = BatchScheduler::new(self.batch(), ledgers, dispatcher, self.now);
         let is_asked = (0..ledgers.jobs.len()).any(|job| scheduler.request(job).is_some());
         let is_short = |ask: &TaskRequest| {
-            scheduler.room.count(&ask.need) < ask.count.saturating_sub(ledgers.jobs[ask.job].holds.len()) as u64
+            scheduler.free_capacity.count(&ask.need)
+                < ask.count.saturating_sub(ledgers.jobs[ask.job].held_nodes.len()) as u64
         };
-        let holders = ledgers.jobs.iter().filter(|job| !job.holds.is_empty()).count();
+        let holders = ledgers.jobs.iter().filter(|job| !job.held_nodes.is_empty()).count();
         let is_stuck = is_asked
-            && dispatcher.central.is_empty()
+            && dispatcher.central_queue.is_empty()
             && dispatcher.nodes.iter().all(|node| node.active == 0)
             && scheduler.requests().iter().all(is_short);
         is_stuck.then_some(if holders > 1 { Cause::GangDeadlock } else { Cause::GangTooLarge })
@@ -315,7 +329,7 @@ impl World {
     /// Gives out what can be given out of jobs, and recalls what has to stop.
     #[inline(never)]
     pub(in crate::world) fn schedule_jobs(&mut self, control: ReplicaId, sink: &mut AnySink<'_>) {
-        if self.plane.is_some() && !self.controls[control.index()].serving {
+        if self.replicated_plane.is_some() && !self.control_nodes[control.index()].serving {
             return;
         }
         self.batch_mut().batch_ledger_mut(control);
@@ -324,22 +338,27 @@ impl World {
         self.drop_stale_holds(control);
         let mut wake = self.send_recalls(control, sink);
         // The room that the central queue makes is its own.
-        while self.controls[control.index()].dispatcher.recalled.is_empty() {
-            let mut scheduler = self.scheduler(control);
+        while self.control_nodes[control.index()].dispatcher.recalled.is_empty() {
+            let mut scheduler = self.batch_scheduler(control);
             let step = scheduler.next();
-            let Scheduler { skipping, wake: again, .. } = scheduler;
+            let BatchScheduler { skipping, wake_at: again, .. } = scheduler;
             let (now, ledgers) = (self.now, self.batch_mut().batch_ledger_mut(control));
             for job in skipping {
                 ledgers.jobs[job].skipping_since.get_or_insert(now);
             }
             ledgers.claim.take_if(|claim| claim.victims.is_empty());
             match step {
-                Some(Step::Place(job, places)) => self.place_members(control, job, &places, sink),
+                Some(Step::Place(job, places)) => self.place_batch_tasks(control, job, &places, sink),
                 Some(Step::Hold(ask, node)) => {
-                    let holds = &mut ledgers.jobs[ask.job].holds;
+                    let holds = &mut ledgers.jobs[ask.job].held_nodes;
                     holds.push(node);
                     let (job, held, needed) = (ask.job as u16, holds.len() as u32, ask.count as u32);
-                    self.emit_job(sink, Site::Control(control), None, JobEvent::GangHolding { job, held, needed });
+                    self.emit_job_event(
+                        sink,
+                        Site::Control(control),
+                        None,
+                        JobEvent::GangHolding { job, held, needed },
+                    );
                 }
                 Some(Step::Reclaim(claim)) => {
                     self.mark_victims(control, claim, sink);
@@ -352,9 +371,9 @@ impl World {
             }
         }
         self.note_starved(control);
-        let last = std::mem::replace(&mut self.batch_mut().wake, TimerId::NONE);
-        self.pending.cancel(last);
-        self.batch_mut().wake = self.set_timer_at(wake, Timer::Reschedule);
+        let last = std::mem::replace(&mut self.batch_mut().wake_timer, TimerId::NONE);
+        self.event_queue.cancel(last);
+        self.batch_mut().wake_timer = self.set_timer_at(wake, Timer::Reschedule);
     }
 
     /// Room that is held is lost with its node, to a task of the central queue, or with its job.
@@ -362,37 +381,47 @@ impl World {
         if self.batch().plan.spec.gangs != GangAdmission::OneByOne {
             return;
         }
-        let mut room = self.controls[control.index()].dispatcher.free_capacity();
-        let scheduler = self.scheduler(control);
+        let mut room = self.control_nodes[control.index()].dispatcher.free_capacity();
+        let scheduler = self.batch_scheduler(control);
         let asks: Vec<_> = (0..self.batch().jobs.len()).map(|job| scheduler.request(job)).collect();
         for (ledgers, ask) in self.batch_mut().batch_ledger_mut(control).jobs.iter_mut().zip(asks) {
-            ledgers.holds.truncate(ask.filter(|ask| ask.count > 1).map_or(0, |ask| ask.count));
-            ledgers.holds.retain(|node| ask.is_some_and(|ask| room.take(*node, &ask.need)));
+            ledgers.held_nodes.truncate(ask.filter(|ask| ask.count > 1).map_or(0, |ask| ask.count));
+            ledgers.held_nodes.retain(|node| ask.is_some_and(|ask| room.take(*node, &ask.need)));
         }
     }
 
-    fn place_members(&mut self, control: ReplicaId, job: usize, places: &[(TaskId, NodeId)], sink: &mut AnySink<'_>) {
+    fn place_batch_tasks(
+        &mut self,
+        control: ReplicaId,
+        job: usize,
+        places: &[(TaskId, NodeId)],
+        sink: &mut AnySink<'_>,
+    ) {
         let admitted = JobEvent::GangAdmitted { job: job as u16, members: places.len() as u32 };
-        let cause = (places.len() > 1).then(|| self.emit_job(sink, Site::Control(control), None, admitted)).flatten();
+        let cause =
+            (places.len() > 1).then(|| self.emit_job_event(sink, Site::Control(control), None, admitted)).flatten();
         for &(task, node) in places {
             let batch = self.batch_mut();
-            let is_local =
-                batch.member(task).is_some_and(|it| batch.plan.stages[job][it.stage].holders(it.index).contains(&node));
+            let is_local = batch
+                .batch_task(task)
+                .is_some_and(|it| batch.plan.stages[job][it.stage].block_holders(it.index).contains(&node));
             let BatchLedger { jobs, copies, claim } = batch.batch_ledger_mut(control);
             let ledgers = &mut jobs[job];
             match ledgers.waiting.binary_search_by_key(&task, |(task, _)| *task) {
                 Ok(place) => drop(ledgers.waiting.remove(place)),
                 Err(_) => copies.retain(|copy| *copy != task),
             }
-            ledgers.holds.clear();
+            ledgers.held_nodes.clear();
             ledgers.skipping_since.take_if(|_| is_local || ledgers.waiting.is_empty());
             claim.take_if(|claim| claim.job == job);
-            let Some(item) = self.item(control, task).map(|item| self.resumed(item)) else { continue };
+            let Some(item) = self.queue_item(control, task).map(|item| self.resume_from_checkpoint(item)) else {
+                continue;
+            };
             if sink.on {
-                self.controls[control.index()].dispatcher.mark_eligible(&item.demand);
+                self.control_nodes[control.index()].dispatcher.mark_eligible(&item.demand);
             }
-            let need = self.controls[control.index()].dispatcher.need(&item.demand);
-            self.record_member(control, task, node, need);
+            let need = self.control_nodes[control.index()].dispatcher.need(&item.demand);
+            self.record_batch_assignment(control, task, node, need);
             self.propose_assignment(control, &item, node, Rule::Batch, cause, sink);
         }
     }

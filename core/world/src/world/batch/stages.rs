@@ -1,6 +1,6 @@
 //! The life of a job: a stage submits all its tasks, and the next begins when the ledger has each of them, or its copy, as done.
 
-use super::Member;
+use super::BatchTask;
 use crate::ledger::Command;
 use crate::world::{Timer, World};
 use std::sync::Arc;
@@ -10,7 +10,7 @@ use switchyard_trace::trace::{AnySink, JobEvent, Site};
 
 /// How far a job is.
 #[derive(Clone, Default)]
-pub(super) struct Progress {
+pub(super) struct JobProgress {
     /// The stage that runs or begins next; the last one for a job that has ended.
     pub stage: usize,
     /// By task of that stage; empty before it begins and once the job has ended.
@@ -21,7 +21,7 @@ pub(super) struct Progress {
     /// By node, how much of the stage's output lies there, in tasks of mean size.
     outputs: Vec<f64>,
     /// The same of the stage before.
-    pub inputs: Vec<f64>,
+    pub previous_outputs: Vec<f64>,
     pub started: Option<Time>,
     pub ended: Option<Time>,
     pub failed: bool,
@@ -44,14 +44,14 @@ impl World {
         let (class, tasks) = (plan.stages[job][stage].class, plan.stages[job][stage].tasks.len());
         progress.slots = vec![Slot::default(); tasks];
         let began = JobEvent::StageBegan { job: job as u16, stage: stage as u8, tasks: tasks as u32 };
-        let cause = self.emit_job(sink, Site::Client(class), cause, began);
+        let cause = self.emit_job_event(sink, Site::Client(class), cause, began);
         for index in 0..tasks {
-            self.submit_member(job, index, false, cause, sink);
+            self.submit_batch_task(job, index, false, cause, sink);
         }
     }
 
     /// Submits a task of a job's present stage, or its copy.
-    pub(super) fn submit_member(
+    pub(super) fn submit_batch_task(
         &mut self,
         job: usize,
         index: usize,
@@ -64,9 +64,16 @@ impl World {
         let progress = &mut batch.jobs[job];
         let Some(slot) = progress.slots.get_mut(index) else { return };
         (slot.live[usize::from(is_copy)], slot.is_copied) = (Some(task), is_copy);
-        batch.members.push(Member { task, job, stage: progress.stage, index, is_copy, saved: Default::default() });
+        batch.tasks.push(BatchTask {
+            task,
+            job,
+            stage: progress.stage,
+            index,
+            is_copy,
+            checkpointed_work: Default::default(),
+        });
         let stage = &batch.plan.stages[job][progress.stage];
-        let (class, work, traits) = (stage.class, stage.tasks[index].work[usize::from(is_copy)], stage.traits);
+        let (class, work, traits) = (stage.class, stage.tasks[index].work[usize::from(is_copy)], stage.attributes);
         self.submit(class, work, traits, None, cause, sink);
     }
 
@@ -84,13 +91,13 @@ impl World {
             Command::Reject { task } => (task, None),
             _ => return,
         };
-        let Some(member) = self.batch().member(task) else { return };
+        let Some(member) = self.batch().batch_task(task) else { return };
         let Some(known) = self.tasks.get(task) else { return };
         let (work, took) = (known.work, self.now.since(known.dispatched_at));
         let batch = self.batch_mut();
         if batch.cancellation(task).is_some() {
             batch.cancelled.retain(|(cancelled, _)| *cancelled != task);
-            return batch.waste(member, if done_on.is_some() { work } else { member.saved });
+            return batch.record_waste(member, if done_on.is_some() { work } else { member.checkpointed_work });
         }
         let progress = &mut batch.jobs[member.job];
         let slot = progress.slots.get_mut(member.index).filter(|slot| slot.live.contains(&Some(task)));
@@ -114,15 +121,22 @@ impl World {
         batch.counts.copies_won += u32::from(member.is_copy);
         let is_last = progress.done == progress.slots.len();
         if let Some(loser) = loser {
-            self.cancel(site, loser, Some(task), cause, sink);
+            self.cancel_batch_task(site, loser, Some(task), cause, sink);
         }
         if is_last {
             self.end_stage(site, member.job, cause, sink);
         }
     }
 
-    fn cancel(&mut self, site: Site, task: TaskId, winner: Option<TaskId>, cause: Option<Seq>, sink: &mut AnySink<'_>) {
-        let cause = self.emit_job(sink, site, cause, JobEvent::TaskCancelled { task, winner });
+    fn cancel_batch_task(
+        &mut self,
+        site: Site,
+        task: TaskId,
+        winner: Option<TaskId>,
+        cause: Option<Seq>,
+        sink: &mut AnySink<'_>,
+    ) {
+        let cause = self.emit_job_event(sink, site, cause, JobEvent::TaskCancelled { task, winner });
         self.batch_mut().cancelled.push((task, cause));
     }
 
@@ -132,10 +146,10 @@ impl World {
         if progress.stage + 1 == batch.plan.stages[job].len() {
             return self.end_job(site, job, false, cause, sink);
         }
-        let (stage, inputs) = (progress.stage + 1, std::mem::take(&mut progress.outputs));
-        *progress = Progress { stage, inputs, cause, started: progress.started, ..Progress::default() };
+        let (stage, previous_outputs) = (progress.stage + 1, std::mem::take(&mut progress.outputs));
+        *progress = JobProgress { stage, previous_outputs, cause, started: progress.started, ..JobProgress::default() };
         // Not from within the record of a command.
-        self.set_timer_at(self.now, Timer::Stage(job as u16));
+        self.set_timer_at(self.now, Timer::BeginStage(job as u16));
     }
 
     fn end_job(&mut self, site: Site, job: usize, failed: bool, cause: Option<Seq>, sink: &mut AnySink<'_>) {
@@ -143,19 +157,19 @@ impl World {
         let batch = self.batch_mut();
         let progress = &mut batch.jobs[job];
         let slots = std::mem::take(&mut progress.slots);
-        let Progress { stage, done, started, .. } = *progress;
-        *progress = Progress { stage, done, started, ended: Some(now), failed, ..Progress::default() };
+        let JobProgress { stage, done, started, .. } = *progress;
+        *progress = JobProgress { stage, done, started, ended: Some(now), failed, ..JobProgress::default() };
         let turnaround = now.since(batch.plan.spec.jobs[job].arrival);
-        let cause = self.emit_job(sink, site, cause, JobEvent::JobEnded { job: job as u16, turnaround, failed });
+        let cause = self.emit_job_event(sink, site, cause, JobEvent::JobEnded { job: job as u16, turnaround, failed });
         for task in slots.into_iter().flat_map(|slot| slot.live).flatten() {
-            self.cancel(site, task, None, cause, sink);
+            self.cancel_batch_task(site, task, None, cause, sink);
         }
     }
 
     /// The name of a task of a job: its class and number, the job before them where classes are shared, a prime for a copy.
     #[inline(never)]
-    pub(in crate::world) fn name_of_member(&self, task: TaskId) -> Option<String> {
-        let (batch, member) = (self.batch(), self.batch().member(task)?);
+    pub(in crate::world) fn batch_task_name(&self, task: TaskId) -> Option<String> {
+        let (batch, member) = (self.batch(), self.batch().batch_task(task)?);
         let jobs = &batch.plan.spec.jobs;
         let (job, prime) = (&jobs[member.job], if member.is_copy { "'" } else { "" });
         let stage = &job.stages[member.stage];
@@ -164,9 +178,9 @@ impl World {
     }
 }
 
-impl Progress {
+impl JobProgress {
     /// The part of the stage before's output that does not lie on this node.
     pub fn remote_share(&self, node: NodeId) -> f64 {
-        (self.inputs.iter().sum::<f64>() - self.inputs.get(node.index()).unwrap_or(&0.0)).max(0.0)
+        (self.previous_outputs.iter().sum::<f64>() - self.previous_outputs.get(node.index()).unwrap_or(&0.0)).max(0.0)
     }
 }

@@ -25,7 +25,7 @@ pub(in crate::world) struct Vertex {
 
 impl World {
     fn vertex(&self, task: TaskId) -> Option<usize> {
-        Some(self.setup.vertex(self.tasks.get(task)?.listed?))
+        Some(self.setup.vertex(self.tasks.get(task)?.listed_position?))
     }
 
     /// A task arrived: from here on its number is known.
@@ -39,7 +39,7 @@ impl World {
 
     /// A task ended: it was done by a node, or not taken in. Noted once, across leader changes.
     #[inline]
-    pub(in crate::world) fn note_end(&mut self, task: TaskId, done_on: Option<NodeId>) {
+    pub(in crate::world) fn note_vertex_end(&mut self, task: TaskId, done_on: Option<NodeId>) {
         if !self.dependencies.is_empty()
             && let Some(vertex) = self.vertex(task)
         {
@@ -50,7 +50,7 @@ impl World {
 
     /// For how many tasks one waits that are not done, as a control node knows.
     pub(in crate::world) fn unmet_dependencies(&self, control: ReplicaId, task: TaskId) -> u32 {
-        self.unmet_dependencies_in(&self.controls[control.index()].ledger, task)
+        self.unmet_dependencies_in(&self.control_nodes[control.index()].ledger, task)
     }
 
     pub(in crate::world) fn unmet_dependencies_in(&self, ledger: &Ledger, task: TaskId) -> u32 {
@@ -76,7 +76,7 @@ impl World {
     }
 
     /// A task was recorded: true when it may not run yet, or never.
-    pub(in crate::world) fn hold_back(
+    pub(in crate::world) fn hold_for_dependencies(
         &mut self,
         control: ReplicaId,
         task: TaskId,
@@ -126,7 +126,7 @@ impl World {
     /// The recorded tasks that wait for one, and were never given out.
     fn dependents(&self, control: ReplicaId, task: TaskId) -> Vec<TaskId> {
         let (Some(graph), Some(vertex)) = (&self.setup.graph, self.vertex(task)) else { return Vec::new() };
-        let ledger = &self.controls[control.index()].ledger;
+        let ledger = &self.control_nodes[control.index()].ledger;
         let waits = |task: &TaskId| {
             ledger.get(*task).is_some_and(|it| it.status == Some(TaskStatus::Waiting) && it.attempt == 0)
         };
@@ -141,18 +141,18 @@ impl World {
             let done_on = self.dependencies[**other as usize].done_on;
             done_on.is_some_and(|there| there != node)
         });
-        away.map(|other| self.setup.fetch[*other as usize]).max().unwrap_or_default()
+        away.map(|other| self.setup.vertex_fetch_time[*other as usize]).max().unwrap_or_default()
     }
 
     /// The tasks that wait for others, or others for them; nothing when no task waits for another.
     pub fn graph(&self) -> Vec<VertexView> {
         let Some(graph) = &self.setup.graph else { return Vec::new() };
         let levels = graph.levels();
-        let work: Vec<u64> = (0..graph.len()).map(|place| self.setup.listed(place).1.work.0).collect();
+        let work: Vec<u64> = (0..graph.len()).map(|place| self.setup.listed_task(place).1.work.0).collect();
         let mut critical = vec![false; graph.len()];
         graph.heaviest(&work).iter().for_each(|place| critical[*place as usize] = true);
         let view = |place: usize| {
-            let (class, listed) = self.setup.listed(place);
+            let (class, listed) = self.setup.listed_task(place);
             VertexView {
                 name: listed.name.clone().unwrap_or_default(),
                 class,
@@ -183,7 +183,7 @@ impl World {
                     () if done_on.is_some() => Some(TaskStatus::Completed),
                     () => record.and_then(|record| record.status),
                 },
-                running: task.and_then(|task| self.tasks.get(task)).is_some_and(|task| task.runs > 0),
+                running: task.and_then(|task| self.tasks.get(task)).is_some_and(|task| task.running_count > 0),
                 free: graph.before(place).iter().all(|other| self.dependencies[*other as usize].done_on.is_some()),
                 node: done_on.or_else(|| record.and_then(|record| record.node)),
             }

@@ -13,8 +13,8 @@
 //! So a session never needs more replies than the ledger keeps, and an outage costs the same in each of its seconds.
 
 use crate::ledger::{Command, ContainerCommand};
-use crate::world::control::host::Plane;
-use crate::world::network::message::Body;
+use crate::world::control::host::ReplicatedPlane;
+use crate::world::network::message::MessageBody;
 use crate::world::{Timer, World};
 use std::collections::VecDeque;
 use switchyard_base::clock::{Duration, Time};
@@ -206,7 +206,7 @@ impl World {
             Command::Submit { task, .. } => self.class_of(task),
             _ => None,
         };
-        let Some(Plane { gateway, .. }) = self.plane.as_deref_mut() else { return };
+        let Some(ReplicatedPlane { gateway, .. }) = self.replicated_plane.as_deref_mut() else { return };
         match class.filter(|class| !gateway.backlog.is_empty() || !gateway.has_capacity(*class)) {
             Some(class) => gateway.backlog.push_back((command, class, cause)),
             None => self.open_request(command, class, cause, sink),
@@ -215,7 +215,7 @@ impl World {
 
     /// Sends as much of the backlog as the window has room for.
     fn slide_window(&mut self, sink: &mut AnySink<'_>) {
-        while let Some(Plane { gateway, .. }) = self.plane.as_deref_mut()
+        while let Some(ReplicatedPlane { gateway, .. }) = self.replicated_plane.as_deref_mut()
             && let Some(&(command, class, cause)) = gateway.backlog.front()
             && gateway.has_capacity(class)
         {
@@ -225,7 +225,7 @@ impl World {
     }
 
     fn open_request(&mut self, command: Command, class: Option<ClassId>, cause: Option<Seq>, sink: &mut AnySink<'_>) {
-        let Some(plane) = &mut self.plane else { return };
+        let Some(plane) = &mut self.replicated_plane else { return };
         let Some(number) = key_of(&command) else { return };
         let Gateway { requests, sessions, leader, answered_at, .. } = &mut plane.gateway;
         if requests.is_empty() {
@@ -243,11 +243,11 @@ impl World {
     }
 
     fn resend_request(&mut self, number: RequestKey, cause: Option<Seq>, sink: &mut AnySink<'_>) {
-        let Some(plane) = &mut self.plane else { return };
+        let Some(plane) = &mut self.replicated_plane else { return };
         let gateway = &mut plane.gateway;
         let leader = gateway.leader;
         let Some(ask) = gateway.requests.get_mut(number) else { return };
-        self.pending.cancel(std::mem::replace(&mut ask.timer, TimerId::NONE));
+        self.event_queue.cancel(std::mem::replace(&mut ask.timer, TimerId::NONE));
         let mut stamp = ask.stamp;
         if let Some(session) = gateway.sessions.iter().find(|session| session.id == stamp.session) {
             if session.opening {
@@ -255,17 +255,17 @@ impl World {
             }
             stamp.unanswered = session.unanswered.first_key().unwrap_or(stamp.serial);
         }
-        ask.timer = self.pending.set(self.now + TIMEOUT, Rank::Timer, Timer::GatewayTimeout(number.0, number.1));
+        ask.timer = self.event_queue.set(self.now + TIMEOUT, Rank::Timer, Timer::GatewayTimeout(number.0, number.1));
         ask.target = leader;
         let command = ask.command;
-        self.send(Site::Gateway, Site::Control(leader), Body::Ask { command, stamp }, cause, sink);
+        self.send(Site::Gateway, Site::Control(leader), MessageBody::CommandRequest { command, stamp }, cause, sink);
     }
 
     /// No answer for a while: the next control node is asked, unless another one is believed to lead by now.
     #[inline(never)]
     pub(in crate::world) fn on_gateway_timeout(&mut self, number: RequestKey, sink: &mut AnySink<'_>) {
-        let nodes = self.controls.len() as u8;
-        let Some(plane) = &mut self.plane else { return };
+        let nodes = self.control_nodes.len() as u8;
+        let Some(plane) = &mut self.replicated_plane else { return };
         let Some(ask) = plane.gateway.requests.get_mut(number) else { return };
         ask.hops = 0;
         ask.timer = TimerId::NONE;
@@ -278,26 +278,26 @@ impl World {
     }
 
     /// A control node has something to say to the gateway.
-    pub(in crate::world) fn on_answer(
+    pub(in crate::world) fn on_control_answer(
         &mut self,
         from: ReplicaId,
-        body: &Body,
+        body: &MessageBody,
         cause: Option<Seq>,
         sink: &mut AnySink<'_>,
     ) {
-        let Some(plane) = &mut self.plane else { return };
+        let Some(plane) = &mut self.replicated_plane else { return };
         let gateway = &mut plane.gateway;
         gateway.on_message_from(from, self.now);
         match *body {
-            Body::Recorded { command: Command::Write { sent, letter: None } } => {
-                let way = self.network.mean_latency + self.distance(Site::Control(from), Site::Gateway, || None);
+            MessageBody::Recorded { command: Command::Write { sent, letter: None } } => {
+                let way = self.network.mean_latency + self.region_latency(Site::Control(from), Site::Gateway, || None);
                 let now = self.now;
                 self.probe().into_iter().for_each(|probe| probe.on_answer(sent, way, now));
             }
-            Body::Recorded { command } => {
+            MessageBody::Recorded { command } => {
                 let number = key_of(&command);
                 if let Some(ask) = number.and_then(|number| gateway.complete(number)) {
-                    self.pending.cancel(ask.timer);
+                    self.event_queue.cancel(ask.timer);
                     gateway.answered_at = self.now;
                 }
                 if let Command::Register { session } = command {
@@ -305,18 +305,18 @@ impl World {
                 }
                 self.slide_window(sink);
             }
-            Body::Expired { session } => {
+            MessageBody::SessionExpired { session } => {
                 if let Some(session) = gateway.renew(session) {
                     self.send_request(Command::Register { session }, cause, sink);
                 }
             }
-            Body::Reply { task } => {
+            MessageBody::Reply { task } => {
                 let passed = self.resilience.is_some() && self.pass_reply(task, cause, sink);
                 if let Some(class) = self.class_of(task).filter(|_| !passed) {
-                    self.send(Site::Gateway, Site::Client(class), Body::Reply { task }, cause, sink);
+                    self.send(Site::Gateway, Site::Client(class), MessageBody::Reply { task }, cause, sink);
                 }
             }
-            Body::Announce { term, .. } if term >= gateway.term => {
+            MessageBody::Announce { term, .. } if term >= gateway.term => {
                 (gateway.term, gateway.leader) = (term, from);
                 let all: Vec<_> = gateway.requests.iter().map(|(number, _)| number).collect();
                 for number in all {
@@ -326,7 +326,7 @@ impl World {
                     self.pass_lost_replies(cause, sink);
                 }
             }
-            Body::Redirect { leader, about: Some(command) } => {
+            MessageBody::Redirect { leader, about: Some(command) } => {
                 let Some(number) = key_of(&command) else { return };
                 let Some(ask) = gateway.requests.get_mut(number) else { return };
                 let Some(leader) = leader.filter(|_| ask.hops < HOPS && ask.target == from) else { return };
@@ -340,7 +340,7 @@ impl World {
 
     /// What waited for a session is asked for.
     fn on_session_opened(&mut self, id: SessionId, cause: Option<Seq>, sink: &mut AnySink<'_>) {
-        let Some(plane) = &mut self.plane else { return };
+        let Some(plane) = &mut self.replicated_plane else { return };
         let Some(session) = plane.gateway.session(id).filter(|session| session.opening) else { return };
         session.opening = false;
         for number in plane.gateway.requests_in(id) {

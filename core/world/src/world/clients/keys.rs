@@ -92,6 +92,6 @@ impl World {
     pub(in crate::world) fn count_remapping(&mut self, id: TaskId, node: NodeId) {
         let Some(task) = self.tasks.get(id) else { return };
         let tier = if self.is_request(id) || !self.own_workers(id).is_empty() { task.class.index() + 1 } else { 0 };
-        self.counts.keys_moved += u64::from(self.keys.record_placement(tier, task.traits.key, node));
+        self.counts.keys_moved += u64::from(self.keys.record_placement(tier, task.attributes.key, node));
     }
 }

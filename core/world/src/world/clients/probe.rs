@@ -3,7 +3,7 @@
 use crate::ledger::Command;
 use crate::stats::Mean;
 use crate::view::{Failover, ProbeFigures};
-use crate::world::network::message::Body;
+use crate::world::network::message::MessageBody;
 use crate::world::{Timer, World};
 use std::collections::VecDeque;
 use switchyard_base::clock::{Duration, Time};
@@ -129,33 +129,34 @@ impl Probe {
 impl World {
     #[inline]
     pub(in crate::world) fn probe(&mut self) -> Option<&mut Probe> {
-        self.plane.as_mut()?.probe.as_deref_mut()
+        self.replicated_plane.as_mut()?.probe.as_deref_mut()
     }
 
     pub(in crate::world) fn schedule_probe(&mut self) {
         if let Some(every) = self.probe().map(|probe| probe.every).filter(|every| !every.is_zero()) {
-            self.pending.push(self.now + every, Rank::Timer, Timer::Probe);
+            self.event_queue.push(self.now + every, Rank::Timer, Timer::Probe);
         }
     }
 
     #[inline(never)]
     pub(in crate::world) fn on_probe(&mut self, sink: &mut AnySink<'_>) {
         self.schedule_probe();
-        self.write_once(None, sink);
+        self.send_probe_write(None, sink);
     }
 
     /// Sends a write to the leader that the gateway knows.
-    pub(in crate::world) fn write_once(&mut self, letter: Option<char>, sink: &mut AnySink<'_>) {
-        let Some(leader) = self.plane.as_ref().map(|plane| plane.gateway.leader) else { return };
-        let body = Body::Ask { command: Command::Write { sent: self.now, letter }, stamp: Stamp::default() };
+    pub(in crate::world) fn send_probe_write(&mut self, letter: Option<char>, sink: &mut AnySink<'_>) {
+        let Some(leader) = self.replicated_plane.as_ref().map(|plane| plane.gateway.leader) else { return };
+        let body =
+            MessageBody::CommandRequest { command: Command::Write { sent: self.now, letter }, stamp: Stamp::default() };
         self.send(Site::Gateway, Site::Control(leader), body, None, sink);
     }
 
     /// A fault has struck, while `leader` led.
-    pub(in crate::world) fn note_fault(&mut self, leader: ReplicaId) {
+    pub(in crate::world) fn note_leader_fault(&mut self, leader: ReplicaId) {
         let (fault, site, led) = (self.now, Site::Control(leader), Term(self.current_term(leader)));
         let is_cut = self.network.cuts().iter().any(|(from, to)| *from == site && matches!(to, Site::Control(_)));
-        let is_down = !self.controls[leader.index()].replica.as_ref().is_some_and(|replica| replica.is_healthy());
+        let is_down = !self.control_nodes[leader.index()].replica.as_ref().is_some_and(|replica| replica.is_healthy());
         if let Some(probe) = self.probe().filter(|_| is_cut || is_down) {
             probe.failover = Some(((leader, led), Failover { fault, ..Failover::default() }));
         }
@@ -163,20 +164,22 @@ impl World {
 
     /// A serving node answers the write at this place.
     #[inline(never)]
-    pub(in crate::world) fn note_answer(&mut self, place: (Index, Term)) {
+    pub(in crate::world) fn note_write_answered(&mut self, place: (Index, Term)) {
         let Some(probe) = self.probe() else { return };
         if probe.acknowledged.len() == AUDITED {
             probe.acknowledged.pop_front();
         }
         probe.acknowledged.push_back(place);
-        self.audit_answers();
+        self.count_lost_writes();
     }
 
     /// Counts the answered writes of earlier periods that the latest leader lacks.
     #[inline(never)]
-    pub(in crate::world) fn audit_answers(&mut self) {
-        let leader = self.leader().and_then(|leader| self.controls[leader.index()].replica.as_ref()?.process.as_ref());
-        let Some((leader, probe)) = leader.zip(self.plane.as_mut().and_then(|plane| plane.probe.as_mut())) else {
+    pub(in crate::world) fn count_lost_writes(&mut self) {
+        let leader =
+            self.leader().and_then(|leader| self.control_nodes[leader.index()].replica.as_ref()?.process.as_ref());
+        let Some((leader, probe)) = leader.zip(self.replicated_plane.as_mut().and_then(|plane| plane.probe.as_mut()))
+        else {
             return;
         };
         let status = leader.status();

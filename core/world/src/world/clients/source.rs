@@ -5,7 +5,7 @@
 
 use crate::ledger::RETAINED;
 use crate::world::clients::keys::TaskKey;
-use crate::world::network::message::Body;
+use crate::world::network::message::MessageBody;
 use crate::world::setup::{Setup, TaskAttributes};
 use crate::world::{Timer, World};
 use std::collections::VecDeque;
@@ -23,50 +23,50 @@ pub(in crate::world) struct Task {
     pub class: ClassId,
     pub arrival: Time,
     pub work: Duration,
-    pub traits: TaskAttributes,
+    pub attributes: TaskAttributes,
     /// Its place among the listed tasks of its source, for its name.
-    pub listed: Option<(u16, u32)>,
+    pub listed_position: Option<(u16, u32)>,
     /// The attempt that was recorded last.
     pub attempt: u32,
     /// The term in which its submission (attempt 0) or a report of it was last proposed, and the attempt.
-    pub proposed: Option<(u32, u32)>,
+    pub last_proposal: Option<(u32, u32)>,
     pub first_run: Option<Time>,
     /// On how many workers it runs: more than one while a node that was declared dead goes on with it.
-    pub runs: u16,
+    pub running_count: u16,
     /// Invariant: false while it runs, and once it has ended.
     pub in_io: bool,
     /// When the I/O of `in_io` ends.
     pub io_ends: Time,
     /// How long it ran or did I/O until `busy_since`, lost attempts included.
-    pub ran: Duration,
+    pub busy_time: Duration,
     /// When it last began to run or to do I/O.
     pub busy_since: Time,
     /// The container that a request was last given to.
     pub container: Option<ContainerId>,
-    pub ended: Option<Time>,
+    pub ended_at: Option<Time>,
     /// What its work was predicted to be when it was first dispatched; `None` when that is what it is.
-    pub predicted: Option<Duration>,
+    pub predicted_work: Option<Duration>,
     /// True once it was.
-    pub forecast: bool,
+    pub is_predicted: bool,
     /// What it adds to the backlog of the node it is given to.
     pub backlog_work: Duration,
     /// When the dispatcher gave it to that node, or found it there; before that, when it was recorded.
     pub dispatched_at: Time,
     /// What the central queue's discipline remembers of it.
-    pub mark: i64,
+    pub queue_mark: i64,
     /// What it had not spent of its slice when it was last stopped, for the central queue's discipline.
-    pub unspent: Duration,
+    pub unspent_slice: Duration,
     /// When its last I/O is done, with late binding.
     pub io_until: Time,
     /// What the dispatcher counts as taken by it on the node it is given to.
-    pub held: Resources,
+    pub reserved: Resources,
 }
 
 impl Task {
     /// What a queue sees of it when so much is left.
     #[inline]
     pub fn item(&self, task: TaskId, left: Duration, attempt: u32) -> Item {
-        let work = self.predicted.unwrap_or(self.work);
+        let work = self.predicted_work.unwrap_or(self.work);
         let done = self.work.saturating_sub(left);
         Item {
             task,
@@ -76,12 +76,12 @@ impl Task {
             remaining: work.saturating_sub(done),
             done,
             left: RemainingWork::of_class(left, self.class),
-            priority: self.traits.priority,
-            deadline: self.traits.deadline.map_or(Time::NEVER, |deadline| self.arrival + deadline),
-            weight: self.traits.weight,
-            period: self.traits.period.unwrap_or(Duration::LONGEST),
-            tenant: self.traits.tenant,
-            demand: self.traits.demand,
+            priority: self.attributes.priority,
+            deadline: self.attributes.deadline.map_or(Time::NEVER, |deadline| self.arrival + deadline),
+            weight: self.attributes.weight,
+            period: self.attributes.period.unwrap_or(Duration::LONGEST),
+            tenant: self.attributes.tenant,
+            demand: self.attributes.demand,
             attempt,
             mark: 0,
             unspent: Duration::ZERO,
@@ -114,7 +114,7 @@ impl Tasks {
     /// Another discipline is in force: what the one before remembered of tasks means nothing to it.
     pub fn forget_marks(&mut self) {
         for task in &mut self.known {
-            (task.mark, task.unspent) = (0, Duration::ZERO);
+            (task.queue_mark, task.unspent_slice) = (0, Duration::ZERO);
         }
     }
 
@@ -130,17 +130,17 @@ impl Tasks {
 
     /// Those that have not ended.
     pub fn open(&self) -> impl Iterator<Item = (TaskId, &Task)> {
-        (self.forgotten..).map(TaskId).zip(&self.known).filter(|(_, task)| task.ended.is_none())
+        (self.forgotten..).map(TaskId).zip(&self.known).filter(|(_, task)| task.ended_at.is_none())
     }
 
     /// The first that is so.
-    pub fn named(&self, is: impl Fn(TaskId) -> bool) -> Option<TaskId> {
+    pub fn find_id(&self, is: impl Fn(TaskId) -> bool) -> Option<TaskId> {
         (self.forgotten..).map(TaskId).take(self.known.len()).find(|task| is(*task))
     }
 
     #[inline]
     fn add(&mut self, task: Task) -> TaskId {
-        while self.known.get(self.settled).is_some_and(|task| task.ended.is_some()) {
+        while self.known.get(self.settled).is_some_and(|task| task.ended_at.is_some()) {
             self.settled += 1;
         }
         while self.known.len() > RETAINED && self.settled > 0 {
@@ -190,7 +190,7 @@ impl World {
     pub(in crate::world) fn start_sources(&mut self) {
         for source in 0..self.sources.len() as u16 {
             let setup = &self.setup.sources[source as usize];
-            let at = match (&setup.generator, setup.listed.first()) {
+            let at = match (&setup.generator, setup.listed_tasks.first()) {
                 (Some(drawn), _) => {
                     let state = &mut self.sources[source as usize];
                     state.arrivals.as_mut().map(|arrivals| arrivals.next(drawn.start, &mut state.gaps))
@@ -204,7 +204,7 @@ impl World {
     fn schedule_arrival(&mut self, source: u16, at: Option<Time>) {
         let end = self.setup.sources[source as usize].generator.as_ref().map_or(Time::NEVER, |drawn| drawn.end);
         if let Some(at) = at.filter(|at| *at <= end && *at < Time::NEVER) {
-            self.pending.push(at, Rank::Arrival, Timer::Arrival(source));
+            self.event_queue.push(at, Rank::Arrival, Timer::Arrival(source));
         }
     }
 
@@ -219,7 +219,7 @@ impl World {
             state.sent += 1;
             let more = state.sent < drawn.limit;
             let next = state.arrivals.as_mut().filter(|_| more).map(|it| it.next(self.now, &mut state.gaps));
-            let mut traits = setup.traits;
+            let mut traits = setup.attributes;
             if let Some(keys) = &drawn.keys {
                 traits.key = TaskKey::Numbered(keys.sample(&mut state.keys));
             }
@@ -227,10 +227,10 @@ impl World {
             self.arrive(source, (class, work, traits), None, sink);
         } else {
             let cursor = state.cursor;
-            let listed = &setup.listed[cursor as usize];
-            let (class, work, traits) = (listed.class, listed.work, listed.traits);
+            let listed = &setup.listed_tasks[cursor as usize];
+            let (class, work, traits) = (listed.class, listed.work, listed.attributes);
             state.cursor += 1;
-            let next = setup.listed.get(cursor as usize + 1).map(|task| task.arrival);
+            let next = setup.listed_tasks.get(cursor as usize + 1).map(|task| task.arrival);
             self.schedule_arrival(source, next);
             self.arrive(source, (class, work, traits), Some((source, cursor)), sink);
         }
@@ -246,7 +246,7 @@ impl World {
         sink: &mut AnySink<'_>,
     ) {
         match self.has_clients() {
-            true => self.request(source, task, listed, sink),
+            true => self.start_open_request(source, task, listed, sink),
             false => self.submit(class, work, traits, listed, None, sink),
         }
     }
@@ -257,8 +257,8 @@ impl World {
         &mut self,
         class: ClassId,
         work: Duration,
-        traits: TaskAttributes,
-        listed: Option<(u16, u32)>,
+        attributes: TaskAttributes,
+        listed_position: Option<(u16, u32)>,
         cause: Option<Seq>,
         sink: &mut AnySink<'_>,
     ) {
@@ -267,41 +267,41 @@ impl World {
             class,
             arrival,
             work,
-            traits,
-            listed,
+            attributes,
+            listed_position,
             attempt: 0,
-            proposed: None,
+            last_proposal: None,
             first_run: None,
-            runs: 0,
+            running_count: 0,
             in_io: false,
             io_ends: Time::ZERO,
-            ran: Duration::ZERO,
+            busy_time: Duration::ZERO,
             busy_since: arrival,
             container: None,
-            ended: None,
-            predicted: None,
-            forecast: false,
+            ended_at: None,
+            predicted_work: None,
+            is_predicted: false,
             backlog_work: Duration::ZERO,
             dispatched_at: arrival,
-            mark: 0,
-            unspent: Duration::ZERO,
+            queue_mark: 0,
+            unspent_slice: Duration::ZERO,
             io_until: Time::ZERO,
-            held: Resources::default(),
+            reserved: Resources::default(),
         });
-        self.register_vertex(task, listed);
+        self.register_vertex(task, listed_position);
         self.counts.arrived += 1;
         self.first_arrival.get_or_insert(arrival);
         self.flow.wait(arrival);
-        let kind = EventKind::TaskArrived { task, class, work, priority: traits.priority };
+        let kind = EventKind::TaskArrived { task, class, work, priority: attributes.priority };
         let cause = self.emit_routine(sink, Site::Client(class), cause, kind);
-        self.send(Site::Client(class), Site::Gateway, Body::Submit { task }, cause, sink);
+        self.send(Site::Client(class), Site::Gateway, MessageBody::Submit { task }, cause, sink);
     }
 
     /// The name of a task.
     pub(in crate::world) fn name_of_task(&self, id: TaskId) -> String {
-        let listed = self.tasks.get(id).and_then(|task| task.listed);
-        let name =
-            listed.and_then(|(source, place)| self.setup.sources[source as usize].listed[place as usize].name.clone());
-        name.or_else(|| self.batch.as_ref().and_then(|_| self.name_of_member(id))).unwrap_or_else(|| id.to_string())
+        let listed = self.tasks.get(id).and_then(|task| task.listed_position);
+        let name = listed
+            .and_then(|(source, place)| self.setup.sources[source as usize].listed_tasks[place as usize].name.clone());
+        name.or_else(|| self.batch.as_ref().and_then(|_| self.batch_task_name(id))).unwrap_or_else(|| id.to_string())
     }
 }

@@ -11,24 +11,24 @@ impl Task {
     pub fn begin_run(&mut self, flow: &mut Flow, now: Time) {
         self.first_run.get_or_insert(now);
         self.end_io(flow, now);
-        if self.runs == 0 && self.ended.is_none() {
+        if self.running_count == 0 && self.ended_at.is_none() {
             self.busy_since = now;
             flow.run(now);
         }
-        self.runs += 1;
+        self.running_count += 1;
     }
 
     #[inline]
     pub fn end_run(&mut self, flow: &mut Flow, now: Time) {
-        self.runs -= 1;
-        if self.runs == 0 && self.ended.is_none() {
-            self.ran += now.since(self.busy_since);
+        self.running_count -= 1;
+        if self.running_count == 0 && self.ended_at.is_none() {
+            self.busy_time += now.since(self.busy_since);
             flow.stop(now);
         }
     }
 
     pub fn begin_io(&mut self, flow: &mut Flow, now: Time, until: Time) {
-        if self.runs == 0 && self.ended.is_none() && !self.in_io {
+        if self.running_count == 0 && self.ended_at.is_none() && !self.in_io {
             (self.in_io, self.busy_since, self.io_ends) = (true, now, until);
             flow.block(now);
         }
@@ -37,7 +37,7 @@ impl Task {
     #[inline]
     pub fn end_io(&mut self, flow: &mut Flow, now: Time) {
         if self.in_io {
-            (self.in_io, self.ran) = (false, self.ran + now.since(self.busy_since));
+            (self.in_io, self.busy_time) = (false, self.busy_time + now.since(self.busy_since));
             flow.unblock(now);
         }
     }
@@ -46,15 +46,15 @@ impl Task {
     #[inline]
     pub fn end(&mut self, flow: &mut Flow, now: Time) {
         self.end_io(flow, now);
-        if self.runs > 0 {
-            self.ran += now.since(self.busy_since);
+        if self.running_count > 0 {
+            self.busy_time += now.since(self.busy_since);
             flow.stop(now);
         }
-        self.ended = Some(now);
+        self.ended_at = Some(now);
     }
 
     pub fn waited(&self, now: Time) -> Duration {
-        let busy = (self.runs > 0 || self.in_io).then_some(self.busy_since);
-        self.ended.or(busy).unwrap_or(now).since(self.arrival).saturating_sub(self.ran)
+        let busy = (self.running_count > 0 || self.in_io).then_some(self.busy_since);
+        self.ended_at.or(busy).unwrap_or(now).since(self.arrival).saturating_sub(self.busy_time)
     }
 }

@@ -6,7 +6,7 @@ use crate::view::ContainerStatus;
 use crate::world::World;
 use crate::world::containers::services::ContainerInfo;
 use crate::world::control::propose::ProposalContext;
-use crate::world::network::message::Body;
+use crate::world::network::message::MessageBody;
 use switchyard_base::clock::Time;
 use switchyard_base::ids::{ContainerId, NodeId, ReplicaId, Seq, ServiceId};
 use switchyard_trace::trace::{AnySink, Displaced, EventKind, Site, StopReason};
@@ -52,7 +52,7 @@ impl World {
             ContainerCommand::Fit { service, replicas } => EventKind::ServiceScaled { service, replicas },
             ContainerCommand::Fail { service, failures } => EventKind::ServiceFailed { service, failures },
             ContainerCommand::MoveShard { shard, from, to, .. } => {
-                return self.note_moved(shard, [from, to], cause, sink);
+                return self.note_shard_moved(shard, [from, to], cause, sink);
             }
         };
         let told = self.emit(sink, site, cause, kind).or(cause);
@@ -74,20 +74,20 @@ impl World {
         let container = match *change {
             ContainerCommand::Create { container, service, replica, .. } => {
                 let status = ContainerStatus::Pending;
-                services.known.push(ContainerInfo { service, replica, status, since: now, restarts: 0 });
+                services.container_info.push(ContainerInfo { service, replica, status, since: now, restarts: 0 });
                 container
             }
             ContainerCommand::Report { container, restarts, .. } => {
-                if let Some(known) = services.known.get_mut(container.index()) {
+                if let Some(known) = services.container_info.get_mut(container.index()) {
                     let more = restarts.saturating_sub(known.restarts);
                     known.restarts = known.restarts.max(restarts);
-                    services.measured[known.service.index()].restarts += u64::from(more);
+                    services.metrics[known.service.index()].restarts += u64::from(more);
                 }
                 container
             }
             ContainerCommand::Place { container, .. } => {
                 // Its node counts anew.
-                if let Some(known) = services.known.get_mut(container.index()) {
+                if let Some(known) = services.container_info.get_mut(container.index()) {
                     known.restarts = 0;
                 }
                 container
@@ -103,13 +103,13 @@ impl World {
             _ => return,
         };
         let record = self.ledger().containers().get(container).copied();
-        let Some(known) = self.services.known.get_mut(container.index()) else { return };
+        let Some(known) = self.services.container_info.get_mut(container.index()) else { return };
         let service = known.service;
         if let Some(record) = record.filter(|record| record.status != known.status) {
             (known.status, known.since) = (record.status, now);
         }
-        if self.services.measured[service.index()].ready_at.is_none() && self.is_ready(service) {
-            self.services.measured[service.index()].ready_at = Some(now);
+        if self.services.metrics[service.index()].ready_at.is_none() && self.is_ready(service) {
+            self.services.metrics[service.index()].ready_at = Some(now);
         }
     }
 
@@ -136,8 +136,8 @@ impl World {
         cause: Option<Seq>,
         sink: &mut AnySink<'_>,
     ) {
-        let orchestrator = &mut self.controls[control.index()].dispatcher.orchestrator;
-        orchestrator.settled(change);
+        let orchestrator = &mut self.control_nodes[control.index()].dispatcher.orchestrator;
+        orchestrator.note_recorded(change);
         if let Some(container) = change.container() {
             self.sync_reservation(control, container);
         }
@@ -150,17 +150,19 @@ impl World {
             ContainerCommand::Displace { container, node, attempt, reason: Displaced::NodeRestarted }
                 if self.is_ordered(node, container, attempt) =>
             {
-                let body = Body::Halt { term: self.serving_term(control), container, attempt };
+                let body = MessageBody::StopContainer { term: self.serving_term(control), container, attempt };
                 self.send(Site::Control(control), Site::Worker(node), body, cause, sink);
             }
-            ContainerCommand::MoveShard { .. } => self.controls[control.index()].dispatcher.may_have_capacity(),
+            ContainerCommand::MoveShard { .. } => {
+                self.control_nodes[control.index()].dispatcher.note_possible_capacity()
+            }
             ContainerCommand::Cordon { node, .. } => {
-                let node_control = &mut self.controls[control.index()];
+                let node_control = &mut self.control_nodes[control.index()];
                 let accepts = node_control.ledger.node(node).accepts();
                 if let Some(state) = node_control.dispatcher.nodes.get_mut(node.index()) {
                     state.up = accepts;
                 }
-                node_control.dispatcher.may_have_capacity();
+                node_control.dispatcher.note_possible_capacity();
             }
             _ => {}
         }
@@ -173,7 +175,7 @@ impl World {
         let mut coming = self.network.in_flight().map(|flight| &flight.envelope).chain(&worker.inbox);
         worker.agent.hosted.iter().any(|hosted| (hosted.id, hosted.attempt) == (container, attempt))
             || coming.any(|envelope| {
-                matches!(envelope.body, Body::Host { container: id, attempt: n, .. } if (id, n) == (container, attempt))
+                matches!(envelope.body, MessageBody::RunContainer { container: id, attempt: n, .. } if (id, n) == (container, attempt))
             })
     }
 
@@ -185,13 +187,13 @@ impl World {
         cause: Option<Seq>,
         sink: &mut AnySink<'_>,
     ) {
-        let Some(&record) = self.controls[control.index()].ledger.containers().get(container) else { return };
+        let Some(&record) = self.control_nodes[control.index()].ledger.containers().get(container) else { return };
         let Some(node) = record.holds() else { return };
         let term = self.serving_term(control);
         let attempt = record.attempt;
         let body = match record.stop {
-            Some(_) => Body::Halt { term, container, attempt },
-            None => Body::Host {
+            Some(_) => MessageBody::StopContainer { term, container, attempt },
+            None => MessageBody::RunContainer {
                 term,
                 container,
                 attempt,
@@ -212,7 +214,7 @@ impl World {
         cause: Option<Seq>,
         sink: &mut AnySink<'_>,
     ) {
-        let containers = self.controls[control.index()].ledger.containers();
+        let containers = self.control_nodes[control.index()].ledger.containers();
         let standing = containers.standing(container, node, attempt, state.serial);
         let ContainerReport { status, restarts, serial } = state;
         let command =
@@ -222,10 +224,10 @@ impl World {
         }
         if standing == ReportOrder::Stale && !state.status.is_over() && state.status != ContainerStatus::Pending {
             let term = self.serving_term(control);
-            let body = Body::Halt { term, container, attempt };
+            let body = MessageBody::StopContainer { term, container, attempt };
             self.send(Site::Control(control), Site::Worker(node), body, cause, sink);
         }
-        if self.plane.is_some() {
+        if self.replicated_plane.is_some() {
             self.acknowledge(control, &command, cause, sink);
         }
     }
@@ -240,7 +242,7 @@ impl World {
         cause: Option<Seq>,
         sink: &mut AnySink<'_>,
     ) {
-        let containers = self.controls[control.index()].ledger.containers();
+        let containers = self.control_nodes[control.index()].ledger.containers();
         let held = containers.iter().filter(|(_, record)| record.holds() == Some(node));
         let stays = |record: &ContainerRecord| match reason {
             Displaced::NodeLost => containers.services()[record.service.index()].stays,
@@ -256,7 +258,7 @@ impl World {
                 continue;
             }
             if reason == Displaced::NodeLost {
-                let lost = &mut self.controls[control.index()].dispatcher.members[node.index()].lost;
+                let lost = &mut self.control_nodes[control.index()].dispatcher.liveness[node.index()].lost_containers;
                 lost.push((container, attempt));
             }
             let command = Command::Container(ContainerCommand::Displace { container, node, attempt, reason });
@@ -276,10 +278,11 @@ impl World {
         cause: Option<Seq>,
         sink: &mut AnySink<'_>,
     ) {
-        let lost = std::mem::take(&mut self.controls[control.index()].dispatcher.members[node.index()].lost);
+        let lost =
+            std::mem::take(&mut self.control_nodes[control.index()].dispatcher.liveness[node.index()].lost_containers);
         let term = self.serving_term(control);
         for (container, attempt) in lost {
-            let body = Body::Halt { term, container, attempt };
+            let body = MessageBody::StopContainer { term, container, attempt };
             self.send(Site::Control(control), Site::Worker(node), body, cause, sink);
         }
         self.request_orchestration(control, cause);

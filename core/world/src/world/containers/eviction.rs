@@ -22,12 +22,12 @@ impl World {
     pub(in crate::world) fn schedule_evictions(&mut self, control: ReplicaId, node: NodeId, from: Time) {
         let now = self.now;
         let since = *self.services.declared_dead_at.entry(node).or_insert(now);
-        let held = self.controls[control.index()].ledger.containers().iter();
+        let held = self.control_nodes[control.index()].ledger.containers().iter();
         let held = held.filter(|(_, record)| record.holds() == Some(node));
         let due =
             held.filter_map(|(_, record)| self.eviction_time(record.service, since)).filter(|due| *due >= from).min();
         if let Some(due) = due {
-            self.pending.set(due.max(now), Rank::Timer, Timer::Evict { control, node });
+            self.event_queue.set(due.max(now), Rank::Timer, Timer::Evict { control, node });
         }
     }
 
@@ -47,18 +47,20 @@ impl World {
     /// Some containers have been bound to a lost node for long enough.
     #[inline(never)]
     pub(in crate::world) fn on_evict(&mut self, control: ReplicaId, node: NodeId, sink: &mut AnySink<'_>) {
-        let leads = self.plane.is_none() || self.controls[control.index()].serving;
+        let leads = self.replicated_plane.is_none() || self.control_nodes[control.index()].serving;
         let Some(&since) = self.services.declared_dead_at.get(&node).filter(|_| leads) else { return };
-        if !self.controls[control.index()].ledger.node(node).down {
+        if !self.control_nodes[control.index()].ledger.node(node).down {
             return;
         }
-        let held = self.controls[control.index()].ledger.containers().iter();
+        let held = self.control_nodes[control.index()].ledger.containers().iter();
         let held = held.filter(|(_, record)| record.holds() == Some(node));
         let over =
             held.filter(|(_, record)| self.eviction_time(record.service, since).is_some_and(|due| due <= self.now));
         let over: Vec<_> = over.map(|(container, record)| (container, record.attempt)).collect();
         for (container, attempt) in over {
-            self.controls[control.index()].dispatcher.members[node.index()].lost.push((container, attempt));
+            self.control_nodes[control.index()].dispatcher.liveness[node.index()]
+                .lost_containers
+                .push((container, attempt));
             let change = ContainerCommand::Displace { container, node, attempt, reason: Displaced::NodeLost };
             self.propose(control, Command::Container(change), ProposalContext::default(), sink);
         }

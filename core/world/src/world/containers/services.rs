@@ -86,8 +86,8 @@ pub(in crate::world) struct Version {
     /// Its image, by its place in [`Services::images`].
     pub image: u16,
     /// How long a node takes that does not have the image.
-    pub pull: Duration,
-    pub fails: Option<FailureModel>,
+    pub pull_time: Duration,
+    pub failure_model: Option<FailureModel>,
 }
 
 /// When containers fail by themselves.
@@ -123,15 +123,15 @@ pub(in crate::world) struct Services {
     /// By service, its versions by their numbers: 0 is that of the scenario.
     pub versions: Vec<Vec<Version>>,
     /// By container.
-    pub known: Vec<ContainerInfo>,
+    pub container_info: Vec<ContainerInfo>,
     /// By service.
-    pub measured: Vec<ServiceMetrics>,
+    pub metrics: Vec<ServiceMetrics>,
     pub displaced: u64,
     pub evicted: u64,
     /// When each node was declared dead.
     pub declared_dead_at: BTreeMap<NodeId, Time>,
     /// The nodes that each daemon goes to by their names, labels and taints, among the first so many.
-    pub daemons: BTreeMap<ServiceId, Vec<NodeId>>,
+    pub daemon_nodes: BTreeMap<ServiceId, Vec<NodeId>>,
     matched_count: usize,
     /// The number of the latest order of a person or an autoscaler.
     orders: u16,
@@ -146,7 +146,7 @@ impl Services {
         for spec in &scenario.services {
             let version = services.version(&spec.image, spec.fails.as_ref())?;
             services.versions.push(vec![version]);
-            services.measured.push(ServiceMetrics::default());
+            services.metrics.push(ServiceMetrics::default());
         }
         Ok(services)
     }
@@ -167,7 +167,7 @@ impl Services {
     }
 
     /// The number of an image.
-    pub fn image(&mut self, name: &str) -> u16 {
+    pub fn intern_image(&mut self, name: &str) -> u16 {
         let place = self.images.iter().position(|(known, _)| &**known == name).unwrap_or_else(|| {
             self.images.push((name.into(), 0));
             self.images.len() - 1
@@ -181,13 +181,13 @@ impl Services {
             let times = fails.times.unwrap_or(u32::MAX);
             Ok::<_, String>(FailureModel { after: Sampler::new(&fails.after)?, how: fails.how, times })
         };
-        let number = self.image(&image.name);
+        let number = self.intern_image(&image.name);
         let size = &mut self.images[usize::from(number)].1;
-        *size = pod::bytes(image).max(*size);
+        *size = pod::image_bytes(image).max(*size);
         Ok(Version {
             image: number,
-            pull: Duration::from_secs_f64(seconds).unwrap_or(Duration::LONGEST),
-            fails: fails.map(failing).transpose()?,
+            pull_time: Duration::from_secs_f64(seconds).unwrap_or(Duration::LONGEST),
+            failure_model: fails.map(failing).transpose()?,
         })
     }
 
@@ -196,24 +196,26 @@ impl Services {
     }
 
     /// The name of the stream that decides when a container fails.
-    pub fn stream(&self, service: &str, replica: u16, attempt: u32, restarts: u32) -> switchyard_base::rng::Rng {
+    pub fn failure_rng(&self, service: &str, replica: u16, attempt: u32, restarts: u32) -> switchyard_base::rng::Rng {
         switchyard_base::rng::Rng::stream(self.seed, &format!("fails/{service}/{replica}/{attempt}/{restarts}"))
     }
 }
 
 impl World {
     /// The service with this name.
-    pub(in crate::world) fn service(&self, name: &str) -> Result<ServiceId, String> {
+    pub(in crate::world) fn service_by_name(&self, name: &str) -> Result<ServiceId, String> {
         let place = self.setup.services.iter().position(|service| service.spec.name == name);
         place.map(|place| ServiceId(place as u16)).ok_or_else(|| format!("there is no service {name:?}"))
     }
 
     /// Whether an input is about containers, and then whether it would be taken.
-    pub(in crate::world) fn check_services(&self, input: &Input) -> Option<Result<(), String>> {
+    pub(in crate::world) fn check_service_input(&self, input: &Input) -> Option<Result<(), String>> {
         let ledger = self.ledger();
         let verdict = match input {
-            Input::Update(rollout) => self.service(&rollout.service).and_then(|service| self.check_update(service)),
-            Input::Scale { service, replicas } => self.service(service).and_then(|service| {
+            Input::Update(rollout) => {
+                self.service_by_name(&rollout.service).and_then(|service| self.check_update(service))
+            }
+            Input::Scale { service, replicas } => self.service_by_name(service).and_then(|service| {
                 let others = ledger.containers().services().iter().enumerate();
                 let others = others.filter(|(place, _)| *place != service.index());
                 let others: usize = others.map(|(_, other)| usize::from(other.replicas)).sum();
@@ -230,7 +232,7 @@ impl World {
                     () => Ok(()),
                 }
             }),
-            Input::Drain(name) | Input::Uncordon(name) => self.node(name).and_then(|node| {
+            Input::Drain(name) | Input::Uncordon(name) => self.node_by_name(name).and_then(|node| {
                 let drain = matches!(input, Input::Drain(_));
                 match () {
                     () if self.workers[node.index()].removed => Err(format!("{name} was taken out of service")),
@@ -261,11 +263,11 @@ impl World {
             for (service, setup) in daemons.clone() {
                 let seen = seen.get_or_insert_with(|| kube::Node {
                     name: worker.name.to_string(),
-                    labels: worker.marks.labels.clone(),
-                    taints: worker.marks.taints.iter().map(pod::taint).collect(),
+                    labels: worker.attributes.labels.clone(),
+                    taints: worker.attributes.taints.iter().map(pod::kube_taint).collect(),
                     ..kube::Node::default()
                 });
-                let nodes = self.services.daemons.entry(service).or_default();
+                let nodes = self.services.daemon_nodes.entry(service).or_default();
                 if seen.suits(&setup.pod) {
                     nodes.push(NodeId(place as u16));
                 }
@@ -281,7 +283,7 @@ impl World {
         }
         self.match_daemons();
         let record = |(place, setup): (u16, &ServiceSetup)| ServiceRecord {
-            replicas: match self.services.daemons.get(&ServiceId(place)) {
+            replicas: match self.services.daemon_nodes.get(&ServiceId(place)) {
                 Some(nodes) => nodes.len() as u16,
                 None => setup.spec.replicas,
             },
@@ -290,7 +292,7 @@ impl World {
             ..ServiceRecord::default()
         };
         let records = (0..).zip(&self.setup.services).map(record).collect();
-        self.controls[0].ledger.init_services(records);
+        self.control_nodes[0].ledger.init_services(records);
         if self.setup.services.iter().any(|setup| !setup.spec.placed_on.is_empty()) {
             self.adopt_all();
         }
@@ -311,30 +313,36 @@ impl World {
                     (false, _) => place + 1,
                 };
                 let node = node.filter(|node| self.has_capacity(*node, of));
-                let container = self.controls[0].ledger.adopt(service, replica, node);
+                let container = self.control_nodes[0].ledger.adopt(service, replica, node);
                 let status = if node.is_some() { ContainerStatus::Ready } else { ContainerStatus::Pending };
-                self.services.known.push(ContainerInfo { service, replica, status, since: self.now, restarts: 0 });
+                self.services.container_info.push(ContainerInfo {
+                    service,
+                    replica,
+                    status,
+                    since: self.now,
+                    restarts: 0,
+                });
                 if let Some(node) = node {
                     self.host_initial(node, container, (service, replica));
                     self.sync_reservation(ReplicaId(0), container);
                 }
             }
             if !of.spec.placed_on.is_empty() && self.is_ready(service) {
-                self.services.measured[service.index()].ready_at = Some(self.now);
+                self.services.metrics[service.index()].ready_at = Some(self.now);
             }
         }
     }
 
     /// Whether a node can have one more container of a service beside those that were put there.
     fn has_capacity(&self, node: NodeId, of: &ServiceSetup) -> bool {
-        let Worker { marks, agent, own, .. } = &self.workers[node.index()];
+        let Worker { attributes, agent, own_server, .. } = &self.workers[node.index()];
         let taken = |name: &String| -> u64 {
             let services = agent.hosted.iter().map(|hosted| &self.setup.services[hosted.service.index()].spec);
             services.filter_map(|spec| spec.extended().get(name)).sum()
         };
-        let has = |name: &String| marks.extended.get(name).copied().unwrap_or(0);
-        own.free.fits(&of.demand)
-            && marks.containers.is_none_or(|most| agent.hosted.len() < most as usize)
+        let has = |name: &String| attributes.extended_resources.get(name).copied().unwrap_or(0);
+        own_server.free.fits(&of.demand)
+            && attributes.containers_max.is_none_or(|most| agent.hosted.len() < most as usize)
             && of.spec.extended().iter().all(|(name, amount)| taken(name) + amount <= has(name))
     }
 
@@ -350,22 +358,22 @@ impl World {
     }
 
     /// Does what an input about containers says; false when it is about something else.
-    pub(in crate::world) fn on_services(&mut self, input: &Input, sink: &mut AnySink<'_>) -> bool {
+    pub(in crate::world) fn on_service_input(&mut self, input: &Input, sink: &mut AnySink<'_>) -> bool {
         let order = self.services.orders + 1;
         let change = match input {
             Input::Update(Rollout { service, image, fails }) => {
-                let Ok(service) = self.service(service) else { return true };
+                let Ok(service) = self.service_by_name(service) else { return true };
                 let Ok(version) = self.services.version(image, fails.as_ref()) else { return true };
                 let versions = &mut self.services.versions[service.index()];
                 versions.push(version);
                 ContainerCommand::Update { service, version: (versions.len() - 1) as u16, order }
             }
             Input::Scale { service, replicas } => {
-                let Ok(service) = self.service(service) else { return true };
+                let Ok(service) = self.service_by_name(service) else { return true };
                 ContainerCommand::Scale { service, replicas: *replicas, order }
             }
             Input::Drain(name) | Input::Uncordon(name) => {
-                let Ok(node) = self.node(name) else { return true };
+                let Ok(node) = self.node_by_name(name) else { return true };
                 ContainerCommand::Cordon { node, drain: matches!(input, Input::Drain(_)), order }
             }
             Input::Down(_) | Input::Up(_) => ContainerCommand::Power { up: matches!(input, Input::Up(_)), order },
@@ -378,7 +386,7 @@ impl World {
 
     /// A container's name; `None` for one that was never recorded.
     pub fn container_name(&self, container: ContainerId) -> Option<String> {
-        let known = self.services.known.get(container.index())?;
+        let known = self.services.container_info.get(container.index())?;
         Some(self.replica_name(known.service, known.replica))
     }
 

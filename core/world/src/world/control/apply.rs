@@ -46,7 +46,7 @@ impl World {
     ) {
         for (place, entry) in entries.iter().enumerate() {
             let index = first.plus(place);
-            let node = &mut self.controls[control.index()];
+            let node = &mut self.control_nodes[control.index()];
             if let Some(replica) = &mut node.replica {
                 replica.applied = index;
             }
@@ -64,7 +64,7 @@ impl World {
                 Payload::Noop => self.skip_entry(index),
                 Payload::Membership(_) => {
                     self.skip_entry(index);
-                    self.count_led_time();
+                    self.update_availability();
                 }
             }
         }
@@ -73,24 +73,30 @@ impl World {
     /// Whether an entry is applied for the first time anywhere.
     #[inline]
     fn is_first_apply(&self, index: Index) -> bool {
-        self.plane.as_ref().is_some_and(|plane| index > plane.observed)
+        self.replicated_plane.as_ref().is_some_and(|plane| index > plane.last_applied)
     }
 
     /// An entry that holds no command is applied.
     fn skip_entry(&mut self, index: Index) {
-        if let Some(plane) = &mut self.plane {
-            plane.observed = plane.observed.max(index);
+        if let Some(plane) = &mut self.replicated_plane {
+            plane.last_applied = plane.last_applied.max(index);
         }
     }
 
     /// If an entry is applied for the first time anywhere: why it was proposed.
     #[cfg_attr(any(not(target_arch = "wasm32"), fast_wasm), inline(always))]
     fn observe(&mut self, index: Index, term: Term) -> Option<ProposalReason> {
-        let plane = self.plane.as_mut().filter(|plane| index > plane.observed)?;
-        plane.observed = index;
+        let plane = self.replicated_plane.as_mut().filter(|plane| index > plane.last_applied)?;
+        plane.last_applied = index;
         // Other proposals for this place are lost. Those of later terms go with the next entry.
-        plane.reasons.remove_while(|place| place < (index, term));
-        Some(plane.reasons.pop_first_if(|place| place == (index, term)).map(|(_, reason)| reason).unwrap_or_default())
+        plane.proposal_reasons.remove_while(|place| place < (index, term));
+        Some(
+            plane
+                .proposal_reasons
+                .pop_first_if(|place| place == (index, term))
+                .map(|(_, reason)| reason)
+                .unwrap_or_default(),
+        )
     }
 
     /// Acts on a command that a node has applied, where it is the first to do so or serves.
@@ -104,11 +110,11 @@ impl World {
         mut cause: Option<Seq>,
         sink: &mut AnySink<'_>,
     ) {
-        let serving = self.controls[control.index()].serving;
+        let serving = self.control_nodes[control.index()].serving;
         let mut proposal_contexts = ProposalContext::default();
         if let Some(reason) = self.observe(index, term) {
             let mut outcome = outcome;
-            if let Some(plane) = &mut self.plane {
+            if let Some(plane) = &mut self.replicated_plane {
                 if let Some(probe) = &mut plane.probe {
                     probe.costs.commands += 1;
                 }
@@ -125,18 +131,18 @@ impl World {
             if sink.on {
                 proposal_contexts.why =
                     proposal_contexts.why.or(Some(DecisionReason { rule: Rule::Inherited, among: 0 }));
-                self.restore_candidates(reason.compared);
-                self.decision = reason.attempt;
+                self.restore_candidates(reason.candidates);
+                self.decision = reason.decision;
             }
             cause = self.note_command(control, command, outcome, proposal_contexts, sink).or(cause);
         }
         if serving {
             if let Command::Write { .. } = command {
-                self.note_answer((index, term));
+                self.note_write_answered((index, term));
             }
             self.follow_command(control, command, outcome, proposal_contexts, cause, sink);
             if let (Command::Assign { task, node }, Outcome::Ignored) = (*command, outcome) {
-                self.take_back(control, task, node, cause, sink);
+                self.undo_assignment(control, task, node, cause, sink);
             }
             match outcome {
                 Outcome::Expired => self.send_expired(control, stamp.session, cause, sink),
@@ -148,20 +154,20 @@ impl World {
 
     /// Something is to be recorded: it waits until everything of this instant has happened.
     #[inline(never)]
-    pub(in crate::world) fn draft(&mut self, control: ReplicaId, command: Command, context: ProposalContext) {
-        let reason = ProposalReason { context, compared: self.take_candidates(), attempt: self.decision.take() };
-        let node = &mut self.controls[control.index()];
+    pub(in crate::world) fn add_draft(&mut self, control: ReplicaId, command: Command, context: ProposalContext) {
+        let reason = ProposalReason { context, candidates: self.take_candidates(), decision: self.decision.take() };
+        let node = &mut self.control_nodes[control.index()];
         let Some(replica) = node.replica.as_mut().filter(|_| node.serving) else { return };
         let id = RequestId(replica.next_draft);
         replica.next_draft += 1;
         replica.drafts.insert(id, Draft { command, reason });
-        node.dispatcher.undecided = true;
+        node.dispatcher.needs_decision = true;
     }
 
     /// Takes what the last decision compared, to keep it until its command is recorded.
     #[inline]
     fn take_candidates(&mut self) -> Vec<Candidate> {
-        match &mut self.plane {
+        match &mut self.replicated_plane {
             Some(plane) if !self.candidates.is_empty() => {
                 std::mem::replace(&mut self.candidates, plane.spare_lists.pop().unwrap_or_default())
             }
@@ -173,35 +179,35 @@ impl World {
     #[inline]
     fn restore_candidates(&mut self, compared: Vec<Candidate>) {
         self.candidates.clear();
-        if let Some(plane) = self.plane.as_mut().filter(|_| !compared.is_empty()) {
+        if let Some(plane) = self.replicated_plane.as_mut().filter(|_| !compared.is_empty()) {
             plane.spare_lists.push(std::mem::replace(&mut self.candidates, compared));
         }
     }
 
     /// Puts the drafts of a serving node into its log, as one batch.
     #[inline(never)]
-    pub(in crate::world) fn flush(&mut self, control: ReplicaId, sink: &mut AnySink<'_>) {
-        let Some(replica) = &self.controls[control.index()].replica else { return };
+    pub(in crate::world) fn flush_drafts(&mut self, control: ReplicaId, sink: &mut AnySink<'_>) {
+        let Some(replica) = &self.control_nodes[control.index()].replica else { return };
         if !replica.is_ready() || replica.next_unproposed == replica.next_draft {
             return;
         }
         let (request, cause) = replica.proposals();
-        let Some(replica) = &mut self.controls[control.index()].replica else { return };
+        let Some(replica) = &mut self.control_nodes[control.index()].replica else { return };
         replica.next_unproposed = replica.next_draft;
         self.step_on_request(control, request, cause, sink);
         // What was refused, as during a transfer, is offered again later.
-        let Some(replica) = &mut self.controls[control.index()].replica else { return };
+        let Some(replica) = &mut self.control_nodes[control.index()].replica else { return };
         if replica.next_unproposed < replica.next_draft {
-            self.pending.push(self.now + REFUSED_RETRY, Rank::Timer, Timer::Offer(control));
+            self.event_queue.push(self.now + REFUSED_RETRY, Rank::Timer, Timer::RetryDrafts(control));
         }
     }
 
     /// Offers what was refused again.
     #[inline(never)]
-    pub(in crate::world) fn on_offer(&mut self, control: ReplicaId) {
-        let node = &mut self.controls[control.index()];
+    pub(in crate::world) fn on_retry_drafts(&mut self, control: ReplicaId) {
+        let node = &mut self.control_nodes[control.index()];
         let well = node.replica.as_ref().is_some_and(|replica| replica.is_healthy());
-        node.dispatcher.undecided |= node.serving && well;
+        node.dispatcher.needs_decision |= node.serving && well;
     }
 
     pub(in crate::world) fn on_response(
@@ -218,12 +224,12 @@ impl World {
         if let Some(place) = read.checked_sub(FIRST_READ_ID) {
             return self.on_read(control, place as usize, response, cause, sink);
         }
-        let Some(plane) = &mut self.plane else { return };
-        let Some(replica) = &mut self.controls[control.index()].replica else { return };
+        let Some(plane) = &mut self.replicated_plane else { return };
+        let Some(replica) = &mut self.control_nodes[control.index()].replica else { return };
         match *response {
             Response::Proposed { id, term, index } => {
                 if let Some(draft) = replica.drafts.remove(id) {
-                    plane.reasons.insert((index, term), draft.reason);
+                    plane.proposal_reasons.insert((index, term), draft.reason);
                 }
             }
             Response::Refused { id, .. } if replica.drafts.get(id).is_some() => {
@@ -242,11 +248,13 @@ impl World {
         cause: Option<Seq>,
         sink: &mut AnySink<'_>,
     ) {
-        let recorded = self.plane.as_ref().and_then(|plane| plane.reads.get(place)).map_or(0, |index| index.0);
+        let recorded =
+            self.replicated_plane.as_ref().and_then(|plane| plane.read_indices.get(place)).map_or(0, |index| index.0);
         let kind = match *response {
             Response::ReadAt { index, .. } => {
                 // What the copy has is what the client sees, which may be more than the read has to see.
-                let applied = self.controls[control.index()].replica.as_ref().map_or(index, |replica| replica.applied);
+                let applied =
+                    self.control_nodes[control.index()].replica.as_ref().map_or(index, |replica| replica.applied);
                 let index = applied.max(index).0;
                 self.counts.stale_reads += u64::from(index < recorded);
                 EventKind::ReadAnswered { index, recorded }

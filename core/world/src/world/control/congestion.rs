@@ -24,8 +24,8 @@ impl World {
     /// that is behind syncs it with that one.
     pub(super) fn durable_at(&self, last: Time, held: usize, sync: Duration) -> Time {
         let behind = last.since(self.now);
-        let is_overloaded = self.plane.as_ref().is_some_and(|plane| {
-            let writes = |count: u64| plane.sync.0.saturating_mul(count);
+        let is_overloaded = self.replicated_plane.as_ref().is_some_and(|plane| {
+            let writes = |count: u64| plane.sync_time.0.saturating_mul(count);
             behind.0 > writes(WRITES - 1).max(plane.params.patience()[0].0 / 3) && behind.0 <= writes(held as u64)
         });
         let is_slowed = behind > SLOWED && behind.0 > sync.0.saturating_mul(WRITES - 1);
@@ -34,8 +34,8 @@ impl World {
 
     /// True when a leader has many entries that are not committed.
     pub(in crate::world) fn is_congested(&self, control: ReplicaId) -> bool {
-        let replica = self.controls[control.index()].replica.as_ref();
-        replica.is_some_and(|replica| replica.last().0.saturating_sub(replica.applied.0) >= UNCOMMITTED)
+        let replica = self.control_nodes[control.index()].replica.as_ref();
+        replica.is_some_and(|replica| replica.last_index().0.saturating_sub(replica.applied.0) >= UNCOMMITTED)
     }
 
     /// Notes that a leader is asked for a command; true when it is congested and has proposed that in this term already.
@@ -47,7 +47,8 @@ impl World {
             _ => return false,
         };
         let mark = Some((self.serving_term(control), attempt));
-        let is_known = self.tasks.get_mut(task).is_some_and(|task| std::mem::replace(&mut task.proposed, mark) == mark);
+        let is_known =
+            self.tasks.get_mut(task).is_some_and(|task| std::mem::replace(&mut task.last_proposal, mark) == mark);
         is_known && self.is_congested(control)
     }
 }

@@ -42,24 +42,25 @@ impl Disk {
     }
 
     /// The entry so many before the last, or the first after the snapshot; `None` when it cannot be corrupted.
-    pub fn corruptible(&self, back: u32) -> Option<EntryId> {
+    pub fn corruptible_entry(&self, back: u32) -> Option<EntryId> {
         let storage = self.raft()?;
         let index = Index(storage.log.last_index().0.saturating_sub(back.into())).max(snapshot_index(storage).next());
         let id = (index, storage.log.get(index)?.term);
-        (self.damaged.len() < DAMAGED_MAX && !self.damaged.contains(&id)).then_some(id)
+        (self.corrupted_entries.len() < DAMAGED_MAX && !self.corrupted_entries.contains(&id)).then_some(id)
     }
 
     /// Forgets the damage of entries that were overwritten, cut off, or replaced by a snapshot.
     #[inline(never)]
     pub(super) fn forget_replaced(&mut self) {
-        let AnyStorage::Raft(storage) = &self.storage else { return self.damaged.clear() };
-        self.damaged.retain(|&(index, term)| index > snapshot_index(storage) && storage.log.matches(index, term));
+        let AnyStorage::Raft(storage) = &self.storage else { return self.corrupted_entries.clear() };
+        self.corrupted_entries
+            .retain(|&(index, term)| index > snapshot_index(storage) && storage.log.matches(index, term));
     }
 
     /// Puts what a read returns in the place of every damaged entry: a write that no client sent. The original is gone.
     fn garble(&mut self, now: Time) {
         let command = Command::Write { sent: now, letter: Some('?') };
-        for (index, term) in self.damaged.clone() {
+        for (index, term) in self.corrupted_entries.clone() {
             let entry = Entry { term, payload: Payload::Command { stamp: Stamp::default(), command } };
             self.rewrite(&|storage| overwrite(storage, index, &entry));
         }
@@ -69,19 +70,19 @@ impl Disk {
 impl World {
     /// The scenario's `disks`, or the defaults.
     pub(in crate::world) fn disks(&self) -> Disks {
-        self.plane.as_ref().and_then(|plane| plane.disks).unwrap_or_default()
+        self.replicated_plane.as_ref().and_then(|plane| plane.disks).unwrap_or_default()
     }
 
     /// Counts and tells an event about corrupted data, and returns the cause of what follows.
     #[inline(never)]
-    pub(in crate::world) fn note_disk(
+    pub(in crate::world) fn note_disk_event(
         &mut self,
         site: Site,
         event: DiskEvent,
         cause: Option<Seq>,
         sink: &mut AnySink<'_>,
     ) -> Option<Seq> {
-        let counts = &mut self.plane.as_mut()?.disk_counts;
+        let counts = &mut self.replicated_plane.as_mut()?.disk_counts;
         match event {
             DiskEvent::EntryCorrupted { .. } => counts.corrupted += 1,
             DiskEvent::ResultsCorrupted { results, .. } => counts.corrupted += u64::from(results),
@@ -95,45 +96,45 @@ impl World {
 
     /// `None` in a scenario without `disks`.
     pub(in crate::world) fn disk_metrics(&self) -> Option<DiskFigures> {
-        let plane = self.plane.as_ref().filter(|plane| plane.disks.is_some())?;
-        let replicas = self.controls.iter().filter_map(|node| node.replica.as_ref());
+        let plane = self.replicated_plane.as_ref().filter(|plane| plane.disks.is_some())?;
+        let replicas = self.control_nodes.iter().filter_map(|node| node.replica.as_ref());
         let down = replicas.filter(|replica| replica.halted).count() as u64;
         Some(DiskFigures { down, broken: self.counts.violations, ..plane.disk_counts })
     }
 
     #[inline(never)]
     pub(in crate::world) fn corrupt_disk(&mut self, control: ReplicaId, back: u32, sink: &mut AnySink<'_>) {
-        let Some(replica) = &mut self.controls[control.index()].replica else { return };
+        let Some(replica) = &mut self.control_nodes[control.index()].replica else { return };
         let disk = &mut replica.disk;
-        let Some(id) = disk.corruptible(back) else { return };
-        disk.damaged.insert(disk.damaged.partition_point(|other| *other < id), id);
-        self.note_disk(Site::Control(control), DiskEvent::EntryCorrupted { index: id.0.0 }, None, sink);
+        let Some(id) = disk.corruptible_entry(back) else { return };
+        disk.corrupted_entries.insert(disk.corrupted_entries.partition_point(|other| *other < id), id);
+        self.note_disk_event(Site::Control(control), DiskEvent::EntryCorrupted { index: id.0.0 }, None, sink);
     }
 
     /// Restarts a node whose disk has corrupted entries, as far as its reaction lets it.
     #[inline(never)]
-    pub(in crate::world) fn restart_damaged(&mut self, control: ReplicaId, sink: &mut AnySink<'_>) {
+    pub(in crate::world) fn restart_corrupted(&mut self, control: ReplicaId, sink: &mut AnySink<'_>) {
         let (site, reaction) = (Site::Control(control), self.disks().checksums);
         self.stop_repair(control);
-        let Some(replica) = &mut self.controls[control.index()].replica else { return };
-        let Some(&(first, _)) = replica.disk.damaged.first() else { return };
+        let Some(replica) = &mut self.control_nodes[control.index()].replica else { return };
+        let Some(&(first, _)) = replica.disk.corrupted_entries.first() else { return };
         replica.disk.garble(self.now);
         if reaction == Checksums::None {
-            let damaged = std::mem::take(&mut replica.disk.damaged);
+            let damaged = std::mem::take(&mut replica.disk.corrupted_entries);
             replica.disk.misread += damaged.len() as u32;
             let mut cause = None;
             for (index, _) in damaged {
-                cause = self.note_disk(site, DiskEvent::EntryMisread { index: index.0 }, cause, sink);
+                cause = self.note_disk_event(site, DiskEvent::EntryMisread { index: index.0 }, cause, sink);
             }
             return self.start_replica(control, cause, sink);
         }
         replica.halted = true;
-        let cause = self.note_disk(site, DiskEvent::ChecksumFailed { index: first.0, reaction }, None, sink);
+        let cause = self.note_disk_event(site, DiskEvent::ChecksumFailed { index: first.0, reaction }, None, sink);
         match reaction {
             Checksums::None | Checksums::Crash => {}
             Checksums::Truncate => {
                 self.update_replica(control, |replica| {
-                    replica.disk.truncated += replica.last().since(first.previous())
+                    replica.disk.truncated += replica.last_index().since(first.previous())
                 });
                 let cause = self.truncate_log(control, first, cause, sink);
                 self.start_replica(control, cause, sink);
@@ -150,9 +151,9 @@ impl World {
         cause: Option<Seq>,
         sink: &mut AnySink<'_>,
     ) -> Option<Seq> {
-        let replica = self.controls[control.index()].replica.as_mut()?;
-        let entries = replica.last().since(index.previous());
+        let replica = self.control_nodes[control.index()].replica.as_mut()?;
+        let entries = replica.last_index().since(index.previous());
         replica.disk.rewrite(&|storage| _ = storage.log.truncate(index.previous()));
-        self.note_disk(Site::Control(control), DiskEvent::LogTruncated { index: index.0, entries }, cause, sink)
+        self.note_disk_event(Site::Control(control), DiskEvent::LogTruncated { index: index.0, entries }, cause, sink)
     }
 }

@@ -18,12 +18,12 @@ pub(in crate::world) struct Disk {
     /// True while it takes no writes.
     pub full: bool,
     /// How long it takes to make a write durable, or to say so.
-    pub sync: Duration,
+    pub sync_time: Duration,
     unsynced: Option<Box<UnsyncedWrites>>,
     /// Writes that it had called durable, and lost.
-    pub forgotten: u32,
+    pub lost_writes: u32,
     /// Entries that it has corrupted, ascending. `storage` changes when they are read.
-    pub damaged: Vec<EntryId>,
+    pub corrupted_entries: Vec<EntryId>,
     /// Corrupted entries that were read and believed.
     pub misread: u32,
     /// Entries that were cut off at a failed checksum, without asking whether they were committed.
@@ -42,14 +42,14 @@ struct UnsyncedWrites {
 }
 
 impl Disk {
-    pub fn new(sync: Duration) -> Self {
+    pub fn new(sync_time: Duration) -> Self {
         Self {
             storage: Storage::default(),
             full: false,
-            sync,
+            sync_time,
             unsynced: None,
-            forgotten: 0,
-            damaged: Vec::new(),
+            lost_writes: 0,
+            corrupted_entries: Vec::new(),
             misread: 0,
             truncated: 0,
         }
@@ -62,7 +62,7 @@ impl Disk {
             lie.buffer_write(&write);
         }
         Process::write(&mut self.storage, write);
-        if !self.damaged.is_empty() {
+        if !self.corrupted_entries.is_empty() {
             self.forget_replaced();
         }
     }
@@ -118,7 +118,7 @@ impl Disk {
             self.storage = lie.durable.clone();
             self.forget_replaced();
         }
-        self.forgotten += owed;
+        self.lost_writes += owed;
         owed
     }
 }

@@ -10,8 +10,8 @@
 
 use crate::ledger::{Command, Ledger};
 use crate::world::control::host::{Message, Process};
-use crate::world::control::node::{ControlNode, Held, SetTimer};
-use crate::world::network::datagram::Content;
+use crate::world::control::node::{ArmedTimer, ControlNode, HeldEffects};
+use crate::world::network::datagram::PacketContent;
 use crate::world::{Timer, World};
 use std::sync::Arc;
 use switchyard_base::clock::Duration;
@@ -46,7 +46,7 @@ impl Host<Process> for Step<'_, '_> {
         P: Member<Any = Process, Command = Command, Snapshot = Arc<Ledger>>,
     {
         let Self { world, control, cause, sink } = self;
-        let Some(Hosted { replica, out }) = world.controls[control.index()].hosted() else { return };
+        let Some(Hosted { replica, out }) = world.control_nodes[control.index()].hosted() else { return };
         let mut out = out.take().unwrap_or_default();
         out.keep_notes(sink.on);
         handler(replica, &mut out);
@@ -88,7 +88,7 @@ impl World {
         cause: Option<Seq>,
         sink: &mut AnySink<'_>,
     ) {
-        let Some(params) = self.plane.as_ref().map(|plane| plane.params) else { return };
+        let Some(params) = self.replicated_plane.as_ref().map(|plane| plane.params) else { return };
         Process::host_request(Step { world: self, control, cause, sink }, &params, request);
     }
 
@@ -102,7 +102,10 @@ impl World {
         sink: &mut AnySink<'_>,
     ) {
         self.perform(control, &mut out, cause, sink);
-        let Some((plane, hosted)) = self.plane.as_mut().zip(self.controls[control.index()].hosted()) else { return };
+        let Some((plane, hosted)) = self.replicated_plane.as_mut().zip(self.control_nodes[control.index()].hosted())
+        else {
+            return;
+        };
         hosted.out = Some(out);
         let replica = &hosted.replica;
         if let Some(probe) = &mut plane.probe {
@@ -113,7 +116,7 @@ impl World {
             self.report_violation(violation, cause, sink);
         }
         if has_recovered {
-            self.count_led_time();
+            self.update_availability();
         }
     }
 
@@ -144,14 +147,14 @@ impl World {
             }
         }
         self.check_leadership(control, cause, sink);
-        let Some(replica) = self.controls[control.index()].replica.as_ref().filter(|_| has_rest) else {
+        let Some(replica) = self.control_nodes[control.index()].replica.as_ref().filter(|_| has_rest) else {
             return out.clear();
         };
-        if writes && let Some(probe) = self.plane.as_mut().and_then(|plane| plane.probe.as_mut()) {
+        if writes && let Some(probe) = self.replicated_plane.as_mut().and_then(|plane| plane.probe.as_mut()) {
             probe.costs.disk_writes += 1;
         }
-        if !replica.held.is_empty() || writes && (!replica.disk.sync.is_zero() || replica.disk.full) {
-            let mut held = Held { due: self.now, effects: Outbox::without_notes(), cause };
+        if !replica.held_effects.is_empty() || writes && (!replica.disk.sync_time.is_zero() || replica.disk.full) {
+            let mut held = HeldEffects { due: self.now, effects: Outbox::without_notes(), cause };
             P::forward_effects(out, &mut held.effects);
             return self.hold_for_disk(control, held);
         }
@@ -163,31 +166,34 @@ impl World {
 
     /// One write comes after the other, and what comes after a write waits for it.
     #[inline(never)]
-    fn hold_for_disk(&mut self, control: ReplicaId, mut held: Held) {
-        let Some(replica) = &self.controls[control.index()].replica else { return };
-        held.due = replica.held.back().map_or(held.due, |last| last.due);
+    fn hold_for_disk(&mut self, control: ReplicaId, mut held: HeldEffects) {
+        let Some(replica) = &self.control_nodes[control.index()].replica else { return };
+        held.due = replica.held_effects.back().map_or(held.due, |last| last.due);
         if held.writes() > 0 {
-            held.due = self.durable_at(held.due, replica.held.len(), replica.disk.sync);
+            held.due = self.durable_at(held.due, replica.held_effects.len(), replica.disk.sync_time);
         }
         let due = held.due.max(self.now);
-        self.update_replica(control, |replica| replica.held.push_back(held));
-        self.pending.push(due, Rank::Timer, Timer::Synced(control));
+        self.update_replica(control, |replica| replica.held_effects.push_back(held));
+        self.event_queue.push(due, Rank::Timer, Timer::Synced(control));
     }
 
     /// A disk has made something durable.
     #[inline(never)]
     pub(in crate::world) fn on_synced(&mut self, control: ReplicaId, sink: &mut AnySink<'_>) {
-        let is_ready =
-            |world: &Self| world.controls[control.index()].replica.as_ref().is_some_and(|replica| replica.is_ready());
+        let is_ready = |world: &Self| {
+            world.control_nodes[control.index()].replica.as_ref().is_some_and(|replica| replica.is_ready())
+        };
         let was_ready = is_ready(self);
-        while let Some(replica) = &mut self.controls[control.index()].replica {
+        while let Some(replica) = &mut self.control_nodes[control.index()].replica {
             let writes = !replica.paused && !replica.disk.full;
-            let Some(mut held) = replica.held.pop_front_if(|held| writes && held.due <= self.now) else { break };
+            let Some(mut held) = replica.held_effects.pop_front_if(|held| writes && held.due <= self.now) else {
+                break;
+            };
             self.respond(control, &held.effects, held.cause, sink);
             self.execute_effects(control, &mut held.effects, held.cause, sink);
         }
         if !was_ready && is_ready(self) {
-            self.unblock(control, sink);
+            self.on_disk_ready(control, sink);
         }
     }
 
@@ -219,17 +225,19 @@ impl World {
         for effect in &mut effects {
             match effect {
                 Effect::Persist(write) => {
-                    if let Some(replica) = &mut self.controls[control.index()].replica {
+                    if let Some(replica) = &mut self.control_nodes[control.index()].replica {
                         replica.disk.write(P::any_write(write));
                     }
                 }
                 Effect::Send { to, message } => {
-                    self.send_packet(control, to, Content::Protocol(P::any_message(message)), cause, sink);
+                    self.send_packet(control, to, PacketContent::Protocol(P::any_message(message)), cause, sink);
                 }
                 Effect::Apply { first, entries } => self.apply_entries(control, first, &entries, cause, sink),
                 Effect::Lead { term } => self.start_serving(control, term, cause, sink),
-                Effect::Restore { index, state } => self.controls[control.index()].restore(index, &state),
-                Effect::TakeSnapshot { index } => snapshot = Some(self.controls[control.index()].snapshot(index)),
+                Effect::Restore { index, state } => self.control_nodes[control.index()].restore(index, &state),
+                Effect::TakeSnapshot { index } => {
+                    snapshot = Some(self.control_nodes[control.index()].snapshot_request(index))
+                }
                 Effect::Respond(_) | Effect::Note(_) | Effect::SetTimer { .. } | Effect::CancelTimer(_) => {}
             }
         }
@@ -250,12 +258,12 @@ impl World {
         max: Duration,
     ) {
         let timer = P::any_timer(timer);
-        let Some(replica) = self.controls[control.index()].replica.as_deref_mut() else { return };
+        let Some(replica) = self.control_nodes[control.index()].replica.as_deref_mut() else { return };
         // Protocols set their timers anew at different rates, so only a timeout that ran out moves a common draw on.
         let span = max.0.saturating_sub(min.0) + 1;
         let drawn = match self.network.common_seed {
             Some(seed) if timer.alarm() == Alarm::Election => {
-                Rng::at(seed, [u64::MAX - u64::from(control.0), replica.timeouts]).below(span)
+                Rng::at(seed, [u64::MAX - u64::from(control.0), replica.election_timeouts]).below(span)
             }
             _ => replica.rng.below(span),
         };
@@ -269,23 +277,23 @@ impl World {
             });
         let item = Timer::Replica { control, index: place as u16 };
         if let Some(set) = &mut timers[place] {
-            (set.set, set.due, set.overdue) = (self.now, due, false);
-            set.id = self.pending.reset(set.id, due, Rank::Timer, item);
+            (set.set_at, set.due, set.overdue) = (self.now, due, false);
+            set.id = self.event_queue.reset(set.id, due, Rank::Timer, item);
             return;
         }
-        self.pending.cancel(take_timer(&mut timers[place..], timer));
-        let id = self.pending.set(due, Rank::Timer, item);
-        timers[place] = Some(SetTimer { timer, id, set: self.now, due, overdue: false });
+        self.event_queue.cancel(take_timer(&mut timers[place..], timer));
+        let id = self.event_queue.set(due, Rank::Timer, item);
+        timers[place] = Some(ArmedTimer { timer, id, set_at: self.now, due, overdue: false });
     }
 
     fn cancel_timer(&mut self, control: ReplicaId, timer: AnyTimer) {
-        if let Some(replica) = &mut self.controls[control.index()].replica {
-            self.pending.cancel(take_timer(&mut replica.timers, timer));
+        if let Some(replica) = &mut self.control_nodes[control.index()].replica {
+            self.event_queue.cancel(take_timer(&mut replica.timers, timer));
         }
     }
 }
 
 /// Forgets the timer of this name, and returns its entry in the event queue.
-fn take_timer(timers: &mut [Option<SetTimer>], timer: AnyTimer) -> TimerId {
+fn take_timer(timers: &mut [Option<ArmedTimer>], timer: AnyTimer) -> TimerId {
     timers.iter_mut().find_map(|set| set.take_if(|set| set.timer == timer)).map_or(TimerId::NONE, |set| set.id)
 }

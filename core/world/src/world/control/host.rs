@@ -30,27 +30,27 @@ pub(in crate::world) type Write = AnyWrite<Command, Arc<Ledger>>;
 
 /// What a world with a replicated control plane has besides.
 #[derive(Clone)]
-pub(in crate::world) struct Plane {
+pub(in crate::world) struct ReplicatedPlane {
     pub params: AnyParams,
     pub protocol: ProtocolView,
     /// There in a scenario with `compare`.
     pub probe: Option<Box<Probe>>,
     /// How long a disk takes.
-    pub sync: Duration,
+    pub sync_time: Duration,
     pub disks: Option<Disks>,
     /// Without `down` and `broken`, which are not counted here.
     pub disk_counts: DiskFigures,
     pub seed: u64,
     /// The members at the start.
-    pub membership: Membership,
+    pub initial_membership: Membership,
     /// The ledger before the first entry.
-    pub initial: Arc<Ledger>,
+    pub initial_ledger: Arc<Ledger>,
     /// The ledger that is furthest on: with every entry that was applied anywhere.
     pub ledger: Ledger,
     /// The last of these entries.
-    pub observed: Index,
+    pub last_applied: Index,
     /// Why entries were proposed, for when they are recorded, whichever node records them. By index and term.
-    pub reasons: AscendingMap<(Index, Term), ProposalReason>,
+    pub proposal_reasons: AscendingMap<(Index, Term), ProposalReason>,
     /// Lists of candidates that reasons have given back, so that a decision allocates none.
     pub spare_lists: Vec<Vec<Candidate>>,
     /// Looks at every step of every replica.
@@ -60,9 +60,9 @@ pub(in crate::world) struct Plane {
     /// The replicas that were recovering when availability was last counted.
     pub recovering: ReplicaSet,
     /// Who is to vote in the end, and how to get there.
-    pub goal: Option<(ReplicaSet, ChangeWay)>,
+    pub target_voters: Option<(ReplicaSet, ChangeWay)>,
     /// What was recorded when each read was asked, by its number.
-    pub reads: Vec<Index>,
+    pub read_indices: Vec<Index>,
     /// By worker.
     pub outboxes: Vec<crate::world::workers::reports::ReportOutbox>,
 }
@@ -70,49 +70,50 @@ pub(in crate::world) struct Plane {
 impl World {
     /// Makes the control nodes of a replicated control plane. The workers are there already.
     pub(in crate::world) fn init_control_nodes(&mut self, control: &ControlPolicy, scenario: &Scenario) {
-        let Plan::Replicas { nodes, sync, sessions, params } = *control.build() else { return };
+        let Plan::Replicas { nodes, sync: sync_time, sessions, params } = *control.build() else { return };
         let (seed, regions) = (scenario.seed, &scenario.network.control);
         let voters = ReplicaSet::first(nodes as usize);
         let gateway = crate::world::clients::gateway::Gateway::new(self.setup.classes.len());
-        let mut initial = self.controls[0].ledger.clone();
-        initial.keep_sessions(sessions as usize, gateway.first_sessions());
-        let initial = Arc::new(initial);
-        let plane = Plane {
+        let mut initial_ledger = self.control_nodes[0].ledger.clone();
+        initial_ledger.keep_sessions(sessions as usize, gateway.first_sessions());
+        let initial_ledger = Arc::new(initial_ledger);
+        let plane = ReplicatedPlane {
             params,
             protocol: ProtocolView { key: control.key(), numbering: control.numbering(), mistake: control.mistake() },
             probe: scenario.compare.as_ref().map(|compare| Box::new(Probe::new(compare))),
-            sync,
+            sync_time,
             disks: scenario.disks,
             disk_counts: DiskFigures::default(),
             seed,
-            membership: Membership { voters, ..Membership::default() },
-            ledger: (*initial).clone(),
-            initial,
-            observed: Index::ZERO,
-            reasons: AscendingMap::default(),
+            initial_membership: Membership { voters, ..Membership::default() },
+            ledger: (*initial_ledger).clone(),
+            initial_ledger,
+            last_applied: Index::ZERO,
+            proposal_reasons: AscendingMap::default(),
             spare_lists: Vec::new(),
             checker: LogChecker::default(),
             packets: crate::world::network::datagram::Packets::new(seed, params.abilities().ordered_links),
             gateway,
             recovering: ReplicaSet::EMPTY,
-            goal: None,
-            reads: Vec::new(),
+            target_voters: None,
+            read_indices: Vec::new(),
             outboxes: vec![crate::world::workers::reports::ReportOutbox::default(); self.workers.len()],
         };
-        self.plane = Some(Box::new(plane));
+        self.replicated_plane = Some(Box::new(plane));
         self.network.common_seed = scenario.compare.as_ref().map(|_| seed);
         self.schedule_probe();
         self.unwatch_all(ReplicaId(0));
-        self.controls.clear();
+        self.control_nodes.clear();
         for place in 0..nodes {
-            let region = regions.get(place as usize).map_or(self.setup.home, |name| self.setup.region(Some(name)));
+            let region =
+                regions.get(place as usize).map_or(self.setup.control_region, |name| self.setup.region(Some(name)));
             self.add_control(region);
         }
         self.write_logs(&scenario.logs);
         for control in voters.iter() {
             // A first start only sets timers, and may note that it happened.
             let mut out = Outbox::without_notes();
-            self.load(control, &mut out);
+            self.load_replica(control, &mut out);
             for effect in out.drain() {
                 match effect {
                     Effect::SetTimer { timer, min, max } => self.set_timer::<Process>(control, timer, min, max),
@@ -125,8 +126,8 @@ impl World {
 
     /// What stands on the disks at the start.
     fn write_logs(&mut self, logs: &BTreeMap<String, Vec<u64>>) {
-        let Some((latest, plane)) = logs.values().flatten().max().zip(self.plane.as_ref()) else { return };
-        for replica in self.controls.iter_mut().filter_map(|node| node.replica.as_mut()) {
+        let Some((latest, plane)) = logs.values().flatten().max().zip(self.replicated_plane.as_ref()) else { return };
+        for replica in self.control_nodes.iter_mut().filter_map(|node| node.replica.as_mut()) {
             let terms = logs.get(&*replica.name).into_iter().flatten();
             let entries = terms.map(|term| Entry { term: Term(*term), payload: Payload::Noop });
             if let Some(storage) = Process::with_log(&plane.params, Term(*latest), entries.collect()) {
@@ -137,29 +138,29 @@ impl World {
 
     /// Adds a control node that is down and no member yet.
     pub(in crate::world) fn add_control(&mut self, region: RegionId) {
-        let Some(plane) = &self.plane else { return };
-        let name: Arc<str> = format!("n{}", self.controls.len() + 1).into();
+        let Some(plane) = &self.replicated_plane else { return };
+        let name: Arc<str> = format!("n{}", self.control_nodes.len() + 1).into();
         let rng = Rng::stream(plane.seed, &format!("control/{name}"));
-        let sync = plane.sync;
-        self.controls.push(ControlNode::replicated(name, region, self.no_dispatcher(), sync, rng));
+        let sync = plane.sync_time;
+        self.control_nodes.push(ControlNode::replicated(name, region, self.no_dispatcher(), sync, rng));
     }
 
     /// Starts or restarts the replica of a node from what is on its disk.
-    pub(in crate::world) fn boot(&mut self, control: ReplicaId, cause: Option<Seq>, sink: &mut AnySink<'_>) {
+    pub(in crate::world) fn boot_replica(&mut self, control: ReplicaId, cause: Option<Seq>, sink: &mut AnySink<'_>) {
         let mut out = Outbox::default();
         out.keep_notes(sink.on);
-        self.load(control, &mut out);
+        self.load_replica(control, &mut out);
         self.perform(control, &mut out, cause, sink);
     }
 
     /// Makes the replica of a node from what is on its disk.
-    fn load(&mut self, control: ReplicaId, out: &mut Outbox<Process>) {
-        let Some(plane) = &self.plane else { return };
-        let (params, initial) = (plane.params, plane.initial.clone());
-        let node = &mut self.controls[control.index()];
+    fn load_replica(&mut self, control: ReplicaId, out: &mut Outbox<Process>) {
+        let Some(plane) = &self.replicated_plane else { return };
+        let (params, initial) = (plane.params, plane.initial_ledger.clone());
+        let node = &mut self.control_nodes[control.index()];
         let Some(replica) = &mut node.replica else { return };
-        let membership = match plane.membership.voters.contains(control) {
-            true => plane.membership,
+        let membership = match plane.initial_membership.voters.contains(control) {
+            true => plane.initial_membership,
             false => Membership::default(),
         };
         node.ledger = (*initial).clone();
@@ -191,7 +192,7 @@ impl World {
             let status = node.replica.as_ref()?.process.as_ref()?.status();
             (status.role == Role::Leader).then_some(status.term)
         };
-        let leaders = self.controls.iter().zip(0..).filter_map(|(node, id)| Some((leading(node)?, id)));
+        let leaders = self.control_nodes.iter().zip(0..).filter_map(|(node, id)| Some((leading(node)?, id)));
         leaders.max().map(|(_, id)| ReplicaId(id))
     }
 }

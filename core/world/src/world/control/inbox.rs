@@ -48,7 +48,7 @@ pub(in crate::world) enum DeferredInput {
 impl Replica {
     /// True when it can handle something.
     pub fn is_ready(&self) -> bool {
-        self.is_healthy() && self.held.len() < HELD_MAX
+        self.is_healthy() && self.held_effects.len() < HELD_MAX
     }
 
     /// True when the timer in this place is still this one.
@@ -74,10 +74,10 @@ impl Replica {
 impl World {
     /// True when nothing more gets into the inbox there.
     #[cfg_attr(any(not(target_arch = "wasm32"), fast_wasm), inline(always))]
-    pub(in crate::world) fn is_full(&self, site: Site) -> bool {
+    pub(in crate::world) fn is_inbox_full(&self, site: Site) -> bool {
         match site {
             Site::Control(control) => {
-                let replica = self.controls[control.index()].replica.as_ref();
+                let replica = self.control_nodes[control.index()].replica.as_ref();
                 replica.is_some_and(|replica| replica.inbox.len() >= INBOX_MAX)
             }
             Site::Worker(node) => self.workers[node.index()].inbox.len() >= INBOX_MAX,
@@ -87,7 +87,7 @@ impl World {
 
     /// Something reached a control node that is up, and has room for it.
     pub(in crate::world) fn receive(&mut self, control: ReplicaId, mail: DeferredInput, sink: &mut AnySink<'_>) {
-        let Some(replica) = &mut self.controls[control.index()].replica else { return };
+        let Some(replica) = &mut self.control_nodes[control.index()].replica else { return };
         if replica.reads_at_once() {
             return self.read(control, mail, sink);
         }
@@ -97,7 +97,7 @@ impl World {
 
     #[cfg_attr(any(not(target_arch = "wasm32"), fast_wasm), inline(always))]
     fn reads_at_once(&self, control: ReplicaId) -> bool {
-        self.controls[control.index()].replica.as_ref().is_some_and(|replica| replica.reads_at_once())
+        self.control_nodes[control.index()].replica.as_ref().is_some_and(|replica| replica.reads_at_once())
     }
 
     /// [`World::receive`] for the message of a worker or the gateway. Messages are too large to be wrapped only to be unwrapped.
@@ -140,7 +140,7 @@ impl World {
             }
             DeferredInput::Repair { from, repair, cause } => self.on_repair(control, from, *repair, cause, sink),
             DeferredInput::Timer { index, id } => {
-                let replica = self.controls[control.index()].replica.as_ref();
+                let replica = self.control_nodes[control.index()].replica.as_ref();
                 if replica.is_some_and(|replica| replica.is_set(index, id)) {
                     self.fire(control, index, sink);
                 }
@@ -150,7 +150,7 @@ impl World {
 
     /// A node that is neither frozen nor behind reads what waits; a slow one begins with the first.
     pub(in crate::world) fn drain_inbox(&mut self, control: ReplicaId, sink: &mut AnySink<'_>) {
-        while let Some(replica) = &mut self.controls[control.index()].replica {
+        while let Some(replica) = &mut self.control_nodes[control.index()].replica {
             let ready = replica.is_ready() && replica.delay.is_zero();
             let Some(mail) = replica.inbox.pop_front_if(|_| ready) else { break };
             self.read(control, mail, sink);
@@ -160,19 +160,19 @@ impl World {
 
     /// A slow node will be done with the next thing after its delay, unless it is at something already.
     fn process_inbox(&mut self, control: ReplicaId) {
-        let Some(replica) = &mut self.controls[control.index()].replica else { return };
+        let Some(replica) = &mut self.control_nodes[control.index()].replica else { return };
         replica.skip_stale_timers();
-        let idle = replica.busy_until == TimerId::NONE && !replica.inbox.is_empty();
+        let idle = replica.busy_timer == TimerId::NONE && !replica.inbox.is_empty();
         if idle && replica.is_ready() && !replica.delay.is_zero() {
-            replica.busy_until = self.pending.set(self.now + replica.delay, Rank::Timer, Timer::InboxDone(control));
+            replica.busy_timer = self.event_queue.set(self.now + replica.delay, Rank::Timer, Timer::InboxDone(control));
         }
     }
 
     /// A slow node is done with what it was at, and goes on to the next.
     #[inline(never)]
     pub(in crate::world) fn on_inbox_done(&mut self, control: ReplicaId, sink: &mut AnySink<'_>) {
-        let Some(replica) = &mut self.controls[control.index()].replica else { return };
-        replica.busy_until = TimerId::NONE;
+        let Some(replica) = &mut self.control_nodes[control.index()].replica else { return };
+        replica.busy_timer = TimerId::NONE;
         if !replica.is_ready() {
             return; // whatever makes it ready lets it read on
         }
@@ -185,9 +185,9 @@ impl World {
 
     /// A control node takes another time over everything that it handles.
     pub(in crate::world) fn slow_control(&mut self, control: ReplicaId, delay: Duration, sink: &mut AnySink<'_>) {
-        let Some(replica) = &mut self.controls[control.index()].replica else { return };
+        let Some(replica) = &mut self.control_nodes[control.index()].replica else { return };
         replica.delay = delay;
-        self.pending.cancel(std::mem::replace(&mut replica.busy_until, TimerId::NONE));
+        self.event_queue.cancel(std::mem::replace(&mut replica.busy_timer, TimerId::NONE));
         self.emit(sink, Site::Control(control), None, EventKind::ReplicaSlowed { delay });
         self.drain_inbox(control, sink);
     }
@@ -195,7 +195,7 @@ impl World {
     /// A timer of a replica is due.
     #[inline(never)]
     pub(in crate::world) fn on_replica_timer(&mut self, control: ReplicaId, index: u16, sink: &mut AnySink<'_>) {
-        let Some(replica) = &mut self.controls[control.index()].replica else { return };
+        let Some(replica) = &mut self.control_nodes[control.index()].replica else { return };
         let ready = replica.is_ready();
         let Some(Some(set)) = replica.timers.get_mut(index as usize) else { return };
         if set.timer.alarm() == Alarm::Expiry {
@@ -213,9 +213,9 @@ impl World {
     }
 
     fn fire(&mut self, control: ReplicaId, place: u16, sink: &mut AnySink<'_>) {
-        let Some(replica) = &mut self.controls[control.index()].replica else { return };
+        let Some(replica) = &mut self.control_nodes[control.index()].replica else { return };
         let Some(set) = replica.timers.get_mut(place as usize).and_then(Option::take) else { return };
-        replica.timeouts += u64::from(set.timer.alarm() == Alarm::Election && set.due > set.set);
+        replica.election_timeouts += u64::from(set.timer.alarm() == Alarm::Election && set.due > set.set_at);
         self.step_on_timer(control, set.timer, sink);
     }
 
@@ -225,19 +225,19 @@ impl World {
         self.drain_inbox(control, sink);
         self.on_synced(control, sink);
         self.fire_overdue(control, sink);
-        self.on_offer(control);
+        self.on_retry_drafts(control);
     }
 
     /// The disk of a node has caught up: so does the node.
-    pub(in crate::world) fn unblock(&mut self, control: ReplicaId, sink: &mut AnySink<'_>) {
+    pub(in crate::world) fn on_disk_ready(&mut self, control: ReplicaId, sink: &mut AnySink<'_>) {
         self.drain_inbox(control, sink);
         self.fire_overdue(control, sink);
-        self.on_offer(control);
+        self.on_retry_drafts(control);
     }
 
     fn fire_overdue(&mut self, control: ReplicaId, sink: &mut AnySink<'_>) {
         let overdue = |replica: &Replica| replica.timers.iter().position(|set| set.is_some_and(|set| set.overdue));
-        while let Some(replica) = self.controls[control.index()].replica.as_deref_mut().filter(|it| it.is_ready())
+        while let Some(replica) = self.control_nodes[control.index()].replica.as_deref_mut().filter(|it| it.is_ready())
             && let Some(place) = overdue(replica)
         {
             if let Some(set) = &mut replica.timers[place] {

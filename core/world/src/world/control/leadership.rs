@@ -13,10 +13,10 @@ use crate::view::TaskStatus;
 use crate::world::World;
 use crate::world::control::not_serving::NotServing;
 use crate::world::control::propose::ProposalContext;
-use crate::world::network::message::Body;
+use crate::world::network::message::MessageBody;
 use crate::world::scheduler::dispatch::Dispatcher;
-use crate::world::scheduler::policies::Choice;
-use crate::world::scheduler::route::Streams;
+use crate::world::scheduler::policies::PolicyChoice;
+use crate::world::scheduler::route::BalancerRngs;
 use switchyard_base::ids::{NodeId, ReplicaId, Seq, TaskId};
 use switchyard_base::order::sort_by_key;
 use switchyard_base::rng::Rng;
@@ -26,43 +26,44 @@ use switchyard_trace::trace::{AnySink, Displaced, EventKind, PolicyFamily, Reque
 impl World {
     /// A dispatcher with nothing in it, under the policies that a node's ledger has in force.
     fn new_dispatcher(&self, control: ReplicaId) -> Dispatcher {
-        let ledger = &self.controls[control.index()].ledger;
+        let ledger = &self.control_nodes[control.index()].ledger;
         let mut policies = self.active_policies.policies.clone();
-        let chosen = |family| ledger.policy(family).and_then(|choice| self.choices.get(choice as usize));
+        let chosen = |family| ledger.policy(family).and_then(|choice| self.policy_choices.get(choice as usize));
         match chosen(PolicyFamily::Queue) {
-            Some(Choice::Queue(policy)) => policies.queue = policy.clone(),
+            Some(PolicyChoice::Queue(policy)) => policies.queue = policy.clone(),
             _ => policies.queue = self.setup.policies.queue.clone(),
         }
         match chosen(PolicyFamily::Balance) {
-            Some(Choice::Balance(policy)) => policies.balance = policy.clone(),
+            Some(PolicyChoice::Balance(policy)) => policies.balance = policy.clone(),
             _ => policies.balance = self.setup.policies.balance.clone(),
         }
         match chosen(PolicyFamily::Place) {
-            Some(Choice::Place(policy)) => policies.place = policy.clone(),
+            Some(PolicyChoice::Place(policy)) => policies.place = policy.clone(),
             _ => policies.place = self.setup.policies.place.clone(),
         }
         match chosen(PolicyFamily::Predict) {
-            Some(Choice::Predict(policy)) => policies.predict = policy.clone(),
+            Some(PolicyChoice::Predict(policy)) => policies.predict = policy.clone(),
             _ => policies.predict = self.setup.policies.predict.clone(),
         }
-        let (seed, term) = self.plane.as_ref().map_or((0, Term(0)), |plane| (plane.seed, self.term_of(control)));
+        let (seed, term) =
+            self.replicated_plane.as_ref().map_or((0, Term(0)), |plane| (plane.seed, self.term_of(control)));
         let chance = |what| Rng::stream(seed, &format!("{what}/{term}"));
         Dispatcher::new(
             &policies,
-            self.setup.outline(),
-            Streams::new(chance("balance"), self.setup.classes.len()),
+            self.setup.task_graph_info(),
+            BalancerRngs::new(chance("balance"), self.setup.classes.len()),
             chance("queue"),
         )
     }
 
     /// A dispatcher for a node that does not serve.
     pub(in crate::world) fn no_dispatcher(&self) -> Dispatcher {
-        Dispatcher::new(&self.setup.policies, None, Streams::new(Rng::stream(0, ""), 0), Rng::stream(0, ""))
+        Dispatcher::new(&self.setup.policies, None, BalancerRngs::new(Rng::stream(0, ""), 0), Rng::stream(0, ""))
     }
 
     /// The latest term that a node has seen; 0 while it is down.
     pub(in crate::world) fn term_of(&self, control: ReplicaId) -> Term {
-        let replica = self.controls[control.index()].replica.as_ref();
+        let replica = self.control_nodes[control.index()].replica.as_ref();
         replica.and_then(|replica| replica.process.as_ref()).map_or(Term(0), |process| process.status().term)
     }
 
@@ -74,9 +75,9 @@ impl World {
         cause: Option<Seq>,
         sink: &mut AnySink<'_>,
     ) {
-        let node = &mut self.controls[control.index()];
+        let node = &mut self.control_nodes[control.index()];
         let Some(replica) = &mut node.replica else { return };
-        if node.serving && !replica.leads_in(replica.leadership) {
+        if node.serving && !replica.leads_in(replica.serving_term) {
             self.step_down(control, cause, sink);
         } else if replica.not_serving.is_some() && !replica.is_primary(control) {
             replica.not_serving = None;
@@ -86,19 +87,19 @@ impl World {
     /// The dispatcher stops, and what it wanted recorded is dropped.
     #[cold]
     pub(in crate::world) fn step_down(&mut self, control: ReplicaId, cause: Option<Seq>, sink: &mut AnySink<'_>) {
-        if !std::mem::take(&mut self.controls[control.index()].serving) {
+        if !std::mem::take(&mut self.control_nodes[control.index()].serving) {
             return;
         }
-        self.count_led_time();
+        self.update_availability();
         self.unwatch_all(control);
-        self.pending.cancel(self.controls[control.index()].dispatcher.boost);
+        self.event_queue.cancel(self.control_nodes[control.index()].dispatcher.boost_timer);
         let idle = self.no_dispatcher();
         let has_leases = self.holds_leases();
-        let node = &mut self.controls[control.index()];
+        let node = &mut self.control_nodes[control.index()];
         let dispatcher = std::mem::replace(&mut node.dispatcher, idle);
         let Some(replica) = &mut node.replica else { return };
         let is_lapse = has_leases && replica.is_primary(control);
-        let (choices, term) = (NotServing::choices(&node.ledger), replica.leadership);
+        let (choices, term) = (NotServing::choices(&node.ledger), replica.serving_term);
         replica.not_serving = is_lapse.then(|| Box::new(NotServing { dispatcher, choices, term, since: self.now }));
         replica.drafts.remove_while(|_| true);
         replica.next_unproposed = replica.next_draft;
@@ -114,36 +115,36 @@ impl World {
         cause: Option<Seq>,
         sink: &mut AnySink<'_>,
     ) {
-        let node = &mut self.controls[control.index()];
+        let node = &mut self.control_nodes[control.index()];
         let Some(replica) = node.replica.as_mut().filter(|_| !node.serving) else { return };
         // It may have been deposed while its disk was at work.
         if !replica.leads_in(term) {
             return;
         }
-        replica.leadership = term;
+        replica.serving_term = term;
         node.serving = true;
-        let is_renewal = self.counts.leadership.replace((control, term)) == Some((control, term));
+        let is_renewal = self.counts.last_leadership.replace((control, term)) == Some((control, term));
         match is_renewal {
-            true => self.counts.renewals += 1,
+            true => self.counts.leadership_renewals += 1,
             false => self.counts.leaderships += 1,
         }
-        self.count_led_time();
-        self.audit_answers();
-        let node = &self.controls[control.index()];
+        self.update_availability();
+        self.count_lost_writes();
+        let node = &self.control_nodes[control.index()];
         let open = node.ledger.open().count() as u32;
         let kind = EventKind::TookOffice { term: term.0, open };
         let cause = self.emit(sink, Site::Control(control), cause, kind);
         self.rebuild_dispatcher(control, cause, sink);
-        let announcement = Body::Announce { term: self.serving_term(control), is_renewal };
+        let announcement = MessageBody::Announce { term: self.serving_term(control), is_renewal };
         self.send(Site::Control(control), Site::Gateway, announcement, cause, sink);
         for node in (0..self.workers.len() as u16).map(NodeId) {
-            if !self.controls[control.index()].ledger.node(node).removed {
+            if !self.control_nodes[control.index()].ledger.node(node).removed {
                 self.send(Site::Control(control), Site::Worker(node), announcement, cause, sink);
             }
         }
         self.repeat_orders(control, cause, sink);
         for node in (0..self.workers.len() as u16).map(NodeId) {
-            if self.controls[control.index()].ledger.node(node).serves() {
+            if self.control_nodes[control.index()].ledger.node(node).serves() {
                 self.recall_orphans(control, node, cause, sink);
             }
         }
@@ -151,24 +152,24 @@ impl World {
 
     /// Makes the dispatcher of a node from its ledger.
     fn rebuild_dispatcher(&mut self, control: ReplicaId, cause: Option<Seq>, sink: &mut AnySink<'_>) {
-        self.controls[control.index()].dispatcher = self.new_dispatcher(control);
+        self.control_nodes[control.index()].dispatcher = self.new_dispatcher(control);
         if self.batch.is_some() {
             self.open_batch_ledger(control);
         }
         for node in (0..self.workers.len() as u16).map(NodeId) {
-            let record = self.controls[control.index()].ledger.node(node);
+            let record = self.control_nodes[control.index()].ledger.node(node);
             if record.boot > 0 {
                 let worker = &self.workers[node.index()];
-                self.controls[control.index()].dispatcher.join(node, worker, &record, self.now);
+                self.control_nodes[control.index()].dispatcher.join(node, worker, &record, self.now);
             }
         }
-        self.controls[control.index()].resume_serving(self.now);
+        self.control_nodes[control.index()].resume_serving(self.now);
         for node in (0..self.workers.len() as u16).map(NodeId) {
-            self.watch(control, node);
+            self.watch_node(control, node);
         }
         // With early binding a waiting task is bound at once, to the room that containers leave.
         self.restore_reservations(control);
-        let open = self.controls[control.index()].ledger.open();
+        let open = self.control_nodes[control.index()].ledger.open();
         let mut open: Vec<_> = open.map(|(task, record)| (task, *record)).collect();
         let arrival = |task: TaskId| self.tasks.get(task).map_or(0, |task| task.arrival.0);
         sort_by_key(&mut open, |(task, _)| (arrival(*task), task.0));
@@ -182,11 +183,11 @@ impl World {
 
     /// Says again what is given out, and takes away what is given to nodes that are gone.
     fn repeat_orders(&mut self, control: ReplicaId, cause: Option<Seq>, sink: &mut AnySink<'_>) {
-        let ledger = &self.controls[control.index()].ledger;
+        let ledger = &self.control_nodes[control.index()].ledger;
         let given = ledger.open().filter(|(_, record)| record.status == Some(TaskStatus::Assigned));
         let given: Vec<_> = given.filter_map(|(task, record)| Some((task, record.attempt, record.node?))).collect();
         for (task, attempt, node) in given {
-            let record = self.controls[control.index()].ledger.node(node);
+            let record = self.control_nodes[control.index()].ledger.node(node);
             if record.serves() {
                 self.follow_assignment(control, task, attempt, node, cause, sink);
                 continue;
@@ -194,11 +195,11 @@ impl World {
             let reason = if record.removed { RequeueReason::NodeRemoved } else { RequeueReason::NodeLost };
             self.propose(control, Command::Requeue { task, attempt, reason }, ProposalContext::of(cause), sink);
         }
-        let containers = self.controls[control.index()].ledger.containers().iter();
+        let containers = self.control_nodes[control.index()].ledger.containers().iter();
         let placed: Vec<_> = containers.filter_map(|(container, record)| Some((container, record.holds()?))).collect();
         let mut gone = Vec::new();
         for (container, node) in placed {
-            let record = self.controls[control.index()].ledger.node(node);
+            let record = self.control_nodes[control.index()].ledger.node(node);
             if record.serves() {
                 self.order_container(control, container, cause, sink);
             } else if !gone.contains(&node) {
@@ -212,10 +213,10 @@ impl World {
     /// The term under which a node gives orders.
     #[inline]
     pub(in crate::world) fn serving_term(&self, control: ReplicaId) -> u32 {
-        if self.plane.is_none() {
+        if self.replicated_plane.is_none() {
             return 0;
         }
-        self.controls[control.index()].replica.as_ref().map_or(0, |replica| replica.leadership.0 as u32)
+        self.control_nodes[control.index()].replica.as_ref().map_or(0, |replica| replica.serving_term.0 as u32)
     }
 
     /// Notifies the proposer that its command is recorded.
@@ -231,25 +232,25 @@ impl World {
             | Command::SetPolicy { .. }
             | Command::RemoveNode { .. }
             | Command::Write { .. }
-            | Command::Register { .. } => (Site::Gateway, Body::Recorded { command: *command }),
+            | Command::Register { .. } => (Site::Gateway, MessageBody::Recorded { command: *command }),
             Command::Finish { task, node, attempt } => {
                 // A report that was refused leaves its task to the worker that has it now.
-                if self.controls[control.index()].ledger.is_done(task) {
-                    self.send(Site::Control(control), Site::Gateway, Body::Reply { task }, cause, sink);
+                if self.control_nodes[control.index()].ledger.is_done(task) {
+                    self.send(Site::Control(control), Site::Gateway, MessageBody::Reply { task }, cause, sink);
                 }
-                (Site::Worker(node), Body::Ack { task, attempt })
+                (Site::Worker(node), MessageBody::Ack { task, attempt })
             }
-            Command::Return { task, node, attempt, .. } => (Site::Worker(node), Body::Ack { task, attempt }),
-            Command::Join { node, boot } => (Site::Worker(node), Body::Welcome { boot }),
+            Command::Return { task, node, attempt, .. } => (Site::Worker(node), MessageBody::Ack { task, attempt }),
+            Command::Join { node, boot } => (Site::Worker(node), MessageBody::Welcome { boot }),
             Command::Container(ContainerCommand::Report { container, node, serial, .. }) => {
-                (Site::Worker(node), Body::Noted { container, serial })
+                (Site::Worker(node), MessageBody::ContainerAck { container, serial })
             }
             Command::Container(
                 ContainerCommand::Scale { .. }
                 | ContainerCommand::Update { .. }
                 | ContainerCommand::Cordon { .. }
                 | ContainerCommand::Power { .. },
-            ) => (Site::Gateway, Body::Recorded { command: *command }),
+            ) => (Site::Gateway, MessageBody::Recorded { command: *command }),
             _ => return,
         };
         self.send(Site::Control(control), to, body, cause, sink);
@@ -260,13 +261,13 @@ impl World {
         &mut self,
         control: ReplicaId,
         from: Site,
-        body: &Body,
+        body: &MessageBody,
         cause: Option<Seq>,
         sink: &mut AnySink<'_>,
     ) {
-        let node = &mut self.controls[control.index()];
+        let node = &mut self.control_nodes[control.index()];
         if !node.serving {
-            if let (Site::Worker(worker), Body::Heartbeat { .. }) = (from, body) {
+            if let (Site::Worker(worker), MessageBody::Heartbeat { .. }) = (from, body) {
                 node.on_heartbeat_while_not_serving(worker, self.now);
             }
             let Some(process) = node.replica.as_ref().and_then(|replica| replica.process.as_ref()) else { return };
@@ -275,36 +276,41 @@ impl World {
             // A leader that does not serve yet announces itself when it does.
             if role != Role::Leader {
                 let about = match *body {
-                    Body::Ask { command, .. } => Some(command),
+                    MessageBody::CommandRequest { command, .. } => Some(command),
                     _ => None,
                 };
-                self.send(Site::Control(control), from, Body::Redirect { leader, about }, cause, sink);
+                self.send(Site::Control(control), from, MessageBody::Redirect { leader, about }, cause, sink);
             }
             return;
         }
         match (from, *body) {
-            (Site::Gateway, Body::Ask { command, stamp }) => {
+            (Site::Gateway, MessageBody::CommandRequest { command, stamp }) => {
                 self.on_gateway_request(control, command, stamp, cause, sink)
             }
-            (Site::Worker(node), Body::Heartbeat { sent }) => {
+            (Site::Worker(node), MessageBody::Heartbeat { sent }) => {
                 self.on_heard_from(control, node, Some(sent), cause, sink);
-                let answer = Body::Announce { term: self.serving_term(control), is_renewal: false };
+                let answer = MessageBody::Announce { term: self.serving_term(control), is_renewal: false };
                 self.send(Site::Control(control), from, answer, cause, sink);
             }
-            (Site::Worker(node), Body::Hello { boot }) => {
+            (Site::Worker(node), MessageBody::Hello { boot }) => {
                 self.on_heard_from(control, node, None, cause, sink);
                 self.record_or_ack(control, Command::Join { node, boot }, ProposalContext::of(cause), sink);
             }
-            (Site::Worker(node), Body::Report { task, attempt, corrupted }) => {
+            (Site::Worker(node), MessageBody::Report { task, attempt, corrupted }) => {
                 let proposal_contexts = ProposalContext { corrupted, ..ProposalContext::of(cause) };
                 self.record_or_ack(control, Command::Finish { task, node, attempt }, proposal_contexts, sink);
             }
-            (Site::Worker(node), Body::State { container, attempt, state }) => {
+            (Site::Worker(node), MessageBody::ContainerState { container, attempt, state }) => {
                 self.on_container_report(control, node, (container, attempt, state), cause, sink);
             }
-            (Site::Worker(node), Body::Returned { task, attempt, remaining, stopped }) => {
+            (Site::Worker(node), MessageBody::Returned { task, attempt, remaining, stopped: return_reason }) => {
                 let command = Command::Return { task, node, attempt, remaining };
-                self.record_or_ack(control, command, ProposalContext { stopped, ..ProposalContext::of(cause) }, sink);
+                self.record_or_ack(
+                    control,
+                    command,
+                    ProposalContext { return_reason, ..ProposalContext::of(cause) },
+                    sink,
+                );
             }
             _ => {}
         }
@@ -319,7 +325,7 @@ impl World {
         cause: Option<Seq>,
         sink: &mut AnySink<'_>,
     ) {
-        let ledger = &self.controls[control.index()].ledger;
+        let ledger = &self.control_nodes[control.index()].ledger;
         match ledger.admit(stamp) {
             Admission::Fresh if stamp.serial == 0 && ledger.knows(&command) => {
                 self.acknowledge(control, &command, cause, sink);
@@ -347,7 +353,7 @@ impl World {
         cause: Option<Seq>,
         sink: &mut AnySink<'_>,
     ) {
-        self.send(Site::Control(control), Site::Gateway, Body::Expired { session }, cause, sink);
+        self.send(Site::Control(control), Site::Gateway, MessageBody::SessionExpired { session }, cause, sink);
     }
 
     /// What changes nothing any more is answered without an entry in the log.
@@ -358,7 +364,7 @@ impl World {
         proposal_contexts: ProposalContext,
         sink: &mut AnySink<'_>,
     ) {
-        let ledger = &self.controls[control.index()].ledger;
+        let ledger = &self.control_nodes[control.index()].ledger;
         if ledger.knows(&command) {
             return self.acknowledge(control, &command, proposal_contexts.cause, sink);
         }

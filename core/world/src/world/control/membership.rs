@@ -15,7 +15,7 @@ const OPERATOR_INTERVAL: Duration = Duration::from_millis(100);
 
 impl World {
     /// Whether an input is about members, and then whether it would be taken.
-    pub(in crate::world) fn check_members(&self, input: &Input) -> Option<Result<(), String>> {
+    pub(in crate::world) fn check_membership_input(&self, input: &Input) -> Option<Result<(), String>> {
         let asked = |name: &str, wanted: fn(&Membership, ReplicaId) -> bool, otherwise: &str| {
             let id = self.member(name)?;
             let members = self.members().ok_or("there is no leader")?;
@@ -24,13 +24,13 @@ impl World {
                 false => Err(format!("{name} {otherwise}")),
             }
         };
-        let there = |name: &str| match self.control(name) {
+        let there = |name: &str| match self.control_by_name(name) {
             Some(_) => Ok(()),
             None => Err(format!("there is no control node {name:?}")),
         };
         Some(match input {
             Input::SetReplicas { .. } | Input::AddLearner(_) | Input::Promote(_) | Input::RemoveMember(_)
-                if self.plane.is_none() =>
+                if self.replicated_plane.is_none() =>
             {
                 Err("there are no control nodes".to_owned())
             }
@@ -50,7 +50,7 @@ impl World {
     }
 
     /// Does what such an input says; false when it is about something else.
-    pub(in crate::world) fn on_members(&mut self, input: &Input, sink: &mut AnySink<'_>) -> bool {
+    pub(in crate::world) fn on_membership_input(&mut self, input: &Input, sink: &mut AnySink<'_>) -> bool {
         let change = |change: fn(ReplicaId) -> Change, name: &str| self.member(name).map(change);
         let change = match input {
             Input::SetReplicas { voters, way } => return self.set_replicas(voters, *way, sink),
@@ -63,9 +63,9 @@ impl World {
         if let Change::AddLearner(new) = change {
             self.make_controls(new.index() + 1, sink);
         }
-        if let Some(plane) = &mut self.plane {
+        if let Some(plane) = &mut self.replicated_plane {
             // A manual step cancels the operator's change, which would undo it.
-            plane.goal = None;
+            plane.target_voters = None;
         }
         let request = Request::Change(RequestId(0), change);
         self.step_on_request(leader, request, None, sink);
@@ -74,22 +74,22 @@ impl World {
 
     /// The control node with this name, there or not.
     fn member(&self, name: &str) -> Result<ReplicaId, String> {
-        self.control(name).map_or_else(|| control_index(name).map(ReplicaId), Ok)
+        self.control_by_name(name).map_or_else(|| control_index(name).map(ReplicaId), Ok)
     }
 
     /// The members as the leader has them.
     fn members(&self) -> Option<Membership> {
-        let replica = self.controls[self.leader()?.index()].replica.as_ref()?;
+        let replica = self.control_nodes[self.leader()?.index()].replica.as_ref()?;
         replica.process.as_ref().map(|process| process.view().membership)
     }
 
     /// Makes control nodes until there are so many.
     fn make_controls(&mut self, count: usize, sink: &mut AnySink<'_>) {
-        for made in self.controls.len()..count {
+        for made in self.control_nodes.len()..count {
             let control = ReplicaId(made as u8);
-            self.add_control(self.setup.home);
+            self.add_control(self.setup.control_region);
             let cause = self.emit(sink, Site::Control(control), None, EventKind::ReplicaAdded);
-            self.boot(control, cause, sink);
+            self.boot_replica(control, cause, sink);
         }
     }
 
@@ -97,10 +97,10 @@ impl World {
     fn set_replicas(&mut self, voters: &[String], way: ChangeWay, sink: &mut AnySink<'_>) -> bool {
         let goal: ReplicaSet = voters.iter().filter_map(|name| control_index(name).ok()).map(ReplicaId).collect();
         self.make_controls(goal.iter().last().map_or(0, |last| last.index() + 1), sink);
-        if let Some(plane) = &mut self.plane {
-            let idle = plane.goal.replace((goal, way)).is_none();
+        if let Some(plane) = &mut self.replicated_plane {
+            let idle = plane.target_voters.replace((goal, way)).is_none();
             if idle {
-                self.pending.push(self.now, Rank::Timer, Timer::Operator);
+                self.event_queue.push(self.now, Rank::Timer, Timer::MembershipOperator);
             }
         }
         true
@@ -109,15 +109,15 @@ impl World {
     /// The operator asks the leader for the next step towards the members that are wanted.
     #[inline(never)]
     pub(in crate::world) fn on_operator(&mut self, sink: &mut AnySink<'_>) {
-        let Some((goal, way)) = self.plane.as_ref().and_then(|plane| plane.goal) else { return };
-        let leader = self.leader().filter(|leader| self.controls[leader.index()].serving);
+        let Some((goal, way)) = self.replicated_plane.as_ref().and_then(|plane| plane.target_voters) else { return };
+        let leader = self.leader().filter(|leader| self.control_nodes[leader.index()].serving);
         let well = |replica: &&Replica| replica.is_healthy();
-        let replica = leader.and_then(|leader| self.controls[leader.index()].replica.as_deref()).filter(well);
+        let replica = leader.and_then(|leader| self.control_nodes[leader.index()].replica.as_deref()).filter(well);
         let members = replica.and_then(|replica| replica.process.as_ref()).map(|process| process.view().membership);
         if let (Some(leader), Some(members)) = (leader, members) {
             if members.voters == goal && !members.is_joint() && members.learners.is_empty() {
-                if let Some(plane) = &mut self.plane {
-                    plane.goal = None;
+                if let Some(plane) = &mut self.replicated_plane {
+                    plane.target_voters = None;
                 }
                 return;
             }
@@ -126,7 +126,7 @@ impl World {
                 self.step_on_request(leader, request, None, sink);
             }
         }
-        self.pending.push(self.now + OPERATOR_INTERVAL, Rank::Timer, Timer::Operator);
+        self.event_queue.push(self.now + OPERATOR_INTERVAL, Rank::Timer, Timer::MembershipOperator);
     }
 }
 

@@ -9,7 +9,7 @@ use crate::world::control::disk::Disk;
 use crate::world::control::host::{Effect, Process};
 use crate::world::control::inbox::DeferredInput;
 use crate::world::control::not_serving::NotServing;
-use crate::world::control::repair::Repairing;
+use crate::world::control::repair::RepairState;
 use crate::world::scheduler::dispatch::Dispatcher;
 use std::collections::VecDeque;
 use std::sync::Arc;
@@ -43,25 +43,25 @@ pub(in crate::world) struct Replica {
     pub disk: Disk,
     /// True from a failed checksum until it starts.
     pub halted: bool,
-    pub repairing: Option<Repairing>,
+    pub repairing: Option<RepairState>,
     /// What waits for the disk, oldest first.
-    pub held: VecDeque<Held>,
+    pub held_effects: VecDeque<HeldEffects>,
     pub paused: bool,
     /// How long it takes over everything that it handles; 0 unless it is slow.
     pub delay: Duration,
     /// What it has not read yet, oldest first.
     pub inbox: VecDeque<DeferredInput>,
     /// When a slow node is done with what it is at.
-    pub busy_until: TimerId,
+    pub busy_timer: TimerId,
     /// Timers that are set. A place is used again when its timer has fired.
-    pub timers: Vec<Option<SetTimer>>,
+    pub timers: Vec<Option<ArmedTimer>>,
     /// How fast its clock runs, in thousandths.
     pub clock_rate: u32,
     pub rng: Rng,
     /// How many of its election timeouts ran out.
-    pub timeouts: u64,
+    pub election_timeouts: u64,
     /// The term in which it serves, or did last.
-    pub leadership: Term,
+    pub serving_term: Term,
     /// There while it is the primary and does not serve.
     pub not_serving: Option<Box<NotServing>>,
     /// What its dispatcher and its clients want recorded, and the log has not taken yet, in order.
@@ -75,13 +75,13 @@ pub(in crate::world) struct Replica {
 
 /// Effects of one handler that wait for a write.
 #[derive(Clone)]
-pub(in crate::world) struct Held {
+pub(in crate::world) struct HeldEffects {
     pub due: Time,
     pub effects: Outbox<Process>,
     pub cause: Option<Seq>,
 }
 
-impl Held {
+impl HeldEffects {
     pub fn writes(&self) -> usize {
         self.effects.effects().iter().filter(|effect| matches!(effect, Effect::Persist(_))).count()
     }
@@ -89,10 +89,10 @@ impl Held {
 
 /// A timer of the protocol.
 #[derive(Clone, Copy, Debug)]
-pub(in crate::world) struct SetTimer {
+pub(in crate::world) struct ArmedTimer {
     pub timer: AnyTimer,
     pub id: TimerId,
-    pub set: Time,
+    pub set_at: Time,
     pub due: Time,
     /// It was due while the node was frozen.
     pub overdue: bool,
@@ -110,14 +110,14 @@ pub(in crate::world) struct Draft {
 pub(in crate::world) struct ProposalReason {
     pub context: crate::world::control::propose::ProposalContext,
     /// What the decision compared.
-    pub compared: Vec<Candidate>,
+    pub candidates: Vec<Candidate>,
     /// What it takes to explain it in full.
-    pub attempt: Option<crate::world::scheduler::explain::Decision>,
+    pub decision: Option<crate::world::scheduler::explain::PlacementDecision>,
 }
 
 impl ControlNode {
     /// The one control node of the control plane `none`.
-    pub fn alone(dispatcher: Dispatcher) -> Self {
+    pub fn standalone(dispatcher: Dispatcher) -> Self {
         Self { ledger: Ledger::default(), dispatcher, serving: true, replica: None }
     }
 
@@ -130,16 +130,16 @@ impl ControlNode {
             disk: Disk::new(sync),
             halted: false,
             repairing: None,
-            held: VecDeque::new(),
+            held_effects: VecDeque::new(),
             paused: false,
             delay: Duration::ZERO,
             inbox: VecDeque::new(),
-            busy_until: TimerId::NONE,
+            busy_timer: TimerId::NONE,
             timers: Vec::new(),
             clock_rate: 1_000,
             rng,
-            timeouts: 0,
-            leadership: Term(0),
+            election_timeouts: 0,
+            serving_term: Term(0),
             not_serving: None,
             drafts: AscendingMap::default(),
             next_draft: 1,
@@ -151,7 +151,7 @@ impl ControlNode {
 
     /// The request that gives its protocol a snapshot of the ledger, which has everything up to `index`.
     #[cold]
-    pub fn snapshot(&self, index: Index) -> Request<Command, Arc<Ledger>> {
+    pub fn snapshot_request(&self, index: Index) -> Request<Command, Arc<Ledger>> {
         Request::Snapshot { index, state: Arc::new(self.ledger.clone()), bytes: self.ledger.bytes() }
     }
 
@@ -181,17 +181,17 @@ impl Replica {
     }
 
     /// How many entries of its log it keeps.
-    pub fn entries(&self) -> usize {
-        self.last().since(self.base()) as usize
+    pub fn log_len(&self) -> usize {
+        self.last_index().since(self.base_index()) as usize
     }
 
     /// The last entry of its log, up or down.
-    pub fn last(&self) -> Index {
+    pub fn last_index(&self) -> Index {
         self.process.as_ref().map_or_else(|| Process::stored(&self.disk.storage).last, |process| process.status().last)
     }
 
     /// The entry before the first of its log, up or down.
-    fn base(&self) -> Index {
+    fn base_index(&self) -> Index {
         self.process.as_ref().map_or_else(|| Process::stored(&self.disk.storage).base, |process| process.status().base)
     }
 
@@ -201,6 +201,6 @@ impl Replica {
 
     /// How many writes are not yet durable.
     pub fn unsynced(&self) -> u32 {
-        self.held.iter().map(Held::writes).sum::<usize>() as u32
+        self.held_effects.iter().map(HeldEffects::writes).sum::<usize>() as u32
     }
 }

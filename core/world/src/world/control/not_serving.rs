@@ -41,11 +41,11 @@ impl Replica {
 
 impl World {
     /// The control node that serves, or else the primary of the latest view that is in a lapse; with its dispatcher.
-    pub(in crate::world) fn acting(&self) -> Option<(ReplicaId, &Dispatcher)> {
+    pub(in crate::world) fn acting_dispatcher(&self) -> Option<(ReplicaId, &Dispatcher)> {
         if let Some(control) = self.serving_control() {
-            return Some((control, &self.controls[control.index()].dispatcher));
+            return Some((control, &self.control_nodes[control.index()].dispatcher));
         }
-        let replicas = self.controls.iter().zip(0..).filter_map(|(node, id)| Some((id, node.replica.as_deref()?)));
+        let replicas = self.control_nodes.iter().zip(0..).filter_map(|(node, id)| Some((id, node.replica.as_deref()?)));
         let lapses =
             replicas.filter(|(_, it)| it.is_healthy()).filter_map(|(id, it)| Some((id, it.not_serving.as_deref()?)));
         lapses
@@ -58,7 +58,8 @@ impl ControlNode {
     /// A heartbeat arrived at a node that does not serve.
     pub fn on_heartbeat_while_not_serving(&mut self, worker: NodeId, now: Time) {
         let not_serving = self.replica.as_mut().and_then(|replica| replica.not_serving.as_mut());
-        if let Some(member) = not_serving.and_then(|not_serving| not_serving.dispatcher.members.get_mut(worker.index()))
+        if let Some(member) =
+            not_serving.and_then(|not_serving| not_serving.dispatcher.liveness.get_mut(worker.index()))
         {
             member.last_heard = now;
         }
@@ -71,10 +72,10 @@ impl ControlNode {
         let NotServing { dispatcher: before, choices, term, since } = *not_serving;
         let dispatcher = &mut self.dispatcher;
         let deaf = Some(now.since(since)).filter(|length| *length > LONG_LAPSE).unwrap_or_default();
-        for (member, before) in dispatcher.members.iter_mut().zip(&before.members) {
+        for (member, before) in dispatcher.liveness.iter_mut().zip(&before.liveness) {
             member.last_heard = (before.last_heard + deaf).min(now);
         }
-        if term == replica.leadership && choices == NotServing::choices(&self.ledger) {
+        if term == replica.serving_term && choices == NotServing::choices(&self.ledger) {
             let Dispatcher { balancer, predictor, rng, .. } = before;
             (dispatcher.balancer, dispatcher.predictor, dispatcher.rng) = (balancer, predictor, rng);
         }

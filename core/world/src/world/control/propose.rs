@@ -10,7 +10,7 @@ use crate::stats::Sample;
 use crate::world::World;
 use crate::world::clients::keys::TaskKey;
 use crate::world::control::node::ControlNode;
-use crate::world::network::message::{Body, Stopped};
+use crate::world::network::message::{MessageBody, ReturnReason};
 use crate::world::scheduler::dispatch::Dispatcher;
 use switchyard_base::clock::{Duration, Time};
 use switchyard_base::ids::{NodeId, ReplicaId, Seq, TaskId};
@@ -24,12 +24,12 @@ use switchyard_trace::trace::{
 pub(in crate::world) struct ProposalContext {
     /// The event that led to it.
     pub cause: Option<Seq>,
-    /// Why it was decided so; what was compared waits in [`World::why`].
+    /// Why it was decided so; what was compared waits in [`World::candidates`].
     pub why: Option<DecisionReason>,
     /// Why the task is not taken in.
     pub reject_reason: Option<RejectReason>,
     /// Why the worker sent it back.
-    pub stopped: Stopped,
+    pub return_reason: ReturnReason,
     /// Which client asked for it, and as which of its own.
     pub stamp: Stamp,
     /// The reported result is not what the task computed.
@@ -46,14 +46,14 @@ impl World {
     /// The ledger that readers see: the only one, or the one that is furthest on.
     #[inline]
     pub(in crate::world) fn ledger(&self) -> &Ledger {
-        self.plane.as_ref().map_or(&self.controls[0].ledger, |plane| &plane.ledger)
+        self.replicated_plane.as_ref().map_or(&self.control_nodes[0].ledger, |plane| &plane.ledger)
     }
 
     /// The dispatcher that readers see.
     pub(in crate::world) fn dispatcher(&self) -> &Dispatcher {
-        let term = |node: &ControlNode| node.replica.as_ref().map(|replica| replica.leadership);
-        let serving = self.controls.iter().filter(|node| node.serving).max_by_key(|node| term(node));
-        &serving.unwrap_or(&self.controls[0]).dispatcher
+        let term = |node: &ControlNode| node.replica.as_ref().map(|replica| replica.serving_term);
+        let serving = self.control_nodes.iter().filter(|node| node.serving).max_by_key(|node| term(node));
+        &serving.unwrap_or(&self.control_nodes[0]).dispatcher
     }
 
     /// Has a command recorded, and sees to what follows.
@@ -65,10 +65,10 @@ impl World {
         proposal_contexts: ProposalContext,
         sink: &mut AnySink<'_>,
     ) {
-        if self.plane.is_some() {
-            return self.draft(control, command, proposal_contexts);
+        if self.replicated_plane.is_some() {
+            return self.add_draft(control, command, proposal_contexts);
         }
-        let outcome = self.controls[control.index()].ledger.apply(&command);
+        let outcome = self.control_nodes[control.index()].ledger.apply(&command);
         let cause = self.note_command(control, &command, outcome, proposal_contexts, sink);
         self.follow_command(control, &command, outcome, proposal_contexts, cause, sink);
     }
@@ -96,8 +96,8 @@ impl World {
         };
         let told = match *command {
             Command::Submit { task, .. } => {
-                self.counts.recorded += 1;
-                if let Some(task) = self.plane.as_ref().and_then(|_| self.tasks.get_mut(task)) {
+                self.counts.submits_applied += 1;
+                if let Some(task) = self.replicated_plane.as_ref().and_then(|_| self.tasks.get_mut(task)) {
                     task.dispatched_at = self.now;
                 }
                 self.emit_routine(sink, site, cause, EventKind::TaskSubmitted { task })
@@ -106,7 +106,7 @@ impl World {
             Command::Assign { task, node } => {
                 if let Some(known) = self.tasks.get_mut(task) {
                     known.attempt = attempt;
-                    if known.traits.key != TaskKey::Own {
+                    if known.attributes.key != TaskKey::Own {
                         self.count_remapping(task, node);
                     }
                 }
@@ -120,12 +120,12 @@ impl World {
             Command::Finish { task, node, .. } => {
                 let told = self.note_finished(control, task, node, attempt, cause, sink);
                 if proposal_contexts.corrupted {
-                    self.note_disk(site, DiskEvent::WrongResultAccepted { task, node }, told, sink);
+                    self.note_disk_event(site, DiskEvent::WrongResultAccepted { task, node }, told, sink);
                 }
                 told
             }
             Command::Return { task, .. } => {
-                self.counts.returned_at = self.now;
+                self.counts.last_return_at = self.now;
                 let reason = requeue_reason(proposal_contexts);
                 self.emit(sink, site, cause, EventKind::TaskRequeued { task, attempt, reason })
             }
@@ -134,7 +134,7 @@ impl World {
                 self.emit(sink, site, cause, EventKind::TaskRequeued { task, attempt, reason })
             }
             Command::NodeDown { node, silence } => {
-                let timeout = self.active_policies.detect().map_or(silence, |detect| detect.timeout);
+                let timeout = self.active_policies.detect_policy().map_or(silence, |detect| detect.timeout);
                 self.emit(sink, site, cause, EventKind::NodeDown { node, silence, timeout })
             }
             Command::NodeUp { node } => {
@@ -187,16 +187,16 @@ impl World {
             Command::Assign { task, node } => self.follow_assignment(control, task, attempt, node, cause, sink),
             Command::Finish { task, node, .. } => {
                 let response = self.response_time(task);
-                self.release(control, node, task, response);
+                self.release_assignment(control, node, task, response);
                 self.cancel_central_boost(control);
-                self.learn(control, task);
+                self.train_predictor(control, task);
                 self.reply(task, cause, sink);
                 if !self.dependencies.is_empty() {
                     self.release_dependents(control, task, cause, sink);
                 }
             }
             Command::Return { task, node, .. } => {
-                self.release(control, node, task, None);
+                self.release_assignment(control, node, task, None);
                 self.dispatch_returned(control, task, requeue_reason(proposal_contexts), cause, sink);
             }
             Command::Requeue { task, reason, .. } => self.follow_requeue(control, task, reason, cause, sink),
@@ -218,7 +218,7 @@ impl World {
         sink: &mut AnySink<'_>,
     ) {
         let Some(work) = self.tasks.get(task).map(|task| task.work) else { return };
-        if self.plane.is_some() {
+        if self.replicated_plane.is_some() {
             return self.send_request(Command::Submit { task, work }, cause, sink);
         }
         self.propose(control, Command::Submit { task, work }, ProposalContext::of(cause), sink);
@@ -226,7 +226,7 @@ impl World {
 
     /// Proposes a command on behalf of an input.
     pub(in crate::world) fn propose_for_input(&mut self, command: Command, cause: Option<Seq>, sink: &mut AnySink<'_>) {
-        match self.plane.is_some() {
+        match self.replicated_plane.is_some() {
             true => self.send_request(command, cause, sink),
             false => self.propose(ReplicaId(0), command, ProposalContext::of(cause), sink),
         }
@@ -236,24 +236,24 @@ impl World {
         &mut self,
         control: ReplicaId,
         node: NodeId,
-        body: &Body,
+        body: &MessageBody,
         cause: Option<Seq>,
         sink: &mut AnySink<'_>,
     ) {
         let proposal_contexts = ProposalContext::of(cause);
         match *body {
-            Body::Report { task, attempt, .. } => {
+            MessageBody::Report { task, attempt, .. } => {
                 self.propose(control, Command::Finish { task, node, attempt }, proposal_contexts, sink);
             }
-            Body::Returned { task, attempt, remaining, stopped } => {
+            MessageBody::Returned { task, attempt, remaining, stopped: return_reason } => {
                 let command = Command::Return { task, node, attempt, remaining };
-                self.propose(control, command, ProposalContext { stopped, ..proposal_contexts }, sink);
+                self.propose(control, command, ProposalContext { return_reason, ..proposal_contexts }, sink);
             }
-            Body::State { container, attempt, state } => {
+            MessageBody::ContainerState { container, attempt, state } => {
                 self.on_container_report(control, node, (container, attempt, state), cause, sink);
             }
-            Body::Heartbeat { sent } => self.on_heard_from(control, node, Some(sent), cause, sink),
-            Body::Hello { boot } => {
+            MessageBody::Heartbeat { sent } => self.on_heard_from(control, node, Some(sent), cause, sink),
+            MessageBody::Hello { boot } => {
                 self.on_heard_from(control, node, None, cause, sink);
                 self.propose(control, Command::Join { node, boot }, proposal_contexts, sink);
             }
@@ -274,7 +274,7 @@ impl World {
         let now = self.now;
         let task = self.tasks.get_mut(id)?;
         let promise = match () {
-            () if task.ended.is_some() => Some(Invariant::ExactlyOnce),
+            () if task.ended_at.is_some() => Some(Invariant::ExactlyOnce),
             () if task.attempt != attempt => Some(Invariant::Fencing),
             () => None,
         };
@@ -286,21 +286,21 @@ impl World {
         task.end(&mut self.flow, now);
         let turnaround = now.since(task.arrival);
         let response = task.first_run.unwrap_or(now).since(task.arrival);
-        self.note_end(id, Some(node));
+        self.note_vertex_end(id, Some(node));
         let Some(task) = self.tasks.get(id) else { return cause };
-        let lateness = task.traits.deadline.map(|deadline| turnaround.0 as i64 - deadline.0 as i64);
+        let lateness = task.attributes.deadline.map(|deadline| turnaround.0 as i64 - deadline.0 as i64);
         let late = lateness > Some(0);
-        let sample = Sample::new(task.work, response, turnaround.saturating_sub(task.ran), turnaround);
-        self.classes[task.class.index()].record(sample, task.traits.weight, lateness);
-        let predicted = task.predicted.unwrap_or(task.work);
-        let share = &mut self.shares[task.traits.tenant.index()];
+        let sample = Sample::new(task.work, response, turnaround.saturating_sub(task.busy_time), turnaround);
+        self.class_stats[task.class.index()].record(sample, task.attributes.weight, lateness);
+        let predicted = task.predicted_work.unwrap_or(task.work);
+        let share = &mut self.tenant_slowdowns[task.attributes.tenant.index()];
         *share = (share.0 + 1, share.1 + u128::from(sample.slowdown));
         self.counts.deadlines_missed += u64::from(late);
         self.prediction_error.record(Duration(predicted.0.abs_diff(task.work.0)));
         self.counts.completed += 1;
         self.last_completion = now;
         self.flow.complete(now);
-        self.tails.record(now, turnaround);
+        self.latency_percentiles.record(now, turnaround);
         let kind = EventKind::TaskCompleted { task: id, node, attempt, turnaround, late };
         self.emit_routine(sink, Site::Control(control), cause, kind)
     }
@@ -308,12 +308,12 @@ impl World {
     /// Tells the client that its task is done.
     #[cfg_attr(any(not(target_arch = "wasm32"), fast_wasm), inline(always))]
     fn reply(&mut self, task: TaskId, cause: Option<Seq>, sink: &mut AnySink<'_>) {
-        if self.plane.is_none()
+        if self.replicated_plane.is_none()
             && !(self.resilience.is_some() && self.pass_reply(task, cause, sink))
             && self.network.has_latency()
             && let Some(class) = self.class_of(task)
         {
-            self.send(Site::Gateway, Site::Client(class), Body::Reply { task }, cause, sink);
+            self.send(Site::Gateway, Site::Client(class), MessageBody::Reply { task }, cause, sink);
         }
     }
 
@@ -326,7 +326,7 @@ impl World {
         cause: Option<Seq>,
         sink: &mut AnySink<'_>,
     ) {
-        let held = self.controls[control.index()].ledger.assigned_to(node);
+        let held = self.control_nodes[control.index()].ledger.assigned_to(node);
         let held: Vec<_> = held.map(|(task, record)| (task, record.attempt)).collect();
         for (task, attempt) in held {
             self.propose(control, Command::Requeue { task, attempt, reason }, ProposalContext::of(cause), sink);
@@ -342,12 +342,12 @@ impl World {
         cause: Option<Seq>,
         sink: &mut AnySink<'_>,
     ) {
-        let Some(&record) = self.controls[control.index()].ledger.get(task) else { return };
+        let Some(&record) = self.control_nodes[control.index()].ledger.get(task) else { return };
         let Some(node) = record.node else { return };
         if let Some(task) = self.tasks.get_mut(task) {
             task.io_until = Time::ZERO; // it begins anew
         }
-        self.release(control, node, task, None);
+        self.release_assignment(control, node, task, None);
         self.dispatch_returned(control, task, reason, cause, sink);
     }
 
@@ -372,15 +372,15 @@ impl World {
         sink: &mut AnySink<'_>,
     ) -> Option<Seq> {
         let task = self.tasks.get_mut(id)?;
-        if task.ended.is_some() {
+        if task.ended_at.is_some() {
             return proposal_contexts.cause; // recorded anew after a disk had lost it
         }
         task.end(&mut self.flow, self.now);
-        self.counts.deadlines_missed += u64::from(task.traits.deadline.is_some());
+        self.counts.deadlines_missed += u64::from(task.attributes.deadline.is_some());
         self.counts.rejected += 1;
         self.flow.leave(self.now);
-        self.note_end(id, None);
-        self.counts.cancelled += u64::from(self.is_cancelled(id) || self.is_cancelled_member(id));
+        self.note_vertex_end(id, None);
+        self.counts.cancelled += u64::from(self.is_cancelled(id) || self.batch_task_cancelled(id));
         let reason = proposal_contexts.reject_reason.unwrap_or(RejectReason::QueueFull);
         self.emit(sink, Site::Control(control), proposal_contexts.cause, EventKind::TaskRejected { task: id, reason })
     }
@@ -395,7 +395,9 @@ impl World {
         sink: &mut AnySink<'_>,
     ) -> Option<Seq> {
         self.candidates.clear();
-        let Admission::Duplicate(&index) = self.controls[control.index()].ledger.admit(stamp) else { return cause };
+        let Admission::Duplicate(&index) = self.control_nodes[control.index()].ledger.admit(stamp) else {
+            return cause;
+        };
         let Command::Submit { task, .. } = *command else { return cause };
         let Stamp { session, serial, .. } = stamp;
         let kind = EventKind::SubmitRepeated { task, session: session.0, serial, index: index.0 };
@@ -422,10 +424,10 @@ impl World {
 
 /// Why a task came back that its worker stopped.
 fn requeue_reason(proposal_contexts: ProposalContext) -> RequeueReason {
-    match proposal_contexts.stopped {
-        Stopped::Recalled => RequeueReason::Preempted,
-        Stopped::SliceOver => RequeueReason::SliceOver,
-        Stopped::Dropped => RequeueReason::Dropped,
-        Stopped::Blocked => RequeueReason::Blocked,
+    match proposal_contexts.return_reason {
+        ReturnReason::Recalled => RequeueReason::Preempted,
+        ReturnReason::SliceOver => RequeueReason::SliceOver,
+        ReturnReason::Dropped => RequeueReason::Dropped,
+        ReturnReason::Blocked => RequeueReason::Blocked,
     }
 }

@@ -13,7 +13,7 @@
 use crate::ledger::{Command, Ledger};
 use crate::world::control::corruption::{EntryId, RaftStorage, overwrite, snapshot_index};
 use crate::world::control::node::Replica;
-use crate::world::network::datagram::Content;
+use crate::world::network::datagram::PacketContent;
 use crate::world::{Timer, World};
 use std::sync::Arc;
 use switchyard_base::ids::{ReplicaId, Seq};
@@ -23,7 +23,7 @@ use switchyard_trace::trace::{AnySink, DiskEvent, RepairMessage, Site};
 
 /// A repair that is going on.
 #[derive(Clone, Copy)]
-pub(in crate::world) struct Repairing {
+pub(in crate::world) struct RepairState {
     /// When the node asks again.
     timer: TimerId,
     /// The event that made it ask.
@@ -58,7 +58,7 @@ impl Replica {
         let storage = self.disk.raft()?;
         let entry = match &self.process {
             Some(process) => process.entry(index),
-            None => storage.log.get(index).filter(|_| !self.disk.damaged.contains(&(index, term))),
+            None => storage.log.get(index).filter(|_| !self.disk.corrupted_entries.contains(&(index, term))),
         };
         if let Some(entry) = entry.filter(|entry| entry.term == term) {
             return Some(Answer::Copy(entry.clone()));
@@ -83,28 +83,38 @@ impl World {
     /// Asks the peers for the first corrupted entry, or starts the node when none is left.
     pub(super) fn repair_next(&mut self, control: ReplicaId, cause: Option<Seq>, sink: &mut AnySink<'_>) {
         self.stop_repair(control);
-        let Some((plane, replica)) = self.plane.as_ref().zip(self.controls[control.index()].replica.as_mut()) else {
+        let Some((plane, replica)) =
+            self.replicated_plane.as_ref().zip(self.control_nodes[control.index()].replica.as_mut())
+        else {
             return;
         };
-        let Some(&about) = replica.disk.damaged.first() else { return self.start_replica(control, cause, sink) };
-        let timer = self.pending.set(self.now + plane.params.patience()[0], Rank::Timer, Timer::Repair(control));
-        replica.repairing = Some(Repairing { timer, cause });
-        for peer in (0..self.controls.len() as u8).map(ReplicaId).filter(|peer| *peer != control) {
-            self.send_packet(control, peer, Content::Repair(Box::new(Repair { about, answer: None })), cause, sink);
+        let Some(&about) = replica.disk.corrupted_entries.first() else {
+            return self.start_replica(control, cause, sink);
+        };
+        let timer = self.event_queue.set(self.now + plane.params.patience()[0], Rank::Timer, Timer::Repair(control));
+        replica.repairing = Some(RepairState { timer, cause });
+        for peer in (0..self.control_nodes.len() as u8).map(ReplicaId).filter(|peer| *peer != control) {
+            self.send_packet(
+                control,
+                peer,
+                PacketContent::Repair(Box::new(Repair { about, answer: None })),
+                cause,
+                sink,
+            );
         }
     }
 
     pub(in crate::world) fn stop_repair(&mut self, control: ReplicaId) {
-        let replica = self.controls[control.index()].replica.as_mut();
+        let replica = self.control_nodes[control.index()].replica.as_mut();
         if let Some(repairing) = replica.and_then(|replica| replica.repairing.take()) {
-            self.pending.cancel(repairing.timer);
+            self.event_queue.cancel(repairing.timer);
         }
     }
 
     /// No answer has settled the entry.
     #[inline(never)]
     pub(in crate::world) fn on_repair_due(&mut self, control: ReplicaId, sink: &mut AnySink<'_>) {
-        let replica = self.controls[control.index()].replica.as_mut();
+        let replica = self.control_nodes[control.index()].replica.as_mut();
         if let Some(repairing) = replica.and_then(|replica| replica.repairing.take()) {
             self.repair_next(control, repairing.cause, sink);
         }
@@ -119,22 +129,22 @@ impl World {
         cause: Option<Seq>,
         sink: &mut AnySink<'_>,
     ) {
-        let Some(replica) = &mut self.controls[control.index()].replica else { return };
+        let Some(replica) = &mut self.control_nodes[control.index()].replica else { return };
         let Some(answer) = answer else {
             if let answer @ Some(_) = replica.answer(about) {
-                self.send_packet(control, from, Content::Repair(Box::new(Repair { about, answer })), cause, sink);
+                self.send_packet(control, from, PacketContent::Repair(Box::new(Repair { about, answer })), cause, sink);
             }
             return;
         };
         let disk = &mut replica.disk;
-        if replica.repairing.is_none() || disk.full || !disk.damaged.contains(&about) {
+        if replica.repairing.is_none() || disk.full || !disk.corrupted_entries.contains(&about) {
             return;
         }
-        let (site, index, damaged) = (Site::Control(control), about.0, disk.damaged.len());
+        let (site, index, damaged) = (Site::Control(control), about.0, disk.corrupted_entries.len());
         let event = match answer {
             Answer::Copy(entry) => {
                 disk.rewrite(&|storage| overwrite(storage, index, &entry));
-                disk.damaged.retain(|id| *id != about);
+                disk.corrupted_entries.retain(|id| *id != about);
                 DiskEvent::EntryRepaired { index: index.0, from }
             }
             Answer::Snapshot(snapshot) => {
@@ -143,16 +153,16 @@ impl World {
             }
             Answer::Absent(term) if disk.raft().is_some_and(|storage| storage.current_term <= term) => {
                 let event = DiskEvent::EntryUncommitted { index: index.0, leader: from };
-                let cause = self.note_disk(site, event, cause, sink);
+                let cause = self.note_disk_event(site, event, cause, sink);
                 let cause = self.truncate_log(control, index, cause, sink);
                 return self.repair_next(control, cause, sink);
             }
             Answer::Absent(_) => return,
         };
-        if let Some(plane) = &mut self.plane {
-            plane.disk_counts.repaired += (damaged - disk.damaged.len()) as u64;
+        if let Some(plane) = &mut self.replicated_plane {
+            plane.disk_counts.repaired += (damaged - disk.corrupted_entries.len()) as u64;
         }
-        let cause = self.note_disk(site, event, cause, sink);
+        let cause = self.note_disk_event(site, event, cause, sink);
         self.repair_next(control, cause, sink);
     }
 }

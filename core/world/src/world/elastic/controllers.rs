@@ -10,7 +10,7 @@ use switchyard_trace::trace::Retirement;
 impl World {
     /// The last turn of a horizontal autoscaler; `None` before its first.
     pub fn scaling_turn(&self, autoscaler: usize) -> Option<ScalingTurn> {
-        self.scalers().get(autoscaler)?.turn
+        self.scalers().get(autoscaler)?.last_turn
     }
 
     /// The load before each turn: the containers that the requests being served would fill. Older turns are thinned out.
@@ -41,7 +41,7 @@ impl World {
 
     /// The mean of the replicas that a service was to have at its autoscaler's looks.
     pub(in crate::world) fn mean_replicas(&self, service: &str) -> Option<f64> {
-        let (sum, looks) = self.scalers().iter().find(|scaler| scaler.view.name == service)?.desired;
+        let (sum, looks) = self.scalers().iter().find(|scaler| scaler.view.name == service)?.desired_totals;
         (looks > 0).then(|| sum as f64 / looks as f64)
     }
 

@@ -49,8 +49,9 @@ impl Endpoint {
 
 impl Endpoints {
     pub(super) fn new(setup: &Setup, service: ServiceId, class: ClassId) -> Self {
-        let drawn = setup.sources.iter().map(|source| (source.class, source.traits));
-        let listed = setup.sources.iter().flat_map(|source| &source.listed).map(|task| (task.class, task.traits));
+        let drawn = setup.sources.iter().map(|source| (source.class, source.attributes));
+        let listed =
+            setup.sources.iter().flat_map(|source| &source.listed_tasks).map(|task| (task.class, task.attributes));
         let demands = drawn.chain(listed).filter(|(of, _)| *of == class).map(|(_, traits)| traits.demand);
         let request_max =
             demands.fold(Resources::default(), |request_max, demand| combine(&request_max, &demand, u32::max));
@@ -171,9 +172,10 @@ impl World {
         let Some(endpoints) = state!(self).endpoints_mut(task.class) else { return };
         endpoints.backlog.set(self.now, endpoints.backlog.count.saturating_add_signed(change));
         // An input may submit a request that is too wide for a replica: it takes a whole one.
-        if !endpoints.request_max.fits(&task.traits.demand) {
-            let rooms = self.workers.iter().map(|worker| endpoints.capacity_on(&worker.own.capacity));
-            task.traits.demand = rooms.fold(task.traits.demand, |demand, room| combine(&demand, &room, u32::min));
+        if !endpoints.request_max.fits(&task.attributes.demand) {
+            let rooms = self.workers.iter().map(|worker| endpoints.capacity_on(&worker.own_server.capacity));
+            task.attributes.demand =
+                rooms.fold(task.attributes.demand, |demand, room| combine(&demand, &room, u32::min));
         }
     }
 
@@ -183,14 +185,14 @@ impl World {
         control: ReplicaId,
         endpoints: &Endpoints,
     ) -> (Vec<NodeState>, Vec<Host>) {
-        let dispatcher = &self.controls[control.index()].dispatcher;
+        let dispatcher = &self.control_nodes[control.index()].dispatcher;
         let candidate = |(id, entry): (NodeId, &Endpoint)| {
             let (host, name) = ((entry.node, entry.container), entry.name.clone());
             let Some(node) = dispatcher.nodes.get(entry.node.index()) else {
                 return (NodeState { removed: true, up: false, ..NodeState::idle(id, name, 1) }, host);
             };
             let (removed, is_down) =
-                (node.removed || entry.container.is_none(), dispatcher.members[node.id.index()].suspected);
+                (node.removed || entry.container.is_none(), dispatcher.liveness[node.id.index()].suspected);
             let up = entry.is_ready && !removed && !is_down && !self.is_barred(node.id);
             let ((active, backlog), capacity) = (dispatcher.routed.load(host), endpoints.capacity_on(&node.capacity));
             (NodeState { id, name, removed, up, active, backlog, capacity, free: capacity, ..*node }, host)

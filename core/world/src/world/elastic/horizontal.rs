@@ -20,7 +20,7 @@ use switchyard_base::rng::Rng;
 use switchyard_policies::scale::forecast::Forecast;
 use switchyard_policies::scale::vertical::History;
 use switchyard_policies::script::Role;
-use switchyard_policies::script::autoscaler::{Metrics, Recommender};
+use switchyard_policies::script::autoscaler::{AutoscalerMetrics, ScriptedAutoscaler};
 use switchyard_scenario::{Horizontal, Pace, PacePolicy, PaceSelect, Portion, ScaleMetric, Scheduled};
 use switchyard_trace::trace::{Adjustment, AnySink, ScaleBasis, ScaleLimit};
 
@@ -36,15 +36,15 @@ pub(super) struct Scaler {
     pub history: History,
     pub view: AutoscalerView,
     /// For readers only: no decision depends on these two.
-    pub turn: Option<ScalingTurn>,
+    pub last_turn: Option<ScalingTurn>,
     pub loads: Vec<(Time, f64)>,
     /// The replicas desired at each look so far: their sum, and the number of looks.
-    pub desired: (u64, u64),
+    pub desired_totals: (u64, u64),
     /// Thousandths of a processor: what a container requests, and what it uses while it warms up.
     cpu: [u32; 2],
     rule: Autoscaler,
     /// Recommends in place of the metric's rule.
-    script: Option<Recommender>,
+    script: Option<ScriptedAutoscaler>,
     forecast: Option<Forecast>,
     /// The number of its last order, and whether that went up.
     last: Option<(u16, bool)>,
@@ -53,7 +53,7 @@ pub(super) struct Scaler {
 
 impl World {
     pub(super) fn scaler(&self, spec: &Horizontal) -> Option<Scaler> {
-        let (service, class) = (self.service(&spec.service).ok()?, self.class(&spec.class)?);
+        let (service, class) = (self.service_by_name(&spec.service).ok()?, self.class_by_name(&spec.class)?);
         let setup = &self.setup.services[service.index()];
         let (task, request) = (self.setup.class_attributes(class).demand.cpu, setup.demand.cpu);
         let most = setup.spec.limits.cpu.map_or(request, milli);
@@ -64,13 +64,13 @@ impl World {
             slots: (most / task.max(1)).max(1),
             history: History::default(),
             view: AutoscalerView { name: spec.service.clone(), peak: setup.spec.replicas, ..AutoscalerView::default() },
-            turn: None,
+            last_turn: None,
             loads: Vec::new(),
-            desired: (0, 0),
+            desired_totals: (0, 0),
             cpu: [request, most],
             rule: Autoscaler::starting(setup.spec.replicas.into(), [spec.min.into(), spec.max.into()], behaviors),
             script: self.setup.policies.script(Role::Autoscaler).map(|script| {
-                Recommender::new(script, Rng::stream(self.setup.seed, &format!("autoscaler/{}", spec.service)))
+                ScriptedAutoscaler::new(script, Rng::stream(self.setup.seed, &format!("autoscaler/{}", spec.service)))
             }),
             forecast: spec.predict.map(|predict| Forecast::new(looks(predict.lead), predict.season.map(looks))),
             last: None,
@@ -81,7 +81,7 @@ impl World {
     /// What the first scripted autoscaler was shown last.
     pub(in crate::world) fn script_metrics(&self) -> Option<Datum> {
         let scaler = self.resilience.as_ref()?.elastic.as_ref()?.scalers.first()?;
-        scaler.script.as_ref()?.metrics.as_ref().map(Metrics::record)
+        scaler.script.as_ref()?.last_metrics.as_ref().map(AutoscalerMetrics::to_record)
     }
 
     pub(super) fn scale_service(&mut self, place: u16, sink: &mut AnySink<'_>) {
@@ -97,18 +97,18 @@ impl World {
         let may_act = self.serving_control().is_some() && self.services.has_orders_left() && record.replicas > 0;
         let scaler = &mut state!(self).scalers[usize::from(place)];
         let from = record.replicas;
-        scaler.desired = (scaler.desired.0 + u64::from(from), scaler.desired.1 + 1);
+        scaler.desired_totals = (scaler.desired_totals.0 + u64::from(from), scaler.desired_totals.1 + 1);
         let (by_metric, demand, measured) = scaler.measure(&mut self.workers, spec, now, from.into(), unready);
         let (recommended, basis) = scaler.raise(spec, now, by_metric, demand);
         let (asked, replicas) = ((recommended, basis), (from, from));
         let turn = ScalingTurn { at: now, measured, by_metric, recommended: asked, replicas, limit: None };
-        scaler.turn = Some(turn);
+        scaler.last_turn = Some(turn);
         if !may_act || scaler.last.is_some_and(|(order, _)| order > record.scale_order) {
             return; // a second order would count from a number that is about to change
         }
         let step = scaler.rule.step(now, from.into(), recommended);
         let (to, limit) = (step.desired as u16, limit_of(step, spec));
-        scaler.turn = Some(ScalingTurn { replicas: (from, to), limit, ..turn });
+        scaler.last_turn = Some(ScalingTurn { replicas: (from, to), limit, ..turn });
         let is_news = std::mem::replace(&mut scaler.limit, limit) != limit && limit.is_some();
         if to == from && !is_news {
             return;
@@ -117,7 +117,7 @@ impl World {
             if spec.metric == ScaleMetric::Backlog { from.into() } else { scaler.endpoints.ready().count().max(1) };
         let load = (demand / sharing as f64 * 100.0).round() as u32;
         let decision = Adjustment::ReplicasDecided { service, from, to, recommended, load, basis, limit };
-        let cause = self.emit_decision(sink, None, decision);
+        let cause = self.emit_control_adjustment(sink, None, decision);
         if to != from {
             let order = self.services.next_order();
             state!(self).scalers[usize::from(place)].count_change(order, from, to);
@@ -150,7 +150,8 @@ impl Scaler {
             let is_believed = !is_younger(spec.initialization);
             let mut hosted = workers[replica.node.index()].replicas.iter_mut();
             let meters = hosted.find(|it| it.is_open() && Some(it.container) == replica.container);
-            let [busy, cpu] = meters.map_or([0.0; 2], |it| [it.busy.read(now) / period, it.cpu.read(now) / period]);
+            let [busy, cpu] =
+                meters.map_or([0.0; 2], |it| [it.busy.take_area(now) / period, it.cpu.take_area(now) / period]);
             let used = cpu.max(if is_warming { most.into() } else { 0.0 }).round();
             if is_believed && !is_new {
                 self.history.add(now, used as u32);
@@ -164,7 +165,7 @@ impl Scaler {
             (sum, cpu_sum) = (sum + busy, cpu_sum + cpu);
             pods.push(Measured { request: request.into(), usage });
         }
-        let (backlog, ready) = (self.endpoints.backlog.read(now) / period, self.endpoints.ready().count() as u32);
+        let (backlog, ready) = (self.endpoints.backlog.take_area(now) / period, self.endpoints.ready().count() as u32);
         let [value, target] = [backlog, spec.target].map(|amount| (amount * 1e3).round() as u64);
         let tolerance = Tolerance { up: spec.tolerance, down: spec.tolerance };
         let (recommended, amount) = match spec.metric {
@@ -190,7 +191,7 @@ impl Scaler {
         };
         let recommended = self.script.as_mut().map_or(recommended, |script| {
             let (value, target, slots, service) = (measured.1, spec.target, self.slots, spec.service.clone());
-            script.recommend(Metrics {
+            script.recommend(AutoscalerMetrics {
                 replicas: current,
                 ready,
                 value,

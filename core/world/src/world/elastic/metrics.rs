@@ -2,7 +2,7 @@
 
 use super::horizontal::Scaler;
 use super::state;
-use super::store::Store;
+use super::store::ShardStore;
 use crate::view::{AutoscalerView, Bill, BillLine, DataFigures, ElasticView, PoolFigures, RequestAdvice, Trend};
 use crate::world::{Timer, World};
 use switchyard_base::clock::{Duration, Time};
@@ -19,12 +19,12 @@ pub(super) fn trend(until: Time) -> Trend {
 }
 
 impl World {
-    pub(super) fn sample(&mut self) {
+    pub(super) fn sample_trend(&mut self) {
         let state = self.elastic();
         let target_replicas: f64 = state.scalers.iter().map(|scaler| f64::from(self.replicas_of(scaler))).sum();
         let ready: usize = state.scalers.iter().map(|scaler| scaler.endpoints.ready().count()).sum();
         let nodes = self.workers.iter().filter(|worker| !worker.removed).count();
-        let data = state.store.as_ref().map(Store::view).unwrap_or_default();
+        let data = state.store.as_ref().map(ShardStore::view).unwrap_or_default();
         let values = [target_replicas, ready as f64, nodes as f64, self.bill().total, data.moved, data.pending.into()];
         let Trend { width, lines } = &mut state!(self).trend;
         if lines[0].len() as u64 == 2 * SAMPLES {
@@ -33,7 +33,7 @@ impl World {
         }
         lines.iter_mut().zip(values).for_each(|(line, value)| line.push(value as f32));
         let width = *width;
-        self.set_timer_after(width, Timer::Sample);
+        self.set_timer_after(width, Timer::SampleTrend);
     }
 
     fn replicas_of(&self, scaler: &Scaler) -> u16 {
@@ -47,7 +47,7 @@ impl World {
         for (node, worker) in (0..).map(NodeId).zip(&self.workers) {
             let pool = members.next_if(|member| member.node == node).map_or("", |it| &state.spec.pools[it.pool].name);
             let (hours, price) =
-                (worker.left.unwrap_or(self.now).since(worker.joined).as_secs_f64() / 3_600.0, worker.price);
+                (worker.left_at.unwrap_or(self.now).since(worker.joined_at).as_secs_f64() / 3_600.0, worker.price);
             match bill.lines.iter_mut().find(|line| line.pool == pool && line.price == price) {
                 Some(line) => line.hours += hours,
                 None => bill.lines.push(BillLine { pool: pool.to_owned(), hours, price }),
@@ -75,20 +75,20 @@ impl World {
             autoscalers: state.scalers.iter().map(autoscaler).collect(),
             pools: (!state.spec.pools.is_empty()).then(pools),
             bill: self.bill(),
-            data: state.store.as_ref().map(Store::view),
+            data: state.store.as_ref().map(ShardStore::view),
             trend: state.trend.clone(),
         }))
     }
 }
 
-impl Store {
+impl ShardStore {
     fn view(&self) -> DataFigures {
         let all = f64::from(self.spec.shards) * f64::from(self.spec.replicas);
-        let fullest = self.held.iter().map(|held| held.count()).max().unwrap_or(0);
+        let fullest = self.shards_by_node.iter().map(|held| held.count()).max().unwrap_or(0);
         DataFigures {
             moved_share: self.figures.moved / (all * self.spec.size),
             pending: self.transfers.iter().map(|transfers| transfers.pending()).sum(),
-            under_replicated: self.copies.iter().filter(|copies| **copies < self.spec.replicas).count() as u32,
+            under_replicated: self.copy_counts.iter().filter(|copies| **copies < self.spec.replicas).count() as u32,
             lost: self.lost.count(),
             imbalance: f64::from(fullest) * self.layout.members().len() as f64 / all,
             ..self.figures

@@ -6,7 +6,7 @@
 //! shards over, and those of a node believed to be down are copied from their other holders. Left out: writes during a copy.
 
 use super::state;
-use super::store::Store;
+use super::store::ShardStore;
 use crate::ledger::{Command, ContainerCommand, ShardMap};
 use crate::world::control::propose::ProposalContext;
 use crate::world::{Timer, World};
@@ -60,7 +60,7 @@ macro_rules! store {
 }
 
 impl World {
-    fn store(&self) -> &Store {
+    fn store(&self) -> &ShardStore {
         self.elastic().store.as_ref().expect("a run without data moves none")
     }
 
@@ -68,8 +68,8 @@ impl World {
         self.set_timer_after(ROUND, Timer::Rebalance);
         store!(self).add_new_workers(&self.workers);
         let Some(control) = self.serving_control() else { return };
-        if !std::mem::take(&mut store!(self).missed).is_empty() {
-            self.controls[control.index()].dispatcher.may_have_capacity();
+        if !std::mem::take(&mut store!(self).misdirected_reads).is_empty() {
+            self.control_nodes[control.index()].dispatcher.note_possible_capacity();
         }
         if self.update_members() | std::mem::take(&mut store!(self).must_plan) {
             self.plan_moves(sink);
@@ -94,12 +94,12 @@ impl World {
                 layout.join(node);
             }
         }
-        previous.map(|layout| store!(self).previous = Some(layout)).is_some()
+        previous.map(|layout| store!(self).previous_layout = Some(layout)).is_some()
     }
 
     fn plan_moves(&mut self, sink: &mut AnySink<'_>) {
         let mut unmapped = Vec::new();
-        for (node, held) in (0..).map(NodeId).zip(&self.store().held) {
+        for (node, held) in (0..).map(NodeId).zip(&self.store().shards_by_node) {
             let is_unmapped = |shard: &u32| !self.ledger().shards().holders(*shard).contains(&node);
             unmapped.extend(held.iter().filter(is_unmapped).map(|shard| (shard, node)));
         }
@@ -117,7 +117,8 @@ impl World {
             }
         }
         let nodes = store.layout.members().len() as u16;
-        store!(self).plan = self.emit_decision(sink, None, Adjustment::RebalancePlanned { nodes, copies });
+        store!(self).plan_event =
+            self.emit_control_adjustment(sink, None, Adjustment::RebalancePlanned { nodes, copies });
     }
 
     /// Has each copy outside the map recorded if it is wanted, else drops it when that is safe. A proposal that went down with
@@ -138,7 +139,7 @@ impl World {
                 && !reads.contains(&(shard, node))
                 && !store.transfers.iter().any(|it| it.receives.is_some_and(|it| (it.shard, it.from) == (shard, node)));
             if store.target_replicas(shard).contains(&node) {
-                self.propose_holder(control, (shard, node), store.plan, sink);
+                self.propose_holder(control, (shard, node), store.plan_event, sink);
             } else if is_spare && self.workers[node.index()].is_healthy() {
                 store!(self).drop_copy(node, shard);
                 continue;
@@ -155,19 +156,20 @@ impl World {
         cause: Option<Seq>,
         sink: &mut AnySink<'_>,
     ) {
-        let (target_replicas, ledger) = (self.store().target_replicas(shard), &self.controls[control.index()].ledger);
+        let (target_replicas, ledger) =
+            (self.store().target_replicas(shard), &self.control_nodes[control.index()].ledger);
         let unwanted =
             ledger.shards().holders(shard).iter().copied().filter(|holder| !target_replicas.contains(holder));
         let from = unwanted.min_by_key(|holder| (*holder != ShardMap::VACANT, ledger.node(*holder).serves()));
         if let Some(from) = from.filter(|_| target_replicas.contains(&to)) {
-            let change = ContainerCommand::MoveShard { shard, from, to, boot: self.workers[to.index()].boot };
+            let change = ContainerCommand::MoveShard { shard, from, to, boot: self.workers[to.index()].boot_count };
             self.propose(control, Command::Container(change), ProposalContext::of(cause), sink);
         }
     }
 
     /// The shard map has changed.
     #[inline(never)]
-    pub(in crate::world) fn note_moved(
+    pub(in crate::world) fn note_shard_moved(
         &mut self,
         shard: u32,
         [from, to]: [NodeId; 2],
@@ -176,7 +178,7 @@ impl World {
     ) -> Option<Seq> {
         let from = Some(from).filter(|from| *from != ShardMap::VACANT);
         store!(self).unmapped.extend(from.map(|from| (shard, from)));
-        self.emit_decision(sink, cause, Adjustment::ShardMoved { shard, from, to })
+        self.emit_control_adjustment(sink, cause, Adjustment::ShardMoved { shard, from, to })
     }
 
     fn is_connected(&self, from: NodeId, to: NodeId) -> bool {
@@ -209,15 +211,15 @@ impl World {
             return true;
         }
         if store.lost.contains(shard) {
-            self.take_copy(shard, to, store.plan, sink);
+            self.take_copy(shard, to, store.plan_event, sink);
             return true;
         }
         let is_source = |from: &NodeId| {
             store.has(*from, shard) && !store.transfers[from.index()].sends && self.is_connected(*from, to)
         };
-        let Some(from) = (0..store.held.len() as u16).map(NodeId).find(is_source) else { return false };
+        let Some(from) = (0..store.shards_by_node.len() as u16).map(NodeId).find(is_source) else { return false };
         let takes = Duration(((store.spec.size / store.spec.rate * 1e6).round() as u64).max(1));
-        let cause = self.emit_adjustment(sink, to, store.plan, Adjustment::ShardCopying { shard, from, to });
+        let cause = self.emit_adjustment(sink, to, store.plan_event, Adjustment::ShardCopying { shard, from, to });
         let timer = self.set_timer_at(self.now + takes, Timer::ShardCopied(to));
         let transfers = &mut store!(self).transfers;
         transfers[to.index()].receives = Some(Transfer { shard, from, timer, cause });
@@ -225,7 +227,7 @@ impl World {
         true
     }
 
-    pub(super) fn on_copied(&mut self, to: NodeId, sink: &mut AnySink<'_>) {
+    pub(super) fn on_shard_copied(&mut self, to: NodeId, sink: &mut AnySink<'_>) {
         self.abort_transfers(None, sink);
         let store = store!(self);
         if let Some(Transfer { shard, from, cause, .. }) = store.transfers[to.index()].receives.take() {
@@ -250,7 +252,7 @@ impl World {
         for to in (0..self.store().transfers.len() as u16).map(NodeId) {
             let broken = self.store().transfers[to.index()].receives.filter(|it| !self.is_connected(it.from, to));
             let Some(Transfer { shard, from, timer, cause: begun }) = broken else { continue };
-            self.pending.cancel(timer);
+            self.event_queue.cancel(timer);
             let store = store!(self);
             (store.transfers[to.index()].receives, store.transfers[from.index()].sends) = (None, false);
             store.transfers[to.index()].todo.push_back(shard);

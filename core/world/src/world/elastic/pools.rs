@@ -25,15 +25,15 @@ use switchyard_trace::trace::{Adjustment, AnySink, Retirement};
 #[derive(Clone)]
 pub(super) struct Pools {
     /// Every node that a pool has had.
-    pub members: Vec<Member>,
-    pub orders: Vec<Order>,
+    pub members: Vec<PoolNode>,
+    pub orders: Vec<NodeOrder>,
     pub last_add: Option<Time>,
     pub figures: PoolFigures,
     rng: Rng,
 }
 
 #[derive(Clone, Copy)]
-pub(super) struct Member {
+pub(super) struct PoolNode {
     pub node: NodeId,
     pub pool: usize,
     pub unneeded: Unneeded,
@@ -43,7 +43,7 @@ pub(super) struct Member {
 
 /// A node that is starting.
 #[derive(Clone)]
-pub(super) struct Order {
+pub(super) struct NodeOrder {
     pub pool: usize,
     pub due: Time,
     /// The nodes that retire when it has joined.
@@ -53,7 +53,7 @@ pub(super) struct Order {
 
 /// So many equal containers of a service, or tasks.
 #[derive(Clone, Copy)]
-pub(super) struct Pending {
+pub(super) struct PendingDemand {
     pub service: Option<ServiceId>,
     pub demand: Resources,
     pub count: u64,
@@ -77,27 +77,27 @@ impl World {
             self.order_nodes(place, missing, 0, sink);
         }
         self.grow(control, sink);
-        self.shrink(control, sink);
+        self.shrink_pools(control, sink);
     }
 
     /// The members in service.
-    pub(super) fn pool_members(&self) -> impl Iterator<Item = &Member> {
+    pub(super) fn pool_members(&self) -> impl Iterator<Item = &PoolNode> {
         self.elastic().pools.members.iter().filter(|member| !self.workers[member.node.index()].removed)
     }
 
     /// The nodes of a pool that are starting, or in service and not on their way out.
     pub(super) fn pool_size(&self, pool: usize) -> usize {
         self.pool_members().filter(|member| member.pool == pool && member.retiring.is_none()).count()
-            + self.starting(pool)
+            + self.starting_count(pool)
     }
 
-    fn starting(&self, pool: usize) -> usize {
+    fn starting_count(&self, pool: usize) -> usize {
         self.elastic().pools.orders.iter().filter(|order| order.pool == pool).count()
     }
 
     /// How many more nodes a pool may have. Those on their way out count until they are gone.
     pub(super) fn pool_headroom(&self, pool: usize) -> usize {
-        let there = self.pool_members().filter(|member| member.pool == pool).count() + self.starting(pool);
+        let there = self.pool_members().filter(|member| member.pool == pool).count() + self.starting_count(pool);
         usize::from(self.elastic().spec.pools[pool].max).saturating_sub(there)
     }
 
@@ -107,7 +107,7 @@ impl World {
             return;
         }
         for (place, pool) in spec.pools.iter().enumerate() {
-            let is_spare = |member: &&Member| {
+            let is_spare = |member: &&PoolNode| {
                 let record = self.ledger().node(member.node);
                 let is_open = member.retiring.is_none() && !record.down && !record.cordoned;
                 member.pool == place
@@ -115,7 +115,7 @@ impl World {
                     && !self.has_containers(member.node)
                     && !self.has_dispatched(control, member.node)
             };
-            self.pack(pool, self.starting(place) + self.pool_members().filter(is_spare).count(), &mut pending);
+            self.pack(pool, self.starting_count(place) + self.pool_members().filter(is_spare).count(), &mut pending);
         }
         let offer = |(place, pool): (usize, &Pool)| Offer {
             packing: self.pack(pool, self.pool_headroom(place), &mut pending.clone()),
@@ -129,12 +129,12 @@ impl World {
         }
     }
 
-    fn pending_at(&self, control: ReplicaId) -> Vec<Pending> {
-        let node = &self.controls[control.index()];
-        let mut pending: Vec<Pending> = Vec::new();
+    fn pending_at(&self, control: ReplicaId) -> Vec<PendingDemand> {
+        let node = &self.control_nodes[control.index()];
+        let mut pending: Vec<PendingDemand> = Vec::new();
         let mut add = |service, demand| match pending.last_mut() {
             Some(last) if (last.service, last.demand) == (service, demand) => last.count += 1,
-            _ => pending.push(Pending { service, demand, count: 1 }),
+            _ => pending.push(PendingDemand { service, demand, count: 1 }),
         };
         for container in node.dispatcher.orchestrator.unplaced.keys() {
             let Some(record) = node.ledger.containers().get(*container) else { continue };
@@ -146,18 +146,18 @@ impl World {
         // A request waits for a container and a read for its shard: another node helps neither.
         let needs_room = |task: &TaskId| self.shard_read_by(*task).is_none() && !self.is_request(*task);
         let parked = node.dispatcher.parked().filter(needs_room).filter_map(|task| self.tasks.get(task));
-        parked.for_each(|task| add(None, task.traits.demand));
-        node.dispatcher.central.for_each(&mut |item: &Item| add(None, item.demand));
+        parked.for_each(|task| add(None, task.attributes.demand));
+        node.dispatcher.central_queue.for_each(&mut |item: &Item| add(None, item.demand));
         pending
     }
 
     /// Packs what is pending into at most so many empty nodes of a pool, beside their daemons, and leaves the rest.
-    pub(super) fn pack(&self, pool: &Pool, room: usize, pending: &mut [Pending]) -> Packing {
-        let NodeAttributes { labels, taints, extended, .. } = NodeAttributes::of(&pool.name, &pool.node);
-        let taints = taints.iter().map(pod::taint).collect();
+    pub(super) fn pack(&self, pool: &Pool, room: usize, pending: &mut [PendingDemand]) -> Packing {
+        let NodeAttributes { labels, taints, extended_resources, .. } = NodeAttributes::of(&pool.name, &pool.node);
+        let taints = taints.iter().map(pod::kube_taint).collect();
         let node = kube::Node { name: pool.name.clone(), labels, taints, ..kube::Node::default() };
         let suits = |setup: &ServiceSetup| {
-            let has = |(name, amount)| extended.get(name).unwrap_or(&0) >= amount;
+            let has = |(name, amount)| extended_resources.get(name).unwrap_or(&0) >= amount;
             node.suits(&setup.pod) && setup.spec.extended().iter().all(has)
         };
         let mut free = size(capacity(&pool.node));
@@ -178,7 +178,8 @@ impl World {
         let left = NODES.saturating_sub(self.workers.len() + self.elastic().pools.orders.len());
         let nodes = nodes.min(self.pool_headroom(pool)).min(left) as u16;
         if nodes > 0 {
-            let cause = self.emit_decision(sink, None, Adjustment::NodesOrdered { pool: pool as u8, nodes, pending });
+            let cause =
+                self.emit_control_adjustment(sink, None, Adjustment::NodesOrdered { pool: pool as u8, nodes, pending });
             (0..nodes).for_each(|_| self.provision(pool, Vec::new(), cause));
         }
     }
@@ -186,7 +187,7 @@ impl World {
     pub(super) fn provision(&mut self, pool: usize, replaces: Vec<NodeId>, cause: Option<Seq>) {
         let state = state!(self);
         let due = self.now + state.spec.pools[pool].startup;
-        state.pools.orders.push(Order { pool, due, replaces, cause });
+        state.pools.orders.push(NodeOrder { pool, due, replaces, cause });
         self.set_timer_at(due, Timer::Provisioned);
     }
 
@@ -194,16 +195,16 @@ impl World {
         let (spec, node) = (self.elastic().spec.clone(), NodeId(self.workers.len() as u16));
         let pools = &mut state!(self).pools;
         let Some(place) = pools.orders.iter().position(|order| order.due <= self.now) else { return };
-        let Order { pool, replaces, cause, .. } = pools.orders.remove(place);
+        let NodeOrder { pool, replaces, cause, .. } = pools.orders.remove(place);
         let before = pools.members.iter().filter(|member| member.pool == pool).count();
         let mut names = (before + 1..=before + 1 + NODES).map(|number| format!("{}-{number}", spec.pools[pool].name));
-        let name = names.find(|name| self.node(name).is_err());
+        let name = names.find(|name| self.node_by_name(name).is_err());
         self.on_input(&Input::AddNode(NodeSpec { name, ..spec.pools[pool].node.clone() }), cause, sink);
         if self.workers.len() == node.index() {
             return;
         }
         let (in_service, pools) = (self.pool_members().count() as u32 + 1, &mut state!(self).pools);
-        pools.members.push(Member { node, pool, unneeded: Unneeded::default(), retiring: None });
+        pools.members.push(PoolNode { node, pool, unneeded: Unneeded::default(), retiring: None });
         pools.last_add = Some(self.now);
         (pools.figures.added, pools.figures.peak) = (pools.figures.added + 1, pools.figures.peak.max(in_service));
         if let Some(spot) = spec.pools[pool].spot {

@@ -1,6 +1,6 @@
 //! The shards at one moment, for pictures. A view has only their figures, as there may be very many.
 
-use super::store::Store;
+use super::store::ShardStore;
 use crate::world::World;
 use switchyard_base::ids::{NodeId, Seq};
 use switchyard_policies::partition::Layout;
@@ -8,7 +8,7 @@ use switchyard_policies::partition::Layout;
 /// Where shards are to be, where they are, and which are being copied.
 #[derive(Clone, Copy)]
 #[non_exhaustive]
-pub struct Sharding<'a>(&'a Store);
+pub struct Sharding<'a>(&'a ShardStore);
 
 impl World {
     /// `None` in a run without data.
@@ -25,7 +25,7 @@ impl<'a> Sharding<'a> {
 
     /// Where they were to be before the members last changed; `None` until they do.
     pub fn previous(self) -> Option<&'a Layout> {
-        self.0.previous.as_ref()
+        self.0.previous_layout.as_ref()
     }
 
     /// True when the node has a whole copy of the shard.

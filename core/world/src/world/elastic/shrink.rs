@@ -5,7 +5,7 @@
 //! Karpenter: a node whose containers fit elsewhere goes however full it is, and otherwise one or several are replaced by a
 //! single node that costs less, which joins before they are drained.
 
-use super::pools::{Member, Pending, price};
+use super::pools::{PendingDemand, PoolNode, price};
 use super::state;
 use crate::ledger::{Command, ContainerCommand, ContainerRecord};
 use crate::world::World;
@@ -22,7 +22,7 @@ const DRAIN_TIMEOUT: Duration = Duration::from_secs(600);
 const TRIALS: usize = 30;
 
 impl World {
-    pub(super) fn shrink(&mut self, control: ReplicaId, sink: &mut AnySink<'_>) {
+    pub(super) fn shrink_pools(&mut self, control: ReplicaId, sink: &mut AnySink<'_>) {
         let NodeScaling { threshold, unneeded, delay_after_add, consolidate, at_once, .. } = self.elastic().spec.nodes;
         let (rule, last_add) = (Rule { threshold, unneeded, delay_after_add }, self.elastic().pools.last_add);
         let mut leaving: Vec<_> = self.pool_members().filter(|it| it.retiring.is_some()).map(|it| it.node).collect();
@@ -57,20 +57,20 @@ impl World {
             let mut sets = several.chain(needed.chunks(1).take(TRIALS));
             if let Some((pool, replaces)) = sets.find_map(|set| self.replacement(control, set)) {
                 let order = Adjustment::ReplacementOrdered { pool: pool as u8, replaces: replaces.len() as u16 };
-                let cause = self.emit_decision(sink, None, order);
+                let cause = self.emit_control_adjustment(sink, None, order);
                 self.provision(pool, replaces, cause);
             }
         }
     }
 
     /// The cheapest pool of which one node holds what the other nodes cannot take of these, if that costs less than they do.
-    fn replacement(&self, control: ReplicaId, set: &[Member]) -> Option<(usize, Vec<NodeId>)> {
+    fn replacement(&self, control: ReplicaId, set: &[PoolNode]) -> Option<(usize, Vec<NodeId>)> {
         let (pools, nodes) = (&self.elastic().spec.pools, set.iter().map(|member| member.node).collect::<Vec<_>>());
         let mut best = (None, set.iter().map(|member| price(&pools[member.pool])).sum::<f64>());
         if !self.may_leave(set, 0) || pools.iter().all(|pool| price(pool) >= best.1) {
             return None;
         }
-        let pending = |service: ServiceId| Pending {
+        let pending = |service: ServiceId| PendingDemand {
             service: Some(service),
             demand: self.setup.services[service.index()].demand,
             count: 1,
@@ -86,7 +86,7 @@ impl World {
     }
 
     /// Whether minimums, disruption budgets and the replicas of data let these nodes go, beside so many that are leaving.
-    fn may_leave(&self, set: &[Member], leaving: usize) -> bool {
+    fn may_leave(&self, set: &[PoolNode], leaving: usize) -> bool {
         let containers = self.ledger().containers();
         let is_protected = |record: &ContainerRecord| {
             self.setup.services[record.service.index()].spec.budget.is_some_and(|budget| {
@@ -94,12 +94,13 @@ impl World {
                 ready.count() <= budget.must_stay(containers.services()[record.service.index()].replicas).into()
             })
         };
-        let is_free = |member: &Member| {
+        let is_free = |member: &PoolNode| {
             let going = set.iter().filter(|other| other.pool == member.pool).count();
             self.pool_size(member.pool) >= going + usize::from(self.elastic().spec.pools[member.pool].min)
                 && !self.movable_on(member.node).any(is_protected)
         };
-        set.iter().all(is_free) && self.elastic().store.as_ref().is_none_or(|store| store.spares(set.len() + leaving))
+        set.iter().all(is_free)
+            && self.elastic().store.as_ref().is_none_or(|store| store.can_spare(set.len() + leaving))
     }
 
     /// The containers of a node that a drain moves.
@@ -115,34 +116,35 @@ impl World {
     }
 
     pub(super) fn has_dispatched(&self, control: ReplicaId, node: NodeId) -> bool {
-        self.controls[control.index()].dispatcher.nodes.get(node.index()).is_some_and(|state| state.active > 0)
+        self.control_nodes[control.index()].dispatcher.nodes.get(node.index()).is_some_and(|state| state.active > 0)
     }
 
     /// True when a node has tasks that run in no container.
     fn holds_tasks(&self, node: NodeId) -> bool {
-        self.workers[node.index()].own.has_tasks()
+        self.workers[node.index()].own_server.has_tasks()
     }
 
     fn requested_share(&self, node: NodeId) -> f64 {
         let worker = &self.workers[node.index()];
-        let (all, free) = (worker.own.capacity, worker.own.free);
+        let (all, free) = (worker.own_server.capacity, worker.own_server.free);
         unneeded::utilisation(
-            [[worker.own.in_use(), all.cpu], [all.memory - free.memory, all.memory]].map(|it| it.map(f64::from)),
+            [[worker.own_server.cpu_in_use(), all.cpu], [all.memory - free.memory, all.memory]]
+                .map(|it| it.map(f64::from)),
         )
     }
 
     /// Begins to drain a member. Only a notice overrides an earlier reason.
     pub(super) fn retire(&mut self, node: NodeId, reason: Retirement, cause: Option<Seq>, sink: &mut AnySink<'_>) {
         let is_new =
-            |member: &Member| member.node == node && (member.retiring.is_none() || reason == Retirement::SpotNotice);
+            |member: &PoolNode| member.node == node && (member.retiring.is_none() || reason == Retirement::SpotNotice);
         if self.pool_members().any(is_new) {
-            let cause = self.emit_decision(sink, cause, Adjustment::NodeRetiring { node, reason });
+            let cause = self.emit_control_adjustment(sink, cause, Adjustment::NodeRetiring { node, reason });
             self.pool_member(node).retiring = Some((self.now, reason, cause));
             self.cordon(node, true, cause, sink);
         }
     }
 
-    fn pool_member(&mut self, node: NodeId) -> &mut Member {
+    fn pool_member(&mut self, node: NodeId) -> &mut PoolNode {
         state!(self).pools.members.iter_mut().find(|member| member.node == node).expect("only members retire")
     }
 
@@ -156,7 +158,7 @@ impl World {
     /// Removes the members that are drained, and keeps those that will not be.
     pub(super) fn finish_retirements(&mut self, control: ReplicaId, sink: &mut AnySink<'_>) {
         for place in 0..self.elastic().pools.members.len() {
-            let Member { node, retiring: Some((since, reason, cause)), .. } = self.elastic().pools.members[place]
+            let PoolNode { node, retiring: Some((since, reason, cause)), .. } = self.elastic().pools.members[place]
             else {
                 continue;
             };
@@ -169,7 +171,7 @@ impl World {
             } else if !is_cleared && reason != Retirement::SpotNotice && self.now.since(since) >= DRAIN_TIMEOUT {
                 let member = self.pool_member(node);
                 (member.retiring, member.unneeded) = Default::default();
-                let cause = self.emit_decision(sink, cause, Adjustment::NodeKept { node });
+                let cause = self.emit_control_adjustment(sink, cause, Adjustment::NodeKept { node });
                 self.cordon(node, false, cause, sink);
             }
         }

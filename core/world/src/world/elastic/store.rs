@@ -41,34 +41,34 @@ impl Shards {
 }
 
 #[derive(Clone)]
-pub(super) struct Store {
+pub(super) struct ShardStore {
     pub spec: Shared<Data>,
     pub layout: Layout,
     /// The layout before the members last changed. Nothing is decided by it.
-    pub previous: Option<Layout>,
+    pub previous_layout: Option<Layout>,
     /// The share of a node's speed that one transfer takes.
     pub transfer_load: f64,
     /// By node.
-    pub held: Vec<Shards>,
+    pub shards_by_node: Vec<Shards>,
     /// By node.
     pub transfers: Vec<Transfers>,
     /// By shard. Invariant: the number of nodes whose `held` has it.
-    pub copies: Vec<u16>,
+    pub copy_counts: Vec<u16>,
     pub lost: Shards,
     /// Copies that the shard map does not name: new ones, and those that were replaced.
     pub unmapped: Vec<(u32, NodeId)>,
     /// Holders that have sent a read of a shard back since the last round.
-    pub missed: Vec<(u32, NodeId)>,
+    pub misdirected_reads: Vec<(u32, NodeId)>,
     /// True when copies may be missing although the members are the same.
     pub must_plan: bool,
     /// The event of the last plan.
-    pub plan: Option<Seq>,
+    pub plan_event: Option<Seq>,
     pub figures: DataFigures,
     readers: Vec<ClassId>,
 }
 
 /// What a worker makes of a task that is about to run.
-pub(in crate::world) enum Read {
+pub(in crate::world) enum ShardRead {
     /// It needs no shard, or finds it.
     Served,
     /// Its shard is elsewhere; the event that told so.
@@ -77,22 +77,22 @@ pub(in crate::world) enum Read {
     Failed,
 }
 
-impl Store {
+impl ShardStore {
     pub fn has(&self, node: NodeId, shard: u32) -> bool {
-        self.held.get(node.index()).is_some_and(|held| held.contains(shard))
+        self.shards_by_node.get(node.index()).is_some_and(|held| held.contains(shard))
     }
 
     pub fn add_copy(&mut self, node: NodeId, shard: u32) {
         if !self.has(node, shard) {
-            self.held[node.index()].flip(shard);
-            self.copies[shard as usize] += 1;
+            self.shards_by_node[node.index()].flip(shard);
+            self.copy_counts[shard as usize] += 1;
         }
     }
 
     /// The node has the copy.
     pub fn drop_copy(&mut self, node: NodeId, shard: u32) {
-        self.held[node.index()].flip(shard);
-        self.copies[shard as usize] -= 1;
+        self.shards_by_node[node.index()].flip(shard);
+        self.copy_counts[shard as usize] -= 1;
     }
 
     /// The nodes that are to hold a shard.
@@ -101,43 +101,43 @@ impl Store {
     }
 
     /// True when every shard keeps its replicas without so many members.
-    pub fn spares(&self, nodes: usize) -> bool {
+    pub fn can_spare(&self, nodes: usize) -> bool {
         self.layout.members().len() >= nodes + usize::from(self.spec.replicas)
     }
 
     /// Takes note of the workers that are new.
     pub fn add_new_workers(&mut self, workers: &[Worker]) {
-        for (node, worker) in (0..).map(NodeId).zip(workers).skip(self.held.len()) {
-            if let Some(zone) = self.spec.spread_by.as_ref().and_then(|label| worker.marks.labels.get(label)) {
+        for (node, worker) in (0..).map(NodeId).zip(workers).skip(self.shards_by_node.len()) {
+            if let Some(zone) = self.spec.spread_by.as_ref().and_then(|label| worker.attributes.labels.get(label)) {
                 self.layout.set_zone(node, zone);
             }
         }
-        self.held.resize(workers.len(), Shards::default());
+        self.shards_by_node.resize(workers.len(), Shards::default());
         self.transfers.resize(workers.len(), Transfers::default());
     }
 
-    pub fn weight(&self) -> usize {
-        self.copies.len() * (self.layout.members().len() / 8 + 16 * usize::from(self.spec.replicas))
+    pub fn size_bytes(&self) -> usize {
+        self.copy_counts.len() * (self.layout.members().len() / 8 + 16 * usize::from(self.spec.replicas))
     }
 }
 
 impl World {
-    pub(super) fn init_store(&mut self, spec: Shared<Data>, scenario: &Scenario) -> Store {
+    pub(super) fn init_store(&mut self, spec: Shared<Data>, scenario: &Scenario) -> ShardStore {
         let members = (0..self.workers.len() as u16).map(NodeId).collect();
-        let mut store = Store {
+        let mut store = ShardStore {
             layout: Layout::new(spec.partitioner, [spec.shards, spec.points], scenario.seed, members),
-            previous: None,
+            previous_layout: None,
             transfer_load: scenario.network.bandwidth.map_or(0.0, |bandwidth| spec.rate / bandwidth),
-            held: Vec::new(),
+            shards_by_node: Vec::new(),
             transfers: Vec::new(),
-            copies: vec![0; spec.shards as usize],
+            copy_counts: vec![0; spec.shards as usize],
             lost: Shards::default(),
             unmapped: Vec::new(),
-            missed: Vec::new(),
+            misdirected_reads: Vec::new(),
             must_plan: false,
-            plan: None,
+            plan_event: None,
             figures: DataFigures::default(),
-            readers: spec.read_by.iter().filter_map(|class| self.class(class)).collect(),
+            readers: spec.read_by.iter().filter_map(|class| self.class_by_name(class)).collect(),
             spec,
         };
         store.add_new_workers(&self.workers);
@@ -148,14 +148,14 @@ impl World {
                 slots.push(node);
             }
         }
-        self.controls[0].ledger.init_shards(store.spec.replicas.into(), slots);
+        self.control_nodes[0].ledger.init_shards(store.spec.replicas.into(), slots);
         self.set_timer_at(Time::ZERO, Timer::Rebalance);
         store
     }
 
     pub(super) fn shard_read_by(&self, id: TaskId) -> Option<u32> {
         let (store, task) = (self.elastic().store.as_ref()?, self.tasks.get(id)?);
-        let shard = || shard_of(&self.keys.key(id, task.traits.key).to_string(), store.spec.shards);
+        let shard = || shard_of(&self.keys.key(id, task.attributes.key).to_string(), store.spec.shards);
         store.readers.contains(&task.class).then(shard)
     }
 
@@ -170,7 +170,7 @@ impl World {
         self.elastic()
             .store
             .as_ref()
-            .and_then(|store| store.held.get(node.index()))
+            .and_then(|store| store.shards_by_node.get(node.index()))
             .is_some_and(|held| held.count() > 0)
     }
 
@@ -178,26 +178,26 @@ impl World {
     pub(in crate::world) fn readable_replicas(&self, control: ReplicaId, task: TaskId) -> Option<Vec<NodeId>> {
         let (shard, store) =
             self.is_elastic().then(|| self.shard_read_by(task).zip(self.elastic().store.as_ref()))??;
-        let holders = self.controls[control.index()].ledger.shards().holders(shard);
-        Some(holders.iter().copied().filter(|node| !store.missed.contains(&(shard, *node))).collect())
+        let holders = self.control_nodes[control.index()].ledger.shards().holders(shard);
+        Some(holders.iter().copied().filter(|node| !store.misdirected_reads.contains(&(shard, *node))).collect())
     }
 
     /// A worker is about to run a task.
     #[inline(never)]
-    pub(in crate::world) fn read_shard(&mut self, node: NodeId, task: TaskId, sink: &mut AnySink<'_>) -> Read {
+    pub(in crate::world) fn read_shard(&mut self, node: NodeId, task: TaskId, sink: &mut AnySink<'_>) -> ShardRead {
         let (Some(shard), Some(store)) = (self.shard_read_by(task), &mut state!(self).store) else {
-            return Read::Served;
+            return ShardRead::Served;
         };
         if store.lost.contains(shard) {
             store.figures.failed_reads += 1;
-            return Read::Failed;
+            return ShardRead::Failed;
         }
         if store.has(node, shard) {
-            return Read::Served;
+            return ShardRead::Served;
         }
         store.figures.misdirected += 1;
-        store.missed.push((shard, node));
-        Read::Misdirected(self.emit_adjustment(sink, node, None, Adjustment::ReadMisdirected { task, shard }))
+        store.misdirected_reads.push((shard, node));
+        ShardRead::Misdirected(self.emit_adjustment(sink, node, None, Adjustment::ReadMisdirected { task, shard }))
     }
 
     /// A worker crashed, froze, left or came back.
@@ -207,9 +207,9 @@ impl World {
         store.add_new_workers(&self.workers);
         let mut shards = 0;
         if !self.workers[node.index()].is_reachable() {
-            for shard in store.held[node.index()].clone().iter() {
+            for shard in store.shards_by_node[node.index()].clone().iter() {
                 store.drop_copy(node, shard);
-                if store.copies[shard as usize] == 0 && !store.lost.contains(shard) {
+                if store.copy_counts[shard as usize] == 0 && !store.lost.contains(shard) {
                     store.lost.flip(shard);
                     shards += 1;
                 }

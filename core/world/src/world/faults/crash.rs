@@ -11,9 +11,10 @@ use switchyard_trace::trace::{AnySink, EventKind, Site};
 
 impl World {
     /// Whether an input is about the control plane or the network, and then whether it would be taken.
-    pub(in crate::world) fn check_outage(&self, input: &Input) -> Option<Result<(), String>> {
-        let replica =
-            |name: &str| self.control(name).and_then(|id| Some((id, self.controls[id.index()].replica.as_deref()?)));
+    pub(in crate::world) fn check_outage_input(&self, input: &Input) -> Option<Result<(), String>> {
+        let replica = |name: &str| {
+            self.control_by_name(name).and_then(|id| Some((id, self.control_nodes[id.index()].replica.as_deref()?)))
+        };
         let health = |name: &str, wanted: fn(&Replica) -> bool, otherwise: &str| {
             let (_, replica) = replica(name)?;
             Some(if wanted(replica) { Ok(()) } else { Err(format!("{name} {otherwise}")) })
@@ -34,7 +35,7 @@ impl World {
             }
             Input::Timeout(name) => must(health(name, Replica::is_healthy, "is down or paused"), name),
             Input::Transfer(name) => {
-                let target = self.control(name);
+                let target = self.control_by_name(name);
                 Some(match (target, self.leader()) {
                     (None, _) => Err(format!("there is no control node {name:?}")),
                     (_, None) => Err("there is no leader".to_owned()),
@@ -47,10 +48,12 @@ impl World {
                     .iter()
                     .flatten()
                     .filter(|name| !self.is_role(name, OTHERS))
-                    .try_for_each(|name| self.site(name).map(drop)),
+                    .try_for_each(|name| self.site_by_name(name).map(drop)),
             ),
-            Input::Cut(DirectedLink { from, to }) => Some(self.site(from).and_then(|_| self.site(to)).map(drop)),
-            Input::Heal(_) => Some(match self.network.is_whole() {
+            Input::Cut(DirectedLink { from, to }) => {
+                Some(self.site_by_name(from).and_then(|_| self.site_by_name(to)).map(drop))
+            }
+            Input::Heal(_) => Some(match self.network.is_fault_free() {
                 true => Err("nothing is cut".to_owned()),
                 false => Ok(()),
             }),
@@ -59,7 +62,7 @@ impl World {
     }
 
     /// Does what an input on the control plane or the network says; false when it is about something else.
-    pub(in crate::world) fn on_outage(&mut self, input: &Input, sink: &mut AnySink<'_>) -> bool {
+    pub(in crate::world) fn on_outage_input(&mut self, input: &Input, sink: &mut AnySink<'_>) -> bool {
         match input {
             Input::Crash(name) => self.with_control(name, |world, node| world.crash_replica(node, sink)),
             Input::Restart(name) => self.with_control(name, |world, node| world.restart_replica(node, sink)),
@@ -85,7 +88,7 @@ impl World {
             }),
             Input::Partition(groups) => self.partition(groups, sink),
             Input::Cut(DirectedLink { from, to }) => {
-                let ends = self.site(from).and_then(|from| Ok((from, self.site(to)?)));
+                let ends = self.site_by_name(from).and_then(|from| Ok((from, self.site_by_name(to)?)));
                 if let Ok((from, to)) = ends {
                     let ways = u32::from(self.network.cut(from, to));
                     self.emit(sink, from, None, EventKind::NetworkCut { ways });
@@ -102,7 +105,7 @@ impl World {
     }
 
     fn check_delay(&self, slow: &Slow) -> Result<(), String> {
-        let now = self.control(&slow.node).and_then(|id| self.controls[id.index()].replica.as_ref());
+        let now = self.control_by_name(&slow.node).and_then(|id| self.control_nodes[id.index()].replica.as_ref());
         let now = now.map_or(Duration::ZERO, |replica| replica.delay);
         match (slow.factor, slow.delay) {
             (None, Some(delay)) if delay != now => Ok(()),
@@ -113,11 +116,11 @@ impl World {
 
     /// Sites of different groups do not hear each other.
     fn partition(&mut self, groups: &[Vec<String>], sink: &mut AnySink<'_>) -> bool {
-        let sites = groups.iter().map(|group| group.iter().filter_map(|name| self.site(name).ok()).collect());
+        let sites = groups.iter().map(|group| group.iter().filter_map(|name| self.site_by_name(name).ok()).collect());
         let mut sites: Vec<Vec<Site>> = sites.collect();
         if let Some(place) = groups.iter().position(|group| group.iter().any(|name| self.is_role(name, OTHERS))) {
             let named = sites.concat();
-            let controls = (0..self.controls.len() as u8).map(ReplicaId).map(Site::Control);
+            let controls = (0..self.control_nodes.len() as u8).map(ReplicaId).map(Site::Control);
             sites[place].extend(controls.filter(|site| !named.contains(site)));
         }
         let mut ways = 0;
@@ -134,24 +137,24 @@ impl World {
 
     fn crash_replica(&mut self, control: ReplicaId, sink: &mut AnySink<'_>) {
         self.stop_repair(control);
-        let Some(replica) = &mut self.controls[control.index()].replica else { return };
+        let Some(replica) = &mut self.control_nodes[control.index()].replica else { return };
         let lost = replica.unsynced();
         let timers = std::mem::take(&mut replica.timers);
         (replica.process, replica.not_serving) = (None, None);
         let forgotten = replica.disk.crash();
-        if let Some(plane) = &mut self.plane {
+        if let Some(plane) = &mut self.replicated_plane {
             plane.checker.crashed(control);
             if lost > 0 {
-                plane.checker.withdraw(plane.observed);
+                plane.checker.withdraw(plane.last_applied);
             }
         }
-        replica.held.clear();
+        replica.held_effects.clear();
         replica.inbox.clear();
         replica.paused = false;
         replica.delay = Duration::ZERO;
-        self.pending.cancel(std::mem::replace(&mut replica.busy_until, TimerId::NONE));
+        self.event_queue.cancel(std::mem::replace(&mut replica.busy_timer, TimerId::NONE));
         for set in timers.into_iter().flatten() {
-            self.pending.cancel(set.id);
+            self.event_queue.cancel(set.id);
         }
         let mut cause = self.emit(sink, Site::Control(control), None, EventKind::ReplicaCrashed { lost });
         if forgotten > 0 {
@@ -162,9 +165,13 @@ impl World {
     }
 
     fn restart_replica(&mut self, control: ReplicaId, sink: &mut AnySink<'_>) {
-        match self.controls[control.index()].replica.as_ref().is_some_and(|replica| replica.disk.damaged.is_empty()) {
+        match self.control_nodes[control.index()]
+            .replica
+            .as_ref()
+            .is_some_and(|replica| replica.disk.corrupted_entries.is_empty())
+        {
             true => self.start_replica(control, None, sink),
-            false => self.restart_damaged(control, sink),
+            false => self.restart_corrupted(control, sink),
         }
     }
 
@@ -172,38 +179,38 @@ impl World {
     pub(in crate::world) fn start_replica(&mut self, control: ReplicaId, cause: Option<Seq>, sink: &mut AnySink<'_>) {
         self.update_replica(control, |replica| replica.halted = false);
         let cause = self.emit(sink, Site::Control(control), cause, EventKind::ReplicaRestarted);
-        self.boot(control, cause, sink);
-        self.count_led_time();
+        self.boot_replica(control, cause, sink);
+        self.update_availability();
     }
 
     pub(in crate::world) fn update_replica(&mut self, control: ReplicaId, change: impl FnOnce(&mut Replica)) {
-        if let Some(replica) = &mut self.controls[control.index()].replica {
+        if let Some(replica) = &mut self.control_nodes[control.index()].replica {
             change(replica);
         }
     }
 
     /// Whether `name` stands for this role among the control nodes.
     fn is_role(&self, name: &str, role: &str) -> bool {
-        name == role && self.plane.is_some() && self.node(name).is_err()
+        name == role && self.replicated_plane.is_some() && self.node_by_name(name).is_err()
     }
 
     /// The control node with this name.
-    pub(in crate::world) fn control(&self, name: &str) -> Option<ReplicaId> {
+    pub(in crate::world) fn control_by_name(&self, name: &str) -> Option<ReplicaId> {
         if name == LEADER {
             return self.leader();
         }
         if self.is_role(name, FOLLOWER) {
-            let (leader, count) = (self.leader()?.0, self.controls.len() as u8);
+            let (leader, count) = (self.leader()?.0, self.control_nodes.len() as u8);
             let mut next = (1..count).map(|step| ReplicaId((leader + step) % count));
             return next.find(|id| self.is_reachable(Site::Control(*id)));
         }
         let named = |replica: &Replica| &*replica.name == name;
-        let place = self.controls.iter().position(|node| node.replica.as_deref().is_some_and(named));
+        let place = self.control_nodes.iter().position(|node| node.replica.as_deref().is_some_and(named));
         place.map(|place| ReplicaId(place as u8))
     }
 
     pub(in crate::world) fn with_control(&mut self, name: &str, act: impl FnOnce(&mut Self, ReplicaId)) -> bool {
-        let found = self.control(name);
+        let found = self.control_by_name(name);
         if let Some(node) = found {
             act(self, node);
         }

@@ -3,7 +3,7 @@
 
 use crate::ledger::{Command, Ledger};
 use crate::world::control::node::Replica;
-use crate::world::network::link::Impaired;
+use crate::world::network::link::LinkImpairment;
 use crate::world::{Timer, World};
 use std::sync::Arc;
 use switchyard_base::clock::{Duration, Time};
@@ -18,29 +18,32 @@ pub(in crate::world) const FIRST_READ_ID: u64 = 1 << 48;
 
 impl World {
     pub(in crate::world) fn check_injection(&self, input: &Input) -> Option<Result<(), String>> {
-        let known = |name: &str| match self.control(name) {
+        let known = |name: &str| match self.control_by_name(name) {
             Some(_) => Ok(()),
             None => Err(format!("there is no control node {name:?}")),
         };
-        let well = |name: &str| match self.control(name).and_then(|id| self.controls[id.index()].replica.as_ref()) {
+        let well = |name: &str| match self
+            .control_by_name(name)
+            .and_then(|id| self.control_nodes[id.index()].replica.as_ref())
+        {
             Some(replica) if replica.is_healthy() => Ok(()),
             Some(_) => Err(format!("{name} is down or paused")),
             None => known(name),
         };
         let disk = |name: &str, full: bool, otherwise: &str| {
-            let replica = self.control(name).and_then(|id| self.controls[id.index()].replica.as_ref());
+            let replica = self.control_by_name(name).and_then(|id| self.control_nodes[id.index()].replica.as_ref());
             match replica {
                 Some(replica) if replica.disk.full == full => Ok(()),
                 Some(_) => Err(format!("the disk of {name} {otherwise}")),
                 None => known(name),
             }
         };
-        let replicated = || match self.plane.is_some() {
+        let replicated = || match self.replicated_plane.is_some() {
             true => Ok(()),
             false => Err("there are no control nodes".to_owned()),
         };
         match input {
-            Input::Isolate(name) => Some(self.site(name).map(drop)),
+            Input::Isolate(name) => Some(self.site_by_name(name).map(drop)),
             Input::Impair(Impair { from, to, .. }) => Some(self.links_between(from, to).map(drop)),
             Input::Drift { node, rate } if !(0.1..=10.0).contains(rate) => {
                 Some(Err(format!("a rate of {rate} for {node}: expected 0.1 to 10")))
@@ -73,14 +76,14 @@ impl World {
     pub(in crate::world) fn on_injection(&mut self, input: &Input, sink: &mut AnySink<'_>) -> bool {
         match input {
             Input::Isolate(name) => {
-                if let Ok(site) = self.site(name) {
+                if let Ok(site) = self.site_by_name(name) {
                     self.isolate(site, sink);
                 }
                 true
             }
             Input::Impair(Impair { from, to, loss, duplicate, delay }) => {
                 for (from, to) in self.links_between(from, to).unwrap_or_default() {
-                    self.network.impair(Impaired { from, to, loss: *loss, duplicate: *duplicate, delay: *delay });
+                    self.network.impair(LinkImpairment { from, to, loss: *loss, duplicate: *duplicate, delay: *delay });
                     self.emit(sink, from, None, EventKind::LinkImpaired { to });
                 }
                 true
@@ -91,7 +94,7 @@ impl World {
                 world.emit(sink, Site::Control(node), None, EventKind::ClockChanged { rate });
             }),
             Input::SlowDisk { node, sync } => self.with_control(node, |world, node| {
-                world.update_replica(node, |replica| replica.disk.sync = *sync);
+                world.update_replica(node, |replica| replica.disk.sync_time = *sync);
                 world.emit(sink, Site::Control(node), None, EventKind::DiskSlowed { sync: *sync });
             }),
             Input::LyingDisk { node, writes } => self.with_control(node, |world, node| {
@@ -101,7 +104,7 @@ impl World {
             Input::CorruptDisk { node, back } => {
                 self.with_control(node, |world, node| world.corrupt_disk(node, *back, sink))
             }
-            Input::CorruptResults(name) => self.node(name).map(|node| self.corrupt_results(node, sink)).is_ok(),
+            Input::CorruptResults(name) => self.node_by_name(name).map(|node| self.corrupt_results(node, sink)).is_ok(),
             Input::FillDisk(name) => self.with_control(name, |world, node| {
                 world.update_replica(node, |replica| replica.disk.full = true);
                 world.emit(sink, Site::Control(node), None, EventKind::DiskChanged { full: true });
@@ -112,7 +115,7 @@ impl World {
                 world.on_synced(node, sink);
             }),
             Input::Snapshot(name) => self.with_control(name, |world, node| {
-                let control = &world.controls[node.index()];
+                let control = &world.control_nodes[node.index()];
                 let Some(index) = control.replica.as_ref().map(|replica| replica.applied) else { return };
                 let (state, bytes) = (Arc::new(control.ledger.clone()), control.ledger.bytes());
                 let request = Request::Snapshot { index, state, bytes };
@@ -128,7 +131,7 @@ impl World {
                 world.read_at(node, |id| Request::ReadAs(id, reads), sink);
             }),
             Input::Write(letter) => {
-                self.write_once(Some(*letter), sink);
+                self.send_probe_write(Some(*letter), sink);
                 true
             }
             Input::SplitVote(_) => self.set_election_timers(|world, _| world.now),
@@ -137,7 +140,9 @@ impl World {
                 self.set_election_timers(|world, _| latest.unwrap_or(world.now))
             }
             Input::SpreadTimers(_) => {
-                let Some([min, max]) = self.plane.as_ref().map(|plane| plane.params.patience()) else { return true };
+                let Some([min, max]) = self.replicated_plane.as_ref().map(|plane| plane.params.patience()) else {
+                    return true;
+                };
                 let step = Duration(max.0 / 2);
                 self.set_election_timers(|world, place| world.now + min + Duration(step.0 * place as u64))
             }
@@ -152,7 +157,7 @@ impl World {
     }
 
     pub(in crate::world) fn holds_leases(&self) -> bool {
-        self.plane.as_ref().is_some_and(|plane| plane.params.abilities().leases)
+        self.replicated_plane.as_ref().is_some_and(|plane| plane.params.abilities().leases)
     }
 
     /// A client asks a control node for what is recorded.
@@ -162,14 +167,14 @@ impl World {
         request: impl FnOnce(RequestId) -> Request<Command, Arc<Ledger>>,
         sink: &mut AnySink<'_>,
     ) {
-        let Some(plane) = &mut self.plane else { return };
-        let id = RequestId(FIRST_READ_ID + plane.reads.len() as u64);
-        plane.reads.push(plane.observed);
+        let Some(plane) = &mut self.replicated_plane else { return };
+        let id = RequestId(FIRST_READ_ID + plane.read_indices.len() as u64);
+        plane.read_indices.push(plane.last_applied);
         self.step_on_request(node, request(id), None, sink);
     }
 
     fn check_lie(&self, name: &str, writes: u32) -> Result<(), String> {
-        let replica = self.control(name).and_then(|id| self.controls[id.index()].replica.as_ref());
+        let replica = self.control_by_name(name).and_then(|id| self.control_nodes[id.index()].replica.as_ref());
         match replica.map(|replica| replica.disk.unsynced_max()) {
             None => Err(format!("there is no control node {name:?}")),
             Some(lies) if lies == writes && writes == 0 => Err(format!("the disk of {name} tells the truth already")),
@@ -179,8 +184,8 @@ impl World {
     }
 
     fn check_corruption(&self, name: &str, back: u32) -> Result<(), String> {
-        let replica = self.control(name).and_then(|id| self.controls[id.index()].replica.as_ref());
-        match replica.map(|replica| replica.disk.corruptible(back)) {
+        let replica = self.control_by_name(name).and_then(|id| self.control_nodes[id.index()].replica.as_ref());
+        match replica.map(|replica| replica.disk.corruptible_entry(back)) {
             None => Err(format!("there is no control node {name:?}")),
             Some(None) => Err(format!("the disk of {name} has no entry to corrupt there")),
             Some(Some(_)) => Ok(()),
@@ -202,7 +207,7 @@ impl World {
             let mut set = replica.timers.iter().flatten();
             set.find(|set| set.timer.alarm() == Alarm::Election).map(|set| set.due)
         };
-        let nodes = self.controls.iter().zip(0..);
+        let nodes = self.control_nodes.iter().zip(0..);
         nodes.filter_map(|(node, id)| Some((ReplicaId(id), due(node.replica.as_deref()?)?))).collect()
     }
 
@@ -210,12 +215,12 @@ impl World {
     fn set_election_timers(&mut self, due: impl Fn(&Self, usize) -> Time) -> bool {
         for (place, (control, _)) in self.election_timers().into_iter().enumerate() {
             let due = due(self, place).max(self.now);
-            let Some(replica) = &mut self.controls[control.index()].replica else { continue };
+            let Some(replica) = &mut self.control_nodes[control.index()].replica else { continue };
             for (slot, set) in replica.timers.iter_mut().enumerate() {
                 let Some(set) = set.as_mut().filter(|set| set.timer.alarm() == Alarm::Election) else { continue };
-                self.pending.cancel(set.id);
+                self.event_queue.cancel(set.id);
                 set.due = due;
-                set.id = self.pending.set(due, Rank::Timer, Timer::Replica { control, index: slot as u16 });
+                set.id = self.event_queue.set(due, Rank::Timer, Timer::Replica { control, index: slot as u16 });
             }
         }
         true

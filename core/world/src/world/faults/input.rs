@@ -2,8 +2,8 @@
 
 use crate::ledger::Command;
 use crate::world::World;
-use crate::world::network::message::Body;
-use crate::world::scheduler::policies::Choice;
+use crate::world::network::message::MessageBody;
+use crate::world::scheduler::policies::PolicyChoice;
 use crate::world::workers::reports::ReportOutbox;
 use crate::world::workers::server::ServerId;
 use crate::world::workers::worker::Worker;
@@ -51,14 +51,14 @@ impl World {
         }
         let strikes = matches!(input, Input::Crash(_) | Input::Pause(_) | Input::Partition(_) | Input::Isolate(_));
         let leader = self.leader().filter(|_| strikes);
-        if self.on_outage(input, sink) || self.on_injection(input, sink) {
+        if self.on_outage_input(input, sink) || self.on_injection(input, sink) {
             if let Some(leader) = leader {
-                self.note_fault(leader);
+                self.note_leader_fault(leader);
             }
-            self.count_led_time();
+            self.update_availability();
             return;
         }
-        if self.on_services(input, sink) || self.on_members(input, sink) {
+        if self.on_service_input(input, sink) || self.on_membership_input(input, sink) {
             return;
         }
         match input {
@@ -75,17 +75,17 @@ impl World {
                 for copy in 0..spec.count {
                     if let Ok(node) = self.add_worker(spec, copy) {
                         let cause = self.emit(sink, Site::Worker(node), cause, EventKind::NodeAdded { node });
-                        if self.plane.is_some() {
-                            self.send_report(node, Body::Hello { boot: 1 }, cause, sink);
+                        if self.replicated_plane.is_some() {
+                            self.send_report(node, MessageBody::Hello { boot: 1 }, cause, sink);
                         }
                     }
                 }
             }
             Input::Submit(submit) => self.submit_by_hand(submit, sink),
-            Input::SetQueue(policy) => self.choose(Choice::Queue(policy.clone()), sink),
-            Input::SetBalance(policy) => self.choose(Choice::Balance(policy.clone()), sink),
-            Input::SetPlace(policy) => self.choose(Choice::Place(policy.clone()), sink),
-            Input::SetPredict(policy) => self.choose(Choice::Predict(policy.clone()), sink),
+            Input::SetQueue(policy) => self.propose_policy(PolicyChoice::Queue(policy.clone()), sink),
+            Input::SetBalance(policy) => self.propose_policy(PolicyChoice::Balance(policy.clone()), sink),
+            Input::SetPlace(policy) => self.propose_policy(PolicyChoice::Place(policy.clone()), sink),
+            Input::SetPredict(policy) => self.propose_policy(PolicyChoice::Predict(policy.clone()), sink),
             _ => {}
         }
     }
@@ -94,19 +94,20 @@ impl World {
         if self.has_label(input) {
             return self.check_labelled(input);
         }
-        if let Some(plane) = &self.plane {
+        if let Some(plane) = &self.replicated_plane {
             input.is_supported(plane.params.abilities())?;
         }
         if input.resilience_key().is_some() {
             return self.check_resilience(input);
         }
-        let verdict = self.check_outage(input).or_else(|| self.check_injection(input));
-        let verdict = verdict.or_else(|| self.check_services(input)).or_else(|| self.check_members(input));
+        let verdict = self.check_outage_input(input).or_else(|| self.check_injection(input));
+        let verdict =
+            verdict.or_else(|| self.check_service_input(input)).or_else(|| self.check_membership_input(input));
         if let Some(verdict) = verdict {
             return verdict;
         }
         let health = |name: &str, wanted: fn(&Worker) -> bool, otherwise: &str| {
-            let node = self.node(name)?;
+            let node = self.node_by_name(name)?;
             let worker = &self.workers[node.index()];
             match () {
                 () if worker.removed => Err(format!("{name} was taken out of service")),
@@ -126,12 +127,13 @@ impl World {
                 }
                 health(node, |worker| worker.up, "is down")
             }
-            Input::Slow(Slow { node, .. }) => {
-                self.node(node).and_then(|_| Err(format!("{node} is a worker: expected a factor, and nothing else")))
-            }
+            Input::Slow(Slow { node, .. }) => self
+                .node_by_name(node)
+                .and_then(|_| Err(format!("{node} is a worker: expected a factor, and nothing else"))),
             Input::AddNode(spec) => {
-                let taken =
-                    (0..spec.count).filter_map(|copy| node_name(spec, copy)).find(|name| self.node(name).is_ok());
+                let taken = (0..spec.count)
+                    .filter_map(|copy| node_name(spec, copy))
+                    .find(|name| self.node_by_name(name).is_ok());
                 match taken {
                     Some(name) => Err(format!("there is a node {name} already")),
                     None if self.workers.len() + spec.count as usize > NODES_MAX => {
@@ -161,34 +163,36 @@ impl World {
     }
 
     fn check_submit(&self, submit: &Submit) -> Result<(), String> {
-        let class = self.class(&submit.class).ok_or_else(|| format!("there is no class {:?}", submit.class))?;
+        let class = self.class_by_name(&submit.class).ok_or_else(|| format!("there is no class {:?}", submit.class))?;
         if submit.count == 0 || submit.count > SUBMIT_MAX {
             return Err(format!("{} tasks: expected 1 to {SUBMIT_MAX}", submit.count));
         }
-        let traits = self.setup.traits(submit.traits(), self.setup.class_attributes(class));
-        let fits = |worker: &Worker| !worker.removed && worker.own.capacity.fits(&traits.demand);
+        let traits = self.setup.task_attributes(submit.traits(), self.setup.class_attributes(class));
+        let fits = |worker: &Worker| !worker.removed && worker.own_server.capacity.fits(&traits.demand);
         if !self.workers.iter().any(fits) {
             return Err("no node is large enough for such a task".to_owned());
         }
         Ok(())
     }
 
-    pub(in crate::world) fn class(&self, name: &str) -> Option<ClassId> {
+    pub(in crate::world) fn class_by_name(&self, name: &str) -> Option<ClassId> {
         self.setup.classes.iter().position(|class| class == name).map(|place| ClassId(place as u16))
     }
 
     /// The node with this name.
-    pub(in crate::world) fn node(&self, name: &str) -> Result<NodeId, String> {
-        self.index_by_name(name).map(|place| self.by_name[place]).map_err(|_| format!("there is no node {name:?}"))
+    pub(in crate::world) fn node_by_name(&self, name: &str) -> Result<NodeId, String> {
+        self.index_by_name(name)
+            .map(|place| self.workers_by_name[place])
+            .map_err(|_| format!("there is no node {name:?}"))
     }
 
-    /// Where a name stands in `by_name`, or would.
+    /// Where a name stands in `workers_by_name`, or would.
     fn index_by_name(&self, name: &str) -> Result<usize, usize> {
-        self.by_name.binary_search_by(|node| self.workers[node.index()].name.as_ref().cmp(name))
+        self.workers_by_name.binary_search_by(|node| self.workers[node.index()].name.as_ref().cmp(name))
     }
 
     fn with_node(&mut self, name: &str, act: impl FnOnce(&mut Self, NodeId)) {
-        if let Ok(node) = self.node(name) {
+        if let Ok(node) = self.node_by_name(name) {
             act(self, node);
         }
     }
@@ -201,23 +205,23 @@ impl World {
         let node = NodeId(self.workers.len() as u16);
         let name: Arc<str> = node_name(spec, copy).unwrap_or_else(|| node.to_string()).into();
         let Err(place) = self.index_by_name(&name) else { return Err(format!("there are two nodes named {name:?}")) };
-        self.by_name.insert(place, node);
+        self.workers_by_name.insert(place, node);
         let region = self.setup.region(spec.region.as_deref());
-        let queue_stream = self.choices.len();
+        let queue_stream = self.policy_choices.len();
         let queue = self.local_queue(ServerId::own(node), 1, queue_stream);
         let mut worker = Worker { queue_stream, ..Worker::new(name, spec, region, queue, self.now) };
-        worker.own.set_sharing(self.active_policies.discipline.shares(), self.now);
+        worker.own_server.set_sharing(self.active_policies.discipline.shares(), self.now);
         self.workers.push(worker);
         for image in &spec.images {
-            let image = self.services.image(image);
+            let image = self.services.intern_image(image);
             self.workers[node.index()].agent.images.push((image, self.now));
         }
         self.schedule_first_heartbeat(node);
-        if let Some(plane) = &mut self.plane {
+        if let Some(plane) = &mut self.replicated_plane {
             plane.outboxes.push(ReportOutbox::default());
         } else {
             // No event is emitted, so there is no need to carry all that may follow a command into this place.
-            self.controls[0].ledger.apply(&Command::Join { node, boot: 1 });
+            self.control_nodes[0].ledger.apply(&Command::Join { node, boot: 1 });
             self.add_node(ReplicaId(0), node);
         }
         Ok(node)
@@ -235,16 +239,16 @@ impl World {
     fn restart(&mut self, node: NodeId, cause: Option<Seq>, sink: &mut AnySink<'_>) {
         let worker = &mut self.workers[node.index()];
         worker.up = true;
-        worker.boot += 1;
+        worker.boot_count += 1;
         worker.speed = worker.nominal_speed;
-        let boot = worker.boot;
+        let boot = worker.boot_count;
         self.resume_worker(node);
         let cause = self.emit(sink, Site::Worker(node), cause, EventKind::NodeRestarted { node });
         self.on_health_changed(node, cause, sink);
         if !self.results_of(node).is_empty() {
             self.read_results(node, cause, sink);
         }
-        self.send_report(node, Body::Hello { boot }, cause, sink);
+        self.send_report(node, MessageBody::Hello { boot }, cause, sink);
         self.start_heartbeats(node);
     }
 
@@ -298,15 +302,15 @@ impl World {
         let now = self.now;
         let worker = &mut self.workers[node.index()];
         worker.removed = true;
-        worker.left = Some(now);
+        worker.left_at = Some(now);
         let cause = self.emit(sink, Site::Worker(node), cause, EventKind::NodeRemoved { node });
         self.on_health_changed(node, cause, sink);
         self.propose_for_input(Command::RemoveNode { node }, cause, sink);
     }
 
     fn submit_by_hand(&mut self, submit: &Submit, sink: &mut AnySink<'_>) {
-        let Some(class) = self.class(&submit.class) else { return };
-        let mut traits = self.setup.traits(submit.traits(), self.setup.class_attributes(class));
+        let Some(class) = self.class_by_name(&submit.class) else { return };
+        let mut traits = self.setup.task_attributes(submit.traits(), self.setup.class_attributes(class));
         if let Some(key) = &submit.key {
             traits.key = self.keys.intern(key);
         }

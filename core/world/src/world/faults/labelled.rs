@@ -6,10 +6,10 @@ use switchyard_scenario::{Input, Label};
 impl World {
     /// True when it names workers by a label. The name of a worker never is one.
     pub(super) fn has_label(&self, input: &Input) -> bool {
-        let is_label = |name: &String| name.contains('=') && self.node(name).is_err();
+        let is_label = |name: &String| name.contains('=') && self.node_by_name(name).is_err();
         match input {
             Input::Partition(groups) => groups.iter().flatten().any(is_label),
-            _ => input.clone().worker_mut().is_some_and(|name| is_label(name)),
+            _ => input.clone().worker_name_mut().is_some_and(|name| is_label(name)),
         }
     }
 
@@ -25,10 +25,10 @@ impl World {
             }
             return Ok(vec![Input::Partition(named)]);
         }
-        let names = input.clone().worker_mut().map_or(Ok(Vec::new()), |label| self.names(label))?;
+        let names = input.clone().worker_name_mut().map_or(Ok(Vec::new()), |label| self.names(label))?;
         let for_worker = |name: String| {
             let mut one = input.clone();
-            *one.worker_mut()? = name;
+            *one.worker_name_mut()? = name;
             Some(one)
         };
         Ok(names.into_iter().filter_map(for_worker).collect())
@@ -49,10 +49,11 @@ impl World {
 
     /// The names that a label means; a name means itself.
     fn names(&self, text: &str) -> Result<Vec<String>, String> {
-        let Some(label) = Label::parse(text).filter(|_| self.node(text).is_err()) else {
+        let Some(label) = Label::parse(text).filter(|_| self.node_by_name(text).is_err()) else {
             return Ok(vec![text.to_owned()]);
         };
-        let workers = self.workers.iter().filter(|worker| !worker.removed && label.is_among(&worker.marks.labels));
+        let workers =
+            self.workers.iter().filter(|worker| !worker.removed && label.matches_labels(&worker.attributes.labels));
         let names: Vec<_> = workers.map(|worker| worker.name.to_string()).collect();
         if names.is_empty() { Err(format!("no node has the label {text:?}")) } else { Ok(names) }
     }

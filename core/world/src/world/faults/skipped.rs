@@ -8,13 +8,13 @@ use switchyard_trace::trace::AnySink;
 const NOTES_MAX: usize = 20;
 
 #[derive(Clone, Default)]
-pub(in crate::world) struct Skipped {
+pub(in crate::world) struct SkippedSteps {
     /// The length of the scenario's script. Random faults and a user's inputs follow it, and get no note.
     steps: usize,
     notes: Vec<Note>,
 }
 
-impl Skipped {
+impl SkippedSteps {
     pub fn new(steps: usize) -> Self {
         Self { steps, notes: Vec::new() }
     }
@@ -23,25 +23,25 @@ impl Skipped {
 impl World {
     /// A note for each step of the scenario's script that was skipped so far, with the reason; at most 20.
     pub fn skipped_steps(&self) -> &[Note] {
-        &self.skipped.notes
+        &self.skipped_steps.notes
     }
 
     /// The notes of its run: those about the input, and then those of the skipped steps.
     #[doc(hidden)]
     pub fn notes_after(&self, mut notes: Vec<Note>) -> Vec<Note> {
-        notes.extend_from_slice(&self.skipped.notes);
+        notes.extend_from_slice(&self.skipped_steps.notes);
         notes
     }
 
     #[inline(never)]
-    pub(in crate::world) fn on_step(&mut self, index: usize, sink: &mut AnySink<'_>) {
+    pub(in crate::world) fn on_script_step(&mut self, index: usize, sink: &mut AnySink<'_>) {
         let input = self.script[index].input.clone();
         if let Err(cause) = self.try_input(&input, None, sink)
-            && index < self.skipped.steps
-            && self.skipped.notes.len() < NOTES_MAX
+            && index < self.skipped_steps.steps
+            && self.skipped_steps.notes.len() < NOTES_MAX
         {
             let reason = format!("was skipped at {}, because {cause}", self.now);
-            self.skipped.notes.push(Note::new(format!("script.{index}"), reason));
+            self.skipped_steps.notes.push(Note::new(format!("script.{index}"), reason));
         }
     }
 }

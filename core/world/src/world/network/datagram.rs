@@ -26,12 +26,12 @@ const RESEND: Duration = Duration::from_millis(40);
 
 /// What one control node says to another.
 #[derive(Clone)]
-pub(in crate::world) enum Content {
+pub(in crate::world) enum PacketContent {
     Protocol(Message),
     Repair(Box<Repair>),
 }
 
-impl Content {
+impl PacketContent {
     #[cfg_attr(any(not(target_arch = "wasm32"), fast_wasm), inline(always))]
     fn kind(&self) -> MessageKind {
         match self {
@@ -52,14 +52,14 @@ pub(in crate::world) struct Packet {
     pub to: ReplicaId,
     /// Its link, as [`super::link::Network::link_index`] numbers it.
     link_index: u32,
-    pub content: Content,
+    pub content: PacketContent,
     pub kind: MessageKind,
     /// The event that sent it.
-    pub sent_as: Option<Seq>,
+    pub sent_seq: Option<Seq>,
     pub sent: Time,
     pub due: Time,
     /// Why it will not arrive, when that is known already.
-    pub lost: Option<DropReason>,
+    pub drop_reason: Option<DropReason>,
 }
 
 #[derive(Clone)]
@@ -85,7 +85,7 @@ impl Packets {
 struct Route {
     link_index: u32,
     due: Time,
-    lost: Option<DropReason>,
+    drop_reason: Option<DropReason>,
     /// When a duplicate is due.
     duplicate_due: Option<Time>,
 }
@@ -97,7 +97,7 @@ impl World {
         &mut self,
         from: ReplicaId,
         to: ReplicaId,
-        content: Content,
+        content: PacketContent,
         cause: Option<Seq>,
         sink: &mut AnySink<'_>,
     ) {
@@ -108,22 +108,23 @@ impl World {
         &mut self,
         [from, to]: [ReplicaId; 2],
         what: MessageKind,
-        content: Content,
+        content: PacketContent,
         cause: Option<Seq>,
         sink: &mut AnySink<'_>,
     ) {
-        let Some(Route { link_index, due, lost, duplicate_due }) = self.route(from, to) else { return };
+        let Some(Route { link_index, due, drop_reason, duplicate_due }) = self.route(from, to) else { return };
         let kind = EventKind::MessageSent { to: Site::Control(to), due, what, task: None };
-        let sent_as = self.emit_routine(sink, Site::Control(from), cause, kind);
+        let sent_seq = self.emit_routine(sink, Site::Control(from), cause, kind);
         if self.network.link(link_index).in_flight_count >= LINK_MESSAGES_MAX {
-            let (message, reason) = (sent_as.unwrap_or_default(), DropReason::Full);
-            self.emit(sink, Site::Control(from), sent_as, EventKind::MessageDropped { message, what, reason });
+            let (message, reason) = (sent_seq.unwrap_or_default(), DropReason::Full);
+            self.emit(sink, Site::Control(from), sent_seq, EventKind::MessageDropped { message, what, reason });
             return;
         }
         // A duplicate is put on its way first.
         let (sent, first) = (self.now, duplicate_due.unwrap_or(due));
         let Some(vacancy) = self.schedule_packet(link_index, first) else { return };
-        let slot = vacancy.fill(Packet { from, to, link_index, content, kind: what, sent_as, sent, due: first, lost });
+        let slot =
+            vacancy.fill(Packet { from, to, link_index, content, kind: what, sent_seq, sent, due: first, drop_reason });
         if duplicate_due.is_some() {
             self.repeat_packet(slot, due);
         }
@@ -131,7 +132,7 @@ impl World {
 
     #[cold]
     fn repeat_packet(&mut self, slot: u32, due: Time) {
-        if let Some(packet) = self.plane.as_mut().and_then(|plane| plane.packets.slots.get(slot)).cloned()
+        if let Some(packet) = self.replicated_plane.as_mut().and_then(|plane| plane.packets.slots.get(slot)).cloned()
             && let Some(vacancy) = self.schedule_packet(packet.link_index, due)
         {
             vacancy.fill(Packet { due, ..packet });
@@ -141,26 +142,26 @@ impl World {
     /// Counts one more packet on `link_index`, schedules its arrival, and returns the slot for it.
     #[cfg_attr(any(not(target_arch = "wasm32"), fast_wasm), inline(always))]
     fn schedule_packet(&mut self, link_index: u32, due: Time) -> Option<VacantSlot<'_, Packet>> {
-        let slots = &mut self.plane.as_mut()?.packets.slots;
+        let slots = &mut self.replicated_plane.as_mut()?.packets.slots;
         self.network.link(link_index).in_flight_count += 1;
         let vacancy = slots.vacant_slot();
-        self.pending.push_in(Lane::Transit, due, Timer::Packet(vacancy.slot));
+        self.event_queue.push_in(Lane::Transit, due, Timer::Packet(vacancy.slot));
         Some(vacancy)
     }
 
     /// Draws latency, loss and duplication; `None` when there is no such receiver.
     #[inline]
     fn route(&mut self, from: ReplicaId, to: ReplicaId) -> Option<Route> {
-        self.controls.get(to.index())?;
+        self.control_nodes.get(to.index())?;
         let (from, to) = (Site::Control(from), Site::Control(to));
         let ends = LinkKey::of(from, to);
-        let distance = self.distance(from, to, || None);
-        let plane = self.plane.as_mut()?;
+        let distance = self.region_latency(from, to, || None);
+        let plane = self.replicated_plane.as_mut()?;
         let rng = &mut plane.packets.rng;
         if let Some(common) = self.network.common_rng(ends, self.now) {
             *rng = common;
         }
-        let mut due = self.now + self.network.transit(rng)? + distance;
+        let mut due = self.now + self.network.sample_latency(rng)? + distance;
         if let Some(probe) = &mut plane.probe {
             probe.costs.messages += 1;
             probe.costs.transit += due.since(self.now);
@@ -183,73 +184,73 @@ impl World {
             (due, duplicate_due) = (due.max(link.due), None);
             link.due = due;
         }
-        Some(Route { link_index, due, lost: link.is_cut.then_some(DropReason::Cut).or(lost), duplicate_due })
+        Some(Route { link_index, due, drop_reason: link.is_cut.then_some(DropReason::Cut).or(lost), duplicate_due })
     }
 
     /// Whether a message of any kind that was sent as this event is on its way.
     pub(in crate::world) fn is_in_flight(&self, sent_as: Seq) -> bool {
-        let packets = self.plane.as_ref().map(|plane| &plane.packets);
-        let sent = |flight: &InFlight| flight.envelope.cause == Some(sent_as) && !flight.waiting;
-        packets.is_some_and(|it| it.iter().any(|packet| packet.sent_as == Some(sent_as)))
+        let packets = self.replicated_plane.as_ref().map(|plane| &plane.packets);
+        let sent = |flight: &InFlight| flight.envelope.cause == Some(sent_as) && !flight.awaits_resend;
+        packets.is_some_and(|it| it.iter().any(|packet| packet.sent_seq == Some(sent_as)))
             || self.network.in_flight().any(sent)
     }
 
     /// A person takes a packet out, holds it, or lets it arrive now.
     pub(in crate::world) fn intercept_packet(&mut self, sent_as: Seq, input: &Input) {
-        let Some(plane) = &mut self.plane else { return };
-        let Some((slot, packet)) = plane.packets.slots.iter_mut().find(|(_, it)| it.sent_as == Some(sent_as)) else {
+        let Some(plane) = &mut self.replicated_plane else { return };
+        let Some((slot, packet)) = plane.packets.slots.iter_mut().find(|(_, it)| it.sent_seq == Some(sent_as)) else {
             return;
         };
         if let Input::Drop(_) = input {
-            packet.lost = Some(DropReason::Taken);
+            packet.drop_reason = Some(DropReason::Taken);
             return;
         }
         packet.due = Time::NEVER;
-        self.pending.withdraw(Timer::Packet(slot));
+        self.event_queue.withdraw(Timer::Packet(slot));
         if let Input::Deliver(_) = input {
             packet.due = self.now;
             // Random loss does not apply to a message that the user delivers.
-            packet.lost = packet.lost.filter(|reason| *reason != DropReason::Lost);
-            self.pending.push(self.now, Rank::Arrival, Timer::Packet(slot));
+            packet.drop_reason = packet.drop_reason.filter(|reason| *reason != DropReason::Lost);
+            self.event_queue.push(self.now, Rank::Arrival, Timer::Packet(slot));
         }
     }
 
     /// Whether a node would take this in: one under repair hears nothing of the protocol.
     #[inline]
-    pub(in crate::world) fn accepts(&self, control: ReplicaId, content: &Content) -> bool {
-        let replica = self.controls[control.index()].replica.as_ref();
-        replica.is_some_and(|it| it.is_up() || (it.repairing.is_some() && matches!(content, Content::Repair(_))))
+    pub(in crate::world) fn accepts(&self, control: ReplicaId, content: &PacketContent) -> bool {
+        let replica = self.control_nodes[control.index()].replica.as_ref();
+        replica.is_some_and(|it| it.is_up() || (it.repairing.is_some() && matches!(content, PacketContent::Repair(_))))
     }
 
     /// A packet is due.
     #[inline(never)]
     pub(in crate::world) fn on_packet(&mut self, slot: u32, sink: &mut AnySink<'_>) {
-        let Some(Packet { from, to, link_index, content, kind: what, sent_as, lost, .. }) =
-            self.plane.as_mut().and_then(|plane| plane.packets.slots.remove(slot))
+        let Some(Packet { from, to, link_index, content, kind: what, sent_seq, drop_reason, .. }) =
+            self.replicated_plane.as_mut().and_then(|plane| plane.packets.slots.remove(slot))
         else {
             return;
         };
-        let (site, message) = (Site::Control(to), sent_as.unwrap_or_default());
+        let (site, message) = (Site::Control(to), sent_seq.unwrap_or_default());
         let link = self.network.link(link_index);
         link.in_flight_count -= 1;
         let reason = match () {
-            () if lost.is_some() => lost,
+            () if drop_reason.is_some() => drop_reason,
             () if link.is_cut => Some(DropReason::Cut),
             () if !self.accepts(to, &content) => Some(DropReason::ReceiverDown),
-            () if self.is_full(site) => Some(DropReason::Full),
+            () if self.is_inbox_full(site) => Some(DropReason::Full),
             () => None,
         };
         if let Some(reason) = reason {
-            self.emit(sink, site, sent_as, EventKind::MessageDropped { message, what, reason });
+            self.emit(sink, site, sent_seq, EventKind::MessageDropped { message, what, reason });
             return;
         }
-        let cause = self.emit_routine(sink, site, sent_as, EventKind::MessageDelivered { message, what });
+        let cause = self.emit_routine(sink, site, sent_seq, EventKind::MessageDelivered { message, what });
         match content {
-            Content::Protocol(message) => self.receive_packet(to, from, message, cause, sink),
-            Content::Repair(repair) if self.is_reachable(site) => {
+            PacketContent::Protocol(message) => self.receive_packet(to, from, message, cause, sink),
+            PacketContent::Repair(repair) if self.is_reachable(site) => {
                 self.receive(to, DeferredInput::Repair { from, repair, cause }, sink)
             }
-            Content::Repair(repair) => self.on_repair(to, from, *repair, cause, sink),
+            PacketContent::Repair(repair) => self.on_repair(to, from, *repair, cause, sink),
         }
     }
 }

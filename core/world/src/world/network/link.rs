@@ -3,8 +3,8 @@
 //! Between two sites messages keep their order, as on a connection. How they travel is told in `stream`; control nodes tell
 //! each other datagrams, which `datagram` has.
 
-use crate::world::network::link_table::{DirectedLinks, LinkKey};
-use crate::world::network::message::Body;
+use crate::world::network::link_table::{LinkKey, LinkTable};
+use crate::world::network::message::MessageBody;
 use crate::world::network::slots::{Slots, VacantSlot};
 use switchyard_base::clock::{Duration, Time};
 use switchyard_base::dist::Sampler;
@@ -26,7 +26,7 @@ pub(in crate::world) const LINK_MESSAGES_MAX: u32 = 1_024;
 pub(in crate::world) struct Envelope {
     pub from: Site,
     pub to: Site,
-    pub body: Body,
+    pub body: MessageBody,
     pub cause: Option<Seq>,
 }
 
@@ -43,13 +43,13 @@ pub(in crate::world) struct InFlight {
     /// When the last try arrives.
     pub arrives: Time,
     /// How many more times it will be lost.
-    pub losses: u8,
+    pub losses_left: u8,
     /// Why this try will not arrive, when that is known already.
     pub drop_reason: Option<DropReason>,
     /// True while it is lost and not yet sent again.
-    pub waiting: bool,
+    pub awaits_resend: bool,
     /// True when its entry in the event queue counts as housekeeping: nothing comes of it by itself.
-    pub idle: bool,
+    pub is_housekeeping: bool,
 }
 
 /// From one site to another.
@@ -62,12 +62,12 @@ pub(in crate::world) struct Link {
     /// What [`Network::is_cut`], [`Network::is_dead`] and [`Network::impairment`] say of it, kept here since every message asks.
     pub is_cut: bool,
     pub is_dead: bool,
-    pub impaired: Option<Impaired>,
+    pub impaired: Option<LinkImpairment>,
 }
 
 /// What a way does to messages beyond what the network does to all.
 #[derive(Clone, Copy, Debug)]
-pub(in crate::world) struct Impaired {
+pub(in crate::world) struct LinkImpairment {
     pub from: Site,
     pub to: Site,
     pub loss: f64,
@@ -90,10 +90,10 @@ pub(in crate::world) struct Network {
     /// In the order in which they were first used.
     links: Vec<Link>,
     /// The places of `links`.
-    indices: DirectedLinks,
+    indices: LinkTable,
     /// Ways that are cut, from one site to another. Invariant: ascending.
     cuts: Vec<(Site, Site)>,
-    impaired: Vec<Impaired>,
+    impaired: Vec<LinkImpairment>,
     /// After this moment a dead link stays dead; [`Time::NEVER`] where that is not known.
     pub repairs_end: Time,
 }
@@ -113,7 +113,7 @@ impl Network {
             impairment_rng: Rng::stream(seed, "impaired"),
             in_flight: Slots::EMPTY,
             links: Vec::new(),
-            indices: DirectedLinks::new(),
+            indices: LinkTable::new(),
             cuts: Vec::new(),
             impaired: Vec::new(),
             repairs_end: Time::NEVER,
@@ -127,12 +127,12 @@ impl Network {
 
     /// The one that was sent as this event, with its slot.
     pub fn find(&mut self, sent_as: Seq) -> Option<(u32, &mut InFlight)> {
-        self.in_flight.iter_mut().find(|(_, flight)| flight.envelope.cause == Some(sent_as) && !flight.waiting)
+        self.in_flight.iter_mut().find(|(_, flight)| flight.envelope.cause == Some(sent_as) && !flight.awaits_resend)
     }
 
     /// The message in a slot, with its link.
     #[cfg_attr(any(not(target_arch = "wasm32"), fast_wasm), inline(always))]
-    pub fn flight(&mut self, slot: u32) -> Option<(&mut InFlight, &mut Link)> {
+    pub fn message_and_link(&mut self, slot: u32) -> Option<(&mut InFlight, &mut Link)> {
         let flight = self.in_flight.get(slot)?;
         let link = &mut self.links[flight.link_index as usize];
         Some((flight, link))
@@ -147,7 +147,7 @@ impl Network {
 
     /// A message is on its way no more.
     #[cfg_attr(any(not(target_arch = "wasm32"), fast_wasm), inline(always))]
-    pub fn take(&mut self, slot: u32) {
+    pub fn remove_message(&mut self, slot: u32) {
         if let Some(flight) = self.in_flight.remove(slot) {
             self.link(flight.link_index).in_flight_count -= 1;
         }
@@ -161,12 +161,12 @@ impl Network {
     /// True when a message arrives the moment it is sent.
     #[cfg_attr(any(not(target_arch = "wasm32"), fast_wasm), inline(always))]
     pub fn is_instant(&self, from: Site, to: Site) -> bool {
-        self.latency.is_none() && (self.links.is_empty() && self.is_whole() || self.is_open(from, to))
+        self.latency.is_none() && (self.links.is_empty() && self.is_fault_free() || self.is_open(from, to))
     }
 
     /// True when no way is cut or impaired.
     #[inline]
-    pub fn is_whole(&self) -> bool {
+    pub fn is_fault_free(&self) -> bool {
         self.cuts.is_empty() && self.impaired.is_empty()
     }
 
@@ -216,7 +216,7 @@ impl Network {
 
     /// The latency of a message, drawn from the caller's random stream; `None` when messages take no time.
     #[cfg_attr(any(not(target_arch = "wasm32"), fast_wasm), inline(always))]
-    pub fn transit(&self, rng: &mut Rng) -> Option<Duration> {
+    pub fn sample_latency(&self, rng: &mut Rng) -> Option<Duration> {
         self.latency.as_ref().map(|latency| latency.sample(rng))
     }
 
@@ -240,7 +240,7 @@ impl Network {
     }
 
     /// What a way does beyond what the network does to all.
-    pub fn impairment(&self, from: Site, to: Site) -> Option<Impaired> {
+    pub fn impairment(&self, from: Site, to: Site) -> Option<LinkImpairment> {
         self.impaired.iter().find(|link_index| (link_index.from, link_index.to) == (from, to)).copied()
     }
 
@@ -265,8 +265,8 @@ impl Network {
     }
 
     /// Impairs a way, in place of how it was impaired before.
-    pub fn impair(&mut self, impaired: Impaired) {
-        let Impaired { from, to, .. } = impaired;
+    pub fn impair(&mut self, impaired: LinkImpairment) {
+        let LinkImpairment { from, to, .. } = impaired;
         self.impaired.retain(|link_index| (link_index.from, link_index.to) != (from, to));
         self.impaired.push(impaired);
         self.refresh(from, to);
@@ -286,6 +286,6 @@ impl Network {
         self.impaired.clear();
         self.links.iter_mut().for_each(|link| (link.is_cut, link.is_dead, link.impaired) = (false, false, None));
         let idle = self.in_flight.iter_mut().filter(|(_, flight)| !flight.envelope.body.is_heartbeat());
-        idle.map(|(_, flight)| usize::from(std::mem::take(&mut flight.idle))).sum()
+        idle.map(|(_, flight)| usize::from(std::mem::take(&mut flight.is_housekeeping))).sum()
     }
 }

@@ -36,7 +36,7 @@ impl LinkKey {
 }
 
 #[derive(Clone, Debug)]
-pub(super) struct DirectedLinks {
+pub(super) struct LinkTable {
     /// Invariant: its length is a power of 2, and at most half of its places are taken.
     table: Vec<(u64, u32)>,
     len: u32,
@@ -44,7 +44,7 @@ pub(super) struct DirectedLinks {
     shift: u32,
 }
 
-impl DirectedLinks {
+impl LinkTable {
     pub fn new() -> Self {
         Self { table: vec![(VACANT, 0); 2], len: 0, shift: 63 }
     }
@@ -94,7 +94,7 @@ mod tests {
     #[test]
     fn every_way_keeps_its_number_and_its_direction() {
         let pairs = || (0..3_000).map(|n| (Site::Worker(NodeId(n / 3)), Site::Control(ReplicaId((n % 3) as u8))));
-        let mut indices = DirectedLinks::new();
+        let mut indices = LinkTable::new();
         for (number, (from, to)) in (0..).zip(pairs()) {
             assert_eq!(LinkKey::of(from, to).sites(), [from, to]);
             assert_eq!(indices.get(LinkKey::of(from, to)), None);

@@ -9,7 +9,7 @@ use switchyard_trace::trace::{MessageKind, ResilienceMessage};
 
 /// What a message says.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(in crate::world) enum Body {
+pub(in crate::world) enum MessageBody {
     Submit {
         task: TaskId,
     },
@@ -36,7 +36,7 @@ pub(in crate::world) enum Body {
         task: TaskId,
         attempt: u32,
         remaining: Duration,
-        stopped: Stopped,
+        stopped: ReturnReason,
     },
     Heartbeat {
         sent: Time,
@@ -46,7 +46,7 @@ pub(in crate::world) enum Body {
         task: TaskId,
     },
     /// The gateway wants a command recorded.
-    Ask {
+    CommandRequest {
         command: Command,
         stamp: Stamp,
     },
@@ -55,7 +55,7 @@ pub(in crate::world) enum Body {
         command: Command,
     },
     /// The session is closed: it is unknown whether its requests were recorded.
-    Expired {
+    SessionExpired {
         session: SessionId,
     },
     /// A report is recorded, or refused for good.
@@ -68,7 +68,7 @@ pub(in crate::world) enum Body {
         boot: u32,
     },
     /// A container is to run.
-    Host {
+    RunContainer {
         term: u32,
         container: ContainerId,
         attempt: u32,
@@ -77,19 +77,19 @@ pub(in crate::world) enum Body {
         version: u16,
     },
     /// A container is to end.
-    Halt {
+    StopContainer {
         term: u32,
         container: ContainerId,
         attempt: u32,
     },
     /// How far a container is.
-    State {
+    ContainerState {
         container: ContainerId,
         attempt: u32,
         state: ContainerReport,
     },
     /// That is recorded, or of no use any more.
-    Noted {
+    ContainerAck {
         container: ContainerId,
         serial: u32,
     },
@@ -113,7 +113,7 @@ pub(in crate::world) enum Body {
 
 /// Why a worker sends a task back.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
-pub(in crate::world) enum Stopped {
+pub(in crate::world) enum ReturnReason {
     /// It was told to.
     #[default]
     Recalled,
@@ -125,7 +125,7 @@ pub(in crate::world) enum Stopped {
     Dropped,
 }
 
-impl Body {
+impl MessageBody {
     pub fn is_heartbeat(&self) -> bool {
         matches!(self, Self::Heartbeat { .. })
     }
@@ -134,15 +134,17 @@ impl Body {
         match self {
             Self::Submit { .. } => MessageKind::Submit,
             Self::Reply { .. } => MessageKind::Reply,
-            Self::Order { .. } | Self::Host { .. } => MessageKind::Order,
-            Self::Ask { command: Command::Submit { .. }, .. } => MessageKind::Submit,
-            Self::Ask { .. } => MessageKind::Operate,
-            Self::Recorded { .. } | Self::Ack { .. } | Self::Noted { .. } | Self::Welcome { .. } => MessageKind::Ack,
-            Self::Expired { .. } => MessageKind::Expired,
+            Self::Order { .. } | Self::RunContainer { .. } => MessageKind::Order,
+            Self::CommandRequest { command: Command::Submit { .. }, .. } => MessageKind::Submit,
+            Self::CommandRequest { .. } => MessageKind::Operate,
+            Self::Recorded { .. } | Self::Ack { .. } | Self::ContainerAck { .. } | Self::Welcome { .. } => {
+                MessageKind::Ack
+            }
+            Self::SessionExpired { .. } => MessageKind::Expired,
             Self::Announce { .. } => MessageKind::Announce,
             Self::Redirect { .. } => MessageKind::Redirect,
-            Self::Recall { .. } | Self::Halt { .. } => MessageKind::Recall,
-            Self::Report { .. } | Self::State { .. } => MessageKind::Report,
+            Self::Recall { .. } | Self::StopContainer { .. } => MessageKind::Recall,
+            Self::Report { .. } | Self::ContainerState { .. } => MessageKind::Report,
             Self::Returned { .. } => MessageKind::Returned,
             Self::Cancel { .. } => MessageKind::Resilience(ResilienceMessage::Cancel),
             Self::Heartbeat { .. } | Self::Hello { .. } => MessageKind::Heartbeat,
@@ -153,7 +155,7 @@ impl Body {
     pub fn grants(&self) -> Option<bool> {
         match self {
             Self::Recorded { .. } | Self::Ack { .. } | Self::Welcome { .. } => Some(true),
-            Self::Redirect { .. } | Self::Expired { .. } => Some(false),
+            Self::Redirect { .. } | Self::SessionExpired { .. } => Some(false),
             _ => None,
         }
     }
@@ -167,8 +169,8 @@ impl Body {
             | Self::Reply { .. }
             | Self::Order { .. }
             | Self::Recall { .. }
-            | Self::Host { .. }
-            | Self::Halt { .. } => false,
+            | Self::RunContainer { .. }
+            | Self::StopContainer { .. } => false,
             _ => replicated,
         }
     }
@@ -179,7 +181,7 @@ impl Body {
             | Self::Reply { task }
             | Self::Cancel { task }
             | Self::Order { item: Item { task, .. }, .. }
-            | Self::Ask { command: Command::Submit { task, .. }, .. }
+            | Self::CommandRequest { command: Command::Submit { task, .. }, .. }
             | Self::Recorded { command: Command::Submit { task, .. } }
             | Self::Redirect { about: Some(Command::Submit { task, .. }), .. }
             | Self::Ack { task, .. }

@@ -7,20 +7,20 @@ use switchyard_trace::trace::Site;
 
 impl World {
     /// The control node, worker, client or gateway with this name.
-    pub(in crate::world) fn site(&self, name: &str) -> Result<Site, String> {
-        if let Some(control) = self.control(name) {
+    pub(in crate::world) fn site_by_name(&self, name: &str) -> Result<Site, String> {
+        if let Some(control) = self.control_by_name(name) {
             return Ok(Site::Control(control));
         }
         if name == GATEWAY {
             return Ok(Site::Gateway);
         }
-        if let Ok(node) = self.node(name) {
+        if let Ok(node) = self.node_by_name(name) {
             return Ok(Site::Worker(node));
         }
         let class = |name| self.setup.classes.iter().position(|class| class == name);
         match name.strip_prefix(CLIENT).and_then(class) {
             Some(place) => Ok(Site::Client(ClassId(place as u16))),
-            None if name == CONTROL && self.plane.is_none() => Ok(Site::Control(ReplicaId(0))),
+            None if name == CONTROL && self.replicated_plane.is_none() => Ok(Site::Control(ReplicaId(0))),
             None => Err(format!(
                 "there is neither a control node nor a worker nor a client {name:?}, and it is not the gateway"
             )),
@@ -31,15 +31,17 @@ impl World {
     pub(in crate::world) fn links_between(&self, from: &str, to: &str) -> Result<Vec<(Site, Site)>, String> {
         match (from, to) {
             (ALL, ALL) => Err("expected one site at least: not all at both ends".to_owned()),
-            (ALL, to) => self.site(to).map(|to| self.peers_of(to).into_iter().map(|from| (from, to)).collect()),
-            (from, ALL) => self.site(from).map(|from| self.peers_of(from).into_iter().map(|to| (from, to)).collect()),
-            (from, to) => Ok(vec![(self.site(from)?, self.site(to)?)]),
+            (ALL, to) => self.site_by_name(to).map(|to| self.peers_of(to).into_iter().map(|from| (from, to)).collect()),
+            (from, ALL) => {
+                self.site_by_name(from).map(|from| self.peers_of(from).into_iter().map(|to| (from, to)).collect())
+            }
+            (from, to) => Ok(vec![(self.site_by_name(from)?, self.site_by_name(to)?)]),
         }
     }
 
     /// The peers with which a site exchanges messages.
     pub(in crate::world) fn peers_of(&self, site: Site) -> Vec<Site> {
-        let controls = (0..self.controls.len() as u8).map(ReplicaId).map(Site::Control);
+        let controls = (0..self.control_nodes.len() as u8).map(ReplicaId).map(Site::Control);
         let workers = (0..self.workers.len() as u16).map(NodeId).map(Site::Worker);
         let clients = (0..self.setup.classes.len() as u16).map(ClassId).map(Site::Client);
         match site {

@@ -11,7 +11,7 @@
 use crate::world::clients::gateway::WINDOW;
 use crate::world::network::link::{Envelope, InFlight, LINK_MESSAGES_MAX, Link};
 use crate::world::network::link_table::LinkKey;
-use crate::world::network::message::Body;
+use crate::world::network::message::MessageBody;
 use crate::world::{Timer, World};
 use switchyard_base::clock::{Duration, Time};
 use switchyard_base::ids::{NodeId, RegionId, ReplicaId, Seq, TaskId};
@@ -42,7 +42,7 @@ impl World {
         &mut self,
         from: Site,
         to: Site,
-        body: Body,
+        body: MessageBody,
         cause: Option<Seq>,
         sink: &mut AnySink<'_>,
     ) {
@@ -55,10 +55,10 @@ impl World {
 
     fn send_over_link(&mut self, envelope: &Envelope, ends: LinkKey, sink: &mut AnySink<'_>) {
         let Envelope { from, to, ref body, .. } = *envelope;
-        let transit = self.network.draw_transit(ends, self.now) + self.distance(from, to, || body.task());
+        let transit = self.network.draw_transit(ends, self.now) + self.region_latency(from, to, || body.task());
         let link_index = self.network.link_index(ends);
         let &mut Link { due, in_flight_count, is_dead, ref impaired, .. } = self.network.link(link_index);
-        let Impairment { transit, losses, retries, duplicate_delay } =
+        let Impairment { transit, losses: losses_left, retries, duplicate_delay } =
             match impaired.is_some() || self.network.is_lossy() {
                 true => self.draw_impairment(link_index, transit, !body.is_heartbeat()),
                 false => Impairment { transit, losses: 0, retries: Duration::ZERO, duplicate_delay: None },
@@ -67,14 +67,14 @@ impl World {
         let soonest = self.now + transit;
         let arrives = (soonest + retries).max(due);
         if in_flight_count >= LINK_MESSAGES_MAX
-            && body.is_resent(self.plane.is_some())
+            && body.is_resent(self.replicated_plane.is_some())
             && !self.carries_window(envelope, in_flight_count)
         {
             return self.drop_for_overflow(envelope, arrives, sink);
         }
         // Of two that are due at one moment the one that was put on the wire first arrives first: not the one sent again.
         self.network.link(link_index).due = arrives + Duration(u64::from(!retries.is_zero()));
-        let (due, idle) = (arrival_of(soonest, arrives, losses), body.is_heartbeat() || is_dead);
+        let (due, is_housekeeping) = (arrival_of(soonest, arrives, losses_left), body.is_heartbeat() || is_dead);
         let cause = self.emit_sent(envelope, due, sink);
         let slot = self.network.vacant_slot(link_index).fill(InFlight {
             envelope: Envelope { cause, ..*envelope },
@@ -83,12 +83,12 @@ impl World {
             due,
             transit,
             arrives,
-            losses,
+            losses_left,
             drop_reason: None,
-            waiting: false,
-            idle,
+            awaits_resend: false,
+            is_housekeeping,
         });
-        self.schedule_message(slot, due, idle);
+        self.schedule_message(slot, due, is_housekeeping);
         if let Some(later) = duplicate_delay {
             self.duplicate(slot, later);
         }
@@ -121,20 +121,20 @@ impl World {
     /// whole window with the repetitions that a slow round trip adds.
     #[cold]
     fn carries_window(&self, &Envelope { from, to, .. }: &Envelope, in_flight_count: u32) -> bool {
-        let delivers = !self.network.is_dead(from, to) && !self.is_full(to);
+        let delivers = !self.network.is_dead(from, to) && !self.is_inbox_full(to);
         (from == Site::Gateway || to == Site::Gateway) && delivers && (in_flight_count as usize) < 4 * WINDOW
     }
 
     /// The same message arrives again so much later. A connection drops it then; a heartbeat is heard twice.
     #[cold]
     fn duplicate(&mut self, slot: u32, later: Duration) {
-        let Some((flight, _)) = self.network.flight(slot) else { return };
+        let Some((flight, _)) = self.network.message_and_link(slot) else { return };
         let due = flight.arrives + later;
         let drop_reason = (!flight.envelope.body.is_heartbeat()).then_some(DropReason::Duplicate);
-        let twin = InFlight { due, drop_reason, idle: true, losses: 0, ..flight.clone() };
+        let twin = InFlight { due, drop_reason, is_housekeeping: true, losses_left: 0, ..flight.clone() };
         let slot = self.network.vacant_slot(twin.link_index).fill(twin);
         self.periodic_timers += 1;
-        self.pending.push(due, Rank::Arrival, Timer::Deliver(slot));
+        self.event_queue.push(due, Rank::Arrival, Timer::Deliver(slot));
     }
 
     /// There is too much on the way already.
@@ -154,37 +154,37 @@ impl World {
     #[cfg_attr(any(not(target_arch = "wasm32"), fast_wasm), inline(always))]
     fn schedule_message(&mut self, slot: u32, due: Time, is_idle: bool) {
         self.periodic_timers += usize::from(is_idle);
-        self.pending.push_in(Lane::Transit, due, Timer::Deliver(slot));
+        self.event_queue.push_in(Lane::Transit, due, Timer::Deliver(slot));
     }
 
     /// A message is due: it arrives, or it turns out to be lost.
     #[inline(never)]
-    pub(in crate::world) fn on_due(&mut self, slot: u32, sink: &mut AnySink<'_>) {
-        let Some((flight, link)) = self.network.flight(slot) else { return };
+    pub(in crate::world) fn on_message_due(&mut self, slot: u32, sink: &mut AnySink<'_>) {
+        let Some((flight, link)) = self.network.message_and_link(slot) else { return };
         let Envelope { to, ref body, cause, .. } = flight.envelope;
         let mut envelope = Envelope { cause: None, ..flight.envelope };
         let (what, message, is_reliable) = (body.kind(), cause.unwrap_or_default(), !body.is_heartbeat());
-        self.periodic_timers -= usize::from(std::mem::take(&mut flight.idle));
+        self.periodic_timers -= usize::from(std::mem::take(&mut flight.is_housekeeping));
         let reason = match () {
             () if flight.drop_reason.is_some() => flight.drop_reason,
-            () if flight.losses > 0 => Some(DropReason::Lost),
+            () if flight.losses_left > 0 => Some(DropReason::Lost),
             () if link.is_cut => Some(DropReason::Cut),
             () if link.is_dead => Some(DropReason::Lost),
             () if !self.is_reachable(to) => Some(DropReason::ReceiverDown),
-            () if self.is_full(to) => Some(DropReason::Full),
+            () if self.is_inbox_full(to) => Some(DropReason::Full),
             () => None,
         };
         if let Some(reason) = reason {
             match is_reliable && !matches!(reason, DropReason::ReceiverDown | DropReason::Duplicate) {
                 true => self.schedule_resend(slot),
-                false => self.network.take(slot),
+                false => self.network.remove_message(slot),
             }
             self.emit(sink, to, cause, EventKind::MessageDropped { message, what, reason });
             return;
         }
-        self.network.take(slot);
+        self.network.remove_message(slot);
         envelope.cause = self.emit_routine(sink, to, cause, EventKind::MessageDelivered { message, what });
-        match self.plane.is_some() {
+        match self.replicated_plane.is_some() {
             true => self.deliver_replicated(&envelope, sink),
             false => self.deliver(&envelope, sink),
         }
@@ -193,15 +193,16 @@ impl World {
     /// A try was lost: the sender waits, and sends it again.
     fn schedule_resend(&mut self, slot: u32) {
         let is_final = self.now > self.network.repairs_end;
-        let Some((flight, link)) = self.network.flight(slot) else { return };
-        (flight.losses, flight.waiting, flight.idle) = (flight.losses.saturating_sub(1), true, link.is_dead);
+        let Some((flight, link)) = self.network.message_and_link(slot) else { return };
+        (flight.losses_left, flight.awaits_resend, flight.is_housekeeping) =
+            (flight.losses_left.saturating_sub(1), true, link.is_dead);
         // The message of a control node goes on, since a retransmission is where it ends once its sender is down.
         if link.is_dead && is_final && !matches!(flight.envelope.from, Site::Control(_)) {
-            flight.idle = false;
+            flight.is_housekeeping = false;
             return;
         }
-        self.periodic_timers += usize::from(flight.idle);
-        self.pending.push_in(Lane::Retransmission, self.now + RETRY, Timer::Resend(slot));
+        self.periodic_timers += usize::from(flight.is_housekeeping);
+        self.event_queue.push_in(Lane::Retransmission, self.now + RETRY, Timer::Resend(slot));
     }
 
     /// Leaves out retransmissions over links that deliver nothing and that no later step of the script changes. The run has fewer
@@ -214,19 +215,20 @@ impl World {
 
     #[inline(never)]
     pub(in crate::world) fn on_resend(&mut self, slot: u32, sink: &mut AnySink<'_>) {
-        let Some((flight, _)) = self.network.flight(slot) else { return };
-        self.periodic_timers -= usize::from(std::mem::take(&mut flight.idle));
+        let Some((flight, _)) = self.network.message_and_link(slot) else { return };
+        self.periodic_timers -= usize::from(std::mem::take(&mut flight.is_housekeeping));
         let from = flight.envelope.from;
         // A control node that is down sends nothing again: what still matters is said by the next leader.
         if matches!(from, Site::Control(_)) && !self.is_reachable(from) {
-            self.network.take(slot);
+            self.network.remove_message(slot);
             return;
         }
-        let Some((flight, link)) = self.network.flight(slot) else { return };
-        let due = arrival_of(self.now + flight.transit, flight.arrives, flight.losses);
+        let Some((flight, link)) = self.network.message_and_link(slot) else { return };
+        let due = arrival_of(self.now + flight.transit, flight.arrives, flight.losses_left);
         let (envelope, idle) = (flight.envelope, flight.envelope.body.is_heartbeat() || link.is_dead);
-        (flight.sent, flight.due, flight.drop_reason, flight.waiting, flight.idle) = (self.now, due, None, false, idle);
-        flight.envelope.cause = sink.on.then_some(self.next);
+        (flight.sent, flight.due, flight.drop_reason, flight.awaits_resend, flight.is_housekeeping) =
+            (self.now, due, None, false, idle);
+        flight.envelope.cause = sink.on.then_some(self.next_seq);
         self.emit_sent(&envelope, due, sink);
         self.schedule_message(slot, due, idle);
     }
@@ -239,13 +241,13 @@ impl World {
             return true;
         }
         flight.due = Time::NEVER;
-        self.periodic_timers -= usize::from(std::mem::take(&mut flight.idle));
-        self.pending.withdraw(Timer::Deliver(slot));
+        self.periodic_timers -= usize::from(std::mem::take(&mut flight.is_housekeeping));
+        self.event_queue.withdraw(Timer::Deliver(slot));
         if let Input::Deliver(_) = input {
-            flight.losses = 0;
+            flight.losses_left = 0;
             flight.drop_reason = flight.drop_reason.filter(|fate| *fate == DropReason::Taken);
             flight.due = self.now;
-            self.pending.push(self.now, Rank::Arrival, Timer::Deliver(slot));
+            self.event_queue.push(self.now, Rank::Arrival, Timer::Deliver(slot));
         }
         true
     }
@@ -257,7 +259,7 @@ impl World {
         match envelope.to {
             Site::Gateway if self.resilience.is_some() => self.on_gateway_message(&envelope.body, cause, sink),
             Site::Gateway => {
-                if let Body::Submit { task } = envelope.body {
+                if let MessageBody::Submit { task } = envelope.body {
                     self.on_submit(ReplicaId(0), task, cause, sink);
                 }
             }
@@ -276,10 +278,10 @@ impl World {
     fn deliver_replicated(&mut self, envelope: &Envelope, sink: &mut AnySink<'_>) {
         let Envelope { from, to, ref body, cause } = *envelope;
         match (to, from) {
-            (Site::Gateway, Site::Control(control)) => self.on_answer(control, body, cause, sink),
+            (Site::Gateway, Site::Control(control)) => self.on_control_answer(control, body, cause, sink),
             (Site::Gateway, _) if self.resilience.is_some() => self.on_gateway_message(body, cause, sink),
             (Site::Gateway, _) => {
-                if let Body::Submit { task } = *body {
+                if let MessageBody::Submit { task } = *body {
                     self.on_submit(ReplicaId(0), task, cause, sink);
                 }
             }
@@ -292,10 +294,10 @@ impl World {
 
     /// The part of a message's latency that the regions of its ends add.
     #[cfg_attr(any(not(target_arch = "wasm32"), fast_wasm), inline(always))]
-    pub(in crate::world) fn distance(&self, from: Site, to: Site, task: impl Fn() -> Option<TaskId>) -> Duration {
-        match self.setup.distances[..] {
+    pub(in crate::world) fn region_latency(&self, from: Site, to: Site, task: impl Fn() -> Option<TaskId>) -> Duration {
+        match self.setup.region_latencies[..] {
             [within] => within,
-            _ => self.setup.distance(self.region_of(from, task()), self.region_of(to, task())),
+            _ => self.setup.region_latency(self.region_of(from, task()), self.region_of(to, task())),
         }
     }
 
@@ -304,14 +306,14 @@ impl World {
         match site {
             Site::Client(_) => {
                 let task = task.and_then(|task| self.tasks.get(task));
-                task.map_or(self.setup.home, |task| task.traits.region)
+                task.map_or(self.setup.control_region, |task| task.attributes.region)
             }
             Site::Worker(NodeId(node)) => self.workers[node as usize].region,
             Site::Control(control) => {
-                let replica = self.controls[control.index()].replica.as_ref();
-                replica.map_or(self.setup.home, |replica| replica.region)
+                let replica = self.control_nodes[control.index()].replica.as_ref();
+                replica.map_or(self.setup.control_region, |replica| replica.region)
             }
-            Site::Gateway => self.setup.home,
+            Site::Gateway => self.setup.control_region,
         }
     }
 
@@ -319,7 +321,7 @@ impl World {
     pub(in crate::world) fn is_reachable(&self, site: Site) -> bool {
         match site {
             Site::Control(control) => {
-                self.controls[control.index()].replica.as_ref().is_none_or(|replica| replica.is_up())
+                self.control_nodes[control.index()].replica.as_ref().is_none_or(|replica| replica.is_up())
             }
             Site::Worker(node) => self.workers[node.index()].is_reachable(),
             _ => true,

@@ -13,17 +13,18 @@ const LOSSY: f64 = 0.1;
 
 impl World {
     fn replicas_that(&self, is: &dyn Fn(ReplicaId, &Replica) -> bool) -> ReplicaSet {
-        let nodes = self.controls.iter().zip((0..).map(ReplicaId));
+        let nodes = self.control_nodes.iter().zip((0..).map(ReplicaId));
         nodes.filter_map(|(node, id)| is(id, node.replica.as_deref()?).then_some(id)).collect()
     }
 
     /// Called after whatever can change which node leads, or which nodes it reaches.
-    pub(in crate::world) fn count_led_time(&mut self) {
-        let Some(plane) = &self.plane else { return };
-        let leaders = self.replicas_that(&|id, replica| self.controls[id.index()].serving && !replica.paused);
+    pub(in crate::world) fn update_availability(&mut self) {
+        let Some(plane) = &self.replicated_plane else { return };
+        let leaders = self.replicas_that(&|id, replica| self.control_nodes[id.index()].serving && !replica.paused);
         let recovering = self.replicas_that(&|_, it| it.process.as_ref().is_some_and(|it| it.is_recovering()));
         let commits = |leader: ReplicaId| {
-            let process = self.controls[leader.index()].replica.as_ref().and_then(|replica| replica.process.as_ref());
+            let process =
+                self.control_nodes[leader.index()].replica.as_ref().and_then(|replica| replica.process.as_ref());
             let Some(view) = process.map(|process| process.view()) else { return false };
             let is_dead = |from, to| self.network.is_dead(Site::Control(from), Site::Control(to));
             let writers = self.replicas_that(&|id, replica| {
@@ -38,16 +39,16 @@ impl World {
         };
         let can_commit = leaders.iter().any(commits);
         self.counts.has_leader.set(self.now, !leaders.is_empty());
-        self.counts.available.set(self.now, can_commit);
-        self.plane.iter_mut().for_each(|plane| plane.recovering = recovering);
+        self.counts.can_commit.set(self.now, can_commit);
+        self.replicated_plane.iter_mut().for_each(|plane| plane.recovering = recovering);
     }
 
     /// Why nothing will be committed until a node comes back, if that is so.
     pub(super) fn lost_quorum(&self) -> Option<Cause> {
-        let plane = self.plane.as_ref().filter(|_| !self.counts.available.is_on())?;
-        let processes = self.controls.iter().filter_map(|node| node.replica.as_ref()?.process.as_ref());
+        let plane = self.replicated_plane.as_ref().filter(|_| !self.counts.can_commit.is_on())?;
+        let processes = self.control_nodes.iter().filter_map(|node| node.replica.as_ref()?.process.as_ref());
         let latest = processes.map(|process| process.view()).max_by_key(|view| view.membership_index);
-        let members = latest.map_or(plane.membership, |view| view.membership);
+        let members = latest.map_or(plane.initial_membership, |view| view.membership);
         let up = self.replicas_that(&|_, replica| replica.is_healthy());
         if plane.params.waits_for_all() {
             return up.is_empty().then_some(Cause::NoQuorum);
@@ -60,14 +61,17 @@ impl World {
 
     /// A fault that has not ended, or a setting under which the protocol promises no progress.
     pub(super) fn active_fault(&self) -> Option<Cause> {
-        let is_cut = !self.network.is_whole();
-        let Some(plane) = &self.plane else { return is_cut.then_some(Cause::Partition) };
+        let is_cut = !self.network.is_fault_free();
+        let Some(plane) = &self.replicated_plane else { return is_cut.then_some(Cause::Partition) };
         let any = |is: &dyn Fn(&Replica) -> bool| !self.replicas_that(&|_, replica| is(replica)).is_empty();
-        let can_commit = self.counts.available.is_on();
+        let can_commit = self.counts.can_commit.is_on();
         // Elections end only where a round trip with its writes is much shorter than the timeouts (Raft, section 5.6).
         let is_slow = |replica: &Replica| {
-            let writes =
-                replica.held.back().map_or(Duration::ZERO, |held| held.due.since(self.now)).max(replica.disk.sync);
+            let writes = replica
+                .held_effects
+                .back()
+                .map_or(Duration::ZERO, |held| held.due.since(self.now))
+                .max(replica.disk.sync_time);
             let round = self.round_trip().0.saturating_add(2 * (writes.0 + replica.delay.0));
             round.saturating_mul(3) > plane.params.patience()[0].0 * 2 || replica.clock_rate != 1_000
         };

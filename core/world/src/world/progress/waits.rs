@@ -32,7 +32,7 @@ enum TaskLocation {
 }
 
 /// One look at the world, for all tasks.
-pub(super) struct Survey<'a> {
+pub(super) struct LivenessSurvey<'a> {
     world: &'a World,
     /// By task, from `first` on.
     locations: Vec<TaskLocation>,
@@ -49,7 +49,7 @@ pub(super) struct Survey<'a> {
     cached_obstacle: Option<((ClassId, Resources), Option<Cause>)>,
 }
 
-impl<'a> Survey<'a> {
+impl<'a> LivenessSurvey<'a> {
     pub fn new(world: &'a World) -> Self {
         let first = world.tasks.next_id().0 - world.tasks.len() as u32;
         let mut locations = vec![TaskLocation::Nowhere; world.tasks.len()];
@@ -65,7 +65,7 @@ impl<'a> Survey<'a> {
             .for_each(|task| put(task, TaskLocation::Network));
         for (node, worker) in (0..).map(NodeId).zip(&world.workers) {
             let is_given = |task: &TaskId| world.ledger().get(*task).is_some_and(|record| record.node == Some(node));
-            let reported = world.plane.iter().flat_map(|plane| plane.outboxes[node.index()].unacked_tasks());
+            let reported = world.replicated_plane.iter().flat_map(|plane| plane.outboxes[node.index()].unacked_tasks());
             reported.filter(is_given).for_each(|task| put(task, TaskLocation::Reported));
             for server in worker.servers() {
                 let place = if server.is_held {
@@ -84,7 +84,7 @@ impl<'a> Survey<'a> {
         let is_busy = world.workers.iter().flat_map(|worker| worker.servers()).any(|server| server.has_pending_stop());
         let last_active = world.workers.iter().map(|worker| worker.last_active()).fold(world.last_report(), Time::max);
         let gang_obstacle = world.batch.as_ref().filter(|_| !is_busy).and_then(|_| world.gang_obstacle());
-        let members = world.acting().map_or(&[][..], |(_, dispatcher)| &dispatcher.members);
+        let members = world.acting_dispatcher().map_or(&[][..], |(_, dispatcher)| &dispatcher.liveness);
         let has_false_alarm =
             members.iter().zip(&world.workers).any(|(member, worker)| member.suspected && worker.is_healthy());
         Self {
@@ -105,7 +105,7 @@ impl<'a> Survey<'a> {
         match world.ledger().get(id).map(|record| (record.status, record.node)) {
             Some((Some(TaskStatus::Assigned), Some(node))) => self.at_worker(id, task, node),
             Some(_) => self.at_dispatcher(id, task),
-            None => match world.plane.as_ref().and_then(|plane| plane.gateway.waits_since(id)) {
+            None => match world.replicated_plane.as_ref().and_then(|plane| plane.gateway.waits_since(id)) {
                 Some(since) => self.for_commit(task, Wait::Due(Cause::NoCommit, since.max(task.arrival))),
                 None if world.network.cuts().is_empty() => Wait::Turn,
                 None => Wait::Due(Cause::Partition, task.arrival),
@@ -115,8 +115,9 @@ impl<'a> Survey<'a> {
 
     /// Why a dispatcher has given out nothing since then.
     pub fn dispatch_cause(&self, since: Time) -> Cause {
-        let available = self.world.counts.available;
-        let is_down = self.world.plane.is_some() && !available.is_on() && available.changed() <= since + SLACK;
+        let available = self.world.counts.can_commit;
+        let is_down =
+            self.world.replicated_plane.is_some() && !available.is_on() && available.changed_at() <= since + SLACK;
         match () {
             () if is_down => Cause::NoCommit,
             () if self.has_false_alarm => Cause::FalseAlarm,
@@ -126,7 +127,7 @@ impl<'a> Survey<'a> {
 
     /// The next step of a task needs an entry in the log.
     fn for_commit(&self, task: &Task, otherwise: Wait) -> Wait {
-        let since = self.world.counts.available.changed().max(task.arrival);
+        let since = self.world.counts.can_commit.changed_at().max(task.arrival);
         self.lost_quorum.map_or(otherwise, |cause| Wait::Blocked(cause, since))
     }
 
@@ -137,7 +138,7 @@ impl<'a> Survey<'a> {
             Wait::Dependency
         } else if let Some(cause) = self.obstacle(id, task) {
             Wait::Blocked(cause, since.min(world.now))
-        } else if let Some(cause) = self.gang_obstacle.filter(|_| world.is_member(id)) {
+        } else if let Some(cause) = self.gang_obstacle.filter(|_| world.is_batch_task(id)) {
             Wait::Blocked(cause, since.max(self.last_active).min(world.now))
         } else if self.is_busy {
             Wait::Turn
@@ -161,7 +162,7 @@ impl<'a> Survey<'a> {
             }
             TaskLocation::Hung => Wait::Blocked(Cause::NoContainer, task.dispatched_at),
             TaskLocation::Server { advances: true } => Wait::Turn,
-            TaskLocation::Network if world.network.is_whole() => Wait::Turn,
+            TaskLocation::Network if world.network.is_fault_free() => Wait::Turn,
             TaskLocation::Server { .. } | TaskLocation::Network => Wait::Due(Cause::Idle, since),
             TaskLocation::Reported => self.for_commit(task, Wait::Due(Cause::NoCommit, since.max(world.last_report()))),
             TaskLocation::Nowhere => self.for_commit(task, Wait::Due(Cause::Idle, task.dispatched_at)),
@@ -170,7 +171,7 @@ impl<'a> Survey<'a> {
 
     /// Why no worker could take a task even if it ran no other.
     fn obstacle(&mut self, id: TaskId, task: &Task) -> Option<Cause> {
-        let (world, demand) = (self.world, &task.traits.demand);
+        let (world, demand) = (self.world, &task.attributes.demand);
         if let Some(holders) = world.shard_replicas(id) {
             let cause = world.placing_obstacle(id, demand, &mut holders.iter().copied());
             return cause.map(|cause| if cause == Cause::NoWorker { Cause::NoShard } else { cause });
@@ -186,7 +187,7 @@ impl<'a> Survey<'a> {
 impl World {
     /// When a worker's report was last recorded.
     fn last_report(&self) -> Time {
-        self.last_completion.max(self.counts.returned_at)
+        self.last_completion.max(self.counts.last_return_at)
     }
 
     /// Goes by what the workers are, not by what the dispatcher believes: a wrong belief is no excuse.
@@ -218,7 +219,7 @@ impl World {
 
     /// With early binding the dispatcher wants a task's whole demand beside the containers, also where processors are shared.
     fn is_given_capacity(&self, node: NodeId, demand: &Resources) -> bool {
-        let state = self.acting().and_then(|(_, dispatcher)| dispatcher.nodes.get(node.index()));
+        let state = self.acting_dispatcher().and_then(|(_, dispatcher)| dispatcher.nodes.get(node.index()));
         self.active_policies.is_late_binding() || state.is_none_or(|state| state.free.fits(demand))
     }
 }

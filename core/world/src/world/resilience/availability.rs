@@ -1,13 +1,13 @@
 //! The availability that a run has measured, beside the formula's.
 
-use super::redundancy::Units;
+use super::redundancy::RedundantUnits;
 use super::tally::ratio;
 use crate::view::{AvailabilityFigures, SpareOption};
 use crate::world::World;
 use switchyard_base::clock::Duration;
 use switchyard_policies::standby::markov::{Chain, YEAR_MINUTES};
 
-impl Units {
+impl RedundantUnits {
     /// The expected share of time that the service is down with so many spares. The chain is exact. Takeovers and domains are
     /// added as if none of them overlapped. Further spares lie in the domains of the first units.
     fn unavailability(&self, spares: u32) -> f64 {
@@ -45,7 +45,7 @@ fn nines(unavailability: f64) -> f64 {
 }
 
 impl World {
-    pub(super) fn availability(&self, units: &Units) -> AvailabilityFigures {
+    pub(super) fn availability(&self, units: &RedundantUnits) -> AvailabilityFigures {
         let downtime = units.downtime + units.down_since.map_or(Duration::ZERO, |since| self.now.since(since));
         let (down, count) = (ratio(downtime.0, self.now.0), units.all.len());
         let unit_price = self.workers[..count].iter().map(|worker| worker.price).sum::<f64>() / count as f64;

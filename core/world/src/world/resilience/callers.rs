@@ -3,7 +3,7 @@
 //! Policies send different numbers of attempts, so no draw comes from a shared stream: each is a function of the seed, the
 //! source, the client, the request and the attempt. The lanes of a race therefore meet the same requests.
 
-use super::requests::Order;
+use super::requests::RequestSpec;
 use super::{Resilience, Timer, state};
 use crate::view::{ClientView, LayerFigures};
 use crate::world::World;
@@ -17,7 +17,7 @@ use switchyard_base::ids::{ClassId, NodeId, RequestId, Seq, TaskId};
 use switchyard_base::rng::Rng;
 use switchyard_policies::guard::{Call, Gate, Permit};
 use switchyard_policies::retry::{RetryPolicy, Schedule};
-use switchyard_policies::script::retry::Delays;
+use switchyard_policies::script::retry::ScriptedRetry;
 use switchyard_scenario::Scenario;
 use switchyard_trace::trace::{AnySink, Incident, Site};
 
@@ -40,7 +40,7 @@ pub(super) struct Spec {
     think: Option<Sampler>,
     limit: Option<u64>,
     end: Option<Time>,
-    pub calls: Option<u16>,
+    pub next_layer: Option<u16>,
     /// How many layers lie before it.
     pub depth: usize,
     /// Its workers in ascending order; empty for all.
@@ -51,11 +51,11 @@ pub(super) struct Spec {
 }
 
 #[derive(Clone)]
-pub(super) struct Group {
+pub(super) struct ClientGroup {
     pub spec: Arc<Spec>,
     pub retry: Schedule,
     /// Decides in place of `retry`, where that is a script.
-    pub delays: Option<Delays>,
+    pub retry_script: Option<ScriptedRetry>,
     pub clients: Vec<Caller>,
     pub figures: LayerFigures,
 }
@@ -66,7 +66,7 @@ pub(super) struct Caller {
     /// Its counts of attempts.
     pub load: Call,
     /// Requests that a guard lets wait.
-    pub held: BTreeSet<RequestId>,
+    pub held_requests: BTreeSet<RequestId>,
     /// Requests that it began by itself.
     begun: u64,
     pub view: ClientView,
@@ -74,7 +74,7 @@ pub(super) struct Caller {
 
 /// What a random number is drawn for.
 #[derive(Clone, Copy)]
-pub(super) enum Draw {
+pub(super) enum DrawPurpose {
     Work,
     Key,
     Think,
@@ -85,7 +85,7 @@ pub(super) enum Draw {
     Call,
 }
 
-impl Draw {
+impl DrawPurpose {
     /// The stream for this purpose of the request with this key, at this attempt.
     pub fn of(self, key: u64, attempt: u32) -> Rng {
         Rng::at(key, [attempt.into(), self as u64])
@@ -108,8 +108,8 @@ impl Caller {
 }
 
 impl Resilience {
-    pub(super) fn group(&mut self, who: ClientId) -> &mut Group {
-        &mut self.groups[usize::from(who.source)]
+    pub(super) fn group(&mut self, who: ClientId) -> &mut ClientGroup {
+        &mut self.client_groups[usize::from(who.source)]
     }
 
     pub(super) fn caller(&mut self, who: ClientId) -> &mut Caller {
@@ -127,7 +127,7 @@ impl Resilience {
 
     /// The clients of a source take its requests in turn.
     fn next_client(&self, source: u16) -> ClientId {
-        let group = &self.groups[usize::from(source)];
+        let group = &self.client_groups[usize::from(source)];
         ClientId { source, number: (group.figures.requests % group.clients.len() as u64) as u32 }
     }
 }
@@ -142,7 +142,8 @@ impl World {
             depths[place] = depths[place].max(depth);
         }
         for (place, source) in scenario.workload.iter().enumerate() {
-            let nodes: BTreeSet<_> = source.nodes.iter().map(|name| self.node(name)).collect::<Result<_, _>>()?;
+            let nodes: BTreeSet<_> =
+                source.nodes.iter().map(|name| self.node_by_name(name)).collect::<Result<_, _>>()?;
             let spec = Spec {
                 seed,
                 service: source.service.as_ref().map(Sampler::new).transpose()?,
@@ -150,7 +151,7 @@ impl World {
                 think: source.think.as_ref().map(Sampler::new).transpose()?,
                 limit: source.limit,
                 end: source.end,
-                calls: callees[place].map(|callee| callee as u16),
+                next_layer: callees[place].map(|callee| callee as u16),
                 depth: depths[place],
                 nodes: nodes.into_iter().collect(),
                 timeout: source.timeout,
@@ -159,7 +160,8 @@ impl World {
             };
             let clients = source.clients.unwrap_or(1);
             self.add_group(spec, clients);
-            (0..clients).for_each(|number| self.think(ClientId { source: place as u16, number }, source.start));
+            (0..clients)
+                .for_each(|number| self.start_think_time(ClientId { source: place as u16, number }, source.start));
         }
         self.install_clients();
         Ok(())
@@ -167,7 +169,7 @@ impl World {
 
     /// Gives each source one client, in a run that began without any.
     pub(super) fn ensure_clients(&mut self) {
-        if state!(self).groups.is_empty() {
+        if state!(self).client_groups.is_empty() {
             let setup = Arc::clone(&self.setup);
             for source in &setup.sources {
                 let service = source.generator.as_ref().map(|drawn| drawn.service.clone());
@@ -178,22 +180,22 @@ impl World {
     }
 
     fn add_group(&mut self, spec: Spec, clients: u32) {
-        let groups = &mut state!(self).groups;
+        let groups = &mut state!(self).client_groups;
         let class = self.setup.sources[groups.len()].class;
         let caller =
             |number| Caller { view: ClientView { class, number, ..ClientView::default() }, ..Caller::default() };
         let figures = LayerFigures { class, ..LayerFigures::default() };
-        groups.push(Group {
+        groups.push(ClientGroup {
             spec: Arc::new(spec),
             retry: Schedule::default(),
-            delays: None,
+            retry_script: None,
             clients: (0..clients).map(caller).collect(),
             figures,
         });
     }
 
     fn install_clients(&mut self) {
-        self.next_reading = self.next_reading.min(self.close_seconds(self.now));
+        self.next_meter_reading = self.next_meter_reading.min(self.close_seconds(self.now));
         self.install_retry();
         self.install_guards();
         self.install_admission();
@@ -201,20 +203,20 @@ impl World {
 
     pub(super) fn install_retry(&mut self) {
         let common = self.active_policies.policies.retry.clone();
-        for group in &mut state!(self).groups {
+        for group in &mut state!(self).client_groups {
             let policy = group.spec.retry.as_ref().or(common.as_ref());
             group.retry = policy.map(|policy| *policy.build()).unwrap_or_default();
-            group.delays = policy.and_then(RetryPolicy::script).map(Delays::new);
+            group.retry_script = policy.and_then(RetryPolicy::script).map(ScriptedRetry::new);
         }
     }
 
     /// Requests that the old guards held ask the new ones.
     pub(super) fn install_guards(&mut self) {
         let (guards, mut held) = (self.active_policies.policies.guard.build(), Vec::new());
-        for caller in state!(self).groups.iter_mut().flat_map(|group| &mut group.clients) {
+        for caller in state!(self).client_groups.iter_mut().flat_map(|group| &mut group.clients) {
             caller.guards.clone_from(&guards);
             caller.view.circuit = guards.iter().find_map(|guard| guard.1.circuit());
-            held.extend(std::mem::take(&mut caller.held));
+            held.extend(std::mem::take(&mut caller.held_requests));
         }
         for request in held {
             self.set_request_timer(request, self.now, Timer::Attempt(request));
@@ -234,24 +236,24 @@ impl World {
     /// Whether arrivals are requests of clients.
     #[inline]
     pub(in crate::world) fn has_clients(&self) -> bool {
-        self.resilience.as_ref().is_some_and(|state| !state.groups.is_empty())
+        self.resilience.as_ref().is_some_and(|state| !state.client_groups.is_empty())
     }
 
     /// A request of an open loop.
     #[inline(never)]
-    pub(in crate::world) fn request(
+    pub(in crate::world) fn start_open_request(
         &mut self,
         source: u16,
-        (class, work, traits): (ClassId, Duration, TaskAttributes),
-        listed: Option<(u16, u32)>,
+        (class, work, attributes): (ClassId, Duration, TaskAttributes),
+        listed_position: Option<(u16, u32)>,
         sink: &mut AnySink<'_>,
     ) {
         let state = state!(self);
-        let who = state.next_client(source);
-        let key = state.next_key(who);
-        state.caller(who).begun += 1;
-        self.begin(
-            Order { who, key, class, work, traits, listed, parent: None, thinks: false },
+        let client = state.next_client(source);
+        let key = state.next_key(client);
+        state.caller(client).begun += 1;
+        self.begin_request(
+            RequestSpec { client, key, class, work, attributes, listed_position, parent: None, is_closed_loop: false },
             Time::NEVER,
             None,
             sink,
@@ -259,14 +261,14 @@ impl World {
     }
 
     /// A client of a closed loop begins to think.
-    pub(super) fn think(&mut self, who: ClientId, from: Time) {
+    pub(super) fn start_think_time(&mut self, who: ClientId, from: Time) {
         let state = state!(self);
         let least = if state.caller(who).view.gave_up { AFTER_FAILURE } else { Duration(1) };
         let key = state.next_key(who);
         let spec = &state.group(who).spec;
-        let at = spec.think.as_ref().map(|think| from + think.sample(&mut Draw::Think.of(key, 0)).max(least));
+        let at = spec.think.as_ref().map(|think| from + think.sample(&mut DrawPurpose::Think.of(key, 0)).max(least));
         if let Some(at) = at.filter(|at| spec.end.is_none_or(|end| *at <= end)) {
-            self.set_timer_at(at, Timer::Think(who.source, who.number));
+            self.set_timer_at(at, Timer::ThinkEnd(who.source, who.number));
         }
     }
 
@@ -276,8 +278,8 @@ impl World {
         state.caller(who).begun += 1;
         let group = state.group(who);
         if group.spec.limit.is_none_or(|limit| group.figures.requests < limit) {
-            let order = Order { thinks: true, ..self.draw_order(who, key) };
-            self.begin(order, Time::NEVER, None, sink);
+            let order = RequestSpec { is_closed_loop: true, ..self.draw_request_spec(who, key) };
+            self.begin_request(order, Time::NEVER, None, sink);
         }
     }
 
@@ -287,17 +289,30 @@ impl World {
         let Some(attempt) = state.attempts.get_mut(&task) else { return };
         attempt.child = Some(RequestId(state.next_request));
         let attempt = *attempt;
-        let Some(callee) = state.group(attempt.who).spec.calls else { return };
+        let Some(callee) = state.group(attempt.client).spec.next_layer else { return };
         let who = state.next_client(callee);
-        let order = Order { parent: Some(task), ..self.draw_order(who, attempt.draw(Draw::Call).bits()) };
-        self.begin(order, attempt.deadline, attempt.cause, sink);
+        let order = RequestSpec {
+            parent: Some(task),
+            ..self.draw_request_spec(who, attempt.rng_for(DrawPurpose::Call).bits())
+        };
+        self.begin_request(order, attempt.deadline, attempt.cause, sink);
     }
 
-    fn draw_order(&mut self, who: ClientId, key: u64) -> Order {
-        let (spec, source) = (&state!(self).group(who).spec, &self.setup.sources[usize::from(who.source)]);
-        let work = spec.service.as_ref().map_or(Duration::ZERO, |service| service.sample(&mut Draw::Work.of(key, 1)));
-        let about = spec.keys.as_ref().map(|keys| TaskKey::Numbered(keys.sample(&mut Draw::Key.of(key, 0))));
-        let traits = TaskAttributes { key: about.unwrap_or(source.traits.key), ..source.traits };
-        Order { who, key, class: source.class, work, traits, listed: None, parent: None, thinks: false }
+    fn draw_request_spec(&mut self, client: ClientId, key: u64) -> RequestSpec {
+        let (spec, source) = (&state!(self).group(client).spec, &self.setup.sources[usize::from(client.source)]);
+        let work =
+            spec.service.as_ref().map_or(Duration::ZERO, |service| service.sample(&mut DrawPurpose::Work.of(key, 1)));
+        let about = spec.keys.as_ref().map(|keys| TaskKey::Numbered(keys.sample(&mut DrawPurpose::Key.of(key, 0))));
+        let attributes = TaskAttributes { key: about.unwrap_or(source.attributes.key), ..source.attributes };
+        RequestSpec {
+            client,
+            key,
+            class: source.class,
+            work,
+            attributes,
+            listed_position: None,
+            parent: None,
+            is_closed_loop: false,
+        }
     }
 }

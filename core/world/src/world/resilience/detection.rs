@@ -62,7 +62,7 @@ impl Detection {
         }
     }
 
-    pub fn draw(&mut self, node: NodeId, now: Time, suspicion: f64) {
+    pub fn add_suspicion_point(&mut self, node: NodeId, now: Time, suspicion: f64) {
         self.trend.add(now, node.index(), suspicion.min(1.0) as f32);
     }
 }
@@ -94,17 +94,17 @@ impl World {
         (detection.detector, detection.half_periods) = (detector, 0);
         detection.datagrams.clear();
         detection.silences.iter_mut().for_each(VecDeque::clear);
-        self.pending.cancel(std::mem::replace(&mut detection.timer, timer));
+        self.event_queue.cancel(std::mem::replace(&mut detection.timer, timer));
         for node in (0..self.workers.len() as u16).map(NodeId) {
             self.note_health(node);
             self.schedule_first_heartbeat(node);
         }
-        for control in (0..self.controls.len() as u8).map(ReplicaId) {
+        for control in (0..self.control_nodes.len() as u8).map(ReplicaId) {
             self.unwatch_all(control);
-            for node in (0..self.controls[control.index()].dispatcher.members.len() as u16).map(NodeId) {
-                let member = &mut self.controls[control.index()].dispatcher.members[node.index()];
+            for node in (0..self.control_nodes[control.index()].dispatcher.liveness.len() as u16).map(NodeId) {
+                let member = &mut self.control_nodes[control.index()].dispatcher.liveness[node.index()];
                 (member.monitor, member.last_heard) = (None, self.now);
-                self.watch(control, node);
+                self.watch_node(control, node);
             }
         }
     }
@@ -123,7 +123,7 @@ impl World {
 
     /// A worker's monitor. Before the first heartbeat, one that counts from the moment at which the worker was last heard of.
     fn with_monitor<T>(&self, control: ReplicaId, node: NodeId, read: impl Fn(&dyn Monitor) -> T) -> Option<T> {
-        let member = self.controls[control.index()].dispatcher.members.get(node.index())?;
+        let member = self.control_nodes[control.index()].dispatcher.liveness.get(node.index())?;
         member.monitor.as_deref().map(&read).or_else(|| {
             let mut fresh = self.fresh_monitor()?;
             fresh.on_heartbeat(member.last_heard, member.last_heard);
@@ -143,7 +143,7 @@ impl World {
         let (now, Some(fresh)) = (self.now, self.fresh_monitor()) else { return false };
         self.plot_suspicion(control, node);
         self.keep_silence(control, node);
-        let Some(member) = self.controls[control.index()].dispatcher.members.get_mut(node.index()) else {
+        let Some(member) = self.control_nodes[control.index()].dispatcher.liveness.get_mut(node.index()) else {
             return false;
         };
         member.last_heard = now;
@@ -152,9 +152,9 @@ impl World {
             None => member.monitor = None,
         }
         // The deadline may have moved closer.
-        if self.pending.cancel(member.watch) {
+        if self.event_queue.cancel(member.watch_timer) {
             self.periodic_timers -= 1;
-            self.watch(control, node);
+            self.watch_node(control, node);
         }
         self.monitor_deadline(control, node) > Some(now)
     }
@@ -169,13 +169,13 @@ impl World {
             && let Some(suspicion) = self.with_monitor(control, node, |monitor| monitor.suspicion(self.now))
             && let Some(detection) = &mut state!(self).detection
         {
-            detection.draw(node, self.now, suspicion);
+            detection.add_suspicion_point(node, self.now, suspicion);
         }
     }
 
     /// A worker's silence so far. The moments crowd around the deadline, where φ is steep.
     pub(super) fn silence(&self, control: ReplicaId, node: NodeId) -> Option<Silence> {
-        let from = self.controls[control.index()].dispatcher.members.get(node.index())?.last_heard;
+        let from = self.control_nodes[control.index()].dispatcher.liveness.get(node.index())?.last_heard;
         self.with_monitor(control, node, |monitor| {
             let span = Time(monitor.deadline().ceil() as u64).min(self.now).since(from).0 as f64;
             let shares = [0.0, 0.4, 0.6, 0.75, 0.85, 0.93, 1.0, 1.04, 1.25, f64::MAX];
@@ -225,7 +225,7 @@ impl World {
     pub(super) fn count_declared_dead(&mut self, node: NodeId) {
         let Some(detection) = &mut state!(self).detection else { return };
         detection.count_suspicion(node, self.now);
-        detection.draw(node, self.now, 1.0);
+        detection.add_suspicion_point(node, self.now, 1.0);
         match detection.failed.get(&node) {
             Some((since, _)) => {
                 detection.detected += 1;

@@ -8,7 +8,7 @@ use super::{Timer, state};
 use crate::view::HealingFigures;
 use crate::world::World;
 use crate::world::faults::input::amounts;
-use crate::world::scheduler::policies::Choice;
+use crate::world::scheduler::policies::PolicyChoice;
 use crate::world::scheduler::route::Balancers;
 use switchyard_base::clock::{Duration, Time};
 use switchyard_base::failure::Failure;
@@ -47,7 +47,7 @@ impl super::Resilience {
             .canary
             .as_mut()
             .filter(|trial| Rng::at(seed, [task.0.into(), 0]).below(100) < trial.percent.into())?;
-        self.flags.entry(task).or_default().canary = true;
+        self.task_flags.entry(task).or_default().canary = true;
         let index = trial.balancer.policy.index();
         Some((&mut trial.balancer, index))
     }
@@ -71,12 +71,12 @@ impl World {
         let healing = &mut state!(self).healing;
         let next = healing.rules.iter().filter_map(|rule| rule.1.next()).min();
         if healing.timer.map(|timer| timer.0) != next {
-            self.pending.cancel(healing.timer.map_or(TimerId::NONE, |timer| timer.1));
+            self.event_queue.cancel(healing.timer.map_or(TimerId::NONE, |timer| timer.1));
             state!(self).healing.timer = next.map(|at| (at, self.set_timer_at(at, Timer::Heal)));
         }
     }
 
-    pub(super) fn signal(&mut self, signal: Signal, cause: Option<Seq>, sink: &mut AnySink<'_>) {
+    pub(super) fn signal_healers(&mut self, signal: Signal, cause: Option<Seq>, sink: &mut AnySink<'_>) {
         if state!(self).healing.rules.is_empty() {
             return;
         }
@@ -109,11 +109,11 @@ impl World {
         };
         let (set, candidate) = self.dispatcher().routed.choice(task, node);
         let state = state!(self);
-        let canary = state.flags.get(&task).is_some_and(|mark| mark.canary);
+        let canary = state.task_flags.get(&task).is_some_and(|mark| mark.canary);
         if let Some(trial) = state.healing.canary.as_mut().filter(|_| canary) {
             trial.balancer.of(set).finished(self.now, candidate, task, Some(took));
         }
-        self.signal(Signal::Answer { node, ok, took, canary }, cause, sink);
+        self.signal_healers(Signal::Answer { node, ok, took, canary }, cause, sink);
     }
 
     pub(super) fn on_task_lost(&mut self, task: TaskId, cause: Option<Seq>, sink: &mut AnySink<'_>) {
@@ -122,7 +122,7 @@ impl World {
         {
             mark.losses += 1;
             let times = mark.losses;
-            self.signal(Signal::Lost { task, times }, cause, sink);
+            self.signal_healers(Signal::Lost { task, times }, cause, sink);
         }
     }
 
@@ -131,7 +131,7 @@ impl World {
         let mut policy = policy.clone();
         crate::world::scripts::share_names(&mut policy, &self.setup.classes, &self.setup.tenants);
         state!(self).healing.canary = Some(Canary { balancer: Balancers::new(&policy), percent: 0 });
-        self.signal(Signal::Change, None, sink);
+        self.signal_healers(Signal::Change, None, sink);
         state!(self).healing.canary.take_if(|trial| trial.percent == 0).is_none()
     }
 
@@ -181,7 +181,7 @@ impl World {
             Remedy::Drain { node } => self.migrate(node, usize::MAX, cause, sink),
             Remedy::Promote { .. } => {
                 if let Some(trial) = state!(self).healing.canary.take() {
-                    self.choose(Choice::Balance(trial.balancer.policy), sink);
+                    self.propose_policy(PolicyChoice::Balance(trial.balancer.policy), sink);
                 }
             }
             _ => {}
@@ -191,7 +191,8 @@ impl World {
     /// Calls the newest tasks of a worker back, to be given to others.
     fn migrate(&mut self, node: NodeId, most: usize, cause: Option<Seq>, sink: &mut AnySink<'_>) {
         let Some(ReplicaId(control)) = self.serving_control() else { return };
-        let held: Vec<_> = self.controls[usize::from(control)].ledger.assigned_to(node).map(|(task, _)| task).collect();
+        let held: Vec<_> =
+            self.control_nodes[usize::from(control)].ledger.assigned_to(node).map(|(task, _)| task).collect();
         for &task in &held[held.len().saturating_sub(most)..] {
             self.flags_mut(task).into_iter().for_each(|mark| mark.avoids = Some(node));
             state!(self).healing.figures.get_or_insert_default().migrations += 1;
@@ -204,7 +205,7 @@ impl World {
         let (new, add) = (NodeId(self.workers.len() as u16), Input::AddNode(self.replacement_spec(node)));
         self.on_input(&add, cause, sink);
         if self.workers.len() > new.index() {
-            for group in state!(self).groups.iter_mut().filter(|group| group.spec.nodes.contains(&node)) {
+            for group in state!(self).client_groups.iter_mut().filter(|group| group.spec.nodes.contains(&node)) {
                 std::sync::Arc::make_mut(&mut group.spec).nodes.push(new);
             }
             self.on_input(&Input::RemoveNode(self.node_name(node)), cause, sink);
@@ -214,8 +215,8 @@ impl World {
     /// A new worker like this one.
     fn replacement_spec(&self, node: NodeId) -> NodeSpec {
         let worker = &self.workers[node.index()];
-        let [cpu, memory, disk] = amounts(&worker.own.capacity);
-        let mut labels = worker.marks.labels.clone();
+        let [cpu, memory, disk] = amounts(&worker.own_server.capacity);
+        let mut labels = worker.attributes.labels.clone();
         labels.remove(HOSTNAME);
         NodeSpec {
             cpu,
@@ -226,9 +227,9 @@ impl World {
             weight: worker.weight,
             price: Some(worker.price),
             region: Some(self.setup.regions[worker.region.index()].clone()).filter(|name| !name.is_empty()),
-            taints: worker.marks.taints.clone(),
-            containers: worker.marks.containers,
-            extended: worker.marks.extended.clone(),
+            taints: worker.attributes.taints.clone(),
+            containers: worker.attributes.containers_max,
+            extended: worker.attributes.extended_resources.clone(),
             ..NodeSpec::default()
         }
     }

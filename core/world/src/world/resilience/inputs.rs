@@ -6,7 +6,7 @@ use switchyard_base::clock::Duration;
 use switchyard_base::failure::Failure;
 use switchyard_base::ids::{NodeId, Seq};
 use switchyard_policies::heal::{Remedy, Signal};
-use switchyard_scenario::{Input, Setting, TimedCondition};
+use switchyard_scenario::{Input, ResilienceContext, TimedCondition};
 use switchyard_trace::trace::{AnySink, Incident, Part, Site};
 
 /// What happens later without being part of the script.
@@ -35,18 +35,20 @@ impl World {
     /// For inputs that have a [`Input::resilience_key`].
     #[inline(never)]
     pub(in crate::world) fn check_resilience(&self, input: &Input) -> Result<(), String> {
-        let setting = Setting {
+        let setting = ResilienceContext {
             has_end: self.setup.until.0 < u64::MAX,
             has_graph: self.setup.graph.is_some(),
             is_redundant: self.resilience.as_ref().is_some_and(|state| state.units.is_some()),
             workers: self.workers.len(),
-            is_worker: &|name| self.node(name).is_ok(),
+            is_worker: &|name| self.node_by_name(name).is_ok(),
         };
         setting.check_input(input).map_err(|problem| problem.to_string())?;
         match input {
             Input::Stall(TimedCondition { node, .. }) => self.check_input(&Input::Pause(node.clone())),
             Input::Warn(TimedCondition { node, .. }) => self.check_input(&Input::Crash(node.clone())),
-            Input::Cancel(class) => self.class(class).map(drop).ok_or_else(|| format!("there is no class {class:?}")),
+            Input::Cancel(class) => {
+                self.class_by_name(class).map(drop).ok_or_else(|| format!("there is no class {class:?}"))
+            }
             Input::SetErrors(_) => Ok(()),
             _ if self.active_policies.policies.is_changed_by(input) => Ok(()),
             _ => Err("this policy is in force already".to_owned()),
@@ -66,11 +68,11 @@ impl World {
             Input::SetBalance(policy) => return self.try_canary(policy, sink),
             Input::Stall(TimedCondition { node, length }) => {
                 self.on_input(&Input::Pause(node.clone()), cause, sink);
-                let paused = self.next.0.checked_sub(1).map(Seq);
+                let paused = self.next_seq.0.checked_sub(1).map(Seq);
                 self.defer(*length, Action::Input(Input::Resume(node.clone()).into()), paused);
             }
             Input::Warn(TimedCondition { node, length }) => {
-                let Ok(node) = self.node(node) else { return true };
+                let Ok(node) = self.node_by_name(node) else { return true };
                 let cause = self.emit_incident(
                     sink,
                     Site::Worker(node),
@@ -78,12 +80,12 @@ impl World {
                     Incident::FailurePredicted { node, after: *length },
                 );
                 self.defer(*length, self.worker_action(node, Input::Crash), cause);
-                self.signal(Signal::Warned(node), cause, sink);
+                self.signal_healers(Signal::Warned(node), cause, sink);
             }
             Input::Cancel(class) => {
-                let class = self.class(class);
+                let class = self.class_by_name(class);
                 // The newest first, so that none that waits at a guard is sent in the place of an older one.
-                let open = state!(self).requests.iter().rev().filter(|(_, request)| Some(request.order.class) == class);
+                let open = state!(self).requests.iter().rev().filter(|(_, request)| Some(request.spec.class) == class);
                 for request in open.map(|(id, _)| *id).collect::<Vec<_>>() {
                     self.give_up(request, Failure::Cancelled, sink);
                 }
@@ -121,7 +123,7 @@ impl World {
                 for node in (0..self.workers.len() as u16).map(NodeId) {
                     let record = self.ledger().node(node);
                     if record.down && !record.removed {
-                        self.signal(Signal::Down(node), cause, sink);
+                        self.signal_healers(Signal::Down(node), cause, sink);
                     }
                 }
             }

@@ -1,9 +1,9 @@
 //! The inner state of guards, admission rules and failure detectors. Pictures ask for it; it is no part of a view.
 
 use super::Resilience;
-use super::callers::Group;
+use super::callers::ClientGroup;
 use super::detection::Silence;
-use super::requests::Stage;
+use super::requests::AttemptStage;
 use crate::world::World;
 use switchyard_base::clock::{Duration, Time};
 use switchyard_base::ids::{ClassId, NodeId, TaskId};
@@ -18,7 +18,7 @@ use switchyard_policies::retry::Schedule;
 pub struct Clients<'a> {
     world: &'a World,
     state: &'a Resilience,
-    group: &'a Group,
+    group: &'a ClientGroup,
     source: usize,
 }
 
@@ -55,13 +55,13 @@ impl<'a> Clients<'a> {
 
     /// Requests that a guard lets wait.
     pub fn held(self) -> usize {
-        self.group.clients.iter().map(|caller| caller.held.len()).sum()
+        self.group.clients.iter().map(|caller| caller.held_requests.len()).sum()
     }
 
     /// Requests between a failed attempt and the next.
     pub fn backing_off(self) -> usize {
-        let own = self.state.requests.values().filter(|request| usize::from(request.order.who.source) == self.source);
-        own.filter(|request| request.attempts > 0 && request.live.is_empty()).count()
+        let own = self.state.requests.values().filter(|request| usize::from(request.spec.client.source) == self.source);
+        own.filter(|request| request.attempts > 0 && request.live_attempts.is_empty()).count()
     }
 
     /// The first client's guard at this place of the stack: its circuit and its level.
@@ -73,10 +73,10 @@ impl<'a> Clients<'a> {
 
     /// The level of the admission rule at this place of the stack, as their next attempt would find it.
     pub fn admission(self, place: usize) -> Option<[f64; 2]> {
-        let (world, priority) = (self.world, self.world.setup.sources.get(self.source)?.traits.priority);
+        let (world, priority) = (self.world, self.world.setup.sources.get(self.source)?.attributes.priority);
         let arrival =
             Arrival { now: world.now, queue: world.backlog_of(self.class(), self.nodes()), priority, draw: 1.0 };
-        self.state.layers.get(self.depth())?.get(place)?.1.level(&arrival)
+        self.state.admission_rules.get(self.depth())?.get(place)?.1.level(&arrival)
     }
 }
 
@@ -84,15 +84,17 @@ impl<'a> Clients<'a> {
 impl World {
     /// The clients of each source, where they wait for answers.
     pub fn clients(&self) -> impl Iterator<Item = Clients<'_>> {
-        let groups = self.resilience.iter().flat_map(|state| state.groups.iter().map(move |group| (state, group)));
+        let groups =
+            self.resilience.iter().flat_map(|state| state.client_groups.iter().map(move |group| (state, group)));
         groups.enumerate().map(|(source, (state, group))| Clients { world: self, state, group, source })
     }
 
     /// The attempts that were admitted and wait for a worker, the oldest first, each with its number at its request.
     pub fn waiting_attempts(&self) -> impl Iterator<Item = (TaskId, ClassId, u32)> {
-        let waits = |task| self.ledger().get(task).is_some() && self.tasks.get(task).is_some_and(|it| it.runs == 0);
+        let waits =
+            |task| self.ledger().get(task).is_some() && self.tasks.get(task).is_some_and(|it| it.running_count == 0);
         let attempts = self.resilience.iter().flat_map(|state| &state.attempts);
-        let waiting = attempts.filter(move |(task, attempt)| attempt.stage == Stage::Open && waits(**task));
+        let waiting = attempts.filter(move |(task, attempt)| attempt.stage == AttemptStage::Open && waits(**task));
         waiting.map(|(task, attempt)| (*task, attempt.class, attempt.number))
     }
 

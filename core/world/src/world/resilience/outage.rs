@@ -5,7 +5,7 @@
 //! errors. A second is one of outage when more than 10 % of its requests failed, and an outage goes on while requests are stalled and
 //! none is answered.
 
-use super::requests::{Request, Stage};
+use super::requests::{AttemptStage, Request};
 use super::{Resilience, state};
 use crate::view::TaskStatus;
 use crate::world::World;
@@ -97,33 +97,33 @@ impl World {
         let dispatcher = self.dispatcher();
         let is_faulty =
             |(worker, known): (&Worker, &NodeState)| known.active > 0 && worker.servers().any(|server| server.is_held);
-        state.groups.iter().any(|group| group.figures.retrying > 0)
+        state.client_groups.iter().any(|group| group.figures.retrying > 0)
             || self.is_control_down()
-            || !(dispatcher.parked.is_empty() && self.network.is_whole())
+            || !(dispatcher.parked.is_empty() && self.network.is_fault_free())
             || !self.has_working_node()
             || self.workers.iter().zip(dispatcher.nodes.iter()).any(is_faulty)
     }
 
     fn is_control_down(&self) -> bool {
-        self.plane.is_some() && !self.counts.available.is_on()
+        self.replicated_plane.is_some() && !self.counts.can_commit.is_on()
     }
 
     fn is_stuck(&self, state: &Resilience, request: &Request, retries: Retries) -> bool {
-        let has_failed = retries == Retries::Stuck && request.attempts as usize > request.live.len();
+        let has_failed = retries == Retries::Stuck && request.attempts as usize > request.live_attempts.len();
         let is_stuck = |task: &TaskId| {
             let Some(attempt) = state.attempts.get(task) else { return false };
             match attempt.child.and_then(|child| state.requests.get(&child)) {
                 Some(call) => self.is_stuck(state, call, retries),
                 None if self.is_cut(Site::Client(attempt.class), Site::Gateway) => true,
                 // Its reply is on the way.
-                None if attempt.stage != Stage::Open => retries == Retries::Stuck && attempt.failure.is_some(),
+                None if attempt.stage != AttemptStage::Open => retries == Retries::Stuck && attempt.failure.is_some(),
                 None => {
                     self.is_stranded(*task)
-                        || has_failed && self.tasks.get(*task).is_some_and(|it| it.runs == 0 && !it.in_io)
+                        || has_failed && self.tasks.get(*task).is_some_and(|it| it.running_count == 0 && !it.in_io)
                 }
             }
         };
-        (has_failed || !request.live.is_empty()) && request.live.iter().all(is_stuck)
+        (has_failed || !request.live_attempts.is_empty()) && request.live_attempts.iter().all(is_stuck)
     }
 
     /// True for a task that waits for a control plane, a worker or a container that is down or cut off.
@@ -157,5 +157,5 @@ impl World {
 /// The open outermost requests that were not found stalled, the oldest first.
 fn unmarked(state: &Resilience) -> impl Iterator<Item = (&RequestId, &Request)> {
     let later = state.requests.range(RequestId(state.tally.outages.first_unmarked)..);
-    later.filter(|(_, request)| !request.is_stalled && request.order.parent.is_none())
+    later.filter(|(_, request)| !request.is_stalled && request.spec.parent.is_none())
 }

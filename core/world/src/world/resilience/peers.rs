@@ -69,7 +69,7 @@ impl World {
     /// Where a member is, and whether it works.
     fn member_site(&self, member: usize) -> (Site, bool) {
         match member {
-            OBSERVER => match self.acting() {
+            OBSERVER => match self.acting_dispatcher() {
                 Some((control, _)) => (Site::Control(control), true),
                 None => (Site::Control(self.leader().unwrap_or(ReplicaId(0))), false),
             },
@@ -116,11 +116,11 @@ impl World {
 
     fn send_datagram(&mut self, members: [usize; 2], message: Message, cause: Option<Seq>, sink: &mut AnySink<'_>) {
         let sites @ [from, to] = members.map(|member| self.member_site(member).0);
-        let distance = self.setup.distance(self.region_of(from, None), self.region_of(to, None));
+        let distance = self.setup.region_latency(self.region_of(from, None), self.region_of(to, None));
         let Some(detection) = &mut state!(self).detection else { return };
         detection.messages += 1;
         let Datagrams { rng, next, .. } = &mut detection.datagrams;
-        let mut due = self.now + distance + self.network.transit(rng).unwrap_or_default();
+        let mut due = self.now + distance + self.network.sample_latency(rng).unwrap_or_default();
         let mut lost = self.network.draw_loss_with(rng);
         if let Some(way) = self.network.impairment(from, to) {
             due = due + Duration(rng.below(way.delay.0 + 1));
@@ -158,8 +158,10 @@ impl World {
             let Some(detection) = &mut state!(self).detection else { return };
             let Method::Peers(protocol) = &detection.detector.method else { return };
             let suspicion = protocol.suspicion(node.index() + 1, self.now);
-            detection.draw(node, self.now, suspicion);
-            let Some(member) = self.controls[control.index()].dispatcher.members.get_mut(node.index()) else { return };
+            detection.add_suspicion_point(node, self.now, suspicion);
+            let Some(member) = self.control_nodes[control.index()].dispatcher.liveness.get_mut(node.index()) else {
+                return;
+            };
             // The silence that the event tells counts from the last look without a doubt.
             if suspicion < 0.1 {
                 member.last_heard = self.now;

@@ -39,7 +39,7 @@ pub enum UnitState {
 }
 
 #[derive(Clone)]
-pub(super) struct Units {
+pub(super) struct RedundantUnits {
     pub spec: Redundancy,
     pub spare: Spare,
     pub all: Vec<Unit>,
@@ -81,7 +81,7 @@ pub(super) struct Domain {
     rng: Rng,
 }
 
-impl Units {
+impl RedundantUnits {
     /// Those that do not serve.
     pub fn idle(&self) -> impl Iterator<Item = NodeId> {
         (0..).zip(&self.all).filter(|(_, unit)| unit.role != Role::Serving).map(|(node, _)| NodeId(node))
@@ -107,11 +107,11 @@ impl World {
             _ if unit.broken.is_some() => UnitState::InRepair,
             _ => UnitState::Down,
         };
-        let zone = ZONE.iter().chain(&[REGION]).find_map(|label| worker.marks.labels.get(*label));
+        let zone = ZONE.iter().chain(&[REGION]).find_map(|label| worker.attributes.labels.get(*label));
         Some((state, zone.map(String::as_str)))
     }
 
-    fn units(&mut self) -> &mut Units {
+    fn units(&mut self) -> &mut RedundantUnits {
         state!(self).units.as_mut().expect("only redundancy sets these timers")
     }
 
@@ -131,9 +131,9 @@ impl World {
             );
         }
         for (place, domain) in (0..).zip(&mut domains) {
-            self.set_timer_at(self.now + exponential(&mut domain.rng, domain.mttf), Timer::Domain(place));
+            self.set_timer_at(self.now + exponential(&mut domain.rng, domain.mttf), Timer::FailureDomain(place));
         }
-        state!(self).units = Some(Units {
+        state!(self).units = Some(RedundantUnits {
             spec,
             spare,
             all,
@@ -160,7 +160,7 @@ impl World {
             let mut by_label: BTreeMap<_, Vec<_>> = BTreeMap::new();
             for (node, worker) in (0..).zip(&self.workers) {
                 by_label
-                    .entry(labels.iter().find_map(|label| worker.marks.labels.get(*label)))
+                    .entry(labels.iter().find_map(|label| worker.attributes.labels.get(*label)))
                     .or_default()
                     .push(NodeId(node));
             }
@@ -170,7 +170,7 @@ impl World {
     }
 
     pub(super) fn on_failure_timer(&mut self, node: NodeId, sink: &mut AnySink<'_>) {
-        let Units { spec, spare, all, unrepaired, busy_crews, .. } = self.units();
+        let RedundantUnits { spec, spare, all, unrepaired, busy_crews, .. } = self.units();
         let is_quiescent =
             !spec.fails_while_down && unrepaired.len() + (*busy_crews + spec.needed) as usize > all.len();
         let unit = &mut all[node.index()];
@@ -213,7 +213,7 @@ impl World {
         let incident = Incident::CommonFailure { units: nodes.len() as u32 };
         let cause = if down { self.emit_incident(sink, Site::Gateway, None, incident) } else { None };
         nodes.into_iter().for_each(|node| self.switch_unit(node, cause, sink));
-        self.set_timer_at(self.now + next, Timer::Domain(place));
+        self.set_timer_at(self.now + next, Timer::FailureDomain(place));
     }
 
     /// Crashes or restarts a worker, as its own state and that of its domains have it.
@@ -233,7 +233,7 @@ impl World {
             if worker.is_healthy() && wanted > 0 {
                 wanted -= 1;
             } else if let Role::TakingOver(timer, _) = std::mem::replace(&mut unit.role, Role::Idle) {
-                self.pending.cancel(timer);
+                self.event_queue.cancel(timer);
             } else {
                 units.last_failure = now;
             }

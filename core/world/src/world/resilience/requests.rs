@@ -3,10 +3,10 @@
 //! Each attempt is a task of its own, and the ledger completes each task once. So a request that is retried after a timeout may
 //! be worked on twice, as it is by a server that does not remember the ids of requests.
 
-use super::callers::{ClientId, Draw};
+use super::callers::{ClientId, DrawPurpose};
 use super::{Resilience, Timer, state};
 use crate::world::World;
-use crate::world::network::message::Body;
+use crate::world::network::message::MessageBody;
 use crate::world::setup::TaskAttributes;
 use switchyard_base::clock::{Duration, Time};
 use switchyard_base::failure::Failure;
@@ -19,30 +19,30 @@ use switchyard_trace::trace::{AnySink, Incident, Site};
 
 /// What a client asks for.
 #[derive(Clone, Copy)]
-pub(super) struct Order {
-    pub who: ClientId,
+pub(super) struct RequestSpec {
+    pub client: ClientId,
     /// Seeds its draws.
     pub key: u64,
     pub class: ClassId,
     /// That of the first attempt. Later ones draw theirs anew, where the source draws.
     pub work: Duration,
-    pub traits: TaskAttributes,
-    pub listed: Option<(u16, u32)>,
+    pub attributes: TaskAttributes,
+    pub listed_position: Option<(u16, u32)>,
     /// The attempt of the layer before that waits for it.
     pub parent: Option<TaskId>,
     /// Whether its client thinks afterwards, and asks again.
-    pub thinks: bool,
+    pub is_closed_loop: bool,
 }
 
 #[derive(Clone)]
 pub(super) struct Request {
-    pub order: Order,
+    pub spec: RequestSpec,
     pub began: Time,
     pub is_stalled: bool,
     deadline: Time,
     pub attempts: u32,
     /// The attempts that the client waits for.
-    pub live: Vec<TaskId>,
+    pub live_attempts: Vec<TaskId>,
     retrying: bool,
     last_delay: Option<f64>,
     /// For the next attempt, or for the end of a wait at a guard.
@@ -55,7 +55,7 @@ pub(super) struct Request {
 #[derive(Clone, Copy)]
 pub(super) struct Attempt {
     pub request: RequestId,
-    pub who: ClientId,
+    pub client: ClientId,
     pub class: ClassId,
     pub key: u64,
     pub number: u32,
@@ -63,20 +63,20 @@ pub(super) struct Attempt {
     /// The deadline that the server knows of.
     pub deadline: Time,
     timeout: TimerId,
-    pub expiry: TimerId,
+    pub expiry_timer: TimerId,
     pub awaited: bool,
-    pub stage: Stage,
+    pub stage: AttemptStage,
     /// What the reply says.
     pub failure: Option<Failure>,
     /// The work on it, with that on its successful call.
-    pub worked: Duration,
+    pub work_done: Duration,
     pub child: Option<RequestId>,
     pub cause: Option<Seq>,
 }
 
 /// How far the server is with an attempt.
 #[derive(Clone, Copy, PartialEq, Eq)]
-pub(super) enum Stage {
+pub(super) enum AttemptStage {
     Open,
     /// The ledger has its end.
     Recorded,
@@ -85,7 +85,7 @@ pub(super) enum Stage {
 }
 
 impl Attempt {
-    pub fn draw(&self, purpose: Draw) -> Rng {
+    pub fn rng_for(&self, purpose: DrawPurpose) -> Rng {
         purpose.of(self.key, self.number)
     }
 }
@@ -94,7 +94,7 @@ impl Resilience {
     fn count_retry(&mut self, id: RequestId) {
         if let Some(request) = self.requests.get_mut(&id).filter(|request| !request.retrying) {
             request.retrying = true;
-            let who = request.order.who;
+            let who = request.spec.client;
             self.caller(who).view.retrying += 1;
             self.group(who).figures.retrying += 1;
         }
@@ -103,29 +103,29 @@ impl Resilience {
 
 impl World {
     /// `limit` is the deadline that the layer before has passed on.
-    pub(super) fn begin(&mut self, order: Order, limit: Time, cause: Option<Seq>, sink: &mut AnySink<'_>) {
+    pub(super) fn begin_request(&mut self, spec: RequestSpec, limit: Time, cause: Option<Seq>, sink: &mut AnySink<'_>) {
         let state = state!(self);
         let id = RequestId(state.next_request);
         state.next_request += 1;
-        state.count_request(&order, self.now);
+        state.count_request(&spec, self.now);
         let own = self.active_policies.policies.client.and_then(|client| client.deadline);
         let deadline = own.map_or(limit, |own| limit.min(self.now + own));
         let request = Request {
-            order,
+            spec,
             began: self.now,
             is_stalled: false,
             deadline,
             attempts: 0,
-            live: Vec::new(),
+            live_attempts: Vec::new(),
             retrying: false,
             last_delay: None,
             timer: TimerId::NONE,
             deadline_timer: self.set_timer_at(deadline, Timer::GiveUp(id, Failure::Deadline)),
             cause: self.emit_incident(
                 sink,
-                Site::Client(order.class),
+                Site::Client(spec.class),
                 cause,
-                Incident::RequestStarted { request: id, client: order.who.number },
+                Incident::RequestStarted { request: id, client: spec.client.number },
             ),
         };
         state!(self).requests.insert(id, request);
@@ -136,34 +136,36 @@ impl World {
     pub(super) fn set_request_timer(&mut self, id: RequestId, at: Time, due: Timer) {
         let timer = self.set_timer_at(at, due);
         if let Some(request) = state!(self).requests.get_mut(&id) {
-            self.pending.cancel(std::mem::replace(&mut request.timer, timer));
+            self.event_queue.cancel(std::mem::replace(&mut request.timer, timer));
         }
     }
 
     /// Asks the guards, and sends the next attempt if they permit it. A request that waits already keeps its place.
     pub(super) fn try_attempt(&mut self, id: RequestId, sink: &mut AnySink<'_>) {
         let state = state!(self);
-        let Some(&Request { order, attempts, cause, deadline, ref live, .. }) = state.requests.get(&id) else { return };
-        let hedged = !live.is_empty();
+        let Some(&Request { spec, attempts, cause, deadline, ref live_attempts, .. }) = state.requests.get(&id) else {
+            return;
+        };
+        let hedged = !live_attempts.is_empty();
         if self.now >= deadline {
             return self.end_request(id, Err((Failure::Deadline, None)), cause, sink);
         }
-        let caller = state.caller(order.who);
-        let waited = caller.held.remove(&id);
-        let held = if waited { 0 } else { caller.held.len() as u32 };
+        let caller = state.caller(spec.client);
+        let waited = caller.held_requests.remove(&id);
+        let held = if waited { 0 } else { caller.held_requests.len() as u32 };
         let call = Call { now: self.now, retry: attempts > 0, held, ..caller.load };
         let (permit, guard) = caller.permit(&call);
-        self.emit_circuit(order.who, cause, sink);
+        self.emit_circuit(spec.client, cause, sink);
         match permit {
             Permit::Send => self.send_attempt(id, &call, sink),
             _ if hedged => {}
             Permit::Refuse(reason) => self.end_request(id, Err((reason, Some(guard))), cause, sink),
             Permit::Wait(longest) => {
-                state!(self).caller(order.who).held.insert(id);
+                state!(self).caller(spec.client).held_requests.insert(id);
                 if !waited {
                     self.emit_incident(
                         sink,
-                        Site::Client(order.class),
+                        Site::Client(spec.class),
                         cause,
                         Incident::RequestHeld { request: id, guard },
                     );
@@ -177,11 +179,11 @@ impl World {
         let (state, now) = (state!(self), self.now);
         let Some(request) = state.requests.get_mut(&id) else { return };
         request.attempts += 1;
-        let Request { order, attempts: number, mut cause, .. } = *request;
-        let (site, hedged) = (Site::Client(order.class), !request.live.is_empty());
-        state.count_attempt(&order, now);
-        state.caller(order.who).guards.iter_mut().for_each(|guard| guard.1.on_sent(call));
-        let retry = state.group(order.who).retry;
+        let Request { spec, attempts: number, mut cause, .. } = *request;
+        let (site, hedged) = (Site::Client(spec.class), !request.live_attempts.is_empty());
+        state.count_attempt(&spec, now);
+        state.caller(spec.client).guards.iter_mut().for_each(|guard| guard.1.on_sent(call));
+        let retry = state.group(spec.client).retry;
         if call.retry {
             state.count_retry(id);
             cause = self.emit_incident(
@@ -193,15 +195,15 @@ impl World {
         }
         if self.network.is_dead(site, Site::Gateway) {
             let ended = Ended { sent: now, now, ok: false, in_flight: call.in_flight + 1 };
-            state!(self).caller(order.who).guards.iter_mut().for_each(|guard| guard.1.on_ended(&ended));
+            state!(self).caller(spec.client).guards.iter_mut().for_each(|guard| guard.1.on_ended(&ended));
             return self.on_attempt_failed(id, None, Failure::Unreachable, cause, sink);
         }
         let next_copy = retry.hedge.filter(|_| number < retry.attempts);
         self.set_request_timer(id, next_copy.map_or(Time::NEVER, |delay| now + delay), Timer::Attempt(id));
         self.open_attempt(id, cause);
-        let service = state!(self).group(order.who).spec.service.as_ref().filter(|_| call.retry);
-        let work = service.map_or(order.work, |service| service.sample(&mut Draw::Work.of(order.key, number)));
-        self.submit(order.class, work, order.traits, order.listed, cause, sink);
+        let service = state!(self).group(spec.client).spec.service.as_ref().filter(|_| call.retry);
+        let work = service.map_or(spec.work, |service| service.sample(&mut DrawPurpose::Work.of(spec.key, number)));
+        self.submit(spec.class, work, spec.attributes, spec.listed_position, cause, sink);
     }
 
     /// Books the next task as an attempt. It has to come first: without latency a task is served while it is submitted.
@@ -209,8 +211,8 @@ impl World {
         let (state, task, client) =
             (state!(self), self.tasks.next_id(), self.active_policies.policies.client.unwrap_or_default());
         let Some(request) = state.requests.get_mut(&id) else { return };
-        request.live.push(task);
-        let Request { order: Order { who, class, key, .. }, attempts: number, deadline, .. } = *request;
+        request.live_attempts.push(task);
+        let Request { spec: RequestSpec { client: who, class, key, .. }, attempts: number, deadline, .. } = *request;
         let load = &mut state.caller(who).load;
         load.in_flight += 1;
         load.unanswered += 1;
@@ -219,18 +221,18 @@ impl World {
             state.group(who).spec.timeout.or(client.timeout).map_or(Time::NEVER, |timeout| self.now + timeout);
         let attempt = Attempt {
             request: id,
-            who,
+            client: who,
             class,
             key,
             number,
             sent: self.now,
             deadline: if client.propagate { deadline.min(timeout) } else { Time::NEVER },
             timeout: self.set_timer_at(timeout, Timer::Timeout(task)),
-            expiry: TimerId::NONE,
+            expiry_timer: TimerId::NONE,
             awaited: true,
-            stage: Stage::Open,
+            stage: AttemptStage::Open,
             failure: None,
-            worked: Duration::ZERO,
+            work_done: Duration::ZERO,
             child: None,
             cause,
         };
@@ -243,11 +245,11 @@ impl World {
         let attempt = state.attempts.get_mut(&task).filter(|attempt| attempt.awaited)?;
         attempt.awaited = false;
         let attempt = *attempt;
-        self.pending.cancel(attempt.timeout);
+        self.event_queue.cancel(attempt.timeout);
         if let Some(request) = state.requests.get_mut(&attempt.request) {
-            request.live.retain(|other| *other != task);
+            request.live_attempts.retain(|other| *other != task);
         }
-        let caller = state.caller(attempt.who);
+        let caller = state.caller(attempt.client);
         for (_, guard) in &mut caller.guards {
             match ok {
                 Some(ok) => {
@@ -264,11 +266,11 @@ impl World {
     /// The same without a reply: it is `late`, or not needed any more, which is always cancelled.
     fn abandon(&mut self, task: TaskId, late: bool, sink: &mut AnySink<'_>) -> Option<Attempt> {
         let attempt = self.stop_waiting(task, late.then_some(false))?;
-        if late && attempt.stage == Stage::Open {
+        if late && attempt.stage == AttemptStage::Open {
             self.signal_answer(task, false, attempt.cause, sink);
         }
         if !late || self.active_policies.policies.client.is_some_and(|client| client.cancel) {
-            self.send(Site::Client(attempt.class), Site::Gateway, Body::Cancel { task }, attempt.cause, sink);
+            self.send(Site::Client(attempt.class), Site::Gateway, MessageBody::Cancel { task }, attempt.cause, sink);
         }
         Some(attempt)
     }
@@ -276,13 +278,13 @@ impl World {
     pub(super) fn on_timeout(&mut self, task: TaskId, sink: &mut AnySink<'_>) {
         let Some(attempt) = self.abandon(task, true, sink) else { return };
         self.on_attempt_failed(attempt.request, Some(task), Failure::Timeout, attempt.cause, sink);
-        self.wake(attempt.who, sink);
+        self.wake_held_requests(attempt.client, sink);
     }
 
     /// A reply is at its client. It is read in a step of its own, as it may arrive in the midst of a dispatcher's decision.
     #[inline(never)]
-    pub(in crate::world) fn on_client_message(&mut self, body: &Body, cause: Option<Seq>) {
-        if let Body::Reply { task } = *body
+    pub(in crate::world) fn on_client_message(&mut self, body: &MessageBody, cause: Option<Seq>) {
+        if let MessageBody::Reply { task } = *body
             && let Some(attempt) = state!(self).attempts.get_mut(&task)
         {
             attempt.cause = cause;
@@ -291,7 +293,7 @@ impl World {
     }
 
     pub(super) fn on_reply(&mut self, task: TaskId, sink: &mut AnySink<'_>) {
-        let Some(&Attempt { request, who, class, awaited, failure, worked, cause, .. }) =
+        let Some(&Attempt { request, client, class, awaited, failure, work_done, cause, .. }) =
             state!(self).attempts.get(&task)
         else {
             return;
@@ -299,17 +301,17 @@ impl World {
         self.stop_waiting(task, Some(failure.is_none()));
         let state = state!(self);
         state.attempts.remove(&task);
-        state.caller(who).load.unanswered -= 1;
-        if (!awaited || failure.is_some()) && !worked.is_zero() {
-            state.tally.wasted += worked;
-            self.emit_incident(sink, Site::Client(class), cause, Incident::WorkWasted { task, work: worked });
+        state.caller(client).load.unanswered -= 1;
+        if (!awaited || failure.is_some()) && !work_done.is_zero() {
+            state.tally.wasted += work_done;
+            self.emit_incident(sink, Site::Client(class), cause, Incident::WorkWasted { task, work: work_done });
         }
         match failure {
             _ if !awaited => {}
             Some(reason) => self.on_attempt_failed(request, Some(task), reason, cause, sink),
-            None => self.end_request(request, Ok((task, worked)), cause, sink),
+            None => self.end_request(request, Ok((task, work_done)), cause, sink),
         }
-        self.wake(who, sink);
+        self.wake_held_requests(client, sink);
     }
 
     fn on_attempt_failed(
@@ -320,24 +322,24 @@ impl World {
         cause: Option<Seq>,
         sink: &mut AnySink<'_>,
     ) {
-        let Some(&Request { order, .. }) = state!(self).requests.get(&id) else { return };
+        let Some(&Request { spec, .. }) = state!(self).requests.get(&id) else { return };
         let cause = self.emit_incident(
             sink,
-            Site::Client(order.class),
+            Site::Client(spec.class),
             cause,
             Incident::AttemptFailed { request: id, task, reason },
         );
-        self.emit_circuit(order.who, cause, sink);
+        self.emit_circuit(spec.client, cause, sink);
         let state = state!(self);
-        let group = &mut state.groups[usize::from(order.who.source)];
+        let group = &mut state.client_groups[usize::from(spec.client.source)];
         let Some(request) = state.requests.get_mut(&id) else { return };
         let turn = Turn {
             retry: request.attempts,
             previous: request.last_delay,
-            draw: Draw::Jitter.of(order.key, request.attempts).unit(),
+            draw: DrawPurpose::Jitter.of(spec.key, request.attempts).unit(),
         };
         let left = request.deadline.since(self.now).0 as f64;
-        request.last_delay = match &mut group.delays {
+        request.last_delay = match &mut group.retry_script {
             _ if !reason.is_retried() => None,
             Some(delays) => delays.delay(turn, left),
             None => group.retry.delay(turn, left),
@@ -348,15 +350,15 @@ impl World {
                 state.count_retry(id);
                 self.set_request_timer(id, self.now + Duration(delay as u64), Timer::Attempt(id));
             }
-            None if request.live.is_empty() => self.end_request(id, Err((reason, None)), cause, sink),
+            None if request.live_attempts.is_empty() => self.end_request(id, Err((reason, None)), cause, sink),
             None => {}
         }
     }
 
     pub(super) fn give_up(&mut self, id: RequestId, reason: Failure, sink: &mut AnySink<'_>) {
-        let Some(&Request { order, cause, .. }) = state!(self).requests.get(&id) else { return };
+        let Some(&Request { spec, cause, .. }) = state!(self).requests.get(&id) else { return };
         self.end_request(id, Err((reason, None)), cause, sink);
-        self.wake(order.who, sink);
+        self.wake_held_requests(spec.client, sink);
     }
 
     /// With the attempt that answered and its work, or with the reason and the guard that refused.
@@ -368,36 +370,36 @@ impl World {
         sink: &mut AnySink<'_>,
     ) {
         let Some(request) = state!(self).requests.remove(&id) else { return };
-        let (order, attempts, latency) = (request.order, request.attempts, self.now.since(request.began));
-        self.pending.cancel(request.timer);
-        self.pending.cancel(request.deadline_timer);
+        let (order, attempts, latency) = (request.spec, request.attempts, self.now.since(request.began));
+        self.event_queue.cancel(request.timer);
+        self.event_queue.cancel(request.deadline_timer);
         let incident = match outcome {
             Ok((task, _)) => Incident::RequestAnswered { request: id, task, attempts, latency },
             Err((reason, guard)) => Incident::RequestFailed { request: id, reason, attempts, guard },
         };
         let cause = self.emit_incident(sink, Site::Client(order.class), cause, incident);
         let outcome = outcome.map(|answer| answer.1).map_err(|refusal| refusal.0);
-        for task in request.live {
+        for task in request.live_attempts {
             self.abandon(task, outcome == Err(Failure::Deadline), sink);
         }
-        self.emit_circuit(order.who, cause, sink);
+        self.emit_circuit(order.client, cause, sink);
         let state = state!(self);
-        state.caller(order.who).held.remove(&id);
-        state.count_end(order.who, request.retrying, outcome.is_ok());
+        state.caller(order.client).held_requests.remove(&id);
+        state.count_end(order.client, request.retrying, outcome.is_ok());
         state.tally.outages.stalled -= u64::from(request.is_stalled);
         match order.parent {
             Some(parent) => self.on_call_ended(parent, outcome.ok(), cause, sink),
-            None => state.tally.end(self.now, latency, outcome, cause),
+            None => state.tally.record_end(self.now, latency, outcome, cause),
         }
-        if order.thinks {
-            self.think(order.who, self.now);
+        if order.is_closed_loop {
+            self.start_think_time(order.client, self.now);
         }
     }
 
     /// A place may have become free: the requests that wait at a client ask again, the oldest first.
-    fn wake(&mut self, who: ClientId, sink: &mut AnySink<'_>) {
+    fn wake_held_requests(&mut self, who: ClientId, sink: &mut AnySink<'_>) {
         let mut asked = None;
-        while let Some(&first) = state!(self).caller(who).held.first().filter(|first| asked != Some(**first)) {
+        while let Some(&first) = state!(self).caller(who).held_requests.first().filter(|first| asked != Some(**first)) {
             asked = Some(first);
             self.try_attempt(first, sink);
         }

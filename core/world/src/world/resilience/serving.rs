@@ -4,14 +4,14 @@
 //! the ledger, and its reply follows from that record. Marks are known everywhere at once; the messages that bring a task back
 //! and the reply cross the network.
 
-use super::callers::Draw;
-use super::requests::{Attempt, Stage};
-use super::tally::Line;
+use super::callers::DrawPurpose;
+use super::requests::{Attempt, AttemptStage};
+use super::tally::TrendLine;
 use super::{Timer, state};
 use crate::view::TaskStatus;
 use crate::world::World;
-use crate::world::elastic::Read;
-use crate::world::network::message::{Body, Stopped};
+use crate::world::elastic::ShardRead;
+use crate::world::network::message::{MessageBody, ReturnReason};
 use crate::world::scheduler::route::{Host, Route};
 use crate::world::workers::server::ServerId;
 use std::sync::Arc;
@@ -24,7 +24,7 @@ use switchyard_scenario::Input;
 use switchyard_trace::trace::{AnySink, Incident, RejectReason, Rule, Site};
 
 /// Admission rules with their places in the table.
-pub(super) type Rules = Vec<(u8, Box<dyn Admitter>)>;
+pub(super) type AdmissionRules = Vec<(u8, Box<dyn Admitter>)>;
 
 /// What is noted of a task beside the ledger.
 #[derive(Clone, Copy, Default)]
@@ -42,29 +42,29 @@ pub(super) struct TaskFlags {
 impl World {
     pub(super) fn install_admission(&mut self) {
         let state = state!(self);
-        let layers = state.groups.iter().map(|group| group.spec.depth + 1).max().unwrap_or(0);
-        state.layers = vec![self.active_policies.policies.admit.build(); layers];
+        let layers = state.client_groups.iter().map(|group| group.spec.depth + 1).max().unwrap_or(0);
+        state.admission_rules = vec![self.active_policies.policies.admit.build(); layers];
     }
 
     /// `None` for a task that has ended.
     pub(super) fn flags_mut(&mut self, task: TaskId) -> Option<&mut TaskFlags> {
-        self.tasks.get(task).filter(|known| known.ended.is_none())?;
-        Some(state!(self).flags.entry(task).or_default())
+        self.tasks.get(task).filter(|known| known.ended_at.is_none())?;
+        Some(state!(self).task_flags.entry(task).or_default())
     }
 
-    fn dropped(&self, task: TaskId) -> Option<(Failure, Option<Seq>)> {
-        self.resilience.as_ref()?.flags.get(&task)?.dropped
+    fn drop_reason(&self, task: TaskId) -> Option<(Failure, Option<Seq>)> {
+        self.resilience.as_ref()?.task_flags.get(&task)?.dropped
     }
 
     /// True for an attempt that its client has withdrawn.
     pub(in crate::world) fn is_cancelled(&self, task: TaskId) -> bool {
-        self.dropped(task).is_some_and(|(reason, _)| reason == Failure::Cancelled)
+        self.drop_reason(task).is_some_and(|(reason, _)| reason == Failure::Cancelled)
     }
 
     /// How many attempts have not ended although their clients wait for them no more.
     pub(in crate::world) fn abandoned_count(&self) -> u64 {
         let attempts = self.resilience.iter().flat_map(|state| state.attempts.values());
-        attempts.filter(|attempt| !attempt.awaited && attempt.stage == Stage::Open).count() as u64
+        attempts.filter(|attempt| !attempt.awaited && attempt.stage == AttemptStage::Open).count() as u64
     }
 
     /// True when a worker is ejected, a spare, or not among those of the task's source.
@@ -74,7 +74,7 @@ impl World {
     }
 
     pub(in crate::world) fn is_barred(&self, node: NodeId) -> bool {
-        self.resilience.as_ref().is_some_and(|state| state.barred().any(|barred| barred == node))
+        self.resilience.as_ref().is_some_and(|state| state.barred_workers().any(|barred| barred == node))
     }
 
     /// `admit` is the admission rule that decided it, if one did. The first reason stands.
@@ -100,7 +100,7 @@ impl World {
         let group = self
             .resilience
             .as_ref()
-            .and_then(|state| state.groups.get(usize::from(state.attempts.get(&task)?.who.source)));
+            .and_then(|state| state.client_groups.get(usize::from(state.attempts.get(&task)?.client.source)));
         group.map_or(&[], |group| &group.spec.nodes)
     }
 
@@ -112,7 +112,7 @@ impl World {
     /// The same for a class on these workers; none stands for all.
     pub(super) fn backlog_of(&self, class: ClassId, workers: &[NodeId]) -> u32 {
         let waiting =
-            |node: &NodeId| self.workers[node.index()].own.queue.len() + self.workers[node.index()].inbox.len();
+            |node: &NodeId| self.workers[node.index()].own_server.queue.len() + self.workers[node.index()].inbox.len();
         match workers {
             _ if self.endpoints_of(class).is_some() => self.waiting_requests(Some(class)),
             [] if self.flow.blocked() == 0 && !self.is_elastic() => self.tally().waiting as u32,
@@ -132,23 +132,30 @@ impl World {
         let mut up = own.iter().copied().chain(all).filter(is_up).peekable();
         match up.peek() {
             None => Some(Failure::Unreachable),
-            Some(_) => up.all(|node| state.barred().any(|barred| barred == node)).then_some(Failure::Ejected),
+            Some(_) => up.all(|node| state.barred_workers().any(|barred| barred == node)).then_some(Failure::Ejected),
         }
     }
 
     /// A client's message is at the gateway.
     #[inline(never)]
-    pub(in crate::world) fn on_gateway_message(&mut self, body: &Body, cause: Option<Seq>, sink: &mut AnySink<'_>) {
+    pub(in crate::world) fn on_gateway_message(
+        &mut self,
+        body: &MessageBody,
+        cause: Option<Seq>,
+        sink: &mut AnySink<'_>,
+    ) {
         match *body {
-            Body::Submit { task } => match self.admission(task, cause) {
+            MessageBody::Submit { task } => match self.admission(task, cause) {
                 Ok(0.0) => self.on_submit(ReplicaId(0), task, cause, sink),
-                Ok(delay) => drop(self.set_timer_at(self.now + Duration(delay.ceil() as u64), Timer::Release(task))),
+                Ok(delay) => {
+                    self.set_timer_at(self.now + Duration(delay.ceil() as u64), Timer::GatewayRelease(task));
+                }
                 Err(refusal) => {
                     let cause = self.drop_task(Site::Gateway, task, refusal, cause, sink);
                     self.on_submit(ReplicaId(0), task, cause, sink);
                 }
             },
-            Body::Cancel { task } => {
+            MessageBody::Cancel { task } => {
                 if let Some(child) = state!(self).attempts.get(&task).and_then(|attempt| attempt.child) {
                     self.set_timer_at(self.now, Timer::GiveUp(child, Failure::Cancelled));
                 }
@@ -163,20 +170,20 @@ impl World {
     fn admission(&mut self, task: TaskId, cause: Option<Seq>) -> Result<f64, (Failure, Option<u8>)> {
         let Some(attempt) = state!(self).attempts.get_mut(&task) else { return Ok(0.0) };
         attempt.cause = cause;
-        let (who, mut rng) = (attempt.who, attempt.draw(Draw::Admission));
+        let (who, mut rng) = (attempt.client, attempt.rng_for(DrawPurpose::Admission));
         if let Some(reason) = self.connect_failure(task) {
             return Err((reason, None));
         }
-        let (queue, priority) = (self.backlog(task), self.tasks.get(task).map_or(0, |task| task.traits.priority));
+        let (queue, priority) = (self.backlog(task), self.tasks.get(task).map_or(0, |task| task.attributes.priority));
         let state = state!(self);
         let depth = state.group(who).spec.depth;
-        state.layers[depth].iter_mut().try_fold(0.0, |delay: f64, (place, rule)| {
+        state.admission_rules[depth].iter_mut().try_fold(0.0, |delay: f64, (place, rule)| {
             let arrival = Arrival { now: self.now, queue, priority, draw: rng.unit() };
             rule.admit(&arrival).map(|own| delay.max(own)).map_err(|reason| (reason, Some(*place)))
         })
     }
 
-    pub(super) fn on_release(&mut self, task: TaskId, sink: &mut AnySink<'_>) {
+    pub(super) fn on_gateway_release(&mut self, task: TaskId, sink: &mut AnySink<'_>) {
         let cause = state!(self).attempts.get(&task).and_then(|attempt| attempt.cause);
         self.on_submit(ReplicaId(0), task, cause, sink);
     }
@@ -184,7 +191,7 @@ impl World {
     /// Recalls a task from its worker, if it has one and a dispatcher is at work.
     pub(super) fn recall_task(&mut self, task: TaskId, cause: Option<Seq>, sink: &mut AnySink<'_>) {
         if let Some(control) = self.serving_control()
-            && let Some(&record) = self.controls[control.index()].ledger.get(task)
+            && let Some(&record) = self.control_nodes[control.index()].ledger.get(task)
             && let (Some(TaskStatus::Assigned), Some(node)) = (record.status, record.node)
         {
             self.recall(control, node, task, record.attempt, cause, sink);
@@ -199,7 +206,7 @@ impl World {
         task: TaskId,
         sink: &mut AnySink<'_>,
     ) -> bool {
-        let Some((_, cause)) = self.dropped(task) else { return false };
+        let Some((_, cause)) = self.drop_reason(task) else { return false };
         self.reject(control, task, RejectReason::Dropped, cause, sink);
         true
     }
@@ -207,8 +214,8 @@ impl World {
     /// Takes ejected workers and spares out of a dispatcher's choice. A new leader, or a worker's return, has put them in.
     #[inline(never)]
     pub(in crate::world) fn apply_bars(&mut self, control: ReplicaId) {
-        for node in state!(self).barred() {
-            if let Some(known) = self.controls[control.index()].dispatcher.nodes.get_mut(node.index()) {
+        for node in state!(self).barred_workers() {
+            if let Some(known) = self.control_nodes[control.index()].dispatcher.nodes.get_mut(node.index()) {
                 known.up = false;
             }
         }
@@ -216,10 +223,10 @@ impl World {
 
     pub(super) fn lift_bar(&mut self, node: NodeId) {
         self.counts.last_change_at = self.now;
-        for control in &mut self.controls {
+        for control in &mut self.control_nodes {
             if let Some(known) = control.dispatcher.nodes.get_mut(node.index()) {
                 known.up = control.ledger.node(node).accepts();
-                control.dispatcher.may_have_capacity();
+                control.dispatcher.note_possible_capacity();
             }
         }
     }
@@ -227,12 +234,12 @@ impl World {
     /// As long as one eligible candidate stays, takes out those that have a copy of the task or that it migrates from.
     #[inline(never)]
     pub(in crate::world) fn avoid_copies(&mut self, control: ReplicaId, task: TaskId, mut route: Option<&mut Route>) {
-        let (state, control) = (state!(self), &mut self.controls[control.index()]);
+        let (state, control) = (state!(self), &mut self.control_nodes[control.index()]);
         let request = state.attempts.get(&task).and_then(|attempt| state.requests.get(&attempt.request));
-        let copies = request.into_iter().flat_map(|request| &request.live).filter(|copy| **copy != task);
+        let copies = request.into_iter().flat_map(|request| &request.live_attempts).filter(|copy| **copy != task);
         let taken =
             copies.filter_map(|copy| Some((control.ledger.get(*copy)?.node?, self.tasks.get(*copy)?.container)));
-        let left = state.flags.get_mut(&task).and_then(|mark| Some((mark.avoids.take()?, None)));
+        let left = state.task_flags.get_mut(&task).and_then(|mark| Some((mark.avoids.take()?, None)));
         for (node, container) in taken.chain(left) {
             let (candidates, hosts): (_, &[Host]) = match &mut route {
                 Some(route) => (&mut route.candidates, &route.hosts),
@@ -253,27 +260,27 @@ impl World {
     pub(in crate::world) fn try_decline(&mut self, id: ServerId, item: &Item, sink: &mut AnySink<'_>) -> bool {
         // What the queue compared belongs to the start, not to the events of a drop.
         let (node, task, compared) = (id.node, item.task, std::mem::take(&mut self.candidates));
-        if self.is_elastic() && self.dropped(task).is_none() {
+        if self.is_elastic() && self.drop_reason(task).is_none() {
             match self.read_shard(node, task, sink) {
-                Read::Served => {}
-                Read::Failed => drop(self.drop_task(Site::Worker(node), task, (Failure::Error, None), None, sink)),
-                Read::Misdirected(cause) => {
-                    self.send_back(id, item, Stopped::Dropped, cause, sink);
+                ShardRead::Served => {}
+                ShardRead::Failed => drop(self.drop_task(Site::Worker(node), task, (Failure::Error, None), None, sink)),
+                ShardRead::Misdirected(cause) => {
+                    self.send_back(id, item, ReturnReason::Dropped, cause, sink);
                     return true;
                 }
             }
         }
-        if let Some(&attempt) = state!(self).attempts.get(&task).filter(|attempt| attempt.stage == Stage::Open)
-            && self.dropped(task).is_none()
+        if let Some(&attempt) = state!(self).attempts.get(&task).filter(|attempt| attempt.stage == AttemptStage::Open)
+            && self.drop_reason(task).is_none()
             && let Err(refusal) = self.check_attempt(id, item, &attempt)
         {
             self.drop_task(Site::Worker(node), task, refusal, attempt.cause, sink);
         }
-        let Some((_, cause)) = self.dropped(task) else {
+        let Some((_, cause)) = self.drop_reason(task) else {
             self.candidates = compared;
             return false;
         };
-        self.send_back(id, item, Stopped::Dropped, cause, sink);
+        self.send_back(id, item, ReturnReason::Dropped, cause, sink);
         true
     }
 
@@ -286,46 +293,47 @@ impl World {
         // Workers and containers are both numbered from 0, so their queues take turns.
         let number = self.replica_at(id).map_or(2 * node.index(), |replica| 2 * replica.container.index() + 1);
         let (queue, behind, since) = match self.active_policies.is_late_binding() {
-            true => (0, self.dispatcher().central.len(), item.arrival),
+            true => (0, self.dispatcher().central_queue.len(), item.arrival),
             false => (number, self.workers[id].queue.len(), item.queued),
         };
         let (state, head) = (state!(self), Head { now: self.now, queue, sojourn: self.now.since(since), behind });
-        let spec = Arc::clone(&state.group(attempt.who).spec);
+        let spec = Arc::clone(&state.group(attempt.client).spec);
         let mut failure = attempt.failure;
         // A task that resumes has been through this.
         if item.done.is_zero() {
-            if let Some(place) =
-                state.layers[spec.depth].iter_mut().find_map(|(place, rule)| rule.drops(&head).then_some(*place))
+            if let Some(place) = state.admission_rules[spec.depth]
+                .iter_mut()
+                .find_map(|(place, rule)| rule.drops(&head).then_some(*place))
             {
                 return Err((Failure::Shed, Some(place)));
             }
             let errors = &state.errors;
-            let common = if spec.calls.is_none() { errors.rate } else { 0.0 };
+            let common = if spec.next_layer.is_none() { errors.rate } else { 0.0 };
             let rate = errors.nodes.get(&*self.workers[node.index()].name).copied().unwrap_or(common);
-            let fails =
-                attempt.draw(Draw::Error).unit() < rate || errors.overload.is_some_and(|most| behind >= most as usize);
+            let fails = attempt.rng_for(DrawPurpose::Error).unit() < rate
+                || errors.overload.is_some_and(|most| behind >= most as usize);
             if fails && errors.fast {
                 return Err((Failure::Error, None));
             }
             failure = fails.then_some(Failure::Error);
         }
-        if Draw::Poison.of(attempt.key, 0).unit() < spec.poison {
+        if DrawPurpose::Poison.of(attempt.key, 0).unit() < spec.poison {
             // Half way through: a crash at once could repeat without the clock moving.
             let after = Duration(self.workers[id].time_for(item.left.get()).0.div_ceil(2));
             self.defer(after, self.worker_action(node, Input::Crash), attempt.cause);
         }
-        self.pending.cancel(attempt.expiry);
+        self.event_queue.cancel(attempt.expiry_timer);
         let expiry = self.set_timer_at(attempt.deadline, Timer::Expire(node, item.task));
-        state!(self).attempts.entry(item.task).and_modify(|it| (it.failure, it.expiry) = (failure, expiry));
+        state!(self).attempts.entry(item.task).and_modify(|it| (it.failure, it.expiry_timer) = (failure, expiry));
         Ok(())
     }
 
     pub(super) fn on_expiry(&mut self, node: NodeId, task: TaskId, sink: &mut AnySink<'_>) {
-        let found = self.find_on(node, |server| server.running.iter().position(|it| it.item.task == task));
+        let found = self.find_in_servers(node, |server| server.running.iter().position(|it| it.item.task == task));
         let Some((id, index)) = found.filter(|(id, _)| !self.workers[*id].is_held) else { return };
-        let started = self.workers[id].running[index].started;
+        let started = self.workers[id].running[index].start_event;
         let cause = self.drop_task(Site::Worker(node), task, (Failure::Deadline, None), started, sink);
-        self.stop(id, index, None, Rule::Order, Stopped::Dropped, cause, sink);
+        self.stop_task(id, index, None, Rule::Order, ReturnReason::Dropped, cause, sink);
     }
 
     /// The ledger has a task as completed by a worker, or as rejected.
@@ -338,22 +346,22 @@ impl World {
     ) {
         let worked =
             self.ledger().get(task).map_or(Duration::ZERO, |record| record.work.saturating_sub(record.remaining));
-        let refusal = worker.is_none().then(|| self.dropped(task).map_or(Failure::Shed, |dropped| dropped.0));
+        let refusal = worker.is_none().then(|| self.drop_reason(task).map_or(Failure::Shed, |dropped| dropped.0));
         let state = state!(self);
         let (mut failure, mut awaited) = (refusal, true);
-        if let Some(attempt) = state.attempts.get_mut(&task).filter(|attempt| attempt.stage == Stage::Open) {
+        if let Some(attempt) = state.attempts.get_mut(&task).filter(|attempt| attempt.stage == AttemptStage::Open) {
             (failure, awaited) = (refusal.or(attempt.failure), attempt.awaited);
-            (attempt.stage, attempt.failure) = (Stage::Recorded, failure);
-            attempt.worked = worked;
-            self.pending.cancel(attempt.expiry);
-            if worker.is_some() && state.groups[usize::from(attempt.who.source)].spec.depth == 0 {
-                state.tally.count(self.now, Line::Served);
+            (attempt.stage, attempt.failure) = (AttemptStage::Recorded, failure);
+            attempt.work_done = worked;
+            self.event_queue.cancel(attempt.expiry_timer);
+            if worker.is_some() && state.client_groups[usize::from(attempt.client.source)].spec.depth == 0 {
+                state.tally.count(self.now, TrendLine::Served);
             }
         }
         if awaited && matches!(failure, None | Some(Failure::Error)) {
             self.signal_answer(task, failure.is_none(), cause, sink);
         }
-        state!(self).flags.remove(&task);
+        state!(self).task_flags.remove(&task);
     }
 
     /// The leader has rejected a task, and says so if a client waits for it.
@@ -365,9 +373,9 @@ impl World {
         cause: Option<Seq>,
         sink: &mut AnySink<'_>,
     ) {
-        match self.plane {
+        match self.replicated_plane {
             Some(_) if self.has_clients() => {
-                self.send(Site::Control(control), Site::Gateway, Body::Reply { task }, cause, sink)
+                self.send(Site::Control(control), Site::Gateway, MessageBody::Reply { task }, cause, sink)
             }
             _ => drop(self.pass_reply(task, cause, sink)),
         }
@@ -378,12 +386,16 @@ impl World {
     pub(in crate::world) fn pass_reply(&mut self, task: TaskId, cause: Option<Seq>, sink: &mut AnySink<'_>) -> bool {
         let state = state!(self);
         let Some(attempt) = state.attempts.get_mut(&task) else { return false };
-        if attempt.stage == Stage::Recorded {
-            (attempt.stage, attempt.cause) = (Stage::Replied, cause);
+        if attempt.stage == AttemptStage::Recorded {
+            (attempt.stage, attempt.cause) = (AttemptStage::Replied, cause);
             let client = Site::Client(attempt.class);
-            match state.groups[usize::from(attempt.who.source)].spec.calls.filter(|_| attempt.failure.is_none()) {
-                Some(_) => drop(self.set_timer_at(self.now, Timer::Call(task))),
-                None => self.send(Site::Gateway, client, Body::Reply { task }, cause, sink),
+            match state.client_groups[usize::from(attempt.client.source)]
+                .spec
+                .next_layer
+                .filter(|_| attempt.failure.is_none())
+            {
+                Some(_) => drop(self.set_timer_at(self.now, Timer::CallNextLayer(task))),
+                None => self.send(Site::Gateway, client, MessageBody::Reply { task }, cause, sink),
             }
         }
         true
@@ -407,9 +419,9 @@ impl World {
         sink: &mut AnySink<'_>,
     ) {
         let Some(attempt) = state!(self).attempts.get_mut(&task) else { return };
-        attempt.worked += work.unwrap_or_default();
+        attempt.work_done += work.unwrap_or_default();
         attempt.failure = work.is_none().then_some(Failure::Downstream);
         let client = Site::Client(attempt.class);
-        self.send(Site::Gateway, client, Body::Reply { task }, cause, sink);
+        self.send(Site::Gateway, client, MessageBody::Reply { task }, cause, sink);
     }
 }

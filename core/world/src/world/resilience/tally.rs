@@ -1,9 +1,9 @@
 //! Client-side metrics.
 
 use super::Resilience;
-use super::callers::{Caller, ClientId, Group};
+use super::callers::{Caller, ClientGroup, ClientId};
 use super::outage::Outages;
-use super::requests::Order;
+use super::requests::RequestSpec;
 use crate::stats::{ClassStats, Sample, TrendBuilder};
 use crate::view::{ClientFigures, ClientView, FailureCount, LayerFigures, SHOWN};
 use switchyard_base::clock::{Duration, SECOND, Time};
@@ -11,7 +11,7 @@ use switchyard_base::failure::Failure;
 use switchyard_base::ids::Seq;
 
 /// The lines of [`ClientFigures::trend`].
-pub(super) enum Line {
+pub(super) enum TrendLine {
     Requests,
     Attempts,
     Served,
@@ -30,7 +30,7 @@ pub(super) struct Counters {
 }
 
 #[derive(Clone)]
-pub(super) struct Tally {
+pub(super) struct ClientTally {
     pub counters: Counters,
     pub wasted: Duration,
     useful: Duration,
@@ -40,7 +40,7 @@ pub(super) struct Tally {
     pub outages: Outages,
 }
 
-impl Default for Tally {
+impl Default for ClientTally {
     fn default() -> Self {
         Self {
             counters: Counters::default(),
@@ -54,13 +54,13 @@ impl Default for Tally {
     }
 }
 
-impl Tally {
-    pub fn count(&mut self, now: Time, line: Line) {
+impl ClientTally {
+    pub fn count(&mut self, now: Time, line: TrendLine) {
         self.trend.add(now, line as usize, 1.0);
     }
 
     /// An outermost request has ended, with the work on its answer or the reason of its failure.
-    pub fn end(&mut self, now: Time, latency: Duration, outcome: Result<Duration, Failure>, told: Option<Seq>) {
+    pub fn record_end(&mut self, now: Time, latency: Duration, outcome: Result<Duration, Failure>, told: Option<Seq>) {
         match outcome {
             Ok(work) => {
                 self.counters.answered += 1;
@@ -68,7 +68,7 @@ impl Tally {
                 self.counters.latency += latency;
                 self.useful += work;
                 self.latencies.record(Sample::new(work, Duration::ZERO, Duration::ZERO, latency), 1, None);
-                self.count(now, Line::Answered);
+                self.count(now, TrendLine::Answered);
             }
             Err(reason) => {
                 self.counters.failed += 1;
@@ -81,20 +81,20 @@ impl Tally {
 }
 
 impl Resilience {
-    pub(super) fn count_request(&mut self, order: &Order, now: Time) {
-        self.group(order.who).figures.requests += 1;
-        self.caller(order.who).view.open += 1;
+    pub(super) fn count_request(&mut self, order: &RequestSpec, now: Time) {
+        self.group(order.client).figures.requests += 1;
+        self.caller(order.client).view.open += 1;
         if order.parent.is_none() {
             self.tally.counters.requests += 1;
-            self.tally.count(now, Line::Requests);
+            self.tally.count(now, TrendLine::Requests);
         }
     }
 
-    pub(super) fn count_attempt(&mut self, order: &Order, now: Time) {
-        self.group(order.who).figures.attempts += 1;
+    pub(super) fn count_attempt(&mut self, order: &RequestSpec, now: Time) {
+        self.group(order.client).figures.attempts += 1;
         if order.parent.is_none() {
             self.tally.counters.attempts += 1;
-            self.tally.count(now, Line::Attempts);
+            self.tally.count(now, TrendLine::Attempts);
         }
     }
 
@@ -110,7 +110,7 @@ impl Resilience {
     pub(super) fn client_metrics(&self, now: Time, outages: Outages) -> ClientFigures {
         let tally = &self.tally;
         let Counters { requests, attempts, answered, failed, .. } = tally.counters;
-        let layer = |&Group { figures, .. }: &Group| LayerFigures {
+        let layer = |&ClientGroup { figures, .. }: &ClientGroup| LayerFigures {
             amplification: ratio(figures.attempts, figures.requests),
             ..figures
         };
@@ -131,8 +131,8 @@ impl Resilience {
             outage: outages.seconds as f64,
             calm: now.since(outages.healthy_since).as_secs_f64(),
             failures: tally.failures.into_iter().filter(|count| count.requests > 0).collect(),
-            layers: self.groups.iter().map(layer).collect(),
-            each: self.groups.iter().flat_map(|group| group.clients.iter().take(SHOWN)).map(client).collect(),
+            layers: self.client_groups.iter().map(layer).collect(),
+            each: self.client_groups.iter().flat_map(|group| group.clients.iter().take(SHOWN)).map(client).collect(),
             trend: tally.trend.until(now),
             abandoned: self.attempts.iter().filter(|(_, attempt)| !attempt.awaited).map(|(task, _)| *task).collect(),
         }

@@ -18,7 +18,7 @@ impl World {
             && server.has_tasks()
             && let Some(at) = server.queue.next_boost(self.now)
         {
-            server.boost_timer = self.pending.set(at, Rank::Boost, Timer::Boost(id));
+            server.boost_timer = self.event_queue.set(at, Rank::Boost, Timer::Boost(id));
         }
     }
 
@@ -27,16 +27,16 @@ impl World {
     pub(in crate::world) fn cancel_boost(&mut self, id: ServerId) {
         let server = &mut self.workers[id];
         if server.boost_timer != TimerId::NONE && !server.has_tasks() {
-            self.pending.cancel(std::mem::replace(&mut server.boost_timer, TimerId::NONE));
+            self.event_queue.cancel(std::mem::replace(&mut server.boost_timer, TimerId::NONE));
         }
     }
 
     /// A task is done: when it was the last, the central queue's boost is cancelled.
     #[cfg_attr(any(not(target_arch = "wasm32"), fast_wasm), inline(always))]
     pub(in crate::world) fn cancel_central_boost(&mut self, control: ReplicaId) {
-        let node = &mut self.controls[control.index()];
-        if node.dispatcher.boost != TimerId::NONE && node.ledger.open().next().is_none() {
-            self.pending.cancel(std::mem::replace(&mut node.dispatcher.boost, TimerId::NONE));
+        let node = &mut self.control_nodes[control.index()];
+        if node.dispatcher.boost_timer != TimerId::NONE && node.ledger.open().next().is_none() {
+            self.event_queue.cancel(std::mem::replace(&mut node.dispatcher.boost_timer, TimerId::NONE));
         }
     }
 
@@ -65,37 +65,37 @@ impl World {
     /// A task came to the central queue: its next boost will touch it.
     #[inline]
     pub(in crate::world) fn schedule_central_boost(&mut self, control: ReplicaId) {
-        let dispatcher = &mut self.controls[control.index()].dispatcher;
-        if dispatcher.boost == TimerId::NONE
-            && let Some(at) = dispatcher.central.next_boost(self.now)
+        let dispatcher = &mut self.control_nodes[control.index()].dispatcher;
+        if dispatcher.boost_timer == TimerId::NONE
+            && let Some(at) = dispatcher.central_queue.next_boost(self.now)
         {
-            dispatcher.boost = self.pending.set(at, Rank::Boost, Timer::BoostCentral(control));
+            dispatcher.boost_timer = self.event_queue.set(at, Rank::Boost, Timer::BoostCentral(control));
         }
     }
 
     /// The tasks that wait change their order at once, those that are given out feel it when they come back.
     #[inline(never)]
     pub(in crate::world) fn on_boost_central(&mut self, control: ReplicaId, sink: &mut AnySink<'_>) {
-        let node = &mut self.controls[control.index()];
-        node.dispatcher.boost = TimerId::NONE;
+        let node = &mut self.control_nodes[control.index()];
+        node.dispatcher.boost_timer = TimerId::NONE;
         let open: Vec<TaskId> = node.ledger.open().map(|(task, _)| task).collect();
         if open.is_empty() {
             return;
         }
-        node.dispatcher.central.boost();
+        node.dispatcher.central_queue.boost();
         for task in open {
-            let Some(mut item) = self.item(control, task) else { continue };
-            let dispatcher = &mut self.controls[control.index()].dispatcher;
-            dispatcher.central.boosted(&mut item);
+            let Some(mut item) = self.queue_item(control, task) else { continue };
+            let dispatcher = &mut self.control_nodes[control.index()].dispatcher;
+            dispatcher.central_queue.boosted(&mut item);
             if let Some(given) = dispatcher.dispatched.iter_mut().find(|given| given.item.task == task) {
                 given.item.mark = item.mark;
             }
             if let Some(task) = self.tasks.get_mut(task) {
-                (task.mark, task.unspent) = (item.mark, item.unspent);
+                (task.queue_mark, task.unspent_slice) = (item.mark, item.unspent);
             }
         }
-        let well = self.controls[control.index()].replica.as_ref().is_none_or(|replica| replica.is_healthy());
-        self.controls[control.index()].dispatcher.undecided |= well;
+        let well = self.control_nodes[control.index()].replica.as_ref().is_none_or(|replica| replica.is_healthy());
+        self.control_nodes[control.index()].dispatcher.needs_decision |= well;
         self.emit(sink, Site::Control(control), None, EventKind::QueueBoosted);
         self.schedule_central_boost(control);
     }

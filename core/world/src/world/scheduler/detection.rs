@@ -5,7 +5,7 @@
 
 use crate::ledger::{Command, NodeRecord};
 use crate::world::control::propose::ProposalContext;
-use crate::world::scheduler::dispatch::{Dispatcher, Member};
+use crate::world::scheduler::dispatch::{Dispatcher, NodeLiveness};
 use crate::world::scheduler::nodes::combine;
 use crate::world::workers::worker::Worker;
 use crate::world::{Timer, World};
@@ -35,21 +35,27 @@ impl Dispatcher {
             speed: worker.nominal_speed.0,
             price: (worker.price * 1_000.0 + 0.5) as u64,
             region: worker.region,
-            capacity: worker.own.capacity,
-            free: worker.own.capacity,
+            capacity: worker.own_server.capacity,
+            free: worker.own_server.capacity,
         };
-        self.smallest = combine(&self.smallest, &state.capacity, u32::min);
+        self.min_capacity = combine(&self.min_capacity, &state.capacity, u32::min);
         let (suspected, removed) = (record.down, record.removed);
-        let member =
-            Member { suspected, removed, last_heard: now, watch: TimerId::NONE, lost: Vec::new(), monitor: None };
+        let member = NodeLiveness {
+            suspected,
+            removed,
+            last_heard: now,
+            watch_timer: TimerId::NONE,
+            lost_containers: Vec::new(),
+            monitor: None,
+        };
         match self.nodes.get_mut(node.index()) {
-            Some(place) => (*place, self.members[node.index()]) = (state, member),
+            Some(place) => (*place, self.liveness[node.index()]) = (state, member),
             None => {
                 self.nodes.push(state);
-                self.members.push(member);
+                self.liveness.push(member);
             }
         }
-        self.may_have_capacity();
+        self.note_possible_capacity();
     }
 }
 
@@ -66,7 +72,9 @@ impl World {
         if self.active_policies.policies.detector.is_some() && !self.feed_monitor(control, node, sent) {
             return;
         }
-        let Some(member) = self.controls[control.index()].dispatcher.members.get_mut(node.index()) else { return };
+        let Some(member) = self.control_nodes[control.index()].dispatcher.liveness.get_mut(node.index()) else {
+            return;
+        };
         member.last_heard = self.now;
         if member.suspected && !member.removed {
             self.propose(control, Command::NodeUp { node }, ProposalContext::of(cause), sink);
@@ -81,16 +89,16 @@ impl World {
         cause: Option<Seq>,
         sink: &mut AnySink<'_>,
     ) {
-        let accepts = self.controls[control.index()].ledger.node(node).accepts();
-        let dispatcher = &mut self.controls[control.index()].dispatcher;
-        let member = &mut dispatcher.members[node.index()];
+        let accepts = self.control_nodes[control.index()].ledger.node(node).accepts();
+        let dispatcher = &mut self.control_nodes[control.index()].dispatcher;
+        let member = &mut dispatcher.liveness[node.index()];
         member.suspected = false;
         dispatcher.nodes[node.index()].up = accepts;
-        dispatcher.may_have_capacity();
+        dispatcher.note_possible_capacity();
         self.cancel_evictions(node);
         self.recall_orphans(control, node, cause, sink);
         self.recall_containers(control, node, cause, sink);
-        self.watch(control, node);
+        self.watch_node(control, node);
     }
 
     /// When the silence of a node is too long; `None` where no heartbeats are watched.
@@ -99,20 +107,20 @@ impl World {
             return self.monitor_deadline(control, node);
         }
         Some(
-            self.controls[control.index()].dispatcher.members.get(node.index())?.last_heard
-                + self.active_policies.detect()?.timeout,
+            self.control_nodes[control.index()].dispatcher.liveness.get(node.index())?.last_heard
+                + self.active_policies.detect_policy()?.timeout,
         )
     }
 
     /// Looks at a node again when its silence would be too long.
-    pub(in crate::world) fn watch(&mut self, control: ReplicaId, node: NodeId) {
+    pub(in crate::world) fn watch_node(&mut self, control: ReplicaId, node: NodeId) {
         if let Some(deadline) = self.deadline(control, node) {
-            let member = &mut self.controls[control.index()].dispatcher.members[node.index()];
+            let member = &mut self.control_nodes[control.index()].dispatcher.liveness[node.index()];
             if member.suspected || member.removed {
                 return;
             }
             let at = deadline.max(self.now);
-            member.watch = self.pending.set(at, Rank::Timer, Timer::Suspect { control, node });
+            member.watch_timer = self.event_queue.set(at, Rank::Timer, Timer::Suspect { control, node });
             self.periodic_timers += 1;
         }
     }
@@ -120,20 +128,20 @@ impl World {
     pub(in crate::world) fn on_suspect(&mut self, control: ReplicaId, node: NodeId, sink: &mut AnySink<'_>) {
         self.periodic_timers -= 1;
         let Some(deadline) = self.deadline(control, node) else { return };
-        let Some(member) = self.controls[control.index()].dispatcher.members.get(node.index()) else { return };
+        let Some(member) = self.control_nodes[control.index()].dispatcher.liveness.get(node.index()) else { return };
         if member.suspected || member.removed {
             return;
         }
-        if self.controls[control.index()].replica.as_ref().is_some_and(|replica| replica.paused) {
+        if self.control_nodes[control.index()].replica.as_ref().is_some_and(|replica| replica.paused) {
             // A frozen node suspects no worker: the heartbeats may be in its inbox.
-            let member = &mut self.controls[control.index()].dispatcher.members[node.index()];
+            let member = &mut self.control_nodes[control.index()].dispatcher.liveness[node.index()];
             (member.last_heard, member.monitor) = (self.now, None);
-            return self.watch(control, node);
+            return self.watch_node(control, node);
         }
-        let member = &self.controls[control.index()].dispatcher.members[node.index()];
+        let member = &self.control_nodes[control.index()].dispatcher.liveness[node.index()];
         let silence = self.now.since(member.last_heard);
         if self.now < deadline {
-            return self.watch(control, node);
+            return self.watch_node(control, node);
         }
         self.propose(control, Command::NodeDown { node, silence }, ProposalContext::default(), sink);
     }
@@ -146,8 +154,8 @@ impl World {
         cause: Option<Seq>,
         sink: &mut AnySink<'_>,
     ) {
-        let dispatcher = &mut self.controls[control.index()].dispatcher;
-        dispatcher.members[node.index()].suspected = true;
+        let dispatcher = &mut self.control_nodes[control.index()].dispatcher;
+        dispatcher.liveness[node.index()].suspected = true;
         dispatcher.nodes[node.index()].up = false;
         self.requeue_all(control, node, RequeueReason::NodeLost, cause, sink);
         self.displace_all(control, node, Displaced::NodeLost, cause, sink);
@@ -155,9 +163,9 @@ impl World {
 
     /// Cancels the timeouts of all nodes.
     pub(in crate::world) fn unwatch_all(&mut self, control: ReplicaId) {
-        for member in &mut self.controls[control.index()].dispatcher.members {
+        for member in &mut self.control_nodes[control.index()].dispatcher.liveness {
             self.periodic_timers -=
-                usize::from(self.pending.cancel(std::mem::replace(&mut member.watch, TimerId::NONE)));
+                usize::from(self.event_queue.cancel(std::mem::replace(&mut member.watch_timer, TimerId::NONE)));
         }
     }
 
@@ -169,11 +177,11 @@ impl World {
         cause: Option<Seq>,
         sink: &mut AnySink<'_>,
     ) {
-        let dispatcher = &mut self.controls[control.index()].dispatcher;
-        if dispatcher.members.len() <= node.index() {
+        let dispatcher = &mut self.control_nodes[control.index()].dispatcher;
+        if dispatcher.liveness.len() <= node.index() {
             return; // it left before its joining was recorded, so it was given nothing
         }
-        dispatcher.members[node.index()].removed = true;
+        dispatcher.liveness[node.index()].removed = true;
         dispatcher.nodes[node.index()].removed = true;
         dispatcher.nodes[node.index()].up = false;
         self.requeue_all(control, node, RequeueReason::NodeRemoved, cause, sink);
@@ -189,7 +197,7 @@ impl World {
         cause: Option<Seq>,
         sink: &mut AnySink<'_>,
     ) {
-        let members = &self.controls[control.index()].dispatcher.members;
+        let members = &self.control_nodes[control.index()].dispatcher.liveness;
         match boot > 1 && members.len() > node.index() {
             true => {
                 self.cancel_evictions(node);
@@ -205,20 +213,21 @@ impl World {
 
     /// Puts a node that joined into the dispatcher's table.
     pub(in crate::world) fn add_node(&mut self, control: ReplicaId, node: NodeId) {
-        let control_node = &mut self.controls[control.index()];
+        let control_node = &mut self.control_nodes[control.index()];
         let record = control_node.ledger.node(node);
         control_node.dispatcher.join(node, &self.workers[node.index()], &record, self.now);
-        self.watch(control, node);
+        self.watch_node(control, node);
     }
 
     /// True when the ledger has the real state of every node, or no failure detector runs.
     pub(in crate::world) fn detector_is_accurate(&self) -> bool {
-        let cut_off =
-            |node| self.plane.is_none() && self.network.is_dead(Site::Worker(node), Site::Control(ReplicaId(0)));
+        let cut_off = |node| {
+            self.replicated_plane.is_none() && self.network.is_dead(Site::Worker(node), Site::Control(ReplicaId(0)))
+        };
         let knows = |(place, worker): (u16, &Worker)| {
             let believed = self.ledger().node(NodeId(place));
             believed.removed || believed.down != (worker.is_healthy() && !cut_off(NodeId(place)))
         };
-        self.active_policies.detect().is_none() || (0..).zip(&self.workers).all(knows)
+        self.active_policies.detect_policy().is_none() || (0..).zip(&self.workers).all(knows)
     }
 }

@@ -8,11 +8,11 @@ use crate::ledger::{Command, Outcome};
 use crate::world::World;
 use crate::world::containers::orchestrate::Orchestrator;
 use crate::world::control::propose::ProposalContext;
-use crate::world::network::message::Body;
-use crate::world::scheduler::nodes::{Eligibility, Nodes, UNLIMITED};
-use crate::world::scheduler::place::request;
+use crate::world::network::message::MessageBody;
+use crate::world::scheduler::nodes::{Eligibility, NodeTable, UNLIMITED};
+use crate::world::scheduler::place::policy_request;
 use crate::world::scheduler::policies::build_queue;
-use crate::world::scheduler::route::{Balancers, Route, Routed, Streams};
+use crate::world::scheduler::route::{BalancerRngs, Balancers, Route, RoutedTasks};
 use crate::world::setup::milli;
 use std::collections::VecDeque;
 use switchyard_base::clock::{Duration, Time};
@@ -32,20 +32,20 @@ use switchyard_trace::trace::{
 };
 
 pub(in crate::world) struct Dispatcher {
-    pub late: bool,
+    pub is_late_binding: bool,
     /// The most tasks a queue holds.
-    pub limit: Option<u32>,
-    pub central: Box<dyn QueueDiscipline>,
+    pub queue_limit: Option<u32>,
+    pub central_queue: Box<dyn QueueDiscipline>,
     pub balancer: Balancers,
     pub placer: Box<dyn Placer>,
-    pub rng: Streams,
+    pub rng: BalancerRngs,
     pub predictor: Box<dyn Predictor>,
-    pub nodes: Nodes,
+    pub nodes: NodeTable,
     /// Every node has at least this capacity.
-    pub smallest: Resources,
-    pub routed: Routed,
+    pub min_capacity: Resources,
+    pub routed: RoutedTasks,
     /// By node.
-    pub members: Vec<Member>,
+    pub liveness: Vec<NodeLiveness>,
     /// Tasks that no node can be chosen for now, with early binding.
     pub parked: VecDeque<TaskId>,
     /// What is given out, kept with late binding for disciplines that look at it.
@@ -57,11 +57,11 @@ pub(in crate::world) struct Dispatcher {
     /// True when a recall waits until its task's order is recorded.
     pub awaits_record: bool,
     /// True when there may be something to decide.
-    pub undecided: bool,
+    pub needs_decision: bool,
     /// Tasks that do I/O and return to the central queue, with the end of it.
     pub blocked: Vec<(TaskId, Time)>,
     /// When the central queue changes its order by itself.
-    pub boost: TimerId,
+    pub boost_timer: TimerId,
     /// No node had room for this when it was last looked for, and none got more room since.
     pub no_capacity_for: Option<Resources>,
     pub orchestrator: Orchestrator,
@@ -69,14 +69,14 @@ pub(in crate::world) struct Dispatcher {
 
 /// What the dispatcher believes of a node.
 #[derive(Clone)]
-pub(in crate::world) struct Member {
+pub(in crate::world) struct NodeLiveness {
     pub suspected: bool,
     pub removed: bool,
     pub last_heard: Time,
     /// When it is looked at next.
-    pub watch: TimerId,
+    pub watch_timer: TimerId,
     /// The containers that the node had when it was declared dead.
-    pub lost: Vec<(ContainerId, u32)>,
+    pub lost_containers: Vec<(ContainerId, u32)>,
     /// What a detector of the family has learnt from its heartbeats.
     pub monitor: Option<Box<dyn Monitor>>,
 }
@@ -84,25 +84,25 @@ pub(in crate::world) struct Member {
 impl Clone for Dispatcher {
     fn clone(&self) -> Self {
         Self {
-            late: self.late,
-            limit: self.limit,
-            central: self.central.boxed_clone(),
+            is_late_binding: self.is_late_binding,
+            queue_limit: self.queue_limit,
+            central_queue: self.central_queue.boxed_clone(),
             balancer: self.balancer.clone(),
             placer: self.placer.boxed_clone(),
             predictor: self.predictor.boxed_clone(),
             rng: self.rng.clone(),
             nodes: self.nodes.clone(),
-            smallest: self.smallest,
+            min_capacity: self.min_capacity,
             routed: self.routed.clone(),
-            members: self.members.clone(),
+            liveness: self.liveness.clone(),
             parked: self.parked.clone(),
             dispatched: self.dispatched.clone(),
             recalled: self.recalled.clone(),
             has_preempted: self.has_preempted,
             awaits_record: self.awaits_record,
-            undecided: self.undecided,
+            needs_decision: self.needs_decision,
             blocked: self.blocked.clone(),
-            boost: self.boost,
+            boost_timer: self.boost_timer,
             no_capacity_for: self.no_capacity_for,
             orchestrator: self.orchestrator.clone(),
         }
@@ -111,27 +111,27 @@ impl Clone for Dispatcher {
 
 impl Dispatcher {
     /// `rng` are the balancer's random streams, `chance` the queue's.
-    pub fn new(policies: &Policies, outline: Option<Outline>, rng: Streams, chance: Rng) -> Self {
+    pub fn new(policies: &Policies, outline: Option<Outline>, rng: BalancerRngs, chance: Rng) -> Self {
         Self {
             placer: new_placer(&policies.place, outline),
-            late: policies.binding == Binding::Late,
-            limit: policies.queue_limit,
-            central: build_queue(&policies.queue, chance),
+            is_late_binding: policies.binding == Binding::Late,
+            queue_limit: policies.queue_limit,
+            central_queue: build_queue(&policies.queue, chance),
             balancer: Balancers::new(&policies.balance),
             predictor: policies.predict.build(),
             rng,
-            nodes: Nodes::default(),
-            smallest: UNLIMITED,
-            routed: Routed::default(),
-            members: Vec::new(),
+            nodes: NodeTable::default(),
+            min_capacity: UNLIMITED,
+            routed: RoutedTasks::default(),
+            liveness: Vec::new(),
             parked: VecDeque::new(),
             dispatched: Vec::new(),
             recalled: Vec::new(),
             has_preempted: false,
             awaits_record: false,
-            undecided: false,
+            needs_decision: false,
             blocked: Vec::new(),
-            boost: TimerId::NONE,
+            boost_timer: TimerId::NONE,
             no_capacity_for: None,
             orchestrator: Orchestrator::default(),
         }
@@ -143,14 +143,14 @@ impl Dispatcher {
 
     pub fn set_placer(&mut self, policy: &PlacePolicy, outline: Option<Outline>) {
         self.placer = new_placer(policy, outline);
-        self.undecided = true;
+        self.needs_decision = true;
     }
 
     /// Puts another queue discipline in force: everything that waits moves over in the order in which it came.
     pub fn set_queue(&mut self, policy: &QueuePolicy, chance: Rng, now: Time) {
-        if self.late {
-            move_queue(&mut self.central, build_queue(policy, chance), now);
-            self.may_have_capacity();
+        if self.is_late_binding {
+            move_queue(&mut self.central_queue, build_queue(policy, chance), now);
+            self.note_possible_capacity();
         }
     }
 
@@ -161,21 +161,21 @@ impl Dispatcher {
 
     /// What a task takes of a node in the books: no processor where they are shared.
     pub fn need(&self, demand: &Resources) -> Resources {
-        self.rule(demand).need
+        self.eligibility(demand).need
     }
 
     /// What makes a node eligible for a task.
     #[inline]
-    pub fn rule(&self, demand: &Resources) -> Eligibility {
-        let shares = self.late && self.central.shares();
-        let need = if shares { demand.without_cpu() } else { *demand };
-        Eligibility { need, limit: self.limit.filter(|_| !self.late), shares }
+    pub fn eligibility(&self, demand: &Resources) -> Eligibility {
+        let shares_cpu = self.is_late_binding && self.central_queue.shares();
+        let need = if shares_cpu { demand.without_cpu() } else { *demand };
+        Eligibility { need, limit: self.queue_limit.filter(|_| !self.is_late_binding), shares_cpu }
     }
 
     /// Marks the nodes that can be chosen for a task; true when there is one.
     #[cfg_attr(any(not(target_arch = "wasm32"), fast_wasm), inline(always))]
     pub fn mark_eligible(&mut self, demand: &Resources) -> bool {
-        let rule = self.rule(demand);
+        let rule = self.eligibility(demand);
         if self.no_capacity_for.is_some_and(|less| rule.need.fits(&less)) {
             return false;
         }
@@ -187,13 +187,13 @@ impl Dispatcher {
     /// True when the central discipline looks at what is given out.
     #[inline]
     pub fn tracks_dispatched(&self) -> bool {
-        self.central.preemptive() || self.central.watches()
+        self.central_queue.preemptive() || self.central_queue.watches()
     }
 
     /// Shows the central queue the nodes and what is given to them, if it wants to see them.
     #[inline]
     pub fn show_nodes(&mut self, now: Time) {
-        if !self.central.watches() {
+        if !self.central_queue.watches() {
             return;
         }
         let machine = |state: &NodeState| Machine {
@@ -204,33 +204,33 @@ impl Dispatcher {
             speed: state.speed,
         };
         let machines: Vec<_> = self.nodes.iter().map(machine).collect();
-        self.central.watch(now, &Cluster { machines: &machines, held: &self.dispatched });
+        self.central_queue.watch(now, &Cluster { machines: &machines, held: &self.dispatched });
     }
 
     /// Narrows the choice to the node that the central queue wants its first task on, if it names one.
     #[inline]
     fn narrow(&mut self) {
-        if let Some(place) = self.central.place() {
+        if let Some(place) = self.central_queue.place() {
             self.nodes.iter_mut().for_each(|node| node.eligible &= node.id == place);
         }
     }
 
     /// A node may have more room than before.
     #[inline]
-    pub fn may_have_capacity(&mut self) {
-        self.undecided = true;
+    pub fn note_possible_capacity(&mut self) {
+        self.needs_decision = true;
         self.no_capacity_for = None;
-        self.orchestrator.due |= !self.orchestrator.unplaced.is_empty();
+        self.orchestrator.is_due |= !self.orchestrator.unplaced.is_empty();
     }
 
     /// Counts a task among those given to a node; returns what it takes of it.
     #[cfg_attr(any(not(target_arch = "wasm32"), fast_wasm), inline(always))]
     fn reserve(&mut self, item: &Item, node: NodeId, now: Time) -> Resources {
         let need = self.need(&item.demand);
-        let state = self.nodes.load(node);
+        let state = self.nodes.load_mut(node);
         state.active += 1;
         state.backlog += item.remaining;
-        if self.late {
+        if self.is_late_binding {
             state.free.take(&need);
             if self.tracks_dispatched() {
                 let item = Item { attempt: item.attempt + 1, ..*item };
@@ -254,7 +254,7 @@ impl World {
         if self.resilience.is_some() && self.reject_if_dropped(control, task, sink) {
             return;
         }
-        if !self.dependencies.is_empty() && self.hold_back(control, task, cause, sink) {
+        if !self.dependencies.is_empty() && self.hold_for_dependencies(control, task, cause, sink) {
             return;
         }
         self.dispatch_ready(control, task, cause, sink);
@@ -269,14 +269,14 @@ impl World {
         cause: Option<Seq>,
         sink: &mut AnySink<'_>,
     ) {
-        let dispatcher = &self.controls[control.index()].dispatcher;
-        if !dispatcher.late {
+        let dispatcher = &self.control_nodes[control.index()].dispatcher;
+        if !dispatcher.is_late_binding {
             return self.bind(control, task, cause, sink);
         }
-        if self.is_member(task) {
-            return self.queue_member(control, task, cause, sink);
+        if self.is_batch_task(task) {
+            return self.queue_batch_task(control, task, cause, sink);
         }
-        if dispatcher.limit.is_some_and(|limit| limit > 0 && dispatcher.central.len() >= limit as usize) {
+        if dispatcher.queue_limit.is_some_and(|limit| limit > 0 && dispatcher.central_queue.len() >= limit as usize) {
             return self.reject(control, task, RejectReason::QueueFull, cause, sink);
         }
         self.enqueue_central(control, task, EnqueueReason::Arrived, cause, sink);
@@ -303,8 +303,8 @@ impl World {
         if !self.active_policies.is_late_binding() {
             return self.bind(control, task, cause, sink);
         }
-        if self.is_member(task) {
-            return self.queue_member(control, task, cause, sink);
+        if self.is_batch_task(task) {
+            return self.queue_batch_task(control, task, cause, sink);
         }
         let in_io = self.tasks.get(task).is_some_and(|task| task.io_until > self.now);
         if in_io || reason == RequeueReason::Blocked {
@@ -330,18 +330,18 @@ impl World {
         if reason == EnqueueReason::Arrived
             && let Some(task) = self.tasks.get_mut(task)
         {
-            (task.mark, task.unspent) = (0, Duration::ZERO);
+            (task.queue_mark, task.unspent_slice) = (0, Duration::ZERO);
         }
         self.predict(control, task);
-        let Some(mut item) = self.item(control, task) else { return };
+        let Some(mut item) = self.queue_item(control, task) else { return };
         self.note_burst(&mut item);
-        let dispatcher = &mut self.controls[control.index()].dispatcher;
-        dispatcher.central.enqueue(self.now, item, reason);
-        dispatcher.undecided = true;
+        let dispatcher = &mut self.control_nodes[control.index()].dispatcher;
+        dispatcher.central_queue.enqueue(self.now, item, reason);
+        dispatcher.needs_decision = true;
         self.schedule_central_boost(control);
-        let dispatcher = &self.controls[control.index()].dispatcher;
+        let dispatcher = &self.control_nodes[control.index()].dispatcher;
         if sink.on {
-            let length = dispatcher.central.len() as u32;
+            let length = dispatcher.central_queue.len() as u32;
             self.emit_routine(sink, Site::Control(control), cause, EventKind::TaskQueued { task, length });
         }
     }
@@ -349,47 +349,51 @@ impl World {
     /// Says what the work of a task is taken for, when it is dispatched for the first time.
     #[cfg_attr(any(not(target_arch = "wasm32"), fast_wasm), inline(always))]
     fn predict(&mut self, control: ReplicaId, task: TaskId) {
-        let Some(task) = self.tasks.get_mut(task).filter(|task| !task.forecast) else { return };
-        task.forecast = true;
-        task.predicted = self.controls[control.index()].dispatcher.predictor.predict(&task.traits.features(task.class));
+        let Some(task) = self.tasks.get_mut(task).filter(|task| !task.is_predicted) else { return };
+        task.is_predicted = true;
+        task.predicted_work =
+            self.control_nodes[control.index()].dispatcher.predictor.predict(&task.attributes.features(task.class));
     }
 
     /// A task is done, and how much work it was is known.
     #[cfg_attr(any(not(target_arch = "wasm32"), fast_wasm), inline(always))]
-    pub(in crate::world) fn learn(&mut self, control: ReplicaId, task: TaskId) {
+    pub(in crate::world) fn train_predictor(&mut self, control: ReplicaId, task: TaskId) {
         let Some(task) = self.tasks.get(task) else { return };
-        self.controls[control.index()].dispatcher.predictor.learn(&task.traits.features(task.class), task.work);
+        self.control_nodes[control.index()]
+            .dispatcher
+            .predictor
+            .learn(&task.attributes.features(task.class), task.work);
     }
 
     /// A task as the ledger and its client know it.
     #[cfg_attr(any(not(target_arch = "wasm32"), fast_wasm), inline(always))]
-    pub(in crate::world) fn item(&self, control: ReplicaId, id: TaskId) -> Option<Item> {
+    pub(in crate::world) fn queue_item(&self, control: ReplicaId, id: TaskId) -> Option<Item> {
         let task = self.tasks.get(id)?;
-        let record = self.controls[control.index()].ledger.get(id)?;
-        let (mark, unspent) = (task.mark, task.unspent);
+        let record = self.control_nodes[control.index()].ledger.get(id)?;
+        let (mark, unspent) = (task.queue_mark, task.unspent_slice);
         Some(Item { queued: self.now, mark, unspent, ..task.item(id, record.remaining, record.attempt) })
     }
 
     /// Early binding: chooses a node for a task now.
     fn bind(&mut self, control: ReplicaId, task: TaskId, cause: Option<Seq>, sink: &mut AnySink<'_>) {
         self.predict(control, task);
-        let Some(item) = self.item(control, task) else { return };
+        let Some(item) = self.queue_item(control, task) else { return };
         if self.resilience.is_some() {
             self.apply_bars(control);
             if self.lacks_replicas(task) {
-                return self.controls[control.index()].dispatcher.parked.push_back(task);
+                return self.control_nodes[control.index()].dispatcher.parked.push_back(task);
             }
         }
         let mut route = self.route_for(control, &item);
-        let dispatcher = &mut self.controls[control.index()].dispatcher;
+        let dispatcher = &mut self.control_nodes[control.index()].dispatcher;
         let any = match &route {
             Some(route) => route.candidates.iter().any(|candidate| candidate.eligible),
             None => dispatcher.mark_eligible(&item.demand),
         };
         if !any {
             let fits = |node: &NodeState| node.up && node.free.fits(&item.demand);
-            let full =
-                dispatcher.limit.is_some() && route.map_or_else(|| dispatcher.nodes.iter().any(fits), |it| it.is_open);
+            let full = dispatcher.queue_limit.is_some()
+                && route.map_or_else(|| dispatcher.nodes.iter().any(fits), |it| it.is_open);
             if full && item.attempt == 0 {
                 return self.reject(control, task, RejectReason::QueueFull, cause, sink);
             }
@@ -412,15 +416,15 @@ impl World {
         if self.resilience.is_some() {
             self.avoid_copies(control, item.task, route.as_deref_mut());
         }
-        let set = route.as_ref().map_or(0, |route| route.set);
-        let request = request(&self.keys, &self.tasks, &self.setup, item);
+        let set = route.as_ref().map_or(0, |route| route.candidate_set);
+        let request = policy_request(&self.keys, &self.tasks, &self.setup, item);
         let setup = &self.setup;
-        let dispatcher = &mut self.controls[control.index()].dispatcher;
+        let dispatcher = &mut self.control_nodes[control.index()].dispatcher;
         let Dispatcher { balancer, rng, nodes, .. } = dispatcher;
         let mut cx = Context {
             now: self.now,
             rng: rng.of(set, item.left.class()),
-            distance: &|a, b| setup.distance(a, b),
+            distance: &|a, b| setup.region_latency(a, b),
             kilometres: &|a, b| setup.kilometres(a, b),
             why: if sink.on { Some(&mut self.candidates) } else { None },
         };
@@ -431,7 +435,7 @@ impl World {
         if place == switchyard_policies::script::INDEX {
             balancer.show(item);
         }
-        let picked = nodes.show(|nodes, changed| match (&route, changed.filter(|_| !is_canary)) {
+        let picked = nodes.show_to_balancer(|nodes, changed| match (&route, changed.filter(|_| !is_canary)) {
             (Some(route), _) => balancer.pick(&mut cx, &request, &route.candidates),
             (None, Some(changed)) => balancer.pick_after(&mut cx, &request, nodes, changed),
             (None, None) => balancer.pick(&mut cx, &request, nodes),
@@ -456,21 +460,21 @@ impl World {
         cause: Option<Seq>,
         sink: &mut AnySink<'_>,
     ) {
-        let held = self.controls[control.index()].dispatcher.reserve(item, node, self.now);
+        let held = self.control_nodes[control.index()].dispatcher.reserve(item, node, self.now);
         let Some(task) = self.tasks.get_mut(item.task) else { return };
-        (task.backlog_work, task.dispatched_at, task.held) = (item.remaining, self.now, held);
-        (task.mark, task.unspent) = (item.mark, item.unspent);
+        (task.backlog_work, task.dispatched_at, task.reserved) = (item.remaining, self.now, held);
+        (task.queue_mark, task.unspent_slice) = (item.mark, item.unspent);
         let mut proposal_contexts = ProposalContext::of(cause);
         if sink.on {
             let among = self.explain_nodes(control, node, &item.demand);
             proposal_contexts.why = Some(DecisionReason { rule, among });
         }
         let command = Command::Assign { task: item.task, node };
-        if self.plane.is_some() {
-            return self.draft(control, command, proposal_contexts);
+        if self.replicated_plane.is_some() {
+            return self.add_draft(control, command, proposal_contexts);
         }
         // As a proposal that is recorded at once, but the task is at hand already.
-        let outcome = self.controls[control.index()].ledger.apply(&command);
+        let outcome = self.control_nodes[control.index()].ledger.apply(&command);
         let Outcome::Applied { attempt } = outcome else { return };
         let cause = self.note_command(control, &command, outcome, proposal_contexts, sink);
         self.send_order(control, Item { attempt, ..*item }, node, cause, sink);
@@ -487,18 +491,18 @@ impl World {
         cause: Option<Seq>,
         sink: &mut AnySink<'_>,
     ) {
-        let Some(item) = self.item(control, task) else { return };
+        let Some(item) = self.queue_item(control, task) else { return };
         debug_assert_eq!(item.attempt, attempt, "the ledger counts attempts");
-        let dispatcher = &mut self.controls[control.index()].dispatcher;
-        dispatcher.undecided |= std::mem::take(&mut dispatcher.awaits_record);
-        let item = if self.batch.is_some() { self.resumed(item) } else { item };
+        let dispatcher = &mut self.control_nodes[control.index()].dispatcher;
+        dispatcher.needs_decision |= std::mem::take(&mut dispatcher.awaits_record);
+        let item = if self.batch.is_some() { self.resume_from_checkpoint(item) } else { item };
         self.send_order(control, item, node, cause, sink);
     }
 
     #[cfg_attr(any(not(target_arch = "wasm32"), fast_wasm), inline(always))]
     fn send_order(&mut self, control: ReplicaId, item: Item, node: NodeId, cause: Option<Seq>, sink: &mut AnySink<'_>) {
         let term = self.serving_term(control);
-        self.send(Site::Control(control), Site::Worker(node), Body::Order { term, item }, cause, sink);
+        self.send(Site::Control(control), Site::Worker(node), MessageBody::Order { term, item }, cause, sink);
     }
 
     /// Completes what the balancer noted: marks the chosen node, which comes first, then the bound of a search, and adds
@@ -516,7 +520,7 @@ impl World {
             self.candidates.insert(1, bound);
         }
         self.candidates.truncate(CANDIDATES);
-        let [present, ruled_out] = self.controls[control.index()].dispatcher.nodes.census();
+        let [present, ruled_out] = self.control_nodes[control.index()].dispatcher.nodes.eligibility_counts();
         if ruled_out > 0 {
             self.explain_ruled_out(control, ruled_out, demand);
         }
@@ -525,15 +529,15 @@ impl World {
 
     /// Notes why nodes are not eligible, of which there are at most `ruled_out`.
     fn explain_ruled_out(&mut self, control: ReplicaId, ruled_out: usize, demand: &Resources) {
-        let dispatcher = &self.controls[control.index()].dispatcher;
+        let dispatcher = &self.control_nodes[control.index()].dispatcher;
         let nodes =
-            dispatcher.nodes.iter().zip(&dispatcher.members).filter(|(node, _)| !node.eligible && !node.removed);
+            dispatcher.nodes.iter().zip(&dispatcher.liveness).filter(|(node, _)| !node.eligible && !node.removed);
         for (node, member) in nodes.take(ruled_out.min(CANDIDATES - self.candidates.len())) {
             let verdict = match () {
                 () if member.suspected => Verdict::Down,
                 () if !node.capacity.fits(demand) => Verdict::TooSmall,
                 () if self.resilience.is_some()
-                    && (!node.up || dispatcher.limit.is_none() && node.free.fits(demand)) =>
+                    && (!node.up || dispatcher.queue_limit.is_none() && node.free.fits(demand)) =>
                 {
                     Verdict::Excluded
                 }
@@ -551,20 +555,20 @@ impl World {
 
     /// A task left a node: it is done, after `response`, or was taken away.
     #[inline]
-    pub(in crate::world) fn release(
+    pub(in crate::world) fn release_assignment(
         &mut self,
         control: ReplicaId,
         node: NodeId,
         task: TaskId,
         response: Option<Duration>,
     ) {
-        let Some((given, held)) = self.tasks.get(task).map(|task| (task.backlog_work, task.held)) else { return };
-        let dispatcher = &mut self.controls[control.index()].dispatcher;
-        let state = dispatcher.nodes.load(node);
+        let Some((given, held)) = self.tasks.get(task).map(|task| (task.backlog_work, task.reserved)) else { return };
+        let dispatcher = &mut self.control_nodes[control.index()].dispatcher;
+        let state = dispatcher.nodes.load_mut(node);
         state.active -= 1;
         // A deposed leader may have counted with another number.
         state.backlog = state.backlog.saturating_sub(given);
-        if dispatcher.late {
+        if dispatcher.is_late_binding {
             state.free.give(&held);
         }
         let (mut set, mut candidate) = (0, node);
@@ -577,9 +581,9 @@ impl World {
             dispatcher.dispatched.remove(place);
             dispatcher.recalled.retain(|recalled| *recalled != task);
         }
-        dispatcher.may_have_capacity();
+        dispatcher.note_possible_capacity();
         if self.batch.is_some() {
-            self.unbook_member(control, task);
+            self.remove_batch_assignment(control, task);
         }
     }
 
@@ -589,22 +593,22 @@ impl World {
         if self.resilience.is_some() {
             self.apply_bars(control);
         }
-        if self.controls[place].dispatcher.orchestrator.due {
+        if self.control_nodes[place].dispatcher.orchestrator.is_due {
             self.orchestrate(control, sink);
         }
-        for _ in 0..self.controls[place].dispatcher.parked.len() {
-            if let Some(task) = self.controls[place].dispatcher.parked.pop_front() {
+        for _ in 0..self.control_nodes[place].dispatcher.parked.len() {
+            if let Some(task) = self.control_nodes[place].dispatcher.parked.pop_front() {
                 self.bind(control, task, None, sink);
             }
         }
         if !self.active_policies.is_late_binding() {
             return;
         }
-        match self.controls[place].dispatcher.placer.defers() {
+        match self.control_nodes[place].dispatcher.placer.defers() {
             true => self.balance_all(control, sink),
             false => self.place_all(control, sink),
         }
-        if self.controls[place].dispatcher.limit == Some(0) {
+        if self.control_nodes[place].dispatcher.queue_limit == Some(0) {
             self.reject_waiting(control, sink);
         }
     }
@@ -612,13 +616,13 @@ impl World {
     /// A central queue without a waiting room rejects the new tasks that found no node, unless room is being made.
     #[cold]
     fn reject_waiting(&mut self, control: ReplicaId, sink: &mut AnySink<'_>) {
-        let dispatcher = &mut self.controls[control.index()].dispatcher;
+        let dispatcher = &mut self.control_nodes[control.index()].dispatcher;
         let mut new = Vec::new();
         if dispatcher.recalled.is_empty() && !dispatcher.awaits_record {
-            dispatcher.central.for_each(&mut |item| new.extend((item.attempt == 0).then_some(item.task)));
+            dispatcher.central_queue.for_each(&mut |item| new.extend((item.attempt == 0).then_some(item.task)));
         }
-        new.retain(|task| dispatcher.central.remove(*task).is_some());
-        dispatcher.undecided |= !new.is_empty();
+        new.retain(|task| dispatcher.central_queue.remove(*task).is_some());
+        dispatcher.needs_decision |= !new.is_empty();
         for task in new {
             self.reject(control, task, RejectReason::QueueFull, None, sink);
         }
@@ -629,47 +633,47 @@ impl World {
     fn balance_all(&mut self, control: ReplicaId, sink: &mut AnySink<'_>) {
         let (place, now) = (control.index(), self.now);
         loop {
-            let dispatcher = &mut self.controls[place].dispatcher;
+            let dispatcher = &mut self.control_nodes[place].dispatcher;
             dispatcher.show_nodes(now);
-            let Some(head) = dispatcher.central.peek(now) else { return self.reclaim(control, sink) };
+            let Some(head) = dispatcher.central_queue.peek(now) else { return self.reclaim(control, sink) };
             let demand = head.demand;
             if !dispatcher.mark_eligible(&demand) {
                 return self.preempt_for_head(control, sink);
             }
             dispatcher.narrow();
-            let Some(item) = dispatcher.central.dequeue(now) else { return };
+            let Some(item) = dispatcher.central_queue.dequeue(now) else { return };
             self.assign(control, &item, None, None, sink);
         }
     }
 
     /// A new leader finds a task given out: it keeps its place on its node.
     pub(in crate::world) fn restore_assignment(&mut self, control: ReplicaId, task: TaskId, node: NodeId) {
-        let Some(item) = self.item(control, task) else { return };
+        let Some(item) = self.queue_item(control, task) else { return };
         let host = (node, self.tasks.get(task).and_then(|task| task.container));
         if !self.active_policies.is_late_binding()
             && let Some(route) = self.route_for(control, &item)
             && let Some(index) = route.hosts.iter().position(|other| *other == host)
         {
-            self.controls[control.index()].dispatcher.routed.book(&item, &route, NodeId(index as u16));
+            self.control_nodes[control.index()].dispatcher.routed.book(&item, &route, NodeId(index as u16));
         }
         let mut before = Item { attempt: item.attempt - 1, ..item };
-        let dispatcher = &mut self.controls[control.index()].dispatcher;
+        let dispatcher = &mut self.control_nodes[control.index()].dispatcher;
         let free = dispatcher.nodes[node.index()].free;
         // A ledger that lost the end of a task to a corrupted entry has more on a node than fits.
-        if dispatcher.late && !free.fits(&dispatcher.need(&item.demand)) {
+        if dispatcher.is_late_binding && !free.fits(&dispatcher.need(&item.demand)) {
             before.demand = Resources::default();
         }
         let held = dispatcher.reserve(&before, node, self.now);
         if let Some(task) = self.tasks.get_mut(task) {
-            (task.backlog_work, task.dispatched_at, task.held) = (item.remaining, self.now, held);
+            (task.backlog_work, task.dispatched_at, task.reserved) = (item.remaining, self.now, held);
         }
         if self.batch.is_some() {
-            self.record_member(control, task, node, held);
+            self.record_batch_assignment(control, task, node, held);
         }
     }
 
     /// The ledger did not take it that a task is given to a node, which has gone meanwhile: it waits again.
-    pub(in crate::world) fn take_back(
+    pub(in crate::world) fn undo_assignment(
         &mut self,
         control: ReplicaId,
         task: TaskId,
@@ -677,7 +681,7 @@ impl World {
         cause: Option<Seq>,
         sink: &mut AnySink<'_>,
     ) {
-        self.release(control, node, task, None);
+        self.release_assignment(control, node, task, None);
         self.dispatch_returned(control, task, RequeueReason::NodeLost, cause, sink);
     }
 }

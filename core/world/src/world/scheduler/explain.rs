@@ -5,7 +5,7 @@
 
 use crate::view::{FunnelNode, FunnelStage, FunnelView};
 use crate::world::World;
-use crate::world::containers::orchestrate::Round;
+use crate::world::containers::orchestrate::PlacementRound;
 use std::collections::VecDeque;
 use std::sync::Arc;
 use switchyard_algorithms::kube::{self, Filter, Funnel, Outcome, Profile, Scheduler};
@@ -19,9 +19,9 @@ const NODES_MAX: usize = 200_000;
 
 /// A decision, with what it takes to explain it.
 #[derive(Clone, Debug)]
-pub(in crate::world) enum Decision {
+pub(in crate::world) enum PlacementDecision {
     /// One of a round of placements of containers.
-    Container { round: Arc<Round>, attempt: u32 },
+    Container { round: Arc<PlacementRound>, attempt: u32 },
     /// A task, and the nodes as they were.
     Task(Arc<PlacementSnapshot>),
 }
@@ -45,13 +45,13 @@ pub(in crate::world) struct NodeSnapshot {
 
 /// The last decisions, oldest first.
 #[derive(Clone, Debug, Default)]
-pub(in crate::world) struct Funnels {
-    kept: VecDeque<(Seq, Decision)>,
+pub(in crate::world) struct RecentDecisions {
+    kept: VecDeque<(Seq, PlacementDecision)>,
     nodes: usize,
 }
 
-impl Funnels {
-    pub fn keep(&mut self, seq: Seq, attempt: Decision) {
+impl RecentDecisions {
+    pub fn keep(&mut self, seq: Seq, attempt: PlacementDecision) {
         self.nodes += attempt.nodes();
         self.kept.push_back((seq, attempt));
         while self.kept.len() > DECISIONS_MAX || self.nodes > NODES_MAX && self.kept.len() > 1 {
@@ -60,13 +60,13 @@ impl Funnels {
         }
     }
 
-    fn get(&self, seq: Seq) -> Option<&Decision> {
+    fn get(&self, seq: Seq) -> Option<&PlacementDecision> {
         let place = self.kept.binary_search_by_key(&seq, |(seq, _)| *seq).ok()?;
         Some(&self.kept[place].1)
     }
 }
 
-impl Decision {
+impl PlacementDecision {
     fn nodes(&self) -> usize {
         match self {
             Self::Container { round, .. } => round.nodes().len(),
@@ -79,11 +79,11 @@ impl World {
     /// Why a container or a task was placed where it was, or could not be, by the number of the event that told so.
     /// `None` for other events, for those ahead, and for all but the last 1,000 (of more than 200 nodes fewer).
     pub fn funnel(&self, seq: Seq) -> Option<FunnelView> {
-        match self.funnels.get(seq)? {
-            Decision::Container { round, attempt } => {
+        match self.recent_decisions.get(seq)? {
+            PlacementDecision::Container { round, attempt } => {
                 Some(view(seq, round.funnel(*attempt)?, round.nodes(), round.profile()))
             }
-            Decision::Task(moment) => {
+            PlacementDecision::Task(moment) => {
                 let nodes: Vec<NodeId> = moment.nodes.iter().map(|seen| seen.node).collect();
                 Some(view(seq, self.replay(moment)?, &nodes, &moment.profile))
             }
@@ -100,12 +100,12 @@ impl World {
 
     /// True when [`World::funnel`] knows the reasons of this event.
     pub fn has_funnel(&self, seq: Seq) -> bool {
-        self.funnels.get(seq).is_some()
+        self.recent_decisions.get(seq).is_some()
     }
 
     /// The numbers of the events that [`World::funnel`] knows the reasons of, oldest first.
     pub fn funnels(&self) -> impl DoubleEndedIterator<Item = Seq> {
-        self.funnels.kept.iter().map(|(seq, _)| *seq)
+        self.recent_decisions.kept.iter().map(|(seq, _)| *seq)
     }
 
     /// The decision about a task once more, by the kube-scheduler itself.
@@ -123,10 +123,10 @@ impl World {
             let id = scheduler.add_node(node).ok()?;
             let mut held = seen.capacity;
             held.take(&seen.free);
-            let template = scheduler.template(pod::tasks(&held)).ok()?;
+            let template = scheduler.template(pod::tasks_template(&held)).ok()?;
             scheduler.bind(template, id, 0).ok()?;
         }
-        let template = scheduler.template(pod::tasks(&moment.demand)).ok()?;
+        let template = scheduler.template(pod::tasks_template(&moment.demand)).ok()?;
         scheduler.schedule(template);
         scheduler.funnel(0)
     }

@@ -28,7 +28,7 @@ pub(in crate::world) struct Eligibility {
     /// The most tasks that wait in a node's own queue.
     pub limit: Option<u32>,
     /// True where tasks share the processors that containers leave: some have to be left.
-    pub shares: bool,
+    pub shares_cpu: bool,
 }
 
 impl Eligibility {
@@ -39,7 +39,7 @@ impl Eligibility {
         node.up
             && node.free.fits(&self.need)
             && self.limit.is_none_or(|limit| node.active < places(limit))
-            && (!self.shares || node.free.cpu > 0)
+            && (!self.shares_cpu || node.free.cpu > 0)
     }
 }
 
@@ -72,7 +72,7 @@ impl Marks {
 }
 
 #[derive(Clone, Default)]
-pub(in crate::world) struct Nodes {
+pub(in crate::world) struct NodeTable {
     /// By node.
     states: Vec<NodeState>,
     marks: Option<Marks>,
@@ -82,7 +82,7 @@ pub(in crate::world) struct Nodes {
     is_listed: bool,
 }
 
-impl Deref for Nodes {
+impl Deref for NodeTable {
     type Target = Vec<NodeState>;
 
     fn deref(&self) -> &Vec<NodeState> {
@@ -90,14 +90,14 @@ impl Deref for Nodes {
     }
 }
 
-impl DerefMut for Nodes {
+impl DerefMut for NodeTable {
     fn deref_mut(&mut self) -> &mut Vec<NodeState> {
         self.forget_changes();
         &mut self.states
     }
 }
 
-impl Nodes {
+impl NodeTable {
     /// From here on any node may have changed.
     #[inline]
     pub fn forget_changes(&mut self) {
@@ -107,7 +107,7 @@ impl Nodes {
 
     /// A node whose load changes.
     #[inline]
-    pub fn load(&mut self, node: NodeId) -> &mut NodeState {
+    pub fn load_mut(&mut self, node: NodeId) -> &mut NodeState {
         match self.marks.is_some() && self.changed.len() < LISTED_MIN.max(self.states.len() / SPARSE) {
             true => self.changed.push(node),
             false => self.forget_changes(),
@@ -150,7 +150,7 @@ impl Nodes {
 
     /// Shows a balancer the marked nodes, and which have changed since it last saw them if that is known.
     #[inline]
-    pub fn show<T>(&mut self, pick: impl FnOnce(&[NodeState], Option<&[NodeId]>) -> T) -> T {
+    pub fn show_to_balancer<T>(&mut self, pick: impl FnOnce(&[NodeState], Option<&[NodeId]>) -> T) -> T {
         let picked = pick(&self.states, self.is_listed.then_some(&self.changed));
         self.changed.clear();
         self.is_listed = self.marks.is_some();
@@ -159,7 +159,7 @@ impl Nodes {
 
     /// How many are not removed, and at most how many of those are not eligible.
     #[inline]
-    pub fn census(&self) -> [usize; 2] {
+    pub fn eligibility_counts(&self) -> [usize; 2] {
         match self.marks {
             Some(Marks { present, eligible, .. }) => [present, present - eligible],
             None => self

@@ -4,7 +4,7 @@
 use crate::world::World;
 use crate::world::clients::keys::KeyTable;
 use crate::world::clients::source::Tasks;
-use crate::world::scheduler::explain::{Decision, NodeSnapshot, PlacementSnapshot};
+use crate::world::scheduler::explain::{NodeSnapshot, PlacementDecision, PlacementSnapshot};
 use crate::world::setup::Setup;
 use std::sync::Arc;
 use switchyard_base::ids::{ReplicaId, TaskId};
@@ -14,14 +14,19 @@ use switchyard_trace::trace::{AnySink, Rule};
 
 /// A task that needs a node, as policies see it.
 #[inline(always)]
-pub(in crate::world) fn request<'a>(keys: &'a KeyTable, tasks: &Tasks, setup: &Setup, item: &Item) -> Request<'a> {
+pub(in crate::world) fn policy_request<'a>(
+    keys: &'a KeyTable,
+    tasks: &Tasks,
+    setup: &Setup,
+    item: &Item,
+) -> Request<'a> {
     let task = tasks.get(item.task);
     Request {
         task: item.task,
-        vertex: setup.graph.as_ref().and_then(|_| Some(setup.vertex(task?.listed?) as u32)),
+        vertex: setup.graph.as_ref().and_then(|_| Some(setup.vertex(task?.listed_position?) as u32)),
         work: item.remaining,
-        key: task.map_or(Key::Task(item.task), |task| keys.key(item.task, task.traits.key)),
-        region: task.map(|task| task.traits.region).unwrap_or_default(),
+        key: task.map_or(Key::Task(item.task), |task| keys.key(item.task, task.attributes.key)),
+        region: task.map(|task| task.attributes.region).unwrap_or_default(),
         demand: item.demand,
         weight: item.weight,
     }
@@ -36,24 +41,24 @@ impl World {
                 return self.reclaim(control, sink);
             }
             // A discipline with reservations knows the node already.
-            if let Some(node) = self.controls[control.index()].dispatcher.central.place() {
-                let dispatcher = &mut self.controls[control.index()].dispatcher;
+            if let Some(node) = self.control_nodes[control.index()].dispatcher.central_queue.place() {
+                let dispatcher = &mut self.control_nodes[control.index()].dispatcher;
                 if !dispatcher.mark_eligible(&waiting[0].demand) {
                     return self.preempt_for_head(control, sink);
                 }
-                let Some(item) = dispatcher.central.dequeue(self.now) else { return };
+                let Some(item) = dispatcher.central_queue.dequeue(self.now) else { return };
                 let rule = Rule::Queue(self.active_policies.policies.queue.index() as u8);
                 self.propose_assignment(control, &item, node, rule, None, sink);
                 continue;
             }
             let setup = &self.setup;
-            let requests = waiting.iter().map(|item| request(&self.keys, &self.tasks, setup, item));
+            let requests = waiting.iter().map(|item| policy_request(&self.keys, &self.tasks, setup, item));
             let requests: Vec<Request> = requests.collect();
-            let dispatcher = &mut self.controls[control.index()].dispatcher;
+            let dispatcher = &mut self.control_nodes[control.index()].dispatcher;
             let mut cx = Context {
                 now: self.now,
                 rng: &mut dispatcher.rng.common,
-                distance: &|a, b| setup.distance(a, b),
+                distance: &|a, b| setup.region_latency(a, b),
                 kilometres: &|a, b| setup.kilometres(a, b),
                 why: if sink.on { Some(&mut self.candidates) } else { None },
             };
@@ -70,11 +75,11 @@ impl World {
             if let Some(profile) = profile {
                 let demand = requests[placement.task].demand;
                 let moment = PlacementSnapshot { profile, demand, nodes: node_snapshots(&dispatcher.nodes) };
-                self.decision = Some(Decision::Task(Arc::new(moment)));
+                self.decision = Some(PlacementDecision::Task(Arc::new(moment)));
             }
             let item = match placement.task {
-                0 => dispatcher.central.dequeue(self.now),
-                _ => dispatcher.central.remove(chosen),
+                0 => dispatcher.central_queue.dequeue(self.now),
+                _ => dispatcher.central_queue.remove(chosen),
             };
             let Some(item) = item else { return };
             debug_assert_eq!(item.task, chosen, "the queue gives what it showed");
@@ -90,7 +95,7 @@ impl World {
         let dispatcher = self.dispatcher();
         let profile = dispatcher.placer.profile()?;
         let mut demand = None;
-        dispatcher.central.for_each(&mut |item| {
+        dispatcher.central_queue.for_each(&mut |item| {
             if item.task == task {
                 demand = Some(item.demand);
             }
@@ -101,15 +106,15 @@ impl World {
     /// The first that wait in the central queue, as many as the placement rule looks at.
     fn first_waiting(&mut self, control: ReplicaId) -> Vec<Item> {
         let now = self.now;
-        let dispatcher = &mut self.controls[control.index()].dispatcher;
+        let dispatcher = &mut self.control_nodes[control.index()].dispatcher;
         let window = dispatcher.placer.window();
         dispatcher.show_nodes(now);
-        let head = dispatcher.central.peek(now).copied();
+        let head = dispatcher.central_queue.peek(now).copied();
         // A queue that looks at the nodes shows the one task that should run.
-        if window == 1 || dispatcher.central.watches() || dispatcher.central.len() < 2 {
+        if window == 1 || dispatcher.central_queue.watches() || dispatcher.central_queue.len() < 2 {
             return head.into_iter().collect();
         }
-        let mut waiting = dispatcher.central.first(now, window);
+        let mut waiting = dispatcher.central_queue.first(now, window);
         // A discipline may know better than its keys say who is first.
         if let Some(head) = head {
             waiting.retain(|item| item.task != head.task);
@@ -117,7 +122,7 @@ impl World {
             waiting.truncate(window);
             // A task that the head would preempt again must not get the room that was made for the head.
             if dispatcher.has_preempted {
-                let key = |item: &Item| dispatcher.central.key(now, item);
+                let key = |item: &Item| dispatcher.central_queue.key(now, item);
                 waiting.retain(|item| key(item) <= key(&head));
             }
         }

@@ -60,7 +60,7 @@ impl ActivePolicies {
         Some(self.discipline.context_switch()).filter(|own| !own.is_zero()).unwrap_or(self.default_switch)
     }
 
-    pub fn detect(&self) -> Option<&Detect> {
+    pub fn detect_policy(&self) -> Option<&Detect> {
         self.policies.detect.as_ref()
     }
 
@@ -80,14 +80,14 @@ pub(in crate::world) fn build_queue(policy: &QueuePolicy, chance: Rng) -> Box<dy
 
 /// A policy that an input chose during the run. The ledger knows it by its number.
 #[derive(Clone, Debug, PartialEq)]
-pub(in crate::world) enum Choice {
+pub(in crate::world) enum PolicyChoice {
     Queue(QueuePolicy),
     Balance(BalancePolicy),
     Place(PlacePolicy),
     Predict(PredictPolicy),
 }
 
-impl Choice {
+impl PolicyChoice {
     fn family(&self) -> PolicyFamily {
         match self {
             Self::Queue(_) => PolicyFamily::Queue,
@@ -118,11 +118,11 @@ impl World {
     }
 
     /// Proposes the policy change of an input.
-    pub(in crate::world) fn choose(&mut self, mut choice: Choice, sink: &mut AnySink<'_>) {
+    pub(in crate::world) fn propose_policy(&mut self, mut choice: PolicyChoice, sink: &mut AnySink<'_>) {
         choice.share_names(&self.setup.classes, &self.setup.tenants);
         let family = choice.family();
-        let number = self.choices.len() as u16;
-        self.choices.push(choice);
+        let number = self.policy_choices.len() as u16;
+        self.policy_choices.push(choice);
         self.propose_for_input(Command::SetPolicy { family, choice: number }, None, sink);
     }
 
@@ -135,19 +135,19 @@ impl World {
         cause: Option<Seq>,
         sink: &mut AnySink<'_>,
     ) -> Option<Seq> {
-        let choice = self.choices.get(choice as usize).cloned()?;
+        let choice = self.policy_choices.get(choice as usize).cloned()?;
         let index = match &choice {
-            Choice::Queue(policy) => policy.index() as u8,
-            Choice::Balance(policy) => policy.index() as u8,
-            Choice::Place(policy) => policy.index() as u8,
-            Choice::Predict(policy) => policy.index() as u8,
+            PolicyChoice::Queue(policy) => policy.index() as u8,
+            PolicyChoice::Balance(policy) => policy.index() as u8,
+            PolicyChoice::Place(policy) => policy.index() as u8,
+            PolicyChoice::Predict(policy) => policy.index() as u8,
         };
         let cause = self.emit(sink, Site::Control(control), cause, EventKind::PolicyChanged { family, index });
         match choice {
-            Choice::Balance(policy) => self.active_policies.policies.balance = policy,
-            Choice::Place(policy) => self.active_policies.policies.place = policy,
-            Choice::Predict(policy) => self.active_policies.policies.set_predictor(policy),
-            Choice::Queue(policy) => self.note_queue(&policy, sink),
+            PolicyChoice::Balance(policy) => self.active_policies.policies.balance = policy,
+            PolicyChoice::Place(policy) => self.active_policies.policies.place = policy,
+            PolicyChoice::Predict(policy) => self.active_policies.policies.set_predictor(policy),
+            PolicyChoice::Queue(policy) => self.note_queue(&policy, sink),
         }
         cause
     }
@@ -159,7 +159,7 @@ impl World {
         self.active_policies.set_queue(policy);
         let shares = self.active_policies.discipline.shares();
         self.tasks.forget_marks();
-        let stream = self.choices.len();
+        let stream = self.policy_choices.len();
         self.workers.iter_mut().for_each(|worker| worker.queue_stream = stream);
         let servers: Vec<_> = (0..self.workers.len() as u16).flat_map(|node| self.server_ids(NodeId(node))).collect();
         for id in servers {
@@ -168,10 +168,10 @@ impl World {
                 self.workers[id].set_sharing(shares, self.now);
             }
             if !self.active_policies.is_late_binding() {
-                let queue = self.local_queue(id, self.workers[id.node.index()].boot, stream);
+                let queue = self.local_queue(id, self.workers[id.node.index()].boot_count, stream);
                 move_queue(&mut self.workers[id].queue, queue, self.now);
-                self.workers[id].forget_marks();
-                self.pending.cancel(std::mem::replace(&mut self.workers[id].boost_timer, TimerId::NONE));
+                self.workers[id].clear_discipline_state();
+                self.event_queue.cancel(std::mem::replace(&mut self.workers[id].boost_timer, TimerId::NONE));
                 self.schedule_boost(id);
             }
             self.restart_slices(id);
@@ -181,19 +181,19 @@ impl World {
 
     /// It is recorded that another policy is in force: the dispatcher goes by it.
     pub(in crate::world) fn follow_policy(&mut self, control: ReplicaId, family: PolicyFamily, choice: u16) {
-        let outline = self.setup.outline();
-        let dispatcher = &mut self.controls[control.index()].dispatcher;
-        match self.choices.get(choice as usize) {
-            Some(Choice::Place(policy)) => dispatcher.set_placer(policy, outline),
-            Some(Choice::Balance(policy)) => dispatcher.set_balancer(policy),
-            Some(Choice::Queue(policy)) => {
-                let name = format!("queue/{}/{choice}", self.plane.is_some());
+        let outline = self.setup.task_graph_info();
+        let dispatcher = &mut self.control_nodes[control.index()].dispatcher;
+        match self.policy_choices.get(choice as usize) {
+            Some(PolicyChoice::Place(policy)) => dispatcher.set_placer(policy, outline),
+            Some(PolicyChoice::Balance(policy)) => dispatcher.set_balancer(policy),
+            Some(PolicyChoice::Queue(policy)) => {
+                let name = format!("queue/{}/{choice}", self.replicated_plane.is_some());
                 let chance = Rng::stream(self.setup.seed, &name);
-                self.pending.cancel(std::mem::replace(&mut dispatcher.boost, TimerId::NONE));
+                self.event_queue.cancel(std::mem::replace(&mut dispatcher.boost_timer, TimerId::NONE));
                 dispatcher.set_queue(policy, chance, self.now);
                 self.schedule_central_boost(control);
             }
-            Some(Choice::Predict(policy)) => dispatcher.predictor = policy.build(),
+            Some(PolicyChoice::Predict(policy)) => dispatcher.predictor = policy.build(),
             None => {}
         }
         if family == PolicyFamily::Queue {

@@ -3,22 +3,23 @@
 use crate::view::TaskStatus;
 use crate::world::World;
 use crate::world::control::node::ControlNode;
-use crate::world::network::message::Body;
+use crate::world::network::message::MessageBody;
 use crate::world::scheduler::dispatch::Dispatcher;
 use switchyard_base::clock::{Duration, Time};
 use switchyard_base::ids::{NodeId, ReplicaId, Seq, TaskId};
-use switchyard_base::order::last_first;
+use switchyard_base::order::sort_last_first;
 use switchyard_policies::queue::{Held, Item};
 use switchyard_trace::trace::{AnySink, Site};
 
 impl World {
     /// Recalls running tasks that the head of the central queue goes before, unless some are being recalled already.
     pub(in crate::world) fn preempt_for_head(&mut self, control: ReplicaId, sink: &mut AnySink<'_>) {
-        let dispatcher = &mut self.controls[control.index()].dispatcher;
-        if !dispatcher.central.preemptive() || dispatcher.dispatched.is_empty() || !dispatcher.recalled.is_empty() {
+        let dispatcher = &mut self.control_nodes[control.index()].dispatcher;
+        if !dispatcher.central_queue.preemptive() || dispatcher.dispatched.is_empty() || !dispatcher.recalled.is_empty()
+        {
             return;
         }
-        let Some(head) = dispatcher.central.peek(self.now).copied() else { return };
+        let Some(head) = dispatcher.central_queue.peek(self.now).copied() else { return };
         let victims = dispatcher.victims(&head, self.now);
         let victims: Vec<_> = victims.iter().map(|place| dispatcher.dispatched[*place]).collect();
         dispatcher.has_preempted |= !victims.is_empty();
@@ -28,21 +29,21 @@ impl World {
     /// Recalls the running tasks whose room the central queue claims for a tenant, each once.
     #[inline]
     pub(in crate::world) fn reclaim(&mut self, control: ReplicaId, sink: &mut AnySink<'_>) {
-        if !self.controls[control.index()].dispatcher.dispatched.is_empty() {
+        if !self.control_nodes[control.index()].dispatcher.dispatched.is_empty() {
             self.recall_reclaimed(control, sink);
         }
     }
 
     #[inline(never)]
     fn recall_reclaimed(&mut self, control: ReplicaId, sink: &mut AnySink<'_>) {
-        let Dispatcher { central, recalled, .. } = &self.controls[control.index()].dispatcher;
-        let new = central.reclaimed().iter().filter(|held| !recalled.contains(&held.item.task));
+        let Dispatcher { central_queue, recalled, .. } = &self.control_nodes[control.index()].dispatcher;
+        let new = central_queue.reclaimed().iter().filter(|held| !recalled.contains(&held.item.task));
         self.recall_all(control, &new.copied().collect::<Vec<_>>(), sink);
     }
 
     /// Recalls tasks that make room together: all of them, or none until all orders are recorded.
     fn recall_all(&mut self, control: ReplicaId, victims: &[Held], sink: &mut AnySink<'_>) {
-        let node = &mut self.controls[control.index()];
+        let node = &mut self.control_nodes[control.index()];
         if !victims.iter().all(|held| node.recallable(held.item.task, held.node).is_some()) {
             return;
         }
@@ -60,7 +61,7 @@ impl World {
         cause: Option<Seq>,
         sink: &mut AnySink<'_>,
     ) {
-        let strays: Vec<_> = self.controls[control.index()].ledger.strays(node).collect();
+        let strays: Vec<_> = self.control_nodes[control.index()].ledger.strays(node).collect();
         for (task, attempt) in strays {
             self.recall(control, node, task, attempt, cause, sink);
         }
@@ -75,7 +76,7 @@ impl World {
         cause: Option<Seq>,
         sink: &mut AnySink<'_>,
     ) {
-        let body = Body::Recall { task, attempt, term: self.serving_term(control) };
+        let body = MessageBody::Recall { task, attempt, term: self.serving_term(control) };
         self.send(Site::Control(control), Site::Worker(node), body, cause, sink);
     }
 }
@@ -95,7 +96,7 @@ impl Dispatcher {
     /// The tasks to recall so that `head` fits on one node: those with the largest keys, on the node where the
     /// smallest key among them is the largest.
     fn victims(&self, head: &Item, now: Time) -> Vec<usize> {
-        let Self { central, dispatched, nodes, .. } = self;
+        let Self { central_queue, dispatched, nodes, .. } = self;
         let key = |dispatched: &Held| {
             let speed = u64::from(nodes[dispatched.node.index()].speed);
             let done = Duration(now.since(dispatched.since).0 * speed / 1_000);
@@ -104,13 +105,13 @@ impl Dispatcher {
                 queued: dispatched.since,
                 ..dispatched.item
             };
-            (central.key(now, &item), item.arrival, item.task)
+            (central_queue.key(now, &item), item.arrival, item.task)
         };
-        let head_key = central.key(now, head);
+        let head_key = central_queue.key(now, head);
         let mut running: Vec<_> =
             dispatched.iter().enumerate().map(|(place, dispatched)| (key(dispatched), place)).collect();
         running.retain(|((key, ..), _)| *key > head_key);
-        let running = last_first(running);
+        let running = sort_last_first(running);
         let mut best = None;
         for node in nodes.iter().filter(|node| node.up) {
             let mut free = node.free;
@@ -133,16 +134,18 @@ impl Dispatcher {
 impl World {
     /// A discipline that looks at running tasks was put in force while some run: what is left of them is counted anew.
     pub(in crate::world) fn track_dispatched(&mut self, control: ReplicaId) {
-        self.controls[control.index()].dispatcher.dispatched.clear();
-        self.controls[control.index()].dispatcher.recalled.clear();
-        if !self.active_policies.is_late_binding() || !self.controls[control.index()].dispatcher.tracks_dispatched() {
+        self.control_nodes[control.index()].dispatcher.dispatched.clear();
+        self.control_nodes[control.index()].dispatcher.recalled.clear();
+        if !self.active_policies.is_late_binding()
+            || !self.control_nodes[control.index()].dispatcher.tracks_dispatched()
+        {
             return;
         }
         for node in (0..self.workers.len() as u16).map(NodeId) {
-            let held = self.controls[control.index()].ledger.assigned_to(node);
-            let held = held.filter_map(|(task, _)| self.item(control, task));
+            let held = self.control_nodes[control.index()].ledger.assigned_to(node);
+            let held = held.filter_map(|(task, _)| self.queue_item(control, task));
             let given: Vec<_> = held.map(|item| Held { item, node, since: self.now }).collect();
-            self.controls[control.index()].dispatcher.dispatched.extend(given);
+            self.control_nodes[control.index()].dispatcher.dispatched.extend(given);
         }
     }
 }

@@ -31,7 +31,7 @@ pub(in crate::world) struct CandidateSet {
 /// The candidates for one task.
 pub(in crate::world) struct Route {
     /// The number of their set; 0 for all nodes.
-    pub set: usize,
+    pub candidate_set: usize,
     /// Invariant: each has its index as its id, and stands for that entry of `hosts`.
     pub candidates: Vec<NodeState>,
     pub hosts: Vec<Host>,
@@ -72,13 +72,13 @@ impl Balancers {
 
 /// The balancer's random streams. A class with candidates of its own has its own, so that tiers do not disturb each other.
 #[derive(Clone)]
-pub(in crate::world) struct Streams {
+pub(in crate::world) struct BalancerRngs {
     /// Also that of the first class.
     pub common: Rng,
     pub by_class: Vec<Rng>,
 }
 
-impl Streams {
+impl BalancerRngs {
     pub fn new(common: Rng, classes: usize) -> Self {
         let seed = common.clone().bits();
         Self { common, by_class: (1..classes as u64).map(|class| Rng::at(seed, [class, 0])).collect() }
@@ -93,7 +93,7 @@ impl Streams {
 
 /// The tasks that a dispatcher has given out by a route.
 #[derive(Clone, Default)]
-pub(in crate::world) struct Routed {
+pub(in crate::world) struct RoutedTasks {
     tasks: BTreeMap<TaskId, Booking>,
     /// The number and the work of the requests at each replica that has some.
     loads: BTreeMap<Host, (u32, Duration)>,
@@ -107,7 +107,7 @@ struct Booking {
     work: Duration,
 }
 
-impl Routed {
+impl RoutedTasks {
     #[inline]
     pub fn is_empty(&self) -> bool {
         self.tasks.is_empty()
@@ -121,7 +121,7 @@ impl Routed {
     pub fn book(&mut self, item: &Item, route: &Route, candidate: NodeId) {
         self.release(item.task);
         let host = route.hosts[candidate.index()];
-        self.tasks.insert(item.task, Booking { set: route.set, candidate, host, work: item.remaining });
+        self.tasks.insert(item.task, Booking { set: route.candidate_set, candidate, host, work: item.remaining });
         if host.1.is_some() {
             let load = self.loads.entry(host).or_default();
             *load = (load.0 + 1, load.1 + item.remaining);
@@ -144,13 +144,13 @@ impl World {
     /// The candidates for a task, with the eligible ones marked; `None` when they are all nodes, as the dispatcher has them.
     #[inline]
     pub(in crate::world) fn route_for(&mut self, control: ReplicaId, item: &Item) -> Option<Box<Route>> {
-        let fits_all = self.controls[control.index()].dispatcher.smallest.fits(&item.demand);
+        let fits_all = self.control_nodes[control.index()].dispatcher.min_capacity.fits(&item.demand);
         if fits_all && self.resilience.is_none() { None } else { self.find_route(control, item, fits_all) }
     }
 
     #[inline(never)]
     fn find_route(&mut self, control: ReplicaId, item: &Item, fits_all: bool) -> Option<Box<Route>> {
-        let dispatcher = &self.controls[control.index()].dispatcher;
+        let dispatcher = &self.control_nodes[control.index()].dispatcher;
         let (endpoints, tier) = (self.endpoints_for(item.task), self.own_workers(item.task));
         let holders = self.readable_replicas(control, item.task);
         let is_plain =
@@ -162,7 +162,7 @@ impl World {
             Some(endpoints) => self.replica_candidates(control, endpoints),
             None => self.node_candidates(control),
         };
-        let rule = dispatcher.rule(&item.demand);
+        let rule = dispatcher.eligibility(&item.demand);
         let (mut suitable, mut is_narrowed, mut is_open) = (Vec::new(), false, false);
         for (candidate, (node, _)) in candidates.iter_mut().zip(&hosts) {
             if !tier.is_empty() && tier.binary_search(node).is_err() {
@@ -178,13 +178,14 @@ impl World {
             suitable.clear();
         }
         let tier = if tier.len() < self.workers.len() { tier.to_vec() } else { Vec::new() };
-        let set = self.intern_candidate_set(CandidateSet { service: endpoints.map(|it| it.service), tier, suitable });
-        Some(Box::new(Route { set, candidates, hosts, is_open }))
+        let candidate_set =
+            self.intern_candidate_set(CandidateSet { service: endpoints.map(|it| it.service), tier, suitable });
+        Some(Box::new(Route { candidate_set, candidates, hosts, is_open }))
     }
 
     /// The nodes without the requests at their replicas, which wait in other queues.
     fn node_candidates(&self, control: ReplicaId) -> (Vec<NodeState>, Vec<Host>) {
-        let dispatcher = &self.controls[control.index()].dispatcher;
+        let dispatcher = &self.control_nodes[control.index()].dispatcher;
         let mut nodes = dispatcher.nodes.to_vec();
         for ((node, _), (count, work)) in &dispatcher.routed.loads {
             let node = &mut nodes[node.index()];
@@ -216,7 +217,7 @@ impl World {
         chosen: NodeId,
     ) -> NodeId {
         let (dispatcher, (node, container)) =
-            (&mut self.controls[control.index()].dispatcher, route.hosts[chosen.index()]);
+            (&mut self.control_nodes[control.index()].dispatcher, route.hosts[chosen.index()]);
         dispatcher.routed.book(item, route, chosen);
         if let Some(task) = self.tasks.get_mut(item.task) {
             task.container = container;

@@ -13,7 +13,7 @@ use switchyard_consensus::{Alarm, Protocol as _, Term};
 impl World {
     /// Every message on its way. In no particular order, but one that is on its way keeps its place behind those before it.
     pub fn messages(&self) -> impl Iterator<Item = MessageView> {
-        let on_the_wire = self.network.in_flight().filter(|flight| !flight.waiting);
+        let on_the_wire = self.network.in_flight().filter(|flight| !flight.awaits_resend);
         on_the_wire.map(|flight| self.message_view(flight)).chain(self.packet_views())
     }
 
@@ -26,20 +26,20 @@ impl World {
 
     /// The timer that makes a control node campaign, while it is set; or else the lease that it holds or has given.
     pub fn election_timer(&self, id: ReplicaId) -> Option<TimerView> {
-        let replica = self.controls.get(id.index())?.replica.as_deref()?;
+        let replica = self.control_nodes.get(id.index())?.replica.as_deref()?;
         timer(replica, Alarm::Election).or_else(|| lease(replica))
     }
 
     /// The term of a control node, up or down; 0 where there is none.
     pub fn current_term(&self, id: ReplicaId) -> u64 {
-        let replica = self.controls.get(id.index()).and_then(|node| node.replica.as_deref());
+        let replica = self.control_nodes.get(id.index()).and_then(|node| node.replica.as_deref());
         let on_disk = replica.map_or(0, |replica| Process::stored(&replica.disk.storage).term.0);
-        on_disk.max(self.controls.get(id.index()).map_or(0, |_| self.term_of(id).0))
+        on_disk.max(self.control_nodes.get(id.index()).map_or(0, |_| self.term_of(id).0))
     }
 
     /// Which period a control node is in, counted from 1. The ballots of one round count as one.
     pub fn period_ordinal(&self, id: ReplicaId) -> u64 {
-        self.plane.as_ref().map_or(0, |plane| plane.protocol.numbering.ordinal(Term(self.current_term(id))))
+        self.replicated_plane.as_ref().map_or(0, |plane| plane.protocol.numbering.ordinal(Term(self.current_term(id))))
     }
 
     /// The oldest messages on their way, as many as a view shows.
@@ -53,7 +53,7 @@ impl World {
     fn message_view(&self, flight: &InFlight) -> MessageView {
         let envelope = &flight.envelope;
         let dead = self.network.is_dead(envelope.from, envelope.to);
-        let lost = flight.losses > 0 || flight.drop_reason.is_some() || dead || !self.is_reachable(envelope.to);
+        let lost = flight.losses_left > 0 || flight.drop_reason.is_some() || dead || !self.is_reachable(envelope.to);
         let task = envelope.body.task();
         MessageView {
             id: envelope.cause.unwrap_or_default(),

@@ -3,7 +3,7 @@
 use crate::ledger::ContainerRecord;
 use crate::view::{ContainerStatus, ContainerTally, ContainerView, DependencyView, ProtectedView, ServiceView};
 use crate::world::World;
-use crate::world::containers::orchestrate::Census;
+use crate::world::containers::orchestrate::ContainerCensus;
 use crate::world::faults::input::amounts;
 use crate::world::workers::agent::{HostedContainer, Phase};
 use switchyard_base::clock::Time;
@@ -34,7 +34,7 @@ impl World {
             node: record.node,
             attempt: record.attempt,
             restarts: record.restarts,
-            since: self.services.known.get(id.index()).map_or(Time::ZERO, |known| known.since),
+            since: self.services.container_info.get(id.index()).map_or(Time::ZERO, |known| known.since),
             due: hosted.filter(waits).map(|hosted| hosted.due).filter(|due| *due != Time::NEVER),
             failed_checks: hosted.map_or(0, |hosted| hosted.run.failed_checks()),
             stop: record.stop,
@@ -51,12 +51,12 @@ impl World {
     }
 
     pub(in crate::world) fn service_views(&self) -> Vec<ServiceView> {
-        let census = Census::of(self.ledger().containers(), &self.setup.services);
+        let census = ContainerCensus::of(self.ledger().containers(), &self.setup.services);
         let count = |place: usize, is: fn(&ContainerRecord) -> bool| census.count(place, is);
         let view = |place: usize| {
             let setup = &self.setup.services[place];
             let record = census.containers.services()[place];
-            let measured = &self.services.measured[place];
+            let measured = &self.services.metrics[place];
             let id = ServiceId(place as u16);
             let dependency = |(service, condition): &(ServiceId, _)| DependencyView {
                 service: *service,
@@ -98,14 +98,14 @@ impl World {
             completed: count(|record| record.status == ContainerStatus::Completed),
             failed: count(|record| record.status == ContainerStatus::Failed),
             pending: count(|record| record.status == ContainerStatus::Pending),
-            restarts: self.services.measured.iter().map(|measured| measured.restarts).sum(),
+            restarts: self.services.metrics.iter().map(|measured| measured.restarts).sum(),
             displaced: self.services.displaced,
             evicted: self.services.evicted,
-            blocked: self.dispatcher().orchestrator.blocked.len() as u64,
+            blocked: self.dispatcher().orchestrator.drain_blockers.len() as u64,
         }
     }
 
     pub(in crate::world) fn protected_views(&self) -> Vec<ProtectedView> {
-        self.dispatcher().orchestrator.blocked.clone()
+        self.dispatcher().orchestrator.drain_blockers.clone()
     }
 }

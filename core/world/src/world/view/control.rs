@@ -12,30 +12,33 @@ use switchyard_trace::trace::Site;
 
 impl World {
     pub(in crate::world) fn control_views(&self) -> Vec<ControlView> {
-        let views = self.controls.iter().zip(0..).filter_map(|(node, id)| self.control_view(ReplicaId(id), node));
+        let views = self.control_nodes.iter().zip(0..).filter_map(|(node, id)| self.control_view(ReplicaId(id), node));
         views.collect()
     }
 
     pub(in crate::world) fn control_tally(&self) -> ControlTally {
-        let terms = (0..self.controls.len() as u8).map(|place| self.term_of(ReplicaId(place)).0);
+        let terms = (0..self.control_nodes.len() as u8).map(|place| self.term_of(ReplicaId(place)).0);
         ControlTally {
             term: terms.max().unwrap_or(0),
             offices: self.counts.leaderships,
-            refused: self.counts.refused,
+            refused: self.counts.stale_term_refusals,
             stale_reads: self.counts.stale_reads,
             broken: self.counts.violations,
-            leaderless_us: self.plane.as_ref().map_or(0, |_| self.now.0 - self.counts.has_leader.until(self.now).0),
-            entries: self.plane.as_ref().map_or(0, |plane| plane.observed.0),
+            leaderless_us: self
+                .replicated_plane
+                .as_ref()
+                .map_or(0, |_| self.now.0 - self.counts.has_leader.total_until(self.now).0),
+            entries: self.replicated_plane.as_ref().map_or(0, |plane| plane.last_applied.0),
         }
     }
 
     fn control_view(&self, id: ReplicaId, node: &ControlNode) -> Option<ControlView> {
         let replica = node.replica.as_deref()?;
-        let plane = self.plane.as_ref()?;
+        let plane = self.replicated_plane.as_ref()?;
         // Of a node that is down, what a restart would find.
         let asleep = replica.process.is_none().then(|| {
             let storage = replica.disk.storage.clone();
-            let boot = Boot { id, params: plane.params, membership: plane.membership, storage };
+            let boot = Boot { id, params: plane.params, membership: plane.initial_membership, storage };
             Process::start(boot, &mut Outbox::without_notes())
         });
         let process = replica.process.as_ref().or(asleep.as_ref())?;
@@ -66,8 +69,8 @@ impl World {
             disk_full: replica.disk.full,
             disk_lies: replica.disk.unsynced_max(),
             disk_owes: replica.disk.unsynced_count(),
-            disk_forgot: replica.disk.forgotten,
-            disk_corrupted: replica.disk.damaged.iter().map(|(index, _)| *index).collect(),
+            disk_forgot: replica.disk.lost_writes,
+            disk_corrupted: replica.disk.corrupted_entries.iter().map(|(index, _)| *index).collect(),
             disk_misread: replica.disk.misread,
             disk_truncated: replica.disk.truncated,
             repairing: replica.repairing.is_some(),
@@ -80,10 +83,11 @@ impl World {
     pub(in crate::world) fn packet_views(&self) -> impl Iterator<Item = MessageView> {
         let view = move |packet: &datagram::Packet| {
             let (from, to) = (Site::Control(packet.from), Site::Control(packet.to));
-            let lost =
-                packet.lost.is_some() || self.network.is_cut(from, to) || !self.accepts(packet.to, &packet.content);
+            let lost = packet.drop_reason.is_some()
+                || self.network.is_cut(from, to)
+                || !self.accepts(packet.to, &packet.content);
             MessageView {
-                id: packet.sent_as.unwrap_or_default(),
+                id: packet.sent_seq.unwrap_or_default(),
                 from,
                 to,
                 sent: packet.sent,
@@ -94,19 +98,24 @@ impl World {
                 granted: packet.content.grants(),
             }
         };
-        let packets = self.plane.iter().flat_map(|plane| plane.packets.iter());
+        let packets = self.replicated_plane.iter().flat_map(|plane| plane.packets.iter());
         packets.filter(|packet| packet.kind.purpose() != Some(Purpose::Read)).map(view)
     }
 }
 
 pub(in crate::world) fn timer(replica: &Replica, wanted: Alarm) -> Option<TimerView> {
     let set = replica.timers.iter().flatten().find(|set| set.timer.alarm() == wanted)?;
-    Some(TimerView { set: set.set, due: set.due })
+    Some(TimerView { set: set.set_at, due: set.due })
 }
 
 pub(in crate::world) fn lease(replica: &Replica) -> Option<TimerView> {
     let timer = replica.process.as_ref()?.lease()?;
-    replica.timers.iter().flatten().find(|set| set.timer == timer).map(|set| TimerView { set: set.set, due: set.due })
+    replica
+        .timers
+        .iter()
+        .flatten()
+        .find(|set| set.timer == timer)
+        .map(|set| TimerView { set: set.set_at, due: set.due })
 }
 
 /// The last entries of a log.

@@ -15,11 +15,11 @@ impl Facts for World {
     }
 
     fn events(&self) -> u64 {
-        self.next.0
+        self.next_seq.0
     }
 
     fn queue(&self) -> u64 {
-        (self.dispatcher().central.len() + self.dispatcher().parked().count()) as u64
+        (self.dispatcher().central_queue.len() + self.dispatcher().parked().count()) as u64
     }
 
     fn count(&self, who: NodeGroup, state: Option<NodeState>) -> u64 {
@@ -33,7 +33,7 @@ impl Facts for World {
                 (0..).zip(&self.workers).filter(here).count()
             }
             NodeGroup::Control => {
-                let replicas = self.controls.iter().filter_map(|node| node.replica.as_deref());
+                let replicas = self.control_nodes.iter().filter_map(|node| node.replica.as_deref());
                 replicas.filter(|replica| state.is_none_or(|state| is(control_is(replica, state)))).count()
             }
         };
@@ -54,13 +54,13 @@ impl Facts for World {
             control().map(|replica| replica.process.as_ref().map_or_else(Status::default, |process| process.status()))
         };
         Some(match gauge {
-            Gauge::Queue => worker()?.waiting() as f64,
+            Gauge::Queue => worker()?.waiting_count() as f64,
             Gauge::Running => worker()?.running().count() as f64,
-            Gauge::Finished => worker()?.finished as f64,
+            Gauge::Finished => worker()?.finished_count as f64,
             Gauge::Utilisation => worker()?.utilisation(self.now),
             Gauge::Speed => f64::from(worker()?.speed.0) / 1_000.0,
             Gauge::Term => status()?.term.0 as f64,
-            Gauge::Log => control()?.last().0 as f64,
+            Gauge::Log => control()?.last_index().0 as f64,
             Gauge::Commit => status()?.commit.0 as f64,
         })
     }
@@ -74,12 +74,14 @@ impl Facts for World {
         let status = self.ledger().get(id).and_then(|record| record.status);
         Some(match state {
             TaskState::Arrived => true,
-            TaskState::Waiting => matches!(status, Some(TaskStatus::Waiting | TaskStatus::Assigned)) && task.runs == 0,
-            TaskState::Running => task.runs > 0,
+            TaskState::Waiting => {
+                matches!(status, Some(TaskStatus::Waiting | TaskStatus::Assigned)) && task.running_count == 0
+            }
+            TaskState::Running => task.running_count > 0,
             TaskState::Finished => status == Some(TaskStatus::Completed),
             TaskState::Rejected => status == Some(TaskStatus::Rejected),
             TaskState::Late => {
-                task.traits.deadline.is_some_and(|due| task.arrival + due < task.ended.unwrap_or(self.now))
+                task.attributes.deadline.is_some_and(|due| task.arrival + due < task.ended_at.unwrap_or(self.now))
             }
         })
     }
@@ -107,7 +109,7 @@ impl World {
     }
 
     fn control_named(&self, name: &str) -> Option<&Replica> {
-        let mut replicas = self.controls.iter().filter_map(|node: &ControlNode| node.replica.as_deref());
+        let mut replicas = self.control_nodes.iter().filter_map(|node: &ControlNode| node.replica.as_deref());
         replicas.find(|replica| *replica.name == *name)
     }
 
@@ -118,7 +120,7 @@ impl World {
         match numbered.filter(arrived).map(TaskId) {
             // A task that was given a name does not go by its number.
             Some(id) if self.tasks.get(id).is_none() || self.name_of_task(id) == name => Some(id),
-            _ => self.tasks.named(|id| self.name_of_task(id) == name),
+            _ => self.tasks.find_id(|id| self.name_of_task(id) == name),
         }
     }
 

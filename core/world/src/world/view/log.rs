@@ -17,10 +17,11 @@ pub struct ReplicaLog<'a> {
 impl World {
     /// The log of a node of a replicated control plane.
     pub fn replica_log(&self, id: ReplicaId) -> Option<ReplicaLog<'_>> {
-        let (plane, replica) = (self.plane.as_ref()?, self.controls.get(id.index())?.replica.as_deref()?);
+        let (plane, replica) =
+            (self.replicated_plane.as_ref()?, self.control_nodes.get(id.index())?.replica.as_deref()?);
         let restarted = (!replica.is_up() || replica.unsynced() > 0).then(|| {
             let storage = replica.disk.storage.clone();
-            let boot = Boot { id, params: plane.params, membership: plane.membership, storage };
+            let boot = Boot { id, params: plane.params, membership: plane.initial_membership, storage };
             Process::start(boot, &mut Outbox::without_notes())
         });
         Some(ReplicaLog { replica, restarted })

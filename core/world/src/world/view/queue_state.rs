@@ -12,7 +12,7 @@ impl World {
     pub fn queue_keys(&self, node: NodeId, tasks: &[TaskId]) -> Vec<Option<i64>> {
         let (mut keys, mut missing) = (vec![None; tasks.len()], tasks.len());
         let Some(worker) = self.workers.get(node.index()) else { return keys };
-        let central = &*self.dispatcher().central;
+        let central = &*self.dispatcher().central_queue;
         for server in worker.servers() {
             let discipline = if self.active_policies.is_late_binding() { central } else { &*server.queue };
             let mut note = |item: &Item| {
@@ -21,7 +21,7 @@ impl World {
                 }
                 missing == 0
             };
-            let _found_all = server.running.iter().any(|running| note(&server.progress(running, self.now)))
+            let _found_all = server.running.iter().any(|running| note(&server.current_item(running, self.now)))
                 || server.blocked.iter().any(|blocked| note(&blocked.item))
                 || server.queue.any(&mut note)
                 || central.any(&mut note);
@@ -32,7 +32,7 @@ impl World {
     /// The time slice that a running task was given, and what is left of it; `None` when it has none.
     pub fn time_slice(&self, node: NodeId, task: TaskId) -> Option<[Duration; 2]> {
         let (server, running) = self.running_on(node, task)?;
-        let left = running.slice.map(|_| server.unspent(running, self.now))?;
+        let left = running.slice.map(|_| server.unspent_slice(running, self.now))?;
         let discipline =
             if self.active_policies.is_late_binding() { &self.active_policies.discipline } else { &server.queue };
         Some([discipline.slice(&running.item)?.max(left), left])

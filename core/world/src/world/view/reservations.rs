@@ -24,13 +24,13 @@ impl World {
             return Vec::new();
         }
         // The key of these disciplines is the planned start.
-        let queue = &self.dispatcher().central;
+        let queue = &self.dispatcher().central_queue;
         let starts = queue.first(self.now, SHOWN).into_iter().map(|item| (item.task, queue.key(self.now, &item)));
         starts.filter(|(_, key)| *key < i64::MAX).map(|(task, key)| (task, Time(key as u64))).collect()
     }
 
     /// The processors that a task needs, and its tenant's place; `None` when it ended long ago.
     pub fn width_and_tenant(&self, task: TaskId) -> Option<(f64, usize)> {
-        self.tasks.get(task).map(|task| (amounts(&task.traits.demand)[0], task.traits.tenant.index()))
+        self.tasks.get(task).map(|task| (amounts(&task.attributes.demand)[0], task.attributes.tenant.index()))
     }
 }

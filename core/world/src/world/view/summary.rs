@@ -12,7 +12,7 @@ use crate::world::faults::input::amounts;
 use crate::world::workers::worker::Worker;
 use switchyard_base::clock::{Duration, Time};
 use switchyard_base::ids::{ClassId, NodeId, TaskId};
-use switchyard_base::order::{sort_by_key, unsigned};
+use switchyard_base::order::{sort_by_key, unsigned_key};
 use switchyard_base::policy::{Family, Policy};
 use switchyard_policies::queue::{Item, QueueDiscipline};
 
@@ -21,7 +21,7 @@ impl World {
     pub fn view(&self) -> View {
         View {
             now: self.now,
-            next: self.next,
+            next: self.next_seq,
             until: self.setup.until,
             over: self.is_over(),
             binding: self.active_policies.policies.binding,
@@ -33,8 +33,8 @@ impl World {
             control: self.control_views(),
             broken: self.violation,
             broken_at: self.violation_seq,
-            gateway_leader: self.plane.as_ref().map(|plane| plane.gateway.leader),
-            protocol: self.plane.as_ref().map(|plane| plane.protocol),
+            gateway_leader: self.replicated_plane.as_ref().map(|plane| plane.gateway.leader),
+            protocol: self.replicated_plane.as_ref().map(|plane| plane.protocol),
             control_tally: self.control_tally(),
             cuts: self.network.cuts().to_vec(),
             central: Self::with_view_budget(|| self.central_view()),
@@ -57,7 +57,7 @@ impl World {
     /// Where tasks stand, in numbers.
     pub fn tally(&self) -> Tally {
         let counts = &self.counts;
-        let submitting = counts.arrived - counts.recorded;
+        let submitting = counts.arrived - counts.submits_applied;
         Tally {
             arrived: counts.arrived,
             submitting,
@@ -76,7 +76,7 @@ impl World {
     /// Figures so far.
     pub fn metrics(&self) -> Metrics {
         let mut all = ClassStats::default();
-        for class in &self.classes {
+        for class in &self.class_stats {
             all.merge(class);
         }
         let overdue = self.overdue();
@@ -100,7 +100,7 @@ impl World {
             cost: costs().map(|(cost, _)| cost).sum(),
             cost_used: costs().map(|(cost, busy)| cost * busy).sum(),
             probe: self
-                .plane
+                .replicated_plane
                 .as_ref()
                 .and_then(|plane| plane.probe.as_ref())
                 .map(|probe| probe.figures(self.now, self.setup.until, self.violation.is_some())),
@@ -116,7 +116,7 @@ impl World {
     fn series(&self) -> Series {
         Series {
             busy: self.usage.shares(self.now, |at| self.meters(at)),
-            latency: self.tails.latency(self.now),
+            latency: self.latency_percentiles.latency(self.now),
             ..self.flow.series(self.now)
         }
     }
@@ -126,14 +126,14 @@ impl World {
     pub(in crate::world) fn read_meters(&mut self, now: Time) {
         let mut usage = std::mem::take(&mut self.usage);
         usage.close(now, |at| self.meters(at));
-        self.next_reading = usage.end().min(self.close_seconds(now));
+        self.next_meter_reading = usage.end().min(self.close_seconds(now));
         self.usage = usage;
     }
 
     /// What the workers' processors have done until `at`, when nothing changes before.
     fn meters(&self, at: Time) -> Meters {
         let add = |sum: Meters, worker: &Worker| {
-            let [used, owned] = worker.meters(at);
+            let [used, owned] = worker.cpu_meters(at);
             Meters { used: sum.used + used, owned: sum.owned + owned }
         };
         self.workers.iter().fold(Meters::default(), add)
@@ -141,14 +141,15 @@ impl World {
 
     /// Jain's index between tenants; that between tasks when no two tenants can be compared.
     fn fairness(&self, of_tasks: f64) -> f64 {
-        let means = self.shares.iter().filter(|share| share.0 > 0).map(|(tasks, sum)| *sum as f64 / *tasks as f64);
+        let means =
+            self.tenant_slowdowns.iter().filter(|share| share.0 > 0).map(|(tasks, sum)| *sum as f64 / *tasks as f64);
         if means.clone().count() < 2 { of_tasks } else { jain(means) }
     }
 
     /// The open tasks that can no longer meet their deadlines: the class of each, and the least lateness that it will have.
     fn overdue(&self) -> Vec<(ClassId, Duration)> {
         let late = |(id, task): (TaskId, &Task)| {
-            let due = task.arrival + task.traits.deadline?;
+            let due = task.arrival + task.attributes.deadline?;
             let has_work = || self.task_detail(id).is_some_and(|detail| !detail.task.remaining.is_zero());
             (due < self.now || due == self.now && has_work())
                 .then(|| (task.class, self.now.since(due).max(Duration(1))))
@@ -164,18 +165,18 @@ impl World {
         let attempt = record.map_or(0, |record| record.attempt);
         let same = |item: &Item| item.task == id && item.attempt == attempt;
         let begun = self.workers.iter().find_map(|worker| {
-            worker.progress(self.now).chain(worker.blocked().map(|blocked| blocked.item)).find(same)
+            worker.current_items(self.now).chain(worker.blocked().map(|blocked| blocked.item)).find(same)
         });
         let remaining = record.map_or(task.work, |record| record.remaining);
         let item = begun.unwrap_or_else(|| task.item(id, remaining, attempt));
         Some(TaskDetail {
             task: self.task_view(&item)?,
-            key: (task.traits.key != TaskKey::Own).then(|| self.keys.key(id, task.traits.key).to_string()),
+            key: (task.attributes.key != TaskKey::Own).then(|| self.keys.key(id, task.attributes.key).to_string()),
             status,
             node: record.and_then(|record| record.node),
             first_run: task.first_run,
             blocked: self.blocked_until(id),
-            completed: task.ended.filter(|_| status == TaskStatus::Completed),
+            completed: task.ended_at.filter(|_| status == TaskStatus::Completed),
         })
     }
 
@@ -201,7 +202,7 @@ impl World {
 
     fn class_views(&self) -> Vec<ClassView> {
         let overdue = self.overdue();
-        let views = self.setup.classes.iter().zip(&self.classes).enumerate();
+        let views = self.setup.classes.iter().zip(&self.class_stats).enumerate();
         views
             .map(|(place, (name, stats))| ClassView {
                 id: ClassId(place as u16),
@@ -212,13 +213,13 @@ impl World {
     }
 
     fn central_view(&self) -> QueueView {
-        let mut view = self.queue_view(&*self.dispatcher().central);
+        let mut view = self.queue_view(&*self.dispatcher().central_queue);
         let parked = self.dispatcher().parked().filter_map(|task| self.task_detail(task)).map(|detail| detail.task);
         let parked: Vec<_> = parked.take(SHOWN).collect();
         view.length += self.dispatcher().parked.len();
         view.tasks.extend(parked);
         if self.batch.is_some() {
-            self.show_members(&mut view);
+            self.show_batch_tasks(&mut view);
         }
         let blocked = self.dispatcher().blocked.iter();
         let blocked = blocked.filter_map(|(task, until)| Some((self.task_detail(*task)?.task, *until)));
@@ -244,7 +245,7 @@ impl World {
             items.extend(queue.first(self.now, usize::MAX).into_iter().map(|item| (0, item)));
         } else {
             queue.for_each(&mut |item| items.push((queue.key(self.now, item), *item)));
-            sort_by_key(&mut items, |(key, _)| (unsigned(*key), 0));
+            sort_by_key(&mut items, |(key, _)| (unsigned_key(*key), 0));
         }
         let tasks = items.iter().take(SHOWN).filter_map(|(_, item)| self.task_view(item)).collect();
         QueueView { length: items.len(), limit: None, tasks, blocked: Vec::new() }
@@ -252,18 +253,18 @@ impl World {
 
     fn worker_view(&self, place: usize) -> WorkerView {
         let worker = &self.workers[place];
-        let running = worker.progress(self.now).filter_map(|item| self.task_view(&item));
+        let running = worker.current_items(self.now).filter_map(|item| self.task_view(&item));
         let mut running: Vec<_> = running.take(SHOWN).collect();
         sort_by_key(&mut running, |task| (task.id.0.into(), 0));
-        let mut used = worker.own.capacity;
-        used.take(&worker.own.free);
-        used.cpu = worker.own.in_use() + worker.own.reserved_busy;
-        let mut queue = self.queue_view(&*worker.own.queue);
+        let mut used = worker.own_server.capacity;
+        used.take(&worker.own_server.free);
+        used.cpu = worker.own_server.cpu_in_use() + worker.own_server.reserved_busy;
+        let mut queue = self.queue_view(&*worker.own_server.queue);
         for replica in &worker.replicas {
             let room = SHOWN - queue.tasks.len();
             queue.tasks.extend(self.queue_view(&*replica.server.queue).tasks.into_iter().take(room));
         }
-        queue.length = worker.waiting();
+        queue.length = worker.waiting_count();
         let unread = worker.unread_orders().filter_map(|item| self.task_view(item));
         queue.tasks.extend(unread.take(SHOWN - queue.tasks.len()));
         queue.limit = self
@@ -274,7 +275,7 @@ impl World {
         let blocked = worker.blocked();
         queue.blocked =
             blocked_views(blocked.filter_map(|blocked| Some((self.task_view(&blocked.item)?, blocked.until))));
-        let post = self.plane.as_ref().map(|plane| &plane.outboxes[place]);
+        let post = self.replicated_plane.as_ref().map(|plane| &plane.outboxes[place]);
         let results = self.results_of(NodeId(place as u16));
         WorkerView {
             id: NodeId(place as u16),
@@ -295,18 +296,18 @@ impl World {
             results_corrupted: results.iter().filter(|kept| kept.corrupted).count() as u32,
             suspected: self.ledger().node(NodeId(place as u16)).down,
             cordoned: self.ledger().node(NodeId(place as u16)).cordoned,
-            taints: worker.marks.taints.iter().map(ToString::to_string).collect(),
+            taints: worker.attributes.taints.iter().map(ToString::to_string).collect(),
             speed: f64::from(worker.speed.0) / 1_000.0,
             nominal_speed: f64::from(worker.nominal_speed.0) / 1_000.0,
             part: worker.servers().map(|server| server.speed_fraction()).fold(1.0, f64::min),
             weight: worker.weight,
             price: worker.price,
-            capacity: amounts(&worker.own.capacity),
+            capacity: amounts(&worker.own_server.capacity),
             used: amounts(&used),
             running,
             queue,
             utilisation: worker.utilisation(self.now),
-            finished: worker.finished,
+            finished: worker.finished_count,
         }
     }
 

@@ -10,8 +10,8 @@ mod run;
 
 use crate::ledger::ContainerReport;
 use crate::view::ContainerStatus;
-use crate::world::network::message::Body;
-use crate::world::workers::replica::State;
+use crate::world::network::message::MessageBody;
+use crate::world::workers::replica::ServingState;
 use crate::world::workers::server::ServerId;
 use crate::world::{Timer, World};
 use switchyard_base::clock::{Duration, Time};
@@ -26,7 +26,7 @@ pub(in crate::world) struct Agent {
     /// The images that it has, or will have then.
     pub images: Vec<(u16, Time)>,
     /// Since when it is frozen.
-    frozen: Option<Time>,
+    frozen_since: Option<Time>,
 }
 
 /// A container on a worker.
@@ -48,7 +48,7 @@ pub(in crate::world) struct HostedContainer {
     consecutive_failures: u32,
     /// Failures in all.
     total_failures: u32,
-    pub run: Run,
+    pub run: ContainerRun,
 }
 
 /// Where a container is on its worker.
@@ -69,7 +69,7 @@ pub(in crate::world) enum Phase {
 
 /// One run of a container, from its start on.
 #[derive(Clone, Copy, Debug, Default)]
-pub(in crate::world) struct Run {
+pub(in crate::world) struct ContainerRun {
     pub started: Time,
     /// From when on it serves.
     serves_at: Time,
@@ -105,28 +105,32 @@ impl HostedContainer {
             restarts: 0,
             consecutive_failures: 0,
             total_failures: 0,
-            run: Run::default(),
+            run: ContainerRun::default(),
         }
     }
 }
 
 impl World {
-    pub(in crate::world) fn hosted(&mut self, node: NodeId, container: ContainerId) -> Option<&mut HostedContainer> {
+    pub(in crate::world) fn hosted_container(
+        &mut self,
+        node: NodeId,
+        container: ContainerId,
+    ) -> Option<&mut HostedContainer> {
         self.workers[node.index()].agent.hosted.iter_mut().find(|hosted| hosted.id == container)
     }
 
-    fn demand(&self, service: ServiceId) -> Resources {
+    fn service_demand(&self, service: ServiceId) -> Resources {
         self.setup.services[service.index()].demand
     }
 
     /// The control plane wants a container to run here.
-    pub(in crate::world) fn on_host(
+    pub(in crate::world) fn on_run_container(
         &mut self,
         node: NodeId,
         (id, attempt): (ContainerId, u32),
         (service, replica, version): (ServiceId, u16, u16),
     ) {
-        if let Some(hosted) = self.hosted(node, id) {
+        if let Some(hosted) = self.hosted_container(node, id) {
             if hosted.attempt >= attempt {
                 return; // said again by the next leader
             }
@@ -144,7 +148,7 @@ impl World {
         id: ContainerId,
         (service, replica): (ServiceId, u16),
     ) {
-        let (now, demand) = (self.now, self.demand(service));
+        let (now, demand) = (self.now, self.service_demand(service));
         let image = self.services.get(service, 0).image;
         let mut hosted = HostedContainer::new((id, 1), (service, replica, 0));
         hosted.phase = Phase::Running;
@@ -153,8 +157,8 @@ impl World {
         hosted.run.serves_at = now;
         hosted.run.pass_checks();
         let worker = &mut self.workers[node.index()];
-        worker.own.meter(now);
-        worker.own.free.take(&demand);
+        worker.own_server.accrue_busy_time(now);
+        worker.own_server.free.take(&demand);
         if !worker.agent.images.iter().any(|(known, _)| *known == image) {
             worker.agent.images.push((image, now));
         }
@@ -163,18 +167,18 @@ impl World {
     }
 
     /// Lets containers in that wait for room; true when some still do.
-    pub(in crate::world) fn admit(&mut self, node: NodeId, sink: &mut AnySink<'_>) -> bool {
+    pub(in crate::world) fn admit_containers(&mut self, node: NodeId, sink: &mut AnySink<'_>) -> bool {
         loop {
             let waits = |hosted: &&HostedContainer| hosted.phase == Phase::Waiting;
             let Some(hosted) = self.workers[node.index()].agent.hosted.iter().find(waits) else { return false };
-            let (id, demand) = (hosted.id, self.demand(hosted.service));
+            let (id, demand) = (hosted.id, self.service_demand(hosted.service));
             let now = self.now;
             let worker = &mut self.workers[node.index()];
-            if !worker.own.free.fits(&demand) {
+            if !worker.own_server.free.fits(&demand) {
                 return true;
             }
-            worker.own.meter(now);
-            worker.own.free.take(&demand);
+            worker.own_server.accrue_busy_time(now);
+            worker.own_server.free.take(&demand);
             worker.must_recheck_fit = true;
             self.arm_shared(ServerId::own(node));
             self.pull(node, id, sink);
@@ -183,16 +187,16 @@ impl World {
 
     /// Fetches the image of a container, if that takes time.
     fn pull(&mut self, node: NodeId, container: ContainerId, sink: &mut AnySink<'_>) {
-        let Some(hosted) = self.hosted(node, container) else { return };
+        let Some(hosted) = self.hosted_container(node, container) else { return };
         let (service, version) = (hosted.service, hosted.version);
-        let &crate::world::containers::services::Version { image, pull, .. } = self.services.get(service, version);
+        let &crate::world::containers::services::Version { image, pull_time, .. } = self.services.get(service, version);
         let now = self.now;
         let images = &mut self.workers[node.index()].agent.images;
         let there = match images.iter().find(|(known, _)| *known == image) {
             Some((_, there)) => *there,
             None => {
-                images.push((image, now + pull));
-                now + pull
+                images.push((image, now + pull_time));
+                now + pull_time
             }
         };
         if there <= now {
@@ -210,19 +214,19 @@ impl World {
         else {
             return;
         };
-        self.pending.cancel(hosted.timer);
+        self.event_queue.cancel(hosted.timer);
         hosted.phase = phase;
         hosted.due = due;
         hosted.timer = match due {
             Time::NEVER => TimerId::NONE,
-            due => self.pending.set(due, Rank::Completion, Timer::Container { node, container }),
+            due => self.event_queue.set(due, Rank::Completion, Timer::Container { node, container }),
         };
     }
 
     /// Something happens to a container.
     #[inline(never)]
     pub(in crate::world) fn on_container_due(&mut self, node: NodeId, container: ContainerId, sink: &mut AnySink<'_>) {
-        let Some(hosted) = self.hosted(node, container) else { return };
+        let Some(hosted) = self.hosted_container(node, container) else { return };
         (hosted.timer, hosted.due) = (TimerId::NONE, Time::NEVER);
         match hosted.phase {
             Phase::Pulling => self.launch(node, container, None, sink),
@@ -237,7 +241,7 @@ impl World {
     }
 
     /// The control plane wants a container to end.
-    pub(in crate::world) fn on_halt(
+    pub(in crate::world) fn on_stop_container(
         &mut self,
         node: NodeId,
         container: ContainerId,
@@ -245,11 +249,13 @@ impl World {
         cause: Option<Seq>,
         sink: &mut AnySink<'_>,
     ) {
-        let Some(hosted) = self.hosted(node, container).filter(|hosted| hosted.attempt == attempt) else { return };
+        let Some(hosted) = self.hosted_container(node, container).filter(|hosted| hosted.attempt == attempt) else {
+            return;
+        };
         let service = hosted.service;
         match hosted.phase {
             Phase::Running => {
-                self.stop_serving(node, container, State::Draining);
+                self.stop_serving(node, container, ServingState::Draining);
                 let stop = self.setup.services[service.index()].spec.stop;
                 match stop.is_zero() {
                     true => self.on_container_exit(node, container, Exit::Told, sink),
@@ -273,14 +279,14 @@ impl World {
         cause: Option<Seq>,
         sink: &mut AnySink<'_>,
     ) {
-        let Some(hosted) = self.hosted(node, container) else { return };
+        let Some(hosted) = self.hosted_container(node, container) else { return };
         let (service, held) = (hosted.service, hosted.phase != Phase::Waiting);
         self.set_phase(node, container, Phase::Terminated, Time::NEVER);
         if held {
-            let (now, demand) = (self.now, self.demand(service));
+            let (now, demand) = (self.now, self.service_demand(service));
             let worker = &mut self.workers[node.index()];
-            worker.own.meter(now);
-            worker.own.free.give(&demand);
+            worker.own_server.accrue_busy_time(now);
+            worker.own_server.free.give(&demand);
             self.arm_shared(ServerId::own(node));
             self.request_scheduling(node);
         }
@@ -296,20 +302,20 @@ impl World {
         cause: Option<Seq>,
         sink: &mut AnySink<'_>,
     ) {
-        let Some(hosted) = self.hosted(node, container) else { return };
+        let Some(hosted) = self.hosted_container(node, container) else { return };
         let serial = hosted.reported.serial + 1;
         hosted.reported = ContainerReport { status, restarts: hosted.restarts, serial };
         let (attempt, state, over) = (hosted.attempt, hosted.reported, hosted.phase == Phase::Terminated);
-        if over && self.plane.is_none() {
+        if over && self.replicated_plane.is_none() {
             self.workers[node.index()].agent.hosted.retain(|hosted| hosted.id != container);
         }
-        self.send_report(node, Body::State { container, attempt, state }, cause, sink);
+        self.send_report(node, MessageBody::ContainerState { container, attempt, state }, cause, sink);
     }
 
     /// Tells again how far a container is.
     fn repeat_state(&mut self, node: NodeId, container: ContainerId, cause: Option<Seq>, sink: &mut AnySink<'_>) {
-        let Some(hosted) = self.hosted(node, container) else { return };
-        let body = Body::State { container, attempt: hosted.attempt, state: hosted.reported };
+        let Some(hosted) = self.hosted_container(node, container) else { return };
+        let body = MessageBody::ContainerState { container, attempt: hosted.attempt, state: hosted.reported };
         self.send(Site::Worker(node), self.control_of(node), body, cause, sink);
     }
 
@@ -331,16 +337,16 @@ impl World {
 
     /// A worker lets go of a container and says nothing of it.
     fn drop_hosted(&mut self, node: NodeId, container: ContainerId) {
-        let Some(hosted) = self.hosted(node, container) else { return };
+        let Some(hosted) = self.hosted_container(node, container) else { return };
         let (service, timer, phase) = (hosted.service, hosted.timer, hosted.phase);
-        self.pending.cancel(timer);
-        self.stop_serving(node, container, State::Killed);
-        let (now, demand) = (self.now, self.demand(service));
+        self.event_queue.cancel(timer);
+        self.stop_serving(node, container, ServingState::Killed);
+        let (now, demand) = (self.now, self.service_demand(service));
         let worker = &mut self.workers[node.index()];
         worker.agent.hosted.retain(|hosted| hosted.id != container);
         if !matches!(phase, Phase::Waiting | Phase::Terminated) {
-            worker.own.meter(now);
-            worker.own.free.give(&demand);
+            worker.own_server.accrue_busy_time(now);
+            worker.own_server.free.give(&demand);
             self.arm_shared(ServerId::own(node));
         }
     }

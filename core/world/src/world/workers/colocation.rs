@@ -29,13 +29,13 @@ impl World {
     /// Whether a task can run on a worker once its other tasks have ended, and the containers that were told to.
     #[inline(never)]
     pub(in crate::world) fn fits_beside_containers(&self, worker: &Worker, demand: &Resources) -> bool {
-        let mut room = worker.own.capacity;
+        let mut room = worker.own_server.capacity;
         for hosted in &worker.agent.hosted {
             if !matches!(hosted.phase, Phase::Waiting | Phase::Terminating(Exit::Told) | Phase::Terminated) {
                 room.take(&self.setup.services[hosted.service.index()].demand);
             }
         }
-        room.fits(&worker.own.effective_demand(demand)) && (room.cpu > 0 || demand.cpu == 0)
+        room.fits(&worker.own_server.effective_demand(demand)) && (room.cpu > 0 || demand.cpu == 0)
     }
 
     /// Lets a worker sift at its next decision.
@@ -53,8 +53,8 @@ impl World {
         let fits = |item: &Item| self.fits_beside_containers(worker, &item.demand);
         // Where processors are shared, a container may take the last of them from tasks that run.
         let mut not_fitting: Vec<_> =
-            worker.own.running.iter().map(|running| running.item).filter(|it| !fits(it)).collect();
-        worker.own.queue.for_each(&mut |item| not_fitting.extend((!fits(item)).then_some(*item)));
+            worker.own_server.running.iter().map(|running| running.item).filter(|it| !fits(it)).collect();
+        worker.own_server.queue.for_each(&mut |item| not_fitting.extend((!fits(item)).then_some(*item)));
         for Item { task, attempt, .. } in not_fitting {
             self.on_recall(node, task, attempt, None, sink);
             self.request_scheduling(node);

@@ -26,7 +26,7 @@ impl Server {
 
     pub(super) fn take_switch(&mut self, item: &Item) -> Option<ContextSwitch> {
         let index = self.switch_index(item)?;
-        self.switching -= item.demand.cpu;
+        self.switching_cpu -= item.demand.cpu;
         Some(self.switches.swap_remove(index))
     }
 }
@@ -41,15 +41,15 @@ impl World {
             candidates: std::mem::take(&mut self.candidates),
             cause,
         });
-        server.switching += item.demand.cpu;
-        server.put(Running { started: cause, ..running });
-        self.arm(id, self.workers[id].running.len() - 1);
+        server.switching_cpu += item.demand.cpu;
+        server.add_running(Running { start_event: cause, ..running });
+        self.arm_run_timer(id, self.workers[id].running.len() - 1);
     }
 
     #[cold]
     pub(super) fn end_switch(&mut self, id: ServerId, index: usize, sink: &mut AnySink<'_>) {
         let server = &mut self.workers[id];
-        server.meter(self.now);
+        server.accrue_busy_time(self.now);
         let Running { item, slice, .. } = server.remove_running(index, self.now);
         let Some(ContextSwitch { reason, candidates, cause, .. }) = server.take_switch(&item) else { return };
         self.candidates = candidates;

@@ -1,7 +1,7 @@
 //! Interruptions of a worker's servers: a crash, a pause, another speed, another discipline.
 
 use crate::world::World;
-use crate::world::workers::replica::State;
+use crate::world::workers::replica::ServingState;
 use crate::world::workers::server::{FULL_SPEED, ServerId, throttled_speed};
 use switchyard_base::clock::Duration;
 use switchyard_base::ids::NodeId;
@@ -14,16 +14,16 @@ impl World {
         if self.batch.is_some() {
             self.roll_back_all(node, sink);
         }
-        self.workers[node.index()].queue_stream = self.choices.len();
+        self.workers[node.index()].queue_stream = self.policy_choices.len();
         let tasks: usize = self.server_ids(node).map(|id| self.lose_tasks(id)).sum();
         let worker = &mut self.workers[node.index()];
         worker.replicas.clear();
         worker.inbox.clear();
-        worker.refused.clear();
-        let own = &mut worker.own;
+        worker.refused_requests.clear();
+        let own = &mut worker.own_server;
         (own.free, own.reserved_busy, own.last_task, own.is_held) = (own.capacity, 0, None, true);
-        if let Some(plane) = &mut self.plane {
-            plane.outboxes[node.index()].forget();
+        if let Some(plane) = &mut self.replicated_plane {
+            plane.outboxes[node.index()].clear_volatile();
         }
         (tasks + self.lose_containers(node)) as u32
     }
@@ -47,11 +47,11 @@ impl World {
         if server.is_held {
             return;
         }
-        server.meter(self.now);
-        server.account(self.now);
+        server.accrue_busy_time(self.now);
+        server.account_progress(self.now);
         server.is_held = true;
         for running in &server.running {
-            self.pending.cancel(running.timer);
+            self.event_queue.cancel(running.timer);
         }
         self.disarm_shared(id);
     }
@@ -59,17 +59,17 @@ impl World {
     /// Starts a server's clocks at its present speed, unless its worker is not well or its container hangs.
     pub(in crate::world) fn resume_server(&mut self, id: ServerId) {
         let (worker, replica) = (&self.workers[id.node.index()], self.replica_at(id));
-        if !worker.is_healthy() || replica.is_some_and(|replica| replica.state == State::Hung) {
+        if !worker.is_healthy() || replica.is_some_and(|replica| replica.state == ServingState::Hung) {
             return;
         }
-        let speed = throttled_speed(worker.speed, replica.map_or(FULL_SPEED, |replica| replica.part));
+        let speed = throttled_speed(worker.speed, replica.map_or(FULL_SPEED, |replica| replica.cpu_share));
         let server = &mut self.workers[id];
-        server.meter(self.now);
+        server.accrue_busy_time(self.now);
         (server.is_held, server.speed) = (false, speed);
         for index in 0..server.running.len() {
             let running = &mut self.workers[id].running[index];
             running.since = running.since.max(self.now);
-            self.arm(id, index);
+            self.arm_run_timer(id, index);
         }
     }
 
@@ -79,7 +79,7 @@ impl World {
         for index in 0..self.workers[id].running.len() {
             let item = Item { unspent: Duration::ZERO, ..self.workers[id].running[index].item };
             self.workers[id].running[index].slice =
-                self.discipline_of(id).slice(&item).filter(|_| !self.is_member(item.task));
+                self.discipline_of(id).slice(&item).filter(|_| !self.is_batch_task(item.task));
         }
         self.resume_server(id);
     }

@@ -9,7 +9,7 @@
 //! is known when it is asked for, and the time in the device's queue counts as I/O. A request is never taken back.
 
 use crate::world::clients::source::Task;
-use crate::world::network::message::Stopped;
+use crate::world::network::message::ReturnReason;
 use crate::world::setup::Setup;
 use crate::world::workers::server::ServerId;
 use crate::world::{Timer, World};
@@ -25,7 +25,7 @@ const FROZEN_RETRY_DELAY: Duration = Duration::from_millis(100);
 
 /// A task that does I/O.
 #[derive(Clone, Debug)]
-pub(in crate::world) struct Blocked {
+pub(in crate::world) struct BlockedTask {
     /// `queued` is when it left its processor.
     pub item: Item,
     pub until: Time,
@@ -46,7 +46,7 @@ impl IoPlan {
     /// What will be left of a task when it leaves for its next I/O, now that so much is left of its work; zero when it goes
     /// on to its end.
     #[inline]
-    pub fn next(self, setup: &Setup, work: Duration, left: Duration) -> Duration {
+    pub fn left_at_io(self, setup: &Setup, work: Duration, left: Duration) -> Duration {
         let done = work.saturating_sub(left);
         let next = match self {
             Self::Never => None,
@@ -80,10 +80,10 @@ impl World {
     /// True when a task has a listed burst with so much of its work left: before its first work, or after its last.
     #[inline]
     pub(in crate::world) fn has_outer_io(&self, item: &Item, left: Duration) -> bool {
-        let is_listed = |task: &&Task| matches!(task.traits.io, IoPlan::Bursts(_));
+        let is_listed = |task: &&Task| matches!(task.attributes.io, IoPlan::Bursts(_));
         let task = (!self.setup.bursts.is_empty()).then(|| self.tasks.get(item.task).filter(is_listed)).flatten();
         let task = task.filter(|task| left.is_zero() || left == task.work);
-        task.is_some_and(|task| task.traits.io.at(&self.setup, task.work.saturating_sub(left)).is_some())
+        task.is_some_and(|task| task.attributes.io.at(&self.setup, task.work.saturating_sub(left)).is_some())
     }
 
     /// Tells the discipline in force where the CPU burst of a task ends.
@@ -91,7 +91,7 @@ impl World {
     pub(in crate::world) fn note_burst(&self, item: &mut Item) {
         let task = self.active_policies.notes_bursts.then(|| self.tasks.get(item.task)).flatten();
         if let Some(task) = task {
-            let rest = task.traits.io.next(&self.setup, task.work, item.left.get());
+            let rest = task.attributes.io.left_at_io(&self.setup, task.work, item.left.get());
             // The discipline sees predicted lengths, so the burst is the same share of the predicted work.
             let end = u128::from(task.work.saturating_sub(rest).0) * u128::from(item.work.0);
             let end = (!rest.is_zero()).then(|| Duration((end / u128::from(task.work.0)).max(1) as u64));
@@ -100,10 +100,10 @@ impl World {
     }
 
     /// A running task has come to its next I/O.
-    pub(in crate::world) fn block(&mut self, id: ServerId, place: usize, sink: &mut AnySink<'_>) {
+    pub(in crate::world) fn block_on_io(&mut self, id: ServerId, place: usize, sink: &mut AnySink<'_>) {
         let (mut item, started) = self.deschedule(id, place);
         if let Some(known) = self.tasks.get(item.task).filter(|_| self.active_policies.is_late_binding()) {
-            item.mark = known.mark;
+            item.mark = known.queue_mark;
         }
         self.discipline_of(id).block(&mut item);
         self.begin_io(id, item, started, sink);
@@ -111,14 +111,14 @@ impl World {
 
     /// When the I/O that a task asks for now will be over. Its device is taken until then.
     fn reserve_io(&mut self, item: &Item) -> Time {
-        let burst = |task: &Task| task.traits.io.at(&self.setup, task.work.saturating_sub(item.left.get()));
+        let burst = |task: &Task| task.attributes.io.at(&self.setup, task.work.saturating_sub(item.left.get()));
         let (length, device) = self.tasks.get(item.task).and_then(burst).unwrap_or_default();
         if device.is_empty() {
             return self.now + length;
         }
-        let free = match self.devices.get_mut(device) {
+        let free = match self.device_busy_until.get_mut(device) {
             Some(free) => free,
-            None => self.devices.entry(device.to_owned()).or_default(),
+            None => self.device_busy_until.entry(device.to_owned()).or_default(),
         };
         *free = self.now.max(*free) + length;
         *free
@@ -136,18 +136,18 @@ impl World {
         let (late, until) = (self.active_policies.is_late_binding(), self.reserve_io(&item));
         let kind = EventKind::TaskBlocked { task, node: id.node, attempt, remaining, until };
         let cause = self.emit(sink, Site::Worker(id.node), started, kind);
-        self.pending.push(until, Rank::Unblock, Timer::Unblock { node: id.node, task });
+        self.event_queue.push(until, Rank::Unblock, Timer::Unblock { node: id.node, task });
         if let Some(known) = self.tasks.get_mut(task) {
             known.begin_io(&mut self.flow, self.now, until);
             if late && known.attempt == attempt {
-                (known.mark, known.unspent, known.io_until) = (item.mark, item.unspent, until);
+                (known.queue_mark, known.unspent_slice, known.io_until) = (item.mark, item.unspent, until);
             }
         }
         if late {
-            self.send_back(id, &item, Stopped::Blocked, cause, sink);
+            self.send_back(id, &item, ReturnReason::Blocked, cause, sink);
         } else {
             item.queued = self.now;
-            self.workers[id].blocked.push(Blocked { item, until, cause });
+            self.workers[id].blocked.push(BlockedTask { item, until, cause });
         }
         self.request_scheduling(id.node);
     }
@@ -161,13 +161,15 @@ impl World {
         if let Some(known) = self.tasks.get_mut(task).filter(is_over) {
             known.end_io(&mut self.flow, now);
         }
-        let due = |it: &Blocked| it.item.task == task && it.until <= now;
-        let Some((id, index)) = self.find_on(node, |server| server.blocked.iter().position(due)) else { return };
+        let due = |it: &BlockedTask| it.item.task == task && it.until <= now;
+        let Some((id, index)) = self.find_in_servers(node, |server| server.blocked.iter().position(due)) else {
+            return;
+        };
         let left = self.workers[id].blocked[index].item.left.get();
         if left.is_zero() && self.workers[id].is_held {
-            return self.pending.push(now + FROZEN_RETRY_DELAY, Rank::Unblock, Timer::Unblock { node, task });
+            return self.event_queue.push(now + FROZEN_RETRY_DELAY, Rank::Unblock, Timer::Unblock { node, task });
         }
-        let Blocked { item, cause, .. } = self.workers[id].blocked.swap_remove(index);
+        let BlockedTask { item, cause, .. } = self.workers[id].blocked.swap_remove(index);
         let cause = self.emit(sink, Site::Worker(node), cause, EventKind::TaskUnblocked { task });
         if left.is_zero() {
             return self.report_finished(id, task, item.attempt, cause, sink);
@@ -182,17 +184,21 @@ impl World {
     /// A task came back to the dispatcher that does I/O; with latency it may be done already.
     pub(in crate::world) fn await_io(&mut self, control: ReplicaId, task: TaskId) {
         let Some(until) = self.tasks.get(task).map(|task| task.io_until) else { return };
-        self.controls[control.index()].dispatcher.blocked.push((task, until));
-        self.pending.push(until.max(self.now), Rank::Unblock, Timer::Wake { control, task });
+        self.control_nodes[control.index()].dispatcher.blocked.push((task, until));
+        self.event_queue.push(until.max(self.now), Rank::Unblock, Timer::CentralUnblock { control, task });
     }
 
     /// The I/O of a task is done: it waits in the central queue. A dispatcher that does not await it has lost leadership
     /// meanwhile, and the current leader awaits it too.
     #[inline(never)]
-    pub(in crate::world) fn on_wake(&mut self, control: ReplicaId, task: TaskId, sink: &mut AnySink<'_>) {
-        let node = &mut self.controls[control.index()];
+    pub(in crate::world) fn on_central_unblock(&mut self, control: ReplicaId, task: TaskId, sink: &mut AnySink<'_>) {
+        let node = &mut self.control_nodes[control.index()];
         if node.replica.as_ref().is_some_and(|replica| replica.paused) {
-            return self.pending.push(self.now + FROZEN_RETRY_DELAY, Rank::Unblock, Timer::Wake { control, task });
+            return self.event_queue.push(
+                self.now + FROZEN_RETRY_DELAY,
+                Rank::Unblock,
+                Timer::CentralUnblock { control, task },
+            );
         }
         let waited = node.dispatcher.blocked.iter().position(|(other, until)| *other == task && *until <= self.now);
         let Some(place) = waited else { return };

@@ -22,7 +22,7 @@ const FRACTION_BITS: u32 = 32;
 const SLACK: u128 = 1 << (FRACTION_BITS - 16);
 
 #[derive(Clone, Debug)]
-pub(in crate::world) struct Share {
+pub(in crate::world) struct SharingState {
     /// Work that every task has been served until `at`, in 2^-[`FRACTION_BITS`] microseconds.
     served: u128,
     at: Time,
@@ -45,7 +45,7 @@ fn key(running: &Running) -> RunKey {
 
 /// What must have been served when a task stops.
 fn stop_point(running: &Running) -> u128 {
-    running.goal.saturating_sub(to_fixed_point(running.io_at))
+    running.service_goal.saturating_sub(to_fixed_point(running.io_at))
 }
 
 /// Some work in the unit of [`Share::served`].
@@ -56,7 +56,7 @@ fn to_fixed_point(work: Duration) -> u128 {
 impl Server {
     /// Whether its processors are shared from now on. Nothing runs.
     pub fn set_sharing(&mut self, shares: bool, now: Time) {
-        let share = || Share {
+        let share = || SharingState {
             served: 0,
             at: now,
             timer: TimerId::NONE,
@@ -64,25 +64,25 @@ impl Server {
             stops: BTreeSet::new(),
             positions: BTreeMap::new(),
         };
-        self.share = shares.then(share);
+        self.processor_share = shares.then(share);
     }
 
     /// True when one of its tasks has a time at which it ends or stops, or at which its I/O does.
     pub fn has_pending_stop(&self) -> bool {
-        let shared = self.share.iter().map(|share| share.timer);
+        let shared = self.processor_share.iter().map(|share| share.timer);
         let mut timers = self.running.iter().map(|running| running.timer).chain(shared);
         !self.is_held && (!self.blocked.is_empty() || timers.any(|timer| timer != TimerId::NONE))
     }
 
     /// Processors that its tasks ask for where they share them, in thousandths.
     fn load(&self) -> u64 {
-        self.share.as_ref().map_or(0, |share| share.load)
+        self.processor_share.as_ref().map_or(0, |share| share.load)
     }
 
     /// Processors in use, in thousandths.
-    pub fn in_use(&self) -> u32 {
+    pub fn cpu_in_use(&self) -> u32 {
         let held = self.capacity.cpu - self.free.cpu;
-        match self.share {
+        match self.processor_share {
             Some(_) => held + self.load().min(self.free.cpu.into()) as u32,
             None => held,
         }
@@ -101,7 +101,7 @@ impl Server {
         part as f64 / whole as f64
     }
 
-    fn served(&self, share: &Share, now: Time) -> u128 {
+    fn served(&self, share: &SharingState, now: Time) -> u128 {
         if self.is_held {
             return share.served;
         }
@@ -112,13 +112,13 @@ impl Server {
     }
 
     /// Where the served work must come to until this much is left of a task that begins to run now.
-    pub fn goal(&self, left: Duration, now: Time) -> u128 {
-        self.share.as_ref().map_or(0, |share| self.served(share, now) + to_fixed_point(left))
+    pub fn served_target(&self, left: Duration, now: Time) -> u128 {
+        self.processor_share.as_ref().map_or(0, |share| self.served(share, now) + to_fixed_point(left))
     }
 
     /// What is left of a task.
-    pub fn shared_remaining(&self, share: &Share, running: &Running, now: Time) -> Duration {
-        let left = running.goal.saturating_sub(self.served(share, now) + SLACK);
+    pub fn shared_remaining(&self, share: &SharingState, running: &Running, now: Time) -> Duration {
+        let left = running.service_goal.saturating_sub(self.served(share, now) + SLACK);
         // A task that is not yet there, but on its way to its processor, has more before it than its work.
         Duration(left.div_ceil(1 << FRACTION_BITS) as u64).clamp(running.io_at, running.item.left.get())
     }
@@ -126,9 +126,9 @@ impl Server {
     /// Counts what was served until now, before something changes how fast that grows.
     #[inline]
     pub fn update_served(&mut self, now: Time) {
-        if let Some(share) = &self.share {
+        if let Some(share) = &self.processor_share {
             let served = self.served(share, now);
-            if let Some(share) = &mut self.share {
+            if let Some(share) = &mut self.processor_share {
                 (share.served, share.at) = (served, now);
             }
         }
@@ -136,15 +136,17 @@ impl Server {
 
     /// A task runs from now on.
     #[cfg_attr(any(not(target_arch = "wasm32"), fast_wasm), inline(always))]
-    pub fn put(&mut self, running: Running) {
+    pub fn add_running(&mut self, running: Running) {
         self.running.push(running);
-        if self.share.is_some() {
+        if self.processor_share.is_some() {
             self.add_last_sharer();
         }
     }
 
     fn add_last_sharer(&mut self) {
-        if let Some((share, running)) = self.share.as_mut().zip(self.running.last().filter(|it| it.is_sharing())) {
+        if let Some((share, running)) =
+            self.processor_share.as_mut().zip(self.running.last().filter(|it| it.is_sharing()))
+        {
             share.load += u64::from(running.item.demand.cpu);
             share.stops.insert((stop_point(running), key(running)));
             share.positions.insert(key(running), self.running.len() - 1);
@@ -155,15 +157,19 @@ impl Server {
     #[inline]
     pub fn index_of_due(&self, task: TaskId, attempt: u8) -> Option<usize> {
         let is_due = |run: RunKey| run.0 == task && run.1 as u8 == attempt;
-        let shared =
-            |share: &Share| share.stops.first().filter(|(_, run)| is_due(*run)).map(|(_, run)| share.positions[run]);
-        self.share.as_ref().and_then(shared).or_else(|| self.running.iter().position(|running| is_due(key(running))))
+        let shared = |share: &SharingState| {
+            share.stops.first().filter(|(_, run)| is_due(*run)).map(|(_, run)| share.positions[run])
+        };
+        self.processor_share
+            .as_ref()
+            .and_then(shared)
+            .or_else(|| self.running.iter().position(|running| is_due(key(running))))
     }
 
     /// Takes out a task that stops.
     #[cfg_attr(any(not(target_arch = "wasm32"), fast_wasm), inline(always))]
     pub fn remove_running(&mut self, place: usize, now: Time) -> Running {
-        if self.share.is_none() { self.running.swap_remove(place) } else { self.remove_shared(place, now) }
+        if self.processor_share.is_none() { self.running.swap_remove(place) } else { self.remove_shared(place, now) }
     }
 
     /// One that came to its goal has been served a little too much.
@@ -171,7 +177,7 @@ impl Server {
         self.update_served(now);
         let (part, whole) = self.speed_ratio();
         let running = self.running.swap_remove(place);
-        if let Some(share) = &mut self.share {
+        if let Some(share) = &mut self.processor_share {
             share.load -= u64::from(running.item.demand.cpu);
             share.stops.remove(&(stop_point(&running), key(&running)));
             share.positions.remove(&key(&running));
@@ -180,7 +186,7 @@ impl Server {
                 .extend(self.running.get(place).filter(|it| it.is_sharing()).map(|moved| (key(moved), place)));
         }
         let (new_part, new_whole) = self.speed_ratio();
-        if let Some(share) = self.share.as_mut().filter(|_| running.is_sharing()) {
+        if let Some(share) = self.processor_share.as_mut().filter(|_| running.is_sharing()) {
             let over = share.served.saturating_sub(stop_point(&running));
             // At least `over`, since no task goes slower for it.
             let due = (over * new_part * whole).checked_div(new_whole * part).unwrap_or(0);
@@ -191,7 +197,7 @@ impl Server {
 
     /// The task that stops next, and how long until then.
     fn next_stop(&self, now: Time) -> Option<(RunKey, Duration)> {
-        let share = self.share.as_ref()?;
+        let share = self.processor_share.as_ref()?;
         let &(stop, run) = share.stops.first()?;
         let (part, whole) = self.speed_ratio();
         let left = stop.saturating_sub(self.served(share, now) + SLACK);
@@ -208,7 +214,7 @@ impl World {
     /// Sets the one timer of a server that shares: to when the next of its tasks stops.
     #[inline]
     pub(in crate::world) fn arm_shared(&mut self, id: ServerId) {
-        if self.workers[id].share.is_some() {
+        if self.workers[id].processor_share.is_some() {
             self.arm_next_stop(id);
         }
     }
@@ -217,28 +223,28 @@ impl World {
         let now = self.now;
         let server = &mut self.workers[id];
         let next = server.next_stop(now).filter(|_| !server.is_held);
-        let Some(share) = &mut server.share else { return };
-        self.pending.cancel(std::mem::replace(&mut share.timer, TimerId::NONE));
+        let Some(share) = &mut server.processor_share else { return };
+        self.event_queue.cancel(std::mem::replace(&mut share.timer, TimerId::NONE));
         if let Some(((task, attempt), time)) = next {
-            share.timer = self.pending.set(
+            share.timer = self.event_queue.set(
                 now + time,
                 Rank::Completion,
-                Timer::Run { node: id.node, task, attempt: attempt as u8 },
+                Timer::TaskStop { node: id.node, task, attempt: attempt as u8 },
             );
         }
     }
 
     /// Stops a server's clock for all its tasks.
     pub(in crate::world) fn disarm_shared(&mut self, id: ServerId) {
-        if let Some(share) = &mut self.workers[id].share {
-            self.pending.cancel(std::mem::replace(&mut share.timer, TimerId::NONE));
+        if let Some(share) = &mut self.workers[id].processor_share {
+            self.event_queue.cancel(std::mem::replace(&mut share.timer, TimerId::NONE));
         }
     }
 
     /// Everything that runs on a server waits again.
     pub(in crate::world) fn preempt_all(&mut self, id: ServerId, rule: Rule, sink: &mut AnySink<'_>) {
         while !self.workers[id].running.is_empty() {
-            self.stop(id, 0, None, rule, crate::world::network::message::Stopped::Recalled, None, sink);
+            self.stop_task(id, 0, None, rule, crate::world::network::message::ReturnReason::Recalled, None, sink);
         }
     }
 }

@@ -5,7 +5,7 @@
 //! keep what they hold. All requests of a replica slow down alike.
 
 use crate::stats::Gauge;
-use crate::world::network::message::Stopped;
+use crate::world::network::message::ReturnReason;
 use crate::world::setup::milli;
 use crate::world::workers::agent::Phase;
 use crate::world::workers::server::{FULL_SPEED, Server, ServerId};
@@ -21,20 +21,20 @@ use switchyard_trace::trace::AnySink;
 const REFUSAL_GAP: Duration = Duration::from_millis(1);
 
 #[derive(Clone)]
-pub(in crate::world) struct Replica {
+pub(in crate::world) struct ContainerServer {
     pub container: ContainerId,
     pub service: ServiceId,
-    pub state: State,
+    pub state: ServingState,
     pub server: Server,
     /// Millionths of the processors that its running requests ask for which it gets.
-    pub part: u64,
+    pub cpu_share: u64,
     /// For the autoscaler: the requests that it runs, and the thousandths of processors that it uses.
     pub busy: Gauge,
     pub cpu: Gauge,
 }
 
 #[derive(Clone, Copy, PartialEq, Eq)]
-pub(in crate::world) enum State {
+pub(in crate::world) enum ServingState {
     Serving,
     /// It takes requests and answers none.
     Hung,
@@ -44,19 +44,19 @@ pub(in crate::world) enum State {
     Killed,
 }
 
-impl Replica {
+impl ContainerServer {
     pub fn is_open(&self) -> bool {
-        matches!(self.state, State::Serving | State::Hung)
+        matches!(self.state, ServingState::Serving | ServingState::Hung)
     }
 
     pub fn is_killed(&self) -> bool {
-        self.state == State::Killed
+        self.state == ServingState::Killed
     }
 }
 
 impl World {
     /// `None` for a worker's own server.
-    pub(in crate::world) fn replica_at(&self, id: ServerId) -> Option<&Replica> {
+    pub(in crate::world) fn replica_at(&self, id: ServerId) -> Option<&ContainerServer> {
         self.workers[id.node.index()].replicas.get(usize::from(id.slot.checked_sub(1)?))
     }
 
@@ -78,18 +78,19 @@ impl World {
         }
         let vacant = worker.replicas.iter().position(|replica| !replica.is_open() && !replica.server.has_tasks());
         let id = ServerId { node, slot: vacant.unwrap_or(worker.replicas.len()) as u16 + 1 };
-        let capacity = endpoints.capacity_on(&worker.own.capacity);
+        let capacity = endpoints.capacity_on(&worker.own_server.capacity);
         let mut server =
-            Server::new(capacity, worker.speed, self.local_queue(id, worker.boot, worker.queue_stream), self.now);
+            Server::new(capacity, worker.speed, self.local_queue(id, worker.boot_count, worker.queue_stream), self.now);
         server.set_sharing(self.active_policies.discipline.shares(), self.now);
         server.is_held = hosted.run.hung;
-        let state = if hosted.run.hung { State::Hung } else { State::Serving };
+        let state = if hosted.run.hung { ServingState::Hung } else { ServingState::Serving };
         let [busy, cpu] = [Gauge::default(); 2];
-        let replica = Replica { container: hosted.id, service, state, server, part: FULL_SPEED, busy, cpu };
+        let replica =
+            ContainerServer { container: hosted.id, service, state, server, cpu_share: FULL_SPEED, busy, cpu };
         let replicas = &mut self.workers[node.index()].replicas;
         match vacant {
             Some(index) => {
-                self.pending.cancel(std::mem::replace(&mut replicas[index], replica).server.boost_timer);
+                self.event_queue.cancel(std::mem::replace(&mut replicas[index], replica).server.boost_timer);
             }
             None => replicas.push(replica),
         }
@@ -99,25 +100,25 @@ impl World {
     /// Returns the requests that found no container to the dispatcher.
     pub(super) fn return_refused(&mut self, node: NodeId, sink: &mut AnySink<'_>) {
         let worker = &mut self.workers[node.index()];
-        if worker.refused.is_empty() {
+        if worker.refused_requests.is_empty() {
             return;
         }
         if self.now < worker.next_refusal {
-            self.pending.push(worker.next_refusal, Rank::Timer, Timer::Refuse(node));
+            self.event_queue.push(worker.next_refusal, Rank::Timer, Timer::ReturnRefused(node));
             return;
         }
         worker.next_refusal = self.now + REFUSAL_GAP;
-        for item in std::mem::take(&mut worker.refused) {
-            self.send_back(ServerId::own(node), &item, Stopped::Recalled, None, sink);
+        for item in std::mem::take(&mut worker.refused_requests) {
+            self.send_back(ServerId::own(node), &item, ReturnReason::Recalled, None, sink);
         }
     }
 
     /// A container hangs or ends. Its requests move at the worker's next decision, so the dispatcher hears of the end first.
-    pub(super) fn stop_serving(&mut self, node: NodeId, container: ContainerId, state: State) {
+    pub(super) fn stop_serving(&mut self, node: NodeId, container: ContainerId, state: ServingState) {
         let Some(id) = self.server_of(node, container) else { return };
         let replica = &mut self.workers[node.index()].replicas[usize::from(id.slot) - 1];
-        replica.state = if replica.state == State::Hung { State::Killed } else { state };
-        if state != State::Draining {
+        replica.state = if replica.state == ServingState::Hung { ServingState::Killed } else { state };
+        if state != ServingState::Draining {
             self.hold_server(id);
         }
         self.request_scheduling(node);
@@ -152,11 +153,11 @@ impl World {
             worker.agent.hosted.iter().filter(|hosted| !matches!(hosted.phase, Phase::Waiting | Phase::Terminated));
         let holding = holding.map(|hosted| &services[hosted.service.index()]);
         let reserved: u32 = holding.filter(|setup| !setup.is_job()).map(|setup| setup.demand.cpu).sum();
-        let idle = worker.own.capacity.cpu - worker.own.in_use();
-        let claim = |Replica { server, service, .. }: &Replica| {
+        let idle = worker.own_server.capacity.cpu - worker.own_server.cpu_in_use();
+        let claim = |ContainerServer { server, service, .. }: &ContainerServer| {
             let setup = &services[service.index()];
             let limit = if server.is_held { 0 } else { setup.spec.limits.cpu.map_or(u32::MAX, milli) };
-            (u64::from(server.in_use().min(limit)) * 1_000, u64::from(setup.demand.cpu.max(1)))
+            (u64::from(server.cpu_in_use().min(limit)) * 1_000, u64::from(setup.demand.cpu.max(1)))
         };
         let claims: Vec<_> = worker.replicas.iter().map(claim).collect();
         let mut reserved_busy = 0;
@@ -167,16 +168,16 @@ impl World {
             replica.cpu.set(now, used);
             let request = if replica.is_open() { self.setup.services[replica.service.index()].demand.cpu } else { 0 };
             reserved_busy += used.saturating_sub(request);
-            let part = (granted * 1_000).checked_div(replica.server.in_use().into());
-            if let Some(part) = part.filter(|part| *part != replica.part && !replica.server.is_held) {
-                replica.part = part;
+            let part = (granted * 1_000).checked_div(replica.server.cpu_in_use().into());
+            if let Some(part) = part.filter(|part| *part != replica.cpu_share && !replica.server.is_held) {
+                replica.cpu_share = part;
                 self.hold_server(ServerId { node, slot });
                 self.resume_server(ServerId { node, slot });
             }
         }
-        let own = &mut self.workers[node.index()].own;
+        let own = &mut self.workers[node.index()].own_server;
         if own.reserved_busy != reserved_busy.min(idle) {
-            own.meter(now);
+            own.accrue_busy_time(now);
             own.reserved_busy = reserved_busy.min(idle);
         }
     }

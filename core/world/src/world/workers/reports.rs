@@ -11,7 +11,7 @@
 //! [`TIMEOUT`] since it was said, not since the worker last looked.
 
 use crate::world::network::link::Envelope;
-use crate::world::network::message::Body;
+use crate::world::network::message::MessageBody;
 use crate::world::workers::results::StoredResult;
 use crate::world::{Timer, World};
 use std::collections::VecDeque;
@@ -37,7 +37,7 @@ const ACKED_MAX: usize = 64;
 /// A report that is not acknowledged: which control nodes were told, and when the last of them was.
 #[derive(Clone, Copy, Debug)]
 pub(in crate::world) struct UnackedReport {
-    body: Body,
+    body: MessageBody,
     notified: ReplicaSet,
     at: Time,
 }
@@ -69,7 +69,7 @@ pub(in crate::world) struct ReportOutbox {
 
 impl ReportOutbox {
     /// Forgets what is not on the disk.
-    pub fn forget(&mut self) {
+    pub fn clear_volatile(&mut self) {
         let results = std::mem::take(&mut self.results);
         let Self { leader, term, timer, highest_task, .. } = *self;
         *self = Self { leader, term, timer, highest_task, results, ..Self::default() };
@@ -109,15 +109,17 @@ impl ReportOutbox {
     }
 
     /// Forgets what it had to say, where `is_settled`.
-    fn remove_settled(&mut self, is_settled: impl Fn(&Body) -> bool) {
+    fn remove_settled(&mut self, is_settled: impl Fn(&MessageBody) -> bool) {
         self.unacked.retain(|said| !is_settled(&said.body));
     }
 }
 
 /// What a worker says and has acknowledged: the attempt, or the start.
-fn attempt_of(body: &Body) -> Option<(TaskId, u32)> {
+fn attempt_of(body: &MessageBody) -> Option<(TaskId, u32)> {
     match *body {
-        Body::Report { task, attempt, .. } | Body::Returned { task, attempt, .. } => Some((task, attempt)),
+        MessageBody::Report { task, attempt, .. } | MessageBody::Returned { task, attempt, .. } => {
+            Some((task, attempt))
+        }
         _ => None,
     }
 }
@@ -128,27 +130,27 @@ impl World {
     pub(in crate::world) fn send_report(
         &mut self,
         node: NodeId,
-        body: Body,
+        body: MessageBody,
         cause: Option<Seq>,
         sink: &mut AnySink<'_>,
     ) {
-        match self.plane.is_some() {
+        match self.replicated_plane.is_some() {
             true => self.report_replicated(node, body, cause, sink),
             false => self.send(Site::Worker(node), Site::Control(ReplicaId(0)), body, cause, sink),
         }
     }
 
     #[inline(never)]
-    fn report_replicated(&mut self, node: NodeId, body: Body, cause: Option<Seq>, sink: &mut AnySink<'_>) {
-        if let Some(plane) = &mut self.plane {
+    fn report_replicated(&mut self, node: NodeId, body: MessageBody, cause: Option<Seq>, sink: &mut AnySink<'_>) {
+        if let Some(plane) = &mut self.replicated_plane {
             let post = &mut plane.outboxes[node.index()];
-            if let Body::State { container, .. } = body {
+            if let MessageBody::ContainerState { container, .. } = body {
                 // Only how far a container is now matters.
-                let earlier = |said: &Body| matches!(said, Body::State { container: other, .. } if *other == container);
+                let earlier = |said: &MessageBody| matches!(said, MessageBody::ContainerState { container: other, .. } if *other == container);
                 post.remove_settled(earlier);
             }
             post.unacked.push(UnackedReport { body, notified: ReplicaSet::EMPTY.with(post.leader), at: self.now });
-            if let Body::Report { task, attempt, corrupted } = body
+            if let MessageBody::Report { task, attempt, corrupted } = body
                 && plane.disks.is_some_and(|disks| disks.results)
             {
                 post.results.push(StoredResult { task, attempt, corrupted });
@@ -160,7 +162,7 @@ impl World {
                 }
             }
             if post.timer.is_none() {
-                post.timer = Some(self.pending.set(self.now + TIMEOUT, Rank::Timer, Timer::ResendReports(node)));
+                post.timer = Some(self.event_queue.set(self.now + TIMEOUT, Rank::Timer, Timer::ResendReports(node)));
             }
         }
         self.send(Site::Worker(node), self.control_of(node), body, cause, sink);
@@ -169,15 +171,15 @@ impl World {
     /// Where a worker sends what it has to say.
     #[inline]
     pub(in crate::world) fn control_of(&self, node: NodeId) -> Site {
-        Site::Control(self.plane.as_ref().map_or(ReplicaId(0), |plane| plane.outboxes[node.index()].leader))
+        Site::Control(self.replicated_plane.as_ref().map_or(ReplicaId(0), |plane| plane.outboxes[node.index()].leader))
     }
 
     /// Something that a worker reported was not acknowledged when it last looked, or since.
     #[inline(never)]
     pub(in crate::world) fn on_resend_reports(&mut self, node: NodeId, sink: &mut AnySink<'_>) {
-        let nodes = self.controls.len() as u8;
+        let nodes = self.control_nodes.len() as u8;
         let well = self.workers[node.index()].is_healthy();
-        let Some(plane) = &mut self.plane else { return };
+        let Some(plane) = &mut self.replicated_plane else { return };
         let post = &mut plane.outboxes[node.index()];
         post.timer = None;
         if post.unacked.is_empty() || !self.workers[node.index()].is_reachable() {
@@ -187,7 +189,7 @@ impl World {
         // The next look is due with the oldest report that can still be answered.
         let since = post.unacked.iter().map(|said| said.at).min().filter(|_| well && notified.is_none());
         let next = since.unwrap_or(self.now) + TIMEOUT;
-        post.timer = Some(self.pending.set(next, Rank::Timer, Timer::ResendReports(node)));
+        post.timer = Some(self.event_queue.set(next, Rank::Timer, Timer::ResendReports(node)));
         if let Some(leader) = notified {
             post.redirect_count = 0;
             post.leader = leader;
@@ -204,7 +206,7 @@ impl World {
     /// be lost.
     #[cold]
     fn adopt_leader(&mut self, node: NodeId, leader: ReplicaId, cause: Option<Seq>, sink: &mut AnySink<'_>) {
-        if let Some(plane) = &mut self.plane {
+        if let Some(plane) = &mut self.replicated_plane {
             plane.outboxes[node.index()].leader = leader;
         }
         self.resend_reports(node, |said, leader| !said.notified.contains(leader), cause, sink);
@@ -217,7 +219,7 @@ impl World {
         cause: Option<Seq>,
         sink: &mut AnySink<'_>,
     ) {
-        let Some(plane) = &mut self.plane else { return };
+        let Some(plane) = &mut self.replicated_plane else { return };
         let post = &mut plane.outboxes[node.index()];
         let (leader, mut bodies) = (post.leader, Vec::new());
         for said in post.unacked.iter_mut().filter(|said| which(said, leader)) {
@@ -232,8 +234,8 @@ impl World {
     /// A worker sends a heartbeat; after too many without a word it turns to the next control node.
     #[inline(never)]
     pub(in crate::world) fn count_heartbeat(&mut self, node: NodeId) {
-        let nodes = self.controls.len() as u8;
-        let Some(plane) = &mut self.plane else { return };
+        let nodes = self.control_nodes.len() as u8;
+        let Some(plane) = &mut self.replicated_plane else { return };
         let post = &mut plane.outboxes[node.index()];
         post.silent_beats += 1;
         if post.silent_beats > SILENT_BEATS_MAX {
@@ -253,7 +255,7 @@ impl World {
     ) -> bool {
         let cause = envelope.cause;
         let Site::Control(from) = envelope.from else { return false };
-        let Some(plane) = &mut self.plane else { return true };
+        let Some(plane) = &mut self.replicated_plane else { return true };
         let post = &mut plane.outboxes[node.index()];
         let silent = post.silent_beats;
         post.on_message_from(from);
@@ -261,36 +263,39 @@ impl World {
             move |current| EventKind::OrderRefused { task, node, attempt, term, current, what }
         };
         match envelope.body {
-            Body::Order { term, ref item } => {
+            MessageBody::Order { term, ref item } => {
                 let refusal = refusal(item.task, item.attempt, term, MessageKind::Order);
                 self.is_current_term(node, from, term, refusal, cause, sink) && self.is_new(node, item, cause, sink)
             }
-            Body::Recall { task, attempt, term } => {
+            MessageBody::Recall { task, attempt, term } => {
                 self.is_current_term(node, from, term, refusal(task, attempt, term, MessageKind::Recall), cause, sink)
             }
-            Body::Host { term, container, attempt, .. } | Body::Halt { term, container, attempt } => {
+            MessageBody::RunContainer { term, container, attempt, .. }
+            | MessageBody::StopContainer { term, container, attempt } => {
                 let refusal = |current| EventKind::ContainerOrderRefused { container, node, attempt, term, current };
                 self.is_current_term(node, from, term, refusal, cause, sink)
             }
-            Body::Noted { container, serial } => {
-                let noted = |said: &Body| match *said {
-                    Body::State { container: other, state, .. } => other == container && state.serial <= serial,
+            MessageBody::ContainerAck { container, serial } => {
+                let noted = |said: &MessageBody| match *said {
+                    MessageBody::ContainerState { container: other, state, .. } => {
+                        other == container && state.serial <= serial
+                    }
                     _ => false,
                 };
                 post.remove_settled(noted);
                 self.on_state_acked(node, container, serial);
                 false
             }
-            Body::Ack { task, attempt } => {
+            MessageBody::Ack { task, attempt } => {
                 post.remove_settled(|body| attempt_of(body) == Some((task, attempt)));
                 post.results.retain(|kept| (kept.task, kept.attempt) != (task, attempt));
                 false
             }
-            Body::Welcome { boot } => {
-                post.remove_settled(|body| matches!(body, Body::Hello { boot: said } if *said <= boot));
+            MessageBody::Welcome { boot } => {
+                post.remove_settled(|body| matches!(body, MessageBody::Hello { boot: said } if *said <= boot));
                 false
             }
-            Body::Announce { term, is_renewal } => {
+            MessageBody::Announce { term, is_renewal } => {
                 let news = term > post.term || (term == post.term && (post.leader != from || is_renewal));
                 if news {
                     (post.term, post.leader, post.redirect_count) = (term, from, 0);
@@ -299,7 +304,7 @@ impl World {
                 }
                 false
             }
-            Body::Redirect { leader: Some(leader), .. } if post.leader == from => {
+            MessageBody::Redirect { leader: Some(leader), .. } if post.leader == from => {
                 if post.redirect_count < REDIRECTS_MAX {
                     post.redirect_count += 1;
                     post.leader = leader;
@@ -325,11 +330,11 @@ impl World {
         cause: Option<Seq>,
         sink: &mut AnySink<'_>,
     ) -> bool {
-        let Some(plane) = &mut self.plane else { return true };
+        let Some(plane) = &mut self.replicated_plane else { return true };
         let post = &mut plane.outboxes[node.index()];
         let current = post.term;
         if term < current {
-            self.counts.refused += 1;
+            self.counts.stale_term_refusals += 1;
             self.emit(sink, Site::Worker(node), cause, refusal(current));
             return false;
         }
@@ -344,7 +349,7 @@ impl World {
     /// the same task it drops.
     fn is_new(&mut self, node: NodeId, item: &Item, cause: Option<Seq>, sink: &mut AnySink<'_>) -> bool {
         let Item { task, attempt, .. } = *item;
-        let Some(plane) = &mut self.plane else { return true };
+        let Some(plane) = &mut self.replicated_plane else { return true };
         let post = &mut plane.outboxes[node.index()];
         if post.highest_task < Some(task) {
             post.highest_task = Some(task);
@@ -357,7 +362,7 @@ impl World {
             }
             return false;
         }
-        match self.find_on(node, |server| server.find(|item| item.task == task)) {
+        match self.find_in_servers(node, |server| server.find(|item| item.task == task)) {
             Some((_, held)) if held.attempt >= attempt => false,
             Some((id, _)) => {
                 self.drop_attempt(id, task, cause, sink);

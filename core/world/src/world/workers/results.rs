@@ -5,7 +5,7 @@
 //! are recorded as done and only the others are given out anew.
 
 use crate::world::World;
-use crate::world::network::message::Body;
+use crate::world::network::message::MessageBody;
 use switchyard_base::ids::{NodeId, Seq, TaskId};
 use switchyard_scenario::Checksums;
 use switchyard_trace::trace::{AnySink, DiskEvent, Site};
@@ -20,11 +20,11 @@ pub(in crate::world) struct StoredResult {
 
 impl World {
     pub(in crate::world) fn results_of(&self, node: NodeId) -> &[StoredResult] {
-        self.plane.as_ref().map_or(&[], |plane| &plane.outboxes[node.index()].results)
+        self.replicated_plane.as_ref().map_or(&[], |plane| &plane.outboxes[node.index()].results)
     }
 
     pub(in crate::world) fn check_results(&self, name: &str) -> Result<(), String> {
-        match self.results_of(self.node(name)?).iter().all(|kept| kept.corrupted) {
+        match self.results_of(self.node_by_name(name)?).iter().all(|kept| kept.corrupted) {
             true => Err(format!("the disk of {name} has no intact result")),
             false => Ok(()),
         }
@@ -32,26 +32,26 @@ impl World {
 
     #[inline(never)]
     pub(in crate::world) fn corrupt_results(&mut self, node: NodeId, sink: &mut AnySink<'_>) {
-        let Some(plane) = &mut self.plane else { return };
+        let Some(plane) = &mut self.replicated_plane else { return };
         let mut results = 0;
         for kept in &mut plane.outboxes[node.index()].results {
             results += u32::from(!kept.corrupted);
             kept.corrupted = true;
         }
-        self.note_disk(Site::Worker(node), DiskEvent::ResultsCorrupted { node, results }, None, sink);
+        self.note_disk_event(Site::Worker(node), DiskEvent::ResultsCorrupted { node, results }, None, sink);
     }
 
     /// A worker that starts reports the results on its disk.
     #[inline(never)]
     pub(in crate::world) fn read_results(&mut self, node: NodeId, cause: Option<Seq>, sink: &mut AnySink<'_>) {
         let checks = self.disks().checksums != Checksums::None;
-        let Some(plane) = &mut self.plane else { return };
+        let Some(plane) = &mut self.replicated_plane else { return };
         // Telling writes each of them again.
         for StoredResult { task, attempt, corrupted } in std::mem::take(&mut plane.outboxes[node.index()].results) {
             if corrupted && checks {
-                self.note_disk(Site::Worker(node), DiskEvent::ResultDiscarded { task, node }, cause, sink);
+                self.note_disk_event(Site::Worker(node), DiskEvent::ResultDiscarded { task, node }, cause, sink);
             } else {
-                self.send_report(node, Body::Report { task, attempt, corrupted }, cause, sink);
+                self.send_report(node, MessageBody::Report { task, attempt, corrupted }, cause, sink);
             }
         }
     }

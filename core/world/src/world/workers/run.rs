@@ -4,12 +4,12 @@
 //! it goes (its worker freezes or slows down, or the discipline changes) accounts for what was done so far and sets the
 //! timer anew.
 
-use crate::world::network::message::{Body, Stopped};
+use crate::world::network::message::{MessageBody, ReturnReason};
 use crate::world::workers::server::{Running, ServerId};
 use crate::world::{Timer, World};
 use switchyard_base::clock::Duration;
 use switchyard_base::ids::{NodeId, Seq, TaskId};
-use switchyard_base::order::last_first;
+use switchyard_base::order::sort_last_first;
 use switchyard_base::pending::Rank;
 use switchyard_policies::queue::{EnqueueReason, Item};
 use switchyard_trace::trace::{AnySink, Candidate, DecisionReason, EventKind, Rule, Site, Verdict};
@@ -20,7 +20,7 @@ impl World {
     pub(in crate::world) fn schedule_worker(&mut self, node: NodeId, sink: &mut AnySink<'_>) {
         let worker = &self.workers[node.index()];
         // Containers go before tasks.
-        if worker.agent.hosted.is_empty() || !worker.is_healthy() || !self.admit(node, sink) {
+        if worker.agent.hosted.is_empty() || !worker.is_healthy() || !self.admit_containers(node, sink) {
             self.start_queued(ServerId::own(node), sink);
         }
         let worker = &self.workers[node.index()];
@@ -53,7 +53,7 @@ impl World {
                     why = DecisionReason { rule, among: server.queue.len() as u32 };
                 }
                 let Some(ref item) = server.queue.dequeue(now) else { return };
-                self.start(id, item, why, None, sink);
+                self.start_task(id, item, why, None, sink);
             } else if !server.queue.preemptive() || !self.preempt(id, &head, sink) {
                 return;
             }
@@ -67,11 +67,11 @@ impl World {
         let server = &self.workers[id];
         let head_key = server.queue.key(now, head);
         let claim = |(place, running): (usize, &Running)| {
-            let item = server.progress(running, now);
+            let item = server.current_item(running, now);
             ((server.queue.key(now, &item), item.arrival, item.task), place)
         };
         let running = server.running.iter().enumerate().map(claim);
-        let victims = last_first(running.filter(|((key, ..), _)| *key > head_key).collect());
+        let victims = sort_last_first(running.filter(|((key, ..), _)| *key > head_key).collect());
         let mut free = server.free;
         let enough = victims.iter().position(|(_, place)| {
             free.give(&server.running[*place].item.demand);
@@ -86,7 +86,7 @@ impl World {
                 self.candidates.push(Candidate::task(*task, *key));
             }
             if let Some(place) = place {
-                self.stop(id, place, Some(head.task), rule, Stopped::Recalled, None, sink);
+                self.stop_task(id, place, Some(head.task), rule, ReturnReason::Recalled, None, sink);
             }
         }
         true
@@ -94,7 +94,7 @@ impl World {
 
     /// Puts a task to run. There is room for it.
     #[inline]
-    pub(in crate::world) fn start(
+    pub(in crate::world) fn start_task(
         &mut self,
         id: ServerId,
         item: &Item,
@@ -105,9 +105,9 @@ impl World {
         if self.resilience.is_some() && self.try_decline(id, item, sink) {
             return;
         }
-        let (now, is_member) = (self.now, self.is_member(item.task));
+        let (now, is_member) = (self.now, self.is_batch_task(item.task));
         let server = &mut self.workers[id];
-        server.meter(now);
+        server.accrue_busy_time(now);
         server.free.take(&server.effective_demand(&item.demand));
         let discipline =
             if self.active_policies.is_late_binding() { &self.active_policies.discipline } else { &server.queue };
@@ -137,26 +137,26 @@ impl World {
         let mut io_at = Duration::ZERO;
         if let Some(task) = self.tasks.get_mut(item.task) {
             task.begin_run(&mut self.flow, now);
-            io_at = task.traits.io.next(&self.setup, task.work, item.left.get());
+            io_at = task.attributes.io.left_at_io(&self.setup, task.work, item.left.get());
         }
         let kind =
             EventKind::TaskStarted { task: item.task, node, attempt: item.attempt, remaining: item.left.get(), why };
-        let started = self.emit_routine(sink, Site::Worker(node), cause, kind);
-        if self.is_member(item.task) {
-            fetch = self.fetch_input(item.task, node, started, sink);
+        let start_event = self.emit_routine(sink, Site::Worker(node), cause, kind);
+        if self.is_batch_task(item.task) {
+            fetch = self.fetch_input(item.task, node, start_event, sink);
         }
         let server = &mut self.workers[id];
-        let (goal, index) = (server.goal(item.left.get() + fetch, now), server.running.len());
-        server.put(Running { io_at, goal, started, ..Running::new(item, slice, now, now + fetch) });
-        self.arm(id, index);
+        let (service_goal, index) = (server.served_target(item.left.get() + fetch, now), server.running.len());
+        server.add_running(Running { io_at, service_goal, start_event, ..Running::new(item, slice, now, now + fetch) });
+        self.arm_run_timer(id, index);
     }
 
     /// Sets the timer of a running task: to its end or its next I/O, or to the end of its slice if that comes first.
     #[cfg_attr(any(not(target_arch = "wasm32"), fast_wasm), inline(always))]
-    pub(super) fn arm(&mut self, id: ServerId, place: usize) {
+    pub(super) fn arm_run_timer(&mut self, id: ServerId, place: usize) {
         let server = &self.workers[id];
         let running = &server.running[place];
-        if server.share.is_some() && running.is_sharing() {
+        if server.processor_share.is_some() && running.is_sharing() {
             return self.arm_shared(id);
         }
         let whole = server.time_for(running.item.left.get().saturating_sub(running.io_at));
@@ -168,8 +168,8 @@ impl World {
             Some(_) if !running.io_at.is_zero() => (whole, cut(Rank::Completion)),
             _ => (whole, Rank::Completion),
         };
-        let timer = Timer::Run { node: id.node, task: running.item.task, attempt: running.item.attempt as u8 };
-        let timer = self.pending.set(running.since.max(self.now) + time, rank, timer);
+        let timer = Timer::TaskStop { node: id.node, task: running.item.task, attempt: running.item.attempt as u8 };
+        let timer = self.event_queue.set(running.since.max(self.now) + time, rank, timer);
         self.workers[id].running[place].timer = timer;
     }
 
@@ -177,8 +177,10 @@ impl World {
     #[inline]
     pub(in crate::world) fn on_run_end(&mut self, node: NodeId, task: TaskId, attempt: u8, sink: &mut AnySink<'_>) {
         let now = self.now;
-        let own = self.workers[node.index()].own.index_of_due(task, attempt).map(|index| (ServerId::own(node), index));
-        let Some((id, place)) = own.or_else(|| self.find_on(node, |server| server.index_of_due(task, attempt))) else {
+        let own =
+            self.workers[node.index()].own_server.index_of_due(task, attempt).map(|index| (ServerId::own(node), index));
+        let Some((id, place)) = own.or_else(|| self.find_in_servers(node, |server| server.index_of_due(task, attempt)))
+        else {
             return;
         };
         let server = &self.workers[id];
@@ -187,45 +189,45 @@ impl World {
             return self.end_switch(id, place, sink);
         }
         match server.remaining(running, now) {
-            Duration::ZERO if self.has_outer_io(&running.item, Duration::ZERO) => self.block(id, place, sink),
+            Duration::ZERO if self.has_outer_io(&running.item, Duration::ZERO) => self.block_on_io(id, place, sink),
             Duration::ZERO => self.finish(id, place, sink),
-            left if left == running.io_at => self.block(id, place, sink),
+            left if left == running.io_at => self.block_on_io(id, place, sink),
             _ => self.on_slice_end(id, place, sink),
         }
     }
 
     fn on_slice_end(&mut self, id: ServerId, place: usize, sink: &mut AnySink<'_>) {
         let (now, server) = (self.now, &self.workers[id]);
-        let item = server.progress(&server.running[place], now);
+        let item = server.current_item(&server.running[place], now);
         let late = self.active_policies.is_late_binding();
         // A network without latency shows a server the central queue.
         let someone_waits =
-            if late { !self.controls[0].dispatcher.central.is_empty() } else { !server.queue.is_empty() };
+            if late { !self.control_nodes[0].dispatcher.central_queue.is_empty() } else { !server.queue.is_empty() };
         if someone_waits || self.discipline_of(id).requeues_alone() || late && self.network.has_latency() {
-            self.stop(id, place, None, Rule::Slice, Stopped::SliceOver, None, sink);
+            self.stop_task(id, place, None, Rule::Slice, ReturnReason::SliceOver, None, sink);
             return;
         }
         // No other task waits: it goes on with a new slice.
         let item = Item { unspent: Duration::ZERO, ..item };
         let slice = match late {
-            true => self.controls[0].dispatcher.central.renew(now, &item),
+            true => self.control_nodes[0].dispatcher.central_queue.renew(now, &item),
             false => self.workers[id].queue.renew(now, &item),
         };
         let server = &mut self.workers[id];
         server.running[place] = Running { item, since: now, slice, ..server.running[place].clone() };
-        self.arm(id, place);
+        self.arm_run_timer(id, place);
     }
 
     #[inline]
     fn finish(&mut self, id: ServerId, place: usize, sink: &mut AnySink<'_>) {
         let now = self.now;
         let server = &mut self.workers[id];
-        server.meter(now);
-        let Running { item: Item { task, attempt, demand, .. }, started, .. } = server.running[place];
+        server.accrue_busy_time(now);
+        let Running { item: Item { task, attempt, demand, .. }, start_event, .. } = server.running[place];
         server.remove_running(place, now);
         server.free.give(&server.effective_demand(&demand));
         self.end_run(task);
-        self.report_finished(id, task, attempt, started, sink);
+        self.report_finished(id, task, attempt, start_event, sink);
     }
 
     /// A task that holds nothing of its server any more is done.
@@ -238,14 +240,14 @@ impl World {
         cause: Option<Seq>,
         sink: &mut AnySink<'_>,
     ) {
-        self.workers[id.node.index()].finished += 1;
+        self.workers[id.node.index()].finished_count += 1;
         let kind = EventKind::TaskFinished { task, node: id.node, attempt };
         let cause = self.emit_routine(sink, Site::Worker(id.node), cause, kind);
         self.arm_shared(id);
         self.cancel_boost(id);
-        self.send_report(id.node, Body::Report { task, attempt, corrupted: false }, cause, sink);
+        self.send_report(id.node, MessageBody::Report { task, attempt, corrupted: false }, cause, sink);
         let worker = &self.workers[id.node.index()];
-        if !worker.own.queue.is_empty() || !worker.agent.hosted.is_empty() || !worker.replicas.is_empty() {
+        if !worker.own_server.queue.is_empty() || !worker.agent.hosted.is_empty() || !worker.replicas.is_empty() {
             self.request_scheduling(id.node);
         }
     }
@@ -259,13 +261,13 @@ impl World {
 
     /// Stops a running task before its end and puts it where it waits next.
     #[allow(clippy::too_many_arguments)]
-    pub(in crate::world) fn stop(
+    pub(in crate::world) fn stop_task(
         &mut self,
         id: ServerId,
         place: usize,
         by: Option<TaskId>,
         rule: Rule,
-        stopped: Stopped,
+        stopped: ReturnReason,
         cause: Option<Seq>,
         sink: &mut AnySink<'_>,
     ) {
@@ -273,10 +275,10 @@ impl World {
         let late = self.active_policies.is_late_binding();
         let (mut item, started) = self.deschedule(id, place);
         if self.batch.is_some() {
-            item = self.roll_back(id.node, item, cause.or(started), sink);
+            item = self.roll_back_task(id.node, item, cause.or(started), sink);
         }
-        self.counts.preempted += u64::from(stopped == Stopped::Recalled);
-        self.counts.slices_ended += u64::from(stopped == Stopped::SliceOver);
+        self.counts.preempted += u64::from(stopped == ReturnReason::Recalled);
+        self.counts.slices_ended += u64::from(stopped == ReturnReason::SliceOver);
         let Item { task, attempt, unspent, .. } = item;
         let remaining = item.left.get();
         let why = DecisionReason { rule, among: self.candidates.len() as u32 };
@@ -285,7 +287,7 @@ impl World {
         let cause = self.emit(sink, Site::Worker(id.node), cause, kind);
         if late || rule == Rule::Order {
             if let Some(known) = self.tasks.get_mut(task).filter(|known| known.attempt == attempt) {
-                known.unspent = unspent;
+                known.unspent_slice = unspent;
             }
             self.send_back(id, &item, stopped, cause, sink);
         } else {
@@ -300,17 +302,17 @@ impl World {
     pub(in crate::world) fn deschedule(&mut self, id: ServerId, place: usize) -> (Item, Option<Seq>) {
         let now = self.now;
         let server = &mut self.workers[id];
-        server.meter(now);
+        server.accrue_busy_time(now);
         let running = &server.running[place];
-        let item = Item { unspent: server.unspent(running, now), ..server.progress(running, now) };
+        let item = Item { unspent: server.unspent_slice(running, now), ..server.current_item(running, now) };
         let running = server.remove_running(place, now);
         server.free.give(&server.effective_demand(&item.demand));
-        self.pending.cancel(running.timer);
+        self.event_queue.cancel(running.timer);
         if server.take_switch(&item).is_none() {
             self.end_run(item.task);
         }
         self.arm_shared(id);
-        (item, running.started)
+        (item, running.start_event)
     }
 
     /// A server lets go of an attempt at a task that is not the current one, and does not tell the dispatcher.
@@ -335,9 +337,9 @@ impl World {
     /// A server loses what ran and what waited. Returns how many tasks that were.
     pub(super) fn lose_tasks(&mut self, id: ServerId) -> usize {
         let worker = &self.workers[id.node.index()];
-        let queue = self.local_queue(id, worker.boot + 1, worker.queue_stream);
+        let queue = self.local_queue(id, worker.boot_count + 1, worker.queue_stream);
         let server = &mut self.workers[id];
-        server.meter(self.now);
+        server.accrue_busy_time(self.now);
         let lost = server.running.len() + server.blocked.len() + std::mem::replace(&mut server.queue, queue).len();
         while let Some(last) = self.workers[id].running.len().checked_sub(1) {
             self.deschedule(id, last);

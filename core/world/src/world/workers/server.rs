@@ -4,8 +4,8 @@
 //! admission see a server, and so cannot tell the two apart.
 
 use crate::world::workers::context_switch::ContextSwitch;
-use crate::world::workers::io::Blocked;
-use crate::world::workers::processor_sharing::Share;
+use crate::world::workers::io::BlockedTask;
+use crate::world::workers::processor_sharing::SharingState;
 use crate::world::workers::worker::Worker;
 use std::ops::{Index, IndexMut};
 use switchyard_base::clock::{Duration, Time};
@@ -36,7 +36,7 @@ impl Index<ServerId> for Vec<Worker> {
     #[inline]
     fn index(&self, id: ServerId) -> &Server {
         let worker = &self[id.node.index()];
-        if id.slot == 0 { &worker.own } else { &worker.replicas[usize::from(id.slot) - 1].server }
+        if id.slot == 0 { &worker.own_server } else { &worker.replicas[usize::from(id.slot) - 1].server }
     }
 }
 
@@ -44,7 +44,7 @@ impl IndexMut<ServerId> for Vec<Worker> {
     #[inline]
     fn index_mut(&mut self, id: ServerId) -> &mut Server {
         let worker = &mut self[id.node.index()];
-        if id.slot == 0 { &mut worker.own } else { &mut worker.replicas[usize::from(id.slot) - 1].server }
+        if id.slot == 0 { &mut worker.own_server } else { &mut worker.replicas[usize::from(id.slot) - 1].server }
     }
 }
 
@@ -60,16 +60,16 @@ pub(in crate::world) struct Server {
     /// One for each of `running` that has not started yet.
     pub switches: Vec<ContextSwitch>,
     /// Tasks that do I/O.
-    pub blocked: Vec<Blocked>,
+    pub blocked: Vec<BlockedTask>,
     /// How far its tasks have come, when they share its processors.
-    pub share: Option<Share>,
+    pub processor_share: Option<SharingState>,
     /// When its queue changes its order by itself.
     pub boost_timer: TimerId,
     pub last_task: Option<TaskId>,
     /// Thousandths of processors that count as busy although they are free: replicas use them beyond their requests.
     pub reserved_busy: u32,
     /// Those that are taken, but switch between tasks.
-    pub switching: u32,
+    pub switching_cpu: u32,
     /// Thousandths of busy processors, integrated over time until `metered`.
     busy: u128,
     pub metered_until: Time,
@@ -87,10 +87,10 @@ pub(in crate::world) struct Running {
     /// What is left of it when it leaves for an I/O; zero when it goes on to its end.
     pub io_at: Duration,
     /// What its server must have served until it is done, when that is shared.
-    pub goal: u128,
+    pub service_goal: u128,
     pub timer: TimerId,
     /// The event that put it to run.
-    pub started: Option<Seq>,
+    pub start_event: Option<Seq>,
 }
 
 impl Running {
@@ -98,7 +98,7 @@ impl Running {
     #[inline]
     pub fn new(item: &Item, slice: Option<Duration>, now: Time, since: Time) -> Self {
         let item = Item { queued: now, ..*item };
-        Self { item, since, slice, io_at: Duration::ZERO, goal: 0, timer: TimerId::NONE, started: None }
+        Self { item, since, slice, io_at: Duration::ZERO, service_goal: 0, timer: TimerId::NONE, start_event: None }
     }
 
     /// Whether it takes part where processors are shared.
@@ -114,7 +114,7 @@ impl Clone for Server {
             running: self.running.clone(),
             switches: self.switches.clone(),
             blocked: self.blocked.clone(),
-            share: self.share.clone(),
+            processor_share: self.processor_share.clone(),
             ..*self
         }
     }
@@ -131,11 +131,11 @@ impl Server {
             running: Vec::new(),
             switches: Vec::new(),
             blocked: Vec::new(),
-            share: None,
+            processor_share: None,
             boost_timer: TimerId::NONE,
             last_task: None,
             reserved_busy: 0,
-            switching: 0,
+            switching_cpu: 0,
             busy: 0,
             metered_until: now,
         }
@@ -143,17 +143,17 @@ impl Server {
 
     /// Its busy processors until `now`: thousandths times microseconds.
     #[inline]
-    pub fn busy_until(&self, now: Time) -> u128 {
-        let used = if self.is_held { 0 } else { self.in_use() + self.reserved_busy - self.switching };
+    pub fn busy_time_until(&self, now: Time) -> u128 {
+        let used = if self.is_held { 0 } else { self.cpu_in_use() + self.reserved_busy - self.switching_cpu };
         self.busy + u128::from(used) * u128::from(now.since(self.metered_until).0)
     }
 
     /// Integrates what was in use, before that changes.
     #[inline]
-    pub fn meter(&mut self, now: Time) {
+    pub fn accrue_busy_time(&mut self, now: Time) {
         self.update_served(now);
-        if self.in_use() + self.reserved_busy > 0 {
-            self.busy = self.busy_until(now);
+        if self.cpu_in_use() + self.reserved_busy > 0 {
+            self.busy = self.busy_time_until(now);
         }
         self.metered_until = now;
     }
@@ -173,7 +173,7 @@ impl Server {
     /// What is really left of a running task now.
     #[cfg_attr(any(not(target_arch = "wasm32"), fast_wasm), inline(always))]
     pub(in crate::world) fn remaining(&self, running: &Running, now: Time) -> Duration {
-        match &self.share {
+        match &self.processor_share {
             Some(share) if running.is_sharing() => self.shared_remaining(share, running, now),
             _ => running.item.left.get().saturating_sub(self.work_done(running, now)).max(running.io_at),
         }
@@ -191,14 +191,14 @@ impl Server {
     }
 
     /// What is left of the slice of a running task now; zero when it has none.
-    pub fn unspent(&self, running: &Running, now: Time) -> Duration {
+    pub fn unspent_slice(&self, running: &Running, now: Time) -> Duration {
         let passed = if self.is_held { Duration::ZERO } else { now.since(running.since) };
         running.slice.map_or(Duration::ZERO, |slice| slice.saturating_sub(passed))
     }
 
     /// What a running task looks like now.
     #[cfg_attr(any(not(target_arch = "wasm32"), fast_wasm), inline(always))]
-    pub fn progress(&self, running: &Running, now: Time) -> Item {
+    pub fn current_item(&self, running: &Running, now: Time) -> Item {
         let left = self.remaining(running, now);
         let did = running.item.left.get().saturating_sub(left);
         let Item { remaining, done, .. } = running.item;
@@ -210,16 +210,16 @@ impl Server {
     pub fn inform_queue(&mut self, node: NodeId, now: Time) {
         let Self { capacity, free, speed, .. } = *self;
         let machine = Machine { node, up: true, capacity, free, speed: (speed / 1_000).max(1) as u32 };
-        let held = |running: &Running| Held { item: self.progress(running, now), node, since: now };
+        let held = |running: &Running| Held { item: self.current_item(running, now), node, since: now };
         let held: Vec<_> = self.running.iter().map(held).collect();
         self.queue.watch(now, &Cluster { machines: &[machine], held: &held });
     }
 
     /// Accounts for what every running task has done, before the speed changes or the server stops.
-    pub fn account(&mut self, now: Time) {
+    pub fn account_progress(&mut self, now: Time) {
         self.update_served(now);
         for place in 0..self.running.len() {
-            let item = self.progress(&self.running[place], now);
+            let item = self.current_item(&self.running[place], now);
             let running = &mut self.running[place];
             let passed = now.since(running.since);
             running.item = item;
@@ -231,7 +231,7 @@ impl Server {
     /// What a task takes of it while it runs: no processor of its own where they are shared.
     #[inline]
     pub fn effective_demand(&self, demand: &Resources) -> Resources {
-        if self.share.is_some() { demand.without_cpu() } else { *demand }
+        if self.processor_share.is_some() { demand.without_cpu() } else { *demand }
     }
 
     /// Whether a task can run here now.
@@ -259,7 +259,7 @@ impl Server {
     }
 
     /// Another discipline is in force: what the one before remembered of tasks means nothing to it.
-    pub fn forget_marks(&mut self) {
+    pub fn clear_discipline_state(&mut self) {
         let running = self.running.iter_mut().map(|running| &mut running.item);
         for item in running.chain(self.blocked.iter_mut().map(|blocked| &mut blocked.item)) {
             (item.mark, item.unspent) = (0, Duration::ZERO);

@@ -8,12 +8,12 @@
 //! report; whether the number is still the current one is for the ledger to say.
 
 use crate::world::network::link::Envelope;
-use crate::world::network::message::{Body, Stopped};
+use crate::world::network::message::{MessageBody, ReturnReason};
 use crate::world::scheduler::dispatch::capacity;
 use crate::world::setup::milli;
 use crate::world::workers::agent::Agent;
-use crate::world::workers::io::Blocked;
-use crate::world::workers::replica::Replica;
+use crate::world::workers::io::BlockedTask;
+use crate::world::workers::replica::ContainerServer;
 use crate::world::workers::server::{Running, Server, ServerId};
 use crate::world::{Timer, World};
 use std::collections::BTreeMap;
@@ -28,7 +28,7 @@ use switchyard_trace::trace::{AnySink, DecisionReason, EventKind, Rule, Site};
 #[derive(Clone)]
 pub(in crate::world) struct Worker {
     pub name: Arc<str>,
-    pub marks: Arc<NodeAttributes>,
+    pub attributes: Arc<NodeAttributes>,
     /// Its containers.
     pub agent: Agent,
     pub region: RegionId,
@@ -36,14 +36,14 @@ pub(in crate::world) struct Worker {
     /// What an hour of it costs.
     pub price: f64,
     /// The server of its plain tasks. It has the worker's capacity, of which containers hold their requests.
-    pub own: Server,
-    pub replicas: Vec<Replica>,
+    pub own_server: Server,
+    pub replicas: Vec<ContainerServer>,
     /// The speed it was made with.
     pub nominal_speed: Speed,
     pub speed: Speed,
     pub up: bool,
     /// How many times it was started.
-    pub boot: u32,
+    pub boot_count: u32,
     /// Names the random streams of its queues: the number of policy choices when its own queue was made. A replica's queue is
     /// made later, with its first request, and must not depend on the choices since.
     pub queue_stream: usize,
@@ -55,17 +55,17 @@ pub(in crate::world) struct Worker {
     pub needs_scheduling: bool,
     /// Requests that found no container. They go back at its next decision: at once, the dispatcher could send them again before it
     /// has dealt with the container's end.
-    pub refused: Vec<Item>,
+    pub refused_requests: Vec<Item>,
     /// When it may next return them.
     pub next_refusal: Time,
     /// True when it may hold one of those, or a task that does not fit beside its containers.
     pub must_recheck_fit: bool,
     /// True while its next heartbeat is pending.
     pub heartbeat_pending: bool,
-    pub joined: Time,
+    pub joined_at: Time,
     /// When it was taken out of service.
-    pub left: Option<Time>,
-    pub finished: u64,
+    pub left_at: Option<Time>,
+    pub finished_count: u64,
 }
 
 /// What containers go by when they choose among nodes.
@@ -74,9 +74,9 @@ pub(in crate::world) struct NodeAttributes {
     pub labels: BTreeMap<String, String>,
     pub taints: Vec<Taint>,
     /// The most containers at a time.
-    pub containers: Option<u32>,
+    pub containers_max: Option<u32>,
     /// What else it has a number of.
-    pub extended: BTreeMap<String, u64>,
+    pub extended_resources: BTreeMap<String, u64>,
 }
 
 impl NodeAttributes {
@@ -86,7 +86,12 @@ impl NodeAttributes {
         if let Some(region) = &spec.region {
             labels.entry(REGION.to_owned()).or_insert_with(|| region.clone());
         }
-        Self { labels, taints: spec.taints.clone(), containers: spec.containers, extended: spec.extended.clone() }
+        Self {
+            labels,
+            taints: spec.taints.clone(),
+            containers_max: spec.containers,
+            extended_resources: spec.extended.clone(),
+        }
     }
 }
 
@@ -96,34 +101,34 @@ impl Worker {
         spec: &NodeSpec,
         region: RegionId,
         queue: Box<dyn QueueDiscipline>,
-        joined: Time,
+        joined_at: Time,
     ) -> Self {
         let (capacity, speed) = (capacity(spec), Speed(milli(spec.speed).max(1)));
         Self {
-            marks: Arc::new(NodeAttributes::of(&name, spec)),
+            attributes: Arc::new(NodeAttributes::of(&name, spec)),
             name,
             agent: Agent::default(),
             region,
             weight: spec.weight,
             price: spec.price.unwrap_or(spec.cpu),
-            own: Server::new(capacity, speed, queue, joined),
+            own_server: Server::new(capacity, speed, queue, joined_at),
             replicas: Vec::new(),
             nominal_speed: speed,
             speed,
             up: true,
             queue_stream: 0,
-            boot: 1,
+            boot_count: 1,
             paused: false,
             removed: false,
             inbox: Vec::new(),
             needs_scheduling: false,
-            refused: Vec::new(),
+            refused_requests: Vec::new(),
             next_refusal: Time::ZERO,
             must_recheck_fit: false,
             heartbeat_pending: false,
-            joined,
-            left: None,
-            finished: 0,
+            joined_at,
+            left_at: None,
+            finished_count: 0,
         }
     }
 
@@ -135,7 +140,7 @@ impl Worker {
     /// The tasks that were sent to it while it is paused. They wait here, though its queue discipline has not seen them yet.
     pub fn unread_orders(&self) -> impl Iterator<Item = &Item> {
         self.inbox.iter().filter_map(|envelope| match &envelope.body {
-            Body::Order { item, .. } => Some(item),
+            MessageBody::Order { item, .. } => Some(item),
             _ => None,
         })
     }
@@ -147,24 +152,24 @@ impl Worker {
 
     /// What it cost until `now`: its price for as long as it was in service.
     pub fn cost(&self, now: Time) -> f64 {
-        self.price * self.left.unwrap_or(now).since(self.joined).as_secs_f64() / 3_600.0
+        self.price * self.left_at.unwrap_or(now).since(self.joined_at).as_secs_f64() / 3_600.0
     }
 
     /// Processors in use over processors, over its life until `now`.
     pub fn utilisation(&self, now: Time) -> f64 {
-        let [busy, life] = self.meters(now);
+        let [busy, life] = self.cpu_meters(now);
         if life > 0 { busy as f64 / life as f64 } else { 0.0 }
     }
 
     /// Processors in use and in service, over its life until `at`: thousandths times microseconds.
-    pub fn meters(&self, at: Time) -> [u128; 2] {
-        let life = self.left.map_or(at, |left| left.min(at)).since(self.joined).0;
-        [self.own.busy_until(at), u128::from(life) * u128::from(self.own.capacity.cpu)]
+    pub fn cpu_meters(&self, at: Time) -> [u128; 2] {
+        let life = self.left_at.map_or(at, |left| left.min(at)).since(self.joined_at).0;
+        [self.own_server.busy_time_until(at), u128::from(life) * u128::from(self.own_server.capacity.cpu)]
     }
 
     /// Its servers, in the order of their slots.
     pub fn servers(&self) -> impl Iterator<Item = &Server> + Clone {
-        std::iter::once(&self.own).chain(self.replicas.iter().map(|replica| &replica.server))
+        std::iter::once(&self.own_server).chain(self.replicas.iter().map(|replica| &replica.server))
     }
 
     /// The tasks that run on any of its servers.
@@ -173,16 +178,16 @@ impl Worker {
     }
 
     /// The same as they look now.
-    pub fn progress(&self, now: Time) -> impl Iterator<Item = Item> {
-        self.running().map(move |(server, running)| server.progress(running, now))
+    pub fn current_items(&self, now: Time) -> impl Iterator<Item = Item> {
+        self.running().map(move |(server, running)| server.current_item(running, now))
     }
 
-    pub fn blocked(&self) -> impl Iterator<Item = &Blocked> {
+    pub fn blocked(&self) -> impl Iterator<Item = &BlockedTask> {
         self.servers().flat_map(|server| &server.blocked)
     }
 
     /// How many tasks wait in its queues and its inbox.
-    pub fn waiting(&self) -> usize {
+    pub fn waiting_count(&self) -> usize {
         self.servers().map(|server| server.queue.len()).sum::<usize>() + self.unread_orders().count()
     }
 
@@ -198,7 +203,7 @@ impl World {
     }
 
     /// The first server of a worker in which `find` finds something, and that.
-    pub(in crate::world) fn find_on<T>(
+    pub(in crate::world) fn find_in_servers<T>(
         &self,
         node: NodeId,
         find: impl Fn(&Server) -> Option<T>,
@@ -217,16 +222,18 @@ impl World {
             worker.inbox.push(*envelope);
             return;
         }
-        if self.plane.is_some() && !self.accept_from_leader(node, envelope, sink) {
+        if self.replicated_plane.is_some() && !self.accept_from_leader(node, envelope, sink) {
             return;
         }
         match &envelope.body {
-            Body::Order { item, .. } => self.on_order(node, item, envelope.cause, sink),
-            &Body::Recall { task, attempt, .. } => self.on_recall(node, task, attempt, envelope.cause, sink),
-            &Body::Host { container, attempt, service, replica, version, .. } => {
-                self.on_host(node, (container, attempt), (service, replica, version));
+            MessageBody::Order { item, .. } => self.on_order(node, item, envelope.cause, sink),
+            &MessageBody::Recall { task, attempt, .. } => self.on_recall(node, task, attempt, envelope.cause, sink),
+            &MessageBody::RunContainer { container, attempt, service, replica, version, .. } => {
+                self.on_run_container(node, (container, attempt), (service, replica, version));
             }
-            &Body::Halt { container, attempt, .. } => self.on_halt(node, container, attempt, envelope.cause, sink),
+            &MessageBody::StopContainer { container, attempt, .. } => {
+                self.on_stop_container(node, container, attempt, envelope.cause, sink)
+            }
             _ => {}
         }
     }
@@ -237,16 +244,16 @@ impl World {
         let worker = &self.workers[node.index()];
         let mut id = ServerId::own(node);
         if late
-            && worker.own.queue.is_empty()
-            && worker.own.has_capacity(&item.demand)
+            && worker.own_server.queue.is_empty()
+            && worker.own_server.has_capacity(&item.demand)
             && !self.lacks_capacity(worker, item)
         {
-            self.start(id, item, DecisionReason { rule: Rule::Order, among: 1 }, cause, sink);
+            self.start_task(id, item, DecisionReason { rule: Rule::Order, among: 1 }, cause, sink);
             return;
         }
         if self.resilience.is_some() && self.is_request(item.task) {
             let Some(replica) = self.replica_for(node, item.task) else {
-                self.workers[node.index()].refused.push(*item);
+                self.workers[node.index()].refused_requests.push(*item);
                 return self.request_fit_check(node);
             };
             id = replica;
@@ -273,17 +280,17 @@ impl World {
         sink: &mut AnySink<'_>,
     ) {
         let same = |item: &Item| item.task == task && item.attempt == attempt;
-        let Some((id, _)) = self.find_on(node, |server| server.find(same)) else { return };
+        let Some((id, _)) = self.find_in_servers(node, |server| server.find(same)) else { return };
         let server = &mut self.workers[id];
         if let Some(index) = server.running.iter().position(|running| same(&running.item)) {
-            return self.stop(id, index, None, Rule::Order, Stopped::Recalled, cause, sink);
+            return self.stop_task(id, index, None, Rule::Order, ReturnReason::Recalled, cause, sink);
         }
         let item = match server.blocked.iter().position(|blocked| same(&blocked.item)) {
             Some(index) => Some(server.blocked.swap_remove(index).item),
             None => server.queue.remove(task),
         };
         if let Some(item) = item {
-            self.send_back(id, &Item { attempt, ..item }, Stopped::Recalled, cause, sink);
+            self.send_back(id, &Item { attempt, ..item }, ReturnReason::Recalled, cause, sink);
         }
     }
 
@@ -292,13 +299,13 @@ impl World {
         &mut self,
         id: ServerId,
         &Item { task, attempt, left, .. }: &Item,
-        stopped: Stopped,
+        stopped: ReturnReason,
         cause: Option<Seq>,
         sink: &mut AnySink<'_>,
     ) {
         let lost = self.replica_at(id).filter(|replica| replica.is_killed()).and_then(|_| self.ledger().get(task));
         let remaining = lost.map_or(left.get(), |record| record.remaining);
-        self.send_report(id.node, Body::Returned { task, attempt, remaining, stopped }, cause, sink);
+        self.send_report(id.node, MessageBody::Returned { task, attempt, remaining, stopped }, cause, sink);
     }
 
     #[inline]
@@ -306,7 +313,7 @@ impl World {
         let worker = &mut self.workers[node.index()];
         if !worker.needs_scheduling {
             worker.needs_scheduling = true;
-            self.undecided.push(node);
+            self.undecided_workers.push(node);
         }
     }
 
@@ -321,7 +328,7 @@ impl World {
             self.count_detector_message();
         }
         self.count_heartbeat(node);
-        self.send(Site::Worker(node), self.control_of(node), Body::Heartbeat { sent: self.now }, None, sink);
+        self.send(Site::Worker(node), self.control_of(node), MessageBody::Heartbeat { sent: self.now }, None, sink);
         if let Some(heartbeat) = self.active_policies.heartbeat {
             self.arm_heartbeat(node, heartbeat);
         }
@@ -331,7 +338,7 @@ impl World {
     pub(in crate::world) fn arm_heartbeat(&mut self, node: NodeId, after: Duration) {
         if !self.workers[node.index()].heartbeat_pending {
             self.workers[node.index()].heartbeat_pending = true;
-            self.pending.push(self.now + after, Rank::Timer, Timer::Heartbeat(node));
+            self.event_queue.push(self.now + after, Rank::Timer, Timer::Heartbeat(node));
             self.periodic_timers += 1;
         }
     }

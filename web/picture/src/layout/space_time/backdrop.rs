@@ -14,25 +14,25 @@ const BARS_MAX: usize = 600;
 
 /// Classes by task, as far as the trace was read.
 #[derive(Default)]
-pub struct Classes {
+pub struct TaskClasses {
     cache_key: Option<(u32, BranchId)>,
     next: Seq,
-    pub known: Vec<ClassId>,
+    pub by_task: Vec<ClassId>,
 }
 
-impl Classes {
+impl TaskClasses {
     /// Reads on.
     pub fn update(&mut self, frame: &Frame) {
-        let cache_key = Some((frame.run, frame.branch));
+        let cache_key = Some((frame.run_id, frame.branch));
         if self.cache_key != cache_key {
             *self = Self { cache_key, ..Self::default() };
         }
         for event in frame.session().trace().since(self.next) {
             if let EventKind::TaskArrived { task, class, .. } = event.kind {
-                if self.known.len() <= task.index() {
-                    self.known.resize(task.index() + 1, ClassId::default());
+                if self.by_task.len() <= task.index() {
+                    self.by_task.resize(task.index() + 1, ClassId::default());
                 }
-                self.known[task.index()] = class;
+                self.by_task[task.index()] = class;
             }
             self.next = Seq(event.seq.0 + 1);
         }

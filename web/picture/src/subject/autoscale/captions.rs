@@ -58,7 +58,7 @@ fn steady_text(model: &Model) -> String {
 
 fn cost_text(model: &Model) -> String {
     let bill = model.elastic.map(|elastic| model.format_money(elastic.bill.total));
-    bill.map(|bill| fill_text(model, Text::AutoscaleCosts, &[&model.price(), &bill])).unwrap_or_default()
+    bill.map(|bill| fill_text(model, Text::AutoscaleCosts, &[&model.price_label(), &bill])).unwrap_or_default()
 }
 
 fn ordered_nodes_text(model: &Model) -> String {
@@ -143,7 +143,7 @@ fn node_event_caption(model: &Model) -> Option<StageCaption> {
             }
             _ => return None,
         };
-        Some(fill_text(model, text, &[&shorten(&frame.node_name(*node)), &model.price()]))
+        Some(fill_text(model, text, &[&shorten(&frame.node_name(*node)), &model.price_label()]))
     };
     let noticed = model.world.retiring_nodes().into_iter().find(|(_, why)| *why == Retirement::SpotNotice);
     let notice = noticed.map(|(node, _)| fill_text(model, Text::AutoscaleNoticed, &[&shorten(&frame.node_name(node))]));
@@ -164,7 +164,7 @@ fn rollout_caption(model: &Model) -> Option<StageCaption> {
     let is_old = |it: &&ContainerView| model.frame.service(it.service).is_some_and(|own| own.version != it.version);
     let service = model.frame.service(view.containers.iter().find(is_old)?.service)?;
     let old = view.containers.iter().filter(is_old).filter(|it| it.service == service.id).count();
-    let (ready, [most, least]) = (updated_ready_count(model, service), model.bounds(service));
+    let (ready, [most, least]) = (updated_ready_count(model, service), model.rollout_bounds(service));
     let said = fill_text(model, Text::AutoscaleRolling, &[&shorten(&service.image), &ready, &service.desired, &old]);
     let why = || fill_text(model, Text::AutoscaleRollingWhy, &[&most, &least]);
     Some(StageCaption { text: said, detail: failure_caption(model).map_or_else(why, |story| story.text) })

@@ -2,8 +2,8 @@
 
 use super::model::{Model, Scaler, colour, format_delay};
 use crate::numbers::{format_decimal, format_trimmed};
-use crate::parts::{GAP, arrow, card, centred_label, heading, label, small, width};
-use crate::subject::canvas::item;
+use crate::parts::{GAP, arrow, card, centred_label, heading_style, label, small_style, text_width};
+use crate::subject::canvas::keyed_group;
 use crate::text::{Lang, Text};
 use switchyard::scenario::ScaleMetric;
 use switchyard::script::Role;
@@ -32,15 +32,15 @@ impl Card {
     fn draw(&self, pen: &mut SvgBuilder, area: Area) {
         card(pen, area);
         let (inner, is_small) = (area.inset(if area.width < 150.0 { 8.0 } else { GAP }, 0.0), area.height < 90.0);
-        label(pen, (inner.x, inner.y + if is_small { 18.0 } else { 22.0 }), heading(), inner.width, &self.title);
+        label(pen, (inner.x, inner.y + if is_small { 18.0 } else { 22.0 }), heading_style(), inner.width, &self.title);
         let (size, y) = if is_small { (19.0, inner.y + 42.0) } else { (28.0, inner.y + 56.0) };
         let kind = TextStyle::new(size, self.colour).bold();
         label(pen, (inner.x, y), kind, inner.width, &self.value);
-        let used = width(kind, &self.value) + 7.0;
+        let used = text_width(kind, &self.value) + 7.0;
         label(pen, (inner.x + used, y), TextStyle::new(13.0, Colour::Text), inner.width - used, &self.unit);
         let y = inner.bottom() - if is_small { 9.0 } else { 16.0 };
-        if width(small(), &self.note) <= inner.width || !is_small {
-            label(pen, (inner.x, y), small(), inner.width, &self.note);
+        if text_width(small_style(), &self.note) <= inner.width || !is_small {
+            label(pen, (inner.x, y), small_style(), inner.width, &self.note);
         }
     }
 }
@@ -56,7 +56,9 @@ pub fn draw(pen: &mut SvgBuilder, model: &Model, area: Area) {
     cards.truncate((area.width / if area.height < 90.0 { 140.0 } else { 170.0 }) as usize);
     for (place, card) in cards.iter().enumerate() {
         let cell = area.cell(place, [cards.len(), 1], if area.height < 90.0 { 6.0 } else { GAP });
-        item(pen, &format!("figure-{place}"), (cell.x, cell.y), |pen| card.draw(pen, Area { x: 0.0, y: 0.0, ..cell }));
+        keyed_group(pen, &format!("figure-{place}"), (cell.x, cell.y), |pen| {
+            card.draw(pen, Area { x: 0.0, y: 0.0, ..cell })
+        });
     }
 }
 
@@ -69,7 +71,7 @@ fn of_pools(model: &Model, elastic: &ElasticView) -> Vec<Card> {
     let unit = lang.fill(Text::AutoscaleContainersUnit, &[&tally.desired.to_string()]);
     let pending = if tally.pending > 0 { Colour::Bad } else { Colour::Text };
     vec![
-        Card::new(lang.translate(Text::AutoscalePriceTitle), model.price(), Colour::Class1),
+        Card::new(lang.translate(Text::AutoscalePriceTitle), model.price_label(), Colour::Class1),
         Card { note: gone, ..Card::new(lang.translate(Text::ChartNodes), model.nodes().count(), Colour::Class0) },
         Card { unit, ..Card::new(lang.translate(Text::AutoscalePendingTitle), tally.pending, pending) },
         Card {
@@ -80,7 +82,8 @@ fn of_pools(model: &Model, elastic: &ElasticView) -> Vec<Card> {
 }
 
 fn of_update(model: &Model, service: &ServiceView) -> Vec<Card> {
-    let (lang, colour, [most, least]) = (model.lang, colour(service.id, service.version), model.bounds(service));
+    let (lang, colour, [most, least]) =
+        (model.lang, colour(service.id, service.version), model.rollout_bounds(service));
     let of = || lang.fill(Text::AutoscaleOf, &[&service.desired.to_string()]);
     let restarts = lang.fill(Text::AutoscaleRestarts, &[&service.restarts.to_string()]);
     let [least, most] = [lang.fill(Text::AutoscaleAtLeast, &[&least]), lang.fill(Text::AutoscaleAtMost, &[&most])];
@@ -135,7 +138,7 @@ fn draw_loop(pen: &mut SvgBuilder, model: &Model, scaler: Scaler, area: Area) {
     let note =
         scaler.turn.map(|turn| reason(lang, scaler, turn).unwrap_or_else(|| change(lang, turn))).unwrap_or_default();
     let unit = lang.fill(Text::AutoscaleWanted, &[&scaler.service.ready.to_string()]);
-    item(pen, "act", (0.0, 0.0), |pen| Card { unit, note, ..act }.draw(pen, cells[last]));
+    keyed_group(pen, "act", (0.0, 0.0), |pen| Card { unit, note, ..act }.draw(pen, cells[last]));
     draw_return(pen, model, scaler, [cells[last].middle().0, cells[last - 2].middle().0], below);
 }
 
@@ -208,7 +211,7 @@ fn draw_measure(pen: &mut SvgBuilder, lang: Lang, scaler: Scaler, area: Area, ti
         TextStyle::new(12.0, Colour::Accent).bold(),
         lang.fill(Text::AutoscaleTargetAt, &[&scaler.format_metric(lang, target)]),
     );
-    let half = width(kind, &text) / 2.0;
+    let half = text_width(kind, &text) / 2.0;
     label(pen, (x.min(gauge.right() - half).max(gauge.x + half), area.y + 93.0), kind.middle(), gauge.width, &text);
 }
 
@@ -234,15 +237,15 @@ fn draw_formula(pen: &mut SvgBuilder, model: &Model, scaler: Scaler, area: Area,
     let alone = lang.fill(Text::AutoscaleWantedReady, &[&service.desired.to_string(), &service.ready.to_string()]);
     let why = scaler.turn.and_then(|turn| reason(lang, scaler, turn)).filter(|_| title.is_none()).unwrap_or_default();
     let (y, title) = (inner.y + (0.22 * inner.height).max(16.0), title.unwrap_or(&alone));
-    label(pen, (inner.x, y), heading(), inner.width, title);
-    label(pen, (inner.right(), y), small().end(), inner.width - width(heading(), title) - 8.0, &why);
+    label(pen, (inner.x, y), heading_style(), inner.width, title);
+    label(pen, (inner.right(), y), small_style().end(), inner.width - text_width(heading_style(), title) - 8.0, &why);
     if model.frame.session().scenario().policies.script(Role::Autoscaler).is_some() {
         // The formula is the built-in rule's.
         let recommended = scaler.turn.map(|turn| turn.recommended()).filter(|(_, basis)| *basis == ScaleBasis::Metric);
         let said = format!("replicas(metrics) → {}", recommended.map_or(UNKNOWN.to_owned(), |it| it.0.to_string()));
         let (kind, at) =
             (TextStyle::new(18.0, Colour::Text).bold().middle(), (inner.middle().0, inner.y + 0.65 * inner.height));
-        item(pen, "formula", (0.0, 0.0), |pen| {
+        keyed_group(pen, "formula", (0.0, 0.0), |pen| {
             label(pen, at, kind, inner.width, &said);
         });
         return;
@@ -256,11 +259,11 @@ fn draw_formula(pen: &mut SvgBuilder, model: &Model, scaler: Scaler, area: Area,
         (result, made.as_str(), Colour::Text, ""),
     ];
     let (size, mut x) = ((inner.width / 15.0).min(0.29 * inner.height), inner.x);
-    item(pen, "formula", (0.0, 0.0), |pen| {
+    keyed_group(pen, "formula", (0.0, 0.0), |pen| {
         for ((value, name, colour, sign), share) in terms.into_iter().zip([0.18, 0.27, 0.22, 0.33]) {
             let cell = Area::new(x, inner.y + 0.31 * inner.height, share * inner.width, 0.34 * inner.height);
             let kind = TextStyle::new(size, colour).bold();
-            let size = (size * (cell.width - 18.0) / width(kind, &value)).clamp(11.0, size);
+            let size = (size * (cell.width - 18.0) / text_width(kind, &value)).clamp(11.0, size);
             centred_label(pen, cell.inset(6.0, 0.0), TextStyle { size, ..kind }, &[&value]);
             centred_label(
                 pen,

@@ -31,7 +31,7 @@ pub fn draw(pen: &mut SvgBuilder, canvas: &Canvas, model: &Model, elastic: &Elas
     };
     let inner = card(pen, area).inset(-4.0, if area.height < 170.0 { -8.0 } else { -2.0 });
     let named = if model.scaler.is_some() { containers(model, elastic) } else { nodes(model, elastic) };
-    let ghost = canvas.ghost(model.horizon(), |earlier| {
+    let ghost = canvas.baseline_series(model.horizon(), |earlier| {
         let line = if model.scaler.is_some() { READY } else { NODES };
         earlier.view.metrics.elastic.as_ref().map(|elastic| samples(elastic, line).collect()).unwrap_or_default()
     });
@@ -88,7 +88,7 @@ fn nodes(model: &Model, elastic: &ElasticView) -> Vec<(Text, Points, Style)> {
 
 fn draw_bill(pen: &mut SvgBuilder, model: &Model, elastic: &ElasticView, area: Area) {
     let (lang, (upper, lower)) = (model.lang, card(pen, area).split_top(76.0, 28.0));
-    let note = lang.fill(Text::AutoscaleBillNote, &[&format_trimmed(elastic.bill.node_hours, 2), &model.price()]);
+    let note = lang.fill(Text::AutoscaleBillNote, &[&format_trimmed(elastic.bill.node_hours, 2), &model.price_label()]);
     headline_metric(
         pen,
         upper,

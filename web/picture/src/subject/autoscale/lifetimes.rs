@@ -2,7 +2,7 @@
 
 use super::model::{Model, colour, format_delay};
 use crate::chart::Scale;
-use crate::parts::{GAP, card, centred_label, heading, label, small, width};
+use crate::parts::{GAP, card, centred_label, heading_style, label, small_style, text_width};
 use crate::text::Text;
 use switchyard::clock::{Duration, Time};
 use switchyard::ids::{ContainerId, Seq, ServiceId};
@@ -128,9 +128,9 @@ impl Lifetimes {
 pub fn draw(pen: &mut SvgBuilder, model: &Model, area: Area) {
     let (lang, lives, inner) = (model.lang, Lifetimes::of(model), card(pen, area).inset(-4.0, -5.0));
     let (title, key) = (lang.translate(Text::AutoscaleLives), lang.translate(Text::AutoscaleLivesKey));
-    label(pen, (inner.x, inner.y + 12.0), heading(), inner.width, title);
-    if width(heading(), title) + width(small(), key) + GAP <= inner.width {
-        pen.text(inner.right(), inner.y + 12.0, small().end(), key);
+    label(pen, (inner.x, inner.y + 12.0), heading_style(), inner.width, title);
+    if text_width(heading_style(), title) + text_width(small_style(), key) + GAP <= inner.width {
+        pen.text(inner.right(), inner.y + 12.0, small_style().end(), key);
     }
     let each = (inner.height - 40.0) / lives.lanes.len().max(1) as f64;
     let left = if model.frame.view.services.len() > 1 && each >= 12.0 { 56.0 } else { 0.0 };
@@ -140,7 +140,7 @@ pub fn draw(pen: &mut SvgBuilder, model: &Model, area: Area) {
     scale.draw_round_axis(pen);
     for (place, lane) in lives.lanes.iter().enumerate().filter(|_| left > 0.0) {
         let y = plot.y + each * (place as f64 + 0.5) + 4.0;
-        label(pen, (inner.x, y), small(), left - 4.0, &model.frame.service_name(lane.service));
+        label(pen, (inner.x, y), small_style(), left - 4.0, &model.frame.service_name(lane.service));
     }
     let now = model.frame.view.now;
     for stretch in lives.intervals.iter().rev().take(INTERVALS_MAX) {
@@ -158,8 +158,12 @@ fn draw_interval(pen: &mut SvgBuilder, stretch: &Interval, bar: Area) {
         Phase::BackingOff(delay) => {
             pen.hatch(bar, 7.0, Style::line(Colour::Bad, 1.0).opacity(0.45));
             let (kind, text) = (TextStyle::new(12.0, Colour::Text).bold(), format_delay(delay));
-            if width(kind, &text) + 4.0 <= bar.width && bar.height >= 12.0 {
-                pen.rect(Area::around(bar.middle(), width(kind, &text) + 4.0, 14.0), 3.0, Style::fill(Colour::Panel));
+            if text_width(kind, &text) + 4.0 <= bar.width && bar.height >= 12.0 {
+                pen.rect(
+                    Area::around(bar.middle(), text_width(kind, &text) + 4.0, 14.0),
+                    3.0,
+                    Style::fill(Colour::Panel),
+                );
                 centred_label(pen, bar, kind, &[&text]);
             }
         }

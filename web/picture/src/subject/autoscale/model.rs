@@ -1,6 +1,6 @@
 //! The picture's model: autoscalers and containers, read from the run.
 
-use crate::frame::{Frame, Side};
+use crate::frame::{Frame, StageSide};
 use crate::numbers::{format_decimal, format_duration, format_trimmed};
 use crate::text::{Lang, Text};
 use crate::ticks;
@@ -32,7 +32,7 @@ pub struct Scaler<'a> {
 
 impl<'a> Model<'a> {
     pub fn new(frame: &'a Frame, session: &'a Session, lang: Lang) -> Self {
-        let world = session.beside_world().filter(|_| frame.side == Side::Compared).unwrap_or(session.world());
+        let world = session.beside_world().filter(|_| frame.side == StageSide::Compared).unwrap_or(session.world());
         let scenario = session.scenario();
         let scaler = scenario.autoscale.as_ref().and_then(|all| all.services.first()).and_then(|spec| {
             let service = frame.view.services.iter().find(|service| service.name == spec.service)?;
@@ -57,7 +57,7 @@ impl<'a> Model<'a> {
     }
 
     /// What an hour of the nodes in service costs.
-    pub fn price(&self) -> String {
+    pub fn price_label(&self) -> String {
         self.format_hourly(self.nodes().map(|node| node.price).sum())
     }
 
@@ -81,7 +81,7 @@ impl<'a> Model<'a> {
     }
 
     /// The most containers and the fewest ready ones that an update of the service allows.
-    pub fn bounds(&self, service: &ServiceView) -> [String; 2] {
+    pub fn rollout_bounds(&self, service: &ServiceView) -> [String; 2] {
         let spec = self.scenario.services.get(service.id.index());
         let (surge, unavailable) = spec.map_or((0, 0), |spec| spec.update.bounds(service.desired));
         [service.desired.saturating_add(surge), service.desired.saturating_sub(unavailable)].map(|it| it.to_string())

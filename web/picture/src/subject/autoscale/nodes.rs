@@ -3,8 +3,8 @@
 //! The groups flow in lines, with the largest tiles that fit. Where none fit, all containers are one group.
 
 use super::model::{Model, colour};
-use crate::parts::{centred_label, label, pending_style, small, width};
-use crate::subject::canvas::{ClickAction, button, item};
+use crate::parts::{centred_label, label, pending_style, small_style, text_width};
+use crate::subject::canvas::{ClickAction, button, keyed_group};
 use crate::text::Text;
 use crate::wording::container::status_text;
 use switchyard::ids::NodeId;
@@ -37,7 +37,7 @@ pub fn draw(pen: &mut SvgBuilder, model: &Model, area: Area) {
     let groups = groups(model);
     let Some(cells) = flow(&groups, area).filter(|_| !groups.is_empty()) else { return draw_all(pen, model, area) };
     for (place, (group, (cell, _))) in groups.iter().zip(&cells).enumerate() {
-        item(pen, &group.key, (cell.x, cell.y), |pen| {
+        keyed_group(pen, &group.key, (cell.x, cell.y), |pen| {
             let draw = |pen: &mut SvgBuilder| draw_group(pen, group, Area { x: 0.0, y: 0.0, ..*cell });
             match group.node.filter(|_| place < INTERACTIVE_MAX) {
                 Some(node) => button(pen, ClickAction::Worker(node), &group.name, draw),
@@ -151,15 +151,15 @@ fn draw_group(pen: &mut SvgBuilder, group: &Group, area: Area) {
         TextStyle::new(if area.width < 150.0 { 12.0 } else { 14.0 }, Colour::Text).bold(),
     );
     label(pen, (head.x, 17.0), kind, head.width, &group.name);
-    if width(kind, &group.name) + width(small(), &group.note) + 4.0 <= head.width {
-        pen.text(head.right(), 17.0, small().end(), &group.note);
+    if text_width(kind, &group.name) + text_width(small_style(), &group.note) + 4.0 <= head.width {
+        pen.text(head.right(), 17.0, small_style().end(), &group.note);
     }
     let Some((done, left)) = &group.countdown else { return };
     let (text, bar) = body(area).split_top(body(area).height - 6.0, 0.0);
     pen.rect(bar, 3.0, Style::fill(Colour::Line));
     pen.rect(Area { width: bar.width * done, ..bar }, 3.0, Style::fill(Colour::Accent));
     let large = TextStyle::new(18.0, Colour::Text).bold();
-    let is_large = width(large, left) + 4.0 <= text.width && text.height >= 30.0;
+    let is_large = text_width(large, left) + 4.0 <= text.width && text.height >= 30.0;
     centred_label(pen, text, if is_large { large } else { TextStyle::new(11.0, Colour::Text) }, &[left]);
 }
 
@@ -181,7 +181,7 @@ fn draw_all(pen: &mut SvgBuilder, model: &Model, area: Area) {
     let most = TILES_MAX.min((area.width / 17.0) as usize * (area.height / 17.0) as usize);
     if all.len() > most {
         let more = lang.fill(Text::PictureMore, &[&(all.len() - most * 3 / 4).to_string()]);
-        label(pen, (area.right(), area.bottom() - 4.0), small().end(), 0.25 * area.width, &more);
+        label(pen, (area.right(), area.bottom() - 4.0), small_style().end(), 0.25 * area.width, &more);
         area.width *= 0.75;
     }
     let shown = if all.len() > most { most * 3 / 4 } else { all.len() };
@@ -228,7 +228,7 @@ fn draw_tile(pen: &mut SvgBuilder, model: &Model, container: &ContainerView, are
     let busy = model.world.container_load(container.id).filter(|_| tile.height >= 26.0);
     let room = tile.split_top(tile.height - if busy.is_some() { 10.0 } else { 0.0 }, 0.0).0;
     lines.truncate(((room.height - 4.0) / (size + 3.0)) as usize);
-    lines.retain(|line| width(kind.bold(), line) + 4.0 <= room.width);
+    lines.retain(|line| text_width(kind.bold(), line) + 4.0 <= room.width);
     let draw = |pen: &mut SvgBuilder| {
         pen.rect(tile, (tile.width.min(tile.height) / 4.0).min(6.0), look);
         if lines.is_empty() {
@@ -251,7 +251,7 @@ fn draw_tile(pen: &mut SvgBuilder, model: &Model, container: &ContainerView, are
         }
     };
     let is_touched = model.frame.view.containers.iter().take(INTERACTIVE_MAX).any(|other| other.id == container.id);
-    item(pen, &format!("container-{}", container.id.0), (area.x, area.y), |pen| match is_touched {
+    keyed_group(pen, &format!("container-{}", container.id.0), (area.x, area.y), |pen| match is_touched {
         true => button(pen, ClickAction::Container(container.id), &format!("{}: {word}", container.name), draw),
         false => draw(pen),
     });

@@ -68,7 +68,7 @@ fn tiles_and_orders_are_those_of_the_trace() {
 #[test]
 fn a_script_takes_the_place_of_the_formula() {
     switchyard_script::install();
-    let (scenario, moment) = crate::script::sample(Role::Autoscaler);
+    let (scenario, moment) = crate::script::sample_scenario(Role::Autoscaler);
     let mut player =
         Player::new(scenario.scripted(Role::Autoscaler, Script::new("fn replicas(metrics) { 5 }"))).unwrap();
     player.seek(moment);

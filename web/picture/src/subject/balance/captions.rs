@@ -2,8 +2,8 @@
 
 use super::columns::{is_ejected, unavailable_reason, visible_workers, worker_label};
 use super::reason::{Reason, balancer_name};
-use super::recent::Recent;
-use crate::frame::{Frame, Side};
+use super::recent::RecentPicks;
+use crate::frame::{Frame, StageSide};
 use crate::numbers::{format_percent, format_seconds};
 use crate::text::{Lang, Text, unfinished_sentence};
 use crate::wording::caption::StageCaption;
@@ -21,9 +21,9 @@ pub fn caption(frame: &Frame, lang: Lang) -> StageCaption {
     if frame.view.over {
         return result(frame, lang);
     }
-    let recent = Recent::of(frame);
-    let is_fresh = |event: &&Event| frame.view.now.since(event.at).0 <= frame.speed.simulated(CAPTION_SECONDS);
-    let (said, detail) = match (recent.last_event.as_ref().filter(is_fresh), recent.shown(frame)) {
+    let recent = RecentPicks::of(frame);
+    let is_fresh = |event: &&Event| frame.view.now.since(event.at).0 <= frame.speed.simulated_micros(CAPTION_SECONDS);
+    let (said, detail) = match (recent.last_event.as_ref().filter(is_fresh), recent.shown_pick(frame)) {
         (Some(event), Some(_)) => (event_caption(frame, lang, event), state(frame, lang, &recent)),
         (None, Some(pick)) => (Reason::of(frame, lang, pick).sentence, state(frame, lang, &recent)),
         (_, None) if frame.view.tally.completed + frame.view.tally.running > 0 => {
@@ -35,10 +35,10 @@ pub fn caption(frame: &Frame, lang: Lang) -> StageCaption {
 }
 
 pub fn describe(frame: &Frame, lang: Lang) -> Vec<String> {
-    let recent = Recent::of(frame);
+    let recent = RecentPicks::of(frame);
     let mut lines = vec![rule(frame, lang), state(frame, lang, &recent)];
-    lines.extend(recent.shown(frame).map(|pick| Reason::of(frame, lang, pick).sentence));
-    lines.extend((frame.view.metrics.all.tasks > 0).then(|| latency(frame, lang)));
+    lines.extend(recent.shown_pick(frame).map(|pick| Reason::of(frame, lang, pick).sentence));
+    lines.extend((frame.view.metrics.all.tasks > 0).then(|| latency_text(frame, lang)));
     lines.extend(visible_workers(frame, 24, |_| false).into_iter().map(|worker| worker_label(frame, lang, worker)));
     lines
 }
@@ -53,7 +53,7 @@ pub fn truncate_caption(sentence: &str) -> String {
 
 /// The sentence on work that is left at the end, unless it was merely in progress.
 pub fn unfinished_caption(frame: &Frame, lang: Lang) -> Option<String> {
-    let unfinished = (frame.side == Side::Shown).then(|| frame.session().world().progress().unfinished)??;
+    let unfinished = (frame.side == StageSide::Shown).then(|| frame.session().world().progress().unfinished)??;
     (unfinished.stuck > 0 || unfinished.cause != Cause::InProgress).then(|| unfinished_sentence(lang, &unfinished))
 }
 
@@ -79,7 +79,7 @@ fn event_caption(frame: &Frame, lang: Lang, event: &Event) -> String {
 }
 
 /// The gravest thing about the workers.
-fn state(frame: &Frame, lang: Lang, recent: &Recent) -> String {
+fn state(frame: &Frame, lang: Lang, recent: &RecentPicks) -> String {
     let fill = |text, values: &[&dyn ToString]| fill_text(lang, text, values);
     let names = |is: &dyn Fn(&WorkerView) -> bool| {
         let mut all = present_workers(frame).filter(|worker| is(worker)).map(|it| Font::plain(1.0).cut(&it.name, 16.0));
@@ -111,7 +111,7 @@ fn state(frame: &Frame, lang: Lang, recent: &Recent) -> String {
     down.map_or(String::new(), |down| fill(Text::BalanceNowDown, &[&down]) + " ") + &queues
 }
 
-pub fn latency(frame: &Frame, lang: Lang) -> String {
+pub fn latency_text(frame: &Frame, lang: Lang) -> String {
     let all = &frame.view.metrics.all;
     match all.tasks {
         0 => fill_text(lang, Text::BalanceEndNone, &[&frame.view.tally.arrived]),
@@ -126,7 +126,7 @@ fn result(frame: &Frame, lang: Lang) -> StageCaption {
         let said = fill_text(lang, Text::BalanceEndFailed, &[&clients.failed, &clients.requests, &ejections]);
         return StageCaption {
             text: said,
-            detail: unfinished_caption(frame, lang).unwrap_or_else(|| latency(frame, lang)),
+            detail: unfinished_caption(frame, lang).unwrap_or_else(|| latency_text(frame, lang)),
         };
     }
     let busy = |worker: &&WorkerView| (worker.utilisation * 1e6) as u64;
@@ -135,5 +135,8 @@ fn result(frame: &Frame, lang: Lang) -> StageCaption {
             let shares = [most, least].map(|worker| format_percent(worker.utilisation));
             lang.fill(Text::BalanceEndBusy, &[&most.name, &shares[0], &least.name, &shares[1]])
         });
-    StageCaption { text: latency(frame, lang), detail: unfinished_caption(frame, lang).or(spread).unwrap_or_default() }
+    StageCaption {
+        text: latency_text(frame, lang),
+        detail: unfinished_caption(frame, lang).or(spread).unwrap_or_default(),
+    }
 }

@@ -2,11 +2,11 @@
 
 use super::columns::visible_workers;
 use super::reason::{arm_of, arms};
-use super::recent::{PICKS_MAX, Pick, Recent};
+use super::recent::{PICKS_MAX, Pick, RecentPicks};
 use crate::frame::Frame;
 use crate::numbers::{format_percent, format_seconds};
-use crate::parts::{heading, label, name, small, width};
-use crate::subject::canvas::{ghost_style, item};
+use crate::parts::{heading_style, label, name_style, small_style, text_width};
+use crate::subject::canvas::{baseline_style, keyed_group};
 use crate::subject::{Canvas, waiting};
 use crate::text::Text;
 use std::fmt::Write as _;
@@ -28,7 +28,7 @@ pub fn has_canary(frame: &Frame) -> bool {
 }
 
 /// The mean and the 99th percentile in one line.
-pub fn line(pen: &mut SvgBuilder, canvas: &Canvas, area: Area) {
+pub fn draw_latency_summary(pen: &mut SvgBuilder, canvas: &Canvas, area: Area) {
     let all = &canvas.frame.view.metrics.all;
     if all.tasks > 0 {
         let [mean, tail] = latency_labels(canvas);
@@ -47,8 +47,8 @@ fn latency_labels(canvas: &Canvas) -> [String; 2] {
 /// A title, and a note at the right where it fits; returns the room below.
 pub fn title_row(pen: &mut SvgBuilder, area: Area, kind: TextStyle, title: &str, note: &str) -> Area {
     label(pen, (area.x, area.y + 12.0), kind, area.width, title);
-    if width(kind, title) + width(small(), note) + 8.0 <= area.width {
-        pen.text(area.right(), area.y + 12.0, small().end(), note);
+    if text_width(kind, title) + text_width(small_style(), note) + 8.0 <= area.width {
+        pen.text(area.right(), area.y + 12.0, small_style().end(), note);
     }
     area.split_top(20.0, 0.0).1
 }
@@ -58,10 +58,10 @@ pub fn latencies(pen: &mut SvgBuilder, canvas: &Canvas, area: Area) {
     let metrics = &canvas.frame.view.metrics;
     let text = if canvas.frame.baseline.is_some() { Text::BalanceLatencyGhost } else { Text::BalanceLatencyOf };
     let note = canvas.fill(text, &[&metrics.all.tasks.to_string()]);
-    let area = title_row(pen, area, name(), canvas.translate(Text::BalanceLatency), &note);
+    let area = title_row(pen, area, name_style(), canvas.translate(Text::BalanceLatency), &note);
     let (bars, step) = (&metrics.series.latency.bars, |seconds: f64| 2.0 * libm::log2((seconds * 1e6).max(1.0)));
     let (Some(first), Some(last)) = (bars.first(), bars.last()) else {
-        return label(pen, (area.x, area.y + 16.0), small(), area.width, canvas.translate(Text::BalanceNoneDone));
+        return label(pen, (area.x, area.y + 16.0), small_style(), area.width, canvas.translate(Text::BalanceNoneDone));
     };
     let earlier = canvas.frame.baseline.as_ref().map_or(&[][..], |it| &it.view.metrics.series.latency.bars);
     let high = step(earlier.last().map_or(last.0, |bar| bar.0.max(last.0))).round() + 1.0;
@@ -86,13 +86,13 @@ pub fn latencies(pen: &mut SvgBuilder, canvas: &Canvas, area: Area) {
         }
     }
     if canvas.frame.baseline.is_some() {
-        pen.path(&outline, ghost_style());
+        pen.path(&outline, baseline_style());
     }
     pen.line([chart.x, chart.bottom(), chart.right(), chart.bottom()], Style::line(Colour::Strong, 1.0));
     let between = [3e-3, 0.03, 0.3, 3.0, 30.0].into_iter().filter(|_| chart.width / (high - low) >= 17.0);
     for tick in [1e-4, 1e-3, 0.01, 0.1, 1.0, 10.0, 600.0, 36_000.0].into_iter().chain(between) {
         let text = format_seconds(tick);
-        if (x(tick) - chart.middle().0).abs() + width(small(), &text) / 2.0 < chart.width / 2.0 + 6.0 {
+        if (x(tick) - chart.middle().0).abs() + text_width(small_style(), &text) / 2.0 < chart.width / 2.0 + 6.0 {
             pen.text(x(tick), chart.bottom() + 15.0, TextStyle::new(11.0, Colour::Soft).middle(), &text);
         }
     }
@@ -102,13 +102,13 @@ pub fn latencies(pen: &mut SvgBuilder, canvas: &Canvas, area: Area) {
     {
         let (at, kind) = (x(value).clamp(chart.x, chart.right()), TextStyle::new(13.0, colour).bold());
         pen.line([at, area.y + y - 10.0, at, chart.bottom()], Style::line(colour, 1.5));
-        let wide = width(kind, &text);
+        let wide = text_width(kind, &text);
         let left = if at - 5.0 - wide >= chart.x { at - 5.0 - wide } else { (at + 5.0).min(chart.right() - wide) };
-        item(pen, key, (0.0, 0.0), |pen| pen.haloed((left, area.y + y), kind, Colour::Panel, &text));
+        keyed_group(pen, key, (0.0, 0.0), |pen| pen.haloed((left, area.y + y), kind, Colour::Panel, &text));
     }
 }
 
-pub fn history(pen: &mut SvgBuilder, canvas: &Canvas, recent: &Recent, area: Area) {
+pub fn history(pen: &mut SvgBuilder, canvas: &Canvas, recent: &RecentPicks, area: Area) {
     let frame = canvas.frame;
     if frame.view.binding == Binding::Late {
         waiting::chart(pen, canvas, Text::BalanceWaiting, area);
@@ -132,7 +132,7 @@ pub fn history(pen: &mut SvgBuilder, canvas: &Canvas, recent: &Recent, area: Are
         () if recent.count(is_tall) == 0 => "",
         () => canvas.translate(if is_tried { Text::BalanceOnTrial } else { Text::BalanceMoved }),
     };
-    let area = title_row(pen, area, heading(), canvas.translate(title), note);
+    let area = title_row(pen, area, heading_style(), canvas.translate(title), note);
     let rows: Vec<_> = recent.picks.iter().map(row_of).collect();
     let (track, each) = tracks(pen, canvas, area, &names, &rows);
     let pitch = track.width / PICKS_MAX as f64;
@@ -154,7 +154,7 @@ pub fn history(pen: &mut SvgBuilder, canvas: &Canvas, recent: &Recent, area: Are
 /// A track for each name, with its share of the decisions; returns the room of the tracks and the height of one.
 fn tracks(pen: &mut SvgBuilder, canvas: &Canvas, area: Area, names: &[&str], rows: &[Option<usize>]) -> (Area, f64) {
     let (kind, each) = (TextStyle::new(11.0, Colour::Soft), area.height / names.len().max(1) as f64);
-    let left = names.iter().map(|name| width(kind, name)).fold(0.0, f64::max).min(area.width * 0.66);
+    let left = names.iter().map(|name| text_width(kind, name)).fold(0.0, f64::max).min(area.width * 0.66);
     let track = Area::new(area.x + left + 6.0, area.y, area.width - left - 46.0, area.height);
     for (row, name) in names.iter().enumerate() {
         let y = area.y + each * (row as f64 + 0.5);

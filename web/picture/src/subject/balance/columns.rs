@@ -1,11 +1,11 @@
 //! The workers side by side, each under its queue, and the ways to those that the last decision looked at.
 
 use super::reason::Reason;
-use super::recent::Recent;
+use super::recent::RecentPicks;
 use crate::frame::Frame;
 use crate::numbers::{format_percent, format_trimmed};
-use crate::parts::{centred_label, label, pending_style, pill, small, width};
-use crate::subject::canvas::{button, item};
+use crate::parts::{centred_label, label, pending_style, pill, small_style, text_width};
+use crate::subject::canvas::{button, keyed_group};
 use crate::subject::{Canvas, ClickAction};
 use crate::text::{Lang, Text};
 use crate::ticks;
@@ -64,8 +64,8 @@ pub fn worker_label(frame: &Frame, lang: Lang, worker: &WorkerView) -> String {
 }
 
 /// `source` is where the ways to the workers begin, where a balancer is drawn.
-pub fn draw(pen: &mut SvgBuilder, canvas: &Canvas, recent: &Recent, area: Area, source: Option<(f64, f64)>) {
-    let (frame, pick) = (canvas.frame, recent.shown(canvas.frame));
+pub fn draw(pen: &mut SvgBuilder, canvas: &Canvas, recent: &RecentPicks, area: Area, source: Option<(f64, f64)>) {
+    let (frame, pick) = (canvas.frame, recent.shown_pick(canvas.frame));
     let labels = pick.map_or(Vec::new(), |pick| Reason::of(frame, canvas.lang, pick).labels);
     let longest = frame.view.workers.iter().max_by_key(|worker| worker.queue.length).filter(|it| it.queue.length > 0);
     let matters = |it: &WorkerView| labels.iter().any(|of| of.0 == it.id) || longest.is_some_and(|of| of.id == it.id);
@@ -89,7 +89,7 @@ pub fn draw(pen: &mut SvgBuilder, canvas: &Canvas, recent: &Recent, area: Area, 
             pen.rect(Area::new(x - shape.width / 2.0 - 3.0, all.y, shape.width + 6.0, body.height + 3.0), 8.0, look);
         }
         route(pen, source, [x, pills.y, top.max(all.y)], rank);
-        item(pen, &format!("worker-{}", worker.id.0), (x, all.y), |pen| {
+        keyed_group(pen, &format!("worker-{}", worker.id.0), (x, all.y), |pen| {
             button(pen, ClickAction::Worker(worker.id), &worker_label(frame, canvas.lang, worker), |pen| {
                 shape.queue(pen, worker);
                 shape.worker(pen, canvas, worker);
@@ -110,7 +110,7 @@ fn note_omitted(pen: &mut SvgBuilder, canvas: &Canvas, area: Area, drawn: usize)
         return area;
     }
     let text = canvas.fill(Text::PictureMore, &[&(present - drawn).to_string()]);
-    pen.text(area.right(), area.bottom() - 3.0, small().end(), &text);
+    pen.text(area.right(), area.bottom() - 3.0, small_style().end(), &text);
     Area { height: area.height - LINE, ..area }
 }
 
@@ -147,7 +147,9 @@ fn score(pen: &mut SvgBuilder, band: Area, x: f64, (rank, text): (usize, &str), 
     });
     if let Some(area) = [at(x)].into_iter().chain(beside).find(|area| !taken.iter().any(|other| other.meets(*area))) {
         let colour = if rank == 0 { Colour::Accent } else { Colour::Soft };
-        item(pen, &format!("score-{rank}"), (0.0, 0.0), |pen| taken.push(pill(pen, area.middle(), colour, &text)));
+        keyed_group(pen, &format!("score-{rank}"), (0.0, 0.0), |pen| {
+            taken.push(pill(pen, area.middle(), colour, &text))
+        });
     }
 }
 
@@ -155,7 +157,7 @@ fn score(pen: &mut SvgBuilder, band: Area, x: f64, (rank, text): (usize, &str), 
 fn column_labels(pen: &mut SvgBuilder, canvas: &Canvas, workers: &[&WorkerView], area: Area) -> f64 {
     let each = area.width / workers.len().max(1) as f64;
     let kind = TextStyle::new(if each < 70.0 { 11.0 } else { 13.0 }, Colour::Text).middle();
-    let rows = 1 + usize::from(workers.iter().any(|worker| width(kind, &worker.name) > each - 1.0));
+    let rows = 1 + usize::from(workers.iter().any(|worker| text_width(kind, &worker.name) > each - 1.0));
     let notes: Vec<_> = workers.iter().map(|worker| notes(canvas, worker)).collect();
     let lines = notes.iter().map(Vec::len).max().unwrap_or(0).min(if area.height < 170.0 { 1 } else { 2 });
     let height = (rows + lines) as f64 * LINE + 7.0;
@@ -163,7 +165,7 @@ fn column_labels(pen: &mut SvgBuilder, canvas: &Canvas, workers: &[&WorkerView],
         let (x, top) = (area.x + each * (place as f64 + 0.5), area.bottom() - height + 4.0);
         let reach = each * rows as f64 / 2.0;
         let (left, right) = ((x - reach).max(area.x), (x + reach).min(area.right()));
-        let half = width(kind, &worker.name).min(right - left - 1.0) / 2.0;
+        let half = text_width(kind, &worker.name).min(right - left - 1.0) / 2.0;
         let at = (x.min(right - half).max(left + half), top + (place % rows + 1) as f64 * LINE - 1.0);
         label(pen, at, kind, 2.0 * half + 0.01, &worker.name);
         for (line, (colour, [long, brief])) in notes.iter().take(lines).enumerate() {
@@ -261,7 +263,7 @@ impl Shape {
             pen.rect(slot, 3.0, self.style(task).opacity(0.35));
             pen.rect(slot.split_top(done, 0.0).1, 3.0, self.style(task));
             let kind = TextStyle::new(12.0, Colour::Text).bold().middle();
-            if width(kind, &task.name) + 12.0 <= slot.width && slot.height >= 20.0 && !is_absent {
+            if text_width(kind, &task.name) + 12.0 <= slot.width && slot.height >= 20.0 && !is_absent {
                 pen.haloed((slot.middle().0, slot.middle().1 + 4.0), kind, Colour::Panel, &task.name);
             }
         }

@@ -1,11 +1,11 @@
 //! Above the workers: what arrives or waits centrally, the balancer, and the comparison that decided.
 
 use super::reason::{Reason, balancer_name};
-use super::recent::Recent;
+use super::recent::RecentPicks;
 use crate::numbers::format_rate;
-use crate::parts::{arrow, heading, label, name, pending_style, small, width};
+use crate::parts::{arrow, heading_style, label, name_style, pending_style, small_style, text_width};
 use crate::subject::Canvas;
-use crate::subject::canvas::item;
+use crate::subject::canvas::keyed_group;
 use crate::text::{Text, policy_name};
 use switchyard::balance::Balance;
 use switchyard::policy::Family as _;
@@ -13,7 +13,7 @@ use switchyard::scenario::Binding;
 use switchyard_diagram::svg::{Area, Colour, Style, SvgBuilder, TextStyle};
 
 /// Returns where tasks leave the balancer, and the room below.
-pub fn draw(pen: &mut SvgBuilder, canvas: &Canvas, recent: &Recent, area: Area) -> ((f64, f64), Area) {
+pub fn draw(pen: &mut SvgBuilder, canvas: &Canvas, recent: &RecentPicks, area: Area) -> ((f64, f64), Area) {
     let (frame, is_late) = (canvas.frame, canvas.frame.view.binding == Binding::Late);
     let own = if area.height < 400.0 { 44.0 } else { 68.0 };
     let (band, rest) = area.split_top(if is_late { area.height * 0.4 } else { own }, 0.0);
@@ -27,11 +27,11 @@ pub fn draw(pen: &mut SvgBuilder, canvas: &Canvas, recent: &Recent, area: Area) 
         arrow(pen, (before.right(), y), (hub.x - 2.0, y), Colour::Strong);
     } else {
         let (room, kind) = (before.width + 18.0, TextStyle::new(own / 3.4 + 1.0, Colour::Text).bold());
-        label(pen, (band.x, y - 7.0), heading(), room, canvas.translate(Text::Arrivals));
-        label(pen, (band.x, y + 5.0 + kind.size), kind, room, &format_rate(recent.rate));
+        label(pen, (band.x, y - 7.0), heading_style(), room, canvas.translate(Text::Arrivals));
+        label(pen, (band.x, y + 5.0 + kind.size), kind, room, &format_rate(recent.arrival_rate));
         arrow(pen, (band.x, y), (hub.x - 2.0, y), Colour::Strong);
     }
-    if let Some(pick) = recent.shown(frame).filter(|_| !is_late) {
+    if let Some(pick) = recent.shown_pick(frame).filter(|_| !is_late) {
         let (comparison, chosen) = (Reason::of(frame, canvas.lang, pick).comparison, frame.node_name(pick.node));
         let texts = match comparison.is_empty() {
             true => [format!("{} → {chosen}", frame.task_name(pick.task)), format!("→ {chosen}")],
@@ -39,7 +39,9 @@ pub fn draw(pen: &mut SvgBuilder, canvas: &Canvas, recent: &Recent, area: Area) 
         };
         let kinds = [22.0, 17.0, 13.0].map(|size| TextStyle::new(size, Colour::Accent).bold());
         let mut ways = texts.iter().flat_map(|text| kinds.map(|kind| (kind, text)));
-        if let Some((kind, text)) = ways.find(|(kind, text)| width(*kind, text) <= band.right() - hub.right() - 12.0) {
+        if let Some((kind, text)) =
+            ways.find(|(kind, text)| text_width(*kind, text) <= band.right() - hub.right() - 12.0)
+        {
             pen.text(hub.right() + 12.0, y + 0.35 * kind.size, kind, text);
         }
     }
@@ -47,9 +49,9 @@ pub fn draw(pen: &mut SvgBuilder, canvas: &Canvas, recent: &Recent, area: Area) 
 }
 
 /// The balancer's box names the rule in force, or the rule on trial where that one decided.
-fn balancer(pen: &mut SvgBuilder, canvas: &Canvas, recent: &Recent, area: Area) {
+fn balancer(pen: &mut SvgBuilder, canvas: &Canvas, recent: &RecentPicks, area: Area) {
     let in_force = canvas.frame.view.balance_policy.key;
-    let decided = recent.shown(canvas.frame).and_then(|pick| Balance::entry_at(pick.balancer?));
+    let decided = recent.shown_pick(canvas.frame).and_then(|pick| Balance::entry_at(pick.balancer?));
     let other = decided.filter(|entry| entry.key != in_force && super::charts::has_canary(canvas.frame));
     let rule = match other {
         Some(entry) => canvas.fill(Text::BalanceTrial, &[policy_name::<Balance>(canvas.lang, entry)]),
@@ -62,7 +64,7 @@ fn balancer(pen: &mut SvgBuilder, canvas: &Canvas, recent: &Recent, area: Area) 
     label(
         pen,
         (x, y - 3.0),
-        TextStyle { size: title, ..name() }.middle(),
+        TextStyle { size: title, ..name_style() }.middle(),
         area.width,
         canvas.translate(Text::BalanceBalancer),
     );
@@ -70,13 +72,13 @@ fn balancer(pen: &mut SvgBuilder, canvas: &Canvas, recent: &Recent, area: Area) 
 }
 
 /// The central queue, with its front next to the balancer.
-fn central(pen: &mut SvgBuilder, canvas: &Canvas, recent: &Recent, area: Area) {
+fn central(pen: &mut SvgBuilder, canvas: &Canvas, recent: &RecentPicks, area: Area) {
     let queue = &canvas.frame.view.central;
     let title = canvas.fill(Text::BalanceCentral, &[&queue.length.to_string()]);
-    let arrivals = format!("{} {}", canvas.translate(Text::Arrivals), format_rate(recent.rate));
-    item(pen, "central", (area.x, area.y), |pen| label(pen, (0.0, 14.0), name(), area.width, &title));
-    if width(name(), &title) + width(small(), &arrivals) + 12.0 < area.width {
-        pen.text(area.right(), area.y + 14.0, small().end(), &arrivals);
+    let arrivals = format!("{} {}", canvas.translate(Text::Arrivals), format_rate(recent.arrival_rate));
+    keyed_group(pen, "central", (area.x, area.y), |pen| label(pen, (0.0, 14.0), name_style(), area.width, &title));
+    if text_width(name_style(), &title) + text_width(small_style(), &arrivals) + 12.0 < area.width {
+        pen.text(area.right(), area.y + 14.0, small_style().end(), &arrivals);
     }
     let tray = area.split_top(22.0, 0.0).1.inset(0.5, 0.5);
     pen.rect(tray, 10.0, Style::fill(Colour::Panel).edge(Colour::Strong, 1.0));

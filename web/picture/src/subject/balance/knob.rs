@@ -21,20 +21,20 @@ pub fn knob(scenario: &Scenario, lang: Lang) -> Option<Knob> {
                 () if scenario.nodes.iter().any(|node| node.weight != 1) => &WEIGHTED,
                 () => &["random", "round_robin", "least_connections", "peak_ewma", "greedy"],
             };
-            Some(balancers(scenario, lang, Text::BalanceBalancer, usual))
+            Some(balancer_knob(scenario, lang, Text::BalanceBalancer, usual))
         })
 }
 
 const WEIGHTED: [&str; 5] =
     ["random", "weighted_random", "lvs_weighted_round_robin", "smooth_weighted_round_robin", "weighted_least_request"];
 
-pub fn balancers(scenario: &Scenario, lang: Lang, label: Text, usual: &[&str]) -> Knob {
+pub fn balancer_knob(scenario: &Scenario, lang: Lang, label: Text, usual: &[&str]) -> Knob {
     let choice = |key: &str| Choice::new(balancer_name(lang, key), "policies.balance", key);
     Knob::categorical(lang.translate(label), scenario.policies.balance.key(), usual, choice)
 }
 
 /// A knob for a parameter of the scenario's balancer, whose other parameters stay.
-pub fn balancer_param(scenario: &Scenario, label: &str, param: &str, usual: &[f64]) -> Option<Knob> {
+pub fn balancer_param_knob(scenario: &Scenario, label: &str, param: &str, usual: &[f64]) -> Option<Knob> {
     let policy = &scenario.policies.balance;
     let written = |value| serde_json::to_string(&with(policy, param, value)).unwrap_or_default();
     let choice = |value| Choice::new(format_trimmed(value, 2), "policies.balance", written(value));
@@ -76,8 +76,9 @@ fn heal_knob(scenario: &Scenario, lang: Lang) -> Option<Knob> {
 
 fn choices_knob(scenario: &Scenario, lang: Lang) -> Option<Knob> {
     let all = scenario.nodes.iter().map(|node| f64::from(node.count)).sum::<f64>().clamp(4.0, 100.0);
-    (scenario.policies.balance.key() == "power_of_d_choices")
-        .then(|| balancer_param(scenario, lang.translate(Text::BalanceKnobChoices), "choices", &[1.0, 2.0, 3.0, all]))?
+    (scenario.policies.balance.key() == "power_of_d_choices").then(|| {
+        balancer_param_knob(scenario, lang.translate(Text::BalanceKnobChoices), "choices", &[1.0, 2.0, 3.0, all])
+    })?
 }
 
 /// Under a load that swings, a central queue asks for capacity; under a steady one, for the comparison with many queues.

@@ -3,12 +3,12 @@
 //! Regions with places stand to scale on a grid of meridians and parallels; without places they stand on an ellipse.
 
 use super::columns::unavailable_reason;
-use super::recent::Recent;
+use super::recent::RecentPicks;
 use crate::frame::Frame;
 use crate::numbers::{format_duration, format_percent};
-use crate::parts::{card, width};
+use crate::parts::{card, text_width};
 use crate::subject::Canvas;
-use crate::subject::canvas::item;
+use crate::subject::canvas::keyed_group;
 use crate::text::Text;
 use std::f64::consts::TAU;
 use switchyard::clock::Duration;
@@ -71,7 +71,7 @@ impl<'a> Map<'a> {
         self.regions.iter().all(|region| region.location.is_some())
     }
 
-    pub fn draw(&self, pen: &mut SvgBuilder, canvas: &Canvas, recent: &Recent, area: Area) {
+    pub fn draw(&self, pen: &mut SvgBuilder, canvas: &Canvas, recent: &RecentPicks, area: Area) {
         let inner = card(pen, area);
         let points = self.on_globe(pen, inner).unwrap_or_else(|| self.on_ellipse(inner));
         let gaps = points.iter().enumerate().flat_map(|(n, a)| points[..n].iter().map(|b| distance(*a, *b)));
@@ -110,13 +110,13 @@ impl<'a> Map<'a> {
     }
 
     /// The share of the recent tasks of one region's clients that went to another region.
-    fn share(&self, recent: &Recent, from: usize, to: usize) -> f64 {
+    fn share(&self, recent: &RecentPicks, from: usize, to: usize) -> f64 {
         let (classes, workers) = (&self.regions[from].classes, &self.regions[to].workers);
         let went = recent.count(|pick| classes.contains(&pick.class) && workers.iter().any(|it| it.id == pick.node));
         went as f64 / recent.count(|pick| classes.contains(&pick.class)).max(1) as f64
     }
 
-    fn lines(&self, canvas: &Canvas, recent: &Recent, place: usize) -> Vec<(TextStyle, String)> {
+    fn lines(&self, canvas: &Canvas, recent: &RecentPicks, place: usize) -> Vec<(TextStyle, String)> {
         let (region, stay) = (&self.regions[place], self.share(recent, place, place));
         let up = region.workers.iter().filter(|worker| unavailable_reason(canvas.frame, worker).is_none()).count();
         let mut lines = vec![(TextStyle::new(14.0, Colour::Text).bold(), Font::bold(14.0).cut(&region.name, 110.0))];
@@ -220,7 +220,7 @@ fn draw_label(pen: &mut SvgBuilder, bounds: Area, ((x, y), gap, lines, region): 
     let sides =
         [(0.0, outward), (-1.0, 0.0), (1.0, 0.0), (0.0, -outward), (-1.0, 1.0), (1.0, 1.0), (1.0, -1.0), (-1.0, -1.0)];
     for lines in (1..=lines.len()).rev().map(|count| &lines[..count]) {
-        let wide = lines.iter().map(|(kind, text)| width(*kind, text)).fold(0.0, f64::max) + 4.0;
+        let wide = lines.iter().map(|(kind, text)| text_width(*kind, text)).fold(0.0, f64::max) + 4.0;
         let high = lines.len() as f64 * 15.0;
         let on = |(across, down): Point| {
             let area = Area::around((x + across * (gap + wide / 2.0), y + down * (gap + high / 2.0)), wide, high);
@@ -232,7 +232,7 @@ fn draw_label(pen: &mut SvgBuilder, bounds: Area, ((x, y), gap, lines, region): 
         };
         let key = region.map_or_else(|| format!("way-{}", taken.len()), |place| format!("region-{place}"));
         taken.push(area);
-        return item(pen, &key, (0.0, 0.0), |pen| {
+        return keyed_group(pen, &key, (0.0, 0.0), |pen| {
             for (line, (kind, text)) in lines.iter().enumerate() {
                 pen.haloed((area.middle().0, area.y + 12.0 + 15.0 * line as f64), kind.middle(), Colour::Panel, text);
             }

@@ -35,16 +35,16 @@ impl Pick {
 
 /// What happened lately.
 #[derive(Default)]
-pub struct Recent {
+pub struct RecentPicks {
     /// The newest first.
     pub picks: Vec<Pick>,
     /// Arrivals a second.
-    pub rate: f64,
+    pub arrival_rate: f64,
     /// The last thing that happened to a worker or a policy.
     pub last_event: Option<Event>,
 }
 
-impl Recent {
+impl RecentPicks {
     pub fn of(frame: &Frame) -> Self {
         let (trace, mut recent) = (frame.trace(), Self::default());
         let (mut failed, mut arrivals, mut first) = (Vec::new(), 0, frame.view.now);
@@ -76,13 +76,13 @@ impl Recent {
             }
         }
         let span = frame.view.now.since(first).as_secs_f64();
-        recent.rate = if span > 0.0 { f64::from(arrivals - 1) / span } else { 0.0 };
+        recent.arrival_rate = if span > 0.0 { f64::from(arrivals - 1) / span } else { 0.0 };
         recent
     }
 
     /// The decision that is shown: the last one. While the run plays, one stays for a second of watching, or none could be read.
-    pub fn shown(&self, frame: &Frame) -> Option<&Pick> {
-        let (now, stay) = (frame.view.now.0, if frame.playing { frame.speed.simulated(1).max(1) } else { 1 });
+    pub fn shown_pick(&self, frame: &Frame) -> Option<&Pick> {
+        let (now, stay) = (frame.view.now.0, if frame.playing { frame.speed.simulated_micros(1).max(1) } else { 1 });
         self.picks.iter().find(|pick| pick.at.0 <= now - now % stay).or(self.picks.last())
     }
 

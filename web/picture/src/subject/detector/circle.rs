@@ -2,10 +2,10 @@
 //! A ring around a member fills as its patience runs out.
 
 use super::lanes::{ALIVE, StateStyle};
+use super::model::{DetectorModel, Method, is_down};
 use super::traffic::{self, Member, Message};
-use super::watch::{Method, Watch, is_down};
-use crate::parts::{centred_label, label, small, width};
-use crate::subject::canvas::{button, item};
+use crate::parts::{centred_label, label, small_style, text_width};
+use crate::subject::canvas::{button, keyed_group};
 use crate::subject::past;
 use crate::subject::{Canvas, ClickAction};
 use crate::text::Text;
@@ -18,7 +18,7 @@ type Point = (f64, f64);
 
 struct Circle<'a> {
     canvas: &'a Canvas<'a>,
-    watch: &'a Watch<'a>,
+    watch: &'a DetectorModel<'a>,
     /// Of a member's disc.
     radius: f64,
     seats: Vec<(Option<&'a WorkerView>, Point)>,
@@ -26,19 +26,19 @@ struct Circle<'a> {
     label_areas: Vec<Area>,
 }
 
-pub fn draw(pen: &mut SvgBuilder, canvas: &Canvas, watch: &Watch, area: Area) {
+pub fn draw(pen: &mut SvgBuilder, canvas: &Canvas, watch: &DetectorModel, area: Area) {
     let radius = (area.height.min(area.width) / 14.0).clamp(15.0, 36.0);
     let room = Area { height: area.height - 14.0, ..area }.inset((1.6 * radius).max(46.0), radius + 3.0);
     let ((x, y), across, down) = (room.middle(), (room.width / 2.0).min(room.height), room.height / 2.0);
     let has_hub = watch.method == Method::Heartbeats;
-    let count = (watch.drawn.len() + usize::from(!has_hub)) as f64;
+    let count = (watch.drawn_workers.len() + usize::from(!has_hub)) as f64;
     // No seat lies straight above or below a hub, where the circle is flattest.
     let first = if has_hub { 0.5 } else { 1.0 };
     let seat = |(place, worker): (usize, &&'_ WorkerView)| {
         let angle = TAU * (place as f64 + first) / count;
         (worker.id, (x + across * libm::sin(angle), y - down * libm::cos(angle)))
     };
-    let workers = watch.drawn.iter().enumerate().map(seat).map(|(id, at)| (canvas.frame.worker(id), at));
+    let workers = watch.drawn_workers.iter().enumerate().map(seat).map(|(id, at)| (canvas.frame.worker(id), at));
     let seats = [(None, (x, if has_hub { y } else { y - down }))].into_iter().chain(workers).collect();
     let mut circle = Circle { canvas, watch, radius, seats, label_areas: Vec::new() };
     if !has_hub {
@@ -54,9 +54,9 @@ pub fn draw(pen: &mut SvgBuilder, canvas: &Canvas, watch: &Watch, area: Area) {
     circle.probe(pen, &probe);
     (0..circle.seats.len()).for_each(|place| circle.member(pen, place));
     circle.steps(pen, &probe);
-    let more = canvas.frame.view.workers.len() - watch.drawn.len();
+    let more = canvas.frame.view.workers.len() - watch.drawn_workers.len();
     if more > 0 {
-        label(pen, (area.x, area.y + 11.0), small(), 70.0, &canvas.fill(Text::PictureMore, &[&more.to_string()]));
+        label(pen, (area.x, area.y + 11.0), small_style(), 70.0, &canvas.fill(Text::PictureMore, &[&more.to_string()]));
     }
 }
 
@@ -85,7 +85,7 @@ impl Circle<'_> {
     /// Who has turned to whom in this period, and the messages on their way.
     fn traffic(&self, pen: &mut SvgBuilder, messages: &[Message]) {
         let (now, method) = (self.canvas.frame.view.now, self.watch.method);
-        for worker in self.watch.drawn.iter().filter(|_| method == Method::Heartbeats) {
+        for worker in self.watch.drawn_workers.iter().filter(|_| method == Method::Heartbeats) {
             let ([from, to], look) = (self.segment([Some(worker.id), None]), Style::line(Colour::Strong, 1.2));
             pen.line([from.0, from.1, to.0, to.1], if is_down(worker) { look.dash("2 5") } else { look });
             pen.head(from, to, if is_down(worker) { Colour::Line } else { Colour::Strong });
@@ -134,7 +134,7 @@ impl Circle<'_> {
             let ways = steps[step].iter().map(|message| self.segment([message.from, message.to]));
             let points = ways.flat_map(|[from, to]| [0.5, 0.35, 0.65, 0.2, 0.8].map(|share| lerp(from, to, share)));
             let mut places =
-                points.map(|at| Area::around(at, width(kind, &text) + 14.0, if is_small { 17.0 } else { 22.0 }));
+                points.map(|at| Area::around(at, text_width(kind, &text) + 14.0, if is_small { 17.0 } else { 22.0 }));
             let is_free = |area: &Area| {
                 area.x >= 0.0
                     && area.right() <= self.canvas.area.right()
@@ -180,7 +180,7 @@ impl Circle<'_> {
         };
         let about = canvas.fill(Text::RequestsBecause, &[&Font::bold(12.0).cut(&focus.name, 30.0), &word]);
         Some((
-            if width(tone.text_style(), &about) <= 3.4 * self.radius { about } else { word },
+            if text_width(tone.text_style(), &about) <= 3.4 * self.radius { about } else { word },
             tone,
             opinion.timeout_fraction(),
         ))
@@ -193,11 +193,11 @@ impl Circle<'_> {
         let kind = TextStyle::new((radius * if member.is_some() { 0.55 } else { 0.4 }).max(11.0), Colour::Text)
             .bold()
             .middle();
-        let wide = if member.is_some() { 2.0 * radius } else { (width(kind, name) + 10.0).max(2.0 * radius) };
+        let wide = if member.is_some() { 2.0 * radius } else { (text_width(kind, name) + 10.0).max(2.0 * radius) };
         let tag = state.as_ref().map(|(text, tone, _)| {
             Area::around(
                 (0.0, radius + 4.0),
-                width(tone.text_style(), text) + 8.0,
+                text_width(tone.text_style(), text) + 8.0,
                 if radius < 24.0 { 16.0 } else { 22.0 },
             )
         });
@@ -220,7 +220,7 @@ impl Circle<'_> {
                 centred_label(pen, tag, tone.text_style(), &[text]);
             }
         };
-        item(pen, &format!("member-{place}"), at, |pen| match member {
+        keyed_group(pen, &format!("member-{place}"), at, |pen| match member {
             Some(worker) => button(pen, ClickAction::Worker(worker.id), name, draw),
             None => draw(pen),
         });

@@ -1,11 +1,11 @@
 //! The suspicion of the worker in question from heartbeat to heartbeat, below the threshold at which it is declared dead.
 
 use super::circle::heart;
-use super::watch::Watch;
+use super::model::DetectorModel;
 use super::{draw_title, lanes};
 use crate::chart::Scale;
 use crate::numbers::{format_seconds, format_trimmed};
-use crate::parts::{small, width};
+use crate::parts::{small_style, text_width};
 use crate::subject::Canvas;
 use crate::subject::past;
 use crate::text::Text;
@@ -15,7 +15,7 @@ use switchyard_diagram::svg::{Area, Colour, Font, Style, SvgBuilder, TextStyle};
 /// The top of the axis, in thresholds.
 const TOP: f64 = 1.25;
 
-pub fn draw(pen: &mut SvgBuilder, canvas: &Canvas, watch: &Watch, area: Area) {
+pub fn draw(pen: &mut SvgBuilder, canvas: &Canvas, watch: &DetectorModel, area: Area) {
     let (world, now, values) = (past::world(canvas.frame), canvas.frame.view.now, watch.policy.values());
     let (title, text, threshold) = match watch.policy.key() {
         "phi_accrual" => (Text::DetectorPhiOf, Text::DetectorThreshold, format_trimmed(values.real(2), 1)),
@@ -32,14 +32,14 @@ pub fn draw(pen: &mut SvgBuilder, canvas: &Canvas, watch: &Watch, area: Area) {
     let deadline = world.heartbeat_deadline(watch.focus.id).unwrap_or(now);
     let end = now.min(deadline + watch.periods(3)) + watch.period;
     let heard = silences.last().map_or(now, |silence| silence[0].0);
-    let from = watch.before(end, 14).min(watch.before(heard, 4));
-    let left = width(small(), &threshold) + 8.0;
+    let from = watch.periods_before(end, 14).min(watch.periods_before(heard, 4));
+    let left = text_width(small_style(), &threshold) + 8.0;
     let inner = Area::new(room.x + left, room.y + 16.0, room.width - left, (room.height - 54.0).max(10.0));
     let scale = Scale { area: inner, span: (from, end.max(from + watch.periods(14))), range: (0.0, TOP) };
     let y = scale.y(1.0);
     pen.line([inner.x, inner.bottom(), inner.right(), inner.bottom()], Style::line(Colour::Line, 1.0));
-    pen.text(inner.x - 6.0, inner.bottom() + 3.0, small().end(), "0");
-    pen.text(inner.x - 6.0, y + 4.0, small().end(), &threshold);
+    pen.text(inner.x - 6.0, inner.bottom() + 3.0, small_style().end(), "0");
+    pen.text(inner.x - 6.0, y + 4.0, small_style().end(), &threshold);
     pen.line([inner.x, y, inner.right(), y], Style::line(Colour::Text, 1.3).dash("5 4"));
     lanes::marks(pen, canvas, watch, scale);
     let points = silences.iter().flatten().map(|(at, value)| (*at, f64::from(*value)));
@@ -62,7 +62,7 @@ pub fn draw(pen: &mut SvgBuilder, canvas: &Canvas, watch: &Watch, area: Area) {
 }
 
 /// Below the scale, a heart for each heartbeat that came and a hollow one for each that is overdue; below them the time.
-fn beats(pen: &mut SvgBuilder, canvas: &Canvas, watch: &Watch, heard: Vec<Time>, scale: Scale) {
+fn beats(pen: &mut SvgBuilder, canvas: &Canvas, watch: &DetectorModel, heard: Vec<Time>, scale: Scale) {
     let (y, now) = (scale.area.bottom() + 10.0, canvas.frame.view.now);
     let last = heard.last().copied().unwrap_or(now);
     for at in heard.into_iter().filter(|at| *at > scale.span.0) {

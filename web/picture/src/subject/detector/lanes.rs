@@ -1,12 +1,12 @@
 //! Timelines of states: the members' opinions of one worker, and the verdicts on all.
 
 use super::draw_title;
-use super::watch::{Method, Watch};
+use super::model::{DetectorModel, Method};
 use crate::chart::Scale;
 use crate::numbers::format_duration;
-use crate::parts::{heading, label, small, width};
+use crate::parts::{heading_style, label, small_style, text_width};
 use crate::subject::Canvas;
-use crate::subject::canvas::item;
+use crate::subject::canvas::keyed_group;
 use crate::subject::past;
 use crate::text::Text;
 use switchyard::clock::Time;
@@ -74,14 +74,14 @@ pub fn draw(
 ) -> Scale {
     let (bold, height) = (TextStyle::new(12.0, Colour::Text).bold(), (area.height - 20.0).max(12.0));
     let lanes = &lanes[..lanes.len().min((height / 11.5) as usize)];
-    let left = lanes.iter().map(|lane| width(bold, &lane.name)).fold(0.0, f64::max).min(80.0) + 8.0;
+    let left = lanes.iter().map(|lane| text_width(bold, &lane.name)).fold(0.0, f64::max).min(80.0) + 8.0;
     let scale = Scale::new(Area::new(area.x + left, area.y, area.width - left, height), span);
     for (place, lane) in lanes.iter().enumerate() {
         let row = scale.area.cell(place, [1, lanes.len()], 0.0);
         let row = row.inset(0.0, (row.height / 12.0).max((row.height - 34.0) / 2.0));
         label(pen, (area.x, row.middle().1 + 4.0), bold, left - 4.0, &lane.name);
         pen.rect(row, 2.0, Style::fill(Colour::Line).fill_opacity(0.3));
-        item(pen, &format!("{key}-{place}"), (0.0, 0.0), |pen| draw_intervals(pen, canvas, lane, scale, row));
+        keyed_group(pen, &format!("{key}-{place}"), (0.0, 0.0), |pen| draw_intervals(pen, canvas, lane, scale, row));
     }
     let x = scale.x(canvas.frame.view.now);
     if canvas.frame.view.now <= span.1 {
@@ -101,7 +101,7 @@ fn draw_intervals(pen: &mut SvgBuilder, canvas: &Canvas, lane: &Lane, scale: Sca
             let bar = Area { x, width: (scale.x(*to) - x).max(if is_solid { 3.0 } else { 0.0 }), ..row };
             pen.rect(bar, 0.0, tone.style());
             let word = canvas.translate(tone.0);
-            if width(tone.text_style(), word) + 10.0 <= bar.width && row.height >= 10.0 {
+            if text_width(tone.text_style(), word) + 10.0 <= bar.width && row.height >= 10.0 {
                 pen.text(x + 6.0, row.middle().1 + 4.0, tone.text_style(), word);
             }
         }
@@ -113,17 +113,17 @@ pub fn draw_legend(pen: &mut SvgBuilder, canvas: &Canvas, title: &str, tones: &[
     let mut x = area.right();
     for tone in tones.iter().rev() {
         let word = canvas.translate(tone.0);
-        x -= width(small(), word) + 28.0;
-        if x >= area.x + width(heading(), title) {
+        x -= text_width(small_style(), word) + 28.0;
+        if x >= area.x + text_width(heading_style(), title) {
             pen.rect([x + 12.0, area.y + 2.0, 11.0, 11.0], 2.0, tone.style());
-            pen.text(x + 28.0, area.y + 12.0, small(), word);
+            pen.text(x + 28.0, area.y + 12.0, small_style(), word);
         }
     }
     draw_title(pen, area, title)
 }
 
 /// When the worker in question failed and when it was declared dead, with words in the 16 pixels above the scale.
-pub fn marks(pen: &mut SvgBuilder, canvas: &Canvas, watch: &Watch, scale: Scale) {
+pub fn marks(pen: &mut SvgBuilder, canvas: &Canvas, watch: &DetectorModel, scale: Scale) {
     let failed = watch.fault().map(|fault| (fault.from, Colour::Bad, canvas.translate(fault.kind).to_owned()));
     let declared = watch.verdict().map(|verdict| match verdict.failed_at {
         Some(at) => (
@@ -140,7 +140,7 @@ pub fn marks(pen: &mut SvgBuilder, canvas: &Canvas, watch: &Watch, scale: Scale)
         };
         let (x, kind, top) = (scale.x(at), TextStyle::new(12.0, colour).bold(), scale.area.y);
         pen.line([x, top - 3.0, x, scale.area.bottom()], Style::line(colour, 1.3).dash("4 3"));
-        let wide = width(kind, &text);
+        let wide = text_width(kind, &text);
         let left = if place == 0 {
             x - 8.0
         } else {
@@ -156,7 +156,7 @@ pub fn marks(pen: &mut SvgBuilder, canvas: &Canvas, watch: &Watch, scale: Scale)
 }
 
 /// What each member has thought of the worker in question. Once all hold it dead, the axis stands still.
-pub fn opinions(pen: &mut SvgBuilder, canvas: &Canvas, watch: &Watch, area: Area) {
+pub fn opinions(pen: &mut SvgBuilder, canvas: &Canvas, watch: &DetectorModel, area: Area) {
     let (world, now) = (past::world(canvas.frame), canvas.frame.view.now);
     let lane = |member: Option<&WorkerView>| {
         let opinion = world.opinion(member.map(|worker| worker.id), watch.focus.id).unwrap_or_default();
@@ -164,12 +164,12 @@ pub fn opinions(pen: &mut SvgBuilder, canvas: &Canvas, watch: &Watch, area: Area
         let name = member.map_or(canvas.translate(Text::DetectorMonitor), |worker| &worker.name).to_owned();
         Lane { name, changes: [(Time::ZERO, ALIVE)].into_iter().chain(changes).collect() }
     };
-    let others = watch.drawn.iter().filter(|worker| worker.id != watch.focus.id).map(|worker| Some(*worker));
+    let others = watch.drawn_workers.iter().filter(|worker| worker.id != watch.focus.id).map(|worker| Some(*worker));
     let lanes: Vec<_> = [None].into_iter().chain(others).map(lane).collect();
     let last = lanes.iter().filter_map(|lane| lane.changes.last()).map(|it| if it.1 == DEAD { it.0 } else { now });
     let end = (last.max().unwrap_or(now) + watch.periods(3)).min(now) + watch.period;
-    let fault = watch.fault().filter(|fault| fault.to.is_none_or(|to| to >= watch.before(now, 20)));
-    let from = fault.map_or(watch.before(end, 14), |fault| watch.before(fault.from, 4));
+    let fault = watch.fault().filter(|fault| fault.to.is_none_or(|to| to >= watch.periods_before(now, 20)));
+    let from = fault.map_or(watch.periods_before(end, 14), |fault| watch.periods_before(fault.from, 4));
     let name = Font::bold(13.0).cut(&watch.focus.name, 80.0);
     let room = draw_title(pen, area, &canvas.fill(Text::DetectorOpinions, &[&name]));
     let span = (from, end.max(from + watch.periods(14)));
@@ -179,8 +179,8 @@ pub fn opinions(pen: &mut SvgBuilder, canvas: &Canvas, watch: &Watch, area: Area
 }
 
 /// The verdicts of the whole run, held against the truth.
-pub fn verdicts(pen: &mut SvgBuilder, canvas: &Canvas, watch: &Watch, area: Area) {
-    let (frame, start) = (canvas.frame, past::horizon(canvas.frame, &canvas.frame.trace()));
+pub fn verdicts(pen: &mut SvgBuilder, canvas: &Canvas, watch: &DetectorModel, area: Area) {
+    let (frame, start) = (canvas.frame, past::window_start(canvas.frame, &canvas.frame.trace()));
     let lane = |worker: &&WorkerView| {
         let faults = watch.faults.iter().filter(|it| it.node == Some(worker.id)).map(|it| (0, it.from, it.to));
         let verdicts = watch.verdicts.iter().filter(|it| it.node == worker.id).map(|it| (1, it.from, it.to));
@@ -199,7 +199,7 @@ pub fn verdicts(pen: &mut SvgBuilder, canvas: &Canvas, watch: &Watch, area: Area
         }
         Lane { name: worker.name.clone(), changes }
     };
-    let lanes: Vec<_> = watch.drawn.iter().map(lane).collect();
+    let lanes: Vec<_> = watch.drawn_workers.iter().map(lane).collect();
     let room =
         draw_legend(pen, canvas, canvas.translate(Text::DetectorVerdicts), &[UNDETECTED, DEAD, FALSE_ALARM], area);
     let span =

@@ -1,5 +1,5 @@
 use super::PICTURE;
-use super::watch::Watch;
+use super::model::DetectorModel;
 use crate::frame::Frame;
 use crate::player::Player;
 use crate::subject::check::{DESKTOP_SIZE, Drawn, assert_is_sound, for_each_frame, player};
@@ -43,7 +43,7 @@ fn it_is_sound() {
 fn verdicts_are_those_that_the_run_counts() {
     for key in ["detect-timeout", "detect-chen", "detect-swim", "detect-gossip", ALONE] {
         for_each_frame(&mut player(key), 9, |frame| {
-            let (watch, figures) = (Watch::of(frame).unwrap(), frame.view.metrics.detector().unwrap());
+            let (watch, figures) = (DetectorModel::of(frame).unwrap(), frame.view.metrics.detector().unwrap());
             let wrong = watch.verdicts.iter().filter(|verdict| verdict.failed_at.is_none()).count() as u64;
             assert_eq!([wrong, watch.verdicts.len() as u64 - wrong], [figures.false_alarms, figures.detected], "{key}");
             let (said, focus) = ((PICTURE.caption)(frame, Lang::En).text, watch.focus);
@@ -81,7 +81,7 @@ fn an_unanswered_ping_is_drawn_with_its_three_steps() {
 fn the_curve_meets_the_threshold_at_the_verdict() {
     for key in ["detect-timeout", "detect-phi", "detect-chen"] {
         let frame = at(&mut player(key), 30_000);
-        let verdict = Watch::of(&frame).unwrap().verdict().unwrap().from;
+        let verdict = DetectorModel::of(&frame).unwrap().verdict().unwrap().from;
         let silences = past::world(&frame).silences(NodeId(2));
         let (_, suspicion) = silences.last().unwrap().iter().find(|point| point.0 == verdict).unwrap();
         assert!((suspicion - 1.0).abs() < 1e-3, "{key}: {suspicion}");

@@ -1,6 +1,6 @@
 //! The detector's latest messages, and among them the steps of one SWIM probe.
 
-use super::watch::Watch;
+use super::model::DetectorModel;
 use crate::frame::Frame;
 use crate::subject::past;
 use switchyard::clock::Time;
@@ -36,14 +36,14 @@ impl Message {
 }
 
 /// The messages among the members that are drawn, the oldest first.
-pub fn recent(frame: &Frame, watch: &Watch) -> Vec<Message> {
+pub fn recent(frame: &Frame, watch: &DetectorModel) -> Vec<Message> {
     let member = |site| match site {
-        Site::Worker(node) => watch.drawn.iter().any(|worker| worker.id == node).then_some(Some(node)),
+        Site::Worker(node) => watch.drawn_workers.iter().any(|worker| worker.id == node).then_some(Some(node)),
         Site::Control(_) => Some(None),
         _ => None,
     };
     let (trace, mut messages) = (frame.trace(), Vec::<Message>::new());
-    for event in past::since(frame, &trace, watch.before(frame.view.now, SHOWN_PERIODS)) {
+    for event in past::events_since(frame, &trace, watch.periods_before(frame.view.now, SHOWN_PERIODS)) {
         match event.kind {
             EventKind::MessageSent {
                 to,
@@ -68,7 +68,7 @@ pub fn recent(frame: &Frame, watch: &Watch) -> Vec<Message> {
 
 /// The latest probe of the worker in question, by preference one that went unanswered: the ping, the requests to others, and
 /// their pings.
-pub fn probe<'a>(messages: &'a [Message], watch: &Watch) -> [Vec<&'a Message>; 3] {
+pub fn probe<'a>(messages: &'a [Message], watch: &DetectorModel) -> [Vec<&'a Message>; 3] {
     let requests = |ping: &Message| {
         let period = ping.sent..ping.sent + watch.period;
         let own = |it: &&Message| it.kind == REQUEST && it.from == ping.from && period.contains(&it.sent);

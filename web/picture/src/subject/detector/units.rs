@@ -5,8 +5,8 @@ use super::lanes::{self, Lane, StateStyle};
 use crate::chart::Scale;
 use crate::frame::Frame;
 use crate::numbers::format_trimmed;
-use crate::parts::{centred_label, label, name, small, width};
-use crate::subject::canvas::{button, item};
+use crate::parts::{centred_label, label, name_style, small_style, text_width};
+use crate::subject::canvas::{button, keyed_group};
 use crate::subject::past;
 use crate::subject::{Canvas, ClickAction};
 use crate::text::Text;
@@ -36,12 +36,12 @@ pub fn all(frame: &Frame) -> Vec<Unit<'_>> {
 }
 
 /// How many units serve, and how many have to.
-pub fn serving(frame: &Frame, units: &[Unit]) -> [String; 2] {
+pub fn serving_counts(frame: &Frame, units: &[Unit]) -> [String; 2] {
     let needed = frame.session().scenario().redundancy.map_or(0, |it| it.needed);
     [units.iter().filter(|unit| unit.state == UnitState::Serving).count().to_string(), needed.to_string()]
 }
 
-pub fn word(state: UnitState) -> Text {
+pub fn state_label(state: UnitState) -> Text {
     match state {
         UnitState::Serving => Text::Serving,
         UnitState::TakingOver => Text::DetectorTakingOver,
@@ -74,18 +74,18 @@ pub fn draw(pen: &mut SvgBuilder, canvas: &Canvas, area: Area) {
         let draw = |pen: &mut SvgBuilder| {
             button(pen, ClickAction::Worker(unit.worker.id), &unit.worker.name, |pen| tile(pen, canvas, unit, *area))
         };
-        item(pen, &format!("unit-{}", unit.worker.id.0), (0.0, 0.0), draw);
+        keyed_group(pen, &format!("unit-{}", unit.worker.id.0), (0.0, 0.0), draw);
     }
-    let [count, needed] = serving(canvas.frame, &units);
+    let [count, needed] = serving_counts(canvas.frame, &units);
     let (colour, text) =
         if is_up { (Colour::Good, Text::DetectorServiceUp) } else { (Colour::Bad, Text::DetectorServiceDown) };
     let note = if tiles.len() < units.len() { Text::DetectorServingOf } else { Text::DetectorServing };
     pen.rect(service, 10.0, Style::fill(if is_up { Colour::Panel } else { Colour::BadWash }).edge(colour, 2.0));
     let (upper, lower) =
         service.inset(0.0, if is_small { 2.0 } else { 7.0 }).split_top(if is_small { 17.0 } else { 22.0 }, 0.0);
-    item(pen, "service", (0.0, 0.0), |pen| {
-        centred_label(pen, upper, TextStyle { colour, ..name() }, &[canvas.translate(text)]);
-        centred_label(pen, lower, small(), &[&canvas.fill(note, &[&count, &needed, &units.len().to_string()])]);
+    keyed_group(pen, "service", (0.0, 0.0), |pen| {
+        centred_label(pen, upper, TextStyle { colour, ..name_style() }, &[canvas.translate(text)]);
+        centred_label(pen, lower, small_style(), &[&canvas.fill(note, &[&count, &needed, &units.len().to_string()])]);
     });
 }
 
@@ -124,7 +124,7 @@ fn zone_box(pen: &mut SvgBuilder, canvas: &Canvas, zone: &str, area: Area) -> Ar
     pen.rect(area.inset(0.5, 0.5), 10.0, Style::fill(Colour::Line).fill_opacity(0.4).edge(Colour::Strong, 1.0));
     let (inner, title) =
         (area.inset(if area.width < 140.0 { 4.0 } else { 8.0 }, 6.0), canvas.fill(Text::DetectorZone, &[zone]));
-    label(pen, (area.middle().0, inner.bottom() - 1.0), small().bold().middle(), inner.width, &title);
+    label(pen, (area.middle().0, inner.bottom() - 1.0), small_style().bold().middle(), inner.width, &title);
     inner.split_top(inner.height - 16.0, 0.0).0
 }
 
@@ -156,7 +156,7 @@ fn tile(pen: &mut SvgBuilder, canvas: &Canvas, unit: &Unit, area: Area) {
         (x, y + 29.0),
         TextStyle::new(12.0, colour).middle(),
         area.width - 4.0,
-        canvas.translate(word(unit.state)),
+        canvas.translate(state_label(unit.state)),
     );
 }
 
@@ -172,7 +172,7 @@ pub fn history(pen: &mut SvgBuilder, canvas: &Canvas, area: Area) {
     let mut lanes: Vec<_> =
         [lane(canvas.translate(Text::DetectorService), UP)].into_iter().chain((0..12).zip(&units).map(first)).collect();
     let trace = frame.trace();
-    for event in past::since(frame, &trace, Time::ZERO) {
+    for event in past::events_since(frame, &trace, Time::ZERO) {
         let (place, tone) = match event.kind {
             EventKind::NodeCrashed { node, .. } | EventKind::NodePaused { node } => (node.index() + 1, DOWN),
             EventKind::NodeRestarted { node } | EventKind::NodeResumed { node } => (node.index() + 1, idle),
@@ -187,7 +187,7 @@ pub fn history(pen: &mut SvgBuilder, canvas: &Canvas, area: Area) {
         lanes.get_mut(place).into_iter().for_each(|lane| lane.changes.push((event.at, tone)));
     }
     let length = redundancy.mttf.0.saturating_mul((area.width / 130.0) as u64 + 1).min(frame.view.until.0);
-    let from = Time(frame.view.now.0.saturating_sub(length)).max(past::horizon(frame, &trace));
+    let from = Time(frame.view.now.0.saturating_sub(length)).max(past::window_start(frame, &trace));
     let span = (from, if from == Time::ZERO { Time(length) } else { frame.view.now });
     let room =
         lanes::draw_legend(pen, canvas, canvas.translate(Text::DetectorHistory), &[SERVING, SPARE, DOWN, OUTAGE], area);
@@ -201,14 +201,14 @@ fn day_axis(pen: &mut SvgBuilder, canvas: &Canvas, scale: Scale) {
     for day in (from.0.div_ceil(step * DAY)..=to.0 / (step * DAY)).map(|count| count * step) {
         let (x, text) = (scale.x(Time(day * DAY)), canvas.fill(Text::DetectorDay, &[&day.to_string()]));
         pen.line([x, area.bottom(), x, area.bottom() + 4.0], Style::line(Colour::Strong, 1.0));
-        if x + width(small(), &text) / 2.0 <= area.right() + 10.0 {
-            pen.text(x, area.bottom() + 17.0, small().middle(), &text);
+        if x + text_width(small_style(), &text) / 2.0 <= area.right() + 10.0 {
+            pen.text(x, area.bottom() + 17.0, small_style().middle(), &text);
         }
     }
 }
 
 /// A bar of nines for each number of spares, the present one solid.
-pub fn options(pen: &mut SvgBuilder, canvas: &Canvas, figures: &AvailabilityFigures, area: Area) {
+pub fn draw_spare_options(pen: &mut SvgBuilder, canvas: &Canvas, figures: &AvailabilityFigures, area: Area) {
     let room = draw_title(pen, area, canvas.translate(Text::DetectorOptions));
     let most = figures.options.iter().map(|option| option.nines).fold(1.0, f64::max);
     let needed = canvas.frame.session().scenario().redundancy.map_or(0, |it| it.needed);
@@ -216,7 +216,7 @@ pub fn options(pen: &mut SvgBuilder, canvas: &Canvas, figures: &AvailabilityFigu
     for (place, option) in figures.options.iter().enumerate() {
         let (row, is_own) = (room.cell(place, [1, figures.options.len()], 0.0), option.spares as usize == own);
         let (y, kind) =
-            (row.middle().1 + 4.0, if is_own { TextStyle::new(12.0, Colour::Text).bold() } else { small() });
+            (row.middle().1 + 4.0, if is_own { TextStyle::new(12.0, Colour::Text).bold() } else { small_style() });
         let spares = canvas.lang.count(option.spares.into(), Text::DetectorOneSpare, Text::DetectorManySpares);
         label(pen, (row.x, y), kind, 70.0, &spares);
         let bar = Area::new(row.x + 74.0, y - 14.0, (row.width - 304.0) * option.nines / most, 20.0);

@@ -1,8 +1,8 @@
 //! The captions and the descriptions of detectors and of redundant services.
 
 use super::lanes::StateStyle;
+use super::model::{DetectorModel, Method, is_down};
 use super::units::{self, DAY};
-use super::watch::{Method, Watch, is_down};
 use crate::frame::Frame;
 use crate::numbers::{format_decimal, format_duration, format_seconds, format_trimmed};
 use crate::subject::past;
@@ -19,7 +19,7 @@ use switchyard::world::UnitState;
 
 pub fn caption(frame: &Frame, lang: Lang) -> StageCaption {
     let metrics = &frame.view.metrics;
-    let story = match (metrics.availability(), Watch::of(frame).zip(metrics.detector())) {
+    let story = match (metrics.availability(), DetectorModel::of(frame).zip(metrics.detector())) {
         (Some(figures), _) => of_service(frame, lang, figures),
         (None, Some((watch, figures))) if frame.view.over => result(frame, lang, &watch, figures),
         (None, Some((watch, figures))) => of_detector(frame, lang, &watch, figures),
@@ -39,7 +39,7 @@ fn format_rounded(span: Duration) -> String {
     format_duration(if span.0 < 100_000 { span } else { Duration(span.0 - span.0 % 100_000) })
 }
 
-fn result(frame: &Frame, lang: Lang, watch: &Watch, figures: &DetectorFigures) -> StageCaption {
+fn result(frame: &Frame, lang: Lang, watch: &DetectorModel, figures: &DetectorFigures) -> StageCaption {
     let [detected, wrong] = [figures.detected, figures.false_alarms].map(|count| count.to_string());
     let text =
         [Text::DetectorResultNone, Text::DetectorResultOne, Text::DetectorResult][figures.detected.min(2) as usize];
@@ -53,14 +53,14 @@ fn result(frame: &Frame, lang: Lang, watch: &Watch, figures: &DetectorFigures) -
 }
 
 /// What the monitor and the other workers that are up think of the worker in question.
-fn opinions(frame: &Frame, watch: &Watch) -> Vec<Opinion> {
+fn opinions(frame: &Frame, watch: &DetectorModel) -> Vec<Opinion> {
     let world = past::world(frame);
     let others = frame.view.workers.iter().filter(|it| it.id != watch.focus.id && !is_down(it)).map(|it| Some(it.id));
     [None].into_iter().chain(others).filter_map(|member| world.opinion(member, watch.focus.id)).collect()
 }
 
 /// How the members are divided, or how long the monitor will wait.
-fn beliefs(frame: &Frame, lang: Lang, watch: &Watch) -> String {
+fn beliefs(frame: &Frame, lang: Lang, watch: &DetectorModel) -> String {
     let (name, opinions) = (truncate_name(&watch.focus.name), opinions(frame, watch));
     let count = |status| opinions.iter().filter(|it| it.status() == status).count().to_string();
     let (all, dead) = (opinions.len().to_string(), count(Status::Confirm));
@@ -84,10 +84,10 @@ fn beliefs(frame: &Frame, lang: Lang, watch: &Watch) -> String {
     }
 }
 
-fn of_detector(frame: &Frame, lang: Lang, watch: &Watch, figures: &DetectorFigures) -> StageCaption {
+fn of_detector(frame: &Frame, lang: Lang, watch: &DetectorModel, figures: &DetectorFigures) -> StageCaption {
     let (now, name, beliefs) = (frame.view.now, truncate_name(&watch.focus.name), beliefs(frame, lang, watch));
     let so_far = lang.fill(Text::DetectorSaySoFar, &[&figures.false_alarms.to_string()]);
-    let (fault, lately) = (watch.fault().filter(|fault| fault.to.is_none()), watch.before(now, 2));
+    let (fault, lately) = (watch.fault().filter(|fault| fault.to.is_none()), watch.periods_before(now, 2));
     let is_news = |at: Time| at >= lately && fault.is_none_or(|fault| at > fault.from);
     if let Some(wrong) = watch.verdicts.last().filter(|it| it.failed_at.is_none() && is_news(it.from)) {
         let values = [truncate_name(&frame.node_name(wrong.node)), format_duration(wrong.silence)];
@@ -122,7 +122,7 @@ fn of_service(frame: &Frame, lang: Lang, figures: &AvailabilityFigures) -> Stage
         };
     }
     let units = units::all(frame);
-    let [serving, needed] = units::serving(frame, &units);
+    let [serving, needed] = units::serving_counts(frame, &units);
     let matching = |state| units.iter().filter(move |unit| unit.state == state);
     let [common, spares] = [UnitState::CommonCause, UnitState::Spare].map(|state| matching(state).count());
     let said = match (figures.up, matching(UnitState::TakingOver).next()) {
@@ -137,7 +137,7 @@ fn of_service(frame: &Frame, lang: Lang, figures: &AvailabilityFigures) -> Stage
         EventKind::Resilience(it) => matches!(**it, Incident::TookOver { .. } | Incident::OutageEnded { .. }),
         kind => matches!(kind, EventKind::NodeCrashed { .. } | EventKind::NodeRestarted { .. }),
     };
-    let last = past::since(frame, &frame.trace(), Time::ZERO).rfind(is_news).cloned();
+    let last = past::events_since(frame, &frame.trace(), Time::ZERO).rfind(is_news).cloned();
     let more = last.map(|event| {
         let ago = frame.view.now.since(event.at);
         let ago = if ago.0 < 3 * DAY {
@@ -154,14 +154,16 @@ pub fn describe(frame: &Frame, lang: Lang) -> Vec<String> {
     let about = |name: &str, state: Text| lang.fill(Text::RequestsTellState, &[name, lang.translate(state)]);
     let mut sentences = vec![caption(frame, lang).text];
     if frame.view.metrics.availability().is_some() {
-        sentences
-            .extend(units::all(frame).iter().take(24).map(|unit| about(&unit.worker.name, units::word(unit.state))));
-    } else if let Some(watch) = Watch::of(frame) {
+        sentences.extend(
+            units::all(frame).iter().take(24).map(|unit| about(&unit.worker.name, units::state_label(unit.state))),
+        );
+    } else if let Some(watch) = DetectorModel::of(frame) {
         let how =
             [Text::DetectorTellHeartbeats, Text::DetectorTellSwim, Text::DetectorTellGossip][watch.method as usize];
         sentences.extend([lang.fill(how, &[&format_duration(watch.period)]), beliefs(frame, lang, &watch)]);
-        sentences
-            .extend(watch.drawn.iter().map(|it| about(&it.name, StateStyle::of_verdict(is_down(it), it.suspected).0)));
+        sentences.extend(
+            watch.drawn_workers.iter().map(|it| about(&it.name, StateStyle::of_verdict(is_down(it), it.suspected).0)),
+        );
     }
     sentences
 }

@@ -2,8 +2,8 @@
 
 use super::model::Model;
 use super::tile::{State, draw_title};
-use crate::parts::{centred_label, small};
-use crate::subject::canvas::{ClickAction, button, item};
+use crate::parts::{centred_label, small_style};
+use crate::subject::canvas::{ClickAction, button, keyed_group};
 use crate::subject::lanes::{duration_label, listed_tasks};
 use crate::text::Text;
 use switchyard::clock::{Duration, Time};
@@ -37,7 +37,7 @@ pub fn draw(pen: &mut SvgBuilder, model: &Model, area: Area) {
             duration_label(bag[0].arrival.since(Time::ZERO)),
             Area::new(x, floor + 2.0, pitch * bag.len() as f64, 14.0),
         );
-        centred_label(pen, below, small(), &[&lang.fill(Text::JobArrivalAt, &[&arrival]), &arrival]);
+        centred_label(pen, below, small_style(), &[&lang.fill(Text::JobArrivalAt, &[&arrival]), &arrival]);
         for column in bag {
             let high = ((floor - area.y) * column.work.0 as f64 / longest).max(4.0);
             let own = Area::new(x, floor - high, pitch, high).inset((0.1 * pitch).max(0.5), 0.0);
@@ -56,7 +56,7 @@ pub fn draw(pen: &mut SvgBuilder, model: &Model, area: Area) {
                 );
             };
             match column.task {
-                Some(task) => item(pen, &format!("tile-{:?}-{}", column.state, task.0), (0.0, 0.0), |pen| {
+                Some(task) => keyed_group(pen, &format!("tile-{:?}-{}", column.state, task.0), (0.0, 0.0), |pen| {
                     if columns.len() <= CLICKABLE_MAX {
                         button(pen, ClickAction::Task(task), &column.name, draw)
                     } else {

@@ -1,13 +1,13 @@
 //! A lane for each processor, with the figure of the job and its races beside or below them.
 
-use super::model::{Model, Runner, Shape};
-use super::race;
+use super::model::{Model, RunningTask, Shape};
+use super::straggler;
 use super::tile::stage_colour;
 use crate::chart::Scale;
 use crate::chart::bars::{Bars, caption_bar};
 use crate::numbers::format_trimmed;
-use crate::parts::{card, centred_label, heading, headline_metric, label, small, width};
-use crate::subject::canvas::{Canvas, item};
+use crate::parts::{card, centred_label, heading_style, headline_metric, label, small_style, text_width};
+use crate::subject::canvas::{Canvas, keyed_group};
 use crate::subject::lanes::{RecentBars, duration_label, metric_line, round_times, seconds_label, time_labels};
 use crate::text::Text;
 use switchyard::clock::{Duration, Time};
@@ -32,9 +32,10 @@ pub fn draw(pen: &mut SvgBuilder, canvas: &Canvas, model: &Model, area: Area) {
     let names: Vec<_> = shown.iter().map(node_label).collect();
     let more =
         Some(workers.len() - shown.len()).filter(|more| *more > 0).map_or(String::new(), |more| format!("+{more}"));
-    let least = width(small(), &more) + 12.0;
-    let left = names.iter().map(|name| width(heading(), name) + 8.0).fold(least, f64::max).min(0.32 * body.width);
-    label(pen, (body.x, body.bottom() + 16.0), small(), left - 10.0, &more);
+    let least = text_width(small_style(), &more) + 12.0;
+    let left =
+        names.iter().map(|name| text_width(heading_style(), name) + 8.0).fold(least, f64::max).min(0.32 * body.width);
+    label(pen, (body.x, body.bottom() + 16.0), small_style(), left - 10.0, &more);
     let past = RecentBars::of(canvas.frame, shown.len(), BARS_MAX);
     let scale = Scale::new(body.split_left(left, 0.0).1, past.window(canvas.frame, horizon(model)));
     let lane = |node: usize, lane: usize| {
@@ -94,7 +95,7 @@ fn horizon(model: &Model) -> Time {
 /// Draws the figure and the races; returns the room that is left.
 fn draw_metrics(pen: &mut SvgBuilder, model: &Model, area: Area) -> Area {
     let (lang, view) = (model.lang, &model.frame.view);
-    let [idle, all] = model.idle();
+    let [idle, all] = model.idle_counts();
     let (name, value) = match view.over && model.done == model.total {
         true => (lang.translate(Text::JobMakespan), seconds_label(view.metrics.makespan)),
         false => (lang.translate(Text::JobIdle), format!("{idle} / {all}")),
@@ -109,10 +110,10 @@ fn draw_metrics(pen: &mut SvgBuilder, model: &Model, area: Area) -> Area {
             56.0
         };
         let (rest, below) = area.split_top(area.height - high - 6.0, 6.0);
-        match model.races.first() {
-            Some(first) => race::draw(pen, model, first, below),
+        match model.stragglers.first() {
+            Some(first) => straggler::draw(pen, model, first, below),
             None => {
-                item(pen, "figure", (0.0, 0.0), |pen| metric_line(pen, below, Colour::Text, [name, &value]));
+                keyed_group(pen, "figure", (0.0, 0.0), |pen| metric_line(pen, below, Colour::Text, [name, &value]));
                 notes(pen, model, below.split_top(18.0, 0.0).1);
             }
         }
@@ -120,13 +121,13 @@ fn draw_metrics(pen: &mut SvgBuilder, model: &Model, area: Area) -> Area {
     }
     let (rest, side) = area.split_left(area.width - 24.0 - if is_batch { SIDE } else { 190.0 }, 24.0);
     pen.line([side.x - 12.0, side.y, side.x - 12.0, side.bottom()], Style::line(Colour::Line, 1.0));
-    item(pen, "figure", (0.0, 0.0), |pen| headline_metric(pen, side, Colour::Text, [name, &value, ""]));
+    keyed_group(pen, "figure", (0.0, 0.0), |pen| headline_metric(pen, side, Colour::Text, [name, &value, ""]));
     let mut below = side.split_top(62.0, 0.0).1;
     below = below.split_top(notes(pen, model, below), 12.0).1;
-    let count = model.races.len().min(((below.height + 12.0) / (RACE + 12.0)) as usize);
-    for (place, race) in model.races.iter().enumerate().take(count) {
+    let count = model.stragglers.len().min(((below.height + 12.0) / (RACE + 12.0)) as usize);
+    for (place, race) in model.stragglers.iter().enumerate().take(count) {
         let cell = below.cell(place, [1, count], 12.0);
-        race::draw(pen, model, race, Area { height: cell.height.min(1.5 * RACE), ..cell });
+        straggler::draw(pen, model, race, Area { height: cell.height.min(1.5 * RACE), ..cell });
     }
     rest
 }
@@ -147,7 +148,7 @@ fn notes(pen: &mut SvgBuilder, model: &Model, area: Area) -> f64 {
     };
     let count = lines.len().min((area.height / 16.0) as usize);
     for (place, line) in lines.iter().enumerate().take(count) {
-        label(pen, (area.x, area.y + 13.0 + 17.0 * place as f64), small(), area.width, line);
+        label(pen, (area.x, area.y + 13.0 + 17.0 * place as f64), small_style(), area.width, line);
     }
     17.0 * count as f64
 }
@@ -194,7 +195,7 @@ fn style(model: &Model, bar: &Span) -> (Colour, [String; 2]) {
     let session = model.frame.session();
     let name = session.task_name(bar.task);
     if let Some(member) = session.world().job_task(bar.task) {
-        let is_raced = model.races.iter().any(|race| race.original.task.id == bar.task);
+        let is_raced = model.stragglers.iter().any(|race| race.original.task.id == bar.task);
         return match member.slowdown() {
             _ if member.is_copy() => (
                 Colour::Good,
@@ -222,8 +223,8 @@ fn style(model: &Model, bar: &Span) -> (Colour, [String; 2]) {
 
 /// When a task of a race will end, on the part of its bar that is still to come.
 fn forecast(pen: &mut SvgBuilder, model: &Model, bar: &Span, ahead: Area, colour: Colour) {
-    let mut runners = model.races.iter().flat_map(|race| [Some(race.original), race.copy]).flatten();
-    let Some(Runner { end, .. }) = runners.find(|runner| runner.task.id == bar.task) else { return };
+    let mut runners = model.stragglers.iter().flat_map(|race| [Some(race.original), race.copy]).flatten();
+    let Some(RunningTask { end, .. }) = runners.find(|runner| runner.task.id == bar.task) else { return };
     let end = duration_label(end.since(Time::ZERO));
     centred_label(
         pen,

@@ -5,7 +5,7 @@ use super::tile::{State, draw_title};
 use crate::chart::bars::caption_bar;
 use crate::layout::layers::{Item, Layers, Sizes};
 use crate::parts::centred_label;
-use crate::subject::canvas::{ClickAction, button, item};
+use crate::subject::canvas::{ClickAction, button, keyed_group};
 use crate::subject::lanes::duration_label;
 use crate::text::Text;
 use switchyard_diagram::svg::{Area, Colour, Font, Style, SvgBuilder, TextStyle};
@@ -33,7 +33,7 @@ pub fn draw(pen: &mut SvgBuilder, model: &Model, vertices: &[Vertex], area: Area
         }
         for (place, vertex) in vertices.iter().enumerate() {
             let corner = layers.position(place).unwrap_or_default();
-            item(pen, &format!("vertex-{place}"), (corner.x.into(), corner.y.into()), |pen| {
+            keyed_group(pen, &format!("vertex-{place}"), (corner.x.into(), corner.y.into()), |pen| {
                 let told =
                     model.lang.fill(Text::GraphLabel, &[&vertex.0.name, model.lang.translate(state(vertex).text())]);
                 match vertex.1.task.filter(|_| vertices.len() <= CLICKABLE_MAX) {

@@ -23,7 +23,7 @@ pub enum Shape<'a> {
 
 /// A task of a batch job while it runs.
 #[derive(Clone, Copy)]
-pub struct Runner<'a> {
+pub struct RunningTask<'a> {
     pub task: &'a TaskView,
     pub member: JobTask,
     pub node: NodeId,
@@ -32,9 +32,9 @@ pub struct Runner<'a> {
 }
 
 /// A task that straggles or has a copy.
-pub struct Race<'a> {
-    pub original: Runner<'a>,
-    pub copy: Option<Runner<'a>>,
+pub struct Straggler<'a> {
+    pub original: RunningTask<'a>,
+    pub copy: Option<RunningTask<'a>>,
 }
 
 pub struct Model<'a> {
@@ -42,7 +42,7 @@ pub struct Model<'a> {
     pub lang: Lang,
     pub shape: Shape<'a>,
     /// Those with a copy first, then those that would end last.
-    pub races: Vec<Race<'a>>,
+    pub stragglers: Vec<Straggler<'a>>,
     /// How many tasks there are to do, copies aside, and how many of them are done.
     pub total: u64,
     pub done: u64,
@@ -76,7 +76,16 @@ impl<'a> Model<'a> {
             let stages = batch.jobs.iter().flat_map(|job| &job.stages);
             (total, done) = stages.fold((0, 0), |sum, it| (sum.0 + u64::from(it.tasks), sum.1 + u64::from(it.done)));
         }
-        Self { frame, lang, shape, races: races(frame), total, done, long_threshold, earliest_end: Time(least as u64) }
+        Self {
+            frame,
+            lang,
+            shape,
+            stragglers: stragglers(frame),
+            total,
+            done,
+            long_threshold,
+            earliest_end: Time(least as u64),
+        }
     }
 
     pub fn vertex(&self, task: TaskId) -> Option<&VertexView> {
@@ -90,36 +99,38 @@ impl<'a> Model<'a> {
     }
 
     /// How many processors are idle, and how many are up.
-    pub fn idle(&self) -> [String; 2] {
+    pub fn idle_counts(&self) -> [String; 2] {
         let up = self.frame.view.workers.iter().filter(|it| !matches!(it.health, Health::Crashed | Health::Removed));
         let (used, all) = up.fold((0.0, 0.0), |sum, worker| (sum.0 + worker.used[0], sum.1 + worker.capacity[0]));
         [all - used, all].map(|count| crate::numbers::format_trimmed(count, 1))
     }
 }
 
-impl Runner<'_> {
+impl RunningTask<'_> {
     /// The share of its work that is done.
     pub fn progress(self) -> f64 {
         1.0 - self.task.remaining.0 as f64 / self.task.work.0.max(1) as f64
     }
 }
 
-fn races(frame: &Frame) -> Vec<Race<'_>> {
+fn stragglers(frame: &Frame) -> Vec<Straggler<'_>> {
     let (session, mut runners) = (frame.session(), Vec::new());
     for worker in frame.view.workers.iter().take(NODES_MAX) {
         runners.extend(worker.running.iter().filter_map(|task| {
             let (member, end) =
                 (session.world().job_task(task.id)?, session.world().projected_end(worker.id, task.id)?);
-            Some(Runner { task, member, node: worker.id, end })
+            Some(RunningTask { task, member, node: worker.id, end })
         }));
     }
     let copies: Vec<_> = runners.iter().filter(|it| it.member.is_copy()).take(RACES_MAX).copied().collect();
-    let race = |original: &Runner<'_>| copies.iter().position(|copy| copy.member.place() == original.member.place());
+    let race =
+        |original: &RunningTask<'_>| copies.iter().position(|copy| copy.member.place() == original.member.place());
     let originals = runners.iter().filter(|it| !it.member.is_copy());
-    let all = originals.map(|it| Race { original: *it, copy: race(it).map(|place| copies[place]) });
+    let all = originals.map(|it| Straggler { original: *it, copy: race(it).map(|place| copies[place]) });
     let mut races: Vec<_> = all.filter(|race| race.copy.is_some() || race.original.member.slowdown() > 1.0).collect();
-    let order =
-        |race: &Race| (u64::from(race.copy.is_none()) << 63 | (u64::MAX >> 1).saturating_sub(race.original.end.0), 0);
+    let order = |race: &Straggler| {
+        (u64::from(race.copy.is_none()) << 63 | (u64::MAX >> 1).saturating_sub(race.original.end.0), 0)
+    };
     switchyard::order::sort_by_key(&mut races, order);
     races.truncate(RACES_MAX);
     races

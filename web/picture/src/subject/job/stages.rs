@@ -2,8 +2,8 @@
 
 use super::model::Model;
 use super::tile::{State, draw_title, meter, stage_colour};
-use crate::parts::{centred_label, heading, label, name, small, width};
-use crate::subject::canvas::{ClickAction, button, item};
+use crate::parts::{centred_label, heading_style, label, name_style, small_style, text_width};
+use crate::subject::canvas::{ClickAction, button, keyed_group};
 use crate::subject::lanes::truncate_name;
 use crate::text::{Text, class_name};
 use switchyard::view::{BatchJobView, BatchStageView, BatchStatus, BatchView};
@@ -73,9 +73,9 @@ fn flow(pen: &mut SvgBuilder, model: &Model, job: &BatchJobView, area: Area) {
         } else {
             Text::JobBarrier
         };
-        centred_label(pen, above, TextStyle { colour, ..name() }, &[model.lang.translate(title)]);
+        centred_label(pen, above, TextStyle { colour, ..name_style() }, &[model.lang.translate(title)]);
         let needs = model.lang.fill(Text::JobNeedsAll, &[&stage.tasks.to_string()]);
-        centred_label(pen, below, small(), &[if is_done { "✓" } else { &needs }]);
+        centred_label(pen, below, small_style(), &[if is_done { "✓" } else { &needs }]);
         rest = after.split_left(wide, link).1;
     }
 }
@@ -83,7 +83,7 @@ fn flow(pen: &mut SvgBuilder, model: &Model, job: &BatchJobView, area: Area) {
 /// The tasks of a stage of the only job, under its title; returns their area.
 fn tiles(pen: &mut SvgBuilder, model: &Model, (place, stage): (usize, &BatchStageView), area: Area) -> Area {
     let (session, count) = (model.frame.session(), stage.tasks as usize);
-    let races = || model.races.iter().filter(|race| race.original.member.place()[1] == place);
+    let races = || model.stragglers.iter().filter(|race| race.original.member.place()[1] == place);
     let is_slow = |index: &usize| races().any(|race| race.original.member.place()[2] == *index);
     let slow: Vec<_> = (0..count).filter(is_slow).map(|index| (index + 1).to_string()).collect();
     let note = if slow.is_empty() { String::new() } else { model.lang.fill(Text::JobSlow, &[&slow.join(", ")]) };
@@ -112,7 +112,7 @@ fn tiles(pen: &mut SvgBuilder, model: &Model, (place, stage): (usize, &BatchStag
             let colour = state.draw(pen, own, if race.is_some() { Colour::Bad } else { stage_colour(stage.class) });
             centred_label(pen, own, TextStyle::new(11.0, colour), &[&(index + 1).to_string()]);
         };
-        item(pen, &format!("tile-{state:?}-{place}-{index}"), (cell.x, cell.y), |pen| match race {
+        keyed_group(pen, &format!("tile-{state:?}-{place}-{index}"), (cell.x, cell.y), |pen| match race {
             Some(race) => button(pen, ClickAction::Task(race.original.task.id), &race.original.task.name, draw),
             None => draw(pen),
         });
@@ -133,16 +133,17 @@ fn bars(pen: &mut SvgBuilder, model: &Model, batch: &BatchView, area: Area) {
         title(model, &if batch.jobs.len() > 1 && job != own { format!("{job}/{own}") } else { own }, stage)
     });
     let titles: Vec<_> = titles.collect();
-    let left = titles.iter().map(|title| width(heading(), title) + 8.0).fold(0.0, f64::max).min(0.62 * area.width);
+    let left =
+        titles.iter().map(|title| text_width(heading_style(), title) + 8.0).fold(0.0, f64::max).min(0.62 * area.width);
     for (place, ((_, stage), title)) in shown.iter().zip(&titles).enumerate() {
         let row = area.cell(place, [1, shown.len()], 0.0);
-        label(pen, (row.x, row.middle().1 + 4.0), heading(), left - 6.0, title);
+        label(pen, (row.x, row.middle().1 + 4.0), heading_style(), left - 6.0, title);
         let bar = row.split_left(left, 0.0).1.inset(0.0, (row.height / 2.0 - 11.0).max(3.0));
         let (colour, share) =
             (stage_colour(stage.class), |tasks: u32| f64::from(tasks) / f64::from(stage.tasks.max(1)));
         let done = meter(pen, bar, colour, share(stage.done));
         let running = Area { x: done.right(), width: bar.width * share(stage.running + stage.fetching), ..bar };
-        let slow = model.races.iter().filter(|race| race.original.task.class == stage.class).count();
+        let slow = model.stragglers.iter().filter(|race| race.original.task.class == stage.class).count();
         pen.rect(running, 2.0, Style::fill(colour).fill_opacity(0.4));
         pen.rect(
             Area { width: running.width.min(bar.width * share(slow as u32)), ..running },

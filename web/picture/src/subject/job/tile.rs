@@ -1,6 +1,6 @@
 //! A task as a tile, the same in graphs, stages and bags.
 
-use crate::parts::{heading, label, small, width};
+use crate::parts::{heading_style, label, small_style, text_width};
 use crate::text::Text;
 use switchyard::ids::ClassId;
 use switchyard::view::TaskStatus;
@@ -62,9 +62,9 @@ pub fn stage_colour(class: ClassId) -> Colour {
 
 /// A title on the left of an area, and a note on the right where it fits; returns the room below.
 pub fn draw_title(pen: &mut SvgBuilder, area: Area, title: &str, (note, colour): (&str, Colour)) -> Area {
-    label(pen, (area.x, area.y + 13.0), heading(), area.width, title);
-    if width(heading(), title) + width(small().bold(), note) + 12.0 <= area.width {
-        pen.text(area.right(), area.y + 13.0, TextStyle { colour, ..small().bold().end() }, note);
+    label(pen, (area.x, area.y + 13.0), heading_style(), area.width, title);
+    if text_width(heading_style(), title) + text_width(small_style().bold(), note) + 12.0 <= area.width {
+        pen.text(area.right(), area.y + 13.0, TextStyle { colour, ..small_style().bold().end() }, note);
     }
     area.split_top(20.0, 0.0).1
 }

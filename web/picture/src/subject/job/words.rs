@@ -1,10 +1,12 @@
 //! The caption and the description of a job.
 
-use super::model::{Model, Race, Shape};
+use super::model::{Model, Shape, Straggler};
 use super::tile::State;
 use crate::frame::Frame;
 use crate::numbers::{format_percent, format_trimmed};
-use crate::subject::lanes::{RecentBars, duration_label, latest, result_caption, seconds_label, truncate_name};
+use crate::subject::lanes::{
+    RecentBars, duration_label, latest_ranked_event, result_caption, seconds_label, truncate_name,
+};
 use crate::text::{Lang, Text};
 use crate::wording::caption::StageCaption;
 use crate::wording::headline;
@@ -25,8 +27,8 @@ pub fn caption(frame: &Frame, lang: Lang) -> StageCaption {
         };
         return result_caption(frame, lang, said, verdict(&model));
     }
-    let [idle, all] = model.idle();
-    let said = match (model.races.first(), latest(frame, rank)) {
+    let [idle, all] = model.idle_counts();
+    let said = match (model.stragglers.first(), latest_ranked_event(frame, rank)) {
         (Some(race), _) => describe_race(&model, race),
         (None, Some(event)) => describe_event(&model, &event),
         (None, None) => lang.translate(Text::JobNotYet).to_owned(),
@@ -102,7 +104,7 @@ fn describe_event(model: &Model, event: &Event) -> String {
     }
 }
 
-fn describe_race(model: &Model, Race { original, copy }: &Race) -> String {
+fn describe_race(model: &Model, Straggler { original, copy }: &Straggler) -> String {
     let (name, own) = (truncate_name(&original.task.name), format_percent(original.progress()));
     let Some(copy) = copy else {
         return model.lang.fill(Text::JobStraggles, &[&name, &own, &format_trimmed(original.member.slowdown(), 1)]);

@@ -2,7 +2,7 @@
 
 use super::grid::Table;
 use super::model::Row;
-use crate::parts::{centred_label, pending_style, small};
+use crate::parts::{centred_label, pending_style, small_style};
 use crate::text::Text;
 use switchyard::consensus::{Index, Term};
 use switchyard_diagram::svg::{Area, Colour, Style, SvgBuilder, TextStyle};
@@ -57,11 +57,11 @@ pub fn strip(pen: &mut SvgBuilder, table: &Table, row: &Row, store: Store, area:
     let margin = (0.09 * area.height).min(0.05 * area.width / table.columns.len() as f64).clamp(1.0, 4.0);
     if store == Store::Memory && row.is_down() {
         pen.rect(area.inset(margin, margin), 5.0, pending_style());
-        return centred_label(pen, area, small(), &[canvas.translate(Text::LogsGone)]);
+        return centred_label(pen, area, small_style(), &[canvas.translate(Text::LogsGone)]);
     }
-    let base = if store == Store::Disk { row.base.min(row.confirmed) } else { row.base };
-    if table.edge(base) > area.x {
-        snapshot(pen, table, row, store, Area { width: table.edge(base) - area.x, ..area }.inset(margin, margin));
+    let base = if store == Store::Disk { row.snapshot_index.min(row.confirmed) } else { row.snapshot_index };
+    if table.x_after(base) > area.x {
+        snapshot(pen, table, row, store, Area { width: table.x_after(base) - area.x, ..area }.inset(margin, margin));
     }
     for (place, (first, last)) in table.columns.iter().enumerate().filter(|(_, (_, last))| *last > base) {
         // A folded column shows the first entry in it, and only its second half where the snapshot reaches into it.
@@ -92,7 +92,7 @@ fn draw_background(pen: &mut SvgBuilder, table: &Table, row: &Row, store: Store,
         let is_faulty =
             store == Store::Disk && (node.disk_lies > 0 || node.disk_full || !node.disk_corrupted.is_empty());
         let (kind, y) =
-            (if is_faulty { TextStyle::new(12.0, Colour::Bad).bold() } else { small() }, area.middle().1 + 4.0);
+            (if is_faulty { TextStyle::new(12.0, Colour::Bad).bold() } else { small_style() }, area.middle().1 + 4.0);
         pen.text(
             area.x - 6.0,
             y,
@@ -166,6 +166,6 @@ fn entry(pen: &mut SvgBuilder, table: &Table, cell: Cell, letter: Option<char>, 
         pen,
         room,
         TextStyle::new(size, on).bold(),
-        &[&letter.map_or_else(|| table.vocabulary.label(term), String::from)],
+        &[&letter.map_or_else(|| table.vocabulary.term_label(term), String::from)],
     );
 }

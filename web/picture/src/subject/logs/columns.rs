@@ -20,7 +20,7 @@ pub fn of(logs: &Logs, most: usize) -> Vec<Column> {
     // Logs that keep up end among the last few columns, which therefore do not change with every message.
     anchors.extend((0..(most as u64 / 4).max(1)).map(|back| top - back));
     anchors.extend(logs.rows.iter().flat_map(|row| [row.last, row.conflict.unwrap_or(0)]));
-    anchors.extend(logs.leader().map(|leader| leader.base));
+    anchors.extend(logs.leader().map(|leader| leader.snapshot_index));
     let far = || anchors.iter().filter(|index| **index > 0 && **index + most as u64 / 4 < top);
     let near = far().map(|index| index + 1).chain(far().map(|index| index - 1));
     let mut shown = vec![top];

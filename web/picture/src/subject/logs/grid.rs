@@ -29,7 +29,7 @@ impl Table<'_> {
     }
 
     /// Where the entries up to an index end: within a folded column, in its middle.
-    pub fn edge(&self, index: u64) -> f64 {
+    pub fn x_after(&self, index: u64) -> f64 {
         let halves: usize = self.columns.iter().map(|it| usize::from(it.0 <= index) + usize::from(it.1 <= index)).sum();
         self.cells.x + self.cells.width * halves as f64 / (2 * self.columns.len()) as f64
     }

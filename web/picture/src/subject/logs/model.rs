@@ -1,6 +1,6 @@
 //! The logs of a moment: how far each reaches in memory and on disk, where it leaves the leader's, and what was lost.
 
-use crate::frame::{Frame, Side};
+use crate::frame::{Frame, StageSide};
 use switchyard::consensus::raft::Why;
 use switchyard::consensus::{Index, PeerView, Term};
 use switchyard::ids::ReplicaId;
@@ -33,7 +33,7 @@ pub struct Row<'a> {
     /// `None` on a stage that shows another run than the session's: the view has to do.
     log: Option<ReplicaLog<'a>>,
     /// The last entry that only the snapshot has.
-    pub base: u64,
+    pub snapshot_index: u64,
     pub last: u64,
     pub commit: u64,
     /// The last entry that the disk calls durable, and the last that is.
@@ -50,7 +50,7 @@ pub struct Row<'a> {
 impl<'a> Logs<'a> {
     pub fn of(frame: &'a Frame, session: &'a Session) -> Self {
         let (view, world) = (&frame.view, session.world());
-        let is_shown = frame.side == Side::Shown && world.next_seq() == view.next;
+        let is_shown = frame.side == StageSide::Shown && world.next_seq() == view.next;
         let row = |node: &'a ControlView| Row::new(node, is_shown.then(|| world.replica_log(node.id)).flatten());
         let rows: Vec<_> = view.control.iter().map(row).collect();
         let mut logs = Self {
@@ -88,7 +88,7 @@ impl<'a> Logs<'a> {
         let terms: Vec<_> = self.rows.iter().filter_map(|row| row.term(index)).collect();
         let count = |term: &Term| (*term, terms.iter().filter(|other| *other == term).count());
         let (term, count) = terms.iter().map(count).max_by_key(|(term, count)| (*count, *term))?;
-        Some((term, count + self.rows.iter().filter(|row| index <= row.base).count()))
+        Some((term, count + self.rows.iter().filter(|row| index <= row.snapshot_index).count()))
     }
 
     fn conflict(&self, place: usize) -> Option<u64> {
@@ -126,9 +126,20 @@ impl<'a> Row<'a> {
     fn new(node: &'a ControlView, log: Option<ReplicaLog<'a>>) -> Self {
         let (replica, last) = (&node.replica, node.replica.last_index.0);
         let (confirmed, durable) = log.as_ref().map_or((last, last), |log| (log.confirmed().0, log.durable().0));
-        let (base, commit) = (replica.first_index.0.saturating_sub(1), replica.commit_index.0);
+        let (snapshot_index, commit) = (replica.first_index.0.saturating_sub(1), replica.commit_index.0);
         let durable = durable.min(confirmed);
-        Self { node, log, base, last, commit, confirmed, durable, once_confirmed: 0, conflict: None, repaired: None }
+        Self {
+            node,
+            log,
+            snapshot_index,
+            last,
+            commit,
+            confirmed,
+            durable,
+            once_confirmed: 0,
+            conflict: None,
+            repaired: None,
+        }
     }
 
     pub fn is_down(&self) -> bool {
@@ -138,7 +149,7 @@ impl<'a> Row<'a> {
     /// The term of an entry in memory, or on the disk while the node is down.
     pub fn term(&self, index: u64) -> Option<Term> {
         let term = match &self.log {
-            _ if index <= self.base || index > self.last => None,
+            _ if index <= self.snapshot_index || index > self.last => None,
             Some(log) if self.is_down() => log.term_on_disk(Index(index)),
             Some(log) => log.term_in_memory(Index(index)),
             None => self.node.replica.log_terms.iter().rev().nth((self.last - index) as usize).copied(),
@@ -148,7 +159,7 @@ impl<'a> Row<'a> {
 
     pub fn term_on_disk(&self, index: u64) -> Option<Term> {
         let Some(log) = &self.log else { return self.term(index) };
-        log.term_on_disk(Index(index)).filter(|term| *term != Term(0) && index > self.base)
+        log.term_on_disk(Index(index)).filter(|term| *term != Term(0) && index > self.snapshot_index)
     }
 }
 

@@ -4,9 +4,9 @@ use super::cell::{self, Store};
 use super::grid::Table;
 use super::model::Row;
 use super::words;
-use crate::parts::{centred_label, label, name, small, width};
+use crate::parts::{centred_label, label, name_style, small_style, text_width};
 use crate::subject::ClickAction;
-use crate::subject::canvas::{button, item};
+use crate::subject::canvas::{button, keyed_group};
 use crate::text::Text;
 use switchyard::consensus::{Flow, Role};
 use switchyard_diagram::svg::{Area, Colour, Font, Style, SvgBuilder, TextStyle};
@@ -67,7 +67,7 @@ fn draw_node_label(pen: &mut SvgBuilder, table: &Table, row: &Row, room: Area) {
         pen.moved(x, y - radius - 1.0, (radius / 20.0).max(0.6), draw);
     }
     let (term, on) = (
-        words.label(node.replica.current_term),
+        words.term_label(node.replica.current_term),
         TextStyle::new(if is_large { 17.0 } else { 12.0 }, Colour::OnTerm).bold(),
     );
     centred_label(pen, Area::around((x, y + if is_large { 7.0 } else { 0.0 }), 2.0 * radius + 2.0, 20.0), on, &[&term]);
@@ -79,14 +79,14 @@ fn draw_node_label(pen: &mut SvgBuilder, table: &Table, row: &Row, room: Area) {
             &[&words.translate(Text::LogsTerm)],
         );
     }
-    let (role, left) = (words::role(words, row), 2.0 * x + if canvas.is_narrow() { 3.0 } else { 8.0 });
-    let kind = if row.is_down() { TextStyle::new(12.0, Colour::Bad).bold() } else { small() };
+    let (role, left) = (words::role_label(words, row), 2.0 * x + if canvas.is_narrow() { 3.0 } else { 8.0 });
+    let kind = if row.is_down() { TextStyle::new(12.0, Colour::Bad).bold() } else { small_style() };
     if canvas.is_narrow() || room.height < 28.0 {
         let own = TextStyle::new(13.0, if row.is_down() { Colour::Bad } else { Colour::Text }).bold();
         label(pen, (left, y + 4.5), own, 28.0, &node.name);
         label(pen, (left + 28.0, y + 4.5), kind, room.width - left - if table.is_split { 90.0 } else { 32.0 }, role);
     } else {
-        label(pen, (left, y - 2.0), name(), 88.0, &node.name);
+        label(pen, (left, y - 2.0), name_style(), 88.0, &node.name);
         label(pen, (left, y + 13.0), kind, 92.0, role);
     }
 }
@@ -95,23 +95,23 @@ fn draw_node_label(pen: &mut SvgBuilder, table: &Table, row: &Row, room: Area) {
 fn marks(pen: &mut SvgBuilder, table: &Table, row: &Row, strips: Area, below: f64) {
     let (canvas, y, mut taken) = (table.canvas, strips.bottom() + 13.0, Area::default());
     if !row.is_down() {
-        let (x, kind) = (table.edge(row.commit), TextStyle::new(12.0, Colour::Text).bold());
+        let (x, kind) = (table.x_after(row.commit), TextStyle::new(12.0, Colour::Text).bold());
         let text = canvas.fill(Text::LogsCommit, &[&row.commit.to_string()]);
-        let across = width(kind, &text);
+        let across = text_width(kind, &text);
         let left = if x - across - 5.0 >= strips.x { -across - 5.0 } else { 5.0 };
         taken = Area::new(x + left, y, across, 1.0);
-        item(pen, &format!("commit-{}", row.node.id.0), (x, strips.y), |pen| {
+        keyed_group(pen, &format!("commit-{}", row.node.id.0), (x, strips.y), |pen| {
             pen.line([0.0, -1.0, 0.0, strips.height + (below - 2.0).max(0.0)], Style::line(Colour::Text, 2.5));
             label(pen, (left, y - strips.y), kind, if below > 0.0 { strips.right() - taken.x } else { 0.0 }, &text);
         });
     }
     let Some(peer) = table.logs.peer(row).filter(|peer| peer.flow == Flow::Probe && !row.is_down()) else { return };
-    let (x, kind) = (table.edge(peer.next_index.0.saturating_sub(1)), TextStyle::new(12.0, Colour::Accent).bold());
+    let (x, kind) = (table.x_after(peer.next_index.0.saturating_sub(1)), TextStyle::new(12.0, Colour::Accent).bold());
     let text = canvas.fill(Text::LogsNext, &[&peer.next_index.to_string()]);
-    let across = width(kind, &text);
+    let across = text_width(kind, &text);
     let left = if x + across + 9.0 <= strips.right() { 9.0 } else { -across - 9.0 };
     let foot = if taken.meets(Area::new(x - 6.0, y, 12.0, 1.0)) { 3.0 } else { 0.6 * below + 3.0 };
-    item(pen, &format!("next-{}", row.node.id.0), (x, strips.bottom()), |pen| {
+    keyed_group(pen, &format!("next-{}", row.node.id.0), (x, strips.bottom()), |pen| {
         pen.polyline(&[(-6.0, foot), (0.0, -4.0), (6.0, foot)], Style::fill(Colour::Accent));
         if below > 0.0 && x + left > 0.0 && !taken.meets(Area::new(x + left - 4.0, y, across + 8.0, 1.0)) {
             pen.text(left, 13.0, kind, &text);

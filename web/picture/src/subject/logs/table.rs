@@ -4,7 +4,7 @@ use super::columns;
 use super::grid::Table;
 use super::model::Logs;
 use super::{row, words};
-use crate::parts::{centred_label, label, small, width};
+use crate::parts::{centred_label, label, small_style, text_width};
 use crate::subject::Canvas;
 use crate::text::Text;
 use crate::wording::vocabulary::Vocabulary;
@@ -37,8 +37,11 @@ pub fn draw(pen: &mut SvgBuilder, canvas: &Canvas) -> f64 {
     };
     let right = if area.width >= 900.0 { 0.17 * area.width + 30.0 } else { 2.0 };
     let cells = Area::new(left, HEAD, area.width - left - right, each * count);
-    let least =
-        (width(small().bold(), &logs.last_index.to_string()) + 8.0).max(if area.width >= 900.0 { 44.0 } else { 24.0 });
+    let least = (text_width(small_style().bold(), &logs.last_index.to_string()) + 8.0).max(if area.width >= 900.0 {
+        44.0
+    } else {
+        24.0
+    });
     let most = ((cells.width / least) as usize).min(200 / count as usize).clamp(3, 18);
     let vocabulary = Vocabulary::of(&canvas.frame.view, canvas.lang);
     let table = Table { canvas, logs: &logs, vocabulary, columns: columns::of(&logs, most), cells, is_split };
@@ -59,26 +62,26 @@ impl Table<'_> {
     fn head(&self, pen: &mut SvgBuilder) {
         let (canvas, mut hint_end) = (self.canvas, self.canvas.area.width);
         if let Some((first, last)) = self.logs.violation_range {
-            let (from, to) = (self.edge(first - 1), self.edge(last));
+            let (from, to) = (self.x_after(first - 1), self.x_after(last));
             pen.rect([from, 0.0, to - from, self.cells.bottom()], 8.0, Style::fill(Colour::Bad).fill_opacity(0.11));
             let text = if self.logs.is_lost { Text::LogsLost } else { Text::LogsViolated };
             let (text, kind) = (
-                canvas.fill(text, &[&words::range(canvas.lang, first, last)]),
+                canvas.fill(text, &[&words::range_label(canvas.lang, first, last)]),
                 TextStyle::new(13.0, Colour::Bad).bold(),
             );
-            let across = width(kind, &text);
+            let across = text_width(kind, &text);
             hint_end = ((from + to - across) / 2.0).min(canvas.area.width - across).max(0.0);
             label(pen, (hint_end, 14.0), kind, canvas.area.width, &text);
         }
         let (hint, x) =
             (self.vocabulary.translate(Text::LogsHint), if canvas.is_narrow() { 0.0 } else { self.cells.x + 2.0 });
-        if x + width(small(), &hint) + 8.0 < hint_end {
-            pen.text(x, 13.0, small(), &hint);
+        if x + text_width(small_style(), &hint) + 8.0 < hint_end {
+            pen.text(x, 13.0, small_style(), &hint);
         }
-        pen.text(self.cells.x - 8.0, 31.0, small().end(), canvas.translate(Text::LogsIndex));
+        pen.text(self.cells.x - 8.0, 31.0, small_style().end(), canvas.translate(Text::LogsIndex));
         for (place, (first, last)) in self.columns.iter().enumerate() {
             let is_violated = self.logs.violation_range.is_some_and(|(from, to)| (from..=to).contains(first));
-            let kind = if is_violated { TextStyle::new(12.0, Colour::Bad).bold() } else { small() };
+            let kind = if is_violated { TextStyle::new(12.0, Colour::Bad).bold() } else { small_style() };
             let room = self.cell_area(Area { y: 18.0, height: 18.0, ..self.cells }, place);
             centred_label(pen, room, kind, &[&if first == last { first.to_string() } else { "…".to_owned() }]);
         }
@@ -87,13 +90,13 @@ impl Table<'_> {
     /// How many logs have each entry: bold where that is a majority.
     fn copies(&self, pen: &mut SvgBuilder) {
         let (strip, all) = (Area { y: self.cells.bottom() + 2.0, height: 22.0, ..self.cells }, self.logs.rows.len());
-        pen.text(strip.x - 8.0, strip.y + 15.0, small().end(), self.canvas.translate(Text::LogsCopies));
+        pen.text(strip.x - 8.0, strip.y + 15.0, small_style().end(), self.canvas.translate(Text::LogsCopies));
         for (place, (index, _)) in self.columns.iter().enumerate().filter(|(_, (first, last))| first == last) {
             let Some((term, count)) = self.logs.copies(*index) else { continue };
             let kind = if 2 * count > all {
                 TextStyle::new(13.0, Colour::term(self.vocabulary.ordinal(term))).bold()
             } else {
-                small()
+                small_style()
             };
             centred_label(pen, self.cell_area(strip, place), kind, &[&format!("{count}/{all}"), &count.to_string()]);
         }
@@ -110,7 +113,7 @@ impl Table<'_> {
             let (row, text, mut end) = (self.row(place), canvas.translate(Text::LogsCut), canvas.area.width);
             if end >= 900.0 && row.height > 70.0 {
                 pen.text(end, row.bottom() + 4.0, kind.end(), text);
-                end -= width(kind, text) + 8.0;
+                end -= text_width(kind, text) + 8.0;
             }
             pen.line([0.0, row.bottom(), end, row.bottom()], Style::line(Colour::Bad, 2.0).dash("9 6"));
         }
@@ -132,7 +135,7 @@ impl Table<'_> {
                 }
                 _ => continue,
             };
-            let Some(x) = index.map(|index| self.edge(index.saturating_sub(1))) else { continue };
+            let Some(x) = index.map(|index| self.x_after(index.saturating_sub(1))) else { continue };
             let done = view.now.since(message.sent).0 as f64 / message.due.since(message.sent).0.max(1) as f64;
             let [start, end] = [from, to].map(|id| self.row(id.index()).middle().1);
             let y = start + (end - start) * done.clamp(0.05, 1.0);

@@ -1,7 +1,7 @@
 //! The caption and the description of the logs.
 
 use super::model::{LOOK_BACK, Logs, Row};
-use crate::frame::{Frame, Side};
+use crate::frame::{Frame, StageSide};
 use crate::numbers::format_bytes;
 use crate::text::{Lang, Text, unfinished_sentence};
 use crate::wording::caption::StageCaption;
@@ -37,7 +37,7 @@ pub fn caption(frame: &Frame, lang: Lang) -> StageCaption {
     };
     let more = noted(Colour::Bad).or_else(|| noted(Colour::Good)).or_else(|| noted(Colour::Text));
     if view.over {
-        let unfinished = (frame.side == Side::Shown).then(|| session.world().progress().unfinished).flatten();
+        let unfinished = (frame.side == StageSide::Shown).then(|| session.world().progress().unfinished).flatten();
         let more = unfinished.map(|unfinished| unfinished_sentence(lang, &unfinished)).or(more);
         return StageCaption { text: counted(Text::LogsEnd), detail: more.unwrap_or_default() };
     }
@@ -58,7 +58,7 @@ pub fn describe(frame: &Frame, lang: Lang) -> Vec<String> {
     let row = |row: &Row| {
         let [last, durable, commit] = [row.last, row.durable, row.commit].map(|index| index.to_string());
         let note = note(frame, lang, &logs, row).1;
-        lang.fill(Text::LogsRow, &[&row.node.name, role(words, row), &last, &durable, &commit, &note])
+        lang.fill(Text::LogsRow, &[&row.node.name, role_label(words, row), &last, &durable, &commit, &note])
     };
     violation(frame, lang, &logs).map(|story| story.text).into_iter().chain(logs.rows.iter().map(row)).collect()
 }
@@ -67,7 +67,8 @@ fn violation(frame: &Frame, lang: Lang, logs: &Logs) -> Option<StageCaption> {
     let (broken, words) = (frame.view.broken?, Vocabulary::of(&frame.view, lang));
     let what = match logs.violation_range {
         Some((first, last)) if logs.is_lost && first < last => {
-            let values = [frame.replica_name(broken.replica), words.label(broken.term), range(lang, first, last)];
+            let values =
+                [frame.replica_name(broken.replica), words.term_label(broken.term), range_label(lang, first, last)];
             words.fill(Text::LogsSaysLost, &[&values[0], &values[1], &values[2]])
         }
         _ => describe_violation(frame, lang, &broken),
@@ -120,15 +121,15 @@ fn weight(event: &Event) -> u8 {
     }
 }
 
-pub fn role(words: Vocabulary, row: &Row) -> &'static str {
+pub fn role_label(words: Vocabulary, row: &Row) -> &'static str {
     match row.node.health {
         Health::Crashed => words.lang.translate(Text::Crashed),
         Health::Paused => words.lang.translate(Text::Paused),
-        _ => words.role(row.node),
+        _ => words.role_label(row.node),
     }
 }
 
-pub fn range(lang: Lang, first: u64, last: u64) -> String {
+pub fn range_label(lang: Lang, first: u64, last: u64) -> String {
     if first < last { lang.fill(Text::LogsRange, &[&first.to_string(), &last.to_string()]) } else { last.to_string() }
 }
 
@@ -139,7 +140,7 @@ pub fn note(frame: &Frame, lang: Lang, logs: &Logs, row: &Row) -> (Colour, Strin
         Some(index) => Some(one(if node.repairing { Text::LogsRepairing } else { Text::LogsCorrupt }, index.0)),
         None if node.disk_forgot > 0 => Some(one(Text::LogsForgot, node.disk_forgot.into())),
         None if row.durable < row.confirmed => {
-            Some(lang.fill(Text::LogsCached, &[&range(lang, row.durable + 1, row.confirmed)]))
+            Some(lang.fill(Text::LogsCached, &[&range_label(lang, row.durable + 1, row.confirmed)]))
         }
         None if node.disk_misread > 0 => Some(one(Text::LogsMisread, 0)),
         None if node.disk_truncated > 0 => Some(one(Text::LogsTruncated, node.disk_truncated)),
@@ -151,7 +152,7 @@ pub fn note(frame: &Frame, lang: Lang, logs: &Logs, row: &Row) -> (Colour, Strin
     match (harm, logs.peer(row).map(|peer| peer.flow), row.conflict, leader, row.repaired) {
         (Some(harm), ..) => (Colour::Bad, harm),
         (_, Some(Flow::Snapshot { received, bytes: all }), .., Some(leader), _)
-            if !row.is_down() && row.last < leader.base =>
+            if !row.is_down() && row.last < leader.snapshot_index =>
         {
             (
                 Colour::Good,
@@ -159,7 +160,7 @@ pub fn note(frame: &Frame, lang: Lang, logs: &Logs, row: &Row) -> (Colour, Strin
             )
         }
         (_, _, Some(first), ..) => (Colour::Text, one(Text::LogsConflict, first)),
-        (.., Some(leader), _) if row.last + usual < leader.base => {
+        (.., Some(leader), _) if row.last + usual < leader.snapshot_index => {
             (Colour::Text, one(Text::LogsNeedsSnapshot, row.last + 1))
         }
         (.., Some(leader), _) if row.last + usual < leader.last => (Colour::Text, one(Text::LogsBehind, row.last + 1)),

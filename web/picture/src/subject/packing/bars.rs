@@ -2,8 +2,8 @@
 
 use super::model::{EPSILON, Model, Topic, job_colour, tenant_colour};
 use crate::numbers::{format_percent, format_seconds, format_trimmed};
-use crate::parts::{card, heading, headline_metric, label, small, width};
-use crate::subject::canvas::item;
+use crate::parts::{card, heading_style, headline_metric, label, small_style, text_width};
+use crate::subject::canvas::keyed_group;
 use crate::text::{Lang, Text};
 use switchyard::view::{BatchJobView, BatchQueueView, BatchStatus, ClassView};
 use switchyard_diagram::svg::{Area, Colour, Style, SvgBuilder, TextStyle};
@@ -110,7 +110,7 @@ fn tenants(model: &Model) -> Vec<Row> {
         let fraction = shares.into_iter().fold(0.0, f64::max);
         let note = match model.has_memory {
             true => lang.fill(Text::PackingBoth, &[&format_percent(shares[0]), &format_percent(shares[1])]),
-            false => super::model::processors(lang, held[0]),
+            false => super::model::format_processors(lang, held[0]),
         };
         let name =
             if place == 0 { lang.translate(Text::PackingNoTenant).to_owned() } else { model.translate_name(name) };
@@ -140,9 +140,9 @@ pub fn draw(pen: &mut SvgBuilder, bars: &Bars, area: Area) {
     let shown = bars.rows.len().min(((body.height + 1.0) / 16.0) as usize);
     let more = bars.lang.fill(Text::PictureMore, &[&(bars.rows.len() - shown).to_string()]);
     let key = if shown < bars.rows.len() { &more } else { bars.legend };
-    label(pen, (head.x, head.y + 12.0), heading(), head.width, bars.title);
-    if width(heading(), bars.title) + width(small(), key) + 6.0 <= head.width {
-        pen.text(head.right(), head.y + 12.0, small().end(), key);
+    label(pen, (head.x, head.y + 12.0), heading_style(), head.width, bars.title);
+    if text_width(heading_style(), bars.title) + text_width(small_style(), key) + 6.0 <= head.width {
+        pen.text(head.right(), head.y + 12.0, small_style().end(), key);
     }
     let each = (body.height / shown.max(1) as f64).min(90.0);
     let rest = body.split_top(each * shown as f64, 8.0).1;
@@ -157,7 +157,7 @@ pub fn draw(pen: &mut SvgBuilder, bars: &Bars, area: Area) {
     }
     for (place, row) in bars.rows[..shown].iter().enumerate() {
         let cell = Area::new(0.0, 0.0, body.width, each);
-        item(pen, &format!("bar-{place}"), (body.x, body.y + each * place as f64), |pen| match each < 36.0 {
+        keyed_group(pen, &format!("bar-{place}"), (body.x, body.y + each * place as f64), |pen| match each < 36.0 {
             true => draw_line(pen, row, cell),
             false => draw_row(pen, row, cell),
         });
@@ -178,11 +178,11 @@ fn draw_row(pen: &mut SvgBuilder, row: &Row, cell: Area) {
     let (size, thick) = if cell.height >= 74.0 { (22.0, 16.0) } else { (14.0, 9.0) };
     let (value, y) = (TextStyle::new(size, Colour::Text).bold().end(), size + 3.0);
     label(pen, (cell.width, y), value, 0.6 * cell.width, &row.value);
-    let room = cell.width - width(value, &row.value).min(0.6 * cell.width) - 6.0;
+    let room = cell.width - text_width(value, &row.value).min(0.6 * cell.width) - 6.0;
     label(pen, (0.0, y), TextStyle::new(14.0, Colour::Text).bold(), room, &row.name);
     draw_bar(pen, row, Area::new(0.0, y + 7.0, cell.width, thick));
     if cell.height >= 52.0 {
-        label(pen, (0.0, y + thick + 23.0), small(), cell.width, &row.note);
+        label(pen, (0.0, y + thick + 23.0), small_style(), cell.width, &row.note);
     }
 }
 

@@ -5,8 +5,8 @@
 
 use super::model::{EPSILON, Model, fits, job_colour};
 use crate::numbers::{format_percent, format_trimmed};
-use crate::parts::{centred_label, heading, label, pending_style, small, width};
-use crate::subject::canvas::{ClickAction, button, item};
+use crate::parts::{centred_label, heading_style, label, pending_style, small_style, text_width};
+use crate::subject::canvas::{ClickAction, button, keyed_group};
 use crate::text::Text;
 use switchyard::view::{Health, TaskView, WorkerView};
 use switchyard_diagram::svg::{Area, Colour, Style, SvgBuilder, TextStyle};
@@ -24,19 +24,20 @@ pub fn blocks_area(area: Area) -> Area {
 }
 
 pub fn draw(pen: &mut SvgBuilder, model: &Model, area: Area) {
-    let (axis, room) =
-        blocks_area(area).split_left(width(small(), &format_trimmed(model.largest(0), 1)).min(50.0) + 10.0, 0.0);
+    let (axis, room) = blocks_area(area)
+        .split_left(text_width(small_style(), &format_trimmed(model.largest_capacity(0), 1)).min(50.0) + 10.0, 0.0);
     let shown = &model.nodes[..model.nodes.len().min(BINS_MAX).min((room.width / SLOT_WIDTH_MIN) as usize)];
     draw_heading(pen, model, area, model.nodes.len() - shown.len());
-    draw_axis(pen, model.largest(0), axis);
-    let memory = |node: &WorkerView| if model.has_memory { node.capacity[1] / model.largest(1) } else { 1.0 };
+    draw_axis(pen, model.largest_capacity(0), axis);
+    let memory = |node: &WorkerView| if model.has_memory { node.capacity[1] / model.largest_capacity(1) } else { 1.0 };
     // A small node needs room for its name too.
     let least = if room.width < 400.0 { 0.8 } else { 0.4 };
     let whole = room.width / shown.iter().map(|node| memory(node).max(least)).sum::<f64>().max(1.0);
     let (gap, misfit, mut x) = ((0.14 * whole).min(28.0), model.blocked_task(), room.x);
     let mut bins = Vec::new();
     for node in shown {
-        let (slot, height) = (whole * memory(node).max(least), room.height * node.capacity[0] / model.largest(0));
+        let (slot, height) =
+            (whole * memory(node).max(least), room.height * node.capacity[0] / model.largest_capacity(0));
         let across = ((whole - gap) * memory(node)).min(slot - 4.0).max(4.0);
         let inner = Area::new(x + (slot - across) / 2.0, room.bottom() - height, across, height);
         let bin = Bin { model, node, area: inner };
@@ -62,12 +63,12 @@ pub fn draw(pen: &mut SvgBuilder, model: &Model, area: Area) {
 
 fn draw_heading(pen: &mut SvgBuilder, model: &Model, area: Area, left_out: usize) {
     let more = if left_out > 0 { model.lang.fill(Text::PictureMore, &[&left_out.to_string()]) } else { String::new() };
-    pen.text(area.right(), area.y + 12.0, small().end(), &more);
-    let (room, axes) = (area.width - width(small(), &more) - 4.0, model.lang.translate(Text::PackingAxes));
-    let axes = if width(heading(), axes) <= room { axes } else { model.lang.translate(Text::PackingWidth) };
+    pen.text(area.right(), area.y + 12.0, small_style().end(), &more);
+    let (room, axes) = (area.width - text_width(small_style(), &more) - 4.0, model.lang.translate(Text::PackingAxes));
+    let axes = if text_width(heading_style(), axes) <= room { axes } else { model.lang.translate(Text::PackingWidth) };
 
     let title = if model.has_memory { axes } else { model.lang.translate(Text::PackingProcessors) };
-    label(pen, (area.x, area.y + 12.0), heading(), room, title);
+    label(pen, (area.x, area.y + 12.0), heading_style(), room, title);
 }
 
 fn draw_axis(pen: &mut SvgBuilder, top: f64, area: Area) {
@@ -77,7 +78,7 @@ fn draw_axis(pen: &mut SvgBuilder, top: f64, area: Area) {
         let (part, right) = (step as f64 / steps as f64, area.right());
         let y = area.bottom() - area.height * part;
         pen.line([right - 5.0, y, right - 1.0, y], Style::line(Colour::Strong, 1.0));
-        label(pen, (right - 8.0, y + 3.0), small().end(), area.width - 8.0, &format_trimmed(top * part, 1));
+        label(pen, (right - 8.0, y + 3.0), small_style().end(), area.width - 8.0, &format_trimmed(top * part, 1));
     }
 }
 
@@ -124,7 +125,7 @@ impl Bin<'_> {
         let (first, second) = area.split_top(15.0, 1.0);
         let free = format!("{} · {}", node.name, lang.fill(Text::PackingFree, &[&format_trimmed(self.free()[0], 1)]));
         let kind = TextStyle::new(if area.width < 60.0 { 11.0 } else { 13.0 }, Colour::Text).bold();
-        match width(kind, &free) + 8.0 <= area.width {
+        match text_width(kind, &free) + 8.0 <= area.width {
             true => centred_label(pen, first, kind, &[&free]),
             false => label(pen, (first.middle().0, first.y + 12.0), kind.middle(), area.width, &node.name),
         }
@@ -141,8 +142,8 @@ impl Bin<'_> {
         let [busy, bare] =
             [Text::PackingBusy, Text::PackingPercent].map(|it| lang.fill(it, &[&format_percent(node.utilisation)]));
         match own.is_empty() {
-            true => centred_label(pen, second, small(), &[&busy, &bare]),
-            false => centred_label(pen, second, small(), &[&format!("{own} · {busy}"), &own]),
+            true => centred_label(pen, second, small_style(), &[&busy, &bare]),
+            false => centred_label(pen, second, small_style(), &[&format!("{own} · {busy}"), &own]),
         }
     }
 
@@ -165,7 +166,7 @@ impl Bin<'_> {
             if place.y < self.area.y - 0.5 {
                 break;
             }
-            item(pen, &key, (self.area.x, place.y), |pen| {
+            keyed_group(pen, &key, (self.area.x, place.y), |pen| {
                 let block = Area { x: place.x - self.area.x, y: 0.0, ..place };
                 if key.starts_with("held") {
                     self.draw_held(pen, block, colour, &name)
@@ -192,7 +193,7 @@ impl Bin<'_> {
         }
         pen.rect(block.inset(margin, margin), 3.0, Style::fill(colour));
         let large = TextStyle::new(14.0, Colour::OnClass).bold();
-        let is_large = block.height >= 40.0 && width(large, name) + 16.0 <= block.width;
+        let is_large = block.height >= 40.0 && text_width(large, name) + 16.0 <= block.width;
         centred_label(pen, block, if is_large { large } else { TextStyle { size: 11.0, ..large } }, &[name]);
     }
 
@@ -214,8 +215,9 @@ impl Bin<'_> {
         let (free, amount) = (self.draw_hatching(pen), format_trimmed(self.free()[0], 1));
         let kind = TextStyle::new(12.0, Colour::Text).bold();
         let texts = [self.model.lang.fill(Text::PackingStranded, &[&amount]), amount];
-        if let Some(text) = texts.iter().find(|text| width(kind, text) + 8.0 <= free.width && free.height >= 15.0) {
-            pen.rect(Area::around(free.middle(), width(kind, text) + 8.0, 15.0), 3.0, Style::fill(Colour::Panel));
+        if let Some(text) = texts.iter().find(|text| text_width(kind, text) + 8.0 <= free.width && free.height >= 15.0)
+        {
+            pen.rect(Area::around(free.middle(), text_width(kind, text) + 8.0, 15.0), 3.0, Style::fill(Colour::Panel));
             centred_label(pen, free, kind, &[text]);
         }
     }
@@ -227,7 +229,7 @@ impl Bin<'_> {
         let (top, right) = (whole.y.max(room.y), whole.right().min(self.area.right() + gap / 2.0));
         let block = Area::new(0.0, 0.0, right - whole.x, whole.bottom() - top);
         let lang = self.model.lang;
-        item(pen, &format!("misfit-{}", task.id.0), (whole.x, top), |pen| {
+        keyed_group(pen, &format!("misfit-{}", task.id.0), (whole.x, top), |pen| {
             button(pen, ClickAction::Task(task.id), &task.name, |pen| {
                 pen.rect(
                     block.inset(1.0, 1.0),
@@ -245,9 +247,9 @@ impl Bin<'_> {
 /// A name, and a note below it where both fit.
 pub fn two_lines(pen: &mut SvgBuilder, area: Area, colour: Colour, [name, note]: [&str; 2]) {
     let large = TextStyle::new(18.0, colour).bold();
-    let is_large = area.height >= 60.0 && width(large, name) + 32.0 <= area.width;
+    let is_large = area.height >= 60.0 && text_width(large, name) + 32.0 <= area.width;
     let kind = if is_large { large } else { TextStyle { size: 11.0, ..large } };
-    if area.height < 44.0 || width(small(), note) + 4.0 > area.width {
+    if area.height < 44.0 || text_width(small_style(), note) + 4.0 > area.width {
         return centred_label(pen, area, kind, &[name]);
     }
     let (x, y) = area.middle();
@@ -259,17 +261,21 @@ pub fn two_lines(pen: &mut SvgBuilder, area: Area, colour: Colour, [name, note]:
 pub fn draw_queue(pen: &mut SvgBuilder, model: &Model, area: Area) {
     let (queue, room) = (&model.frame.view.central, blocks_area(area));
     let title = model.lang.fill(Text::PackingWaiting, &[&queue.length.to_string()]);
-    let kind = if width(heading(), &title) <= area.width { heading() } else { TextStyle::new(11.0, Colour::Soft) };
+    let kind = if text_width(heading_style(), &title) <= area.width {
+        heading_style()
+    } else {
+        TextStyle::new(11.0, Colour::Soft)
+    };
     label(pen, (area.x, area.y + 12.0), kind, area.width, &title);
     pen.line([room.x, room.bottom() + 1.5, room.right() - 6.0, room.bottom() + 1.5], Style::line(Colour::Strong, 1.5));
     if queue.length == 0 {
         pen.rect(Area { width: room.width - 6.0, ..room }.inset(0.5, 2.0), 6.0, pending_style().opacity(0.5));
-        return centred_label(pen, room, small(), &[model.lang.translate(Text::PackingNobody)]);
+        return centred_label(pen, room, small_style(), &[model.lang.translate(Text::PackingNobody)]);
     }
     let columns = ((room.width / 70.0) as usize).clamp(1, 6);
     let (mut column, mut used, mut drawn) = (0, 0.0, 0);
     for task in &queue.tasks {
-        let height = (room.height * task.demand[0] / model.largest(0)).clamp(1.0, room.height);
+        let height = (room.height * task.demand[0] / model.largest_capacity(0)).clamp(1.0, room.height);
         if used + height > room.height + 0.5 {
             (column, used) = (column + 1, 0.0);
         }
@@ -279,7 +285,7 @@ pub fn draw_queue(pen: &mut SvgBuilder, model: &Model, area: Area) {
         (used, drawn) = (used + height, drawn + 1);
         let cell = Area { width: room.width - 6.0, ..room }.cell(columns - 1 - column, [columns, 1], 4.0);
         let (colour, block) = (model.colour(task.id, task.class), Area::new(0.0, 0.0, cell.width, height));
-        item(pen, &format!("waiting-{}", task.id.0), (cell.x, room.bottom() - used), |pen| {
+        keyed_group(pen, &format!("waiting-{}", task.id.0), (cell.x, room.bottom() - used), |pen| {
             pen.rect(
                 block.inset(1.0, (height / 8.0).min(1.5)),
                 3.0,
@@ -291,6 +297,6 @@ pub fn draw_queue(pen: &mut SvgBuilder, model: &Model, area: Area) {
     }
     if drawn < queue.length {
         let more = model.lang.fill(Text::PictureMore, &[&(queue.length - drawn).to_string()]);
-        label(pen, (area.x, room.bottom() + 15.0), small(), area.width, &more);
+        label(pen, (area.x, room.bottom() + 15.0), small_style(), area.width, &more);
     }
 }

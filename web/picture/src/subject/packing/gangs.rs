@@ -3,9 +3,9 @@
 use super::model::{Model, job_colour};
 use super::{bars, bins};
 use crate::numbers::format_trimmed;
-use crate::parts::{GAP, arrow, centred_label, label, name, pill, small, width};
+use crate::parts::{GAP, arrow, centred_label, label, name_style, pill, small_style, text_width};
 use crate::subject::Canvas;
-use crate::subject::canvas::item;
+use crate::subject::canvas::keyed_group;
 use crate::text::Text;
 use switchyard::order::Sort as _;
 use switchyard::scenario::BatchJob;
@@ -35,13 +35,13 @@ pub fn draw(pen: &mut SvgBuilder, model: &Model, canvas: &Canvas) {
         (row.inset(side + 2.0 * GAP, 0.0), [card(row.x), card(row.right() - side)])
     };
     bins::draw(pen, model, middle);
-    let unit = bins::blocks_area(middle).height / model.largest(0);
+    let unit = bins::blocks_area(middle).height / model.largest_capacity(0);
     for (place, gang) in gangs.iter().enumerate() {
         let Area { x, y, width, height } = cards[place];
         let card = Area::new(0.0, 0.0, width, height);
-        item(pen, &format!("gang-{}", gang.job), (x, y), |pen| draw_card(pen, model, gang, card, unit));
+        keyed_group(pen, &format!("gang-{}", gang.job), (x, y), |pen| draw_card(pen, model, gang, card, unit));
         let Some(other) = gangs.get(1 - place).filter(|other| gang.is_waiting && other.held > 0) else { continue };
-        item(pen, &format!("waits-{}-{}", gang.job, other.job), (0.0, 0.0), |pen| {
+        keyed_group(pen, &format!("waits-{}-{}", gang.job, other.job), (0.0, 0.0), |pen| {
             if has_arcs {
                 draw_arc(pen, model, [gang, other], [cards[place], cards[1 - place]]);
             } else if canvas.is_narrow() {
@@ -91,11 +91,11 @@ fn draw_card(pen: &mut SvgBuilder, model: &Model, gang: &Gang, area: Area, unit:
         area.inset(if is_roomy { 18.0 } else { 9.0 }, if is_roomy { 16.0 } else { 7.0 }).split_top(20.0, 4.0);
     let (status, kind) = match gang.is_waiting {
         true => (lang.translate(Text::PackingBlocked).to_owned(), TextStyle::new(12.0, Colour::Bad).bold().end()),
-        false => (Font::plain(12.0).cut(&bars::status(lang, job), 0.6 * head.width), small().end()),
+        false => (Font::plain(12.0).cut(&bars::status(lang, job), 0.6 * head.width), small_style().end()),
     };
     pen.text(head.right(), head.y + 15.0, kind, &status);
-    let title = TextStyle { colour, size: if is_roomy { 20.0 } else { 14.0 }, ..name() };
-    let room = head.width - width(kind, &status) - 4.0;
+    let title = TextStyle { colour, size: if is_roomy { 20.0 } else { 14.0 }, ..name_style() };
+    let room = head.width - text_width(kind, &status) - 4.0;
     label(pen, (head.x, head.y + 15.0), title, room, &lang.fill(Text::PackingJob, &[&model.job_name(gang.job)]));
     if area.height >= 130.0 {
         let rule = lang.fill(Text::PackingRule, &[&gang.members.to_string()]);

@@ -1,6 +1,6 @@
 //! The picture's model: allocations, reservations, and tasks that fit on no node.
 
-use crate::frame::{Frame, Side};
+use crate::frame::{Frame, StageSide};
 use crate::numbers::format_trimmed;
 use crate::text::{Lang, Text, class_name};
 use switchyard::clock::Time;
@@ -53,7 +53,7 @@ pub struct Reservation<'a> {
 
 impl<'a> Model<'a> {
     pub fn new(frame: &'a Frame, session: &'a Session, lang: Lang) -> Self {
-        let world = session.beside_world().filter(|_| frame.side == Side::Compared).unwrap_or(session.world());
+        let world = session.beside_world().filter(|_| frame.side == StageSide::Compared).unwrap_or(session.world());
         let (workers, gangs) = (&frame.view.workers, world.waiting_gangs());
         let mut free: Vec<_> = workers.iter().map(|node| subtract(node.capacity, node.used)).collect();
         for gang in &gangs {
@@ -85,7 +85,7 @@ impl<'a> Model<'a> {
     }
 
     /// The most of a resource that one node has; above 0.
-    pub fn largest(&self, resource: usize) -> f64 {
+    pub fn largest_capacity(&self, resource: usize) -> f64 {
         self.nodes.iter().map(|node| node.capacity[resource]).fold(EPSILON, f64::max)
     }
 
@@ -175,6 +175,6 @@ fn asks_for_memory(scenario: &Scenario) -> bool {
     asked.chain(stages.map(|stage| stage.memory)).any(|memory| memory > 0.0)
 }
 
-pub fn processors(lang: Lang, amount: f64) -> String {
+pub fn format_processors(lang: Lang, amount: f64) -> String {
     lang.fill(if amount == 1.0 { Text::PackingAmountOne } else { Text::PackingAmount }, &[&format_trimmed(amount, 2)])
 }

@@ -5,9 +5,9 @@
 
 use super::model::{EPSILON, Model};
 use crate::chart::Scale;
-use crate::frame::Side;
+use crate::frame::StageSide;
 use crate::numbers::format_trimmed;
-use crate::parts::{card, centred_label, heading, label, small, width};
+use crate::parts::{card, centred_label, heading_style, label, small_style, text_width};
 use crate::text::Text;
 use crate::ticks;
 use switchyard::clock::{Duration, Time};
@@ -42,8 +42,9 @@ pub fn draw(pen: &mut SvgBuilder, model: &Model, area: Area) {
     let (inner, now) = (card(pen, area).inset(-4.0, -4.0), model.frame.view.now);
     let (bars, workers) = (bars(model), &model.frame.view.workers);
     let top: f64 = workers.iter().map(|node| node.capacity[0]).sum();
-    let widest = workers.iter().map(|node| width(small(), &node.name)).fold(0.0, f64::max).min(0.15 * inner.width);
-    let left = 6.0 + if workers.len() == 1 { width(small(), &format_trimmed(top, 1)) } else { widest };
+    let widest =
+        workers.iter().map(|node| text_width(small_style(), &node.name)).fold(0.0, f64::max).min(0.15 * inner.width);
+    let left = 6.0 + if workers.len() == 1 { text_width(small_style(), &format_trimmed(top, 1)) } else { widest };
     let above = if model.prefers_schedule() { 36.0 } else { 22.0 };
     let plot = Area::new(inner.x + left, inner.y + above, inner.width - left, inner.height - above - 19.0);
     let scale = Scale { area: plot, span: time_window(model, &bars, plot.width), range: (0.0, top.max(EPSILON)) };
@@ -55,17 +56,22 @@ pub fn draw(pen: &mut SvgBuilder, model: &Model, area: Area) {
     let (x, word) = (scale.x(now), model.lang.translate(Text::PackingNow));
     pen.line([x, plot.y - 4.0, x, plot.bottom()], Style::line(Colour::Text, 1.5));
     if model.prefers_schedule() {
-        pen.text(x.min(inner.right() - width(small(), word) / 2.0), plot.y - 8.0, small().middle(), word);
+        pen.text(
+            x.min(inner.right() - text_width(small_style(), word) / 2.0),
+            plot.y - 8.0,
+            small_style().middle(),
+            word,
+        );
     }
     let title = model.lang.translate(Text::PackingOverTime);
-    label(pen, (inner.x, inner.y + 12.0), heading(), inner.width, title);
+    label(pen, (inner.x, inner.y + 12.0), heading_style(), inner.width, title);
     let key = match () {
         () if model.prefers_schedule() => model.lang.translate(Text::PackingPlanKey),
         () if visible.iter().any(|bar| bar.was_preempted) => model.lang.translate(Text::PackingPreemptedKey),
         () => "",
     };
-    if width(heading(), title) + width(small(), key) + 12.0 < inner.width {
-        pen.text(inner.right(), inner.y + 12.0, small().end(), key);
+    if text_width(heading_style(), title) + text_width(small_style(), key) + 12.0 < inner.width {
+        pen.text(inner.right(), inner.y + 12.0, small_style().end(), key);
     }
 }
 
@@ -110,7 +116,7 @@ pub fn bars(model: &Model) -> Vec<Bar> {
 
 /// Those that have begun. The session has none of the branch that it is compared with.
 fn spans<'a>(model: &Model<'a>) -> &'a [Span] {
-    let all = if model.frame.side == Side::Shown { model.session.spans() } else { &[] };
+    let all = if model.frame.side == StageSide::Shown { model.session.spans() } else { &[] };
     &all[..all.partition_point(|span| span.started < model.frame.view.next)]
 }
 
@@ -163,10 +169,10 @@ fn draw_axes(pen: &mut SvgBuilder, model: &Model, scale: Scale, left: f64) {
         below += node.capacity[0];
         pen.line([plot.x, top, plot.right(), top], Style::line(Colour::Strong, 1.0).opacity(0.5));
         if workers.len() == 1 {
-            pen.text(plot.x - 6.0, top + 8.0, small().end(), &format_trimmed(below, 1));
-            pen.text(plot.x - 6.0, bottom, small().end(), "0");
+            pen.text(plot.x - 6.0, top + 8.0, small_style().end(), &format_trimmed(below, 1));
+            pen.text(plot.x - 6.0, bottom, small_style().end(), "0");
         } else if bottom - top >= 11.0 {
-            label(pen, (plot.x - 6.0, (top + bottom) / 2.0 + 4.0), small().end(), left - 5.0, &node.name);
+            label(pen, (plot.x - 6.0, (top + bottom) / 2.0 + 4.0), small_style().end(), left - 5.0, &node.name);
         }
     }
 }

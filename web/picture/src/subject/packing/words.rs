@@ -1,7 +1,7 @@
 //! The caption and the description. A caption is the first of several that applies, and says what is drawn.
 
 use super::bars;
-use super::model::{EPSILON, Model, Topic, processors};
+use super::model::{EPSILON, Model, Topic, format_processors};
 use crate::frame::Frame;
 use crate::numbers::{format_duration, format_percent, format_seconds, format_trimmed};
 use crate::text::{Lang, Text, unfinished_sentence};
@@ -182,7 +182,7 @@ fn reservation(model: &Model) -> Option<String> {
                 .map_or_else(|| task.name.clone(), |job| model.job_name(job));
             lang.fill(Text::PackingBackfilled, &[&truncate_name(&passer), &name, &start])
         }
-        None => lang.fill(Text::PackingReservation, &[&name, &processors(lang, first.processors), &start]),
+        None => lang.fill(Text::PackingReservation, &[&name, &format_processors(lang, first.processors), &start]),
     })
 }
 
@@ -221,7 +221,7 @@ fn guarantee(model: &Model) -> Option<String> {
 
 fn blocked_task(model: &Model) -> Option<String> {
     let (lang, task) = (model.lang, model.blocked_task()?);
-    let mut needs = processors(lang, task.demand[0]);
+    let mut needs = format_processors(lang, task.demand[0]);
     if task.demand[1] > 0.0 {
         needs = lang.fill(Text::PackingAmountBoth, &[&needs, &format_trimmed(task.demand[1], 1)]);
     }

@@ -58,7 +58,7 @@ pub struct BallotEvent {
     pub attempt: usize,
     phase: usize,
     /// What a Promise reports as accepted, or a Nack as promised.
-    pub reports: Option<Ballot>,
+    pub reported_ballot: Option<Ballot>,
 }
 
 /// What happened last. Numbers are places in [`Decree::attempts`].
@@ -139,7 +139,7 @@ impl Decree {
     }
 
     /// The ballots that an acceptor has promised and accepted: its own word, unless it is in another decree.
-    pub fn state(&self, node: &ControlView) -> [Option<Ballot>; 2] {
+    pub fn acceptor_ballots(&self, node: &ControlView) -> [Option<Ballot>; 2] {
         [0, 1].map(|phase| match &node.details {
             Some(details) if self.first_unlearned[node.id.index()] == self.latest => {
                 parse_ballot(&details.durable.get(phase)?.1)
@@ -198,7 +198,7 @@ impl Decree {
                 if attempt.decree == self.latest && !is_fresh {
                     self.last_event = Some(LastEvent::Refused(link.attempt, node, promised));
                 }
-                return Some(BallotEvent { reports: Some(promised), ..link });
+                return Some(BallotEvent { reported_ballot: Some(promised), ..link });
             }
             Why::Chosen { acceptors, .. } => {
                 let place = cause?.attempt;
@@ -236,7 +236,7 @@ impl Decree {
         if decree >= self.latest {
             (self.latest, self.last_event) = (decree, Some(LastEvent::Prepared(place)));
         }
-        BallotEvent { seq: event.seq, attempt: place, phase: 0, reports: None }
+        BallotEvent { seq: event.seq, attempt: place, phase: 0, reported_ballot: None }
     }
 
     fn on_sent(&mut self, event: &Event, node: ReplicaId, name: &str) -> Option<BallotEvent> {
@@ -248,19 +248,19 @@ impl Decree {
             "Prepare" | "Accept" if cause.is_none() => own(|_| true)?,
             _ => cause?.attempt,
         };
-        let (attempt, mut reports) = (self.attempts[place], None);
+        let (attempt, mut reported_ballot) = (self.attempts[place], None);
         match name {
             "Promise" => {
-                reports = self.highest(node, 1, attempt.decree);
+                reported_ballot = self.highest(node, 1, attempt.decree);
                 self.agree(place, 0, node, event.at);
             }
             "Accept" => self.propose(place, event.at),
             "Accepted" => self.agree(place, 1, node, event.at),
-            "Nack" => reports = cause?.reports,
+            "Nack" => reported_ballot = cause?.reported_ballot,
             "Values" => self.attempts[place].is_late = true,
             _ => {}
         }
-        Some(BallotEvent { seq: event.seq, attempt: place, phase: usize::from(name == "Accept"), reports })
+        Some(BallotEvent { seq: event.seq, attempt: place, phase: usize::from(name == "Accept"), reported_ballot })
     }
 
     /// Phase 2 begins, and the proposer's own acceptor answers without a message.

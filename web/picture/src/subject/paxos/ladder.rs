@@ -3,8 +3,8 @@
 use super::decree::{Attempt, Decree};
 use super::nodes::{FIELDS, colour};
 use super::words;
-use crate::parts::{GAP, card, centred_label, heading, label, pending_style, small, width};
-use crate::subject::canvas::{button, item};
+use crate::parts::{GAP, card, centred_label, heading_style, label, pending_style, small_style, text_width};
+use crate::subject::canvas::{button, keyed_group};
 use crate::subject::{Canvas, ClickAction};
 use crate::text::Text;
 use switchyard_diagram::svg::{Area, Colour, Style, SvgBuilder, TextStyle};
@@ -29,7 +29,7 @@ pub fn draw_alone(pen: &mut SvgBuilder, canvas: &Canvas, decree: &Decree, area: 
 pub fn verdict(pen: &mut SvgBuilder, canvas: &Canvas, decree: &Decree, area: Area) {
     let (colour, [text, note]) = words::verdict(canvas.frame, canvas.lang, decree);
     let own = Area { x: 0.0, y: 0.0, ..area };
-    item(pen, "verdict", (area.x, area.y), |pen| {
+    keyed_group(pen, "verdict", (area.x, area.y), |pen| {
         let look = if colour == Colour::Text {
             pending_style()
         } else {
@@ -39,24 +39,24 @@ pub fn verdict(pen: &mut SvgBuilder, canvas: &Canvas, decree: &Decree, area: Are
         let has_note = own.height > 40.0;
         let (top, below) =
             own.inset(0.0, 0.1 * own.height).split_top(if has_note { 0.48 } else { 0.8 } * own.height, 0.0);
-        let fitting = 12.0 * (own.width - 16.0) / width(small().bold(), &text);
+        let fitting = 12.0 * (own.width - 16.0) / text_width(small_style().bold(), &text);
         centred_label(
             pen,
             top,
             TextStyle::new((0.62 * top.height).min(fitting).max(12.0).floor(), colour).bold(),
             &[&text],
         );
-        centred_label(pen, below, small(), &[&note]);
+        centred_label(pen, below, small_style(), &[&note]);
     });
 }
 
 fn rungs(pen: &mut SvgBuilder, canvas: &Canvas, decree: &Decree, area: Area) {
     let nodes = &canvas.frame.view.control;
     let marks = area.split_left(BADGE, 0.0).1;
-    label(pen, (area.x, area.y + 12.0), heading(), BADGE, canvas.translate(Text::PaxosBallots));
+    label(pen, (area.x, area.y + 12.0), heading_style(), BADGE, canvas.translate(Text::PaxosBallots));
     for (phase, text) in FIELDS.into_iter().enumerate() {
         let group = marks.cell(phase, [2, 1], GAP);
-        pen.text(group.middle().0, area.y + 12.0, heading().middle(), canvas.translate(text));
+        pen.text(group.middle().0, area.y + 12.0, heading_style().middle(), canvas.translate(text));
         for (place, node) in nodes.iter().enumerate() {
             let room = Area { y: area.y + 16.0, height: 14.0, ..group.cell(place, [nodes.len(), 1], 0.0) };
             centred_label(pen, room, TextStyle::new(11.0, Colour::Soft), &[&node.name, &(place + 1).to_string()]);
@@ -67,7 +67,7 @@ fn rungs(pen: &mut SvgBuilder, canvas: &Canvas, decree: &Decree, area: Area) {
         label(
             pen,
             (area.middle().0, area.bottom()),
-            small().middle(),
+            small_style().middle(),
             area.width,
             canvas.translate(Text::PaxosNumbering),
         );
@@ -79,10 +79,10 @@ fn rungs(pen: &mut SvgBuilder, canvas: &Canvas, decree: &Decree, area: Area) {
         let row = rest.cell(place, [1, count], 0.0);
         pen.line([row.x, row.y, row.right(), row.y], Style::line(Colour::Line, 1.0));
         let Some(attempt) = ballots.next() else { continue };
-        let said = words::rung(canvas.frame, canvas.lang, decree, attempt);
+        let said = words::describe_attempt(canvas.frame, canvas.lang, decree, attempt);
         button(pen, ClickAction::Seek(attempt.at), &said, |pen| {
             let draw = |pen: &mut SvgBuilder| rung(pen, canvas, decree, attempt, Area { x: 0.0, y: 0.0, ..row });
-            item(pen, &format!("ballot-{}", attempt.seq.0), (row.x, row.y), draw);
+            keyed_group(pen, &format!("ballot-{}", attempt.seq.0), (row.x, row.y), draw);
         });
     }
 }
@@ -114,7 +114,7 @@ fn rung(pen: &mut SvgBuilder, canvas: &Canvas, decree: &Decree, attempt: &Attemp
             }
         }
     }
-    let kind = if is_chosen { TextStyle::new(12.0, Colour::Good).bold() } else { small() };
+    let kind = if is_chosen { TextStyle::new(12.0, Colour::Good).bold() } else { small_style() };
     let fate = words::outcome_text(canvas.frame, canvas.lang, decree, attempt);
     label(pen, (BADGE + 4.0, marks.bottom() + 13.0), kind, marks.width - 4.0, &fate);
 }

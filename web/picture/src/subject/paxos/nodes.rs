@@ -3,8 +3,8 @@
 use super::decree::{Attempt, Decree};
 use super::words;
 use crate::numbers::format_duration;
-use crate::parts::{centred_label, heading, label, name, pending_style, small, width};
-use crate::subject::canvas::{button, item};
+use crate::parts::{centred_label, heading_style, label, name_style, pending_style, small_style, text_width};
+use crate::subject::canvas::{button, keyed_group};
 use crate::subject::{Canvas, ClickAction};
 use crate::text::Text;
 use switchyard::consensus::Role;
@@ -46,7 +46,7 @@ pub fn acceptor(pen: &mut SvgBuilder, canvas: &Canvas, decree: &Decree, node: &C
             if decree.is_known_to(node.id) { look.edge(Colour::Good, 1.5) } else { look.edge(Colour::Line, 1.0) };
         pen.rect(own.inset(0.5, 0.5), 8.0, if is_down { look.edge(Colour::Bad, 1.5).dash("5 4") } else { edge });
         title(pen, canvas, decree, node, own);
-        for (phase, (field, ballot)) in fields(own).into_iter().zip(decree.state(node)).enumerate() {
+        for (phase, (field, ballot)) in fields(own).into_iter().zip(decree.acceptor_ballots(node)).enumerate() {
             if field.x > 78.0 && !is_flat(own) {
                 label(
                     pen,
@@ -58,20 +58,23 @@ pub fn acceptor(pen: &mut SvgBuilder, canvas: &Canvas, decree: &Decree, node: &C
             }
             let Some(ballot) = ballot else {
                 pen.rect(field, 5.0, pending_style());
-                centred_label(pen, field, small(), &[canvas.translate(Text::PaxosNothing), "–"]);
+                centred_label(pen, field, small_style(), &[canvas.translate(Text::PaxosNothing), "–"]);
                 continue;
             };
             pen.rect(field, 5.0, Style::fill(colour(ballot.owner())).opacity(if is_down { 0.6 } else { 1.0 }));
             let short = ballot.to_string();
-            let long =
-                if phase == 0 { short.clone() } else { words::proposal(canvas.frame, canvas.lang, decree, ballot) };
+            let long = if phase == 0 {
+                short.clone()
+            } else {
+                words::proposal_label(canvas.frame, canvas.lang, decree, ballot)
+            };
             let bare = long.replace(['“', '”'], "");
             let size = (0.5 * field.height).min(field.width / 5.8).clamp(11.0, 20.0).floor();
             centred_label(pen, field, TextStyle::new(size, Colour::OnTerm).bold(), &[&long, &bare, &short]);
         }
     };
     button(pen, ClickAction::Replica(node.id), &canvas.fill(Text::PaxosAcceptor, &[&node.name]), |pen| {
-        item(pen, &format!("acceptor-{}", node.id.0), (card.x, card.y), draw);
+        keyed_group(pen, &format!("acceptor-{}", node.id.0), (card.x, card.y), draw);
     });
 }
 
@@ -86,13 +89,14 @@ fn title(pen: &mut SvgBuilder, canvas: &Canvas, decree: &Decree, node: &ControlV
         return centred_label(pen, top, kind, &[&node.name]);
     }
     let y = top.middle().1 + 5.5;
-    label(pen, (12.0, y), name(), 40.0, &node.name);
+    label(pen, (12.0, y), name_style(), 40.0, &node.name);
     let (colour, text) = match (node.health, decree.chosen()) {
         (Health::Crashed, _) => (Colour::Bad, canvas.translate(Text::Crashed).to_owned()),
         (Health::Paused, _) => (Colour::Bad, canvas.translate(Text::Paused).to_owned()),
-        (_, Some(chosen)) if decree.is_known_to(node.id) && decree.contradiction().is_none() => {
-            (Colour::Good, canvas.fill(Text::PaxosKnows, &[&words::value(canvas.frame, canvas.lang, chosen.value)]))
-        }
+        (_, Some(chosen)) if decree.is_known_to(node.id) && decree.contradiction().is_none() => (
+            Colour::Good,
+            canvas.fill(Text::PaxosKnows, &[&words::value_label(canvas.frame, canvas.lang, chosen.value)]),
+        ),
         _ => return,
     };
     label(pen, (card.width - 10.0, y), TextStyle::new(12.0, colour).bold().end(), card.width - 66.0, &text);
@@ -111,8 +115,10 @@ pub fn proposer(pen: &mut SvgBuilder, canvas: &Canvas, decree: &Decree, attempt:
     let ((x, y), radius) = disc(room);
     let Some((attempt, node)) = attempt.and_then(|it| Some((it, canvas.frame.replica(it.proposer)?))) else {
         pen.circle(x, y, radius, pending_style());
-        let lines =
-            [(heading(), canvas.translate(Text::PaxosProposer)), (small(), canvas.translate(Text::PaxosNoProposer))];
+        let lines = [
+            (heading_style(), canvas.translate(Text::PaxosProposer)),
+            (small_style(), canvas.translate(Text::PaxosNoProposer)),
+        ];
         return draw_disc_labels(pen, room, &lines[..1], &lines[1..]);
     };
     let (colour, ballot) = (colour(node.id), attempt.ballot.to_string());
@@ -124,7 +130,7 @@ pub fn proposer(pen: &mut SvgBuilder, canvas: &Canvas, decree: &Decree, attempt:
         Style::fill(Colour::Panel).edge(colour, 1.0 + radius / 20.0).opacity(strength),
     );
     pen.circle(x, y, radius - 1.0, Style::fill(colour).opacity(strength));
-    let size = (0.62 * radius).min(radius * 1.7 * 12.0 / width(small().bold(), &ballot)).max(11.0).floor();
+    let size = (0.62 * radius).min(radius * 1.7 * 12.0 / text_width(small_style().bold(), &ballot)).max(11.0).floor();
     let lower = if radius > 36.0 { 0.2 * radius } else { 0.0 };
     centred_label(
         pen,
@@ -141,12 +147,12 @@ pub fn proposer(pen: &mut SvgBuilder, canvas: &Canvas, decree: &Decree, attempt:
         );
     }
     let wish = if attempt.adopted.is_some() { Text::PaxosMust } else { Text::PaxosWants };
-    let wish = canvas.fill(wish, &[&words::value(canvas.frame, canvas.lang, attempt.value)]);
+    let wish = canvas.fill(wish, &[&words::value_label(canvas.frame, canvas.lang, attempt.value)]);
     let title = format!("{} {}", canvas.translate(Text::PaxosProposer), node.name);
     let ([phase, standing, retry], is_roomy) =
         (progress(canvas, decree, attempt, node), room.width > 135.0 && radius > 30.0);
     let size = if is_roomy { 15.0 } else { 12.0 };
-    let title = if width(TextStyle::new(size, colour).bold(), &title) + 48.0 > room.width && radius < 20.0 {
+    let title = if text_width(TextStyle::new(size, colour).bold(), &title) + 48.0 > room.width && radius < 20.0 {
         &node.name
     } else {
         &title
@@ -158,7 +164,7 @@ pub fn proposer(pen: &mut SvgBuilder, canvas: &Canvas, decree: &Decree, attempt:
         pen,
         room,
         &above,
-        &[(TextStyle::new(size - 1.0, Colour::Text), phase), (small(), &standing), (small(), &retry)],
+        &[(TextStyle::new(size - 1.0, Colour::Text), phase), (small_style(), &standing), (small_style(), &retry)],
     );
 }
 

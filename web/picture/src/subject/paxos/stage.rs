@@ -3,7 +3,7 @@
 use super::decree::{Attempt, Decree};
 use super::nodes::{self, colour};
 use super::words;
-use crate::parts::{centred_label, heading, label, small, width};
+use crate::parts::{centred_label, heading_style, label, small_style, text_width};
 use crate::subject::Canvas;
 use crate::text::Text;
 use switchyard::ids::ReplicaId;
@@ -76,10 +76,12 @@ fn in_columns(pen: &mut SvgBuilder, canvas: &Canvas, area: Area, proposers: usiz
     match cards.first().filter(|card| nodes::is_flat(**card)) {
         Some(card) => {
             for (field, text) in nodes::fields(*card).into_iter().zip(nodes::FIELDS) {
-                pen.text(field.middle().0, area.y + 13.0, small().middle(), canvas.translate(text));
+                pen.text(field.middle().0, area.y + 13.0, small_style().middle(), canvas.translate(text));
             }
         }
-        None => pen.text(area.middle().0, area.y + 12.0, heading().middle(), canvas.translate(Text::PaxosAcceptors)),
+        None => {
+            pen.text(area.middle().0, area.y + 12.0, heading_style().middle(), canvas.translate(Text::PaxosAcceptors))
+        }
     }
     let own = (0.15 * area.width).clamp(112.0, 150.0);
     let seat = |place: usize| {
@@ -116,7 +118,7 @@ fn in_rows(pen: &mut SvgBuilder, canvas: &Canvas, area: Area, proposers: usize) 
         canvas.translate(Text::PaxosAcceptors),
     );
     for (field, text) in cards.first().into_iter().flat_map(|card| nodes::fields(*card)).zip(nodes::FIELDS) {
-        label(pen, (names.x, field.middle().1 + 4.0), small(), names.width, canvas.translate(text));
+        label(pen, (names.x, field.middle().1 + 4.0), small_style(), names.width, canvas.translate(text));
     }
     let seat = |place| {
         let (room, shift) = (above.cell(place, [proposers, 1], 4.0), 8.0 * place as f64 - 4.0);
@@ -177,7 +179,7 @@ fn draw_arrow(
     );
     pen.head(segment[0], segment[1], colour);
     let done = canvas.frame.view.now.since(message.sent).0 as f64 / message.due.since(message.sent).0.max(1) as f64;
-    let texts = words::message(canvas.frame, canvas.lang, decree, decree.ballot_event(message.id)?, name.name());
+    let texts = words::message_labels(canvas.frame, canvas.lang, decree, decree.ballot_event(message.id)?, name.name());
     Some(Label { segment, progress: done.min(1.0), lane: seat.lane, colour, is_request, texts })
 }
 
@@ -192,11 +194,14 @@ impl Label {
         )
         .bold();
         let room = if lane.width > lane.height && !is_roomy { lane.width / 3.0 } else { lane.width };
-        let text = self.texts[..2].iter().find(|text| width(kind, text) + 12.0 <= room).unwrap_or(&self.texts[1]);
-        let note =
-            Some(&self.texts[2]).filter(|note| is_roomy && !note.is_empty() && width(small(), note) < lane.width);
-        let (across, high) = (width(kind, text) + 12.0, kind.size + if is_roomy { 12.0 } else { 7.0 });
-        let whole = (note.map_or(across, |note| across.max(width(small(), note))), high + note.map_or(0.0, |_| 17.0));
+        let text = self.texts[..2].iter().find(|text| text_width(kind, text) + 12.0 <= room).unwrap_or(&self.texts[1]);
+        let note = Some(&self.texts[2])
+            .filter(|note| is_roomy && !note.is_empty() && text_width(small_style(), note) < lane.width);
+        let (across, high) = (text_width(kind, text) + 12.0, kind.size + if is_roomy { 12.0 } else { 7.0 });
+        let whole = (
+            note.map_or(across, |note| across.max(text_width(small_style(), note))),
+            high + note.map_or(0.0, |_| 17.0),
+        );
         let at = |part: f64| (from.0 + (to.0 - from.0) * part, from.1 + (to.1 - from.1) * part);
         let place = |shift: f64| {
             let (x, y) = at(0.25 + 0.5 * self.progress + shift);
@@ -217,7 +222,8 @@ impl Label {
         );
         centred_label(pen, pill, kind, &[text]);
         if let Some(note) = note {
-            let room = Area::around((area.middle().0, area.bottom() - 7.0), 0.9 * width(small(), note), 14.0);
+            let room =
+                Area::around((area.middle().0, area.bottom() - 7.0), 0.9 * text_width(small_style(), note), 14.0);
             pen.rect(room, 4.0, Style::fill(Colour::Stage));
             pen.text(area.middle().0, area.bottom() - 3.0, TextStyle::new(12.0, self.colour).middle(), note);
         }

@@ -1,7 +1,7 @@
 //! The caption and the description of a decree.
 
 use super::decree::{Attempt, BallotEvent, Decree, LastEvent, Value};
-use crate::frame::{Frame, Side};
+use crate::frame::{Frame, StageSide};
 use crate::numbers::format_duration;
 use crate::text::{Lang, Text, unfinished_sentence};
 use crate::wording::caption::StageCaption;
@@ -15,20 +15,20 @@ pub fn caption(frame: &Frame, lang: Lang) -> StageCaption {
     if let Some(said) = violation(frame, lang, &decree) {
         return StageCaption {
             text: said,
-            detail: vocabulary::mistake(&frame.view, lang).unwrap_or_default().to_owned(),
+            detail: vocabulary::mistake_question(&frame.view, lang).unwrap_or_default().to_owned(),
         };
     }
     let count = decree.ballots().count().to_string() + if decree.is_truncated { "+" } else { "" };
     let since_start = |at: Time| format_duration(at.since(Time::ZERO));
     let holder =
-        holder(frame).map(|(name, count)| lang.fill(Text::PaxosSaysHolder, &[&value(frame, lang, name), &count]));
+        holder(frame).map(|(name, count)| lang.fill(Text::PaxosSaysHolder, &[&value_label(frame, lang, name), &count]));
     let said = match (decree.chosen(), holder) {
         (_, Some(said)) if decree.attempts.is_empty() || frame.view.over && frame.view.control_tally.entries > 1 => {
             said
         }
         (Some(chosen), _) if frame.view.over => {
             let (ballot, at) = (chosen.ballot.to_string(), since_start(chosen.chosen_at.unwrap_or_default()));
-            lang.fill(Text::PaxosEndChosen, &[&value(frame, lang, chosen.value), &ballot, &at, &count])
+            lang.fill(Text::PaxosEndChosen, &[&value_label(frame, lang, chosen.value), &ballot, &at, &count])
         }
         (_, Some(said)) if frame.view.over => said,
         _ if frame.view.over => lang.fill(Text::PaxosEndNothing, &[&since_start(frame.view.now), &count]),
@@ -36,13 +36,13 @@ pub fn caption(frame: &Frame, lang: Lang) -> StageCaption {
     };
     let (all, outbid) =
         (frame.view.control.len().to_string(), decree.ballots().filter(|it| it.outbid_by.is_some()).count());
-    let unfinished =
-        (frame.view.over && frame.side == Side::Shown).then(|| frame.session().world().progress().unfinished).flatten();
+    let unfinished = (frame.view.over && frame.side == StageSide::Shown)
+        .then(|| frame.session().world().progress().unfinished)
+        .flatten();
     let detail = match (unfinished, decree.chosen()) {
         (Some(unfinished), _) => unfinished_sentence(lang, &unfinished),
-        (_, Some(chosen)) if vocabulary::mistake(&frame.view, lang).is_none() => {
-            lang.fill(Text::PaxosSettled, &[&learned_count(frame, &decree), &all, &value(frame, lang, chosen.value)])
-        }
+        (_, Some(chosen)) if vocabulary::mistake_question(&frame.view, lang).is_none() => lang
+            .fill(Text::PaxosSettled, &[&learned_count(frame, &decree), &all, &value_label(frame, lang, chosen.value)]),
         (_, None) if outbid > 2 => lang.fill(Text::PaxosLivelock, &[&outbid.to_string()]),
         _ => lang.fill(Text::PaxosSoFar, &[&count, &decree.majority.to_string(), &all]),
     };
@@ -53,18 +53,19 @@ pub fn describe(frame: &Frame, lang: Lang) -> Vec<String> {
     let decree = Decree::of(frame);
     let mut sentences = Vec::from(verdict(frame, lang, &decree).1.map(|text| text + lang.translate(Text::FullStop)));
     for node in &frame.view.control {
-        let ([promised, accepted], nothing) = (decree.state(node), || lang.translate(Text::PaxosNothing).to_owned());
-        let accepted = accepted.map_or_else(nothing, |ballot| proposal(frame, lang, &decree, ballot));
+        let ([promised, accepted], nothing) =
+            (decree.acceptor_ballots(node), || lang.translate(Text::PaxosNothing).to_owned());
+        let accepted = accepted.map_or_else(nothing, |ballot| proposal_label(frame, lang, &decree, ballot));
         let promised = promised.map_or_else(nothing, |ballot| ballot.to_string());
         sentences.push(lang.fill(Text::PaxosHolds, &[&node.name, &promised, &accepted]));
     }
-    sentences.extend(decree.ballots().rev().take(4).map(|attempt| rung(frame, lang, &decree, attempt)));
+    sentences.extend(decree.ballots().rev().take(4).map(|attempt| describe_attempt(frame, lang, &decree, attempt)));
     sentences
 }
 
 fn violation(frame: &Frame, lang: Lang, decree: &Decree) -> Option<String> {
     if let Some((first, second)) = decree.chosen().zip(decree.contradiction()) {
-        let [first, second] = [first, second].map(|it| [value(frame, lang, it.value), it.ballot.to_string()]);
+        let [first, second] = [first, second].map(|it| [value_label(frame, lang, it.value), it.ballot.to_string()]);
         return Some(lang.fill(Text::PaxosSaysTwo, &[&first[0], &first[1], &second[0], &second[1]]));
     }
     let name = frame.replica_name(frame.view.broken?.replica);
@@ -74,7 +75,12 @@ fn violation(frame: &Frame, lang: Lang, decree: &Decree) -> Option<String> {
 fn event_caption(frame: &Frame, lang: Lang, decree: &Decree) -> Option<String> {
     let about = |place: usize| {
         let attempt = &decree.attempts[place];
-        (attempt, frame.replica_name(attempt.proposer), attempt.ballot.to_string(), value(frame, lang, attempt.value))
+        (
+            attempt,
+            frame.replica_name(attempt.proposer),
+            attempt.ballot.to_string(),
+            value_label(frame, lang, attempt.value),
+        )
     };
     Some(match decree.last_event? {
         LastEvent::Prepared(place) => lang.fill(Text::PaxosSaysPrepared, &[&about(place).1, &about(place).2]),
@@ -93,7 +99,7 @@ fn event_caption(frame: &Frame, lang: Lang, decree: &Decree) -> Option<String> {
         }
         LastEvent::Learned(node) => {
             let chosen = decree.ballots().rfind(|attempt| attempt.chosen_at.is_some())?;
-            lang.fill(Text::PaxosSaysLearned, &[&frame.replica_name(node), &value(frame, lang, chosen.value)])
+            lang.fill(Text::PaxosSaysLearned, &[&frame.replica_name(node), &value_label(frame, lang, chosen.value)])
         }
         LastEvent::Fault(seq) => headline(frame, lang, frame.trace().get(seq)?),
     })
@@ -111,7 +117,7 @@ fn learned_count(frame: &Frame, decree: &Decree) -> String {
 
 /// What is chosen, with a note, and the colour of that.
 pub fn verdict(frame: &Frame, lang: Lang, decree: &Decree) -> (Colour, [String; 2]) {
-    let (all, said) = (frame.view.control.len().to_string(), |it: &Attempt| value(frame, lang, it.value));
+    let (all, said) = (frame.view.control.len().to_string(), |it: &Attempt| value_label(frame, lang, it.value));
     let rule = lang.fill(Text::PaxosRule, &[&decree.majority.to_string(), &all]);
     match (decree.chosen(), decree.contradiction(), holder(frame)) {
         (Some(first), Some(second), _) => {
@@ -123,14 +129,14 @@ pub fn verdict(frame: &Frame, lang: Lang, decree: &Decree) -> (Colour, [String; 
             (Colour::Good, [lang.fill(Text::PaxosChosen, &[&said(chosen)]), known])
         }
         (.., Some((lock, _))) if decree.attempts.is_empty() => {
-            (Colour::Good, [lang.fill(Text::PaxosChosen, &[&value(frame, lang, lock)]), rule])
+            (Colour::Good, [lang.fill(Text::PaxosChosen, &[&value_label(frame, lang, lock)]), rule])
         }
         (.., Some(_)) => (Colour::Text, [lang.translate(Text::PaxosNext).to_owned(), rule]),
         _ => (Colour::Text, [lang.translate(Text::PaxosUndecided).to_owned(), rule]),
     }
 }
 
-pub fn value(frame: &Frame, lang: Lang, value: Value) -> String {
+pub fn value_label(frame: &Frame, lang: Lang, value: Value) -> String {
     match value {
         Value::Lock(node) => format!("“{}”", frame.replica_name(node)),
         Value::Commands(_) => format!("“{}”", lang.translate(Text::PaxosCommands)),
@@ -139,13 +145,14 @@ pub fn value(frame: &Frame, lang: Lang, value: Value) -> String {
 }
 
 /// A ballot with its value.
-pub fn proposal(frame: &Frame, lang: Lang, decree: &Decree, ballot: Ballot) -> String {
-    format!("{ballot} {}", value(frame, lang, decree.value_of(ballot)))
+pub fn proposal_label(frame: &Frame, lang: Lang, decree: &Decree, ballot: Ballot) -> String {
+    format!("{ballot} {}", value_label(frame, lang, decree.value_of(ballot)))
 }
 
 /// What has become of a ballot.
 pub fn outcome_text(frame: &Frame, lang: Lang, decree: &Decree, attempt: &Attempt) -> String {
-    let own = if attempt.phase == 0 { frame.replica_name(attempt.proposer) } else { value(frame, lang, attempt.value) };
+    let own =
+        if attempt.phase == 0 { frame.replica_name(attempt.proposer) } else { value_label(frame, lang, attempt.value) };
     let counts = [attempt.agreed[1].len(), decree.majority].map(|count| count.to_string());
     match attempt.outbid_by {
         _ if attempt.chosen_at.is_some() => lang.fill(Text::PaxosRungChosen, &[&own]),
@@ -156,23 +163,23 @@ pub fn outcome_text(frame: &Frame, lang: Lang, decree: &Decree, attempt: &Attemp
     }
 }
 
-pub fn rung(frame: &Frame, lang: Lang, decree: &Decree, attempt: &Attempt) -> String {
+pub fn describe_attempt(frame: &Frame, lang: Lang, decree: &Decree, attempt: &Attempt) -> String {
     let (ballot, proposer) = (attempt.ballot.to_string(), frame.replica_name(attempt.proposer));
     lang.fill(Text::PaxosRung, &[&ballot, &proposer, &outcome_text(frame, lang, decree, attempt)])
 }
 
 /// The label of a message with its value, the same without, and what else it reports.
-pub fn message(frame: &Frame, lang: Lang, decree: &Decree, link: BallotEvent, name: &str) -> [String; 3] {
+pub fn message_labels(frame: &Frame, lang: Lang, decree: &Decree, link: BallotEvent, name: &str) -> [String; 3] {
     let attempt = &decree.attempts[link.attempt];
-    let (short, own) = (format!("{name} {}", attempt.ballot), value(frame, lang, attempt.value));
-    let (long, note) = match (name, link.reports) {
+    let (short, own) = (format!("{name} {}", attempt.ballot), value_label(frame, lang, attempt.value));
+    let (long, note) = match (name, link.reported_ballot) {
         ("Accept", _) => (format!("{short} {own}"), String::new()),
         ("Chosen", _) => return [format!("{name} {own}"), name.to_owned(), String::new()],
         ("Values", _) => return [name.to_owned(), name.to_owned(), lang.translate(Text::PaxosRungLate).to_owned()],
         ("Nack", Some(promised)) => (format!("× {short}"), lang.fill(Text::PaxosHas, &[&promised.to_string()])),
         ("Promise", accepted) => {
             let nothing = || lang.translate(Text::PaxosNothing).to_owned();
-            let accepted = accepted.map_or_else(nothing, |ballot| proposal(frame, lang, decree, ballot));
+            let accepted = accepted.map_or_else(nothing, |ballot| proposal_label(frame, lang, decree, ballot));
             (short.clone(), lang.fill(Text::PaxosHad, &[&accepted]))
         }
         _ => (short.clone(), String::new()),

@@ -5,8 +5,8 @@ use super::score::{self, Row};
 use crate::chart::Scale;
 use crate::chart::bars::{Bars, caption_bar};
 use crate::numbers::format_trimmed;
-use crate::parts::{card, heading, headline_metric, label, pending_style, small, width};
-use crate::subject::canvas::{Canvas, item};
+use crate::parts::{card, heading_style, headline_metric, label, pending_style, small_style, text_width};
+use crate::subject::canvas::{Canvas, keyed_group};
 use crate::subject::lanes::{duration_label, metric_line, round_times, time_labels};
 use crate::subject::waiting;
 use crate::text::Text;
@@ -37,10 +37,11 @@ pub fn draw(pen: &mut SvgBuilder, canvas: &Canvas, model: &Model, area: Area) {
     let high = if has_rows { spare.min(wanted) } else { inner.height - AXIS + 4.0 };
     let names = rows
         .iter()
-        .map(|row| width(heading(), &row.name) + 10.0)
+        .map(|row| text_width(heading_style(), &row.name) + 10.0)
         .fold(if levels > 1 { 52.0 } else { 38.0 }, f64::max)
         .min(0.28 * inner.width);
-    let texts = rows.iter().map(|row| width(small(), &row.text) + 16.0).fold(56.0, f64::max).min(0.33 * inner.width);
+    let texts =
+        rows.iter().map(|row| text_width(small_style(), &row.text) + 16.0).fold(56.0, f64::max).min(0.33 * inner.width);
     let side = if !has_rows {
         0.0
     } else if inner.width < 700.0 {
@@ -83,7 +84,7 @@ fn table(pen: &mut SvgBuilder, model: &Model, rows: &[Row], (area, slots): (Area
         );
         history(pen, model, row, Scale { area: Area { x: strip.x, width: strip.width, ..line }, ..scale });
         let cell = line.split_left(strip.right() - area.x + 16.0, 0.0).1;
-        item(pen, &format!("row-{place}"), (cell.x, cell.middle().1), |pen| {
+        keyed_group(pen, &format!("row-{place}"), (cell.x, cell.middle().1), |pen| {
             row_metric(pen, row, colour, cell.width, most)
         });
     }
@@ -95,14 +96,14 @@ fn draw_metric(pen: &mut SvgBuilder, canvas: &Canvas, model: &Model, area: Area)
     let colour = if score.is_bad { Colour::Bad } else { Colour::Text };
     if canvas.is_narrow() || area.width < 800.0 && area.height >= 150.0 {
         let (rest, line) = area.split_top(area.height - 22.0, 4.0);
-        item(pen, "figure", (0.0, 0.0), |pen| metric_line(pen, line, colour, [score.name, &score.value]));
+        keyed_group(pen, "figure", (0.0, 0.0), |pen| metric_line(pen, line, colour, [score.name, &score.value]));
         return rest;
     }
     let (rest, side) = area.split_left(area.width - 204.0, 24.0);
     pen.line([side.x - 12.0, side.y, side.x - 12.0, side.bottom()], Style::line(Colour::Line, 1.0));
     let note = if side.height >= 76.0 { score.note.as_str() } else { "" };
     let side = side.inset(0.0, ((side.height - 76.0) / 2.0).max(0.0));
-    item(pen, "figure", (0.0, 0.0), |pen| headline_metric(pen, side, colour, [score.name, &score.value, note]));
+    keyed_group(pen, "figure", (0.0, 0.0), |pen| headline_metric(pen, side, colour, [score.name, &score.value, note]));
     rest
 }
 
@@ -156,7 +157,7 @@ fn processor(pen: &mut SvgBuilder, model: &Model, scale: Scale, levels: usize) {
     let lanes = levels.unwrap_or_else(|| runs().map(|bar| lane(bar) + 1).max().unwrap_or(1).min(8));
     for level in 0..levels.unwrap_or(0) {
         let row = strip.cell(level, [1, lanes], 1.0);
-        pen.text(strip.x - 5.0, row.middle().1 + 4.0, small().end(), &model.level_label(level, lanes));
+        pen.text(strip.x - 5.0, row.middle().1 + 4.0, small_style().end(), &model.level_label(level, lanes));
     }
     pen.rect(strip.split_left(scale.x(past.now) - strip.x, 0.0).1, 3.0, pending_style().opacity(0.5));
     let mut times = Vec::new();
@@ -227,7 +228,7 @@ fn tick(pen: &mut SvgBuilder, model: &Model, detail: &TaskDetail, scale: Scale) 
     let Some(at) = detail.completed.filter(|at| *at >= scale.span.0) else { return };
     let (kind, x) = (TextStyle::new(12.0, Colour::Good), scale.x(at) + 5.0);
     let told = model.lang.fill(Text::QueueDoneAt, &[&duration_label(at.since(Time::ZERO))]);
-    let text = if x + width(kind, &told) <= scale.area.right() { &told } else { "✓" };
+    let text = if x + text_width(kind, &told) <= scale.area.right() { &told } else { "✓" };
     pen.haloed((x, scale.area.middle().1 + 4.0), kind, Colour::Panel, text);
 }
 
@@ -241,7 +242,7 @@ fn deadline(pen: &mut SvgBuilder, detail: &TaskDetail, end: Time, scale: Scale) 
     if end <= due {
         return pen.polyline(&[(x - 4.0, y - 4.0), (x + 4.0, y - 4.0), (x, y + 3.0)], Style::fill(Colour::Text));
     }
-    item(pen, &format!("missed-{}", detail.task.id.0), (0.0, 0.0), |pen| {
+    keyed_group(pen, &format!("missed-{}", detail.task.id.0), (0.0, 0.0), |pen| {
         pen.line([x, y, scale.x(end), y], Style::line(Colour::Bad, 1.5));
         pen.circle(x, y, 6.0, Style::fill(Colour::Bad));
         let cross = format!("M{} {}l5 5m0 -5l-5 5", number(x - 2.5), number(y - 2.5));

@@ -1,12 +1,12 @@
 //! One moment of the processor: who waits, runs and does I/O, each with its key, and what has run so far.
 
-use super::order::{Order, param};
+use super::order::{QueueOrder, param};
 use crate::frame::Frame;
 use crate::subject::lanes::{RecentBars, listed_tasks};
 use crate::text::Lang;
 use switchyard::clock::{Duration, Time};
 use switchyard::ids::{ClassId, NodeId, TaskId};
-use switchyard::order::{sort_by_key, unsigned};
+use switchyard::order::{sort_by_key, unsigned_key};
 use switchyard::policy::Value;
 use switchyard::trace::Candidate;
 use switchyard::view::{QueueView, Span, TaskDetail, TaskView};
@@ -26,11 +26,11 @@ pub struct Entry<'a> {
 pub struct Model<'a> {
     pub frame: &'a Frame,
     pub lang: Lang,
-    pub order: Order,
+    pub order: QueueOrder,
     /// The front of the queue, the next first.
     pub waiting: Vec<Entry<'a>>,
     /// How many wait in all.
-    pub length: usize,
+    pub waiting_count: usize,
     pub running: Vec<Entry<'a>>,
     /// Those that do I/O; the key is when it ends.
     pub blocked: Vec<Entry<'a>>,
@@ -56,11 +56,11 @@ impl<'a> Model<'a> {
     pub fn of(frame: &'a Frame, lang: Lang) -> Self {
         let (session, view) = (frame.session(), &frame.view);
         let queues = || [&view.central].into_iter().chain(frame.worker(NODE).map(|worker| &worker.queue));
-        let (order, few) = (Order::of(view), ListedTasks::of(frame));
+        let (order, few) = (QueueOrder::of(view), ListedTasks::of(frame));
         let mut waiting = keyed_entries(frame, queues().flat_map(|queue| &queue.tasks).collect());
         // A view has ties in the order of the discipline's storage, which is their true order only in a line.
         if !order.is_positional() {
-            sort_by_key(&mut waiting, |entry| (unsigned(entry.key), entry.task.id.0));
+            sort_by_key(&mut waiting, |entry| (unsigned_key(entry.key), entry.task.id.0));
         }
         let running = keyed_entries(frame, frame.worker(NODE).iter().flat_map(|worker| &worker.running).collect());
         let blocked = queues().flat_map(|queue: &QueueView| &queue.blocked);
@@ -78,7 +78,7 @@ impl<'a> Model<'a> {
                 .iter()
                 .any(|it| it.io.is_some() || it.tasks.iter().take(FEW_TASKS_MAX).any(|task| task.io.is_some()));
         let past = RecentBars::of(frame, 1, if few.is_some() { 1_500 } else { 250 });
-        let length = queues().map(|queue| queue.length).sum();
+        let waiting_count = queues().map(|queue| queue.length).sum();
         let levels = match param(&view.queue_policy, "num_queues") {
             Some(Value::Integer(count)) => *count as usize,
             _ => 1,
@@ -88,7 +88,7 @@ impl<'a> Model<'a> {
             lang,
             order,
             waiting,
-            length,
+            waiting_count,
             running,
             blocked,
             listed: few,
@@ -146,7 +146,7 @@ impl<'a> Model<'a> {
     }
 
     /// The work that a task has received. The ledger knows that only of tasks that are done.
-    pub fn served(&self, detail: &TaskDetail) -> Duration {
+    pub fn work_received(&self, detail: &TaskDetail) -> Duration {
         let mut here = self.running.iter().chain(&self.waiting).chain(&self.blocked).map(|entry| entry.task);
         let task = here.find(|task| task.id == detail.task.id).unwrap_or(&detail.task);
         if detail.completed.is_some() { task.work } else { task.work.saturating_sub(task.remaining) }

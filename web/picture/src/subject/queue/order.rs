@@ -10,23 +10,23 @@ use switchyard::script;
 use switchyard::view::{PolicyView, TaskView, View};
 
 #[derive(Clone, Copy)]
-pub struct Order {
+pub struct QueueOrder {
     /// Who goes first.
     pub rule: Text,
     /// The name of the key.
-    pub name: Text,
+    pub key_name: Text,
     pub measure: Measure,
     /// Whether a key is the negative of the number that the scenario gives.
     is_negated: bool,
 }
 
-impl Order {
+impl QueueOrder {
     pub fn of(view: &View) -> Self {
         let key = view.queue_policy.key;
         let measure = Queue::entry_of(key).map_or(Measure::Time, |entry| entry.measure);
         let is_set = |flag| param(&view.queue_policy, flag) == Some(&Value::Flag(true));
         let is_negated = is_set("larger_first");
-        let (rule, name) = match (key, measure) {
+        let (rule, key_name) = match (key, measure) {
             (script::KEY, _) => (Text::ScriptOrder, Text::ScriptKey),
             ("edf", _) => (Text::QueueByDeadline, Text::QueueKeyDeadline),
             ("rate_monotonic", _) => (Text::QueueByPeriod, Text::QueueKeyPeriod),
@@ -52,19 +52,19 @@ impl Order {
             (_, Measure::Time) => (Text::QueueByArrival, Text::QueueKeyArrived),
             _ => (Text::QueueByScore, Text::MeasureRatio),
         };
-        Self { rule, name, measure, is_negated }
+        Self { rule, key_name, measure, is_negated }
     }
 
     /// True where the key is a place in a line, which a task gives up when it runs.
     pub fn is_positional(self) -> bool {
-        matches!(self.name, Text::QueueKeyJoined | Text::QueueKeyArrived | Text::QueueKeyWaited)
+        matches!(self.key_name, Text::QueueKeyJoined | Text::QueueKeyArrived | Text::QueueKeyWaited)
     }
 
     /// A task's key with its unit. Within a level, that is when it joined.
     pub fn format_key(self, task: &TaskView, key: i64) -> String {
         let size = Duration(key.unsigned_abs());
         match self.measure {
-            _ if self.name == Text::ScriptKey => format_script_score(key),
+            _ if self.key_name == Text::ScriptKey => format_script_score(key),
             _ if self.is_negated => key.saturating_neg().to_string(),
             Measure::Level => duration_label(Duration(task.since.0)),
             _ if size.0 >= LONGEST => "∞".to_owned(),
@@ -79,7 +79,7 @@ impl Order {
     }
 
     pub fn key_label(self, lang: Lang, value: &str) -> String {
-        format!("{} {value}", lang.translate(self.name))
+        format!("{} {value}", lang.translate(self.key_name))
     }
 
     /// The level of a key, 0 for the highest and for a discipline without levels.

@@ -3,8 +3,10 @@
 use super::model::{Entry, Model, NODE};
 use super::order::slice_of_level;
 use crate::chart::bars::caption_bar;
-use crate::parts::{arrow, centred_label, heading, label, name, pending_style, pill, small, width};
-use crate::subject::canvas::{Canvas, ClickAction, button, item};
+use crate::parts::{
+    arrow, centred_label, heading_style, label, name_style, pending_style, pill, small_style, text_width,
+};
+use crate::subject::canvas::{Canvas, ClickAction, button, keyed_group};
 use crate::subject::lanes::{duration_label, truncate_name};
 use crate::text::Text;
 use switchyard::clock::Duration;
@@ -94,7 +96,7 @@ fn lanes<'a>(canvas: &Canvas, model: &'a Model) -> Vec<Lane<'a>> {
         };
         let slice = slice_of_level(policy, level).map(|slice| canvas.fill(Text::QueueSlice, &[&duration_label(slice)]));
         let entries = model.waiting.iter().filter(|it| model.order.level(it.key).min(count - 1) == level).collect();
-        let hidden = if is_last { model.length - model.waiting.len() } else { 0 };
+        let hidden = if is_last { model.waiting_count - model.waiting.len() } else { 0 };
         let note = match LevelDiscipline::of(level, policy.params.iter().map(|(_, value)| value)) {
             LevelDiscipline::RoundRobin => slice.unwrap_or_default(),
             LevelDiscipline::Fcfs => "FCFS".to_owned(),
@@ -112,10 +114,10 @@ fn lanes<'a>(canvas: &Canvas, model: &'a Model) -> Vec<Lane<'a>> {
 fn head(pen: &mut SvgBuilder, canvas: &Canvas, model: &Model, area: Area) {
     let rule = canvas.translate(model.order.rule);
     let (whole, front) = (canvas.fill(Text::QueueReady, &[rule]), canvas.translate(Text::QueueFront));
-    let spare = area.width - width(heading(), &whole);
-    label(pen, (area.x, area.y + 13.0), heading(), area.width, if spare < 0.0 { rule } else { &whole });
+    let spare = area.width - text_width(heading_style(), &whole);
+    label(pen, (area.x, area.y + 13.0), heading_style(), area.width, if spare < 0.0 { rule } else { &whole });
     if spare > 50.0 && !canvas.is_narrow() && model.order.measure != Measure::Share {
-        pen.text(area.right() - 10.0, area.y + 13.0, heading().end(), front);
+        pen.text(area.right() - 10.0, area.y + 13.0, heading_style().end(), front);
     }
 }
 
@@ -127,9 +129,9 @@ fn draw_title(pen: &mut SvgBuilder, canvas: &Canvas, lane: &Lane, area: Area) ->
     }
     let (wide, y) = (if canvas.is_narrow() { 28.0 } else { 88.0 }, area.middle().1);
     let has_note = !canvas.is_narrow() && area.height >= 38.0;
-    let kind = if canvas.is_narrow() { heading() } else { name() };
+    let kind = if canvas.is_narrow() { heading_style() } else { name_style() };
     label(pen, (inner.x, y + if has_note { -2.0 } else { 5.0 }), kind, wide, &lane.title);
-    label(pen, (inner.x, y + 14.0), small(), wide, if has_note { &lane.note } else { "" });
+    label(pen, (inner.x, y + 14.0), small_style(), wide, if has_note { &lane.note } else { "" });
     inner.split_left(wide, 2.0).1
 }
 
@@ -139,7 +141,7 @@ fn blocks(pen: &mut SvgBuilder, canvas: &Canvas, model: &Model, lane: &Lane, (ro
     if lane.entries.is_empty() && lane.hidden == 0 {
         let slot = Area::new(room.right() - 64.0, room.y, 64.0, room.height).inset(0.0, 0.12 * room.height);
         pen.rect(slot, 5.0, pending_style());
-        return centred_label(pen, slot, small(), &[canvas.translate(Text::QueueEmpty)]);
+        return centred_label(pen, slot, small_style(), &[canvas.translate(Text::QueueEmpty)]);
     }
     let widths = widths(canvas, model, lane, (room.width, most));
     let mut x = room.right();
@@ -158,15 +160,20 @@ fn blocks(pen: &mut SvgBuilder, canvas: &Canvas, model: &Model, lane: &Lane, (ro
             }
             Some(Some((device, false))) => [format!("{device} {}", canvas.fill(Text::QueueUntil, &[&value])), device],
         };
-        item(pen, &format!("task-{}", entry.task.id.0), (x + 3.0, room.y), |pen| {
+        keyed_group(pen, &format!("task-{}", entry.task.id.0), (x + 3.0, room.y), |pen| {
             block(pen, model, entry.task, [wide - 3.0, high]);
-            centred_label(pen, Area::new(-2.0, high + 1.0, wide + 1.0, room.height - high), small(), &[&named, &value]);
+            centred_label(
+                pen,
+                Area::new(-2.0, high + 1.0, wide + 1.0, room.height - high),
+                small_style(),
+                &[&named, &value],
+            );
         });
     }
     let rest = lane.entries.len() - widths.len() + lane.hidden;
     if rest > 0 {
-        item(pen, &format!("more-{}", lane.title), (room.x, room.y + high / 2.0 + 4.0), |pen| {
-            label(pen, (0.0, 0.0), heading(), x - room.x, &format!("+{rest}"));
+        keyed_group(pen, &format!("more-{}", lane.title), (room.x, room.y + high / 2.0 + 4.0), |pen| {
+            label(pen, (0.0, 0.0), heading_style(), x - room.x, &format!("+{rest}"));
         });
     }
 }
@@ -174,7 +181,8 @@ fn blocks(pen: &mut SvgBuilder, canvas: &Canvas, model: &Model, lane: &Lane, (ro
 /// The widths of the first blocks of a lane, gaps included.
 fn widths(canvas: &Canvas, model: &Model, lane: &Lane, (room, most): (f64, usize)) -> Vec<f64> {
     let sample = if matches!(model.order.measure, Measure::Priority) { "0" } else { "000.0 s" };
-    let least = if room < 400.0 { 50.0 } else { width(small(), &model.order.key_label(canvas.lang, sample)) + 8.0 };
+    let least =
+        if room < 400.0 { 50.0 } else { text_width(small_style(), &model.order.key_label(canvas.lang, sample)) + 8.0 };
     let done = &canvas.frame.view.metrics.all;
     let per_second = match model.listed {
         Some(few) => 1.4 * room / few.work.as_secs_f64().max(1e-6),
@@ -218,7 +226,7 @@ fn block(pen: &mut SvgBuilder, model: &Model, task: &TaskView, [wide, high]: [f6
         pen.rect(whole, 5.0, Style::fill(colour).fill_opacity(0.22));
         pen.rect(solid, 5.0, Style::fill(colour));
         let (kind, both) = (TextStyle::new(12.0, Colour::Text), format!("{} · {left}", task.name));
-        if solid.width >= width(name(), &task.name) + 4.0 || solid.width > pale.width {
+        if solid.width >= text_width(name_style(), &task.name) + 4.0 || solid.width > pale.width {
             caption_bar(pen, solid, Colour::OnClass, &[&told, &both, &task.name]);
             centred_label(pen, pale, kind, &[&model.lang.fill(Text::QueueDone, &[&duration_label(done)])]);
         } else {
@@ -245,14 +253,14 @@ fn processor(pen: &mut SvgBuilder, canvas: &Canvas, model: &Model, area: Area) {
     );
     let pad = (0.1 * area.height).min(14.0);
     let (top, mut body) = area.inset(pad.max(8.0), pad).split_top(14.0, 0.6 * pad);
-    pen.text(top.x, top.y + 12.0, name(), "CPU");
+    pen.text(top.x, top.y + 12.0, name_style(), "CPU");
     let note = fault.map_or_else(|| cpu_note(canvas, model), |fault| canvas.translate(fault).to_owned());
-    if width(small(), &note) <= top.width - 40.0 {
-        pen.text(top.right(), top.y + 12.0, small().end(), &note);
+    if text_width(small_style(), &note) <= top.width - 40.0 {
+        pen.text(top.right(), top.y + 12.0, small_style().end(), &note);
     }
     if model.running.is_empty() {
         pen.rect(body, 5.0, pending_style());
-        return centred_label(pen, body, small(), &[canvas.translate(fault.unwrap_or(Text::Idle))]);
+        return centred_label(pen, body, small_style(), &[canvas.translate(fault.unwrap_or(Text::Idle))]);
     }
     if let [only] = &model.running[..] {
         body.height -= slice(pen, canvas, only.task, body);
@@ -262,7 +270,7 @@ fn processor(pen: &mut SvgBuilder, canvas: &Canvas, model: &Model, area: Area) {
     for (place, entry) in model.running.iter().take(count).enumerate() {
         let cell = body.cell(place, [count.div_ceil(rows), rows], 3.0);
         let key = format!("task-{}", entry.task.id.0);
-        item(pen, &key, (cell.x, cell.y), |pen| block(pen, model, entry.task, [cell.width, cell.height]));
+        keyed_group(pen, &key, (cell.x, cell.y), |pen| block(pen, model, entry.task, [cell.width, cell.height]));
     }
 }
 

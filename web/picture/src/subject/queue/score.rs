@@ -142,7 +142,8 @@ fn wait_time(model: &Model, detail: &TaskDetail) -> Duration {
 
 /// The microseconds of the processor that a task has had.
 fn received_micros(model: &Model, detail: &TaskDetail) -> f64 {
-    model.served(detail).0 as f64 / model.frame.view.workers.first().map_or(1.0, |it| it.nominal_speed * it.capacity[0])
+    model.work_received(detail).0 as f64
+        / model.frame.view.workers.first().map_or(1.0, |it| it.nominal_speed * it.capacity[0])
 }
 
 /// The microseconds of the processor that a task's weight entitles it to, beside the tasks that were there with it.

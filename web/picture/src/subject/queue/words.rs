@@ -3,7 +3,7 @@
 use super::model::{Entry, Model};
 use super::score::{metric, rows};
 use crate::frame::Frame;
-use crate::subject::lanes::{duration_label, latest, result_caption, truncate_name};
+use crate::subject::lanes::{duration_label, latest_ranked_event, result_caption, truncate_name};
 use crate::text::{Lang, Text};
 use crate::wording::caption::StageCaption;
 use crate::wording::headline;
@@ -25,13 +25,13 @@ pub fn caption(frame: &Frame, lang: Lang) -> StageCaption {
         );
         return result_caption(frame, lang, said, row_metrics(&model));
     }
-    let said = latest(frame, rank)
+    let said = latest_ranked_event(frame, rank)
         .map_or_else(|| lang.translate(Text::QueueNobodyYet).to_owned(), |event| describe_event(&model, &event));
     let detail = match &model.running[..] {
-        [] => lang.fill(Text::QueueNoneRuns, &[&model.length.to_string()]),
+        [] => lang.fill(Text::QueueNoneRuns, &[&model.waiting_count.to_string()]),
         all => {
             let text = if all.len() == 1 { Text::QueueOneRuns } else { Text::QueueSomeRun };
-            lang.fill(text, &[&names(&model, all), lang.translate(model.order.rule), &model.length.to_string()])
+            lang.fill(text, &[&names(&model, all), lang.translate(model.order.rule), &model.waiting_count.to_string()])
         }
     };
     StageCaption { text: said, detail }

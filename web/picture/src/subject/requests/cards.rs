@@ -3,9 +3,9 @@
 use super::gauge::{Gauge, Reading};
 use super::model::Layer;
 use crate::numbers::format_duration;
-use crate::parts::{arrow, centred_label, fit_label, label, pending_style, small, width};
+use crate::parts::{arrow, centred_label, fit_label, label, pending_style, small_style, text_width};
 use crate::subject::Canvas;
-use crate::subject::canvas::item;
+use crate::subject::canvas::keyed_group;
 use crate::text::Text;
 use crate::wording::incident::circuit_text;
 use switchyard::guard::Circuit;
@@ -24,7 +24,9 @@ pub fn draw(pen: &mut SvgBuilder, canvas: &Canvas, layer: &Layer, place: usize, 
     let body = inner.split_top(16.0, if area.height < 80.0 { 0.0 } else { 6.0 }).1;
     match place {
         0 => attempts(pen, canvas, layer, body),
-        _ => item(pen, &format!("gauge-{}-{place}", layer.depth), (0.0, 0.0), |pen| readings(pen, canvas, gauge, body)),
+        _ => keyed_group(pen, &format!("gauge-{}-{place}", layer.depth), (0.0, 0.0), |pen| {
+            readings(pen, canvas, gauge, body)
+        }),
     }
 }
 
@@ -41,7 +43,7 @@ fn lines(pen: &mut SvgBuilder, area: Area, kind: TextStyle, text: &str) {
 
 fn fits(area: Area, note: &str) -> bool {
     let most = (area.height / 15.0) as usize;
-    Font::plain(small().size).wrap(note, area.width, most + 1).len() <= most
+    Font::plain(small_style().size).wrap(note, area.width, most + 1).len() <= most
 }
 
 /// A disc for each attempt that a request may take, filled as far as requests have come lately.
@@ -59,7 +61,7 @@ fn attempts(pen: &mut SvgBuilder, canvas: &Canvas, layer: &Layer, area: Area) {
         lines(
             pen,
             area,
-            small(),
+            small_style(),
             &if fits(area, &note) { note.clone() } else { canvas.fill(Text::RequestsUpTo, &[&most]) },
         );
     };
@@ -134,7 +136,7 @@ fn breaker(pen: &mut SvgBuilder, canvas: &Canvas, circuit: Circuit, area: Area) 
     let state = |pen: &mut SvgBuilder, own, (along, y): (f64, f64)| {
         let (word, is_lit) = (canvas.translate(circuit_text(own)), own == circuit);
         let kind = TextStyle::new(12.0, if is_lit { Colour::OnClass } else { Colour::Soft }).bold();
-        let wide = width(kind, word) + 14.0;
+        let wide = text_width(kind, word) + 14.0;
         let pill = Area::new(area.x + along * (area.width - wide), y, wide, 20.0);
         let colour = [Colour::Good, Colour::Term3, Colour::Bad][own as usize];
         pen.rect(pill, 10.0, if is_lit { Style::fill(colour) } else { Style::line(Colour::Strong, 1.0) });

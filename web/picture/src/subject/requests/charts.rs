@@ -5,9 +5,9 @@ use crate::chart::Scale;
 use crate::chart::line::{LineChart, Series};
 use crate::chart::metrics::downsample;
 use crate::numbers::{format_duration, format_seconds, format_trimmed};
-use crate::parts::{GAP, card, centred_label, heading, label, small, width};
+use crate::parts::{GAP, card, centred_label, heading_style, label, small_style, text_width};
 use crate::subject::Canvas;
-use crate::subject::canvas::item;
+use crate::subject::canvas::keyed_group;
 use crate::subject::{past, waiting};
 use crate::text::Text;
 use crate::ticks;
@@ -71,12 +71,13 @@ fn steps(values: &[f32], bucket: Duration, least: u64, factor: f64) -> Vec<(Time
 
 fn goodput(pen: &mut SvgBuilder, canvas: &Canvas, area: Area) {
     let Some(trend) = canvas.frame.view.metrics.clients().map(|figures| &figures.trend) else { return };
-    let span = (Time::ZERO, canvas.end());
+    let span = (Time::ZERO, canvas.axis_end());
     let least = (span.1.0 / 128).max(if span.1.0 > 20 * SECOND { SECOND } else { 0 });
     let rate =
         |trend: &Trend, line: usize| steps(&trend.lines[line], trend.width, least, 1.0 / trend.width.as_secs_f64());
     let [asked, sent, answered] = [0, 1, 3].map(|line| rate(trend, line));
-    let ghost = canvas.ghost(span.1, |it| it.view.metrics.clients().map(|it| rate(&it.trend, 3)).unwrap_or_default());
+    let ghost =
+        canvas.baseline_series(span.1, |it| it.view.metrics.clients().map(|it| rate(&it.trend, 3)).unwrap_or_default());
     let line = |name, points, style| Series::stepped(canvas.translate(name), points, style);
     let fill = Some(Style::fill(Colour::Good).fill_opacity(0.14));
     let lines = [
@@ -115,9 +116,9 @@ fn faults(pen: &mut SvgBuilder, canvas: &Canvas, scale: Scale) {
         );
         let name = fault.node.map(|node| frame.node_name(node)).unwrap_or_default();
         let text = format!("{name} {}", canvas.translate(fault.kind));
-        if from >= free && from + width(kind, &text) <= scale.area.right() {
+        if from >= free && from + text_width(kind, &text) <= scale.area.right() {
             pen.haloed((from + 2.0, scale.area.y + 9.0), kind, Colour::Panel, text.trim());
-            free = from + width(kind, &text) + 8.0;
+            free = from + text_width(kind, &text) + 8.0;
         }
     }
 }
@@ -125,8 +126,8 @@ fn faults(pen: &mut SvgBuilder, canvas: &Canvas, scale: Scale) {
 /// A dot for each answer to a first try, and a larger diamond for each that took more.
 fn answers(pen: &mut SvgBuilder, canvas: &Canvas, classes: &[ClassId], hedge: Option<Duration>, area: Area) {
     let trace = canvas.frame.trace();
-    let events =
-        past::since(canvas.frame, &trace, Time::ZERO).rev().filter_map(|event| match (&event.kind, event.site) {
+    let events = past::events_since(canvas.frame, &trace, Time::ZERO).rev().filter_map(|event| {
+        match (&event.kind, event.site) {
             (EventKind::Resilience(incident), Site::Client(class)) if classes.contains(&class) => match **incident {
                 Incident::RequestAnswered { attempts, latency, .. } => {
                     Some((event.at, latency.as_secs_f64(), attempts > 1))
@@ -134,14 +135,15 @@ fn answers(pen: &mut SvgBuilder, canvas: &Canvas, classes: &[ClassId], hedge: Op
                 _ => None,
             },
             _ => None,
-        });
+        }
+    });
     let answers: Vec<_> = events.take(ANSWERS_MAX).collect();
     let top = ticks::axis_max(answers.iter().map(|answer| answer.1).fold(0.01, f64::max));
     let line = |name, colour| Series::new(canvas.translate(name), Vec::new(), Style::line(colour, 4.0));
     let again = if hedge.is_some() { Text::RequestsCopies } else { Text::RequestsRetries };
     let lines = [line(Text::RequestsFirst, Colour::Class0), line(again, Colour::Class1)];
     let title = canvas.translate(Text::RequestsAnswerChart);
-    let scale = LineChart::new(title, &lines, (Time::ZERO, canvas.end()), top, format_seconds).draw(pen, area);
+    let scale = LineChart::new(title, &lines, (Time::ZERO, canvas.axis_end()), top, format_seconds).draw(pen, area);
     let mut paths = [String::new(), String::new()];
     for (at, latency, is_retried) in answers {
         let shape = if is_retried { "m0 -4l4 4l-4 4l-4 -4z" } else { "m-1 -1h2v2h-2z" };
@@ -153,7 +155,7 @@ fn answers(pen: &mut SvgBuilder, canvas: &Canvas, classes: &[ClassId], hedge: Op
         let y = scale.y(delay.as_secs_f64());
         pen.line([scale.area.x, y, scale.area.right(), y], Style::line(Colour::Text, 1.0).dash("4 3"));
         let text = canvas.fill(Text::RequestsCopyAfter, &[&format_duration(delay)]);
-        pen.haloed((scale.area.right(), y.max(scale.area.y + 16.0) - 4.0), small().end(), Colour::Panel, &text);
+        pen.haloed((scale.area.right(), y.max(scale.area.y + 16.0) - 4.0), small_style().end(), Colour::Panel, &text);
     }
     draw_now_line(pen, canvas, scale);
 }
@@ -170,8 +172,8 @@ pub fn alarm_state(alarm: &AlarmView) -> (Text, Colour) {
 fn alarm(pen: &mut SvgBuilder, canvas: &Canvas, place: usize, area: Area) {
     let alarm = &alarms(canvas)[place];
     let ((state, colour), kind) = (alarm_state(alarm), TextStyle::new(12.0, Colour::OnClass).bold());
-    let (name, pill) = area.split_left(area.width - width(kind, canvas.translate(state)) - 14.0, 4.0);
-    item(pen, &format!("alarm-{place}"), (0.0, 0.0), |pen| {
+    let (name, pill) = area.split_left(area.width - text_width(kind, canvas.translate(state)) - 14.0, 4.0);
+    keyed_group(pen, &format!("alarm-{place}"), (0.0, 0.0), |pen| {
         label(pen, (name.x, name.y + 15.0), TextStyle::new(12.0, Colour::Text).bold(), name.width, &alarm.name);
         pen.rect(pill, 10.0, Style::fill(colour));
         centred_label(pen, pill, kind, &[canvas.translate(state)]);
@@ -187,7 +189,7 @@ pub fn alarms_in_line(pen: &mut SvgBuilder, canvas: &Canvas, area: Area) {
 }
 
 fn alarm_rows(pen: &mut SvgBuilder, canvas: &Canvas, area: Area) {
-    label(pen, (area.x, area.y + 12.0), heading(), area.width, canvas.translate(Text::Alarms));
+    label(pen, (area.x, area.y + 12.0), heading_style(), area.width, canvas.translate(Text::Alarms));
     let (session, rows) = (canvas.frame.session(), area.split_top(22.0, 0.0).1);
     let count = alarms(canvas).len().min((rows.height / 54.0) as usize);
     for (place, (view, rule)) in alarms(canvas).iter().zip(&session.scenario().alarms).take(count).enumerate() {
@@ -201,6 +203,12 @@ fn alarm_rows(pen: &mut SvgBuilder, canvas: &Canvas, area: Area) {
         pen.line([x, bar.y - 3.0, x, bar.bottom() + 3.0], Style::line(Colour::Text, 2.0));
         let text = if rule.above.is_some() { Text::RequestsAlarmAbove } else { Text::RequestsAlarmBelow };
         let value = format_trimmed(view.value.unwrap_or(f64::NAN), 1);
-        label(pen, (row.x, row.y + 50.0), small(), row.width, &canvas.fill(text, &[&value, &format_trimmed(bound, 2)]));
+        label(
+            pen,
+            (row.x, row.y + 50.0),
+            small_style(),
+            row.width,
+            &canvas.fill(text, &[&value, &format_trimmed(bound, 2)]),
+        );
     }
 }

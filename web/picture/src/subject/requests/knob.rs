@@ -53,11 +53,11 @@ pub fn knob(scenario: &Scenario, lang: Lang) -> Option<Knob> {
 
 fn key_param_knob<F: Family>(lang: Lang, path: &str, policy: &Policy<F>) -> Option<Knob> {
     let (_, key, usual) = KEY_PARAMS.iter().find(|line| line.0 == policy.key())?;
-    parameter(lang, path, policy, key, usual)
+    parameter_knob(lang, path, policy, key, usual)
 }
 
 /// A knob for a parameter of the policy at a path below `policies`.
-pub fn parameter<F: Family>(lang: Lang, path: &str, policy: &Policy<F>, key: &str, usual: &[f64]) -> Option<Knob> {
+pub fn parameter_knob<F: Family>(lang: Lang, path: &str, policy: &Policy<F>, key: &str, usual: &[f64]) -> Option<Knob> {
     let (param, value) = policy.params().find(|(param, _)| param.key == key)?;
     let names = [policy_name::<F>(lang, policy.entry()), &param_name(lang, policy.key(), param)];
     numeric(&lang.fill(Text::RequestsBecause, &names), &format!("policies.{path}.{}.{key}", policy.key()), value, usual)

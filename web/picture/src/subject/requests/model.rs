@@ -24,7 +24,7 @@ pub struct Model {
     /// The stretch that rates are counted over.
     pub window: Duration,
     /// The rate of a flow that fills its lane.
-    pub scale: f64,
+    pub full_rate: f64,
 }
 
 /// The sources at one depth of their chains. Rates are by the second.
@@ -48,9 +48,9 @@ pub struct Layer {
     pub answered: f64,
     pub wasted: f64,
     /// Attempts refused by guards, refused by admission, and dropped at the server.
-    pub lost: [Reasons; 3],
-    pub failed_attempts: Reasons,
-    pub failed: Reasons,
+    pub lost: [FailureRates; 3],
+    pub failed_attempts: FailureRates,
+    pub failed: FailureRates,
     /// The highest number of an attempt that was sent.
     pub highest_attempt: u32,
     pub backing_off: usize,
@@ -68,9 +68,9 @@ pub struct Stream {
 
 /// Rates by the reason of a failure.
 #[derive(Clone, Copy, Default)]
-pub struct Reasons([f64; Failure::ALL.len()]);
+pub struct FailureRates([f64; Failure::ALL.len()]);
 
-impl Reasons {
+impl FailureRates {
     pub fn sum(&self) -> f64 {
         self.0.iter().sum()
     }
@@ -83,7 +83,7 @@ impl Reasons {
 }
 
 /// A rate with no more digits than matter.
-pub fn per_second(value: f64) -> String {
+pub fn format_per_second(value: f64) -> String {
     if value > 0.0 && value < 0.1 {
         format_rate(value)
     } else {
@@ -101,16 +101,16 @@ impl Model {
         let requests = frame.view.metrics.clients().map_or(0, |figures| figures.requests);
         let mean = requests as f64 / frame.view.now.as_secs_f64().max(1.0);
         let (from, to) = window(frame, &trace, mean);
-        let mut model = Self { layers, window: to.since(from), scale: (1.2 * mean).max(1e-9) };
+        let mut model = Self { layers, window: to.since(from), full_rate: (1.2 * mean).max(1e-9) };
         let mut counter =
             Counter { world: &world, trace: &trace, rate_per_event: 1.0 / model.window.as_secs_f64(), retries: vec![] };
-        for event in past::since(frame, &trace, from).take_while(|event| event.at < to) {
+        for event in past::events_since(frame, &trace, from).take_while(|event| event.at < to) {
             counter.count(&mut model, event);
         }
         model.fill_queues(frame, &world);
         for layer in &model.layers {
             let offered = layer.streams.iter().map(|stream| stream.sent + stream.refused[0]);
-            model.scale = offered.chain([layer.answered, layer.wasted]).fold(model.scale, f64::max);
+            model.full_rate = offered.chain([layer.answered, layer.wasted]).fold(model.full_rate, f64::max);
         }
         model
     }
@@ -135,7 +135,7 @@ impl Model {
 
 /// Two seconds, or what eight requests take; less where the events of that time are out of reach.
 fn window(frame: &Frame, trace: &Trace, mean: f64) -> (Time, Time) {
-    let (now, horizon) = (frame.view.now, past::horizon(frame, trace));
+    let (now, horizon) = (frame.view.now, past::window_start(frame, trace));
     let length = if mean < 1.0 { ((8.0 / mean.max(1e-6)) as u64).next_power_of_two() } else { 2 } * SECOND;
     let to = Time(now.0 - now.0 % STEP);
     match () {

@@ -1,11 +1,11 @@
 //! The pipeline of one layer, from left to right. Cards stand above the flows; refusals and retries leave below them.
 
-use super::model::{Layer, Model, Reasons, per_second};
+use super::model::{FailureRates, Layer, Model, format_per_second};
 use super::{cards, station};
 use crate::numbers::format_duration;
-use crate::parts::{headline_metric, label, small, width};
+use crate::parts::{headline_metric, label, small_style, text_width};
 use crate::subject::Canvas;
-use crate::subject::canvas::item;
+use crate::subject::canvas::keyed_group;
 use crate::text::Text;
 use crate::wording::incident::{circuit_text, failure_texts};
 use std::fmt::Write as _;
@@ -84,7 +84,7 @@ impl<'a> Pipe<'a> {
     /// The thickness of a flow. All flows of the picture have one scale.
     fn thickness(&self, rate: f64) -> f64 {
         let lane = self.flows.height / self.layer.streams.len().max(2) as f64 - 3.0;
-        if rate > 1e-9 { (lane * rate / self.model.scale).clamp(2.0, lane.max(2.0)) } else { 0.0 }
+        if rate > 1e-9 { (lane * rate / self.model.full_rate).clamp(2.0, lane.max(2.0)) } else { 0.0 }
     }
 
     /// Where the guards and admission stand in the flows, if they have no cards.
@@ -119,7 +119,7 @@ impl<'a> Pipe<'a> {
         let (bold, name) =
             (TextStyle::new(size, Colour::Text).bold(), Font::bold(size).cut(&layer.name, self.flows.width / 2.0));
         pen.text(self.flows.x, y, bold, &name);
-        let mut room = Area { y: y - 11.0, height: 12.0, ..self.flows }.split_left(width(bold, &name), 4.0).1;
+        let mut room = Area { y: y - 11.0, height: 12.0, ..self.flows }.split_left(text_width(bold, &name), 4.0).1;
         let reading = layer.gauges.iter().flat_map(|gauge| &gauge.readings).next();
         if let Some(reading) = reading.filter(|_| room.width > 360.0) {
             let bar;
@@ -132,7 +132,7 @@ impl<'a> Pipe<'a> {
             None if layer.attempts_max > 1 => canvas.fill(Text::RequestsUpTo, &[&layer.attempts_max.to_string()]),
             None => String::new(),
         };
-        label(pen, (room.x, y), small(), room.width, &text);
+        label(pen, (room.x, y), small_style(), room.width, &text);
         self.gate_positions()
     }
 
@@ -147,7 +147,7 @@ impl<'a> Pipe<'a> {
                 self.band(pen, [ends[0], ends[1]], y, rate, stream.colour);
             }
             let first = if self.layer.gauges[1].is_on { posts[0] } else { posts[1] };
-            item(pen, &format!("stream-{}-{place}", self.layer.depth), (0.0, 0.0), |pen| {
+            keyed_group(pen, &format!("stream-{}-{place}", self.layer.depth), (0.0, 0.0), |pen| {
                 tag(pen, (self.flows.x + 4.0, y), first - self.flows.x - 10.0, stream.colour, (&stream.name, rates[0]));
             });
         }
@@ -187,8 +187,9 @@ impl<'a> Pipe<'a> {
                 Style::fill(Colour::Bad),
             );
             let end = x - half - 9.0;
-            item(pen, &format!("lost-{}-{place}", self.layer.depth), (0.0, 0.0), |pen| {
-                let plain = self.canvas.fill(Text::RequestsRefused, &[&per_second(self.layer.lost[place].sum())]);
+            keyed_group(pen, &format!("lost-{}-{place}", self.layer.depth), (0.0, 0.0), |pen| {
+                let plain =
+                    self.canvas.fill(Text::RequestsRefused, &[&format_per_second(self.layer.lost[place].sum())]);
                 let text = if Font::bold(12.0).width(&text) <= end - free { &text } else { &plain };
                 let text = Font::bold(12.0).cut(text, end - free);
                 pen.haloed(
@@ -203,9 +204,9 @@ impl<'a> Pipe<'a> {
     }
 
     /// A rate with its chief reason.
-    fn loss(&self, reasons: &Reasons) -> Option<String> {
+    fn loss(&self, reasons: &FailureRates) -> Option<String> {
         let reason = self.canvas.translate(failure_texts(reasons.most_frequent()?)[0]);
-        Some(format!("{} {reason}", per_second(reasons.sum())))
+        Some(format!("{} {reason}", format_per_second(reasons.sum())))
     }
 
     /// The way back to the clients, with a dot for each request that waits on it; without retries, what fails.
@@ -239,10 +240,10 @@ impl<'a> Pipe<'a> {
         let kind = TextStyle::new(if area.height > 30.0 { 13.0 } else { 12.0 }, Colour::Text).bold().middle();
         let room = area.width - 16.0;
         let texts = self.retry_texts();
-        let text = texts.iter().find(|text| width(kind, text) <= room).unwrap_or(&texts[1]);
+        let text = texts.iter().find(|text| text_width(kind, text) <= room).unwrap_or(&texts[1]);
         let is_double = area.height > 30.0 && !fails.is_empty();
         let base = y + if is_double { -4.0 } else { 4.0 };
-        let ground = Area::around((middle, base - 4.0), width(kind, text).min(room) + 10.0, 16.0);
+        let ground = Area::around((middle, base - 4.0), text_width(kind, text).min(room) + 10.0, 16.0);
         pen.rect(ground, 4.0, Style::fill(Colour::Stage).fill_opacity(if thick < 8.0 { 1.0 } else { 0.0 }));
         label(pen, (middle, base), kind, room, text);
         label(pen, (middle, y + 15.0), bad.middle(), room, if is_double { fails } else { "" });
@@ -255,7 +256,7 @@ impl<'a> Pipe<'a> {
 
     /// What goes back, in full and in short.
     fn retry_texts(&self) -> [String; 2] {
-        let (layer, canvas, rate) = (self.layer, self.canvas, per_second(self.layer.retried));
+        let (layer, canvas, rate) = (self.layer, self.canvas, format_per_second(self.layer.retried));
         let short = match (layer.backing_off, layer.retried > 0.0) {
             (0, false) => return [0; 2].map(|_| canvas.translate(Text::RequestsNoneAgain).to_owned()),
             (0, true) => canvas.fill(Text::RequestsAgain, &[&rate]),
@@ -295,9 +296,9 @@ impl<'a> Pipe<'a> {
             if !canvas.is_narrow() {
                 tag(pen, (out.x + 3.0, y), out.width - 12.0, colour, (canvas.translate(name), rate));
             } else if place == 1 && rate > 0.0 {
-                let text = format!("{} {}", canvas.translate(name), per_second(rate));
+                let text = format!("{} {}", canvas.translate(name), format_per_second(rate));
                 let room = out.right() - self.queue.x - 34.0;
-                label(pen, (out.right(), self.foot.bottom() - 3.0), small().bold().end(), room, &text);
+                label(pen, (out.right(), self.foot.bottom() - 3.0), small_style().bold().end(), room, &text);
             }
         }
     }
@@ -306,10 +307,10 @@ impl<'a> Pipe<'a> {
     fn goodput(&self, pen: &mut SvgBuilder) {
         let (layer, canvas, out) = (self.layer, self.canvas, self.out);
         let room = Area { x: out.x + 12.0, width: out.width - 12.0, ..self.head };
-        let (name, value) = (canvas.translate(Text::RequestsGoodput), per_second(layer.answered));
+        let (name, value) = (canvas.translate(Text::RequestsGoodput), format_per_second(layer.answered));
         if layer.depth == 0 && !canvas.is_narrow() {
-            let note = canvas.fill(Text::RequestsOfAsked, &[&per_second(layer.requested)]);
-            item(pen, "goodput", (0.0, 0.0), |pen| match room.height {
+            let note = canvas.fill(Text::RequestsOfAsked, &[&format_per_second(layer.requested)]);
+            keyed_group(pen, "goodput", (0.0, 0.0), |pen| match room.height {
                 80.0.. => headline_metric(
                     pen,
                     Area { y: room.bottom() - 78.0, ..room },
@@ -334,9 +335,9 @@ impl<'a> Pipe<'a> {
 
 /// The name and the rate of a flow on a ground of its colour, which a thick flow swallows. The name gives way to the rate.
 fn tag(pen: &mut SvgBuilder, (x, y): (f64, f64), room: f64, colour: Colour, (name, rate): (&str, f64)) {
-    let (kind, rate) = (TextStyle::new(12.0, Colour::OnClass).bold(), per_second(rate));
-    let name = Font::bold(12.0).cut(name, room - 12.0 - width(kind, &rate));
+    let (kind, rate) = (TextStyle::new(12.0, Colour::OnClass).bold(), format_per_second(rate));
+    let name = Font::bold(12.0).cut(name, room - 12.0 - text_width(kind, &rate));
     let text = format!("{name} {rate}");
-    pen.rect([x, y - 8.5, width(kind, &text) + 8.0, 17.0], 5.0, Style::fill(colour));
+    pen.rect([x, y - 8.5, text_width(kind, &text) + 8.0, 17.0], 5.0, Style::fill(colour));
     pen.text(x + 4.0, y + 4.0, kind, &text);
 }

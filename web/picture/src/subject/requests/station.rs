@@ -1,8 +1,8 @@
 //! The boxes of a pipeline: clients, the queue and the servers.
 
-use super::model::{Layer, per_second};
-use crate::parts::{centred_label, heading, label, name, small, width};
-use crate::subject::canvas::{button, item};
+use super::model::{Layer, format_per_second};
+use crate::parts::{centred_label, heading_style, label, name_style, small_style, text_width};
+use crate::subject::canvas::{button, keyed_group};
 use crate::subject::{Canvas, ClickAction};
 use crate::text::Text;
 use std::fmt::Write as _;
@@ -22,7 +22,7 @@ fn draw_centred_lines(pen: &mut SvgBuilder, area: Area, lines: &[(TextStyle, &st
     let count = (1..=lines.len()).rfind(|count| height(&lines[..*count]) <= area.height).unwrap_or(0);
     let mut y = area.middle().1 - height(&lines[..count]) / 2.0;
     for (kind, text) in &lines[..count] {
-        let size = (kind.size * (area.width - 8.0) / (width(*kind, text) + 1.0)).clamp(11.0, kind.size);
+        let size = (kind.size * (area.width - 8.0) / (text_width(*kind, text) + 1.0)).clamp(11.0, kind.size);
         label(pen, (area.middle().0, y + kind.size), TextStyle { size, ..*kind }.middle(), area.width - 4.0, text);
         y += kind.size * 1.35;
     }
@@ -38,11 +38,11 @@ pub fn clients(pen: &mut SvgBuilder, canvas: &Canvas, (layer, caller): (&Layer, 
     let each: Vec<_> = own.filter(|client| layer.classes.contains(&client.class)).take(24).collect();
     let has_dots = each.len() > 2 && area.height >= 110.0;
     let (above, below) = area.split_top(area.height - if has_dots { 34.0 } else { 0.0 }, 0.0);
-    let title = (TextStyle { size: big.size.min(15.0), ..name() }, title.as_str());
+    let title = (TextStyle { size: big.size.min(15.0), ..name_style() }, title.as_str());
     draw_centred_lines(
         pen,
         above,
-        &[title, (big, &per_second(layer.requested)), (small(), canvas.translate(Text::Requests))],
+        &[title, (big, &format_per_second(layer.requested)), (small_style(), canvas.translate(Text::Requests))],
     );
     for (place, client) in each.iter().enumerate().filter(|_| has_dots) {
         let (x, y) = below.inset(10.0, 4.0).cell(place, [each.len().div_ceil(2), 2], 0.0).middle();
@@ -92,25 +92,25 @@ pub fn queue_words(pen: &mut SvgBuilder, canvas: &Canvas, layer: &Layer, area: A
         pen.rect(swatch, 0.0, Style::fill(Colour::Strong).fill_opacity(0.4));
         pen.line([swatch.x, swatch.bottom(), swatch.right(), swatch.y], Style::line(Colour::Strong, 1.0));
         let [long, short] = [Text::RequestsAbandonedLong, Text::RequestsAbandoned].map(|it| canvas.fill(it, &[&count]));
-        let text = if width(small(), &long) <= area.width - 16.0 { long } else { short };
-        item(pen, &format!("abandoned-{}", layer.depth), (0.0, 0.0), |pen| {
-            label(pen, (area.x + 16.0, y), small(), area.width - 16.0, &text);
+        let text = if text_width(small_style(), &long) <= area.width - 16.0 { long } else { short };
+        keyed_group(pen, &format!("abandoned-{}", layer.depth), (0.0, 0.0), |pen| {
+            label(pen, (area.x + 16.0, y), small_style(), area.width - 16.0, &text);
         });
         y -= if area.height >= 80.0 { 24.0 } else { 18.0 };
     }
     let text = canvas.fill(Text::RequestsWaiting, &[&layer.queue.len().to_string()]);
     let (x, note) =
         (area.x + Font::bold(15.0).width(&text), canvas.fill(Text::RequestsAbandoned, &[&abandoned.to_string()]));
-    if area.height < 36.0 && abandoned > 0 && x + width(small(), &note) <= area.right() {
-        pen.text(x, y, small(), &note);
+    if area.height < 36.0 && abandoned > 0 && x + text_width(small_style(), &note) <= area.right() {
+        pen.text(x, y, small_style(), &note);
     }
     let most = if area.height >= 80.0 { 24.0 } else { (area.height / 2.0).clamp(12.0, 15.0) };
     let size = (most * area.width / (Font::bold(most).width(&text) + 1.0)).clamp(11.0, most);
-    item(pen, &format!("waiting-{}", layer.depth), (0.0, 0.0), |pen| {
+    keyed_group(pen, &format!("waiting-{}", layer.depth), (0.0, 0.0), |pen| {
         label(pen, (area.x, y), TextStyle::new(size, Colour::Text).bold(), area.width, &text);
     });
     if area.height >= 80.0 {
-        label(pen, (area.x, y - 30.0), heading(), area.width, canvas.translate(Text::RequestsQueue));
+        label(pen, (area.x, y - 30.0), heading_style(), area.width, canvas.translate(Text::RequestsQueue));
     }
 }
 
@@ -139,7 +139,7 @@ pub fn servers(pen: &mut SvgBuilder, canvas: &Canvas, layer: &Layer, area: Area)
     if shown < count {
         let tile = area.cell(shown, [columns, rows], 2.0);
         draw_box(pen, tile);
-        centred_label(pen, tile, small(), &[&format!("+{}", count - shown)]);
+        centred_label(pen, tile, small_style(), &[&format!("+{}", count - shown)]);
     }
 }
 
@@ -156,9 +156,10 @@ fn server(pen: &mut SvgBuilder, canvas: &Canvas, layer: &Layer, worker: &WorkerV
     let big: f64 = if area.height < 80.0 { 12.0 } else { 24.0 };
     let state = canvas.translate(fault_label.unwrap_or(if is_busy { Text::HeatBusy } else { Text::Idle }));
     let state =
-        (if fault_label.is_some() { TextStyle::new(big.min(16.0), Colour::Bad).bold() } else { small() }, state);
-    let rate = per_second(layer.served);
-    let served = [(TextStyle::new(big, Colour::Text).bold(), rate.as_str()), (small(), canvas.translate(Text::Served))];
+        (if fault_label.is_some() { TextStyle::new(big.min(16.0), Colour::Bad).bold() } else { small_style() }, state);
+    let rate = format_per_second(layer.served);
+    let served =
+        [(TextStyle::new(big, Colour::Text).bold(), rate.as_str()), (small_style(), canvas.translate(Text::Served))];
     match (layer.nodes.len(), fault_label) {
         (1, None) => draw_centred_lines(pen, area, &[title, served[0], served[1]]),
         (1, Some(_)) => draw_centred_lines(pen, area, &[title, state, served[0]]),

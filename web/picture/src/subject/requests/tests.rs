@@ -1,5 +1,5 @@
 use super::PICTURE;
-use super::model::{Model, per_second};
+use super::model::{Model, format_per_second};
 use crate::frame::Frame;
 use crate::player::Player;
 use crate::subject::check::{DESKTOP_SIZE, Drawn, assert_is_sound, for_each_frame, player};
@@ -94,7 +94,7 @@ fn rates_are_the_growth_of_the_counts() {
                     "{key}"
                 );
             }
-            assert!(texts(&frame, "goodput").contains(&per_second(model.layers[0].answered)));
+            assert!(texts(&frame, "goodput").contains(&format_per_second(model.layers[0].answered)));
         }
     }
 }

@@ -1,7 +1,7 @@
 //! The caption and the description of the pipelines.
 
 use super::charts::alarm_state;
-use super::model::{Layer, Model, per_second};
+use super::model::{Layer, Model, format_per_second};
 use super::station::fault_label;
 use crate::frame::Frame;
 use crate::numbers::{format_duration, format_percent, format_seconds, format_trimmed};
@@ -57,7 +57,10 @@ impl CaptionContext<'_> {
     }
 
     fn goodput(&self) -> String {
-        self.fill(Text::RequestsSayGoodput, &[&per_second(self.layer.answered), &per_second(self.layer.requested)])
+        self.fill(
+            Text::RequestsSayGoodput,
+            &[&format_per_second(self.layer.answered), &format_per_second(self.layer.requested)],
+        )
     }
 
     fn result(&self) -> StageCaption {
@@ -102,7 +105,7 @@ impl CaptionContext<'_> {
     fn amplification(&self) -> Option<StageCaption> {
         let last = self.model.layers.last().filter(|last| last.depth > 0 && last.retried > 0.0)?;
         let values: [&dyn ToString; 3] =
-            [&per_second(self.layer.requested), &per_second(last.sent()), &truncate_name(&last.name)];
+            [&format_per_second(self.layer.requested), &format_per_second(last.sent()), &truncate_name(&last.name)];
         let detail = self.fill(Text::RequestsSayEachLayer, &[&last.attempts_max]);
         (last.sent() > 1.5 * self.layer.requested)
             .then(|| StageCaption { text: self.fill(Text::RequestsSayMultiplied, &values), detail })
@@ -118,7 +121,7 @@ impl CaptionContext<'_> {
             return None;
         }
         let all = layer.sent() + if place == 0 { layer.lost[0].sum() } else { 0.0 };
-        let [lost, all] = [layer.lost[place].sum(), all].map(per_second);
+        let [lost, all] = [layer.lost[place].sum(), all].map(format_per_second);
         let said = match place {
             0 if reason == Failure::BreakerOpen && layer.clients == 1 => {
                 self.fill(Text::RequestsSayClosed, &[&lost, &format_duration(self.model.window)])
@@ -157,7 +160,7 @@ impl CaptionContext<'_> {
     fn storm(&self) -> Option<StageCaption> {
         let layer = self.model.layers.iter().rfind(|it| it.abandoned() > 0 && it.wasted > 0.0 && it.hedge.is_none())?;
         let faults = past::faults(self.frame);
-        let [goodput, asked] = [self.layer.answered, self.layer.requested].map(per_second);
+        let [goodput, asked] = [self.layer.answered, self.layer.requested].map(format_per_second);
         let said = match faults.last().and_then(|fault| fault.to).filter(|_| 2.0 * layer.answered < layer.requested) {
             Some(end) => {
                 let ago = format_trimmed(self.frame.view.now.since(end).as_secs_f64().floor(), 0);
@@ -165,7 +168,7 @@ impl CaptionContext<'_> {
             }
             None => self.fill(Text::RequestsSayAbandoned, &[&layer.abandoned(), &layer.queue.len()]),
         };
-        let rates = [layer.sent(), layer.retried, layer.served, layer.wasted].map(per_second);
+        let rates = [layer.sent(), layer.retried, layer.served, layer.wasted].map(format_per_second);
         Some(StageCaption {
             text: said,
             detail: self.lang.fill(Text::RequestsSayLoad, &rates.each_ref().map(String::as_str)),
@@ -173,12 +176,12 @@ impl CaptionContext<'_> {
     }
 
     fn retries(&self) -> Option<StageCaption> {
-        let (layer, rate) = (self.layer, per_second(self.layer.retried));
+        let (layer, rate) = (self.layer, format_per_second(self.layer.retried));
         let said = match (layer.hedge, layer.backing_off) {
             (None, count @ 1..) => self.fill(Text::RequestsSayBackoff, &[&count, &rate]),
             _ if layer.retried == 0.0 => return None,
             (Some(delay), _) => self.fill(Text::RequestsSayHedged, &[&format_duration(delay), &rate]),
-            (None, _) => self.fill(Text::RequestsSayRetried, &[&rate, &per_second(layer.sent())]),
+            (None, _) => self.fill(Text::RequestsSayRetried, &[&rate, &format_per_second(layer.sent())]),
         };
         Some(StageCaption { text: said, detail: self.goodput() })
     }
@@ -195,7 +198,7 @@ impl CaptionContext<'_> {
         let detail = match layer.failed.most_frequent() {
             Some(reason) => self.fill(
                 Text::RequestsSayFailing,
-                &[&per_second(layer.failed.sum()), &self.lang.translate(failure_texts(reason)[1])],
+                &[&format_per_second(layer.failed.sum()), &self.lang.translate(failure_texts(reason)[1])],
             ),
             None => match layer.gauges.iter().find_map(|gauge| Some((gauge, gauge.readings.first()?))) {
                 Some((gauge, reading)) => self.fill(Text::RequestsTellState, &[&gauge.title, &reading.text]),
@@ -211,7 +214,7 @@ pub fn describe(frame: &Frame, lang: Lang) -> Vec<String> {
     let mut sentences = vec![lang.fill(Text::RequestsTellWindow, &[&format_duration(model.window)])];
     let about = |name: &str, state: &str| lang.fill(Text::RequestsTellState, &[name, state]);
     for layer in model.layers.iter().take(3) {
-        let rates = [layer.requested, layer.sent(), layer.served, layer.answered, layer.wasted].map(per_second);
+        let rates = [layer.requested, layer.sent(), layer.served, layer.answered, layer.wasted].map(format_per_second);
         let counts = [layer.queue.len(), layer.abandoned()].map(|count| count.to_string());
         let values: Vec<_> = [&layer.name].into_iter().chain(&rates).chain(&counts).map(String::as_str).collect();
         sentences.push(lang.fill(Text::RequestsTellLayer, &values));

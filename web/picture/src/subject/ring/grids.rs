@@ -4,11 +4,11 @@ use super::dots::{Dots, Grid};
 use super::owners::{MOVED, Owners, RingItem, State, colour};
 use super::words::main_metric;
 use crate::numbers::format_percent;
-use crate::parts::{centred_label, label, name, small, width};
+use crate::parts::{centred_label, label, name_style, small_style, text_width};
 use crate::subject::Canvas;
 use crate::subject::balance::charts::title_row;
-use crate::subject::balance::recent::Recent;
-use crate::subject::canvas::item;
+use crate::subject::balance::recent::RecentPicks;
+use crate::subject::canvas::keyed_group;
 use crate::text::Text;
 use switchyard_diagram::svg::{Area, Colour, Font, Style, SvgBuilder, TextStyle};
 
@@ -16,19 +16,26 @@ use switchyard_diagram::svg::{Area, Colour, Font, Style, SvgBuilder, TextStyle};
 const TILES_MAX: usize = 24;
 
 /// What stands for the ring where a method has none.
-pub fn owners(pen: &mut SvgBuilder, canvas: &Canvas, owners: &Owners, recent: &Recent, area: Area) {
+pub fn owners(pen: &mut SvgBuilder, canvas: &Canvas, owners: &Owners, recent: &RecentPicks, area: Area) {
     let (colour, [value, what, note]) = main_metric(canvas.frame, canvas.lang, owners, recent);
     let (big, kind) = match area.width < 400.0 {
         true => (TextStyle::new(30.0, colour).bold(), TextStyle::new(12.0, Colour::Text)),
         false => (TextStyle::new(48.0, colour).bold(), TextStyle::new(16.0, Colour::Text)),
     };
-    item(pen, "figure", (area.x, area.y + big.size * 0.9), |pen| pen.text(0.0, 0.0, big, &value));
-    let (x, y) = if area.width < 240.0 { (0.0, big.size + 12.0) } else { (width(big, &value) + 10.0, big.size * 0.45) };
+    keyed_group(pen, "figure", (area.x, area.y + big.size * 0.9), |pen| pen.text(0.0, 0.0, big, &value));
+    let (x, y) =
+        if area.width < 240.0 { (0.0, big.size + 12.0) } else { (text_width(big, &value) + 10.0, big.size * 0.45) };
     label(pen, (area.x + x, area.y + y), kind, area.width - x, &what);
     let below = y + kind.size + 4.0;
-    label(pen, (area.x + x, area.y + below), TextStyle { size: kind.size.min(14.0), ..small() }, area.width - x, &note);
+    label(
+        pen,
+        (area.x + x, area.y + below),
+        TextStyle { size: kind.size.min(14.0), ..small_style() },
+        area.width - x,
+        &note,
+    );
     let rest = area.split_top(below, kind.size).1;
-    let last = recent.shown(canvas.frame).and_then(|pick| owners.item_of(canvas.frame, pick.task));
+    let last = recent.shown_pick(canvas.frame).and_then(|pick| owners.item_of(canvas.frame, pick.task));
     if owners.items.len() <= TILES_MAX {
         return tiles(pen, canvas, owners, last, rest);
     }
@@ -41,7 +48,7 @@ pub fn owners(pen: &mut SvgBuilder, canvas: &Canvas, owners: &Owners, recent: &R
         let (x, y) = grid.at(field, place);
         pen.circle(x, y, grid.pitch * 0.55, Style::line(Colour::Text, 2.0));
     }
-    label(pen, (foot.x, foot.bottom() - 3.0), small(), foot.width, &legend(canvas, owners, foot.width));
+    label(pen, (foot.x, foot.bottom() - 3.0), small_style(), foot.width, &legend(canvas, owners, foot.width));
 }
 
 /// The signs that are in use, the rarest first, as many as fit.
@@ -54,7 +61,7 @@ fn legend(canvas: &Canvas, owners: &Owners, room: f64) -> String {
         (true, Text::RingDotEach),
     ];
     let mut parts: Vec<_> = signs.iter().filter(|sign| sign.0).map(|sign| canvas.translate(sign.1)).collect();
-    while parts.len() > 1 && width(small(), &parts.join(" · ")) > room {
+    while parts.len() > 1 && text_width(small_style(), &parts.join(" · ")) > room {
         parts.pop();
     }
     parts.join(" · ")
@@ -88,7 +95,7 @@ fn tiles(pen: &mut SvgBuilder, canvas: &Canvas, owners: &Owners, last: Option<&R
             to.clone()
         };
         let (upper, lower) = tile.inset(0.0, tile.height / 10.0).split_top(tile.height * 0.36, 0.0);
-        item(pen, &format!("thing-{place}"), (0.0, 0.0), |pen| {
+        keyed_group(pen, &format!("thing-{place}"), (0.0, 0.0), |pen| {
             let names = [owners.name_of(canvas.lang, draw_item), draw_item.number.to_string()];
             centred_label(pen, upper, TextStyle::new((size * 0.6).max(11.0), Colour::Text), &[&names[0], &names[1]]);
             let kind = TextStyle::new(size, if draw_item.has_moved() { MOVED } else { colour(draw_item.to) }).bold();
@@ -100,11 +107,11 @@ fn tiles(pen: &mut SvgBuilder, canvas: &Canvas, owners: &Owners, last: Option<&R
 /// What moved, beside what the other method would have moved.
 pub fn draw_comparison(pen: &mut SvgBuilder, canvas: &Canvas, owners: &Owners, area: Area) {
     let even = canvas.fill(Text::RingEven, &[&format_percent(owners.moved_share_min())]);
-    let area = title_row(pen, area, name(), canvas.translate(Text::RingSame), &even);
+    let area = title_row(pen, area, name_style(), canvas.translate(Text::RingSame), &even);
     let own: Vec<_> = owners.items.iter().map(RingItem::has_moved).collect();
     let both = [
         (&owners.method, &own, owners.share(RingItem::has_moved)),
-        (&owners.other.0, &owners.other.1, owners.other_share()),
+        (&owners.alternative.0, &owners.alternative.1, owners.alternative_share()),
     ];
     for (side, (method, moves, share)) in both.into_iter().enumerate() {
         let half = area.inset(0.0, 3.0).cell(side, if area.width > 440.0 { [2, 1] } else { [1, 2] }, 12.0);
@@ -122,7 +129,7 @@ pub fn draw_comparison(pen: &mut SvgBuilder, canvas: &Canvas, owners: &Owners, a
             pen.text(x, y - 8.0 - 14.0 * f64::from(line), TextStyle::new(12.0, Colour::Text).bold(), text);
         }
         let share = canvas.fill(Text::BalancePercent, &[&format_percent(share)]);
-        item(pen, &format!("method-{side}"), (x, y), |pen| {
+        keyed_group(pen, &format!("method-{side}"), (x, y), |pen| {
             pen.text(0.0, 21.0, TextStyle::new(28.0, MOVED).bold(), &share)
         });
     }

@@ -64,7 +64,7 @@ fn nodes(frame: &Frame) -> Vec<NodeState> {
 /// The nodes without what happened at the last moment at which one joined, left, or was given up.
 fn nodes_before_change(frame: &Frame, mut nodes: Vec<NodeState>) -> Option<Vec<NodeState>> {
     let (trace, mut moment) = (frame.trace(), None);
-    let past = frame.timeline.notable().iter().rev().filter(|notable| notable.seq < frame.view.next);
+    let past = frame.timeline.marks().iter().rev().filter(|notable| notable.seq < frame.view.next);
     for event in past.filter_map(|notable| trace.get(notable.seq)) {
         let (node, removed, up) = match event.kind {
             _ if moment.is_some_and(|moment| event.at < moment) => break,
@@ -90,7 +90,7 @@ impl OwnersQuery {
             [policy, &other].map(|policy| nodes.each_ref().map(|nodes| picks(policy, nodes, count)));
         let circles = nodes.each_ref().map(|nodes| Circle::of(policy, nodes));
         let draw_item = |(number, (from, to))| {
-            let position = circles[1].as_ref().map_or(0.0, |circle| circle.place(Key::Numbered(number)));
+            let position = circles[1].as_ref().map_or(0.0, |circle| circle.key_position(Key::Numbered(number)));
             RingItem { number, position, from, to, state: State::Present }
         };
         let on_ring = |side: usize| {
@@ -99,7 +99,7 @@ impl OwnersQuery {
         };
         Some(Owners {
             method: Method::Balancer(policy.clone()),
-            other: (Method::Balancer(other), other_from.iter().zip(&other_to).map(|(a, b)| a != b).collect()),
+            alternative: (Method::Balancer(other), other_from.iter().zip(&other_to).map(|(a, b)| a != b).collect()),
             items: (0..).zip(from.into_iter().zip(to)).map(draw_item).collect(),
             total: *keys as usize,
             noun: Text::RingKeys,

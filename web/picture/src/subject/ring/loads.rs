@@ -1,14 +1,14 @@
 //! The tasks on each node, each with its key, under the bound where loads have one.
 
 use super::owners::{MOVED, Method, Owners, colour};
-use crate::parts::{centred_label, heading, name};
+use crate::parts::{centred_label, heading_style, name_style};
 use crate::subject::Canvas;
 use crate::subject::balance::charts::title_row;
 use crate::subject::balance::columns::visible_workers;
-use crate::subject::canvas::item;
+use crate::subject::canvas::keyed_group;
 use crate::text::Text;
 use crate::ticks;
-use switchyard::balance::circle::bound;
+use switchyard::balance::circle::task_limit;
 use switchyard::view::WorkerView;
 use switchyard_diagram::svg::{Area, Colour, Style, SvgBuilder, TextStyle};
 
@@ -18,7 +18,7 @@ const TASKS_MAX: usize = 10;
 
 pub fn draw(pen: &mut SvgBuilder, canvas: &Canvas, owners: &Owners, area: Area) {
     let note = if owners.is_bounded() { canvas.translate(Text::RingLoadsKeys) } else { "" };
-    let kind = if area.width < 400.0 { TextStyle { size: 12.0, ..heading() } } else { name() };
+    let kind = if area.width < 400.0 { TextStyle { size: 12.0, ..heading_style() } } else { name_style() };
     let area = title_row(pen, area, kind, canvas.translate(Text::RingLoads), note);
     let workers = visible_workers(canvas.frame, COLUMNS_MAX, |_| false);
     let bounds: Vec<_> = workers.iter().map(|worker| bound_of(canvas, owners, worker)).collect();
@@ -33,7 +33,7 @@ pub fn draw(pen: &mut SvgBuilder, canvas: &Canvas, owners: &Owners, area: Area) 
         let digits = worker.name.trim_start_matches(|letter: char| !letter.is_ascii_digit());
         let foot = Area::new(column.x, floor + 3.0, column.width, 13.0);
         centred_label(pen, foot, TextStyle::new(11.0, Colour::Text), &[&worker.name, digits]);
-        item(pen, &format!("load-{}", worker.id.0), (x, floor - 2.0), |pen| {
+        keyed_group(pen, &format!("load-{}", worker.id.0), (x, floor - 2.0), |pen| {
             stack(pen, canvas, owners, worker, [wide, each])
         });
         if let Some(y) = bounds[place].map(|bound| floor - 3.0 - each * bound as f64) {
@@ -60,7 +60,9 @@ fn bound_of(canvas: &Canvas, owners: &Owners, worker: &WorkerView) -> Option<usi
     let members = || owners.members[1].iter().filter_map(|node| canvas.frame.worker(*node));
     let (tasks, weight) = (members().map(load).sum::<usize>() + 1, members().map(|it| u64::from(it.weight)).sum());
     // A bound far above all tasks together bounds nothing, and would flatten the columns.
-    bound(policy, tasks as u64, worker.weight, weight).map(|bound| bound as usize).filter(|bound| *bound <= tasks + 2)
+    task_limit(policy, tasks as u64, worker.weight, weight)
+        .map(|bound| bound as usize)
+        .filter(|bound| *bound <= tasks + 2)
 }
 
 /// Upwards from the origin. A task has the colour of its key's owner, so one that overflowed stands out.

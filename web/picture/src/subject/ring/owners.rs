@@ -1,6 +1,6 @@
 //! Ownership before and after the last membership change. Keys and the replicas of shards are alike here.
 
-use crate::frame::{Frame, Side};
+use crate::frame::{Frame, StageSide};
 use crate::subject::balance::reason::balancer_name;
 use crate::text::{Lang, Text};
 use switchyard::balance::BalancePolicy;
@@ -51,7 +51,7 @@ pub enum Method {
 pub struct Owners {
     pub method: Method,
     /// The method that it is compared with, and whether each thing would move by that.
-    pub other: (Method, Vec<bool>),
+    pub alternative: (Method, Vec<bool>),
     pub items: Vec<RingItem>,
     /// How many things there are, of which `items` may be a sample.
     pub total: usize,
@@ -79,7 +79,7 @@ impl Owners {
     }
 
     /// The nodes that left, and those that joined.
-    pub fn changed(&self) -> [Vec<NodeId>; 2] {
+    pub fn left_and_joined(&self) -> [Vec<NodeId>; 2] {
         let only = |side: usize| self.members[side].iter().filter(move |node| !self.members[1 - side].contains(node));
         [0, 1].map(|side| only(side).copied().collect())
     }
@@ -90,13 +90,13 @@ impl Owners {
     }
 
     /// The share that would move by the other method.
-    pub fn other_share(&self) -> f64 {
-        self.other.1.iter().filter(|moves| **moves).count() as f64 / self.other.1.len().max(1) as f64
+    pub fn alternative_share(&self) -> f64 {
+        self.alternative.1.iter().filter(|moves| **moves).count() as f64 / self.alternative.1.len().max(1) as f64
     }
 
     /// The least share that has to move from one even split to the other. Hashes split by chance, so less may move.
     pub fn moved_share_min(&self) -> f64 {
-        let shares = self.changed().into_iter().zip(&self.members);
+        let shares = self.left_and_joined().into_iter().zip(&self.members);
         shares.map(|(changed, all)| changed.len() as f64 / all.len().max(1) as f64).fold(0.0, f64::max)
     }
 
@@ -140,7 +140,7 @@ pub fn points(all: impl Iterator<Item = (f64, NodeId)>) -> Vec<(f64, NodeId)> {
 /// Asks the world of the frame's own branch.
 pub fn with_world<T>(frame: &Frame, ask: impl FnOnce(&World) -> T) -> T {
     let session = frame.session();
-    ask(session.beside_world().filter(|_| frame.side == Side::Compared).unwrap_or(session.world()))
+    ask(session.beside_world().filter(|_| frame.side == StageSide::Compared).unwrap_or(session.world()))
 }
 
 pub fn colour(node: NodeId) -> Colour {

@@ -2,10 +2,10 @@
 
 use super::dots::{Dots, Grid};
 use super::owners::{MOVED, Owners, colour};
-use crate::parts::{centred_label, heading, name, small};
+use crate::parts::{centred_label, heading_style, name_style, small_style};
 use crate::subject::balance::charts::title_row;
 use crate::subject::balance::columns::{unavailable_reason, visible_workers, worker_label};
-use crate::subject::canvas::{button, item};
+use crate::subject::canvas::{button, keyed_group};
 use crate::subject::{Canvas, ClickAction};
 use crate::text::Text;
 use switchyard::ids::NodeId;
@@ -17,7 +17,7 @@ const ROWS_MAX: usize = 12;
 const ROW_HEIGHT_MIN: f64 = 14.0;
 
 pub fn draw(pen: &mut SvgBuilder, canvas: &Canvas, owners: &Owners, area: Area) {
-    let changed = owners.changed().concat();
+    let changed = owners.left_and_joined().concat();
     let most = ROWS_MAX.min(((area.height - 20.0) / ROW_HEIGHT_MIN) as usize);
     let workers = visible_workers(canvas.frame, most, |worker| changed.contains(&worker.id));
     let area = head(pen, canvas, owners, area, workers.len());
@@ -60,7 +60,7 @@ fn head(pen: &mut SvgBuilder, canvas: &Canvas, owners: &Owners, area: Area, rows
         () if owners.has_changed() => canvas.translate(Text::RingBeforeAfter).to_owned(),
         () => String::new(),
     };
-    let kind = if area.width < 400.0 { TextStyle { size: 12.0, ..heading() } } else { name() };
+    let kind = if area.width < 400.0 { TextStyle { size: 12.0, ..heading_style() } } else { name_style() };
     title_row(pen, area, kind, &canvas.fill(Text::RingRows, &[canvas.translate(owners.noun)]), &note)
 }
 
@@ -74,7 +74,7 @@ fn draw_row_labels(
     [left, right]: [f64; 2],
 ) {
     let ([before, after], absent) = (owners.counts(worker.id), unavailable_reason(canvas.frame, worker));
-    item(pen, &format!("node-{}", worker.id.0), (row.x, row.middle().1), |pen| {
+    keyed_group(pen, &format!("node-{}", worker.id.0), (row.x, row.middle().1), |pen| {
         button(pen, ClickAction::Worker(worker.id), &worker_label(canvas.frame, canvas.lang, worker), |pen| {
             let has_state = absent.is_some() && row.height >= 38.0;
             let spot =
@@ -97,7 +97,7 @@ fn draw_row_labels(
         let (kind, after) = (TextStyle::new(row.height.min(14.0) - 1.0, Colour::Text).bold().end(), after.to_string());
         pen.text(row.width, 4.5, kind, &after);
         if right > 40.0 {
-            pen.text(row.width - 30.0, 4.5, small().end(), &format!("{before} →"));
+            pen.text(row.width - 30.0, 4.5, small_style().end(), &format!("{before} →"));
         }
     });
 }

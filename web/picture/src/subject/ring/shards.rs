@@ -34,7 +34,7 @@ pub fn owners(frame: &Frame) -> Option<Owners> {
         };
         Some(Owners {
             method: Method::Partitioner(data.partitioner),
-            other: (Method::Partitioner(other), would.map(|(_, [from, to])| from != to).collect()),
+            alternative: (Method::Partitioner(other), would.map(|(_, [from, to])| from != to).collect()),
             items: sample().flat_map(|shard| moves(layouts, shard, replicas)).map(draw_item).collect(),
             total: data.shards as usize * replicas.min(members[1].len()),
             noun: if replicas > 1 { Text::RingCopies } else { Text::RingShards },

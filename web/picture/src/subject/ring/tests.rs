@@ -1,7 +1,7 @@
 use super::PICTURE;
 use super::owners::State;
 use crate::player::Player;
-use crate::subject::balance::recent::Recent;
+use crate::subject::balance::recent::RecentPicks;
 use crate::subject::check::{DESKTOP_SIZE, Drawn, assert_is_sound, for_each_frame, player};
 use crate::text::Lang;
 use switchyard::builtin;
@@ -35,7 +35,7 @@ fn tasks_go_to_the_owner_that_is_drawn() {
         let mut seen = 0;
         for_each_frame(&mut player(key), 4, |frame| {
             let owners = super::owners_of(frame).unwrap();
-            for pick in Recent::of(frame).picks.iter().take(20) {
+            for pick in RecentPicks::of(frame).picks.iter().take(20) {
                 let Some(draw_item) = owners.item_of(frame, pick.task) else { continue };
                 let has_overflowed = owners.is_bounded() && pick.candidates(frame).len() > 1;
                 assert_eq!(pick.node != draw_item.to, has_overflowed, "{key} at {}", pick.at);

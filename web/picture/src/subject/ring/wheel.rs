@@ -3,10 +3,10 @@
 use super::dots::Dots;
 use super::owners::{MOVED, Owners, RingItem, colour};
 use super::words::main_metric;
-use crate::parts::{arrow, centred_label, label, small};
+use crate::parts::{arrow, centred_label, label, small_style};
 use crate::subject::Canvas;
-use crate::subject::balance::recent::Recent;
-use crate::subject::canvas::item;
+use crate::subject::balance::recent::RecentPicks;
+use crate::subject::canvas::keyed_group;
 use crate::text::Text;
 use std::f64::consts::TAU;
 use std::fmt::Write as _;
@@ -25,7 +25,7 @@ struct Wheel {
     radius: f64,
 }
 
-pub fn draw(pen: &mut SvgBuilder, canvas: &Canvas, owners: &Owners, recent: &Recent, area: Area) {
+pub fn draw(pen: &mut SvgBuilder, canvas: &Canvas, owners: &Owners, recent: &RecentPicks, area: Area) {
     let outer = area.width.min(area.height) / 2.0;
     let band = (outer / 14.0).clamp(7.0, 18.0);
     let wheel = Wheel { middle: area.middle(), radius: outer - 1.35 * band - 1.0 };
@@ -47,7 +47,7 @@ pub fn draw(pen: &mut SvgBuilder, canvas: &Canvas, owners: &Owners, recent: &Rec
         pen.circle(at.0, at.1, band * 0.9, Style::fill(colour(*node)).edge(Colour::Panel, 2.0));
     }
     let free = wheel.radius - band - pitch * lanes as f64;
-    let last = recent.shown(canvas.frame).and_then(|pick| owners.item_of(canvas.frame, pick.task));
+    let last = recent.shown_pick(canvas.frame).and_then(|pick| owners.item_of(canvas.frame, pick.task));
     let hot = hot_key(canvas, owners);
     for (draw_item, look) in
         [(hot, Style::fill(Colour::Bad).edge(Colour::Panel, 2.0)), (last, Style::line(Colour::Text, 2.0))]
@@ -109,12 +109,14 @@ impl Wheel {
     }
 
     /// The number that matters, within a free radius.
-    fn middle(self, pen: &mut SvgBuilder, canvas: &Canvas, owners: &Owners, recent: &Recent, free: f64) {
+    fn middle(self, pen: &mut SvgBuilder, canvas: &Canvas, owners: &Owners, recent: &RecentPicks, free: f64) {
         let (colour, [value, what, note]) = main_metric(canvas.frame, canvas.lang, owners, recent);
         let (size, is_large) = ((free * 0.3).clamp(20.0, 56.0), free >= 120.0);
         let (x, y) = (self.middle.0, self.middle.1 - if is_large { free * 0.36 } else { 4.0 });
         let kind = TextStyle::new(if is_large { 15.0 } else { 11.0 }, Colour::Text).middle();
-        item(pen, "figure", (x, y), |pen| pen.text(0.0, 0.0, TextStyle::new(size, colour).bold().middle(), &value));
+        keyed_group(pen, "figure", (x, y), |pen| {
+            pen.text(0.0, 0.0, TextStyle::new(size, colour).bold().middle(), &value)
+        });
         let font = Font::plain(kind.size);
         let lines = font.wrap_evenly(&what, free * 1.85, 2);
         for (line, text) in (1..).zip(&lines) {
@@ -155,5 +157,11 @@ fn close_up(pen: &mut SvgBuilder, canvas: &Canvas, owners: &Owners, draw_item: &
         TextStyle::new(12.0, Colour::Text).bold().end(),
         &owners.name_of(canvas.lang, draw_item),
     );
-    label(pen, (area.middle().0, y + 28.0), small().middle(), area.width + 30.0, canvas.translate(Text::RingClockwise));
+    label(
+        pen,
+        (area.middle().0, y + 28.0),
+        small_style().middle(),
+        area.width + 30.0,
+        canvas.translate(Text::RingClockwise),
+    );
 }

@@ -4,8 +4,8 @@ use super::owners::{MOVED, Owners, RingItem};
 use crate::frame::Frame;
 use crate::numbers::format_percent;
 use crate::subject::balance;
-use crate::subject::balance::captions::{latency, truncate_caption, unfinished_caption};
-use crate::subject::balance::recent::Recent;
+use crate::subject::balance::captions::{latency_text, truncate_caption, unfinished_caption};
+use crate::subject::balance::recent::RecentPicks;
 use crate::text::{Lang, Text};
 use crate::wording::caption::StageCaption;
 use crate::wording::fill_text;
@@ -14,7 +14,7 @@ use switchyard::view::{DataFigures, Health};
 use switchyard_diagram::svg::Colour;
 
 /// The number that the picture is about: its colour, then itself, what it counts, and a note.
-pub fn main_metric(frame: &Frame, lang: Lang, owners: &Owners, recent: &Recent) -> (Colour, [String; 3]) {
+pub fn main_metric(frame: &Frame, lang: Lang, owners: &Owners, recent: &RecentPicks) -> (Colour, [String; 3]) {
     let (noun, share) =
         (lang.translate(owners.noun), |share| lang.fill(Text::BalancePercent, &[&format_percent(share)]));
     let method = match owners.has_ring() {
@@ -53,7 +53,7 @@ pub fn describe(frame: &Frame, lang: Lang) -> Vec<String> {
 }
 
 /// With bounded loads, a balancer looks at a second node only when the first is full.
-fn overflow_count(frame: &Frame, recent: &Recent) -> usize {
+fn overflow_count(frame: &Frame, recent: &RecentPicks) -> usize {
     recent.count(|pick| pick.candidates(frame).len() > 1)
 }
 
@@ -70,15 +70,15 @@ fn event_caption(frame: &Frame, lang: Lang, owners: &Owners) -> StageCaption {
         return StageCaption { text: said, detail: copying.unwrap_or_else(|| spread(frame, lang, owners)) };
     }
     if owners.has_changed() {
-        let changed = owners.changed().concat();
+        let changed = owners.left_and_joined().concat();
         let needless = owners.share(|it| it.has_moved() && !changed.contains(&it.from) && !changed.contains(&it.to));
         let detail = copying.unwrap_or_else(|| {
             fill(Text::RingNeedless, &[&format_percent(owners.moved_share_min()), &format_percent(needless)])
         });
         return StageCaption { text: change(frame, lang, owners), detail };
     }
-    let recent = Recent::of(frame);
-    let last = recent.shown(frame).and_then(|pick| Some((pick, owners.item_of(frame, pick.task)?)));
+    let recent = RecentPicks::of(frame);
+    let last = recent.shown_pick(frame).and_then(|pick| Some((pick, owners.item_of(frame, pick.task)?)));
     let said = match last
         .map(|(pick, draw_item)| (pick, draw_item, owners.name_of(lang, draw_item), frame.node_name(draw_item.to)))
     {
@@ -98,8 +98,11 @@ fn event_caption(frame: &Frame, lang: Lang, owners: &Owners) -> StageCaption {
 }
 
 fn change(frame: &Frame, lang: Lang, owners: &Owners) -> String {
-    let told =
-        owners.changed().into_iter().zip([Text::RingLeft, Text::RingJoined]).filter(|(nodes, _)| !nodes.is_empty());
+    let told = owners
+        .left_and_joined()
+        .into_iter()
+        .zip([Text::RingLeft, Text::RingJoined])
+        .filter(|(nodes, _)| !nodes.is_empty());
     let told = told.map(|(nodes, text)| {
         let is_down = nodes.iter().all(|node| frame.worker(*node).is_some_and(|it| it.suspected));
         let text = if text == Text::RingLeft && is_down { Text::RingGivenUp } else { text };
@@ -108,8 +111,8 @@ fn change(frame: &Frame, lang: Lang, owners: &Owners) -> String {
         lang.fill(text, &[&lang.list(&names)])
     });
     let who = told.collect::<Vec<_>>().join(lang.translate(Text::ListComma));
-    let [own, other] = [owners.share(RingItem::has_moved), owners.other_share()].map(format_percent);
-    lang.fill(Text::RingMoved, &[&who, &own, lang.translate(owners.noun), owners.other.0.name(lang), &other])
+    let [own, other] = [owners.share(RingItem::has_moved), owners.alternative_share()].map(format_percent);
+    lang.fill(Text::RingMoved, &[&who, &own, lang.translate(owners.noun), owners.alternative.0.name(lang), &other])
 }
 
 /// Who owns the most and who the fewest, of a sample if that is what is drawn.
@@ -132,6 +135,6 @@ fn result(frame: &Frame, lang: Lang, owners: &Owners) -> StageCaption {
         None => fill_text(lang, Text::RingEndKeys, &[&tally.moved, &tally.arrived]),
     };
     let copying = data.filter(|data| data.pending > 0).map(|data| fill_text(lang, Text::RingCopying, &[&data.pending]));
-    let last = || if owners.has_changed() { change(frame, lang, owners) } else { latency(frame, lang) };
+    let last = || if owners.has_changed() { change(frame, lang, owners) } else { latency_text(frame, lang) };
     StageCaption { text: said, detail: unfinished_caption(frame, lang).or(copying).unwrap_or_else(last) }
 }

@@ -29,7 +29,7 @@ const SKIPPED_PATHS: [&str; 25] = [
     "policies/queue",
     "policies/script/names.rs",
     "scenario/schema.rs",
-    "script/place.rs",
+    "script/state_proxy.rs",
     "session/export",
     "session/race/metric.rs",
     "session/race/table.rs",

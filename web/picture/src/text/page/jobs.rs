@@ -17,7 +17,7 @@ sections! { $ jobs:
     JobsNoBurst: "the burst must be greater than 0", "运行时间必须大于 0";
     JobsNotWhole: "expected a whole number", "应为整数";
     JobsTooEarly: "the deadline has to be after the arrival", "截止时间必须晚于到达时间";
-    JobsTooMany: "The quantum is too small for these jobs: choose a larger one.", "时间片对这些作业来说太小，请改大一些。";
+    JobsQuantumTooSmall: "The quantum is too small for these jobs: choose a larger one.", "时间片对这些作业来说太小，请改大一些。";
     JobsQuantum: "Quantum of round robin", "时间片轮转的时间片";
     JobsQuantumOf: "quantum {0}", "时间片 {0}";
     JobsTies: "Arrives as a quantum ends", "时间片用完时恰有作业到达";

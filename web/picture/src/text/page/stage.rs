@@ -8,7 +8,7 @@ sections! { $ stage:
     ControlPlane: "Control plane", "控制平面";
     Workers: "Workers", "工作节点";
     Gateway: "gateway", "网关";
-    RateDone: "{0} done", "完成 {0}";
+    GatewayThroughput: "{0} done", "完成 {0}";
     Ledger: "Ledger", "账本";
     RecordedShort: "tasks recorded", "个任务已记录";
     CentralQueue: "{0} wait here", "{0} 个在此等待";

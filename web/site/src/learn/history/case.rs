@@ -7,7 +7,7 @@
 use super::{clocks, commit};
 use crate::learn::element::escaped;
 use crate::learn::figure::{PHONE_WIDTH, WIDE_WIDTH, responsive_stills};
-use crate::learn::sources;
+use crate::learn::lessons_folder;
 use anyhow::{Context as _, Error, Result, ensure};
 use std::collections::BTreeMap;
 use std::fs;
@@ -44,7 +44,7 @@ pub(super) struct Case {
 
 impl Case {
     pub fn open(source: Source<'_>) -> Result<Self> {
-        let file = |ending| fs::read_to_string(sources().join(format!("histories/{}.{ending}", source.history)));
+        let file = |ending| fs::read_to_string(lessons_folder().join(format!("histories/{}.{ending}", source.history)));
         let text = file("csv").or_else(|_| file("yaml")).unwrap_or_else(|_| source.history.to_owned());
         let values = (1..).zip(source.values.split(';'));
         let text = values.fold(text, |text, (number, value)| text.replace(&format!("${number}"), value.trim()));
@@ -84,7 +84,7 @@ impl Case {
     }
 
     /// Whether all of these claims are true. They are parted by commas, and `not` may stand before each.
-    pub fn has(&self, claims: &str) -> Result<bool> {
+    pub fn claims_hold(&self, claims: &str) -> Result<bool> {
         claims.split(',').map(str::trim).try_fold(true, |all, claim| {
             let denied = claim.strip_prefix("not ");
             Ok(self.fact(denied.unwrap_or(claim))? == denied.is_none() && all)
@@ -107,8 +107,8 @@ impl Case {
         }
     }
 
-    pub fn expect(&self, claims: &str) -> Result<()> {
-        ensure!(self.has(claims)?, "expected {claims:?}, but the checker says: {}", self.headline(Lang::En));
+    pub fn ensure_claims(&self, claims: &str) -> Result<()> {
+        ensure!(self.claims_hold(claims)?, "expected {claims:?}, but the checker says: {}", self.headline(Lang::En));
         Ok(())
     }
 
@@ -163,9 +163,9 @@ mod tests {
     #[test]
     fn a_threat_has_a_verdict_whether_or_not_the_attack_succeeds() {
         let open = |values| Case::open(Source { history: "security-replay", values, ..Source::default() }).unwrap();
-        assert!(open("tokens").has("no, says takes effect twice, not says it is refused").unwrap());
+        assert!(open("tokens").claims_hold("no, says takes effect twice, not says it is refused").unwrap());
         let signed = open("signatures");
-        assert!(signed.has("yes, says it is refused").unwrap());
+        assert!(signed.claims_hold("yes, says it is refused").unwrap());
         assert_eq!(signed.headline(Lang::En), "No property is violated in this run.");
     }
 }

@@ -9,7 +9,7 @@ mod protocol;
 
 use super::case::Facts;
 use anyhow::{Result, anyhow, ensure};
-use protocol::{Protocol, Record, TM};
+use protocol::{COORDINATOR, Protocol, Record};
 use serde::Deserialize;
 use std::collections::BTreeMap;
 use switchyard::scenario::from_text;
@@ -59,7 +59,7 @@ fn reachable(model: &TwoPhaseCommit) -> BTreeMap<State, Disks> {
 }
 
 fn is_atomic(disks: &Disks) -> bool {
-    ![Record::Commit, Record::Abort].iter().all(|outcome| disks[TM + 1..].contains(&Some(*outcome)))
+    ![Record::Commit, Record::Abort].iter().all(|outcome| disks[COORDINATOR + 1..].contains(&Some(*outcome)))
 }
 
 pub(super) fn run(text: &str) -> Result<(Recording, Facts, Text)> {
@@ -71,9 +71,9 @@ pub(super) fn run(text: &str) -> Result<(Recording, Facts, Text)> {
 
     let is_alike = |other: &&Disks| nodes.iter().zip(*other).all(|(node, disk)| node.is_down || node.disk == *disk);
     let [commit, abort] = [Record::Commit, Record::Abort]
-        .map(|decision| all.values().filter(is_alike).any(|other| other[TM] == Some(decision)));
+        .map(|decision| all.values().filter(is_alike).any(|other| other[COORDINATOR] == Some(decision)));
     let (states, broken) = (all.len(), all.values().filter(|other| !is_atomic(other)).count());
-    let (messages, is_locked) = (recording.messages.len(), nodes.iter().any(|node| node.locks.is_some()));
+    let (messages, is_locked) = (recording.messages.len(), nodes.iter().any(|node| node.lock_span.is_some()));
     let verdicts = [
         ("blocked", commit && abort),
         ("can commit", commit && !abort),
@@ -97,7 +97,7 @@ pub(super) fn run(text: &str) -> Result<(Recording, Facts, Text)> {
             "Unsafe: in {broken} of the {states} reachable states, one participant has committed and another aborted.",
             "不安全：{states} 个可达状态中，有 {broken} 个是有的参与者提交、有的中止。"
         ),
-        _ if !nodes[TM].is_down => match disks[TM] {
+        _ if !nodes[COORDINATOR].is_down => match disks[COORDINATOR] {
             Some(Record::Commit) => {
                 text!("The transaction commits, with {messages} messages.", "事务提交，共 {messages} 条消息。")
             }

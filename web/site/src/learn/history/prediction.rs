@@ -3,7 +3,7 @@
 use super::case::{Case, Source};
 use crate::learn::element::escaped;
 use crate::learn::question::{radios, skip_button};
-use crate::learn::words::Word;
+use crate::learn::words::UiText;
 use anyhow::{Result, anyhow, bail};
 use serde::Deserialize;
 use switchyard::scenario::from_text;
@@ -68,7 +68,7 @@ impl Prediction {
         let mut true_ones = Vec::new();
         for (number, choice) in self.choices.iter().enumerate() {
             let case = self.case(&choice.values)?;
-            true_ones.extend(case.has(&choice.when)?.then_some((number, case)));
+            true_ones.extend(case.claims_hold(&choice.when)?.then_some((number, case)));
         }
         let [(right, case)] = &true_ones[..] else { bail!("{} choices are right", true_ones.len()) };
         let before = self.before.as_deref().map(|values| self.case(values)).transpose()?;
@@ -79,11 +79,11 @@ impl Prediction {
             "<section class=\"question judged\" data-place=\"{place}\"><p class=\"kind\">{}</p>{before}\
              <fieldset><legend>{}</legend>{}</fieldset><details data-right=\"{right}\"><summary>{}</summary>\
              <p class=\"answer\">{} <strong>{}</strong></p><p>{}</p>{}{after}</details>{}</section>",
-            Word::Predict.translate(lang),
+            UiText::Predict.translate(lang),
             escaped(&self.ask),
             radios(&place, self.choices.iter().map(|choice| &*choice.say)),
             lang.pick("Ask the checker", "看检查器的结论"),
-            Word::Answer.translate(lang),
+            UiText::Answer.translate(lang),
             escaped(&self.choices[*right].say),
             escaped(&self.because),
             case.verdict(lang),

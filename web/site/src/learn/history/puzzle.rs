@@ -5,9 +5,9 @@
 
 use super::case::{Case, Source};
 use crate::learn::element::escaped;
-use crate::learn::figure::{PHONE_WIDTH, choice};
-use crate::learn::sources;
-use crate::learn::words::Word;
+use crate::learn::figure::{PHONE_WIDTH, knob_button};
+use crate::learn::lessons_folder;
+use crate::learn::words::UiText;
 use anyhow::{Context as _, Result, anyhow, ensure};
 use serde::Deserialize;
 use std::fs;
@@ -55,7 +55,7 @@ pub fn check(key: &str) -> Result<()> {
 }
 
 fn judge_all(key: &str) -> Result<(PuzzleSpec, Vec<Attempt>)> {
-    let text = fs::read_to_string(sources().join(format!("puzzles/{key}.yaml"))).context("no file")?;
+    let text = fs::read_to_string(lessons_folder().join(format!("puzzles/{key}.yaml"))).context("no file")?;
     let written: PuzzleSpec = from_text(&text).map_err(|error| anyhow!("{error}"))?;
     let combinations = written.choices.iter().fold(vec![Vec::new()], |shorter, choice| {
         let longer = |start: Vec<u8>| (0..choice.options.len() as u8).map(move |last| [&start[..], &[last]].concat());
@@ -73,7 +73,7 @@ impl PuzzleSpec {
         let values = self.choices.iter().zip(&chosen).map(|(choice, place)| &*choice.options[usize::from(*place)].0);
         let values = &values.collect::<Vec<_>>().join(";");
         let case = Case::open(Source { history: &self.history, values, ..Source::default() })?;
-        let met = self.goals.iter().map(|goal| case.has(&goal.when)).collect::<Result<_>>()?;
+        let met = self.goals.iter().map(|goal| case.claims_hold(&goal.when)).collect::<Result<_>>()?;
         Ok(Attempt { chosen, case, met })
     }
 }
@@ -88,7 +88,7 @@ pub fn html(key: &str, lang: Lang) -> Result<String> {
     let knob = |(number, Choice { say, options }): (usize, &Choice)| {
         let place = format!("{key}-choice{number}");
         let options =
-            options.iter().enumerate().map(|(number, (_, name))| choice(&place, number, name.say(lang.tag())));
+            options.iter().enumerate().map(|(number, (_, name))| knob_button(&place, number, name.say(lang.tag())));
         format!("<fieldset class=\"knob\"><legend>{}</legend>{}</fieldset>", said(say), options.collect::<String>())
     };
     let goal = |(goal, is_met): (&Goal, &bool)| {
@@ -110,12 +110,12 @@ pub fn html(key: &str, lang: Lang) -> Result<String> {
         "<section class=\"exercise puzzle\" id=\"exercise\" data-exercise=\"{key}\"><p class=\"kind\">{}</p><p>{}</p>\
          <div class=\"board\"><div>{}<div class=\"goals\" role=\"status\">{goals}</div></div><div class=\"still\">{pictures}</div></div>\
          <details><summary>{}</summary><p>{}</p></details><p class=\"code\" role=\"status\" hidden>{} <code></code></p></section>",
-        Word::Exercise.translate(lang),
+        UiText::Exercise.translate(lang),
         said(&written.task),
         written.choices.iter().enumerate().map(knob).collect::<String>(),
         lang.pick("A hint", "提示"),
         said(&written.hint),
-        Word::Code.translate(lang),
+        UiText::Code.translate(lang),
     );
     // A blank line would end the HTML in Markdown.
     Ok(html.replace('\n', " "))

@@ -5,7 +5,7 @@
 //! Taking only shortens windows and leaves the bounds alone. Giving forgets the bounds of its own blocks for
 //! the needs that it makes fit, and the next search there measures the windows anew.
 
-use super::{Amounts, AvailabilityProfile, Range, Step, StepIndex, fits};
+use super::{Amounts, AvailabilityProfile, FreeRange, Step, StepIndex, fits};
 use switchyard_base::clock::{Duration, Time};
 
 /// Bounds are kept for so many needs. For others a search passes over the blocks in which the need fits nowhere.
@@ -21,11 +21,11 @@ const UNKNOWN: Duration = Duration(u64::MAX);
 ///
 /// Invariant: a window touches a block whose bound is at least its length, namely that of the step which came to fit last.
 #[derive(Clone, Default)]
-pub(super) struct Bounds(Vec<(Amounts, Vec<Duration>)>);
+pub(super) struct WindowBounds(Vec<(Amounts, Vec<Duration>)>);
 
-impl Bounds {
+impl WindowBounds {
     /// Steps of a block that had at least `risen.min` free have up to `risen.max`.
-    pub fn invalidate(&mut self, block: usize, risen: &Range) {
+    pub fn invalidate(&mut self, block: usize, risen: &FreeRange) {
         for (need, bounds) in &mut self.0 {
             if fits(&risen.max, need) && !fits(&risen.min, need) {
                 bounds[block] = UNKNOWN;
@@ -69,7 +69,13 @@ struct Search<'a> {
 
 impl AvailabilityProfile {
     /// The earliest start for a task that needs so much for so long; none after `latest`. From `own` on it has room.
-    pub fn earliest(&mut self, need: &Amounts, length: Duration, latest: Time, reserved_from: Time) -> Option<Time> {
+    pub fn earliest_start(
+        &mut self,
+        need: &Amounts,
+        length: Duration,
+        latest: Time,
+        reserved_from: Time,
+    ) -> Option<Time> {
         let latest = latest.min(Time(reserved_from.0.checked_sub(1)?));
         if latest < self.begins[0] {
             return None;
@@ -197,7 +203,7 @@ mod tests {
             } else {
                 taken.swap_remove(rng.below(taken.len() as u64) as usize)
             };
-            course.change(Time(from.max(now)), Time(to), &change);
+            course.add_free(Time(from.max(now)), Time(to), &change);
             free[from as usize..to as usize].iter_mut().for_each(|free| *free = zip_with(free, &change, |a, b| a + b));
             most_blocks = most_blocks.max(course.blocks.len());
 
@@ -207,7 +213,7 @@ mod tests {
             let own = if rng.below(2) == 0 { latest } else { Time::NEVER.0 };
             let has_room = |start: &u64| (*start..own.min(start + length)).all(|at| fits(&free[at as usize], &need));
             let expected = (now..own.min(latest + 1)).find(has_room).map(Time);
-            let found = course.earliest(&need, Duration(length), Time(latest), Time(own));
+            let found = course.earliest_start(&need, Duration(length), Time(latest), Time(own));
             assert_eq!(found, expected, "seed {seed}, turn {turn}");
         }
         assert!(most_blocks > 30 && course.blocks.len() < most_blocks / 2, "blocks are split and merged");

@@ -6,11 +6,11 @@
 //! nodes with the highest score the first is chosen. Nothing of a round is needed for the next, so a new leader
 //! places as the one before would have.
 
-use super::gate::Census;
+use super::census::ContainerCensus;
 use super::pod;
 use crate::world::World;
 use crate::world::containers::services::ServiceSetup;
-use crate::world::scheduler::dispatch::Member;
+use crate::world::scheduler::dispatch::NodeLiveness;
 use std::collections::BTreeMap;
 use switchyard_algorithms::kube::{
     self, Budget, Effect, Filter, Funnel, NodeVerdict, Outcome, PodId, Reason, Scheduler, TemplateId,
@@ -30,11 +30,11 @@ pub(super) const ROUND: usize = 1_000;
 pub(super) type TemplateKey = (ServiceId, u16, u16);
 
 /// Nodes, each with its score and verdict.
-pub(super) type Compared = Vec<Candidate>;
+pub(super) type ComparedNodes = Vec<Candidate>;
 
 /// A round of placements: the cluster, and what was decided so far.
 #[derive(Debug)]
-pub(in crate::world) struct Round {
+pub(in crate::world) struct PlacementRound {
     scheduler: Scheduler,
     /// The world's numbers of the engine's nodes.
     nodes: Vec<NodeId>,
@@ -44,7 +44,7 @@ pub(in crate::world) struct Round {
 /// A round in the making.
 pub(super) struct RoundBuilder<'a> {
     world: &'a World,
-    round: Round,
+    round: PlacementRound,
     /// The names of the taints that nodes were given.
     taints: Vec<&'a str>,
     templates: BTreeMap<TemplateKey, TemplateId>,
@@ -53,21 +53,21 @@ pub(super) struct RoundBuilder<'a> {
 
 impl<'a> RoundBuilder<'a> {
     /// The cluster without some nodes and what is on them.
-    pub fn of(world: &'a World, control: ReplicaId, census: &Census, without: &[NodeId]) -> Self {
-        let dispatcher = &world.controls[control.index()].dispatcher;
+    pub fn of(world: &'a World, control: ReplicaId, census: &ContainerCensus, without: &[NodeId]) -> Self {
+        let dispatcher = &world.control_nodes[control.index()].dispatcher;
         let there = || {
             dispatcher
                 .nodes
                 .iter()
-                .zip(&dispatcher.members)
+                .zip(&dispatcher.liveness)
                 .filter(|(state, member)| !member.removed && !without.contains(&state.id))
         };
-        let marks = |node: NodeId| &world.workers[node.index()].marks;
+        let marks = |node: NodeId| &world.workers[node.index()].attributes;
         let mut taints: Vec<&str> =
             there().flat_map(|(state, _)| &marks(state.id).taints).map(|taint| taint.key.as_str()).collect();
         taints.sort_unstable();
         taints.dedup();
-        let round = Round { scheduler: Scheduler::default(), nodes: Vec::new(), attempts: 0 };
+        let round = PlacementRound { scheduler: Scheduler::default(), nodes: Vec::new(), attempts: 0 };
         let (templates, containers) = (BTreeMap::new(), BTreeMap::new());
         let mut spots = Self { world, round, taints, templates, containers };
         let held = &dispatcher.orchestrator.held;
@@ -82,14 +82,15 @@ impl<'a> RoundBuilder<'a> {
         for (state, _) in there() {
             let by_tasks = held_by_tasks(state, held);
             if by_tasks != Resources::default() {
-                let template = spots.round.scheduler.template(pod::tasks(&by_tasks)).expect("amounts are small");
+                let template =
+                    spots.round.scheduler.template(pod::tasks_template(&by_tasks)).expect("amounts are small");
                 spots.bind(template, state.id, 0);
             }
         }
         for (container, (node, _)) in held {
             let Some(record) = census.containers.get(*container) else { continue };
             let template = spots.template(census, (record.service, record.version, 0));
-            let since = world.services.known.get(container.index()).map_or(0, |known| known.since.0 as i64);
+            let since = world.services.container_info.get(container.index()).map_or(0, |known| known.since.0 as i64);
             let Some(pod) = spots.bind(template, *node, since) else { continue };
             spots.containers.insert(pod, *container);
             if record.stop.is_some() {
@@ -105,7 +106,7 @@ impl<'a> RoundBuilder<'a> {
         node: NodeId,
         name: &str,
         capacity: &Resources,
-        member: &Member,
+        member: &NodeLiveness,
     ) -> kube::Node {
         let world = self.world;
         let worker = &world.workers[node.index()];
@@ -114,14 +115,14 @@ impl<'a> RoundBuilder<'a> {
         let services = &world.services;
         kube::Node {
             name: name.to_owned(),
-            allocatable: pod::with_extended(pod::quantities(capacity), &worker.marks.extended),
-            pods_max: worker.marks.containers,
-            labels: worker.marks.labels.clone(),
+            allocatable: pod::with_extended(pod::quantities(capacity), &worker.attributes.extended_resources),
+            pods_max: worker.attributes.containers_max,
+            labels: worker.attributes.labels.clone(),
             taints: member
                 .suspected
                 .then_some(unreachable)
                 .into_iter()
-                .chain(worker.marks.taints.iter().map(pod::taint))
+                .chain(worker.attributes.taints.iter().map(pod::kube_taint))
                 .collect(),
             images: there
                 .map(|(image, _)| {
@@ -129,7 +130,7 @@ impl<'a> RoundBuilder<'a> {
                     (name.to_string(), *bytes)
                 })
                 .gather(),
-            unschedulable: world.controls[control.index()].ledger.node(node).cordoned,
+            unschedulable: world.control_nodes[control.index()].ledger.node(node).cordoned,
         }
     }
 
@@ -138,7 +139,7 @@ impl<'a> RoundBuilder<'a> {
         self.round.scheduler.bind(template, kube::NodeId(node as u32), since).ok()
     }
 
-    fn template(&mut self, census: &Census, kind: TemplateKey) -> TemplateId {
+    fn template(&mut self, census: &ContainerCensus, kind: TemplateKey) -> TemplateId {
         if let Some(template) = self.templates.get(&kind) {
             return *template;
         }
@@ -147,12 +148,12 @@ impl<'a> RoundBuilder<'a> {
         let mut template = setup.pod.clone();
         let image = self.world.services.get(service, version).image;
         template.containers[0].image = self.world.services.images[usize::from(image)].0.to_string();
-        template.tolerations = pod::for_taints(&template.tolerations, &self.taints);
+        template.tolerations = pod::tolerations_for_taints(&template.tolerations, &self.taints);
         if setup.by_version {
             pod::mark_version(&mut template, &setup.spec.name, version);
         }
         if setup.is_daemon() {
-            template.tolerations.push(pod::unschedulable());
+            template.tolerations.push(pod::unschedulable_toleration());
             let node = place.checked_sub(1).and_then(|node| self.world.workers.get(usize::from(node)));
             template.node_name = node.map(|worker| worker.name.to_string());
         }
@@ -162,7 +163,7 @@ impl<'a> RoundBuilder<'a> {
     }
 
     /// Chooses a node for a container of a service and takes its room; which attempt of the round that was.
-    pub fn choose(&mut self, census: &Census, kind: TemplateKey) -> (Option<NodeId>, u32) {
+    pub fn choose(&mut self, census: &ContainerCensus, kind: TemplateKey) -> (Option<NodeId>, u32) {
         let attempt = self.round.attempts as u32;
         let template = self.template(census, kind);
         self.round.attempts += 1;
@@ -174,13 +175,13 @@ impl<'a> RoundBuilder<'a> {
     }
 
     /// What keeps containers of a version of a service from each node.
-    pub fn ruled_out(&mut self, census: &Census, kind: TemplateKey) -> Compared {
+    pub fn ruled_out(&mut self, census: &ContainerCensus, kind: TemplateKey) -> ComparedNodes {
         let template = self.template(census, kind);
         self.round.scheduler.verdicts(template).iter().map(|verdict| self.round.candidate(verdict)).collect()
     }
 
     /// The containers of lower priority that have to go so that one of a service finds room.
-    pub fn victims(&mut self, census: &Census, kind: TemplateKey) -> Vec<ContainerId> {
+    pub fn victims(&mut self, census: &ContainerCensus, kind: TemplateKey) -> Vec<ContainerId> {
         let template = self.template(census, kind);
         let budget = |(place, setup): (usize, &ServiceSetup)| {
             let ready = i64::from(census.count(place, |record| record.is_ready()));
@@ -198,12 +199,12 @@ impl<'a> RoundBuilder<'a> {
     }
 
     /// The round as it was, for those who ask why.
-    pub fn into_round(self) -> Round {
+    pub fn into_round(self) -> PlacementRound {
         self.round
     }
 }
 
-impl Round {
+impl PlacementRound {
     /// How many nodes were looked at.
     pub fn nodes(&self) -> &[NodeId] {
         &self.nodes
@@ -220,9 +221,9 @@ impl Round {
     }
 
     /// What an attempt compared, the chosen first.
-    pub fn compared(&self, attempt: u32) -> Compared {
-        let Some(funnel) = self.funnel(attempt) else { return Compared::new() };
-        let mut compared: Compared = funnel.nodes.iter().map(|verdict| self.candidate(verdict)).collect();
+    pub fn compared_nodes(&self, attempt: u32) -> ComparedNodes {
+        let Some(funnel) = self.funnel(attempt) else { return ComparedNodes::new() };
+        let mut compared: ComparedNodes = funnel.nodes.iter().map(|verdict| self.candidate(verdict)).collect();
         let winner = |verdict: &NodeVerdict| Some(verdict.node) == funnel.winner;
         if let Some(place) = funnel.nodes.iter().position(winner) {
             compared[place].verdict = Verdict::Chosen;
@@ -273,7 +274,7 @@ fn summary(rejections: &[kube::Rejection]) -> Verdict {
 }
 
 /// How many were ruled out, for each reason.
-pub(super) fn counts(compared: &[Candidate]) -> Vec<(Verdict, u32)> {
+pub(super) fn ruled_out_counts(compared: &[Candidate]) -> Vec<(Verdict, u32)> {
     let mut counts: Vec<(Verdict, u32)> = Vec::new();
     for candidate in compared {
         match counts.iter_mut().find(|(verdict, _)| *verdict == candidate.verdict) {

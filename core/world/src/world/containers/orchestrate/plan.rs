@@ -1,7 +1,7 @@
 //! The reconciliation plan, from the ledger alone: the first kind of change that is needed.
 
-use super::gate::Census;
-use super::placement::{Compared, ROUND, Round, RoundBuilder};
+use super::census::ContainerCensus;
+use super::placement::{ComparedNodes, PlacementRound, ROUND, RoundBuilder};
 use super::rollout;
 use crate::ledger::{ContainerCommand, ContainerRecord};
 use crate::view::{ContainerStatus, ProtectedView};
@@ -9,7 +9,7 @@ use crate::world::World;
 use std::collections::BTreeMap;
 use std::sync::Arc;
 use switchyard_base::ids::{ContainerId, NodeId, ReplicaId, ServiceId};
-use switchyard_base::order::{Gather as _, sort_by_key, unsigned};
+use switchyard_base::order::{Gather as _, sort_by_key, unsigned_key};
 use switchyard_trace::trace::StopReason;
 
 /// Containers that find the same nodes: those of a service, or one of a daemon.
@@ -23,17 +23,17 @@ pub(super) struct Step {
 
 /// What to do, and what cannot be done; `None` where it was not computed because there is something else to do first.
 #[derive(Default)]
-pub(super) struct Plan {
+pub(super) struct ReconcilePlan {
     pub steps: Vec<Step>,
-    pub blocked: Option<Vec<ProtectedView>>,
+    pub drain_blockers: Option<Vec<ProtectedView>>,
     pub unplaced: Option<Vec<(ContainerId, PlacementGroup)>>,
     /// Why containers find no node: which attempt it was, and what it compared.
-    pub ruled_out: BTreeMap<PlacementGroup, (u32, Compared)>,
+    pub ruled_out: BTreeMap<PlacementGroup, (u32, ComparedNodes)>,
     /// The round of placements.
-    pub round: Option<Arc<Round>>,
+    pub round: Option<Arc<PlacementRound>>,
 }
 
-impl Plan {
+impl ReconcilePlan {
     fn of(changes: Vec<ContainerCommand>) -> Self {
         let step = |change| Step { change, attempt: None };
         Self { steps: changes.into_iter().map(step).collect(), ..Self::default() }
@@ -41,11 +41,11 @@ impl Plan {
 }
 
 impl World {
-    pub(super) fn plan(&self, control: ReplicaId) -> Plan {
-        let ledger = &self.controls[control.index()].ledger;
-        let mut census = Census::of(ledger.containers(), &self.setup.services);
+    pub(super) fn reconcile_plan(&self, control: ReplicaId) -> ReconcilePlan {
+        let ledger = &self.control_nodes[control.index()].ledger;
+        let mut census = ContainerCensus::of(ledger.containers(), &self.setup.services);
         let there = |node: &NodeId| ledger.node(*node).boot > 0 && !ledger.node(*node).removed;
-        let daemons = self.services.daemons.iter();
+        let daemons = self.services.daemon_nodes.iter();
         census.daemons =
             daemons.map(|(service, nodes)| (service.index(), nodes.iter().copied().filter(there).collect())).gather();
         let changes = match census.containers.is_down() {
@@ -53,23 +53,23 @@ impl World {
             false => replica_changes(&census),
         };
         if !changes.is_empty() {
-            return Plan::of(changes);
+            return ReconcilePlan::of(changes);
         }
         let (changes, blocked) = self.drains(control, &census);
         let mut plan = match changes.is_empty() {
             true => self.placements(control, &census),
-            false => Plan::of(changes),
+            false => ReconcilePlan::of(changes),
         };
         if plan.steps.is_empty() {
-            plan.steps = Plan::of(self.milestones(control, &census)).steps;
+            plan.steps = ReconcilePlan::of(self.milestones(control, &census)).steps;
         }
-        plan.blocked = Some(blocked);
+        plan.drain_blockers = Some(blocked);
         plan
     }
 
     /// Containers that are moved off nodes that are drained, as far as budgets allow, and those that may not be.
-    fn drains(&self, control: ReplicaId, census: &Census) -> (Vec<ContainerCommand>, Vec<ProtectedView>) {
-        let ledger = &self.controls[control.index()].ledger;
+    fn drains(&self, control: ReplicaId, census: &ContainerCensus) -> (Vec<ContainerCommand>, Vec<ProtectedView>) {
+        let ledger = &self.control_nodes[control.index()].ledger;
         let (mut changes, mut blocked) = (Vec::new(), Vec::new());
         let movable = census.by_service.iter().enumerate().filter(|(place, _)| !census.setup[*place].is_daemon());
         for (place, containers) in movable {
@@ -95,15 +95,17 @@ impl World {
     }
 
     /// Nodes for containers that wait, those of the highest priority first; where there is none, others make way.
-    fn placements(&self, control: ReplicaId, census: &Census) -> Plan {
+    fn placements(&self, control: ReplicaId, census: &ContainerCensus) -> ReconcilePlan {
         let mut waiting: Vec<_> = census.containers.iter().collect();
         waiting.retain(|(_, record)| record.status == ContainerStatus::Pending && record.stop.is_none());
-        let mut plan = Plan { unplaced: Some(Vec::new()), ..Plan::default() };
+        let mut plan = ReconcilePlan { unplaced: Some(Vec::new()), ..ReconcilePlan::default() };
         if waiting.is_empty() {
             return plan;
         }
         let priority = |service: ServiceId| census.setup[service.index()].spec.priority;
-        sort_by_key(&mut waiting, |(container, record)| (unsigned(-i64::from(priority(record.service))), container.0));
+        sort_by_key(&mut waiting, |(container, record)| {
+            (unsigned_key(-i64::from(priority(record.service))), container.0)
+        });
         let mut spots = RoundBuilder::of(self, control, census, &[]);
         // While victims terminate, no container of lower priority takes their room.
         let leaving = census.containers.iter().any(|(_, record)| record.stop == Some(StopReason::Preempted));
@@ -137,14 +139,14 @@ impl World {
             plan.unplaced.get_or_insert_default().push((container, kin));
         }
         let stop = |container| ContainerCommand::Stop { container, reason: StopReason::Preempted };
-        plan.steps.extend(Plan::of(victims.into_iter().map(stop).collect()).steps);
+        plan.steps.extend(ReconcilePlan::of(victims.into_iter().map(stop).collect()).steps);
         plan.round = Some(Arc::new(spots.into_round()));
         plan
     }
 
     /// The services of the containers on these nodes that the scheduler would find no other node for, one for each container.
     pub(in crate::world) fn unplaced_services(&self, control: ReplicaId, nodes: &[NodeId]) -> Vec<ServiceId> {
-        let census = Census::of(self.controls[control.index()].ledger.containers(), &self.setup.services);
+        let census = ContainerCensus::of(self.control_nodes[control.index()].ledger.containers(), &self.setup.services);
         let (mut spots, mut unplaced_services) = (RoundBuilder::of(self, control, &census, nodes), Vec::new());
         for (_, record) in census.containers.iter() {
             let moves = record.is_wanted() && !census.setup[record.service.index()].is_daemon();
@@ -159,7 +161,7 @@ impl World {
     }
 
     /// Services that came to where they are to be, and nodes that are empty as they are to be.
-    fn milestones(&self, control: ReplicaId, census: &Census) -> Vec<ContainerCommand> {
+    fn milestones(&self, control: ReplicaId, census: &ContainerCensus) -> Vec<ContainerCommand> {
         let mut changes = Vec::new();
         for (place, record) in census.containers.services().iter().enumerate() {
             let version = record.version;
@@ -173,7 +175,7 @@ impl World {
                 changes.push(ContainerCommand::Settle { service: ServiceId(place as u16), version });
             }
         }
-        let ledger = &self.controls[control.index()].ledger;
+        let ledger = &self.control_nodes[control.index()].ledger;
         for node in (0..self.workers.len() as u16).map(NodeId) {
             let record = ledger.node(node);
             let moves = |container: &ContainerRecord| !census.setup[container.service.index()].is_daemon();
@@ -188,7 +190,7 @@ impl World {
 }
 
 /// Everything is to be stopped: first the services without dependents.
-fn stops(census: &Census) -> Vec<ContainerCommand> {
+fn stops(census: &ContainerCensus) -> Vec<ContainerCommand> {
     let mut changes = Vec::new();
     for (_, containers) in census.by_service.iter().enumerate().filter(|(place, _)| census.may_stop(*place)) {
         let running = containers.iter().filter(|(_, record)| record.is_wanted());
@@ -200,7 +202,7 @@ fn stops(census: &Census) -> Vec<ContainerCommand> {
 }
 
 /// Containers that are missing, and those that are too many.
-fn replica_changes(census: &Census) -> Vec<ContainerCommand> {
+fn replica_changes(census: &ContainerCensus) -> Vec<ContainerCommand> {
     let mut next = census.containers.next().0;
     let services = (0..census.setup.len()).filter(|service| census.may_start(*service));
     services.flat_map(|service| rollout::changes(census, service, &mut next)).collect()

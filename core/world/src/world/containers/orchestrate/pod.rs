@@ -9,8 +9,8 @@ use switchyard_algorithms::kube::{
     Container, Invalid, PodTemplate, Quantities, Requirement, Selector, Toleration, TolerationOperator,
 };
 use switchyard_base::ids::Resources;
-use switchyard_scenario::constraints::constraints;
-pub(in crate::world) use switchyard_scenario::constraints::taint;
+pub(in crate::world) use switchyard_scenario::constraints::kube_taint;
+use switchyard_scenario::constraints::pod_template;
 use switchyard_scenario::{Image, ServiceKind, ServiceSpec};
 
 /// The label that says of which service a container is.
@@ -39,9 +39,9 @@ pub(in crate::world) fn template(spec: &ServiceSpec, demand: &Resources) -> Resu
         priority: spec.priority,
         never_preempts: !spec.preempts,
         labels,
-        ..constraints(spec, &own)?
+        ..pod_template(spec, &own)?
     };
-    pod.tolerations.extend((spec.kind == ServiceKind::Daemon).then(unschedulable));
+    pod.tolerations.extend((spec.kind == ServiceKind::Daemon).then(unschedulable_toleration));
     Ok(pod)
 }
 
@@ -67,12 +67,12 @@ pub(super) fn mark_version(pod: &mut PodTemplate, service: &str, version: u16) {
 }
 
 /// What lets a daemon onto nodes that are being drained.
-pub(super) fn unschedulable() -> Toleration {
+pub(super) fn unschedulable_toleration() -> Toleration {
     Toleration { key: UNSCHEDULABLE.to_owned(), operator: TolerationOperator::Exists, ..Toleration::default() }
 }
 
 /// What tasks hold of a node, all together: they cannot be preempted.
-pub(in crate::world) fn tasks(held: &Resources) -> PodTemplate {
+pub(in crate::world) fn tasks_template(held: &Resources) -> PodTemplate {
     PodTemplate {
         namespace: TASKS.to_owned(),
         containers: vec![Container { requests: quantities(held), ..Container::default() }],
@@ -99,14 +99,14 @@ pub(super) fn with_extended(mut quantities: Quantities, extended: &BTreeMap<Stri
 }
 
 /// The size of an image in bytes.
-pub(in crate::world) fn bytes(image: &Image) -> i64 {
+pub(in crate::world) fn image_bytes(image: &Image) -> i64 {
     const LARGEST: f64 = (1_i64 << 52) as f64;
     (image.size * 1_048_576.0).clamp(0.0, LARGEST) as i64
 }
 
 /// Tolerations as they are when no pod may tolerate that a node is drained or believed to be down: one that is for
 /// every taint is one for each of the taints that nodes were given.
-pub(super) fn for_taints(tolerations: &[Toleration], keys: &[&str]) -> Vec<Toleration> {
+pub(super) fn tolerations_for_taints(tolerations: &[Toleration], keys: &[&str]) -> Vec<Toleration> {
     let mut all = Vec::new();
     for toleration in tolerations {
         match toleration.key.as_str() {

@@ -4,7 +4,7 @@
 //! than there are to be, and old ones taken away as long as no more than `unavailable` are not ready. What is being
 //! stopped counts as there until it is gone, so there are never more than that.
 
-use super::gate::Census;
+use super::census::ContainerCensus;
 use crate::ledger::{ContainerCommand, ContainerRecord};
 use crate::view::ContainerStatus;
 use std::collections::BTreeSet;
@@ -16,7 +16,7 @@ use switchyard_trace::trace::StopReason;
 type Listed<'a> = (ContainerId, &'a ContainerRecord);
 
 /// The changes to one service. `next` is the number of the next container.
-pub(super) fn changes(census: &Census, service: usize, next: &mut u32) -> Vec<ContainerCommand> {
+pub(super) fn changes(census: &ContainerCensus, service: usize, next: &mut u32) -> Vec<ContainerCommand> {
     let mut draft = Draft { census, service, next, changes: Vec::new() };
     match census.setup[service].spec.kind {
         ServiceKind::Job => draft.job(),
@@ -28,7 +28,7 @@ pub(super) fn changes(census: &Census, service: usize, next: &mut u32) -> Vec<Co
 }
 
 struct Draft<'c, 'a> {
-    census: &'c Census<'a>,
+    census: &'c ContainerCensus<'a>,
     service: usize,
     next: &'c mut u32,
     changes: Vec<ContainerCommand>,

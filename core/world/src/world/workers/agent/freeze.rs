@@ -9,11 +9,11 @@ impl World {
     pub(in crate::world) fn lose_containers(&mut self, node: NodeId) -> usize {
         let now = self.now;
         let agent = &mut self.workers[node.index()].agent;
-        agent.frozen = None;
+        agent.frozen_since = None;
         agent.images.retain(|(_, there)| *there <= now);
         let lost = std::mem::take(&mut agent.hosted);
         for hosted in &lost {
-            self.pending.cancel(hosted.timer);
+            self.event_queue.cancel(hosted.timer);
         }
         lost.iter().filter(|hosted| hosted.phase != Phase::Terminated).count()
     }
@@ -21,14 +21,14 @@ impl World {
     /// Stops the clocks of a worker's containers: it freezes, or its speed is about to change.
     pub(in crate::world) fn hold_containers(&mut self, node: NodeId) {
         let worker = &mut self.workers[node.index()];
-        if worker.agent.hosted.is_empty() || worker.agent.frozen.is_some() {
+        if worker.agent.hosted.is_empty() || worker.agent.frozen_since.is_some() {
             return;
         }
         let now = self.now;
-        worker.agent.frozen = Some(now);
+        worker.agent.frozen_since = Some(now);
         let mut hosted = std::mem::take(&mut worker.agent.hosted);
         for hosted in &mut hosted {
-            self.pending.cancel(hosted.timer);
+            self.event_queue.cancel(hosted.timer);
             hosted.run.remaining = worker.work_left(hosted, now);
             hosted.run.since = now;
         }
@@ -38,7 +38,7 @@ impl World {
     /// Starts them again: everything is as much later as it was held.
     pub(in crate::world) fn resume_containers(&mut self, node: NodeId) {
         let now = self.now;
-        let Some(frozen) = self.workers[node.index()].agent.frozen.take() else { return };
+        let Some(frozen) = self.workers[node.index()].agent.frozen_since.take() else { return };
         let later = |time: Time| if time == Time::NEVER { time } else { time + now.since(frozen) };
         let all: Vec<_> = self.workers[node.index()].agent.hosted.iter().map(|hosted| hosted.id).collect();
         for (_, there) in &mut self.workers[node.index()].agent.images {
@@ -47,7 +47,7 @@ impl World {
             }
         }
         for container in all {
-            let Some(hosted) = self.hosted(node, container) else { continue };
+            let Some(hosted) = self.hosted_container(node, container) else { continue };
             let run = &mut hosted.run;
             for time in [&mut run.serves_at, &mut run.fails_at] {
                 *time = later(*time);

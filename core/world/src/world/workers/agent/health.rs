@@ -6,7 +6,7 @@
 //! takes it out of those that are ready, and `health` does both. Without a check for readiness, a container is ready
 //! when its start-up time is over.
 
-use super::{Phase, Run, World};
+use super::{ContainerRun, Phase, World};
 use crate::view::ContainerStatus;
 use switchyard_base::clock::{Duration, Time};
 use switchyard_base::ids::{ContainerId, NodeId};
@@ -88,7 +88,7 @@ impl Check {
     }
 }
 
-impl Run {
+impl ContainerRun {
     /// Sets the first checks of a container that was just started.
     pub(super) fn begin_checks(&mut self, spec: &ServiceSpec) {
         let (now, running) = (self.started, Duration::ZERO);
@@ -147,7 +147,7 @@ impl Run {
 
 impl World {
     /// A container goes on without serving: the next of the checks that were left out finds it so.
-    pub(super) fn hang(&mut self, node: NodeId, container: ContainerId) {
+    pub(super) fn hang_container(&mut self, node: NodeId, container: ContainerId) {
         let now = self.now;
         let Some(hosted) = self.workers[node.index()].agent.hosted.iter_mut().find(|hosted| hosted.id == container)
         else {
@@ -167,7 +167,7 @@ impl World {
     }
 
     /// A check is due, or the one going on is over. True when the container is being stopped for it, or its timer is set.
-    pub(super) fn check(&mut self, node: NodeId, container: ContainerId, sink: &mut AnySink<'_>) -> bool {
+    pub(super) fn run_health_check(&mut self, node: NodeId, container: ContainerId, sink: &mut AnySink<'_>) -> bool {
         let now = self.now;
         let Some(hosted) = self.workers[node.index()].agent.hosted.iter_mut().find(|hosted| hosted.id == container)
         else {

@@ -1,6 +1,6 @@
 //! The lifecycle of a container: its start, its exit, and the restart policy.
 
-use super::{HostedContainer, Phase, Run, State, World};
+use super::{ContainerRun, HostedContainer, Phase, ServingState, World};
 use crate::view::ContainerStatus;
 use crate::world::containers::services::ServiceSetup;
 use crate::world::workers::worker::Worker;
@@ -12,7 +12,7 @@ use switchyard_trace::trace::{AnySink, EventKind, Exit, Site};
 impl Worker {
     /// What is left of a job's work now.
     pub(super) fn work_left(&self, hosted: &HostedContainer, now: Time) -> Duration {
-        let Run { remaining, since, .. } = hosted.run;
+        let ContainerRun { remaining, since, .. } = hosted.run;
         let passed = if hosted.phase == Phase::Running { now.since(since) } else { Duration::ZERO };
         let done = u128::from(passed.0) * u128::from(self.speed.0) / 1_000;
         remaining.saturating_sub(Duration(done.min(u128::from(u64::MAX)) as u64))
@@ -21,23 +21,23 @@ impl Worker {
 
 impl World {
     /// A run that begins now.
-    pub(super) fn new_run(&self, hosted: &HostedContainer) -> Run {
+    pub(super) fn new_run(&self, hosted: &HostedContainer) -> ContainerRun {
         let now = self.now;
         let HostedContainer { service, replica, version, attempt, restarts, total_failures, .. } = *hosted;
         let setup = &self.setup.services[service.index()];
         let failing =
-            self.services.get(service, version).fails.as_ref().filter(|failing| total_failures < failing.times);
+            self.services.get(service, version).failure_model.as_ref().filter(|failing| total_failures < failing.times);
         let fails_at = failing.map_or(Time::NEVER, |failing| {
-            let mut rng = self.services.stream(&setup.spec.name, replica, attempt, restarts);
+            let mut rng = self.services.failure_rng(&setup.spec.name, replica, attempt, restarts);
             now + failing.after.sample(&mut rng)
         });
-        Run {
+        ContainerRun {
             started: now,
             serves_at: now + setup.spec.start,
             fails_at,
             remaining: setup.spec.work.unwrap_or_default(),
             since: now,
-            ..Run::default()
+            ..ContainerRun::default()
         }
     }
 
@@ -50,7 +50,7 @@ impl World {
         let spec = &self.setup.services[service.index()].spec;
         run.begin_checks(spec);
         let status = run.status(spec);
-        if let Some(hosted) = self.hosted(node, container) {
+        if let Some(hosted) = self.hosted_container(node, container) {
             hosted.run = run;
             hosted.phase = Phase::Running;
         }
@@ -66,7 +66,7 @@ impl World {
         let Some(hosted) = worker.agent.hosted.iter().find(|hosted| hosted.id == container) else { return };
         let run = &hosted.run;
         let end = match self.setup.services[hosted.service.index()].is_job() {
-            true => run.since + worker.own.time_for(run.remaining),
+            true => run.since + worker.own_server.time_for(run.remaining),
             false => Time::NEVER,
         };
         let fails = if run.hung { Time::NEVER } else { run.fails_at };
@@ -82,24 +82,24 @@ impl World {
         let Some(hosted) = worker.agent.hosted.iter().find(|hosted| hosted.id == container) else { return };
         let (service, version, run) = (hosted.service, hosted.version, hosted.run);
         let is_job = self.setup.services[service.index()].is_job();
-        if is_job && run.since + worker.own.time_for(run.remaining) <= now {
+        if is_job && run.since + worker.own_server.time_for(run.remaining) <= now {
             return self.on_container_exit(node, container, Exit::Completed, sink);
         }
         if run.fails_at <= now && !run.hung {
-            let how = self.services.get(service, version).fails.as_ref().map(|failing| failing.how);
-            let Some(hosted) = self.hosted(node, container) else { return };
+            let how = self.services.get(service, version).failure_model.as_ref().map(|failing| failing.how);
+            let Some(hosted) = self.hosted_container(node, container) else { return };
             hosted.total_failures += 1;
             if how == Some(Failure::Exit) {
                 return self.on_container_exit(node, container, Exit::Error, sink);
             }
-            self.hang(node, container);
-            self.stop_serving(node, container, State::Hung);
+            self.hang_container(node, container);
+            self.stop_serving(node, container, ServingState::Hung);
         } else if run.is_starting && run.serves_at <= now {
-            self.hosted(node, container).into_iter().for_each(|hosted| hosted.run.is_starting = false);
+            self.hosted_container(node, container).into_iter().for_each(|hosted| hosted.run.is_starting = false);
             let cause = self.emit(sink, Site::Worker(node), None, EventKind::ContainerHealthy { container, node });
             self.arm_container(node, container);
             return self.report_state(node, container, ContainerStatus::Ready, cause, sink);
-        } else if run.next_check() <= now && self.check(node, container, sink) {
+        } else if run.next_check() <= now && self.run_health_check(node, container, sink) {
             return;
         }
         self.arm_container(node, container);
@@ -114,10 +114,10 @@ impl World {
         sink: &mut AnySink<'_>,
     ) {
         let now = self.now;
-        self.stop_serving(node, container, State::Killed);
+        self.stop_serving(node, container, ServingState::Killed);
         let kind = EventKind::ContainerExited { container, node, exit };
         let cause = self.emit(sink, Site::Worker(node), None, kind);
-        let Some(hosted) = self.hosted(node, container) else { return };
+        let Some(hosted) = self.hosted_container(node, container) else { return };
         let (service, restarts, run) = (hosted.service, hosted.restarts, hosted.run);
         let ServiceSetup { spec, restart, .. } = &self.setup.services[service.index()];
         let policy = spec.restart.clone();
@@ -132,7 +132,7 @@ impl World {
             }
             Exit::Error | Exit::Unhealthy => {}
         }
-        let Some(hosted) = self.hosted(node, container) else { return };
+        let Some(hosted) = self.hosted_container(node, container) else { return };
         if now.since(run.started) >= policy.reset {
             hosted.consecutive_failures = 0;
         }

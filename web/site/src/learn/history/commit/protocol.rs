@@ -16,7 +16,7 @@ use std::mem::take;
 use switchyard_diagram::{Mark, Message, Recording, Scale, Severity, Span, Text, text};
 
 /// The lane of the coordinator.
-pub const TM: usize = 0;
+pub const COORDINATOR: usize = 0;
 
 #[derive(Clone, Copy, Debug, PartialEq)]
 enum Kind {
@@ -42,7 +42,7 @@ pub struct Node {
     pub disk: Option<Record>,
     pub is_down: bool,
     /// Its place in the recording's spans, while it holds locks.
-    pub locks: Option<usize>,
+    pub lock_span: Option<usize>,
     cannot_commit: bool,
 }
 
@@ -66,7 +66,7 @@ impl Protocol {
         let mut run = Self { nodes, recording, commits_early, replies: Vec::new(), in_flight: Vec::new(), now: 1 };
         run.participants().for_each(|lane| run.lock(lane, text!("locks its data", "给数据加锁")));
         run.now += 1;
-        run.participants().for_each(|lane| run.send(TM, lane, Kind::Prepare));
+        run.participants().for_each(|lane| run.send(COORDINATOR, lane, Kind::Prepare));
         for step in script.split(',') {
             run.tick();
             run.step(step).with_context(|| format!("the step {step:?}"))?;
@@ -74,7 +74,7 @@ impl Protocol {
         run.tick();
         for lane in run.participants() {
             // Without the mark, a bar that ends with the picture would look like a release.
-            if let Some(span) = run.nodes[lane].locks {
+            if let Some(span) = run.nodes[lane].lock_span {
                 run.recording.spans[span].to = run.now;
                 run.mark(lane, text!("still holds its locks", "仍然持有锁"), Severity::Plain);
             }
@@ -83,7 +83,7 @@ impl Protocol {
     }
 
     fn participants(&self) -> std::ops::Range<usize> {
-        TM + 1..self.nodes.len()
+        COORDINATOR + 1..self.nodes.len()
     }
 
     /// A step in which nothing is to be seen gets no number.
@@ -108,12 +108,12 @@ impl Protocol {
             "restart" => lanes.into_iter().for_each(|lane| self.restart(lane)),
             "deliver" => self.take_messages(&lanes).into_iter().for_each(|(place, kind)| self.receive(place, kind)),
             "decide" | "timeout" => {
-                ensure!(!self.nodes[TM].is_down, "the coordinator is down");
+                ensure!(!self.nodes[COORDINATOR].is_down, "the coordinator is down");
                 let needed = if self.commits_early { 1 } else { self.participants().len() };
                 match verb {
-                    _ if self.nodes[TM].disk.is_some() => {}
+                    _ if self.nodes[COORDINATOR].disk.is_some() => {}
                     "timeout" => {
-                        self.mark(TM, text!("times out", "等待超时"), Severity::Fault);
+                        self.mark(COORDINATOR, text!("times out", "等待超时"), Severity::Fault);
                         self.decide(Record::Abort);
                     }
                     _ if self.count(Kind::No) > 0 => self.decide(Record::Abort),
@@ -132,23 +132,23 @@ impl Protocol {
         match kind {
             Kind::Prepare if self.nodes[to].cannot_commit || self.nodes[to].disk.is_some() => {
                 self.finish(to, Record::Abort);
-                self.send(to, TM, Kind::No);
+                self.send(to, COORDINATOR, Kind::No);
             }
             Kind::Prepare => {
                 self.nodes[to].disk = Some(Record::Prepared);
                 self.mark(to, text!("writes Prepared to disk", "把 Prepared 写入磁盘"), Severity::Plain);
-                self.send(to, TM, Kind::Yes);
+                self.send(to, COORDINATOR, Kind::Yes);
             }
             Kind::Commit | Kind::Abort => {
                 self.finish(to, if kind == Kind::Commit { Record::Commit } else { Record::Abort });
-                self.send(to, TM, Kind::Ack);
+                self.send(to, COORDINATOR, Kind::Ack);
             }
             Kind::Ask => self.send_decision(from),
             Kind::Yes | Kind::No | Kind::Ack if self.replies.contains(&(from, kind)) => {}
             Kind::Yes | Kind::No | Kind::Ack => {
                 self.replies.push((from, kind));
                 if kind == Kind::Ack && self.count(kind) == self.participants().len() {
-                    self.mark(TM, text!("has every Ack", "收齐 Ack"), Severity::Plain);
+                    self.mark(COORDINATOR, text!("has every Ack", "收齐 Ack"), Severity::Plain);
                 }
             }
         }
@@ -159,17 +159,17 @@ impl Protocol {
     }
 
     fn decide(&mut self, decision: Record) {
-        self.nodes[TM].disk = Some(decision);
+        self.nodes[COORDINATOR].disk = Some(decision);
         let tone = if decision == Record::Commit { Severity::Good } else { Severity::Plain };
-        self.mark(TM, text!("writes {decision:?} to disk", "把 {decision:?} 写入磁盘"), tone);
+        self.mark(COORDINATOR, text!("writes {decision:?} to disk", "把 {decision:?} 写入磁盘"), tone);
         self.participants().for_each(|lane| self.send_decision(lane));
     }
 
     /// The coordinator sends the decision, if it has one.
     fn send_decision(&mut self, to: usize) {
-        match self.nodes[TM].disk {
-            Some(Record::Commit) => self.send(TM, to, Kind::Commit),
-            Some(Record::Abort) => self.send(TM, to, Kind::Abort),
+        match self.nodes[COORDINATOR].disk {
+            Some(Record::Commit) => self.send(COORDINATOR, to, Kind::Commit),
+            Some(Record::Abort) => self.send(COORDINATOR, to, Kind::Abort),
             _ => {}
         }
     }
@@ -191,7 +191,7 @@ impl Protocol {
         self.nodes[lane].is_down = true;
         self.take_messages(&[lane]);
         self.unlock(lane);
-        if lane == TM {
+        if lane == COORDINATOR {
             self.replies.clear();
         }
         self.mark(lane, text!("crashes", "崩溃"), Severity::Fault);
@@ -203,27 +203,27 @@ impl Protocol {
         // A step of its own, or the note of a lock would be drawn above that of the restart.
         self.tick();
         match (lane, self.nodes[lane].disk) {
-            (TM, None) => self.decide(Record::Abort),
-            (TM, Some(record)) => {
-                self.mark(TM, text!("finds {record:?} on disk", "从磁盘读到 {record:?}"), Severity::Plain);
+            (COORDINATOR, None) => self.decide(Record::Abort),
+            (COORDINATOR, Some(record)) => {
+                self.mark(COORDINATOR, text!("finds {record:?} on disk", "从磁盘读到 {record:?}"), Severity::Plain);
                 self.participants().for_each(|lane| self.send_decision(lane));
             }
             (_, None) => self.finish(lane, Record::Abort),
             (_, Some(Record::Prepared)) => {
                 self.lock(lane, text!("finds Prepared, locks again", "读到 Prepared，重新加锁"));
-                self.send(lane, TM, Kind::Ask);
+                self.send(lane, COORDINATOR, Kind::Ask);
             }
             _ => {}
         }
     }
 
     fn lock(&mut self, lane: usize, text: Text) {
-        self.nodes[lane].locks = Some(self.recording.spans.len());
+        self.nodes[lane].lock_span = Some(self.recording.spans.len());
         self.recording.spans.push(Span { lane, from: self.now, to: self.now, text, tone: Severity::Plain });
     }
 
     fn unlock(&mut self, lane: usize) {
-        if let Some(span) = self.nodes[lane].locks.take() {
+        if let Some(span) = self.nodes[lane].lock_span.take() {
             self.recording.spans[span].to = self.now;
         }
     }

@@ -6,9 +6,9 @@
 
 use crate::access::{Access, Action, METHODS};
 use crate::context::{self, Context};
-use crate::data::{ENTRIES_MAX, ENTRIES_PER_OPERATION, dynamic};
-use crate::faults::refusal;
-use crate::library::Answer;
+use crate::data::{ENTRIES_MAX, ENTRIES_PER_OPERATION, to_dynamic};
+use crate::faults::to_rhai_error;
+use crate::library::RhaiResult;
 use rhai::{Dynamic, Engine, EvalAltResult, NativeCallContext, Position};
 use switchyard_base::interpreter::{Change, Datum, Key};
 
@@ -16,7 +16,7 @@ use switchyard_base::interpreter::{Change, Datum, Key};
 const COPIES_PER_LOAD: u64 = 3;
 
 #[derive(Clone)]
-pub struct Place {
+pub struct StateProxy {
     path: Vec<Key>,
     /// Of the expression that runs.
     access: Access,
@@ -24,7 +24,7 @@ pub struct Place {
     is_announced: bool,
 }
 
-impl Place {
+impl StateProxy {
     pub fn of_variable(index: usize) -> Self {
         Self { path: vec![Key::Index(index)], access: Access { depth: 0, action: Action::Read }, is_announced: false }
     }
@@ -34,7 +34,7 @@ impl Place {
     }
 
     /// The value that takes over from a variable that is looked up, unless the place serves this use.
-    pub fn load(&mut self, context: &mut Context) -> Answer<Option<Dynamic>> {
+    pub fn load(&mut self, context: &mut Context) -> RhaiResult<Option<Dynamic>> {
         let store = &context.store;
         let is_announced = std::mem::take(&mut self.is_announced);
         if is_announced && is_container(store.state.get(&self.path)) && !store.is_log_full() {
@@ -54,7 +54,7 @@ impl Place {
     }
 
     /// The path of `self[key]`.
-    fn index(&self, engine: &Engine, context: &mut Context, key: &Dynamic) -> Answer<Vec<Key>> {
+    fn index(&self, engine: &Engine, context: &mut Context, key: &Dynamic) -> RhaiResult<Vec<Key>> {
         let mismatch = |expected: &str| {
             let found = engine.map_type_name(key.type_name());
             EvalAltResult::ErrorMismatchDataType(expected.to_owned(), found.to_owned(), Position::NONE)
@@ -72,28 +72,32 @@ impl Place {
 }
 
 pub fn register(engine: &mut Engine) {
-    engine.register_indexer_get(|cx: NativeCallContext, place: &mut Place, key: Dynamic| {
+    engine.register_indexer_get(|cx: NativeCallContext, place: &mut StateProxy, key: Dynamic| {
         context::with(|context| get(cx.engine(), context, place, &key))
     });
-    engine.register_indexer_set(|cx: NativeCallContext, place: &mut Place, key: Dynamic, value: Dynamic| {
+    engine.register_indexer_set(|cx: NativeCallContext, place: &mut StateProxy, key: Dynamic, value: Dynamic| {
         context::with(|context| set(cx.engine(), context, place, &key, &value))
     });
     for (name, count) in METHODS.into_iter().chain([("+=", 1)]) {
         match count {
-            0 => engine
-                .register_fn(name, move |cx: NativeCallContext, place: &mut Place| call(&cx, place, name, &mut [])),
-            1 => engine.register_fn(name, move |cx: NativeCallContext, place: &mut Place, a: Dynamic| {
+            0 => engine.register_fn(name, move |cx: NativeCallContext, place: &mut StateProxy| {
+                call(&cx, place, name, &mut [])
+            }),
+            1 => engine.register_fn(name, move |cx: NativeCallContext, place: &mut StateProxy, a: Dynamic| {
                 call(&cx, place, name, &mut [a])
             }),
-            _ => engine.register_fn(name, move |cx: NativeCallContext, place: &mut Place, a: Dynamic, b: Dynamic| {
-                call(&cx, place, name, &mut [a, b])
-            }),
+            _ => engine.register_fn(
+                name,
+                move |cx: NativeCallContext, place: &mut StateProxy, a: Dynamic, b: Dynamic| {
+                    call(&cx, place, name, &mut [a, b])
+                },
+            ),
         };
     }
 }
 
 /// Rhai also asks here for a property.
-fn get(engine: &Engine, context: &mut Context, place: &Place, key: &Dynamic) -> Answer<Dynamic> {
+fn get(engine: &Engine, context: &mut Context, place: &StateProxy, key: &Dynamic) -> RhaiResult<Dynamic> {
     context.refund(1);
     if let Some(len) = place.list_len(context)
         && let Some(Key::Name(property)) = name(key)
@@ -106,26 +110,26 @@ fn get(engine: &Engine, context: &mut Context, place: &Place, key: &Dynamic) -> 
     let Access { depth, action } = place.access;
     let goes_on = path.len() <= depth || matches!(action, Action::Add | Action::Method);
     match goes_on && is_container(context.store.state.get(&path)) {
-        true => Ok(Dynamic::from(Place { path, ..*place })),
+        true => Ok(Dynamic::from(StateProxy { path, ..*place })),
         false => read(context, &path, 1),
     }
 }
 
 /// Rhai also hands back whatever a method was called on, changed or not.
-fn set(engine: &Engine, context: &mut Context, place: &Place, key: &Dynamic, value: &Dynamic) -> Answer<()> {
+fn set(engine: &Engine, context: &mut Context, place: &StateProxy, key: &Dynamic, value: &Dynamic) -> RhaiResult<()> {
     context.refund(2);
-    if value.is::<Place>() || matches!(place.access.action, Action::Read | Action::Method) {
+    if value.is::<StateProxy>() || matches!(place.access.action, Action::Read | Action::Method) {
         return Ok(());
     }
-    context.store.check_writable().map_err(refusal)?;
+    context.store.check_writable().map_err(to_rhai_error)?;
     let path = place.index(engine, context, key)?;
-    context.store.put(path, value, Change::Set).map_err(refusal)
+    context.store.put(path, value, Change::Set).map_err(to_rhai_error)
 }
 
-fn call(cx: &NativeCallContext, place: &Place, method: &str, arguments: &mut [Dynamic]) -> Answer<Dynamic> {
+fn call(cx: &NativeCallContext, place: &StateProxy, method: &str, arguments: &mut [Dynamic]) -> RhaiResult<Dynamic> {
     let done = context::with(|context| {
         if !["len", "is_empty", "contains", "get"].contains(&method) {
-            context.store.check_writable().map_err(refusal)?;
+            context.store.check_writable().map_err(to_rhai_error)?;
         }
         match place.list_len(context) {
             Some(len) => on_list(context, place, len, method, arguments),
@@ -145,7 +149,12 @@ fn call(cx: &NativeCallContext, place: &Place, method: &str, arguments: &mut [Dy
     cx.call_native_fn_raw(method.trim_end_matches('='), true, &mut all)
 }
 
-fn on_map(context: &mut Context, place: &Place, method: &str, arguments: &[Dynamic]) -> Answer<Option<Dynamic>> {
+fn on_map(
+    context: &mut Context,
+    place: &StateProxy,
+    method: &str,
+    arguments: &[Dynamic],
+) -> RhaiResult<Option<Dynamic>> {
     let store = &mut context.store;
     let path = arguments.first().and_then(name).map(|key| place.entry(key));
     Ok(Some(match (method, path, arguments) {
@@ -159,11 +168,11 @@ fn on_map(context: &mut Context, place: &Place, method: &str, arguments: &[Dynam
             store.state.get(&path).is_some().into()
         }
         ("get", Some(path), _) => read(context, &path, 1)?,
-        ("set", Some(path), [_, value]) => store.put(path, value, Change::Set).map_err(refusal)?.into(),
-        ("remove", Some(path), _) => store.edit(path, Change::Unset).map_or(Dynamic::UNIT, dynamic),
+        ("set", Some(path), [_, value]) => store.put(path, value, Change::Set).map_err(to_rhai_error)?.into(),
+        ("remove", Some(path), _) => store.edit(path, Change::Unset).map_or(Dynamic::UNIT, to_dynamic),
         ("+=", _, [other]) if other.is_map() => {
             for (name, value) in other.read_lock::<rhai::Map>().iter().flat_map(|map| map.iter()) {
-                store.put(place.entry(Key::Name(name.to_string())), value, Change::Set).map_err(refusal)?;
+                store.put(place.entry(Key::Name(name.to_string())), value, Change::Set).map_err(to_rhai_error)?;
             }
             Dynamic::UNIT
         }
@@ -173,11 +182,11 @@ fn on_map(context: &mut Context, place: &Place, method: &str, arguments: &[Dynam
 
 fn on_list(
     context: &mut Context,
-    place: &Place,
+    place: &StateProxy,
     len: usize,
     method: &str,
     arguments: &[Dynamic],
-) -> Answer<Option<Dynamic>> {
+) -> RhaiResult<Option<Dynamic>> {
     let given = arguments.first().and_then(|index| index.as_int().ok());
     // Unlike `[]` and `remove`, these methods take an index before the start for the start.
     let clamped = given.map(|index| offset(len, index).unwrap_or(if index < 0 { 0 } else { len }));
@@ -194,7 +203,7 @@ fn on_list(
         }
         ("set", Some(index), _) if index == len => Dynamic::UNIT,
         ("set", Some(index), [_, value]) => {
-            context.store.put(place.entry(Key::Index(index)), value, Change::Set).map_err(refusal)?.into()
+            context.store.put(place.entry(Key::Index(index)), value, Change::Set).map_err(to_rhai_error)?.into()
         }
         ("+=", _, [other]) if other.is_array() => {
             let other = other.read_lock::<rhai::Array>();
@@ -210,20 +219,20 @@ fn on_list(
     }))
 }
 
-fn insert(context: &mut Context, place: &Place, len: usize, index: usize, value: &Dynamic) -> Answer<()> {
+fn insert(context: &mut Context, place: &StateProxy, len: usize, index: usize, value: &Dynamic) -> RhaiResult<()> {
     if len >= ENTRIES_MAX {
         return Err(EvalAltResult::ErrorDataTooLarge(String::new(), Position::NONE).into());
     }
     context.spend(shift_cost(len, index))?;
     let change = if index == len { Change::Set } else { Change::Insert };
-    context.store.put(place.entry(Key::Index(index)), value, change).map_err(refusal)
+    context.store.put(place.entry(Key::Index(index)), value, change).map_err(to_rhai_error)
 }
 
-fn remove(context: &mut Context, place: &Place, len: usize, index: i64) -> Answer<Dynamic> {
+fn remove(context: &mut Context, place: &StateProxy, len: usize, index: i64) -> RhaiResult<Dynamic> {
     let Some(index) = offset(len, index) else { return Ok(Dynamic::UNIT) };
     context.spend(shift_cost(len, index))?;
     let change = if index + 1 == len { Change::Unset } else { Change::Remove };
-    Ok(context.store.edit(place.entry(Key::Index(index)), change).map_or(Dynamic::UNIT, dynamic))
+    Ok(context.store.edit(place.entry(Key::Index(index)), change).map_or(Dynamic::UNIT, to_dynamic))
 }
 
 /// The operations of making or closing a gap in a list, whose shorter end moves.
@@ -232,11 +241,11 @@ fn shift_cost(len: usize, index: usize) -> u64 {
 }
 
 /// A copy of the value at a path, which counts as so many copies; `()` where there is none.
-fn read(context: &mut Context, path: &[Key], copies: u64) -> Answer<Dynamic> {
+fn read(context: &mut Context, path: &[Key], copies: u64) -> RhaiResult<Dynamic> {
     context.store.note_read(path);
     let value = context.store.state.get(path).cloned().unwrap_or(Datum::Unit);
     context.spend(copies * (value.size() / ENTRIES_PER_OPERATION))?;
-    Ok(dynamic(value))
+    Ok(to_dynamic(value))
 }
 
 fn is_container(value: Option<&Datum>) -> bool {

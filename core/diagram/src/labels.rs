@@ -1,7 +1,7 @@
 //! Operations in words. A sentence calls an operation what its bar calls it.
 
 use crate::Language;
-use crate::clock::Clock;
+use crate::time_format::TimeFormat;
 use switchyard_history::{Access, Action, Consistency, History, Model, Operation, Value};
 use switchyard_text::{shortened, translate};
 
@@ -12,7 +12,7 @@ const ACCESSES_MAX: usize = 6;
 #[derive(Clone, Copy)]
 pub(crate) struct Labels<'h> {
     pub history: &'h History,
-    pub clock: Clock,
+    pub clock: TimeFormat,
     pub language: Language,
     /// Whether operations name their keys.
     pub keyed: bool,

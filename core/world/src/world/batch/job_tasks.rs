@@ -1,6 +1,6 @@
 //! The view of the tasks of jobs.
 
-use super::{Batch, Member};
+use super::{Batch, BatchTask};
 use crate::view::JobTask;
 use crate::world::World;
 use switchyard_base::ids::TaskId;
@@ -8,20 +8,20 @@ use switchyard_base::ids::TaskId;
 impl World {
     /// Every task that a batch job has submitted, in the order of their numbers.
     pub fn job_tasks(&self) -> impl DoubleEndedIterator<Item = JobTask> {
-        self.batch.iter().flat_map(|batch| batch.members.iter().map(|member| batch.job_task(*member)))
+        self.batch.iter().flat_map(|batch| batch.tasks.iter().map(|member| batch.job_task(*member)))
     }
 
     /// One of them; `None` for a task of no job.
     pub fn job_task(&self, task: TaskId) -> Option<JobTask> {
         let batch = self.batch.as_ref()?;
-        Some(batch.job_task(batch.member(task)?))
+        Some(batch.job_task(batch.batch_task(task)?))
     }
 }
 
 impl Batch {
-    fn job_task(&self, Member { task, job, stage, index, is_copy, .. }: Member) -> JobTask {
+    fn job_task(&self, BatchTask { task, job, stage, index, is_copy, .. }: BatchTask) -> JobTask {
         let split = &self.plan.stages[job][stage].tasks[index];
-        let slowdown = split.work[usize::from(is_copy)].0 as f64 / split.expected.0.max(1) as f64;
+        let slowdown = split.work[usize::from(is_copy)].0 as f64 / split.expected_work.0.max(1) as f64;
         JobTask { id: task, indices: [job, stage, index], is_copy, slowdown }
     }
 }

@@ -1,17 +1,17 @@
 //! What the keys of waiting tasks have read of a script's state, which tells whether an edit outdates any of them.
 
 use std::collections::BTreeMap;
-use switchyard_base::interpreter::{Cell, Edit};
+use switchyard_base::interpreter::{CellHash, Edit};
 
 #[derive(Clone, Default)]
-pub(super) struct Readers {
-    by_turn: BTreeMap<i64, Vec<Cell>>,
+pub(super) struct KeyReads {
+    by_turn: BTreeMap<i64, Vec<CellHash>>,
     /// Invariant: how often each cell occurs in `by_turn`, and never 0.
-    counts: BTreeMap<Cell, u32>,
+    counts: BTreeMap<CellHash, u32>,
 }
 
-impl Readers {
-    pub fn insert(&mut self, turn: i64, cells: Vec<Cell>) {
+impl KeyReads {
+    pub fn insert(&mut self, turn: i64, cells: Vec<CellHash>) {
         cells.iter().for_each(|cell| *self.counts.entry(*cell).or_default() += 1);
         self.by_turn.insert(turn, cells);
     }

@@ -1,6 +1,6 @@
 //! Disciplines that are defined by one sort key, which does not change while a task waits.
 
-use super::ordered::Ordered;
+use super::task_heap::TaskHeap;
 use super::{EnqueueReason, Item, QueueDiscipline};
 use switchyard_base::clock::{Duration, Time};
 use switchyard_base::ids::TaskId;
@@ -15,28 +15,28 @@ pub(super) const NEXT_BURST: Param = Param {
 
 /// The smallest key runs first; ties go to the earlier arrival, then to the lower id.
 #[derive(Clone)]
-pub(super) struct ByKey {
+pub(super) struct KeyedQueue {
     key: fn(&Item) -> i64,
     preemptive: bool,
     /// Whether a task's mark holds the work that it will have done at the end of its CPU burst; 0 in its last.
     marks_bursts: bool,
-    waiting: Ordered,
+    waiting: TaskHeap,
 }
 
-impl ByKey {
+impl KeyedQueue {
     pub(super) fn boxed(key: fn(&Item) -> i64, preemptive: bool) -> Box<dyn QueueDiscipline> {
-        Box::new(Self { key, preemptive, marks_bursts: false, waiting: Ordered::default() })
+        Box::new(Self { key, preemptive, marks_bursts: false, waiting: TaskHeap::default() })
     }
 
     /// The key is what remains of a task's present CPU burst. Tasks that wait when it is put in force count as one burst.
     pub(super) fn by_next_burst(preemptive: bool) -> Box<dyn QueueDiscipline> {
         let key =
             |item: &Item| if item.mark > 0 { (item.mark - item.done.0 as i64).max(0) } else { item.remaining.0 as i64 };
-        Box::new(Self { key, preemptive, marks_bursts: true, waiting: Ordered::default() })
+        Box::new(Self { key, preemptive, marks_bursts: true, waiting: TaskHeap::default() })
     }
 }
 
-impl QueueDiscipline for ByKey {
+impl QueueDiscipline for KeyedQueue {
     fn enqueue(&mut self, _now: Time, item: Item, _entrance: EnqueueReason) {
         self.waiting.push_by_arrival((self.key)(&item), item);
     }

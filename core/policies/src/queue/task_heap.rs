@@ -10,27 +10,27 @@ use std::collections::BinaryHeap;
 use switchyard_base::ids::TaskId;
 
 #[derive(Clone)]
-pub(crate) struct Ordered<K = i64> {
-    heap: BinaryHeap<Waiting<K>>,
+pub(crate) struct TaskHeap<K = i64> {
+    heap: BinaryHeap<HeapEntry<K>>,
 }
 
 /// A waiting task and its place in the order.
 #[derive(Clone)]
-pub(crate) struct Waiting<K = i64> {
+pub(crate) struct HeapEntry<K = i64> {
     pub(crate) key: K,
     pub(crate) tie: i64,
     pub(crate) item: Item,
 }
 
-impl<K: Ord + Copy> Default for Ordered<K> {
+impl<K: Ord + Copy> Default for TaskHeap<K> {
     fn default() -> Self {
         Self { heap: BinaryHeap::new() }
     }
 }
 
-impl<K: Ord + Copy> Ordered<K> {
+impl<K: Ord + Copy> TaskHeap<K> {
     pub(crate) fn push(&mut self, key: K, tie: i64, item: Item) {
-        self.heap.push(Waiting { key, tie, item });
+        self.heap.push(HeapEntry { key, tie, item });
     }
 
     /// Enters at its key; ties go to the earlier arrival.
@@ -59,28 +59,28 @@ impl<K: Ord + Copy> Ordered<K> {
     }
 
     /// In any order.
-    pub(crate) fn iter(&self) -> impl Iterator<Item = &Waiting<K>> {
+    pub(crate) fn iter(&self) -> impl Iterator<Item = &HeapEntry<K>> {
         self.heap.iter()
     }
 }
 
-impl<K: Ord + Copy> Ord for Waiting<K> {
+impl<K: Ord + Copy> Ord for HeapEntry<K> {
     /// The greatest is the first, as `BinaryHeap` has it.
     fn cmp(&self, other: &Self) -> Ordering {
         (other.key, other.tie, other.item.task).cmp(&(self.key, self.tie, self.item.task))
     }
 }
 
-impl<K: Ord + Copy> PartialOrd for Waiting<K> {
+impl<K: Ord + Copy> PartialOrd for HeapEntry<K> {
     fn partial_cmp(&self, other: &Self) -> Option<Ordering> {
         Some(self.cmp(other))
     }
 }
 
-impl<K: Ord + Copy> PartialEq for Waiting<K> {
+impl<K: Ord + Copy> PartialEq for HeapEntry<K> {
     fn eq(&self, other: &Self) -> bool {
         self.cmp(other).is_eq()
     }
 }
 
-impl<K: Ord + Copy> Eq for Waiting<K> {}
+impl<K: Ord + Copy> Eq for HeapEntry<K> {}

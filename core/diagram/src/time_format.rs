@@ -5,14 +5,14 @@ use switchyard_text::{count, translate};
 
 /// How a recording's times are written.
 #[derive(Clone, Copy)]
-pub(crate) struct Clock {
+pub(crate) struct TimeFormat {
     pub scale: Scale,
     /// How many of the last digits of a plain time stand behind the point.
     pub decimals: u32,
     pub language: Language,
 }
 
-impl Clock {
+impl TimeFormat {
     pub fn of(recording: &Recording, language: Language) -> Self {
         let decimals = recording.history.as_ref().map_or(0, |history| history.decimals);
         Self { scale: recording.scale, decimals, language }

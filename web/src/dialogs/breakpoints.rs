@@ -28,14 +28,14 @@ pub fn category_text(kind: EventCategory) -> Text {
 
 /// The sheet.
 #[component]
-pub fn Stops(scene: &Scene) -> Html {
+pub fn BreakpointsDialog(scene: &Scene) -> Html {
     let field = use_node_ref();
     let onsubmit = {
         let (emit, field) = (scene.emit.clone(), field.clone());
         Callback::from(move |event: SubmitEvent| {
             event.prevent_default();
             if let Some(field) = field.cast::<HtmlInputElement>() {
-                emit.emit(Command::StopWhen(field.value()));
+                emit.emit(Command::AddBreakpoint(field.value()));
             }
         })
     };
@@ -45,7 +45,7 @@ pub fn Stops(scene: &Scene) -> Html {
             if let Some(field) = field.cast::<HtmlInputElement>() {
                 field.set_value(text);
             }
-            emit.emit(Command::StopWhen(text.to_owned()));
+            emit.emit(Command::AddBreakpoint(text.to_owned()));
         });
         html! { <button class="plain boxed" type="button" {onclick}><code>{ text }</code></button> }
     };
@@ -73,7 +73,7 @@ pub fn Stops(scene: &Scene) -> Html {
                         let label = scene.fill(Text::StopRemove, &[text]);
                         html! {
                             <li key={text.clone()} data-testid={format!("stop-{place}")}><code>{ text }</code>
-                                <button class="plain square" title={label.clone()} aria-label={label} onclick={scene.on(Command::RemoveStop(place))}>{ icon("close") }</button></li>
+                                <button class="plain square" title={label.clone()} aria-label={label} onclick={scene.on(Command::RemoveBreakpoint(place))}>{ icon("close") }</button></li>
                         }
                     }) }
                 </ul>

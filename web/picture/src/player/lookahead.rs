@@ -15,7 +15,7 @@ const BATCHES_MAX: usize = 25;
 /// A run on its way to its end.
 pub(super) struct Lookahead {
     /// The run and the inputs that it was made from.
-    run: u32,
+    run_id: u32,
     inputs: Vec<Step>,
     player: Option<Box<Player>>,
     steps: u64,
@@ -23,9 +23,9 @@ pub(super) struct Lookahead {
 }
 
 impl Lookahead {
-    fn new(config: RunConfig, run: u32, inputs: &[Step]) -> Self {
+    fn new(config: RunConfig, run_id: u32, inputs: &[Step]) -> Self {
         Self {
-            run,
+            run_id,
             inputs: inputs.to_vec(),
             player: Player::new(config).ok().map(Box::new),
             steps: 0,
@@ -65,24 +65,24 @@ impl Player {
     /// Computes the run ahead from now on, anew when its scenario or inputs are others; or forgets what was computed.
     pub fn look_ahead(&mut self, is_wanted: bool) {
         let session = self.session.borrow();
-        let is_current = |ahead: &Lookahead| ahead.run == self.run && ahead.inputs == session.inputs();
-        let begun = || Lookahead::new(session.to_config(), self.run, session.inputs());
-        self.ahead = is_wanted.then(|| self.ahead.take().filter(is_current).unwrap_or_else(begun));
+        let is_current = |ahead: &Lookahead| ahead.run_id == self.run_id && ahead.inputs == session.inputs();
+        let begun = || Lookahead::new(session.to_config(), self.run_id, session.inputs());
+        self.lookahead = is_wanted.then(|| self.lookahead.take().filter(is_current).unwrap_or_else(begun));
     }
 
     /// True while there is something to compute ahead.
     pub fn is_looking_ahead(&self) -> bool {
-        self.ahead.is_some() && self.ahead.iter().chain(&self.baseline).any(|run| run.player.is_some())
+        self.lookahead.is_some() && self.lookahead.iter().chain(&self.baseline).any(|run| run.player.is_some())
     }
 
     /// Computes ahead as far as `enough` allows; true when that has just finished.
     pub fn work_ahead(&mut self, mut enough: impl FnMut() -> bool) -> bool {
-        self.is_looking_ahead() && self.ahead.iter_mut().chain(&mut self.baseline).all(|run| run.work(&mut enough))
+        self.is_looking_ahead() && self.lookahead.iter_mut().chain(&mut self.baseline).all(|run| run.work(&mut enough))
     }
 
     /// Compares the run with `origin`, from which it differs in one setting.
     pub fn set_baseline(&mut self, origin: RunConfig) {
-        self.baseline = Some(Lookahead::new(origin, self.run, &[]));
+        self.baseline = Some(Lookahead::new(origin, self.run_id, &[]));
     }
 
     /// Begins `config`, which is `origin` with another setting, and compares the two. What is known of `origin` is kept.
@@ -90,16 +90,16 @@ impl Player {
     /// # Errors
     /// As for [`Player::load`].
     pub fn load_variant(&mut self, config: RunConfig, origin: RunConfig) -> Result<(), String> {
-        let (computed, is_varied) = ([self.baseline.take(), self.ahead.take()], config != origin);
+        let (computed, is_varied) = ([self.baseline.take(), self.lookahead.take()], config != origin);
         if let Err(problem) = self.load(config) {
-            [self.baseline, self.ahead] = computed;
+            [self.baseline, self.lookahead] = computed;
             return Err(problem);
         }
         let is_origin = |frame: Frame| *frame.session().config() == origin;
         let known = computed.into_iter().flatten().find(|run| run.frame().is_some_and(is_origin));
         match (known, is_varied) {
             (Some(known), true) => self.baseline = Some(known),
-            (Some(known), false) => self.ahead = Some(Lookahead { run: self.run, ..known }),
+            (Some(known), false) => self.lookahead = Some(Lookahead { run_id: self.run_id, ..known }),
             (None, true) => self.set_baseline(origin),
             (None, false) => {}
         }

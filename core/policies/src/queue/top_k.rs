@@ -1,14 +1,14 @@
 //! Top-k selection from a queue that lists its tasks in any order: one pass, keeping at most 2k tasks.
 
 use super::Item;
-use switchyard_base::order::{Claim, Sort as _};
+use switchyard_base::order::{QueueKey, Sort as _};
 
 /// Shows waiting tasks until one is so, as [`super::QueueDiscipline::any`] does.
 type Any<'a> = &'a dyn Fn(&mut dyn FnMut(&Item) -> bool) -> bool;
 
 /// The first `count` in the order of key, arrival and id.
 pub(super) fn first(count: usize, key: &dyn Fn(&Item) -> i64, any: Any) -> Vec<Item> {
-    let cut = |kept: &mut Vec<(Claim, Item)>| {
+    let cut = |kept: &mut Vec<(QueueKey, Item)>| {
         kept.order_by_key(|(claim, _)| *claim);
         kept.truncate(count);
         kept.last().map(|(claim, _)| *claim)
@@ -30,7 +30,7 @@ pub(super) fn first(count: usize, key: &dyn Fn(&Item) -> i64, any: Any) -> Vec<I
 
 #[cfg(test)]
 mod tests {
-    use crate::queue::one_worker::{item, read};
+    use crate::queue::one_worker::{item, parse_policy};
     use crate::queue::{EnqueueReason, Item, Queue};
     use switchyard_base::clock::Time;
     use switchyard_base::ids::TaskId;
@@ -40,7 +40,7 @@ mod tests {
     #[test]
     fn the_first_of_every_discipline_are_those_of_the_sorted_queue() {
         for entry in Queue::TABLE {
-            let (mut queue, mut rng) = (read(entry.key).build(), Rng::stream(1, "window"));
+            let (mut queue, mut rng) = (parse_policy(entry.key).build(), Rng::stream(1, "window"));
             for turn in 0..150_u32 {
                 let now = Time(10 + u64::from(turn / 4));
                 // Some tasks come back after they ran: they arrived before others that were queued at the same moment.

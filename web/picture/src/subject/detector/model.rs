@@ -19,14 +19,14 @@ pub enum Method {
     Gossip,
 }
 
-pub struct Watch<'a> {
+pub struct DetectorModel<'a> {
     pub policy: &'a DetectPolicy,
     pub method: Method,
     pub period: Duration,
     /// The worker that is down and failed last; or else the one that failed or was declared dead last; or else the first.
     pub focus: &'a WorkerView,
     /// The first workers, with the one in question.
-    pub drawn: Vec<&'a WorkerView>,
+    pub drawn_workers: Vec<&'a WorkerView>,
     /// Crashes and freezes.
     pub faults: Vec<Fault>,
     pub verdicts: Vec<Verdict>,
@@ -46,7 +46,7 @@ pub fn is_down(worker: &WorkerView) -> bool {
     !matches!(worker.health, Health::Up | Health::Slow)
 }
 
-impl<'a> Watch<'a> {
+impl<'a> DetectorModel<'a> {
     pub fn of(frame: &'a Frame) -> Option<Self> {
         let policy = frame.view.metrics.resilience.as_ref()?.policies.detector.as_ref()?;
         let mut faults = past::faults(frame);
@@ -56,16 +56,16 @@ impl<'a> Watch<'a> {
         let last = [faults.last().map(|it| (it.from, it.node)), verdicts.last().map(|it| (it.from, Some(it.node)))];
         let named = open.or(last.into_iter().flatten().max().and_then(|last| last.1)).and_then(|it| frame.worker(it));
         let focus = named.or(workers.iter().find(|it| is_down(it))).or(workers.first())?;
-        let mut drawn: Vec<_> = workers.iter().take(DRAWN_MAX).collect();
+        let mut drawn_workers: Vec<_> = workers.iter().take(DRAWN_MAX).collect();
         if focus.id.index() >= DRAWN_MAX {
-            drawn[DRAWN_MAX - 1] = focus;
+            drawn_workers[DRAWN_MAX - 1] = focus;
         }
         let method = match policy.key() {
             "swim" => Method::Swim,
             "gossip" => Method::Gossip,
             _ => Method::Heartbeats,
         };
-        Some(Self { policy, method, period: policy.values().duration(0), focus, drawn, faults, verdicts })
+        Some(Self { policy, method, period: policy.values().duration(0), focus, drawn_workers, faults, verdicts })
     }
 
     /// The latest failure of the worker in question.
@@ -83,14 +83,14 @@ impl<'a> Watch<'a> {
     }
 
     /// So many periods before a moment, or the start.
-    pub fn before(&self, at: Time, count: u64) -> Time {
+    pub fn periods_before(&self, at: Time, count: u64) -> Time {
         Time(at.0.saturating_sub(self.periods(count).0))
     }
 }
 
 fn verdicts(frame: &Frame, faults: &[Fault]) -> Vec<Verdict> {
     let (trace, mut verdicts) = (frame.trace(), Vec::<Verdict>::new());
-    for event in past::since(frame, &trace, Time::ZERO) {
+    for event in past::events_since(frame, &trace, Time::ZERO) {
         match event.kind {
             EventKind::NodeDown { node, silence, .. } => {
                 let own = faults.iter().rev().take(256).find(|it| it.node == Some(node) && it.from <= event.at);

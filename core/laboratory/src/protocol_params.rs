@@ -61,7 +61,7 @@ pub(super) fn reads_locally(control: &ControlPolicy) -> bool {
     })
 }
 
-pub(super) fn local_reads() -> Text {
+pub(super) fn local_reads_text() -> Text {
     text!(
         "With reads: local a replica answers at once, as in ZooKeeper, and the protocol does not guarantee a fresh value.",
         "在 reads: local 下副本立即作答（ZooKeeper 即是如此），协议并不保证读到最新的值。"
@@ -69,14 +69,14 @@ pub(super) fn local_reads() -> Text {
 }
 
 /// Why a protocol does not keep `broken`, as far as its parameters say.
-pub(super) fn causes(control: &ControlPolicy, broken: Option<Guarantee>) -> Vec<Text> {
+pub(super) fn violation_causes(control: &ControlPolicy, broken: Option<Guarantee>) -> Vec<Text> {
     let rules = profile(control.key()).map_or(&[][..], |profile| profile.mistakes);
     let rule = rules.iter().find(|rule| Some(rule.key) == control.mistake()).map(|rule| {
         let (key, question) = (rule.key, rule.question);
         text!("The rule that is broken on purpose: {key} ({question})", "被故意打破的规则：{key}。")
     });
     let is_allowed = broken == Some(Guarantee::Linearizability) && reads_locally(control);
-    rule.into_iter().chain(is_allowed.then(local_reads)).collect()
+    rule.into_iter().chain(is_allowed.then(local_reads_text)).collect()
 }
 
 /// A sentence with the parameters in which `found` differs from `given`, and with `more`.

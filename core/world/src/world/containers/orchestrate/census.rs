@@ -9,7 +9,7 @@ use switchyard_base::ids::{ContainerId, NodeId, ServiceId};
 use switchyard_scenario::Condition;
 
 /// The containers of a ledger, by service.
-pub(in crate::world) struct Census<'a> {
+pub(in crate::world) struct ContainerCensus<'a> {
     pub containers: &'a Containers,
     pub setup: &'a [ServiceSetup],
     pub by_service: Vec<Vec<(ContainerId, &'a ContainerRecord)>>,
@@ -17,7 +17,7 @@ pub(in crate::world) struct Census<'a> {
     pub daemons: BTreeMap<usize, Vec<NodeId>>,
 }
 
-impl<'a> Census<'a> {
+impl<'a> ContainerCensus<'a> {
     pub fn of(containers: &'a Containers, setup: &'a [ServiceSetup]) -> Self {
         let mut by_service = vec![Vec::new(); setup.len()];
         for (container, record) in containers.iter() {

@@ -1,0 +1,85 @@
+//! A workload and its pods: how many there are, and which it creates next.
+
+use super::owner::{ModelPod, Owner};
+use super::pod::{Spec, controller};
+use crate::budget::IntOrPercent;
+use crate::pod::{Controller, Phase, Pod, UpdateStrategy, Workload};
+use crate::snapshot::Snapshot;
+use std::collections::BTreeSet;
+use switchyard_base::yaml::ReadError;
+use switchyard_import::kubernetes::admission::PodStage;
+use switchyard_import::kubernetes::object::Key;
+
+/// A workload while its pods are read.
+pub struct WorkloadBuilder {
+    key: Key,
+    pub owner: Owner,
+    /// The newest pod, with its moment of creation.
+    newest: Option<(Option<i64>, ModelPod)>,
+    /// The seconds that the newest ready pod took to start.
+    startup: Option<u32>,
+    /// The pods that are not being deleted, and their ordinals.
+    pub pod_count: u32,
+    ordinals: BTreeSet<u32>,
+}
+
+impl WorkloadBuilder {
+    pub fn new(key: Key, owner: Owner) -> Self {
+        Self { key, owner, newest: None, startup: None, pod_count: 0, ordinals: BTreeSet::new() }
+    }
+
+    /// Counts a pod in, and gives what is created in its place.
+    pub fn add_pod(&mut self, pod: &Pod, model: ModelPod) -> Spec {
+        let replacement = self.owner.replacement_spec(&model, pod.ordinal);
+        if pod.phase != Phase::Terminating {
+            self.pod_count += 1;
+            self.ordinals.extend(pod.ordinal);
+        }
+        if self.newest.as_ref().is_none_or(|(created, _)| pod.created > *created) {
+            self.startup = Some(pod.startup_seconds).filter(|_| pod.phase == Phase::Ready).or(self.startup);
+            self.newest = Some((pod.created, model));
+        }
+        replacement
+    }
+
+    /// The snapshot's next workload. Its pods to come go by its name.
+    pub fn build(&self, snapshot: &mut Snapshot) -> Result<Workload, ReadError> {
+        let (Self { key, owner, .. }, mut coming) = (self, Vec::new());
+        let name = format!("{}/{}/{}", key.namespace, key.kind.to_lowercase(), key.name);
+        let is_stateful = controller(&key.kind) == Controller::Stateful;
+        for ordinal in (owner.first_ordinal..).filter(|ordinal| !self.ordinals.contains(ordinal)) {
+            let spec = owner.next_spec(self.newest.as_ref().map(|(_, model)| model), is_stateful.then_some(ordinal));
+            let pod = snapshot.admit_new(&spec.expect("a workload has a pod or a template"))?;
+            let (workload, startup_seconds) =
+                (Some(snapshot.workloads.len()), self.startup.unwrap_or(pod.startup_seconds));
+            coming.push(Pod {
+                name: name.clone(),
+                workload,
+                startup_seconds,
+                ordinal: is_stateful.then_some(ordinal),
+                ..pod
+            });
+            if !owner.has_kept_claim(&snapshot.admission.storage, &key.namespace, ordinal) {
+                break;
+            }
+        }
+        let quarter = IntOrPercent::Percent(25);
+        let update_strategy = match key.kind.as_str() {
+            "Deployment" => {
+                owner.update_strategy.unwrap_or(UpdateStrategy::Rolling { surge: quarter, unavailable: quarter })
+            }
+            "StatefulSet" => UpdateStrategy::ByOrdinal,
+            "DaemonSet" => UpdateStrategy::ByNode,
+            _ => UpdateStrategy::None,
+        };
+        let replicas = owner.replicas.unwrap_or(self.pod_count.max(u32::from(owner.template.is_some())));
+        let is_ordered = is_stateful && !owner.is_parallel;
+        Ok(Workload { name, replicas, next_pod: coming.remove(0), later_pods: coming, update_strategy, is_ordered })
+    }
+}
+
+impl Snapshot {
+    pub(super) fn admit_new(&mut self, spec: &Spec) -> Result<Pod, ReadError> {
+        self.admission.admit(&mut self.scheduler, spec, PodStage::New)
+    }
+}
