@@ -14,7 +14,8 @@ document.addEventListener("change", ({ target }) => {
 });
 
 // A browser that restores a form sends no event.
-addEventListener("pageshow", () => {
+addEventListener("pageshow", ({ persisted }) => {
+  if (persisted) return;
   for (const button of document.querySelectorAll("figure.live > .knob :checked:not([checked])")) {
     button.dispatchEvent(new Event("change", { bubbles: true }));
   }

@@ -55,7 +55,7 @@ function restore() {
     if (exercise) kept[`${exercise.dataset.exercise}-code`] = work.code;
     localStorage.setItem(KEPT, JSON.stringify(kept));
     // The figure keeps drafts and codes apart by id. Those without one could be anybody's.
-    const unowned = api ? Object.keys(localStorage).filter((key) => /^switchyard\.(script|code)-[^@]*$/.test(key)) : [];
+    const unowned = api ? Object.keys(localStorage).filter((key) => /^switchyard\.(typed\.)?(script|code)-[^@]*$/.test(key)) : [];
     if (!student) for (const key of unowned) localStorage.removeItem(key);
   } catch {
     // Without storage the page shows no earlier answers; they count all the same.

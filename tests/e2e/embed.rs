@@ -233,6 +233,19 @@ async fn a_figure_whose_frame_stays_silent_fails_with_an_error_event() -> Result
     .await
 }
 
+#[tokio::test]
+#[ignore = "with --all"]
+async fn a_figure_tells_its_events_while_it_plays() -> Result<()> {
+    visit("events_while_playing", async |page| {
+        let host = Host::serve("playing", "", &element(page, "scenario=\"leader-crash\""))?;
+        page.client.goto(&host.server.address()).await?;
+        page.holds("the element", "customElements.get('switchyard-figure')").await?;
+        figure(page, "play()").await?;
+        page.holds("events that no order asked for", "heard.event?.length > 100").await
+    })
+    .await
+}
+
 async fn enter_figure(page: &Page) -> Result<()> {
     let frame = "return document.querySelector('switchyard-figure').shadowRoot.querySelector('iframe')";
     let frame: Value = page.ask(frame, vec![]).await?;

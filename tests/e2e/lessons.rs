@@ -123,7 +123,7 @@ async fn a_slider_shows_another_run_and_a_guess_is_kept() -> Result<()> {
         open(page, "en/print.html").await?;
         page.holds(
             "the script of the page for printing",
-            "one('.knob [type=range]') && !one('figure switchyard-figure')",
+            "one('.knob [type=range]:disabled') && !one('figure switchyard-figure')",
         )
         .await?;
         open(page, "en/partition.html#words-and-signs").await?;

@@ -160,7 +160,7 @@ struct StageGeometry {
 pub struct App {
     player: Player,
     frame: Frame,
-    /// Follows the frame when the page is drawn.
+    /// Follows the frame.
     knob_comparison: KnobComparison,
     ui: Rc<Ui>,
     emit: Callback<Command>,
@@ -272,7 +272,7 @@ impl Component for App {
                 self.geometry = None;
                 if self.drawn.stages == Stages::Picture {
                     // Pictures read the world too, which has run on since the last frame.
-                    self.frame = self.player.frame();
+                    self.refresh_frame();
                 }
                 self.paint();
                 self.post_events(false);
@@ -344,15 +344,12 @@ impl Component for App {
             self.ui.presentation.is_some(),
         );
         self.player.look_ahead(self.ui.looks_ahead());
-        self.frame = self.player.frame();
+        self.refresh_frame();
         if self.frame.branch != branch {
             // Another history: what was picked may be another event there.
             self.ui_mut().forget_event();
         }
-        self.knob_comparison.update(&self.frame, &self.ui);
         self.announcer.update(&self.frame, self.ui.lang, self.drawing_ms);
-        self.grade();
-        self.post_events(false);
         self.request_frame();
         true
     }
@@ -493,6 +490,14 @@ impl Component for App {
 }
 
 impl App {
+    /// Takes the player's present state, with all that follows from it: the comparison, the grade and the host's events.
+    fn refresh_frame(&mut self) {
+        self.frame = self.player.frame();
+        self.knob_comparison.update(&self.frame, &self.ui);
+        self.grade();
+        self.post_events(false);
+    }
+
     /// One animation frame. True when the panels are due.
     fn tick(&mut self, cx: &Context<Self>, ms: f64) -> bool {
         let began = browser::now_ms();
@@ -503,7 +508,7 @@ impl App {
             let arrived = self.player.is_lagging() && self.player.catch_up(enough);
             let is_foreseen = self.compute_ahead();
             if arrived || is_foreseen {
-                self.frame = self.player.frame();
+                self.refresh_frame();
                 if let Some(departed) = self.player.take_divergence() {
                     self.ui_mut().banner = Some(crate::state::share::departure_banner(self.ui.lang, &departed));
                 }
@@ -530,7 +535,7 @@ impl App {
         if due {
             self.panels_ms = ms;
             self.drawing_ms = browser::now_ms();
-            self.frame = self.player.frame();
+            self.refresh_frame();
             self.announcer.update(&self.frame, self.ui.lang, self.drawing_ms);
         }
         if !due && self.drawn.stages == Stages::Picture && began >= self.picture_ms {

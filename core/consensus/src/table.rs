@@ -93,8 +93,10 @@ impl Protocols for Consensus {
                 .extend([(if elects { "election_timeout_min" } else { "lease" }, min), ("election_timeout_max", max)]);
         }
         for (key, value) in shared {
-            let mut own = policy.entry().params.iter().zip(&policy.values().0);
-            if own.any(|(param, own)| param.key == key && param.is_default(own) && param.kind.allows(&value)) {
+            if policy
+                .params()
+                .any(|(param, own)| param.key == key && param.is_default(own) && param.kind.allows(&value))
+            {
                 policy = policy.with(key, value);
             }
         }

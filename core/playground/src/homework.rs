@@ -131,8 +131,14 @@ impl Homework {
             ("preempted_to_back", Settings { preempted_to_back: usual.preempted_to_back, ..own.clone() }),
             ("levels", Settings { levels: usual.levels, ..own.clone() }),
         ];
-        let is_unread = |other: &Settings| self.methods.iter().all(|method| method.policy(other) == method.policy(own));
-        others.into_iter().filter(|(_, other)| other != own && is_unread(other)).map(|(name, _)| name).collect()
+        let reads = |method: &Method, name, other: &Settings| {
+            let (policy, set) = (method.policy(own), self.sheets.first().map(|sheet| &sheet.set));
+            let notes = set.map(|set| set.config(*method).notes()).unwrap_or_default();
+            method.policy(other) != policy && notes.iter().all(|note| note.unread_param(policy.key()) != Some(name))
+        };
+        let is_unused =
+            |(name, other): &(_, Settings)| other != own && !self.methods.iter().any(|it| reads(it, *name, other));
+        others.into_iter().filter(is_unused).map(|(name, _)| name).collect()
     }
 
     /// Makes the sheets.

@@ -41,6 +41,14 @@ impl Note {
     fn no_effect(path: String, cause: &str) -> Self {
         Self { path, reason: format!("has no effect, because {cause}") }
     }
+
+    /// The parameter of `policy` that it says has no effect, if it says that.
+    #[doc(hidden)]
+    pub fn unread_param(&self, policy: &str) -> Option<&str> {
+        let (owner, param) = self.path.rsplit_once('.')?;
+        let is_unread = self.reason.starts_with(&Self::no_effect(String::new(), "").reason);
+        (is_unread && owner.rsplit('.').next() == Some(policy)).then_some(param)
+    }
 }
 
 impl fmt::Display for Note {

@@ -251,7 +251,7 @@ pub fn origin_of(scenario: &Scenario) -> Option<&'static str> {
 }
 
 fn find(scenario: &Scenario, is_it: fn(&Scenario, &Scenario) -> bool) -> Option<&'static str> {
-    let alike = |text: &str| text.contains(scenario.title.as_str());
+    let alike = |text: &str| !scenario.title.is_empty() && text.contains(scenario.title.as_str());
     let same = |text: &str| Scenario::parse(text).is_ok_and(|known| is_it(&known, scenario));
     SCENARIOS.iter().find(|(_, text)| alike(text) && same(text)).map(|(key, _)| *key)
 }

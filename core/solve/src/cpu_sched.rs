@@ -137,9 +137,10 @@ pub(super) fn solve(case: &JsonInput) -> Result<Answer, Problem> {
 
 fn run(case: &JsonInput, mut config: RunConfig, context_switch: Duration, chart: &mut Chart) -> Result<(), Problem> {
     config.additions.context_switch = context_switch;
-    let prefix = format!("policies.queue.{}.", config.scenario.policies.queue.key());
     for note in config.notes() {
-        let given = note.path.strip_prefix(&prefix).and_then(|param| case.value().get("params")?.get(param));
+        let given = note
+            .unread_param(config.scenario.policies.queue.key())
+            .and_then(|param| case.value().get("params")?.get(param));
         given.into_iter().for_each(|given| case.field_reads().mark_unread(given));
     }
     let mut world = World::from_config(&config).map_err(|problem| case.problem(problem.to_string()))?;

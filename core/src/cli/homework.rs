@@ -110,7 +110,10 @@ pub fn homework(options: &Options) -> Result<ExitCode> {
     (asked.sheets, asked.seed) = (options.sheets, options.seed);
     let homework = Homework::new(&asked).map_err(Error::msg)?;
     for option in homework.unused_options() {
-        output::note(format_args!("--{} has no effect on the policies of --policy", option.replace('_', "-")));
+        output::note(format_args!(
+            "--{} has no effect on this table under the policies of --policy",
+            option.replace('_', "-")
+        ));
     }
     let text = match (options.format, options.only) {
         (Format::Json, _) => output::json(&homework.json())? + "\n",

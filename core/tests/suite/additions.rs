@@ -144,4 +144,10 @@ fn the_next_burst_is_a_share_of_the_estimate() {
     let mut session = Session::from_config(RunConfig::parse(text).unwrap()).unwrap();
     session.seek(Time(1));
     assert_eq!(session.view().workers[0].running[0].name, "A");
+    // Its second burst is a ninth of the estimate, too.
+    let text = text.replace("estimate: 1s", "estimate: 9ms");
+    let mut session = Session::from_config(RunConfig::parse(&text).unwrap()).unwrap();
+    session.seek(Time(9_500_000));
+    let waiting = session.view().workers[0].queue.tasks[0].id;
+    assert_eq!(session.world().queue_keys(switchyard::ids::NodeId(0), &[waiting]), [Some(1_000)]);
 }

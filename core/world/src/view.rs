@@ -110,6 +110,13 @@ pub struct PolicyView {
     pub params: Vec<(&'static str, switchyard_base::policy::Value)>,
 }
 
+impl PolicyView {
+    #[doc(hidden)]
+    pub fn of<F: switchyard_base::policy::Family>(policy: &switchyard_base::policy::Policy<F>) -> Self {
+        Self { key: policy.key(), params: policy.params().map(|(param, value)| (param.key, value.clone())).collect() }
+    }
+}
+
 /// A class of tasks.
 #[derive(Clone, Debug, PartialEq, Serialize)]
 #[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]

@@ -330,10 +330,18 @@ impl App {
         self.ui_mut().banner = Some(Banner { field, ..Banner::error(title, describe_error(lang, refusal)) });
     }
 
+    /// Forgets what was known of the run before this one, which may be a variant of it.
+    pub(super) fn on_run_replaced(&mut self) {
+        let known = identify_builtin(&self.player);
+        let ui = self.ui_mut();
+        ((ui.builtin_index, ui.scaled_workers), ui.knob) = (known, None);
+        ui.forget_event();
+    }
+
     /// After another scenario has taken the place of the one that ran: shows what there is to see in it.
     pub(super) fn on_scenario_loaded(&mut self) {
         self.stop_reading();
-        let (builtin, scale) = identify_builtin(&self.player);
+        self.on_run_replaced();
         let tab = panel::initial_tab(self.ui.tab, &self.player.session().borrow());
         let task = ActiveExercise::of_config(self.player.session().borrow().config(), self.ui.exercise.as_deref())
             .map(Rc::new);
@@ -341,9 +349,8 @@ impl App {
         let ui = self.ui_mut();
         (ui.exercise, ui.editor) = (task, writing);
         ui.tab = tab;
-        (ui.builtin_index, ui.scaled_workers) = (builtin, scale);
         ui.forget_selection();
-        (ui.prefers_picture, ui.knob) = (None, None);
+        ui.prefers_picture = None;
         (ui.jobs, ui.cluster) = (None, None);
         ui.banner = None;
         crash_box::remember_seed(self.player.session().borrow().scenario().seed);

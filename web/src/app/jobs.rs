@@ -1,6 +1,6 @@
 //! Handling of requests about the table of jobs. The page always runs what the table contains.
 
-use super::{App, builtin};
+use super::App;
 use crate::browser;
 use crate::modes::jobs::results_tsv;
 use crate::state::jobs::{JobTable, JobsRequest};
@@ -51,11 +51,9 @@ impl App {
             self.player.seek(switchyard::clock::Time::NEVER);
         }
         self.open_race(false);
-        let known = builtin::identify_builtin(&self.player);
+        self.on_run_replaced();
         let ui = self.ui_mut();
-        (ui.builtin_index, ui.scaled_workers) = known;
         ui.selected = Selected::System;
-        ui.forget_event();
         ui.banner = None;
         (ui.jobs, ui.cluster, ui.editor) = (Some(jobs), None, None);
     }

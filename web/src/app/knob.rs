@@ -1,7 +1,6 @@
 //! Turning the knob of a picture: the same seed runs again with another value.
 
 use super::App;
-use super::builtin::identify_builtin;
 use crate::state::knob::KnobState;
 use switchyard::scenario::RunConfig;
 use switchyard_picture::library::OpenError;
@@ -49,11 +48,14 @@ impl App {
             Some(origin) => self.player.load_variant(config, origin)?,
             None => self.player.load(config)?,
         }
-        self.discard_autosave();
+        // A reader's own scenario may be kept nowhere else.
+        if turned.as_ref().is_none_or(|knob| knob.builtin_index.is_some()) {
+            self.discard_autosave();
+        }
         self.stop_reading();
-        let known = identify_builtin(&self.player);
+        self.on_run_replaced();
         let ui = self.ui_mut();
-        ((ui.builtin_index, ui.scaled_workers), ui.knob, ui.banner) = (known, turned, None);
+        (ui.knob, ui.banner) = (turned, None);
         ui.forget_selection();
         if let Some(speed) = speed {
             self.player.set_speed(speed);

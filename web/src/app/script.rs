@@ -1,7 +1,6 @@
 //! Handling of requests about the reader's script: each version that works runs the scenario again, up to the same moment.
 
 use super::App;
-use super::builtin::identify_builtin;
 use crate::shell::host_messages;
 use crate::state::draft::Draft;
 use crate::state::script::{EditorState, ScriptRequest, Status};
@@ -122,6 +121,8 @@ impl App {
         });
         if self.ui.exercise.is_some() || role.examples().all(|example| *example.source != *source) {
             let key = self.ui.exercise.as_ref().map_or_else(|| role.key().to_owned(), |task| task.draft_key());
+            // The draft follows its script from one version to the next.
+            Draft::forget(&key, old.as_ref().map_or("", Script::source));
             Draft::save(&key, self.active_script().as_ref().map_or("", |(_, script)| script.source()), &source);
         }
         let status = outcome.map_or_else(Status::Faulty, |()| Status::Running);
@@ -152,10 +153,7 @@ impl App {
         }
         self.player.seek(at);
         self.player.set_playing(was_playing);
-        let known = identify_builtin(&self.player);
-        let ui = self.ui_mut();
-        (ui.builtin_index, ui.scaled_workers) = known;
-        ui.forget_event();
+        self.on_run_replaced();
         Ok(())
     }
 

@@ -128,7 +128,7 @@ impl App {
     pub(super) fn show_breakpoint_hit(&mut self, cx: &Context<Self>) {
         let Some((sentence, seq)) = self.player.take_stop_hit() else { return };
         self.player.note_stop(&sentence, seq);
-        self.frame = self.player.frame();
+        self.refresh_frame();
         if self.ui.presentation.is_some() {
             // The sentence above the stage tells it.
             return;

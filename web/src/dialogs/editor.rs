@@ -50,7 +50,7 @@ impl Component for Editor {
         let base = session.config().to_yaml();
         let original = if session.inputs().is_empty() { base.clone() } else { session.to_config().to_yaml() };
         let draft_key = format!("scenario.{}", switchyard::hint::short(&session.scenario().title));
-        let draft = Draft::read(&draft_key).filter(|draft| draft.base == base);
+        let draft = Draft::find(&draft_key, |draft| draft.base == base);
         let text = draft.map_or_else(|| original.clone(), |draft| draft.text);
         Self {
             text,
@@ -70,13 +70,13 @@ impl Component for Editor {
             Msg::Edited => area.value(),
             Msg::Discard => self.original.clone(),
             Msg::Apply => {
-                Draft::forget(&self.draft_key);
+                Draft::forget(&self.draft_key, &self.base);
                 cx.props().emit.emit(Command::OpenText(self.text.clone()));
                 return false;
             }
         };
         if text != self.text && text == self.original {
-            Draft::forget(&self.draft_key);
+            Draft::forget(&self.draft_key, &self.base);
             self.is_draft_saved = true;
         } else if text != self.text {
             self.is_draft_saved = Draft::save(&self.draft_key, &self.base, &text);

@@ -207,19 +207,13 @@ pub fn Chooser(props: &Props) -> Html {
     }
 }
 
-/// A policy as choosers take it.
-pub fn policy_view<F: Family>(policy: &Policy<F>) -> PolicyView {
-    let params = policy.params();
-    PolicyView { key: policy.key(), params: params.map(|(param, value)| (param.key, value.clone())).collect() }
-}
-
 /// The policy that an input puts in force, as choosers take it.
 pub fn input_policy_view(input: &Input) -> Option<PolicyView> {
     match input {
-        Input::SetQueue(policy) => Some(policy_view(policy)),
-        Input::SetBalance(policy) => Some(policy_view(policy)),
-        Input::SetPlace(policy) => Some(policy_view(policy)),
-        Input::SetPredict(policy) => Some(policy_view(policy)),
+        Input::SetQueue(policy) => Some(PolicyView::of(policy)),
+        Input::SetBalance(policy) => Some(PolicyView::of(policy)),
+        Input::SetPlace(policy) => Some(PolicyView::of(policy)),
+        Input::SetPredict(policy) => Some(PolicyView::of(policy)),
         _ => None,
     }
 }

@@ -1,6 +1,6 @@
 //! Choosers for the clients' patience and the six families of resilience, made from the core's tables.
 
-use super::policies::{PolicyTable, control, editor_link, policy_view, with_param};
+use super::policies::{PolicyTable, control, editor_link, with_param};
 use crate::boards::resilience;
 use crate::browser;
 use crate::state::{Command, Scene, filter_callback};
@@ -133,12 +133,12 @@ impl ResilienceForm<'_> {
         input: fn(Vec<Policy<F>>) -> Option<Input>,
     ) -> Html {
         let slot = |place: usize| {
-            let (own, all) = (policies.get(place).map(policy_view), policies.to_vec());
+            let (own, all) = (policies.get(place).map(PolicyView::of), policies.to_vec());
             let table = PolicyTable::of::<F>(self.lang, own.as_ref().map_or(F::TABLE[0].key, |own| own.key))?;
             let edit = filter_callback(&self.emit, move |edit| {
                 let new = match edit {
                     Edit::Key(key) => Policy::new(&key),
-                    Edit::Param(key, value) => Some(with_param(&policy_view(all.get(place)?), key, value)?),
+                    Edit::Param(key, value) => Some(with_param(&PolicyView::of(all.get(place)?), key, value)?),
                 };
                 input(all[..place].iter().cloned().chain(new).chain(all.iter().skip(place + 1).cloned()).collect())
             });

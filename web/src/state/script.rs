@@ -47,7 +47,7 @@ impl EditorState {
     pub fn of_role(scenario: &Scenario, role: Role) -> Self {
         let script = scenario.policies.script(role).map(|script| script.source());
         let fits = |draft: &Draft| script.is_none_or(|script| script == draft.base && script != draft.text);
-        match (Draft::read(role.key()).filter(fits), script) {
+        match (Draft::find(role.key(), fits), script) {
             (Some(draft), _) => Self::untried(role, &draft.text),
             (None, Some(script)) => Self { role, source: script.into(), status: Status::Running },
             (None, None) => Self::untried(role, role.examples().next().map_or("", |example| example.source)),
@@ -66,7 +66,9 @@ impl EditorState {
             return Some(Self::of_role(scenario, coding.role()));
         }
         // Released versions kept the bare text under the key itself.
-        let kept = Draft::read(&task.draft_key()).map(|draft| draft.text).or_else(|| browser::load(&task.draft_key()));
+        let kept = Draft::find(&task.draft_key(), |_| true)
+            .map(|draft| draft.text)
+            .or_else(|| browser::load(&task.draft_key()));
         let source = kept.unwrap_or_else(|| coding.start().source().to_owned());
         Some(Self::untried(coding.role(), &source))
     }

@@ -182,7 +182,7 @@ fn part(homework: &Homework, method: Method, content: Vec<Markup>) -> Markup {
         )),
         _ => None,
     };
-    let has_io = homework.sheets.iter().any(|sheet| sheet.set.has_io());
+    let has_io = homework.sheets.first().is_some_and(|sheet| sheet.set.has_io());
     let rules = rule.as_deref().into_iter().chain(after_io.filter(|_| has_io));
     let head = [text("h3", method.name(lang))].into_iter().chain(rules.map(|rule| text("p", rule)));
     element("section", head.chain(content).collect())

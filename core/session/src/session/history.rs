@@ -112,6 +112,12 @@ impl Session {
         self.history.redo.last().map(|(action, _)| action)
     }
 
+    /// Makes the last action a part of the one before it, so that one undo takes back both.
+    #[doc(hidden)]
+    pub fn merge_last_action(&mut self) {
+        self.history.undo.pop_back();
+    }
+
     /// Takes note of how things are just before something is done.
     pub(super) fn push_undo(&mut self, action: UserAction) {
         let outline = self.to_spec();

@@ -95,6 +95,10 @@ impl Player {
             [self.baseline, self.lookahead] = computed;
             return Err(problem);
         }
+        // All notches of a drag are one step to undo.
+        if computed[0].is_some() {
+            self.session.borrow_mut().merge_last_action();
+        }
         let is_origin = |frame: Frame| *frame.session().config() == origin;
         let known = computed.into_iter().flatten().find(|run| run.frame().is_some_and(is_origin));
         match (known, is_varied) {
@@ -138,6 +142,17 @@ mod tests {
         assert!(fingerprints[0] != fingerprints[1] && fingerprints[1] == fingerprints[2]);
         player.look_ahead(false);
         assert!(player.frame().final_frame.is_none());
+    }
+
+    #[test]
+    fn one_undo_takes_back_all_turns_of_a_knob() {
+        let origin = builtin::scenario("convoy-fcfs").unwrap();
+        let mut player = Player::new(origin.clone()).unwrap();
+        for queue in ["sjf", "srtf", "lifo"] {
+            let variant = origin.with(&[("policies.queue", queue)]).unwrap();
+            player.load_variant(variant.into(), origin.clone().into()).unwrap();
+        }
+        assert!(player.undo(false).is_some() && *player.frame().session().scenario() == origin);
     }
 
     #[test]

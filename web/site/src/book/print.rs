@@ -8,6 +8,8 @@ pub fn page(page: &str) -> String {
     let page = strip_elements(page, "div", "class=\"still narrow\"");
     let page = strip_elements(&page, "p", "class=\"open\"");
     let page = dedup_run_links(&page);
+    // A knob still tells which value is shown.
+    let page = page.replace("<fieldset class=\"knob\">", "<fieldset class=\"knob\" disabled>");
     // No policy allows a style attribute.
     let page = page.replace("style=\"break-before: page; page-break-before: always;\"", "class=\"break\"");
     // One aside is a landmark of its page, and eight of one name are none.

@@ -2,7 +2,7 @@
 
 use super::{SharedAxes, bars};
 use crate::browser;
-use crate::inspector::policies::{Chooser, policy_view};
+use crate::inspector::policies::Chooser;
 use crate::inspector::resilience::ResilienceForm;
 use crate::state::race::LaneRequest;
 use crate::state::{Command, Scene, filter_callback};
@@ -45,8 +45,8 @@ pub(super) fn head(scene: &Scene, place: usize, choices: &[LaneChoice], may_go: 
     let lacks_script = role.is_some_and(|role| choices.iter().all(|choice| choice.policies.script(role).is_none()));
     let scheduling = html! {
         <>
-            { chooser(PolicyFamily::Queue, policy_view(&policies.queue)) }
-            { chooser(PolicyFamily::Balance, policy_view(&policies.balance)) }
+            { chooser(PolicyFamily::Queue, PolicyView::of(&policies.queue)) }
+            { chooser(PolicyFamily::Balance, PolicyView::of(&policies.balance)) }
             <label class="field">
                 <span>{ scene.translate(Text::BindingChoice) }</span>
                 <select data-testid={format!("{prefix}binding")} onchange={binding}>
@@ -55,8 +55,8 @@ pub(super) fn head(scene: &Scene, place: usize, choices: &[LaneChoice], may_go: 
                 </select>
             </label>
             <details class="params"><summary>{ scene.translate(Text::More) }</summary>
-                if late { { chooser(PolicyFamily::Place, policy_view(&policies.place)) } }
-                { chooser(PolicyFamily::Predict, policy_view(&policies.predict)) }
+                if late { { chooser(PolicyFamily::Place, PolicyView::of(&policies.place)) } }
+                { chooser(PolicyFamily::Predict, PolicyView::of(&policies.predict)) }
             </details>
         </>
     };

@@ -13,7 +13,6 @@ use crate::world::workers::worker::Worker;
 use switchyard_base::clock::{Duration, Time};
 use switchyard_base::ids::{ClassId, NodeId, TaskId};
 use switchyard_base::order::{sort_by_key, unsigned_key};
-use switchyard_base::policy::{Family, Policy};
 use switchyard_policies::queue::{Item, QueueDiscipline};
 
 impl World {
@@ -25,10 +24,10 @@ impl World {
             until: self.setup.until,
             over: self.is_over(),
             binding: self.active_policies.policies.binding,
-            queue_policy: policy_view(&self.active_policies.policies.queue),
-            balance_policy: policy_view(&self.active_policies.policies.balance),
-            place_policy: policy_view(&self.active_policies.policies.place),
-            predict_policy: policy_view(&self.active_policies.policies.predict),
+            queue_policy: PolicyView::of(&self.active_policies.policies.queue),
+            balance_policy: PolicyView::of(&self.active_policies.policies.balance),
+            place_policy: PolicyView::of(&self.active_policies.policies.place),
+            predict_policy: PolicyView::of(&self.active_policies.policies.predict),
             classes: self.class_views(),
             control: self.control_views(),
             broken: self.violation,
@@ -329,11 +328,6 @@ impl World {
             attempt: item.attempt,
         })
     }
-}
-
-fn policy_view<F: Family>(policy: &Policy<F>) -> PolicyView {
-    let params = policy.params();
-    PolicyView { key: policy.key(), params: params.map(|(param, value)| (param.key, value.clone())).collect() }
 }
 
 /// Tasks that do I/O, the soonest to come back first.

@@ -93,8 +93,9 @@ impl World {
         if let Some(task) = task {
             let rest = task.attributes.io.left_at_io(&self.setup, task.work, item.left.get());
             // The discipline sees predicted lengths, so the burst is the same share of the predicted work.
-            let end = u128::from(task.work.saturating_sub(rest).0) * u128::from(item.work.0);
-            let end = (!rest.is_zero()).then(|| Duration((end / u128::from(task.work.0)).max(1) as u64));
+            let burst = u128::from(item.left.get().saturating_sub(rest).0) * u128::from(item.work.0);
+            let burst = burst.checked_div(task.work.0.into()).filter(|_| !matches!(task.attributes.io, IoPlan::Never));
+            let end = burst.map(|burst| item.done + Duration(burst as u64));
             self.active_policies.discipline.note_burst(item, end);
         }
     }
