@@ -80,14 +80,11 @@ async fn what_is_selected_in_one_view_is_selected_in_all() -> Result<()> {
 
         // A bar of the Gantt chart: its event, and its task on the stage and in the lanes.
         page.click("tab-gantt").await?;
-        let words: String = page
-            .ask(
-                "const on = new Set([...document.querySelectorAll('.stage [data-testid=run]')].map((run) => run.dataset.about));
-                 return [...document.querySelectorAll('.span')].map((bar) => bar.dataset.about)
-                   .find((words) => words.split(' ').some((word) => on.has(word)));",
-                vec![],
-            )
-            .await?;
+        let bar = "const on = new Set([...document.querySelectorAll('.stage [data-testid=run]')].map((run) => run.dataset.about));
+            return [...document.querySelectorAll('.span')].map((bar) => bar.dataset.about)
+              .find((words) => words.split(' ').some((word) => on.has(word)));";
+        // The chart has its bars once it is laid out.
+        let words: String = page.until("the bar of a running task", async || page.ask(bar, vec![]).await).await?;
         let running = task_word(&words)?;
         check_marks(page, ".stage", &task, true).await?;
         page.press_on(&format!(".span[data-about='{words}']")).await?;

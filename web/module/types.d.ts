@@ -4534,7 +4534,10 @@ export type QueuePolicy =
       aging_step?: number;
       /** Whether a larger number is more urgent. */
       larger_first?: boolean;
-      /** Whether a preempted task goes behind the others of its priority instead of before them. */
+      /**
+       * Whether tasks of one priority queue in the order in which they become ready, so that one that
+       * was preempted or did I/O goes to the back.
+       */
       preempted_to_back?: boolean;
       /** Whether a task with a smaller number preempts a running task. */
       preemptive?: boolean;

@@ -224,7 +224,7 @@ impl Component for App {
         let frame = player.frame();
         let embedded = ui.embed.is_some();
         let mut knob_comparison = KnobComparison::default();
-        knob_comparison.update(&frame, &ui);
+        knob_comparison.update(&frame, ui.knob.as_ref(), ui.lang);
         let app = Self {
             frame,
             knob_comparison,
@@ -493,7 +493,10 @@ impl App {
     /// Takes the player's present state, with all that follows from it: the comparison, the grade and the host's events.
     fn refresh_frame(&mut self) {
         self.frame = self.player.frame();
-        self.knob_comparison.update(&self.frame, &self.ui);
+        // The table of jobs has no knob, and makes a new run with each key.
+        if self.ui.jobs.is_none() {
+            self.knob_comparison.update(&self.frame, self.ui.knob.as_ref(), self.ui.lang);
+        }
         self.grade();
         self.post_events(false);
     }

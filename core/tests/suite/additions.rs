@@ -111,9 +111,9 @@ fn burst_columns_and_settings_for_them_take_effect_or_are_named() {
     };
     let cases = [
         // `cpu` beside `length` is a number of processors.
-        ("import -", "name,arrival,cpu,io,length\nA,0,4,2,10\n".to_owned(), "work: 10s"),
+        ("import csv -", "name,arrival,cpu,io,length\nA,0,4,2,10\n".to_owned(), "work: 10s"),
         (
-            "import -",
+            "import csv -",
             "name,CPU Burst,I/O,CPU Burst,I/O,CPU Burst\nA,10,2,0,3,4\n".to_owned(),
             "a CPU burst between two",
         ),

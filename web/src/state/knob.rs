@@ -79,12 +79,7 @@ impl PartialEq for KnobComparison {
 
 impl KnobComparison {
     /// Computes what is new in `frame`.
-    pub fn update(&mut self, frame: &Frame, ui: &super::Ui) {
-        let (turned, lang) = (ui.knob.as_ref(), ui.lang);
-        // These views have no knob, and the table of jobs makes a new run with each key.
-        if ui.jobs.is_some() || ui.cluster.is_some() {
-            return;
-        }
+    pub fn update(&mut self, frame: &Frame, turned: Option<&KnobState>, lang: Lang) {
         if self.key.replace((frame.run_id, lang)) != self.key {
             let own = || (Picture::of_kind(frame.picture_kind)?.knob)(frame.session().scenario(), lang);
             self.knob = turned.map_or_else(own, |turned| turned.knob(lang)).map(Rc::new);

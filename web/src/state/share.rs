@@ -141,7 +141,7 @@ mod tests {
         let mut player = Player::new(jobs.config()).unwrap();
         player.seek(Time::NEVER);
         let shown = open_fragment(&fragment_of(&player, &Ui { jobs: Some(jobs.clone()), ..Ui::default() })).unwrap().ui;
-        assert_eq!(shown.jobs, Some(jobs));
+        assert_eq!(shown.jobs, Some(JobTable { rows_before_practice: None, ..jobs }));
     }
 
     #[test]

@@ -5,6 +5,13 @@
 //! of its own. A message that no line fits is shown as it is; a test reads the core's source and names the lines that are
 //! missing.
 
+macro_rules! lines {
+    ($($english:literal, $chinese:literal;)*) => {
+        /// The core's English, and its Chinese.
+        pub const LINES: &[(&str, &str)] = &[$(($english, $chinese)),*];
+    };
+}
+
 mod file;
 mod notes;
 mod run;

@@ -266,7 +266,7 @@ impl Question {
 fn is_turning_point(event: &Event) -> bool {
     mark_of(&event.kind).is_some()
         || EventCategory::LeaderChange.is(event)
-        || matches!(event.kind, EventKind::ContainerDisplaced { .. })
+        || matches!(event.kind, EventKind::ContainerStopping { reason, .. } if reason.comes_back())
 }
 
 /// True for a step that every task or message takes, and in which nothing is chosen.

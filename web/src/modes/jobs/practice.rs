@@ -44,10 +44,9 @@ pub(super) fn practice(scene: &Scene, jobs: &JobTable, practice: &Practice) -> H
                     </label>
                 </div>
                 { settings::settings(scene, jobs, &set, &[jobs.method]) }
-                { super::restore_button(scene, jobs) }
             </div>
             if let Some(slots) = &practice.slots {
-                { board(scene, &set, jobs.method, practice, slots) }
+                { board(scene, &set, jobs, practice, slots) }
             } else {
                 <p class="jobs-none" role="status">{ scene.translate(Text::PracticeTooMany) }</p>
             }
@@ -70,7 +69,8 @@ fn table(scene: &Scene, jobs: &JobTable, seed: u32) -> Html {
     }
 }
 
-fn board(scene: &Scene, set: &JobSet, method: Method, practice: &Practice, slots: &Slots) -> Html {
+fn board(scene: &Scene, set: &JobSet, jobs: &JobTable, practice: &Practice, slots: &Slots) -> Html {
+    let method = jobs.method;
     let (last, cursor) = (slots.jobs.len() - 1, practice.cursor);
     let given = |slot: usize| practice.answer.get(slot).copied().flatten();
     let wrong = slots.first_wrong(&practice.answer);
@@ -124,6 +124,7 @@ fn board(scene: &Scene, set: &JobSet, method: Method, practice: &Practice, slots
                 { button("practice-check", first, Text::PracticeCheck, check) }
                 { button("practice-next", second, Text::PracticeNext, PracticeRequest::Begin(practice.seed.wrapping_add(1), practice.has_io)) }
                 { button("practice-end", "plain", Text::PracticeSolution, PracticeRequest::End) }
+                { super::restore_button(scene, jobs) }
             </div>
             <div class={classes!("practice-verdict", wrong.map(|_| "wrong"))} role="status" data-testid="practice-verdict">
                 if practice.is_checked {

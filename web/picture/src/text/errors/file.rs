@@ -1,12 +1,5 @@
 //! Messages about files of other programs: what is wrong with them, and what of them is not used.
 
-macro_rules! lines {
-    ($($english:literal, $chinese:literal;)*) => {
-        /// The core's English, and its Chinese.
-        pub const LINES: &[(&str, &str)] = &[$(($english, $chinese)),*];
-    };
-}
-
 lines! {
     "this is neither a scenario (YAML or JSON), nor a workload in SWF or CSV, a Compose file, a Kubernetes manifest, a WfCommons workflow or a DOT graph", "这不是场景（YAML 或 JSON），也不是 SWF 或 CSV 工作负载、Compose 文件、Kubernetes 清单、WfCommons 工作流或 DOT 图";
     "the file has {has} MB: expected at most {takes} MB", "文件有 {0} MB：最多 {1} MB";

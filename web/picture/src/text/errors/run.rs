@@ -1,12 +1,5 @@
 //! Messages about scenarios, links, sentences, races and what is done to a run.
 
-macro_rules! lines {
-    ($($english:literal, $chinese:literal;)*) => {
-        /// The core's English, and its Chinese.
-        pub const LINES: &[(&str, &str)] = &[$(($english, $chinese)),*];
-    };
-}
-
 lines! {
     "a code exercise has a test that is no guard", "编程练习至少要有一项不是 guard 的测试";
     "a code exercise has more seeds than variants, so that each is run", "编程练习的种子数必须多于 variants 的数量，才能每种都运行到";
