@@ -139,7 +139,8 @@ async fn a_slider_acts_on_the_figure_that_runs() -> Result<()> {
         open(page, "en/turns.html").await?;
         let turn = "const [done] = arguments, box = document.querySelector('[data-slider]');
             const figure = box.querySelector('switchyard-figure'), frame = () => figure.shadowRoot.querySelector('iframe');
-            figure.seek('9s').then(async (before) => {
+            // It plays once it is ready, so the seek comes after that.
+            figure.state().then(() => figure.seek('9s')).then(async (before) => {
                 const first = frame();
                 [...box.querySelectorAll('[type=radio]')].at(-1).click();
                 await new Promise((next) => setTimeout(next));

@@ -28,8 +28,7 @@ pub const PLAIN_SCRIPT: &str = "embed.js";
 /// A module as a plain script, which browsers take from any host, whatever headers that host sends.
 fn to_plain_script(module: &str) -> Result<String> {
     const META_URL: &str = "import.meta.url";
-    let code: String =
-        module.lines().skip_while(|line| line.starts_with("//")).map(|line| format!("{line}\n")).collect();
+    let code = crate::minify::minify_script(module);
     ensure!(
         code.matches(META_URL).count() == 1 && !code.contains("\nexport "),
         "the figure's script is another than before"
