@@ -121,10 +121,14 @@ fn burst_columns_and_settings_for_them_take_effect_or_are_named() {
         ("run -", mlfq("{fcfs_levels: [1], quantum: 2s}"), "level 1 has no quantum"),
         (
             "solve -",
-            solve(r#"{"preempted_to_back": true}"#, r#"{"id": 1, "length": 1, "priority": 1}"#),
+            solve(r#"{"preempted_to_back": true}"#, r#"{"id": 1, "arrival": 0, "length": 1, "priority": 1}"#),
             "params.preempted_to_back",
         ),
-        ("solve -", solve(r#"{"servers": 2}"#, r#"{"id": 1, "bursts": [3, 2], "priority": 1}"#), "jobs[0].bursts"),
+        (
+            "solve -",
+            solve(r#"{"servers": 2}"#, r#"{"id": 1, "arrival": 0, "bursts": [3, 2], "priority": 1}"#),
+            "jobs[0].bursts",
+        ),
         ("homework - --policy fcfs --sheets 1 --next-burst", JOBS.to_owned(), "--next-burst has no effect"),
         ("homework - --policy fcfs --sheets 1 --context-switch 1", JOBS.to_owned(), "<i>switch</i>"),
     ];
