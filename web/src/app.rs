@@ -11,6 +11,7 @@ mod files;
 mod jobs;
 mod autosave;
 mod knob;
+mod ticking;
 mod time_travel;
 mod present;
 mod racing;
@@ -68,7 +69,6 @@ use embedding::Embedding;
 use gloo_events::{EventListener, EventListenerOptions};
 use gloo_timers::callback::Timeout;
 use std::rc::Rc;
-use switchyard::clock::Duration;
 use switchyard_picture::actions::Action;
 use switchyard_picture::embed::host_messages::HostCommand;
 use switchyard_picture::frame::{Frame, StageSide};
@@ -79,17 +79,6 @@ use switchyard_picture::theme::Theme;
 use wasm_bindgen::JsCast;
 use web_sys::KeyboardEvent;
 use yew::{Callback, Component, Context, DragEvent, Html, classes, html};
-
-/// Panels are drawn anew at most this often while time passes, in milliseconds.
-const PANELS_EVERY_MS: f64 = 100.0;
-/// Drawing the panels may use up to one part in so many of the time: where it takes long, it is done less often.
-const PANELS_SHARE: f64 = 6.0;
-/// ... but never less often than this, in milliseconds.
-const PANELS_SLOWEST_MS: f64 = 500.0;
-/// Simulating may use this much of a frame, in milliseconds; the rest is for drawing.
-const SIMULATING_MS: f64 = 8.0;
-/// ... and computing ahead this much, where its result is waited for.
-const COMPUTE_AHEAD_MS: f64 = 32.0;
 
 /// What reaches the root.
 pub enum Msg {
@@ -243,7 +232,7 @@ impl Component for App {
             last_us: None,
             panels_ms: 0.0,
             drawing_ms: 0.0,
-            resting_ms: PANELS_EVERY_MS,
+            resting_ms: ticking::PANELS_EVERY_MS,
             tiles: Tiles::new(cx.link().callback(|()| Msg::WorkersMoved)),
             geometry: None,
             should_resume: false,
@@ -270,18 +259,7 @@ impl Component for App {
             Msg::Tick(ms) => return self.tick(cx, ms),
             Msg::Resized => {
                 self.geometry = None;
-                if self.drawn.stages == Stages::Picture {
-                    // Pictures read the world too, which has run on since the last frame.
-                    self.refresh_frame();
-                }
-                self.paint();
-                self.post_events(false);
-                let wide = browser::is_wide();
-                if wide == self.ui.layout.wide {
-                    return false;
-                }
-                self.ui_mut().layout.wide = wide;
-                return true;
+                self.ui_mut().layout.wide = browser::is_wide();
             }
             Msg::WorkersMoved => {
                 self.paint();
@@ -430,7 +408,7 @@ impl Component for App {
                     if embed.is_some() { { embedding::heading(&scene) } }
                     { shown }
                 </main>
-                if mode.has_transport() && embed.is_none_or(|embed| embed.controls) { { transport(&scene) } }
+                if mode.shows_run() && embed.is_none_or(|embed| embed.controls) { { transport(&scene) } }
                 if embed.is_some() { { embedding::footer(&scene) } }
                 <p class="unseen" role="status" data-testid="aloud">{ &self.announcer.message }</p>
                 <Tooltip ..scene.clone() />
@@ -484,8 +462,7 @@ impl Component for App {
         if std::mem::take(&mut self.refocus) && browser::focused().is_none() {
             browser::focus("subject");
         }
-        let cost = browser::now_ms() - self.drawing_ms;
-        self.resting_ms = (cost * PANELS_SHARE).clamp(PANELS_EVERY_MS, PANELS_SLOWEST_MS);
+        self.pace_panels();
     }
 }
 
@@ -493,96 +470,11 @@ impl App {
     /// Takes the player's present state, with all that follows from it: the comparison, the grade and the host's events.
     fn refresh_frame(&mut self) {
         self.frame = self.player.frame();
-        // The table of jobs has no knob, and makes a new run with each key.
-        if self.ui.jobs.is_none() {
+        if Mode::of(&self.frame, &self.ui).shows_run() {
             self.knob_comparison.update(&self.frame, self.ui.knob.as_ref(), self.ui.lang);
         }
         self.grade();
         self.post_events(false);
-    }
-
-    /// One animation frame. True when the panels are due.
-    fn tick(&mut self, cx: &Context<Self>, ms: f64) -> bool {
-        let began = browser::now_ms();
-        let enough = || browser::now_ms() - began > SIMULATING_MS;
-        if !self.player.playing() {
-            self.last_us = None;
-            // Lanes that come nearer are shown when they are there.
-            let arrived = self.player.is_lagging() && self.player.catch_up(enough);
-            let is_foreseen = self.compute_ahead();
-            if arrived || is_foreseen {
-                self.refresh_frame();
-                if let Some(departed) = self.player.take_divergence() {
-                    self.ui_mut().banner = Some(crate::state::share::departure_banner(self.ui.lang, &departed));
-                }
-            }
-            self.request_frame();
-            return arrived || is_foreseen;
-        }
-        let now_us = (ms * 1_000.0) as u64;
-        let elapsed = now_us.saturating_sub(self.last_us.unwrap_or(now_us));
-        self.last_us = Some(now_us);
-        self.player.advance(Duration(elapsed), enough);
-        if let Some(document) = browser::document() {
-            let session = self.player.session().borrow();
-            self.painter.paint(&document, session.world(), self.frame.timeline_end, &self.tiles);
-            if let Some(world) = session.beside_world() {
-                self.branch_painter.paint(&document, world, self.frame.timeline_end, &self.tiles);
-            }
-            drop(session);
-            if self.drawn.stages == Stages::Protocols && !self.player.is_lagging() {
-                self.paint_lanes(&document, false);
-            }
-        }
-        let due = self.compute_ahead() || ms - self.panels_ms >= self.resting_ms || !self.player.playing();
-        if due {
-            self.panels_ms = ms;
-            self.drawing_ms = browser::now_ms();
-            self.refresh_frame();
-            self.announcer.update(&self.frame, self.ui.lang, self.drawing_ms);
-        }
-        if !due && self.drawn.stages == Stages::Picture && began >= self.picture_ms {
-            self.animate_picture();
-        }
-        if !self.player.playing() {
-            self.show_breakpoint_hit(cx);
-            // A run that was only watched to its end keeps the address with its name.
-            if !self.frame.at_end() || switchyard::link::is_link(&self.last_fragment) || self.last_fragment.is_empty() {
-                self.schedule_address(cx);
-            }
-        }
-        self.request_frame();
-        due
-    }
-
-    /// Computes ahead for a part of a frame; true when the end has just become known.
-    fn compute_ahead(&mut self) -> bool {
-        let began = browser::now_ms();
-        // A paused run draws nothing meanwhile, and a turned knob waits for its result.
-        let is_awaited = !self.player.playing() || self.ui.knob.is_some();
-        let budget_ms = if is_awaited { COMPUTE_AHEAD_MS } else { SIMULATING_MS };
-        self.player.work_ahead(|| browser::now_ms() - began > budget_ms)
-    }
-
-    /// Draws the picture between two drawings of the page, in at most half of the time.
-    fn animate_picture(&mut self) {
-        let began = browser::now_ms();
-        if let Some(document) = browser::document().filter(|_| !browser::prefers_reduced_motion()) {
-            self.picture_painter.paint(&document, &self.player.frame(), &self.ui, false);
-        }
-        self.picture_ms = began + 2.0 * (browser::now_ms() - began);
-    }
-
-    /// Asks for the next animation frame while time passes, while lanes catch up, and while the run is computed ahead.
-    fn request_frame(&mut self) {
-        if self.player.playing() {
-            self.animation_frame.request();
-            return;
-        }
-        self.last_us = None;
-        if self.player.is_lagging() || self.player.is_looking_ahead() {
-            self.animation_frame.request();
-        }
     }
 
     /// Paints the moment of the frame, and measures first where the layout may be another.

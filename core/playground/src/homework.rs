@@ -131,13 +131,13 @@ impl Homework {
             ("preempted_to_back", Settings { preempted_to_back: usual.preempted_to_back, ..own.clone() }),
             ("levels", Settings { levels: usual.levels, ..own.clone() }),
         ];
-        let reads = |method: &Method, name, other: &Settings| {
-            let (policy, set) = (method.policy(own), self.sheets.first().map(|sheet| &sheet.set));
-            let notes = set.map(|set| set.config(*method).notes()).unwrap_or_default();
-            method.policy(other) != policy && notes.iter().all(|note| note.unread_param(policy.key()) != Some(name))
+        let set = self.sheets.first().map(|sheet| &sheet.set);
+        let unread_by = |method: Method| set.map(|set| set.config(method).unread_queue_params()).unwrap_or_default();
+        let methods: Vec<_> = self.methods.iter().map(|method| (method, unread_by(*method))).collect();
+        let is_unused = |(name, other): &(_, Settings)| {
+            other != own
+                && methods.iter().all(|(it, unread)| unread.contains(name) || it.policy(other) == it.policy(own))
         };
-        let is_unused =
-            |(name, other): &(_, Settings)| other != own && !self.methods.iter().any(|it| reads(it, *name, other));
         others.into_iter().filter(is_unused).map(|(name, _)| name).collect()
     }
 

@@ -7,7 +7,7 @@
 pub(crate) mod tree;
 
 use crate::repair::escape_json;
-use crate::{Problem, Scenario, is_default, to_yaml};
+use crate::{Binding, Problem, Scenario, is_default, to_yaml};
 use serde::{Deserialize, Serialize, Serializer};
 use switchyard_base::clock::Duration;
 use switchyard_base::yaml::parse_own;
@@ -86,6 +86,12 @@ impl IoBurst {
     /// A burst on `device`; an empty name means none.
     pub fn new(after: Duration, length: Duration, device: &str) -> Self {
         Self { after, length, device: device.to_owned() }
+    }
+
+    /// False for a burst at the start or the end of a task's `work` under late binding, where no worker has the task then.
+    #[doc(hidden)]
+    pub fn suits(&self, binding: Binding, work: Duration) -> bool {
+        binding == Binding::Early || !(self.after.is_zero() || self.after == work)
     }
 }
 

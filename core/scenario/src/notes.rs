@@ -41,14 +41,6 @@ impl Note {
     fn no_effect(path: String, cause: &str) -> Self {
         Self { path, reason: format!("has no effect, because {cause}") }
     }
-
-    /// The parameter of `policy` that it says has no effect, if it says that.
-    #[doc(hidden)]
-    pub fn unread_param(&self, policy: &str) -> Option<&str> {
-        let (owner, param) = self.path.rsplit_once('.')?;
-        let is_unread = self.reason.starts_with(&Self::no_effect(String::new(), "").reason);
-        (is_unread && owner.rsplit('.').next() == Some(policy)).then_some(param)
-    }
 }
 
 impl fmt::Display for Note {
@@ -80,7 +72,15 @@ impl RunConfig {
         Context::new(&self.scenario, &self.additions, &self.scenario.policies, self.scenario.steps()).notes()
     }
 
-    /// The same for one moment of a run that took `inputs`: of the policies that steps set, only those in force count.
+    /// The parameters of the queue discipline that are set and never read.
+    #[doc(hidden)]
+    pub fn unread_queue_params(&self) -> Vec<&'static str> {
+        let cx = Context::new(&self.scenario, &self.additions, &self.scenario.policies, std::iter::empty());
+        let queue = policies::PolicyUse::of("policies.queue", &self.scenario.policies.queue);
+        policies::unread_params(&cx, &queue).map(|(param, _)| param).collect()
+    }
+
+    /// As [`RunConfig::notes`], for one moment of a run that took `inputs`: of the policies that steps set, only those in force count.
     #[doc(hidden)]
     pub fn notes_at(&self, now: Time, inputs: &[Step]) -> Vec<Note> {
         let scenario = &self.scenario;

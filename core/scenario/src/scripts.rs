@@ -29,21 +29,38 @@ impl Policies {
         }
         match role {
             Role::Queue => self.queue = scripted(script),
-            Role::Balance => (self.balance, self.place) = (scripted(script), Self::default().place),
-            Role::Place => (self.place, self.binding) = (scripted(script), Binding::Late),
+            Role::Balance => self.balance = scripted(script),
+            Role::Place => self.place = scripted(script),
             Role::Retry => self.retry = Some(scripted(script)),
             _ => drop(self.replace_autoscaler(Some(script))),
+        }
+        if let Some(prerequisite) = Prerequisite::of(role) {
+            (prerequisite.apply)(self);
         }
     }
 
     /// What [`Self::set_script`] sets beside the script, as an override of a file.
     #[doc(hidden)]
     pub fn script_override(role: Role) -> Option<(&'static str, &'static str)> {
-        match role {
-            Role::Balance => Some(("policies.place", "balancer")),
-            Role::Place => Some(("policies.binding", "late")),
-            _ => None,
-        }
+        Prerequisite::of(role).map(|prerequisite| prerequisite.as_override)
+    }
+}
+
+/// The setting without which a script of some role is never called.
+struct Prerequisite {
+    as_override: (&'static str, &'static str),
+    apply: fn(&mut Policies),
+}
+
+impl Prerequisite {
+    fn of(role: Role) -> Option<Self> {
+        Some(match role {
+            Role::Balance => {
+                Self { as_override: ("policies.place", "balancer"), apply: |it| it.place = Policies::default().place }
+            }
+            Role::Place => Self { as_override: ("policies.binding", "late"), apply: |it| it.binding = Binding::Late },
+            _ => return None,
+        })
     }
 }
 

@@ -90,12 +90,6 @@ pub(super) fn solve(case: &JsonInput) -> Result<Answer, Problem> {
     let servers = params.optional("servers")?.map_or(Ok(1), |servers| servers.as_integer(1, 1_000))?;
     let jobs = read_jobs(case, &policy)?;
     check_bounds(case, &policy, &jobs, context_switch)?;
-    let has_outer_io = |job: &Job| job.bursts.iter().any(|burst| burst.after.is_zero() || burst.after == job.length);
-    if let Some(job) = jobs.iter().position(has_outer_io).filter(|_| servers > 1 && policy.key() != "processor_sharing")
-    {
-        let message = "with several servers, a job begins and ends with a CPU burst";
-        return Err(case.problem_at(&format!("jobs[{job}].bursts"), message));
-    }
     let scale = timeshare::time_scale(&policy, &jobs);
     // Ties go to the lower id, and the world numbers tasks in the order in which they are listed.
     let mut order: Vec<usize> = (0..jobs.len()).collect();
@@ -115,6 +109,11 @@ pub(super) fn solve(case: &JsonInput) -> Result<Answer, Problem> {
         "processor_sharing" => scenarios::machine(servers as u16, policy.clone(), vec![tasks]),
         _ => scenarios::scenario(servers as u16, policy.clone(), vec![tasks]),
     };
+    let is_refused = |job: &Job| job.bursts.iter().any(|burst| !burst.suits(scenario.policies.binding, job.length));
+    if let Some(job) = jobs.iter().position(is_refused) {
+        let message = "with several servers, a job begins and ends with a CPU burst";
+        return Err(case.problem_at(&format!("jobs[{job}].bursts"), message));
+    }
     // A central queue does not tell why it gave a task out.
     let levels = (policy.key() == "mlfq" && servers == 1).then(|| policy.values().integer(0));
     let mut chart = Chart::new(order.len());
@@ -137,11 +136,8 @@ pub(super) fn solve(case: &JsonInput) -> Result<Answer, Problem> {
 
 fn run(case: &JsonInput, mut config: RunConfig, context_switch: Duration, chart: &mut Chart) -> Result<(), Problem> {
     config.additions.context_switch = context_switch;
-    for note in config.notes() {
-        let given = note
-            .unread_param(config.scenario.policies.queue.key())
-            .and_then(|param| case.value().get("params")?.get(param));
-        given.into_iter().for_each(|given| case.field_reads().mark_unread(given));
+    for given in config.unread_queue_params().into_iter().filter_map(|param| case.value().get("params")?.get(param)) {
+        case.field_reads().mark_unread(given);
     }
     let mut world = World::from_config(&config).map_err(|problem| case.problem(problem.to_string()))?;
     match world.run_some(Time::NEVER, STEPS_MAX, chart) {

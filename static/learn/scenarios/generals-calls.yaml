@@ -6,7 +6,7 @@ until: 10020s
 nodes:
   - {count: 1, cpu: 4}
 workload:
-  - class: tasks
+  - class: requests
     arrivals: {deterministic: {every: 20s}}
     service: {fixed: 50ms}
     limit: 500

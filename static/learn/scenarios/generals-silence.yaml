@@ -6,7 +6,7 @@ until: 5s
 nodes:
   - {count: 1}
 workload:
-  - class: tasks
+  - class: requests
     tasks:
       - {arrival: 100ms, work: 400ms}
 policies:

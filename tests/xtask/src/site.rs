@@ -25,6 +25,16 @@ pub fn dist(root: &Path) -> PathBuf {
 /// The folder of `dist/` in which tests leave pictures of the page. It is no part of the site, and a build removes it.
 pub const SHOTS: &str = "shots";
 
+/// The most that the page at this path of the site may weigh in gzip, with its styles and the scripts that it waits for.
+pub fn first_paint_budget(path: &str) -> usize {
+    match path {
+        _ if path.ends_with("print.html") => 420_000,
+        // A lesson has 2 stills for each value of a knob.
+        _ if path.contains("learn/") => 100_000,
+        _ => 60_000,
+    }
+}
+
 /// The programs of `web/bundle` and `web/site`.
 const BUNDLER: &str = "switchyard-bundle";
 const GENERATOR: &str = "switchyard-site";

@@ -10,7 +10,7 @@ pub use flate2::Compression;
 use xtask::{
     files::files,
     programs::{Program, SCRIPT},
-    site::SHOTS,
+    site::{SHOTS, first_paint_budget},
 };
 
 use crate::{lab, packed, page::attribute, pages::PLAIN_SCRIPT, single};
@@ -26,13 +26,6 @@ const MODULE_MAX: usize = 2_000_000;
 const LAB_PAGE_MAX: usize = 185_000;
 /// The same for the interpreter of scripted policies, which is fetched only for a script.
 const INTERPRETER_MAX: usize = 360_000;
-/// The most that a page may weigh that is painted before any program is there, in gzip: itself, its styles, and the scripts
-/// that it waits for.
-const FIRST_PAINT_MAX: usize = 60_000;
-/// The same for a lesson, which has 2 stills for each value of a knob.
-const LESSON_MAX: usize = 100_000;
-/// The same for all lessons on one page, which is opened to be printed.
-const PRINT_PAGE_MAX: usize = 420_000;
 /// The most that the script of the figure element may weigh, in gzip.
 const ELEMENT_MAX: usize = 6_000;
 /// The most that a figure in one file may weigh before its run is filled in, in gzip, with the interpreter.
@@ -160,12 +153,7 @@ impl Sizes {
             })
         };
         let module = sum(&self.rows, "module wasm and js".to_owned(), |row| MODULE_FILES.contains(&&*row.name));
-        let budget = |row: &Row| match &row.name {
-            name if name.ends_with("print.html") => PRINT_PAGE_MAX,
-            name if name.contains("learn/") => LESSON_MAX,
-            _ => FIRST_PAINT_MAX,
-        };
-        let paints = self.paints.iter().map(|row| (row.clone(), budget(row)));
+        let paints = self.paints.iter().map(|row| (row.clone(), first_paint_budget(page_of(row))));
         let element = sum(&self.rows, "embed script".to_owned(), |row| row.name == PLAIN_SCRIPT);
         let is_interpreter = |row: &Row| row.name.ends_with(SCRIPT) && !row.name.contains('/');
         let interpreter = sum(&self.rows, "interpreter of scripts".to_owned(), is_interpreter);

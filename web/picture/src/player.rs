@@ -76,6 +76,8 @@ pub struct Player {
     /// This run, and the one before its knob was turned, computed ahead.
     lookahead: Option<Lookahead>,
     baseline: Option<Lookahead>,
+    /// The run that the last turn of a knob began.
+    variant_run_id: Option<u32>,
 }
 
 impl Player {
@@ -118,6 +120,7 @@ impl Player {
             link_fingerprints: None,
             lookahead: None,
             baseline: None,
+            variant_run_id: None,
         }
     }
 

@@ -122,8 +122,9 @@ impl App {
         if self.ui.exercise.is_some() || role.examples().all(|example| *example.source != *source) {
             let key = self.ui.exercise.as_ref().map_or_else(|| role.key().to_owned(), |task| task.draft_key());
             // The draft follows its script from one version to the next.
-            Draft::forget(&key, old.as_ref().map_or("", Script::source));
-            Draft::save(&key, self.active_script().as_ref().map_or("", |(_, script)| script.source()), &source);
+            let scripts = [old, self.active_script().map(|(_, script)| script)];
+            let [old_base, base] = scripts.each_ref().map(|script| script.as_ref().map_or("", Script::source));
+            Draft::rebase(&key, old_base, base, &source);
         }
         let status = outcome.map_or_else(Status::Faulty, |()| Status::Running);
         self.ui_mut().editor = Some(EditorState { role, source, status });

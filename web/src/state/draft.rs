@@ -25,8 +25,13 @@ impl Draft {
 
     /// Replaces the draft of `base` under `key`; false when the browser does not keep it.
     pub fn save(key: &str, base: &str, text: &str) -> bool {
+        Self::rebase(key, base, base, text)
+    }
+
+    /// The same for a draft that was typed over `old_base` until now.
+    pub fn rebase(key: &str, old_base: &str, base: &str, text: &str) -> bool {
         let mut drafts = read_all(key);
-        drafts.retain(|draft| draft.base != base);
+        drafts.retain(|draft| draft.base != base && draft.base != old_base);
         drafts.insert(0, Self { base: base.to_owned(), text: text.to_owned() });
         let mut bytes = 0;
         let fits = |draft: &&Self| {

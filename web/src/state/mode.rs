@@ -40,8 +40,8 @@ impl<'a> Mode<'a> {
             .unwrap_or(if ui.shows_protocols(frame) { Self::Protocols } else { Self::Run })
     }
 
-    /// False where the run is hidden, and the transport with it.
-    pub fn has_transport(self) -> bool {
+    /// False where the run is hidden, and with it the transport and the knob.
+    pub fn shows_run(self) -> bool {
         !matches!(self, Self::Cluster(_) | Self::Jobs(_))
     }
 }

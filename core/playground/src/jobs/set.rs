@@ -33,7 +33,7 @@ pub struct Solution {
 }
 
 impl Solution {
-    /// Until when the processor is idle that is left at `from`. The rest of the gap is a context switch.
+    /// The first moment from `from` on at which a job is ready. A gap in the chart is idle until then, and a context switch after.
     pub fn idle_until(&self, jobs: &[Job], from: Time) -> Time {
         let ready_at = |(index, (job, times)): (usize, (&Job, &Times))| {
             let at = from.max(job.arrival);

@@ -188,24 +188,19 @@ impl QueueDiscipline for Mlfq {
         if self.order[place.level] != LevelDiscipline::RoundRobin {
             place.slices_spent = 0;
         }
-        let level = match reason {
-            EnqueueReason::Arrived => 0,
-            EnqueueReason::Expired => self.charged(place).0,
-            _ => place.level,
+        let (level, spent) = match reason {
+            EnqueueReason::Arrived => (0, 0),
+            EnqueueReason::Expired => self.charged(place),
+            _ => (place.level, place.slices_spent),
         };
         let Some(item) = self.push_by_length(level, item) else { return };
         match reason {
-            EnqueueReason::Arrived => self.waiting.push_back(0, 0, Item { unspent: Duration::ZERO, ..item }),
-            EnqueueReason::Preempted if self.preempted_to_back => {
-                self.waiting.push_back(place.level, place.slices_spent, Item { unspent: Duration::ZERO, ..item });
+            EnqueueReason::Preempted if !self.preempted_to_back => {
+                self.waiting.put_back(Item { mark: place.to_mark(), ..item });
             }
-            EnqueueReason::Preempted => self.waiting.put_back(Item { mark: place.to_mark(), ..item }),
-            EnqueueReason::Expired => {
-                let (level, spent) = self.charged(place);
-                self.waiting.push_back(level, spent, Item { unspent: Duration::ZERO, ..item });
-            }
-            EnqueueReason::Unblocked if self.bump => self.waiting.push_front(place.level, place.slices_spent, item),
-            EnqueueReason::Unblocked => self.waiting.push_back(place.level, place.slices_spent, item),
+            EnqueueReason::Unblocked if self.bump => self.waiting.push_front(level, spent, item),
+            EnqueueReason::Unblocked => self.waiting.push_back(level, spent, item),
+            _ => self.waiting.push_back(level, spent, Item { unspent: Duration::ZERO, ..item }),
         }
     }
 

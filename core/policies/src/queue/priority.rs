@@ -59,7 +59,7 @@ pub(super) const ENTRY: Entry<dyn QueueDiscipline> = Entry {
         },
         Param {
             key: "preempted_to_back",
-            help: "Whether tasks of one priority queue in the order in which they become ready, so that one that was preempted or did I/O goes to the back.",
+            help: "Whether a task that was preempted or did I/O goes behind the waiting tasks of its priority.",
             kind: ParamKind::Flag { default: false },
         },
     ],

@@ -22,7 +22,7 @@ fn check_bursts(bursts: &[IoBurst], task: &TaskSpec, binding: Binding) -> CheckR
         return Err(Problem::new("io_bursts", "a task has io or io_bursts, not both"));
     }
     let mut before = None;
-    for (index, &IoBurst { after, length, .. }) in bursts.iter().enumerate() {
+    for (index, burst @ &IoBurst { after, length, .. }) in bursts.iter().enumerate() {
         let path = format!("io_bursts.{index}.after");
         if let Some(before) = before.replace(after).filter(|before| after <= *before) {
             return Err(Problem::new(path, format!("{after} is out of order: expected more than {before}")));
@@ -30,7 +30,7 @@ fn check_bursts(bursts: &[IoBurst], task: &TaskSpec, binding: Binding) -> CheckR
         if after > task.work {
             return Err(Problem::new(path, format!("{after} is more than the task's work of {}", task.work)));
         }
-        if binding == Binding::Late && (after.is_zero() || after == task.work) {
+        if !burst.suits(binding, task.work) {
             return Err(Problem::new(path, "a task begins or ends with I/O only under early binding"));
         }
         check_duration(&format!("io_bursts.{index}.length"), length)?;

@@ -34,6 +34,11 @@ fn idle_reason(cx: &Context, used: &PolicyUse) -> Option<&'static str> {
     })
 }
 
+/// The parameters of a policy that are set and not read, each with the reason.
+pub(super) fn unread_params<'a>(cx: &'a Context, used: &'a PolicyUse) -> impl Iterator<Item = (&'static str, String)> {
+    used.changed_params().filter_map(|param| Some((param, unread_reason(cx, used, param)?)))
+}
+
 /// Why a policy does not read a parameter, if that is so.
 fn unread_reason(cx: &Context, used: &PolicyUse, param: &str) -> Option<String> {
     let (other, values): (_, &[_]) = match (used.key, param) {
@@ -87,10 +92,8 @@ pub(super) fn notes(cx: &Context, notes: &mut Vec<Note>) {
             notes.push(Note::no_effect(used.path.clone(), cause));
             continue;
         }
-        for param in used.changed_params() {
-            if let Some(cause) = unread_reason(cx, used, param) {
-                notes.push(Note::no_effect(format!("{}.{}.{param}", used.path, used.key), &cause));
-            }
+        for (param, cause) in unread_params(cx, used) {
+            notes.push(Note::no_effect(format!("{}.{}.{param}", used.path, used.key), &cause));
         }
     }
 }
@@ -105,7 +108,7 @@ pub(super) struct PolicyUse<'a> {
 }
 
 impl<'a> PolicyUse<'a> {
-    fn of<F: Family>(path: &str, policy: &'a Policy<F>) -> Self {
+    pub fn of<F: Family>(path: &str, policy: &'a Policy<F>) -> Self {
         let (params, values) = (policy.entry().params, &policy.values().0);
         Self { path: path.to_owned(), family: F::NAME, key: policy.key(), params, values }
     }

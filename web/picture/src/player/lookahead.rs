@@ -6,6 +6,7 @@ use super::{BATCH, Player, fast_forward::Highlights};
 use crate::frame::Frame;
 use switchyard::clock::Time;
 use switchyard::scenario::{RunConfig, Step};
+use switchyard::session::Deed;
 
 /// A longer run stays unknown until it is played.
 const STEPS_MAX: u64 = 4_000_000;
@@ -90,13 +91,16 @@ impl Player {
     /// # Errors
     /// As for [`Player::load`].
     pub fn load_variant(&mut self, config: RunConfig, origin: RunConfig) -> Result<(), String> {
+        let follows_turn =
+            self.variant_run_id == Some(self.run_id) && self.session.borrow().undoable() == Some(&Deed::Edited);
         let (computed, is_varied) = ([self.baseline.take(), self.lookahead.take()], config != origin);
         if let Err(problem) = self.load(config) {
             [self.baseline, self.lookahead] = computed;
             return Err(problem);
         }
+        self.variant_run_id = Some(self.run_id);
         // All notches of a drag are one step to undo.
-        if computed[0].is_some() {
+        if follows_turn {
             self.session.borrow_mut().merge_last_action();
         }
         let is_origin = |frame: Frame| *frame.session().config() == origin;
@@ -153,6 +157,16 @@ mod tests {
             player.load_variant(variant.into(), origin.clone().into()).unwrap();
         }
         assert!(player.undo(false).is_some() && *player.frame().session().scenario() == origin);
+    }
+
+    #[test]
+    fn the_first_turn_after_a_reload_can_be_undone() {
+        let origin = builtin::scenario("convoy-fcfs").unwrap();
+        let [reloaded, turned] = ["sjf", "lifo"].map(|queue| origin.with(&[("policies.queue", queue)]).unwrap());
+        let mut player = Player::new(reloaded.clone()).unwrap();
+        player.set_baseline(origin.clone().into());
+        player.load_variant(turned.into(), origin.into()).unwrap();
+        assert!(player.undo(false).is_some() && *player.frame().session().scenario() == reloaded);
     }
 
     #[test]

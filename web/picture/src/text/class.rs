@@ -1,7 +1,7 @@
 //! The classes of tasks in built-in scenarios, in Chinese.
 //!
 //! Inputs and figures refer to a class by the name that its scenario gives it, so it is translated only where it is shown.
-//! All other scenarios keep their names; the title tells whether a scenario is a built-in one.
+//! All other scenarios keep the names that they chose; the title tells whether a scenario is a built-in one.
 
 use super::Lang;
 use switchyard::builtin::TITLES;
@@ -75,6 +75,9 @@ const LINES: &[(&str, &str)] = &[
     ("wide", "宽任务"),
 ];
 
+/// Names that only say what kind of work it is, and are translated in every scenario.
+const GENERIC: [&str; 3] = ["tasks", "requests", "jobs"];
+
 /// Names that are the same in both languages.
 #[cfg(test)]
 const UNTRANSLATED: [&str; 5] = ["A", "B", "C", "nice-5", "nice-0"];
@@ -85,8 +88,7 @@ pub fn class_name<'a>(lang: Lang, title: &str, name: &'a str) -> &'a str {
 }
 
 fn chinese(title: &str, name: &str) -> Option<&'static str> {
-    // The default name is nobody's own word.
-    let own = name == "tasks" || TITLES.iter().any(|(_, known)| *known == title);
+    let own = GENERIC.contains(&name) || TITLES.iter().any(|(_, known)| *known == title);
     LINES.iter().find(|line| own && line.0 == name).map(|line| line.1)
 }
 

@@ -10,6 +10,7 @@ use crate::learn::question::Question;
 use crate::learn::runs::{RunCache, RunSpec};
 use anyhow::Result;
 use mdbook_driver::book::Chapter;
+use std::collections::{BTreeMap, BTreeSet};
 use switchyard::builtin::shown::Slot as _;
 use switchyard::consensus::Consensus;
 use switchyard::subject::PictureKind;
@@ -98,10 +99,11 @@ fn lesson(chapter: &Chapter, runs: &RunCache) -> Result<Lesson> {
     })?;
     let stem = chapter.path.as_ref().and_then(|path| path.file_stem()).unwrap_or_default();
     let file = format!("{}.html", stem.to_string_lossy());
-    let config = |name: &String| runs.config(&RunSpec { scenario: name.clone(), ..RunSpec::default() });
-    let configs: Vec<_> = scenarios.iter().map(config).collect::<Result<_>>()?;
-    let replicated =
-        scenarios.iter().zip(&configs).any(|(name, it)| it.scenario.control.is_some() && !runs.is_own(name));
-    let pictures = configs.iter().map(|config| PictureKind::of(&config.scenario)).collect();
+    let mut configs = BTreeMap::new();
+    for name in scenarios.iter().collect::<BTreeSet<_>>() {
+        configs.insert(name, runs.config(&RunSpec { scenario: name.clone(), ..RunSpec::default() })?);
+    }
+    let replicated = configs.iter().any(|(name, it)| it.scenario.control.is_some() && !runs.is_own(name));
+    let pictures = scenarios.iter().map(|name| PictureKind::of(&configs[name].scenario)).collect();
     Ok(Lesson { title: chapter.name.clone(), file, scenarios, pictures, replicated, values })
 }

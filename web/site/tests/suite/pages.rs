@@ -12,12 +12,6 @@ use switchyard::link;
 use switchyard_site::LANGUAGES;
 use switchyard_site::book::{self, BOOKS};
 
-/// The most that a page may weigh in gzip with its style sheet and its scripts.
-const BUDGET: usize = 60_000;
-/// The same for a lesson, which has 2 stills for each value of a knob.
-const BUDGET_LESSON: usize = 100_000;
-/// The same for all of a book on one page, which is for printing.
-const BUDGET_ALL: usize = 420_000;
 /// Elements without an end.
 const VOID: [&str; 8] = ["meta", "link", "input", "br", "hr", "img", "!doctype", "wbr"];
 
@@ -193,11 +187,7 @@ fn a_page_is_light() {
     let shared: usize = entries.map(|file| packed(&file)).sum();
     for file in pages().keys() {
         let weight = packed(file) + shared;
-        let budget = match file.starts_with(SITE.join("learn")) {
-            true if file.ends_with("print.html") => BUDGET_ALL,
-            true => BUDGET_LESSON,
-            false => BUDGET,
-        };
+        let budget = xtask::site::first_paint_budget(&file.strip_prefix(&*SITE).unwrap().to_string_lossy());
         assert!(weight <= budget, "{} weighs {weight} bytes with what it loads", file.display());
     }
 }
