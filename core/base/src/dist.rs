@@ -2,15 +2,17 @@
 //!
 //! A [`Sampler`] is made once from a checked [`Distribution`] and keeps what a draw needs ready: scaled to
 //! microseconds, tables at hand. An exponential, the commonest, is one random word, one comparison and one product.
-//! Nothing here uses the host's elementary functions, only `libm`'s. There is no fitting and no quantile function.
+//! Nothing here uses the host's elementary functions, only `libm`'s.
 
 mod arrival;
 mod key;
+mod service_time;
 mod spec;
 mod ziggurat;
 
 pub use arrival::ArrivalSampler;
 pub use key::KeySampler;
+pub use service_time::ServiceTime;
 pub use spec::{Arrivals, Distribution, Keys};
 
 use crate::clock::{Duration, LONGEST, Time};
@@ -46,6 +48,7 @@ enum Skewed {
     Lognormal { mu: f64, sigma: f64 },
     Pareto { scale: f64, inverse_shape: f64, tables: &'static Ziggurat },
     Hyperexponential { p: f64, mean1: f64, mean2: f64, tables: &'static Ziggurat },
+    Prepared(std::sync::Arc<service_time::Prepared>),
 }
 
 impl Sampler {
@@ -97,6 +100,7 @@ impl Skewed {
                 let mean = if rng.unit() < p { mean1 } else { mean2 };
                 micros(mean * tables.exponential(rng))
             }
+            Self::Prepared(ref prepared) => prepared.sample(rng),
         }
     }
 }

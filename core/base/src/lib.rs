@@ -27,6 +27,8 @@ pub mod limit;
 pub mod candidate;
 #[doc(hidden)]
 pub mod interpreter;
+#[doc(hidden)]
+pub mod quantity;
 pub mod policy;
 pub mod failure;
 pub mod pending;

@@ -1,19 +1,28 @@
-//! Parsing of bounds: a map with `min` and `max`, a number, or a boolean.
+//! Parsing of bounds: a map with `min` and `max`, a range, a number, or a boolean.
 
 use super::Bounds;
 use serde::de::value::MapAccessDeserializer;
-use serde::de::{Deserialize, Deserializer, MapAccess, Visitor};
+use serde::de::{Deserialize, Deserializer, Error, MapAccess, Unexpected, Visitor};
 use std::fmt;
+use switchyard_base::quantity;
 
 #[derive(serde::Deserialize)]
 #[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
 #[serde(deny_unknown_fields)]
 struct Range {
-    /// Lower bound, inclusive, in the metric's unit. Default: no lower bound.
-    min: Option<f64>,
-    /// Upper bound, inclusive, in the metric's unit. Default: no upper bound.
-    max: Option<f64>,
+    /// Lower bound, inclusive, in the metric's unit or with one, such as `99.9%`. Default: no lower bound.
+    min: Option<Bound>,
+    /// Upper bound, inclusive, in the metric's unit or with one, such as `200ms`. Default: no upper bound.
+    max: Option<Bound>,
 }
+
+#[derive(serde::Deserialize)]
+#[cfg_attr(feature = "schema", derive(schemars::JsonSchema), schemars(inline))]
+struct Bound(
+    #[serde(deserialize_with = "quantity::deserialize_any")]
+    #[cfg_attr(feature = "schema", schemars(schema_with = "quantity::schema"))]
+    f64,
+);
 
 impl Bounds {
     /// Bounds that allow only `value`.
@@ -55,7 +64,15 @@ impl<'de> Visitor<'de> for BoundsVisitor {
 
     fn visit_map<M: MapAccess<'de>>(self, map: M) -> Result<Bounds, M::Error> {
         let Range { min, max } = Range::deserialize(MapAccessDeserializer::new(map))?;
-        Ok(Bounds { min, max })
+        Ok(Bounds { min: min.map(|bound| bound.0), max: max.map(|bound| bound.0) })
+    }
+
+    fn visit_str<E: Error>(self, text: &str) -> Result<Bounds, E> {
+        let (min, max) = text.split_once("..").unwrap_or((text, text));
+        match [min, max].map(quantity::parse_any) {
+            [min @ Some(_), max @ Some(_)] => Ok(Bounds { min, max }),
+            _ => Err(E::invalid_type(Unexpected::Str(text), &self)),
+        }
     }
 }
 
@@ -74,8 +91,8 @@ impl schemars::JsonSchema for Bounds {
             });
         }
         schemars::json_schema!({
-            "description": "Inclusive bounds on a metric. A single number means exactly that value; `true` or `false` is the expected value of a condition.",
-            "anyOf": [Range::json_schema(generator), {"type": "number"}, {"type": "boolean"}],
+            "description": "Inclusive bounds on a metric. A single number means exactly that value, and `5..9` a range; `true` or `false` is the expected value of a condition.",
+            "anyOf": [Range::json_schema(generator), quantity::schema(generator), {"type": "boolean"}],
         })
     }
 }

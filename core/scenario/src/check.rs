@@ -57,7 +57,7 @@ pub struct Problem {
 }
 
 impl Problem {
-    fn new(path: impl Into<String>, message: impl Into<String>) -> Self {
+    pub(crate) fn new(path: impl Into<String>, message: impl Into<String>) -> Self {
         // It may quote a scenario from anywhere, whose names may be of any length.
         Self { path: path.into(), message: hint::cut(&message.into(), MESSAGE_MAX) }
     }

@@ -3,11 +3,14 @@
 //! A struct of public fields cannot grow without breaking its users. So a new key is a field of [`Additions`], whose structs
 //! mirror the scenario's, and a line of `config/tree.rs`. In a file it stands among the others. There is no `Deref`: a coercion
 //! to `&Scenario` would drop the additions silently.
+//!
+//! Two released keys have gained forms, `calls` and `service`. Their old fields then hold what their types can say, the first call
+//! and the mean, so that the [`Scenario`] alone is still a sound one.
 
 pub(crate) mod tree;
 
 use crate::repair::escape_json;
-use crate::{Binding, Problem, Scenario, is_default, to_yaml};
+use crate::{Binding, Call, Distribution, Problem, Scenario, ServiceTime, is_default, to_yaml};
 use serde::{Deserialize, Serialize, Serializer};
 use switchyard_base::clock::Duration;
 use switchyard_base::yaml::parse_own;
@@ -39,6 +42,10 @@ pub struct Additions {
     /// Time lost on each context switch, under a queue discipline that does not set its own. Default 0.
     #[serde(default, skip_serializing_if = "is_default")]
     pub context_switch: Duration,
+    /// Warm-up time: tasks and requests that begin earlier are left out of the statistics of times, and this period out of
+    /// the throughput and the mean numbers of tasks. Counts, utilisation and cost cover the whole run. Default 0.
+    #[serde(default, skip_serializing_if = "is_default")]
+    pub warm_up: Duration,
     /// By source, up to the last that has additions.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     #[cfg_attr(feature = "schema", schemars(skip))]
@@ -47,11 +54,34 @@ pub struct Additions {
 
 /// The keys that [`crate::Source`] has no field for.
 #[derive(Clone, Debug, Default, PartialEq, Serialize, Deserialize)]
+#[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
 #[serde(deny_unknown_fields)]
 #[non_exhaustive]
 pub struct SourceAdditions {
+    /// Downstream class that each task calls when its own work is done, or a list of calls that it makes in turn. A class
+    /// that is only called needs no `arrivals`. Default: none.
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    #[cfg_attr(feature = "schema", schemars(schema_with = "crate::schema::calls"))]
+    pub calls: Vec<Call>,
+    /// Whether a task keeps its CPU on the worker until its calls are answered, as a thread of a pool does. Default false.
+    #[serde(default, skip_serializing_if = "is_default")]
+    pub holds_worker: bool,
+    /// Service time distribution: the work of a generated task, as time on a worker of speed 1. Required unless the
+    /// source lists its `tasks`. Default: none.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    #[cfg_attr(feature = "schema", schemars(schema_with = "crate::schema::service"))]
+    pub service: Option<ServiceTime>,
+    /// Name of the service whose containers run the tasks of the class; needs early binding. Default: the service that
+    /// `autoscale` names for the class, or none.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub served_by: Option<String>,
+    /// Patience: the time after which a client withdraws an attempt that has not started, which counts as a timeout.
+    /// Default: no limit.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub patience: Option<Distribution>,
     /// By task, up to the last that has additions.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    #[cfg_attr(feature = "schema", schemars(skip))]
     pub tasks: Vec<TaskAdditions>,
 }
 
@@ -103,7 +133,15 @@ impl From<Scenario> for RunConfig {
 
 impl RunConfig {
     /// Joins the two parts; [`RunConfig::check`] says whether they fit.
-    pub fn new(scenario: Scenario, additions: Additions) -> Self {
+    pub fn new(mut scenario: Scenario, additions: Additions) -> Self {
+        for (source, own) in scenario.workload.iter_mut().zip(&additions.workload) {
+            source.calls = own.calls.first().map(|call| call.class.clone()).or(source.calls.take());
+            source.service =
+                own.service.as_ref().map(|time| Distribution::Fixed(time.mean())).or(source.service.take());
+            if own.patience.is_some() && !source.has_clients() {
+                source.clients = Some(1);
+            }
+        }
         Self { scenario, additions }
     }
 
@@ -139,13 +177,25 @@ impl Additions {
         is_default(self)
     }
 
+    /// The additions of a source.
+    pub fn source_mut(&mut self, source: usize) -> &mut SourceAdditions {
+        self.workload.resize(self.workload.len().max(source + 1), SourceAdditions::default());
+        &mut self.workload[source]
+    }
+
+    /// The service and the class of each source that has `served_by`.
+    #[doc(hidden)]
+    pub fn served_classes<'a>(&'a self, scenario: &'a Scenario) -> impl Iterator<Item = (&'a String, &'a String)> {
+        let sources = self.workload.iter().zip(&scenario.workload);
+        sources.filter_map(|(own, source)| Some((own.served_by.as_ref()?, &source.class)))
+    }
+
     /// Gives a task of a source its I/O bursts.
     pub fn set_io_bursts(&mut self, source: usize, task: usize, bursts: Vec<IoBurst>) {
         if bursts.is_empty() {
             return;
         }
-        self.workload.resize(self.workload.len().max(source + 1), SourceAdditions::default());
-        let tasks = &mut self.workload[source].tasks;
+        let tasks = &mut self.source_mut(source).tasks;
         tasks.resize(tasks.len().max(task + 1), TaskAdditions::default());
         tasks[task].io_bursts = bursts;
     }
@@ -156,7 +206,9 @@ impl Additions {
     }
 
     /// The same without the entries at the ends of lists that say nothing, so that equal runs are equal values.
-    pub(crate) fn trimmed(mut self) -> Self {
+    #[doc(hidden)]
+    #[must_use]
+    pub fn trimmed(mut self) -> Self {
         for source in &mut self.workload {
             while source.tasks.pop_if(|task| is_default(task)).is_some() {}
         }
@@ -181,7 +233,7 @@ impl Serialize for Document<'_> {
         let texts = [serde_json::to_string(self.0), serde_json::to_string(self.1)];
         let [scenario, additions] = texts.map(|json| escape_json(&json.expect("both have text keys")).into_owned());
         let mut root = parse_own(&scenario);
-        tree::merge(&mut root, parse_own(&additions));
+        tree::ROOT.merge(&mut root, parse_own(&additions));
         root.serialize(serializer)
     }
 }

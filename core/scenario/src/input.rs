@@ -54,13 +54,14 @@ pub struct Step {
 /// Where a worker's name is expected, a label such as `zone=a` means every worker in service that has it: in `crash`,
 /// `restart`, `pause`, `resume`, `slow`, `stall`, `warn`, `remove_node`, `drain`, `uncordon`, `isolate`,
 /// `corrupt_results`, the groups of `partition`, and one end of `cut` and `impair`. `zone` and `region` also mean the
-/// labels of Kubernetes.
+/// labels of Kubernetes. The name of a group of nodes means its workers, and the name of a region its workers and, for
+/// crashes, pauses and faults of the network, its control nodes.
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
 #[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
 #[serde(rename_all = "snake_case", deny_unknown_fields)]
 pub enum Input {
     /// Crashes the named worker or control node, which loses everything but its disk. Here and in other steps, a label
-    /// such as `zone=a` selects every worker that has it, and `leader` or `follower` selects a control node by its
+    /// such as `zone=a` selects every worker that has it, a group's or a region's name all of its nodes, and `leader` or `follower` selects a control node by its
     /// role.
     Crash(String),
     /// Restarts the named node after a crash: a worker without tasks, a control node from its disk.

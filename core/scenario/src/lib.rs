@@ -12,6 +12,7 @@
 
 mod batch;
 mod bounds;
+mod calls;
 mod check;
 mod compare;
 mod compat;
@@ -25,7 +26,6 @@ mod faults;
 mod metric;
 mod repair;
 mod input;
-mod label;
 mod names;
 mod notes;
 mod policies;
@@ -34,6 +34,7 @@ mod resilience;
 #[cfg(feature = "schema")]
 mod schema;
 mod scripts;
+mod selector;
 mod service;
 mod shared;
 mod step;
@@ -43,6 +44,9 @@ mod write;
 pub use batch::{Batch, BatchJob, BatchQueue, BatchStage, Blocks, Checkpoints, GangAdmission, Speculation, Stragglers};
 #[doc(hidden)]
 pub use bursts::Bursts;
+pub use calls::Call;
+#[doc(hidden)]
+pub use calls::{CallGraph, CallStage};
 #[doc(hidden)]
 pub use check::ResilienceContext;
 pub use check::{CONTAINERS, DATA_NODES, NODES, Problem, SERVICES, SOURCES, STEPS, TASKS};
@@ -58,8 +62,6 @@ pub use input::{
     ALL, All, CLIENT, CONTROL, ChangeWay, DirectedLink, FOLLOWER, GATEWAY, Impair, Input, LEADER, OTHERS, ReadWay,
     Rollout, Slow, Step,
 };
-#[doc(hidden)]
-pub use label::Label;
 pub use metric::{BATCH_FIGURES, DISK_FIGURES, ELASTIC_FIGURES, FIGURES, RESILIENCE_FIGURES};
 pub use notes::Note;
 pub use policies::Policies;
@@ -72,6 +74,8 @@ pub use resilience::{AlarmMetric, AlarmRule, Client, Errors, Redundancy, TimedCo
 #[cfg(feature = "schema")]
 pub use schema::schema;
 #[doc(hidden)]
+pub use selector::{NodeGroup, Selector};
+#[doc(hidden)]
 pub use service::is_default;
 pub use service::{
     Affinity, Amounts, Budget, Condition, EvictionDelay, Expression, Fails, Failure, HOSTNAME, Health, Image, Match,
@@ -80,7 +84,7 @@ pub use service::{
     TolerationOperator, Unhealthy, Unsatisfied, UpdateStrategy,
 };
 pub use shared::Shared;
-pub use switchyard_base::dist::{Arrivals, Distribution, Keys};
+pub use switchyard_base::dist::{Arrivals, Distribution, Keys, ServiceTime};
 pub use switchyard_trace::trace::Checksums;
 #[doc(hidden)]
 pub use write::{to_inline_yaml, to_yaml};
@@ -289,7 +293,7 @@ impl Scenario {
 #[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
 #[serde(deny_unknown_fields)]
 pub struct NodeSpec {
-    /// Node name; with a `count` above 1, a number is appended. Default: `w1`, `w2` and so on.
+    /// Node name; with a `count` above 1, a number is appended, and the name itself means the whole group. Default: `w1`, `w2` and so on.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub name: Option<String>,
     /// Number of identical nodes. Default 1.
@@ -375,7 +379,8 @@ pub struct Source {
     /// `arrivals`. Default: none.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub calls: Option<String>,
-    /// Names of the workers that may run the source's tasks; needs early binding. Default: all workers.
+    /// Workers that may run the source's tasks, each by its name, its group, its region or a label; needs early binding.
+    /// Default: all workers.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     pub nodes: Vec<String>,
     /// Timeout of one attempt, for this source. Default: `policies.client.timeout`.
@@ -538,6 +543,12 @@ pub struct Place {
 }
 
 impl Network {
+    /// The region of the control node at this index.
+    #[doc(hidden)]
+    pub fn control_region(&self, index: usize) -> Option<&str> {
+        self.control.get(index).or(self.region.as_ref()).map(String::as_str)
+    }
+
     /// True when no field is set.
     pub fn is_default(&self) -> bool {
         *self == Self::default()
@@ -559,7 +570,7 @@ pub struct Submit {
 }
 
 /// Inclusive bounds on a metric. A single number means exactly that value; `true` or `false` is the expected value of a
-/// condition.
+/// condition. In a file, a number may have a unit, and `5..9` is a range.
 #[derive(Clone, Copy, Debug, PartialEq, Serialize)]
 pub struct Bounds {
     /// Lower bound.

@@ -50,7 +50,7 @@ pub const FIGURES: &[&str] = &[
 const SUMMARY: &[&str] = &["tasks", "due", "late", "max_lateness", "mean_tardiness", "weighted_turnaround", "fairness"];
 /// Figures over many tasks, each followed by one of [`STAT`].
 const STATS: &[&str] = &["response", "wait", "turnaround", "slowdown"];
-const STAT: &[&str] = &["mean", "p50", "p90", "p95", "p99", "max"];
+const STAT: &[&str] = &["mean", "p50", "p90", "p95", "p99", "p999", "max"];
 /// Figures of the probe: after `probe.`.
 const PROBE: &[&str] =
     &["answered", "longest_outage", "total_outage", "messages", "disk_writes", "round_trips", "lost"];
@@ -140,7 +140,8 @@ const SERVICE: &[&str] = &[
 
 impl Scenario {
     /// Whether a run of this scenario has a figure called `name`.
-    pub(crate) fn has_metric(&self, name: &str) -> Result<(), String> {
+    #[doc(hidden)]
+    pub fn has_metric(&self, name: &str) -> Result<(), String> {
         let parts: Vec<_> = name.split('.').collect();
         match parts[..] {
             ["all", ref rest @ ..] => check_summary(rest),
@@ -149,7 +150,8 @@ impl Scenario {
                 check_summary(rest)
             }
             ["probe", figure] if self.compare.is_some() => check_one_of("metric", figure, PROBE.to_vec()),
-            ["clients", "latency", which] => check_one_of("statistic", which, STAT.to_vec()),
+            ["probe", "latency", which] if self.compare.is_some() => check_one_of("statistic", which, STAT.to_vec()),
+            ["clients" | "requests", "latency", which] => check_one_of("statistic", which, STAT.to_vec()),
             ["failures", reason] => check_one_of("metric", reason, Failure::ALL.map(|known| known.1).to_vec()),
             ["layers", class, figure] => {
                 check_one_of("class", class, self.classes()).and(check_one_of("metric", figure, LAYER.to_vec()))

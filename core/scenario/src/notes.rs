@@ -128,7 +128,7 @@ impl<'a> Context<'a> {
         let has_clients = scenario.has_clients() || policies.has_clients() || has_step(Input::needs_clients);
         let does_io = |source: &crate::Source| source.io.is_some() || source.tasks.iter().any(|task| task.io.is_some());
         let has_io = scenario.workload.iter().any(does_io)
-            || !additions.workload.is_empty()
+            || additions.workload.iter().any(|own| !own.tasks.is_empty())
             || has_step(|input| matches!(input, Input::Submit(task) if task.io.is_some()));
         let policy_uses = policies::policy_uses(scenario, policies, &steps);
         let has =

@@ -4,7 +4,7 @@
 //! and the types are checked ([`Scenario::check`]). Whatever goes wrong on the way has a path, and the tree turns
 //! every path into a line and a column.
 
-use super::config::tree::{ROOT, merge};
+use super::config::tree::ROOT;
 use super::repair::{escape_json, repair_yaml};
 use super::{Additions, Problem, RunConfig, Scenario, Source, VERSION};
 use serde::Deserialize;
@@ -206,12 +206,12 @@ fn read_with<'a>(root: &mut Node<'a>, sets: &[(&str, &'a str)], keys: Keys) -> R
     let Some(added) = added else { return Ok(scenario.into()) };
     if keys == Keys::Released {
         let Pair { key, key_mark, .. } = ROOT.first_added_key(&added).expect("a split takes at least one key");
-        let message = format!("{key} is not supported here: only in runs, races, sweeps and their links");
+        let message = format!("{key} is not supported here in this form: read the scenario as a RunConfig");
         return Err(ReadError::at(*key_mark, message).into());
     }
     let additions = Additions::deserialize(Reader(&added))?.trimmed();
     // Later problems find their lines in the whole tree.
-    merge(root, added);
+    ROOT.merge(root, added);
     Ok(RunConfig::new(scenario, additions))
 }
 

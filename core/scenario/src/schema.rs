@@ -1,7 +1,10 @@
 //! The JSON Schema of scenarios, for editors and other programs: from the types where they say it all, by hand where
 //! the text differs from the type (portions, images, steps).
 
-use super::{Additions, EvictionDelay, Image, Input, Portion, RunConfig, Scenario, Step, TaskAdditions};
+use super::{
+    Additions, Call, Distribution, EvictionDelay, Image, Input, Portion, RunConfig, Scenario, ServiceTime,
+    SourceAdditions, Step, TaskAdditions,
+};
 use schemars::{JsonSchema, Schema, SchemaGenerator, json_schema};
 use serde_json::{Value, json};
 use std::borrow::Cow;
@@ -28,6 +31,8 @@ impl JsonSchema for RunConfig {
         add_properties(whole.get_mut("properties"), &Additions::json_schema(generator));
         let of_task = TaskAdditions::json_schema(generator);
         add_properties(generator.definitions_mut()["TaskSpec"].get_mut("properties"), &of_task);
+        let of_source = SourceAdditions::json_schema(generator);
+        add_properties(generator.definitions_mut()["Source"].get_mut("properties"), &of_source);
         whole
     }
 }
@@ -35,6 +40,18 @@ impl JsonSchema for RunConfig {
 fn add_properties(properties: Option<&mut Value>, more: &Schema) {
     let properties = properties.and_then(Value::as_object_mut).expect("a struct has properties");
     properties.extend(more.get("properties").and_then(Value::as_object).cloned().unwrap_or_default());
+}
+
+/// The schema of a source's `calls`, in the released form and the later one.
+pub(super) fn calls(generator: &mut SchemaGenerator) -> Schema {
+    let call = json!({"anyOf": [{"type": "string"}, generator.subschema_for::<Call>()]});
+    json_schema!({"anyOf": [{"type": "string"}, {"type": "array", "items": call}, {"type": "null"}]})
+}
+
+/// The same for its `service`.
+pub(super) fn service(generator: &mut SchemaGenerator) -> Schema {
+    let forms = [generator.subschema_for::<Distribution>(), generator.subschema_for::<ServiceTime>()];
+    json_schema!({"anyOf": [forms[0], forms[1], {"type": "null"}]})
 }
 
 impl JsonSchema for Portion {

@@ -47,7 +47,7 @@ pub use judge::{Judge, Judged, Judging};
 
 use crate::builtin;
 use switchyard_base::clock::Time;
-use switchyard_scenario::{Input, Problem, Scenario, Step};
+use switchyard_scenario::{Additions, Input, Problem, RunConfig, Scenario, Step};
 use switchyard_trace::predicate::{EventCategories, Predicate};
 use switchyard_trace::trace::{Candidate, Event, Fingerprint, Sink};
 use switchyard_world::world::World;
@@ -199,18 +199,25 @@ impl Exercise {
     /// # Errors
     /// Why they are not looked at.
     pub fn grade(&self, inputs: &[Step]) -> Result<Grade, RuleViolation> {
-        self.grade_in(inputs, crate::start::world)
+        self.grade_with(&Additions::default(), inputs)
+    }
+
+    /// The same where its scenario has later keys, as that of an [`Assignment`] may.
+    #[doc(hidden)]
+    pub fn grade_with(&self, additions: &Additions, inputs: &[Step]) -> Result<Grade, RuleViolation> {
+        self.grade_in(additions, inputs, crate::start::world)
     }
 
     /// The same in a world that is made in this way.
     fn grade_in(
         &self,
+        additions: &Additions,
         inputs: &[Step],
-        world: impl FnOnce(&Scenario) -> Result<World, Problem>,
+        world: impl FnOnce(&RunConfig) -> Result<World, Problem>,
     ) -> Result<Grade, RuleViolation> {
         self.check_inputs(inputs)?;
-        let mut played = self.scenario.clone();
-        played.script.extend_from_slice(inputs);
+        let mut played = RunConfig::new(self.scenario.clone(), additions.clone());
+        played.scenario.script.extend_from_slice(inputs);
         let mut world = world(&played).map_err(RuleViolation::Wrong)?;
         let mut grade = Grade { reached: Vec::new(), broken: None, end: Vec::new(), fingerprint: 0 };
         let mut watch = StepSink::default();

@@ -6,7 +6,7 @@
 //! than that of the figures (Law, Simulation Modeling and Analysis, section 11.2).
 //!
 //! With several seeds every figure is a mean over independent runs, with the interval that holds the true mean in 95 of 100
-//! races. There is no warm-up to be cut off: a lane's figures are those that [`World`] gives for the whole run.
+//! races. A lane's figures are those that [`World`] gives at the end of its run.
 //!
 //! A lane that leaves work undone does not win by it: see [`shortfalls`].
 
@@ -21,15 +21,20 @@ mod table;
 mod frontier;
 mod load;
 mod sweep;
+mod fewest;
 #[cfg(not(target_arch = "wasm32"))]
 mod parallel;
 
 pub use divergence::{Difference, Divergence, Move, WorkerAction};
 pub use estimate::Estimate;
+#[doc(hidden)]
+pub use fewest::{FewestPlan, FewestSearch, Findings, ValueTrials};
 pub use frontier::{frontier, frontier_without};
 pub use load::{at_load, load};
 pub(crate) use metric::WORK_START;
 pub use metric::{Better, FIGURES, Figure, Unit, best};
+#[doc(hidden)]
+pub use setting::expand_range;
 pub use setting::{
     Axis, LANES, Lane, LaneConfig, Refused, SEEDS, Setting, axis, full_path, lane_configs, lanes, of_link, of_policies,
     of_protocols, product, setting,

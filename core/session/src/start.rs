@@ -1,6 +1,6 @@
 //! The world that a session or an exercise starts with.
 
-use switchyard_scenario::{Problem, RunConfig, Scenario};
+use switchyard_scenario::{Problem, RunConfig};
 use switchyard_world::world::World;
 
 #[cfg(test)]
@@ -11,15 +11,10 @@ std::thread_local! {
 }
 
 /// [`World::from_config`], unless a test has chosen another chance.
-pub(crate) fn world_of_config(config: &RunConfig) -> Result<World, Problem> {
-    config.as_scenario().map_or_else(|| World::from_config(config), world)
-}
-
-/// The same for the scenario of an exercise.
-pub(crate) fn world(scenario: &Scenario) -> Result<World, Problem> {
+pub(crate) fn world(config: &RunConfig) -> Result<World, Problem> {
     #[cfg(test)]
     if let chance @ 1.. = SEED_PERTURBATION.get() {
-        return World::by_chance(scenario, chance);
+        return World::from_config_by_chance(config, chance);
     }
-    World::new(scenario)
+    World::from_config(config)
 }

@@ -8,6 +8,7 @@ mod conclusion;
 pub mod stored;
 mod kubernetes;
 pub mod merge;
+mod metric;
 mod plan;
 mod report;
 mod slurm;
@@ -20,6 +21,7 @@ use super::scripts::ScriptFile;
 use super::{memory, output, store};
 use anyhow::{Context as _, Result, ensure};
 use clap::{Args, ValueEnum};
+use conclusion::Expectations;
 use plan::LoadedSweep;
 use std::io::Write;
 use std::num::NonZeroUsize;
@@ -146,7 +148,8 @@ pub fn sweep(options: &Options) -> Result<ExitCode> {
         // Claims are judged with the whole: to a cluster, a part that fails is one to be done again.
         return Ok(ExitCode::SUCCESS);
     }
-    let conclusion = conclusion::of(&sweep.design, &trials).context("trials are missing")?;
+    let expectations = if options.no_claims { Expectations::Optional } else { Expectations::Required };
+    let conclusion = conclusion::judged(&sweep.design, &trials, expectations).context("trials are missing")?;
     conclusion.save(&mut db, trials.sweep_number).with_context(named)?;
     let plan = options.plan.to_string_lossy();
     let made_by = MadeBy::of_plan(&plan).with_columns(&options.columns);

@@ -75,20 +75,22 @@ pub fn read_assignment(source: &str) -> Result<Assignment> {
     let read = Assignment::parse(&text).map_err(Error::msg).with_context(|| format!("the exercise {source:.60}"))?;
     // The scenario of a code exercise is complete only with a student's script.
     if read.coding().is_none() {
-        read.exercise().scenario.notes().iter().for_each(output::note);
+        read.config().notes().iter().for_each(output::note);
     }
     Ok(read)
 }
 
 /// Grades the run of a link, and prints the completion code if it solves the exercise.
 fn grade_link(text: &str, own: Option<Assignment>, out: &mut dyn Write) -> Result<ExitCode> {
-    let link = link::decode(text)?;
+    let link::RunLink { link, additions, .. } = link::RunLink::decode(text)?;
     let found = own.or_else(|| Assignment::released(exercise::of_scenario(&link.scenario)?));
+    let found = found.filter(|found| *found.additions() == additions);
     let Some((exercise, assignment)) = found.and_then(|found| Some((found.exercise_in(&link.scenario)?, found))) else {
         bail!("the link's scenario belongs to no exercise: start from an exercise's own link, and give inputs by hand");
     };
     let exercise = &exercise;
-    let grade = exercise.grade(link.inputs()).map_err(|foul| anyhow::anyhow!("{}: {foul}", exercise.key))?;
+    let grade =
+        exercise.grade_with(&additions, link.inputs()).map_err(|foul| anyhow::anyhow!("{}: {foul}", exercise.key))?;
     let solved = grade.is_solved(exercise);
     writeln!(out, "{}: {}", exercise.key, if solved { "solved" } else { "not solved yet" })?;
     write_grade(exercise, &grade, out)?;

@@ -45,6 +45,7 @@ impl fmt::Display for Claim {
         let (label, unit) = metric.unwrap_or_else(|| (self.name.clone(), Unit::Number));
         let format = |value: f64, decimals| match is_condition && (value == 0.0 || value == 1.0) {
             true => (value == 1.0).to_string(),
+            false if value.is_infinite() => "infinite, as requests failed".to_owned(),
             false => unit.format(value, decimals),
         };
         // Rounding must not make a miss look like a hit.
@@ -63,9 +64,18 @@ impl fmt::Display for Claim {
 
 /// Checks every expectation of `scenario` at the moment of `view` and `facts`, usually the end of the run.
 pub fn claims(scenario: &Scenario, view: &View, facts: &dyn Facts) -> Vec<Claim> {
-    let value = |name: &str| value(view, facts, name).filter(|_| !has_no_samples(view, &released_name(name)));
-    let claim = |(name, bounds): (&String, &Bounds)| Claim { name: name.clone(), bounds: *bounds, value: value(name) };
+    let claim = |(name, bounds): (&String, &Bounds)| Claim {
+        name: name.clone(),
+        bounds: *bounds,
+        value: measured(view, facts, name),
+    };
     scenario.expect.iter().map(claim).collect()
+}
+
+/// As [`value`], but `None` for a statistic without samples.
+#[doc(hidden)]
+pub fn measured(view: &View, facts: &dyn Facts, name: &str) -> Option<f64> {
+    value(view, facts, name).filter(|_| !has_no_samples(view, &released_name(name)))
 }
 
 /// True for a statistic whose population is empty. Views have 0 there, which would meet any upper bound.
@@ -76,6 +86,8 @@ fn has_no_samples(view: &View, key: &str) -> bool {
         "makespan" | "fairness" | "prediction_error" => Some("all.tasks".to_owned()),
         "detector.time_to_detect" => beside("detected"),
         "clients.success" => beside("requests"),
+        // Every answered request may have begun in the warm-up.
+        _ if key.starts_with("clients.latency.") && view.metrics.all.tasks == 0 => return true,
         _ if key.starts_with("clients.latency.") => Some("clients.answered".to_owned()),
         _ if key.ends_with(".weighted_turnaround") || key.ends_with(".fairness") => beside("tasks"),
         _ if is_statistic => key.rsplitn(3, '.').last().map(|group| format!("{group}.tasks")),

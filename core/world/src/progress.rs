@@ -98,6 +98,7 @@ causes! {
     NoContainer: "no container of {0} is ready",
     NoShard: "no node that holds the shard is up",
     NoRoom: "no worker that is up is large enough, or its containers hold the room",
+    HeldWorkers: "workers are held by tasks whose calls are not answered, as when those need the same workers (deadlock)",
     GangDeadlock: "gangs each hold a part of the cluster and wait for the rest (deadlock)",
     GangTooLarge: "a job needs more at once than the workers that are up have, or than its queue may use",
     Restarted: "work is lost before it ends and starts again, as when workers crash or are falsely suspected",

@@ -216,11 +216,7 @@ impl ClassStats {
     }
 
     fn summarise(&self, with_open: DeadlineStats) -> Summary {
-        let mut sums = self.clone();
-        sums.recent = Vec::new();
-        for sample in &self.recent {
-            sums.add(sample);
-        }
+        let sums = self.with_recent_sums();
         let [response, wait, turnaround, slowdown] = [0, 1, 2, 3].map(|place| self.stat(&sums, place));
         let total = sums.sums[3] as f64;
         let fairness =
@@ -241,32 +237,69 @@ impl ClassStats {
         }
     }
 
+    /// Takes in the latency of a request or a write, as a turnaround.
+    pub(crate) fn record_latency(&mut self, latency: Duration) {
+        self.record(Sample::new(latency, Duration::ZERO, Duration::ZERO, latency), 1, None);
+    }
+
+    /// [`Self::statistic`] of those.
+    pub(crate) fn latency(&self, name: &str, infinite: u64) -> Option<f64> {
+        self.statistic("turnaround", name, infinite)
+    }
+
+    /// A statistic such as `p999` of a field such as `wait`, with so many more samples that are infinite. `None` without samples.
+    pub(crate) fn statistic(&self, field: &str, name: &str, infinite: u64) -> Option<f64> {
+        let place = ["response", "wait", "turnaround", "slowdown"].iter().position(|known| *known == field)?;
+        let (sums, count) = (self.with_recent_sums(), Some(self.tasks + infinite).filter(|count| *count > 0)?);
+        let rank = match name {
+            "mean" | "max" => count,
+            "p999" => (count * 999).div_ceil(1_000),
+            _ => nearest_rank(count, name.strip_prefix('p')?.parse().ok()?),
+        };
+        Some(match name {
+            _ if rank > self.tasks => f64::INFINITY,
+            "mean" => self.stat(&sums, place).mean,
+            _ => self.ranked(&sums, place)(rank),
+        })
+    }
+
+    /// A copy whose sums and maxima cover the newest samples too.
+    fn with_recent_sums(&self) -> Self {
+        let mut sums = self.clone();
+        sums.recent = Vec::new();
+        self.recent.iter().for_each(|sample| sums.add(sample));
+        sums
+    }
+
     fn stat(&self, sums: &Self, place: usize) -> Stat {
         if self.tasks == 0 {
             return Stat::default();
         }
-        let unit = if place == 3 { SLOWDOWN_UNIT } else { 1e6 };
+        let ranked = self.ranked(sums, place);
+        let [p50, p90, p95, p99] = [50, 90, 95, 99].map(|percent| ranked(nearest_rank(self.tasks, percent)));
+        let mean = sums.sums[place] as f64 / self.tasks as f64 / unit_of(place);
+        Stat { mean, p50, p90, p95, p99, max: sums.max[place] as f64 / unit_of(place) }
+    }
+
+    /// The value of a field at a rank, which counts from 1.
+    fn ranked(&self, sums: &Self, place: usize) -> impl Fn(u64) -> f64 + use<> {
         let mut recent: Vec<u128> = self.recent.iter().map(|sample| sample.fields()[place].into()).collect();
-        let mut histogram = self.histograms[place].clone();
+        let (mut histogram, max) = (self.histograms[place].clone(), sums.max[place]);
         if histogram.total == 0 {
             sort(&mut recent);
         } else {
             recent.drain(..).for_each(|value| histogram.add(value as u64));
         }
-        let percentile = |percent: u64| {
-            let rank = nearest_rank(self.tasks, percent);
+        move |rank| {
             let exact = recent.get(rank as usize - 1).map(|value| *value as u64);
-            exact.unwrap_or_else(|| histogram.value_at_rank(rank).min(sums.max[place])) as f64 / unit
-        };
-        Stat {
-            mean: sums.sums[place] as f64 / self.tasks as f64 / unit,
-            p50: percentile(50),
-            p90: percentile(90),
-            p95: percentile(95),
-            p99: percentile(99),
-            max: sums.max[place] as f64 / unit,
+            exact.unwrap_or_else(|| histogram.value_at_rank(rank).min(max)) as f64 / unit_of(place)
         }
     }
+}
+
+/// What a field of [`Sample::fields`] is divided by to give seconds, or a slowdown.
+fn unit_of(place: usize) -> f64 {
+    if place == 3 { SLOWDOWN_UNIT } else { 1e6 }
 }
 
 /// Jain's fairness index of some amounts: (Σx)² / (n Σx²); 1 when all are equal or all zero.

@@ -66,7 +66,7 @@ use network::link::Network;
 use scheduler::dispatch::Dispatcher;
 use scheduler::explain::{PlacementDecision, RecentDecisions};
 use scheduler::policies::{ActivePolicies, PolicyChoice};
-use scheduler::route::{BalancerRngs, CandidateSet};
+use scheduler::route::{BalancerRngs, CandidateSet, Route};
 use setup::Setup;
 use std::sync::Arc;
 use switchyard_base::clock::Time;
@@ -139,6 +139,8 @@ pub struct World {
     policy_choices: Vec<PolicyChoice>,
     /// The sets of candidates that balancers have chosen among, by their numbers.
     candidate_sets: Vec<CandidateSet>,
+    /// The candidates of the last task that ran in a tier. No decision depends on it.
+    spare_route: Option<Box<Route>>,
     /// The nodes of the control plane by their ids; exactly one with the control plane `none`.
     control_nodes: Vec<ControlNode>,
     /// What a replicated control plane has besides; `None` with the control plane `none`.
@@ -157,6 +159,8 @@ pub struct World {
     /// Workers that have to decide what to run, in the order in which they came to.
     undecided_workers: Vec<NodeId>,
     flow: Flow,
+    /// [`World::task_times`] at the end of the warm-up, once that is over.
+    warm_up_times: Option<[f64; 3]>,
     usage: Usage,
     /// When a bucket of `usage` or a second of the clients ends.
     next_meter_reading: Time,
@@ -208,9 +212,15 @@ impl World {
     /// # Errors
     /// As for [`World::new`].
     pub fn by_chance(scenario: &Scenario, chance: u64) -> Result<Self, Problem> {
-        scenario.check()?;
-        let other = Scenario { seed: scenario.seed.wrapping_add(chance), ..scenario.clone() };
-        Self::build(&other, &Additions::default(), scenario.seed).map_err(without_path)
+        Self::from_config_by_chance(&scenario.clone().into(), chance)
+    }
+
+    /// The same for all that a scenario file can say.
+    #[doc(hidden)]
+    pub fn from_config_by_chance(config: &RunConfig, chance: u64) -> Result<Self, Problem> {
+        config.check()?;
+        let other = Scenario { seed: config.scenario.seed.wrapping_add(chance), ..config.scenario.clone() };
+        Self::build(&other, &config.additions, config.scenario.seed).map_err(without_path)
     }
 
     /// Lets reports of outdated attempts count from here on. For the test that shows that the checker notices.
@@ -244,6 +254,7 @@ impl World {
             active_policies: ActivePolicies::new(&setup.policies, additions.context_switch),
             policy_choices: Vec::new(),
             candidate_sets: vec![CandidateSet::default()],
+            spare_route: None,
             control_nodes: vec![ControlNode::standalone(Dispatcher::new(
                 &setup.policies,
                 setup.task_graph_info(),
@@ -260,6 +271,7 @@ impl World {
             workers_by_name: Vec::new(),
             undecided_workers: Vec::new(),
             flow: Flow::default(),
+            warm_up_times: None,
             usage: Usage::default(),
             next_meter_reading: Time::ZERO,
             latency_percentiles: Tails::default(),
@@ -282,14 +294,14 @@ impl World {
             }
         }
         world.init_services();
-        if scenario.is_elastic() {
-            world.init_elastic(scenario);
+        if scenario.is_elastic() || additions.served_classes(scenario).next().is_some() {
+            world.init_elastic(scenario, additions);
         }
         if let Some(control) = &scenario.control {
             world.init_control_nodes(control, scenario);
         }
         if scenario.has_clients() || scenario.is_supervised() {
-            world.init_resilience(scenario, seed)?;
+            world.init_resilience(scenario, additions, seed)?;
         }
         if let Some(batch) = &scenario.batch {
             world.init_batch(batch, seed)?;

@@ -172,7 +172,7 @@ impl EmbedOptions {
         } else {
             let found = self.exercise.as_deref().map(Assignment::parse).transpose()?;
             let (config, at) = match found.map(|found| found.for_student(self.student.as_deref().unwrap_or_default())) {
-                Some(found) => (found.exercise().scenario.clone().into(), found.file().at),
+                Some(found) => (found.config(), found.file().at),
                 None => (self.config()?, Time::ZERO),
             };
             let mut shared = RunLink::to(config);

@@ -90,7 +90,7 @@ fn exercise(ui: &mut Ui, key: &str) -> Option<Player> {
         Banner::error(ui.lang.translate(Text::LinkFailed).to_owned(), ui.lang.translate_error(&detail))
     });
     let task = opened.map_err(|banner| ui.banner = Some(banner)).ok()?;
-    let mut player = Player::new(task.scenario().clone()).ok()?;
+    let mut player = Player::new(task.assignment.config()).ok()?;
     player.open_exercise_at(task.assignment.file().at);
     ui.tab = panel::initial_tab(ui.tab, &player.session().borrow());
     ui.editor = EditorState::of(task.scenario(), Some(&task));

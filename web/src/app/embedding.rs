@@ -198,7 +198,7 @@ impl App {
 
     /// Begins an exercise, paused at its moment.
     pub(super) fn begin_exercise(&mut self, task: ActiveExercise) {
-        if self.player.load(task.scenario().clone()).is_ok() {
+        if self.player.load(task.assignment.config()).is_ok() {
             self.player.open_exercise_at(task.assignment.file().at);
             self.ui_mut().exercise = Some(Rc::new(task));
             self.on_scenario_loaded();

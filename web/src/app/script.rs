@@ -134,7 +134,7 @@ impl App {
     fn with_script(&self, role: Role, script: Script) -> RunConfig {
         let session = self.player.session().borrow();
         if let Some(coding) = self.ui.exercise.as_ref().and_then(|task| task.assignment.coding()) {
-            return coding.scenario(&script, session.scenario().seed).into();
+            return coding.config(&script, session.scenario().seed);
         }
         let mut config = session.to_config();
         config.scenario = config.scenario.scripted(role, script);
@@ -168,7 +168,7 @@ impl App {
     fn show_seed(&mut self, seed: u64) {
         let (Some(task), Some((_, script))) = (self.ui.exercise.clone(), self.active_script()) else { return };
         let Some(coding) = task.assignment.coding() else { return };
-        let outcome = self.run_again(coding.scenario(&script, seed));
+        let outcome = self.run_again(coding.config(&script, seed));
         self.report_error(outcome);
         self.player.seek(Time::NEVER);
         self.player.set_playing(false);

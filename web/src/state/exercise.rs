@@ -64,20 +64,24 @@ impl ActiveExercise {
 
     /// The exercise that takes place in this scenario: the present one, that of the address, or a built-in one.
     pub fn of_config(config: &RunConfig, present: Option<&Self>) -> Option<Self> {
-        let scenario = config.as_scenario()?;
+        let scenario = &config.scenario;
         // The title tells an exercise from a scenario whose knob was turned to the same run.
         let is_set_in = |task: &Self| task.scenario().title == scenario.title && task.scenario().runs_like(scenario);
-        let fits = |task: &Self| is_set_in(task) || task.is_attempted_in(scenario);
+        let fits = |task: &Self| {
+            *task.assignment.additions() == config.additions && is_set_in(task) || task.is_attempted_in(config)
+        };
         let asked = || Self::parse(&address::exercise()?).ok().filter(fits);
-        let builtin =
-            || Assignment::released(exercise::of_scenario(scenario)?).map(Self::for_student).filter(is_set_in);
+        let builtin = || {
+            Assignment::released(exercise::of_scenario(config.as_scenario()?)?).map(Self::for_student).filter(is_set_in)
+        };
         present.cloned().filter(fits).or_else(asked).or_else(builtin)
     }
 
     /// True for the scenario of a code exercise under any script and seed.
-    fn is_attempted_in(&self, scenario: &Scenario) -> bool {
+    fn is_attempted_in(&self, RunConfig { scenario, additions, .. }: &RunConfig) -> bool {
         let attempt = self.assignment.coding().and_then(|it| Some((it, scenario.policies.script(it.role())?)));
-        attempt.is_some_and(|(coding, script)| coding.scenario(script, scenario.seed).runs_like(scenario))
+        let own = attempt.map(|(coding, script)| coding.config(script, scenario.seed));
+        own.is_some_and(|own| own.scenario.runs_like(scenario) && own.additions == *additions)
     }
 
     /// Where the browser keeps the student's source.
@@ -127,7 +131,7 @@ impl ActiveExercise {
     #[must_use]
     pub fn graded(&self, inputs: &[Step]) -> Self {
         let exercise = self.assignment.exercise();
-        let outcome = (!inputs.is_empty()).then(|| exercise.grade(inputs));
+        let outcome = (!inputs.is_empty()).then(|| self.assignment.grade(inputs));
         let solved = matches!(&outcome, Some(Ok(grade)) if grade.is_solved(exercise));
         let code = solved.then(|| self.assignment.code(inputs).ok()).flatten();
         Self { assignment: Rc::clone(&self.assignment), inputs: inputs.to_vec(), outcome, code, is_seen: false }

@@ -1,6 +1,7 @@
 //! Arrival processes and distributions, as a scenario writes them.
 
 use crate::clock::Duration;
+use crate::quantity;
 use serde::{Deserialize, Serialize};
 
 /// Arrival process of a task source.
@@ -10,7 +11,9 @@ use serde::{Deserialize, Serialize};
 pub enum Arrivals {
     /// Poisson process: exponentially distributed interarrival times.
     Poisson {
-        /// Arrival rate, in tasks per second.
+        /// Arrival rate, in tasks per second or with a unit, such as `200/h`.
+        #[serde(deserialize_with = "quantity::deserialize_rate")]
+        #[cfg_attr(feature = "schema", schemars(schema_with = "quantity::schema"))]
         rate: f64,
     },
     /// Constant interarrival time.
@@ -28,7 +31,9 @@ pub enum Arrivals {
     /// On-off process: Poisson arrivals during bursts and none between them. The lengths of both phases are
     /// exponentially distributed.
     Bursty {
-        /// Arrival rate during a burst, in tasks per second.
+        /// Arrival rate during a burst, in tasks per second or with a unit, such as `200/h`.
+        #[serde(deserialize_with = "quantity::deserialize_rate")]
+        #[cfg_attr(feature = "schema", schemars(schema_with = "quantity::schema"))]
         rate: f64,
         /// Mean length of a burst.
         on: Duration,
@@ -37,7 +42,9 @@ pub enum Arrivals {
     },
     /// Poisson process with a sinusoidal rate: rate × (1 + swing × sin(2π t / period)).
     Diurnal {
-        /// Mean arrival rate, in tasks per second.
+        /// Mean arrival rate, in tasks per second or with a unit, such as `200/h`.
+        #[serde(deserialize_with = "quantity::deserialize_rate")]
+        #[cfg_attr(feature = "schema", schemars(schema_with = "quantity::schema"))]
         rate: f64,
         /// Amplitude, as a share of the mean rate from 0 to 1.
         swing: f64,

@@ -1,12 +1,23 @@
 //! Checks of the keys that were added to the released scenario.
 
+use super::parts::{check_distribution, check_range, distribution_problem};
 use super::{CheckResult, Problem};
-use crate::{Additions, Binding, IoBurst, Scenario, TaskSpec};
+use crate::{Additions, Binding, CallGraph, IoBurst, Scenario, ServiceKind, Source, SourceAdditions, TaskSpec};
 use switchyard_base::clock::{Duration, LONGEST};
 
 pub(crate) fn check(additions: &Additions, scenario: &Scenario) -> CheckResult {
     check_duration("context_switch", additions.context_switch)?;
+    check_duration("warm_up", additions.warm_up)?;
+    if scenario.until.is_some_and(|until| additions.warm_up.0 >= until.0) {
+        return Err(Problem::new("warm_up", "the warm-up must end before the run does"));
+    }
+    if additions.workload.len() > scenario.workload.len() {
+        return Err(Problem::new("workload", "there is no such source"));
+    }
     for (source, own) in additions.workload.iter().enumerate() {
+        check_source(own, &scenario.workload[source])
+            .and_then(|()| check_served_by(additions, scenario, source))
+            .map_err(|problem| problem.within(source).within("workload"))?;
         for (index, own) in own.tasks.iter().enumerate().filter(|(_, own)| !own.io_bursts.is_empty()) {
             let task = scenario.workload.get(source).and_then(|source| source.tasks.get(index));
             task.ok_or_else(|| Problem::new("", "there is no such task"))
@@ -14,7 +25,40 @@ pub(crate) fn check(additions: &Additions, scenario: &Scenario) -> CheckResult {
                 .map_err(|problem| problem.within(format_args!("workload.{source}.tasks.{index}")))?;
         }
     }
+    if additions.workload.iter().any(|own| !own.calls.is_empty()) {
+        CallGraph::new(scenario, additions)?;
+    }
     Ok(())
+}
+
+fn check_source(own: &SourceAdditions, source: &Source) -> CheckResult {
+    if !source.has_clients() && (own.patience.is_some() || !own.calls.is_empty()) {
+        return Err(Problem::new("", "calls and patience need clients: join the parts with RunConfig::new"));
+    }
+    for (index, call) in own.calls.iter().enumerate() {
+        check_range(&format!("calls.{index}.probability"), call.probability, 0.0, 1.0)?;
+    }
+    if let Some(time) = &own.service {
+        time.sampler().map_err(|fault| distribution_problem(fault, time.kind()).within("service"))?;
+    }
+    own.patience.as_ref().map_or(Ok(()), |patience| check_distribution("patience", patience))
+}
+
+fn check_served_by(additions: &Additions, scenario: &Scenario, index: usize) -> CheckResult {
+    let Some(name) = &additions.workload[index].served_by else { return Ok(()) };
+    let Source { class, .. } = &scenario.workload[index];
+    let scalers = scenario.autoscale.iter().flat_map(|autoscale| &autoscale.services);
+    let mut pairs = additions.served_classes(scenario).chain(scalers.map(|it| (&it.service, &it.class)));
+    let message = match scenario.services.iter().find(|service| service.name == *name) {
+        None => format!("there is no service {name:?}"),
+        Some(service) if service.kind == ServiceKind::Job => "a job serves no requests".to_owned(),
+        _ if scenario.until.is_none() => "a service never stops: set until to end the run".to_owned(),
+        _ if pairs.any(|(service, other)| (service == name) != (other == class)) => {
+            "a service serves one class, and a class has one service".to_owned()
+        }
+        _ => return super::elastic::check_routed(scenario, class).map_err(|problem| problem.within("served_by")),
+    };
+    Err(Problem::new("served_by", message))
 }
 
 fn check_bursts(bursts: &[IoBurst], task: &TaskSpec, binding: Binding) -> CheckResult {

@@ -92,7 +92,7 @@ fn check_window(path: &str, length: Duration, every: Duration) -> CheckResult {
 }
 
 /// A class whose tasks run only on some nodes.
-fn check_routed(scenario: &Scenario, class: &str) -> CheckResult {
+pub(super) fn check_routed(scenario: &Scenario, class: &str) -> CheckResult {
     match () {
         () if !scenario.classes().contains(&class) => Err(Problem::new("", format!("there is no class {class:?}"))),
         () if scenario.policies.binding == Binding::Late => {

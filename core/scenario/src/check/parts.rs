@@ -69,7 +69,8 @@ impl Source {
         check_name("class", Some(&self.class))?;
         let defaults = self.traits();
         check_traits(&defaults, regions)?;
-        let is_called = || scenario.workload.iter().any(|other| other.calls.as_ref() == Some(&self.class));
+        // A scenario knows only the first of a source's calls. A tier that none reaches gets a note.
+        let is_called = || scenario.workload.iter().any(|other| other.calls.is_some());
         match (&self.arrivals, self.tasks.is_empty()) {
             (None, true) if self.think.is_some() || is_called() => {
                 largest.check(&defaults)?;
@@ -176,7 +177,7 @@ pub(super) fn check_distribution(path: &str, distribution: &Distribution) -> Che
     distribution.check().map_err(|fault| distribution_problem(fault, distribution.kind()).within(path))
 }
 
-fn distribution_problem((param, message): Fault, kind: &str) -> Problem {
+pub(super) fn distribution_problem((param, message): Fault, kind: &str) -> Problem {
     Problem::new(param, message).within(kind)
 }
 

@@ -2,14 +2,14 @@
 
 use super::parts::{check_name, check_positive, check_range};
 use super::{CheckResult, Problem};
-use crate::{AlarmMetric, AlarmRule, Binding, Client, Errors, Input, Redundancy, Scenario, Source};
+use crate::{
+    Additions, AlarmMetric, AlarmRule, Binding, CallGraph, Client, Errors, Input, Redundancy, Scenario, Source,
+};
 use switchyard_base::clock::Duration;
 use switchyard_policies::detect::{Method, PEERS_MAX};
 
 /// The most clients of all sources together.
 const CLIENTS_MAX: f64 = 100_000.0;
-/// The most layers of a chain.
-const LAYERS_MAX: usize = 32;
 /// The most units of a redundant service.
 const UNITS_MAX: f64 = 1_000.0;
 const ENDLESS: &str = "detectors, healing, alarms and redundancy never stop: set until to end the run";
@@ -99,10 +99,11 @@ pub(super) fn check(scenario: &Scenario, workers: &[String]) -> CheckResult {
     for (place, source) in scenario.workload.iter().enumerate() {
         let clients = f64::from(source.clients.unwrap_or(1));
         let checked = check_range("clients", clients, 1.0, largest.max(1.0))
-            .and_then(|()| check_source(scenario, source, &setting));
+            .and_then(|()| check_source(scenario, source, workers));
         checked.map_err(|problem| problem.within(place).within("workload"))?;
         largest -= clients;
     }
+    CallGraph::new(scenario, &Additions::default())?;
     for (place, alarm) in scenario.alarms.iter().enumerate() {
         check_alarm(alarm).map_err(|problem| problem.within(place).within("alarms"))?;
     }
@@ -112,10 +113,12 @@ pub(super) fn check(scenario: &Scenario, workers: &[String]) -> CheckResult {
         .map_err(|problem| problem.within("redundancy"))
 }
 
-fn check_source(scenario: &Scenario, source: &Source, setting: &ResilienceContext) -> CheckResult {
+fn check_source(scenario: &Scenario, source: &Source, workers: &[String]) -> CheckResult {
     check_optional("timeout", source.timeout)?;
     check_range("poison", source.poison, 0.0, 1.0)?;
-    source.nodes.iter().try_for_each(|name| setting.check_worker("nodes", name))?;
+    if let Some(name) = source.nodes.iter().find(|name| scenario.select_workers(workers, name).is_empty()) {
+        return Err(Problem::new("nodes", format!("there is no node {name:?}")));
+    }
     if !source.nodes.is_empty() && scenario.policies.binding == Binding::Late {
         return Err(Problem::new("nodes", "a source has workers of its own only with binding: early"));
     }
@@ -128,17 +131,7 @@ fn check_source(scenario: &Scenario, source: &Source, setting: &ResilienceContex
             ));
         }
     }
-    let next = |source: &&Source| scenario.callee(source).map(|place| &scenario.workload[place]);
-    match (&source.calls, next(&source)) {
-        (Some(class), None) => Err(Problem::new("calls", format!("there is no class {class:?}"))),
-        (_, Some(callee)) if callee.service.is_none() => {
-            Err(Problem::new("calls", "a class that is called needs a service"))
-        }
-        _ if std::iter::successors(Some(source), next).nth(LAYERS_MAX).is_some() => {
-            Err(Problem::new("calls", format!("a chain has at most {LAYERS_MAX} layers, and no cycle")))
-        }
-        _ => Ok(()),
-    }
+    Ok(())
 }
 
 fn check_alarm(alarm: &AlarmRule) -> CheckResult {

@@ -4,8 +4,8 @@ use super::parts::{LargestNodes, Regions, check_range, check_traits};
 use super::services::{check_rollout, check_scale, service_named};
 use super::{CheckResult, NODES, Problem, TASKS};
 use crate::{
-    ALL, CLIENT, CONTROL, FOLLOWER, GATEWAY, Impair, Input, LEADER, Label, NodeSpec, OTHERS, Pool, ReadWay, Scenario,
-    Slow, Step, Submit,
+    ALL, CLIENT, CONTROL, FOLLOWER, GATEWAY, Impair, Input, LEADER, NodeSpec, OTHERS, Pool, ReadWay, Scenario,
+    Selector, Slow, Step, Submit,
 };
 use std::collections::{BTreeMap, BTreeSet};
 use std::iter::repeat_n;
@@ -47,6 +47,7 @@ pub(super) fn check(
         prefixes: stems.clone(),
         specs,
         pools: scenario.pools(),
+        network: &scenario.network,
     };
     for name in &roster.names {
         roster.lifetimes.insert(name.clone(), NodeLifetime { joined: Time::ZERO, removed: None });
@@ -190,16 +191,29 @@ struct Roster<'a> {
     /// What each of `names` was made from.
     specs: Vec<&'a NodeSpec>,
     pools: &'a [Pool],
+    network: &'a crate::Network,
 }
 
 impl<'a> Roster<'a> {
-    /// The label that a text is, unless a node has it as its name.
-    fn label<'b>(&self, text: &'b str) -> Option<Label<'b>> {
-        Label::parse(text).filter(|_| !self.lifetimes.contains_key(text))
+    /// The selector that a text is, unless a node has it as its name. A word that selects no worker is a mistyped name.
+    fn label<'b>(&self, text: &'b str) -> Option<Selector<'b>> {
+        let mut workers = self.names.iter().zip(&self.specs);
+        Selector::parse(text).filter(|_| !self.lifetimes.contains_key(text)).filter(|selector| {
+            matches!(selector, Selector::Label(..))
+                || workers.any(|(name, spec)| selector.matches_node(name, spec))
+                || self.pools.iter().any(|pool| selector.matches_node("", &pool.node))
+        })
+    }
+
+    /// The control nodes of the region that a text names.
+    fn controls_in(&self, text: &str) -> impl Iterator<Item = &String> {
+        let selector = Selector::parse(text).filter(|_| !self.lifetimes.contains_key(text));
+        let is_in = move |index| selector.is_some_and(|it| it.matches_control(self.network.control_region(index)));
+        self.controls.iter().enumerate().filter(move |(index, _)| is_in(*index)).map(|(_, name)| name)
     }
 
     /// The nodes in service at that time that have a label.
-    fn labelled(&self, label: Label, at: Time) -> impl Iterator<Item = &String> {
+    fn labelled(&self, label: Selector, at: Time) -> impl Iterator<Item = &String> {
         let is_there =
             move |name: &&String| self.lifetimes[*name].joined <= at && self.lifetimes[*name].removed.is_none();
         let nodes = self.names.iter().zip(&self.specs).filter(move |(name, spec)| label.matches_node(name, spec));
@@ -207,7 +221,7 @@ impl<'a> Roster<'a> {
     }
 
     /// Whether a node has the label at that time, or a pool may have such a node.
-    fn check_label(&self, path: &str, text: &str, label: Label, at: Time) -> CheckResult {
+    fn check_label(&self, path: &str, text: &str, label: Selector, at: Time) -> CheckResult {
         if self.labelled(label, at).next().is_some() || self.pools.iter().any(|pool| label.matches_node("", &pool.node))
         {
             return Ok(());
@@ -220,7 +234,7 @@ impl<'a> Roster<'a> {
 
     /// Labels at both ends would make a step for each pair of workers.
     fn check_ends(&self, from: &str, to: &str) -> CheckResult {
-        match from.contains('=') && self.label(to).is_some() {
+        match [from, to].iter().all(|end| self.label(end).is_some() || self.controls_in(end).next().is_some()) {
             true => Err(Problem::new("to", "expected a label at one end only: a partition takes more")),
             false => Ok(()),
         }
@@ -301,6 +315,7 @@ impl<'a> Roster<'a> {
         match self.controls.iter().any(|known| known == name)
             || name == LEADER && !self.controls.is_empty()
             || self.is_role(name, FOLLOWER)
+            || self.controls_in(name).next().is_some()
         {
             true => Ok(()),
             false => self.check(path, name, at),
@@ -321,7 +336,7 @@ impl<'a> Roster<'a> {
     fn check_slow(&self, slow: &Slow, at: Time) -> CheckResult {
         let Slow { node, factor, delay } = slow;
         let expected = |path, what: &str| Err(Problem::new(path, what.to_owned()));
-        if self.check_any("node", node, at).is_ok() && self.check("node", node, at).is_err() {
+        if self.check_control("node", node).is_ok() && self.check("node", node, at).is_err() {
             return match (factor, delay) {
                 (Some(_), _) => expected("factor", "workers have a factor; a control node has a delay"),
                 (None, None) => expected("delay", "expected how long the control node takes over each message"),
@@ -349,7 +364,7 @@ impl<'a> Roster<'a> {
                 }
                 // Labels may overlap within a group.
                 let labelled = self.label(name).into_iter().flat_map(|label| self.labelled(label, at));
-                for name in labelled.chain([name]) {
+                for name in labelled.chain(self.controls_in(name)).chain([name]) {
                     if seen.insert(name, place).is_some_and(|other| other != place) {
                         return Err(fault(Problem::new("", format!("{name} is in two groups"))));
                     }

@@ -1,17 +1,31 @@
 //! Where the additions stand in a file's tree: they are taken out of it for reading, and merged into it for writing.
 
+use crate::ServiceTime;
 use switchyard_base::yaml::{Mark, Node, Pair, Value};
 
 /// The added keys of a map, or of each map in a list.
 pub(crate) struct AddedKeys {
     keys: &'static [&'static str],
+    /// Released keys that take further forms, each with the test for one.
+    forms: &'static [(&'static str, IsAddedForm)],
     /// Released keys below which there are more.
     parts: &'static [(&'static str, AddedKeys)],
 }
 
-pub(crate) const ROOT: AddedKeys = AddedKeys { keys: &["context_switch"], parts: &[("workload", SOURCE)] };
-const SOURCE: AddedKeys = AddedKeys { keys: &[], parts: &[("tasks", TASK)] };
-const TASK: AddedKeys = AddedKeys { keys: &["io_bursts"], parts: &[] };
+type IsAddedForm = fn(&Node) -> bool;
+
+pub(crate) const ROOT: AddedKeys =
+    AddedKeys { keys: &["context_switch", "warm_up"], forms: &[], parts: &[("workload", SOURCE)] };
+const SOURCE: AddedKeys = AddedKeys {
+    keys: &["holds_worker", "served_by", "patience"],
+    forms: &[("calls", |node| matches!(node.value, Value::List(_))), ("service", is_service_time)],
+    parts: &[("tasks", TASK)],
+};
+const TASK: AddedKeys = AddedKeys { keys: &["io_bursts"], forms: &[], parts: &[] };
+
+fn is_service_time(node: &Node) -> bool {
+    ServiceTime::KINDS.iter().any(|kind| node.get(kind).is_some())
+}
 
 impl AddedKeys {
     /// Takes the additions out of `node`, as a tree with the same paths; `None` when it has none.
@@ -28,7 +42,7 @@ impl AddedKeys {
                 (!taken.is_empty()).then_some(Value::List(taken))
             }
             Value::Map(pairs) => {
-                let mut taken: Vec<_> = pairs.extract_if(.., |pair| self.keys.contains(&&*pair.key)).collect();
+                let mut taken: Vec<_> = pairs.extract_if(.., |pair| self.is_added(pair)).collect();
                 for Pair { key, key_mark, node } in pairs {
                     let below = self.part(key).and_then(|level| level.split(node));
                     taken.extend(below.map(|node| Pair { key: key.clone(), key_mark: *key_mark, node }));
@@ -51,29 +65,40 @@ impl AddedKeys {
         }
     }
 
+    /// Puts back what [`Self::split`] took, in the place of what a released key has there.
+    pub fn merge<'a>(&self, node: &mut Node<'a>, additions: Node<'a>) {
+        match (&mut node.value, additions.value) {
+            (Value::List(items), Value::List(more)) => {
+                items.iter_mut().zip(more).for_each(|(item, own)| self.merge(item, own))
+            }
+            (Value::Map(pairs), Value::Map(more)) => {
+                for own in more {
+                    match (pairs.iter_mut().find(|pair| pair.key == own.key), self.part(&own.key)) {
+                        (Some(pair), Some(level)) => level.merge(&mut pair.node, own.node),
+                        (Some(pair), None) => *pair = own,
+                        (None, _) => pairs.push(own),
+                    }
+                }
+            }
+            _ => {}
+        }
+    }
+
     /// The added keys of the map at `path`.
     pub fn keys_at(&self, path: &str) -> &'static [&'static str] {
+        if path.starts_with("workload.") && path.ends_with(".service") {
+            return ServiceTime::KINDS;
+        }
         let mut keys = path.split_terminator('.').filter(|key| key.parse::<usize>().is_err());
         keys.try_fold(self, Self::part).map_or(&[], |level| level.keys)
     }
 
+    fn is_added(&self, pair: &Pair) -> bool {
+        self.keys.contains(&&*pair.key)
+            || self.forms.iter().any(|(key, is_added)| *key == pair.key && is_added(&pair.node))
+    }
+
     fn part(&self, key: &str) -> Option<&Self> {
         self.parts.iter().find(|(known, _)| *known == key).map(|(_, level)| level)
-    }
-}
-
-/// Puts back what [`Level::split`] took.
-pub(crate) fn merge<'a>(node: &mut Node<'a>, additions: Node<'a>) {
-    match (&mut node.value, additions.value) {
-        (Value::List(items), Value::List(more)) => items.iter_mut().zip(more).for_each(|(item, own)| merge(item, own)),
-        (Value::Map(pairs), Value::Map(more)) => {
-            for own in more {
-                match pairs.iter_mut().find(|pair| pair.key == own.key) {
-                    Some(pair) => merge(&mut pair.node, own.node),
-                    None => pairs.push(own),
-                }
-            }
-        }
-        _ => {}
     }
 }

@@ -2,7 +2,8 @@
 
 use super::{Context, NO_TASKS, Note};
 use crate::{
-    Autoscale, Batch, EvictionDelay, Faults, Input, NodeSpec, ServiceKind, ServiceSpec, Source, elastic, is_default,
+    Autoscale, Batch, Call, CallGraph, EvictionDelay, Faults, Input, NodeSpec, ServiceKind, ServiceSpec, Source,
+    elastic, is_default,
 };
 use switchyard_policies::partition::Partitioner;
 use switchyard_policies::scale::expander::Expander;
@@ -15,6 +16,7 @@ pub(super) fn notes(cx: &Context, notes: &mut Vec<Note>) {
     let mut top = Section { path: String::new(), notes };
     general(cx, &mut top);
     top.each("workload", &scenario.workload, |at, it| source(cx, at, it));
+    tiers(cx, &mut top);
     scenario.faults.iter().for_each(|it| faults(cx, &mut top.within("faults.random"), it));
     scenario.autoscale.iter().for_each(|it| autoscale(cx, &mut top.within("autoscale"), it));
     scenario.batch.iter().for_each(|it| batch(cx, &mut top.within("batch"), it));
@@ -78,6 +80,38 @@ fn source(cx: &Context, at: &mut Section, source: &Source) {
         && let Some(index) = source.tasks.iter().position(|task| task.output > 0.0)
     {
         at.note(&format!("tasks.{index}.output"), true, NO_BANDWIDTH);
+    }
+}
+
+/// The calls between sources, and what else they have gained since their release.
+fn tiers(cx: &Context, top: &mut Section) {
+    let Context { scenario, additions, .. } = cx;
+    top.note(
+        "warm_up",
+        !additions.warm_up.is_zero() && !cx.has_tasks && scenario.batch.is_none() && scenario.compare.is_none(),
+        NO_TASKS,
+    );
+    let Ok(graph) = CallGraph::new(scenario, additions) else { return };
+    let always_shares = cx.policy_uses.iter().all(|used| used.family != "queue" || used.key == "processor_sharing");
+    let scalers = || scenario.autoscale.iter().flat_map(|autoscale| &autoscale.services);
+    for (index, source) in scenario.workload.iter().enumerate() {
+        let at = &mut top.within(&format!("workload.{index}"));
+        let has_arrivals = source.arrivals.is_some() || source.think.is_some() || !source.tasks.is_empty();
+        at.note("service", !has_arrivals && graph.depths[index] == 0, "it has no arrivals, and no source calls it");
+        let Some(own) = additions.workload.get(index) else { continue };
+        at.note("holds_worker", own.holds_worker && graph.stages[index].is_empty(), "this source calls no other");
+        at.note(
+            "holds_worker",
+            own.holds_worker && always_shares,
+            "under processor_sharing no task has a CPU of its own",
+        );
+        let is_scaled = own.served_by.is_some() && scalers().any(|scaler| scaler.class == source.class);
+        at.note("served_by", is_scaled, "autoscale.services says the same");
+        let is_alone =
+            Call::stages(&own.calls).flat_map(|stage| stage.iter().map(|call| call.parallel && stage.len() == 1));
+        for (index, is_alone) in is_alone.enumerate() {
+            at.note(&format!("calls.{index}.parallel"), is_alone, "no call next to it is parallel");
+        }
     }
 }
 

@@ -4,13 +4,13 @@
 //! hash of its rules, so its codes name it, and hold when its words are improved.
 
 use super::file::{ExerciseFile, INPUTS, parse_goals};
-use super::{CODE_EXERCISES, Coding, EXERCISES, Exercise, Refused, Solved, code};
+use super::{CODE_EXERCISES, Coding, EXERCISES, Exercise, Grade, Refused, RuleViolation, Solved, code};
 use crate::session::{Advanced, Session, Watch};
 use crate::{builtin, link};
 use serde_json::Value;
 use switchyard_base::clock::Time;
 use switchyard_base::hint;
-use switchyard_scenario::{Scenario, Step};
+use switchyard_scenario::{Additions, RunConfig, Scenario, Step};
 use switchyard_trace::predicate::Predicate;
 use xxhash_rust::xxh64::xxh64;
 
@@ -33,6 +33,8 @@ pub struct Assignment {
     name: String,
     file: ExerciseFile,
     exercise: Exercise,
+    /// The later keys of its scenario, which only a teacher's own has.
+    additions: Additions,
     choices: Vec<Predicate>,
     coding: Option<Coding>,
     student: Option<String>,
@@ -46,7 +48,7 @@ impl Assignment {
         if let Some((key, text)) = CODE_EXERCISES.iter().find(|(known, _)| *known == key) {
             let file = ExerciseFile::parse(text).ok()?;
             let exercise = file.to_exercise(key, builtin::SCENARIOS).ok()?;
-            let coding = Some(Coding::new(file.write?, &file, &exercise.scenario).ok()?);
+            let coding = Some(Coding::new(file.write?, &file, &exercise.scenario.clone().into()).ok()?);
             return Some(Self { coding, ..Self::of(exercise, file) });
         }
         let (_, text) = EXERCISES.iter().find(|(known, _)| *known == key)?;
@@ -64,7 +66,16 @@ impl Assignment {
 
     fn of(exercise: Exercise, file: ExerciseFile) -> Self {
         let (name, seed) = (code::versioned_name(&exercise), exercise.scenario.seed);
-        Self { name, file, exercise, choices: Vec::new(), coding: None, student: None, seed }
+        Self {
+            name,
+            file,
+            exercise,
+            additions: Additions::default(),
+            choices: Vec::new(),
+            coding: None,
+            student: None,
+            seed,
+        }
     }
 
     /// Reads the key of a built-in exercise, a link or an address that holds one, or a file.
@@ -125,9 +136,10 @@ impl Assignment {
         if !is_exercise && file.write.is_none() && (counts[0] > 0 || counts[1] < 2) {
             return Err("expected a goal with may and inputs_max, or 2 or more choices and no goal".to_owned());
         }
-        let exercise = file.to_exercise(CUSTOM_KEY, builtin::SCENARIOS)?;
-        let coding = file.write.map(|role| Coding::new(role, &file, &exercise.scenario)).transpose()?;
-        let mut world = crate::start::world(&exercise.scenario).map_err(|problem| problem.to_string())?;
+        let (exercise, additions) = file.to_rules(CUSTOM_KEY, builtin::SCENARIOS)?;
+        let config = RunConfig::new(exercise.scenario.clone(), additions);
+        let coding = file.write.map(|role| Coding::new(role, &file, &config)).transpose()?;
+        let mut world = crate::start::world(&config).map_err(|problem| problem.to_string())?;
         if !world.run_some(Time::NEVER, STEPS_MAX, &mut ()) {
             return Err(format!("the run of an exercise has at most {STEPS_MAX} steps: let it end earlier"));
         }
@@ -147,7 +159,7 @@ impl Assignment {
         }
         rules.sort_all_objects();
         let name = format!("{CUSTOM_KEY}-{:012x}", xxh64(rules.to_string().as_bytes(), 0) >> 16);
-        let assignment = Self { name, choices, coding, ..Self::of(exercise, file) };
+        let assignment = Self { name, choices, coding, additions: config.additions, ..Self::of(exercise, file) };
         match is_exercise || assignment.coding.is_some() || assignment.answer().is_some() {
             true => Ok(assignment),
             false => Err("no choice becomes true after the moment of the question".to_owned()),
@@ -164,7 +176,26 @@ impl Assignment {
         self.exercise.key == CUSTOM_KEY
     }
 
-    /// Its rules.
+    /// Its scenario with all keys.
+    pub fn config(&self) -> RunConfig {
+        RunConfig::new(self.exercise.scenario.clone(), self.additions.clone())
+    }
+
+    /// The later keys of its scenario.
+    #[doc(hidden)]
+    pub fn additions(&self) -> &Additions {
+        &self.additions
+    }
+
+    /// How far these inputs come.
+    ///
+    /// # Errors
+    /// Why they are not looked at.
+    pub fn grade(&self, inputs: &[Step]) -> Result<Grade, RuleViolation> {
+        self.exercise.grade_with(&self.additions, inputs)
+    }
+
+    /// Its rules. Their scenario lacks the later keys: see [`Assignment::config`] and [`Assignment::grade`].
     pub fn exercise(&self) -> &Exercise {
         &self.exercise
     }
@@ -191,7 +222,7 @@ impl Assignment {
 
     /// The place of the right choice of a prediction, and when it comes true.
     pub fn answer(&self) -> Option<(usize, Time)> {
-        let mut session = Session::new(self.exercise.scenario.clone()).ok().filter(|_| !self.choices.is_empty())?;
+        let mut session = Session::from_config(self.config()).ok().filter(|_| !self.choices.is_empty())?;
         session.seek(self.file.at);
         match session.advance_until(session.until(), u64::MAX, &mut Watch::new(self.choices.clone())) {
             Advanced::Stopped(hit) => Some((hit.sentence, session.now())),
@@ -234,7 +265,7 @@ impl Assignment {
         if self.coding.is_some() {
             return Err(Refused::Unknown(self.name.clone()));
         }
-        code::make_code(&self.name, &self.exercise, self.student(), inputs)
+        code::make_code(&self.name, (&self.exercise, &self.additions), self.student(), inputs)
     }
 
     /// Replays a code of this exercise, or of an earlier version of a built-in one.
@@ -246,7 +277,9 @@ impl Assignment {
         let rules = || (self.clone().for_student("").exercise, self.file.student_seeds.clone());
         let earlier =
             |name: &str| code::find_exercise(name).filter(|(of, _)| !self.is_own() && of.key == self.exercise.key);
-        code::verify_among(text, |name| if name == self.name { self.has_codes().then(rules) } else { earlier(name) })
+        code::verify_among(text, &self.additions, |name| {
+            if name == self.name { self.has_codes().then(rules) } else { earlier(name) }
+        })
     }
 }
 

@@ -8,7 +8,7 @@ use miniz_oxide::inflate::decompress_to_vec_with_limit;
 use std::fmt;
 use switchyard_base::clock::Time;
 use switchyard_base::hint::short;
-use switchyard_scenario::{Step, from_text};
+use switchyard_scenario::{Additions, Step, from_text};
 use switchyard_world::world::World;
 use xxhash_rust::xxh64::xxh64;
 
@@ -99,7 +99,7 @@ pub fn is_intact(code: &str) -> bool {
 /// # Errors
 /// How far the inputs come, when they do not solve it, or why they do not count.
 pub fn code(exercise: &Exercise, inputs: &[Step]) -> Result<String, Refused> {
-    make_code(&versioned_name(exercise), exercise, None, inputs)
+    make_code(&versioned_name(exercise), (exercise, &Additions::default()), None, inputs)
 }
 
 /// What codes call a built-in exercise.
@@ -127,11 +127,11 @@ pub(super) fn seed_of(student: &str, seeds: &[u64]) -> Option<u64> {
 
 pub(super) fn make_code(
     name: &str,
-    exercise: &Exercise,
+    (exercise, additions): (&Exercise, &Additions),
     student: Option<&str>,
     inputs: &[Step],
 ) -> Result<String, Refused> {
-    let grade = exercise.grade(inputs).map_err(Refused::Foul)?;
+    let grade = exercise.grade_with(additions, inputs).map_err(Refused::Foul)?;
     if !grade.is_solved(exercise) {
         return Err(Refused::Unsolved(grade));
     }
@@ -155,12 +155,13 @@ pub(super) fn find_exercise(name: &str) -> Option<(Exercise, Vec<u64>)> {
 /// # Errors
 /// Why it is no proof.
 pub fn verify(text: &str) -> Result<Solved, Refused> {
-    verify_among(text, find_exercise)
+    verify_among(text, &Additions::default(), find_exercise)
 }
 
 /// The same among the exercises that `named` finds.
 pub(super) fn verify_among(
     text: &str,
+    additions: &Additions,
     named: impl FnOnce(&str) -> Option<(Exercise, Vec<u64>)>,
 ) -> Result<Solved, Refused> {
     let text = text.trim();
@@ -171,20 +172,20 @@ pub(super) fn verify_among(
     let (mut exercise, seeds) = named(name).ok_or_else(|| Refused::Unknown(short(name)))?;
     let Content { fingerprint, student, inputs } = unpack(name, content).ok_or(Refused::Changed)?;
     exercise.scenario.seed = student.and_then(|student| seed_of(&student, &seeds)).unwrap_or(exercise.scenario.seed);
-    let grade = exercise.grade(&inputs).map_err(Refused::Foul)?;
+    let grade = exercise.grade_with(additions, &inputs).map_err(Refused::Foul)?;
     let same = low_bytes(grade.fingerprint) == fingerprint;
     let (grade, replayed) = match (grade.is_solved(&exercise), same) {
         (true, true) => (grade, Replayed::Same),
         (true, false) => (grade, Replayed::Changed),
         (false, true) => return Err(Refused::Unsolved(grade)),
-        (false, false) => (solved_nearby(&exercise, &inputs).ok_or(Refused::OtherRun)?, Replayed::Near),
+        (false, false) => (solved_nearby(&exercise, additions, &inputs).ok_or(Refused::OtherRun)?, Replayed::Near),
     };
     Ok(Solved { exercise, inputs, grade, replayed })
 }
 
 /// The first run near the exercise's own that these inputs solve, and that does not solve itself: one with other random draws, then
 /// one with the inputs moved by a hundredth of their time, one with yet other draws, and so on to a tenth.
-fn solved_nearby(exercise: &Exercise, inputs: &[Step]) -> Option<Grade> {
+fn solved_nearby(exercise: &Exercise, additions: &Additions, inputs: &[Step]) -> Option<Grade> {
     (1..=NEARBY_RUNS_MAX).find_map(|place| {
         let chance = place.div_ceil(2);
         let later = chance % 10 + 1;
@@ -196,7 +197,8 @@ fn solved_nearby(exercise: &Exercise, inputs: &[Step]) -> Option<Grade> {
         let moved = |step: &Step| Step { at: Time(step.at.0.saturating_mul(hundredths) / 100), ..step.clone() };
         let inputs: Vec<Step> = inputs.iter().map(moved).collect();
         let solves = |inputs: &[Step]| {
-            let grade = exercise.grade_in(inputs, |scenario| World::by_chance(scenario, chance)).ok()?;
+            let grade =
+                exercise.grade_in(additions, inputs, |config| World::from_config_by_chance(config, chance)).ok()?;
             grade.is_solved(exercise).then_some(grade)
         };
         solves(&inputs).filter(|_| solves(&[]).is_none())

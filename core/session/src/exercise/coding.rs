@@ -6,7 +6,7 @@ use super::file::{ExerciseFile, Test};
 use super::judge::{Judge, Judged};
 use serde_json::Value;
 use switchyard_policies::script::{Role, Script};
-use switchyard_scenario::{Bounds, Scenario};
+use switchyard_scenario::{Bounds, RunConfig, Scenario};
 
 /// The seeds of an exercise that does not say how many, and the most.
 const DEFAULT_SEEDS: u32 = 5;
@@ -50,14 +50,14 @@ pub struct Coding {
 #[derive(Clone, Debug)]
 pub(super) struct Variant {
     /// Under its own policy.
-    pub baseline: Scenario,
+    pub baseline: RunConfig,
     /// For each test that has a reference, under that policy.
-    pub references: Vec<Option<Scenario>>,
+    pub references: Vec<Option<RunConfig>>,
 }
 
 impl Coding {
     /// Checks the rules of a file that asks for a script in `role`. Nothing is run or compiled.
-    pub(super) fn new(role: Role, file: &ExerciseFile, scenario: &Scenario) -> Result<Self, String> {
+    pub(super) fn new(role: Role, file: &ExerciseFile, config: &RunConfig) -> Result<Self, String> {
         let has_others = file.goals().count() + file.choices.len() + file.may.len() + file.inputs_max > 0;
         if has_others || file.tests.is_empty() || file.start.trim().is_empty() {
             return Err("a code exercise has write, start and tests, and no goals, choices or inputs".to_owned());
@@ -65,7 +65,7 @@ impl Coding {
         if file.seeds > SEEDS_MAX {
             return Err(format!("an exercise has at most {SEEDS_MAX} seeds"));
         }
-        if !scenario.suits(role) {
+        if !config.scenario.suits(role) {
             let role = role.key();
             return Err(format!("the scenario of the exercise never calls a {role} script"));
         }
@@ -75,8 +75,8 @@ impl Coding {
         let variant = |sets: &[String]| {
             let sets = sets.iter().map(|set| set.split_once('=')).collect::<Option<Vec<_>>>();
             let baseline = match sets.ok_or("an exercise ends, and replaces values by path=value")? {
-                sets if sets.is_empty() => scenario.clone(),
-                sets => scenario.with(&sets).map_err(|error| error.to_string())?,
+                sets if sets.is_empty() => config.clone(),
+                sets => config.clone().changed(&sets).map_err(|error| error.to_string())?,
             };
             let references = file.tests.iter().map(|test| check(test, role, &baseline)).collect::<Result<_, _>>()?;
             Ok(Variant { baseline, references })
@@ -91,7 +91,8 @@ impl Coding {
     }
 
     pub(super) fn variant(&self, seed: u64) -> &Variant {
-        &self.variants[(seed.wrapping_sub(self.variants[0].baseline.seed) % self.variants.len() as u64) as usize]
+        &self.variants
+            [(seed.wrapping_sub(self.variants[0].baseline.scenario.seed) % self.variants.len() as u64) as usize]
     }
 
     /// What the script decides.
@@ -106,7 +107,7 @@ impl Coding {
 
     /// The seeds that a student sees: the scenario's own, and those after it.
     pub fn seeds(&self) -> Vec<u64> {
-        self.seeds_from(self.variants[0].baseline.seed)
+        self.seeds_from(self.variants[0].baseline.scenario.seed)
     }
 
     /// As many seeds, from another first one.
@@ -116,7 +117,12 @@ impl Coding {
 
     /// The run of a script with one seed.
     pub fn scenario(&self, script: &Script, seed: u64) -> Scenario {
-        Scenario { seed, ..self.variant(seed).baseline.clone() }.scripted(self.role, script.clone())
+        Scenario { seed, ..self.variant(seed).baseline.scenario.clone() }.scripted(self.role, script.clone())
+    }
+
+    /// The same with all keys.
+    pub fn config(&self, script: &Script, seed: u64) -> RunConfig {
+        self.variant(seed).baseline.with_scenario(self.scenario(script, seed))
     }
 
     /// Scripts that have no idea in them: the start, and rules that look at nothing or only at the clock. A test of an exercise
@@ -140,7 +146,7 @@ impl Coding {
 }
 
 /// Checks a test, and returns the scenario under its reference policy if it has one.
-fn check(test: &Test, role: Role, scenario: &Scenario) -> Result<Option<Scenario>, String> {
+fn check(test: &Test, role: Role, config: &RunConfig) -> Result<Option<RunConfig>, String> {
     let Test { metric, min, max, reference, .. } = test;
     let is_finite = min.iter().chain(max).all(|bound| bound.is_finite());
     if min.or(*max).is_none() || !is_finite || min.zip(*max).is_some_and(|(min, max)| min > max) {
@@ -148,10 +154,10 @@ fn check(test: &Test, role: Role, scenario: &Scenario) -> Result<Option<Scenario
         return Err(format!("the test of {metric:?} needs min or max, and min may not exceed max"));
     }
     let expect = [(metric.clone(), Bounds::exactly(1.0))].into();
-    Scenario { expect, ..scenario.clone() }.check().map_err(|problem| problem.message)?;
+    Scenario { expect, ..config.scenario.clone() }.check().map_err(|problem| problem.message)?;
     let under = |policy: &Value| match policy.as_str() {
-        Some(AS_IS) => Ok(scenario.clone()),
-        _ => scenario.with(&[(&format!("policies.{}", role.key()), &policy.to_string())]),
+        Some(AS_IS) => Ok(config.clone()),
+        _ => config.clone().changed(&[(&format!("policies.{}", role.key()), &policy.to_string())]),
     };
     reference.as_ref().map(under).transpose().map_err(|error| error.to_string())
 }

@@ -7,7 +7,7 @@ use switchyard_base::clock::Time;
 use switchyard_base::hint;
 use switchyard_policies::script::Role;
 use switchyard_scenario::is_default;
-use switchyard_scenario::{Scenario, from_text};
+use switchyard_scenario::{Additions, RunConfig, Scenario, from_text};
 use switchyard_trace::predicate::Predicate;
 
 /// The inputs that an exercise may allow: those that the page has a control for.
@@ -220,6 +220,16 @@ impl ExerciseFile {
 
     /// Its rules, with the texts of the scenarios that keys name.
     pub(super) fn to_exercise(&self, key: &'static str, scenarios: &[(&str, &str)]) -> Result<Exercise, String> {
+        let (exercise, additions) = self.to_rules(key, scenarios)?;
+        additions.is_empty().then_some(exercise).ok_or_else(|| "this scenario needs an Assignment".to_owned())
+    }
+
+    /// The same with the later keys of its scenario.
+    pub(super) fn to_rules(
+        &self,
+        key: &'static str,
+        scenarios: &[(&str, &str)],
+    ) -> Result<(Exercise, Additions), String> {
         let text = match self.scenario.as_str() {
             Some(name) => match scenarios.iter().find(|(known, _)| *known == name) {
                 Some((_, text)) => (*text).to_owned(),
@@ -228,13 +238,14 @@ impl ExerciseFile {
             None => self.scenario.to_string(),
         };
         let sets: Vec<_> = self.set.iter().filter_map(|set| set.split_once('=')).collect();
-        let scenario = Scenario::parse_with(&text, &sets).map_err(|error| error.to_string())?;
+        let RunConfig { scenario, additions, .. } =
+            RunConfig::parse_with(&text, &sets).map_err(|error| error.to_string())?;
         if scenario.until.is_none() || sets.len() < self.set.len() {
             return Err("an exercise ends, and replaces values by path=value".to_owned());
         }
         let [reach, never, end] = [&self.reach, &self.never, &self.end].map(|goals| parse_goals(goals, &scenario));
         let (version, may, inputs_max) = (self.version.unwrap_or(1), self.may.clone(), self.inputs_max);
-        Ok(Exercise { key, version, may, inputs_max, reach: reach?, never: never?, end: end?, scenario })
+        Ok((Exercise { key, version, may, inputs_max, reach: reach?, never: never?, end: end?, scenario }, additions))
     }
 }
 

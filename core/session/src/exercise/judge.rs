@@ -6,7 +6,7 @@
 use super::Coding;
 use switchyard_base::clock::Time;
 use switchyard_policies::script::{self, Fault, Script};
-use switchyard_scenario::{Bounds, Scenario};
+use switchyard_scenario::{Bounds, RunConfig, Scenario};
 use switchyard_world::expect::{self, Claim};
 use switchyard_world::world::World;
 
@@ -133,16 +133,17 @@ impl Judging {
 
 impl Trial {
     fn new(coding: &Coding, seed: u64) -> Self {
-        let (variant, mut runs) = (coding.variant(seed), Vec::<(&Scenario, Option<Measurement>)>::new());
-        for scenario in [&variant.baseline].into_iter().chain(variant.references.iter().flatten()) {
-            if runs.iter().all(|(known, _)| *known != scenario) {
-                let world = World::new(&Scenario { seed, ..scenario.clone() }).ok();
-                runs.push((scenario, world.and_then(|mut world| measure(coding, &mut world, STEPS_MAX).ok()?)));
+        let (variant, mut runs) = (coding.variant(seed), Vec::<(&RunConfig, Option<Measurement>)>::new());
+        for config in [&variant.baseline].into_iter().chain(variant.references.iter().flatten()) {
+            if runs.iter().all(|(known, _)| *known != config) {
+                let world =
+                    World::from_config(&config.with_scenario(Scenario { seed, ..config.scenario.clone() })).ok();
+                runs.push((config, world.and_then(|mut world| measure(coding, &mut world, STEPS_MAX).ok()?)));
             }
         }
-        let measured = |scenario: &Scenario| runs.iter().find(|(known, _)| *known == scenario)?.1.as_ref();
+        let measured = |config: &RunConfig| runs.iter().find(|(known, _)| *known == config)?.1.as_ref();
         let bounds = coding.tests.iter().zip(&variant.references).enumerate().map(|(place, (test, reference))| {
-            let unit = reference.as_ref().map_or(Some(1.0), |scenario| measured(scenario)?.values[place])?;
+            let unit = reference.as_ref().map_or(Some(1.0), |config| measured(config)?.values[place])?;
             Some(Bounds { min: test.min.map(|min| min * unit), max: test.max.map(|max| max * unit) })
         });
         Self { seed, done: measured(&variant.baseline).map_or(0.0, |plain| plain.done), bounds: bounds.collect() }
@@ -152,7 +153,7 @@ impl Trial {
     fn advance(&self, coding: &Coding, judging: &mut Judging, steps: u64) -> Result<Option<Vec<Option<f64>>>, Fault> {
         let begun = || {
             script::sliders(coding.role(), &judging.script)?;
-            World::new(&coding.scenario(&judging.script, self.seed))
+            World::from_config(&coding.config(&judging.script, self.seed))
                 .map_err(|problem| Fault::new(0, problem.to_string()))
         };
         let mut world = judging.world.take().map_or_else(begun, Ok)?;

@@ -257,18 +257,27 @@ pub struct Axis {
     values: Vec<String>,
 }
 
-/// Reads `queue=fcfs,sjf`. Commas within brackets and quotes belong to a value.
+/// Reads `queue=fcfs,sjf`, or `nodes.0.count=2..5`. Commas within brackets and quotes belong to a value.
 ///
 /// # Errors
 /// What was expected, in words.
 pub fn axis(text: &str) -> Result<Axis, String> {
     let wrong = || "expected a path and its values, such as queue=fcfs,sjf".to_owned();
     let (path, values) = text.split_once('=').ok_or_else(wrong)?;
-    let values = split_commas(values);
+    let values: Vec<_> =
+        split_commas(values).into_iter().flat_map(|value| expand_range(&value).unwrap_or(vec![value])).collect();
     match path.trim().is_empty() || values.iter().any(String::is_empty) {
         true => Err(wrong()),
         false => Ok(Axis { path: path.trim().to_owned(), values }),
     }
+}
+
+/// The whole numbers of a range such as `5..9`, both ends included. Of a longer one, more than any race or sweep takes.
+#[doc(hidden)]
+pub fn expand_range(text: &str) -> Option<Vec<String>> {
+    let (low, high) = text.split_once("..")?;
+    let [low, high] = [low, high].map(|end| end.trim().parse::<u32>().ok());
+    (low? <= high?).then_some((low?..=high?).take(10_000).map(|value| value.to_string()).collect())
 }
 
 /// Every combination of the axes' values, the last axis changing fastest.

@@ -32,7 +32,7 @@ pub(super) struct Snapshot {
 impl Snapshot {
     /// The start of a scenario.
     pub fn start(config: &RunConfig) -> Result<Self, Problem> {
-        Ok(Self { world: crate::start::world_of_config(config)?, fingerprint: Fingerprint::default() })
+        Ok(Self { world: crate::start::world(config)?, fingerprint: Fingerprint::default() })
     }
 
     pub fn position(&self) -> Position {

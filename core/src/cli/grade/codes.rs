@@ -5,10 +5,11 @@ use super::{Attempt, GradedWork, Grader, TestResult};
 use crate::cli::verify::explain;
 use anyhow::{Result, anyhow, ensure};
 use switchyard::class::extract_codes;
-use switchyard::clock::Time;
 use switchyard::exercise::{self, Assignment, Refused, puzzle};
 use switchyard::hint;
-use switchyard::link::{self, Link};
+use switchyard::link::RunLink;
+use switchyard::scenario::RunConfig;
+use switchyard::session::Tree;
 
 const TEST: &str = "The exercise is solved";
 /// How many codes of one text are replayed.
@@ -27,16 +28,21 @@ impl<'a> CodeGrader<'a> {
         Ok(Self { assignment, page })
     }
 
-    fn grade_run(&self, link: &Link) -> Result<TestResult> {
+    fn grade_run(&self, shared: &RunLink) -> Result<TestResult> {
+        let RunLink { link, additions, .. } = shared;
         let exercise = self.assignment.exercise_in(&link.scenario).or_else(|| {
             // A run of an earlier version of the exercise holds too.
             exercise::of_scenario(&link.scenario).filter(|earlier| earlier.key == self.assignment.exercise().key)
         });
-        let exercise = exercise.ok_or_else(|| anyhow!("the link's scenario is not that of the exercise"))?;
-        if exercise.grade(link.inputs()).map_err(|foul| anyhow!("{foul}"))?.is_solved(&exercise) {
+        let exercise = exercise
+            .filter(|_| additions == self.assignment.additions())
+            .ok_or_else(|| anyhow!("the link's scenario is not that of the exercise"))?;
+        if exercise.grade_with(additions, link.inputs()).map_err(|foul| anyhow!("{foul}"))?.is_solved(&exercise) {
             return Ok(solved());
         }
-        let run = format!("{}#{}", self.page, link::encode(&link.scenario, link.inputs(), Time::ZERO, None));
+        let mut start = RunLink::to(RunConfig::new(link.scenario.clone(), additions.clone()));
+        start.link.tree = Tree::lone(link.inputs().to_vec());
+        let run = format!("{}#{}", self.page, start.encode());
         Ok(TestResult { run_link: Some(run), ..TestResult::failed("the run does not reach every goal".to_owned()) })
     }
 

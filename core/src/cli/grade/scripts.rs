@@ -5,7 +5,7 @@ use super::{Attempt, GradedWork, Grader, TestResult};
 use anyhow::{Context as _, Result, bail, ensure};
 use switchyard::class::INVISIBLE_CHARS;
 use switchyard::exercise::{self, Coding, Judge, Judged, Test};
-use switchyard::link::Link;
+use switchyard::link::RunLink;
 use switchyard::script::{self, Script};
 use switchyard_office::File;
 
@@ -27,10 +27,10 @@ impl<'a> ScriptGrader<'a> {
     }
 
     /// The script of a text, and what is wrong if it has none that compiles.
-    fn script(&self, text: &str, link: Option<Link>) -> Result<Script> {
+    fn script(&self, text: &str, link: Option<RunLink>) -> Result<Script> {
         ensure!(exercise::name_in(text).is_none(), "this is a completion code: expected a script or its link");
         let role = self.coding.role();
-        let linked = |link: Link| {
+        let linked = |RunLink { link, .. }| {
             let script = link.scenario.policies.script(role).cloned();
             script.with_context(|| format!("the link's run has no {} script", role.key()))
         };
@@ -41,7 +41,7 @@ impl<'a> ScriptGrader<'a> {
 
     fn mark(&self, script: &Script, test: &Test, judged: &Judged) -> TestResult {
         let found = judged.fault.as_ref().map_or_else(|| judged.claim(&test.metric).to_string(), ToString::to_string);
-        let run = || format!("{}#{}", self.page, Link::to(self.coding.scenario(script, judged.seed)).encode());
+        let run = || format!("{}#{}", self.page, RunLink::to(self.coding.config(script, judged.seed)).encode());
         TestResult {
             passed: judged.passed,
             message: format!("{found} (seed {})", judged.seed),

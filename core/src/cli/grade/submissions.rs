@@ -6,7 +6,7 @@ use anyhow::Result;
 use std::collections::BTreeMap;
 use std::path::Path;
 use switchyard::class::{self, Roster, Student};
-use switchyard::link::{self, Link};
+use switchyard::link::{self, RunLink};
 use switchyard::{exercise, hint};
 use switchyard_office::{File, StudentFiles, by_student};
 
@@ -90,8 +90,8 @@ pub fn text(file: &File) -> Result<String> {
 }
 
 /// The link of a run in a text, which may have other words around it: as it is written, and its run or why it has none.
-pub fn link_in(text: &str) -> Option<(&str, Result<Link>)> {
+pub fn link_in(text: &str) -> Option<(&str, Result<RunLink>)> {
     let mut addresses = text.split_whitespace().take(1_000).filter(|word| word.contains('#'));
-    let run = addresses.find_map(|word| Some((word, Ok(link::decode(word).ok()?))));
-    run.or_else(|| link::is_link(text).then(|| (text.trim(), link::decode(text.trim()).map_err(Into::into))))
+    let run = addresses.find_map(|word| Some((word, Ok(RunLink::decode(word).ok()?))));
+    run.or_else(|| link::is_link(text).then(|| (text.trim(), RunLink::decode(text.trim()).map_err(Into::into))))
 }

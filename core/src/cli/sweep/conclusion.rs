@@ -3,7 +3,7 @@
 //! Settings share their seeds, and so their tasks (common random numbers). The interval of a difference is taken from the
 //! differences under each seed, which vary far less than the figures (Law, Simulation Modeling and Analysis, 10.2 and 11.2).
 
-use super::plan;
+use super::metric::Metric;
 use super::trials::Trials;
 use crate::cli::store::rows;
 use anyhow::Result;
@@ -25,8 +25,20 @@ pub struct Conclusion<'a> {
     /// Trials with a claim that does not hold, and the first of them.
     pub unmet: usize,
     pub first_unmet: Option<String>,
+    /// By setting, under how many seeds it meets the expectations; empty when they bar none.
+    #[serde(skip_serializing_if = "Vec::is_empty")]
+    pub met: Vec<usize>,
     /// By setting, its work if it falls short.
     pub shortfalls: Vec<Option<Work>>,
+}
+
+/// What follows when no setting meets the expectations under every seed. If one does, the others never win.
+#[derive(Clone, Copy, PartialEq)]
+pub enum Expectations {
+    /// None wins.
+    Required,
+    /// They are taken to be about another run, and any setting may win.
+    Optional,
 }
 
 /// The settings by one figure.
@@ -56,6 +68,9 @@ pub struct Row<'a> {
     /// True when it cannot win the figure, since it falls short.
     #[serde(skip_serializing_if = "std::ops::Not::not")]
     pub is_barred: bool,
+    /// True when it cannot win any figure, since it fails the expectations under some seed.
+    #[serde(skip_serializing_if = "std::ops::Not::not")]
+    pub fails_expectations: bool,
 }
 
 /// The rule to stop. It looks at fixed numbers of seeds, each a tenth more than the last, so that the number at which it stops
@@ -96,6 +111,11 @@ impl<'a> StoppingRule<'a> {
 
 /// `None` while trials are missing.
 pub fn of<'a>(design: &'a Design, trials: &Trials) -> Option<Conclusion<'a>> {
+    judged(design, trials, Expectations::Required)
+}
+
+/// The same under a choice of `--no-expect`.
+pub fn judged<'a>(design: &'a Design, trials: &Trials, expectations: Expectations) -> Option<Conclusion<'a>> {
     let seeds = StoppingRule::new(design).sufficient_seeds(trials)?;
     let counted = trials.all[..seeds * design.settings.len()].iter().enumerate();
     let mut unmet = counted.filter_map(|(place, trial)| {
@@ -103,11 +123,15 @@ pub fn of<'a>(design: &'a Design, trials: &Trials) -> Option<Conclusion<'a>> {
     });
     let work: Vec<_> = (0..design.settings.len()).map(|setting| trials.mean_work(setting, seeds)).collect();
     let shortfalls = shortfalls(&work);
+    let met: Vec<_> = (0..design.settings.len()).map(|setting| trials.met_count(setting, seeds)).collect();
+    let are_binding = expectations == Expectations::Required || met.contains(&seeds);
+    let failing: Vec<_> = met.iter().map(|count| are_binding && *count < seeds).collect();
     Some(Conclusion {
+        met: if failing.contains(&true) { met } else { Vec::new() },
         design,
         seeds,
         comparisons: (0..design.figures.len())
-            .map(|figure| compare(design, trials, (figure, seeds), &shortfalls))
+            .map(|figure| compare(design, trials, (figure, seeds), &shortfalls, &failing))
             .collect(),
         unmet: unmet.clone().count(),
         first_unmet: unmet.next().map(|((replication, setting), claims)| {
@@ -122,16 +146,16 @@ fn compare<'a>(
     trials: &Trials,
     (figure, seeds): (usize, usize),
     shortfalls: &[Option<Work>],
+    failing: &[bool],
 ) -> Comparison<'a> {
     let key = &design.figures[figure];
-    // A database may come from a version that has more figures.
-    let known = plan::figure(key).ok();
-    let (unit, better) = known.map_or((Unit::Ratio, Better::Neither), |it| (it.unit, it.better));
-    let is_barred = |setting: usize| known.is_some_and(|it| it.bars(shortfalls[setting]));
+    let metric = Metric::of(key);
+    let (unit, better) = metric.scale();
+    let is_barred = |setting: usize| metric.bars(shortfalls[setting]);
     let values = |setting| trials.values(setting, figure, seeds);
     let estimates: Vec<_> = (0..design.settings.len()).map(|setting| estimate(values(setting))).collect();
     let means = estimates.iter().enumerate().filter_map(|(setting, it)| Some((setting, it.as_ref()?.mean)));
-    let means = means.filter(|(setting, _)| !is_barred(*setting));
+    let means = means.filter(|(setting, _)| !is_barred(*setting) && !failing[*setting]);
     let best = means.reduce(|best, next| if better.than(next.1, best.1) { next } else { best }).map_or(0, |it| it.0);
     let row = |(setting, own): (usize, _)| Row {
         setting: &design.settings[setting].name,
@@ -140,11 +164,12 @@ fn compare<'a>(
         difference: estimate(values(setting).zip(values(best)).map(|(own, other)| Some(own? - other?)))
             .filter(|_| setting != best),
         is_barred: is_barred(setting),
+        fails_expectations: failing[setting],
     };
     let rows: Vec<_> = estimates.into_iter().enumerate().map(row).collect();
     let is_beaten =
-        |row: &&Row| row.is_barred || row.difference.is_some_and(|it| it.is_clear() && better.than(0.0, it.mean));
-    let may_win = rows.len() > 1 && better != Better::Neither && !rows[best].is_barred && rows[best].estimate.is_some();
+        |row: &&Row| !row.may_win() || row.difference.is_some_and(|it| it.is_clear() && better.than(0.0, it.mean));
+    let may_win = rows.len() > 1 && better != Better::Neither && rows[best].may_win() && rows[best].estimate.is_some();
     let wins = may_win && rows.iter().filter(is_beaten).count() == rows.len() - 1;
     let against = rows[best].setting;
     let is_reserved = trials.has_reserved_utilisation && key == "utilisation";
@@ -153,6 +178,12 @@ fn compare<'a>(
 
 fn estimate(values: impl Iterator<Item = Option<f64>>) -> Option<Estimate> {
     Estimate::of(&values.flatten().collect::<Vec<_>>())
+}
+
+impl Row<'_> {
+    fn may_win(&self) -> bool {
+        !(self.is_barred || self.fails_expectations)
+    }
 }
 
 impl Conclusion<'_> {

@@ -1,8 +1,9 @@
 //! A sweep's plan: its file format, and the scenarios that it expands to.
 
+use super::metric::Metric;
 use crate::cli::scripts::{self, ScriptFile};
 use crate::cli::{input, memory, notes};
-use anyhow::{Context as _, Result, anyhow, bail, ensure};
+use anyhow::{Context as _, Result, bail, ensure};
 use serde::de::{MapAccess, Visitor};
 use serde::{Deserialize, Deserializer, Serialize, Serializer};
 use serde_json::Value;
@@ -10,7 +11,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::fmt;
 use std::path::Path;
 use switchyard::export::database::{Design, SETTINGS_MAX, Stop};
-use switchyard::race::{self, FIGURES, Figure, Setting};
+use switchyard::race::{self, Setting};
 use switchyard::scenario::{self, RunConfig};
 
 /// The allowance for the result of a trial, and for a listed task in the scenario of a setting, in bytes.
@@ -26,7 +27,7 @@ struct Plan {
     #[serde(default)]
     set: Ordered<Value>,
     #[serde(default)]
-    vary: Ordered<Vec<Value>>,
+    vary: Ordered<Value>,
     seeds: u32,
     #[serde(default, alias = "metrics")]
     figures: Vec<String>,
@@ -43,7 +44,7 @@ pub struct LoadedSweep {
     pub scenario: String,
     /// By setting.
     pub configs: Vec<RunConfig>,
-    pub figures: Vec<&'static Figure>,
+    pub metrics: Vec<Metric>,
     pub notes: Vec<notes::LaneNote>,
     plan: Plan,
 }
@@ -88,9 +89,7 @@ impl LoadedSweep {
         let input::LoadedScenario { config: base, mut notes, .. } =
             columns.scenario(source, &sets).context("scenario")?;
         let title = [&plan.title, &base.scenario.title].into_iter().find(|it| !it.is_empty()).unwrap_or(&plan.scenario);
-        // The design has the released keys, so that both spellings are the same sweep.
-        let released = |name: &String| figure(name).map_or_else(|_| name.clone(), |it| it.key.to_owned());
-        let keys: Vec<_> = plan.figures.iter().map(released).collect();
+        let keys: Vec<_> = plan.figures.iter().map(|name| Metric::of(name).key().to_owned()).collect();
         let design = Design {
             title: title.clone(),
             version: env!("CARGO_PKG_VERSION").to_owned(),
@@ -103,32 +102,34 @@ impl LoadedSweep {
         design.check().map_err(anyhow::Error::msg)?;
         let tasks: usize = base.scenario.workload.iter().map(|source| source.tasks.len()).sum();
         memory::allow_extra_bytes((design.trials() as u64 + design.settings.len() as u64 * tasks as u64) * ITEM_BYTES);
-        let figures = design.figures.iter().map(|key| figure(key)).collect::<Result<_>>()?;
+        let metrics = design.figures.iter().map(|key| Metric::parse(key, &base.scenario)).collect::<Result<_>>()?;
         let under = |setting: &Setting| config_for(&base, setting).with_context(|| format!("vary: {}", setting.name));
         let configs = design.settings.iter().map(under).collect::<Result<Vec<_>>>()?;
         let scenarios = configs.iter().map(|config| &config.scenario);
         notes.extend(scripts::unused_notes(files, scenarios.clone()));
         notes.extend(scripts::silenced_note(scenarios));
         let notes = notes::report_lane_notes(&notes, design.settings.iter().map(|setting| &setting.name).zip(&configs));
-        Ok(Self { design, scenario: base.to_yaml(), configs, figures, notes, plan })
+        Ok(Self { design, scenario: base.to_yaml(), configs, metrics, notes, plan })
     }
 }
 
-pub fn figure(key: &str) -> Result<&'static Figure> {
-    FIGURES.iter().find(|figure| figure.key == key || figure.plain_key() == key).ok_or_else(|| {
-        let keys: Vec<_> = FIGURES.iter().map(Figure::plain_key).collect();
-        anyhow!(
-            "there is no metric {key:?}{}: expected some of {}",
-            switchyard::hint::hint(key, &keys),
-            keys.join(", ")
-        )
-    })
+/// The values of a path: a list, in which `5..9` stands for its numbers, or such a range alone.
+fn values(written: &Value) -> Option<Vec<Value>> {
+    let range =
+        |value: &Value| Some(race::expand_range(value.as_str()?)?.iter().filter_map(|it| it.parse().ok()).collect());
+    let list =
+        || Some(written.as_array()?.iter().flat_map(|it| range(it).unwrap_or_else(|| vec![it.clone()])).collect());
+    range(written).or_else(list)
 }
 
 /// Every combination, the last path changing fastest.
-fn settings(vary: &Ordered<Vec<Value>>) -> Result<Vec<Setting>> {
+fn settings(vary: &Ordered<Value>) -> Result<Vec<Setting>> {
+    let axis = |(path, written): &(String, Value)| {
+        values(written).with_context(|| format!("{path}: expected a list of values, or a range such as 5..9"))
+    };
+    let axes = vary.0.iter().map(axis).collect::<Result<Vec<_>>>()?;
     let mut all = vec![Vec::new()];
-    for (path, values) in &vary.0 {
+    for ((path, _), values) in vary.0.iter().zip(&axes) {
         ensure!(path != "seed", "every setting runs under the same seeds: the first is `seed` under `set`");
         let count = all.len() * values.len();
         ensure!(

@@ -1,6 +1,7 @@
 //! The result of a sweep as text and as CSV.
 
 use super::conclusion::{Comparison, Conclusion, Row};
+use super::metric::Metric;
 use super::trials::Trials;
 use crate::cli::output;
 use anyhow::Result;
@@ -14,6 +15,7 @@ pub fn text(conclusion: &Conclusion) -> String {
         let line = |row: &Row| {
             let note = match row.difference {
                 _ if row.is_barred => "leaves work undone",
+                _ if row.fails_expectations => "fails expectations",
                 Some(difference) if !difference.is_clear() => "not significant",
                 _ => "",
             };
@@ -29,7 +31,22 @@ pub fn text(conclusion: &Conclusion) -> String {
     if conclusion.unmet > 0 {
         text += &format!("\nThe scenario's expectations are unmet in {} trials.\n", conclusion.unmet);
     }
-    text
+    text + &expectation_lines(conclusion)
+}
+
+/// The settings that meet the expectations, and those that do so under some seeds only.
+fn expectation_lines(Conclusion { design, seeds, met, .. }: &Conclusion) -> String {
+    let settings = || design.settings.iter().map(|setting| setting.name.as_str()).zip(met);
+    let always: Vec<_> = settings().filter(|(_, met)| *met == seeds).map(|(name, _)| name).collect();
+    let sometimes = settings().filter(|(_, met)| (1..*seeds).contains(met));
+    let doubts = sometimes
+        .map(|(name, met)| format!("{name} meets them with {met} of {seeds} seeds, so it is too close to call.\n"));
+    let first = match always.is_empty() {
+        _ if met.is_empty() => String::new(),
+        true => "No setting meets them with every seed.\n".to_owned(),
+        false => format!("These meet them with every seed: {}.\n", always.join(", ")),
+    };
+    [first].into_iter().chain(doubts).collect()
 }
 
 /// A sentence for each setting that falls short.
@@ -64,8 +81,7 @@ pub fn headline(comparison: &Comparison) -> String {
         None if comparison.better == Better::Neither || comparison.rows.len() == 1 => String::new(),
         None => ": no setting is clearly best".to_owned(),
     };
-    let metric = super::plan::figure(comparison.figure).map_or(comparison.figure, |it| it.plain_key());
-    format!("{metric}{unit}{verdict}")
+    format!("{}{unit}{verdict}", Metric::of(comparison.figure).plain_key())
 }
 
 /// If a setting falls short, a last column `undone` has how much of its work, 0 to 1.

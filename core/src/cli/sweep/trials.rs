@@ -131,6 +131,12 @@ impl Trials {
         self.all[setting..].iter().step_by(self.settings).take(seeds).map(move |trial| trial.as_ref()?.values[figure])
     }
 
+    /// Under how many of the first seeds a setting meets the expectations.
+    pub fn met_count(&self, setting: usize, seeds: usize) -> usize {
+        let trials = self.all[setting..].iter().step_by(self.settings).take(seeds).flatten();
+        trials.filter(|trial| trial.unmet_claims.is_none()).count()
+    }
+
     /// The mean work of a setting under those of the first seeds that have it.
     pub fn mean_work(&self, setting: usize, seeds: usize) -> Work {
         let trials = self.all[setting..].iter().step_by(self.settings).take(seeds);

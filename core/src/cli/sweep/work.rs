@@ -103,7 +103,7 @@ fn trial(sweep: &LoadedSweep, setting: usize, seed: u64, is_over: &AtomicBool) -
     Ok(Some(Trial {
         fingerprint: fingerprint.value(),
         unmet_claims: (!unmet.is_empty()).then(|| unmet.join("; ")),
-        values: sweep.figures.iter().map(|figure| figure.of(&view.metrics, &view.tally).and_then(storable)).collect(),
+        values: sweep.metrics.iter().map(|metric| metric.value(&view, &world).and_then(storable)).collect(),
         work: Some(Work::of(&view)),
     }))
 }

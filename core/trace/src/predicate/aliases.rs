@@ -8,7 +8,8 @@ const RELEASED: usize = 1;
 const GROUPS: [[&str; 2]; 2] = [["tasks.", "tally."], ["alerts.", "alarms."]];
 
 /// Last segments, each with the start of the keys in which it is renamed.
-const ENDINGS: [(&str, [&str; 2]); 12] = [
+const ENDINGS: [(&str, [&str; 2]); 13] = [
+    ("", ["p99.9", "p999"]),
     ("", ["missed_deadlines", "missed"]),
     ("", ["with_deadline", "due"]),
     ("tally.", ["remapped", "moved"]),

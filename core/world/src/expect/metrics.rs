@@ -6,7 +6,7 @@ use Unit::{Count, Money, Number, PerSecond, Seconds, Share};
 #[derive(Clone, Copy, Debug)]
 #[non_exhaustive]
 pub struct Metric {
-    /// The released key. `NAME` and `REASON` are placeholders, and `STAT` is `mean`, `p50`, `p90`, `p95`, `p99` or `max`. A key
+    /// The released key. `NAME` and `REASON` are placeholders, and `STAT` is `mean`, `p50`, `p90`, `p95`, `p99`, `p999` or `max`. A key
     /// that starts with `all` also exists for each class, with `classes.NAME` in its place.
     pub key: &'static str,
     /// Its label in English.
@@ -72,7 +72,7 @@ impl Metric {
         let (pattern, key, label) = match self.key.strip_suffix(".STAT") {
             Some(pattern) => {
                 let (key, statistic) = key.rsplit_once('.')?;
-                (pattern, key, format!("{statistic} {}", self.label))
+                (pattern, key, format!("{} {}", statistic.replace("p999", "p99.9"), self.label))
             }
             None => (self.key, key, self.label.to_owned()),
         };
@@ -158,6 +158,7 @@ pub const METRICS: &[Metric] = &[
     metric("probe.messages", "messages per command", Number),
     metric("probe.disk_writes", "disk writes per command", Number),
     metric("probe.round_trips", "round trips per command", Number),
+    metric("probe.latency.STAT", "write latency", Seconds),
     metric("clients.requests", "requests", Count),
     metric("clients.answered", "requests answered in time", Count),
     metric("clients.failed", "requests failed", Count),
@@ -169,6 +170,7 @@ pub const METRICS: &[Metric] = &[
     metric("clients.outage", "total outage", Seconds),
     metric("clients.calm", "time since the last outage", Seconds),
     metric("clients.latency.STAT", "latency", Seconds),
+    metric("requests.latency.STAT", "latency of all requests", Seconds),
     metric("layers.NAME.requests", "requests", Count),
     metric("layers.NAME.answered", "requests answered in time", Count),
     metric("layers.NAME.failed", "requests failed", Count),

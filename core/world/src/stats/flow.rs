@@ -102,8 +102,10 @@ impl Flow {
         self.blocked.count.into()
     }
 
-    pub(crate) fn mean_blocked(&self, now: Time) -> f64 {
-        self.blocked.area(now) / (now.0 as f64).max(1.0)
+    /// [`Flow::means`], and the mean number of tasks that do I/O.
+    pub(crate) fn all_means(&self, now: Time) -> [f64; 3] {
+        let [waiting, running] = self.means(now);
+        [waiting, running, self.blocked.area(now) / (now.0 as f64).max(1.0)]
     }
 
     /// How many wait now.

@@ -30,10 +30,11 @@ use super::{Timer, World};
 use crate::ledger::{Command, ContainerCommand};
 use crate::view::Trend;
 pub use sharding::Sharding;
+use std::collections::BTreeMap;
 pub(super) use store::ShardRead;
 use switchyard_base::clock::{Duration, Time};
 use switchyard_base::ids::{NodeId, Seq};
-use switchyard_scenario::{Autoscale, Scenario, Shared};
+use switchyard_scenario::{Additions, Autoscale, Scenario, Shared};
 use switchyard_trace::trace::{Adjustment, AnySink, Incident, Site};
 
 /// The state of all parts.
@@ -42,6 +43,8 @@ pub(super) struct Elastic {
     spec: Shared<Autoscale>,
     /// In the order of `spec.services`.
     scalers: Vec<horizontal::Scaler>,
+    /// Of the services that serve a class without an autoscaler.
+    fixed_endpoints: Vec<endpoints::Endpoints>,
     pools: pools::Pools,
     store: Option<store::ShardStore>,
     trend: Trend,
@@ -58,9 +61,15 @@ use state;
 impl World {
     /// Comes before the control plane is founded, whose ledgers all begin with the shard map.
     #[inline(never)]
-    pub(super) fn init_elastic(&mut self, scenario: &Scenario) {
+    pub(super) fn init_elastic(&mut self, scenario: &Scenario, additions: &Additions) {
         let spec = scenario.autoscale.clone().unwrap_or_else(|| Autoscale::default().into());
+        let mut fixed: BTreeMap<_, _> = additions.served_classes(scenario).collect();
+        fixed.retain(|service, _| spec.services.iter().all(|scaler| scaler.service != **service));
         let elastic = Elastic {
+            fixed_endpoints: fixed
+                .into_iter()
+                .filter_map(|(service, class)| self.new_endpoints(service, class))
+                .collect(),
             scalers: spec.services.iter().filter_map(|scaler| self.scaler(scaler)).collect(),
             pools: pools::Pools::new(scenario.seed),
             store: scenario.data.clone().map(|data| self.init_store(data, scenario)),
@@ -82,7 +91,7 @@ impl World {
         self.resilience.as_ref().and_then(|host| host.elastic.as_deref()).expect("hooks test for it")
     }
 
-    /// True in a run with autoscalers or data.
+    /// True in a run with autoscalers, data, or containers that serve a class.
     #[inline]
     pub(super) fn is_elastic(&self) -> bool {
         self.resilience.as_ref().is_some_and(|host| host.elastic.is_some())

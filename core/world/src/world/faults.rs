@@ -3,12 +3,12 @@
 //! | module | holds |
 //! | --- | --- |
 //! | `input` | what is allowed, and which handler an input goes to; faults of workers |
-//! | `labelled` | inputs that name workers by a label |
+//! | `selectors` | inputs that name workers by a label |
 //! | `crash` | crashes and partitions of control nodes |
 //! | `inject` | timers, disks, clocks and messages |
 
 pub(super) mod input;
-mod labelled;
+mod selectors;
 pub(super) mod skipped;
 pub(super) mod crash;
 pub(super) mod inject;

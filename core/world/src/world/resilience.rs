@@ -6,9 +6,10 @@
 //! | --- | --- |
 //! | `callers` | the clients of each source with their guards; closed loops |
 //! | `requests` | the life of a request: attempts, timeouts, retries, the answer |
+//! | `calls` | the requests that an attempt makes to other tiers |
 //! | `tally` | what the clients saw, in figures |
 //! | `outage` | the seconds of outage, and requests that are stalled |
-//! | `serving` | the server's side: admission, deadlines, errors, calls to the next layer |
+//! | `serving` | the server's side: admission, deadlines, errors |
 //! | `detection`, `peers` | the failure detector and its figures; the host of a membership protocol |
 //! | `healing` | signals to the healing rules, and their remedies |
 //! | `alarms` | rules over metrics |
@@ -18,6 +19,7 @@
 
 mod callers;
 mod requests;
+mod calls;
 mod tally;
 mod outage;
 mod serving;
@@ -42,7 +44,7 @@ use switchyard_base::clock::Time;
 use switchyard_base::ids::{NodeId, ReplicaId, RequestId, Seq, TaskId};
 use switchyard_base::pending::{Rank, TimerId};
 use switchyard_policies::heal::Signal;
-use switchyard_scenario::{Errors, Input, Scenario};
+use switchyard_scenario::{Additions, Errors, Input, Scenario};
 use switchyard_trace::trace::{AnySink, EventKind, Incident, RequeueReason, Site};
 
 /// The state of all parts.
@@ -82,11 +84,16 @@ use state;
 impl World {
     /// `seed` is that of the tasks.
     #[inline(never)]
-    pub(super) fn init_resilience(&mut self, scenario: &Scenario, seed: u64) -> Result<(), String> {
+    pub(super) fn init_resilience(
+        &mut self,
+        scenario: &Scenario,
+        additions: &Additions,
+        seed: u64,
+    ) -> Result<(), String> {
         let state = self.resilience.get_or_insert_default();
         (state.errors, state.is_unused) = (scenario.errors.clone().unwrap_or_default(), false);
         if scenario.has_clients() {
-            self.init_clients(scenario, seed)?;
+            self.init_clients(scenario, additions, seed)?;
         }
         self.install_detector();
         self.install_healers();
@@ -109,9 +116,10 @@ impl World {
             Timer::Attempt(request) => self.try_attempt(request, sink),
             Timer::GiveUp(request, reason) => self.give_up(request, reason, sink),
             Timer::Timeout(task) => self.on_timeout(task, sink),
+            Timer::Patience(task) => self.on_patience_end(task, sink),
             Timer::Answer(task) => self.on_reply(task, sink),
             Timer::GatewayRelease(task) => self.on_gateway_release(task, sink),
-            Timer::CallNextLayer(task) => self.call_next_layer(task, sink),
+            Timer::CallNextLayer(task) => self.begin_calls(task, sink),
             Timer::Expire(node, task) => self.on_expiry(node, task, sink),
             Timer::Detect => self.on_half_period(sink),
             Timer::Datagram(number) => self.on_datagram(number, sink),

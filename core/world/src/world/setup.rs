@@ -18,6 +18,8 @@ use switchyard_scenario::{Additions, Arrivals, Batch, IoBurst, Policies, Scenari
 
 pub(in crate::world) struct Setup {
     pub until: Time,
+    /// What begins earlier is left out of statistics.
+    pub warm_up_end: Time,
     pub seed: u64,
     /// How many steps the scenario's script has.
     pub script_steps: usize,
@@ -62,6 +64,8 @@ pub(in crate::world) struct Setup {
 pub(in crate::world) struct SourceSetup {
     pub class: ClassId,
     pub generator: Option<TaskGenerator>,
+    /// Also of a source whose tasks come from calls or from a closed loop.
+    pub service: Option<Sampler>,
     /// Tasks written out, in the order of their arrival.
     pub listed_tasks: Vec<ListedTask>,
     pub attributes: TaskAttributes,
@@ -109,6 +113,7 @@ impl Setup {
     pub fn new(scenario: &Scenario, additions: &Additions) -> Result<Self, String> {
         let mut setup = Self {
             until: scenario.until.unwrap_or(Time::NEVER),
+            warm_up_end: Time::ZERO + additions.warm_up,
             seed: scenario.seed,
             script_steps: scenario.script.len(),
             policies: scenario.policies.clone(),
@@ -294,10 +299,14 @@ impl Setup {
         if let Some(Arrivals::Deterministic { every }) = source.arrivals {
             attributes.period = attributes.period.or(Some(every));
         }
-        let generator = match (&source.arrivals, &source.service) {
+        let service = match additions.workload.get(self.sources.len()).and_then(|own| own.service.as_ref()) {
+            Some(time) => Some(time.sampler().map_err(|(_, message)| message)?),
+            None => source.service.as_ref().map(Sampler::new).transpose()?,
+        };
+        let generator = match (&source.arrivals, &service) {
             (Some(arrivals), Some(service)) => Some(TaskGenerator {
                 arrivals: ArrivalSampler::new(arrivals)?,
-                service: Sampler::new(service)?,
+                service: service.clone(),
                 keys: source.keys.as_ref().map(KeySampler::new),
                 limit: source.limit.unwrap_or(u64::MAX),
                 start: source.start,
@@ -332,7 +341,7 @@ impl Setup {
         });
         let mut listed_tasks: Vec<_> = listed_tasks.collect();
         sort_by_key(&mut listed_tasks, |task| (task.arrival.0, 0));
-        Ok(SourceSetup { class, generator, listed_tasks, attributes })
+        Ok(SourceSetup { class, generator, service, listed_tasks, attributes })
     }
 }
 

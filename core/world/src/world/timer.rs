@@ -87,6 +87,8 @@ pub(super) enum Timer {
     Attempt(RequestId),
     GiveUp(RequestId, Failure),
     Timeout(TaskId),
+    /// A client withdraws its attempt, unless that has started.
+    Patience(TaskId),
     /// A reply has reached its client.
     Answer(TaskId),
     /// The gateway has held a task back for long enough.

@@ -38,6 +38,7 @@ fn chinese(cause: Cause) -> Option<&'static str> {
         Cause::NoContainer => "{0} 没有就绪的容器",
         Cause::NoShard => "持有所需分片的节点都不在运行",
         Cause::NoRoom => "在运行的工作节点要么太小，要么资源被容器占着",
+        Cause::HeldWorkers => "工作线程都被等待下游应答的任务占着，例如下游调用也需要这些线程（死锁）",
         Cause::GangDeadlock => "几个成组作业各占一部分集群，都在等其余部分（死锁）",
         Cause::GangTooLarge => "作业一次需要的资源超过了现有的工作节点或队列的上限",
         Cause::Restarted => "任务还没做完，工作节点就宕机或被怀疑，只好从头再来",

@@ -9,7 +9,7 @@ use serde::{Deserialize, Serialize};
 use serde_json::{Value, json};
 use switchyard::clock::Time;
 use switchyard::exercise::{Assignment, ExerciseFile, Goal, Judge, Words};
-use switchyard::scenario::{Scenario, Step};
+use switchyard::scenario::{RunConfig, Scenario, Step};
 use switchyard::script::Script;
 use switchyard::session::Session;
 use switchyard_picture::text::{Lang, Text, TranslateError as _};
@@ -64,7 +64,7 @@ impl CapturedRun {
     }
 
     pub fn parsed(&self) -> Option<Scenario> {
-        Scenario::parse_with(&self.scenario.to_string(), &[]).ok()
+        RunConfig::parse(&self.scenario.to_string()).ok().map(|config| config.scenario)
     }
 
     /// The scenario's own inputs.
@@ -146,7 +146,7 @@ impl Draft {
         }
         let assignment = Assignment::new(file).map_err(|detail| lang.translate_error(&detail))?;
         let exercise = assignment.exercise();
-        let solves = |inputs: &[Step]| exercise.grade(inputs).is_ok_and(|grade| grade.is_solved(exercise));
+        let solves = |inputs: &[Step]| assignment.grade(inputs).is_ok_and(|grade| grade.is_solved(exercise));
         let finding = match assignment.answer() {
             Some((place, at)) => Solvability::Answer(place, at),
             None if solves(&[]) => Solvability::SolvedWithoutInput,

@@ -1,7 +1,7 @@
 //! The probe: a client that writes at a steady pace and never retries, so that its answers measure the control plane.
 
 use crate::ledger::Command;
-use crate::stats::Mean;
+use crate::stats::{ClassStats, Mean};
 use crate::view::{Failover, ProbeFigures};
 use crate::world::network::message::MessageBody;
 use crate::world::{Timer, World};
@@ -37,6 +37,9 @@ pub(in crate::world) struct Probe {
     /// The times to the answers that came in time, and to the others, without the client's own way.
     timely: Mean,
     late: Mean,
+    /// Of the answered writes that were sent after the warm-up, with that way.
+    pub latencies: ClassStats,
+    warm_up_end: Time,
     outages: Outages,
     /// Answered writes by their places in the log, ascending.
     acknowledged: VecDeque<(Index, Term)>,
@@ -62,8 +65,8 @@ impl Outages {
 }
 
 impl Probe {
-    pub fn new(compare: &Compare) -> Self {
-        Self { every: compare.probe, timeout: compare.timeout, ..Self::default() }
+    pub fn new(compare: &Compare, warm_up_end: Time) -> Self {
+        Self { every: compare.probe, timeout: compare.timeout, warm_up_end, ..Self::default() }
     }
 
     /// The write that was sent at `sent` is answered by a node that is `way` from the client.
@@ -71,6 +74,9 @@ impl Probe {
     pub fn on_answer(&mut self, sent: Time, way: Duration, now: Time) {
         let commit = now.since(sent + way + way);
         self.answered += 1;
+        if sent >= self.warm_up_end {
+            self.latencies.record_latency(now.since(sent));
+        }
         if self.answered == 1 {
             self.costs = Costs::default();
         } else if sent < self.awaited {
@@ -199,7 +205,7 @@ mod tests {
     #[test]
     fn an_outage_lasts_from_the_first_unanswered_write_to_the_next_answer() {
         let at = |ms: u64| Time(ms * 1_000);
-        let mut probe = Probe::new(&Compare::default());
+        let mut probe = Probe::new(&Compare::default(), Time::ZERO);
         // Writes 220 to 490 get no answer; 520 and 530 get theirs late, which prolongs that outage.
         for (sent, answered) in [(200, 220), (210, 230), (500, 520), (510, 530), (520, 640), (530, 700)] {
             probe.on_answer(at(sent + 1_000), Duration::ZERO, at(answered + 1_000));

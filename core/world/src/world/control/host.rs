@@ -80,7 +80,7 @@ impl World {
         let plane = ReplicatedPlane {
             params,
             protocol: ProtocolView { key: control.key(), numbering: control.numbering(), mistake: control.mistake() },
-            probe: scenario.compare.as_ref().map(|compare| Box::new(Probe::new(compare))),
+            probe: scenario.compare.as_ref().map(|compare| Box::new(Probe::new(compare, self.setup.warm_up_end))),
             sync_time,
             disks: scenario.disks,
             disk_counts: DiskFigures::default(),

@@ -291,10 +291,12 @@ impl World {
         let lateness = task.attributes.deadline.map(|deadline| turnaround.0 as i64 - deadline.0 as i64);
         let late = lateness > Some(0);
         let sample = Sample::new(task.work, response, turnaround.saturating_sub(task.busy_time), turnaround);
-        self.class_stats[task.class.index()].record(sample, task.attributes.weight, lateness);
+        if task.arrival >= self.setup.warm_up_end {
+            self.class_stats[task.class.index()].record(sample, task.attributes.weight, lateness);
+            let share = &mut self.tenant_slowdowns[task.attributes.tenant.index()];
+            *share = (share.0 + 1, share.1 + u128::from(sample.slowdown));
+        }
         let predicted = task.predicted_work.unwrap_or(task.work);
-        let share = &mut self.tenant_slowdowns[task.attributes.tenant.index()];
-        *share = (share.0 + 1, share.1 + u128::from(sample.slowdown));
         self.counts.deadlines_missed += u64::from(late);
         self.prediction_error.record(Duration(predicted.0.abs_diff(task.work.0)));
         self.counts.completed += 1;

@@ -18,7 +18,7 @@ use switchyard_policies::balance::NodeState;
 #[derive(Clone)]
 pub(in crate::world) struct Endpoints {
     pub service: ServiceId,
-    class: ClassId,
+    pub(super) class: ClassId,
     /// A container's limits, or else its requests.
     size: Resources,
     /// The most that a request of the class needs.
@@ -48,7 +48,7 @@ impl Endpoint {
 }
 
 impl Endpoints {
-    pub(super) fn new(setup: &Setup, service: ServiceId, class: ClassId) -> Self {
+    fn new(setup: &Setup, service: ServiceId, class: ClassId) -> Self {
         let drawn = setup.sources.iter().map(|source| (source.class, source.attributes));
         let listed =
             setup.sources.iter().flat_map(|source| &source.listed_tasks).map(|task| (task.class, task.attributes));
@@ -117,20 +117,32 @@ impl Endpoints {
 
 impl Elastic {
     fn endpoints_mut(&mut self, class: ClassId) -> Option<&mut Endpoints> {
-        self.scalers.iter_mut().map(|scaler| &mut scaler.endpoints).find(|endpoints| endpoints.class == class)
+        let scaled = self.scalers.iter_mut().map(|scaler| &mut scaler.endpoints);
+        scaled.chain(&mut self.fixed_endpoints).find(|endpoints| endpoints.class == class)
     }
 }
 
 impl World {
+    pub(super) fn new_endpoints(&self, service: &str, class: &str) -> Option<Endpoints> {
+        Some(Endpoints::new(&self.setup, self.service_by_name(service).ok()?, self.class_by_name(class)?))
+    }
+
+    fn all_endpoints(&self) -> impl Iterator<Item = &Endpoints> {
+        let fixed = self.is_elastic().then(|| &self.elastic().fixed_endpoints);
+        self.scalers().iter().map(|scaler| &scaler.endpoints).chain(fixed.into_iter().flatten())
+    }
+
     /// Brings the endpoints to the containers that the ledger has as ready.
     pub(super) fn sync_endpoints(&mut self) {
         let mut scalers = std::mem::take(&mut state!(self).scalers);
-        scalers.iter_mut().for_each(|scaler| scaler.endpoints.sync(self));
-        state!(self).scalers = scalers;
+        let mut fixed = std::mem::take(&mut state!(self).fixed_endpoints);
+        scalers.iter_mut().map(|scaler| &mut scaler.endpoints).chain(&mut fixed).for_each(|it| it.sync(self));
+        let elastic = state!(self);
+        (elastic.scalers, elastic.fixed_endpoints) = (scalers, fixed);
     }
 
     pub(in crate::world) fn endpoints_of(&self, class: ClassId) -> Option<&Endpoints> {
-        self.scalers().iter().map(|scaler| &scaler.endpoints).find(|endpoints| endpoints.class == class)
+        self.all_endpoints().find(|endpoints| endpoints.class == class)
     }
 
     pub(in crate::world) fn endpoints_for(&self, task: TaskId) -> Option<&Endpoints> {
@@ -162,8 +174,7 @@ impl World {
             let busy: usize = servers.map(|it| it.running.len() - it.switches.len() + it.blocked.len()).sum();
             endpoints.backlog.count.saturating_sub(busy as u32)
         };
-        let all = self.scalers().iter().map(|scaler| &scaler.endpoints);
-        all.filter(|endpoints| class.is_none_or(|class| class == endpoints.class)).map(waiting).sum()
+        self.all_endpoints().filter(|endpoints| class.is_none_or(|class| class == endpoints.class)).map(waiting).sum()
     }
 
     /// A task was recorded, or has ended.

@@ -53,14 +53,14 @@ pub(super) struct Scaler {
 
 impl World {
     pub(super) fn scaler(&self, spec: &Horizontal) -> Option<Scaler> {
-        let (service, class) = (self.service_by_name(&spec.service).ok()?, self.class_by_name(&spec.class)?);
-        let setup = &self.setup.services[service.index()];
-        let (task, request) = (self.setup.class_attributes(class).demand.cpu, setup.demand.cpu);
+        let endpoints = self.new_endpoints(&spec.service, &spec.class)?;
+        let setup = &self.setup.services[endpoints.service.index()];
+        let (task, request) = (self.setup.class_attributes(endpoints.class).demand.cpu, setup.demand.cpu);
         let most = setup.spec.limits.cpu.map_or(request, milli);
         let behaviors = [behavior(&spec.up, Behavior::up()), behavior(&spec.down, Behavior::down())];
         let looks = |length: Duration| length.0.div_ceil(spec.every.0) as usize;
         Some(Scaler {
-            endpoints: Endpoints::new(&self.setup, service, class),
+            endpoints,
             slots: (most / task.max(1)).max(1),
             history: History::default(),
             view: AutoscalerView { name: spec.service.clone(), peak: setup.spec.replicas, ..AutoscalerView::default() },

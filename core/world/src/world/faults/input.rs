@@ -33,8 +33,8 @@ impl World {
         cause: Option<Seq>,
         sink: &mut AnySink<'_>,
     ) -> Result<(), String> {
-        if self.has_label(input) {
-            let each = self.expand_label(input)?.into_iter().map(|one| self.try_input(&one, cause, sink));
+        if self.has_selector(input) {
+            let each = self.expand_selector(input)?.into_iter().map(|one| self.try_input(&one, cause, sink));
             return each.reduce(Result::or).unwrap_or(Ok(()));
         }
         self.check_input(input)?;
@@ -91,8 +91,8 @@ impl World {
     }
 
     pub(in crate::world) fn check_input(&self, input: &Input) -> Result<(), String> {
-        if self.has_label(input) {
-            return self.check_labelled(input);
+        if self.has_selector(input) {
+            return self.check_selected(input);
         }
         if let Some(plane) = &self.replicated_plane {
             input.is_supported(plane.params.abilities())?;

@@ -26,8 +26,12 @@ pub(super) enum Wait {
 enum TaskLocation {
     Nowhere,
     Network,
-    Server { advances: bool },
+    Server {
+        advances: bool,
+    },
     Hung,
+    /// At a server whose tasks all wait for their calls.
+    BehindCalls,
     Reported,
 }
 
@@ -39,7 +43,9 @@ pub(super) struct LivenessSurvey<'a> {
     first: u32,
     /// True when a task gets on at some worker.
     pub is_busy: bool,
-    /// When one last did.
+    /// True when a task keeps its worker while it waits for its calls.
+    has_held_workers: bool,
+    /// When a task last got on.
     last_active: Time,
     /// True while the dispatcher takes a worker for down that is well.
     pub has_false_alarm: bool,
@@ -70,6 +76,8 @@ impl<'a> LivenessSurvey<'a> {
             for server in worker.servers() {
                 let place = if server.is_held {
                     TaskLocation::Hung
+                } else if !server.has_pending_stop() && server.awaits_calls() {
+                    TaskLocation::BehindCalls
                 } else {
                     TaskLocation::Server { advances: server.has_pending_stop() }
                 };
@@ -92,6 +100,7 @@ impl<'a> LivenessSurvey<'a> {
             locations,
             first,
             is_busy,
+            has_held_workers: world.workers.iter().flat_map(|worker| worker.servers()).any(|it| it.awaits_calls()),
             last_active,
             has_false_alarm,
             lost_quorum: world.lost_quorum(),
@@ -131,6 +140,12 @@ impl<'a> LivenessSurvey<'a> {
         self.lost_quorum.map_or(otherwise, |cause| Wait::Blocked(cause, since))
     }
 
+    /// A call may be on its way or backing off, so workers count as held for good only after a while.
+    fn behind_calls(&self, since: Time) -> Wait {
+        let is_stuck = !self.is_busy && (self.world.is_quiet() || self.world.now.since(since) > SLACK);
+        if is_stuck { Wait::Blocked(Cause::HeldWorkers, since.min(self.world.now)) } else { Wait::Turn }
+    }
+
     fn at_dispatcher(&mut self, id: TaskId, task: &Task) -> Wait {
         let world = self.world;
         let since = task.dispatched_at.max(task.io_until);
@@ -142,6 +157,8 @@ impl<'a> LivenessSurvey<'a> {
             Wait::Blocked(cause, since.max(self.last_active).min(world.now))
         } else if self.is_busy {
             Wait::Turn
+        } else if self.has_held_workers {
+            self.behind_calls(since.max(self.last_active))
         } else {
             Wait::Dispatch(since.max(self.last_active))
         };
@@ -162,6 +179,7 @@ impl<'a> LivenessSurvey<'a> {
             }
             TaskLocation::Hung => Wait::Blocked(Cause::NoContainer, task.dispatched_at),
             TaskLocation::Server { advances: true } => Wait::Turn,
+            TaskLocation::BehindCalls => self.behind_calls(since),
             TaskLocation::Network if world.network.is_fault_free() => Wait::Turn,
             TaskLocation::Server { .. } | TaskLocation::Network => Wait::Due(Cause::Idle, since),
             TaskLocation::Reported => self.for_commit(task, Wait::Due(Cause::NoCommit, since.max(world.last_report()))),

@@ -13,12 +13,12 @@ use std::collections::BTreeSet;
 use std::sync::Arc;
 use switchyard_base::clock::{Duration, Time};
 use switchyard_base::dist::{KeySampler, Sampler};
-use switchyard_base::ids::{ClassId, NodeId, RequestId, Seq, TaskId};
+use switchyard_base::ids::{ClassId, NodeId, RequestId, Seq};
 use switchyard_base::rng::Rng;
 use switchyard_policies::guard::{Call, Gate, Permit};
 use switchyard_policies::retry::{RetryPolicy, Schedule};
 use switchyard_policies::script::retry::ScriptedRetry;
-use switchyard_scenario::Scenario;
+use switchyard_scenario::{Additions, CallGraph, CallStage, Scenario};
 use switchyard_trace::trace::{AnySink, Incident, Site};
 
 /// The least that a client of a closed loop thinks after a failure: a refusal takes no time, and the loop would stop the clock.
@@ -40,7 +40,9 @@ pub(super) struct Spec {
     think: Option<Sampler>,
     limit: Option<u64>,
     end: Option<Time>,
-    pub next_layer: Option<u16>,
+    pub calls: Vec<CallStage>,
+    pub holds_worker: bool,
+    pub patience: Option<Sampler>,
     /// How many layers lie before it.
     pub depth: usize,
     /// Its workers in ascending order; empty for all.
@@ -83,6 +85,7 @@ pub(super) enum DrawPurpose {
     Error,
     Poison,
     Call,
+    Patience,
 }
 
 impl DrawPurpose {
@@ -126,34 +129,32 @@ impl Resilience {
     }
 
     /// The clients of a source take its requests in turn.
-    fn next_client(&self, source: u16) -> ClientId {
+    pub(super) fn next_client(&self, source: u16) -> ClientId {
         let group = &self.client_groups[usize::from(source)];
         ClientId { source, number: (group.figures.requests % group.clients.len() as u64) as u32 }
     }
 }
 
 impl World {
-    pub(super) fn init_clients(&mut self, scenario: &Scenario, seed: u64) -> Result<(), String> {
-        let callees: Vec<_> = scenario.workload.iter().map(|source| scenario.callee(source)).collect();
-        let mut depths = vec![0; callees.len()];
-        for (depth, place) in
-            (0..callees.len()).flat_map(|first| std::iter::successors(Some(first), |place| callees[*place]).enumerate())
-        {
-            depths[place] = depths[place].max(depth);
-        }
+    pub(super) fn init_clients(&mut self, scenario: &Scenario, additions: &Additions, seed: u64) -> Result<(), String> {
+        let mut graph = CallGraph::new(scenario, additions).map_err(|problem| problem.message)?;
+        let names = scenario.node_names();
         for (place, source) in scenario.workload.iter().enumerate() {
             let nodes: BTreeSet<_> =
-                source.nodes.iter().map(|name| self.node_by_name(name)).collect::<Result<_, _>>()?;
+                source.nodes.iter().flat_map(|name| scenario.select_workers(&names, name)).collect();
+            let own = additions.workload.get(place);
             let spec = Spec {
                 seed,
-                service: source.service.as_ref().map(Sampler::new).transpose()?,
+                service: self.setup.sources[place].service.clone(),
                 keys: source.keys.as_ref().map(KeySampler::new),
                 think: source.think.as_ref().map(Sampler::new).transpose()?,
                 limit: source.limit,
                 end: source.end,
-                next_layer: callees[place].map(|callee| callee as u16),
-                depth: depths[place],
-                nodes: nodes.into_iter().collect(),
+                calls: std::mem::take(&mut graph.stages[place]),
+                holds_worker: own.is_some_and(|own| own.holds_worker),
+                patience: own.and_then(|own| own.patience.as_ref()).map(Sampler::new).transpose()?,
+                depth: graph.depths[place],
+                nodes: nodes.into_iter().map(|index| NodeId(index as u16)).collect(),
                 timeout: source.timeout,
                 retry: source.retry.clone(),
                 poison: source.poison,
@@ -172,8 +173,7 @@ impl World {
         if state!(self).client_groups.is_empty() {
             let setup = Arc::clone(&self.setup);
             for source in &setup.sources {
-                let service = source.generator.as_ref().map(|drawn| drawn.service.clone());
-                self.add_group(Spec { seed: setup.seed, service, ..Spec::default() }, 1);
+                self.add_group(Spec { seed: setup.seed, service: source.service.clone(), ..Spec::default() }, 1);
             }
             self.install_clients();
         }
@@ -283,22 +283,7 @@ impl World {
         }
     }
 
-    /// The call does not hold the caller's worker: the attempt is answered when the call is.
-    pub(super) fn call_next_layer(&mut self, task: TaskId, sink: &mut AnySink<'_>) {
-        let state = state!(self);
-        let Some(attempt) = state.attempts.get_mut(&task) else { return };
-        attempt.child = Some(RequestId(state.next_request));
-        let attempt = *attempt;
-        let Some(callee) = state.group(attempt.client).spec.next_layer else { return };
-        let who = state.next_client(callee);
-        let order = RequestSpec {
-            parent: Some(task),
-            ..self.draw_request_spec(who, attempt.rng_for(DrawPurpose::Call).bits())
-        };
-        self.begin_request(order, attempt.deadline, attempt.cause, sink);
-    }
-
-    fn draw_request_spec(&mut self, client: ClientId, key: u64) -> RequestSpec {
+    pub(super) fn draw_request_spec(&mut self, client: ClientId, key: u64) -> RequestSpec {
         let (spec, source) = (&state!(self).group(client).spec, &self.setup.sources[usize::from(client.source)]);
         let work =
             spec.service.as_ref().map_or(Duration::ZERO, |service| service.sample(&mut DrawPurpose::Work.of(key, 1)));

@@ -112,8 +112,9 @@ impl World {
         let has_failed = retries == Retries::Stuck && request.attempts as usize > request.live_attempts.len();
         let is_stuck = |task: &TaskId| {
             let Some(attempt) = state.attempts.get(task) else { return false };
-            match attempt.child.and_then(|child| state.requests.get(&child)) {
-                Some(call) => self.is_stuck(state, call, retries),
+            let mut calls = attempt.calls.requests().filter_map(|call| state.requests.get(&call)).peekable();
+            match calls.peek() {
+                Some(_) => calls.any(|call| self.is_stuck(state, call, retries)),
                 None if self.is_cut(Site::Client(attempt.class), Site::Gateway) => true,
                 // Its reply is on the way.
                 None if attempt.stage != AttemptStage::Open => retries == Retries::Stuck && attempt.failure.is_some(),

@@ -4,6 +4,7 @@
 //! be worked on twice, as it is by a server that does not remember the ids of requests.
 
 use super::callers::{ClientId, DrawPurpose};
+use super::calls::CallProgress;
 use super::{Resilience, Timer, state};
 use crate::world::World;
 use crate::world::network::message::MessageBody;
@@ -63,14 +64,15 @@ pub(super) struct Attempt {
     /// The deadline that the server knows of.
     pub deadline: Time,
     timeout: TimerId,
+    patience: TimerId,
     pub expiry_timer: TimerId,
     pub awaited: bool,
     pub stage: AttemptStage,
     /// What the reply says.
     pub failure: Option<Failure>,
-    /// The work on it, with that on its successful call.
+    /// The work on it, with that on its successful calls.
     pub work_done: Duration,
-    pub child: Option<RequestId>,
+    pub calls: CallProgress,
     pub cause: Option<Seq>,
 }
 
@@ -219,6 +221,9 @@ impl World {
         load.retrying += u32::from(number > 1);
         let timeout =
             state.group(who).spec.timeout.or(client.timeout).map_or(Time::NEVER, |timeout| self.now + timeout);
+        let patience = state.group(who).spec.patience.as_ref();
+        let patience =
+            patience.map_or(Time::NEVER, |it| self.now + it.sample(&mut DrawPurpose::Patience.of(key, number)));
         let attempt = Attempt {
             request: id,
             client: who,
@@ -228,12 +233,13 @@ impl World {
             sent: self.now,
             deadline: if client.propagate { deadline.min(timeout) } else { Time::NEVER },
             timeout: self.set_timer_at(timeout, Timer::Timeout(task)),
+            patience: self.set_timer_at(patience, Timer::Patience(task)),
             expiry_timer: TimerId::NONE,
             awaited: true,
             stage: AttemptStage::Open,
             failure: None,
             work_done: Duration::ZERO,
-            child: None,
+            calls: CallProgress::default(),
             cause,
         };
         state!(self).attempts.insert(task, attempt);
@@ -246,6 +252,7 @@ impl World {
         attempt.awaited = false;
         let attempt = *attempt;
         self.event_queue.cancel(attempt.timeout);
+        self.event_queue.cancel(attempt.patience);
         if let Some(request) = state.requests.get_mut(&attempt.request) {
             request.live_attempts.retain(|other| *other != task);
         }
@@ -276,7 +283,17 @@ impl World {
     }
 
     pub(super) fn on_timeout(&mut self, task: TaskId, sink: &mut AnySink<'_>) {
-        let Some(attempt) = self.abandon(task, true, sink) else { return };
+        self.time_out(task, true, sink);
+    }
+
+    pub(super) fn on_patience_end(&mut self, task: TaskId, sink: &mut AnySink<'_>) {
+        if self.tasks.get(task).is_some_and(|task| task.first_run.is_none() && task.ended_at.is_none()) {
+            self.time_out(task, false, sink);
+        }
+    }
+
+    fn time_out(&mut self, task: TaskId, late: bool, sink: &mut AnySink<'_>) {
+        let Some(attempt) = self.abandon(task, late, sink) else { return };
         self.on_attempt_failed(attempt.request, Some(task), Failure::Timeout, attempt.cause, sink);
         self.wake_held_requests(attempt.client, sink);
     }
@@ -389,7 +406,12 @@ impl World {
         state.tally.outages.stalled -= u64::from(request.is_stalled);
         match order.parent {
             Some(parent) => self.on_call_ended(parent, outcome.ok(), cause, sink),
-            None => state.tally.record_end(self.now, latency, outcome, cause),
+            None => {
+                state.tally.record_end(self.now, latency, outcome, cause);
+                if request.began >= self.setup.warm_up_end {
+                    state.tally.record_latency(outcome.is_ok().then_some(latency));
+                }
+            }
         }
         if order.is_closed_loop {
             self.start_think_time(order.client, self.now);

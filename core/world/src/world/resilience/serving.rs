@@ -156,7 +156,8 @@ impl World {
                 }
             },
             MessageBody::Cancel { task } => {
-                if let Some(child) = state!(self).attempts.get(&task).and_then(|attempt| attempt.child) {
+                let calls = state!(self).attempts.get(&task).map(|attempt| attempt.calls).unwrap_or_default();
+                for child in calls.requests() {
                     self.set_timer_at(self.now, Timer::GiveUp(child, Failure::Cancelled));
                 }
                 let cause = self.drop_task(Site::Gateway, task, (Failure::Cancelled, None), cause, sink);
@@ -298,7 +299,7 @@ impl World {
         };
         let (state, head) = (state!(self), Head { now: self.now, queue, sojourn: self.now.since(since), behind });
         let spec = Arc::clone(&state.group(attempt.client).spec);
-        let mut failure = attempt.failure;
+        let Attempt { mut failure, mut calls, .. } = *attempt;
         // A task that resumes has been through this.
         if item.done.is_zero() {
             if let Some(place) = state.admission_rules[spec.depth]
@@ -308,7 +309,7 @@ impl World {
                 return Err((Failure::Shed, Some(place)));
             }
             let errors = &state.errors;
-            let common = if spec.next_layer.is_none() { errors.rate } else { 0.0 };
+            let common = if spec.calls.is_empty() { errors.rate } else { 0.0 };
             let rate = errors.nodes.get(&*self.workers[node.index()].name).copied().unwrap_or(common);
             let fails = attempt.rng_for(DrawPurpose::Error).unit() < rate
                 || errors.overload.is_some_and(|most| behind >= most as usize);
@@ -316,6 +317,7 @@ impl World {
                 return Err((Failure::Error, None));
             }
             failure = fails.then_some(Failure::Error);
+            calls.restart();
         }
         if DrawPurpose::Poison.of(attempt.key, 0).unit() < spec.poison {
             // Half way through: a crash at once could repeat without the clock moving.
@@ -324,7 +326,10 @@ impl World {
         }
         self.event_queue.cancel(attempt.expiry_timer);
         let expiry = self.set_timer_at(attempt.deadline, Timer::Expire(node, item.task));
-        state!(self).attempts.entry(item.task).and_modify(|it| (it.failure, it.expiry_timer) = (failure, expiry));
+        state!(self)
+            .attempts
+            .entry(item.task)
+            .and_modify(|it| (it.failure, it.calls, it.expiry_timer) = (failure, calls, expiry));
         Ok(())
     }
 
@@ -352,7 +357,7 @@ impl World {
         if let Some(attempt) = state.attempts.get_mut(&task).filter(|attempt| attempt.stage == AttemptStage::Open) {
             (failure, awaited) = (refusal.or(attempt.failure), attempt.awaited);
             (attempt.stage, attempt.failure) = (AttemptStage::Recorded, failure);
-            attempt.work_done = worked;
+            attempt.work_done += worked;
             self.event_queue.cancel(attempt.expiry_timer);
             if worker.is_some() && state.client_groups[usize::from(attempt.client.source)].spec.depth == 0 {
                 state.tally.count(self.now, TrendLine::Served);
@@ -388,15 +393,7 @@ impl World {
         let Some(attempt) = state.attempts.get_mut(&task) else { return false };
         if attempt.stage == AttemptStage::Recorded {
             (attempt.stage, attempt.cause) = (AttemptStage::Replied, cause);
-            let client = Site::Client(attempt.class);
-            match state.client_groups[usize::from(attempt.client.source)]
-                .spec
-                .next_layer
-                .filter(|_| attempt.failure.is_none())
-            {
-                Some(_) => drop(self.set_timer_at(self.now, Timer::CallNextLayer(task))),
-                None => self.send(Site::Gateway, client, MessageBody::Reply { task }, cause, sink),
-            }
+            self.continue_attempt(task, cause, sink);
         }
         true
     }
@@ -408,20 +405,5 @@ impl World {
         for task in open {
             self.pass_reply(task, cause, sink);
         }
-    }
-
-    /// The call of an attempt was answered after so much work, or has failed.
-    pub(super) fn on_call_ended(
-        &mut self,
-        task: TaskId,
-        work: Option<Duration>,
-        cause: Option<Seq>,
-        sink: &mut AnySink<'_>,
-    ) {
-        let Some(attempt) = state!(self).attempts.get_mut(&task) else { return };
-        attempt.work_done += work.unwrap_or_default();
-        attempt.failure = work.is_none().then_some(Failure::Downstream);
-        let client = Site::Client(attempt.class);
-        self.send(Site::Gateway, client, MessageBody::Reply { task }, cause, sink);
     }
 }

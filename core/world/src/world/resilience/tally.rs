@@ -4,8 +4,9 @@ use super::Resilience;
 use super::callers::{Caller, ClientGroup, ClientId};
 use super::outage::Outages;
 use super::requests::RequestSpec;
-use crate::stats::{ClassStats, Sample, TrendBuilder};
+use crate::stats::{ClassStats, TrendBuilder};
 use crate::view::{ClientFigures, ClientView, FailureCount, LayerFigures, SHOWN};
+use crate::world::World;
 use switchyard_base::clock::{Duration, SECOND, Time};
 use switchyard_base::failure::Failure;
 use switchyard_base::ids::Seq;
@@ -34,7 +35,9 @@ pub(super) struct ClientTally {
     pub counters: Counters,
     pub wasted: Duration,
     useful: Duration,
+    /// Of the requests that began after the warm-up: the answered ones, and the number of the failed ones.
     latencies: ClassStats,
+    unanswered: u64,
     failures: [FailureCount; Failure::ALL.len()],
     trend: TrendBuilder,
     pub outages: Outages,
@@ -47,6 +50,7 @@ impl Default for ClientTally {
             wasted: Duration::ZERO,
             useful: Duration::ZERO,
             latencies: ClassStats::default(),
+            unanswered: 0,
             failures: Failure::ALL.map(|(reason, _)| FailureCount { reason, requests: 0, last: None }),
             trend: TrendBuilder::new(4, Duration::from_millis(500), |a, b| a + b),
             outages: Outages::default(),
@@ -67,7 +71,6 @@ impl ClientTally {
                 self.outages.answered += 1;
                 self.counters.latency += latency;
                 self.useful += work;
-                self.latencies.record(Sample::new(work, Duration::ZERO, Duration::ZERO, latency), 1, None);
                 self.count(now, TrendLine::Answered);
             }
             Err(reason) => {
@@ -77,6 +80,30 @@ impl ClientTally {
                 (count.requests, count.last) = (count.requests + 1, told);
             }
         }
+    }
+
+    /// `None` for a request that has failed.
+    pub fn record_latency(&mut self, latency: Option<Duration>) {
+        match latency {
+            Some(latency) => self.latencies.record_latency(latency),
+            None => self.unanswered += 1,
+        }
+    }
+}
+
+impl World {
+    /// A statistic of the latency of answered requests.
+    pub(in crate::world) fn answered_latency(&self, statistic: &str) -> Option<f64> {
+        self.resilience.as_ref()?.tally.latencies.latency(statistic, 0)
+    }
+
+    /// The same of all requests: a failed one took for ever, and an open one as long as it has waited so far.
+    pub(in crate::world) fn request_latency(&self, statistic: &str) -> Option<f64> {
+        let state = self.resilience.as_ref()?;
+        let mut latencies = state.tally.latencies.clone();
+        let open = state.requests.values().filter(|it| it.spec.parent.is_none() && it.began >= self.setup.warm_up_end);
+        open.for_each(|request| latencies.record_latency(self.now.since(request.began)));
+        latencies.latency(statistic, state.tally.unanswered)
     }
 }
 

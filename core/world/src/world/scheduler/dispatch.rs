@@ -387,7 +387,7 @@ impl World {
         let mut route = self.route_for(control, &item);
         let dispatcher = &mut self.control_nodes[control.index()].dispatcher;
         let any = match &route {
-            Some(route) => route.candidates.iter().any(|candidate| candidate.eligible),
+            Some(route) => route.eligible_nodes().next().is_some(),
             None => dispatcher.mark_eligible(&item.demand),
         };
         if !any {
@@ -401,6 +401,7 @@ impl World {
             return;
         }
         self.assign(control, &item, route.as_deref_mut(), cause, sink);
+        self.keep_route(route);
     }
 
     /// Lets the balancer choose among the eligible nodes, reserves the place, and has the choice recorded.

@@ -5,6 +5,7 @@
 //! candidates, since one turn for all would starve some.
 
 use crate::world::World;
+use crate::world::scheduler::dispatch::Dispatcher;
 use crate::world::scheduler::nodes::Eligibility;
 use std::collections::BTreeMap;
 use switchyard_base::clock::Duration;
@@ -29,6 +30,7 @@ pub(in crate::world) struct CandidateSet {
 }
 
 /// The candidates for one task.
+#[derive(Clone)]
 pub(in crate::world) struct Route {
     /// The number of their set; 0 for all nodes.
     pub candidate_set: usize,
@@ -37,6 +39,25 @@ pub(in crate::world) struct Route {
     pub hosts: Vec<Host>,
     /// True when a candidate would be eligible with a shorter queue.
     pub is_open: bool,
+    /// The candidates that were filled in from the dispatcher's nodes; empty for all. The others count as removed.
+    tier: Vec<NodeId>,
+}
+
+impl Route {
+    fn new((candidates, hosts): (Vec<NodeState>, Vec<Host>)) -> Box<Self> {
+        Box::new(Self { candidate_set: 0, candidates, hosts, is_open: false, tier: Vec::new() })
+    }
+
+    /// The nodes of the eligible candidates.
+    pub fn eligible_nodes(&self) -> impl Iterator<Item = NodeId> {
+        let eligible = members(&self.tier, self.candidates.len()).filter(|index| self.candidates[*index].eligible);
+        eligible.map(|index| self.hosts[index].0)
+    }
+}
+
+/// The indexes of a tier in a table of so many candidates; all of them for an empty one.
+fn members(tier: &[NodeId], count: usize) -> impl Iterator<Item = usize> {
+    tier.iter().map(|node| node.index()).chain(0..if tier.is_empty() { count } else { 0 })
 }
 
 /// One balancer for each set of candidates.
@@ -150,6 +171,7 @@ impl World {
 
     #[inline(never)]
     fn find_route(&mut self, control: ReplicaId, item: &Item, fits_all: bool) -> Option<Box<Route>> {
+        let spare = self.spare_route.take();
         let dispatcher = &self.control_nodes[control.index()].dispatcher;
         let (endpoints, tier) = (self.endpoints_for(item.task), self.own_workers(item.task));
         let holders = self.readable_replicas(control, item.task);
@@ -158,13 +180,15 @@ impl World {
         if is_plain && (fits_all || !dispatcher.nodes.iter().any(|node| node.up && node.capacity.fits(&item.demand))) {
             return None;
         }
-        let (mut candidates, hosts) = match endpoints {
-            Some(endpoints) => self.replica_candidates(control, endpoints),
-            None => self.node_candidates(control),
+        let mut route = match endpoints {
+            Some(endpoints) => Route::new(self.replica_candidates(control, endpoints)),
+            None => self.node_route(control, tier, spare),
         };
         let rule = dispatcher.eligibility(&item.demand);
         let (mut suitable, mut is_narrowed, mut is_open) = (Vec::new(), false, false);
-        for (candidate, (node, _)) in candidates.iter_mut().zip(&hosts) {
+        let Route { candidates, hosts, tier: filled, .. } = &mut *route;
+        for index in members(filled, candidates.len()) {
+            let (candidate, (node, _)) = (&mut candidates[index], &hosts[index]);
             if !tier.is_empty() && tier.binary_search(node).is_err() {
                 (candidate.removed, candidate.up) = (true, false);
             }
@@ -178,20 +202,42 @@ impl World {
             suitable.clear();
         }
         let tier = if tier.len() < self.workers.len() { tier.to_vec() } else { Vec::new() };
-        let candidate_set =
+        route.candidate_set =
             self.intern_candidate_set(CandidateSet { service: endpoints.map(|it| it.service), tier, suitable });
-        Some(Box::new(Route { candidate_set, candidates, hosts, is_open }))
+        route.is_open = is_open;
+        Some(route)
     }
 
-    /// The nodes without the requests at their replicas, which wait in other queues.
-    fn node_candidates(&self, control: ReplicaId) -> (Vec<NodeState>, Vec<Host>) {
-        let dispatcher = &self.control_nodes[control.index()].dispatcher;
-        let mut nodes = dispatcher.nodes.to_vec();
-        for ((node, _), (count, work)) in &dispatcher.routed.loads {
-            let node = &mut nodes[node.index()];
+    /// The nodes of a tier, or all, without the requests at their replicas, which wait in other queues.
+    ///
+    /// Balancers know nodes by their ids, so the table has every node. The last tier's table is used again, so that a task does not
+    /// pay for copying the nodes of all other tiers.
+    fn node_route(&self, control: ReplicaId, tier: &[NodeId], spare: Option<Box<Route>>) -> Box<Route> {
+        let Dispatcher { nodes, routed, .. } = &self.control_nodes[control.index()].dispatcher;
+        let fresh = || Route::new((nodes.to_vec(), nodes.iter().map(|node| (node.id, None)).collect()));
+        let mut route = spare.filter(|it| !tier.is_empty() && it.candidates.len() == nodes.len()).unwrap_or_else(fresh);
+        if !tier.is_empty() {
+            let Route { candidates, tier: filled, .. } = &mut *route;
+            for index in members(filled, candidates.len()) {
+                let absent = &mut candidates[index];
+                (absent.removed, absent.up, absent.eligible) = (true, false, false);
+            }
+            tier.clone_into(filled);
+            filled.iter().for_each(|node| candidates[node.index()].clone_from(&nodes[node.index()]));
+        }
+        for ((node, _), (count, work)) in &routed.loads {
+            let node = &mut route.candidates[node.index()];
             (node.active, node.backlog) = (node.active.saturating_sub(*count), node.backlog.saturating_sub(*work));
         }
-        (nodes, dispatcher.nodes.iter().map(|node| (node.id, None)).collect())
+        route
+    }
+
+    /// Keeps the table of a tier for the next task.
+    #[inline]
+    pub(in crate::world) fn keep_route(&mut self, route: Option<Box<Route>>) {
+        if route.as_ref().is_some_and(|route| !route.tier.is_empty()) {
+            self.spare_route = route;
+        }
     }
 
     fn intern_candidate_set(&mut self, set: CandidateSet) -> usize {
@@ -223,7 +269,7 @@ impl World {
             task.container = container;
         }
         dispatcher.nodes.iter_mut().for_each(|node| node.eligible = false);
-        for (_, (node, _)) in route.candidates.iter().zip(&route.hosts).filter(|(candidate, _)| candidate.eligible) {
+        for node in route.eligible_nodes() {
             dispatcher.nodes[node.index()].eligible = true;
         }
         if container.is_some() {

@@ -91,19 +91,36 @@ impl Facts for World {
             "tally.completed" => Some(self.counts.completed as f64),
             "tally.arrived" => Some(self.counts.arrived as f64),
             "tally.rejected" => Some(self.counts.rejected as f64),
-            // The released views have no field for these 2.
+            // The released views have no field for these.
             "tally.interrupted" => Some((self.counts.preempted + self.counts.slices_ended) as f64),
             _ if let Some(service) =
                 name.strip_prefix("autoscalers.").and_then(|it| it.strip_suffix(".mean_replicas")) =>
             {
                 self.mean_replicas(service)
             }
+            _ if let Some(value) = self.statistic(name) => value,
             name => figure(&self.view(), name),
         }
     }
 }
 
 impl World {
+    /// The value of a statistic that views lack; `None` for any other metric.
+    fn statistic(&self, name: &str) -> Option<Option<f64>> {
+        let (group, statistic) = name.rsplit_once('.')?;
+        Some(match group.rsplit_once('.')? {
+            ("requests", "latency") => self.request_latency(statistic),
+            ("probe", "latency") => {
+                self.replicated_plane.as_ref().and_then(|plane| plane.probe.as_ref()?.latencies.latency(statistic, 0))
+            }
+            _ if statistic != "p999" => return None,
+            ("clients", "latency") => self.answered_latency(statistic),
+            ("all", field) => self.all_stats().statistic(field, statistic, 0),
+            (class, field) => self.class_stats[self.class_by_name(class.strip_prefix("classes.")?)?.index()]
+                .statistic(field, statistic, 0),
+        })
+    }
+
     fn worker_named(&self, name: &str) -> Option<(u16, &Worker)> {
         (0..).zip(&self.workers).find(|(_, worker)| *worker.name == *name)
     }

@@ -74,23 +74,20 @@ impl World {
 
     /// Figures so far.
     pub fn metrics(&self) -> Metrics {
-        let mut all = ClassStats::default();
-        for class in &self.class_stats {
-            all.merge(class);
-        }
+        let all = self.all_stats();
         let overdue = self.overdue();
-        let [mean_waiting, mean_running] = self.flow.means(self.now);
+        let [mean_waiting, mean_running, mean_blocked] = self.mean_counts();
         let service = |worker: &Worker| worker.utilisation(self.now);
         let in_service = || self.workers.iter().filter(|worker| !worker.removed);
         let Meters { used, owned } = self.meters(self.now);
-        let seconds = self.now.as_secs_f64();
+        let seconds = self.now.since(self.setup.warm_up_end).as_secs_f64();
         let all = all.summary_with(overdue.iter().map(|(_, lateness)| *lateness));
         let costs = || self.workers.iter().map(|worker| (worker.cost(self.now), service(worker)));
         Metrics {
             makespan: self.last_completion.since(self.first_arrival.unwrap_or_default()).as_secs_f64(),
             throughput: if seconds > 0.0 { all.tasks as f64 / seconds } else { 0.0 },
             utilisation: if owned > 0 { used as f64 / owned as f64 } else { 0.0 },
-            mean_in_system: mean_waiting + mean_running + self.flow.mean_blocked(self.now),
+            mean_in_system: mean_waiting + mean_running + mean_blocked,
             mean_waiting,
             prediction_error: self.prediction_error.mean(),
             balance: jain(in_service().map(service)),
@@ -112,6 +109,31 @@ impl World {
         }
     }
 
+    pub(super) fn all_stats(&self) -> ClassStats {
+        let mut all = ClassStats::default();
+        self.class_stats.iter().for_each(|class| all.merge(class));
+        all
+    }
+
+    /// The mean numbers of tasks that wait, run and do I/O, since the end of the warm-up.
+    fn mean_counts(&self) -> [f64; 3] {
+        let (from, length) = (self.setup.warm_up_end, self.now.since(self.setup.warm_up_end));
+        match (from, length) {
+            (Time::ZERO, _) => self.flow.all_means(self.now),
+            (_, Duration::ZERO) => [0.0; 3],
+            _ => {
+                let (before, all) =
+                    (self.warm_up_times.unwrap_or_else(|| self.task_times(from)), self.task_times(self.now));
+                [0, 1, 2].map(|index| (all[index] - before[index]).max(0.0) / length.0 as f64)
+            }
+        }
+    }
+
+    /// The microseconds that tasks have waited, run and done I/O in all until `at`, when nothing changes before.
+    fn task_times(&self, at: Time) -> [f64; 3] {
+        self.flow.all_means(at).map(|mean| mean * at.0 as f64)
+    }
+
     fn series(&self) -> Series {
         Series {
             busy: self.usage.shares(self.now, |at| self.meters(at)),
@@ -127,6 +149,11 @@ impl World {
         usage.close(now, |at| self.meters(at));
         self.next_meter_reading = usage.end().min(self.close_seconds(now));
         self.usage = usage;
+        match self.setup.warm_up_end {
+            end if now < end => self.next_meter_reading = self.next_meter_reading.min(end),
+            end if self.warm_up_times.is_none() => self.warm_up_times = Some(self.task_times(end)),
+            _ => {}
+        }
     }
 
     /// What the workers' processors have done until `at`, when nothing changes before.

@@ -153,7 +153,7 @@ impl World {
 
     /// Sets the timer of a running task: to its end or its next I/O, or to the end of its slice if that comes first.
     #[cfg_attr(any(not(target_arch = "wasm32"), fast_wasm), inline(always))]
-    pub(super) fn arm_run_timer(&mut self, id: ServerId, place: usize) {
+    pub(in crate::world) fn arm_run_timer(&mut self, id: ServerId, place: usize) {
         let server = &self.workers[id];
         let running = &server.running[place];
         if server.processor_share.is_some() && running.is_sharing() {
@@ -190,7 +190,11 @@ impl World {
         }
         match server.remaining(running, now) {
             Duration::ZERO if self.has_outer_io(&running.item, Duration::ZERO) => self.block_on_io(id, place, sink),
-            Duration::ZERO => self.finish(id, place, sink),
+            Duration::ZERO => {
+                if !(self.resilience.is_some() && self.hold_for_calls(id, place, sink)) {
+                    self.finish(id, place, sink);
+                }
+            }
             left if left == running.io_at => self.block_on_io(id, place, sink),
             _ => self.on_slice_end(id, place, sink),
         }

@@ -22,7 +22,7 @@ use switchyard_base::clock::{Duration, Time};
 use switchyard_base::ids::{NodeId, RegionId, Seq, Speed, TaskId};
 use switchyard_base::pending::Rank;
 use switchyard_policies::queue::{EnqueueReason, Item, QueueDiscipline};
-use switchyard_scenario::{HOSTNAME, NodeSpec, REGION, Taint};
+use switchyard_scenario::{HOSTNAME, NodeGroup, NodeSpec, REGION, Taint};
 use switchyard_trace::trace::{AnySink, DecisionReason, EventKind, Rule, Site};
 
 #[derive(Clone)]
@@ -72,6 +72,7 @@ pub(in crate::world) struct Worker {
 #[derive(Debug)]
 pub(in crate::world) struct NodeAttributes {
     pub labels: BTreeMap<String, String>,
+    pub group: NodeGroup,
     pub taints: Vec<Taint>,
     /// The most containers at a time.
     pub containers_max: Option<u32>,
@@ -88,6 +89,7 @@ impl NodeAttributes {
         }
         Self {
             labels,
+            group: NodeGroup::of(spec),
             taints: spec.taints.clone(),
             containers_max: spec.containers,
             extended_resources: spec.extended.clone(),

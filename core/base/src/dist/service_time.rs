@@ -1,0 +1,220 @@
+//! Service times that the released [`super::Distribution`] has no variant for: normal ones, and measured ones.
+//!
+//! Between two percentiles the logarithm of the time is linear in the normal score, so two of them give a log-normal distribution.
+//! Straight lines between the times themselves would put the mean far too high.
+
+use super::{Fault, Sampler, Shape, Skewed, check_bounds, check_positive, fault, micros, normal};
+use crate::clock::Duration;
+use crate::hint::short;
+use crate::order::Sort as _;
+use crate::rng::Rng;
+use serde::{Deserialize, Serialize};
+use std::collections::BTreeMap;
+use std::sync::Arc;
+
+/// The most samples.
+const SAMPLES_MAX: usize = 1_000_000;
+/// Normal scores lie between minus this and this, but for 2 in a billion.
+const SCORE_MAX: f64 = 6.0;
+
+/// Further distributions of a source's service time.
+#[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
+#[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
+#[serde(rename_all = "snake_case", deny_unknown_fields)]
+#[non_exhaustive]
+pub enum ServiceTime {
+    /// Normal distribution; a draw below 0 is repeated.
+    Normal {
+        /// Mean duration, before draws are repeated.
+        mean: Duration,
+        /// Standard deviation.
+        deviation: Duration,
+    },
+    /// Measured times, of which each task draws one.
+    Samples(Vec<Duration>),
+    /// Measured percentiles, at least 2, such as `{p50: 20ms, p99.9: 1s}`. The distribution is log-normal between them
+    /// and beyond them; `min` and `max` cut it off.
+    Percentiles(BTreeMap<String, Duration>),
+}
+
+/// What a draw needs, in microseconds.
+#[derive(Debug)]
+pub(super) enum Prepared {
+    Normal { mean: f64, deviation: f64 },
+    Samples(Vec<Duration>),
+    Percentiles(Quantiles),
+}
+
+#[derive(Debug)]
+pub(super) struct Quantiles {
+    /// Normal scores and logarithms of times. Invariant: at least 2, in ascending order.
+    knots: Vec<[f64; 2]>,
+    min: f64,
+    max: f64,
+}
+
+impl ServiceTime {
+    /// The keys of the variants.
+    #[doc(hidden)]
+    pub const KINDS: &'static [&'static str] = &["normal", "samples", "percentiles"];
+
+    /// Its key in a scenario.
+    #[doc(hidden)]
+    pub fn kind(&self) -> &'static str {
+        match self {
+            Self::Normal { .. } => "normal",
+            Self::Samples(_) => "samples",
+            Self::Percentiles(_) => "percentiles",
+        }
+    }
+
+    /// Its sampler.
+    ///
+    /// # Errors
+    /// The first parameter that makes no sense, and what was expected.
+    pub fn sampler(&self) -> Result<Sampler, Fault> {
+        Ok(Sampler(Shape::Skewed(Skewed::Prepared(Arc::new(self.prepare()?)))))
+    }
+
+    /// The mean of its draws; 0 where it has no sampler.
+    pub fn mean(&self) -> Duration {
+        self.prepare().map_or(Duration::ZERO, |prepared| micros(prepared.mean()))
+    }
+
+    fn prepare(&self) -> Result<Prepared, Fault> {
+        Ok(match self {
+            &Self::Normal { mean, deviation } => {
+                check_positive("mean", mean).and(check_bounds("deviation", deviation))?;
+                Prepared::Normal { mean: mean.0 as f64, deviation: deviation.0 as f64 }
+            }
+            Self::Samples(times) => {
+                if !(1..=SAMPLES_MAX).contains(&times.len()) {
+                    fault("", format!("{} samples: expected 1 to {SAMPLES_MAX}", times.len()))?;
+                }
+                times.iter().try_for_each(|time| check_bounds("", *time))?;
+                Prepared::Samples(times.clone())
+            }
+            Self::Percentiles(times) => Prepared::Percentiles(Quantiles::new(times)?),
+        })
+    }
+}
+
+impl Prepared {
+    pub fn sample(&self, rng: &mut Rng) -> Duration {
+        match self {
+            Self::Normal { mean, deviation } => loop {
+                // The mean is above 0, so at least every second draw is.
+                if let time @ 0.0.. = mean + deviation * normal(rng) {
+                    break micros(time);
+                }
+            },
+            Self::Samples(times) => times[rng.below(times.len() as u64) as usize],
+            Self::Percentiles(quantiles) => micros(quantiles.at(normal(rng))),
+        }
+    }
+
+    fn mean(&self) -> f64 {
+        match self {
+            Self::Normal { mean, deviation } => mean + deviation * density(mean / deviation) / cdf(mean / deviation),
+            Self::Samples(times) => times.iter().map(|time| time.0 as f64).sum::<f64>() / times.len() as f64,
+            Self::Percentiles(quantiles) => {
+                const STEP: f64 = 0.01;
+                let scores =
+                    (0..(2.0 * SCORE_MAX / STEP) as u32).map(|index| (f64::from(index) + 0.5) * STEP - SCORE_MAX);
+                scores.map(|score| quantiles.at(score) * density(score) * STEP).sum()
+            }
+        }
+    }
+}
+
+impl Quantiles {
+    fn new(times: &BTreeMap<String, Duration>) -> Result<Self, Fault> {
+        let mut points = Vec::new();
+        for (key, time) in times {
+            let percent = key.strip_prefix('p').and_then(|number| number.parse().ok());
+            let score = match (key.as_str(), percent) {
+                ("min", _) => f64::NEG_INFINITY,
+                ("max", _) => f64::INFINITY,
+                (_, Some(percent @ 0.000_1..=99.999_9)) => score_at(percent / 100.0),
+                _ => {
+                    return Err((
+                        "",
+                        format!("{:?} is no percentile: expected one such as p50 or p99.9, min or max", short(key)),
+                    ));
+                }
+            };
+            check_bounds("", *time)?;
+            points.push([score, time.0 as f64]);
+        }
+        points.order_by(|a, b| a[0].total_cmp(&b[0]));
+        let inner = points.iter().filter(|[score, _]| score.is_finite());
+        let knots: Vec<_> = inner.map(|&[score, time]| [score, libm::log(time.max(1.0))]).collect();
+        if knots.len() < 2 || !points.is_sorted_by(|a, b| a[0] < b[0] && a[1] <= b[1]) {
+            return Err(("", "expected 2 percentiles or more, and none below an earlier one".to_owned()));
+        }
+        let bound = |key, otherwise| times.get(key).map_or(otherwise, |time: &Duration| time.0 as f64);
+        Ok(Self { knots, min: bound("min", 0.0), max: bound("max", f64::MAX) })
+    }
+
+    fn at(&self, score: f64) -> f64 {
+        let after = self.knots.partition_point(|knot| knot[0] < score).clamp(1, self.knots.len() - 1);
+        let ([low, from], [high, to]) = (self.knots[after - 1], self.knots[after]);
+        libm::exp(from + (to - from) * (score - low) / (high - low)).clamp(self.min, self.max)
+    }
+}
+
+/// Of the standard normal distribution.
+fn density(score: f64) -> f64 {
+    libm::exp(-score * score / 2.0) / std::f64::consts::TAU.sqrt()
+}
+
+fn cdf(score: f64) -> f64 {
+    libm::erfc(-score / std::f64::consts::SQRT_2) / 2.0
+}
+
+/// The inverse of [`cdf`], by bisection.
+fn score_at(probability: f64) -> f64 {
+    let halves = std::iter::successors(Some(SCORE_MAX / 2.0), |step| Some(step / 2.0)).take(40);
+    halves.fold(0.0, |score, step| if cdf(score) < probability { score + step } else { score - step })
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    /// The time with its draws in ascending order, in seconds.
+    fn draws(json: &str) -> (ServiceTime, Vec<f64>) {
+        let time: ServiceTime = serde_json::from_str(json).expect("a service time");
+        let (sampler, mut rng) = (time.sampler().expect("a sound one"), Rng::stream(1, "service"));
+        let mut draws: Vec<_> = (0..100_000).map(|_| sampler.sample(&mut rng).as_secs_f64()).collect();
+        draws.sort_by(f64::total_cmp);
+        (time, draws)
+    }
+
+    #[test]
+    fn draws_have_the_stated_percentiles_and_the_computed_mean() {
+        for (json, quantiles) in [
+            (r#"{"normal": {"mean": 10, "deviation": 2}}"#, [(0.5, 10.0), (0.841, 12.0)]),
+            (r#"{"normal": {"mean": 0.001, "deviation": 2}}"#, [(0.5, 1.349), (0.95, 3.92)]),
+            (r#"{"samples": [1, 1, 1, 5]}"#, [(0.74, 1.0), (0.76, 5.0)]),
+            (r#"{"percentiles": {"p50": 2, "p90": 3, "p99": 20}}"#, [(0.5, 2.0), (0.89, 2.95)]),
+            (r#"{"percentiles": {"min": 1.9, "p50": 2, "p95": 9, "max": 10}}"#, [(0.0, 1.9), (0.999, 10.0)]),
+        ] {
+            let (time, draws) = draws(json);
+            let mean = (draws.iter().sum::<f64>() / 1e5, time.mean().as_secs_f64());
+            let found = quantiles.map(|(share, expected): (f64, f64)| (draws[(share * 1e5) as usize], expected));
+            for (found, expected) in found.into_iter().chain([mean]) {
+                assert!((found / expected - 1.0).abs() < 0.03, "{json}: {found} is not {expected}");
+            }
+        }
+    }
+
+    #[test]
+    fn percentiles_that_are_no_distribution_are_refused() {
+        for times in
+            [r#"{"p50": 1}"#, r#"{"p50": 2, "p99": 1}"#, r#"{"p50": 1, "p50.0": 1}"#, r#"{"p5": 1, "p999": 2}"#]
+        {
+            assert!(ServiceTime::Percentiles(serde_json::from_str(times).unwrap()).sampler().is_err(), "{times}");
+        }
+    }
+}

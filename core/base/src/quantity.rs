@@ -1,0 +1,90 @@
+//! Numbers with the units that people type: `200ms`, `99.9%`, `200/h`.
+
+use crate::clock::{self, Duration};
+use crate::yaml::{Value, lenient_number};
+use serde::de::{self, Deserializer, Unexpected};
+use std::fmt;
+
+/// A rate per second: a number, or a number per unit of time such as `200/h`.
+pub fn parse_rate(text: &str) -> Option<f64> {
+    let Some((count, unit)) = text.split_once('/') else { return parse_number(text) };
+    Some(parse_number(count)? / clock::unit(unit.trim())?)
+}
+
+/// A rate, a share of 1 such as `99.9%`, or the seconds of a duration.
+pub fn parse_any(text: &str) -> Option<f64> {
+    let share = || parse_number(&format!("{}e-2", text.trim_end().strip_suffix('%')?.trim_end()));
+    parse_rate(text).or_else(share).or_else(|| Some(text.parse::<Duration>().ok()?.as_secs_f64()))
+}
+
+fn parse_number(text: &str) -> Option<f64> {
+    match lenient_number(text)? {
+        Value::Unsigned(number) => Some(number as f64),
+        Value::Negative(number) => Some(number as f64),
+        Value::Real(number) => Some(number).filter(|number| number.is_finite()),
+        _ => None,
+    }
+}
+
+/// Reads a field by [`parse_rate`].
+pub fn deserialize_rate<'de, D: Deserializer<'de>>(deserializer: D) -> Result<f64, D::Error> {
+    deserializer
+        .deserialize_any(Visitor { expected: "a number per second, or a rate such as 200/h", parse: parse_rate })
+}
+
+/// Reads a field by [`parse_any`].
+pub fn deserialize_any<'de, D: Deserializer<'de>>(deserializer: D) -> Result<f64, D::Error> {
+    deserializer
+        .deserialize_any(Visitor { expected: "a number, or one with a unit such as 200ms or 99%", parse: parse_any })
+}
+
+/// The schema of such a field, which is always written as a number.
+#[cfg(feature = "schema")]
+pub fn schema(generator: &mut schemars::SchemaGenerator) -> schemars::Schema {
+    match generator.contract().is_serialize() {
+        true => schemars::json_schema!({"type": "number"}),
+        false => schemars::json_schema!({"anyOf": [{"type": "number"}, {"type": "string", "pattern": "^-?[0-9.]"}]}),
+    }
+}
+
+struct Visitor {
+    expected: &'static str,
+    parse: fn(&str) -> Option<f64>,
+}
+
+impl de::Visitor<'_> for Visitor {
+    type Value = f64;
+
+    fn expecting(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        f.write_str(self.expected)
+    }
+
+    fn visit_f64<E>(self, number: f64) -> Result<f64, E> {
+        Ok(number)
+    }
+
+    fn visit_u64<E>(self, number: u64) -> Result<f64, E> {
+        Ok(number as f64)
+    }
+
+    fn visit_i64<E>(self, number: i64) -> Result<f64, E> {
+        Ok(number as f64)
+    }
+
+    fn visit_str<E: de::Error>(self, text: &str) -> Result<f64, E> {
+        (self.parse)(text).ok_or_else(|| E::invalid_type(Unexpected::Str(text), &self))
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn a_unit_scales_its_number() {
+        for (text, number) in [("200ms", 0.2), ("99.9 %", 0.999), ("1800/h", 0.5), ("10 /s", 10.0), ("-3", -3.0)] {
+            assert_eq!(parse_any(text), Some(number), "{text}");
+        }
+        assert_eq!(["200ms", "5%", "3/parsec", "/s", "1e999"].map(parse_rate), [None; 5]);
+    }
+}

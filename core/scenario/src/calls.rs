@@ -1,0 +1,181 @@
+//! Calls between tiers: how a source lists them, and the graph that they form.
+
+use crate::{Additions, Problem, Scenario, is_default, is_one, one};
+use serde::de::{self, value::MapAccessDeserializer};
+use serde::{Deserialize, Deserializer, Serialize, Serializer};
+use std::collections::BTreeMap;
+use std::fmt;
+
+/// The most layers of a chain.
+const LAYERS_MAX: usize = 32;
+/// The most calls that one request leads to, retries aside. Tiers that each call the next twice would lead to billions.
+const FAN_OUT_MAX: usize = 1_000;
+
+/// Call to another class, which may be written as its name alone.
+#[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
+#[cfg_attr(feature = "schema", derive(schemars::JsonSchema), schemars(rename = "Call"))]
+#[serde(deny_unknown_fields, remote = "Self")]
+#[non_exhaustive]
+pub struct Call {
+    /// Class that is called.
+    pub class: String,
+    /// Probability that a task makes the call, from 0 to 1, such as the miss rate of a cache. Default 1.
+    #[serde(
+        default = "one",
+        skip_serializing_if = "is_one",
+        deserialize_with = "switchyard_base::quantity::deserialize_any"
+    )]
+    #[cfg_attr(feature = "schema", schemars(schema_with = "switchyard_base::quantity::schema"))]
+    pub probability: f64,
+    /// Whether it begins together with its neighbours in the list that are parallel too. Default false.
+    #[serde(default, skip_serializing_if = "is_default")]
+    pub parallel: bool,
+}
+
+impl Call {
+    /// A call that every task makes, in its turn.
+    pub fn to(class: &str) -> Self {
+        Self { class: class.to_owned(), probability: 1.0, parallel: false }
+    }
+
+    /// A list of calls, cut into those that begin together.
+    pub(crate) fn stages(calls: &[Self]) -> impl Iterator<Item = &[Self]> {
+        calls.chunk_by(|a, b| a.parallel && b.parallel)
+    }
+}
+
+impl Serialize for Call {
+    fn serialize<S: Serializer>(&self, serializer: S) -> Result<S::Ok, S::Error> {
+        if *self == Self::to(&self.class) {
+            self.class.serialize(serializer)
+        } else {
+            Self::serialize(self, serializer)
+        }
+    }
+}
+
+impl<'de> Deserialize<'de> for Call {
+    fn deserialize<D: Deserializer<'de>>(deserializer: D) -> Result<Self, D::Error> {
+        deserializer.deserialize_any(CallVisitor)
+    }
+}
+
+struct CallVisitor;
+
+impl<'de> de::Visitor<'de> for CallVisitor {
+    type Value = Call;
+
+    fn expecting(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        f.write_str("a class, or a map with class")
+    }
+
+    fn visit_str<E>(self, class: &str) -> Result<Call, E> {
+        Ok(Call::to(class))
+    }
+
+    fn visit_map<M: de::MapAccess<'de>>(self, map: M) -> Result<Call, M::Error> {
+        Call::deserialize(MapAccessDeserializer::new(map))
+    }
+}
+
+impl Additions {
+    /// The calls of the source at `index` of `scenario`, in either spelling.
+    #[doc(hidden)]
+    pub fn calls(&self, scenario: &Scenario, index: usize) -> Vec<Call> {
+        let listed = self.workload.get(index).map(|own| own.calls.clone()).filter(|calls| !calls.is_empty());
+        listed.unwrap_or_else(|| scenario.workload[index].calls.as_deref().map(Call::to).into_iter().collect())
+    }
+}
+
+/// Calls that begin together: the index of each called source, and the probability.
+#[doc(hidden)]
+pub type CallStage = Vec<(usize, f64)>;
+
+/// Which sources call which. Invariant: it has no cycle.
+#[derive(Clone, Debug, Default)]
+#[doc(hidden)]
+pub struct CallGraph {
+    /// By source.
+    pub stages: Vec<Vec<CallStage>>,
+    /// By source: the longest chain of calls that leads to it.
+    pub depths: Vec<usize>,
+    /// The sources, each after all that call it.
+    pub order: Vec<usize>,
+}
+
+impl CallGraph {
+    pub fn new(scenario: &Scenario, additions: &Additions) -> Result<Self, Problem> {
+        // A call goes to the first source of its class.
+        let sources: BTreeMap<_, _> =
+            scenario.workload.iter().enumerate().rev().map(|(index, source)| (source.class.as_str(), index)).collect();
+        let resolve = |call: &Call| match sources.get(call.class.as_str()) {
+            None => Err(format!("there is no class {:?}", call.class)),
+            Some(&index) if scenario.workload[index].service.is_none() => {
+                Err("a class that is called needs a service".to_owned())
+            }
+            Some(&index) => Ok((index, call.probability)),
+        };
+        let mut graph = Self { depths: vec![0; scenario.workload.len()], ..Self::default() };
+        for index in 0..scenario.workload.len() {
+            let calls = additions.calls(scenario, index);
+            let stages = Call::stages(&calls).map(|stage| stage.iter().map(resolve).collect());
+            graph.stages.push(stages.collect::<Result<_, String>>().map_err(|message| problem(index, message))?);
+        }
+        graph.sort(scenario)?;
+        graph.check_size().map(|()| graph)
+    }
+
+    /// The sources that one calls, with their probabilities.
+    pub fn callees(&self, source: usize) -> impl Iterator<Item = (usize, f64)> {
+        self.stages[source].iter().flatten().copied()
+    }
+
+    /// Finds `order` and `depths` by Kahn's algorithm.
+    fn sort(&mut self, scenario: &Scenario) -> Result<(), Problem> {
+        let mut callers = vec![0_usize; self.stages.len()];
+        self.stages.iter().flatten().flatten().for_each(|(callee, _)| callers[*callee] += 1);
+        let mut ready: Vec<_> = (0..callers.len()).rev().filter(|source| callers[*source] == 0).collect();
+        while let Some(source) = ready.pop() {
+            self.order.push(source);
+            for &(callee, _) in self.stages[source].iter().flatten().rev() {
+                self.depths[callee] = self.depths[callee].max(self.depths[source] + 1);
+                callers[callee] -= 1;
+                ready.extend((callers[callee] == 0).then_some(callee));
+            }
+        }
+        let mut unsorted = (0..callers.len()).filter(|source| callers[*source] > 0);
+        let Some(first) = unsorted.clone().next() else { return Ok(()) };
+        // Each of these has a caller among them, so going back from caller to caller ends in a cycle.
+        let mut caller_of = vec![0; callers.len()];
+        unsorted.by_ref().for_each(|source| self.callees(source).for_each(|(callee, _)| caller_of[callee] = source));
+        let start = (0..callers.len()).fold(first, |source, _| caller_of[source]);
+        let back =
+            std::iter::successors(Some(caller_of[start]), |source| (*source != start).then(|| caller_of[*source]));
+        let mut classes: Vec<_> =
+            [start].into_iter().chain(back).map(|it| scenario.workload[it].class.as_str()).collect();
+        classes.reverse();
+        Err(problem(start, format!("the calls form a cycle: {}", classes.join(" → "))))
+    }
+
+    fn check_size(&self) -> Result<(), Problem> {
+        let mut fan_outs = vec![0; self.stages.len()];
+        for &source in self.order.iter().rev() {
+            fan_outs[source] = self.callees(source).map(|(callee, _)| 1 + fan_outs[callee]).sum();
+            if fan_outs[source] > FAN_OUT_MAX {
+                let count = fan_outs[source];
+                return Err(problem(
+                    source,
+                    format!("one request leads to up to {count} calls: expected at most {FAN_OUT_MAX}"),
+                ));
+            }
+            if self.depths[source] + 1 >= LAYERS_MAX && fan_outs[source] > 0 {
+                return Err(problem(source, format!("a chain has at most {LAYERS_MAX} layers")));
+            }
+        }
+        Ok(())
+    }
+}
+
+fn problem(source: usize, message: String) -> Problem {
+    Problem::new(format!("workload.{source}.calls"), message)
+}

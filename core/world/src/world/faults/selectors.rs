@@ -1,0 +1,87 @@
+//! Selectors in inputs: the input applies to each selected worker in the order in which they joined, and then to control nodes.
+
+use crate::world::World;
+use crate::world::control::node::Replica;
+use switchyard_scenario::{Input, Selector};
+
+impl World {
+    /// True when it names nodes by a selector.
+    pub(super) fn has_selector(&self, input: &Input) -> bool {
+        match input {
+            Input::Partition(groups) => groups.iter().flatten().any(|name| self.selector(name).is_some()),
+            _ => input.clone().selector_mut(&|name| self.selector(name).is_some()).is_some(),
+        }
+    }
+
+    /// The inputs that one with a selector stands for. The error tells of one that selects no node in service.
+    #[inline(never)]
+    pub(super) fn expand_selector(&self, input: &Input) -> Result<Vec<Input>, String> {
+        if let Input::Partition(groups) = input {
+            let mut named = vec![Vec::new(); groups.len()];
+            for (names, group) in named.iter_mut().zip(groups) {
+                for member in group {
+                    names.extend(self.names(member, input)?);
+                }
+            }
+            return Ok(vec![Input::Partition(named)]);
+        }
+        let mut template = input.clone();
+        let Some(text) = template.selector_mut(&|name| self.selector(name).is_some()).cloned() else {
+            return Ok(Vec::new());
+        };
+        let for_node = |name: String| {
+            let mut one = input.clone();
+            *one.selector_mut(&|other| other == text)? = name;
+            Some(one)
+        };
+        Ok(self.names(&text, input)?.into_iter().filter_map(for_node).collect())
+    }
+
+    /// It is taken if it is for one of its nodes: a zone can crash although one of its nodes is down already.
+    #[inline(never)]
+    pub(super) fn check_selected(&self, input: &Input) -> Result<(), String> {
+        let mut verdict = Ok(());
+        for one in self.expand_selector(input)? {
+            verdict = self.check_input(&one);
+            if verdict.is_ok() {
+                break;
+            }
+        }
+        verdict
+    }
+
+    /// The name of a worker is no selector, and neither is a word that selects nothing.
+    fn selector<'a>(&self, text: &'a str) -> Option<Selector<'a>> {
+        let selector = Selector::parse(text).filter(|_| self.node_by_name(text).is_err())?;
+        let is_known = matches!(selector, Selector::Label(..))
+            || self.workers.iter().any(|worker| selector.matches(&worker.attributes.group, &worker.attributes.labels))
+            || self.selected_controls(selector).next().is_some();
+        is_known.then_some(selector)
+    }
+
+    fn selected_controls(&self, selector: Selector) -> impl Iterator<Item = String> {
+        let replicas = self.control_nodes.iter().filter_map(|node| node.replica.as_deref());
+        let region = |replica: &Replica| {
+            Some(self.setup.regions[replica.region.index()].as_str()).filter(|name| !name.is_empty())
+        };
+        replicas
+            .filter(move |replica| selector.matches_control(region(replica)))
+            .map(|replica| replica.name.to_string())
+    }
+
+    /// The names that a text means in an input; a name means itself.
+    fn names(&self, text: &str, input: &Input) -> Result<Vec<String>, String> {
+        let Some(selector) = self.selector(text) else { return Ok(vec![text.to_owned()]) };
+        let workers = self
+            .workers
+            .iter()
+            .filter(|it| !it.removed && selector.matches(&it.attributes.group, &it.attributes.labels));
+        let controls = self.selected_controls(selector).filter(|_| input.strikes_any_node());
+        let names: Vec<_> = workers.map(|worker| worker.name.to_string()).chain(controls).collect();
+        match (names.is_empty(), selector) {
+            (false, _) => Ok(names),
+            (true, Selector::Label(..)) => Err(format!("no node has the label {text:?}")),
+            (true, Selector::Name(_)) => Err(format!("there is no node {text:?}")),
+        }
+    }
+}

@@ -1,0 +1,172 @@
+//! Calls: the requests that an attempt makes to other tiers once its own work is done.
+//!
+//! They come in stages. The calls of a stage begin together, and the next stage when all of them have ended; after a failure none
+//! does. Without `holds_worker` the task has left its worker by then, and the gateway keeps back the reply. With it the task stays on
+//! its processors with no work left and no timer, and each stage begins from there: so a worker that is down makes no more calls.
+
+use super::callers::DrawPurpose;
+use super::requests::{Attempt, AttemptStage, RequestSpec};
+use super::{Resilience, Timer, state};
+use crate::world::World;
+use crate::world::network::message::MessageBody;
+use crate::world::workers::server::{Running, Server, ServerId};
+use std::sync::Arc;
+use switchyard_base::clock::Duration;
+use switchyard_base::failure::Failure;
+use switchyard_base::ids::{NodeId, RequestId, Seq, TaskId};
+use switchyard_base::pending::TimerId;
+use switchyard_base::rng::Rng;
+use switchyard_trace::trace::{AnySink, Site};
+
+/// How far an attempt is with its calls.
+#[derive(Clone, Copy, Default)]
+pub(super) struct CallProgress {
+    /// How many stages have begun.
+    stages: u16,
+    /// The requests of the last stage have so many ids from `first` on.
+    count: u16,
+    first: u32,
+    /// Those of them that have not ended.
+    pending: u16,
+    has_failed: bool,
+    /// The worker on which the task waits for them.
+    holder: Option<NodeId>,
+}
+
+impl CallProgress {
+    /// The requests of the last stage, whether or not they have ended.
+    pub fn requests(self) -> impl Iterator<Item = RequestId> {
+        (self.first..self.first + u32::from(self.count)).map(RequestId)
+    }
+
+    /// The task begins anew, and so do its calls unless some are under way.
+    pub fn restart(&mut self) {
+        if self.pending == 0 {
+            *self = Self::default();
+        }
+    }
+}
+
+impl Resilience {
+    fn has_next_stage(&self, attempt: &Attempt) -> bool {
+        let stages = &self.client_groups[usize::from(attempt.client.source)].spec.calls;
+        attempt.failure.is_none() && usize::from(attempt.calls.stages) < stages.len()
+    }
+}
+
+impl Running {
+    /// True for a task that keeps its processors while it waits for its calls.
+    fn awaits_calls(&self) -> bool {
+        self.timer == TimerId::NONE && self.item.left.get().is_zero()
+    }
+}
+
+impl Server {
+    /// True when one of its tasks does.
+    pub(in crate::world) fn awaits_calls(&self) -> bool {
+        self.running.iter().any(Running::awaits_calls)
+    }
+}
+
+impl World {
+    /// A running task has done its work; true when it stays on its processors for its calls.
+    #[inline(never)]
+    pub(in crate::world) fn hold_for_calls(&mut self, id: ServerId, index: usize, sink: &mut AnySink<'_>) -> bool {
+        let (server, state) = (&self.workers[id], state!(self));
+        let Running { item, start_event, .. } = server.running[index];
+        let Some(&attempt) = state.attempts.get(&item.task) else { return false };
+        let holds = state.group(attempt.client).spec.holds_worker
+            && (attempt.calls.pending > 0 || state.has_next_stage(&attempt))
+            && server.processor_share.is_none()
+            // A copy on a worker that was declared dead leaves the calls to its successor.
+            && self.tasks.get(item.task).is_some_and(|task| task.attempt == item.attempt);
+        if !holds {
+            return false;
+        }
+        let item = server.current_item(&server.running[index], self.now);
+        self.wake_holder(item.task);
+        let running = &mut self.workers[id].running[index];
+        (running.item, running.since, running.timer) = (item, self.now, TimerId::NONE);
+        state!(self)
+            .attempts
+            .entry(item.task)
+            .and_modify(|it| (it.calls.holder, it.cause) = (Some(id.node), start_event));
+        if attempt.calls.pending == 0 {
+            self.begin_calls(item.task, sink);
+        }
+        true
+    }
+
+    /// Lets the task come to the end of its work once more, if it still waits on a worker.
+    fn wake_holder(&mut self, task: TaskId) {
+        let Some(node) = state!(self).attempts.get_mut(&task).and_then(|it| it.calls.holder.take()) else { return };
+        let find = |server: &Server| server.running.iter().position(|it| it.item.task == task && it.awaits_calls());
+        // A server that is frozen sets all of its timers when it resumes.
+        if let Some((id, index)) = self.find_in_servers(node, find).filter(|(id, _)| !self.workers[*id].is_held) {
+            self.arm_run_timer(id, index);
+        }
+    }
+
+    pub(super) fn begin_calls(&mut self, task: TaskId, sink: &mut AnySink<'_>) {
+        let state = state!(self);
+        let Some(&attempt) = state.attempts.get(&task) else { return };
+        let (spec, stage) = (Arc::clone(&state.group(attempt.client).spec), attempt.calls.stages);
+        let key = attempt.rng_for(DrawPurpose::Call).bits();
+        let draw = |(index, &(callee, probability)): (u64, &(usize, f64))| {
+            let mut rng = Rng::at(key, [stage.into(), index]);
+            let key = if (stage, index) == (0, 0) { key } else { rng.bits() };
+            (probability >= 1.0 || rng.unit() < probability).then_some((callee as u16, key))
+        };
+        let calls: Vec<_> = (0..).zip(&spec.calls[usize::from(stage)]).filter_map(draw).collect();
+        // A guard may refuse a call at once, so all are counted before the first begins.
+        let (count, first) = (calls.len() as u16, state.next_request);
+        let progress = CallProgress { stages: stage + 1, count, first, pending: count, ..attempt.calls };
+        state.attempts.entry(task).and_modify(|attempt| attempt.calls = progress);
+        for (callee, key) in calls {
+            let client = state!(self).next_client(callee);
+            let request = RequestSpec { parent: Some(task), ..self.draw_request_spec(client, key) };
+            self.begin_request(request, attempt.deadline, attempt.cause, sink);
+        }
+        if count == 0 {
+            self.continue_attempt(task, attempt.cause, sink);
+        }
+    }
+
+    /// A call of an attempt was answered after so much work, or has failed.
+    pub(super) fn on_call_ended(
+        &mut self,
+        task: TaskId,
+        work: Option<Duration>,
+        cause: Option<Seq>,
+        sink: &mut AnySink<'_>,
+    ) {
+        let Some(attempt) = state!(self).attempts.get_mut(&task) else { return };
+        attempt.work_done += work.unwrap_or_default();
+        attempt.calls.has_failed |= work.is_none();
+        attempt.calls.pending -= 1;
+        if attempt.calls.pending == 0 {
+            attempt.failure = attempt.failure.or(attempt.calls.has_failed.then_some(Failure::Downstream));
+            self.continue_attempt(task, cause, sink);
+        }
+    }
+
+    /// Unless calls are under way: wakes the task on its worker, or has the gateway begin the next stage or reply.
+    pub(super) fn continue_attempt(&mut self, task: TaskId, cause: Option<Seq>, sink: &mut AnySink<'_>) {
+        let state = state!(self);
+        let Some(&attempt) = state.attempts.get(&task).filter(|attempt| attempt.calls.pending == 0) else { return };
+        let has_next_stage = state.has_next_stage(&attempt);
+        if attempt.calls.holder.is_some() {
+            self.wake_holder(task);
+        }
+        match attempt.stage {
+            AttemptStage::Open | AttemptStage::Recorded => {}
+            AttemptStage::Replied if has_next_stage => {
+                state!(self).attempts.entry(task).and_modify(|attempt| attempt.cause = cause);
+                self.set_timer_at(self.now, Timer::CallNextLayer(task));
+            }
+            AttemptStage::Replied => {
+                self.send(Site::Gateway, Site::Client(attempt.class), MessageBody::Reply { task }, cause, sink);
+            }
+        }
+    }
+}
