@@ -1,5 +1,6 @@
 //! The page's root: owns the player and the person's choices, turns commands into changes, and changes into one frame.
 
+mod builder;
 mod builtin;
 mod change;
 mod breadcrumb;
@@ -32,7 +33,9 @@ use crate::dialogs::maker::ExerciseMaker;
 use crate::dialogs::menu::menu;
 use crate::dialogs::palette::Palette;
 use crate::dialogs::saved::SavedRunsDialog;
+use crate::dialogs::templates::templates;
 use crate::inspector::inspector;
+use crate::modes::builder::{FaultBars, builder, fault_menu};
 use crate::modes::cluster::{allows_shortcut, cluster};
 use crate::modes::compare::compare;
 use crate::modes::exercise;
@@ -59,6 +62,7 @@ use crate::state::knob::KnobComparison;
 use crate::state::tiles::Tiles;
 use crate::state::{Banner, Command, Dialog, Layout, Mode, Pane, Scene, Selected, Ui};
 use crate::widgets::animation_frame::AnimationFrame;
+use crate::widgets::dialog::Modal;
 use crate::widgets::field::field_link;
 use crate::widgets::notes;
 use crate::widgets::script::halt_notice;
@@ -106,6 +110,8 @@ pub enum Msg {
     AutosaveDue,
     /// The background worker told something.
     FromWorker(WorkerMessage),
+    /// The worker that searches for the builder told something.
+    FromSearch(WorkerMessage),
     /// The page around this one wants something: the number of the order, and what.
     HostCommand(f64, HostCommand),
 }
@@ -183,6 +189,8 @@ pub struct App {
     note_timer: Option<Timeout>,
     /// The worker that sweeps, while one does.
     sweep_worker: Option<BackgroundWorker>,
+    /// The worker that searches for the builder, while one does.
+    search_worker: Option<BackgroundWorker>,
     /// The name of the file that is being read. Whatever begins meanwhile goes before it.
     loading_file: Option<String>,
     announcer: Announcer,
@@ -240,6 +248,7 @@ impl Component for App {
             last_fragment: address::fragment(),
             note_timer: None,
             sweep_worker: None,
+            search_worker: None,
             loading_file: None,
             announcer: Announcer::default(),
             embedding,
@@ -312,6 +321,7 @@ impl Component for App {
             Msg::HashChanged if self.ui.embed.is_some() => return false,
             Msg::HashChanged => self.follow_address(cx),
             Msg::HostCommand(id, order) => self.execute_host_command(cx, id, order),
+            Msg::FromSearch(message) => self.on_search_message(message),
             Msg::FromWorker(message) => self.on_worker_message(message),
         }
         self.drawing_ms = browser::now_ms();
@@ -339,8 +349,11 @@ impl Component for App {
             // The view of a cluster lays its own.
             Dialog::None | Dialog::Cluster => html! {},
             Dialog::Help => help(&scene),
+            Dialog::Templates => templates(&scene),
             Dialog::Menu => menu(&scene),
-            Dialog::Editor => html! { <Editor ..scene.clone() /> },
+            Dialog::Editor => {
+                html! { <Modal scene={scene.clone()} title={Text::EditorTitle} name="editor"><Editor ..scene.clone() /></Modal> }
+            }
             Dialog::Branches => html! { <Branches ..scene.clone() /> },
             Dialog::Breakpoints => html! { <BreakpointsDialog ..scene.clone() /> },
             Dialog::Export => html! { <Export ..scene.clone() /> },
@@ -382,6 +395,7 @@ impl Component for App {
                     if embed.is_none() && self.ui.selected != Selected::System { { inspector(&scene) } }
                 </>
             },
+            Mode::Builder(state) => html! { <>{ builder(&scene, state) }</> },
             Mode::Protocols => html! {
                 <>
                     { protocols(&scene) }
@@ -398,6 +412,10 @@ impl Component for App {
                 </>
             },
         };
+        let faults = match mode {
+            Mode::Builder(state) => [html! { <FaultBars ..scene.clone() /> }, fault_menu(&scene, state)],
+            _ => Default::default(),
+        };
         html! {
             <div class="page" data-closer={dense.to_string()} data-embed={embed.map(|embed| embed.embed_attribute())} data-task={task.map(|_| "")} ~style={self.ui.layout.style()} data-pane={self.ui.pane.key()} data-wide={self.ui.has_wide_panel.then_some("")} data-playing={self.frame.playing.to_string()}
                 ondragover={on_drag(&scene, true)} ondragleave={on_drag(&scene, false)} ondrop={drop_file(&scene)}>
@@ -408,7 +426,7 @@ impl Component for App {
                     if embed.is_some() { { embedding::heading(&scene) } }
                     { shown }
                 </main>
-                if mode.shows_run() && embed.is_none_or(|embed| embed.controls) { { transport(&scene) } }
+                if mode.shows_run() && embed.is_none_or(|embed| embed.controls) { { transport(&scene, faults) } }
                 if embed.is_some() { { embedding::footer(&scene) } }
                 <p class="unseen" role="status" data-testid="aloud">{ &self.announcer.message }</p>
                 <Tooltip ..scene.clone() />
@@ -427,6 +445,7 @@ impl Component for App {
         if first {
             self.offer_closed_tab();
             self.post_events(true);
+            self.follow_run_in_builder();
             self.request_frame();
         }
         // The stage goes when a race comes, and is another one when it is back, or when another stands beside it.
@@ -435,7 +454,7 @@ impl Component for App {
         let stages = match Mode::of(&self.frame, &self.ui) {
             _ if presents && self.frame.protocol_frames.is_empty() => one,
             _ if presents => Stages::Protocols,
-            Mode::Cluster(_) | Mode::Jobs(_) | Mode::Race(_) => Stages::None,
+            Mode::Cluster(_) | Mode::Jobs(_) | Mode::Race(_) | Mode::Builder(_) => Stages::None,
             Mode::Compare(_) => Stages::Two,
             Mode::Protocols => Stages::Protocols,
             Mode::Script(_) | Mode::Run => one,
@@ -473,6 +492,7 @@ impl App {
         if Mode::of(&self.frame, &self.ui).shows_run() {
             self.knob_comparison.update(&self.frame, self.ui.knob.as_ref(), self.ui.lang);
         }
+        self.follow_run_in_builder();
         self.grade();
         self.post_events(false);
     }

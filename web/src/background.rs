@@ -169,7 +169,7 @@ pub async fn open(name: &str, bytes: &[u8], columns: Option<&ColumnMap>) -> Open
     let tell = Callback::from(move |news| match news {
         WorkerMessage::Written(text) => drop(resolve.call1(&JsValue::NULL, &text.into())),
         WorkerMessage::Failed(why) => drop(reject.call1(&JsValue::NULL, &why.into())),
-        WorkerMessage::Ready | WorkerMessage::Progress(..) | WorkerMessage::Done(_) => {}
+        WorkerMessage::Ready | WorkerMessage::Progress(..) | WorkerMessage::Found(..) | WorkerMessage::Done(_) => {}
     });
     let worker = BackgroundWorker::new(&tell)?;
     worker.request(&Request::Open(name.to_owned(), columns.cloned()), [Uint8Array::from(bytes).into()])?;

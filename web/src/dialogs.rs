@@ -4,6 +4,7 @@ pub mod embed;
 pub mod maker;
 pub mod saved;
 pub mod help;
+pub mod templates;
 pub mod menu;
 pub mod palette;
 pub mod editor;

@@ -20,7 +20,7 @@
 //! | [`panels`], [`inspector`] | the tabs under the stage; the details of what is selected |
 //! | [`dialogs`] | modal dialogs |
 //! | [`shell`] | top bar, headline, transport, tooltips, keyboard, files |
-//! | [`modes`] | race, comparison, protocols, jobs, cluster, exercise, script editor, presentation |
+//! | [`modes`] | race, comparison, protocols, jobs, cluster, exercise, script editor, builder, presentation |
 //! | [`app`] | the root component: what each command changes |
 
 // The library without `solve` and `lab`, under its usual paths.

@@ -7,4 +7,5 @@ pub mod jobs;
 pub mod cluster;
 pub mod exercise;
 pub mod script;
+pub mod builder;
 pub mod present;

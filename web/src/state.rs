@@ -13,6 +13,7 @@ pub mod database;
 pub mod draft;
 pub mod exercise;
 pub mod script;
+pub mod builder;
 pub mod present;
 pub mod saved;
 pub mod offer;

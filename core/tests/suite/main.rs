@@ -8,6 +8,7 @@
 #![allow(clippy::unwrap_used)]
 
 mod additions;
+mod capacity;
 mod check_cli;
 mod cli;
 mod cluster_cli;

@@ -1,11 +1,13 @@
 //! Laws: relations between numbers that hold whatever features are drawn together.
 //!
 //! `conservation` holds the metrics of a run against its events and its scenario. `equivalence` compares two ways to say the same.
+//! `tiers` has laws of both kinds for calls.
 
 mod conservation;
 mod draw;
 mod equivalence;
 mod record;
+mod tiers;
 
 use super::{Report, report};
 use draw::Draw;
@@ -31,7 +33,10 @@ fn run(seed: u64) -> Result<Vec<&'static str>, String> {
     let record = draw.run();
     let conserved = conservation::LAWS.iter().map(|(name, law)| (*name, law(&record)));
     let (mut applied, mut broken) = (Vec::new(), Vec::new());
-    for (name, verdict) in conserved.chain(equivalence::LAWS.iter().map(|(name, law)| (*name, law(&draw)))) {
+    let tiers = tiers::Tiers::new(seed);
+    let equivalent = equivalence::LAWS.iter().map(|(name, law)| (*name, law(&draw)));
+    for (name, verdict) in conserved.chain(equivalent).chain(tiers::LAWS.iter().map(|(name, law)| (*name, law(&tiers))))
+    {
         match verdict {
             Ok(applies) => applied.extend(applies.then_some(name)),
             Err(how) => broken.push(format!("[{name}] {how}")),
@@ -43,6 +48,7 @@ fn run(seed: u64) -> Result<Vec<&'static str>, String> {
 /// Runs these seeds on all cores. Every law has to apply to one of them.
 pub fn run_all(seeds: Range<u64>, done: impl Fn() + Sync) -> Report {
     let names = conservation::LAWS.iter().map(|law| law.0).chain(equivalence::LAWS.iter().map(|law| law.0));
+    let names = names.chain(tiers::LAWS.iter().map(|law| law.0));
     report(seeds, &names.collect::<Vec<_>>(), run, done)
 }
 

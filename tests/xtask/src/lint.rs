@@ -13,7 +13,8 @@ use crate::{
 
 const DENY_WARNINGS: [&str; 3] = ["--", "-D", "warnings"];
 /// The folders with Python: the example nodes, the preload of `switchyard test`, and the nodes of its tests.
-const PYTHON: [&str; 3] = ["static/manual/nodes/python", "core/src/cli/test/preload", "core/tests/nodes"];
+const PYTHON: [&str; 4] =
+    ["core/benches/real", "static/manual/nodes/python", "core/src/cli/test/preload", "core/tests/nodes"];
 /// The TypeScript projects, each with what it checks.
 const PROJECTS: [(&str, &str); 3] = [
     ("static/header", "the types of the site's scripts"),

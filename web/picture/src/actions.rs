@@ -84,6 +84,8 @@ verbs! {
     Race "race" RaceAction Page ["v"];
     Protocols "protocols" ProtocolsAction Page [];
     RaceTruth "race-truth" RaceTruth Page [];
+    New "new" BuildTitle Page [];
+    Build "build" BuildAction Page [];
     Jobs "jobs" JobsTitle Page ["y"];
     Write "write" ScriptTitle Page [];
     Cluster "cluster" ClusterTitle Page [];

@@ -18,6 +18,7 @@
 //! | [`parts`], [`chart`] | labels and cards that drawings share; the line chart and the Gantt chart |
 //! | [`layout`] | positions for the stage, ring, cards and space-time diagram |
 //! | [`subject`] | a picture for each subject of a scenario, with its caption and its knob |
+//! | [`builder`] | a scenario as tiers, with its edits, its load and the curve of a search |
 //! | [`still`] | figures as SVG |
 //! | [`panel`], [`views`], [`share`], [`embed`] | the table of panels; the parts of a figure; links; embedding |
 //! | [`worker`] | the messages between the page and its background worker |
@@ -48,6 +49,7 @@ pub mod parts;
 pub mod chart;
 pub mod layout;
 pub mod subject;
+pub mod builder;
 pub mod still;
 pub mod panel;
 pub mod views;

@@ -41,6 +41,7 @@ pub fn describe(command: &Command) -> String {
         Command::ToggleDialog(_) | Command::CloseDialog => "dialog",
         Command::Race(_) | Command::RaceExactPredictor | Command::ShowRaceTab(_) | Command::Lanes(_) => "race",
         Command::Sweep(_) => "sweep",
+        Command::Build(_) => "builder",
         Command::Jobs(_) => "jobs",
         Command::Columns(_) => "columns",
         Command::Script(_) => "script",

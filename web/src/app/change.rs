@@ -3,6 +3,7 @@
 use super::breadcrumb::describe;
 use super::builtin::identify_builtin;
 use super::{App, Msg, script};
+use crate::state::builder::BuildRequest;
 use crate::state::cluster::ClusterDump;
 use crate::state::exercise::ActiveExercise;
 use crate::state::jobs::{JobTable, JobsRequest};
@@ -111,6 +112,7 @@ fn apply_loaded_link(ui: &mut Ui, mut shared: LoadedLink) -> Player {
     let exercise =
         ActiveExercise::of_config(shared.player.session().borrow().config(), ui.exercise.as_deref()).map(Rc::new);
     let editor = EditorState::of(shared.player.session().borrow().scenario(), exercise.as_deref());
+    let editor = editor.filter(|_| shared.ui.builder.is_none());
     let Ui { lang, theme, layout, .. } = *ui;
     *ui = Ui { builtin_index, scaled_workers, lang, theme, layout, banner, exercise, editor, ..shared.ui };
     crash_box::remember_seed(shared.player.session().borrow().scenario().seed);
@@ -172,6 +174,7 @@ impl App {
             Command::LinkToPlayground(link) => _ = link.set_attribute("href", &self.playground_url()),
 
             Command::Cluster(dump) => self.change_cluster(cx, dump),
+            Command::Build(request) => self.change_builder(cx, request),
             Command::Jobs(request) => self.change_jobs(request),
             Command::Script(request) => self.change_script(request),
             Command::Present(request) => self.change_present(cx, request),
@@ -285,6 +288,7 @@ impl App {
             () if self.frame.compared.is_some() => self.player.compare_branch(None),
             () if self.ui.race.is_some() => self.open_race(false),
             () if self.ui.jobs.is_some() => self.change_jobs(JobsRequest::Close),
+            () if self.ui.builder.is_some() => self.change_builder(cx, BuildRequest::CloseSheet),
             () => {
                 let ui = self.ui_mut();
                 select(ui, Selected::System);
@@ -347,7 +351,8 @@ impl App {
             .map(Rc::new);
         let writing = EditorState::of(self.player.session().borrow().scenario(), task.as_deref());
         let ui = self.ui_mut();
-        (ui.exercise, ui.editor) = (task, writing);
+        ui.builder.take_if(|_| task.is_some());
+        (ui.exercise, ui.editor) = (task, writing.filter(|_| ui.builder.is_none()));
         ui.tab = tab;
         ui.forget_selection();
         ui.prefers_picture = None;

@@ -74,8 +74,8 @@ impl App {
     /// Computes ahead for a part of a frame; true when the end has just become known.
     fn compute_ahead(&mut self) -> bool {
         let began = browser::now_ms();
-        // A paused run draws nothing meanwhile, and a turned knob waits for its result.
-        let is_awaited = !self.player.playing() || self.ui.knob.is_some();
+        // A paused run draws nothing meanwhile, and a turned knob and the builder wait for the result.
+        let is_awaited = !self.player.playing() || self.ui.knob.is_some() || self.ui.builder.is_some();
         let budget_ms = if is_awaited { COMPUTE_AHEAD_MS } else { SIMULATING_MS };
         self.player.work_ahead(|| browser::now_ms() - began > budget_ms)
     }

@@ -3,7 +3,6 @@
 
 use crate::state::draft::Draft;
 use crate::state::{Command, Scene};
-use crate::widgets::dialog::Modal;
 use crate::widgets::field::field_link;
 use crate::widgets::notes;
 use switchyard::scenario::RunConfig;
@@ -110,31 +109,31 @@ impl Component for Editor {
             Some(_) => Callback::noop(),
         };
         html! {
-            <Modal scene={scene.clone()} title={Text::EditorTitle} name="editor">
-                    <div class="editor">
-                        <div class="numbers" ref={self.numbers.clone()} aria-hidden="true">
-                            { for (1..=lines).map(|line| html! {
-                                <span key={line} class={(Some(line) == bad_line).then_some("bad")}>{ line }</span>
-                            }) }
-                        </div>
-                        <textarea ref={self.area.clone()} autofocus=true spellcheck="false" wrap="off" data-testid="editor-text"
-                            aria-label={scene.translate(Text::EditorTitle)} aria-invalid={bad_line.is_some().to_string()}
-                            value={self.text.clone()} onscroll={sync_scroll(&self.numbers)}
-                            oninput={update.reform(drop)} onkeyup={update.reform(drop)} onclick={update.reform(drop)} />
+            <>
+                <div class="editor">
+                    <div class="numbers" ref={self.numbers.clone()} aria-hidden="true">
+                        { for (1..=lines).map(|line| html! {
+                            <span key={line} class={(Some(line) == bad_line).then_some("bad")}>{ line }</span>
+                        }) }
                     </div>
-                    { notes::list(scene.ui.lang, &notes, "editor-notes") }
-                    <footer>
-                        <p class={if bad_line.is_some() || said != scene.translate(Text::Valid) { "bad" } else { "good" }} role="status"
-                            data-testid="editor-error">{ &said }</p>
-                        <p>{ for wrong_field }{ field_link(scene, &self.field, "caret-field") }</p>
-                        <span class="soft">{ scene.translate(if self.is_draft_saved { Text::EditorHint } else { Text::EditorNotKept }) }</span>
-                        <button class="plain" data-testid="editor-discard" disabled={self.text == self.original}
-                            onclick={cx.link().callback(|_| Msg::Discard)}>{ scene.translate(Text::EditorDiscard) }</button>
-                        <button class="plain main" data-testid="apply" disabled={said != scene.translate(Text::Valid)} onclick={apply}>
-                            { scene.translate(Text::Apply) }
-                        </button>
-                    </footer>
-            </Modal>
+                    <textarea ref={self.area.clone()} autofocus=true spellcheck="false" wrap="off" data-testid="editor-text"
+                        aria-label={scene.translate(Text::EditorTitle)} aria-invalid={bad_line.is_some().to_string()}
+                        value={self.text.clone()} onscroll={sync_scroll(&self.numbers)}
+                        oninput={update.reform(drop)} onkeyup={update.reform(drop)} onclick={update.reform(drop)} />
+                </div>
+                { notes::list(scene.ui.lang, &notes, "editor-notes") }
+                <footer>
+                    <p class={if bad_line.is_some() || said != scene.translate(Text::Valid) { "bad" } else { "good" }} role="status"
+                        data-testid="editor-error">{ &said }</p>
+                    <p>{ for wrong_field }{ field_link(scene, &self.field, "caret-field") }</p>
+                    <span class="soft">{ scene.translate(if self.is_draft_saved { Text::EditorHint } else { Text::EditorNotKept }) }</span>
+                    <button class="plain" data-testid="editor-discard" disabled={self.text == self.original}
+                        onclick={cx.link().callback(|_| Msg::Discard)}>{ scene.translate(Text::EditorDiscard) }</button>
+                    <button class="plain main" data-testid="apply" disabled={said != scene.translate(Text::Valid)} onclick={apply}>
+                        { scene.translate(Text::Apply) }
+                    </button>
+                </footer>
+            </>
         }
     }
 

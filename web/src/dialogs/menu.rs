@@ -12,6 +12,8 @@ use yew::{Callback, Html, html};
 /// The verbs of the menu in groups, by their keys in the table of actions, with the names that tests know.
 const GROUPS: [&[(&str, &str)]; 4] = [
     &[
+        ("new", "menu-new"),
+        ("build", "open-builder"),
         ("jobs", "jobs"),
         ("write", "write"),
         ("cluster", "open-cluster"),

@@ -4,7 +4,7 @@ use super::files;
 use crate::browser;
 use crate::dialogs::menu;
 use crate::state::jobs::JobsRequest;
-use crate::state::{Command, Scene, filter_callback};
+use crate::state::{Command, Dialog, Scene, filter_callback};
 use crate::widgets::icons::icon;
 use switchyard_picture::library;
 use switchyard_picture::text::{GROUPS, Text, scenario_group, scenario_title};
@@ -30,6 +30,9 @@ pub fn top_bar(scene: &Scene) -> Html {
             <h1 class="unseen">{ "Switchyard" }</h1>
             { header::places("../", lang, Some(Place::Playground)).view() }
             { chooser(scene) }
+            <button class="plain" data-testid="new" aria-haspopup="dialog" title={scene.translate(Text::BuildTitle)} onclick={scene.on(Command::ToggleDialog(Dialog::Templates))}>
+                { icon("new") }{ scene.translate(Text::BuildNew) }
+            </button>
             { header::search(lang).view() }
             <button class="plain" data-testid="share" title={scene.translate(Text::ShareHint)} aria-label={scene.translate(Text::Share)} onclick={scene.on(Command::Share)}>
                 { icon("share") }<span class="word">{ scene.translate(Text::Share) }</span>

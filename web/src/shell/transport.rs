@@ -19,8 +19,8 @@ const COLUMNS: usize = 200;
 /// The most leaders that the rail shows.
 const LEADERS_MAX: usize = 200;
 
-/// The transport.
-pub fn transport(scene: &Scene) -> Html {
+/// The transport, with what a mode lays over the timeline and puts after it.
+pub fn transport(scene: &Scene, [over, after]: [Html; 2]) -> Html {
     let frame = &scene.frame;
     html! {
         <footer class="transport" aria-label={scene.translate(Text::Transport)}>
@@ -28,7 +28,8 @@ pub fn transport(scene: &Scene) -> Html {
                 { for ["start", "step-back", "play", "step", "end"].iter().map(|key| button(scene, key)) }
             </div>
             { speed(scene) }
-            <div class={classes!("course", (frame.branches.len() > 1).then_some("forked"))}>{ timeline(scene) }{ tree(scene) }</div>
+            <div class={classes!("course", (frame.branches.len() > 1).then_some("forked"))}>{ timeline(scene) }{ tree(scene) }{ over }</div>
+            { after }
             { chooser(scene) }
             { stops(scene) }
             <output class="clock" id="clock" data-testid="time" aria-label={scene.translate(Text::Time)}>

@@ -8,6 +8,7 @@ mod service;
 
 pub use node::input_command;
 
+use super::builder::BuildRequest;
 use super::cluster::{ClusterDump, Source};
 use super::command::Command;
 use super::direction::Direction;
@@ -146,6 +147,10 @@ fn rule(s: &ActionContext, verb: Verb) -> Result<Command, String> {
         Verb::Race => race(s),
         Verb::Protocols => Ok(Command::ToggleDialog(Dialog::Protocols)),
         Verb::RaceTruth => race_exact_predictor(s),
+        Verb::New | Verb::Build if s.embedded || s.is_presenting => refuse(s, Text::BuildNotHere),
+        Verb::Build if s.has_exercise => refuse(s, Text::BuildNotHere),
+        Verb::New => Ok(Command::ToggleDialog(Dialog::Templates)),
+        Verb::Build => Ok(Command::Build(BuildRequest::Open(None))),
         Verb::Jobs => jobs(s),
         Verb::Write => write_script(s),
         Verb::Cluster => cluster(s),

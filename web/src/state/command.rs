@@ -1,5 +1,6 @@
 //! Commands: every request that a component can send to the root.
 
+use super::builder::BuildRequest;
 use super::cluster::ClusterDump;
 use super::columns;
 use super::database;
@@ -149,6 +150,8 @@ pub enum Command {
     Jobs(JobsRequest),
     /// Opens the script editor, or changes the script.
     Script(ScriptRequest),
+    /// Opens the builder, or changes the system in it.
+    Build(BuildRequest),
     /// Shows a Kubernetes cluster, or the run again.
     Cluster(Option<ClusterDump>),
     /// Shows a database of runs and sweeps, or begins one of its runs.

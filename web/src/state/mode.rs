@@ -3,6 +3,7 @@
 //! It is derived and not stored, because a mode may cover another: a race that is opened under the table of jobs shows when
 //! the table is closed. Presenting and embedding are no modes; they frame one.
 
+use super::builder::BuilderState;
 use super::cluster::ClusterDump;
 use super::jobs::JobTable;
 use super::race::Race;
@@ -23,6 +24,8 @@ pub enum Mode<'a> {
     Compare(&'a ComparedBranch),
     /// The editor of a script beside the stage.
     Script(&'a EditorState),
+    /// The builder.
+    Builder(&'a BuilderState),
     /// Protocols side by side.
     Protocols,
     /// The stage, with inspector and panels.
@@ -37,6 +40,7 @@ impl<'a> Mode<'a> {
             .or(ui.race.as_ref().map(Self::Race))
             .or(frame.compared.as_ref().map(Self::Compare))
             .or(ui.editor.as_ref().map(Self::Script))
+            .or(ui.builder.as_ref().map(Self::Builder))
             .unwrap_or(if ui.shows_protocols(frame) { Self::Protocols } else { Self::Run })
     }
 

@@ -1,5 +1,6 @@
 //! Links: from a run to the fragment of an address, and back.
 
+use super::builder::BuilderState;
 use super::jobs::JobTable;
 use super::knob::KnobState;
 use super::present::Presentation;
@@ -36,6 +37,7 @@ pub fn link_of(session: &Session, ui: &Ui) -> RunLink {
         ("event", ui.selected_event.map(|event| event.0.to_string())),
         ("present", ui.presentation.map(|present| present.link_token().to_owned())),
         ("knob", ui.knob.as_ref().and_then(KnobState::link_token)),
+        ("build", ui.builder.as_ref().map(BuilderState::link_word)),
         ("jobs", ui.jobs.as_ref().map(|jobs| jobs.settings.to_link_word())),
         ("practice", ui.jobs.as_ref().and_then(|jobs| Some(jobs.practice.as_ref()?.seed.to_string()))),
     ];
@@ -89,6 +91,9 @@ pub fn ui_for(shown: ViewRequest, player: &Player) -> Ui {
         presentation: word("present").map(|word| Presentation { dark: word == "dark", blank: false }),
         jobs: word("jobs").and_then(|rules| JobTable::of_config(session.config(), rules, word("practice"))),
         knob: word("knob").and_then(|word| KnobState::of_link_token(word, session.config())),
+        builder: word("build")
+            .filter(|_| shown.embed.is_none())
+            .map(|word| BuilderState::of_link_word(word, &session, player.run_id())),
         race: shown.lanes.map(Race::of),
         ..Ui::default()
     };

@@ -1,5 +1,6 @@
 //! UI state: the user's choices, none of which change the run.
 
+use super::builder::BuilderState;
 use super::cluster::ClusterDump;
 use super::columns::ColumnDialog;
 use super::database::OpenedDatabase;
@@ -106,6 +107,8 @@ pub enum Dialog {
     Database,
     /// The headings of a table, and the columns that they are.
     Columns,
+    /// What a new system starts from.
+    Templates,
 }
 
 /// The choices of the person before the page.
@@ -163,6 +166,8 @@ pub struct Ui {
     pub exercise: Option<Rc<ActiveExercise>>,
     /// The script editor, while it is open.
     pub editor: Option<EditorState>,
+    /// The builder, while it is open.
+    pub builder: Option<BuilderState>,
     /// The room, while the run is presented.
     pub presentation: Option<Presentation>,
     /// The race that stands where the stage and the panels stood.
@@ -180,23 +185,28 @@ impl Ui {
     }
 
     /// Whether panels and inspector are shown: when they were asked for, and where what was shared needs them. The
-    /// script editor takes their room.
+    /// script editor and the builder take their room.
     pub fn shows_details(&self) -> bool {
         let is_asked = self.layout.shows_details || self.selected_event.is_some() || self.pane == Pane::Panel;
-        is_asked && self.editor.is_none()
+        is_asked && self.editor.is_none() && self.builder.is_none()
     }
 
     /// Whether the timeline grows with the run. The opening scenario is about what the reader does, seconds apart, and has no
     /// result to go to.
     pub fn has_growing_timeline(&self) -> bool {
-        self.builtin_index == Some(0) && self.embed.is_none() && !self.shows_details() && self.presentation.is_none()
+        self.is_opening() && self.embed.is_none() && !self.shows_details() && self.presentation.is_none()
     }
 
     /// Whether the run is computed ahead. Its marks and result would give away what a figure, an exercise or a lecture asks.
     pub fn looks_ahead(&self) -> bool {
         let is_asking = self.embed.is_some() || self.exercise.is_some() || self.presentation.is_some();
         let is_hidden = self.cluster.is_some() || self.jobs.is_some();
-        !(is_asking || is_hidden || self.editor.is_some() || self.builtin_index == Some(0))
+        !(is_asking || is_hidden || self.editor.is_some() || self.is_opening())
+    }
+
+    /// True while the opening scenario is watched.
+    fn is_opening(&self) -> bool {
+        self.builtin_index == Some(0) && self.builder.is_none()
     }
 
     /// The index of the built-in scenario that runs, also with its knob turned.
@@ -248,9 +258,9 @@ impl Ui {
         self.layout.auto_slowdown && self.embed.is_none()
     }
 
-    /// Opens a panel, on a phone too, and in the place of the script editor.
+    /// Opens a panel, on a phone too, and in the place of the script editor or the builder.
     pub fn show_panel(&mut self, tab: Tab) {
-        (self.tab, self.pane) = (tab, Pane::Panel);
+        (self.tab, self.pane, self.builder) = (tab, Pane::Panel, None);
         self.editor.take_if(|_| self.exercise.is_none());
     }
 

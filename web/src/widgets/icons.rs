@@ -16,7 +16,7 @@ pub fn icon(name: &str) -> Html {
         "step" => "M6 3v10l7-5zM2.5 3h2v10h-2z",
         "end" => "M11 3h2v10h-2zM3 3v10l7-5z",
         "slower" => "M3 7h10v2H3z",
-        "faster" => "M7 3h2v4h4v2H9v4H7V9H3V7h4z",
+        "faster" | "new" => "M7 3h2v4h4v2H9v4H7V9H3V7h4z",
         "close" => "M4.4 3 8 6.6 11.6 3 13 4.4 9.4 8l3.6 3.6-1.4 1.4L8 9.4 4.4 13 3 11.6 6.6 8 3 4.4z",
         "theme" => "M8 2a6 6 0 1 0 0 12A6 6 0 0 0 8 2zm0 1.5v9a4.5 4.5 0 0 1 0-9z",
         "edit" | "make" => "M11.2 2.2l2.6 2.6-8 8L2.5 13.5l.7-3.3z",
@@ -24,6 +24,9 @@ pub fn icon(name: &str) -> Html {
         "pin" => "M2 3h5.2v10H2zM8.8 3H14v10H8.8zM10 4.2v7.6h2.8V4.2z",
         "protocols" => "M8 1a2.6 2.6 0 1 0 .01 0zM3.4 9a2.6 2.6 0 1 0 .01 0zM12.6 9a2.6 2.6 0 1 0 .01 0z",
         "cluster" => "M2 2h3v12H2zM6.5 2h3v8h-3zM11 2h3v5h-3z",
+        "build" => {
+            "M1 6h4v4H1zM11 1.500h4v4h-4zM11 10.500h4v4h-4zM5 7.300h2.300V2.800H11v1.400H8.700v7.600H11v1.400H7.300V8.700H5z"
+        }
         "race" => "M2 3h9v2H2zM2 7h6v2H2zM2 11h12v2H2z",
         "menu" => "M2 3.2h12V5H2zM2 7.100h12v1.800H2zM2 11h12v1.800H2z",
         "jobs" => {

@@ -9,7 +9,10 @@ use yew::{Html, html};
 pub fn bar(scene: &Scene) -> Html {
     let is_shown = !scene.frame.notes.is_empty()
         && scene.ui.embed.is_none()
-        && matches!(Mode::of(&scene.frame, &scene.ui), Mode::Run | Mode::Script(_) | Mode::Protocols);
+        && matches!(
+            Mode::of(&scene.frame, &scene.ui),
+            Mode::Run | Mode::Script(_) | Mode::Builder(_) | Mode::Protocols
+        );
     if is_shown {
         folded(scene)
     } else {

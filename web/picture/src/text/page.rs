@@ -69,6 +69,8 @@ mod embed;
 #[macro_use]
 mod maker;
 #[macro_use]
+mod builder;
+#[macro_use]
 mod script;
 #[macro_use]
 mod present;
@@ -92,4 +94,4 @@ macro_rules! gathered {
     ([] $($sections:tt)*) => { catalogue! { $($sections)* } };
 }
 
-frame! { [stage time inspector panels plane disks containers events race jobs files embed maker script present protocols resilience elastic batch cluster database subject queue_picture balance_picture ring_picture packing_picture job_picture autoscale_picture requests_picture detector_picture paxos_picture logs_picture gathered] }
+frame! { [stage time inspector panels plane disks containers events race jobs files embed maker builder script present protocols resilience elastic batch cluster database subject queue_picture balance_picture ring_picture packing_picture job_picture autoscale_picture requests_picture detector_picture paxos_picture logs_picture gathered] }

@@ -1,0 +1,194 @@
+//! Questions of capacity against queueing theory: Erlang's formulas, a Jackson network, and the search for the fewest.
+
+#![cfg(not(target_arch = "wasm32"))]
+
+use switchyard::clock::Time;
+use switchyard::expect;
+use switchyard::race::{Estimate, FewestPlan, FewestSearch, Findings};
+use switchyard::scenario::RunConfig;
+use switchyard::world::World;
+
+fn run(config: &RunConfig) -> World {
+    let mut world = World::from_config(config).unwrap();
+    assert!(world.run_some(Time::NEVER, u64::MAX, &mut ()));
+    world
+}
+
+fn measure<const N: usize>(text: &str, seed: u64, names: [&str; N]) -> [f64; N] {
+    let world = run(&RunConfig::parse_with(text, &[("seed", &seed.to_string())]).unwrap());
+    let view = world.view();
+    names.map(|name| expect::measured(&view, &world, name).unwrap_or_else(|| panic!("{name}")))
+}
+
+fn assert_within_intervals<const N: usize>(text: &str, names: [&str; N], expected: [f64; N]) {
+    let runs: Vec<_> = (1..=10).map(|seed| measure(text, seed, names)).collect();
+    for (index, (name, expected)) in names.iter().zip(expected).enumerate() {
+        let [low, high] =
+            Estimate::of(&runs.iter().map(|run| run[index]).collect::<Vec<_>>()).unwrap().interval.unwrap();
+        assert!((low..high).contains(&expected) && high < 1.3 * low, "{name}: {expected} beside {low} to {high}");
+    }
+}
+
+/// The mean wait in M/M/c with a mean service time of 1.
+fn erlang_c_wait(servers: u32, load: f64) -> f64 {
+    let blocking = (1..=servers).fold(1.0, |blocking, n| load * blocking / (f64::from(n) + load * blocking));
+    let spare = f64::from(servers) - load;
+    if spare <= 0.0 { f64::INFINITY } else { blocking / (1.0 - load / f64::from(servers) * (1.0 - blocking)) / spare }
+}
+
+fn search(text: &str, start: u32, metric: &str) -> Findings {
+    let plan = FewestPlan { path: "nodes.0.count".to_owned(), start, metric: metric.to_owned(), seeds: 5 };
+    let mut search = FewestSearch::new(RunConfig::parse(text).unwrap(), plan);
+    while !search.advance(100_000).unwrap() {}
+    search.findings()
+}
+
+fn pool(load: f64, wait: f64) -> String {
+    format!(
+        "{{version: 1, seed: 1, warm_up: 20s, nodes: [{{}}], policies: {{binding: late}}, expect: {{all.wait.mean: {{max: {wait}}}}},
+          workload: [{{arrivals: {{poisson: {{rate: {load}}}}}, service: {{exponential: {{mean: 1s}}}}, limit: 2500}}]}}"
+    )
+}
+
+#[test]
+fn the_fewest_servers_are_erlang_c_s_or_cannot_be_told_apart_from_them() {
+    let mut equal = 0;
+    for (load, wait) in
+        [0.7, 1.5, 2.6, 4.0, 7.5].into_iter().flat_map(|it| [1.5, 0.5, 0.1, 0.02].map(|wait| (it, wait)))
+    {
+        let exact = (1..).find(|servers| erlang_c_wait(*servers, load) <= wait).unwrap();
+        let found = search(&pool(load, wait), 4, "all.wait.mean");
+        equal += u32::from(found.fewest == Some(exact));
+        let is_doubted = found.doubtful().any(|(servers, _)| *servers == exact);
+        assert!(found.fewest == Some(exact) || is_doubted, "{load} erlangs, {wait} s: {exact}, but {found:?}");
+    }
+    println!("{equal} of 20 are equal");
+    assert!(equal >= 15, "{equal}");
+}
+
+#[test]
+fn a_goal_that_no_number_meets_has_no_answer() {
+    let text = pool(1.0, 0.0).replace("all.wait.mean", "all.turnaround.mean").replace("2500", "20");
+    assert_eq!(search(&text, 1, "all.turnaround.mean").fewest, None);
+}
+
+#[cfg(feature = "cli")]
+#[test]
+fn a_sweep_gives_the_answer_of_the_search_and_calls_no_failing_setting_best() {
+    let (folder, text) = (super::store_cli::Folder::new("fewest"), pool(2.6, 0.5));
+    folder.write("pool.yaml", &text);
+    folder.write(
+        "plan.yaml",
+        "{version: 1, scenario: pool.yaml, vary: {nodes.0.count: 3..5}, seeds: 5, metrics: [utilisation]}",
+    );
+    let (_, said, _) = folder.call("sweep plan.yaml");
+    assert_eq!(search(&text, 1, "all.wait.mean").fewest, Some(4));
+    assert!(said.contains("These meet them with every seed: count=4, count=5."), "{said}");
+    assert!(said.lines().any(|line| line.contains("count=3") && line.ends_with("fails expectations")), "{said}");
+}
+
+#[test]
+fn a_jackson_network_has_the_means_of_its_stations() {
+    let text = "{version: 1, until: 400s, warm_up: 10s, nodes: [{name: a, cpu: 2}, {name: b}, {name: c}], workload: [
+        {class: a, nodes: [a], arrivals: {poisson: {rate: 10}}, service: {exponential: {mean: 120ms}}, calls: [b, {class: c, probability: 0.3}]},
+        {class: b, nodes: [b], service: {exponential: {mean: 50ms}}},
+        {class: c, nodes: [c], service: {exponential: {mean: 200ms}}}]}";
+    let station = |servers, rate: f64, mean: f64| mean * (1.0 + erlang_c_wait(servers, rate * mean));
+    let [a, b, c] = [station(2, 10.0, 0.12), station(1, 10.0, 0.05), station(1, 3.0, 0.2)];
+    let names = [
+        "classes.a.turnaround.mean",
+        "classes.b.turnaround.mean",
+        "classes.c.turnaround.mean",
+        "requests.latency.mean",
+    ];
+    assert_within_intervals(text, names, [a, b, c, a + b + 0.3 * c]);
+}
+
+/// With patience as long as service, the number in the system is that of M/M/∞, and each that waits leaves at the rate 1.
+#[test]
+fn impatient_callers_leave_as_erlang_a_says() {
+    let text = "{version: 1, nodes: [{cpu: 2}], workload: [{arrivals: {poisson: {rate: 2}}, limit: 2000,
+        service: {exponential: {mean: 1s}}, patience: {exponential: {mean: 1s}}}]}";
+    // The mean of max(N - 2, 0) for a Poisson N with the mean 2 is 4/e².
+    assert_within_intervals(text, ["clients.success"], [1.0 - 4.0 * (-2.0_f64).exp() / 2.0]);
+}
+
+#[test]
+fn calls_in_turn_add_up_and_parallel_ones_take_the_longest() {
+    let latency = |calls: &str| {
+        let text = format!(
+            "{{version: 1, nodes: [{{cpu: 9}}], workload: [{{tasks: [{{work: 1s}}], calls: {calls}}},
+              {{class: a, service: {{fixed: 2s}}}}, {{class: b, service: {{fixed: 4s}}}}]}}"
+        );
+        measure(&text, 1, ["requests.latency.max"])[0]
+    };
+    let both = "{class: a, parallel: true}, {class: b, parallel: true}";
+    assert_eq!([latency("[a, b]"), latency(&format!("[{both}]")), latency(&format!("[{both}, a]"))], [7.0, 5.0, 7.0]);
+}
+
+#[test]
+fn a_failed_request_counts_as_too_slow() {
+    let text = "{version: 1, nodes: [{}], errors: {rate: 0.02}, workload: [{arrivals: {deterministic: {every: 1s}}, limit: 1000, service: {fixed: 1ms}}]}";
+    let [p95, p99, answered] =
+        measure(text, 1, ["requests.latency.p95", "requests.latency.p99", "clients.latency.p99.9"]);
+    assert_eq!([p95, p99, answered], [0.001, f64::INFINITY, 0.001]);
+}
+
+#[test]
+fn a_warm_up_leaves_out_what_began_in_it() {
+    let text =
+        "{version: 1, warm_up: 5s, nodes: [{cpu: 2}], workload: [{tasks: [{work: 9s}, {arrival: 6s, work: 1s}]}]}";
+    assert_eq!(measure(text, 1, ["all.turnaround.max", "tally.completed"]), [1.0, 2.0]);
+}
+
+#[test]
+fn workers_that_wait_for_themselves_are_reported_as_a_deadlock() {
+    let text = "{version: 1, nodes: [{}], workload: [{tasks: [{work: 1s}], calls: a, holds_worker: true}, {class: a, service: {fixed: 1s}}]}";
+    let sentence = run(&RunConfig::parse(text).unwrap()).progress().unfinished.unwrap().sentence;
+    assert!(sentence.contains("deadlock"), "{sentence}");
+}
+
+#[test]
+fn cycles_and_fan_outs_without_bound_are_errors_with_a_place() {
+    let error = |calls: &dyn Fn(usize) -> String| {
+        let tiers: String =
+            (0..12).map(|n| format!("\n  - {{class: t{n}, service: {{fixed: 1s}}, calls: {}}}", calls(n))).collect();
+        let error = RunConfig::parse(&format!("version: 1\nnodes: [{{}}]\nworkload:{tiers}")).unwrap_err();
+        assert!(error.line > 3 && error.path.ends_with("calls"), "{error}");
+        error.message
+    };
+    assert!(error(&|n| if n == 2 { "[t0]".to_owned() } else { "[t2]".to_owned() }).ends_with("cycle: t0 → t2 → t0"));
+    let doubling = |n| if n < 11 { format!("[t{0}, t{0}]", n + 1) } else { "null".to_owned() };
+    assert!(error(&doubling).ends_with("calls: expected at most 1000"));
+}
+
+#[test]
+fn a_region_s_name_strikes_its_workers_and_its_control_nodes() {
+    let text = "{version: 1, until: 5s, control: raft, network: {control: [eu, us, us], regions: {eu: {us: 40ms}}},
+        nodes: [{name: a, count: 2, region: eu}, {name: b, region: us}], script: [{at: 1s, crash: eu}]}";
+    let view = run(&RunConfig::parse(text).unwrap()).view();
+    let healths = view.workers.iter().map(|it| it.health).chain(view.control.iter().map(|it| it.health));
+    let down: Vec<_> = healths.map(|health| health == switchyard::view::Health::Crashed).collect();
+    assert_eq!(down, [true, true, false, true, false, false]);
+}
+
+#[test]
+fn units_and_ranges_are_read_as_people_type_them() {
+    let with = |rate: &str, bounds: [&str; 3]| {
+        let [latency, success, count] = bounds;
+        RunConfig::parse(&format!(
+            "{{version: 1, until: 1s, nodes: [{{}}], workload: [{{arrivals: {{poisson: {{rate: {rate}}}}}, service: {{fixed: 1s}}, clients: 1}}],
+              expect: {{requests.latency.p99: {{max: {latency}}}, clients.success: {{min: {success}}}, clients.failed: {count}}}}}"
+        ))
+        .unwrap()
+    };
+    assert_eq!(with("1800/h", ["200ms", "50%", "5..9"]), with("0.5", ["0.2", "0.5", "{min: 5, max: 9}"]));
+}
+
+/// A write goes to the leader, to a follower and back, and back to the client: 4 messages.
+#[test]
+fn the_write_latency_of_the_control_plane_follows_the_network() {
+    let text = "{version: 1, until: 20s, control: {raft: {nodes: 3}}, network: {latency: {fixed: LATENCY}}, nodes: [{}], compare: {probe: 100ms}}";
+    let [near, far] = ["5ms", "15ms"].map(|it| measure(&text.replace("LATENCY", it), 1, ["probe.latency.p50"])[0]);
+    assert!((far - near - 0.04).abs() < 1e-3, "{near} {far}");
+}

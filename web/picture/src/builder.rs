@@ -1,0 +1,67 @@
+//! The builder: a scenario seen as tiers that call each other, and the edits that its controls make.
+//!
+//! There is no second model. A [`System`] is read from a scenario, and an [`Edit`] gives another scenario.
+
+#![allow(missing_docs, reason = "on plain data, a comment on every field would repeat its name")]
+
+mod goal;
+mod fault;
+mod system;
+mod tiers;
+mod edit;
+mod shape;
+mod columns;
+mod load;
+mod curve;
+
+pub use columns::{Column, Slot, Wire, columns};
+pub use curve::draw_curve;
+pub use edit::Edit;
+pub use fault::{Fault, FaultKind};
+pub use goal::{Goal, STATISTICS, format_latency};
+pub use load::{Outcome, TierLoad, explain_load, headline};
+pub use shape::Shape;
+pub use system::{System, Tier, Variable};
+
+use crate::text::Text;
+use switchyard::scenario::RunConfig;
+
+/// What a new system starts from.
+pub struct Template {
+    pub key: &'static str,
+    pub title: Text,
+    pub hint: Text,
+    text: &'static str,
+}
+
+pub const TEMPLATES: [Template; 3] = [
+    Template {
+        key: "server",
+        title: Text::BuildServer,
+        hint: Text::BuildServerHint,
+        text: include_str!("builder/templates/server.yaml"),
+    },
+    Template {
+        key: "shop",
+        title: Text::BuildShop,
+        hint: Text::BuildShopHint,
+        text: include_str!("builder/templates/shop.yaml"),
+    },
+    Template {
+        key: "scheduler",
+        title: Text::BuildScheduler,
+        hint: Text::BuildSchedulerHint,
+        text: include_str!("builder/templates/scheduler.yaml"),
+    },
+];
+
+impl Template {
+    pub fn config(&self, title: &str) -> RunConfig {
+        let mut config = RunConfig::parse(self.text).expect("a test reads every template");
+        title.clone_into(&mut config.scenario.title);
+        config
+    }
+}
+
+#[cfg(test)]
+mod tests;

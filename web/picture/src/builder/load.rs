@@ -1,0 +1,171 @@
+//! How busy the tiers are: as measured in a run, and by the utilisation law.
+
+use super::goal::Goal;
+use super::system::{System, Tier};
+use crate::frame::Frame;
+use crate::numbers::{format_percent, format_rate, format_seconds, format_trimmed};
+use crate::text::{Lang, Text};
+use switchyard::expect;
+use switchyard::view::{View, WorkerView};
+
+/// From this utilisation on, a tier is saturated.
+const SATURATED: f64 = 0.95;
+/// Below this one, no tier is called a bottleneck.
+const BUSY: f64 = 0.6;
+
+/// What is measured of the tiers.
+#[derive(Clone, Debug, Default, PartialEq)]
+pub struct TierLoad {
+    /// By tier.
+    pub utilisations: Vec<f64>,
+    /// By worker, unless containers serve its tier.
+    pub workers: Vec<Option<f64>>,
+    /// The busiest tier. Among saturated ones it is the deepest, for which the others hold their workers.
+    pub busiest: Option<usize>,
+}
+
+/// The result of the whole run.
+#[derive(Clone, Debug, PartialEq)]
+pub struct Outcome {
+    pub load: TierLoad,
+    /// The statistic that the goal bounds, else p99.
+    pub latency: Option<f64>,
+    pub median: Option<f64>,
+    /// The share of requests that failed, where there are clients.
+    pub failed: Option<f64>,
+}
+
+impl Tier {
+    /// Its replicas at a moment.
+    pub fn replicas<'a>(&'a self, view: &'a View) -> impl Iterator<Item = &'a WorkerView> + Clone {
+        view.workers.iter().filter(|worker| self.is_open || self.workers.binary_search(&worker.id.index()).is_ok())
+    }
+}
+
+impl System {
+    /// The source of a tier whose tasks run in containers.
+    fn served_source(&self, tier: &Tier) -> Option<usize> {
+        let has_service =
+            |source: usize| self.config.additions.workload.get(source).is_some_and(|it| it.served_by.is_some());
+        tier.sources.first().copied().filter(|source| tier.autoscaler.is_some() || has_service(*source))
+    }
+}
+
+/// The mean number of CPUs that a source's finished tasks have held since the warm-up.
+fn busy_cpus(system: &System, source: usize, view: &View) -> f64 {
+    let source = &system.scenario().workload[source];
+    let Some(class) = view.classes.iter().find(|class| class.name == source.class) else { return 0.0 };
+    let held = class.metrics.tasks as f64 * (class.metrics.turnaround.mean - class.metrics.wait.mean);
+    let seconds = view.now.as_secs_f64() - system.config.additions.warm_up.as_secs_f64();
+    held * source.cpu.unwrap_or(1.0) / seconds.max(f64::MIN_POSITIVE)
+}
+
+impl TierLoad {
+    pub fn of(system: &System, view: &View) -> Self {
+        let utilisation = |tier: &Tier| {
+            let sum = |of: fn(&WorkerView) -> f64| tier.replicas(view).map(|it| it.capacity[0] * of(it)).sum::<f64>();
+            let used = sum(|worker| worker.utilisation);
+            match system.served_source(tier) {
+                // A node counts the requests of its containers as used, so the work is taken from the class.
+                Some(source) => (busy_cpus(system, source, view) / used.max(f64::MIN_POSITIVE)).min(1.0),
+                None => used / sum(|_| 1.0).max(f64::MIN_POSITIVE),
+            }
+        };
+        let utilisations: Vec<_> = system.tiers.iter().map(utilisation).collect();
+        let rank = |tier: &usize| {
+            let depth = system.tiers[*tier].sources.first().map_or(0, |source| system.graph.depths[*source]);
+            utilisations[*tier] + if utilisations[*tier] >= SATURATED { depth as f64 } else { 0.0 }
+        };
+        let busiest = (0..utilisations.len()).max_by(|a, b| rank(a).total_cmp(&rank(b)));
+        let mut workers = vec![None; view.workers.iter().map(|it| it.id.index() + 1).max().unwrap_or(0)];
+        let plain = system.tiers.iter().filter(|tier| system.served_source(tier).is_none());
+        plain
+            .flat_map(|tier| tier.replicas(view))
+            .for_each(|worker| workers[worker.id.index()] = Some(worker.utilisation));
+        Self { busiest: busiest.filter(|tier| utilisations[*tier] > 0.0), utilisations, workers }
+    }
+
+    pub fn bottleneck(&self) -> Option<usize> {
+        self.busiest.filter(|tier| self.utilisations[*tier] >= BUSY)
+    }
+}
+
+impl Outcome {
+    /// Of the frame at the run's end.
+    pub fn of(system: &System, end: &Frame) -> Self {
+        let session = end.session();
+        let measure = |metric: &str| expect::measured(&end.view, session.world(), metric);
+        let latency = |statistic| measure(&Goal::metric(system.scenario(), statistic));
+        let failed =
+            measure("clients.failed").zip(measure("clients.requests")).map(|(failed, all)| failed / all.max(1.0));
+        Self {
+            load: TierLoad::of(system, &end.view),
+            latency: system.goal.as_ref().map_or_else(|| latency("p99"), |goal| measure(&goal.metric)),
+            median: latency("p50"),
+            failed,
+        }
+    }
+}
+
+/// The sentence above the diagram.
+pub fn headline(system: &System, load: &TierLoad, lang: Lang) -> String {
+    let Some(index) = load.busiest else { return lang.translate(Text::BuildIdle).to_owned() };
+    let (tier, utilisation) = (&system.tiers[index], load.utilisations[index]);
+    let replicas = tier.workers.len() as f64;
+    let each = tier.workers.iter().filter_map(|worker| Some((*worker, (*load.workers.get(*worker)?)?)));
+    if let Some((worker, own)) =
+        each.max_by(|a, b| a.1.total_cmp(&b.1)).filter(|it| it.1 >= BUSY.max(1.3 * utilisation))
+    {
+        let [own, all] = [own, utilisation].map(format_percent);
+        return lang.fill(Text::BuildUneven, &[&system.scenario().node_names()[worker], &own, &all]);
+    }
+    let text = match () {
+        () if utilisation >= SATURATED => Text::BuildSaturated,
+        () if utilisation < BUSY => Text::BuildRoomy,
+        () if tier.autoscaler.is_none() && utilisation * replicas >= replicas - 1.0 => Text::BuildNoRoom,
+        () => Text::BuildBottleneckAt,
+    };
+    lang.fill(text, &[&tier.name, &format_percent(utilisation)])
+}
+
+/// The utilisation law for a tier, as a title and lines. `None` where it is not one product: for several classes, other speeds,
+/// or a load that depends on the answers.
+pub fn explain_load(system: &System, index: usize, lang: Lang) -> Option<(String, [String; 3])> {
+    let (scenario, tier) = (system.scenario(), &system.tiers[index]);
+    let [source] = tier.sources[..] else { return None };
+    let is_shared = |other: &Tier| other != tier && other.groups.iter().any(|group| tier.groups.contains(group));
+    let is_plain = scenario.nodes.iter().all(|spec| spec.speed == 1.0) && scenario.workload[source].cpu.is_none();
+    let rate = system.rates[source].filter(|_| {
+        is_plain
+            && tier.groups.len() == 1
+            && system.served_source(tier).is_none()
+            && !system.tiers.iter().any(is_shared)
+    })?;
+    let own = |source: usize| Some(scenario.workload[source].service.as_ref()?.mean_micros()? / 1e6);
+    // The time of a call without queueing, callees first. Calls in parallel take at least as long as the longest.
+    let mut times = vec![0.0; scenario.workload.len()];
+    let longest = |stage: &[(usize, f64)], times: &[f64]| {
+        stage.iter().copied().max_by(|a, b| (a.1 * times[a.0]).total_cmp(&(b.1 * times[b.0])))
+    };
+    for &at in system.graph.order.iter().rev() {
+        let calls = system.graph.stages[at].iter().filter_map(|stage| longest(stage, &times));
+        times[at] = own(at).unwrap_or_default() + calls.map(|(callee, p)| p * times[callee]).sum::<f64>();
+    }
+    let holds = system.config.additions.workload.get(source).is_some_and(|own| own.holds_worker);
+    let held = if holds { times[source] } else { own(source)? };
+    let term = |(callee, probability): (usize, f64)| {
+        let whole = format!("{} {}", format_seconds(times[callee]), scenario.workload[callee].class);
+        if probability < 1.0 { format!("{} % × {whole}", format_percent(probability)) } else { whole }
+    };
+    let calls = system.graph.stages[source].iter().filter_map(|stage| longest(stage, &times)).filter(|_| holds);
+    let terms: Vec<_> =
+        [lang.fill(Text::BuildHere, &[&format_seconds(own(source)?)])].into_iter().chain(calls.map(term)).collect();
+    let workers: f64 = tier.workers.len() as f64 * scenario.nodes[*tier.groups.first()?].cpu.floor();
+    let product = [format_rate(rate), format_seconds(held), format_trimmed(rate * held, 2), format_trimmed(workers, 0)];
+    let lines = [
+        lang.fill(Text::BuildHolds, &[&format_seconds(held)]),
+        if terms.len() > 1 { terms.join(" + ") } else { String::new() },
+        lang.fill(Text::BuildProduct, &product.each_ref().map(String::as_str)),
+    ];
+    Some((lang.fill(Text::BuildOffered, &[&format_percent(rate * held / workers.max(1.0))]), lines))
+}

@@ -1,0 +1,116 @@
+//! Distributions as forms: a choice of shapes with the same mean, and a field for each parameter that the scenario writes.
+
+use super::edit::Edit;
+use super::system::{System, format_value};
+use crate::text::{Lang, Text};
+use serde_json::Value;
+use switchyard::clock::Duration;
+
+/// A shape's key, its name, and its YAML for a mean. `{k}` is k times the mean time, and `[k]` k times the rate.
+type Choice = (&'static str, Text, &'static str);
+
+const SERVICE: &[Choice] = &[
+    ("exponential", Text::BuildExponential, "mean: {1}"),
+    ("fixed", Text::BuildFixed, "{1}"),
+    ("uniform", Text::BuildUniform, "low: {0.5}, high: {1.5}"),
+    ("normal", Text::BuildNormal, "mean: {1}, deviation: {0.25}"),
+    ("lognormal", Text::BuildLognormal, "mean: {1}, sigma: 1"),
+    ("pareto", Text::BuildPareto, "scale: {0.6}, shape: 2.5"),
+    ("percentiles", Text::BuildPercentiles, "p50: {0.8}, p99: {3.8}"),
+];
+const ARRIVALS: &[Choice] = &[
+    ("poisson", Text::BuildPoisson, "rate: [1]"),
+    ("deterministic", Text::BuildRegular, "every: {1}"),
+    ("bursty", Text::BuildBursty, "rate: [4], on: 2s, off: 6s"),
+    ("diurnal", Text::BuildDiurnal, "rate: [1], swing: 0.5, period: 30s"),
+];
+const PARAMS: &[(&str, Text)] = &[
+    ("mean", Text::BuildMeanTime),
+    ("fixed", Text::BuildMeanTime),
+    ("low", Text::BuildLow),
+    ("high", Text::BuildHigh),
+    ("deviation", Text::BuildDeviation),
+    ("rate", Text::BuildRate),
+    ("every", Text::BuildEvery),
+    ("on", Text::BuildBurst),
+    ("off", Text::BuildLull),
+    ("swing", Text::BuildSwing),
+    ("period", Text::BuildPeriod),
+];
+
+/// The service time of a source, or its arrivals.
+pub struct Shape<'a> {
+    system: &'a System,
+    path: String,
+    choices: &'static [Choice],
+    /// In seconds.
+    mean: f64,
+}
+
+impl<'a> Shape<'a> {
+    pub fn service(system: &'a System, source: usize) -> Option<Self> {
+        let mean = system.scenario().workload[source].service.as_ref()?.mean().0 as f64 / 1e6;
+        Some(Self { system, path: format!("workload.{source}.service"), choices: SERVICE, mean })
+    }
+
+    pub fn arrivals(system: &'a System, source: usize) -> Option<Self> {
+        let mean = 1.0 / system.arrival_rate(source)?;
+        Some(Self { system, path: format!("workload.{source}.arrivals"), choices: ARRIVALS, mean })
+    }
+
+    fn variant(&self) -> Option<(&'a String, &'a Value)> {
+        self.system.value(&self.path)?.as_object()?.iter().next()
+    }
+
+    pub fn key(&self) -> &'a str {
+        self.variant().map_or("fixed", |(key, _)| key)
+    }
+
+    pub fn name(&self, lang: Lang) -> &'a str {
+        let known = SERVICE.iter().chain(ARRIVALS).find(|(key, ..)| *key == self.key());
+        known.map_or(self.key(), |(_, name, _)| lang.translate(*name))
+    }
+
+    /// Key, name and edit of each shape. The one in force is among them, and has no edit.
+    pub fn choices(&self, lang: Lang) -> Vec<(&'a str, &'a str, Option<Edit>)> {
+        let edit = |key: &str, form: &str| {
+            let body = self.fill(form);
+            let yaml = if body.contains(':') { format!("{{{key}: {{{body}}}}}") } else { format!("{{{key}: {body}}}") };
+            Edit::Set(self.path.clone(), yaml)
+        };
+        let mut all: Vec<_> = (self.choices.iter())
+            .map(|(key, name, form)| (*key, lang.translate(*name), (*key != self.key()).then(|| edit(key, form))))
+            .collect();
+        if all.iter().all(|(.., edit)| edit.is_some()) {
+            all.push((self.key(), self.name(lang), None));
+        }
+        all
+    }
+
+    fn fill(&self, form: &str) -> String {
+        let mut text = String::new();
+        for part in form.split_inclusive(['}', ']']) {
+            let (plain, factor) = part.split_once(['{', '[']).unwrap_or((part, ""));
+            text += plain;
+            match factor.trim_end_matches(['}', ']']).parse::<f64>() {
+                Ok(k) if factor.ends_with('}') => text += &Duration((k * self.mean * 1e6).round() as u64).to_string(),
+                Ok(k) => text += &crate::numbers::format_trimmed(k / self.mean, 6),
+                Err(_) => {}
+            }
+        }
+        text
+    }
+
+    /// Label, path and text of each parameter that is one value.
+    pub fn params(&self, lang: Lang) -> Vec<(&'a str, String, String)> {
+        let label = |key: &'a str| PARAMS.iter().find(|it| it.0 == key).map_or(key, |it| lang.translate(it.1));
+        match self.variant() {
+            Some((kind, Value::Object(params))) => (params.iter())
+                .map(|(key, it)| (label(key), format!("{}.{kind}.{key}", self.path), format_value(it)))
+                .collect(),
+            Some((_, Value::Array(_))) => Vec::new(),
+            Some((kind, value)) => vec![(label(kind), format!("{}.{kind}", self.path), format_value(value))],
+            None => vec![(label("fixed"), self.path.clone(), self.system.text(&self.path))],
+        }
+    }
+}

@@ -1,0 +1,10 @@
+version: 1
+until: 60s
+control: {raft: {nodes: 3}}
+nodes:
+  - {name: worker, count: 3, cpu: 2}
+workload:
+  - {class: worker, arrivals: {poisson: {rate: 8}}, service: {exponential: {mean: 500ms}}}
+policies: {balance: least_connections, detect: {heartbeat: 500ms, timeout: 2s}}
+expect:
+  all.turnaround.p99: {max: 5s}

@@ -1,0 +1,198 @@
+use super::*;
+use crate::library;
+use crate::text::Lang;
+use switchyard::clock::Time;
+use switchyard::expect;
+use switchyard::scenario::Call;
+use switchyard::session::Session;
+use switchyard::world::World;
+
+fn edited(config: &RunConfig, edit: &Edit) -> Result<RunConfig, library::OpenError> {
+    edit.apply(config.clone(), &System::of(config.clone()))
+}
+
+fn after(template: usize, edits: &[Edit]) -> RunConfig {
+    edits.iter().fold(TEMPLATES[template].config(""), |config, edit| edited(&config, edit).unwrap())
+}
+
+fn finished(config: &RunConfig) -> World {
+    let mut world = World::from_config(config).unwrap();
+    assert!(world.run_some(Time::NEVER, u64::MAX, &mut ()));
+    world
+}
+
+/// Edits of every kind with their opposites.
+fn pairs(system: &System) -> Vec<[Edit; 2]> {
+    let scenario = system.scenario();
+    let set = |path: &str, new: String, old: String| [Edit::typed(path, &new), Edit::typed(path, &old)];
+    let mut pairs = vec![set("seed", "99".to_owned(), scenario.seed.to_string())];
+    pairs.extend(
+        system
+            .variables()
+            .iter()
+            .filter(|it| it.is_replicas)
+            .take(1)
+            .map(|it| set(&it.path, (it.value + 1).to_string(), it.value.to_string())),
+    );
+    if let Some(node) = system.first_replica(0) {
+        let fault = Fault { kind: FaultKind::Slow(0.375), node, from: Time(1_234), to: Some(Time(2_345)) };
+        let index = system.faults.iter().filter(|other| other.from <= fault.from).count();
+        pairs.push([Edit::Fault(None, Some(fault)), Edit::Fault(Some(index), None)]);
+    }
+    if let Some(source) = scenario.workload.first() {
+        let (new, retries) = (scenario.workload.len(), system.retries(0));
+        pairs.extend([Edit::AddBehind(0), Edit::AddInFront(0)].map(|add| [add, Edit::Remove(new)]));
+        pairs.push([Edit::Rename(0, "renamed".to_owned()), Edit::Rename(0, source.class.clone())]);
+        pairs.push([Edit::Retries(0, retries + 1), Edit::Retries(0, retries)]);
+        pairs
+            .extend(system.tiers[0].autoscaler.is_none().then(|| [true, false].map(|is_on| Edit::Autoscale(0, is_on))));
+        let params = [Shape::service(system, 0), Shape::arrivals(system, 0)].into_iter().flatten();
+        pairs.extend(params.flat_map(|it| it.params(Lang::En)).map(|(_, path, text)| set(&path, "1".to_owned(), text)));
+    }
+    pairs
+}
+
+#[test]
+fn every_built_in_scenario_keeps_its_fingerprint_after_an_edit_and_its_opposite() {
+    switchyard_script::install();
+    let fingerprint = |config: &RunConfig| {
+        let mut session = Session::from_config(config.clone()).unwrap();
+        session.seek(Time::NEVER);
+        session.fingerprint()
+    };
+    let (mut tried, mut wrong) = (0, Vec::new());
+    for (index, (key, _)) in library::builtins().enumerate() {
+        let mut config = RunConfig::from(library::builtin(index).unwrap());
+        config.scenario.summary.clear();
+        let system = System::of(config.clone());
+        assert!(columns(&system).iter().flat_map(|it| &it.wires).flat_map(|it| it.ends).all(|end| end < 1.0), "{key}");
+        let before = tried;
+        for [edit, opposite] in pairs(&system) {
+            // A refusal leaves the scenario as it is.
+            let Ok(changed) = edited(&config, &edit) else { continue };
+            tried += 1;
+            // Equal scenarios have equal runs, and only the others need to be run.
+            match edited(&changed, &opposite) {
+                Ok(back) if back == config || fingerprint(&back) == fingerprint(&config) => {}
+                back => wrong.push(format!("{key}: {edit:?}: {:?}", back.err())),
+            }
+        }
+        assert!(tried > before, "{key}");
+    }
+    assert_eq!(wrong, [""; 0]);
+    assert!(tried > 4 * library::builtins().count(), "{tried}");
+}
+
+#[test]
+fn templates_have_a_control_for_everything_and_no_setting_without_effect() {
+    for template in &TEMPLATES {
+        let config = template.config("");
+        let system = System::of(config.clone());
+        assert_eq!(
+            (&system.kept, config.notes(), system.goal.is_some()),
+            (&Vec::new(), Vec::new(), true),
+            "{}",
+            template.key
+        );
+    }
+}
+
+#[test]
+fn what_has_no_control_is_named() {
+    let text = "{version: 1, nodes: [{memory: 2}], network: {loss: 0.1}, policies: {binding: late}, script: [{at: 1, heal: all}],
+        workload: [{priority: 2, tasks: [{arrival: 0, work: 1}]}]}";
+    let kept = System::of(RunConfig::parse(text).unwrap()).kept;
+    assert_eq!(
+        kept,
+        ["network", "policies.binding", "nodes.0.memory", "workload.0.priority", "workload.0.tasks", "script"]
+    );
+}
+
+#[test]
+fn the_utilisation_law_gives_what_the_run_measures() {
+    let config = after(1, &[Edit::typed("until", "20s")]);
+    let system = System::of(config.clone());
+    let (title, lines) = explain_load(&system, 0, Lang::En).unwrap();
+    assert_eq!(title, "Offered load: 90 %");
+    assert_eq!(lines[1..], ["20 ms here + 2 ms cache + 20 % × 25 ms database", "400 /s × 27 ms = 10.8 of 12 workers."]);
+    let load = TierLoad::of(&system, &finished(&config).view());
+    for (measured, law) in load.utilisations.iter().zip([0.9, 0.2, 0.4]) {
+        assert!((measured - law).abs() < 0.04, "{measured} {law}");
+    }
+    assert!(headline(&system, &load, Lang::En).ends_with("with no room for a crash."));
+}
+
+#[test]
+fn the_bottleneck_is_the_tier_that_the_others_wait_for() {
+    let config = after(1, &[Edit::typed("until", "5s"), Edit::typed("nodes.2.cpu", "1")]);
+    let load = TierLoad::of(&System::of(config.clone()), &finished(&config).view());
+    assert!(load.utilisations[0] > 0.95);
+    assert_eq!(load.bottleneck(), Some(2));
+}
+
+#[test]
+fn every_shape_keeps_the_mean() {
+    let config = after(0, &[]);
+    let system = System::of(config.clone());
+    let shapes = [Shape::service(&system, 0), Shape::arrivals(&system, 0)].into_iter().flatten();
+    for edit in shapes.flat_map(|shape| shape.choices(Lang::En)).filter_map(|(.., edit)| edit) {
+        let system = System::of(edited(&config, &edit).unwrap());
+        let load =
+            system.rates[0].unwrap() * system.scenario().workload[0].service.as_ref().unwrap().mean().0 as f64 / 1e6;
+        assert!((load - 0.5).abs() < 0.005, "{edit:?}: {load}");
+        let params = [Shape::service(&system, 0), Shape::arrivals(&system, 0)].into_iter().flatten();
+        for (_, path, text) in params.flat_map(|shape| shape.params(Lang::En)) {
+            assert_eq!(edited(&system.config, &Edit::typed(&path, &text)).unwrap(), system.config, "{path}");
+        }
+    }
+}
+
+#[test]
+fn an_autoscaler_uses_the_replicas_that_the_load_needs() {
+    let config = after(0, &[Edit::typed("nodes.0.count", "6"), Edit::Autoscale(0, true)]);
+    let world = finished(&config);
+    let view = world.view();
+    assert_eq!(System::of(config.clone()).kept, [""; 0]);
+    let busy = TierLoad::of(&System::of(config.clone()), &view).utilisations[0];
+    assert!((0.15..0.6).contains(&busy), "{busy}");
+    assert!(view.containers.len() <= 2, "{}", view.containers.len());
+    assert!(expect::measured(&view, &world, "clients.failed") < Some(5.0));
+}
+
+#[test]
+fn a_call_that_skips_a_column_has_a_slot_in_it() {
+    let system = System::of(after(1, &[Edit::Calls(1, vec![Call::to("database")])]));
+    let columns = columns(&system);
+    assert_eq!(columns[1].slots, [Slot::Tier(1), Slot::Passing(0.2)]);
+    assert_eq!(columns[2].wires.iter().map(|wire| wire.ends).collect::<Vec<_>>(), [[0.75, 0.5], [0.25, 0.5]]);
+    assert_eq!(system.rates[2], Some(480.0));
+}
+
+#[test]
+fn bad_edits_are_refused_and_typed_text_stays_one_value() {
+    let config = after(1, &[]);
+    let refusal = |edit: Edit| library::describe_error(Lang::En, &edited(&config, &edit).unwrap_err());
+    assert!(refusal(Edit::Calls(2, vec![Call::to("web")])).contains("cycle"));
+    assert!(refusal(Edit::Rename(1, "web".to_owned())).contains("already"));
+    assert!(refusal(Edit::typed("nodes.0.count", "many")).contains("nodes.0.count"));
+    assert_eq!(edited(&config, &Edit::typed("title", "{a: b} # c")).unwrap().scenario.title, "{a: b} # c");
+}
+
+#[test]
+fn a_removed_or_renamed_tier_takes_its_faults_along() {
+    let node = System::of(after(1, &[])).first_replica(2).unwrap();
+    let fault = Edit::Fault(None, Some(Fault { kind: FaultKind::Crash, node, from: Time(5), to: Some(Time(9)) }));
+    let renamed = System::of(after(1, &[fault.clone(), Edit::Rename(2, "store".to_owned())]));
+    assert_eq!(renamed.faults[0].node, "store1");
+    let config = after(1, &[fault, Edit::Remove(2)]);
+    assert_eq!((config.scenario.script.len(), config.scenario.nodes.len()), (0, 2));
+}
+
+#[test]
+fn a_fault_moves_and_stretches_within_the_run() {
+    let fault = Fault { kind: FaultKind::Crash, node: String::new(), from: Time(100), to: Some(Time(300)) };
+    let moved = |by| fault.moved(by, Time(1_000));
+    let spans =
+        [[-500, -500], [5_000, 5_000], [0, -900], [0, 900]].map(moved).map(|it| (it.from.0, it.to.map(|to| to.0)));
+    assert_eq!(spans, [(0, Some(200)), (800, Some(1_000)), (100, Some(110)), (100, None)]);
+}

@@ -1,0 +1,190 @@
+//! Edits of a system's structure: tiers come, go and are renamed, call each other and get an autoscaler.
+
+use super::fault::Fault;
+use super::system::{System, TIER_LABEL, Tier, is_own_service};
+use switchyard::clock::Duration;
+use switchyard::scenario::{
+    Autoscale, Call, Distribution, NodeSpec, RunConfig, Scenario, Shared, Source, SourceAdditions, from_text,
+};
+
+/// The value of a label of the builder.
+const MEMBER: &str = "member";
+const NEW_SERVICE_TIME: Duration = Duration::from_millis(5);
+const NEW_WORKERS: f64 = 4.0;
+
+/// Writes a source's calls in the oldest form that can say them.
+pub(super) fn set_calls(config: &mut RunConfig, source: usize, calls: Vec<Call>) {
+    config.scenario.workload[source].calls = calls.first().map(|call| call.class.clone());
+    let own = config.additions.source_mut(source);
+    own.holds_worker &= !calls.is_empty();
+    own.calls = if matches!(&calls[..], [only] if *only == Call::to(&only.class)) { Vec::new() } else { calls };
+}
+
+/// Replaces each call to `class`.
+fn replace_calls(config: &mut RunConfig, class: &str, new: &dyn Fn(Call) -> Vec<Call>) {
+    for source in 0..config.scenario.workload.len() {
+        let calls = config.additions.calls(&config.scenario, source);
+        if calls.iter().any(|call| call.class == class) {
+            let replace = |call: Call| if call.class == class { new(call) } else { vec![call] };
+            set_calls(config, source, calls.into_iter().flat_map(replace).collect());
+        }
+    }
+}
+
+/// Gives groups a label of the builder, and returns its key.
+fn label(scenario: &mut Scenario, tier: &Tier) -> String {
+    let key = format!("{TIER_LABEL}{}", tier.name.replace(['=', ' '], "-"));
+    tier.groups.iter().for_each(|group| _ = scenario.nodes[*group].labels.insert(key.clone(), MEMBER.to_owned()));
+    key
+}
+
+/// Takes away the builder's selectors that select all nodes, and then its labels that nothing reads.
+fn tidy_labels(scenario: &mut Scenario) {
+    let Scenario { nodes, workload, services, .. } = scenario;
+    let key_of =
+        |selector: &String| Some(selector.split_once('=')?.0.to_owned()).filter(|it| it.starts_with(TIER_LABEL));
+    for source in workload.iter_mut() {
+        let is_everywhere = |key: String| nodes.iter().all(|spec| spec.labels.contains_key(&key));
+        source.nodes.retain(|selector| !key_of(selector).is_some_and(is_everywhere));
+    }
+    let selected = workload.iter().flat_map(|source| &source.nodes).filter_map(key_of);
+    let read: Vec<_> = selected.chain(services.iter().flat_map(|it| it.node_selector.keys().cloned())).collect();
+    nodes.iter_mut().for_each(|spec| spec.labels.retain(|key, _| !key.starts_with(TIER_LABEL) || read.contains(key)));
+}
+
+/// Adds a tier with nodes of its own, as the last source.
+pub(super) fn add(config: &mut RunConfig, system: &System, source: usize, is_in_front: bool) {
+    let scenario = &mut config.scenario;
+    for tier in system.tiers.iter().filter(|tier| tier.is_open) {
+        let selector = format!("{}={MEMBER}", label(scenario, tier));
+        tier.sources.iter().for_each(|source| scenario.workload[*source].nodes = vec![selector.clone()]);
+    }
+    // A name that ends with a digit would be that of another tier's replica.
+    let mut names = (0..).map(|n| format!("tier-{}", char::from(b'b' + (n % 25) as u8).to_string().repeat(1 + n / 25)));
+    let is_free = |name: &String| {
+        scenario.workload.iter().all(|it| it.class != *name)
+            && scenario.nodes.iter().all(|it| it.name.as_ref() != Some(name))
+    };
+    let name = names.find(is_free).expect("the names do not end");
+    scenario.nodes.push(NodeSpec { name: Some(name.clone()), cpu: NEW_WORKERS, ..NodeSpec::default() });
+    let service = Some(Distribution::Exponential { mean: NEW_SERVICE_TIME });
+    let mut new = Source { class: name.clone(), nodes: vec![name.clone()], service, ..Source::default() };
+    if is_in_front {
+        swap_clients(&mut new, &mut scenario.workload[source]);
+        new.calls = Some(scenario.workload[source].class.clone());
+    }
+    scenario.workload.push(new);
+    if !is_in_front {
+        let mut calls = config.additions.calls(&config.scenario, source);
+        calls.push(Call::to(&name));
+        set_calls(config, source, calls);
+    }
+}
+
+/// Swaps what two sources say about the requests that come from outside.
+fn swap_clients(a: &mut Source, b: &mut Source) {
+    use std::mem::swap;
+    swap(&mut a.arrivals, &mut b.arrivals);
+    swap(&mut a.limit, &mut b.limit);
+    swap(&mut a.start, &mut b.start);
+    swap(&mut a.end, &mut b.end);
+    swap(&mut a.clients, &mut b.clients);
+    swap(&mut a.think, &mut b.think);
+}
+
+/// Removes a source, with the nodes and faults that are only its own. Its callers call what it called, and its clients go to
+/// its first callee.
+pub(super) fn remove(config: &mut RunConfig, system: &System, source: usize) {
+    let index = system.tier_of(source);
+    let tier = &system.tiers[index];
+    set_autoscaler(config, tier, false);
+    let (class, calls) =
+        (system.scenario().workload[source].class.clone(), config.additions.calls(system.scenario(), source));
+    replace_calls(config, &class, &|outer| {
+        let mut inner = calls.clone();
+        inner.iter_mut().for_each(|call| call.probability *= outer.probability);
+        inner
+    });
+    config.additions.source_mut(source);
+    let _: SourceAdditions = config.additions.workload.remove(source);
+    let scenario = &mut config.scenario;
+    let mut old = scenario.workload.remove(source);
+    let heir = scenario.workload.iter_mut().find(|it| calls.first().is_some_and(|call| call.class == it.class));
+    if let Some(heir) = heir.filter(|heir| heir.arrivals.is_none() && system.graph.depths[source] == 0) {
+        swap_clients(&mut old, heir);
+    }
+    let others = || (0..).zip(&system.tiers).filter(|(at, _)| *at != index).map(|(_, other)| other);
+    if tier.sources.len() == 1 && tier.groups.iter().all(|group| others().all(|other| !other.groups.contains(group))) {
+        let names = scenario.node_names();
+        let is_own = |fault: &Fault| {
+            scenario.select_workers(&names, &fault.node).first().is_some_and(|worker| tier.workers.contains(worker))
+        };
+        let faults = Fault::all(&scenario.script).into_iter().filter(|(fault, _)| is_own(fault));
+        let steps: Vec<_> = faults.flat_map(|(_, steps)| steps).collect();
+        remove_at(&mut scenario.script, &steps);
+        remove_at(&mut scenario.nodes, &tier.groups);
+    }
+    tidy_labels(scenario);
+}
+
+pub(super) fn remove_at<T>(items: &mut Vec<T>, indexes: &[usize]) {
+    let mut all = 0..;
+    items.retain(|_| all.next().is_some_and(|index| !indexes.contains(&index)));
+}
+
+/// Renames a class, and the group of the same name.
+pub(super) fn rename(config: &mut RunConfig, source: usize, new: &str) {
+    let old = std::mem::replace(&mut config.scenario.workload[source].class, new.to_owned());
+    replace_calls(config, &old, &|mut call| {
+        new.clone_into(&mut call.class);
+        vec![call]
+    });
+    let scenario = &mut config.scenario;
+    if let Some(mut autoscale) = scenario.autoscale.as_deref().cloned() {
+        autoscale.services.iter_mut().filter(|it| it.class == old).for_each(|it| new.clone_into(&mut it.class));
+        scenario.autoscale = Some(Shared::from(autoscale));
+    }
+    let Some(spec) = scenario.nodes.iter_mut().find(|spec| spec.name.as_ref() == Some(&old)) else { return };
+    spec.name = Some(new.to_owned());
+    let is_member = |name: &str| name.strip_prefix(&old).is_some_and(|rest| rest.bytes().all(|b| b.is_ascii_digit()));
+    let of_sources = scenario.workload.iter_mut().flat_map(|source| &mut source.nodes).filter(|name| is_member(name));
+    let of_steps = scenario.script.iter_mut().filter_map(|step| step.input.selector_mut(&is_member));
+    of_sources.chain(of_steps).for_each(|name| name.replace_range(..old.len(), new));
+}
+
+/// Serves a tier from containers, one to a node, of which an autoscaler starts as many as the load needs; or no longer.
+pub(super) fn set_autoscaler(config: &mut RunConfig, tier: &Tier, is_on: bool) {
+    let scenario = &mut config.scenario;
+    let mut autoscale: Autoscale = scenario.autoscale.as_deref().cloned().unwrap_or_default();
+    match (tier.autoscaler, tier.sources.first(), tier.groups.first()) {
+        (Some(index), ..) if !is_on => {
+            let name = autoscale.services.remove(index).service;
+            if scenario.services.iter().any(|service| service.name == name && is_own_service(service)) {
+                scenario.services.retain(|service| service.name != name);
+            } else {
+                config.additions.source_mut(tier.sources[0]).served_by = Some(name);
+            }
+            tidy_labels(scenario);
+        }
+        (None, Some(&source), Some(&group)) if is_on => {
+            let quoted = |text: &str| serde_json::to_string(text).unwrap_or_default();
+            let served = config.additions.source_mut(source).served_by.take();
+            let (class, replicas) = (quoted(&scenario.workload[source].class), tier.workers.len());
+            let name = served.as_deref().map_or_else(|| class.clone(), quoted);
+            if served.is_none() {
+                let (key, cpu) = (quoted(&label(scenario, tier)), scenario.nodes[group].cpu);
+                let text = format!(
+                    "{{name: {name}, image: {{name: {name}}}, replicas: {replicas}, requests: {{cpu: {cpu}}}, node_selector: {{{key}: {MEMBER}}}}}"
+                );
+                scenario.services.extend(from_text(&text).ok());
+            }
+            let max = replicas.max(100);
+            let text = format!(
+                "{{service: {name}, class: {class}, max: {max}, target: 70, every: 5s, down: {{window: 15s}}}}"
+            );
+            autoscale.services.extend(from_text(&text).ok());
+        }
+        _ => return,
+    }
+    scenario.autoscale = (autoscale != Autoscale::default()).then(|| autoscale.into());
+}

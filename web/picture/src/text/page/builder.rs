@@ -1,0 +1,159 @@
+//! The builder.
+
+sections! { $ builder:
+    {
+    // Templates.
+    BuildNew: "New", "新建";
+    BuildTitle: "New system", "新建系统";
+    BuildAction: "Open in the builder", "在搭建器中打开";
+    BuildNotHere: "A figure, an exercise or a presentation cannot be rebuilt.", "嵌入图、练习和演示中不能改建系统。";
+    BuildServer: "A server", "一台服务器";
+    BuildServerHint: "1 queue and 5 requests a second. Add replicas, and slow one down.", "1 个队列，每秒 5 个请求。可以加副本，再让其中一个变慢。";
+    BuildShop: "A web shop", "网上商店";
+    BuildShopHint: "3 web servers that ask a cache, and on a miss a database.", "3 台 Web 服务器先查缓存，未命中再查数据库。";
+    BuildScheduler: "A replicated scheduler", "带副本的调度器";
+    BuildSchedulerHint: "3 control nodes agree by Raft which worker runs each task.", "3 个控制节点用 Raft 商定每个任务交给哪个工作节点。";
+    BuildThis: "This scenario", "当前场景";
+    BuildThisHint: "Go on from the one that runs. What has no control is kept.", "在正在运行的场景上继续。没有控件的设置原样保留。";
+    }
+    {
+    // The diagram.
+    BuildDiagram: "Diagram", "结构图";
+    BuildWatch: "Watch the run", "观看运行";
+    BuildIdle: "No tier has any work.", "各层都没有负载。";
+    BuildRoomy: "{0} is the busiest tier, and has room: {1} % busy.", "最忙的是 {0}，利用率 {1}%，仍有余量。";
+    BuildBottleneckAt: "{0} is the bottleneck: {1} % busy.", "瓶颈是 {0}：利用率 {1}%。";
+    BuildNoRoom: "{0} is the bottleneck: {1} % busy, with no room for a crash.", "瓶颈是 {0}：利用率 {1}%，经不起一次崩溃。";
+    BuildSaturated: "{0} is saturated: {1} % busy.", "{0} 已经饱和：利用率 {1}%。";
+    BuildUneven: "{0} is the bottleneck: {1} % busy, while its tier is at {2} %.", "瓶颈是 {0}：利用率 {1}%，而整层只有 {2}%。";
+    BuildBottleneck: "Bottleneck", "瓶颈";
+    BuildBusy: "{0} % busy", "利用率 {0}%";
+    BuildWaiting: "{0} waiting", "{0} 个在排队";
+    BuildMore: "and {0} more", "另有 {0} 个";
+    BuildHeld: "held by a call", "等待下游";
+    BuildEach: "{0} each", "每次 {0}";
+    BuildClients: "Clients", "客户端";
+    BuildListed: "{0} tasks", "{0} 个任务";
+    BuildAddBehind: "Add a tier that {0} calls", "加一层，由 {0} 调用";
+    BuildAddInFront: "Add a tier in front of {0}", "在 {0} 之前加一层";
+    BuildLeader: "{0} leads", "领导者是 {0}";
+    BuildOff: "off", "未启用";
+    BuildDown: "down", "已崩溃";
+    BuildFrozen: "paused", "已暂停";
+    BuildSlowed: "slow", "变慢";
+    }
+    {
+    // The controls.
+    BuildTier: "Tier {0}", "{0} 层";
+    BuildName: "Name", "名称";
+    BuildReplicas: "Replicas", "副本数";
+    BuildWorkers: "Workers per replica", "每副本线程数";
+    BuildSpeed: "Speed", "速度";
+    BuildLess: "{0}: 1 less", "{0}：减 1";
+    BuildPlus: "{0}: 1 more", "{0}：加 1";
+    BuildServiceTime: "Service time", "服务时间";
+    BuildArrivals: "Arrivals", "到达过程";
+    BuildQueue: "Queue", "队列";
+    BuildQueueLimit: "Queue limit", "队列上限";
+    BuildNoLimit: "none", "不限";
+    BuildForAll: "Balancer and queue hold for all tiers.", "负载均衡和队列的设置对各层都生效。";
+    BuildTimeout: "Timeout", "超时";
+    BuildRetries: "Retries", "重试次数";
+    BuildAutoscale: "Autoscale", "自动伸缩";
+    BuildAutoscaleHint: "Uses as many of the replicas as keep the metric at its target.", "按需启用副本，使指标保持在目标值。";
+    BuildTarget: "Target", "目标值";
+    BuildAtLeast: "At least", "最少副本";
+    BuildCalls: "Calls", "调用";
+    BuildCallShare: "Share of requests that call {0}", "调用 {0} 的请求比例";
+    BuildParallel: "in parallel", "并行";
+    BuildCallAlso: "Also call…", "再调用…";
+    BuildDropCall: "Do not call {0}", "不再调用 {0}";
+    BuildHoldsWorker: "Hold the worker during calls", "调用期间占用线程";
+    BuildRemoveTier: "Remove tier", "删除这一层";
+    BuildLength: "Length of the run", "运行时长";
+    BuildWarmUp: "Warm-up", "预热时间";
+    BuildSeed: "Seed", "随机种子";
+    BuildProtocol: "Protocol", "协议";
+    BuildKept: "Kept without a control; change it in the YAML:", "以下设置没有控件，已原样保留，可在 YAML 中修改：";
+    BuildRefused: "This change was not made.", "这项修改未生效。";
+    BuildOffered: "Offered load: {0} %", "理论负载：{0}%";
+    BuildHolds: "Without queueing, a request holds a worker for {0}.", "不计排队，每个请求占用线程 {0}。";
+    BuildHere: "{0} here", "本层 {0}";
+    BuildProduct: "{0} × {1} = {2} of {3} workers.", "{0} × {1} = {2} 个线程，共有 {3} 个。";
+    }
+    {
+    // Distributions.
+    BuildExponential: "Exponential", "指数分布";
+    BuildFixed: "Fixed", "固定值";
+    BuildUniform: "Uniform", "均匀分布";
+    BuildNormal: "Normal", "正态分布";
+    BuildLognormal: "Log-normal", "对数正态分布";
+    BuildPareto: "Pareto", "帕累托分布";
+    BuildPercentiles: "Measured percentiles", "实测分位数";
+    BuildPoisson: "Poisson", "泊松到达";
+    BuildRegular: "Regular", "等间隔";
+    BuildBursty: "In bursts", "突发";
+    BuildDiurnal: "In waves", "周期起伏";
+    BuildMeanTime: "Mean", "均值";
+    BuildLow: "From", "下限";
+    BuildHigh: "To", "上限";
+    BuildDeviation: "Deviation", "标准差";
+    BuildRate: "Requests a second", "每秒请求数";
+    BuildEvery: "Interval", "间隔";
+    BuildBurst: "Burst", "突发时长";
+    BuildLull: "Pause", "间歇时长";
+    BuildSwing: "Swing", "振幅";
+    BuildPeriod: "Period", "周期";
+    }
+    {
+    // Faults.
+    BuildFault: "Fault", "故障";
+    BuildCrash: "Crash a replica", "让一个副本崩溃";
+    BuildPause: "Pause a replica", "暂停一个副本";
+    BuildSlow: "Slow a replica", "让一个副本变慢";
+    BuildCrashControl: "Crash the leader", "让领导者崩溃";
+    BuildIsDown: "{0} down", "{0} 崩溃";
+    BuildIsPaused: "{0} paused", "{0} 暂停";
+    BuildIsSlow: "{0} at {1} % speed", "{0} 速度降为 {1}%";
+    BuildLasting: "{0} for {1}", "{0}，持续 {1}";
+    BuildNode: "Node", "节点";
+    BuildStart: "Start", "开始时间";
+    BuildDuration: "Duration", "持续时间";
+    BuildToTheEnd: "to the end", "直到结束";
+    BuildFaultHint: "Drag its bar on the timeline to move it, and its end to stretch it. Keys: arrows, with Shift to stretch.", "在时间轴上拖动色条可移动，拖动末端可伸缩。键盘：方向键移动，按住 Shift 伸缩。";
+    }
+    {
+    // The goal and the search.
+    BuildGoal: "Goal", "目标";
+    BuildMean: "mean", "平均值";
+    BuildUnder: "at most", "不超过";
+    BuildNoGoal: "no goal", "未设定";
+    BuildMet: "Met: {0}", "已达到：{0}";
+    BuildNotMet: "Not met: {0}", "未达到：{0}";
+    BuildTooManyFail: "too many fail", "失败的请求太多";
+    BuildNotMeasured: "Nothing to measure", "没有可统计的请求";
+    BuildTooLong: "Too long to compute ahead", "运行太长，无法预先算完";
+    BuildComputing: "Computing…", "正在计算…";
+    BuildWholeRun: "Whole run: median {0}.", "全程：中位数 {0}。";
+    BuildWholeRunFailed: "Whole run: median {0}, {1} % failed.", "全程：中位数 {0}，失败 {1}%。";
+    BuildFind: "Find the fewest", "求最小值";
+    BuildVary: "What may vary", "可变的量";
+    BuildFindHint: "State a goal and choose what may vary. The search runs each value under {0} seeds, with all faults; a failed request counts as too slow.", "设定目标，再选一个可变的量。每个取值用 {0} 个随机种子各运行一次，包含全部故障；失败的请求按超时计。";
+    BuildReplicasOf: "replicas of {0}", "{0} 的副本数";
+    BuildWorkersOf: "workers of {0}", "{0} 的线程数";
+    BuildOneReplica: "{0} replica", "{0} 个副本";
+    BuildManyReplicas: "{0} replicas", "{0} 个副本";
+    BuildOneWorker: "{0} worker", "{0} 个线程";
+    BuildManyWorkers: "{0} workers", "{0} 个线程";
+    BuildCurve: "{0} by {1}", "{0} 随{1}的变化";
+    BuildGoalAt: "goal {0}", "目标 {0}";
+    BuildFewest: "The fewest: {0}", "最少需要 {0}";
+    BuildMetOn: "Met on {0} of {1} seeds.", "{1} 个种子中有 {0} 个达到目标。";
+    BuildInterval: "{0} is {1}; 95 % confidence interval {2} to {3}.", "{0} 为 {1}，95% 置信区间 {2} 至 {3}。";
+    BuildDoubtful: "{0} cannot be told apart from it: met on {1} of {2}.", "{0}与之难分高下：{2} 个种子中有 {1} 个达到目标。";
+    BuildNoneMeets: "None meets the goal", "都达不到目标";
+    BuildNoneMeetsWhy: "Not even {0}. The time is lost elsewhere: in another tier, a fault or the service time itself.", "{0}也不够。时间耗在别处：另一层、某个故障，或服务时间本身。";
+    BuildUse: "Use {0}", "采用 {0}";
+    BuildSearching: "Searching", "正在搜索";
+    }
+}

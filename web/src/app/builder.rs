@@ -1,0 +1,146 @@
+//! Handling of the builder's requests. An edit runs the edited scenario anew, and is undone like any other new scenario.
+
+use super::{App, Msg};
+use crate::background::{BackgroundWorker, Job, WorkerMessage};
+use crate::browser;
+use crate::state::builder::{BuildRequest, BuilderState, Part, SEEDS, Search};
+use crate::state::{Banner, Command, Dialog};
+use std::rc::Rc;
+use switchyard::race::FewestPlan;
+use switchyard_picture::builder::{Edit, Outcome, System, TEMPLATES};
+use switchyard_picture::library::{OpenError, describe_error};
+use switchyard_picture::text::{Text, TranslateError as _};
+use yew::Context;
+
+impl App {
+    pub(super) fn change_builder(&mut self, cx: &Context<Self>, request: BuildRequest) {
+        match request {
+            BuildRequest::Open(template) => self.open_builder(template),
+            BuildRequest::Close => self.ui_mut().builder = None,
+            BuildRequest::Select(part) => self.with_builder(|it| (it.selected, it.has_sheet) = (part, true)),
+            BuildRequest::CloseSheet => self.with_builder(|it| it.has_sheet = false),
+            BuildRequest::ShowYaml(shows_yaml) => self.with_builder(|it| it.shows_yaml = shows_yaml),
+            BuildRequest::Edit(edit) => self.edit_system(&edit),
+            BuildRequest::Vary(path) => self.with_builder(|it| (it.varied, it.search) = (Some(path), None)),
+            BuildRequest::Find => self.start_search(cx),
+            BuildRequest::Cancel => self.with_builder(|it| it.search = None),
+            BuildRequest::UseAnswer => self.use_answer(),
+        }
+    }
+
+    fn with_builder(&mut self, change: impl FnOnce(&mut BuilderState)) {
+        if let Some(builder) = &mut self.ui_mut().builder {
+            change(builder);
+        }
+    }
+
+    fn open_builder(&mut self, template: Option<usize>) {
+        self.open_race(false);
+        self.player.compare_branch(None);
+        if let Some(template) = template.and_then(|index| TEMPLATES.get(index)) {
+            self.begin_scenario(Ok(template.config(self.ui.lang.translate(Text::BuildTitle))), "");
+            self.player.set_playing(!browser::prefers_reduced_motion());
+        }
+        let builder = BuilderState::new(&self.player.session().borrow(), self.player.run_id());
+        let ui = self.ui_mut();
+        (ui.builder, ui.dialog) = (Some(builder), Dialog::None);
+        (ui.jobs, ui.cluster, ui.editor) = (None, None, None);
+    }
+
+    /// Keeps the builder in step with the run, however that was changed.
+    pub(super) fn follow_run_in_builder(&mut self) {
+        if let Some(old) = &self.ui.builder {
+            let session = self.frame.session();
+            let is_stale = old.read_from != (self.frame.run_id, session.inputs().len());
+            let mut new = is_stale.then(|| old.carried_over(&session, self.frame.run_id));
+            drop(session);
+            let known = new.as_ref().unwrap_or(old);
+            if let Some(end) = self.frame.final_frame.as_ref().filter(|_| known.outcome.is_none()) {
+                new = Some(BuilderState { outcome: Some(Rc::new(Outcome::of(&known.system, end))), ..known.clone() });
+            }
+            if old.is_search_due {
+                self.emit.emit(Command::Build(BuildRequest::Find));
+            }
+            if new.is_some() {
+                self.ui_mut().builder = new;
+            }
+        }
+        if self.ui.builder.as_ref().is_none_or(|builder| builder.search.is_none()) {
+            self.search_worker = None;
+        }
+    }
+
+    fn edit_system(&mut self, edit: &Edit) {
+        let Some(system) = self.ui.builder.as_ref().map(|builder| Rc::clone(&builder.system)) else { return };
+        let (config, at) = (self.player.session().borrow().to_config(), self.player.destination());
+        let is_paused = !self.player.playing() && !self.frame.at_end() || browser::prefers_reduced_motion();
+        let rerun = edit.apply(config, &system).and_then(|config| self.rerun(config, None).map_err(OpenError::from));
+        if let Err(refusal) = rerun {
+            let title = self.ui.lang.translate(Text::BuildRefused).to_owned();
+            self.ui_mut().banner = Some(Banner::error(title, describe_error(self.ui.lang, &refusal)));
+            return;
+        }
+        self.mark_dirty();
+        if is_paused {
+            self.player.seek_gradually(at);
+            self.player.set_playing(false);
+        }
+        self.refresh_frame();
+        self.with_builder(|builder| {
+            if let Some(part) = made_by(edit, &builder.system) {
+                builder.selected = part;
+            }
+        });
+    }
+
+    fn start_search(&mut self, cx: &Context<Self>) {
+        self.with_builder(|builder| builder.is_search_due = false);
+        let Some(builder) = &self.ui.builder else { return };
+        let Some((variable, goal)) = builder.variable().zip(builder.system.goal.clone()) else { return };
+        let mut config = self.player.session().borrow().to_config();
+        config.scenario.expect = [(goal.metric.clone(), goal.bounds())].into();
+        let plan = FewestPlan { path: variable.path.clone(), start: variable.value, metric: goal.metric, seeds: SEEDS };
+        let job = Job::Fewest(Box::new(config.scenario), config.additions, plan);
+        let search = Search { path: variable.path, findings: Rc::default(), progress: Some(0.0) };
+        self.with_builder(|builder| (builder.varied, builder.search) = (Some(search.path.clone()), Some(search)));
+        match BackgroundWorker::start(&job, &cx.link().callback(Msg::FromSearch)) {
+            Ok(worker) => self.search_worker = Some(worker),
+            Err(why) => self.on_search_message(WorkerMessage::Failed(why)),
+        }
+    }
+
+    pub(super) fn on_search_message(&mut self, message: WorkerMessage) {
+        let lang = self.ui.lang;
+        let ui = self.ui_mut();
+        let Some(builder) = &mut ui.builder else { return };
+        match (message, &mut builder.search) {
+            (WorkerMessage::Found(findings, progress), Some(search)) => {
+                (search.findings, search.progress) = (Rc::new(findings), progress);
+                self.search_worker.take_if(|_| progress.is_none());
+            }
+            (WorkerMessage::Failed(why), search @ Some(_)) => {
+                *search = None;
+                ui.banner =
+                    Some(Banner::error(lang.fill(Text::SweepFailed, &[&lang.translate_error(&why)]), String::new()));
+            }
+            _ => {}
+        }
+    }
+
+    /// The search stays: it holds for every value of what it varied.
+    fn use_answer(&mut self) {
+        let Some(search) = self.ui.builder.as_ref().and_then(|builder| builder.search.clone()) else { return };
+        let Some(fewest) = search.findings.fewest else { return };
+        self.edit_system(&Edit::typed(&search.path, &fewest.to_string()));
+        self.with_builder(|builder| builder.search = Some(search));
+    }
+}
+
+/// The part that an edit has made or moved, in the edited system.
+fn made_by(edit: &Edit, system: &System) -> Option<Part> {
+    match edit {
+        Edit::AddBehind(_) | Edit::AddInFront(_) => Some(Part::Tier(system.tiers.len() - 1)),
+        Edit::Fault(_, Some(new)) => system.faults.iter().position(|fault| fault == new).map(Part::Fault),
+        _ => None,
+    }
+}

@@ -1,0 +1,27 @@
+//! The choice of what a new system starts from.
+
+use crate::state::builder::BuildRequest;
+use crate::state::{Command, Scene};
+use crate::widgets::dialog::Modal;
+use switchyard_picture::builder::TEMPLATES;
+use switchyard_picture::text::Text;
+use yew::{Html, html};
+
+/// The dialog.
+pub fn templates(scene: &Scene) -> Html {
+    let choice = |index: Option<usize>, key: &str, title: Text, hint: Text| {
+        html! {
+            <li><button data-testid={format!("template-{key}")} onclick={scene.on(Command::Build(BuildRequest::Open(index)))}>
+                <b>{ scene.translate(title) }</b><span class="soft">{ scene.translate(hint) }</span>
+            </button></li>
+        }
+    };
+    html! {
+        <Modal scene={scene.clone()} title={Text::BuildTitle} name="templates">
+            <ul class="templates">
+                { for TEMPLATES.iter().enumerate().map(|(index, it)| choice(Some(index), it.key, it.title, it.hint)) }
+                if scene.ui.exercise.is_none() { { choice(None, "this", Text::BuildThis, Text::BuildThisHint) } }
+            </ul>
+        </Modal>
+    }
+}

@@ -1,0 +1,57 @@
+//! The builder: a diagram of the tiers that runs while it is edited, the goal below it, and the controls of one part beside it.
+
+mod controls;
+mod diagram;
+mod faults;
+mod goal;
+mod panel;
+mod tier;
+
+pub use faults::{FaultBars, fault_menu};
+
+use crate::dialogs::editor::Editor;
+use crate::state::builder::{BuildRequest, BuilderState};
+use crate::state::{Command, Scene};
+use crate::widgets::stylesheet::Stylesheet;
+use switchyard_picture::builder::{TierLoad, headline};
+use switchyard_picture::text::Text;
+use yew::{Html, html};
+
+/// The builder.
+pub fn builder(scene: &Scene, state: &BuilderState) -> Html {
+    // The whole run's figures stand still while it plays.
+    let so_far = state.outcome.is_none().then(|| TierLoad::of(&state.system, &scene.frame.view)).unwrap_or_default();
+    let load = state.outcome.as_ref().map_or(&so_far, |outcome| &outcome.load);
+    let is_known = state.outcome.is_some() || !scene.frame.is_looking_ahead;
+    let said = match is_known {
+        true => headline(&state.system, load, scene.ui.lang),
+        false => scene.translate(Text::BuildComputing).to_owned(),
+    };
+    let tab = |is_yaml: bool, id: &'static str, name: &'static str| {
+        html! {
+            <button data-testid={id} aria-pressed={(state.shows_yaml == is_yaml).to_string()}
+                onclick={scene.on(Command::Build(BuildRequest::ShowYaml(is_yaml)))}>{ name }</button>
+        }
+    };
+    html! {
+        <div class="builder" id="stage" tabindex="-1" data-testid="builder" data-sheet={state.has_sheet.then_some("")}>
+            <Stylesheet text={include_str!("builder/style.css")} />
+            <div class="builder-main">
+                <header>
+                    <h2 data-testid="build-headline" aria-live="polite" aria-busy={(!is_known).to_string()}>{ said }</h2>
+                    <div class="builder-tabs">
+                        { tab(false, "build-diagram", scene.translate(Text::BuildDiagram)) }{ tab(true, "build-yaml", "YAML") }
+                    </div>
+                    <button class="plain" data-testid="build-close" onclick={scene.on(Command::Build(BuildRequest::Close))}>{ scene.translate(Text::BuildWatch) }</button>
+                </header>
+                if state.shows_yaml {
+                    <div class="builder-yaml"><Editor key={format!("{:?}", state.read_from)} ..scene.clone() /></div>
+                } else {
+                    { diagram::diagram(scene, state, load) }
+                    { goal::goal(scene, state) }
+                }
+            </div>
+            { panel::panel(scene, state) }
+        </div>
+    }
+}

@@ -1,0 +1,205 @@
+//! The diagram: the clients, a card for each tier with its queues and workers at this moment, and the calls between them.
+
+use super::controls::Form;
+use crate::browser;
+use crate::state::builder::{BuildRequest, BuilderState, Part};
+use crate::state::{Command, Scene};
+use switchyard::consensus::Consensus;
+use switchyard::view::{Health, WorkerView};
+use switchyard_picture::builder::{Column, Edit, Shape, Slot, TierLoad, Wire, columns};
+use switchyard_picture::numbers::{format_decimal, format_duration, format_percent, format_rate};
+use switchyard_picture::text::{Text, policy_name};
+use yew::{Callback, Html, MouseEvent, classes, html};
+
+/// The most replicas that a card has a row for, and the most workers and waiting tasks that a row draws.
+const ROWS_MAX: usize = 6;
+const DOTS_MAX: usize = 8;
+const QUEUE_MAX: usize = 6;
+
+#[derive(Clone, Copy)]
+struct Diagram<'a> {
+    form: Form<'a>,
+    selected: Part,
+    load: &'a TierLoad,
+}
+
+pub(super) fn diagram(scene: &Scene, state: &BuilderState, load: &TierLoad) -> Html {
+    let diagram = Diagram { form: Form { scene, system: &state.system }, selected: state.selected, load };
+    html! {
+        <div class="builder-diagram" data-testid="build-tiers">
+            <div class="builder-column builder-first">{ diagram.clients() }{ diagram.control_plane() }</div>
+            { for columns(&state.system).iter().map(|column| diagram.column(column)) }
+        </div>
+    }
+}
+
+fn wire_width(weight: f64) -> String {
+    format!("--width:{}px", format_decimal(3.0 + 11.0 * weight, 0))
+}
+
+impl Diagram<'_> {
+    /// The button that selects a card, and covers it.
+    fn title(self, part: Part, id: String, name: &str) -> Html {
+        let select = self.form.scene.on::<()>(Command::Build(BuildRequest::Select(part)));
+        let onclick = Callback::from(move |event: MouseEvent| {
+            select.emit(());
+            // A key was pressed: the controls are many stops away.
+            if event.detail() == 0 {
+                browser::focus_soon("builder-side".to_owned());
+            }
+        });
+        html! { <button class="builder-title" data-testid={id} aria-pressed={(self.selected == part).to_string()} {onclick}>{ name }</button> }
+    }
+
+    fn clients(self) -> Html {
+        let Form { scene, system } = self.form;
+        let rate: f64 = system.entries().filter_map(|source| system.arrival_rate(source)).sum();
+        let (shape, listed) =
+            (system.entries().find_map(|it| Shape::arrivals(system, it)), system.listed.iter().sum::<usize>());
+        html! {
+            <div class="builder-card builder-clients">
+                { self.title(Part::Clients, "build-clients".to_owned(), scene.translate(Text::BuildClients)) }
+                if let Some(shape) = shape { <b>{ format_rate(rate) }</b><small>{ shape.name(scene.ui.lang) }</small> }
+                if listed > 0 { <small>{ scene.fill(Text::BuildListed, &[&listed.to_string()]) }</small> }
+            </div>
+        }
+    }
+
+    fn control_plane(self) -> Html {
+        let Form { scene, system } = self.form;
+        let policy = system.scenario().control.as_ref().filter(|_| system.scenario().is_replicated());
+        html! {
+            <div class="builder-card builder-control">
+                { self.title(Part::Control, "build-control".to_owned(), scene.translate(Text::ControlPlane)) }
+                if let Some(policy) = policy {
+                    <small>{ format!("{} × {}", policy_name::<Consensus>(scene.ui.lang, policy.entry()), scene.frame.view.control.len()) }</small>
+                    <small>{ scene.frame.leader().map_or("—".to_owned(), |it| scene.fill(Text::BuildLeader, &[&scene.frame.replica_name(it.id)])) }</small>
+                }
+            </div>
+        }
+    }
+
+    fn column(self, column: &Column) -> Html {
+        let path = |wire: &Wire| {
+            let [from, to] = wire.ends.map(|end| format_decimal(end * 100.0, 1));
+            html! { <path d={format!("M0 {from}C35 {from} 25 {to} 60 {to}H100")} ~style={wire_width(wire.weight)} /> }
+        };
+        let slot = |slot: &Slot| match *slot {
+            Slot::Tier(index) => self.tier(index, column.slots.len() == 1),
+            Slot::Passing(weight) => html! { <div class="builder-passing" ~style={wire_width(weight)}></div> },
+        };
+        // Wires into one card would have their labels in one place.
+        let is_first =
+            |(index, wire): &(usize, &Wire)| column.wires[..*index].iter().all(|it| it.ends[1] != wire.ends[1]);
+        html! {
+            <>
+                <div class="builder-wires">
+                    <svg viewBox="0 0 100 100" preserveAspectRatio="none" aria-hidden="true"><g>{ for column.wires.iter().map(path) }</g></svg>
+                    { for column.wires.iter().enumerate().filter(is_first).map(|(_, wire)| self.on_wire(wire)) }
+                </div>
+                <div class={classes!("builder-column", (column.slots.len() == 1).then_some("alone"))}>{ for column.slots.iter().map(slot) }</div>
+            </>
+        }
+    }
+
+    /// The label of a call, or the button that puts a tier between the clients and theirs.
+    fn on_wire(self, wire: &Wire) -> Html {
+        let Form { system, .. } = self.form;
+        let label = wire.label.map(|(rate, probability)| {
+            let share = (probability < 1.0).then(|| format!("{} %", format_percent(probability)));
+            html! { <small>{ share.or(rate.map(format_rate)) }</small> }
+        });
+        let entry = wire.entry.filter(|source| system.arrival_rate(*source).is_some());
+        let add = entry.map(|source| self.add_button(Text::BuildAddInFront, source, Edit::AddInFront(source)));
+        html! { <div ~style={format!("--at:{}%", format_decimal(wire.ends[1] * 100.0, 1))}>{ for label }{ for add }</div> }
+    }
+
+    fn add_button(self, text: Text, source: usize, edit: Edit) -> Html {
+        let Form { scene, system } = self.form;
+        let class = &system.scenario().workload[source].class;
+        let (name, side) = (scene.fill(text, &[class]), if text == Text::BuildAddBehind { "behind" } else { "before" });
+        html! {
+            <button class="builder-add" data-testid={format!("add-{side}-{class}")} title={name.clone()} aria-label={name} onclick={self.form.on(edit)}>{ "+" }</button>
+        }
+    }
+
+    /// With room, a row for each replica; else one for all.
+    fn tier(self, index: usize, has_room: bool) -> Html {
+        let Form { scene, system } = self.form;
+        let (tier, view) = (&system.tiers[index], &scene.frame.view);
+        let (replicas, utilisation) = (tier.replicas(view).collect::<Vec<_>>(), self.load.utilisations[index]);
+        let is_bottleneck = self.load.bottleneck() == Some(index);
+        let first = tier.sources.first().copied();
+        let holds = first.and_then(|it| system.config.additions.workload.get(it)).is_some_and(|own| own.holds_worker);
+        let service =
+            first.filter(|_| tier.sources.len() == 1).and_then(|it| system.scenario().workload[it].service.as_ref());
+        let central = if tier.is_open { view.central.length } else { 0 };
+        let waiting = central + replicas.iter().map(|worker| worker.queue.length).sum::<usize>();
+        let is_off = |worker: &WorkerView| {
+            tier.autoscaler.is_some() && view.containers.iter().all(|it| it.node != Some(worker.id))
+        };
+        html! {
+            <div class={classes!("builder-slot", first.is_some_and(|it| !system.graph.stages[it].is_empty()).then_some("calling"))}>
+                <div class={classes!("builder-card", is_bottleneck.then_some("limiting"))} data-testid={format!("tier-{}", tier.name)}>
+                    <div class="builder-head">
+                        { self.title(Part::Tier(index), format!("select-{}", tier.name), &tier.name) }
+                        if is_bottleneck && has_room { <em>{ scene.translate(Text::BuildBottleneck) }</em> }
+                        <span>{ scene.fill(Text::BuildBusy, &[&format_percent(utilisation)]) }</span>
+                    </div>
+                    <div class="builder-meter"><i ~style={format!("width:{}%", format_percent(utilisation.min(1.0)))}></i></div>
+                    if has_room {
+                        <div class="builder-replicas">{ for replicas.iter().take(ROWS_MAX).map(|worker| self.replica(worker, holds, is_off(worker))) }</div>
+                    }
+                    <div class="builder-foot">
+                        <small>{ scene.fill(Text::BuildWaiting, &[&waiting.to_string()]) }</small>
+                        if !has_room {
+                            { dots(&replicas, holds) }
+                        } else if replicas.len() > ROWS_MAX {
+                            <small>{ scene.fill(Text::BuildMore, &[&(replicas.len() - ROWS_MAX).to_string()]) }</small>
+                        } else if holds {
+                            <small class="builder-dots"><i class="held"></i>{ scene.translate(Text::BuildHeld) }</small>
+                        }
+                        if let Some(service) = service { <small>{ scene.fill(Text::BuildEach, &[&format_duration(service.mean())]) }</small> }
+                    </div>
+                </div>
+                { for first.map(|source| self.add_button(Text::BuildAddBehind, source, Edit::AddBehind(source))) }
+            </div>
+        }
+    }
+
+    fn replica(self, worker: &WorkerView, holds: bool, is_off: bool) -> Html {
+        let state = match worker.health {
+            Health::Crashed => Some(Text::BuildDown),
+            Health::Paused => Some(Text::BuildFrozen),
+            Health::Slow => Some(Text::BuildSlowed),
+            Health::Removed => Some(Text::BuildOff),
+            Health::Up => is_off.then_some(Text::BuildOff),
+        };
+        let (waiting, utilisation) = (worker.queue.length, self.load.workers.get(worker.id.index()).copied().flatten());
+        html! {
+            <div class={classes!("builder-replica", (worker.health != Health::Up).then_some("faulty"))}>
+                <b>{ &worker.name }{ for state.map(|text| html! { <small>{ self.form.scene.translate(text) }</small> }) }</b>
+                <span class="builder-queue">
+                    if waiting > QUEUE_MAX { <small>{ waiting }</small> }
+                    { for (0..QUEUE_MAX).rev().map(|place| html! { <i class={(place < waiting).then_some("taken")}></i> }) }
+                </span>
+                { dots(&[worker], holds) }
+                <span>{ utilisation.map(|share| format_percent(share) + " %") }</span>
+            </div>
+        }
+    }
+}
+
+/// The workers of some replicas: at work, held by a call, or idle. Many are counted.
+fn dots(replicas: &[&WorkerView], holds: bool) -> Html {
+    let running = || replicas.iter().flat_map(|worker| &worker.running);
+    let (all, busy) =
+        (replicas.iter().map(|worker| worker.capacity[0].ceil() as usize).sum::<usize>(), running().count());
+    let working = running().filter(|task| !holds || !task.remaining.is_zero()).count();
+    let class = |place: usize| (place < busy).then_some(if place < working { "taken" } else { "held" });
+    html! {
+        <span class="builder-dots">
+            if all > DOTS_MAX { <i class="taken"></i><small>{ format!("{busy}/{all}") }</small> } else { { for (0..all).map(|place| html! { <i class={class(place)}></i> }) } }
+        </span>
+    }
+}

@@ -1,0 +1,194 @@
+//! Faults: new ones, their controls, and their bars on the timeline, which are dragged and stretched.
+
+use super::controls::{Choice, Form};
+use crate::browser;
+use crate::state::builder::{BuildRequest, BuilderState, Part};
+use crate::state::{Command, Scene};
+use switchyard::clock::{Duration, Time};
+use switchyard_diagram::svg::Font;
+use switchyard_picture::builder::{Edit, Fault, FaultKind};
+use switchyard_picture::numbers::{format_decimal, format_time};
+use switchyard_picture::text::Text;
+use web_sys::Element;
+use yew::{Callback, Html, KeyboardEvent, PointerEvent, TargetCast, classes, component, html, use_state};
+
+/// The font of a bar's name, with room for a wide face.
+const FONT: Font = Font { size: 13.0, bold: true };
+/// A press that moves less is a click, in CSS pixels.
+const CLICK_PX: i32 = 4;
+/// The most bars.
+const BARS_MAX: usize = 40;
+
+/// The step in which faults move: a power of 10 that is at most a 50th of the run.
+fn grid(end: Time) -> u64 {
+    10_u64.pow((end.0 / 50).max(1).ilog10())
+}
+
+/// A new fault. A slow node is slow throughout; the others strike a quarter into the run, or after the last fault.
+fn new_fault(form: Form, kind: FaultKind, node: String) -> Edit {
+    let (end, step) = (form.scene.frame.timeline_end, grid(form.scene.frame.timeline_end));
+    let last = form.system.faults.iter().filter_map(|fault| fault.to).max().filter(|last| last.0 < end.0 / 4 * 3);
+    let from = last.map_or(end.0 / 4, |last| last.0 + end.0 / 6) / step * step;
+    let (from, to) = match kind {
+        FaultKind::Slow(_) => (Time::ZERO, None),
+        _ => (Time(from), Some(Time(from + (end.0 / 30).next_multiple_of(step)))),
+    };
+    Edit::Fault(None, Some(Fault { kind, node, from, to }))
+}
+
+pub(super) fn of_tier(form: Form, tier: usize, kind: FaultKind) -> Option<Edit> {
+    Some(new_fault(form, kind, form.system.first_replica(tier)?))
+}
+
+/// The crash of the control node that leads now.
+pub(super) fn of_control(form: Form) -> Option<Edit> {
+    let frame = &form.scene.frame;
+    let leader = frame.leader().or(frame.view.control.first()).filter(|_| form.system.scenario().is_replicated())?;
+    Some(new_fault(form, FaultKind::Crash, frame.replica_name(leader.id)))
+}
+
+/// The menu in the transport, for the selected tier or else the first.
+pub fn fault_menu(scene: &Scene, state: &BuilderState) -> Html {
+    let form = Form { scene, system: &state.system };
+    let tier = if let Part::Tier(index) = state.selected { index } else { 0 };
+    let title = format!("+ {}", scene.translate(Text::BuildFault));
+    let mut choices: Vec<Choice> = vec![("", &title, None)];
+    let kinds = FaultKind::ALL.map(|kind| (kind.key(), scene.translate(kind.label()), of_tier(form, tier, kind)));
+    let leader = ("leader", scene.translate(Text::BuildCrashControl), of_control(form));
+    choices.extend(kinds.into_iter().chain([leader]).filter(|(.., edit)| edit.is_some()));
+    html! { <label class="builder-add-fault"><span class="unseen">{ &title }</span>{ form.select("add-fault", &choices) }</label> }
+}
+
+pub(super) fn controls(form: Form, index: usize) -> Html {
+    let Form { scene, system } = form;
+    let fault = &system.faults[index];
+    let field = |label: Text, id: &str, value: String, change: fn(&mut Fault, &str) -> Option<()>| {
+        let old = fault.clone();
+        let edit = move |text: &str| {
+            let mut new = old.clone();
+            change(&mut new, text.trim()).map(|()| Edit::Fault(Some(index), Some(new)))
+        };
+        let hint = if label == Text::BuildDuration { scene.translate(Text::BuildToTheEnd) } else { "" };
+        form.row(label, form.input(id, value, hint, Box::new(edit)))
+    };
+    let start = |fault: &mut Fault, text: &str| {
+        let from = Time(text.parse::<Duration>().ok()?.0);
+        (fault.to, fault.from) = (fault.to.map(|to| from + to.since(fault.from)), from);
+        Some(())
+    };
+    let length = |fault: &mut Fault, text: &str| {
+        fault.to = if text.is_empty() { None } else { Some(fault.from + text.parse::<Duration>().ok()?) };
+        Some(())
+    };
+    let speed = |fault: &mut Fault, text: &str| {
+        fault.kind = FaultKind::Slow(text.parse().ok().filter(|factor| *factor != 1.0)?);
+        Some(())
+    };
+    let view = &scene.frame.view;
+    let controls = view.control.iter().filter(|_| system.scenario().is_replicated() && fault.kind.key() != "slow");
+    let mut names = system.scenario().node_names();
+    names.extend(controls.map(|node| scene.frame.replica_name(node.id)));
+    names.extend((!names.contains(&fault.node)).then(|| fault.node.clone()));
+    let moved_to = |node: &String| Edit::Fault(Some(index), Some(Fault { node: node.clone(), ..fault.clone() }));
+    let nodes: Vec<Choice> = names.iter().map(|it| (&**it, &**it, (*it != fault.node).then(|| moved_to(it)))).collect();
+    html! {
+        <>
+            <h4>{ fault.describe(scene.ui.lang) }</h4>
+            { form.row(Text::BuildNode, form.select("fault-node", &nodes)) }
+            if let FaultKind::Slow(factor) = fault.kind { { field(Text::BuildSpeed, "fault-speed", factor.to_string(), speed) } }
+            { field(Text::BuildStart, "fault-start", fault.from.to_string(), start) }
+            { field(Text::BuildDuration, "fault-length", fault.to.map(|to| to.since(fault.from).to_string()).unwrap_or_default(), length) }
+            <div class="builder-verbs">{ form.button(Text::Remove, "fault-remove", Edit::Fault(Some(index), None)) }</div>
+            <small>{ scene.translate(Text::BuildFaultHint) }</small>
+        </>
+    }
+}
+
+/// A bar that is held.
+#[derive(Clone, Copy, PartialEq)]
+struct Drag {
+    index: usize,
+    is_stretching: bool,
+    /// Where it was pressed and where the pointer is, in CSS pixels.
+    from_px: i32,
+    to_px: i32,
+}
+
+/// The bars. The scenario changes when a bar is let go, so that a drag is one step to undo.
+#[component]
+pub fn FaultBars(scene: &Scene) -> Html {
+    let drag = use_state(|| None::<Drag>);
+    let Some(state) = &scene.ui.builder else { return html! {} };
+    let (form, faults) = (Form { scene, system: &state.system }, &state.system.faults);
+    let (end, width) = (scene.frame.timeline_end, browser::timeline_px());
+    let step = grid(end) as i64;
+    let dragged = move |fault: &Fault, held: Drag| {
+        let by = (f64::from(held.to_px - held.from_px) / width * end.0 as f64 / step as f64).round() as i64 * step;
+        fault.moved(if held.is_stretching { [0, by] } else { [by, by] }, end)
+    };
+    let px = |at: Time| (at.0 as f64 / end.0.max(1) as f64).min(1.0) * width;
+    let bar = |(index, own): (usize, &Fault)| {
+        let held = drag.filter(|held| held.index == index);
+        let fault = held.map_or_else(|| own.clone(), |held| dragged(own, held));
+        let (left, right, name) = (px(fault.from), px(fault.to.unwrap_or(end)), fault.describe(scene.ui.lang));
+        let next = faults.iter().map(|other| px(other.from)).filter(|x| *x > px(own.from)).fold(width, f64::min);
+        let is_inside = FONT.width(&name) + 24.0 < right.min(next) - left;
+        let is_beside = !is_inside && right.max(left + 24.0) + FONT.width(&name) + 12.0 < next;
+        let (state_of_drag, original, emit) = (drag.clone(), own.clone(), scene.emit.clone());
+        let onpointer = Callback::from(move |event: PointerEvent| {
+            let (x, Some(target)) = (event.client_x(), event.target_dyn_into::<Element>()) else { return };
+            match (event.type_().as_str(), held.map(|held| Drag { to_px: x, ..held })) {
+                ("pointerdown", _) if event.button() == 0 => {
+                    // Without the capture a drag still works above the bar.
+                    let _ = target.set_pointer_capture(event.pointer_id());
+                    state_of_drag.set(Some(Drag {
+                        index,
+                        is_stretching: target.tag_name() == "I",
+                        from_px: x,
+                        to_px: x,
+                    }));
+                }
+                ("pointermove", Some(held)) => state_of_drag.set(Some(held)),
+                ("pointerup", Some(held)) => {
+                    state_of_drag.set(None);
+                    let new = Some(dragged(&original, held)).filter(|new| *new != original);
+                    emit.emit(Command::Build(match new.filter(|_| (x - held.from_px).abs() >= CLICK_PX) {
+                        Some(new) => BuildRequest::Edit(Box::new(Edit::Fault(Some(index), Some(new)))),
+                        None => BuildRequest::Select(Part::Fault(index)),
+                    }));
+                }
+                ("pointercancel", _) => state_of_drag.set(None),
+                _ => {}
+            }
+        });
+        let (original, edit, select) =
+            (own.clone(), form.emit(), scene.on(Command::Build(BuildRequest::Select(Part::Fault(index)))));
+        let onkeydown = Callback::from(move |event: KeyboardEvent| {
+            let moved = |by: i64| Some(original.moved(if event.shift_key() { [0, by] } else { [by, by] }, end));
+            match event.key().as_str() {
+                "ArrowLeft" => edit.emit(Edit::Fault(Some(index), moved(-step))),
+                "ArrowRight" => edit.emit(Edit::Fault(Some(index), moved(step))),
+                "Delete" | "Backspace" => edit.emit(Edit::Fault(Some(index), None)),
+                "Enter" | " " => select.emit(()),
+                _ => return,
+            }
+            event.prevent_default();
+        });
+        let percent = |x: f64| format_decimal(x / width * 100.0, 2);
+        // A short bar lies over a long one.
+        let style = format!(
+            "left:{}%;width:{}%;z-index:{}",
+            percent(left),
+            percent(right - left),
+            (width - (right - left)) as i32
+        );
+        html! {
+            <button class={classes!("builder-fault", fault.kind.key())} data-testid="fault-bar" ~style={style} title={name.clone()}
+                aria-label={format!("{name}, {}", format_time(fault.from))} aria-pressed={(state.selected == Part::Fault(index)).to_string()}
+                onpointerdown={&onpointer} onpointermove={&onpointer} onpointerup={&onpointer} onpointercancel={&onpointer} {onkeydown}>
+                if is_inside || is_beside { <span class={is_beside.then_some("beside")}>{ name }</span> }<i></i>
+            </button>
+        }
+    };
+    html! { <div class="builder-faults">{ for faults.iter().enumerate().take(BARS_MAX).map(bar) }</div> }
+}

@@ -1,0 +1,137 @@
+//! The strip below the diagram: the goal with what the run makes of it, and the search for the fewest with its curve.
+
+use super::controls::{Choice, Form};
+use crate::browser;
+use crate::state::builder::{BuildRequest, BuilderState, SEEDS, Search};
+use crate::state::{Command, Scene, filter_callback};
+use crate::widgets::drawing::drawing;
+use std::rc::Rc;
+use switchyard::clock::Duration;
+use switchyard_picture::builder::{Edit, Goal, STATISTICS, Variable, draw_curve, format_latency};
+use switchyard_picture::numbers::{format_seconds, format_trimmed};
+use switchyard_picture::text::Text;
+use yew::{Event, Html, html};
+
+pub(super) fn goal(scene: &Scene, state: &BuilderState) -> Html {
+    let variable = state.variable();
+    let search = state.search.as_ref().zip(state.system.goal.as_ref()).zip(variable.as_ref());
+    html! {
+        <section class="builder-goal" aria-label={scene.translate(Text::BuildGoal)}>
+            <div>{ statement(Form { scene, system: &state.system }) }{ verdict(scene, state) }{ for variable.as_ref().map(|it| finder(scene, state, it)) }</div>
+            if let Some(((search, goal), variable)) = search {
+                { curve(scene, search, goal, variable) }
+                <div class="builder-answer" role="status" data-testid="build-answer">{ answer(scene, search, goal, variable) }</div>
+            } else {
+                <p class="builder-hint">{ scene.fill(Text::BuildFindHint, &[&SEEDS.to_string()]) }</p>
+            }
+        </section>
+    }
+}
+
+fn statement(form: Form) -> Html {
+    let Form { scene, system } = form;
+    let statistic = system.goal.as_ref().map_or("p99", Goal::statistic).to_owned();
+    let max = system.goal.as_ref().and_then(|goal| Duration::from_secs_f64(goal.max)).map(|max| max.to_string());
+    let choice = |&(key, _): &(&'static str, &str)| -> Choice {
+        let edit = Edit::Goal(key.to_owned(), max.clone().unwrap_or_else(|| "1s".to_owned()));
+        (key, Goal::name(scene.ui.lang, key), (key != statistic).then_some(edit))
+    };
+    let select = form.select("goal-statistic", &STATISTICS.iter().map(choice).collect::<Vec<_>>());
+    let edit = Box::new(move |text: &str| Some(Edit::Goal(statistic.clone(), text.to_owned())));
+    html! {
+        <div class="builder-line">
+            <label><b>{ scene.translate(Text::BuildGoal) }</b>{ select }</label>
+            <label>{ scene.translate(Text::BuildUnder) }{ form.input("goal-max", max.unwrap_or_default(), scene.translate(Text::BuildNoGoal), edit) }</label>
+        </div>
+    }
+}
+
+fn verdict(scene: &Scene, state: &BuilderState) -> Html {
+    let (lang, outcome) = (scene.ui.lang, state.outcome.as_deref());
+    let (class, said) = match (outcome.map(|it| it.latency), &state.system.goal) {
+        (None, _) if scene.frame.is_looking_ahead => ("soft", scene.translate(Text::BuildComputing).to_owned()),
+        (None, _) => ("soft", scene.translate(Text::BuildTooLong).to_owned()),
+        (Some(None), _) => ("soft", scene.translate(Text::BuildNotMeasured).to_owned()),
+        (Some(Some(value)), None) => ("", format!("p99: {}", format_latency(lang, value))),
+        (Some(Some(value)), Some(goal)) if value <= goal.max => {
+            ("met", scene.fill(Text::BuildMet, &[&format_seconds(value)]))
+        }
+        (Some(Some(value)), Some(_)) => ("missed", scene.fill(Text::BuildNotMet, &[&format_latency(lang, value)])),
+    };
+    let details = outcome.and_then(|outcome| {
+        let median = format_latency(lang, outcome.median?);
+        Some(match outcome.failed {
+            Some(failed) => scene.fill(Text::BuildWholeRunFailed, &[&median, &format_trimmed(failed * 100.0, 2)]),
+            None => scene.fill(Text::BuildWholeRun, &[&median]),
+        })
+    });
+    html! { <p class="builder-verdict" role="status"><b {class} data-testid="build-verdict">{ said }</b><small>{ details }</small></p> }
+}
+
+/// The button that starts the search, and the choice of what it varies.
+fn finder(scene: &Scene, state: &BuilderState, chosen: &Variable) -> Html {
+    let vary = |event: Event| Some(Command::Build(BuildRequest::Vary(browser::selected_value(&event)?)));
+    let option = |variable: Variable| {
+        let (label, selected) = (variable.label(scene.ui.lang), variable.path == chosen.path);
+        html! { <option key={format!("{}{selected}", variable.path)} value={variable.path} {selected}>{ label }</option> }
+    };
+    let is_running = state.search.as_ref().is_some_and(|search| search.progress.is_some());
+    let (text, request) =
+        if is_running { (Text::Cancel, BuildRequest::Cancel) } else { (Text::BuildFind, BuildRequest::Find) };
+    html! {
+        <div class="builder-line">
+            <button class="plain boxed" data-testid="build-find" disabled={state.system.goal.is_none()} onclick={scene.on(Command::Build(request))}>{ scene.translate(text) }</button>
+            <select data-testid="build-vary" aria-label={scene.translate(Text::BuildVary)} onchange={filter_callback(&scene.emit, vary)}>
+                { for state.system.variables().into_iter().map(option) }
+            </select>
+        </div>
+    }
+}
+
+fn curve(scene: &Scene, search: &Search, goal: &Goal, variable: &Variable) -> Html {
+    let (lang, goal, variable, findings) = (scene.ui.lang, goal.clone(), variable.clone(), Rc::clone(&search.findings));
+    let points = findings.trials.iter().map(|(value, trials)| {
+        let mean = trials.estimate().map_or(f64::INFINITY, |estimate| estimate.mean);
+        format!("{}: {}", variable.amount(lang, *value), format_latency(lang, mean))
+    });
+    let label = [variable.label(lang)].into_iter().chain(points).collect::<Vec<_>>().join("; ");
+    drawing(Some(label), None, move |pen, area| draw_curve(pen, area, lang, (&goal, &variable), &findings))
+}
+
+fn answer(scene: &Scene, search: &Search, goal: &Goal, variable: &Variable) -> Html {
+    let (lang, findings) = (scene.ui.lang, &search.findings);
+    let progress = search.progress.map(|share| {
+        html! { <progress max="1" value={share.to_string()} data-testid="build-progress" aria-label={scene.translate(Text::BuildSearching)}></progress> }
+    });
+    let Some((fewest, trials)) = findings.trials.iter().find(|(value, _)| Some(*value) == findings.fewest) else {
+        let most = variable.amount(lang, findings.trials.last().map_or(0, |(value, _)| *value));
+        return match progress {
+            Some(progress) => html! { <><b>{ scene.translate(Text::BuildSearching) }</b>{ progress }</> },
+            None => {
+                html! { <><b>{ scene.translate(Text::BuildNoneMeets) }</b><span>{ scene.fill(Text::BuildNoneMeetsWhy, &[&most]) }</span></> }
+            }
+        };
+    };
+    let (amount, seeds) = (variable.amount(lang, *fewest), trials.values.len().to_string());
+    let interval = trials.estimate().and_then(|estimate| {
+        let [low, high] = estimate.interval?.map(|end| format_seconds(end.max(0.0)));
+        Some(scene.fill(
+            Text::BuildInterval,
+            &[Goal::name(lang, goal.statistic()), &format_seconds(estimate.mean), &low, &high],
+        ))
+    });
+    let doubt = findings.doubtful().next().map(|(value, trials)| {
+        scene.fill(Text::BuildDoubtful, &[&variable.amount(lang, *value), &trials.met.to_string(), &seeds])
+    });
+    html! {
+        <>
+            <b>{ scene.fill(Text::BuildFewest, &[&amount]) }</b>
+            <span>{ scene.fill(Text::BuildMetOn, &[&trials.met.to_string(), &seeds]) }{ " " }{ interval }{ " " }{ doubt }</span>
+            if let Some(progress) = progress {
+                { progress }
+            } else if variable.value != *fewest {
+                <button class="plain main" data-testid="build-use" onclick={scene.on(Command::Build(BuildRequest::UseAnswer))}>{ scene.fill(Text::BuildUse, &[&amount]) }</button>
+            }
+        </>
+    }
+}

@@ -1,0 +1,118 @@
+//! The side panel, a sheet on a phone: the controls of the selected part.
+
+use super::controls::{Form, row};
+use super::{faults, tier};
+use crate::inspector::policies::{PolicyTable, control, with_param};
+use crate::inspector::resilience::ResilienceForm;
+use crate::state::builder::{BuildRequest, BuilderState, Part};
+use crate::state::{Command, Scene, filter_callback};
+use crate::widgets::icons::icon;
+use switchyard::consensus::Consensus;
+use switchyard::policy::{Family, Param, Policy, Value};
+use switchyard::scenario::to_inline_yaml;
+use switchyard::view::PolicyView;
+use switchyard_picture::builder::{Edit, Shape};
+use switchyard_picture::text::{Text, param_name};
+use yew::{Html, html};
+
+pub(super) fn panel(scene: &Scene, state: &BuilderState) -> Html {
+    let form = Form { scene, system: &state.system };
+    let (title, body) = match state.selected {
+        Part::Clients => (scene.translate(Text::BuildClients).to_owned(), clients(form)),
+        Part::Control => (scene.translate(Text::ControlPlane).to_owned(), control_plane(form)),
+        Part::Tier(index) => {
+            (scene.fill(Text::BuildTier, &[&state.system.tiers[index].name]), tier::controls(form, index))
+        }
+        Part::Fault(index) => (scene.translate(Text::BuildFault).to_owned(), faults::controls(form, index)),
+    };
+    // A fault keeps its fields while an edit changes its index.
+    let key = if let Part::Fault(_) = state.selected { "fault".to_owned() } else { format!("{:?}", state.selected) };
+    let kept = &state.system.kept;
+    html! {
+        <section class="builder-side" id="builder-side" tabindex="-1" data-testid="build-panel" aria-label={title.clone()}>
+            <header>
+                <h3>{ title }</h3>
+                <button class="round" data-testid="build-sheet-close" aria-label={scene.translate(Text::Close)}
+                    onclick={scene.on(Command::Build(BuildRequest::CloseSheet))}>{ icon("close") }</button>
+            </header>
+            <><div class="builder-form" {key}>{ body }</div></>
+            if !kept.is_empty() {
+                <p class="builder-note" data-testid="build-kept">{ scene.translate(Text::BuildKept) }{ " " }<code>{ kept.join(", ") }</code></p>
+            }
+        </section>
+    }
+}
+
+fn clients(form: Form) -> Html {
+    let Form { scene, system } = form;
+    let entries: Vec<_> = system.entries().filter(|source| system.arrival_rate(*source).is_some()).collect();
+    let source = |source: &usize| {
+        html! {
+            <>
+                if entries.len() > 1 { <h4>{ &system.scenario().workload[*source].class }</h4> }
+                { form.shape(Text::BuildArrivals, &format!("arrivals-{source}"), Shape::arrivals(system, *source)) }
+            </>
+        }
+    };
+    let safeguards = ResilienceForm { lang: scene.ui.lang, prefix: "build-", emit: form.emit().reform(Edit::Policy) };
+    let title = |text: &str| Some(Edit::Set("title".to_owned(), serde_json::to_string(text).ok()?));
+    html! {
+        <>
+            <>{ for entries.iter().map(source) }</>
+            { form.field(Text::BuildLength, "until", "") }
+            { form.field(Text::BuildWarmUp, "warm_up", "0") }
+            { form.field(Text::BuildSeed, "seed", "0") }
+            { form.row(Text::BuildName, form.input("title", system.scenario().title.clone(), "", Box::new(title))) }
+            <details class="builder-more">
+                <summary>{ scene.translate(Text::Resilience) }</summary>
+                { safeguards.all(&system.scenario().policies, system.scenario().redundancy.is_some()) }
+            </details>
+        </>
+    }
+}
+
+fn control_plane(form: Form) -> Html {
+    let set = |policy: Policy<Consensus>| {
+        let text = if policy.index() == 0 { "null".to_owned() } else { to_inline_yaml(&policy) };
+        Edit::Set("control".to_owned(), text)
+    };
+    let none = Policy::new(Consensus::TABLE[0].key);
+    let Some(policy) = form.system.scenario().control.as_ref().or(none.as_ref()) else { return html! {} };
+    html! {
+        <>
+            { policy_rows(form, (Text::BuildProtocol, "control"), policy, 1, set) }
+            <div class="builder-verbs">{ for faults::of_control(form).map(|edit| form.button(Text::BuildCrashControl, "build-crash-leader", edit)) }</div>
+        </>
+    }
+}
+
+/// The choice of a policy from its family's table, and its parameters, of which the first `shown` are not folded away.
+pub(super) fn policy_rows<F: Family>(
+    form: Form,
+    (label, id): (Text, &str),
+    policy: &Policy<F>,
+    shown: usize,
+    set: fn(Policy<F>) -> Edit,
+) -> Html {
+    let (lang, view) = (form.scene.ui.lang, PolicyView::of(policy));
+    let Some(table) = PolicyTable::of::<F>(lang, view.key) else { return html! {} };
+    let choice = |&(key, name): &(&'static str, &'static str)| {
+        (key, name, Policy::new(key).filter(|_| key != view.key).map(set))
+    };
+    let param = |(param, (_, value)): (&'static Param, &(&str, Value))| {
+        let current = view.clone();
+        let emit = filter_callback(&form.emit(), move |value| with_param(&current, param.key, value).map(set));
+        row(&param_name(lang, view.key, param), control(id, param, value.clone(), &emit))
+    };
+    let mut params: Vec<_> = table.params.iter().zip(&view.params).map(param).collect();
+    let folded = params.split_off(shown.min(params.len()));
+    html! {
+        <>
+            { form.row(label, form.select(id, &table.choices.iter().map(choice).collect::<Vec<_>>())) }
+            <>{ for params }</>
+            if !folded.is_empty() {
+                <details class="builder-more"><summary>{ lang.translate(Text::Parameters) }</summary><div class="builder-form">{ for folded }</div></details>
+            }
+        </>
+    }
+}

@@ -1,0 +1,138 @@
+//! The controls of a tier.
+
+use super::controls::{Choice, Form};
+use super::faults;
+use super::panel::policy_rows;
+use crate::widgets::icons::icon;
+use switchyard::scenario::{Call, Input};
+use switchyard_picture::builder::{Edit, FaultKind, Shape, Tier, explain_load};
+use switchyard_picture::numbers::format_trimmed;
+use switchyard_picture::text::Text;
+use yew::{Html, html};
+
+pub(super) fn controls(form: Form, index: usize) -> Html {
+    let Form { scene, system } = form;
+    let (tier, policies) = (&system.tiers[index], &system.scenario().policies);
+    let only = if let [source] = tier.sources[..] { Some(source) } else { None };
+    let fault =
+        |kind: FaultKind, id| faults::of_tier(form, index, kind).map(|edit| form.button(kind.label(), id, edit));
+    let service = |source: &usize| {
+        html! {
+            <>
+                if only.is_none() { <h4>{ &system.scenario().workload[*source].class }</h4> }
+                { form.shape(Text::BuildServiceTime, &format!("service-{source}"), Shape::service(system, *source)) }
+            </>
+        }
+    };
+    html! {
+        <>
+            <>{ for tier.groups.iter().map(|index| group(form, *index, tier.groups.len() > 1)) }</>
+            <>{ for tier.sources.iter().map(service) }</>
+            { policy_rows(form, (Text::Balancer, "balance"), &policies.balance, 0, |it| Edit::Policy(Input::SetBalance(it))) }
+            <>{ for only.map(|source| patience(form, source)) }</>
+            <div class="builder-verbs">{ for fault(FaultKind::Crash, "build-crash") }{ for fault(FaultKind::Slow(0.5), "build-slow") }</div>
+            if let Some((title, lines)) = explain_load(system, index, scene.ui.lang) {
+                <p class="builder-note" data-testid="build-why">
+                    <b>{ title }</b>{ for lines.into_iter().filter(|line| !line.is_empty()).map(|line| html! { <span>{ line }</span> }) }
+                </p>
+            }
+            { policy_rows(form, (Text::BuildQueue, "queue"), &policies.queue, 0, |it| Edit::Policy(Input::SetQueue(it))) }
+            { form.field(Text::BuildQueueLimit, "policies.queue_limit", "") }
+            if system.tiers.len() > 1 { <small>{ scene.translate(Text::BuildForAll) }</small> }
+            if let Some(source) = only {
+                { autoscaling(form, index, tier) }
+                { calls(form, source) }
+                { form.row(Text::BuildName, form.input("tier-name", tier.name.clone(), "", Box::new(move |name| Some(Edit::Rename(source, name.to_owned()))))) }
+                if system.tiers.len() > 1 { <div class="builder-verbs">{ form.button(Text::BuildRemoveTier, "build-remove", Edit::Remove(source)) }</div> }
+            }
+        </>
+    }
+}
+
+fn group(form: Form, index: usize, is_named: bool) -> Html {
+    let spec = &form.system.scenario().nodes[index];
+    let stepper = |label: Text, key: &str, value: f64| {
+        let path = format!("nodes.{index}.{key}");
+        form.stepper(form.scene.translate(label), &path.clone(), (value, 1.0), move |it| {
+            Edit::typed(&path, &it.to_string())
+        })
+    };
+    html! {
+        <>
+            if is_named { <h4>{ form.system.group_name(index) }</h4> }
+            { stepper(Text::BuildReplicas, "count", spec.count.into()) }
+            { stepper(Text::BuildWorkers, "cpu", spec.cpu) }
+            if is_named || spec.speed != 1.0 { { form.field(Text::BuildSpeed, &format!("nodes.{index}.speed"), "1") } }
+        </>
+    }
+}
+
+/// The timeout and the retries of requests to a source.
+fn patience(form: Form, source: usize) -> Html {
+    let shared = form.system.text("policies.client.timeout");
+    let hint = if shared.is_empty() { form.scene.translate(Text::BuildNoLimit) } else { &shared };
+    let (path, retries) = (format!("workload.{source}.timeout"), f64::from(form.system.retries(source)));
+    html! {
+        <>
+            { form.row(Text::BuildTimeout, form.path_input(&path, form.system.text(&path), ("", hint))) }
+            { form.stepper(form.scene.translate(Text::BuildRetries), "retries", (retries, 0.0), move |it| Edit::Retries(source, it as u32)) }
+        </>
+    }
+}
+
+fn autoscaling(form: Form, index: usize, tier: &Tier) -> Html {
+    let is_on = tier.autoscaler.is_some();
+    html! {
+        <>
+            { form.switch(Text::BuildAutoscale, "autoscale", is_on, Edit::Autoscale(index, !is_on)) }
+            if let Some(scaler) = tier.autoscaler {
+                { form.field(Text::BuildTarget, &format!("autoscale.services.{scaler}.target"), "70") }
+                { form.field(Text::BuildAtLeast, &format!("autoscale.services.{scaler}.min"), "1") }
+                <small>{ form.scene.translate(Text::BuildAutoscaleHint) }</small>
+            }
+        </>
+    }
+}
+
+fn calls(form: Form, source: usize) -> Html {
+    let Form { scene, system } = form;
+    let calls = system.config.additions.calls(system.scenario(), source);
+    let with = |change: &dyn Fn(&mut Vec<Call>)| {
+        let mut changed = calls.clone();
+        change(&mut changed);
+        Edit::Calls(source, changed)
+    };
+    let line = |(index, call): (usize, &Call)| {
+        let all = calls.clone();
+        let share = move |text: &str| {
+            let mut changed = all.clone();
+            changed[index].probability = text.trim().trim_end_matches('%').trim().parse::<f64>().ok()? / 100.0;
+            Some(Edit::Calls(source, changed))
+        };
+        let value = format!("{} %", format_trimmed(call.probability * 100.0, 3));
+        html! {
+            <div class="builder-call">
+                <span>{ &call.class }</span>
+                <label><span class="unseen">{ scene.fill(Text::BuildCallShare, &[&call.class]) }</span>{ form.input(&format!("call-{index}"), value, "", Box::new(share)) }</label>
+                if calls.len() > 1 { { form.switch(Text::BuildParallel, &format!("parallel-{index}"), call.parallel, with(&|all| all[index].parallel ^= true)) } }
+                <button class="plain square" data-testid={format!("drop-call-{index}")} aria-label={scene.fill(Text::BuildDropCall, &[&call.class])}
+                    onclick={form.on(with(&|all| _ = all.remove(index)))}>{ icon("close") }</button>
+            </div>
+        }
+    };
+    let others = system.scenario().workload.iter().enumerate().filter(|(index, other)| {
+        *index != source && other.service.is_some() && calls.iter().all(|call| call.class != other.class)
+    });
+    let mut choices: Vec<Choice> = vec![("", scene.translate(Text::BuildCallAlso), None)];
+    choices.extend(others.map(|(_, it)| (&*it.class, &*it.class, Some(with(&|all| all.push(Call::to(&it.class)))))));
+    let holds = system.config.additions.workload.get(source).is_some_and(|own| own.holds_worker);
+    let hold = Edit::Set(format!("workload.{source}.holds_worker"), (!holds).to_string());
+    html! {
+        <>
+            if !calls.is_empty() { <h4>{ scene.translate(Text::BuildCalls) }</h4> }
+            <>{ for calls.iter().enumerate().map(line) }</>
+            if !calls.is_empty() { { form.switch(Text::BuildHoldsWorker, "holds-worker", holds, hold) } }
+            if choices.len() > 1 { { form.row(Text::BuildCalls, form.select("add-call", &choices)) } }
+        </>
+    }
+}
