@@ -30,6 +30,7 @@ mod sharing;
 mod resilience;
 mod saving;
 mod export;
+mod builder;
 mod clip;
 mod scorm;
 mod database;

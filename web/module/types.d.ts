@@ -298,8 +298,8 @@ export type Arrivals =
   /** Poisson process: exponentially distributed interarrival times. */
   | {
     poisson: {
-      /** Arrival rate, in tasks per second. */
-      rate: number;
+      /** Arrival rate, in tasks per second or with a unit, such as `200/h`. */
+      rate: number | string;
     };
   }
   /** Constant interarrival time. */
@@ -328,8 +328,8 @@ export type Arrivals =
       off: Duration;
       /** Mean length of a burst. */
       on: Duration;
-      /** Arrival rate during a burst, in tasks per second. */
-      rate: number;
+      /** Arrival rate during a burst, in tasks per second or with a unit, such as `200/h`. */
+      rate: number | string;
     };
   }
   /** Poisson process with a sinusoidal rate: rate × (1 + swing × sin(2π t / period)). */
@@ -337,8 +337,8 @@ export type Arrivals =
     diurnal: {
       /** Period of the cycle, such as a day. */
       period: Duration;
-      /** Mean arrival rate, in tasks per second. */
-      rate: number;
+      /** Mean arrival rate, in tasks per second or with a unit, such as `200/h`. */
+      rate: number | string;
       /** Amplitude, as a share of the mean rate from 0 to 1. */
       swing: number;
     };
@@ -825,15 +825,21 @@ export interface Blocks {
 }
 
 /**
- * Inclusive bounds on a metric. A single number means exactly that value; `true` or `false` is the
- * expected value of a condition.
+ * Inclusive bounds on a metric. A single number means exactly that value, and `5..9` a range; `true`
+ * or `false` is the expected value of a condition.
  */
 export type Bounds = {
-  /** Upper bound, inclusive, in the metric's unit. Default: no upper bound. */
-  max?: number | null;
-  /** Lower bound, inclusive, in the metric's unit. Default: no lower bound. */
-  min?: number | null;
-} | number | boolean;
+  /**
+   * Upper bound, inclusive, in the metric's unit or with one, such as `200ms`. Default: no upper
+   * bound.
+   */
+  max?: number | string | null;
+  /**
+   * Lower bound, inclusive, in the metric's unit or with one, such as `99.9%`. Default: no lower
+   * bound.
+   */
+  min?: number | string | null;
+} | number | string | boolean;
 
 /** A branch of a session: acting in the past opens one, and the old future stays. */
 export interface Branch {
@@ -870,6 +876,16 @@ export interface BuiltinScenario {
   title: string;
 }
 
+/** Call to another class, which may be written as its name alone. */
+export interface Call {
+  /** Class that is called. */
+  class: string;
+  /** Whether it begins together with its neighbours in the list that are parallel too. Default false. */
+  parallel?: boolean;
+  /** Probability that a task makes the call, from 0 to 1, such as the miss rate of a cache. Default 1. */
+  probability?: number | string;
+}
+
 /** Why a candidate asks for votes. */
 export type Campaign =
   /** To learn whether it could win; nothing changes by the answer (dissertation section 9.6). */
@@ -890,7 +906,7 @@ export interface Candidate {
 }
 
 /** Why tasks are unfinished. Of several, the first is told. */
-export type Cause = "no_commit" | "unnoticed" | "false_alarm" | "idle" | "no_quorum" | "log_lost" | "no_primary" | "disk_full" | "partition" | "unsafe" | "too_slow" | "undetected" | "no_worker" | "no_container" | "no_shard" | "no_room" | "gang_deadlock" | "gang_too_large" | "restarted" | "congested" | "abandoned" | "overload" | "in_progress";
+export type Cause = "no_commit" | "unnoticed" | "false_alarm" | "idle" | "no_quorum" | "log_lost" | "no_primary" | "disk_full" | "partition" | "unsafe" | "too_slow" | "undetected" | "no_worker" | "no_container" | "no_shard" | "no_room" | "held_workers" | "gang_deadlock" | "gang_too_large" | "restarted" | "congested" | "abandoned" | "overload" | "in_progress";
 
 /** Why something happened. */
 export interface Chain {
@@ -3058,13 +3074,15 @@ export type Index = number;
  * Where a worker's name is expected, a label such as `zone=a` means every worker in service that has
  * it: in `crash`, `restart`, `pause`, `resume`, `slow`, `stall`, `warn`, `remove_node`, `drain`,
  * `uncordon`, `isolate`, `corrupt_results`, the groups of `partition`, and one end of `cut` and
- * `impair`. `zone` and `region` also mean the labels of Kubernetes.
+ * `impair`. `zone` and `region` also mean the labels of Kubernetes. The name of a group of nodes means
+ * its workers, and the name of a region its workers and, for crashes, pauses and faults of the
+ * network, its control nodes.
  */
 export type Input =
   /**
    * Crashes the named worker or control node, which loses everything but its disk. Here and in other
-   * steps, a label such as `zone=a` selects every worker that has it, and `leader` or `follower`
-   * selects a control node by its role.
+   * steps, a label such as `zone=a` selects every worker that has it, a group's or a region's name all
+   * of its nodes, and `leader` or `follower` selects a control node by its role.
    */
   | { crash: string }
   /** Restarts the named node after a crash: a worker without tasks, a control node from its disk. */
@@ -3702,7 +3720,10 @@ export interface NodeSpec {
   labels?: Record<string, string>;
   /** Memory capacity, in any unit that tasks and services also use. Default 0. */
   memory?: number;
-  /** Node name; with a `count` above 1, a number is appended. Default: `w1`, `w2` and so on. */
+  /**
+   * Node name; with a `count` above 1, a number is appended, and the name itself means the whole
+   * group. Default: `w1`, `w2` and so on.
+   */
   name?: string | null;
   /** Price per hour, in any currency. Default: 1 per CPU core. */
   price?: number | null;
@@ -4534,10 +4555,7 @@ export type QueuePolicy =
       aging_step?: number;
       /** Whether a larger number is more urgent. */
       larger_first?: boolean;
-      /**
-       * Whether tasks of one priority queue in the order in which they become ready, so that one that
-       * was preempted or did I/O goes to the back.
-       */
+      /** Whether a task that was preempted or did I/O goes behind the waiting tasks of its priority. */
       preempted_to_back?: boolean;
       /** Whether a task with a smaller number preempts a running task. */
       preemptive?: boolean;
@@ -5435,6 +5453,12 @@ export interface Scenario {
   until?: Time | null;
   /** Format version, always 1. */
   version: number;
+  /**
+   * Warm-up time: tasks and requests that begin earlier are left out of the statistics of times, and
+   * this period out of the throughput and the mean numbers of tasks. Counts, utilisation and cost
+   * cover the whole run. Default 0.
+   */
+  warm_up?: Duration;
   /** Workload: the sources of tasks. */
   workload?: Source[];
 }
@@ -5616,6 +5640,25 @@ export interface ServiceSpec {
   work?: Duration | null;
 }
 
+/** Further distributions of a source's service time. */
+export type ServiceTime =
+  /** Normal distribution; a draw below 0 is repeated. */
+  | {
+    normal: {
+      /** Standard deviation. */
+      deviation: Duration;
+      /** Mean duration, before draws are repeated. */
+      mean: Duration;
+    };
+  }
+  /** Measured times, of which each task draws one. */
+  | { samples: Duration[] }
+  /**
+   * Measured percentiles, at least 2, such as `{p50: 20ms, p99.9: 1s}`. The distribution is log-normal
+   * between them and beyond them; `min` and `max` cut it off.
+   */
+  | { percentiles: Record<string, Duration> };
+
 /** A service. */
 export interface ServiceView {
   /** How many of them have completed. */
@@ -5691,10 +5734,10 @@ export interface Source {
   /** Arrival process of generated tasks; needs `service`. Default: none. */
   arrivals?: Arrivals | null;
   /**
-   * Downstream class that each task calls when its own work is done. A class that is only called needs
-   * no `arrivals`. Default: none.
+   * Downstream class that each task calls when its own work is done, or a list of calls that it makes
+   * in turn. A class that is only called needs no `arrivals`. Default: none.
    */
-  calls?: string | null;
+  calls?: string | (string | Call)[] | null;
   /** Class name of the source's tasks, by which metrics and colours are grouped. */
   class?: string;
   /** Number of clients that share the source's requests, each with its own guards. Default 1. */
@@ -5720,6 +5763,11 @@ export interface Source {
    */
   estimate?: Duration | null;
   /**
+   * Whether a task keeps its CPU on the worker until its calls are answered, as a thread of a pool
+   * does. Default false.
+   */
+  holds_worker?: boolean;
+  /**
    * I/O bursts, during which a task releases its CPU. Default: no I/O.
    */
   io?: Io | null;
@@ -5739,8 +5787,16 @@ export interface Source {
    * Memory that a task holds while it runs, in the unit of the nodes' `memory`. Default: 0.
    */
   memory?: number | null;
-  /** Names of the workers that may run the source's tasks; needs early binding. Default: all workers. */
+  /**
+   * Workers that may run the source's tasks, each by its name, its group, its region or a label; needs
+   * early binding. Default: all workers.
+   */
   nodes?: string[];
+  /**
+   * Patience: the time after which a client withdraws an attempt that has not started, which counts as
+   * a timeout. Default: no limit.
+   */
+  patience?: Distribution | null;
   /**
    * Period of a task, by which rate-monotonic scheduling ranks it; it does not make the task repeat.
    * Default: the interval of `deterministic` arrivals, or no period.
@@ -5759,10 +5815,15 @@ export interface Source {
   /** Retry policy for this source. Default: `policies.retry`. */
   retry?: RetryPolicy | null;
   /**
+   * Name of the service whose containers run the tasks of the class; needs early binding. Default: the
+   * service that `autoscale` names for the class, or none.
+   */
+  served_by?: string | null;
+  /**
    * Service time distribution: the work of a generated task, as time on a worker of speed 1. Required
    * unless the source lists its `tasks`. Default: none.
    */
-  service?: Distribution | null;
+  service?: Distribution | ServiceTime | null;
   /** Time at which the source starts generating tasks. Default 0 s. */
   start?: Time;
   /** Explicit list of tasks, instead of `arrivals`. Default: none. */
@@ -5979,8 +6040,8 @@ export type Status =
 export type Step =
   /**
    * Crashes the named worker or control node, which loses everything but its disk. Here and in other
-   * steps, a label such as `zone=a` selects every worker that has it, and `leader` or `follower`
-   * selects a control node by its role.
+   * steps, a label such as `zone=a` selects every worker that has it, a group's or a region's name all
+   * of its nodes, and `leader` or `follower` selects a control node by its role.
    */
   | {
     /** Time of the step. */

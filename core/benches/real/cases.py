@@ -13,7 +13,6 @@ DATABASE_WORKERS = 3
 @dataclass(frozen=True)
 class Case:
     name: str
-    chinese: str
     load: float
     least_connections: bool = False
     speeds: tuple[float, ...] = (1, 1, 1, 1)
@@ -39,13 +38,13 @@ class Case:
         return requests
 
 
-CALIBRATION = Case("calibration", "", 0.2, speeds=(1,), workers=8)
+CALIBRATION = Case("calibration", 0.2, speeds=(1,), workers=8)
 CASES = [
-    *(Case(f"round robin, {load} %", f"轮询，{load}%", load / 100) for load in (50, 80, 95)),
-    *(Case(f"least connections, {load} %", f"最少连接，{load}%", load / 100, True) for load in (50, 80, 95)),
-    Case("a server at half speed", "一台服务器半速", 0.5, speeds=(1, 1, 1, 0.5)),
-    Case("a bounded queue, 120 %", "有界队列，120%", 1.2, True, shared_queue=8),
-    Case("two tiers, held workers", "两层，占用线程", 0.8, True, speeds=(1, 1), workers=3, calls_database=True),
-    Case("a retry storm", "重试风暴", 0.7, timeout=1, attempts=3, burst=3),
-    Case("its cure: short queues", "对策：缩短队列", 0.7, timeout=1, attempts=3, burst=3, server_queue=4),
+    *(Case(f"round robin, {load} %", load / 100) for load in (50, 80, 95)),
+    *(Case(f"least connections, {load} %", load / 100, True) for load in (50, 80, 95)),
+    Case("a server at half speed", 0.5, speeds=(1, 1, 1, 0.5)),
+    Case("a bounded queue, 120 %", 1.2, True, shared_queue=8),
+    Case("two tiers, held workers", 0.8, True, speeds=(1, 1), workers=3, calls_database=True),
+    Case("a retry storm", 0.7, timeout=1, attempts=3, burst=3),
+    Case("its cure: short queues", 0.7, timeout=1, attempts=3, burst=3, server_queue=4),
 ]

@@ -1,6 +1,6 @@
 """Switchyard beside HAProxy and real servers, with the same arrivals and service times.
 
-usage: compare.py BIN [--seconds 30] [--seed 1] [--only TEXT] [--plots static/manual]
+usage: compare.py BIN [--seconds 30] [--seed 1] [--only TEXT] [--plot FILE.svg]
 
 It needs `haproxy` on the path, uses only loopback, stops all that it starts, and exits with 1 if a difference is too large.
 """
@@ -73,9 +73,9 @@ def overhead(seed: int) -> float:
     return statistics.median(latency - work for latency, (_, work) in pairs if latency is not None)
 
 
-def plot(rows: list[tuple[Case, Figures, Figures]], is_chinese: bool) -> str:
+def plot(rows: list[tuple[Case, Figures, Figures]]) -> str:
     """A row for each case on a logarithmic axis: rings are measured, dots predicted."""
-    words = ["中位数", "p99", "圆圈：实测；圆点：预测"] if is_chinese else ["median", "p99", "rings: real; dots: Switchyard"]
+    words = ["median", "p99", "rings: real; dots: Switchyard"]
     colours, bottom = ["#2139b6", "#bd5714"], 44 + 26 * len(rows)
 
     def x(seconds: float) -> str:
@@ -89,7 +89,7 @@ def plot(rows: list[tuple[Case, Figures, Figures]], is_chinese: bool) -> str:
         parts.append(f'<text x="{x(tick)}" y="{bottom + 17}" text-anchor="middle">{label}</text>')
     for index, (case, seen, told) in enumerate(rows):
         y = 56 + 26 * index
-        parts.append(f'<text x="174" y="{y + 5}" text-anchor="end">{case.chinese if is_chinese else case.name}</text>')
+        parts.append(f'<text x="174" y="{y + 5}" text-anchor="end">{case.name}</text>')
         for ring, dot, colour in zip(seen, told, colours, strict=False):
             parts.append(f'<circle cx="{x(ring)}" cy="{y}" r="7" fill="none" stroke="{colour}" stroke-width="1.5"/>')
             parts.append(f'<circle cx="{x(dot)}" cy="{y}" r="3" fill="{colour}"/>')
@@ -103,7 +103,7 @@ def main() -> int:
     parser.add_argument("--seconds", type=float, default=30)
     parser.add_argument("--seed", type=int, default=1)
     parser.add_argument("--only", default="")
-    parser.add_argument("--plots", type=Path)
+    parser.add_argument("--plot", type=Path)
     options = parser.parse_args()
     # A retry storm leaves thousands of connections open.
     most_files = resource.getrlimit(resource.RLIMIT_NOFILE)[1]
@@ -119,8 +119,8 @@ def main() -> int:
         cells = zip((seen.median * 1000, seen.p99 * 1000, seen.goodput), errors, strict=True)
         print("|", case.name, *(f"| {value:.1f} ({error * 100:+.1f} %)" for value, error in cells), "|", flush=True)
         rows.append((case, seen, told))
-    for language in ("en", "zh") if options.plots else ():
-        (options.plots / language / "real.svg").write_text(plot(rows, language == "zh"))
+    if options.plot:
+        options.plot.write_text(plot(rows))
     return 0 if is_close else 1
 
 

@@ -79,7 +79,11 @@ async def send(case: Case, port: int, paths: list[tuple[float, str]]) -> list[fl
 
 def latencies(case: Case, requests: list[tuple[float, float]]) -> list[float | None]:
     with contextlib.ExitStack() as stack:
-        call = f"/{start_server(stack, DATABASE_WORKERS, 1, None)}/{DATABASE_WORK}" if case.calls_database else ""
+        call = ""
+        if case.calls_database:
+            # As in Switchyard, a call passes a balancer too.
+            database = start_haproxy(stack, case, [start_server(stack, DATABASE_WORKERS, 1, None)])
+            call = f"/{database}/{DATABASE_WORK}"
         ports = [start_server(stack, case.workers, speed, case.server_queue) for speed in case.speeds]
         paths = [(arrival, f"/{work:.6f}{call}") for arrival, work in requests]
         return asyncio.run(send(case, start_haproxy(stack, case, ports), paths))

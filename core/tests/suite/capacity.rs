@@ -2,6 +2,7 @@
 
 #![cfg(not(target_arch = "wasm32"))]
 
+use std::f64::consts::E;
 use switchyard::clock::Time;
 use switchyard::expect;
 use switchyard::race::{Estimate, FewestPlan, FewestSearch, Findings};
@@ -110,7 +111,7 @@ fn impatient_callers_leave_as_erlang_a_says() {
     let text = "{version: 1, nodes: [{cpu: 2}], workload: [{arrivals: {poisson: {rate: 2}}, limit: 2000,
         service: {exponential: {mean: 1s}}, patience: {exponential: {mean: 1s}}}]}";
     // The mean of max(N - 2, 0) for a Poisson N with the mean 2 is 4/e².
-    assert_within_intervals(text, ["clients.success"], [1.0 - 4.0 * (-2.0_f64).exp() / 2.0]);
+    assert_within_intervals(text, ["clients.success"], [1.0 - 4.0 / (E * E) / 2.0]);
 }
 
 #[test]

@@ -100,6 +100,9 @@ values:
   nodes.0.taints.0.value: [other]
   workload.0.class: [b]
   workload.0.calls: [b]
+  workload.0.calls.0.class: [b, c]
+  workload.0.served_by: [web]
+  workload.0.service.percentiles: [{p50: 300ms, p99: 2s}]
   workload.0.nodes: [[w1]]
   workload.0.tenant: [y]
   workload.0.region: [us]
@@ -304,6 +307,12 @@ situations:
   - {for: [workload.0.period], set: {policies.queue: rate_monotonic}}
   - {for: [workload.0.estimate], set: {policies.predict: estimate}}
   - {for: [workload.0.io], with: [io]}
+  - for: [workload.0.calls.0, workload.0.holds_worker]
+    set:
+      workload.0.calls: [{class: b}, {class: c, parallel: true}]
+      workload.1: {class: c, service: {fixed: 200ms}}
+  - {for: [workload.0.served_by], in: [early], set: {services: [{name: web, requests: {cpu: 1}}]}}
+  - {for: [workload.0.service.normal], set: {workload.0.service: {normal: {mean: 800ms, deviation: 200ms}}}}
   - {for: [workload.0.think], set: {workload.0.arrivals: null, workload.0.think: {fixed: 1s}}}
   - {for: [workload.0.clients], with: [clients]}
   - {for: [workload.0.retry], with: [clients]}

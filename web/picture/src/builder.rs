@@ -18,10 +18,10 @@ pub use columns::{Column, Slot, Wire, columns};
 pub use curve::draw_curve;
 pub use edit::Edit;
 pub use fault::{Fault, FaultKind};
-pub use goal::{Goal, STATISTICS, format_latency};
+pub use goal::{Goal, STATISTICS, format_latency, format_load};
 pub use load::{Outcome, TierLoad, explain_load, headline};
 pub use shape::Shape;
-pub use system::{System, Tier, Variable};
+pub use system::{CONTROLS_MAX, System, Tier, Variable};
 
 use crate::text::Text;
 use switchyard::scenario::RunConfig;

@@ -94,7 +94,7 @@ pub fn build(out: &Path) -> Result<()> {
         write_redirect(&out, book.place, &shared)?;
         write_both_languages(book, &out, &shared, book.chapters)?;
     }
-    manual::copy_nodes(out)
+    manual::copy_files(out)
 }
 
 /// Writes these lessons alone into the site at `out`, whether the contents list them or not.

@@ -46,11 +46,12 @@ const ENGLISH_ONLY: &str = "<p class=\"english-only\" lang=\"zh-Hans\">本章只
 /// The folders of the example nodes, and the endings of the programs in each.
 const NODES: [(&str, &str); 5] = [("python", "py"), ("javascript", "mjs"), ("rust", "rs"), ("go", "go"), ("go", "mod")];
 
-/// Copies the example nodes into the site at `out`, beside the manual's languages.
+/// Copies the plot and the example nodes into the site at `out`, beside the manual's languages.
 ///
 /// # Errors
 /// A file cannot be read or written.
-pub fn copy_nodes(out: &Path) -> Result<()> {
+pub fn copy_files(out: &Path) -> Result<()> {
+    fs::copy(static_folder().join("manual/real.svg"), out.join(BOOK.place.folder()).join("real.svg"))?;
     for (language, ending) in NODES {
         let out = out.join(BOOK.place.folder()).join("nodes").join(language);
         fs::create_dir_all(&out)?;

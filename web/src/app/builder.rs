@@ -51,7 +51,7 @@ impl App {
     pub(super) fn follow_run_in_builder(&mut self) {
         if let Some(old) = &self.ui.builder {
             let session = self.frame.session();
-            let is_stale = old.read_from != (self.frame.run_id, session.inputs().len());
+            let is_stale = old.run_id != self.frame.run_id || old.inputs != session.inputs();
             let mut new = is_stale.then(|| old.carried_over(&session, self.frame.run_id));
             drop(session);
             let known = new.as_ref().unwrap_or(old);

@@ -112,6 +112,7 @@ fn apply_loaded_link(ui: &mut Ui, mut shared: LoadedLink) -> Player {
     let exercise =
         ActiveExercise::of_config(shared.player.session().borrow().config(), ui.exercise.as_deref()).map(Rc::new);
     let editor = EditorState::of(shared.player.session().borrow().scenario(), exercise.as_deref());
+    shared.ui.builder.take_if(|_| exercise.is_some());
     let editor = editor.filter(|_| shared.ui.builder.is_none());
     let Ui { lang, theme, layout, .. } = *ui;
     *ui = Ui { builtin_index, scaled_workers, lang, theme, layout, banner, exercise, editor, ..shared.ui };

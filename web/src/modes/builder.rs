@@ -20,7 +20,8 @@ use yew::{Html, html};
 /// The builder.
 pub fn builder(scene: &Scene, state: &BuilderState) -> Html {
     // The whole run's figures stand still while it plays.
-    let so_far = state.outcome.is_none().then(|| TierLoad::of(&state.system, &scene.frame.view)).unwrap_or_default();
+    let so_far =
+        if state.outcome.is_none() { TierLoad::of(&state.system, &scene.frame.view) } else { TierLoad::default() };
     let load = state.outcome.as_ref().map_or(&so_far, |outcome| &outcome.load);
     let is_known = state.outcome.is_some() || !scene.frame.is_looking_ahead;
     let said = match is_known {
@@ -45,7 +46,7 @@ pub fn builder(scene: &Scene, state: &BuilderState) -> Html {
                     <button class="plain" data-testid="build-close" onclick={scene.on(Command::Build(BuildRequest::Close))}>{ scene.translate(Text::BuildWatch) }</button>
                 </header>
                 if state.shows_yaml {
-                    <div class="builder-yaml"><Editor key={format!("{:?}", state.read_from)} ..scene.clone() /></div>
+                    <div class="builder-yaml"><Editor key={format!("{}/{}", state.run_id, state.inputs.len())} ..scene.clone() /></div>
                 } else {
                     { diagram::diagram(scene, state, load) }
                     { goal::goal(scene, state) }

@@ -2,6 +2,7 @@
 
 use std::rc::Rc;
 use switchyard::race::Findings;
+use switchyard::scenario::Step;
 use switchyard::session::Session;
 use switchyard_picture::builder::{Edit, Outcome, System, Variable};
 
@@ -62,8 +63,10 @@ pub struct Search {
 pub struct BuilderState {
     /// The scenario, with what was done by hand.
     pub system: Rc<System>,
-    /// The run and the number of its inputs that `system` was read from.
-    pub read_from: (u32, usize),
+    /// The run that `system` was read from.
+    pub run_id: u32,
+    /// What had been done to that run by hand.
+    pub inputs: Vec<Step>,
     /// The result of the run, once it has been computed ahead.
     pub outcome: Option<Rc<Outcome>>,
     /// What has its controls shown.
@@ -87,7 +90,8 @@ impl BuilderState {
         Self {
             selected: if system.tiers.is_empty() { Part::Control } else { Part::Tier(0) },
             system,
-            read_from: (run_id, session.inputs().len()),
+            run_id,
+            inputs: session.inputs().to_vec(),
             outcome: None,
             has_sheet: false,
             shows_yaml: false,

@@ -56,7 +56,7 @@ fn wrong_words_are_named_with_what_was_expected() {
         "nodez: 3",
         "line 3, column 1: there is no field \"nodez\": expected one of version, title, summary, seed, until, control, compare, logs, disks, nodes, \
          workload, services, policies, network, script, faults, errors, redundancy, alarms, autoscale, data, batch, lanes, expect, notes, \
-         context_switch \
+         context_switch, warm_up \
          (did you mean \"nodes\"?)",
     );
     wrong_after_node(
@@ -227,7 +227,7 @@ fn names_that_are_nowhere_are_refused() {
     wrong_after_node(
         "expect: {all.turnaround: {max: 3}}",
         "line 3, column 26, expect.all.turnaround: turnaround has several statistics: write turnaround.mean, or another of mean, \
-         p50, p90, p95, p99, max",
+         p50, p90, p95, p99, p999, max",
     );
     wrong_after_node(
         "expect: {makespan: {min: 3, max: 2}}",

@@ -112,11 +112,11 @@ impl FewestSearch {
         Ok(false)
     }
 
-    /// About how much is over, 0 to 1: the answer, its two neighbours and the one below those take all seeds.
+    /// About how much is over, 0 to 1: the answer and the value below it take all seeds, and the ends of the curve one.
     pub fn progress(&self) -> f64 {
         let current = self.current.as_ref().map_or(0.0, |(_, config, world)| progress_of(world, &config.scenario));
         let done = f64::from(self.trials.values().map(ValueTrials::runs).sum::<u32>()) + current;
-        done / (done + 1.0).max(4.0 * f64::from(self.plan.seeds))
+        done / (done + 1.0).max(2.0 * f64::from(self.plan.seeds) + 2.0)
     }
 
     /// What is known so far.
@@ -165,6 +165,7 @@ impl FewestSearch {
                 _ => value -= 1,
             }
         }
-        Next::Curve(high, [high + 1, value.saturating_sub(1)].into_iter().filter(|it| *it >= self.floor).find(is_open))
+        let mut ends = [high + 1, value.saturating_sub(1)].into_iter();
+        Next::Curve(high, ends.find(|end| *end >= self.floor && self.runs(*end) == 0))
     }
 }

@@ -137,7 +137,7 @@ fn mistakes_are_told_with_their_place() {
     let source = |more: &str| format!("workload: [{{service: {{fixed: 1s}}, think: {{fixed: 1s}}, limit: 1, {more}}}]");
     let alarm = |more: &str| format!("until: 1s\nalarms: [{{name: a, {more}}}]");
     for (text, path, message) in [
-        (source("calls: tasks"), "workload.0.calls", "no cycle"),
+        (source("calls: tasks"), "workload.0.calls", "form a cycle"),
         (source("calls: db"), "workload.0.calls", "no class"),
         (source("clients: 0"), "workload.0.clients", "1 to 100000"),
         (source("nodes: [w9]"), "workload.0.nodes", "no node"),

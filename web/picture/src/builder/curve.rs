@@ -42,7 +42,12 @@ pub fn draw_curve(
         Style::fill(Colour::Good).fill_opacity(0.1),
     );
     pen.line([inner.x, bound, inner.right(), bound], Style::line(Colour::Good, 1.0));
-    pen.text(inner.x + 4.0, bound - 5.0, small_style(), &lang.fill(Text::BuildGoalAt, &[&format_seconds(goal.max)]));
+    pen.text(
+        inner.x + 4.0,
+        (bound + 14.0).min(inner.bottom() - 2.0),
+        small_style(),
+        &lang.fill(Text::BuildGoalAt, &[&format_seconds(goal.max)]),
+    );
     for (value, trials) in &found.trials {
         let (x, estimate) = (scale.x(f64::from(*value)), trials.estimate().filter(|it| it.mean <= top));
         let colour = if trials.met as usize == trials.values.len() { Colour::Good } else { Colour::Bad };
@@ -60,13 +65,13 @@ pub fn draw_curve(
         }
         pen.circle(x, y, 4.0, Style::fill(colour));
         if step <= 1.0 {
-            let above = if y < bound { y - 9.0 } else { y + 21.0 };
-            pen.haloed(
-                (x, above.min(inner.bottom() - 3.0)),
-                small_style().middle(),
-                Colour::Panel,
-                &format_seconds(estimate.mean),
-            );
+            // Values that meet the goal stand above its line, where there is room.
+            let (at, style) = if y < bound - 14.0 {
+                ((x + 9.0, y + 2.0), small_style())
+            } else {
+                ((x, y.min(bound) - 9.0), small_style().middle())
+            };
+            pen.haloed(at, style, Colour::Panel, &format_seconds(estimate.mean));
         }
     }
 }

@@ -1,6 +1,6 @@
 //! The goal: the one expectation of a scenario that bounds a statistic of its latency from above.
 
-use crate::numbers::format_seconds;
+use crate::numbers::{format_rate, format_seconds};
 use crate::text::{Lang, Text};
 use switchyard::scenario::{Bounds, Scenario};
 
@@ -49,4 +49,9 @@ impl Goal {
 /// A statistic of the latency, which is infinite if too many requests failed.
 pub fn format_latency(lang: Lang, seconds: f64) -> String {
     if seconds.is_finite() { format_seconds(seconds) } else { lang.translate(Text::BuildTooManyFail).to_owned() }
+}
+
+/// A rate as it was typed: "400 /s", not "400.0 /s".
+pub fn format_load(per_second: f64) -> String {
+    format_rate(per_second).replace(".0 ", " ")
 }

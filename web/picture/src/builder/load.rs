@@ -1,9 +1,9 @@
 //! How busy the tiers are: as measured in a run, and by the utilisation law.
 
-use super::goal::Goal;
+use super::goal::{Goal, format_load};
 use super::system::{System, Tier};
 use crate::frame::Frame;
-use crate::numbers::{format_percent, format_rate, format_seconds, format_trimmed};
+use crate::numbers::{format_percent, format_seconds, format_trimmed};
 use crate::text::{Lang, Text};
 use switchyard::expect;
 use switchyard::view::{View, WorkerView};
@@ -161,7 +161,7 @@ pub fn explain_load(system: &System, index: usize, lang: Lang) -> Option<(String
     let terms: Vec<_> =
         [lang.fill(Text::BuildHere, &[&format_seconds(own(source)?)])].into_iter().chain(calls.map(term)).collect();
     let workers: f64 = tier.workers.len() as f64 * scenario.nodes[*tier.groups.first()?].cpu.floor();
-    let product = [format_rate(rate), format_seconds(held), format_trimmed(rate * held, 2), format_trimmed(workers, 0)];
+    let product = [format_load(rate), format_seconds(held), format_trimmed(rate * held, 2), format_trimmed(workers, 0)];
     let lines = [
         lang.fill(Text::BuildHolds, &[&format_seconds(held)]),
         if terms.len() > 1 { terms.join(" + ") } else { String::new() },

@@ -9,6 +9,9 @@ use switchyard::scenario::{Arrivals, CallGraph, RunConfig, Scenario, ServiceSpec
 /// Labels with this prefix are the builder's: they tie nodes to a tier that cannot name them.
 pub(super) const TIER_LABEL: &str = "tier/";
 
+/// The most groups and sources of a tier that get controls. An imported cluster has a group for each node.
+pub const CONTROLS_MAX: usize = 12;
+
 /// The keys that have controls, or say nothing about the run: of the scenario, its policies, a group and a source.
 const CONTROLLED: [&str; 4] = [
     "version title summary notes seed until warm_up control nodes workload policies script expect services autoscale",
@@ -146,7 +149,11 @@ impl System {
 
     pub fn variables(&self) -> Vec<Variable> {
         let mut all: Vec<Variable> = Vec::new();
-        for (tier, group) in self.tiers.iter().enumerate().flat_map(|(at, it)| it.groups.iter().map(move |g| (at, *g)))
+        for (tier, group) in self
+            .tiers
+            .iter()
+            .enumerate()
+            .flat_map(|(at, it)| it.groups.iter().take(CONTROLS_MAX).map(move |g| (at, *g)))
         {
             let spec = &self.scenario().nodes[group];
             for (key, value) in [("count", spec.count.into()), ("cpu", spec.cpu.ceil() as u32)] {
@@ -185,7 +192,10 @@ impl System {
         kept.extend((0..self.listed.len()).filter(|at| self.listed[*at] > 0).map(|at| format!("workload.{at}.tasks")));
         let fault_steps: usize = self.faults.iter().map(|fault| 1 + usize::from(fault.to.is_some())).sum();
         let has_services = !scenario.services.iter().all(is_own_service);
+        let exceeds = |list: fn(&Tier) -> &Vec<usize>| self.tiers.iter().any(|tier| list(tier).len() > CONTROLS_MAX);
         let others = [
+            ("nodes", exceeds(|tier| &tier.groups)),
+            ("workload", exceeds(|tier| &tier.sources)),
             ("script", scenario.script.len() > fault_steps),
             ("services", has_services),
             ("autoscale", scenario.autoscale.as_ref().is_some_and(|it| has_services || !it.pools.is_empty())),

@@ -1,11 +1,14 @@
 //! The rows of the side panel: a label and a control that edits the scenario.
 
 use crate::browser;
+use crate::inspector::policies::{PolicyTable, control, with_param};
 use crate::state::builder::BuildRequest;
 use crate::state::{Command, Scene, filter_callback};
 use crate::widgets::draft::DraftInput;
+use switchyard::policy::{Family, Param, Policy, Value};
+use switchyard::view::PolicyView;
 use switchyard_picture::builder::{Edit, Shape, System};
-use switchyard_picture::text::Text;
+use switchyard_picture::text::{Text, param_name};
 use web_sys::HtmlInputElement;
 use yew::{Callback, Event, Html, TargetCast, html};
 
@@ -18,6 +21,9 @@ pub(super) struct Form<'a> {
 
 /// The value, the name and the edit of a choice; the one without an edit is in force.
 pub(super) type Choice<'a> = (&'a str, &'a str, Option<Edit>);
+
+/// The edit for what was typed; `None` puts the field back.
+type Parse = dyn Fn(&str) -> Option<Edit>;
 
 impl Form<'_> {
     pub(super) fn emit(self) -> Callback<Edit> {
@@ -33,7 +39,7 @@ impl Form<'_> {
     }
 
     /// A field. `hint` stands in it while it is empty, and is its name if no label is around it.
-    pub(super) fn input(self, id: &str, value: String, hint: &str, edit: Box<dyn Fn(&str) -> Option<Edit>>) -> Html {
+    pub(super) fn input(self, id: &str, value: String, hint: &str, edit: Box<Parse>) -> Html {
         let read = move |event: Event| edit(&event.target_dyn_into::<HtmlInputElement>()?.value());
         let onchange = filter_callback(&self.emit(), read);
         html! {
@@ -120,6 +126,37 @@ impl Form<'_> {
     }
 }
 
-pub(super) fn row(label: &str, control: Html) -> Html {
+fn row(label: &str, control: Html) -> Html {
     html! { <label class="builder-row"><span>{ label }</span>{ control }</label> }
+}
+
+/// The choice of a policy from its family's table, and its parameters, of which the first `shown` are not folded away.
+pub(super) fn policy_rows<F: Family>(
+    form: Form,
+    (label, id): (Text, &str),
+    policy: &Policy<F>,
+    shown: usize,
+    set: fn(Policy<F>) -> Edit,
+) -> Html {
+    let (lang, view) = (form.scene.ui.lang, PolicyView::of(policy));
+    let Some(table) = PolicyTable::of::<F>(lang, view.key) else { return html! {} };
+    let choice = |&(key, name): &(&'static str, &'static str)| {
+        (key, name, Policy::new(key).filter(|_| key != view.key).map(set))
+    };
+    let param = |(param, (_, value)): (&'static Param, &(&str, Value))| {
+        let current = view.clone();
+        let emit = filter_callback(&form.emit(), move |value| with_param(&current, param.key, value).map(set));
+        row(&param_name(lang, view.key, param), control(id, param, value.clone(), &emit))
+    };
+    let mut params: Vec<_> = table.params.iter().zip(&view.params).map(param).collect();
+    let folded = params.split_off(shown.min(params.len()));
+    html! {
+        <>
+            { form.row(label, form.select(id, &table.choices.iter().map(choice).collect::<Vec<_>>())) }
+            <>{ for params }</>
+            if !folded.is_empty() {
+                <details class="builder-more"><summary>{ lang.translate(Text::Parameters) }</summary><div class="builder-form">{ for folded }</div></details>
+            }
+        </>
+    }
 }

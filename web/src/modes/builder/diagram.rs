@@ -6,8 +6,8 @@ use crate::state::builder::{BuildRequest, BuilderState, Part};
 use crate::state::{Command, Scene};
 use switchyard::consensus::Consensus;
 use switchyard::view::{Health, WorkerView};
-use switchyard_picture::builder::{Column, Edit, Shape, Slot, TierLoad, Wire, columns};
-use switchyard_picture::numbers::{format_decimal, format_duration, format_percent, format_rate};
+use switchyard_picture::builder::{Column, Edit, Shape, Slot, TierLoad, Wire, columns, format_load};
+use switchyard_picture::numbers::{format_decimal, format_duration, format_percent};
 use switchyard_picture::text::{Text, policy_name};
 use yew::{Callback, Html, MouseEvent, classes, html};
 
@@ -59,7 +59,7 @@ impl Diagram<'_> {
         html! {
             <div class="builder-card builder-clients">
                 { self.title(Part::Clients, "build-clients".to_owned(), scene.translate(Text::BuildClients)) }
-                if let Some(shape) = shape { <b>{ format_rate(rate) }</b><small>{ shape.name(scene.ui.lang) }</small> }
+                if let Some(shape) = shape { <b>{ format_load(rate) }</b><small>{ shape.name(scene.ui.lang) }</small> }
                 if listed > 0 { <small>{ scene.fill(Text::BuildListed, &[&listed.to_string()]) }</small> }
             </div>
         }
@@ -107,7 +107,7 @@ impl Diagram<'_> {
         let Form { system, .. } = self.form;
         let label = wire.label.map(|(rate, probability)| {
             let share = (probability < 1.0).then(|| format!("{} %", format_percent(probability)));
-            html! { <small>{ share.or(rate.map(format_rate)) }</small> }
+            html! { <small>{ share.or(rate.map(format_load)) }</small> }
         });
         let entry = wire.entry.filter(|source| system.arrival_rate(*source).is_some());
         let add = entry.map(|source| self.add_button(Text::BuildAddInFront, source, Edit::AddInFront(source)));

@@ -13,7 +13,7 @@ use web_sys::Element;
 use yew::{Callback, Html, KeyboardEvent, PointerEvent, TargetCast, classes, component, html, use_state};
 
 /// The font of a bar's name, with room for a wide face.
-const FONT: Font = Font { size: 13.0, bold: true };
+const FONT: Font = Font { size: 12.5, bold: true };
 /// A press that moves less is a click, in CSS pixels.
 const CLICK_PX: i32 = 4;
 /// The most bars.
@@ -118,9 +118,12 @@ struct Drag {
 #[component]
 pub fn FaultBars(scene: &Scene) -> Html {
     let drag = use_state(|| None::<Drag>);
+    let width = browser::document()
+        .and_then(|it| it.query_selector(".timeline").ok()?)
+        .map_or(0.0, |it| it.client_width().into());
     let Some(state) = &scene.ui.builder else { return html! {} };
     let (form, faults) = (Form { scene, system: &state.system }, &state.system.faults);
-    let (end, width) = (scene.frame.timeline_end, browser::timeline_px());
+    let (end, width) = (scene.frame.timeline_end, f64::max(width, 1.0));
     let step = grid(end) as i64;
     let dragged = move |fault: &Fault, held: Drag| {
         let by = (f64::from(held.to_px - held.from_px) / width * end.0 as f64 / step as f64).round() as i64 * step;
@@ -134,6 +137,12 @@ pub fn FaultBars(scene: &Scene) -> Html {
         let next = faults.iter().map(|other| px(other.from)).filter(|x| *x > px(own.from)).fold(width, f64::min);
         let is_inside = FONT.width(&name) + 24.0 < right.min(next) - left;
         let is_beside = !is_inside && right.max(left + 24.0) + FONT.width(&name) + 12.0 < next;
+        let taken = faults
+            .iter()
+            .filter(|other| other.from < own.from)
+            .map(|other| px(other.to.unwrap_or(end)) + FONT.width(&other.describe(scene.ui.lang)) + 36.0);
+        let is_before = !is_inside && !is_beside && taken.fold(0.0, f64::max) + FONT.width(&name) < left;
+        let side = is_beside.then_some("beside").or(is_before.then_some("before"));
         let (state_of_drag, original, emit) = (drag.clone(), own.clone(), scene.emit.clone());
         let onpointer = Callback::from(move |event: PointerEvent| {
             let (x, Some(target)) = (event.client_x(), event.target_dyn_into::<Element>()) else { return };
@@ -186,7 +195,7 @@ pub fn FaultBars(scene: &Scene) -> Html {
             <button class={classes!("builder-fault", fault.kind.key())} data-testid="fault-bar" ~style={style} title={name.clone()}
                 aria-label={format!("{name}, {}", format_time(fault.from))} aria-pressed={(state.selected == Part::Fault(index)).to_string()}
                 onpointerdown={&onpointer} onpointermove={&onpointer} onpointerup={&onpointer} onpointercancel={&onpointer} {onkeydown}>
-                if is_inside || is_beside { <span class={is_beside.then_some("beside")}>{ name }</span> }<i></i>
+                if is_inside || side.is_some() { <span class={side}>{ name }</span> }<i></i>
             </button>
         }
     };

@@ -114,11 +114,9 @@ fn answer(scene: &Scene, search: &Search, goal: &Goal, variable: &Variable) -> H
     };
     let (amount, seeds) = (variable.amount(lang, *fewest), trials.values.len().to_string());
     let interval = trials.estimate().and_then(|estimate| {
-        let [low, high] = estimate.interval?.map(|end| format_seconds(end.max(0.0)));
-        Some(scene.fill(
-            Text::BuildInterval,
-            &[Goal::name(lang, goal.statistic()), &format_seconds(estimate.mean), &low, &high],
-        ))
+        let [low, high] = estimate.interval?;
+        let [mean, low, high] = [estimate.mean, low.max(0.0), high].map(|it| format_seconds(it).replace(' ', "\u{a0}"));
+        Some(scene.fill(Text::BuildInterval, &[Goal::name(lang, goal.statistic()), &mean, &low, &high]))
     });
     let doubt = findings.doubtful().next().map(|(value, trials)| {
         scene.fill(Text::BuildDoubtful, &[&variable.amount(lang, *value), &trials.met.to_string(), &seeds])

@@ -1,19 +1,20 @@
 //! The side panel, a sheet on a phone: the controls of the selected part.
 
-use super::controls::{Form, row};
+use super::controls::{Form, policy_rows};
 use super::{faults, tier};
-use crate::inspector::policies::{PolicyTable, control, with_param};
 use crate::inspector::resilience::ResilienceForm;
 use crate::state::builder::{BuildRequest, BuilderState, Part};
-use crate::state::{Command, Scene, filter_callback};
+use crate::state::{Command, Scene};
 use crate::widgets::icons::icon;
 use switchyard::consensus::Consensus;
-use switchyard::policy::{Family, Param, Policy, Value};
+use switchyard::policy::{Family, Policy};
 use switchyard::scenario::to_inline_yaml;
-use switchyard::view::PolicyView;
 use switchyard_picture::builder::{Edit, Shape};
-use switchyard_picture::text::{Text, param_name};
+use switchyard_picture::text::Text;
 use yew::{Html, html};
+
+/// The most paths without a control that are named.
+const KEPT_MAX: usize = 40;
 
 pub(super) fn panel(scene: &Scene, state: &BuilderState) -> Html {
     let form = Form { scene, system: &state.system };
@@ -37,7 +38,7 @@ pub(super) fn panel(scene: &Scene, state: &BuilderState) -> Html {
             </header>
             <><div class="builder-form" {key}>{ body }</div></>
             if !kept.is_empty() {
-                <p class="builder-note" data-testid="build-kept">{ scene.translate(Text::BuildKept) }{ " " }<code>{ kept.join(", ") }</code></p>
+                <p class="builder-note" data-testid="build-kept">{ scene.translate(Text::BuildKept) }{ " " }<code>{ kept[..kept.len().min(KEPT_MAX)].join(", ") }{ (kept.len() > KEPT_MAX).then_some(", …") }</code></p>
             }
         </section>
     }
@@ -82,37 +83,6 @@ fn control_plane(form: Form) -> Html {
         <>
             { policy_rows(form, (Text::BuildProtocol, "control"), policy, 1, set) }
             <div class="builder-verbs">{ for faults::of_control(form).map(|edit| form.button(Text::BuildCrashControl, "build-crash-leader", edit)) }</div>
-        </>
-    }
-}
-
-/// The choice of a policy from its family's table, and its parameters, of which the first `shown` are not folded away.
-pub(super) fn policy_rows<F: Family>(
-    form: Form,
-    (label, id): (Text, &str),
-    policy: &Policy<F>,
-    shown: usize,
-    set: fn(Policy<F>) -> Edit,
-) -> Html {
-    let (lang, view) = (form.scene.ui.lang, PolicyView::of(policy));
-    let Some(table) = PolicyTable::of::<F>(lang, view.key) else { return html! {} };
-    let choice = |&(key, name): &(&'static str, &'static str)| {
-        (key, name, Policy::new(key).filter(|_| key != view.key).map(set))
-    };
-    let param = |(param, (_, value)): (&'static Param, &(&str, Value))| {
-        let current = view.clone();
-        let emit = filter_callback(&form.emit(), move |value| with_param(&current, param.key, value).map(set));
-        row(&param_name(lang, view.key, param), control(id, param, value.clone(), &emit))
-    };
-    let mut params: Vec<_> = table.params.iter().zip(&view.params).map(param).collect();
-    let folded = params.split_off(shown.min(params.len()));
-    html! {
-        <>
-            { form.row(label, form.select(id, &table.choices.iter().map(choice).collect::<Vec<_>>())) }
-            <>{ for params }</>
-            if !folded.is_empty() {
-                <details class="builder-more"><summary>{ lang.translate(Text::Parameters) }</summary><div class="builder-form">{ for folded }</div></details>
-            }
         </>
     }
 }

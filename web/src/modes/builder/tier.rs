@@ -1,11 +1,10 @@
 //! The controls of a tier.
 
-use super::controls::{Choice, Form};
+use super::controls::{Choice, Form, policy_rows};
 use super::faults;
-use super::panel::policy_rows;
 use crate::widgets::icons::icon;
 use switchyard::scenario::{Call, Input};
-use switchyard_picture::builder::{Edit, FaultKind, Shape, Tier, explain_load};
+use switchyard_picture::builder::{CONTROLS_MAX, Edit, FaultKind, Shape, Tier, explain_load};
 use switchyard_picture::numbers::format_trimmed;
 use switchyard_picture::text::Text;
 use yew::{Html, html};
@@ -26,8 +25,8 @@ pub(super) fn controls(form: Form, index: usize) -> Html {
     };
     html! {
         <>
-            <>{ for tier.groups.iter().map(|index| group(form, *index, tier.groups.len() > 1)) }</>
-            <>{ for tier.sources.iter().map(service) }</>
+            <>{ for tier.groups.iter().take(CONTROLS_MAX).map(|index| group(form, *index, tier.groups.len() > 1)) }</>
+            <>{ for tier.sources.iter().take(CONTROLS_MAX).map(service) }</>
             { policy_rows(form, (Text::Balancer, "balance"), &policies.balance, 0, |it| Edit::Policy(Input::SetBalance(it))) }
             <>{ for only.map(|source| patience(form, source)) }</>
             <div class="builder-verbs">{ for fault(FaultKind::Crash, "build-crash") }{ for fault(FaultKind::Slow(0.5), "build-slow") }</div>

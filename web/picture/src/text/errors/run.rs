@@ -32,6 +32,11 @@ lines! {
     "one request leads to up to {count} calls: expected at most {FAN_OUT_MAX}", "一个请求最多会引出 {0} 次调用，上限是 {1} 次";
     "there is a class {:?} already", "已有名为“{0}”的类别";
     "the warm-up must end before the run does", "预热必须在运行结束之前结束";
+    "a class, or a map with class", "类别名，或含有 class 的映射";
+    "a job serves no requests", "作业不处理请求";
+    "a number per second, or a rate such as 200/h", "每秒的次数，或 200/h 这样的速率";
+    "a number, or one with a unit such as 200ms or 99%", "数字，可以带单位，如 200ms 或 99%";
+    "this scenario needs an Assignment", "这个场景需要用 Assignment 读取";
     "there is no such source", "没有这个任务来源";
     "calls and patience need clients: join the parts with RunConfig::new", "calls 和 patience 需要客户端：请用 RunConfig::new 组合这两部分";
     "a service never stops: set until to end the run", "服务不会自行停止：请写明运行何时结束";

@@ -1,0 +1,87 @@
+//! The builder, as a new user meets it: no YAML, and each action counted.
+
+use anyhow::{Result, ensure};
+use fantoccini::actions::{InputSource as _, MOUSE_BUTTON_LEFT, MouseActions, PointerAction};
+use fantoccini::key::Key;
+use std::time::Duration;
+
+use crate::access::{axe, look};
+use crate::harness::{Page, visit};
+
+async fn click_all(page: &Page, ids: &[&str]) -> Result<()> {
+    for id in ids {
+        page.click(id).await?;
+    }
+    Ok(())
+}
+
+async fn enter(page: &Page, id: &str, text: &str) -> Result<()> {
+    page.fill(id, text).await?;
+    page.press(&[Key::Enter]).await
+}
+
+#[tokio::test]
+async fn three_servers_with_a_slow_one_are_sized_and_the_link_has_the_answer() -> Result<()> {
+    visit("builder_servers", async |page| {
+        page.open_and_pause().await?;
+        let more = "nodes.0.count-more";
+        click_all(page, &["new", "template-server", more, more, "build-slow", "build-clients"]).await?;
+        enter(page, "workload.0.arrivals.poisson.rate", "10").await?;
+        page.says("build-tiers", &["10 /s", "server3"]).await?;
+        page.says("build-headline", &["server1 is the bottleneck"]).await?;
+
+        enter(page, "goal-max", "900 ms").await?;
+        page.says("build-verdict", &["Not met"]).await?;
+        page.click("build-find").await?;
+        page.find("build-use").await?;
+        let answer = page.says("build-answer", &["The fewest", "5 of 5 seeds", "confidence interval"]).await?;
+        if let Some(axe) = axe()? {
+            look(page, &axe, "the builder").await?;
+        }
+        page.click("share").await?;
+        let reader = page.another().await?;
+        reader.client.goto(page.client.current_url().await?.as_str()).await?;
+        reader.find("build-use").await?;
+        ensure!(reader.says("build-answer", &["The fewest"]).await? == answer);
+        reader.click("build-use").await?;
+        reader.says("build-verdict", &["Met"]).await.map(drop)
+    })
+    .await
+}
+
+#[tokio::test]
+async fn tiers_and_faults_are_edited_by_mouse_and_keys_and_undone() -> Result<()> {
+    visit("builder_edits", async |page| {
+        page.open_and_pause().await?;
+        click_all(page, &["new", "template-server", "build-crash", "add-behind-server"]).await?;
+        enter(page, "tier-name", "store").await?;
+        page.find("tier-store").await?;
+        page.choose("add-call", "server").await?;
+        page.says("banner", &["was not made", "cycle"]).await?;
+        page.click("dismiss").await?;
+
+        let bar_says = async |words: &str| {
+            let condition = format!("document.querySelector('[data-testid=fault-bar]').ariaLabel.includes('{words}')");
+            page.holds(words, &condition).await
+        };
+        bar_says("0:15").await?;
+        let (duration, width) = (Some(Duration::ZERO), page.find("scrubber").await?.rectangle().await?.2);
+        let drag = MouseActions::new("mouse".to_owned())
+            .then(PointerAction::MoveToElement { element: page.find("fault-bar").await?, duration, x: -6.0, y: 0.0 })
+            .then(PointerAction::Down { button: MOUSE_BUTTON_LEFT })
+            .then(PointerAction::MoveBy { duration, x: (width / 4.0).round(), y: 0.0 })
+            .then(PointerAction::Up { button: MOUSE_BUTTON_LEFT });
+        page.client.perform_actions(drag).await?;
+        bar_says("0:30").await?;
+        page.press_with_shift(Key::Right).await?;
+        bar_says("down for 3").await?;
+        page.press_with_control('z').await?;
+        page.press_with_control('z').await?;
+        bar_says("0:15").await?;
+
+        page.click("build-yaml").await?;
+        page.holds("the text", "document.querySelector('[data-testid=editor-text]')?.value.includes('calls: store')")
+            .await
+    })
+    .await
+}
