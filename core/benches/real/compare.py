@@ -2,7 +2,7 @@
 
 usage: compare.py BIN [--seconds 30] [--seed 1] [--only TEXT] [--plot FILE.svg]
 
-It needs `haproxy` on the path, uses only loopback, stops all that it starts, and exits with 1 if a difference is too large.
+It needs `haproxy`, uses only loopback, stops all that it starts, and exits with 1 if a difference is too large.
 """
 
 import argparse
@@ -93,7 +93,8 @@ def plot(rows: list[tuple[Case, Figures, Figures]]) -> str:
         for ring, dot, colour in zip(seen, told, colours, strict=False):
             parts.append(f'<circle cx="{x(ring)}" cy="{y}" r="7" fill="none" stroke="{colour}" stroke-width="1.5"/>')
             parts.append(f'<circle cx="{x(dot)}" cy="{y}" r="3" fill="{colour}"/>')
-    head = f'<svg xmlns="http://www.w3.org/2000/svg" viewBox="0 0 640 {bottom + 28}" font-family="sans-serif" font-size="14">'
+    font = 'font-family="sans-serif" font-size="14"'
+    head = f'<svg xmlns="http://www.w3.org/2000/svg" viewBox="0 0 640 {bottom + 28}" {font}>'
     return "\n".join([head, *parts, "</svg>\n"])
 
 
@@ -109,7 +110,9 @@ def main() -> int:
     most_files = resource.getrlimit(resource.RLIMIT_NOFILE)[1]
     resource.setrlimit(resource.RLIMIT_NOFILE, (min(most_files, 16_384), most_files))
     fitted, rows, is_close = overhead(options.seed), [], True
-    print(f"overhead: {fitted * 1000:.2f} ms\n\n| Case | Median, ms | p99, ms | Goodput, /s |\n| --- | --- | --- | --- |")
+    print(
+        f"overhead: {fitted * 1000:.2f} ms\n\n| Case | Median, ms | p99, ms | Goodput, /s |\n| --- | --- | --- | --- |"
+    )
     for case in (case for case in CASES if options.only in case.name):
         requests = case.requests(options.seconds, options.seed)
         seen = measured(case, requests, options.seconds)

@@ -15,6 +15,8 @@ use yew::{Callback, Html, MouseEvent, classes, html};
 const ROWS_MAX: usize = 6;
 const DOTS_MAX: usize = 8;
 const QUEUE_MAX: usize = 6;
+/// With more columns, only the selected tier has room for its rows.
+const WIDE_COLUMNS_MAX: usize = 2;
 
 #[derive(Clone, Copy)]
 struct Diagram<'a> {
@@ -25,10 +27,11 @@ struct Diagram<'a> {
 
 pub(super) fn diagram(scene: &Scene, state: &BuilderState, load: &TierLoad) -> Html {
     let diagram = Diagram { form: Form { scene, system: &state.system }, selected: state.selected, load };
+    let columns = columns(&state.system);
     html! {
         <div class="builder-diagram" data-testid="build-tiers">
             <div class="builder-column builder-first">{ diagram.clients() }{ diagram.control_plane() }</div>
-            { for columns(&state.system).iter().map(|column| diagram.column(column)) }
+            { for columns.iter().map(|column| diagram.column(column, columns.len() <= WIDE_COLUMNS_MAX)) }
         </div>
     }
 }
@@ -79,13 +82,14 @@ impl Diagram<'_> {
         }
     }
 
-    fn column(self, column: &Column) -> Html {
+    fn column(self, column: &Column, is_wide: bool) -> Html {
+        let has_room = matches!(column.slots[..], [Slot::Tier(index)] if is_wide || self.selected == Part::Tier(index));
         let path = |wire: &Wire| {
             let [from, to] = wire.ends.map(|end| format_decimal(end * 100.0, 1));
             html! { <path d={format!("M0 {from}C35 {from} 25 {to} 60 {to}H100")} ~style={wire_width(wire.weight)} /> }
         };
         let slot = |slot: &Slot| match *slot {
-            Slot::Tier(index) => self.tier(index, column.slots.len() == 1),
+            Slot::Tier(index) => self.tier(index, has_room),
             Slot::Passing(weight) => html! { <div class="builder-passing" ~style={wire_width(weight)}></div> },
         };
         // Wires into one card would have their labels in one place.
@@ -97,7 +101,7 @@ impl Diagram<'_> {
                     <svg viewBox="0 0 100 100" preserveAspectRatio="none" aria-hidden="true"><g>{ for column.wires.iter().map(path) }</g></svg>
                     { for column.wires.iter().enumerate().filter(is_first).map(|(_, wire)| self.on_wire(wire)) }
                 </div>
-                <div class={classes!("builder-column", (column.slots.len() == 1).then_some("alone"))}>{ for column.slots.iter().map(slot) }</div>
+                <div class={classes!("builder-column", has_room.then_some("alone"))}>{ for column.slots.iter().map(slot) }</div>
             </>
         }
     }

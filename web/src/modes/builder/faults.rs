@@ -40,9 +40,9 @@ pub(super) fn of_tier(form: Form, tier: usize, kind: FaultKind) -> Option<Edit> 
     Some(new_fault(form, kind, form.system.first_replica(tier)?))
 }
 
-/// The crash of the control node that leads now.
+/// The crash of the control node that leads at the end, and so after the last fault.
 pub(super) fn of_control(form: Form) -> Option<Edit> {
-    let frame = &form.scene.frame;
+    let frame = form.scene.frame.final_frame.as_ref().unwrap_or(&form.scene.frame);
     let leader = frame.leader().or(frame.view.control.first()).filter(|_| form.system.scenario().is_replicated())?;
     Some(new_fault(form, FaultKind::Crash, frame.replica_name(leader.id)))
 }

@@ -13,7 +13,7 @@ use switchyard_picture::text::Text;
 use yew::{Event, Html, html};
 
 pub(super) fn goal(scene: &Scene, state: &BuilderState) -> Html {
-    let variable = state.variable();
+    let (variable, counts_failures) = (state.variable(), state.system.scenario().has_clients());
     let search = state.search.as_ref().zip(state.system.goal.as_ref()).zip(variable.as_ref());
     html! {
         <section class="builder-goal" aria-label={scene.translate(Text::BuildGoal)}>
@@ -22,7 +22,7 @@ pub(super) fn goal(scene: &Scene, state: &BuilderState) -> Html {
                 { curve(scene, search, goal, variable) }
                 <div class="builder-answer" role="status" data-testid="build-answer">{ answer(scene, search, goal, variable) }</div>
             } else {
-                <p class="builder-hint">{ scene.fill(Text::BuildFindHint, &[&SEEDS.to_string()]) }</p>
+                <p class="builder-hint">{ scene.fill(Text::BuildFindHint, &[&SEEDS.to_string()]) }{ " " }{ counts_failures.then(|| scene.translate(Text::BuildFailedCount)) }</p>
             }
         </section>
     }

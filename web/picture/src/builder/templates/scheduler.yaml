@@ -5,6 +5,6 @@ nodes:
   - {name: worker, count: 3, cpu: 2}
 workload:
   - {class: worker, arrivals: {poisson: {rate: 8}}, service: {exponential: {mean: 500ms}}}
-policies: {balance: least_connections, detect: {heartbeat: 500ms, timeout: 2s}}
+policies: {balance: least_connections, detect: {heartbeat: 500ms, timeout: 2s}, client: {timeout: 30s}}
 expect:
-  all.turnaround.p99: {max: 5s}
+  requests.latency.p99: {max: 5s}

@@ -134,11 +134,12 @@ sections! { $ builder:
     BuildNotMeasured: "Nothing to measure", "没有可统计的请求";
     BuildTooLong: "Too long to compute ahead", "运行太长，无法预先算完";
     BuildComputing: "Computing…", "正在计算…";
-    BuildWholeRun: "Whole run: median {0}.", "全程：中位数 {0}。";
+    BuildWholeRun: "Finished tasks only: median {0}.", "只计已完成的任务：中位数 {0}。";
     BuildWholeRunFailed: "Whole run: median {0}, {1} % failed.", "全程：中位数 {0}，失败 {1}%。";
     BuildFind: "Find the fewest", "求最小值";
     BuildVary: "What may vary", "可变的量";
-    BuildFindHint: "State a goal and choose what may vary. The answer must hold under {0} seeds, with all faults; a failed request counts as too slow.", "设定目标，再选一个可变的量。答案须在 {0} 个随机种子下都成立，包含全部故障；失败的请求按超时计。";
+    BuildFindHint: "State a goal and choose what may vary. The answer must hold under {0} seeds, with all faults.", "设定目标，再选一个可变的量。答案须在 {0} 个随机种子下都成立，包含全部故障。";
+    BuildFailedCount: "A failed request counts as too slow.", "失败的请求按太慢计。";
     BuildReplicasOf: "replicas of {0}", "{0} 的副本数";
     BuildWorkersOf: "workers of {0}", "{0} 的线程数";
     BuildOneReplica: "{0} replica", "{0} 个副本";
