@@ -8,13 +8,6 @@ use std::time::Duration;
 use crate::access::{axe, look};
 use crate::harness::{Page, visit};
 
-async fn click_all(page: &Page, ids: &[&str]) -> Result<()> {
-    for id in ids {
-        page.click(id).await?;
-    }
-    Ok(())
-}
-
 async fn enter(page: &Page, id: &str, text: &str) -> Result<()> {
     page.fill(id, text).await?;
     page.press(&[Key::Enter]).await
@@ -25,7 +18,7 @@ async fn three_servers_with_a_slow_one_are_sized_and_the_link_has_the_answer() -
     visit("builder_servers", async |page| {
         page.open_and_pause().await?;
         let more = "nodes.0.count-more";
-        click_all(page, &["new", "template-server", more, more, "build-slow", "build-clients"]).await?;
+        page.click_all(&["new", "template-server", more, more, "build-slow", "build-clients"]).await?;
         enter(page, "workload.0.arrivals.poisson.rate", "10").await?;
         page.says("build-tiers", &["10 /s", "server3"]).await?;
         page.says("build-headline", &["server1 is the bottleneck"]).await?;
@@ -53,7 +46,7 @@ async fn three_servers_with_a_slow_one_are_sized_and_the_link_has_the_answer() -
 async fn tiers_and_faults_are_edited_by_mouse_and_keys_and_undone() -> Result<()> {
     visit("builder_edits", async |page| {
         page.open_and_pause().await?;
-        click_all(page, &["new", "template-server", "build-crash", "add-behind-server"]).await?;
+        page.click_all(&["new", "template-server", "build-crash", "add-behind-server"]).await?;
         enter(page, "tier-name", "store").await?;
         page.find("tier-store").await?;
         page.choose("add-call", "server").await?;

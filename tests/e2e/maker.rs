@@ -13,18 +13,11 @@ async fn value(page: &Page, id: &str) -> Result<String> {
     Ok(page.find(id).await?.prop("value").await?.unwrap_or_default())
 }
 
-async fn click_all(page: &Page, ids: &[&str]) -> Result<()> {
-    for id in ids {
-        page.click(id).await?;
-    }
-    Ok(())
-}
-
 #[tokio::test]
 async fn an_exercise_made_by_clicks_is_solved_from_its_link_and_counts_in_the_class_table() -> Result<()> {
     visit("maker_exercise", async |page| {
         page.open_at("leader-crash", Time(1_000_000)).await?;
-        click_all(page, &["menu", "make", "may-crash", "offer-no-leader-and-control.offices->=-1"]).await?;
+        page.click_all(&["menu", "make", "may-crash", "offer-no-leader-and-control.offices->=-1"]).await?;
         page.click("offer-exactly-1-leader").await?;
         page.says("make-finding", &["Doing nothing solves this"]).await?;
         page.click("make-script").await?;
@@ -57,8 +50,8 @@ async fn an_exercise_made_by_clicks_is_solved_from_its_link_and_counts_in_the_cl
 async fn a_prediction_is_asked_at_the_moment_on_the_screen_and_answered_by_the_run() -> Result<()> {
     visit("maker_prediction", async |page| {
         page.open_at("leader-crash", Time(5_000_000)).await?;
-        click_all(page, &["menu", "make", "make-prediction", "offer-two-leaders"]).await?;
-        click_all(page, &["offer-no-leader-and-control.offices->=-1", "make-try", "guess-0"]).await?;
+        page.click_all(&["menu", "make", "make-prediction", "offer-two-leaders"]).await?;
+        page.click_all(&["offer-no-leader-and-control.offices->=-1", "make-try", "guess-0"]).await?;
         page.says("guess-answer", &["Not this time.", "0:06.000", "loses its leader"]).await.map(drop)
     })
     .await

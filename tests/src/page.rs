@@ -230,6 +230,14 @@ impl Page {
         self.until(&format!("{id} to take a click"), click).await
     }
 
+    /// Clicks each in turn.
+    pub async fn click_all(&self, ids: &[&str]) -> Result<()> {
+        for id in ids {
+            self.click(id).await?;
+        }
+        Ok(())
+    }
+
     /// Presses keys one after the other, whatever has the focus.
     pub async fn press(&self, keys: &[Key]) -> Result<()> {
         self.type_keys(keys.iter().map(|key| char::from(*key))).await

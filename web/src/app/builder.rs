@@ -101,8 +101,9 @@ impl App {
         config.scenario.expect = [(goal.metric.clone(), goal.bounds())].into();
         let plan = FewestPlan { path: variable.path.clone(), start: variable.value, metric: goal.metric, seeds: SEEDS };
         let job = Job::Fewest(Box::new(config.scenario), config.additions, plan);
-        let search = Search { path: variable.path, findings: Rc::default(), progress: Some(0.0) };
-        self.with_builder(|builder| (builder.varied, builder.search) = (Some(search.path.clone()), Some(search)));
+        let varied = Some(variable.path.clone());
+        let search = Search { findings: Rc::default(), progress: Some(0.0) };
+        self.with_builder(|builder| (builder.varied, builder.search) = (varied, Some(search)));
         match BackgroundWorker::start(&job, &cx.link().callback(Msg::FromSearch)) {
             Ok(worker) => self.search_worker = Some(worker),
             Err(why) => self.on_search_message(WorkerMessage::Failed(why)),
@@ -129,9 +130,12 @@ impl App {
 
     /// The search stays: it holds for every value of what it varied.
     fn use_answer(&mut self) {
-        let Some(search) = self.ui.builder.as_ref().and_then(|builder| builder.search.clone()) else { return };
+        let Some((search, path)) = self.ui.builder.as_ref().and_then(|it| it.search.clone().zip(it.varied.clone()))
+        else {
+            return;
+        };
         let Some(fewest) = search.findings.fewest else { return };
-        self.edit_system(&Edit::typed(&search.path, &fewest.to_string()));
+        self.edit_system(&Edit::typed(&path, &fewest.to_string()));
         self.with_builder(|builder| builder.search = Some(search));
     }
 }

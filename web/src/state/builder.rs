@@ -50,8 +50,6 @@ pub enum BuildRequest {
 /// A search for the fewest.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Search {
-    /// The path of what it varies.
-    pub path: String,
     /// What is known.
     pub findings: Rc<Findings>,
     /// How much is done, 0 to 1; `None` when it is over.
@@ -104,13 +102,13 @@ impl BuilderState {
     /// Of a link's word, which is the path of its search if it has one.
     pub fn of_link_word(word: &str, session: &Session, run_id: u32) -> Self {
         let state = Self::new(session, run_id);
-        let varied = state.system.variables().into_iter().map(|variable| variable.path).find(|path| path == word);
+        let varied = state.system.variables.iter().any(|variable| variable.path == word).then(|| word.to_owned());
         Self { is_search_due: varied.is_some(), varied, ..state }
     }
 
     /// The word for a link.
     pub fn link_word(&self) -> String {
-        self.search.as_ref().map_or("open", |search| &search.path).to_owned()
+        self.varied.as_deref().filter(|_| self.search.is_some()).unwrap_or("open").to_owned()
     }
 
     /// The same choices for another run, as far as it has what they are about.
@@ -127,10 +125,10 @@ impl BuilderState {
     }
 
     /// What a search varies: what was chosen, else the replicas of the busiest tier.
-    pub fn variable(&self) -> Option<Variable> {
-        let all = self.system.variables();
+    pub fn variable(&self) -> Option<&Variable> {
+        let all = &self.system.variables;
         let busiest = self.outcome.as_ref().and_then(|outcome| outcome.load.busiest);
         let chosen = all.iter().find(|variable| Some(&variable.path) == self.varied.as_ref());
-        chosen.or_else(|| all.iter().find(|variable| Some(variable.tier) == busiest)).or(all.first()).cloned()
+        chosen.or_else(|| all.iter().find(|variable| Some(variable.tier) == busiest)).or(all.first())
     }
 }

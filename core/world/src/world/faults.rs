@@ -3,7 +3,7 @@
 //! | module | holds |
 //! | --- | --- |
 //! | `input` | what is allowed, and which handler an input goes to; faults of workers |
-//! | `selectors` | inputs that name workers by a label |
+//! | `selectors` | inputs that name nodes by a label, a group or a region |
 //! | `crash` | crashes and partitions of control nodes |
 //! | `inject` | timers, disks, clocks and messages |
 

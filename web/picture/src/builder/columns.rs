@@ -32,7 +32,7 @@ pub struct Column {
 }
 
 pub fn columns(system: &System) -> Vec<Column> {
-    let depth = |tier: usize| system.tiers[tier].sources.first().map_or(0, |source| system.graph.depths[*source]);
+    let depth = |tier: usize| system.tiers[tier].depth;
     let mut columns = vec![Column::default(); (0..system.tiers.len()).map(|tier| depth(tier) + 1).max().unwrap_or(0)];
     let mut rows = Vec::new();
     for tier in 0..system.tiers.len() {

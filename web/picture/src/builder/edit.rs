@@ -69,7 +69,7 @@ impl Edit {
                 config.scenario.expect.retain(|metric, _| system.goal.as_ref().is_none_or(|it| it.metric != *metric));
                 if !max.trim().is_empty() {
                     let max = switchyard::scenario::from_text::<switchyard::clock::Duration>(&scalar(max))?;
-                    let goal = Goal { metric: Goal::metric(&config.scenario, statistic), max: max.0 as f64 / 1e6 };
+                    let goal = Goal { metric: Goal::metric(&config.scenario, statistic), max: max.as_secs_f64() };
                     config.scenario.expect.insert(goal.metric.clone(), goal.bounds());
                 }
             }

@@ -73,8 +73,7 @@ impl TierLoad {
         };
         let utilisations: Vec<_> = system.tiers.iter().map(utilisation).collect();
         let rank = |tier: &usize| {
-            let depth = system.tiers[*tier].sources.first().map_or(0, |source| system.graph.depths[*source]);
-            utilisations[*tier] + if utilisations[*tier] >= SATURATED { depth as f64 } else { 0.0 }
+            utilisations[*tier] + if utilisations[*tier] >= SATURATED { system.tiers[*tier].depth as f64 } else { 0.0 }
         };
         let busiest = (0..utilisations.len()).max_by(|a, b| rank(a).total_cmp(&rank(b)));
         let mut workers = vec![None; view.workers.iter().map(|it| it.id.index() + 1).max().unwrap_or(0)];
@@ -151,7 +150,7 @@ pub fn explain_load(system: &System, index: usize, lang: Lang) -> Option<(String
         let calls = system.graph.stages[at].iter().filter_map(|stage| longest(stage, &times));
         times[at] = own(at).unwrap_or_default() + calls.map(|(callee, p)| p * times[callee]).sum::<f64>();
     }
-    let holds = system.config.additions.workload.get(source).is_some_and(|own| own.holds_worker);
+    let holds = system.holds_worker(source);
     let held = if holds { times[source] } else { own(source)? };
     let term = |(callee, probability): (usize, f64)| {
         let whole = format!("{} {}", format_seconds(times[callee]), scenario.workload[callee].class);

@@ -49,7 +49,7 @@ pub struct Shape<'a> {
 
 impl<'a> Shape<'a> {
     pub fn service(system: &'a System, source: usize) -> Option<Self> {
-        let mean = system.scenario().workload[source].service.as_ref()?.mean().0 as f64 / 1e6;
+        let mean = system.scenario().workload[source].service.as_ref()?.mean().as_secs_f64();
         Some(Self { system, path: format!("workload.{source}.service"), choices: SERVICE, mean })
     }
 

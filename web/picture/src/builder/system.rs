@@ -32,6 +32,10 @@ pub struct Tier {
     pub workers: Vec<usize>,
     /// True when it runs on workers that are added later too.
     pub is_open: bool,
+    /// The name of its first replica, in the form that holds for every number of replicas.
+    pub first_replica: Option<String>,
+    /// The longest chain of calls that leads to it.
+    pub depth: usize,
     /// Index into `autoscale.services`.
     pub autoscaler: Option<usize>,
 }
@@ -60,6 +64,7 @@ pub struct System {
     pub listed: Vec<usize>,
     pub faults: Vec<Fault>,
     pub goal: Option<Goal>,
+    pub variables: Vec<Variable>,
     /// The paths of what has no control.
     pub kept: Vec<String>,
     document: Value,
@@ -91,6 +96,7 @@ impl System {
             tiers: tiers(&config, &graph),
             faults: Fault::all(&scenario.script).into_iter().map(|(fault, _)| fault).collect(),
             goal: Goal::of(scenario),
+            variables: Vec::new(),
             kept: Vec::new(),
             document: document(&config),
             rates,
@@ -98,7 +104,7 @@ impl System {
             graph,
             config,
         };
-        system.kept = system.kept_paths();
+        (system.variables, system.kept) = (system.find_variables(), system.kept_paths());
         system
     }
 
@@ -139,15 +145,11 @@ impl System {
         nodes[group].name.clone().unwrap_or_else(|| format!("w{}", first + 1))
     }
 
-    /// The name of a tier's first replica, in the form that holds for every number of replicas.
-    pub fn first_replica(&self, tier: usize) -> Option<String> {
-        let (scenario, first) = (self.scenario(), *self.tiers.get(tier)?.workers.first()?);
-        let names = scenario.node_names();
-        let numbered = format!("{}1", names[first]);
-        Some(if scenario.select_workers(&names, &numbered) == [first] { numbered } else { names[first].clone() })
+    pub fn holds_worker(&self, source: usize) -> bool {
+        self.config.additions.workload.get(source).is_some_and(|own| own.holds_worker)
     }
 
-    pub fn variables(&self) -> Vec<Variable> {
+    fn find_variables(&self) -> Vec<Variable> {
         let mut all: Vec<Variable> = Vec::new();
         for (tier, group) in self
             .tiers
@@ -241,13 +243,7 @@ fn document(config: &RunConfig) -> Value {
 }
 
 fn arrival_rate(source: &Source) -> Option<f64> {
-    let seconds = |length: switchyard::clock::Duration| length.0 as f64 / 1e6;
-    Some(match *source.arrivals.as_ref()? {
-        Arrivals::Poisson { rate } | Arrivals::Diurnal { rate, .. } => rate,
-        Arrivals::Deterministic { every } => 1.0 / seconds(every),
-        Arrivals::Uniform { low, high } => 2.0 / (seconds(low) + seconds(high)),
-        Arrivals::Bursty { rate, on, off } => rate * seconds(on) / (seconds(on) + seconds(off)),
-    })
+    source.arrivals.as_ref().map(Arrivals::mean_rate)
 }
 
 fn tiers(config: &RunConfig, graph: &CallGraph) -> Vec<Tier> {
@@ -260,14 +256,24 @@ fn tiers(config: &RunConfig, graph: &CallGraph) -> Vec<Tier> {
         let workers: Vec<_> = (0..names.len()).filter(|at| is_used[*at]).collect();
         let mut groups: Vec<usize> = workers.iter().map(|worker| group_of[*worker]).collect();
         groups.dedup();
-        Tier { groups, workers, is_open: selectors.is_empty(), ..Tier::default() }
+        let first_replica = workers.first().map(|&first| {
+            let numbered = format!("{}1", names[first]);
+            if scenario.select_workers(&names, &numbered) == [first] { numbered } else { names[first].clone() }
+        });
+        Tier { groups, workers, first_replica, is_open: selectors.is_empty(), ..Tier::default() }
     };
     let is_alone = |source: usize| graph.depths[source] > 0 || !graph.stages[source].is_empty();
     let mut tiers: Vec<Tier> = Vec::new();
     for (index, source) in scenario.workload.iter().enumerate() {
-        let scalers = scenario.autoscale.iter().flat_map(|autoscale| &autoscale.services);
-        let autoscaler = scalers.into_iter().position(|scaler| scaler.class == source.class);
-        let tier = Tier { name: source.class.clone(), sources: vec![index], autoscaler, ..on(&source.nodes) };
+        let mut scalers = scenario.autoscale.iter().flat_map(|autoscale| &autoscale.services);
+        let autoscaler = scalers.position(|scaler| scaler.class == source.class);
+        let tier = Tier {
+            name: source.class.clone(),
+            sources: vec![index],
+            depth: graph.depths[index],
+            autoscaler,
+            ..on(&source.nodes)
+        };
         let is_same = |known: &&mut Tier| {
             (&known.workers, known.autoscaler) == (&tier.workers, autoscaler) && !is_alone(known.sources[0])
         };

@@ -28,13 +28,13 @@ fn pairs(system: &System) -> Vec<[Edit; 2]> {
     let mut pairs = vec![set("seed", "99".to_owned(), scenario.seed.to_string())];
     pairs.extend(
         system
-            .variables()
+            .variables
             .iter()
             .filter(|it| it.is_replicas)
             .take(1)
             .map(|it| set(&it.path, (it.value + 1).to_string(), it.value.to_string())),
     );
-    if let Some(node) = system.first_replica(0) {
+    if let Some(node) = system.tiers.first().and_then(|tier| tier.first_replica.clone()) {
         let fault = Fault { kind: FaultKind::Slow(0.375), node, from: Time(1_234), to: Some(Time(2_345)) };
         let index = system.faults.iter().filter(|other| other.from <= fault.from).count();
         pairs.push([Edit::Fault(None, Some(fault)), Edit::Fault(Some(index), None)]);
@@ -138,7 +138,7 @@ fn every_shape_keeps_the_mean() {
     for edit in shapes.flat_map(|shape| shape.choices(Lang::En)).filter_map(|(.., edit)| edit) {
         let system = System::of(edited(&config, &edit).unwrap());
         let load =
-            system.rates[0].unwrap() * system.scenario().workload[0].service.as_ref().unwrap().mean().0 as f64 / 1e6;
+            system.rates[0].unwrap() * system.scenario().workload[0].service.as_ref().unwrap().mean().as_secs_f64();
         assert!((load - 0.5).abs() < 0.005, "{edit:?}: {load}");
         let params = [Shape::service(&system, 0), Shape::arrivals(&system, 0)].into_iter().flatten();
         for (_, path, text) in params.flat_map(|shape| shape.params(Lang::En)) {
@@ -180,7 +180,7 @@ fn bad_edits_are_refused_and_typed_text_stays_one_value() {
 
 #[test]
 fn a_removed_or_renamed_tier_takes_its_faults_along() {
-    let node = System::of(after(1, &[])).first_replica(2).unwrap();
+    let node = System::of(after(1, &[])).tiers[2].first_replica.clone().unwrap();
     let fault = Edit::Fault(None, Some(Fault { kind: FaultKind::Crash, node, from: Time(5), to: Some(Time(9)) }));
     let renamed = System::of(after(1, &[fault.clone(), Edit::Rename(2, "store".to_owned())]));
     assert_eq!(renamed.faults[0].node, "store1");

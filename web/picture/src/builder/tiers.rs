@@ -3,9 +3,7 @@
 use super::fault::Fault;
 use super::system::{System, TIER_LABEL, Tier, is_own_service};
 use switchyard::clock::Duration;
-use switchyard::scenario::{
-    Autoscale, Call, Distribution, NodeSpec, RunConfig, Scenario, Shared, Source, SourceAdditions, from_text,
-};
+use switchyard::scenario::{Autoscale, Call, Distribution, NodeSpec, RunConfig, Scenario, Shared, Source, from_text};
 
 /// The value of a label of the builder.
 const MEMBER: &str = "member";
@@ -106,7 +104,7 @@ pub(super) fn remove(config: &mut RunConfig, system: &System, source: usize) {
         inner
     });
     config.additions.source_mut(source);
-    let _: SourceAdditions = config.additions.workload.remove(source);
+    config.additions.workload.remove(source);
     let scenario = &mut config.scenario;
     let mut old = scenario.workload.remove(source);
     let heir = scenario.workload.iter_mut().find(|it| calls.first().is_some_and(|call| call.class == it.class));

@@ -134,7 +134,7 @@ impl Diagram<'_> {
         let (replicas, utilisation) = (tier.replicas(view).collect::<Vec<_>>(), self.load.utilisations[index]);
         let is_bottleneck = self.load.bottleneck() == Some(index);
         let first = tier.sources.first().copied();
-        let holds = first.and_then(|it| system.config.additions.workload.get(it)).is_some_and(|own| own.holds_worker);
+        let holds = first.is_some_and(|source| system.holds_worker(source));
         let service =
             first.filter(|_| tier.sources.len() == 1).and_then(|it| system.scenario().workload[it].service.as_ref());
         let central = if tier.is_open { view.central.length } else { 0 };

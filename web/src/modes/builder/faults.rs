@@ -10,7 +10,10 @@ use switchyard_picture::builder::{Edit, Fault, FaultKind};
 use switchyard_picture::numbers::{format_decimal, format_time};
 use switchyard_picture::text::Text;
 use web_sys::Element;
-use yew::{Callback, Html, KeyboardEvent, PointerEvent, TargetCast, classes, component, html, use_state};
+use yew::{
+    Callback, Html, KeyboardEvent, PointerEvent, TargetCast, classes, component, html, use_effect_with, use_node_ref,
+    use_state, use_state_eq,
+};
 
 /// The font of a bar's name, with room for a wide face.
 const FONT: Font = Font { size: 12.5, bold: true };
@@ -37,7 +40,7 @@ fn new_fault(form: Form, kind: FaultKind, node: String) -> Edit {
 }
 
 pub(super) fn of_tier(form: Form, tier: usize, kind: FaultKind) -> Option<Edit> {
-    Some(new_fault(form, kind, form.system.first_replica(tier)?))
+    Some(new_fault(form, kind, form.system.tiers.get(tier)?.first_replica.clone()?))
 }
 
 /// The crash of the control node that leads at the end, and so after the last fault.
@@ -118,12 +121,18 @@ struct Drag {
 #[component]
 pub fn FaultBars(scene: &Scene) -> Html {
     let drag = use_state(|| None::<Drag>);
-    let width = browser::document()
-        .and_then(|it| it.query_selector(".timeline").ok()?)
-        .map_or(0.0, |it| it.client_width().into());
+    // Measured only after a change: asking an element for its size makes the browser lay the page out.
+    let (node, width) = (use_node_ref(), use_state_eq(|| 0));
+    use_effect_with((node.clone(), width.setter()), |(node, width)| {
+        let (element, width) = (node.cast::<Element>(), width.clone());
+        let watch =
+            |element: Element| browser::ResizeWatcher::of(&element.clone(), move || width.set(element.client_width()));
+        let watcher = element.and_then(watch);
+        move || drop(watcher)
+    });
     let Some(state) = &scene.ui.builder else { return html! {} };
     let (form, faults) = (Form { scene, system: &state.system }, &state.system.faults);
-    let (end, width) = (scene.frame.timeline_end, f64::max(width, 1.0));
+    let (end, width) = (scene.frame.timeline_end, f64::from(*width).max(1.0));
     let step = grid(end) as i64;
     let dragged = move |fault: &Fault, held: Drag| {
         let by = (f64::from(held.to_px - held.from_px) / width * end.0 as f64 / step as f64).round() as i64 * step;
@@ -199,5 +208,5 @@ pub fn FaultBars(scene: &Scene) -> Html {
             </button>
         }
     };
-    html! { <div class="builder-faults">{ for faults.iter().enumerate().take(BARS_MAX).map(bar) }</div> }
+    html! { <div ref={node} class="builder-faults">{ for faults.iter().enumerate().take(BARS_MAX).map(bar) }</div> }
 }

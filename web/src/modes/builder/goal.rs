@@ -14,10 +14,10 @@ use yew::{Event, Html, html};
 
 pub(super) fn goal(scene: &Scene, state: &BuilderState) -> Html {
     let (variable, counts_failures) = (state.variable(), state.system.scenario().has_clients());
-    let search = state.search.as_ref().zip(state.system.goal.as_ref()).zip(variable.as_ref());
+    let search = state.search.as_ref().zip(state.system.goal.as_ref()).zip(variable);
     html! {
         <section class="builder-goal" aria-label={scene.translate(Text::BuildGoal)}>
-            <div>{ statement(Form { scene, system: &state.system }) }{ verdict(scene, state) }{ for variable.as_ref().map(|it| finder(scene, state, it)) }</div>
+            <div>{ statement(Form { scene, system: &state.system }) }{ verdict(scene, state) }{ for variable.map(|it| finder(scene, state, it)) }</div>
             if let Some(((search, goal), variable)) = search {
                 { curve(scene, search, goal, variable) }
                 <div class="builder-answer" role="status" data-testid="build-answer">{ answer(scene, search, goal, variable) }</div>
@@ -71,9 +71,9 @@ fn verdict(scene: &Scene, state: &BuilderState) -> Html {
 /// The button that starts the search, and the choice of what it varies.
 fn finder(scene: &Scene, state: &BuilderState, chosen: &Variable) -> Html {
     let vary = |event: Event| Some(Command::Build(BuildRequest::Vary(browser::selected_value(&event)?)));
-    let option = |variable: Variable| {
+    let option = |variable: &Variable| {
         let (label, selected) = (variable.label(scene.ui.lang), variable.path == chosen.path);
-        html! { <option key={format!("{}{selected}", variable.path)} value={variable.path} {selected}>{ label }</option> }
+        html! { <option key={format!("{}{selected}", variable.path)} value={variable.path.clone()} {selected}>{ label }</option> }
     };
     let is_running = state.search.as_ref().is_some_and(|search| search.progress.is_some());
     let (text, request) =
@@ -82,7 +82,7 @@ fn finder(scene: &Scene, state: &BuilderState, chosen: &Variable) -> Html {
         <div class="builder-line">
             <button class="plain boxed" data-testid="build-find" disabled={state.system.goal.is_none()} onclick={scene.on(Command::Build(request))}>{ scene.translate(text) }</button>
             <select data-testid="build-vary" aria-label={scene.translate(Text::BuildVary)} onchange={filter_callback(&scene.emit, vary)}>
-                { for state.system.variables().into_iter().map(option) }
+                { for state.system.variables.iter().map(option) }
             </select>
         </div>
     }

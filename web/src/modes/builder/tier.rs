@@ -124,7 +124,7 @@ fn calls(form: Form, source: usize) -> Html {
     });
     let mut choices: Vec<Choice> = vec![("", scene.translate(Text::BuildCallAlso), None)];
     choices.extend(others.map(|(_, it)| (&*it.class, &*it.class, Some(with(&|all| all.push(Call::to(&it.class)))))));
-    let holds = system.config.additions.workload.get(source).is_some_and(|own| own.holds_worker);
+    let holds = system.holds_worker(source);
     let hold = Edit::Set(format!("workload.{source}.holds_worker"), (!holds).to_string());
     html! {
         <>
