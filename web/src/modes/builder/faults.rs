@@ -11,8 +11,8 @@ use switchyard_picture::numbers::{format_decimal, format_time};
 use switchyard_picture::text::Text;
 use web_sys::Element;
 use yew::{
-    Callback, Html, KeyboardEvent, PointerEvent, TargetCast, classes, component, html, use_effect_with, use_node_ref,
-    use_state, use_state_eq,
+    Callback, Html, KeyboardEvent, PointerEvent, TargetCast, component, html, use_effect_with, use_node_ref, use_state,
+    use_state_eq,
 };
 
 /// The font of a bar's name, with room for a wide face.
@@ -201,7 +201,7 @@ pub fn FaultBars(scene: &Scene) -> Html {
             (width - (right - left)) as i32
         );
         html! {
-            <button class={classes!("builder-fault", fault.kind.key())} data-testid="fault-bar" ~style={style} title={name.clone()}
+            <button class="builder-fault" data-kind={fault.kind.key()} data-testid="fault-bar" ~style={style} title={name.clone()}
                 aria-label={format!("{name}, {}", format_time(fault.from))} aria-pressed={(state.selected == Part::Fault(index)).to_string()}
                 onpointerdown={&onpointer} onpointermove={&onpointer} onpointerup={&onpointer} onpointercancel={&onpointer} {onkeydown}>
                 if is_inside || side.is_some() { <span class={side}>{ name }</span> }<i></i>
