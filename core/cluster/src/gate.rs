@@ -4,6 +4,7 @@ use super::node::{self, HOSTNAME, UNSCHEDULABLE, short_key};
 use super::resource::{CPU, MEMORY, PORT_PREFIX, VOLUME, amount, format_with_resource};
 use super::sentence::{Phrase, Sentence, listed};
 use std::collections::BTreeSet;
+use std::rc::Rc;
 use switchyard_algorithms::kube::{Cluster, Filter, NodeId, Reason, Rejection, Scheduler, TemplateId};
 use switchyard_base::order::Gather as _;
 
@@ -62,12 +63,12 @@ impl<'a> Gate<'a> {
 /// A node, and all that keeps a pod from it.
 pub(super) struct Verdict {
     pub node: NodeId,
-    pub rejections: Vec<Rejection>,
+    pub rejections: Rc<[Rejection]>,
 }
 
 impl Verdict {
     pub fn all(scheduler: &Scheduler, template: TemplateId) -> Vec<Self> {
-        scheduler.filter(template).map(|(node, rejections)| Self { node, rejections }).collect()
+        scheduler.filter_shared(template).map(|(node, rejections)| Self { node, rejections }).collect()
     }
 
     /// The first gate that the node does not pass.

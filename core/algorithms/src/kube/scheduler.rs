@@ -12,6 +12,8 @@ use super::node_local::NodeLocalPlugins;
 use super::pod::PodTemplate;
 use super::profile::{Plugin, Profile, Sampling, Search, Tie};
 use super::top_nodes::TopNodes;
+use std::collections::BTreeMap;
+use std::rc::Rc;
 use switchyard_base::rng::Rng;
 
 /// Where a pod goes.
@@ -171,6 +173,19 @@ impl Scheduler {
     pub fn filter(&self, template: TemplateId) -> impl Iterator<Item = (NodeId, Vec<Rejection>)> {
         let attempt = Attempt::new(&self.cluster, template);
         self.cluster.nodes().map(move |(node, _)| (node, attempt.rejections(node)))
+    }
+
+    /// As [`Self::filter`], but nodes that are rejected alike, such as those of a zone, share a list that is made once.
+    #[doc(hidden)]
+    pub fn filter_shared(&self, template: TemplateId) -> impl Iterator<Item = (NodeId, Rc<[Rejection]>)> {
+        let (attempt, mut known) = (Attempt::new(&self.cluster, template), BTreeMap::new());
+        self.cluster.nodes().map(move |(node, _)| {
+            let rejections = || Rc::from(attempt.rejections(node));
+            match attempt.rejection_key(node) {
+                Some(key) => (node, Rc::clone(known.entry(key).or_insert_with(rejections))),
+                None => (node, rejections()),
+            }
+        })
     }
 
     /// Everything that keeps a pod away from a node that is there, in the order of the filters.

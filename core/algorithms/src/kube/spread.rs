@@ -251,12 +251,19 @@ impl<'a> SpreadFilter<'a> {
         self.constraints.iter().all(|hard| hard.admits(node))
     }
 
-    /// The first constraint that the node breaks.
+    /// The index of the first constraint that the node breaks, with the node's domain in its topology.
+    pub(super) fn first_broken(&self, node: NodeId) -> Option<(usize, Option<usize>)> {
+        let index = self.constraints.iter().position(|hard| !hard.admits(node))?;
+        Some((index, self.constraints[index].spread.domains.of(node)))
+    }
+
+    /// The same in words.
     pub(super) fn rejection(&self, node: NodeId) -> Option<Reason> {
-        let hard = self.constraints.iter().find(|hard| !hard.admits(node))?;
+        let (index, domain) = self.first_broken(node)?;
+        let hard = &self.constraints[index];
         let Spread { constraint, domains, .. } = hard.spread;
         let key = constraint.topology_key.clone();
-        let Some(domain) = domains.of(node) else { return Some(Reason::NoTopology { key }) };
+        let Some(domain) = domain else { return Some(Reason::NoTopology { key }) };
         Some(Reason::Skew {
             key,
             domain: domains.value(domain).to_owned(),

@@ -34,7 +34,7 @@ impl Effect {
 }
 
 /// A mark on a node that keeps pods away.
-#[derive(Clone, Debug, PartialEq, Eq)]
+#[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub struct Taint {
     /// Its name.
     pub key: String,

@@ -20,7 +20,10 @@ use crate::snapshot::Snapshot;
 use report::Availability;
 use std::cmp::Reverse;
 use std::collections::{BTreeMap, BinaryHeap};
-use switchyard_algorithms::kube::{NodeId, Scheduler, TemplateId};
+use switchyard_algorithms::kube::{NodeId, Profile, Sampling, Scheduler, TemplateId};
+
+/// A larger cluster is sampled as by kube-scheduler. Scoring every node for every pod that moves costs the square of its size.
+const UNSAMPLED_NODES_MAX: usize = 1_000;
 
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
 enum Event {
@@ -78,9 +81,12 @@ impl<'a> Run<'a> {
     pub fn new(snapshot: &'a Snapshot) -> Self {
         let cluster = snapshot.cluster();
         let priorities = snapshot.pods.iter().map(|pod| cluster.pod_template(pod.template).priority);
+        let sampling =
+            if cluster.nodes().count() > UNSAMPLED_NODES_MAX { Sampling::Percentage(0) } else { Sampling::All };
+        let profile = Profile { sampling, ..snapshot.scheduler.profile().clone() };
         let mut run = Self {
             snapshot,
-            scheduler: snapshot.scheduler.clone(),
+            scheduler: snapshot.scheduler.with_profile(profile).expect("the weights are those of a scheduler"),
             pods: Vec::new(),
             pod_indices: (0..snapshot.bound().count()).collect(),
             budgets: snapshot.budgets.clone(),

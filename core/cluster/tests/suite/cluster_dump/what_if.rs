@@ -153,3 +153,13 @@ fn unknown_nodes_and_too_many_replicas_are_refused() {
     assert!(refused(drain("n1,zone=x")).starts_with("there is no node \"zone=x\""));
     assert_eq!(refused(Change::Scale("web".into(), Some(u32::MAX))), "at most 10000 pods can be added");
 }
+
+#[test]
+fn above_1_000_nodes_a_pod_goes_to_the_best_of_a_sample_but_finds_the_last_room() {
+    let target = |count: usize, cores: u64| {
+        let mut items: Vec<_> = (1..count).map(|number| node(&format!("n{number:04}"), cores, 8)).collect();
+        items.extend([node("n9999", 64, 64), pod("web-1", "n0001", 2_000, 2_048)]);
+        cluster(&items).what_if(&drain("n0001")).unwrap().moves.remove(0).to
+    };
+    assert_eq!([target(1_000, 4), target(1_001, 4), target(1_001, 1)], ["n9999", "n0002", "n9999"]);
+}
