@@ -19,6 +19,7 @@
 mod command;
 mod container;
 mod container_command;
+mod records;
 mod shards;
 
 pub use command::{Command, NodeRecord, Outcome, Record};
@@ -33,9 +34,9 @@ pub use shards::ShardMap;
 
 use crate::view::TaskStatus;
 use command::UNKNOWN;
+use records::Records;
 use switchyard_base::clock::Duration;
 use switchyard_base::ids::{NodeId, TaskId};
-use switchyard_base::order::SliceQueue;
 use switchyard_consensus::{Admission, Index, SessionId, Sessions, Stamp};
 use switchyard_trace::trace::{PolicyFamily, RequeueReason};
 
@@ -46,7 +47,7 @@ pub const RETAINED: usize = 1_024;
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
 pub struct Ledger {
     /// Records of the newest tasks. Invariant: `records[i]` is of the task numbered `forgotten + i`.
-    records: SliceQueue<Record>,
+    records: Records,
     forgotten_count: u32,
     /// By node.
     nodes: Vec<NodeRecord>,
@@ -297,7 +298,7 @@ impl Ledger {
         let new = Record { status: Some(TaskStatus::Waiting), work, remaining: work, ..UNKNOWN };
         if (task.0 - self.forgotten_count) as usize == self.records.len() {
             self.forget();
-            self.records.push(new);
+            *self.entry(task) = new;
             return Outcome::Applied { attempt: 0 };
         }
         let record = self.entry(task);
@@ -357,9 +358,10 @@ impl Ledger {
         change: impl FnOnce(&mut Record),
     ) -> Outcome {
         let place = task.0.checked_sub(self.forgotten_count).map(|place| place as usize);
-        let Some(record) = place.and_then(|place| self.records.get_mut(place)) else {
+        let Some(place) = place.filter(|place| *place < self.records.len()) else {
             return Outcome::Fenced { current: 0 };
         };
+        let record = self.records.entry(place);
         let is_current = record.status == Some(TaskStatus::Assigned)
             && (self.unfenced || record.attempt == attempt)
             && node.is_none_or(|node| record.node == Some(node));
@@ -374,19 +376,18 @@ impl Ledger {
     /// they were numbered, because messages overtake each other.
     #[inline]
     fn entry(&mut self, task: TaskId) -> &mut Record {
-        let place = (task.0 - self.forgotten_count) as usize;
-        while self.records.len() <= place {
-            self.records.push(UNKNOWN);
-        }
-        &mut self.records[place]
+        self.records.entry((task.0 - self.forgotten_count) as usize)
     }
 
     #[cfg_attr(any(not(target_arch = "wasm32"), fast_wasm), inline(always))]
     fn forget(&mut self) {
         while self.records.len() > RETAINED
-            && matches!(self.records[0].status, Some(TaskStatus::Completed | TaskStatus::Rejected))
+            && matches!(
+                self.records.get(0).and_then(|first| first.status),
+                Some(TaskStatus::Completed | TaskStatus::Rejected)
+            )
         {
-            self.records.advance();
+            self.records.remove_first();
             self.forgotten_count += 1;
         }
     }
