@@ -13,6 +13,11 @@ async fn enter(page: &Page, id: &str, text: &str) -> Result<()> {
     page.press(&[Key::Enter]).await
 }
 
+async fn search_ends(page: &Page) -> Result<()> {
+    page.find("build-use").await?;
+    page.holds("the search ends", "!document.querySelector('[data-testid=build-progress]')").await
+}
+
 #[tokio::test]
 async fn three_servers_with_a_slow_one_are_sized_and_the_link_has_the_answer() -> Result<()> {
     visit("builder_servers", async |page| {
@@ -26,7 +31,7 @@ async fn three_servers_with_a_slow_one_are_sized_and_the_link_has_the_answer() -
         enter(page, "goal-max", "900 ms").await?;
         page.says("build-verdict", &["Not met"]).await?;
         page.click("build-find").await?;
-        page.find("build-use").await?;
+        search_ends(page).await?;
         let answer = page.says("build-answer", &["The fewest", "5 of 5 seeds", "confidence interval"]).await?;
         if let Some(axe) = axe()? {
             look(page, &axe, "the builder").await?;
@@ -34,7 +39,7 @@ async fn three_servers_with_a_slow_one_are_sized_and_the_link_has_the_answer() -
         page.click("share").await?;
         let reader = page.another().await?;
         reader.client.goto(page.client.current_url().await?.as_str()).await?;
-        reader.find("build-use").await?;
+        search_ends(&reader).await?;
         ensure!(reader.says("build-answer", &["The fewest"]).await? == answer);
         reader.click("build-use").await?;
         reader.says("build-verdict", &["Met"]).await.map(drop)

@@ -19,7 +19,7 @@ mod racing;
 mod protocols;
 mod script;
 
-use crate::background::{BackgroundWorker, WorkerMessage};
+use crate::background::{BackgroundWorker, SearchPool, WorkerMessage};
 use crate::browser::ResizeWatcher;
 use crate::dialogs::branches::Branches;
 use crate::dialogs::breakpoints::BreakpointsDialog;
@@ -190,7 +190,7 @@ pub struct App {
     /// The worker that sweeps, while one does.
     sweep_worker: Option<BackgroundWorker>,
     /// The worker that searches for the builder, while one does.
-    search_worker: Option<BackgroundWorker>,
+    search_pool: Option<SearchPool>,
     /// The name of the file that is being read. Whatever begins meanwhile goes before it.
     loading_file: Option<String>,
     announcer: Announcer,
@@ -248,7 +248,7 @@ impl Component for App {
             last_fragment: address::fragment(),
             note_timer: None,
             sweep_worker: None,
-            search_worker: None,
+            search_pool: None,
             loading_file: None,
             announcer: Announcer::default(),
             embedding,

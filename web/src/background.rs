@@ -4,6 +4,9 @@
 //! messages. A worker does one job after the other, and is ended at any moment: so there is nothing to be tidied up, and
 //! cancelling never waits.
 
+mod search;
+
+pub use search::SearchPool;
 pub use switchyard_picture::worker::{Job, WorkerMessage, cluster};
 
 use cluster::Question;
@@ -169,7 +172,7 @@ pub async fn open(name: &str, bytes: &[u8], columns: Option<&ColumnMap>) -> Open
     let tell = Callback::from(move |news| match news {
         WorkerMessage::Written(text) => drop(resolve.call1(&JsValue::NULL, &text.into())),
         WorkerMessage::Failed(why) => drop(reject.call1(&JsValue::NULL, &why.into())),
-        WorkerMessage::Ready | WorkerMessage::Progress(..) | WorkerMessage::Found(..) | WorkerMessage::Done(_) => {}
+        WorkerMessage::Ready | WorkerMessage::Progress(..) | WorkerMessage::Tried(..) | WorkerMessage::Done(_) => {}
     });
     let worker = BackgroundWorker::new(&tell)?;
     worker.request(&Request::Open(name.to_owned(), columns.cloned()), [Uint8Array::from(bytes).into()])?;

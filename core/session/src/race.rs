@@ -28,7 +28,7 @@ mod parallel;
 pub use divergence::{Difference, Divergence, Move, WorkerAction};
 pub use estimate::Estimate;
 #[doc(hidden)]
-pub use fewest::{FewestPlan, FewestSearch, Findings, ValueTrials};
+pub use fewest::{FewestOutcome, FewestPlan, FewestSearch, FewestTrial, Findings, ValueTrials};
 pub use frontier::{frontier, frontier_without};
 pub use load::{at_load, load};
 pub(crate) use metric::WORK_START;

@@ -38,9 +38,18 @@ fn erlang_c_wait(servers: u32, load: f64) -> f64 {
 }
 
 fn search(text: &str, start: u32, metric: &str) -> Findings {
+    search_at_once(text, start, metric, 1)
+}
+
+/// Of the trials that run at once, the least urgent ends first.
+fn search_at_once(text: &str, start: u32, metric: &str, at_once: usize) -> Findings {
     let plan = FewestPlan { path: "nodes.0.count".to_owned(), start, metric: metric.to_owned(), seeds: 5 };
-    let mut search = FewestSearch::new(RunConfig::parse(text).unwrap(), plan);
-    while !search.advance(100_000).unwrap() {}
+    let (config, mut search) = (RunConfig::parse(text).unwrap(), FewestSearch::new(&plan));
+    while search.progress().is_some() {
+        for trial in search.due().into_iter().take(at_once).rev() {
+            search.record(trial, plan.run(config.clone(), trial)).unwrap();
+        }
+    }
     search.findings()
 }
 
@@ -65,6 +74,15 @@ fn the_fewest_servers_are_erlang_c_s_or_cannot_be_told_apart_from_them() {
     }
     println!("{equal} of 20 are equal");
     assert!(equal >= 15, "{equal}");
+}
+
+#[test]
+fn the_findings_do_not_depend_on_how_many_trials_run_at_once() {
+    let text = pool(2.6, 0.3).replace("2500", "200");
+    for start in [1, 3, 4, 9] {
+        let [alone, together] = [1, 4].map(|at_once| search_at_once(&text, start, "all.wait.mean", at_once));
+        assert!(alone.fewest.is_some() && alone == together, "from {start}: {alone:?}, but {together:?}");
+    }
 }
 
 #[test]

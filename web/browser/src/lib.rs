@@ -16,4 +16,4 @@ pub use save::{copy, download};
 pub use site::{encode_clip, hand_over, search};
 pub use storage::{load, remove, store, try_store};
 pub use theme::{is_dark, matches_media, prefers_reduced_motion};
-pub use worker::Worker;
+pub use worker::{Worker, cores};

@@ -2,12 +2,17 @@
 //! cannot be loaded, is why this stands on the browser's own interface and not on `gloo-worker`.
 
 use crate::site::report_missing;
-use crate::{element, error_message};
+use crate::{element, error_message, window};
 use gloo_events::EventListener;
 use std::cell::RefCell;
 use std::rc::Rc;
 use wasm_bindgen::{JsCast, JsValue};
 use web_sys::{MessageEvent, WorkerOptions};
+
+/// How many workers can run at once: at least 1.
+pub fn cores() -> usize {
+    window().map_or(0, |window| window.navigator().hardware_concurrency() as usize).max(1)
+}
 
 /// A worker whose program announces itself with a first message. It cannot listen before, so messages wait until then.
 pub struct Worker {

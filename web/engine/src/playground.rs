@@ -5,7 +5,7 @@ mod cluster;
 use crate::scope::{listen, post};
 use js_sys::{Array, Uint8Array};
 use switchyard::clock::Time;
-use switchyard::race::{self, Curves, FewestSearch, Setting};
+use switchyard::race::{self, Curves, Setting};
 use switchyard::scenario::{RunConfig, from_text};
 use switchyard_picture::library;
 use switchyard_picture::worker::{Job, Request, WorkerMessage, file};
@@ -59,13 +59,8 @@ fn work(job: Job) -> Result<WorkerMessage, String> {
         Job::Sweep { scenario, additions, settings, rhos, seeds } => {
             sweep(&RunConfig::new(*scenario, additions), &settings, rhos, seeds).map(WorkerMessage::Done)
         }
-        Job::Fewest(scenario, additions, plan) => {
-            let mut search = FewestSearch::new(RunConfig::new(*scenario, additions), plan);
-            let mut reporter = Reporter::new();
-            while !search.advance(STEPS)? {
-                reporter.report(|| WorkerMessage::Found(search.findings(), Some(search.progress())));
-            }
-            Ok(WorkerMessage::Found(search.findings(), None))
+        Job::Trial(scenario, additions, plan, trial) => {
+            Ok(WorkerMessage::Tried(trial, plan.run(RunConfig::new(*scenario, additions), trial)))
         }
         Job::Write(order) => order.render().map(WorkerMessage::Written),
         Job::Frames { order, moments } => {
@@ -79,28 +74,12 @@ fn work(job: Job) -> Result<WorkerMessage, String> {
 fn sweep(config: &RunConfig, settings: &[Setting], rhos: Vec<f64>, seeds: u32) -> Result<Curves, String> {
     let sweep = race::Sweep::from_config(config, settings, rhos, seeds);
     let mut sweep = sweep.map_err(|refused| refused.to_string())?;
-    let mut reporter = Reporter::new();
+    let mut told_ms = js_sys::Date::now();
     while !sweep.advance(STEPS).map_err(|refused| refused.to_string())? {
-        reporter.report(|| WorkerMessage::Progress(sweep.progress(), sweep.curves()));
-    }
-    Ok(sweep.curves())
-}
-
-/// Posts progress no more often than the page can show it.
-struct Reporter {
-    last_ms: f64,
-}
-
-impl Reporter {
-    fn new() -> Self {
-        Self { last_ms: js_sys::Date::now() }
-    }
-
-    fn report(&mut self, message: impl FnOnce() -> WorkerMessage) {
-        let now = js_sys::Date::now();
-        if now - self.last_ms > PROGRESS_INTERVAL_MS {
-            self.last_ms = now;
-            post_message(&message());
+        if js_sys::Date::now() - told_ms > PROGRESS_INTERVAL_MS {
+            told_ms = js_sys::Date::now();
+            post_message(&WorkerMessage::Progress(sweep.progress(), sweep.curves()));
         }
     }
+    Ok(sweep.curves())
 }

@@ -72,7 +72,7 @@ enum State {
 }
 
 fn cores() -> usize {
-    (browser::window().navigator().hardware_concurrency() as usize).clamp(1, THREADS_MAX)
+    switchyard_browser::cores().min(THREADS_MAX)
 }
 
 /// One core is left to the page.

@@ -9,7 +9,7 @@ pub mod file;
 use crate::still::ExportRequest;
 use serde::{Deserialize, Serialize};
 use switchyard::import::table::ColumnMap;
-use switchyard::race::{Curves, FewestPlan, Findings, Setting};
+use switchyard::race::{Curves, FewestOutcome, FewestPlan, FewestTrial, Setting};
 use switchyard::scenario::{Additions, Scenario};
 
 /// The worker's name, by which the engine knows whom it serves.
@@ -31,8 +31,8 @@ pub enum Job {
         /// How often each.
         seeds: u32,
     },
-    /// The search for the least value with which a scenario, with its later keys, meets its expectations.
-    Fewest(Box<Scenario>, Additions, FewestPlan),
+    /// One trial of a search for the fewest, in a scenario with its later keys.
+    Trial(Box<Scenario>, Additions, FewestPlan, FewestTrial),
     /// Something that leaves the page as a file.
     Write(ExportRequest),
     /// The frames of a clip, each told as [`WorkerMessage::Written`].
@@ -62,8 +62,8 @@ pub enum WorkerMessage {
     Progress(f64, Curves),
     /// All is done.
     Done(Curves),
-    /// What a search has found, with how much of it is done; `None` when it is over.
-    Found(Findings, Option<f64>),
+    /// What a trial came to.
+    Tried(FewestTrial, FewestOutcome),
     /// This was to be written, or is the answer to a [`Request`].
     Written(String),
     /// It came to nothing.

@@ -1,7 +1,7 @@
 //! Handling of the builder's requests. An edit runs the edited scenario anew, and is undone like any other new scenario.
 
 use super::{App, Msg};
-use crate::background::{BackgroundWorker, Job, WorkerMessage};
+use crate::background::{SearchPool, WorkerMessage};
 use crate::browser;
 use crate::state::builder::{BuildRequest, BuilderState, Part, SEEDS, Search};
 use crate::state::{Banner, Command, Dialog};
@@ -66,7 +66,7 @@ impl App {
             }
         }
         if self.ui.builder.as_ref().is_none_or(|builder| builder.search.is_none()) {
-            self.search_worker = None;
+            self.search_pool = None;
         }
     }
 
@@ -100,35 +100,37 @@ impl App {
         let mut config = self.player.session().borrow().to_config();
         config.scenario.expect = [(goal.metric.clone(), goal.bounds())].into();
         let plan = FewestPlan { path: variable.path.clone(), start: variable.value, metric: goal.metric, seeds: SEEDS };
-        let job = Job::Fewest(Box::new(config.scenario), config.additions, plan);
         let varied = Some(variable.path.clone());
         let search = Search { findings: Rc::default(), progress: Some(0.0) };
         self.with_builder(|builder| (builder.varied, builder.search) = (varied, Some(search)));
-        match BackgroundWorker::start(&job, &cx.link().callback(Msg::FromSearch)) {
-            Ok(worker) => self.search_worker = Some(worker),
-            Err(why) => self.on_search_message(WorkerMessage::Failed(why)),
+        match SearchPool::start(config, plan, &cx.link().callback(Msg::FromSearch)) {
+            Ok(pool) => self.search_pool = Some(pool),
+            Err(why) => self.fail_search(&why),
         }
     }
 
     pub(super) fn on_search_message(&mut self, message: WorkerMessage) {
-        let lang = self.ui.lang;
-        let ui = self.ui_mut();
-        let Some(builder) = &mut ui.builder else { return };
-        match (message, &mut builder.search) {
-            (WorkerMessage::Found(findings, progress), Some(search)) => {
-                (search.findings, search.progress) = (Rc::new(findings), progress);
-                self.search_worker.take_if(|_| progress.is_none());
-            }
-            (WorkerMessage::Failed(why), search @ Some(_)) => {
-                *search = None;
-                ui.banner =
-                    Some(Banner::error(lang.fill(Text::SweepFailed, &[&lang.translate_error(&why)]), String::new()));
-            }
-            _ => {}
+        let Some(pool) = &mut self.search_pool else { return };
+        let taken = match message {
+            WorkerMessage::Tried(trial, outcome) => pool.on_tried(trial, outcome),
+            WorkerMessage::Failed(why) => Err(why),
+            _ => return,
+        };
+        let search = Search { findings: Rc::new(pool.search.findings()), progress: pool.search.progress() };
+        self.search_pool.take_if(|_| search.progress.is_none());
+        match taken {
+            Ok(()) => self.with_builder(|builder| builder.search = Some(search)),
+            Err(why) => self.fail_search(&why),
         }
     }
 
-    /// The search stays: it holds for every value of what it varied.
+    fn fail_search(&mut self, why: &str) {
+        let title = self.ui.lang.fill(Text::SweepFailed, &[&self.ui.lang.translate_error(why)]);
+        self.ui_mut().banner = Some(Banner::error(title, String::new()));
+        self.with_builder(|builder| builder.search = None);
+    }
+
+    /// The findings stay: they hold for every value of what it varied.
     fn use_answer(&mut self) {
         let Some((search, path)) = self.ui.builder.as_ref().and_then(|it| it.search.clone().zip(it.varied.clone()))
         else {
@@ -136,7 +138,8 @@ impl App {
         };
         let Some(fewest) = search.findings.fewest else { return };
         self.edit_system(&Edit::typed(&path, &fewest.to_string()));
-        self.with_builder(|builder| builder.search = Some(search));
+        self.search_pool = None;
+        self.with_builder(|builder| builder.search = Some(Search { progress: None, ..search }));
     }
 }
 

@@ -194,7 +194,7 @@ impl App {
         }
         let Some(race) = &mut self.ui_mut().race else { return };
         match message {
-            WorkerMessage::Ready | WorkerMessage::Written(_) | WorkerMessage::Found(..) => {}
+            WorkerMessage::Ready | WorkerMessage::Written(_) | WorkerMessage::Tried(..) => {}
             WorkerMessage::Progress(share, curves) => race.sweep = SweepStatus::Running(share, Rc::new(curves)),
             WorkerMessage::Done(curves) => race.sweep = SweepStatus::Done(Rc::new(curves)),
             WorkerMessage::Failed(why) => race.sweep = SweepStatus::Failed(why),

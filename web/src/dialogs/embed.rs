@@ -393,7 +393,7 @@ impl EmbedDialog {
                 // A worker that failed may be gone: the next order has a new one.
                 (self.pending_count, self.background, self.problem) = (0, None, Some(why));
             }
-            WorkerMessage::Ready | WorkerMessage::Progress(..) | WorkerMessage::Found(..) | WorkerMessage::Done(_) => {}
+            WorkerMessage::Ready | WorkerMessage::Progress(..) | WorkerMessage::Tried(..) | WorkerMessage::Done(_) => {}
         }
     }
 

@@ -224,7 +224,7 @@ impl Export {
                 self.background = None;
                 self.problem = Some(why);
             }
-            WorkerMessage::Ready | WorkerMessage::Progress(..) | WorkerMessage::Found(..) | WorkerMessage::Done(_) => {}
+            WorkerMessage::Ready | WorkerMessage::Progress(..) | WorkerMessage::Tried(..) | WorkerMessage::Done(_) => {}
         }
     }
 

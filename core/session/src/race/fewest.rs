@@ -3,9 +3,11 @@
 //! It is a sweep that runs only the trials that it needs. A value counts if the expectations hold under every seed, as in
 //! `switchyard sweep`. Bisection on the first seed finds the boundary, which takes for granted that more is not worse; then the
 //! values around it get all seeds. A smaller value that holds under some of them cannot be told apart from the answer.
+//!
+//! Trials may run side by side: the search names those that it expects to need, and takes their results in its own order. So
+//! its findings do not depend on how many run at once.
 
 use super::estimate::Estimate;
-use super::heat::progress_of;
 use serde::{Deserialize, Serialize};
 use std::collections::BTreeMap;
 use switchyard_base::clock::Time;
@@ -29,6 +31,50 @@ pub struct FewestPlan {
     pub metric: String,
     /// How many seeds, from the scenario's own on.
     pub seeds: u32,
+}
+
+/// One run of a search.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
+pub struct FewestTrial {
+    value: u32,
+    /// Added to the scenario's seed.
+    seed: u32,
+}
+
+/// What a [`FewestTrial`] came to.
+#[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
+#[non_exhaustive]
+pub enum FewestOutcome {
+    /// Whether the run met the expectations, and its metric if that is finite.
+    Ran(bool, Option<f64>),
+    /// Why no scenario has this value.
+    Invalid(String),
+    /// Why the run has no result.
+    Failed(String),
+}
+
+impl FewestPlan {
+    /// Runs one trial.
+    pub fn run(&self, base: RunConfig, trial: FewestTrial) -> FewestOutcome {
+        match base.changed(&[(&self.path, &trial.value.to_string())]) {
+            Ok(mut config) => {
+                config.scenario.seed = config.scenario.seed.wrapping_add(trial.seed.into());
+                self.measure(&config).unwrap_or_else(FewestOutcome::Failed)
+            }
+            Err(error) => FewestOutcome::Invalid(error.to_string()),
+        }
+    }
+
+    fn measure(&self, config: &RunConfig) -> Result<FewestOutcome, String> {
+        let mut world = World::from_config(config).map_err(|problem| problem.to_string())?;
+        if !world.run_some(Time::NEVER, STEPS_MAX, &mut ()) {
+            return Err(format!("a run of the search has at most {STEPS_MAX} steps: let it end earlier"));
+        }
+        world.check_scripts().map_err(|problem| problem.to_string())?;
+        let view = world.view();
+        let is_met = expect::claims(&config.scenario, &view, &world).iter().all(expect::Claim::is_met);
+        Ok(FewestOutcome::Ran(is_met, expect::measured(&view, &world, &self.metric).filter(|it| it.is_finite())))
+    }
 }
 
 /// The trials of one value, in the order of their seeds.
@@ -56,7 +102,7 @@ impl ValueTrials {
 pub struct Findings {
     /// By value.
     pub trials: Vec<(u32, ValueTrials)>,
-    /// The least value that meets the expectations under every seed, once no smaller one is in question.
+    /// The least value that meets the expectations under every seed, once the value below it has failed them.
     pub fewest: Option<u32>,
 }
 
@@ -67,105 +113,107 @@ impl Findings {
     }
 }
 
-/// A search that goes on when it is told to.
+/// A search, which is told the outcomes of its trials.
+#[derive(Clone)]
 pub struct FewestSearch {
-    base: RunConfig,
-    plan: FewestPlan,
+    start: u32,
+    seeds: u32,
     trials: BTreeMap<u32, ValueTrials>,
     /// The least value that may make a scenario: a fault may name a replica that a smaller group lacks.
     floor: u32,
-    current: Option<(u32, RunConfig, World)>,
-}
-
-/// The value whose next seed is due.
-enum Next {
-    Answer(u32),
-    /// The answer is the first number, and the curve still lacks the second.
-    Curve(u32, Option<u32>),
-    GiveUp,
+    /// Outcomes that came before their turn.
+    early: BTreeMap<FewestTrial, FewestOutcome>,
 }
 
 impl FewestSearch {
     /// A search at its start.
-    pub fn new(base: RunConfig, mut plan: FewestPlan) -> Self {
-        (plan.start, plan.seeds) = (plan.start.max(1), plan.seeds.max(1));
-        Self { base, plan, trials: BTreeMap::new(), floor: 1, current: None }
+    pub fn new(plan: &FewestPlan) -> Self {
+        let (start, seeds) = (plan.start.max(1), plan.seeds.max(1));
+        Self { start, seeds, trials: BTreeMap::new(), floor: 1, early: BTreeMap::new() }
     }
 
-    /// Goes on for about so many steps; true when the search is over.
+    /// The trials to run, the most urgent first; none when the search is over. All but the first rest on a guess: that a
+    /// value goes on as it began, and that a new one meets the expectations only above the start and all that failed.
+    pub fn due(&self) -> Vec<FewestTrial> {
+        let failed = self.trials.iter().rfind(|(_, trials)| trials.met < trials.runs());
+        let bar = failed.map_or(self.start, |(value, _)| self.start.max(*value));
+        let (mut guessed, mut due) = (self.clone(), Vec::new());
+        while let Some(trial) = guessed.next() {
+            due.push(trial);
+            let is_met = guessed.trials.get(&trial.value).map_or(trial.value > bar, |trials| trials.met > 0);
+            if guessed.record(trial, FewestOutcome::Ran(is_met, None)).is_err() {
+                break;
+            }
+        }
+        due
+    }
+
+    /// Takes the outcome of a trial.
     ///
     /// # Errors
-    /// When the scenario cannot have a value from the start upward, or a trial does not end.
-    pub fn advance(&mut self, steps: u64) -> Result<bool, String> {
-        let Some((value, config, mut world)) = self.current.take() else { return self.begin_trial() };
-        if !world.run_some(Time::NEVER, steps.max(1), &mut ()) {
-            if world.steps() > STEPS_MAX {
-                return Err(format!("a run of the search has at most {STEPS_MAX} steps: let it end earlier"));
+    /// When the search needs a trial that failed, or a value from the start upward that the scenario cannot have.
+    pub fn record(&mut self, trial: FewestTrial, outcome: FewestOutcome) -> Result<(), String> {
+        self.early.insert(trial, outcome);
+        while let Some((FewestTrial { value, .. }, outcome)) = self.next().and_then(|it| self.early.remove_entry(&it)) {
+            match outcome {
+                FewestOutcome::Ran(is_met, metric) => {
+                    let trials = self.trials.entry(value).or_default();
+                    trials.met += u32::from(is_met);
+                    trials.values.push(metric);
+                }
+                FewestOutcome::Invalid(_) if value < self.start => self.floor = value + 1,
+                FewestOutcome::Invalid(why) | FewestOutcome::Failed(why) => return Err(why),
             }
-            self.current = Some((value, config, world));
-            return Ok(false);
         }
-        world.check_scripts().map_err(|problem| problem.to_string())?;
-        let (view, trials) = (world.view(), self.trials.entry(value).or_default());
-        trials.met += u32::from(expect::claims(&config.scenario, &view, &world).iter().all(expect::Claim::is_met));
-        trials.values.push(expect::measured(&view, &world, &self.plan.metric).filter(|value| value.is_finite()));
-        Ok(false)
+        Ok(())
     }
 
-    /// About how much is over, 0 to 1: the answer and the value below it take all seeds, and the ends of the curve one.
-    pub fn progress(&self) -> f64 {
-        let current = self.current.as_ref().map_or(0.0, |(_, config, world)| progress_of(world, &config.scenario));
-        let done = f64::from(self.trials.values().map(ValueTrials::runs).sum::<u32>()) + current;
-        done / (done + 1.0).max(2.0 * f64::from(self.plan.seeds) + 2.0)
+    /// About how much is over, 0 to 1; `None` when all is.
+    pub fn progress(&self) -> Option<f64> {
+        let (done, due) = (self.trials.values().map(ValueTrials::runs).sum::<u32>(), self.due().len() as u32);
+        (due > 0).then(|| f64::from(done) / f64::from(done + due))
     }
 
     /// What is known so far.
     pub fn findings(&self) -> Findings {
-        let fewest = if let Next::Curve(fewest, _) = self.next() { Some(fewest) } else { None };
+        let is_least = |&(low, high): &(u32, u32)| low + 1 == high && self.runs(high) == self.seeds;
+        let fewest = self.bracket().filter(is_least).map(|(_, high)| high);
         Findings { trials: self.trials.clone().into_iter().collect(), fewest }
-    }
-
-    /// True when no trial is left.
-    fn begin_trial(&mut self) -> Result<bool, String> {
-        let (Next::Answer(value) | Next::Curve(_, Some(value))) = self.next() else { return Ok(true) };
-        match self.base.clone().changed(&[(&self.plan.path, &value.to_string())]) {
-            Ok(mut config) => {
-                config.scenario.seed = config.scenario.seed.wrapping_add(self.runs(value).into());
-                let world = World::from_config(&config).map_err(|problem| problem.to_string())?;
-                self.current = Some((value, config, world));
-            }
-            Err(_) if value < self.plan.start => self.floor = value + 1,
-            Err(error) => return Err(error.to_string()),
-        }
-        Ok(false)
     }
 
     fn runs(&self, value: u32) -> u32 {
         self.trials.get(&value).map_or(0, ValueTrials::runs)
     }
 
-    fn next(&self) -> Next {
-        let (start, is_open) = (self.plan.start, |value: &u32| self.runs(*value) < self.plan.seeds);
-        let Some((&high, _)) = self.trials.iter().find(|(_, trials)| trials.met == trials.runs()) else {
-            let Some((&top, _)) = self.trials.last_key_value() else { return Next::Answer(start) };
-            let gap = top.saturating_sub(start).max(1);
-            return if gap < REACH { Next::Answer(top + gap) } else { Next::GiveUp };
+    /// The least value that has never failed, after the greatest below it that has failed or cannot be.
+    fn bracket(&self) -> Option<(u32, u32)> {
+        let (&high, _) = self.trials.iter().find(|(_, trials)| trials.met == trials.runs())?;
+        Some((self.trials.range(..high).next_back().map_or(0, |(value, _)| *value).max(self.floor - 1), high))
+    }
+
+    fn next(&self) -> Option<FewestTrial> {
+        self.next_value().map(|value| FewestTrial { value, seed: self.runs(value) })
+    }
+
+    fn next_value(&self) -> Option<u32> {
+        let Some((low, high)) = self.bracket() else {
+            let Some((&top, _)) = self.trials.last_key_value() else { return Some(self.start) };
+            let gap = top.saturating_sub(self.start).max(1);
+            return (gap < REACH).then_some(top + gap);
         };
-        let low = self.trials.range(..high).next_back().map_or(0, |(value, _)| *value).max(self.floor - 1);
         if low + 1 < high {
             // Steps down from the start double, until they would pass the middle.
-            return Next::Answer(high.saturating_sub(start.saturating_sub(high).max(1)).max(low.midpoint(high)));
+            return Some(high.saturating_sub(self.start.saturating_sub(high).max(1)).max(low.midpoint(high)));
         }
         let mut value = high;
-        loop {
-            match self.trials.get(&value) {
-                _ if value < self.floor => break,
-                Some(trials) if !is_open(&value) && trials.met == 0 => break,
-                _ if is_open(&value) => return Next::Answer(value),
-                _ => value -= 1,
+        while value >= self.floor {
+            match self.trials.get(&value).filter(|trials| trials.runs() == self.seeds) {
+                None => return Some(value),
+                Some(trials) if trials.met == 0 => break,
+                Some(_) => value -= 1,
             }
         }
-        let mut ends = [high + 1, value.saturating_sub(1)].into_iter();
-        Next::Curve(high, ends.find(|end| *end >= self.floor && self.runs(*end) == 0))
+        // The ends of the curve.
+        [high + 1, value.saturating_sub(1)].into_iter().find(|end| *end >= self.floor && self.runs(*end) == 0)
     }
 }

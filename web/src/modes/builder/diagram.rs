@@ -163,10 +163,10 @@ impl Diagram<'_> {
                         } else if holds {
                             <small class="builder-dots"><i class="held"></i>{ scene.translate(Text::BuildHeld) }</small>
                         }
-                        if let Some(service) = service { <small>{ scene.fill(Text::BuildEach, &[&format_duration(service.mean())]) }</small> }
+                        if let Some(service) = service { <small class="builder-each">{ scene.fill(Text::BuildEach, &[&format_duration(service.mean())]) }</small> }
                     </div>
+                    { for first.map(|source| self.add_button(Text::BuildAddBehind, source, Edit::AddBehind(source))) }
                 </div>
-                { for first.map(|source| self.add_button(Text::BuildAddBehind, source, Edit::AddBehind(source))) }
             </div>
         }
     }
@@ -182,13 +182,16 @@ impl Diagram<'_> {
         let (waiting, utilisation) = (worker.queue.length, self.load.workers.get(worker.id.index()).copied().flatten());
         html! {
             <div class={classes!("builder-replica", (worker.health != Health::Up).then_some("faulty"))}>
-                <b>{ &worker.name }{ for state.map(|text| html! { <small>{ self.form.scene.translate(text) }</small> }) }</b>
+                <b>{ &worker.name }</b>
                 <span class="builder-queue">
-                    if waiting > QUEUE_MAX { <small>{ waiting }</small> }
-                    { for (0..QUEUE_MAX).rev().map(|place| html! { <i class={(place < waiting).then_some("taken")}></i> }) }
+                    if waiting > QUEUE_MAX {
+                        <small>{ waiting }</small><i class="taken"></i>
+                    } else {
+                        { for (0..QUEUE_MAX).rev().map(|place| html! { <i class={(place < waiting).then_some("taken")}></i> }) }
+                    }
                 </span>
                 { dots(&[worker], holds) }
-                <span>{ utilisation.map(|share| format_percent(share) + " %") }</span>
+                if let Some(text) = state { <small>{ self.form.scene.translate(text) }</small> } else { <span>{ utilisation.map(|share| format_percent(share) + " %") }</span> }
             </div>
         }
     }

@@ -119,15 +119,17 @@ fn answer(scene: &Scene, search: &Search, goal: &Goal, variable: &Variable) -> H
         Some(scene.fill(Text::BuildInterval, &[Goal::name(lang, goal.statistic()), &mean, &low, &high]))
     });
     let doubt = findings.doubtful().next().map(|(value, trials)| {
-        scene.fill(Text::BuildDoubtful, &[&variable.amount(lang, *value), &trials.met.to_string(), &seeds])
+        scene.fill(
+            Text::BuildDoubtful,
+            &[&variable.amount(lang, *value), &trials.met.to_string(), &trials.values.len().to_string()],
+        )
     });
     html! {
         <>
             <b>{ scene.fill(Text::BuildFewest, &[&amount]) }</b>
             <span>{ scene.fill(Text::BuildMetOn, &[&trials.met.to_string(), &seeds]) }{ " " }{ interval }{ " " }{ doubt }</span>
-            if let Some(progress) = progress {
-                { progress }
-            } else if variable.value != *fewest {
+            { for progress }
+            if variable.value != *fewest {
                 <button class="plain main" data-testid="build-use" onclick={scene.on(Command::Build(BuildRequest::UseAnswer))}>{ scene.fill(Text::BuildUse, &[&amount]) }</button>
             }
         </>

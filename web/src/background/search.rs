@@ -1,0 +1,55 @@
+//! A search for the fewest, with its trials spread over several workers.
+
+use super::{BackgroundWorker, Job, WorkerMessage};
+use switchyard::race::{FewestOutcome, FewestPlan, FewestSearch, FewestTrial};
+use switchyard::scenario::RunConfig;
+use yew::Callback;
+
+/// Each worker holds a copy of the engine.
+const WORKERS_MAX: usize = 4;
+
+/// A search that runs. It ends when this is dropped.
+pub struct SearchPool {
+    /// What is known, and what is due.
+    pub search: FewestSearch,
+    config: RunConfig,
+    plan: FewestPlan,
+    /// Each with the trial that it runs.
+    workers: Vec<(BackgroundWorker, Option<FewestTrial>)>,
+}
+
+impl SearchPool {
+    /// Starts the workers on the first trials.
+    ///
+    /// # Errors
+    /// Why there is no worker, in the browser's words.
+    pub fn start(config: RunConfig, plan: FewestPlan, tell: &Callback<WorkerMessage>) -> Result<Self, String> {
+        let mut pool = Self { search: FewestSearch::new(&plan), config, plan, workers: Vec::new() };
+        for _ in 0..switchyard_browser::cores().min(WORKERS_MAX) {
+            pool.workers.push((BackgroundWorker::new(tell)?, None));
+        }
+        pool.hand_out().map(|()| pool)
+    }
+
+    /// Takes what a worker has told, and gives it the next trial.
+    ///
+    /// # Errors
+    /// Why the search cannot go on.
+    pub fn on_tried(&mut self, trial: FewestTrial, outcome: FewestOutcome) -> Result<(), String> {
+        if self.workers.iter_mut().any(|(_, running)| running.take_if(|it| *it == trial).is_some()) {
+            self.search.record(trial, outcome)?;
+        }
+        self.hand_out()
+    }
+
+    fn hand_out(&mut self) -> Result<(), String> {
+        let mut due = self.search.due();
+        due.retain(|trial| self.workers.iter().all(|(_, running)| *running != Some(*trial)));
+        for ((worker, running), trial) in self.workers.iter_mut().filter(|(_, running)| running.is_none()).zip(due) {
+            let config = self.config.clone();
+            worker.send_job(&Job::Trial(Box::new(config.scenario), config.additions, self.plan.clone(), trial))?;
+            *running = Some(trial);
+        }
+        Ok(())
+    }
+}
