@@ -14,6 +14,7 @@ use crate::markup::Lang;
 use serde::Serialize;
 use std::collections::{BTreeMap, BTreeSet};
 use switchyard_base::hint::short;
+use switchyard_base::order::Gather as _;
 use switchyard_import::table::EXPORT_MAX;
 use switchyard_session::exercise::{self, Assignment, Refused, Replayed, name_in, puzzle};
 
@@ -121,7 +122,7 @@ impl Class {
             return Err(none.to_owned());
         }
         let has_more = |found: &&FoundCode| !found.code.is_empty() || found.is_unreadable;
-        let with_more: BTreeSet<_> = found.iter().filter(has_more).map(|found| found.student).collect();
+        let with_more: BTreeSet<_> = found.iter().filter(has_more).map(|found| found.student).gather();
         let (mut entries, mut seen, mut verdicts) = (Vec::new(), BTreeSet::new(), BTreeMap::new());
         for FoundCode { line, student, code, is_unreadable } in found {
             // A reply quotes the code that it answers, and an empty attempt takes nothing from another.

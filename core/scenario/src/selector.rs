@@ -6,7 +6,8 @@ use super::{
     ALL, CONTROL, DirectedLink, FOLLOWER, GATEWAY, HOSTNAME, Impair, Input, LEADER, NodeSpec, OTHERS, REGION, Scenario,
     Slow, TimedCondition,
 };
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
+use switchyard_base::order::Gather as _;
 
 /// The labels of Kubernetes that have a short key, as in `switchyard cluster`.
 const SHORT: [(&str, &str); 2] = [("zone", "topology.kubernetes.io/zone"), ("region", REGION)];
@@ -83,15 +84,23 @@ impl<'a> Selector<'a> {
 }
 
 impl Scenario {
-    /// The indexes of the first workers that a name or a selector means. `names` are [`Scenario::node_names`].
+    /// The indexes of the first workers that these names or selectors mean. `names` are [`Scenario::node_names`].
+    ///
+    /// # Errors
+    /// The first text that means none.
     #[doc(hidden)]
-    pub fn select_workers(&self, names: &[String], text: &str) -> Vec<usize> {
-        if let Some(index) = names.iter().position(|name| name == text) {
-            return vec![index];
+    pub fn select_workers<'t>(&self, names: &[String], texts: &'t [String]) -> Result<BTreeSet<usize>, &'t String> {
+        // Each text that is not the name of a worker costs a pass over the workers.
+        let mut others: BTreeSet<&String> = texts.iter().gather();
+        let mut selected: BTreeSet<usize> = (0..names.len()).filter(|index| others.remove(&names[*index])).gather();
+        for text in texts.iter().filter(|text| others.remove(text)) {
+            let selector = Selector::parse(text).ok_or(text)?;
+            let specs = self.nodes.iter().flat_map(|spec| std::iter::repeat_n(spec, spec.count.into()));
+            let mut found = specs.enumerate().filter(|(at, spec)| selector.matches_node(&names[*at], spec)).peekable();
+            found.peek().ok_or(text)?;
+            selected.extend(found.map(|(index, _)| index));
         }
-        let specs = self.nodes.iter().flat_map(|spec| std::iter::repeat_n(spec, spec.count.into()));
-        let is_selected = |name, spec| Selector::parse(text).is_some_and(|it| it.matches_node(name, spec));
-        names.iter().zip(specs).enumerate().filter(|(_, (name, spec))| is_selected(name, spec)).map(|it| it.0).collect()
+        Ok(selected)
     }
 }
 

@@ -4,6 +4,7 @@ use super::Problem;
 use super::answer::Answer;
 use super::exact::read_fraction;
 use super::json_input::JsonInput;
+use switchyard_base::order::Sort as _;
 use switchyard_policies::balance::bandit::Arms;
 use switchyard_policies::predict::exponential_average;
 use switchyard_policies::predict::least_squares::LinearModel;
@@ -134,7 +135,7 @@ pub(super) fn percentiles(case: &JsonInput) -> Result<Answer, Problem> {
         return Err(method.mismatch("\"nearest rank\" or \"linear interpolation\""));
     }
     let mut data = numbers(case, "data")?;
-    data.sort_by(f64::total_cmp);
+    data.order_by(f64::total_cmp);
     if data.is_empty() {
         return Err(case.problem_at("data", "expected at least one number"));
     }

@@ -12,6 +12,7 @@ pub(super) mod zab;
 use super::{Answer, JsonInput, Problem};
 use serde_json::{Value, json};
 use switchyard_base::ids::ReplicaId;
+use switchyard_base::order::Sort as _;
 use switchyard_consensus::{
     Ballot, Boot, Edit, Effect, Entries, Entry, Index, Journal, Membership, Outbox, Payload, Proposal, Protocol,
     REPLICAS_MAX, ReplicaSet, Request, RequestId, Stamp, Suffix, Term,
@@ -82,7 +83,7 @@ struct ServerNumbers(Vec<u64>);
 impl ServerNumbers {
     fn of(numbers: &[JsonInput], place: &JsonInput) -> ReadResult<Self> {
         let mut numbers = numbers.iter().map(JsonInput::as_count).collect::<ReadResult<Vec<_>>>()?;
-        numbers.sort_unstable();
+        numbers.order_by(Ord::cmp);
         numbers.dedup();
         match (1..REPLICAS_MAX).contains(&numbers.len()) {
             true => Ok(Self(numbers)),

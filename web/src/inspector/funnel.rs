@@ -6,6 +6,7 @@ use crate::state::Scene;
 use std::rc::Rc;
 use switchyard::ids::{NodeId, Seq, TaskId};
 use switchyard::kube::{Filter, Outcome, Plugin, PluginScore};
+use switchyard::order::Sort as _;
 use switchyard::view::FunnelView;
 use switchyard_picture::text::Text;
 use switchyard_picture::wording::funnel::{filter_text, plugin_text, reason_text};
@@ -117,7 +118,7 @@ fn scores(scene: &Scene, funnel: &FunnelView, which: &str) -> Html {
     if all.is_empty() {
         return html! {};
     }
-    all.sort_by_key(|it| (Some(it.node) != funnel.chosen, -it.total));
+    all.order_by_key(|it| (Some(it.node) != funnel.chosen, -it.total));
     let more = all.len().saturating_sub(SHOWN_NODES_MAX);
     all.truncate(SHOWN_NODES_MAX);
     let won = |node: NodeId| classes!((Some(node) == funnel.chosen).then_some("won"));

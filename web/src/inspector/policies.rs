@@ -9,6 +9,7 @@ use crate::widgets::script::editor_button;
 use std::str::FromStr;
 use switchyard::balance::Balance;
 use switchyard::clock::Duration;
+use switchyard::order::Sort as _;
 use switchyard::place::Place;
 use switchyard::policy::{Family, Param, ParamKind, Policy, Value};
 use switchyard::predict::Predict;
@@ -239,7 +240,7 @@ fn picker(id: &str, param: &'static Param, value: Value, set: &Callback<Value>) 
         .into_iter()
         .filter(|length| param.kind.allows(&Value::Duration(*length)));
     let mut lengths: Vec<_> = lengths.chain([now]).collect();
-    lengths.sort_unstable();
+    lengths.order_by(Ord::cmp);
     lengths.dedup();
     let onchange =
         filter_callback(set, |event: Event| browser::selected_value(&event)?.parse().ok().map(Value::Duration));

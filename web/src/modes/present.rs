@@ -21,6 +21,7 @@ use crate::widgets::stylesheet::Stylesheet;
 use std::collections::BTreeSet;
 use switchyard::clock::Time;
 use switchyard::ids::Seq;
+use switchyard::order::Gather as _;
 use switchyard::trace::{CandidateId, Event, EventKind};
 use switchyard_picture::actions::{self, key_label};
 use switchyard_picture::cue::CueTopic;
@@ -120,7 +121,7 @@ fn question(scene: &Scene) -> StageCaption {
                 _ => None,
             });
             // By number: the order of the candidates would tell.
-            let waiting: BTreeSet<_> = waiting.collect();
+            let waiting: BTreeSet<_> = waiting.gather();
             let names: Vec<_> = waiting.into_iter().map(|task| frame.task_name(task)).collect();
             StageCaption {
                 text: lang.fill(Text::AskNext, &[&names.join(lang.translate(Text::ListComma))]),

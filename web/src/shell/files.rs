@@ -12,6 +12,7 @@ use crate::state::database::{OpenedDatabase, Refusal, Request, WAL_SUFFIX};
 use js_sys::{Array, Function, Reflect};
 use std::rc::Rc;
 use switchyard::cluster::{is_dump, is_manifest_name};
+use switchyard::order::Sort as _;
 use switchyard_database::Contents;
 use switchyard_database::sqlite::{is_database, is_log};
 use switchyard_picture::library;
@@ -88,7 +89,7 @@ fn as_cluster(mut files: Vec<File>) -> Command {
     if files.len() > FILES_MAX {
         return too_many(files[0].name());
     }
-    files.sort_by_cached_key(File::name);
+    files.order_by_key(File::name);
     Command::Cluster(Some(ClusterDump::new(Source::Files(files))))
 }
 

@@ -22,6 +22,7 @@ use std::collections::BTreeSet;
 use switchyard::builtin;
 use switchyard::clock::Time;
 use switchyard::link::RunLink;
+use switchyard::order::Sort as _;
 use switchyard::session::Tree;
 use switchyard_picture::numbers::format_time;
 use switchyard_picture::text::{Lang, Text, scenario_title};
@@ -196,7 +197,7 @@ pub fn find_closed_tabs(
         .filter(|entry| !alive.contains(&entry.id))
         .filter_map(|entry| Some((entry, entry.left.as_ref()?)))
         .collect();
-    gone.sort_by_key(|(entry, _)| std::cmp::Reverse(entry.kept_ms));
+    gone.order_by_key(|(entry, _)| std::cmp::Reverse(entry.kept_ms));
     let age = |entry: &SavedRun| now_ms.saturating_sub(entry.kept_ms);
     let fresh = gone.iter().take(CLOSED_TABS_MAX).filter(|(entry, _)| age(entry) <= CLOSED_TAB_TTL_MS).count();
     let old = gone.split_off(fresh).into_iter().map(|(entry, _)| entry.id.clone()).collect();

@@ -8,6 +8,7 @@
 use super::Invalid;
 use super::node::Quantities;
 use super::pod::{Container, PodTemplate};
+use switchyard_base::order::Sort as _;
 
 /// The place of a resource in the cluster's list of names.
 pub(super) type ResourceId = usize;
@@ -48,7 +49,7 @@ impl Demand {
         let containers = pod.containers.iter().chain(&pod.init_containers);
         let named = containers.flat_map(|container| container.requests.keys().chain(container.limits.keys()));
         let mut names: Vec<&str> = named.chain(pod.overhead.keys()).map(String::as_str).collect();
-        names.sort_unstable();
+        names.order_by(Ord::cmp);
         names.dedup();
         for name in names.into_iter().filter(|name| !RESOURCES[..2].contains(name)) {
             let amount = amount(pod, name, 0)?;

@@ -6,6 +6,7 @@ use super::profile::{Filter, Plugin, Tie};
 use super::taint::Effect;
 use serde::Serialize;
 use std::fmt;
+use switchyard_base::order::Sort as _;
 
 /// Whether a node takes a pod.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize)]
@@ -281,7 +282,7 @@ impl Funnel {
                 }
             }
         }
-        counts.sort_unstable();
+        counts.order_by(Ord::cmp);
         let counts: Vec<String> = counts.iter().map(|(filter, count)| format!("{count} {filter:?}")).collect();
         let nodes = self.nodes.len();
         Some(match counts.is_empty() {

@@ -6,6 +6,7 @@
 use super::Invalid;
 use std::collections::BTreeMap;
 use std::fmt;
+use switchyard_base::order::Sort as _;
 
 /// Names with values, of a pod, a node or a namespace.
 pub type Labels = BTreeMap<String, String>;
@@ -68,7 +69,7 @@ impl Requirement {
         if key.is_empty() {
             return Err(Invalid::new("key", "expected the name of a label, not an empty text"));
         }
-        values.sort_unstable();
+        values.order_by(Ord::cmp);
         let wrong = |expected: &str| Err(Invalid::new("values", format!("expected {expected}, not {}", values.len())));
         let test = match operator {
             Operator::In | Operator::NotIn if values.is_empty() => return wrong("at least one value"),

@@ -42,8 +42,19 @@ impl<K: Copy + Ord, V> AscendingMap<K, V> {
         self.slots[index].1.as_mut()
     }
 
-    pub fn iter(&self) -> impl Iterator<Item = (K, &V)> {
+    /// Changes the value of a key, if it has one.
+    pub fn modify(&mut self, key: K, change: impl FnOnce(&mut V)) {
+        if let Some(value) = self.get_mut(key) {
+            change(value);
+        }
+    }
+
+    pub fn iter(&self) -> impl DoubleEndedIterator<Item = (K, &V)> {
         self.slots.iter().filter_map(entry)
+    }
+
+    pub fn values(&self) -> impl Iterator<Item = &V> {
+        self.iter().map(|(_, value)| value)
     }
 
     /// The entries from `key` on.

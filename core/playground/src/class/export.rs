@@ -7,6 +7,7 @@ use super::Student;
 use super::headings::{Field, exact_field, field};
 use super::pasted;
 use std::cmp::Reverse;
+use switchyard_base::order::Sort as _;
 use switchyard_import::table::records;
 
 /// A line, and the cells that begin in it.
@@ -84,7 +85,7 @@ fn read(head: &[String], rows: &[Record]) -> Vec<Attempt> {
         let is_used = |column: &usize| rows.iter().any(|(_, cells)| !cell(cells, *column).is_empty());
         let mut found: Vec<_> =
             (0..fields.len()).filter(|column| fields[*column].0 == wanted).filter(is_used).collect();
-        found.sort_by_key(|column| fields[*column].1);
+        found.order_by_key(|column| fields[*column].1);
         found
     };
     let [ids, accounts, mut names, firsts, lasts, mails] =

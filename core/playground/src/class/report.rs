@@ -3,6 +3,7 @@
 use super::{Class, ClassEntry, CodeVerdict};
 use crate::markup::{Markup, element, row, table, text};
 use std::collections::{BTreeMap, BTreeSet};
+use switchyard_base::order::Gather as _;
 use switchyard_session::export::text_cell;
 
 /// The most exercises of a gradebook. Its size is their number times the students'.
@@ -21,7 +22,7 @@ const EXTRA_COLUMNS: [Column; 4] = [
 impl Class {
     /// The counts in one sentence.
     pub fn summary(&self) -> String {
-        let students = self.entries.iter().map(|entry| entry.student).collect::<BTreeSet<_>>().len();
+        let students = self.entries.iter().map(|entry| entry.student).gather::<BTreeSet<_>>().len();
         let count = |is: fn(&ClassEntry) -> bool| self.entries.iter().filter(|entry| is(entry)).count();
         let (codes, solved) = (count(|entry| !entry.code.is_empty()), count(|entry| entry.verdict.is_solved()));
         let identical = count(|entry| entry.identical.is_some());

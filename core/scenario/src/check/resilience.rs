@@ -116,7 +116,7 @@ pub(super) fn check(scenario: &Scenario, workers: &[String]) -> CheckResult {
 fn check_source(scenario: &Scenario, source: &Source, workers: &[String]) -> CheckResult {
     check_optional("timeout", source.timeout)?;
     check_range("poison", source.poison, 0.0, 1.0)?;
-    if let Some(name) = source.nodes.iter().find(|name| scenario.select_workers(workers, name).is_empty()) {
+    if let Err(name) = scenario.select_workers(workers, &source.nodes) {
         return Err(Problem::new("nodes", format!("there is no node {name:?}")));
     }
     if !source.nodes.is_empty() && scenario.policies.binding == Binding::Late {

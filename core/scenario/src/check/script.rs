@@ -11,6 +11,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::iter::repeat_n;
 use switchyard_base::clock::{LONGEST, Time};
 use switchyard_base::hint::hint;
+use switchyard_base::order::Gather as _;
 use switchyard_base::order::sort_by_key;
 use switchyard_base::policy::Stack;
 use switchyard_consensus::{CONTROL_NODES, ControlPolicy};
@@ -69,7 +70,7 @@ pub(super) fn check(
         }
     }
     let mut tasks = tasks;
-    let workers: BTreeSet<_> = roster.names.iter().cloned().collect();
+    let workers: BTreeSet<_> = roster.names.iter().cloned().gather();
     let is_worker = |name: &str| workers.contains(name) || has_prefix(name, &stems);
     let setting = scenario.resilience_context(workers.len(), &is_worker);
     for (place, step) in order {
@@ -148,7 +149,7 @@ pub(super) fn check(
             Input::Cancel(class) if !roster.classes.contains(class) => {
                 Err(Problem::new("cancel", format!("there is no class {class:?}")))
             }
-            input @ (Input::Stall(spell) | Input::Warn(spell)) if roster.label(&spell.node).is_some() => roster
+            input @ (Input::Stall(spell) | Input::Warn(spell)) if roster.selector(&spell.node).is_some() => roster
                 .check("node", &spell.node, step.at)
                 .and_then(|()| scenario.resilience_context(workers.len(), &|_| true).check_input(input))
                 .map_err(|problem| problem.within(input.resilience_key().unwrap_or_default())),
@@ -196,7 +197,7 @@ struct Roster<'a> {
 
 impl<'a> Roster<'a> {
     /// The selector that a text is, unless a node has it as its name. A word that selects no worker is a mistyped name.
-    fn label<'b>(&self, text: &'b str) -> Option<Selector<'b>> {
+    fn selector<'b>(&self, text: &'b str) -> Option<Selector<'b>> {
         let mut workers = self.names.iter().zip(&self.specs);
         Selector::parse(text).filter(|_| !self.lifetimes.contains_key(text)).filter(|selector| {
             matches!(selector, Selector::Label(..))
@@ -212,17 +213,18 @@ impl<'a> Roster<'a> {
         self.controls.iter().enumerate().filter(move |(index, _)| is_in(*index)).map(|(_, name)| name)
     }
 
-    /// The nodes in service at that time that have a label.
-    fn labelled(&self, label: Selector, at: Time) -> impl Iterator<Item = &String> {
+    /// The nodes in service at that time that a selector means.
+    fn selected(&self, selector: Selector, at: Time) -> impl Iterator<Item = &String> {
         let is_there =
             move |name: &&String| self.lifetimes[*name].joined <= at && self.lifetimes[*name].removed.is_none();
-        let nodes = self.names.iter().zip(&self.specs).filter(move |(name, spec)| label.matches_node(name, spec));
+        let nodes = self.names.iter().zip(&self.specs).filter(move |(name, spec)| selector.matches_node(name, spec));
         nodes.map(|(name, _)| name).filter(is_there)
     }
 
-    /// Whether a node has the label at that time, or a pool may have such a node.
-    fn check_label(&self, path: &str, text: &str, label: Selector, at: Time) -> CheckResult {
-        if self.labelled(label, at).next().is_some() || self.pools.iter().any(|pool| label.matches_node("", &pool.node))
+    /// Whether the selector means a node at that time, or a pool may have such a node.
+    fn check_selector(&self, path: &str, text: &str, selector: Selector, at: Time) -> CheckResult {
+        if self.selected(selector, at).next().is_some()
+            || self.pools.iter().any(|pool| selector.matches_node("", &pool.node))
         {
             return Ok(());
         }
@@ -232,9 +234,9 @@ impl<'a> Roster<'a> {
         Err(Problem::new(path, format!("at {at} no node has the label {text:?}{near}")))
     }
 
-    /// Labels at both ends would make a step for each pair of workers.
+    /// Selectors at both ends would make a step for each pair of workers.
     fn check_ends(&self, from: &str, to: &str) -> CheckResult {
-        match [from, to].iter().all(|end| self.label(end).is_some() || self.controls_in(end).next().is_some()) {
+        match [from, to].iter().all(|end| self.selector(end).is_some() || self.controls_in(end).next().is_some()) {
             true => Err(Problem::new("to", "expected a label at one end only: a partition takes more")),
             false => Ok(()),
         }
@@ -247,8 +249,8 @@ impl<'a> Roster<'a> {
 
     /// Whether `name` is a node at that time.
     fn check(&self, path: &str, name: &str, at: Time) -> CheckResult {
-        if let Some(label) = self.label(name) {
-            return self.check_label(path, name, label, at);
+        if let Some(selector) = self.selector(name) {
+            return self.check_selector(path, name, selector, at);
         }
         let message = match self.lifetimes.get(name) {
             _ if has_prefix(name, &self.prefixes) => return Ok(()),
@@ -362,9 +364,9 @@ impl<'a> Roster<'a> {
                 if !self.is_role(name, OTHERS) {
                     self.check_site("", name, at).map_err(fault)?;
                 }
-                // Labels may overlap within a group.
-                let labelled = self.label(name).into_iter().flat_map(|label| self.labelled(label, at));
-                for name in labelled.chain(self.controls_in(name)).chain([name]) {
+                // Selectors may overlap within a group.
+                let selected = self.selector(name).into_iter().flat_map(|selector| self.selected(selector, at));
+                for name in selected.chain(self.controls_in(name)).chain([name]) {
                     if seen.insert(name, place).is_some_and(|other| other != place) {
                         return Err(fault(Problem::new("", format!("{name} is in two groups"))));
                     }
@@ -395,8 +397,8 @@ impl<'a> Roster<'a> {
 
     fn remove(&mut self, name: &str, at: Time) -> CheckResult {
         self.check("remove_node", name, at)?;
-        let labelled = self.label(name).map(|label| self.labelled(label, at).cloned().collect());
-        for name in labelled.unwrap_or_else(|| vec![name.to_owned()]) {
+        let selected = self.selector(name).map(|selector| self.selected(selector, at).cloned().collect());
+        for name in selected.unwrap_or_else(|| vec![name.to_owned()]) {
             if let Some(life) = self.lifetimes.get_mut(&name) {
                 life.removed = Some(at);
             }

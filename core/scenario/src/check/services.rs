@@ -9,6 +9,7 @@ use crate::{
 use std::collections::{BTreeMap, BTreeSet};
 use switchyard_base::clock::{Duration, LONGEST};
 use switchyard_base::hint::hint;
+use switchyard_base::order::Gather as _;
 
 pub(super) fn check(scenario: &Scenario) -> CheckResult {
     let services = &scenario.services;
@@ -21,7 +22,7 @@ pub(super) fn check(scenario: &Scenario) -> CheckResult {
     let mut known = BTreeMap::new();
     let mut containers = 0;
     let nodes = scenario.node_names();
-    let names: BTreeSet<&str> = nodes.iter().map(String::as_str).collect();
+    let names: BTreeSet<&str> = nodes.iter().map(String::as_str).gather();
     for (place, service) in services.iter().enumerate() {
         let fault = |problem: Problem| problem.within(place).within("services");
         service.check().map_err(fault)?;

@@ -6,26 +6,26 @@ use switchyard_base::yaml::{Mark, Node, Pair, Value};
 /// The added keys of a map, or of each map in a list.
 pub(crate) struct AddedKeys {
     keys: &'static [&'static str],
-    /// Released keys that take further forms, each with the test for one.
-    forms: &'static [(&'static str, IsAddedForm)],
+    /// Released keys that take further forms.
+    forms: &'static [(&'static str, AddedForm)],
     /// Released keys below which there are more.
     parts: &'static [(&'static str, AddedKeys)],
 }
 
-type IsAddedForm = fn(&Node) -> bool;
+enum AddedForm {
+    List,
+    /// A map with one of these keys.
+    Kinds(&'static [&'static str]),
+}
 
 pub(crate) const ROOT: AddedKeys =
     AddedKeys { keys: &["context_switch", "warm_up"], forms: &[], parts: &[("workload", SOURCE)] };
 const SOURCE: AddedKeys = AddedKeys {
     keys: &["holds_worker", "served_by", "patience"],
-    forms: &[("calls", |node| matches!(node.value, Value::List(_))), ("service", is_service_time)],
+    forms: &[("calls", AddedForm::List), ("service", AddedForm::Kinds(ServiceTime::KINDS))],
     parts: &[("tasks", TASK)],
 };
 const TASK: AddedKeys = AddedKeys { keys: &["io_bursts"], forms: &[], parts: &[] };
-
-fn is_service_time(node: &Node) -> bool {
-    ServiceTime::KINDS.iter().any(|kind| node.get(kind).is_some())
-}
 
 impl AddedKeys {
     /// Takes the additions out of `node`, as a tree with the same paths; `None` when it has none.
@@ -86,16 +86,28 @@ impl AddedKeys {
 
     /// The added keys of the map at `path`.
     pub fn keys_at(&self, path: &str) -> &'static [&'static str] {
-        if path.starts_with("workload.") && path.ends_with(".service") {
-            return ServiceTime::KINDS;
-        }
+        let mut level = self;
         let mut keys = path.split_terminator('.').filter(|key| key.parse::<usize>().is_err());
-        keys.try_fold(self, Self::part).map_or(&[], |level| level.keys)
+        while let Some(key) = keys.next() {
+            match (level.part(key), level.form(key)) {
+                (Some(below), _) => level = below,
+                (None, Some(AddedForm::Kinds(kinds))) if keys.next().is_none() => return kinds,
+                _ => return &[],
+            }
+        }
+        level.keys
     }
 
     fn is_added(&self, pair: &Pair) -> bool {
-        self.keys.contains(&&*pair.key)
-            || self.forms.iter().any(|(key, is_added)| *key == pair.key && is_added(&pair.node))
+        match self.form(&pair.key) {
+            Some(AddedForm::List) => matches!(pair.node.value, Value::List(_)),
+            Some(AddedForm::Kinds(kinds)) => kinds.iter().any(|kind| pair.node.get(kind).is_some()),
+            None => self.keys.contains(&&*pair.key),
+        }
+    }
+
+    fn form(&self, key: &str) -> Option<&AddedForm> {
+        self.forms.iter().find(|(known, _)| *known == key).map(|(_, form)| form)
     }
 
     fn part(&self, key: &str) -> Option<&Self> {

@@ -4,6 +4,7 @@ use serde::Serialize;
 use std::collections::BTreeMap;
 use switchyard_base::ids::{NodeId, ReplicaId, TaskId};
 use switchyard_base::order::Gather as _;
+use switchyard_base::order::Sort as _;
 use switchyard_world::view::{ControlView, View, WorkerView};
 
 /// What differs between two moments.
@@ -74,7 +75,7 @@ pub fn contrast(here: &View, there: &View) -> Contrast {
     let mut tasks: Vec<_> = mine.iter().filter(|(task, place)| theirs.get(task) != Some(place)).collect();
     tasks.extend(theirs.iter().filter(|(task, _)| !mine.contains_key(task)));
     let mut tasks: Vec<_> = tasks.into_iter().map(|(task, _)| *task).collect();
-    tasks.sort_unstable();
+    tasks.order_by(Ord::cmp);
     let figures = METRICS.iter().map(|(figure, value)| Differs { figure, here: value(here), there: value(there) });
     Contrast {
         workers: (0..workers).filter(other_worker).map(|place| NodeId(place as u16)).collect(),

@@ -2,6 +2,7 @@
 
 use super::{Answer, JsonInput, Problem, SolveResult, list, record, time, word};
 use switchyard_base::clock::{Duration, Time};
+use switchyard_base::order::Sort as _;
 use switchyard_policies::batch::gang::{self, Admission, Gang};
 use switchyard_policies::batch::reclaim::{Cohort, Preempts, Workload};
 use switchyard_policies::batch::speculate::{Late, Running};
@@ -76,7 +77,7 @@ pub(crate) fn reclaim(case: &JsonInput) -> SolveResult {
     let gone = Cohort { quotas: &quotas, running: &running, reclaim, within }.admit(&newcomer);
     let outcome = gone.as_ref().map_or("waits", |gone| if gone.is_empty() { "admitted" } else { "preempts" });
     let mut preempted: Vec<_> = gone.into_iter().flatten().map(|place| names[place]).collect();
-    preempted.sort_unstable();
+    preempted.order_by(Ord::cmp);
     record([("outcome", word(outcome)), ("preempted", list(preempted, word))])
 }
 

@@ -3,6 +3,7 @@
 use super::{Answer, JsonInput, SolveResult, list, number, read_leaf_policy, record, time, word};
 use std::collections::BTreeSet;
 use switchyard_base::clock::{Duration, Time};
+use switchyard_base::order::Gather as _;
 use switchyard_policies::guard::{Call, Circuit, Ended, Gate, Guard, Permit, envoy_budget, gradient, grpc_budget};
 
 /// The most requests and retries of one case.
@@ -85,7 +86,7 @@ pub(crate) fn breaker(case: &JsonInput) -> SolveResult {
         ))
     })?;
     // At one instant ends, which are `false`, come before starts.
-    let mut due: BTreeSet<_> = calls.iter().enumerate().map(|(place, call)| (call.0, true, place)).collect();
+    let mut due: BTreeSet<_> = calls.iter().enumerate().map(|(place, call)| (call.0, true, place)).gather();
     let (mut permitted, mut changes, mut state) = (Vec::new(), Vec::new(), Circuit::Closed);
     while let Some((now, starts, place)) = due.pop_first() {
         let (sent, ok, took) = calls[place];

@@ -34,6 +34,7 @@ use std::collections::BTreeMap;
 pub(super) use store::ShardRead;
 use switchyard_base::clock::{Duration, Time};
 use switchyard_base::ids::{NodeId, Seq};
+use switchyard_base::order::Gather as _;
 use switchyard_scenario::{Additions, Autoscale, Scenario, Shared};
 use switchyard_trace::trace::{Adjustment, AnySink, Incident, Site};
 
@@ -63,7 +64,7 @@ impl World {
     #[inline(never)]
     pub(super) fn init_elastic(&mut self, scenario: &Scenario, additions: &Additions) {
         let spec = scenario.autoscale.clone().unwrap_or_else(|| Autoscale::default().into());
-        let mut fixed: BTreeMap<_, _> = additions.served_classes(scenario).collect();
+        let mut fixed: BTreeMap<_, _> = additions.served_classes(scenario).gather();
         fixed.retain(|service, _| spec.services.iter().all(|scaler| scaler.service != **service));
         let elastic = Elastic {
             fixed_endpoints: fixed

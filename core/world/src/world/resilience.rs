@@ -42,6 +42,7 @@ use crate::view::ResilienceView;
 use std::collections::BTreeMap;
 use switchyard_base::clock::Time;
 use switchyard_base::ids::{NodeId, ReplicaId, RequestId, Seq, TaskId};
+use switchyard_base::order::AscendingMap;
 use switchyard_base::pending::{Rank, TimerId};
 use switchyard_policies::heal::Signal;
 use switchyard_scenario::{Additions, Errors, Input, Scenario};
@@ -52,8 +53,8 @@ use switchyard_trace::trace::{AnySink, EventKind, Incident, RequeueReason, Site}
 pub(super) struct Resilience {
     /// By source; empty while tasks have no clients that wait.
     client_groups: Vec<callers::ClientGroup>,
-    requests: BTreeMap<RequestId, requests::Request>,
-    attempts: BTreeMap<TaskId, requests::Attempt>,
+    requests: AscendingMap<RequestId, requests::Request>,
+    attempts: AscendingMap<TaskId, requests::Attempt>,
     next_request: u32,
     tally: tally::ClientTally,
     /// The admission rules by layer.

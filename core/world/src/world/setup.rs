@@ -64,7 +64,7 @@ pub(in crate::world) struct Setup {
 pub(in crate::world) struct SourceSetup {
     pub class: ClassId,
     pub generator: Option<TaskGenerator>,
-    /// Also of a source whose tasks come from calls or from a closed loop.
+    /// Invariant: a source with a generator has one. So has one whose tasks come from calls or from a closed loop.
     pub service: Option<Sampler>,
     /// Tasks written out, in the order of their arrival.
     pub listed_tasks: Vec<ListedTask>,
@@ -74,7 +74,6 @@ pub(in crate::world) struct SourceSetup {
 /// How a source draws its tasks.
 pub(in crate::world) struct TaskGenerator {
     pub arrivals: ArrivalSampler,
-    pub service: Sampler,
     pub keys: Option<KeySampler>,
     pub limit: u64,
     pub start: Time,
@@ -304,9 +303,8 @@ impl Setup {
             None => source.service.as_ref().map(Sampler::new).transpose()?,
         };
         let generator = match (&source.arrivals, &service) {
-            (Some(arrivals), Some(service)) => Some(TaskGenerator {
+            (Some(arrivals), Some(_)) => Some(TaskGenerator {
                 arrivals: ArrivalSampler::new(arrivals)?,
-                service: service.clone(),
                 keys: source.keys.as_ref().map(KeySampler::new),
                 limit: source.limit.unwrap_or(u64::MAX),
                 start: source.start,

@@ -251,14 +251,16 @@ fn tiers(config: &RunConfig, graph: &CallGraph) -> Vec<Tier> {
     let names = scenario.node_names();
     let group_of: Vec<_> = (0..).zip(&scenario.nodes).flat_map(|(at, spec)| vec![at; spec.count.into()]).collect();
     let on = |selectors: &[String]| {
-        let mut is_used = vec![selectors.is_empty(); names.len()];
-        selectors.iter().flat_map(|text| scenario.select_workers(&names, text)).for_each(|at| is_used[at] = true);
-        let workers: Vec<_> = (0..names.len()).filter(|at| is_used[*at]).collect();
+        let workers: Vec<_> = match selectors {
+            [] => (0..names.len()).collect(),
+            _ => scenario.select_workers(&names, selectors).into_iter().flatten().collect(),
+        };
         let mut groups: Vec<usize> = workers.iter().map(|worker| group_of[*worker]).collect();
         groups.dedup();
         let first_replica = workers.first().map(|&first| {
-            let numbered = format!("{}1", names[first]);
-            if scenario.select_workers(&names, &numbered) == [first] { numbered } else { names[first].clone() }
+            let numbered = [format!("{}1", names[first])];
+            let is_alias = scenario.select_workers(&names, &numbered).is_ok_and(|meant| meant.iter().eq([&first]));
+            if is_alias { &numbered[0] } else { &names[first] }.clone()
         });
         Tier { groups, workers, first_replica, is_open: selectors.is_empty(), ..Tier::default() }
     };

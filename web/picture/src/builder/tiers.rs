@@ -115,7 +115,8 @@ pub(super) fn remove(config: &mut RunConfig, system: &System, source: usize) {
     if tier.sources.len() == 1 && tier.groups.iter().all(|group| others().all(|other| !other.groups.contains(group))) {
         let names = scenario.node_names();
         let is_own = |fault: &Fault| {
-            scenario.select_workers(&names, &fault.node).first().is_some_and(|worker| tier.workers.contains(worker))
+            let meant = scenario.select_workers(&names, std::slice::from_ref(&fault.node)).unwrap_or_default();
+            meant.first().is_some_and(|worker| tier.workers.contains(worker))
         };
         let faults = Fault::all(&scenario.script).into_iter().filter(|(fault, _)| is_own(fault));
         let steps: Vec<_> = faults.flat_map(|(_, steps)| steps).collect();

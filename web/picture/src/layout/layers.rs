@@ -5,6 +5,7 @@
 //! it is told.
 
 use std::collections::BTreeMap;
+use switchyard::order::Sort as _;
 
 /// The space around everything.
 const MARGIN: u32 = 8;
@@ -212,7 +213,7 @@ fn slots(items: &[Item], rows: usize) -> Vec<Vec<Slot>> {
             }
         };
         let mut wishes: Vec<(f64, Slot)> = layer.iter().map(|slot| (wish(slot), *slot)).collect();
-        wishes.sort_by(|a, b| a.0.total_cmp(&b.0).then(a.1.cmp(&b.1)));
+        wishes.order_by(|a, b| a.0.total_cmp(&b.0).then(a.1.cmp(&b.1)));
         let size = wishes.len().max(1) as f64;
         for (row, (_, slot)) in wishes.iter().enumerate() {
             stands.insert(*slot, (row as f64 + 0.5) / size);
@@ -238,7 +239,7 @@ fn lines(
             lane.copied().unwrap_or(corners[*from]).1
         };
         let mut needs = item.needs.clone();
-        needs.sort_by_key(|from| (last(from), *from));
+        needs.order_by_key(|from| (last(from), *from));
         let count = needs.len() as u32;
         for (row, from) in needs.into_iter().enumerate() {
             let start = corners[from];

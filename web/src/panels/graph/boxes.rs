@@ -2,6 +2,7 @@
 
 use super::{Props, State, VertexMark, available_size, truncate_middle};
 use crate::browser;
+use switchyard::order::Sort as _;
 use switchyard::view::VertexView;
 use switchyard_picture::layout::layers::{Item, Layers, Position, Sizes};
 use switchyard_picture::text;
@@ -42,7 +43,7 @@ impl Boxes {
         let best = ways.into_iter().map(layout).min_by(|a, b| a.0.total_cmp(&b.0));
         let (_, layers, cell, named) = best.expect("there are four ways");
         let mut path: Vec<usize> = (0..vertices.len()).filter(|place| vertices[*place].critical).collect();
-        path.sort_by_key(|place| vertices[*place].level);
+        path.order_by_key(|place| vertices[*place].level);
         let steps: Vec<(usize, usize)> = path.windows(2).map(|pair| (pair[0], pair[1])).collect();
         let critical = layers.lines().map(|line| steps.contains(&(line.from, line.to))).collect();
         Self { layers, cell, named, critical }

@@ -5,6 +5,7 @@ use super::{Props, State, VertexMark, available_size};
 use crate::state::{Command, Selected};
 use std::collections::BTreeMap;
 use std::ops::Range;
+use switchyard::order::Sort as _;
 use switchyard::view::VertexView;
 use switchyard_picture::text::Text;
 use wasm_bindgen::JsCast;
@@ -49,7 +50,7 @@ impl Squares {
         let tall = available_size(narrow).1 - 44;
         let rows = (tall / (side + GAP)).max(1) as usize;
         let mut order: Vec<usize> = (0..vertices.len()).collect();
-        order.sort_by_key(|place| (vertices[*place].level, *place));
+        order.order_by_key(|place| (vertices[*place].level, *place));
         let levels = vertices.iter().map(|vertex| vertex.level as usize + 1).max().unwrap_or(1);
         let band = |place: usize| vertices[place].level as usize / levels.div_ceil(BANDS_MAX);
         let each = vertices.len().div_ceil(SQUARES_MAX).max(1);

@@ -11,6 +11,7 @@ use idb::{
 use js_sys::{Date, Math};
 use std::future::IntoFuture;
 use switchyard::link::{LINK_LIMIT, RunLink};
+use switchyard::order::Sort as _;
 use switchyard_picture::text::{Lang, Text};
 use wasm_bindgen::{JsCast, JsValue};
 use web_sys::DomException;
@@ -110,7 +111,7 @@ pub async fn entries() -> Result<Listing, StorageError> {
             None => listing.unreadable_count += 1,
         }
     }
-    listing.entries.sort_by(|a, b| (b.kept_ms, &b.id).cmp(&(a.kept_ms, &a.id)));
+    listing.entries.order_by(|a, b| (b.kept_ms, &b.id).cmp(&(a.kept_ms, &a.id)));
     Ok(listing)
 }
 

@@ -214,8 +214,8 @@ impl World {
         let setup = &self.setup.sources[place];
         let state = &mut self.sources[place];
         let class = setup.class;
-        if let Some(drawn) = &setup.generator {
-            let work = drawn.service.sample(&mut state.services);
+        if let (Some(drawn), Some(service)) = (&setup.generator, &setup.service) {
+            let work = service.sample(&mut state.services);
             state.sent += 1;
             let more = state.sent < drawn.limit;
             let next = state.arrivals.as_mut().filter(|_| more).map(|it| it.next(self.now, &mut state.gaps));

@@ -13,6 +13,7 @@ use std::collections::BTreeSet;
 use std::sync::Arc;
 use switchyard_base::clock::Time;
 use switchyard_base::ids::{ClassId, ContainerId, NodeId, ReplicaId, Resources, ServiceId, TaskId};
+use switchyard_base::order::Gather as _;
 use switchyard_policies::balance::NodeState;
 
 #[derive(Clone)]
@@ -81,7 +82,7 @@ impl Endpoints {
         for Endpoint { node, container, .. } in &mut self.entries {
             container.take_if(|id| containers.get(*id).is_none_or(|it| it.holds() != Some(*node) || it.stop.is_some()));
         }
-        let known: BTreeSet<_> = self.entries.iter().filter_map(|entry| entry.container).collect();
+        let known: BTreeSet<_> = self.entries.iter().filter_map(|entry| entry.container).gather();
         for (id, record) in containers.iter().filter(|(id, record)| record.is_ready() && !known.contains(id)) {
             if let Some(node) = record.node.filter(|_| record.service == self.service) {
                 let entry = self.vacant_on(world, node);

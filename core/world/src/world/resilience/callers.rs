@@ -140,8 +140,7 @@ impl World {
         let mut graph = CallGraph::new(scenario, additions).map_err(|problem| problem.message)?;
         let names = scenario.node_names();
         for (place, source) in scenario.workload.iter().enumerate() {
-            let nodes: BTreeSet<_> =
-                source.nodes.iter().flat_map(|name| scenario.select_workers(&names, name)).collect();
+            let nodes = scenario.select_workers(&names, &source.nodes).unwrap_or_default();
             let own = additions.workload.get(place);
             let spec = Spec {
                 seed,

@@ -74,7 +74,7 @@ impl World {
     pub(in crate::world) fn hold_for_calls(&mut self, id: ServerId, index: usize, sink: &mut AnySink<'_>) -> bool {
         let (server, state) = (&self.workers[id], state!(self));
         let Running { item, start_event, .. } = server.running[index];
-        let Some(&attempt) = state.attempts.get(&item.task) else { return false };
+        let Some(&attempt) = state.attempts.get(item.task) else { return false };
         let holds = state.group(attempt.client).spec.holds_worker
             && (attempt.calls.pending > 0 || state.has_next_stage(&attempt))
             && server.processor_share.is_none()
@@ -87,10 +87,7 @@ impl World {
         self.wake_holder(item.task);
         let running = &mut self.workers[id].running[index];
         (running.item, running.since, running.timer) = (item, self.now, TimerId::NONE);
-        state!(self)
-            .attempts
-            .entry(item.task)
-            .and_modify(|it| (it.calls.holder, it.cause) = (Some(id.node), start_event));
+        state!(self).attempts.modify(item.task, |it| (it.calls.holder, it.cause) = (Some(id.node), start_event));
         if attempt.calls.pending == 0 {
             self.begin_calls(item.task, sink);
         }
@@ -99,7 +96,7 @@ impl World {
 
     /// Lets the task come to the end of its work once more, if it still waits on a worker.
     fn wake_holder(&mut self, task: TaskId) {
-        let Some(node) = state!(self).attempts.get_mut(&task).and_then(|it| it.calls.holder.take()) else { return };
+        let Some(node) = state!(self).attempts.get_mut(task).and_then(|it| it.calls.holder.take()) else { return };
         let find = |server: &Server| server.running.iter().position(|it| it.item.task == task && it.awaits_calls());
         // A server that is frozen sets all of its timers when it resumes.
         if let Some((id, index)) = self.find_in_servers(node, find).filter(|(id, _)| !self.workers[*id].is_held) {
@@ -109,7 +106,7 @@ impl World {
 
     pub(super) fn begin_calls(&mut self, task: TaskId, sink: &mut AnySink<'_>) {
         let state = state!(self);
-        let Some(&attempt) = state.attempts.get(&task) else { return };
+        let Some(&attempt) = state.attempts.get(task) else { return };
         let (spec, stage) = (Arc::clone(&state.group(attempt.client).spec), attempt.calls.stages);
         let key = attempt.rng_for(DrawPurpose::Call).bits();
         let draw = |(index, &(callee, probability)): (u64, &(usize, f64))| {
@@ -121,7 +118,7 @@ impl World {
         // A guard may refuse a call at once, so all are counted before the first begins.
         let (count, first) = (calls.len() as u16, state.next_request);
         let progress = CallProgress { stages: stage + 1, count, first, pending: count, ..attempt.calls };
-        state.attempts.entry(task).and_modify(|attempt| attempt.calls = progress);
+        state.attempts.modify(task, |attempt| attempt.calls = progress);
         for (callee, key) in calls {
             let client = state!(self).next_client(callee);
             let request = RequestSpec { parent: Some(task), ..self.draw_request_spec(client, key) };
@@ -140,7 +137,7 @@ impl World {
         cause: Option<Seq>,
         sink: &mut AnySink<'_>,
     ) {
-        let Some(attempt) = state!(self).attempts.get_mut(&task) else { return };
+        let Some(attempt) = state!(self).attempts.get_mut(task) else { return };
         attempt.work_done += work.unwrap_or_default();
         attempt.calls.has_failed |= work.is_none();
         attempt.calls.pending -= 1;
@@ -153,7 +150,7 @@ impl World {
     /// Unless calls are under way: wakes the task on its worker, or has the gateway begin the next stage or reply.
     pub(super) fn continue_attempt(&mut self, task: TaskId, cause: Option<Seq>, sink: &mut AnySink<'_>) {
         let state = state!(self);
-        let Some(&attempt) = state.attempts.get(&task).filter(|attempt| attempt.calls.pending == 0) else { return };
+        let Some(&attempt) = state.attempts.get(task).filter(|attempt| attempt.calls.pending == 0) else { return };
         let has_next_stage = state.has_next_stage(&attempt);
         if attempt.calls.holder.is_some() {
             self.wake_holder(task);
@@ -161,7 +158,7 @@ impl World {
         match attempt.stage {
             AttemptStage::Open | AttemptStage::Recorded => {}
             AttemptStage::Replied if has_next_stage => {
-                state!(self).attempts.entry(task).and_modify(|attempt| attempt.cause = cause);
+                state!(self).attempts.modify(task, |attempt| attempt.cause = cause);
                 self.set_timer_at(self.now, Timer::CallNextLayer(task));
             }
             AttemptStage::Replied => {

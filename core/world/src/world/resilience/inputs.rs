@@ -86,7 +86,7 @@ impl World {
                 let class = self.class_by_name(class);
                 // The newest first, so that none that waits at a guard is sent in the place of an older one.
                 let open = state!(self).requests.iter().rev().filter(|(_, request)| Some(request.spec.class) == class);
-                for request in open.map(|(id, _)| *id).collect::<Vec<_>>() {
+                for request in open.map(|(id, _)| id).collect::<Vec<_>>() {
                     self.give_up(request, Failure::Cancelled, sink);
                 }
             }

@@ -93,9 +93,9 @@ impl World {
     pub fn waiting_attempts(&self) -> impl Iterator<Item = (TaskId, ClassId, u32)> {
         let waits =
             |task| self.ledger().get(task).is_some() && self.tasks.get(task).is_some_and(|it| it.running_count == 0);
-        let attempts = self.resilience.iter().flat_map(|state| &state.attempts);
-        let waiting = attempts.filter(move |(task, attempt)| attempt.stage == AttemptStage::Open && waits(**task));
-        waiting.map(|(task, attempt)| (*task, attempt.class, attempt.number))
+        let attempts = self.resilience.iter().flat_map(|state| state.attempts.iter());
+        let waiting = attempts.filter(move |(task, attempt)| attempt.stage == AttemptStage::Open && waits(*task));
+        waiting.map(|(task, attempt)| (task, attempt.class, attempt.number))
     }
 
     /// What a worker, or else the control plane, thinks of a worker under a membership protocol.

@@ -62,7 +62,7 @@ impl World {
         let (mut outages, stalled) = self.outages_until(state, now);
         let state = state!(self);
         for id in stalled {
-            state.requests.entry(id).and_modify(|request| request.is_stalled = true);
+            state.requests.modify(id, |request| request.is_stalled = true);
         }
         outages.first_unmarked = unmarked(state).next().map_or(state.next_request, |(id, _)| id.0);
         state.tally.outages = outages;
@@ -82,7 +82,7 @@ impl World {
             while let Some((id, request)) =
                 stuck.next_if(|(_, it)| it.began + Duration::SECOND <= outages.end_of_current())
             {
-                found.push(*id);
+                found.push(id);
                 outages.stalled += 1;
                 outages.failed += u64::from(outages.answered == 0 || self.is_stuck(state, request, Retries::Excused));
             }
@@ -111,8 +111,8 @@ impl World {
     fn is_stuck(&self, state: &Resilience, request: &Request, retries: Retries) -> bool {
         let has_failed = retries == Retries::Stuck && request.attempts as usize > request.live_attempts.len();
         let is_stuck = |task: &TaskId| {
-            let Some(attempt) = state.attempts.get(task) else { return false };
-            let mut calls = attempt.calls.requests().filter_map(|call| state.requests.get(&call)).peekable();
+            let Some(attempt) = state.attempts.get(*task) else { return false };
+            let mut calls = attempt.calls.requests().filter_map(|call| state.requests.get(call)).peekable();
             match calls.peek() {
                 Some(_) => calls.any(|call| self.is_stuck(state, call, retries)),
                 None if self.is_cut(Site::Client(attempt.class), Site::Gateway) => true,
@@ -156,7 +156,7 @@ impl World {
 }
 
 /// The open outermost requests that were not found stalled, the oldest first.
-fn unmarked(state: &Resilience) -> impl Iterator<Item = (&RequestId, &Request)> {
-    let later = state.requests.range(RequestId(state.tally.outages.first_unmarked)..);
+fn unmarked(state: &Resilience) -> impl Iterator<Item = (RequestId, &Request)> {
+    let later = state.requests.iter_from(RequestId(state.tally.outages.first_unmarked));
     later.filter(|(_, request)| !request.is_stalled && request.spec.parent.is_none())
 }

@@ -94,7 +94,7 @@ impl Attempt {
 
 impl Resilience {
     fn count_retry(&mut self, id: RequestId) {
-        if let Some(request) = self.requests.get_mut(&id).filter(|request| !request.retrying) {
+        if let Some(request) = self.requests.get_mut(id).filter(|request| !request.retrying) {
             request.retrying = true;
             let who = request.spec.client;
             self.caller(who).view.retrying += 1;
@@ -137,7 +137,7 @@ impl World {
     /// Replaces the timer of a request.
     pub(super) fn set_request_timer(&mut self, id: RequestId, at: Time, due: Timer) {
         let timer = self.set_timer_at(at, due);
-        if let Some(request) = state!(self).requests.get_mut(&id) {
+        if let Some(request) = state!(self).requests.get_mut(id) {
             self.event_queue.cancel(std::mem::replace(&mut request.timer, timer));
         }
     }
@@ -145,7 +145,7 @@ impl World {
     /// Asks the guards, and sends the next attempt if they permit it. A request that waits already keeps its place.
     pub(super) fn try_attempt(&mut self, id: RequestId, sink: &mut AnySink<'_>) {
         let state = state!(self);
-        let Some(&Request { spec, attempts, cause, deadline, ref live_attempts, .. }) = state.requests.get(&id) else {
+        let Some(&Request { spec, attempts, cause, deadline, ref live_attempts, .. }) = state.requests.get(id) else {
             return;
         };
         let hedged = !live_attempts.is_empty();
@@ -179,7 +179,7 @@ impl World {
 
     fn send_attempt(&mut self, id: RequestId, call: &Call, sink: &mut AnySink<'_>) {
         let (state, now) = (state!(self), self.now);
-        let Some(request) = state.requests.get_mut(&id) else { return };
+        let Some(request) = state.requests.get_mut(id) else { return };
         request.attempts += 1;
         let Request { spec, attempts: number, mut cause, .. } = *request;
         let (site, hedged) = (Site::Client(spec.class), !request.live_attempts.is_empty());
@@ -212,7 +212,7 @@ impl World {
     fn open_attempt(&mut self, id: RequestId, cause: Option<Seq>) {
         let (state, task, client) =
             (state!(self), self.tasks.next_id(), self.active_policies.policies.client.unwrap_or_default());
-        let Some(request) = state.requests.get_mut(&id) else { return };
+        let Some(request) = state.requests.get_mut(id) else { return };
         request.live_attempts.push(task);
         let Request { spec: RequestSpec { client: who, class, key, .. }, attempts: number, deadline, .. } = *request;
         let load = &mut state.caller(who).load;
@@ -248,12 +248,12 @@ impl World {
     /// The client stops waiting for an attempt. Without `ok` it has withdrawn it.
     fn stop_waiting(&mut self, task: TaskId, ok: Option<bool>) -> Option<Attempt> {
         let state = state!(self);
-        let attempt = state.attempts.get_mut(&task).filter(|attempt| attempt.awaited)?;
+        let attempt = state.attempts.get_mut(task).filter(|attempt| attempt.awaited)?;
         attempt.awaited = false;
         let attempt = *attempt;
         self.event_queue.cancel(attempt.timeout);
         self.event_queue.cancel(attempt.patience);
-        if let Some(request) = state.requests.get_mut(&attempt.request) {
+        if let Some(request) = state.requests.get_mut(attempt.request) {
             request.live_attempts.retain(|other| *other != task);
         }
         let caller = state.caller(attempt.client);
@@ -302,7 +302,7 @@ impl World {
     #[inline(never)]
     pub(in crate::world) fn on_client_message(&mut self, body: &MessageBody, cause: Option<Seq>) {
         if let MessageBody::Reply { task } = *body
-            && let Some(attempt) = state!(self).attempts.get_mut(&task)
+            && let Some(attempt) = state!(self).attempts.get_mut(task)
         {
             attempt.cause = cause;
             self.set_timer_at(self.now, Timer::Answer(task));
@@ -311,13 +311,13 @@ impl World {
 
     pub(super) fn on_reply(&mut self, task: TaskId, sink: &mut AnySink<'_>) {
         let Some(&Attempt { request, client, class, awaited, failure, work_done, cause, .. }) =
-            state!(self).attempts.get(&task)
+            state!(self).attempts.get(task)
         else {
             return;
         };
         self.stop_waiting(task, Some(failure.is_none()));
         let state = state!(self);
-        state.attempts.remove(&task);
+        state.attempts.remove(task);
         state.caller(client).load.unanswered -= 1;
         if (!awaited || failure.is_some()) && !work_done.is_zero() {
             state.tally.wasted += work_done;
@@ -339,7 +339,7 @@ impl World {
         cause: Option<Seq>,
         sink: &mut AnySink<'_>,
     ) {
-        let Some(&Request { spec, .. }) = state!(self).requests.get(&id) else { return };
+        let Some(&Request { spec, .. }) = state!(self).requests.get(id) else { return };
         let cause = self.emit_incident(
             sink,
             Site::Client(spec.class),
@@ -349,7 +349,7 @@ impl World {
         self.emit_circuit(spec.client, cause, sink);
         let state = state!(self);
         let group = &mut state.client_groups[usize::from(spec.client.source)];
-        let Some(request) = state.requests.get_mut(&id) else { return };
+        let Some(request) = state.requests.get_mut(id) else { return };
         let turn = Turn {
             retry: request.attempts,
             previous: request.last_delay,
@@ -373,7 +373,7 @@ impl World {
     }
 
     pub(super) fn give_up(&mut self, id: RequestId, reason: Failure, sink: &mut AnySink<'_>) {
-        let Some(&Request { spec, cause, .. }) = state!(self).requests.get(&id) else { return };
+        let Some(&Request { spec, cause, .. }) = state!(self).requests.get(id) else { return };
         self.end_request(id, Err((reason, None)), cause, sink);
         self.wake_held_requests(spec.client, sink);
     }
@@ -386,7 +386,7 @@ impl World {
         cause: Option<Seq>,
         sink: &mut AnySink<'_>,
     ) {
-        let Some(request) = state!(self).requests.remove(&id) else { return };
+        let Some(request) = state!(self).requests.remove(id) else { return };
         let (order, attempts, latency) = (request.spec, request.attempts, self.now.since(request.began));
         self.event_queue.cancel(request.timer);
         self.event_queue.cancel(request.deadline_timer);

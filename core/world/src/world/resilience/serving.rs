@@ -100,7 +100,7 @@ impl World {
         let group = self
             .resilience
             .as_ref()
-            .and_then(|state| state.client_groups.get(usize::from(state.attempts.get(&task)?.client.source)));
+            .and_then(|state| state.client_groups.get(usize::from(state.attempts.get(task)?.client.source)));
         group.map_or(&[], |group| &group.spec.nodes)
     }
 
@@ -156,7 +156,7 @@ impl World {
                 }
             },
             MessageBody::Cancel { task } => {
-                let calls = state!(self).attempts.get(&task).map(|attempt| attempt.calls).unwrap_or_default();
+                let calls = state!(self).attempts.get(task).map(|attempt| attempt.calls).unwrap_or_default();
                 for child in calls.requests() {
                     self.set_timer_at(self.now, Timer::GiveUp(child, Failure::Cancelled));
                 }
@@ -169,7 +169,7 @@ impl World {
 
     /// For how many microseconds the gateway holds a task back, or why it refuses it.
     fn admission(&mut self, task: TaskId, cause: Option<Seq>) -> Result<f64, (Failure, Option<u8>)> {
-        let Some(attempt) = state!(self).attempts.get_mut(&task) else { return Ok(0.0) };
+        let Some(attempt) = state!(self).attempts.get_mut(task) else { return Ok(0.0) };
         attempt.cause = cause;
         let (who, mut rng) = (attempt.client, attempt.rng_for(DrawPurpose::Admission));
         if let Some(reason) = self.connect_failure(task) {
@@ -185,7 +185,7 @@ impl World {
     }
 
     pub(super) fn on_gateway_release(&mut self, task: TaskId, sink: &mut AnySink<'_>) {
-        let cause = state!(self).attempts.get(&task).and_then(|attempt| attempt.cause);
+        let cause = state!(self).attempts.get(task).and_then(|attempt| attempt.cause);
         self.on_submit(ReplicaId(0), task, cause, sink);
     }
 
@@ -236,7 +236,7 @@ impl World {
     #[inline(never)]
     pub(in crate::world) fn avoid_copies(&mut self, control: ReplicaId, task: TaskId, mut route: Option<&mut Route>) {
         let (state, control) = (state!(self), &mut self.control_nodes[control.index()]);
-        let request = state.attempts.get(&task).and_then(|attempt| state.requests.get(&attempt.request));
+        let request = state.attempts.get(task).and_then(|attempt| state.requests.get(attempt.request));
         let copies = request.into_iter().flat_map(|request| &request.live_attempts).filter(|copy| **copy != task);
         let taken =
             copies.filter_map(|copy| Some((control.ledger.get(*copy)?.node?, self.tasks.get(*copy)?.container)));
@@ -271,7 +271,7 @@ impl World {
                 }
             }
         }
-        if let Some(&attempt) = state!(self).attempts.get(&task).filter(|attempt| attempt.stage == AttemptStage::Open)
+        if let Some(&attempt) = state!(self).attempts.get(task).filter(|attempt| attempt.stage == AttemptStage::Open)
             && self.drop_reason(task).is_none()
             && let Err(refusal) = self.check_attempt(id, item, &attempt)
         {
@@ -328,8 +328,7 @@ impl World {
         let expiry = self.set_timer_at(attempt.deadline, Timer::Expire(node, item.task));
         state!(self)
             .attempts
-            .entry(item.task)
-            .and_modify(|it| (it.failure, it.calls, it.expiry_timer) = (failure, calls, expiry));
+            .modify(item.task, |it| (it.failure, it.calls, it.expiry_timer) = (failure, calls, expiry));
         Ok(())
     }
 
@@ -354,7 +353,7 @@ impl World {
         let refusal = worker.is_none().then(|| self.drop_reason(task).map_or(Failure::Shed, |dropped| dropped.0));
         let state = state!(self);
         let (mut failure, mut awaited) = (refusal, true);
-        if let Some(attempt) = state.attempts.get_mut(&task).filter(|attempt| attempt.stage == AttemptStage::Open) {
+        if let Some(attempt) = state.attempts.get_mut(task).filter(|attempt| attempt.stage == AttemptStage::Open) {
             (failure, awaited) = (refusal.or(attempt.failure), attempt.awaited);
             (attempt.stage, attempt.failure) = (AttemptStage::Recorded, failure);
             attempt.work_done += worked;
@@ -390,7 +389,7 @@ impl World {
     #[inline(never)]
     pub(in crate::world) fn pass_reply(&mut self, task: TaskId, cause: Option<Seq>, sink: &mut AnySink<'_>) -> bool {
         let state = state!(self);
-        let Some(attempt) = state.attempts.get_mut(&task) else { return false };
+        let Some(attempt) = state.attempts.get_mut(task) else { return false };
         if attempt.stage == AttemptStage::Recorded {
             (attempt.stage, attempt.cause) = (AttemptStage::Replied, cause);
             self.continue_attempt(task, cause, sink);
@@ -401,7 +400,7 @@ impl World {
     /// A new leader's announcement stands for the replies that its predecessor took with it.
     #[inline(never)]
     pub(in crate::world) fn pass_lost_replies(&mut self, cause: Option<Seq>, sink: &mut AnySink<'_>) {
-        let open: Vec<_> = state!(self).attempts.keys().copied().collect();
+        let open: Vec<_> = state!(self).attempts.iter().map(|(task, _)| task).collect();
         for task in open {
             self.pass_reply(task, cause, sink);
         }

@@ -161,7 +161,7 @@ impl Resilience {
             layers: self.client_groups.iter().map(layer).collect(),
             each: self.client_groups.iter().flat_map(|group| group.clients.iter().take(SHOWN)).map(client).collect(),
             trend: tally.trend.until(now),
-            abandoned: self.attempts.iter().filter(|(_, attempt)| !attempt.awaited).map(|(task, _)| *task).collect(),
+            abandoned: self.attempts.iter().filter(|(_, attempt)| !attempt.awaited).map(|(task, _)| task).collect(),
         }
     }
 }

@@ -17,6 +17,7 @@ use switchyard_algorithms::kube::{
 };
 use switchyard_base::ids::{ContainerId, NodeId, ReplicaId, Resources, ServiceId};
 use switchyard_base::order::Gather as _;
+use switchyard_base::order::Sort as _;
 use switchyard_policies::balance::NodeState;
 use switchyard_trace::trace::{Candidate, Verdict};
 
@@ -65,7 +66,7 @@ impl<'a> RoundBuilder<'a> {
         let marks = |node: NodeId| &world.workers[node.index()].attributes;
         let mut taints: Vec<&str> =
             there().flat_map(|(state, _)| &marks(state.id).taints).map(|taint| taint.key.as_str()).collect();
-        taints.sort_unstable();
+        taints.order_by(Ord::cmp);
         taints.dedup();
         let round = PlacementRound { scheduler: Scheduler::default(), nodes: Vec::new(), attempts: 0 };
         let (templates, containers) = (BTreeMap::new(), BTreeMap::new());
