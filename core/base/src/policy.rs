@@ -40,6 +40,10 @@ pub trait Family: 'static {
     #[doc(hidden)]
     const LATER_PARAMS: &'static [&'static str] = &[];
 
+    /// Abbreviations that input may use, each with its key. Output has the key.
+    #[doc(hidden)]
+    const ABBREVIATIONS: &'static [(&'static str, &'static str)] = &[];
+
     /// The entry of the policy with this [`Policy::index`], that of a script included.
     fn entry_at(index: usize) -> Option<&'static Entry<Self::Object>> {
         Self::TABLE.get(index).or_else(|| Some(&Self::SCRIPTED.filter(|_| index == script::INDEX)?.entry))

@@ -222,6 +222,7 @@ pub type BalancePolicy = Policy<Balance>;
 impl Family for Balance {
     type Object = dyn Balancer;
     const NAME: &'static str = "balance";
+    const ABBREVIATIONS: &'static [(&'static str, &'static str)] = &[("rr", "round_robin")];
     const SCRIPTED: Option<&'static ScriptSupport<dyn Balancer>> = Some(&crate::script::balance::SCRIPTED);
     const TABLE: &'static [Entry<dyn Balancer>] = &[
         round_robin::ENTRY,

@@ -339,6 +339,7 @@ pub type QueuePolicy = Policy<Queue>;
 impl Family for Queue {
     type Object = dyn QueueDiscipline;
     const NAME: &'static str = "queue";
+    const ABBREVIATIONS: &'static [(&'static str, &'static str)] = &[("rr", "round_robin")];
     const LATER_PARAMS: &'static [&'static str] =
         &["next_burst", "larger_first", "preempted_to_back", "fcfs_levels", "sjf_levels"];
     const SCRIPTED: Option<&'static ScriptSupport<dyn QueueDiscipline>> = Some(&crate::script::queue::SCRIPTED);

@@ -29,7 +29,8 @@ impl<'de, F: Family> Visitor<'de> for PolicyVisitor<F> {
             return Err(E::custom("a script needs its source: {script: {source: ...}}"));
         }
         let number_or_text = || Policy::new(&key.to_lowercase().replace(['-', ' '], "_"));
-        Policy::new(key).or_else(number_or_text).ok_or_else(|| {
+        let abbreviated = || Policy::new(F::ABBREVIATIONS.iter().find(|it| it.0.eq_ignore_ascii_case(key))?.1);
+        Policy::new(key).or_else(number_or_text).or_else(abbreviated).ok_or_else(|| {
             let known: Vec<_> = F::TABLE.iter().map(|entry| entry.key).collect();
             let (meant, key) = (suggestion::<F>(key, &known), short(key));
             if known.is_empty() {

@@ -24,9 +24,25 @@ const ENDINGS: [(&str, [&str; 2]); 13] = [
     ("queues.", ["longest_starvation", "starved"]),
 ];
 
-/// The released key of a metric: `control.offices` for `control.leaders_elected`. Any other name is returned as it is.
+/// The starts of the columns of races and sweeps, such as `wait_mean`, each with the start of its key.
+const COLUMNS: [(&str, &str); 8] = [
+    ("turnaround_", "all.turnaround."),
+    ("wait_", "all.wait."),
+    ("response_", "all.response."),
+    ("slowdown_", "all.slowdown."),
+    ("probe_", "probe."),
+    ("clients_", "clients."),
+    ("detector_", "detector."),
+    ("availability_", "availability."),
+];
+
+/// The released key of a metric: `control.offices` for `control.leaders_elected`, and `all.wait.mean` for `wait_mean`. Any other
+/// name is returned as it is.
 pub fn released_name(name: &str) -> String {
-    rename_ending(&rename_group(name, PLAIN, RELEASED), PLAIN, RELEASED)
+    // A name with a dot may begin with a class, such as `clients_eu`.
+    let of_column = |(start, key): &(&str, &str)| Some(format!("{key}{}", name.strip_prefix(start)?));
+    let key = COLUMNS.iter().filter(|_| !name.contains('.')).find_map(of_column);
+    rename_ending(&rename_group(key.as_deref().unwrap_or(name), PLAIN, RELEASED), PLAIN, RELEASED)
 }
 
 /// The name under which a released key is shown: the inverse of [`released_name`].
@@ -50,6 +66,12 @@ fn rename_ending(name: &str, from: usize, to: usize) -> String {
 #[cfg(test)]
 mod tests {
     use super::*;
+
+    #[test]
+    fn a_column_of_a_race_leads_to_its_key() {
+        let keys = ["wait_mean", "clients_goodput", "clients_eu.late", "cost_used"].map(released_name);
+        assert_eq!(keys, ["all.wait.mean", "clients.goodput", "clients_eu.late", "cost_used"]);
+    }
 
     #[test]
     fn both_spellings_lead_to_each_other() {
