@@ -293,7 +293,10 @@ pub fn product(axes: &[Axis]) -> Result<Vec<Setting>, String> {
         };
         all = all.iter().flat_map(longer).collect();
         if all.len() > *LANES.end() {
-            return Err(format!("that gives more than {} lanes: name them one by one instead", LANES.end()));
+            return Err(format!(
+                "that gives more than {} lanes: leave some out, or compare them in a sweep",
+                LANES.end()
+            ));
         }
     }
     Ok(all.into_iter().map(named).collect())
@@ -443,7 +446,7 @@ mod tests {
         assert_eq!(names(&["nodes.0.count=1,2"]), ["count=1", "count=2"]);
         assert_eq!(
             product(&[axis("seed=1,2,3,4,5,6,7").unwrap()]).unwrap_err(),
-            "that gives more than 6 lanes: name them one by one instead"
+            "that gives more than 6 lanes: leave some out, or compare them in a sweep"
         );
     }
 

@@ -166,7 +166,7 @@ lines! {
     "the lanes of a race have the same tasks for the same time: set this for all of them", "各赛道的任务和时间必须相同：请对所有赛道一起设置";
     "a race has {few} to {many} seeds, not {seeds}", "一次竞赛有 {0} 到 {1} 个种子，而不是 {2} 个";
     "expected a path and its values, such as queue=fcfs,sjf", "应为路径及其取值，如 queue=fcfs,sjf";
-    "that gives more than {} lanes: name them one by one instead", "这样会超过 {0} 条赛道：请逐条列出";
+    "that gives more than {} lanes: leave some out, or compare them in a sweep", "这样会超过 {0} 条赛道：请去掉一些，或改用参数扫描来比较";
     "expected paths and values, such as queue=sjf,balance=geo, or {AS_IS}", "应为路径和取值，如 queue=sjf,balance=geo，或者 {0}";
     "{:?}: expected loads such as 0.1..0.95, 0.1..0.95/10 or 0.5,0.8,0.9", "“{0}”：应为负载，如 0.1..0.95、0.1..0.95/10 或 0.5,0.8,0.9";
     "expected a smaller load before a larger one, and 2 to {POINTS_MAX} of them", "较小的负载应在前，共 2 到 {0} 个";
