@@ -7,7 +7,9 @@ mod check;
 mod class;
 mod cluster;
 mod grade;
+mod help;
 mod homework;
+mod import;
 mod input;
 mod json;
 mod lab;
@@ -32,12 +34,11 @@ mod wall_clock;
 mod watch;
 
 use anyhow::Result;
-use clap::{Args, Parser, Subcommand, ValueEnum};
+use clap::error::ErrorKind;
+use clap::{CommandFactory as _, FromArgMatches as _, Parser, Subcommand};
 use std::io::{self, Write};
 use std::path::PathBuf;
 use std::process::ExitCode;
-use switchyard::import::Format;
-use switchyard::scenario::TEXT_LIMIT;
 
 /// The exit codes of the answers no and unknown. A script can tell them from 1, invalid input, and 2, a usage error.
 const EXIT_NO: u8 = 3;
@@ -45,7 +46,7 @@ const EXIT_UNKNOWN: u8 = 4;
 
 #[derive(Parser)]
 #[command(name = "switchyard", version, about = "A deterministic simulator of a distributed scheduler")]
-#[command(after_help = manual::EXAMPLES, mut_subcommands = json::add_json_alias)]
+#[command(mut_subcommands = json::add_json_alias)]
 struct Cli {
     #[command(subcommand)]
     command: Command,
@@ -54,41 +55,42 @@ struct Cli {
     max_memory: memory::Size,
 }
 
+// A summary fits a line of the overview. `help::pages` has each command's group, examples and exit codes.
 #[derive(Subcommand)]
 enum Command {
+    /// List scenarios, policies, exercises, formats or metrics
+    List(list::Options),
     /// Run a scenario and print its summary, metrics or trace
-    #[command(after_help = manual::RUN)]
     Run(run::Options),
     /// Run the same tasks under several policies and compare the results
-    #[command(after_help = manual::RACE)]
     Race(race::Options),
-    /// Run a parameter sweep over many seeds, on all cores or on a cluster, and compare with confidence intervals
+    /// Compare many settings over many seeds, on all cores or on a cluster
     #[command(after_help = manual::SWEEP)]
     Sweep(sweep::Options),
-    /// Merge the databases of the parts of a sweep
-    #[command(after_help = manual::MERGE)]
-    Merge(sweep::merge::Options),
+    /// Convert a workload in another format into a scenario
+    Import(import::Options),
     /// List the runs and sweeps in a database, or show or delete one
-    #[command(after_help = manual::SHOW)]
     Show(store::show::Options),
-    /// Ask about a Kubernetes cluster: why a pod is pending, what a drain does, how much more fits
-    Cluster(cluster::Options),
-    /// Check a history of operations: is it linearizable, causal, serializable?
-    Check(check::Options),
-    /// Test your own program as the nodes of a distributed system, with the workloads of Maelstrom
-    #[cfg(unix)]
-    #[command(after_help = manual::TEST)]
-    Test(Box<test::Options>),
-    /// Search seeds, faults and message orders for a counterexample, or any run that meets a condition, and shrink it
+    /// Merge the databases of the parts of a sweep
+    Merge(sweep::merge::Options),
+    /// Search seeds, faults and message orders for a run, and shrink it
     Hunt(lab::Hunt),
-    /// Model-check a small configuration of a protocol: visit every interleaving
+    /// Model-check a small configuration: visit every interleaving
     Explore(lab::Explore),
-    /// Find when an outcome became inevitable, by sampling other futures from earlier moments of a run
+    /// Find when an outcome became inevitable, by sampling other futures
     Futures(lab::Futures),
     /// Draw a history, a trace or an experiment as SVG
     Draw(lab::Draw),
-    /// Convert a workload in another format into a scenario
-    Import(Import),
+    /// Test your program as the nodes of a system, as Maelstrom does
+    #[cfg(unix)]
+    #[command(after_help = manual::TEST)]
+    Test(Box<test::Options>),
+    /// Check a recorded history: is it linearizable, causal, serializable?
+    #[command(after_help = manual::CHECK)]
+    Check(check::Options),
+    /// Ask why a Kubernetes pod is pending, what a drain does, what fits
+    #[command(after_help = manual::CLUSTER)]
+    Cluster(cluster::Options),
     /// Solve textbook exercises: JSON in, JSON out
     #[command(after_help = manual::SOLVE)]
     Solve {
@@ -96,29 +98,19 @@ enum Command {
         #[arg(default_value = "-")]
         file: String,
     },
-    /// Check the completion code of an exercise, or grade the link of a run that attempts one
-    VerifyCode(verify::Options),
-    /// Check the completion codes of a whole class, and print a table or CSV
-    #[command(after_help = manual::CLASS)]
-    Class(class::Options),
-    /// Grade scripts or programs with unseen seeds, or completion codes: a table, CSV, JUnit XML or Gradescope's results
-    #[command(after_help = manual::GRADE)]
-    Grade(grade::Options),
-    /// Make a homework sheet for each student from a table of jobs, with worked answers
+    /// Make a sheet for each student from a table of jobs, with answers
     #[command(after_help = manual::HOMEWORK)]
     Homework(homework::Options),
+    /// Score the scripts, programs or codes handed in for one exercise
+    Grade(grade::Options),
+    /// Tabulate who solved what, from the completion codes of a class
+    Class(class::Options),
+    /// Replay one completion code, or one link of an attempt
+    VerifyCode(verify::Options),
     /// Print the JSON Schema of scenarios
     Schema,
     /// Print a Grafana dashboard for the metrics of a run
     Dashboard,
-    /// List policies, protocols, built-in scenarios and experiments, import formats or metrics
-    List {
-        /// What to list
-        what: list::Listing,
-        /// Print JSON
-        #[arg(long)]
-        json: bool,
-    },
     /// Print a completion script for a shell
     Completions {
         /// The shell that will read the script
@@ -131,41 +123,16 @@ enum Command {
     },
 }
 
-#[derive(Args)]
-struct Import {
-    /// The file's format
-    format: Foreign,
-    /// The file to convert, `-` for standard input
-    file: String,
-    #[command(flatten)]
-    columns: input::Columns,
-    /// Write the scenario to this file [default: standard output]
-    #[arg(short, long, value_name = "FILE")]
-    output: Option<PathBuf>,
-}
-
-#[derive(Clone, Copy, ValueEnum)]
-enum Foreign {
-    /// Standard Workload Format 2.2
-    Swf,
-    /// A table with the columns arrival and length
-    Csv,
-    /// A Compose file
-    Compose,
-    /// Kubernetes manifests
-    Kubernetes,
-    /// A workflow of WfCommons
-    Wfcommons,
-    /// A graph in DOT whose arrows mean "runs before"
-    Dot,
-    /// A graph in DOT whose arrows mean "depends on"
-    Dependencies,
+/// All commands with their arguments and help.
+fn command() -> clap::Command {
+    help::add(Cli::command())
 }
 
 pub fn main() -> ExitCode {
     // Reading `--script` compiles its file.
     switchyard::script::install();
-    let Cli { command, max_memory } = Cli::try_parse().unwrap_or_else(|error| end_early(&error));
+    let parsed = command().try_get_matches().and_then(|matches| Cli::from_arg_matches(&matches));
+    let Cli { command, max_memory } = parsed.unwrap_or_else(|error| end_early(&error));
     memory::set_limit(max_memory);
     if command.has_own_bounds() && max_memory == memory::DEFAULT {
         memory::allow_extra_bytes(u64::MAX);
@@ -184,7 +151,7 @@ pub fn main() -> ExitCode {
         Command::Explore(explore) => explore.run(),
         Command::Futures(futures) => futures.run(),
         Command::Draw(draw) => draw.run(),
-        Command::Import(import) => import.run(),
+        Command::Import(options) => import::import(&options),
         Command::Solve { file } => solve(&file),
         Command::VerifyCode(options) => verify::verify(&options),
         Command::Class(options) => class::class(&options),
@@ -194,7 +161,7 @@ pub fn main() -> ExitCode {
         Command::Dashboard => watch::dashboard::print(),
         Command::Completions { shell } => manual::completions(shell),
         Command::Man { folder } => manual::pages(folder.as_deref()),
-        Command::List { what, json } => list::list(what, json),
+        Command::List(options) => list::list(&options),
     };
     match done {
         Ok(code) => code,
@@ -209,7 +176,7 @@ pub fn main() -> ExitCode {
 fn end_early(error: &clap::Error) -> ! {
     #[cfg(unix)]
     if error.use_stderr() {
-        let matches = <Cli as clap::CommandFactory>::command().ignore_errors(true).try_get_matches();
+        let matches = Cli::command().ignore_errors(true).try_get_matches();
         if matches.is_ok_and(|matches| matches.subcommand_name() == Some("test")) {
             let _ = error.print();
             std::process::exit(test::USAGE.into());
@@ -218,35 +185,17 @@ fn end_early(error: &clap::Error) -> ! {
     error.exit()
 }
 
+/// Ends the program for a usage error that shows only after parsing.
+fn exit_with_usage(name: &str, kind: ErrorKind, message: &str) -> ! {
+    let mut program = command();
+    program.build();
+    program.find_subcommand_mut(name).expect("a command passes its own name").error(kind, message).exit()
+}
+
 impl Command {
     /// True where `--states`, `--effort` or the size of a database say how much memory is wanted.
     fn has_own_bounds(&self) -> bool {
         matches!(self, Self::Explore(_) | Self::Check(_) | Self::Show(_) | Self::Merge(_))
-    }
-}
-
-impl Import {
-    fn run(&self) -> Result<ExitCode> {
-        let format = match self.format {
-            Foreign::Swf => Format::Swf,
-            Foreign::Csv => Format::Csv,
-            Foreign::Compose => Format::Compose,
-            Foreign::Kubernetes => Format::Kubernetes,
-            Foreign::Wfcommons => Format::Wfcommons,
-            Foreign::Dot => Format::Dot,
-            Foreign::Dependencies => Format::Dependencies,
-        };
-        let imported = self.columns.import(Some(format), &self.file)?;
-        notes::report_run_notes(&imported.ignored, imported.config.notes());
-        let mut out = output::open(self.output.as_deref())?;
-        let yaml = imported.config.to_yaml();
-        if yaml.len() > TEXT_LIMIT {
-            let (has, takes) = (yaml.len().div_ceil(1_000_000), TEXT_LIMIT / 1_000_000);
-            output::note(format_args!("the scenario has {has} MB, and the playground reads up to {takes} MB"));
-        }
-        out.write_all(yaml.as_bytes())?;
-        out.flush()?;
-        Ok(ExitCode::SUCCESS)
     }
 }
 

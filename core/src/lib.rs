@@ -1,7 +1,8 @@
 //! Switchyard simulates a distributed scheduler: clients, a control plane with its ledger, a network and workers.
 //!
 //! The same scenario, seed and inputs give the same trace, byte for byte, natively and in a browser. This
-//! library uses no browser API, wall clock, thread or file. The manual for users is in `static/manual`.
+//! library uses no browser API, wall clock or file, and no result depends on the threads of a race or a search.
+//! The manual for users is in `static/manual`.
 //!
 //! ```
 //! use switchyard::{clock::Time, scenario::Scenario, trace::Fingerprint, world::World};

@@ -5,6 +5,7 @@ use anyhow::{Context as _, Result};
 use clap::{Args, ValueEnum};
 use serde::Serialize;
 use std::collections::BTreeSet;
+use std::path::PathBuf;
 use std::process::ExitCode;
 use switchyard::hint::hint;
 use switchyard::import;
@@ -17,21 +18,7 @@ use switchyard_history::{
 
 const STRICT: &str = "strict-serializable";
 
-const HELP: &str = "\
-A table has a row for each operation; an empty `answered` is one that never returned:
-  client,operation,key,value,called,answered
-  A,write,x,1,0,10
-  B,read,x,1,5,20
-
-Examples:
-  switchyard check operations.csv
-  switchyard check operations.csv --consistency sequential
-  switchyard check history.edn --consistency snapshot-isolation
-
-Exit codes: 0 it holds, 3 it does not, 4 unknown, 1 invalid input, 2 usage error.";
-
 #[derive(Args)]
-#[command(after_help = HELP)]
 pub struct Options {
     /// The history: a Jepsen log, events of Jepsen, Elle or Porcupine in EDN or JSON, or a CSV table; `-` for standard input
     file: String,
@@ -61,6 +48,9 @@ pub struct Options {
     /// The output format
     #[arg(long, value_enum, default_value = "text")]
     format: Format,
+    /// Write to this file [default: standard output]
+    #[arg(short, long, value_name = "FILE")]
+    output: Option<PathBuf>,
 }
 
 #[derive(Clone, Copy, ValueEnum)]
@@ -114,7 +104,8 @@ pub fn check(options: &Options) -> Result<ExitCode> {
             history,
         })?,
     };
-    output::write(None, &(text + "\n"))?;
+    output::note_extension(options.output.as_deref(), &options.format);
+    output::write(options.output.as_deref(), &(text + "\n"))?;
     Ok(match verdict.holds {
         Holds::Yes => ExitCode::SUCCESS,
         Holds::No => ExitCode::from(EXIT_NO),

@@ -7,17 +7,18 @@ use clap::{Args, ValueEnum};
 use std::path::PathBuf;
 use std::process::ExitCode;
 use switchyard::class::Class;
+use switchyard::hint;
 
 #[derive(Args)]
 pub struct Options {
-    /// Names and codes as a table (CSV or xlsx), a list or mails; or a folder or zip of submissions; `-` for standard input
-    #[arg(default_value = "-")]
-    file: String,
+    /// Names and codes as a table (CSV or xlsx), a list or mails; or submissions as several files, a folder or a zip; `-` for standard input
+    #[arg(default_value = "-", value_name = "FILE")]
+    files: Vec<String>,
     /// A teacher's own exercise that codes are for: its file, or its link. Repeatable
     #[arg(long, value_name = "FILE|LINK")]
     exercise: Vec<String>,
     /// The language of the table
-    #[arg(long, default_value = "en")]
+    #[arg(long, visible_alias = "language", default_value = "en")]
     lang: LanguageFlag,
     /// The output format
     #[arg(long, default_value = "text")]
@@ -43,18 +44,21 @@ enum Format {
 
 pub fn class(options: &Options) -> Result<ExitCode> {
     let own = options.exercise.iter().map(|source| verify::read_assignment(source)).collect::<Result<Vec<_>>>()?;
-    let text = match &input::read_download(&options.file)[..] {
-        [file] if file.path == options.file => file.decode_text(),
+    let sources = input::expand_patterns(&options.files);
+    let name = || hint::cut(&input::display_name(&sources.join(" ")), 200);
+    let text = match &sources.iter().flat_map(|source| input::read_download(source)).collect::<Vec<_>>()[..] {
+        [file] if file.path == sources[0] => file.decode_text(),
         files => switchyard_office::submissions_csv(files),
     };
-    let class = Class::new(&text.with_context(|| input::display_name(&options.file))?, &own, options.lang.into());
-    let class = class.map_err(Error::msg).with_context(|| input::display_name(&options.file))?;
+    let class = Class::new(&text.with_context(name)?, &own, options.lang.into());
+    let class = class.map_err(Error::msg).with_context(name)?;
     let text = match options.format {
         Format::Text => format!("{}\n{}\n", output::align_columns(&class.rows(), "  ", 40), class.summary()),
         Format::Csv => options.mark.prepend_to(class.csv()),
         Format::Gradebook => options.mark.prepend_to(class.gradebook()),
         Format::Json => output::json(&class.entries())? + "\n",
     };
+    output::note_extension(options.output.as_deref(), &options.format);
     output::write(options.output.as_deref(), &output::escape_controls(&text))?;
     if class.unchecked_count() > 0 {
         output::note(format_args!(

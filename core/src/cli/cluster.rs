@@ -7,25 +7,15 @@ use anyhow::{Context as _, Result, ensure};
 use clap::{Args, Subcommand, ValueEnum};
 use serde::Serialize;
 use std::fs;
-use std::io::{self, Read};
-use std::path::Path;
+use std::io::Read as _;
+use std::path::{Path, PathBuf};
 use std::process::ExitCode;
 use switchyard::cluster::{
     self, Change, DUMP_LIMIT, Explanation, File, LINK_PREFIX, Names, Phrase, Sentence, Snapshot, WhatIf,
 };
 
-const HELP: &str = "\
-Examples:
-  kubectl get nodes,ns,pods,deploy,sts,pdb,pc,quota,limits,pvc,pv,sc,runtimeclass -A -o yaml > dump.yaml
-  switchyard cluster dump.yaml why
-  switchyard cluster dump.yaml drain zone=eu-west-1a
-  switchyard cluster example fits checkout --at-least 2
-
-Exit codes: 0 yes, 3 no (a pod cannot run, a drain fails, too few fit) or not fully checked, 1 invalid input or an
-unknown name, 2 usage error.";
-
 #[derive(Args)]
-#[command(subcommand_precedence_over_arg = true, after_help = HELP)]
+#[command(subcommand_precedence_over_arg = true)]
 pub struct Options {
     /// The output of kubectl get as files or folders of YAML or JSON, a cluster's link, `-` for standard input, or `example`
     #[arg(required = true, value_name = "FILE")]
@@ -33,6 +23,9 @@ pub struct Options {
     /// The output format
     #[arg(long, global = true, value_enum, default_value = "text")]
     format: Format,
+    /// Write to this file [default: standard output]
+    #[arg(short, long, global = true, value_name = "FILE")]
+    output: Option<PathBuf>,
     #[command(subcommand)]
     question: Option<Question>,
 }
@@ -91,7 +84,7 @@ pub fn cluster(options: &Options) -> Result<ExitCode> {
     // A dump as it was read, its text, and its trees.
     memory::allow_extra_bytes(4 * DUMP_LIMIT as u64);
     let mut files = Vec::new();
-    for source in &options.files {
+    for source in &input::expand_patterns(&options.files) {
         input::files(source)?.iter().try_for_each(|source| add(source, &mut files))?;
     }
     let snapshot = Snapshot::read(&files)?;
@@ -129,7 +122,10 @@ pub fn cluster(options: &Options) -> Result<ExitCode> {
         Some(Question::Repack) => (format.write(&snapshot.repack(), tables::repack), true),
         Some(Question::Anonymize) => (cluster::shared(&files, Names::Anonymous)?, true),
     };
-    output::write(None, &text)?;
+    if !matches!(options.question, Some(Question::Anonymize)) {
+        output::note_extension(options.output.as_deref(), &options.format);
+    }
+    output::write(options.output.as_deref(), &text)?;
     Ok(if is_yes { ExitCode::SUCCESS } else { ExitCode::from(EXIT_NO) })
 }
 
@@ -167,7 +163,7 @@ fn file(source: &str) -> Result<File> {
     let (name, mut bytes) = (input::display_name(source), Vec::new());
     let most = DUMP_LIMIT as u64 + 1;
     let read = match source {
-        "-" => io::stdin().lock().take(most).read_to_end(&mut bytes),
+        "-" => input::stdin().take(most).read_to_end(&mut bytes),
         _ => fs::File::open(source).and_then(|file| file.take(most).read_to_end(&mut bytes)),
     };
     read.with_context(|| format!("{name} cannot be read"))?;

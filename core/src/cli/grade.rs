@@ -5,7 +5,7 @@
 //! | --- | --- |
 //! | `submissions`, `html` | the students in the arguments, and the text of what they handed in |
 //! | `scripts`, `codes`, `programs` | a grader for each kind of exercise |
-//! | `report` | the marks as a table, CSV and Gradescope's JSON |
+//! | `report` | the marks as a table, CSV, JSON and Gradescope's results |
 //! | `junit` | the marks as JUnit XML |
 
 mod codes;
@@ -17,7 +17,7 @@ mod report;
 mod scripts;
 mod submissions;
 
-use super::{EXIT_NO, output, verify};
+use super::{EXIT_NO, input, output, verify};
 use anyhow::{Result, ensure};
 use clap::{Args, ValueEnum};
 use report::{GradedSubmission, GradedWork, Report, TestResult};
@@ -35,7 +35,7 @@ const ATTEMPTS_MAX: usize = 20;
 
 #[derive(Args)]
 pub struct Options {
-    /// The exercise: a built-in one's key, such as write-shortest, a teacher's file or link, or a challenge such as 3c
+    /// The exercise: a key from `switchyard list exercise`, such as write-shortest or 3c, or a teacher's file or link
     exercise: String,
     /// Scripts, links of runs or completion codes: each a file, `-` for standard input, or the link or code itself.
     /// For a challenge, programs. Also the folder, zip or table (CSV or xlsx) that a course system exports
@@ -63,6 +63,8 @@ enum Format {
     Text,
     /// CSV with a row for each submission and a column for each test
     Csv,
+    /// One JSON document with the marks of each submission
+    Json,
     /// JUnit XML with a test suite for each submission
     Junit,
     /// The results.json of a Gradescope autograder, for one submission
@@ -96,15 +98,18 @@ struct Attempt<'a> {
 }
 
 pub fn grade(options: &Options) -> Result<ExitCode> {
-    let is_one = options.format != Format::Gradescope || options.submissions.len() == 1;
-    ensure!(is_one, "Gradescope's results are those of 1 submission, and {} were given", options.submissions.len());
-    let report = report(options)?;
+    let sources = input::expand_patterns(&options.submissions);
+    let is_one = options.format != Format::Gradescope || sources.len() == 1;
+    ensure!(is_one, "Gradescope's results are those of 1 submission, and {} were given", sources.len());
+    let report = report(options, &sources)?;
     let text = match options.format {
         Format::Text => report.table(),
         Format::Csv => options.mark.prepend_to(report.csv()?),
+        Format::Json => report.json()?,
         Format::Junit => junit::xml(&report),
         Format::Gradescope => report.gradescope()?,
     };
+    output::note_extension(options.output.as_deref(), &options.format);
     output::write(options.output.as_deref(), &output::escape_controls(&text))?;
     if report.unread_count() > 0 {
         output::note(format_args!(
@@ -120,11 +125,11 @@ pub fn grade(options: &Options) -> Result<ExitCode> {
     })
 }
 
-fn report(options: &Options) -> Result<Report> {
+fn report(options: &Options, sources: &[String]) -> Result<Report> {
     let page = options.site.as_ref().map(|site| format!("{}/play/", site.trim_end_matches('/'))).unwrap_or_default();
     let seed = options.seed.unwrap_or_else(unseen_seed);
     let report = |exercise: &str, seed, grader: &dyn Grader| {
-        let (submissions, roll) = submissions::read(&options.submissions, grader, options.format == Format::Gradescope);
+        let (submissions, roll) = submissions::read(sources, grader, options.format == Format::Gradescope);
         Report {
             exercise: exercise.to_owned(),
             seed,

@@ -14,8 +14,8 @@ pub struct Options {
     file: String,
     #[command(flatten)]
     columns: input::Columns,
-    /// The policies to work out: fcfs, sjf, srtf, hrrn, rr, priority, priority-preemptive, edf, mlfq
-    #[arg(long, value_name = "LIST", value_delimiter = ',', default_value = "fcfs,sjf,rr")]
+    /// The policies to work out: fcfs, sjf, srtf, hrrn, round_robin (or rr), priority, priority-preemptive, edf, mlfq
+    #[arg(long, value_name = "LIST", value_delimiter = ',', default_value = "fcfs,sjf,round_robin")]
     policy: Vec<String>,
     /// The quantum of round robin
     #[arg(long, default_value_t = 2.0)]
@@ -51,7 +51,7 @@ pub struct Options {
     #[arg(long)]
     title: Option<String>,
     /// The language of the pages
-    #[arg(long, default_value = "en")]
+    #[arg(long, visible_alias = "language", default_value = "en")]
     lang: LanguageFlag,
     /// Write only these pages [default: all sheets, then all answers]
     #[arg(long, value_name = "PAGES")]
@@ -101,7 +101,9 @@ pub fn homework(options: &Options) -> Result<ExitCode> {
     let mut asked = HomeworkOptions::default();
     asked.table = options.columns.jobs(&options.file)?;
     asked.students = options.students.as_deref().map(input::decoded_text).transpose()?.unwrap_or_default();
-    asked.policies.clone_from(&options.policy);
+    // Sheets and their JSON have the textbooks' abbreviation.
+    asked.policies =
+        options.policy.iter().map(|key| if key == "round_robin" { "rr" } else { key }.to_owned()).collect();
     asked.title = options.title.clone().unwrap_or_default();
     (asked.quantum, asked.preempted_first) = (options.quantum, options.preempted_first);
     (asked.larger_first, asked.lang) = (options.larger_first, options.lang.into());
@@ -121,6 +123,7 @@ pub fn homework(options: &Options) -> Result<ExitCode> {
         (Format::Html, Some(Pages::Answers)) => homework.html(&homework.answers()),
         (Format::Html, None) => homework.html(&[homework.sheets(), homework.answers()].concat()),
     };
+    output::note_extension(options.output.as_deref(), &options.format);
     output::write(options.output.as_deref(), &output::escape_controls(&text))?;
     Ok(ExitCode::SUCCESS)
 }

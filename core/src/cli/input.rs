@@ -4,19 +4,22 @@ mod bounds;
 mod columns;
 mod download;
 mod multi_file;
+mod patterns;
+mod stdin;
 
 pub use columns::Columns;
 pub use download::read_download;
 pub use multi_file::files;
+pub use patterns::{expand_patterns, matching_files};
+pub use stdin::{confirm, is_stdin_within, stdin};
 
 use super::memory;
 use super::scripts::ScriptFile;
 use anyhow::{Context as _, Result, bail};
 use clap::Args;
 use std::fs::{self, File};
-use std::io::{self, BufReader, Read as _};
+use std::io::BufReader;
 use std::path::Path;
-use std::sync::OnceLock;
 use switchyard::builtin;
 use switchyard::clock::Time;
 use switchyard::import::{self, Contents, Format, Incoming};
@@ -29,25 +32,10 @@ pub fn display_name(file: &str) -> String {
     if file == "-" { "standard input".to_owned() } else { file.to_owned() }
 }
 
-/// The start of standard input where that was looked at, and whether it is all of it.
-static STDIN_PEEK: OnceLock<(Vec<u8>, bool)> = OnceLock::new();
-
-/// True when standard input has at most `most` bytes. It can then be read any number of times, and else once.
-pub fn is_stdin_within(most: u64) -> bool {
-    let read = || {
-        let mut start = Vec::new();
-        let length = io::stdin().take(most + 1).read_to_end(&mut start);
-        (start, length.is_ok_and(|length| length as u64 <= most))
-    };
-    STDIN_PEEK.get_or_init(read).1
-}
-
 /// A file or standard input, as it comes.
 pub fn open(file: &str) -> Result<Incoming<'static>> {
     if file == "-" {
-        let (start, is_all) = STDIN_PEEK.get().map_or((&[][..], false), |(start, is_all)| (start, *is_all));
-        let rest = io::stdin().lock().take(if is_all { 0 } else { u64::MAX });
-        return Incoming::new(start.chain(rest)).context("standard input");
+        return Incoming::new(stdin()).context("standard input");
     }
     if Path::new(file).is_dir() {
         bail!("{file} is a directory: expected a file");

@@ -13,7 +13,7 @@ pub use hunt::Hunt;
 use super::input::{self, Overrides};
 use super::{memory, output};
 use anyhow::{Context as _, Error, Result, bail, ensure};
-use clap::Args;
+use clap::{Arg, Args};
 use serde::Serialize;
 use std::borrow::Cow;
 use std::num::NonZero;
@@ -35,6 +35,20 @@ impl Source {
         let subject = open(&self.subject, &self.overrides.pairs())?;
         subject.notes().iter().for_each(output::note);
         Ok(subject)
+    }
+}
+
+/// An argument of [`Source`] in the help of a command that takes no scenario of the scheduler.
+fn without_scenarios(arg: Arg, subject: &'static str) -> Arg {
+    match arg.get_id().as_str() {
+        "subject" => arg.help(subject),
+        "sets" => arg.help("Override a field of the experiment. Repeatable"),
+        "seed" => arg.help("The random seed [default: the experiment's]"),
+        "until" => {
+            arg.help("The simulated time at which a store or a threat ends, such as 90ms [default: the experiment's]")
+        }
+        "scripts" => arg.hide(true),
+        _ => arg,
     }
 }
 
@@ -60,14 +74,23 @@ pub fn open(source: &str, sets: &[(&str, &str)]) -> Result<LabInput> {
         let text = import::decode_text(&bytes)
             .or_else(|error| raw().ok_or(error))
             .with_context(|| input::display_name(source))?;
-        return LabInput::open_with(&text, sets).map_err(Error::msg).with_context(|| input::display_name(source));
+        return open_text(&text, sets).with_context(|| input::display_name(source));
     }
     let names: Vec<_> = builtins().map(|it| it.name).chain(builtin::SCENARIOS.iter().map(|(key, _)| *key)).collect();
     if !names.contains(&source) && !link::is_link(source) && !LabInput::is_experiment(source) {
         let hint = hint::hint(source, &names);
         bail!("there is no file {source:?}, and no built-in of that name{hint}: see switchyard list experiment");
     }
-    LabInput::open_with(source, sets).map_err(Error::msg)
+    open_text(source, sets)
+}
+
+fn open_text(text: &str, sets: &[(&str, &str)]) -> Result<LabInput> {
+    let sets_policy = sets.iter().any(|(path, _)| path.starts_with("policies."));
+    ensure!(
+        !sets_policy || !LabInput::is_experiment(text),
+        "an experiment has no policies to replace: --script and --set queue=... are for scenarios of the scheduler"
+    );
+    LabInput::open_with(text, sets).map_err(Error::msg)
 }
 
 /// True for what `run` leaves to the laboratory.

@@ -1,19 +1,20 @@
-//! `switchyard list`: policies, built-in scenarios, formats and metrics, read from their tables.
+//! `switchyard list`: policies, built-in scenarios, exercises, formats and metrics, read from their tables.
 
 use super::output;
 use anyhow::Result;
-use clap::ValueEnum;
+use clap::{Args, ValueEnum};
 use serde_json::{Value, json};
-use std::io::{self, Write};
 use std::process::ExitCode;
 use switchyard::admit::Admit;
 use switchyard::balance::Balance;
 use switchyard::builtin;
 use switchyard::consensus::Consensus;
 use switchyard::detect::Detection;
+use switchyard::exercise::{CODE_EXERCISES, EXERCISES, ExerciseFile, puzzle};
 use switchyard::expect::{METRICS, Metric};
 use switchyard::guard::Guard;
 use switchyard::heal::Heal;
+use switchyard::hint::hint;
 use switchyard::import::FORMATS;
 use switchyard::lab;
 use switchyard::place::Place;
@@ -22,11 +23,29 @@ use switchyard::predicate::plain_name;
 use switchyard::predict::Predict;
 use switchyard::queue::Queue;
 use switchyard::retry::Retry;
+use switchyard::script::{self, Role};
 use switchyard::standby::Standby;
 
-#[derive(Clone, Copy, ValueEnum)]
-pub enum Listing {
+/// The longest list of scenarios whose text has their summaries.
+const SUMMARIES_MAX: usize = 10;
+
+#[derive(Args)]
+#[command(arg_required_else_help = true)]
+pub struct Options {
+    /// What to list
+    what: Listing,
+    /// List only the entries whose name, group or description has all these words
+    #[arg(value_name = "WORD")]
+    words: Vec<String>,
+    /// Print JSON
+    #[arg(long)]
+    json: bool,
+}
+
+#[derive(Clone, Copy, PartialEq, ValueEnum)]
+enum Listing {
     /// Queue disciplines
+    #[value(alias = "queues")]
     Queue,
     /// Load balancers
     Balance,
@@ -48,29 +67,86 @@ pub enum Listing {
     Heal,
     /// Standby policies for spares
     Standby,
-    /// Built-in scenarios
+    /// Built-in scenarios, by subject
+    #[value(alias = "scenarios")]
     Scenario,
     /// Built-in experiments of the laboratory
+    #[value(alias = "experiments")]
     Experiment,
+    /// Built-in exercises, as `grade` takes them
+    #[value(alias = "exercises")]
+    Exercise,
     /// Formats that can be imported
+    #[value(alias = "formats")]
     Format,
     /// Metrics for `expect` and conditions. NAME and REASON are placeholders; STAT is mean, p50, p90, p95, p99 or max
     #[value(alias = "metrics")]
     Metric,
     /// The metrics that have no placeholder
+    #[value(alias = "figures")]
     Figure,
 }
 
 /// One line of a list, with lines below it.
 struct Item {
+    /// The heading that it stands under, if the list has any.
+    group: &'static str,
     key: String,
     description: String,
     detail_lines: Vec<String>,
+    /// Null for a line that only the text has.
     json: Value,
 }
 
-pub fn list(what: Listing, as_json: bool) -> Result<ExitCode> {
-    let items = match what {
+pub fn list(options: &Options) -> Result<ExitCode> {
+    let mut items = items(options.what);
+    items.retain(|item| options.words.iter().all(|word| item.mentions(word)));
+    if items.is_empty() {
+        output::note("no entry has all these words");
+    }
+    if options.json {
+        let items: Vec<_> = items.into_iter().map(|item| item.json).filter(|json| !json.is_null()).collect();
+        output::write(None, &(serde_json::to_string_pretty(&items)? + "\n"))?;
+        return Ok(ExitCode::SUCCESS);
+    }
+    let is_brief = options.what == Listing::Scenario && items.len() > SUMMARIES_MAX;
+    items.iter_mut().filter(|_| is_brief).for_each(|item| item.detail_lines.clear());
+    output::write(None, &text(items))?;
+    if is_brief {
+        output::note(format_args!("add words to narrow the list; up to {SUMMARIES_MAX} scenarios come with summaries"));
+    }
+    Ok(ExitCode::SUCCESS)
+}
+
+/// Groups stand in the order of their first items.
+fn text(mut items: Vec<Item>) -> String {
+    let groups: Vec<_> = items.iter().map(|item| item.group).collect();
+    items.sort_by_key(|item| groups.iter().position(|group| *group == item.group));
+    let group = |items: &[Item]| {
+        let width = items.iter().map(|item| item.key.len()).max().unwrap_or_default();
+        let (mut text, indent) = match items[0].group {
+            "" => (String::new(), ""),
+            group => (format!("{group}:\n"), "  "),
+        };
+        for Item { key, description, detail_lines, .. } in items {
+            text = text + format!("{indent}{key:<width$}  {description}").trim_end() + "\n";
+            text.extend(detail_lines.iter().map(|line| format!("{indent}{:width$}    {line}\n", "")));
+        }
+        text
+    };
+    items.chunk_by(|a, b| a.group == b.group).map(group).collect::<Vec<_>>().join("\n")
+}
+
+impl Item {
+    fn mentions(&self, word: &str) -> bool {
+        let texts =
+            [self.group, &self.key, &self.description].into_iter().chain(self.detail_lines.iter().map(|it| &**it));
+        texts.map(str::to_lowercase).any(|text| text.contains(&word.to_lowercase()))
+    }
+}
+
+fn items(what: Listing) -> Vec<Item> {
+    match what {
         Listing::Queue => policies::<Queue>(),
         Listing::Balance => policies::<Balance>(),
         Listing::Place => policies::<Place>(),
@@ -84,30 +160,16 @@ pub fn list(what: Listing, as_json: bool) -> Result<ExitCode> {
         Listing::Standby => policies::<Standby>(),
         Listing::Scenario => scenarios(),
         Listing::Experiment => lab::builtins().map(|it| plain(it.name, &it.title().en)).collect(),
+        Listing::Exercise => exercises(),
         Listing::Format => formats(),
         Listing::Metric => METRICS.iter().map(metric).collect(),
         Listing::Figure => METRICS.iter().filter(|it| !it.key.contains(char::is_uppercase)).map(metric).collect(),
-    };
-    let mut out = output::open(None)?;
-    if as_json {
-        let items: Vec<_> = items.into_iter().map(|item| item.json).collect();
-        serde_json::to_writer_pretty(&mut out, &items).map_err(io::Error::from)?;
-        writeln!(out)?;
-    } else {
-        let width = items.iter().map(|item| item.key.len()).max().unwrap_or_default();
-        for Item { key, description, detail_lines, .. } in items {
-            writeln!(out, "{}", format!("{key:<width$}  {description}").trim_end())?;
-            for line in detail_lines {
-                writeln!(out, "{:width$}    {line}", "")?;
-            }
-        }
     }
-    out.flush()?;
-    Ok(ExitCode::SUCCESS)
 }
 
 fn plain(key: &str, about: &str) -> Item {
     Item {
+        group: "",
         key: key.to_owned(),
         description: about.to_owned(),
         detail_lines: Vec::new(),
@@ -117,6 +179,7 @@ fn plain(key: &str, about: &str) -> Item {
 
 fn policies<F: Family>() -> Vec<Item> {
     let item = |entry: &switchyard::policy::Entry<F::Object>| Item {
+        group: "",
         key: entry.key.to_owned(),
         description: format!("{}. {}", entry.name, entry.summary),
         detail_lines: entry.params.iter().map(describe).collect(),
@@ -128,7 +191,11 @@ fn policies<F: Family>() -> Vec<Item> {
             "params": entry.params.iter().map(param).collect::<Vec<_>>(),
         }),
     };
-    F::TABLE.iter().map(item).collect()
+    let scripted = Role::of_key(F::NAME).map(|role| {
+        let about = format!("Your own policy in Rhai: --script {}=FILE.rhai. See manual/en/scripts.html.", role.key());
+        Item { json: Value::Null, ..plain(script::KEY, &about) }
+    });
+    F::TABLE.iter().map(item).chain(scripted).collect()
 }
 
 fn describe(param: &Param) -> String {
@@ -144,12 +211,38 @@ fn scenarios() -> Vec<Item> {
         let scenario = builtin::scenario(key).unwrap_or_default();
         let subject = switchyard::subject::PictureKind::of(&scenario).key();
         Item {
+            group: subject,
             detail_lines: vec![scenario.summary.clone()],
             json: json!({"key": key, "title": scenario.title, "summary": scenario.summary, "subject": subject}),
             ..plain(key, &scenario.title)
         }
     };
     builtin::SCENARIOS.iter().map(item).collect()
+}
+
+/// By what a student hands in.
+fn exercises() -> Vec<Item> {
+    let item = |group, key: &str, title: &str| Item {
+        group,
+        json: json!({"key": key, "title": title, "submission": group}),
+        ..plain(key, title)
+    };
+    let titled = |group, (key, text): &(&str, &str)| {
+        item(group, key, ExerciseFile::parse(text).map(|file| file.title).unwrap_or_default().say("en"))
+    };
+    let challenge = |it: &lab::workbench::Challenge| {
+        item("program", it.name, &format!("Gossip Glomers: {}", it.tests()[0].workload.name()))
+    };
+    (EXERCISES.iter().map(|it| titled("completion code", it)))
+        .chain(puzzle::keys().map(|key| item("completion code", key, "A puzzle of the laboratory")))
+        .chain(CODE_EXERCISES.iter().map(|it| titled("script", it)))
+        .chain(lab::workbench::CHALLENGES.iter().filter(|_| cfg!(unix)).map(challenge))
+        .collect()
+}
+
+/// The suggestion for an unknown exercise.
+pub fn exercise_hint(word: &str) -> String {
+    hint(word, &exercises().iter().map(|item| item.key.as_str()).collect::<Vec<_>>())
 }
 
 /// The text shows the plain name; JSON has the released `key`, and the plain `name` beside it.

@@ -6,6 +6,7 @@
 pub mod signal;
 
 use anyhow::{Context as _, Result};
+use clap::ValueEnum;
 use serde::Serialize;
 use std::fmt::Display;
 use std::fs::{self, File};
@@ -43,6 +44,18 @@ pub fn eprint_line(line: impl Display) {
 /// Writes a note about an input to standard error.
 pub fn note(sentence: impl Display) {
     eprint_line(format_args!("note: {sentence}"));
+}
+
+/// Notes an output file whose extension names another format than the default one that it gets. A command's default is its first.
+pub fn note_extension<F: ValueEnum>(file: Option<&Path>, format: &F) {
+    let name = |format: &F| format.to_possible_value().map(|value| value.get_name().to_owned()).unwrap_or_default();
+    let names: Vec<_> = F::value_variants().iter().map(name).collect();
+    let extension = file.and_then(Path::extension).unwrap_or_default();
+    if let Some(meant) =
+        names[1..].iter().find(|other| extension.eq_ignore_ascii_case(other) && name(format) == names[0])
+    {
+        note(format_args!("the .{meant} file is written as {}: add --format {meant}", names[0]));
+    }
 }
 
 /// The flag of commands whose CSV holds the names of people.
@@ -177,9 +190,7 @@ pub fn remove_unfinished() {
 
 /// Prints a text that comes from a file.
 pub fn print(text: &str) -> Result<()> {
-    let mut out = open(None)?;
-    out.write_all(escape_controls(text).as_bytes())?;
-    Ok(out.flush()?)
+    write(None, &escape_controls(text))
 }
 
 /// A text with the control characters that a terminal would obey as escapes.

@@ -5,7 +5,7 @@ use super::made_by::MadeBy;
 use super::{backlog, memory, notes, output, progress, scripts};
 use anyhow::{Context as _, Result};
 use clap::error::ErrorKind;
-use clap::{Args, CommandFactory as _, ValueEnum};
+use clap::{Args, ValueEnum};
 use std::io::{self, Write};
 use std::path::PathBuf;
 use std::process::ExitCode;
@@ -24,10 +24,10 @@ pub struct Options {
     /// Add one lane, such as queue=sjf,balance=geo, or as-is for the unchanged scenario. Repeatable
     #[arg(long = "lane", value_name = "PATH=VALUE,...", value_parser = race::setting)]
     lanes: Vec<Setting>,
-    /// Repeat the race at rising offered load: rho=0.1..0.95, rho=0.1..0.95/10 for 10 loads, rho=0.5,0.8. Needs random arrivals
-    #[arg(long, value_name = "rho=LOADS", value_parser = parse_loads)]
+    /// Repeat the race at rising offered load: 0.1..0.95, 0.1..0.95/10 for 10 loads, or 0.5,0.8. Needs random arrivals
+    #[arg(long = "load", visible_alias = "sweep", value_name = "LOADS", value_parser = parse_loads)]
     sweep: Option<Loads>,
-    /// The number of seeds, 1 to 1000, starting at the scenario's. Metrics are means over them [default: 1; 5 with --sweep]
+    /// The number of seeds, 1 to 1000, starting at the scenario's. Metrics are means over them [default: 1; 5 with --load]
     #[arg(long, value_parser = clap::value_parser!(u32).range(1..=1_000))]
     seeds: Option<u32>,
     #[command(flatten)]
@@ -58,6 +58,7 @@ enum Format {
 fn parse_loads(text: &str) -> Result<Loads, String> {
     match text.split_once('=') {
         Some((name, values)) if name.trim() == "rho" => race::loads(values).map(Loads),
+        None => race::loads(text).map(Loads),
         _ => Err("expected rho and its loads, such as rho=0.1..0.95".to_owned()),
     }
 }
@@ -66,6 +67,7 @@ fn parse_loads(text: &str) -> Result<Loads, String> {
 const PARTS: u64 = 1_000;
 
 pub fn race(options: &Options) -> Result<ExitCode> {
+    output::note_extension(options.output.as_deref(), &options.format);
     let runs = if options.sweep.is_some() { usize::MAX } else { options.seeds.unwrap_or(1) as usize };
     memory::allow_threads(super::cores().min(runs));
     let mut found = options.columns.scenario(&options.scenario, &options.overrides.pairs())?;
@@ -88,7 +90,7 @@ pub fn race(options: &Options) -> Result<ExitCode> {
     }
     if settings.is_empty() {
         let message = "no lanes: expected --policy, --lane, or a link that was shared as a race";
-        super::Cli::command().error(ErrorKind::MissingRequiredArgument, message).exit();
+        super::exit_with_usage("race", ErrorKind::MissingRequiredArgument, message);
     }
     let made_by = MadeBy::new(&options.scenario, &options.overrides, Some(scenario)).with_columns(&options.columns);
     let lanes = race::lane_configs(config, &settings).with_context(name)?;

@@ -1,27 +1,32 @@
 //! The manual's reference of commands, generated from clap. `BLESS=1 cargo test -p switchyard --features cli --bin switchyard`
 //! writes it to `static/manual/commands.md`, where the site reads it.
 
-use super::Cli;
-use clap::{Arg, Command, CommandFactory as _};
+use super::help::DOCUMENTATION;
+use clap::{Arg, Command, Id};
 use std::path::Path;
 
-/// A command's section, then those of its subcommands.
-fn section(command: &mut Command, name: &str, level: &str) -> String {
+/// A command's section, then those of its subcommands. `inherited` are the arguments that a section above has.
+fn section(command: &mut Command, name: &str, level: &str, inherited: &[Id]) -> String {
     let about = command.get_long_about().or(command.get_about()).map(ToString::to_string).unwrap_or_default();
     let usage = command.render_usage().to_string().replace("Usage: ", "").replace("\n       ", "\n");
     let mut text = format!("{level} {name}\n\n{}\n\n```text\n{usage}\n```\n\n", sentence(&about));
     let is_top = name == "switchyard";
-    let is_own = |arg: &&Arg| !arg.is_hide_set() && (is_top || !arg.is_global_set() && arg.get_id() != "help");
+    text.extend(command.get_before_help().map(|examples| format!("```text\n{examples}\n```\n\n")));
+    let is_own = |arg: &&Arg| !arg.is_hide_set() && !inherited.contains(arg.get_id());
     let rows: String = command.get_arguments().filter(is_own).map(row).collect();
     if !rows.is_empty() {
         text += &format!("| Argument | Meaning |\n| --- | --- |\n{rows}\n");
     }
-    if let Some(more) = command.get_after_long_help().or(command.get_after_help()).filter(|_| !is_top) {
-        text += &format!("```text\n{more}\n```\n\n");
-    }
+    // The address of a chapter depends on the build.
+    let after = command.get_after_help().map(ToString::to_string).unwrap_or_default();
+    text.extend(
+        after.rsplit_once(&format!("\n\n{DOCUMENTATION}")).map(|(more, _)| format!("```text\n{more}\n```\n\n")),
+    );
+    let is_shared = |arg: &&Arg| arg.is_global_set() || arg.get_id() == "help";
+    let shared: Vec<_> = command.get_arguments().filter(is_shared).map(|arg| arg.get_id().clone()).collect();
     for inner in command.get_subcommands_mut().filter(|inner| inner.get_name() != "help" && !inner.is_hide_set()) {
         let name = format!("{name} {}", inner.get_name());
-        text += &section(inner, &name, if is_top { "##" } else { "###" });
+        text += &section(inner, &name, if is_top { "##" } else { "###" }, &shared);
     }
     text
 }
@@ -29,6 +34,7 @@ fn section(command: &mut Command, name: &str, level: &str) -> String {
 fn row(arg: &Arg) -> String {
     let help = arg.get_long_help().or(arg.get_help()).unwrap_or_else(|| panic!("{arg} has no description"));
     let mut meaning = sentence(&help.to_string());
+    meaning.extend(arg.get_visible_aliases().iter().flatten().map(|alias| format!(" Also `--{alias}`.")));
     if arg.get_action().takes_values() {
         let defaults: Vec<_> = arg.get_default_values().iter().map(|value| value.to_string_lossy()).collect();
         if !defaults.is_empty() {
@@ -56,9 +62,9 @@ fn sentence(help: &str) -> String {
 
 #[test]
 fn the_manual_has_every_command_and_flag() {
-    let mut command = Cli::command();
+    let mut command = super::command();
     command.build();
-    let generated = format!("{}\n", section(&mut command, "switchyard", "##").trim_end());
+    let generated = format!("{}\n", section(&mut command, "switchyard", "##", &[]).trim_end());
     let file = Path::new(env!("CARGO_MANIFEST_DIR")).with_file_name("static").join("manual/commands.md");
     if std::env::var_os("BLESS").is_some() {
         std::fs::write(&file, &generated).expect("the manual's folder can be written");

@@ -109,12 +109,14 @@ fn experiment(options: &Options, source: &str) -> Result<ExitCode> {
 }
 
 pub fn run(options: &Options) -> Result<ExitCode> {
-    let source = &options.sources.join(" ");
-    if options.format == Format::EtcdTrace || (options.sources.len() == 1 && lab::is_experiment(source)) {
+    output::note_extension(options.output.as_deref(), &options.format);
+    let sources = input::expand_patterns(&options.sources);
+    let source = &sources.join(" ");
+    if options.format == Format::EtcdTrace || (sources.len() == 1 && lab::is_experiment(source)) {
         ensure!(options.columns.is_empty(), "--column applies to a table, not to an experiment");
         return experiment(options, source);
     }
-    let mut found = options.columns.scenario_of_all(&options.sources, &options.overrides.pairs())?;
+    let mut found = options.columns.scenario_of_all(&sources, &options.overrides.pairs())?;
     found.notes.extend(scripts::unused_notes(&options.overrides.scripts, std::iter::once(&found.config.scenario)));
     let notes = notes::report_run_notes(&found.notes, found.config.notes());
     let world = World::from_config(&found.config).with_context(|| input::display_name(source))?;

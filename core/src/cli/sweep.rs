@@ -49,8 +49,8 @@ pub struct Options {
     #[arg(long)]
     threads: Option<NonZeroUsize>,
     /// Exit with 0 even if the scenario's expectations (`expect`) are unmet
-    #[arg(long, visible_alias = "no-expect")]
-    no_claims: bool,
+    #[arg(long, visible_alias = "no-claims")]
+    no_expect: bool,
     /// Run only part K of N of the seeds, such as 3/40, and print no result. 0/40 is the same as 40/40
     #[arg(long, value_name = "K/N", value_parser = parse_part, conflicts_with_all = ["on", "output", "chart", "format"])]
     part: Option<Part>,
@@ -131,6 +131,7 @@ pub fn sweep(options: &Options) -> Result<ExitCode> {
         output::write(options.output.as_deref(), &kubernetes::manifest(&sweep, options.parts, image, volume)?)?;
         return Ok(ExitCode::SUCCESS);
     }
+    output::note_extension(options.output.as_deref(), &options.format);
     let file = options.database();
     for other in options.output.iter().chain(&options.chart) {
         ensure!(!output::is_same_file(other, &file), "{} is the database: expected another file", other.display());
@@ -148,7 +149,7 @@ pub fn sweep(options: &Options) -> Result<ExitCode> {
         // Claims are judged with the whole: to a cluster, a part that fails is one to be done again.
         return Ok(ExitCode::SUCCESS);
     }
-    let expectations = if options.no_claims { Expectations::Optional } else { Expectations::Required };
+    let expectations = if options.no_expect { Expectations::Optional } else { Expectations::Required };
     let conclusion = conclusion::judged(&sweep.design, &trials, expectations).context("trials are missing")?;
     conclusion.save(&mut db, trials.sweep_number).with_context(named)?;
     let plan = options.plan.to_string_lossy();
@@ -168,7 +169,7 @@ pub fn sweep(options: &Options) -> Result<ExitCode> {
     if let Some(file) = &options.chart {
         output::write(Some(file), &chart::svg(&conclusion))?;
     }
-    match conclusion.first_unmet.filter(|_| !options.no_claims) {
+    match conclusion.first_unmet.filter(|_| !options.no_expect) {
         Some(first) => {
             let (count, first) = (conclusion.unmet, output::escape_controls(&first));
             output::eprint_line(format_args!(

@@ -24,6 +24,7 @@ use bench::{ProcessRun, ProgramRunner};
 use cluster::Clock;
 use program::Program;
 use progress::Progress;
+use serde_json::{Value, json};
 use std::path::Path;
 use std::process::ExitCode;
 use store::RunFolder;
@@ -60,8 +61,7 @@ fn plan(options: &Options) -> Result<(Vec<Test>, Option<Script>)> {
 
 fn run(options: &Options, tests: &[Test], script: Option<&Script>) -> Result<u8> {
     let program = Program::new(&options.bin, &options.arguments)?;
-    let create = || RunFolder::create(&options.store, tests[0].workload.name());
-    let folder = create()?;
+    let folder = RunFolder::create(&options.store, tests[0].workload.name())?;
     let runner = ProgramRunner {
         program,
         clock: options.clock,
@@ -69,8 +69,22 @@ fn run(options: &Options, tests: &[Test], script: Option<&Script>) -> Result<u8>
         progress: Some(Progress::start()),
     };
     let rules = if options.strict { Rules::Strict } else { Rules::Maelstrom };
-    let (mut session, mut first) = (Session { options, runner, rules, console: String::new() }, Some(folder));
+    let mut session = Session { options, runner, rules, console: String::new(), reports: Vec::new() };
     options.misplaced_flag().into_iter().for_each(|note| session.eprint(&format!("note: {note}")));
+    if options.clock == Clock::Real {
+        output::note(format_args!("running in real time: operations are issued for {}", tests[0].time_limit));
+    }
+    let code = run_all(&mut session, tests, script, folder)?;
+    if options.json {
+        output::write(None, &(output::json(&json!({"valid": code == VALID, "runs": session.reports}))? + "\n"))?;
+    }
+    Ok(code)
+}
+
+/// Stops at the first run that is not valid. `folder` is for the first run.
+fn run_all(session: &mut Session, tests: &[Test], script: Option<&Script>, folder: RunFolder) -> Result<u8> {
+    let (options, mut first) = (session.options, Some(folder));
+    let create = || RunFolder::create(&options.store, tests[0].workload.name());
     for (test, offset) in (0..options.test_count.get()).flat_map(|offset| tests.iter().map(move |it| (it, offset))) {
         let folder = first.take().map_or_else(create, Ok)?;
         let seed = options.seed.wrapping_add(offset);
@@ -120,6 +134,8 @@ struct Session<'o> {
     rules: Rules,
     /// What was printed about the present run.
     console: String,
+    /// For `--json`: each run that was kept.
+    reports: Vec<Value>,
 }
 
 impl Session<'_> {
@@ -178,7 +194,16 @@ impl Session<'_> {
         }
         notes.iter().for_each(|note| self.eprint(&format!("note: {note}")));
         let (clock, path) = (self.clock_summary(played, began), folder.path());
+        let mut report = json!({
+            "workload": run.test.workload.name(),
+            "seed": run.script.seed,
+            "clock": if self.runner.clock == Clock::Real { "real" } else { "virtual" },
+            "folder": path.to_string_lossy(),
+            "notes": notes,
+            "crash": crash,
+        });
         if let Some(crash) = crash {
+            self.reports.push(report);
             self.eprint(&format!("error: {crash}\n{clock}\nLogs and history: {}", path.display()));
             return folder.save(run, None, &self.console).map(|()| CRASH);
         }
@@ -187,6 +212,11 @@ impl Session<'_> {
         let judged = format!("Judged in {:.2} s. Results: {}", judging.elapsed().as_secs_f64(), path.display());
         let [lenient, strict] = [Rules::Maelstrom, Rules::Strict].map(|rules| verdict.sentence(rules));
         let holds = |rules| verdict.reason(rules).map_or(Holds::Yes, |reason| reason.holds);
+        for (name, rules) in [("maelstrom", Rules::Maelstrom), ("strict", Rules::Strict)] {
+            report[name] = json!({"holds": holds(rules), "sentence": verdict.sentence(rules)});
+        }
+        (report["hints"], report["facts"]) = (json!(verdict.hints), json!(verdict.facts));
+        self.reports.push(report);
         let differ = holds(Rules::Maelstrom) != holds(Rules::Strict);
         let lines = match (differ, self.rules) {
             (true, Rules::Strict) => vec![strict, format!("By Maelstrom's rules, {}", uncapitalised(&lenient))],
@@ -217,6 +247,10 @@ impl Session<'_> {
     }
 
     fn print(&mut self, lines: &str) -> Result<()> {
+        if self.options.json {
+            self.eprint(lines);
+            return Ok(());
+        }
         let text = output::escape_controls(lines) + "\n";
         self.console += &text;
         output::print(&text)

@@ -1,14 +1,15 @@
 //! `switchyard verify-code`: replays a completion code or a run's link, and grades it.
 
-use super::output;
+use super::{list, output};
 use anyhow::{Context as _, Error, Result, anyhow, bail};
 use clap::Args;
+use serde::Serialize;
 use std::fs;
-use std::io::Write;
 use std::path::Path;
 use std::process::ExitCode;
 use switchyard::exercise::{self, Assignment, Exercise, Grade, Refused, Replayed, Solved};
 use switchyard::link;
+use switchyard::scenario::Step;
 
 #[derive(Args)]
 pub struct Options {
@@ -17,38 +18,57 @@ pub struct Options {
     /// A teacher's own exercise that the code is for: its file, or its link
     #[arg(long, value_name = "FILE|LINK")]
     exercise: Option<String>,
+    /// Print JSON
+    #[arg(long)]
+    json: bool,
+}
+
+/// What a code or a link has achieved.
+#[derive(Default, Serialize)]
+struct Report {
+    exercise: String,
+    solved: bool,
+    /// The id in the code.
+    student: Option<String>,
+    goals: Vec<GoalResult>,
+    inputs: Vec<Step>,
+    note: Option<&'static str>,
+    /// What a link has earned.
+    code: Option<String>,
+}
+
+#[derive(Serialize)]
+struct GoalResult {
+    /// `reach`, `never` or `end`.
+    kind: &'static str,
+    condition: String,
+    met: bool,
+    result: String,
 }
 
 pub fn verify(options: &Options) -> Result<ExitCode> {
     let text = options.code.trim();
-    let mut out = output::open(None)?;
     let own = options.exercise.as_deref().map(read_assignment).transpose()?;
     if own.as_ref().is_some_and(|own| own.coding().is_some()) {
         bail!("a code exercise gives no completion code: use switchyard grade");
     }
-    if link::is_link(text) || text.starts_with('#') {
-        return grade_link(text, own, &mut out);
+    let report = if link::is_link(text) || text.starts_with('#') { grade_link(text, own) } else { replay(text, own) }?;
+    output::print(&if options.json { output::json(&report)? + "\n" } else { report.text()? })?;
+    Ok(if report.solved { ExitCode::SUCCESS } else { ExitCode::FAILURE })
+}
+
+/// A code that does not solve its exercise is an error.
+fn replay(code: &str, own: Option<Assignment>) -> Result<Report> {
+    if own.is_none() && exercise::name_in(code).and_then(exercise::puzzle::solutions).is_some() {
+        return Ok(Report { exercise: exercise::puzzle::verify(code)?.to_owned(), solved: true, ..Report::default() });
     }
-    if own.is_none() && exercise::name_in(text).and_then(exercise::puzzle::solutions).is_some() {
-        writeln!(out, "{}: solved", exercise::puzzle::verify(text)?)?;
-        out.flush()?;
-        return Ok(ExitCode::SUCCESS);
-    }
-    let Solved { exercise, inputs, grade, replayed } = match (&own, exercise::name_in(text)) {
-        (Some(own), _) => own.verify(text).map_err(|refused| explain(refused, own.name()))?,
+    let Solved { exercise, inputs, grade, replayed } = match (&own, exercise::name_in(code)) {
+        (Some(own), _) => own.verify(code).map_err(|refused| explain(refused, own.name()))?,
         (None, Some(name)) if name.starts_with("own-") => {
             bail!("the code is for a teacher's own exercise: give --exercise")
         }
-        (None, _) => exercise::verify(text)?,
+        (None, _) => exercise::verify(code)?,
     };
-    writeln!(out, "{}: solved", own.as_ref().map_or(exercise.key, Assignment::name))?;
-    if let Some(student) = exercise::student_in(text) {
-        writeln!(out, "  for    {}", output::escape_controls(&student))?;
-    }
-    write_grade(&exercise, &grade, &mut out)?;
-    for step in &inputs {
-        writeln!(out, "  by     {}", serde_json::to_string(step)?)?;
-    }
     let note = match replayed {
         Replayed::Same => None,
         Replayed::Changed => {
@@ -59,11 +79,9 @@ pub fn verify(options: &Options) -> Result<ExitCode> {
              a little earlier or later",
         ),
     };
-    if let Some(note) = note {
-        writeln!(out, "  note   {note}")?;
-    }
-    out.flush()?;
-    Ok(ExitCode::SUCCESS)
+    let (student, goals) = (exercise::student_in(code), goals(&exercise, &grade));
+    let exercise = own.as_ref().map_or(exercise.key, Assignment::name).to_owned();
+    Ok(Report { exercise, solved: true, student, goals, inputs, note, code: None })
 }
 
 /// Reads an exercise from a file, or else from its link or key.
@@ -72,7 +90,11 @@ pub fn read_assignment(source: &str) -> Result<Assignment> {
         true => fs::read_to_string(source).with_context(|| format!("{source} cannot be read"))?,
         false => source.to_owned(),
     };
-    let read = Assignment::parse(&text).map_err(Error::msg).with_context(|| format!("the exercise {source:.60}"))?;
+    let with_advice = |message: String| match message.starts_with("there is no exercise") {
+        true => anyhow!("{message}{}: see switchyard list exercise", list::exercise_hint(source)),
+        false => Error::msg(message),
+    };
+    let read = Assignment::parse(&text).map_err(with_advice).with_context(|| format!("the exercise {source:.60}"))?;
     // The scenario of a code exercise is complete only with a student's script.
     if read.coding().is_none() {
         read.config().notes().iter().for_each(output::note);
@@ -80,8 +102,8 @@ pub fn read_assignment(source: &str) -> Result<Assignment> {
     Ok(read)
 }
 
-/// Grades the run of a link, and prints the completion code if it solves the exercise.
-fn grade_link(text: &str, own: Option<Assignment>, out: &mut dyn Write) -> Result<ExitCode> {
+/// Grades the run of a link, and gives the completion code if it solves the exercise.
+fn grade_link(text: &str, own: Option<Assignment>) -> Result<Report> {
     let link::RunLink { link, additions, .. } = link::RunLink::decode(text)?;
     let found = own.or_else(|| Assignment::released(exercise::of_scenario(&link.scenario)?));
     let found = found.filter(|found| *found.additions() == additions);
@@ -92,32 +114,46 @@ fn grade_link(text: &str, own: Option<Assignment>, out: &mut dyn Write) -> Resul
     let grade =
         exercise.grade_with(&additions, link.inputs()).map_err(|foul| anyhow::anyhow!("{}: {foul}", exercise.key))?;
     let solved = grade.is_solved(exercise);
-    writeln!(out, "{}: {}", exercise.key, if solved { "solved" } else { "not solved yet" })?;
-    write_grade(exercise, &grade, out)?;
     // The code of a student's own seed needs the student's id, which a link does not have.
-    if solved && exercise.scenario.seed == assignment.exercise().scenario.seed {
-        let code = assignment.code(link.inputs()).context("it is solved")?;
-        writeln!(out, "  code   {code}")?;
-    }
-    out.flush()?;
-    Ok(if solved { ExitCode::SUCCESS } else { ExitCode::FAILURE })
+    let earns_code = solved && exercise.scenario.seed == assignment.exercise().scenario.seed;
+    let code = earns_code.then(|| assignment.code(link.inputs())).transpose().context("it is solved")?;
+    Ok(Report { exercise: exercise.key.to_owned(), solved, goals: goals(exercise, &grade), code, ..Report::default() })
 }
 
-/// Writes each condition of the exercise with its result.
-fn write_grade(exercise: &Exercise, grade: &Grade, out: &mut dyn Write) -> Result<()> {
+/// Each condition of the exercise with its result.
+fn goals(exercise: &Exercise, grade: &Grade) -> Vec<GoalResult> {
+    let mut goals = Vec::new();
+    let mut add = |kind, condition: &str, met, result| {
+        goals.push(GoalResult { kind, condition: condition.to_owned(), met, result });
+    };
     for (place, sentence) in exercise.reach.iter().enumerate() {
-        let when = grade.reached.get(place).map_or("not yet".to_owned(), |at| format!("at {at}"));
-        writeln!(out, "  reach  {}: {when}", sentence.text())?;
+        let at = grade.reached.get(place);
+        add("reach", sentence.text(), at.is_some(), at.map_or("not yet".to_owned(), |at| format!("at {at}")));
     }
     for (place, sentence) in exercise.never.iter().enumerate() {
         let broken = grade.broken.filter(|(broken, _)| *broken == place);
         let when = broken.map_or("holds".to_owned(), |(_, at)| format!("violated at {at}"));
-        writeln!(out, "  never  {}: {when}", sentence.text())?;
+        add("never", sentence.text(), broken.is_none(), when);
     }
-    for (sentence, holds) in exercise.end.iter().zip(&grade.end) {
-        writeln!(out, "  end    {}: {}", sentence.text(), if *holds { "yes" } else { "no" })?;
+    for (sentence, &holds) in exercise.end.iter().zip(&grade.end) {
+        add("end", sentence.text(), holds, if holds { "yes" } else { "no" }.to_owned());
     }
-    Ok(())
+    goals
+}
+
+impl Report {
+    fn text(&self) -> Result<String> {
+        let line = |label: &str, text: &str| format!("  {label:6} {text}\n");
+        let mut text = format!("{}: {}\n", self.exercise, if self.solved { "solved" } else { "not solved yet" });
+        text.extend(self.student.iter().map(|student| line("for", student)));
+        text.extend(self.goals.iter().map(|goal| line(goal.kind, &format!("{}: {}", goal.condition, goal.result))));
+        for step in &self.inputs {
+            text += &line("by", &serde_json::to_string(step)?);
+        }
+        text.extend(self.note.map(|note| line("note", note)));
+        text.extend(self.code.iter().map(|code| line("code", code)));
+        Ok(text)
+    }
 }
 
 /// Why a code does not hold for the exercise `expected`, to which every other exercise is unknown.

@@ -13,6 +13,7 @@ mod check_cli;
 mod cli;
 mod cluster_cli;
 mod coding;
+mod conventions_cli;
 mod solutions;
 mod edited_cli;
 mod formulas;

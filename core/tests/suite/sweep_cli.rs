@@ -236,16 +236,18 @@ fn the_examples_of_the_help_run_and_every_command_is_completed_and_has_a_page() 
     let help = folder.ok("sweep --help");
     let plan = help.split_once("A plan:\n").unwrap().1.split_once("\n\n").unwrap().0;
     folder.write("plan.yaml", &plan.replace("seeds: 1000", "seeds: 2"));
+    folder.write("sjf.rhai", "fn key(task, now) { task.work }");
     folder.ok("man pages");
     let completions = folder.ok("completions bash");
     for command in ["run", "race", "sweep", "merge", "show"] {
         let help = folder.ok(&format!("{command} --help"));
-        let examples = help.split_once("Examples:\n").unwrap().1.lines();
+        let examples = help.split_once("Examples:\n").unwrap().1.lines().take_while(|line| !line.is_empty());
         // These two need a port and a cluster.
         for example in examples.filter(|line| !line.contains("--metrics") && !line.contains("slurm")) {
             folder.ok(example.strip_prefix("  switchyard ").unwrap());
         }
         assert!(completions.contains(&format!("switchyard,{command})")), "{command}");
-        assert!(folder.read(&format!("pages/switchyard-{command}.1")).contains(".SH OPTIONS"), "{command}");
+        let page = folder.read(&format!("pages/switchyard-{command}.1"));
+        assert!(page.contains(".SH OPTIONS") && page.contains("Examples:"), "{command}");
     }
 }

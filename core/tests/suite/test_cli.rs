@@ -68,11 +68,24 @@ fn a_wrong_command_line_ends_with_254() {
     for (flags, said) in [
         ("-w gossip", "broadcast"),
         ("--challenge 7", "3a, 3b"),
-        ("-w lin-kv", "a multiple of 2n"),
+        ("-w lin-kv --concurrency 1n", "a multiple of 2n"),
         ("-w echo --rate NaN", "--rate: expected"),
         ("-w echo --nodes ../a", "--nodes: expected"),
         ("-w echo --replay nothing.json", "nothing.json"),
     ] {
         expect(&mut folder.test("/bin/cat", flags), 254, &[said]);
     }
+}
+
+#[test]
+fn the_defaults_run_and_the_verdict_is_printed_as_json() {
+    let folder = Folder::new();
+    let flags = "--node-count 1 --time-limit 500ms --latency 1ms --clock real --store-dir kept --json";
+    let output = folder.test(&format!("{EXAMPLES}/python/lin_kv.py"), flags).output().unwrap();
+    let (report, told) =
+        (serde_json::from_slice::<serde_json::Value>(&output.stdout), String::from_utf8(output.stderr));
+    assert!(told.as_ref().unwrap().starts_with("note: running in real time"), "{told:?}");
+    let run = &report.unwrap()["runs"][0];
+    assert!(run["workload"] == "lin-kv" && run["maelstrom"]["sentence"].is_string(), "{run}");
+    assert!(run["folder"].as_str().unwrap().starts_with("kept/"), "{run}");
 }

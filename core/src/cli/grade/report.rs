@@ -1,4 +1,4 @@
-//! The marks of all submissions, and their forms as a table, as CSV and as Gradescope's JSON. A test is worth 1 point.
+//! The marks of all submissions, and their forms as a table, as CSV, as JSON and as Gradescope's results. A test is worth 1 point.
 
 use super::Grader;
 use crate::cli::output;
@@ -163,6 +163,28 @@ impl Report {
             writer.write_record(row.iter().map(|cell| text_cell(cell).into_owned()))?;
         }
         Ok(String::from_utf8(writer.into_inner()?)?)
+    }
+
+    /// One document. A submission that was not read has no score and no tests.
+    pub fn json(&self) -> Result<String> {
+        let test = |(name, mark): (&String, &TestResult)| json!({"name": name, "passed": mark.passed, "message": mark.message, "link": mark.run_link});
+        let submission = |(graded, group): (&GradedSubmission, Option<usize>)| {
+            let (work, Student { name, id, mail, .. }) = (graded.work.as_ref(), &graded.student);
+            json!({
+                "submission": graded.name,
+                "score": work.ok().map(GradedWork::score),
+                "max_score": self.test_names.len(),
+                "tests": self.test_names.iter().zip(graded.results()).map(test).collect::<Vec<_>>(),
+                "not_read": work.err(),
+                "student": name,
+                "id": id,
+                "email": mail,
+                "code_given_to": work.map_or("", |work| &work.code_student_id),
+                "identical": group,
+            })
+        };
+        let submissions: Vec<_> = self.submissions.iter().zip(self.duplicate_groups()).map(submission).collect();
+        Ok(output::json(&json!({"exercise": self.exercise, "seed": self.seed, "submissions": submissions}))? + "\n")
     }
 
     /// The marks of the only submission. Every text is declared as plain, so that Gradescope renders no markup of a student.

@@ -1,7 +1,7 @@
 //! What a teacher has downloaded, in memory: a file, a folder or a zip archive.
 
 use anyhow::{Context as _, Result, ensure};
-use std::io::{self, Read};
+use std::io::Read;
 use std::path::{MAIN_SEPARATOR, Path};
 use switchyard_office::{ARCHIVE_MAX, File, TEXT_MAX, UnpackBudget, is_archive, unpack};
 use walkdir::WalkDir;
@@ -14,7 +14,7 @@ pub fn read_download(path: &str) -> Vec<File> {
 fn files(path: &str) -> Result<Vec<File>> {
     let (mut budget, mut files) = (UnpackBudget::default(), Vec::new());
     if !Path::new(path).is_dir() {
-        let bytes = if path == "-" { read_bounded(io::stdin().lock())? } else { read(Path::new(path))? };
+        let bytes = if path == "-" { read_bounded(super::stdin())? } else { read(Path::new(path))? };
         if !is_archive(&bytes) {
             return Ok(vec![File { path: path.to_owned(), bytes: Ok(bytes) }]);
         }

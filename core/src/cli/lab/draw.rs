@@ -1,6 +1,6 @@
 //! `switchyard draw`, and `run` of an experiment: an experiment, a history or a trace as a diagram or as text.
 
-use super::{Source, format_output, open};
+use super::{Source, format_output, open, without_scenarios};
 use crate::cli::made_by::MadeBy;
 use crate::cli::{EXIT_NO, check, output};
 use anyhow::{Context as _, Error, Result};
@@ -14,7 +14,11 @@ use switchyard::lab::LabInput;
 use switchyard_diagram::{Judged, Language, Options, Theme, View};
 use switchyard_history::{Consistency, Criterion, Question, Verdict, judge};
 
+const SUBJECT: &str = "A history, a trace or an experiment: a file, `-` for standard input, a link, or a name from \
+    `switchyard list experiment`";
+
 #[derive(Args)]
+#[command(mut_args = |arg| without_scenarios(arg, SUBJECT))]
 pub struct Draw {
     #[command(flatten)]
     source: Source,
@@ -40,8 +44,8 @@ pub struct Draw {
     #[arg(long, default_value = "light", value_parser = parse_variant::<Theme>)]
     theme: Theme,
     /// The language of the labels: en or zh
-    #[arg(long, default_value = "en", value_parser = parse_variant::<Language>)]
-    language: Language,
+    #[arg(long, visible_alias = "language", default_value = "en", value_parser = parse_variant::<Language>)]
+    lang: Language,
     /// The width in pixels, 280 to 4000
     #[arg(long, default_value_t = 700, value_parser = clap::value_parser!(u32).range(280..=4_000))]
     width: u32,
@@ -67,7 +71,7 @@ impl Draw {
         sets.extend(own.into_iter().filter_map(|(key, value)| Some((key, value.as_deref()?))));
         let judged = judge_recording(&open(&self.source.subject, &sets)?, self.consistency)?;
         let view = self.view.or_else(|| judged.views().first().copied()).context("there are no events to draw")?;
-        let (width, language, theme, key) = (self.width, self.language, self.theme, self.key.clone());
+        let (width, language, theme, key) = (self.width, self.lang, self.theme, self.key.clone());
         let options = Options { view, width, language, theme, key, window: None };
         // Finding the pages draws the recording once more, so it waits until they are needed.
         let pages = LazyCell::new(|| judged.pages(&options));

@@ -1,24 +1,20 @@
 //! `switchyard explore`: model checking of a small configuration.
 
-use super::{Source, print, save, threads};
+use super::{Source, print, save, threads, without_scenarios};
 use crate::cli::wall_clock::Stopwatch;
 use crate::cli::{EXIT_NO, EXIT_UNKNOWN, progress};
-use anyhow::{Error, Result};
+use anyhow::{Error, Result, ensure};
 use clap::Args;
 use std::num::NonZero;
 use std::path::PathBuf;
 use std::process::ExitCode;
 use switchyard::lab::{Exploration, Limits, Outcome, Progress};
 
-const HELP: &str = "\
-Examples:
-  switchyard explore two-phase-commit --set model.two_phase_commit.managers=7
-  switchyard explore raft-two-campaigns --set schedule.control.raft.mistake=vote_twice -o found.yaml
-
-Exit codes: 0 every property holds, 3 one is violated, 4 one is undecided within the limits, 1 invalid input, 2 usage error.";
+const SUBJECT: &str = "An experiment with a `model` or a `schedule`: a file, `-` for standard input, a link, or a name from \
+    `switchyard list experiment`";
 
 #[derive(Args)]
-#[command(after_help = HELP)]
+#[command(mut_args = |arg| without_scenarios(arg, SUBJECT), mut_arg("until", |arg| arg.hide(true)))]
 pub struct Explore {
     #[command(flatten)]
     source: Source,
@@ -42,6 +38,11 @@ pub struct Explore {
 impl Explore {
     pub fn run(&self) -> Result<ExitCode> {
         let subject = self.source.open()?;
+        ensure!(
+            subject.about().explorable,
+            "only an experiment with a model or a schedule can be explored, such as two-phase-commit or \
+             raft-two-campaigns: to search the runs of a scenario or a store, use switchyard hunt"
+        );
         let limits = Limits { depth: self.depth, states: self.states, threads: threads(self.threads) };
         let (spinner, began) = (progress::spinner(), Stopwatch::start());
         let mut show = |Progress { states, depth, .. }| {

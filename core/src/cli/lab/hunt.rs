@@ -18,20 +18,11 @@ const BATCH: u64 = 16;
 /// How many seeds are tried where no limit is given.
 const SEEDS: u64 = 100_000;
 
-const HELP: &str = "\
-Examples:
-  switchyard hunt raft-commit-old-term
-  switchyard hunt dynamo 'not linearizable' -o found.yaml
-  switchyard hunt leader-crash 'p99 above 2 s' --time-limit 30s
-
-Exit codes: 3 a run was found, 0 none was, 1 invalid input or condition, 2 usage error.";
-
 #[derive(Args)]
-#[command(after_help = HELP)]
 pub struct Hunt {
     #[command(flatten)]
     source: Source,
-    /// The condition to search for, such as 'two leaders in one term' or 'a read was stale' [default: a property is violated; in a scenario without control nodes, p99 above 2 s]
+    /// The condition to search for, such as 'two leaders in one term' or 'a read was stale' [default: a property is violated; in a scenario without control nodes, p99 above 2 s. A note names it]
     condition: Option<String>,
     /// The maximum number of seeds to try [default: 100000; no limit with --time-limit]
     #[arg(long)]

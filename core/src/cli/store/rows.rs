@@ -33,14 +33,22 @@ impl RowOwner {
         Ok(last.saturating_add(1))
     }
 
-    /// Deletes all rows with this number, or none; false when there was none.
-    pub fn delete(self, db: &mut Connection, number: u32) -> Result<bool> {
+    /// How many rows have this number.
+    pub fn row_count(self, db: &Connection, number: u32) -> Result<i64> {
+        let query = |table| format!("SELECT count(*) FROM {table} WHERE {} = ?", self.key_column());
+        self.tables(db)?
+            .into_iter()
+            .map(|table| db.query_row(&query(table), [number], |row| row.get::<_, i64>(0)))
+            .sum()
+    }
+
+    /// Deletes all rows with this number, or none.
+    pub fn delete(self, db: &mut Connection, number: u32) -> Result<()> {
         let change = db.transaction_with_behavior(TransactionBehavior::Immediate)?;
-        let mut rows = 0;
         for table in self.tables(&change)? {
-            rows += change.execute(&format!("DELETE FROM {table} WHERE {} = ?", self.key_column()), [number])?;
+            change.execute(&format!("DELETE FROM {table} WHERE {} = ?", self.key_column()), [number])?;
         }
-        change.commit().map(|()| rows > 0)
+        change.commit()
     }
 
     /// Those that the file has: 2 of a sweep's are optional.

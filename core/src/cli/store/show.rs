@@ -1,7 +1,7 @@
 //! `switchyard show`: the runs and sweeps of a database, or one of them, which it can also delete.
 
 use super::rows::RowOwner;
-use crate::cli::{output, sweep};
+use crate::cli::{input, output, sweep};
 use anyhow::{Context as _, Result, bail, ensure};
 use clap::{ArgGroup, Args, ValueEnum};
 use rusqlite::{Connection, OptionalExtension as _, params};
@@ -20,12 +20,21 @@ pub struct Options {
     /// Show the result of the sweep with this number
     #[arg(long)]
     sweep: Option<u32>,
-    /// Delete that run or sweep with all its rows
-    #[arg(long, requires = "one", conflicts_with = "format")]
+    /// Delete that run or sweep with all its rows. On a terminal, this asks first
+    #[arg(long, requires = "one", conflicts_with_all = ["format", "output"])]
     delete: bool,
+    /// With --delete: do not ask
+    #[arg(short, long, requires = "delete")]
+    yes: bool,
+    /// With --delete: say what would be deleted, and keep it
+    #[arg(long, requires = "delete")]
+    dry_run: bool,
     /// The output format
     #[arg(long, value_enum, default_value_t = Format::Text)]
     format: Format,
+    /// Write to this file [default: standard output]
+    #[arg(short, long, value_name = "FILE")]
+    output: Option<PathBuf>,
 }
 
 #[derive(Clone, Copy, PartialEq, ValueEnum)]
@@ -53,9 +62,13 @@ struct StoredRun {
 }
 
 pub fn show(options: &Options) -> Result<ExitCode> {
+    let is_database = |file: &PathBuf| output::is_same_file(file, &options.database);
+    ensure!(!options.output.as_ref().is_some_and(is_database), "--output would replace the database");
+    output::note_extension(options.output.as_deref(), &options.format);
     let mut db = super::open(&options.database)?;
     let text = if options.delete { options.delete(&mut db) } else { options.text(&db) };
-    output::print(&text.with_context(|| options.database.display().to_string())?)?;
+    let text = text.with_context(|| options.database.display().to_string())?;
+    output::write(options.output.as_deref(), &output::escape_controls(&text))?;
     Ok(ExitCode::SUCCESS)
 }
 
@@ -63,8 +76,14 @@ impl Options {
     fn delete(&self, db: &mut Connection) -> Result<String> {
         let named = self.run.map(|run| (RowOwner::Run, run)).or(self.sweep.map(|sweep| (RowOwner::Sweep, sweep)));
         let (owner, number) = named.context("expected the number of a run or a sweep")?;
-        ensure!(owner.delete(db, number)?, "there is no {} {number}", owner.key_column());
-        Ok(format!("deleted {} {number}\n", owner.key_column()))
+        let (name, rows) = (format!("{} {number}", owner.key_column()), owner.row_count(db, number)?);
+        ensure!(rows > 0, "there is no {name}");
+        if self.dry_run {
+            return Ok(format!("would delete {name} with its {rows} rows\n"));
+        }
+        ensure!(self.yes || input::confirm(&format!("Delete {name} with its {rows} rows?")), "{name} is kept");
+        owner.delete(db, number)?;
+        Ok(format!("deleted {name}\n"))
     }
 
     fn text(&self, db: &Connection) -> Result<String> {

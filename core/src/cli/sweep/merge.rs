@@ -2,7 +2,7 @@
 
 use super::conclusion;
 use super::trials::{self, Trials};
-use crate::cli::{output, store};
+use crate::cli::{input, output, store};
 use anyhow::{Context as _, Result, bail};
 use clap::Args;
 use rusqlite::Connection;
@@ -20,8 +20,10 @@ pub struct Options {
 }
 
 pub fn merge(options: &Options) -> Result<ExitCode> {
+    let expand = |part: &PathBuf| input::matching_files(part).unwrap_or_else(|| vec![part.clone()]);
+    let parts: Vec<_> = options.parts.iter().flat_map(expand).collect();
     let mut db = store::create(&options.into)?;
-    for part in &options.parts {
+    for part in &parts {
         merge_file(&mut db, part)?;
     }
     for (number, design, _) in trials::sweeps(&db)? {

@@ -28,9 +28,9 @@ const INPUTS_PER_SECOND_MAX: u64 = 20_000;
 pub enum Clock {
     /// Virtual time if the program can run in it, else real time
     Auto,
-    /// The nodes take time and chance from the host, so a seed can be run again
+    /// The nodes get their clock and random numbers from the test, so a run can be repeated
     Virtual,
-    /// Any executable, but no 2 runs are the same
+    /// Works with any executable, but a run is not repeatable
     Real,
 }
 

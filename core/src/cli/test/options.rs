@@ -27,87 +27,96 @@ pub struct Options {
     /// A challenge of Gossip Glomers, such as 3c, with its flags and thresholds. Other flags override its own
     #[arg(long, value_name = "NAME", value_parser = Challenge::named)]
     challenge: Option<Challenge>,
-    /// The number of nodes, which are named from n0 [default: n1 to n5]
-    #[arg(long, value_name = "COUNT", value_parser = clap::value_parser!(u64).range(1..=NODES_MAX as u64))]
+    /// The number of nodes. They are named n0, n1 and so on. Without this flag there are 5, named n1 to n5
+    #[arg(long, value_name = "COUNT", value_parser = clap::value_parser!(u64).range(1..=NODES_MAX as u64), help_heading = "Nodes")]
     node_count: Option<u64>,
     /// The names of the nodes, with commas; `--node` is the same
-    #[arg(long, short = 'n', alias = "node", value_name = "NAMES", value_delimiter = ',')]
+    #[arg(long, short = 'n', alias = "node", value_name = "NAMES", value_delimiter = ',', help_heading = "Nodes")]
     nodes: Vec<String>,
     /// A file with the name of a node in each line
-    #[arg(long, value_name = "FILE")]
+    #[arg(long, value_name = "FILE", help_heading = "Nodes")]
     nodes_file: Option<String>,
-    /// The number of clients; with n, as in 2n, for each node [default: 1n]
-    #[arg(long, value_name = "COUNT", value_parser = parse_concurrency)]
+    /// The number of clients, such as 10, or 2n for 2 per node [default: 1n; 2n for lin-kv]
+    #[arg(long, value_name = "COUNT", value_parser = parse_concurrency, help_heading = "Clients")]
     concurrency: Option<Concurrency>,
-    /// How long operations are issued [default: 60]
-    #[arg(long, value_name = "SECONDS", value_parser = parse_seconds)]
+    /// How long operations are issued, such as 20 or 2m [default: 60]
+    #[arg(long, value_name = "SECONDS", value_parser = parse_seconds, help_heading = "Clients")]
     time_limit: Option<Duration>,
     /// Operations a second [default: 5]
-    #[arg(long)]
+    #[arg(long, help_heading = "Clients")]
     rate: Option<f64>,
     /// The mean latency between servers [default: 0]
-    #[arg(long, value_name = "MILLISECONDS")]
-    latency: Option<u32>,
+    #[arg(long, value_name = "MILLISECONDS", value_parser = parse_milliseconds, help_heading = "Network and faults")]
+    latency: Option<Duration>,
     /// The distribution of latencies [default: constant]
-    #[arg(long, value_name = "NAME", value_parser = name_parser(&Latency::ALL))]
+    #[arg(long, value_name = "NAME", value_parser = name_parser(&Latency::ALL), help_heading = "Network and faults")]
     latency_dist: Option<Latency>,
     /// Kinds of faults, with commas
-    #[arg(long, value_name = "NAMES", value_delimiter = ',', value_parser = name_parser(&Nemesis::ALL))]
+    #[arg(long, value_name = "NAMES", value_delimiter = ',', value_parser = name_parser(&Nemesis::ALL), help_heading = "Network and faults")]
     nemesis: Vec<Nemesis>,
-    /// The mean length of a fault, and of the time between 2 of a kind [default: 10]
-    #[arg(long, value_name = "SECONDS", value_parser = parse_seconds)]
+    /// The mean length of a fault, and the mean time between faults of one kind [default: 10]
+    #[arg(long, value_name = "SECONDS", value_parser = parse_seconds, help_heading = "Network and faults")]
     nemesis_interval: Option<Duration>,
     /// The share of messages that loss and duplicate affect while they last [default: 0.2]
-    #[arg(long, value_name = "SHARE")]
+    #[arg(long, value_name = "SHARE", help_heading = "Network and faults")]
     nemesis_probability: Option<f64>,
     /// The neighbours that broadcast suggests [default: grid]
-    #[arg(long, value_name = "NAME", value_parser = name_parser(&Topology::ALL))]
+    #[arg(long, value_name = "NAME", value_parser = name_parser(&Topology::ALL), help_heading = "Clients")]
     topology: Option<Topology>,
     /// The least share of operations that must succeed: total, or 0 to 1
-    #[arg(long, value_name = "SHARE", value_parser = parse_availability)]
+    #[arg(long, value_name = "SHARE", value_parser = parse_availability, help_heading = "Verdict")]
     availability: Option<f64>,
     /// The isolation levels of transactions, with commas [default: strict-serializable]
-    #[arg(long, value_name = "NAMES", value_delimiter = ',', value_parser = parse_consistency_model)]
+    #[arg(long, value_name = "NAMES", value_delimiter = ',', value_parser = parse_consistency_model, help_heading = "Verdict")]
     consistency_models: Vec<Criterion>,
     /// How many keys transactions and kafka use at a time [default: 10]
-    #[arg(long, value_name = "COUNT")]
+    #[arg(long, value_name = "COUNT", help_heading = "Clients")]
     key_count: Option<usize>,
     /// The most steps of a transaction [default: 4]
-    #[arg(long, value_name = "COUNT")]
+    #[arg(long, value_name = "COUNT", help_heading = "Clients")]
     max_txn_length: Option<usize>,
-    /// After so many writes, a fresh key takes a key's place [default: 16]
-    #[arg(long, value_name = "COUNT")]
+    /// The number of writes after which a key is replaced by a new one [default: 16]
+    #[arg(long, value_name = "COUNT", help_heading = "Clients")]
     max_writes_per_key: Option<u64>,
     /// Let the strict verdict decide the exit code, in place of Maelstrom's
-    #[arg(long)]
+    #[arg(long, help_heading = "Verdict")]
     pub strict: bool,
     /// The seed of the first run
-    #[arg(long, default_value_t = 0)]
+    #[arg(long, default_value_t = 0, help_heading = "Seeds")]
     pub seed: u64,
-    /// Run so many seeds, and stop at the first that is not valid
-    #[arg(long, value_name = "COUNT", default_value = "1")]
+    /// Run COUNT seeds, and stop at the first that is not valid
+    #[arg(long, visible_alias = "seeds", value_name = "COUNT", default_value = "1", help_heading = "Seeds")]
     pub test_count: NonZero<u64>,
-    /// Try so many seeds, and shrink the faults and operations of the first that is invalid
-    #[arg(long, value_name = "COUNT", conflicts_with = "test_count")]
+    /// Try COUNT seeds, and shrink the faults and operations of the first that is invalid
+    #[arg(long, value_name = "COUNT", conflicts_with = "test_count", help_heading = "Seeds")]
     pub hunt: Option<NonZero<u64>>,
     /// Play the script.json of an earlier run, which had the same other flags
-    #[arg(long, value_name = "FILE", conflicts_with_all = ["hunt", "test_count", "seed"])]
+    #[arg(long, value_name = "FILE", conflicts_with_all = ["hunt", "test_count", "seed"], help_heading = "Seeds")]
     pub replay: Option<String>,
     /// Virtual or real time
-    #[arg(long, value_enum, default_value_t = Clock::Auto)]
+    #[arg(long, value_enum, default_value_t = Clock::Auto, help_heading = "Nodes")]
     pub clock: Clock,
     /// How long a node may take to answer init, or in virtual time to become idle [default: 10]
-    #[arg(long, value_name = "SECONDS", value_parser = parse_seconds)]
+    #[arg(long, value_name = "SECONDS", value_parser = parse_seconds, help_heading = "Nodes")]
     hang_timeout: Option<Duration>,
     /// The folder for the results
-    #[arg(long, value_name = "FOLDER", default_value = "store")]
+    #[arg(
+        long = "store-dir",
+        visible_alias = "store",
+        value_name = "FOLDER",
+        default_value = "store",
+        help_heading = "Logs"
+    )]
     pub store: PathBuf,
     /// Copy the nodes' logs to standard error
-    #[arg(long)]
+    #[arg(long, help_heading = "Logs")]
     pub log_stderr: bool,
     /// List every message with its fate on standard error, after the run; `--log-net-recv` is the same
-    #[arg(long, alias = "log-net-recv")]
+    #[arg(long, alias = "log-net-recv", help_heading = "Logs")]
     pub log_net_send: bool,
+    /// Print the verdicts as JSON, and the sentences on standard error
+    #[arg(long)]
+    pub json: bool,
     /// Jepsen's flags for SSH, its logs and its databases, which change no verdict
     #[arg(long, hide = true, aliases = ["password", "ssh-private-key"])]
     username: Option<String>,
@@ -154,7 +163,9 @@ impl Options {
         fn list<T: Clone>(given: &[T]) -> Option<Vec<T>> {
             (!given.is_empty()).then(|| given.to_vec())
         }
-        let usual = Concurrency::PerNode(test.concurrency / test.nodes.len());
+        // Maelstrom's default of 1n is too few for its own default workload.
+        let least = if test.workload == Workload::LinKv { 2 } else { 1 };
+        let usual = Concurrency::PerNode((test.concurrency / test.nodes.len()).max(least));
         set(&mut test.nodes, list(names));
         test.concurrency = match self.concurrency.unwrap_or(usual) {
             Concurrency::Total(count) => count,
@@ -162,7 +173,7 @@ impl Options {
         };
         set(&mut test.time_limit, self.time_limit);
         set(&mut test.rate, self.rate);
-        set(&mut test.latency, self.latency.map(|latency| Duration::from_millis(latency.into())));
+        set(&mut test.latency, self.latency);
         set(&mut test.latency_distribution, self.latency_dist);
         set(&mut test.nemeses, list(&self.nemesis));
         set(&mut test.nemesis_interval, self.nemesis_interval);
@@ -185,7 +196,15 @@ fn name_parser<T: Copy + Send + Sync>(table: &'static [(&'static str, T)]) -> im
 }
 
 fn parse_seconds(text: &str) -> Result<Duration, &'static str> {
-    text.parse().ok().and_then(Duration::from_secs_f64).ok_or("expected a number of seconds")
+    let seconds = text.parse().ok().and_then(Duration::from_secs_f64);
+    seconds.or_else(|| text.parse().ok()).ok_or("expected a number of seconds, or a time such as 500ms or 2m")
+}
+
+fn parse_milliseconds(text: &str) -> Result<Duration, &'static str> {
+    let has_unit = text.ends_with(char::is_alphabetic);
+    let time =
+        if has_unit { text.parse().ok() } else { text.parse().ok().map(|it: u32| Duration::from_millis(it.into())) };
+    time.ok_or("expected whole milliseconds, or a time such as 500us or 1s")
 }
 
 fn parse_concurrency(text: &str) -> Result<Concurrency, &'static str> {

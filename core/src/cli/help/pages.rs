@@ -1,0 +1,211 @@
+//! The commands by task, each with its chapter, its examples and the exit codes of its own.
+
+/// What the help of a command has besides its arguments.
+pub struct Page {
+    pub name: &'static str,
+    /// Its path on the site, without `.html`.
+    pub chapter: &'static str,
+    /// Each without the name of the program.
+    pub examples: &'static [&'static str],
+    /// Those that the command adds to 0, 1 and 2, or gives another meaning.
+    pub exit_codes: &'static [(u8, &'static str)],
+}
+
+pub const FIRST_STEPS: &[&str] =
+    &["list scenario", "run convoy-fcfs", "race convoy-fcfs --policy queue=fcfs,sjf", "help run"];
+
+pub const GROUPS: &[(&str, &[Page])] = &[
+    ("Simulate and compare", &[LIST, RUN, RACE, SWEEP, IMPORT]),
+    ("Look at stored results", &[SHOW, MERGE]),
+    ("Find bugs in protocols", &[HUNT, EXPLORE, FUTURES, DRAW]),
+    ("Examine your own system", &[TEST, CHECK, CLUSTER]),
+    ("Teach a course", &[SOLVE, HOMEWORK, GRADE, CLASS, VERIFY_CODE]),
+    (
+        "Set up other tools",
+        &[
+            page("schema", "manual/en/fields", &["schema > scenario.schema.json"]),
+            page("dashboard", "manual/en/prometheus", &["dashboard > dashboard.json"]),
+            page("completions", "manual/en/commands", &["completions bash > switchyard.bash"]),
+            page("man", "manual/en/commands", &["man ~/.local/share/man/man1"]),
+        ],
+    ),
+];
+
+const fn page(name: &'static str, chapter: &'static str, examples: &'static [&'static str]) -> Page {
+    Page { name, chapter, examples, exit_codes: &[] }
+}
+
+const LIST: Page =
+    page("list", "manual/en/command-line", &["list scenario", "list scenario raft", "list queue", "list exercise"]);
+
+const RUN: Page = Page {
+    name: "run",
+    chapter: "manual/en/command-line",
+    examples: &[
+        "run bursts --set queue=sjf",
+        "run convoy-fcfs --script queue=sjf.rhai",
+        "run convoy-fcfs --format csv -o tasks.csv",
+        "run leader-crash --store runs.db",
+        "run alarms --format openmetrics -o run.om",
+        "run alarms --format otlp -o traces.json",
+        "run alarms --metrics 127.0.0.1:9464 --speed 60",
+    ],
+    exit_codes: &[
+        (1, "invalid input, an unmet expectation, or --stop-when never held"),
+        (3, "safety or progress was violated"),
+    ],
+};
+
+const RACE: Page = page(
+    "race",
+    "manual/en/compare",
+    &[
+        "race convoy-fcfs --policy queue=fcfs,sjf",
+        "race convoy-fcfs --policy queue=fcfs,sjf.rhai",
+        "race alarms --seeds 2 --format csv",
+    ],
+);
+
+const SWEEP: Page = Page {
+    name: "sweep",
+    chapter: "manual/en/sweep",
+    examples: &[
+        "sweep plan.yaml --no-expect --chart plan.svg",
+        "sweep plan.yaml --part 3/40",
+        "sweep plan.yaml --on slurm --parts 40",
+        "sweep plan.yaml --on kubernetes --image switchyard --volume data",
+    ],
+    exit_codes: &[(1, "invalid input, or an expectation was unmet in a trial")],
+};
+
+const IMPORT: Page = page(
+    "import",
+    "manual/en/import",
+    &["import jobs.csv -o jobs.yaml", "import k8s/", "import dependencies make.dot"],
+);
+
+const SHOW: Page = page(
+    "show",
+    "manual/en/sqlite",
+    &["show runs.db", "show runs.db 1 --format scenario", "show plan.db --sweep 1", "show runs.db 1 --delete"],
+);
+
+const MERGE: Page = page("merge", "manual/en/sweep", &["merge plan.*-of-40.db --into plan.db"]);
+
+const HUNT: Page = Page {
+    name: "hunt",
+    chapter: "manual/en/hunt",
+    examples: &[
+        "hunt raft-commit-old-term",
+        "hunt dynamo 'not linearizable' -o found.yaml",
+        "hunt leader-crash 'p99 above 2 s' --time-limit 30s",
+    ],
+    exit_codes: &[(0, "no run was found"), (3, "a run was found")],
+};
+
+const EXPLORE: Page = Page {
+    name: "explore",
+    chapter: "manual/en/searches",
+    examples: &[
+        "explore two-phase-commit --set model.two_phase_commit.managers=7",
+        "explore two-phase-commit-hasty -o found.yaml",
+    ],
+    exit_codes: &[(0, "every property holds"), (3, "a property is violated"), (4, "undecided within the limits")],
+};
+
+const FUTURES: Page = page(
+    "futures",
+    "manual/en/searches",
+    &["futures zab-commit-ld-zxid", "futures bursts 'p99 above 2 s' --samples 20 -o chance.svg"],
+);
+
+const DRAW: Page = page(
+    "draw",
+    "manual/en/searches",
+    &["draw dynamo -o dynamo.svg", "draw history.edn --consistency sequential -o history.svg"],
+);
+
+const TEST: Page = Page {
+    name: "test",
+    chapter: "manual/en/nodes-tutorial",
+    examples: &[
+        "test -w echo --bin ./echo.py --node-count 1 --time-limit 10",
+        "test -w broadcast --bin ./node.py --rate 10 --nemesis partition",
+        "test --challenge 3c --bin ./node.py --hunt 20",
+    ],
+    exit_codes: &[
+        (0, "valid"),
+        (1, "invalid"),
+        (2, "unknown"),
+        (254, "invalid command line"),
+        (255, "the test crashed"),
+    ],
+};
+
+const CHECK: Page = Page {
+    name: "check",
+    chapter: "manual/en/history",
+    examples: &[
+        "check operations.csv",
+        "check operations.csv --consistency sequential",
+        "check history.edn --consistency snapshot-isolation",
+    ],
+    exit_codes: &[(0, "the model holds"), (3, "it does not hold"), (4, "undecided within --effort")],
+};
+
+const CLUSTER: Page = Page {
+    name: "cluster",
+    chapter: "manual/en/cluster",
+    examples: &[
+        "cluster dump.yaml why",
+        "cluster dump.yaml drain zone=eu-west-1a",
+        "cluster example fits checkout --at-least 2",
+    ],
+    exit_codes: &[
+        (0, "yes"),
+        (1, "invalid input, or an unknown name"),
+        (3, "no (a pod cannot run, a drain fails, too few fit), or not fully checked"),
+    ],
+};
+
+const SOLVE: Page = Page {
+    name: "solve",
+    chapter: "manual/en/solve",
+    examples: &["solve cases.json"],
+    exit_codes: &[(0, "every case was solved")],
+};
+
+const HOMEWORK: Page = page(
+    "homework",
+    "embed/guide/en/homework",
+    &[
+        "homework jobs.txt --policy fcfs,round_robin -o homework.html",
+        "homework jobs.txt --students names.txt --lang zh -o homework.html",
+    ],
+);
+
+const GRADE: Page = Page {
+    name: "grade",
+    chapter: "embed/guide/en/grading",
+    examples: &[
+        "grade write-shortest ada.rhai bo.rhai",
+        "grade mine.yaml submissions/* --format csv -o grades.csv",
+        "grade write-shortest ada.rhai --format gradescope -o results.json",
+        "grade 3c ./node.py",
+    ],
+    exit_codes: &[(0, "every submission passes every test"), (3, "a submission fails a test, or was not read")],
+};
+
+const CLASS: Page = Page {
+    name: "class",
+    chapter: "embed/guide/en/class",
+    examples: &["class codes.txt", "class submissions/* --format gradebook -o grades.csv"],
+    exit_codes: &[(0, "the table was made, even if some codes are invalid")],
+};
+
+const VERIFY_CODE: Page = Page {
+    name: "verify-code",
+    chapter: "embed/guide/en/exercises",
+    examples: &["verify-code SY1.queues.…", "verify-code SY1.own-… --exercise mine.yaml"],
+    exit_codes: &[(0, "the exercise is solved"), (1, "it is not solved, or the code is invalid")],
+};

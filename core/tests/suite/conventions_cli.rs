@@ -1,0 +1,164 @@
+//! What all commands have in common: names, patterns, `-o` and `--json`, lists, remedies, and terminals.
+
+#![cfg(not(target_arch = "wasm32"))]
+#![cfg(feature = "cli")]
+
+use super::store_cli::Folder;
+use serde_json::{Value, json};
+use std::fs;
+use switchyard::exercise::puzzle;
+
+fn folder(name: &str) -> Folder {
+    let folder = Folder::new(name);
+    folder.write("jobs.csv", "name,arrival,length\nA,0,3\nB,1,2\n");
+    folder.write("history.csv", "client,operation,key,value,called,answered\nA,write,x,1,0,10\n");
+    folder.write("plan.yaml", "{version: 1, scenario: jobs.csv, vary: {queue: [fcfs, rr]}, seeds: 2}");
+    fs::create_dir_all(folder.0.join("in[1]")).unwrap();
+    folder.write("in[1]/ada.txt", &puzzle::code("clocks", &[1, 2, 1]).unwrap());
+    folder.write("in[1]/bo.txt", "I gave up");
+    folder.write("in[1]/.hidden.txt", "");
+    fs::create_dir_all(folder.0.join("k8s")).unwrap();
+    for name in ["a", "b"] {
+        let spec = json!({"containers": [{"name": name, "resources": {"requests": {"cpu": "1"}}}]});
+        let pod = json!({"apiVersion": "v1", "kind": "Pod", "metadata": {"name": name}, "spec": spec});
+        folder.write(&format!("k8s/{name}.json"), &pod.to_string());
+    }
+    folder
+}
+
+#[test]
+fn two_spellings_give_the_same_output() {
+    let folder = folder("spellings");
+    folder.write("dump.json", &folder.ok("cluster example anonymize"));
+    folder.ok("sweep plan.yaml --part 1/2 --no-claims");
+    folder.ok("sweep plan.yaml --part 2/2 --no-expect");
+    for (call, one, other) in [
+        ("homework jobs.csv --sheets 1 --policy {}", "rr", "round_robin"),
+        ("homework jobs.csv --sheets 1 {} zh", "--lang", "--language"),
+        ("class in[1] {} zh", "--lang", "--language"),
+        ("draw history.csv {} zh", "--lang", "--language"),
+        ("race bursts --until 5s --policy queue=fcfs,sjf --seeds 1 {}", "--load 0.5", "--sweep rho=0.5"),
+        ("list {}", "scenario", "scenarios"),
+        ("import {}", "jobs.csv", "csv jobs.csv"),
+        ("import {}", "k8s/*.json", "k8s/a.json k8s/b.json"),
+        ("import {}", "k8s", "kubernetes k8s"),
+        ("run {}", "k8s/?.json", "k8s/a.json k8s/b.json"),
+        ("cluster {}", "du*.json", "dump.json"),
+        ("class {}", "in[1]/*", "in[1]"),
+        ("grade clocks {}", "in[1]/*", "in[1]/ada.txt in[1]/bo.txt"),
+        ("merge {}", "plan.*.db --into a.db", "plan.1-of-2.db plan.2-of-2.db --into b.db"),
+    ] {
+        let [one, other] = [one, other].map(|words| folder.call(&call.replace("{}", words)));
+        assert!([0, 3].contains(&one.0) && !one.1.is_empty() && one == other, "{call}: {one:?}\n{other:?}");
+    }
+}
+
+#[test]
+fn a_scenario_takes_the_names_of_homework_and_of_races() {
+    let folder = folder("names");
+    let text = folder.ok("run jobs.csv --set queue=rr --set expect={\"wait_mean\":{\"min\":1.5,\"max\":1.5}}");
+    assert!(text.contains("round_robin") && text.contains("wait_mean"), "{text}");
+}
+
+#[test]
+fn a_result_goes_to_a_file_and_a_misleading_extension_is_noted() {
+    let folder = folder("files");
+    folder.ok("run jobs.csv --store runs.db");
+    for call in [
+        "run jobs.csv",
+        "race jobs.csv --policy queue=fcfs,sjf",
+        "sweep plan.yaml",
+        "show runs.db",
+        "check history.csv",
+        "cluster example repack",
+        "homework jobs.csv --sheets 1",
+        "class in[1]",
+        "grade clocks in[1]/ada.txt",
+    ] {
+        for (flag, is_json) in [("", false), (" --json", true)] {
+            let (code, out, told) = folder.call(&format!("{call} -o out.json{flag}"));
+            assert_eq!((code, &*out, told.contains("add --format json")), (0, "", !is_json), "{call}: {told}");
+            assert_eq!(serde_json::from_str::<Value>(&folder.read("out.json")).is_ok(), is_json, "{call}");
+        }
+    }
+    folder.fails("show runs.db -o runs.db", "would replace the database");
+}
+
+#[test]
+fn grades_and_codes_are_printed_as_json() {
+    let folder = folder("json");
+    let print = |words: &str| serde_json::from_str::<Value>(&folder.call(words).1).unwrap();
+    let graded = print("grade clocks in[1]/* missing.txt --json");
+    let scores: Vec<_> = graded["submissions"].as_array().unwrap().iter().map(|it| &it["score"]).collect();
+    assert_eq!(json!(scores), json!([1, 0, null]));
+    let verified = print(&format!("verify-code {} --json", folder.read("in[1]/ada.txt")));
+    assert_eq!((&verified["exercise"], &verified["solved"]), (&json!("clocks"), &json!(true)));
+}
+
+#[test]
+fn a_list_is_grouped_and_filtered() {
+    let folder = Folder::new("lists");
+    let (all, few) = (folder.ok("list scenario"), folder.ok("list scenario CONVOY fcfs"));
+    assert!(all.contains("\nqueue:\n") && all.lines().all(|line| line.len() < 120), "{all}");
+    let summary = switchyard::builtin::scenario("convoy-fcfs").unwrap().summary;
+    assert!(few.contains(&summary) && !few.contains("leader-crash"), "{few}");
+    assert!(folder.ok("list queue").contains("--script queue=") && !folder.ok("list guard").contains("--script"));
+    let exercises = folder.ok("list exercise");
+    assert!(["queues", "clocks", "write-shortest"].iter().all(|key| exercises.contains(&format!("  {key} "))));
+}
+
+#[test]
+fn an_error_names_the_remedy() {
+    let folder = folder("remedies");
+    for (call, code, said) in [
+        ("list", 2, "experiment"),
+        ("grade write-shortst a", 1, "did you mean \"write-shortest\""),
+        ("import cvs jobs.csv", 2, "none of the formats swf, csv"),
+        ("import csv", 2, "expected a file"),
+        ("explore leader-crash", 1, "use switchyard hunt"),
+        ("draw dynamo --set queue=sjf", 1, "an experiment has no policies"),
+    ] {
+        let (ended, _, told) = folder.call(call);
+        assert!(ended == code && told.contains(said), "{call}: {ended}, {told}");
+    }
+}
+
+/// All that a call shows on a terminal at which `typed` is entered.
+#[cfg(unix)]
+fn on_terminal(folder: &Folder, words: &str, typed: &str) -> String {
+    const PROGRAM: &str = "import os, pty, subprocess, sys
+ours, theirs = pty.openpty()
+os.write(ours, sys.argv[1].encode())
+subprocess.run(sys.argv[2:], stdin=theirs, stderr=theirs, timeout=60)
+os.write(theirs, b'.')
+print(os.read(ours, 10000).decode())";
+    let mut python = std::process::Command::new("python3");
+    python.args(["-c", PROGRAM, typed, env!("CARGO_BIN_EXE_switchyard")]).args(words.split(' '));
+    let output = python.current_dir(&folder.0).output().unwrap();
+    assert!(output.status.success(), "{words}: {output:?}");
+    String::from_utf8(output.stdout).unwrap()
+}
+
+#[cfg(unix)]
+#[test]
+fn a_command_says_that_it_reads_a_terminal_and_ends_at_the_first_ctrl_d() {
+    let folder = Folder::new("terminal");
+    for call in ["solve", "class", "run -", "check -", "cluster -"] {
+        assert_eq!(on_terminal(&folder, call, "x\n\x04").matches("until Ctrl-D").count(), 1, "{call}");
+    }
+    assert!(!folder.call("solve").2.contains("Ctrl-D"));
+}
+
+#[cfg(unix)]
+#[test]
+fn a_deletion_is_confirmed_on_a_terminal_and_can_be_tried() {
+    let folder = folder("deletion");
+    for _ in 0..2 {
+        folder.ok("run jobs.csv --store runs.db");
+    }
+    assert!(folder.ok("show runs.db 1 --delete --dry-run").starts_with("would delete run 1"));
+    for (words, typed, left) in [("1", "\n", "1\n2"), ("1", "y\n", "2"), ("2 --yes", "", "")] {
+        on_terminal(&folder, &format!("show runs.db {words} --delete"), typed);
+        assert_eq!(folder.rows("runs.db", "SELECT run FROM runs"), left, "{words} {typed:?}");
+    }
+}
