@@ -2,7 +2,6 @@
 
 mod ranges;
 
-use crate::browser;
 use crate::connection::{Connection, Source};
 use crate::controls::{Number, Select, error_alert, format_count, number_value, worker_lost_message};
 use crate::protocol::{Counterexample, Reply, Request};
