@@ -110,13 +110,9 @@ fn a_wrong_example_is_noticed() {
 }
 
 #[test]
-fn the_readme_is_short_and_its_links_lead_to_files() {
+fn the_readme_is_short() {
     for file in ["README.md", ".github/CONTRIBUTING.md"].map(|file| repository().join(file)) {
         let text = fs::read_to_string(&file).unwrap();
         assert!(text.split_whitespace().count() <= 600, "{}: move the rest into the manual", file.display());
-        let targets = text.split("](").skip(1).filter_map(|rest| rest.split([')', '#']).next());
-        for target in targets.filter(|target| !target.contains(':')) {
-            assert!(file.with_file_name(target).exists(), "{}: {target}", file.display());
-        }
     }
 }

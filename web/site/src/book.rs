@@ -5,6 +5,7 @@
 //! ([`search`]): mdBook's finds nothing in Chinese, which has no spaces between words.
 
 pub mod contents;
+mod links;
 pub mod print;
 pub mod search;
 
@@ -228,7 +229,7 @@ fn render(book: &Book, out: &Path, chapters: Chapters, runs: &RunCache, lang: La
     let mut outcome = Ok(());
     made.book.for_each_chapter_mut(|chapter| {
         let key = stem(chapter);
-        match expand(&key, &chapter.content, runs, lang) {
+        match expand(&key, &links::to_site(book, &chapter.content), runs, lang) {
             Ok(text) => chapter.content = text,
             Err(error) if outcome.is_ok() => outcome = Err(error.context(format!("{key}.md"))),
             Err(_) => {}

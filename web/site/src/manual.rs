@@ -2,11 +2,13 @@
 //!
 //! The reference of scenario fields is generated from the schema ([`fields`]). That of the commands is generated from clap by a
 //! test of the command line, into `commands.md`, so that the site does not compile the command line. The examples are run
-//! by `core/tests/suite/manual.rs`.
+//! by `core/tests/suite/manual.rs`. A line that is only a link to a generated file stands for its content.
 
 pub mod schema;
 pub mod examples;
 pub mod fields;
+#[cfg(test)]
+mod fields_file;
 mod types;
 
 use crate::book::{Book, folder_of, read_static};
@@ -91,7 +93,8 @@ fn chapters(lang: Lang, runs: &RunCache) -> Result<Chapters> {
         if let Some(part) = line.strip_prefix("# ") {
             items.push(BookItem::PartTitle(part.to_owned()));
         } else if let Some((name, file)) = line.trim_start_matches(['-', ' ', '[']).split_once("](") {
-            items.push(BookItem::Chapter(chapter(name, file.trim_end_matches(')'), lang, runs)?));
+            let file = file.trim_start_matches("../en/").trim_end_matches(')');
+            items.push(BookItem::Chapter(chapter(name, file, lang, runs)?));
         }
     }
     Ok(Chapters::new_with_items(items))
@@ -101,21 +104,24 @@ fn chapter(name: &str, file: &str, lang: Lang, runs: &RunCache) -> Result<Chapte
     let text = read_static(&format!("manual/{}/{file}", folder_of(lang))).or_else(|_| {
         read_static(&format!("manual/en/{file}")).map(|text| text.replacen('\n', &format!("\n\n{ENGLISH_ONLY}\n"), 1))
     })?;
-    let mut text = add_captions(&text, lang);
     let mut below = Vec::new();
-    if text.contains("\n{{commands}}") {
-        text = text.replace("{{commands}}", &read_static("manual/commands.md")?);
-    }
-    if text.contains("\n{{nodes}}") {
-        text = text.replace("{{nodes}}", &nodes(&read_static("manual/nodes/examples.md")?, lang));
-    }
-    if text.contains("\n{{fields}}") {
-        let (top_level, pages) = fields::pages(lang, runs)?;
-        text = text.replace("{{fields}}", &top_level);
-        below = pages;
-    }
+    let mut expand = |line: &str| match linked_file(line) {
+        Some("commands.md") => read_static("manual/commands.md"),
+        Some("nodes/examples.md") => Ok(nodes(&read_static("manual/nodes/examples.md")?, lang)),
+        Some("fields.md") => fields::pages(lang, runs).map(|(top_level, pages)| {
+            below = pages;
+            top_level
+        }),
+        _ => Ok(line.to_owned()),
+    };
+    let text = add_captions(&text, lang).lines().map(|line| Ok(expand(line)? + "\n")).collect::<Result<String>>()?;
     let sub_items = below.into_iter().map(BookItem::Chapter).collect();
     Ok(Chapter { sub_items, ..Chapter::new(name, text, file, Vec::new()) })
+}
+
+/// The file beside the languages' folders that `line` links to, if the link is all of the line.
+fn linked_file(line: &str) -> Option<&str> {
+    line.strip_prefix('[')?.split_once("](../")?.1.strip_suffix(')')
 }
 
 /// Turns the options of a code block, which its test reads, into a caption: the name of a file, or "Output".

@@ -170,7 +170,7 @@ impl Writer {
 }
 
 /// The English description, without its closing sentence on the default where the entry's first line has the value.
-fn without_default(field: &Field) -> &str {
+pub(super) fn without_default(field: &Field) -> &str {
     let has_value = !field.schema["default"].is_null();
     field.description.rsplit_once("Default ").filter(|_| has_value).map_or(field.description, |(before, _)| before)
 }

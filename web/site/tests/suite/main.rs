@@ -7,3 +7,4 @@ mod offline;
 mod pages;
 mod places;
 mod reference;
+mod sources;

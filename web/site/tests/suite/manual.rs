@@ -65,7 +65,10 @@ fn both_languages_list_every_chapter_and_have_the_same_examples() {
     let read = |folder: &str, file: &str| fs::read_to_string(static_folder().join("manual").join(folder).join(file));
     let listed = LANGUAGES.map(|(_, folder)| {
         let contents = read(folder, "SUMMARY.md").unwrap();
-        contents.lines().filter_map(|line| Some(line.split_once("](")?.1.replace(')', ""))).collect::<Vec<_>>()
+        contents
+            .lines()
+            .filter_map(|line| Some(line.split_once("](")?.1.replace(')', "").replace("../en/", "")))
+            .collect::<Vec<_>>()
     });
     assert_eq!(listed[0], listed[1]);
     assert_eq!(fs::read_dir(static_folder().join("manual/en")).unwrap().count(), listed[0].len() + 1);

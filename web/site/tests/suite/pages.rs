@@ -205,6 +205,8 @@ fn the_search_knows_every_section_in_both_languages() {
         ("reference/zh", "Ongaro", "consensus-raft.html"),
         ("manual/en", "--stop-when", "commands.html#switchyard-run"),
         ("manual/en", "gang", "fields-batch.html#"),
+        ("manual/en", "echo_wrong", "nodes-tutorial.html#more-examples"),
+        ("manual/en", "until", "fields.html#top-level-keys"),
         ("manual/zh", "分片", "fields-data.html"),
     ];
     for (folder, words, page) in cases {

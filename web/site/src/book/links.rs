@@ -1,0 +1,71 @@
+//! Links are written for a clone, and name a file of the repository. This turns them into addresses of the site.
+//!
+//! A chapter's address follows from its file. Any other page is named by the link's title, from the root of the site:
+//! `[playground](../../site.md "play/")`.
+
+use super::{BOOKS, Book};
+use mdbook_markdown::pulldown_cmark::{Event, LinkType, Tag};
+use mdbook_markdown::{MarkdownOptions, new_cmark_parser};
+
+/// A chapter of `book` with the links that its page needs. mdBook then turns `.md` into `.html`.
+pub fn to_site(book: &Book, markdown: &str) -> String {
+    let (mut out, mut copied) = (String::new(), 0);
+    for (event, range) in new_cmark_parser(markdown, &MarkdownOptions::default()).into_offset_iter() {
+        if let Event::Start(Tag::Link { link_type: LinkType::Inline, dest_url, title, .. }) = event
+            && let Some(address) = address(book, &dest_url, &title)
+            && let Some(text_end) = markdown[..range.end].rfind("](")
+        {
+            out += &format!("{}]({})", &markdown[copied..text_end], relative(book, &address));
+            copied = range.end;
+        }
+    }
+    out + &markdown[copied..]
+}
+
+/// From the root of the site; none for a link that is right as it is.
+fn address(book: &Book, target: &str, title: &str) -> Option<String> {
+    if target.contains(':') {
+        return None;
+    }
+    if !title.is_empty() {
+        return Some(title.to_owned());
+    }
+    if let Some(chapter) = target.strip_prefix("../en/") {
+        return Some(format!("{}/en/{chapter}", book.place.folder()));
+    }
+    let (folder, rest) = target.strip_prefix("../../")?.split_once('/')?;
+    let other = BOOKS.iter().find(|other| other.source_folder == folder)?;
+    Some(format!("{}/{rest}", other.place.folder()))
+}
+
+/// Within a book the reader keeps the language: a chapter that has only an English file has a page in both.
+fn relative(book: &Book, address: &str) -> String {
+    let own = address.strip_prefix(book.place.folder());
+    let page = own.and_then(|rest| rest.strip_prefix("/en/").or(rest.strip_prefix("/zh/")));
+    page.map_or_else(|| book.root_path() + address, str::to_owned)
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::{guide, manual};
+
+    #[test]
+    fn a_link_to_a_file_becomes_the_address_of_its_page() {
+        for (book, written, built) in [
+            (manual::BOOK, "[a](../../guide/en/hall.md#keys)", "[a](../../embed/guide/en/hall.md#keys)"),
+            (guide::BOOK, "[a](../../manual/zh/scripts.md)", "[a](../../../manual/zh/scripts.md)"),
+            (manual::BOOK, "[a](../en/limits.md#scenarios)", "[a](limits.md#scenarios)"),
+            (guide::BOOK, "[`a`](../../site.md \"play/#jobs\").", "[`a`](../../../play/#jobs)."),
+            (manual::BOOK, "[a](../fields.md#data \"manual/en/fields-data.html\")", "[a](fields-data.html)"),
+        ] {
+            assert_eq!(to_site(&book, written), built);
+        }
+    }
+
+    #[test]
+    fn code_and_other_links_stay() {
+        let text = "`[a](../en/a.md)` [b](b.md) [c](https://example.org \"C\")\n\n```\n[a](../en/a.md)\n```\n";
+        assert_eq!(to_site(&manual::BOOK, text), text);
+    }
+}

@@ -1,0 +1,92 @@
+//! The reference of scenario fields as one Markdown file, for those who read the manual in a clone.
+//! `BLESS=1 cargo test -p switchyard-site --lib` writes it to `static/manual/fields.md`.
+
+use super::schema::{Field, Presence, SECTIONS, SHARED_PAGE, Section, definition, description, family};
+use super::types::{describe_type, name, values};
+use crate::{reference, static_folder};
+use serde_json::Value;
+use std::collections::BTreeSet;
+use std::fs;
+use switchyard::scenario::to_inline_yaml;
+use switchyard_picture::text::Lang;
+
+fn file() -> String {
+    let mut text = format!(
+        "# All scenario fields\n\nGenerated from the schema. [Scenario fields](en/fields.md) explains values, units and \
+        overrides.\n\n## Top-level keys\n\n{}",
+        table(&SECTIONS[0])
+    );
+    let pages: BTreeSet<_> = SECTIONS[1..].iter().map(|section| (section.page == SHARED_PAGE, &section.page)).collect();
+    for (_, page) in pages {
+        text += &format!("\n## {page}\n");
+        text.extend(SECTIONS.iter().filter(|section| section.page == *page).map(section));
+    }
+    text
+}
+
+fn section(section: &Section) -> String {
+    let path = if section.page == SHARED_PAGE { String::new() } else { format!(" at `{}`", section.path) };
+    let body = match family(section.key) {
+        Some(family) => policies(family),
+        None => {
+            format!("{}\n\n{}", meaning(description(definition(section.key)), definition(section.key)), table(section))
+        }
+    };
+    format!("\n### {}{path}\n\n{}\n", name(section.key, Lang::En), body.trim())
+}
+
+fn policies(family: &str) -> String {
+    let policies = reference::policies(Lang::En).into_iter().filter(|policy| policy.family == family);
+    let rows: String =
+        policies.map(|policy| row(&[&format!("`{}`", to_inline_yaml(&policy.value)), policy.summary])).collect();
+    match rows.is_empty() {
+        true => "A built-in rule, or a [script](en/scripts.md).".to_owned(),
+        false => format!("| With its defaults | Meaning |\n| --- | --- |\n{rows}"),
+    }
+}
+
+fn table(section: &Section) -> String {
+    let entry = |field: &Field| {
+        let default = match (field.presence, &field.schema["default"]) {
+            (Presence::Required, _) => "required".to_owned(),
+            (Presence::Alternative, _) => "one of the alternatives".to_owned(),
+            (_, Value::Null) => String::new(),
+            (_, default) => format!("`{}`", to_inline_yaml(default)),
+        };
+        let path = format!("`{}`", &field.key[section.key.len() + 1..]);
+        let kind = without_tags(&describe_type(field.schema, Lang::En));
+        row(&[&path, &kind, &default, &meaning(super::fields::without_default(field), field.schema)])
+    };
+    let rows: String = section.fields.iter().map(entry).collect();
+    if rows.is_empty() {
+        rows
+    } else {
+        format!("| Field | Type | Default | Meaning |\n| --- | --- | --- | --- |\n{rows}")
+    }
+}
+
+/// A description, followed by the values that `schema` takes.
+fn meaning(about: &str, schema: &Value) -> String {
+    let values = values("", schema).into_iter().map(|(_, value, about)| format!("<br>`{value}` {about}"));
+    about.trim_end().to_owned() + &values.collect::<String>()
+}
+
+fn without_tags(html: &str) -> String {
+    let html = html.replace("<code>", "`").replace("</code>", "`");
+    html.split('<').map(|part| part.split_once('>').map_or(part, |(_, text)| text)).collect()
+}
+
+fn row(cells: &[&str]) -> String {
+    let cells: Vec<_> = cells.iter().map(|cell| cell.replace('|', "\\|").replace('\n', " ")).collect();
+    format!("| {} |\n", cells.join(" | "))
+}
+
+#[test]
+fn the_file_of_fields_is_that_of_the_schema() {
+    let (path, generated) = (static_folder().join("manual/fields.md"), file());
+    if std::env::var_os("BLESS").is_some() {
+        fs::write(&path, &generated).expect("the manual's folder can be written");
+    }
+    let kept = fs::read_to_string(path).expect("the manual has the fields");
+    assert!(kept == generated, "static/manual/fields.md is out of date: run this test with BLESS=1");
+}
