@@ -96,6 +96,34 @@ fn the_tutorial_shows_the_example_nodes_as_they_are() {
     }
 }
 
+mod library {
+    include!("../../../static/manual/library.rs");
+
+    #[test]
+    fn the_example_runs_and_is_shown_as_it_is() {
+        main().unwrap();
+        let example = concat!("main.rs\n", include_str!("../../../static/manual/library.rs"), "```");
+        assert!(include_str!("../../../static/manual/en/library.md").contains(example));
+    }
+}
+
+#[test]
+fn every_kind_of_solve_has_an_example_with_its_answer() {
+    let chapter = fs::read_to_string(repository().join("static/manual/en/solve-kinds.md")).unwrap();
+    let mut shown = Vec::new();
+    for block in chapter.split("\n```json\n").skip(1) {
+        let (input, answer) = block.split("```").next().unwrap().split_once('\n').unwrap();
+        let answers = switchyard::solve::solve(input);
+        assert!(answers.all_solved, "{input}");
+        assert_eq!(answers.text, answer, "{input}");
+        shown.push(input.split('"').nth(3).unwrap());
+    }
+    let mut kinds: Vec<_> = switchyard::solve::kinds().chain(switchyard_history::cases::kinds()).collect();
+    kinds.sort_unstable();
+    shown.sort_unstable();
+    assert_eq!(shown, kinds);
+}
+
 #[test]
 fn a_wrong_example_is_noticed() {
     let chapter = Path::new(env!("CARGO_TARGET_TMPDIR")).join("wrong.md");
