@@ -1,7 +1,8 @@
 //! Switchyard simulates a distributed scheduler: clients, a control plane with its ledger, a network and workers.
 //!
-//! The same scenario, seed and inputs give the same trace, byte for byte, natively and in a browser. This
-//! library uses no browser API, wall clock, thread or file. The manual for users is in `static/manual`.
+//! The same scenario, seed and inputs give the same trace, byte for byte, natively and in a browser. A run uses
+//! no browser API, wall clock, thread or file; races and searches may spread their work over threads. The manual for users is in
+//! `static/manual`.
 //!
 //! ```
 //! use switchyard::{clock::Time, scenario::Scenario, trace::Fingerprint, world::World};

@@ -17,5 +17,5 @@ script:
   - {at: 20s, crash: cook2}
   - {at: 30s, restart: cook2}
 expect:
-  tally.rejected: {max: 0}
+  tasks.rejected: {max: 0}
   all.wait.max: {min: 5}

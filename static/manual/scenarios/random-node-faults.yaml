@@ -11,4 +11,4 @@ faults:
   random: {crash: 0.5, pause: 0.5, slow: 0.5, drift: 0.5, worker_crash: 0.5}
   until: 4s
 expect:
-  tally.completed: 10
+  tasks.completed: 10

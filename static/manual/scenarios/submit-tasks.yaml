@@ -10,4 +10,4 @@ script:
   - at: 2s
     submit: {class: jobs, work: 1s, priority: 1, cpu: 2, memory: 4, disk: 40, deadline: 3s}
 expect:
-  tally.preempted: 1
+  tasks.preempted: 1

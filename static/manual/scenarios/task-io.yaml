@@ -10,4 +10,4 @@ policies: {queue: sjf, predict: estimate}
 script:
   - {at: 1s, submit: {class: io-bound, work: 2s, estimate: 1s, io: {every: 500ms, length: 1s}}}
 expect:
-  tally.completed: 3
+  tasks.completed: 3

@@ -9,4 +9,4 @@ policies: {queue: rate_monotonic}
 script:
   - {at: 1.5s, submit: {class: control, work: 100ms, period: 1s}}
 expect:
-  tally.preempted: 2
+  tasks.preempted: 2

@@ -93,9 +93,15 @@ fn every_parameter_of_the_frame_is_named() {
 fn every_order_and_every_message_is_named_with_its_fields() {
     let expected = parse_command("fly", "").unwrap_err();
     let (_, verbs) = expected.split_once("expected ").expect("an unknown order is answered with those there are");
-    let said = ["../web/src/app/embedding.rs", "../web/src/shell/keyboard.rs", "scripts/boot.js", "loader/start.js"]
-        .map(source)
-        .concat();
+    let said = [
+        "../web/src/app/embedding.rs",
+        "../web/src/app/script.rs",
+        "../web/src/shell/keyboard.rs",
+        "scripts/boot.js",
+        "loader/start.js",
+    ]
+    .map(source)
+    .concat();
     let told = quoted(&said, "(\"event\", \"").union(&quoted(&said, "event: \"")).copied().collect::<BTreeSet<_>>();
     assert_eq!(told, BTreeSet::from(["error", "event", "height", "key", "progress", "ready", "solved"]));
     for (_, folder) in LANGUAGES {
