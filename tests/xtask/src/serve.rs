@@ -77,8 +77,8 @@ fn park() -> ! {
 }
 
 fn show(address: &str, open: bool) {
-    if open && open::that_detached(address).is_err() {
-        println!("There is no browser to open here: visit the address yourself.");
+    if open {
+        switchyard_serve::open_browser(address);
     }
 }
 

@@ -4,7 +4,7 @@
 use std::{fs, path::Path};
 
 use anyhow::{Result, ensure};
-use xtask::server::SENT;
+use xtask::server::SITE_HEADERS;
 
 /// Writes `play/index.html` and `embed/index.html`, the page whose files lie above.
 ///
@@ -16,11 +16,11 @@ pub fn write(dist: &Path, page: &str) -> Result<()> {
         fs::create_dir_all(&folder)?;
         fs::write(folder.join("index.html"), page)?;
     }
-    fs::write(dist.join(HEADERS_FILE), format!("/*\n  {}\n", SENT.join("\n  ")))?;
+    fs::write(dist.join(HEADERS_FILE), format!("/*\n  {}\n", SITE_HEADERS.join("\n  ")))?;
     Ok(fs::write(dist.join(PLAIN_SCRIPT), to_plain_script(&fs::read_to_string(dist.join("figure.js"))?)?)?)
 }
 
-/// The file that asks some hosts, Netlify among them, to send [`SENT`]. They do not serve it.
+/// The file that asks some hosts, Netlify among them, to send [`SITE_HEADERS`]. They do not serve it.
 pub const HEADERS_FILE: &str = "_headers";
 /// The figure's script for pages of others, as a plain script.
 pub const PLAIN_SCRIPT: &str = "embed.js";

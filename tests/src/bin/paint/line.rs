@@ -35,10 +35,10 @@ impl Line {
     /// `free` is when the line will have sent all that it has taken.
     fn carry(self, mut browser: TcpStream, server: SocketAddr, free: &Mutex<Instant>) -> io::Result<()> {
         let mut packet = [0; PACKET];
-        let length = browser.read(&mut packet)?;
-        thread::sleep(self.round_trip);
         let mut server = TcpStream::connect(server)?;
-        server.write_all(&packet[..length])?;
+        let (asking, asked) = (browser.try_clone()?, server.try_clone()?);
+        browser.set_nodelay(true)?;
+        thread::spawn(move || self.carry_requests(asking, asked));
         let mut sent = Instant::now();
         while let length @ 1.. = server.read(&mut packet)? {
             let mut free = free.lock().expect("no holder panics");
@@ -50,5 +50,14 @@ impl Line {
             browser.write_all(&packet[..length])?;
         }
         browser.shutdown(Shutdown::Both)
+    }
+
+    fn carry_requests(self, mut browser: TcpStream, mut server: TcpStream) -> io::Result<()> {
+        let mut packet = [0; PACKET];
+        while let Ok(length @ 1..) = browser.read(&mut packet) {
+            thread::sleep(self.round_trip);
+            server.write_all(&packet[..length])?;
+        }
+        server.shutdown(Shutdown::Both)
     }
 }

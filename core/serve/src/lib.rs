@@ -1,0 +1,149 @@
+//! The web server of `switchyard serve`, `cargo xtask serve` and the end-to-end tests.
+//!
+//! It listens on 127.0.0.1 only, and answers `GET` and `HEAD` with what its caller makes of the path. A request for another
+//! host's name is refused: by DNS rebinding a foreign page could otherwise read the answers as its own. There is no TLS and no
+//! login, and it must not know the simulator.
+
+mod reply;
+mod site;
+
+pub use reply::Reply;
+pub use site::{SITE_HEADERS, site_file, uncached_site_file};
+
+use anyhow::{Result, anyhow, bail};
+use percent_encoding::percent_decode_str;
+use socket2::SockRef;
+use std::io::ErrorKind;
+use std::net::{Ipv4Addr, TcpListener};
+use std::sync::Arc;
+use std::thread;
+use tiny_http::{Method, Request};
+
+/// Answers that are sent at once; further requests wait. A browser opens 6 connections to a host.
+const THREADS: usize = 24;
+/// The names of this machine. The port may be any, since a tunnel changes it.
+const HOSTS: [&str; 3] = ["127.0.0.1", "localhost", "[::1]"];
+
+/// A running server. It stops answering when it is dropped; open connections stay until their clients close them.
+pub struct Server {
+    http: Arc<tiny_http::Server>,
+    port: u16,
+}
+
+/// What a request asks for.
+pub struct Target<'a> {
+    /// Path and query, as they were sent.
+    pub url: &'a str,
+    /// Invariant: decoded and relative, with no part that leads upwards on any system.
+    pub path: &'a str,
+}
+
+impl Server {
+    /// Answers the requests that come to `listener`, which is from [`listen`].
+    ///
+    /// # Errors
+    /// When the system gives no more threads.
+    pub fn start(listener: TcpListener, answer: impl Fn(&Target) -> Reply + Send + Sync + 'static) -> Result<Self> {
+        let port = listener.local_addr()?.port();
+        // Connections inherit this. Without it a body waits up to 40 ms for the acknowledgement of its headers.
+        SockRef::from(&listener).set_tcp_nodelay(true)?;
+        let http = tiny_http::Server::from_listener(listener, None).map_err(|error| anyhow!(error))?;
+        let (server, answer) = (Self { http: Arc::new(http), port }, Arc::new(answer));
+        for _ in 0..THREADS {
+            let (http, answer) = (Arc::clone(&server.http), Arc::clone(&answer));
+            thread::Builder::new().spawn(move || {
+                for request in http.incoming_requests() {
+                    reply_to(&request, &*answer).send(request);
+                }
+            })?;
+        }
+        Ok(server)
+    }
+
+    /// Its port on 127.0.0.1.
+    pub fn port(&self) -> u16 {
+        self.port
+    }
+}
+
+impl Drop for Server {
+    fn drop(&mut self) {
+        (0..THREADS).for_each(|_| self.http.unblock());
+    }
+}
+
+/// Takes a port on 127.0.0.1. Port 0 means any free one.
+///
+/// # Errors
+/// When the port is busy or forbidden.
+pub fn listen(port: u16) -> Result<TcpListener> {
+    match TcpListener::bind((Ipv4Addr::LOCALHOST, port)) {
+        Ok(listener) => Ok(listener),
+        Err(error) if error.kind() == ErrorKind::AddrInUse => {
+            bail!("port {port} is busy: another program serves there. Stop it, or choose another with --port")
+        }
+        Err(error) => bail!("port {port} cannot be used: {error}. Choose another with --port"),
+    }
+}
+
+/// Shows an address in the user's browser, or says that there is none.
+pub fn open_browser(address: &str) {
+    if open::that_detached(address).is_err() {
+        eprintln!("There is no browser to open here: visit the address yourself.");
+    }
+}
+
+fn reply_to(request: &Request, answer: &impl Fn(&Target) -> Reply) -> Reply {
+    let host = request.headers().iter().find(|header| header.field.equiv("Host"));
+    if !host.is_some_and(|host| is_this_machine(host.value.as_str())) {
+        return Reply::refusal(403, "this server answers only as 127.0.0.1 or localhost");
+    }
+    if !matches!(request.method(), Method::Get | Method::Head) {
+        return Reply::refusal(405, "only GET and HEAD").with("Allow: GET, HEAD");
+    }
+    let url = request.url();
+    path_of(url).map_or_else(Reply::missing, |path| answer(&Target { url, path: &path }))
+}
+
+fn is_this_machine(host: &str) -> bool {
+    let name = host.rsplit_once(':').filter(|(_, port)| port.parse::<u16>().is_ok()).map_or(host, |(name, _)| name);
+    HOSTS.iter().any(|own| own.eq_ignore_ascii_case(name))
+}
+
+/// The relative path that an address names; nothing when it leads upwards, or on Windows to a drive or a stream.
+fn path_of(url: &str) -> Option<String> {
+    let path = percent_decode_str(url.strip_prefix('/')?.split('?').next()?).decode_utf8().ok()?;
+    let parts: Vec<_> = path.split('/').filter(|part| !part.is_empty() && *part != ".").collect();
+    let is_plain = |part: &&str| *part != ".." && !part.contains(['\\', ':', '\0']);
+    parts.iter().all(is_plain).then(|| parts.join("/"))
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn an_address_names_a_path_below_the_root_or_nothing() {
+        let cases = [
+            ("/", Some("")),
+            ("//lessons/./a%20b.html?x=../1", Some("lessons/a b.html")),
+            ("/../secret", None),
+            ("/a/%2e%2e%2fsecret", None),
+            ("/..%5csecret", None),
+            ("/C:/secret", None),
+            ("/a%00", None),
+            ("/%ff", None),
+            ("secret", None),
+        ];
+        for (url, expected) in cases {
+            assert_eq!(path_of(url).as_deref(), expected, "{url}");
+        }
+    }
+
+    #[test]
+    fn a_host_is_this_machine_by_its_whole_name() {
+        let own = ["127.0.0.1:8080", "LocalHost", "[::1]:9000", "[::1]"];
+        let foreign = ["example.org", "localhost.example.org:8080", "127.0.0.1:80@example.org", ""];
+        assert_eq!((own.map(is_this_machine), foreign.map(is_this_machine)), ([true; 4], [false; 4]));
+    }
+}

@@ -1,0 +1,59 @@
+//! A relay before a server that can be cut. The HTTP library leaves a browser's connections open when its server ends, so a
+//! request on one would wait for ever, where the tests of the offline copy need it to fail.
+
+use std::{
+    io,
+    net::{Ipv4Addr, Shutdown, TcpStream},
+    sync::{Arc, Mutex, Weak},
+    thread,
+};
+
+use anyhow::Result;
+use switchyard_serve::listen;
+
+/// The browsers' connections; `None` once the cable is cut.
+type Connections = Mutex<Option<Vec<Weak<TcpStream>>>>;
+
+/// Dropping it closes its port and every connection.
+pub struct Cable {
+    pub port: u16,
+    connections: Arc<Connections>,
+}
+
+impl Cable {
+    /// Carries what comes to `port` to the port of a server on this machine.
+    pub fn lay(port: u16, server: u16) -> Result<Self> {
+        let (listener, connections) = (listen(port)?, Arc::new(Mutex::new(Some(Vec::new()))));
+        let cable = Self { port: listener.local_addr()?.port(), connections: Arc::clone(&connections) };
+        thread::spawn(move || {
+            for browser in listener.incoming().flatten().map(Arc::new) {
+                let Some(open) = &mut *connections.lock().expect("no holder panics") else { break };
+                let Ok(server) = TcpStream::connect((Ipv4Addr::LOCALHOST, server)).map(Arc::new) else { break };
+                open.retain(|connection| connection.strong_count() > 0);
+                open.push(Arc::downgrade(&browser));
+                carry(Arc::clone(&browser), Arc::clone(&server));
+                carry(server, browser);
+            }
+        });
+        Ok(cable)
+    }
+}
+
+impl Drop for Cable {
+    fn drop(&mut self) {
+        let open = self.connections.lock().expect("no holder panics").take();
+        for connection in open.iter().flatten().filter_map(Weak::upgrade) {
+            let _ = connection.shutdown(Shutdown::Both);
+        }
+        // Wakes the listening thread, which then ends.
+        let _ = TcpStream::connect((Ipv4Addr::LOCALHOST, self.port));
+    }
+}
+
+/// Copies until either side has gone, which is no error.
+fn carry(from: Arc<TcpStream>, to: Arc<TcpStream>) {
+    thread::spawn(move || {
+        let _ = to.set_nodelay(true).and_then(|()| io::copy(&mut &*from, &mut &*to));
+        let _ = to.shutdown(Shutdown::Both);
+    });
+}
