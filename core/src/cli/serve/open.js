@@ -1,0 +1,19 @@
+// Hands the files of `switchyard serve FILE` to the playground, as if they were dropped on it.
+import { send } from "./handover.js";
+
+/** @param {string} address */
+async function fetched(address) {
+  const answer = await fetch(address);
+  if (!answer.ok) throw new Error(`${address}: ${answer.status}`);
+  return answer;
+}
+
+try {
+  /** @type {string[]} */
+  const names = await (await fetched("open.json")).json();
+  if (names.length === 0) throw new Error("it is no longer there");
+  const read = names.map(async (name, place) => new File([await (await fetched(`open/${place}`)).blob()], name));
+  await send(await Promise.all(read), "play");
+} catch (error) {
+  document.body.textContent = `The file cannot be opened. ${error}`;
+}

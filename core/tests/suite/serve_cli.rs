@@ -1,0 +1,193 @@
+//! `switchyard serve`, asked over HTTP.
+
+#![cfg(all(unix, feature = "cli"))]
+
+use std::fs;
+use std::io::{BufRead as _, BufReader, Read as _, Write as _};
+use std::net::TcpStream;
+use std::os::unix::fs::symlink;
+use std::path::{Path, PathBuf};
+use std::process::{Child, Command, Stdio};
+use std::time::Duration;
+
+const PROGRAM: &str = env!("CARGO_BIN_EXE_switchyard");
+
+/// A new folder with a site, and these files beside it. Each file holds its own path.
+fn folder(test: &str, files: &[&str]) -> PathBuf {
+    let folder = Path::new(env!("CARGO_TARGET_TMPDIR")).join("serve").join(test);
+    let _ = fs::remove_dir_all(&folder);
+    for name in files.iter().chain(&["site/play/index.html"]) {
+        fs::create_dir_all(folder.join(name).parent().unwrap()).unwrap();
+        fs::write(folder.join(name), name).unwrap();
+    }
+    folder
+}
+
+fn command(program: impl AsRef<Path>, folder: &Path, words: &[&str]) -> Command {
+    let mut command = Command::new(program.as_ref());
+    command.current_dir(folder).env_remove("SWITCHYARD_SITE_DIR").args(["serve", "--no-open"]).args(words);
+    command
+}
+
+/// The complaint of a call that must not begin to serve.
+fn refusal(mut command: Command) -> String {
+    let child = command.stdout(Stdio::piped()).stderr(Stdio::piped()).spawn().unwrap();
+    let mut served = Served { child, host: String::new(), page: String::new() };
+    assert_eq!(served.first_line(), "");
+    assert_eq!(served.child.wait().unwrap().code(), Some(1));
+    std::io::read_to_string(served.child.stderr.take().unwrap()).unwrap()
+}
+
+struct Served {
+    child: Child,
+    host: String,
+    /// What the printed address has after the host.
+    page: String,
+}
+
+impl Served {
+    fn of(folder: &Path, words: &[&str]) -> Self {
+        Self::by(command(PROGRAM, folder, &[&["--site", "site"], words].concat()))
+    }
+
+    fn by(mut command: Command) -> Self {
+        let child = command.args(["--port", "0"]).stdout(Stdio::piped()).stderr(Stdio::null()).spawn().unwrap();
+        let mut served = Self { child, host: String::new(), page: String::new() };
+        let line = served.first_line();
+        let (host, page) = line.trim().strip_prefix("http://").expect("an address").split_once('/').unwrap();
+        (served.host, served.page) = (host.to_owned(), page.to_owned());
+        served
+    }
+
+    fn first_line(&mut self) -> String {
+        BufReader::new(self.child.stdout.take().unwrap()).lines().next().map(Result::unwrap).unwrap_or_default()
+    }
+
+    /// Status, headers and body.
+    fn ask(&self, request: &str, host: &str) -> (u16, String, String) {
+        let mut stream = TcpStream::connect(&self.host).unwrap();
+        stream.set_read_timeout(Some(Duration::from_secs(20))).unwrap();
+        stream
+            .write_all(format!("{request} HTTP/1.1\r\nHost: {host}\r\nConnection: close\r\n\r\n").as_bytes())
+            .unwrap();
+        let mut answer = String::new();
+        stream.read_to_string(&mut answer).unwrap();
+        let (head, body) = answer.split_once("\r\n\r\n").unwrap();
+        (head[9..12].parse().unwrap(), head.to_owned(), body.to_owned())
+    }
+
+    /// The body, if the file is there.
+    fn get(&self, path: &str) -> Option<String> {
+        let (status, _, body) = self.ask(&format!("GET {path}"), &self.host);
+        assert!([200, 404].contains(&status), "{path}: {status}");
+        (status == 200).then_some(body)
+    }
+}
+
+impl Drop for Served {
+    fn drop(&mut self) {
+        let _ = self.child.kill();
+        let _ = self.child.wait();
+    }
+}
+
+#[test]
+fn the_site_is_served_as_a_static_host_does_it() {
+    let served = Served::of(&folder("site", &["site/a b.wasm"]), &[]);
+    let _idle: Vec<_> = (0..40).map(|_| TcpStream::connect(&served.host).unwrap()).collect();
+    assert_eq!(served.get("/play/?exercise=x").unwrap(), "site/play/index.html");
+    let (status, head, body) = served.ask("HEAD /a%20b.wasm", "localhost:9");
+    assert_eq!((status, &*body), (200, ""));
+    assert!(head.contains("application/wasm") && head.contains("Content-Length: 13") && head.contains("Origin: *"));
+    assert!(served.ask("GET //play?x", "localhost").1.contains("Location: /play/?x"));
+    assert!(served.get("/sw.js").unwrap().contains("unregister"));
+    assert_eq!(served.ask("PUT /play/", "localhost").0, 405);
+}
+
+#[test]
+fn nothing_else_of_the_disk_is_served() {
+    let folder = folder("disk", &["secret", "mine.yaml", "site/plain"]);
+    for (name, to) in [("out", "../secret"), ("up", ".."), ("plain.gz", "../secret")] {
+        symlink(to, folder.join("site").join(name)).unwrap();
+    }
+    let served = Served::of(&folder, &["mine.yaml"]);
+    let absolute = format!("/{}/secret", folder.display());
+    let paths =
+        ["/../secret", "/%2e%2e%2fsecret", "/..\\secret", "/out", "/up/secret", "/secret", "/open/1", &absolute];
+    assert_eq!(paths.map(|path| served.get(path)), [const { None }; 8]);
+    assert_eq!(served.get("/plain").unwrap(), "site/plain");
+}
+
+#[test]
+fn a_foreign_page_can_read_no_file_that_is_opened() {
+    let served = Served::of(&folder("foreign", &["mine.yaml"]), &["mine.yaml"]);
+    for request in ["GET /open/0", "GET /open.json"] {
+        assert_eq!(served.ask(request, "example.org").0, 403);
+        let (status, head, _) = served.ask(request, &served.host);
+        assert!(status == 200 && !head.contains("Access-Control"), "{head}");
+    }
+}
+
+#[test]
+fn a_name_or_a_link_is_opened_by_its_address() {
+    let folder = folder("names", &["leader-crash/notes"]);
+    let experiment = switchyard::lab::builtins().next().unwrap().name;
+    let cases = [
+        ("leader-crash", "play/#leader-crash"),
+        (experiment, &format!("lab/#{experiment}")),
+        ("https://example.org/x/play/?exercise=turns#v1.3.abc", "play/?exercise=turns#v1.3.abc"),
+        ("https://example.org/x/lab/?view=messages#lock", "lab/?view=messages#lock"),
+    ];
+    for (source, page) in cases {
+        assert_eq!(Served::of(&folder, &[source]).page, page);
+    }
+}
+
+#[test]
+fn a_database_comes_with_its_log_and_a_store_with_its_latest_run() {
+    let folder = folder("files", &["a.db", "a.db-wal", "store/echo/1/recording.json", "store/echo/2/recording.json"]);
+    let served = Served::of(&folder, &["a.db"]);
+    assert!(served.get(&format!("/{}", served.page)).unwrap().contains("open.js"));
+    let got = ["/open.json", "/open/0", "/open/1"].map(|path| served.get(path).unwrap());
+    assert_eq!(got, [r#"["a.db","a.db-wal"]"#, "a.db", "a.db-wal"]);
+
+    let latest = folder.join("store/latest");
+    symlink("echo/1", &latest).unwrap();
+    let served = Served::of(&folder, &["store"]);
+    assert_eq!(served.get("/open/0").unwrap(), "store/echo/1/recording.json");
+    fs::remove_file(&latest).and_then(|()| symlink("echo/2", &latest)).unwrap();
+    assert_eq!(served.get("/open/0").unwrap(), "store/echo/2/recording.json");
+    assert_eq!(Served::of(&folder, &["store/echo/1"]).get("/open/0").unwrap(), "store/echo/1/recording.json");
+}
+
+#[test]
+fn the_site_is_found_where_the_archive_and_the_wheel_have_it() {
+    let folder = folder("beside", &["env/bin/python", "env/share/switchyard/site/play/index.html", "alone/README"]);
+    for place in ["switchyard", "env/bin/switchyard", "alone/switchyard"] {
+        fs::hard_link(PROGRAM, folder.join(place)).unwrap();
+    }
+    symlink("../env/bin/switchyard", folder.join("alone/linked")).unwrap();
+    let call = |program: &str| command(folder.join(program), &folder.join("alone"), &[]);
+    assert_eq!(Served::by(call("switchyard")).get("/play/").unwrap(), "site/play/index.html");
+    assert_eq!(Served::by(call("alone/linked")).get("/play/").unwrap(), "env/share/switchyard/site/play/index.html");
+    assert!(refusal(call("alone/switchyard")).contains("`cargo xtask build` writes it"));
+    let mut told = call("alone/switchyard");
+    told.env("SWITCHYARD_SITE_DIR", "../site");
+    assert_eq!(Served::by(told).get("/play/").unwrap(), "site/play/index.html");
+}
+
+#[test]
+fn what_cannot_be_served_is_named() {
+    let folder = folder("refused", &["empty/notes"]);
+    let served = Served::of(&folder, &[]);
+    let cases: [(&[&str], &str); 4] = [
+        (&["--site", "empty"], "empty is not the site"),
+        (&["--site", "site", "empty"], "empty is neither a file nor a store"),
+        (&["--site", "site", "leader-crsh"], "leader-crash"),
+        (&["--site", "site", "--port", served.host.split_once(':').unwrap().1], "is busy"),
+    ];
+    for (words, expected) in cases {
+        let said = refusal(command(PROGRAM, &folder, words));
+        assert!(said.contains(expected), "{said}");
+    }
+}
