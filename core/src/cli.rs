@@ -23,6 +23,7 @@ mod scripts;
 #[cfg(test)]
 mod reference;
 mod run;
+mod serve;
 mod store;
 mod sweep;
 #[cfg(unix)]
@@ -71,6 +72,9 @@ enum Command {
     /// List the runs and sweeps in a database, or show or delete one
     #[command(after_help = manual::SHOW)]
     Show(store::show::Options),
+    /// Serve the site on this machine, and open it or a file in the browser
+    #[command(after_help = serve::EXAMPLES)]
+    Serve(serve::Options),
     /// Ask about a Kubernetes cluster: why a pod is pending, what a drain does, how much more fits
     Cluster(cluster::Options),
     /// Check a history of operations: is it linearizable, causal, serializable?
@@ -176,6 +180,7 @@ pub fn main() -> ExitCode {
         Command::Sweep(options) => sweep::sweep(&options),
         Command::Merge(options) => sweep::merge::merge(&options),
         Command::Show(options) => store::show::show(&options),
+        Command::Serve(options) => serve::serve(&options),
         Command::Cluster(options) => cluster::cluster(&options),
         Command::Check(options) => check::check(&options),
         #[cfg(unix)]

@@ -29,6 +29,7 @@ mod released;
 mod resilience;
 mod schema;
 mod scripts_cli;
+mod serve_cli;
 mod shiviz_cli;
 mod slurm_cli;
 mod store_cli;
