@@ -10,6 +10,7 @@ use clap::{Parser, Subcommand, ValueEnum};
 use xtask::{
     api,
     browser::Browser,
+    dist,
     lint::lint,
     programs::{self, Profile},
     serve::serve,
@@ -51,6 +52,8 @@ enum Task {
         #[arg(long)]
         debug: bool,
     },
+    /// Leave the files of a release in target/dist/: archives, a wheel, the npm package and the crates
+    Dist(dist::Options),
     /// The hook in Trunk.toml: add the interpreter of scripts to what trunk has built
     #[command(hide = true)]
     Interpreter,
@@ -139,6 +142,7 @@ fn obey(task: Task) -> Result<ExitCode> {
             site::report(root)?;
         }
         Task::Module { debug } => site::build_module(root, if debug { Profile::Dev } else { Profile::Release })?,
+        Task::Dist(options) => dist::dist(root, &options)?,
         Task::Interpreter => site::add_interpreter(root, Path::new(&std::env::var("TRUNK_STAGING_DIR")?))?,
         Task::Bench { only } => bench(root, only)?,
         Task::Soak { seeds, first, protocol, mistakes } => {

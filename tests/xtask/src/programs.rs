@@ -114,7 +114,7 @@ pub fn compile(root: &Path, profile: Profile, programs: &[Program]) -> Result<()
             command.args(["--target", WASM, "--profile", name]);
             command.args(programs.iter().flat_map(|program| ["--package", program.package()]));
             // With a target given, cargo uses the flags for the wasm alone.
-            command.env("CARGO_ENCODED_RUSTFLAGS", flags(root, name)?);
+            command.env("CARGO_ENCODED_RUSTFLAGS", published_flags(root, (name == FAST).then_some("--cfg=fast_wasm"))?);
         }
         step(&format!("compiling to wasm, {what}: some minutes the first time"), || run(&mut command))?;
     }
@@ -156,14 +156,15 @@ pub fn renamed(root: &Path) -> Result<Vec<(String, &'static str)>> {
     Ok(folders.into_iter().map(|(folder, name)| (folder.to_string_lossy().into_owned(), name)).collect())
 }
 
-/// The flags that are set already, and those that keep this machine's folders out of the wasm.
-fn flags(root: &Path, profile: &str) -> Result<String> {
+/// For `CARGO_ENCODED_RUSTFLAGS`: the flags that are set already, those that keep this machine's folders out of a program, and
+/// one more.
+pub fn published_flags(root: &Path, extra: Option<&str>) -> Result<String> {
     let set = std::env::var("CARGO_ENCODED_RUSTFLAGS").or_else(|_| {
         let spaced = std::env::var("RUSTFLAGS").unwrap_or_default();
         Ok::<_, anyhow::Error>(spaced.split_whitespace().collect::<Vec<_>>().join(SEPARATOR))
     })?;
     let renamed = renamed(root)?.into_iter().map(|(folder, name)| format!("--remap-path-prefix={folder}={name}"));
-    let fast = (profile == FAST).then(|| "--cfg=fast_wasm".to_owned());
-    let all: Vec<_> = (!set.is_empty()).then_some(set).into_iter().chain(renamed).chain(fast).collect();
+    let all: Vec<_> =
+        (!set.is_empty()).then_some(set).into_iter().chain(renamed).chain(extra.map(str::to_owned)).collect();
     Ok(all.join(SEPARATOR))
 }

@@ -30,6 +30,8 @@ const NATIVE_BINARYEN: &str = "121";
 const PYTHON_CHECKERS: [&str; 2] = ["ruff==0.17.8", "mypy==2.5.0"];
 /// What most generators in Python turn Markdown into pages with.
 const PYTHON_MARKDOWN: &str = "3.11.4";
+/// What makes the wheel.
+const MATURIN: &str = "maturin==1.17.2";
 /// What browsers run.
 pub const WASM: &str = "wasm32-unknown-unknown";
 
@@ -114,6 +116,14 @@ pub fn python_markdown() -> Result<Option<PathBuf>> {
 /// When there is no home folder to keep them in.
 pub fn python_checkers() -> Result<Option<PathBuf>> {
     pip_packages(&PYTHON_CHECKERS, "mypy")
+}
+
+/// The program that makes the wheel; `None` where there is no pip to get it with.
+///
+/// # Errors
+/// When there is no home folder to keep it in.
+pub fn maturin() -> Result<Option<PathBuf>> {
+    Ok(pip_packages(&[MATURIN], "maturin")?.map(|home| home.join("bin/maturin")))
 }
 
 /// A folder with PyPI packages that have `module`, which are fetched once; `None` without Python, or when they cannot be fetched.

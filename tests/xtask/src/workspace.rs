@@ -15,6 +15,7 @@ pub struct Workspace(Vec<Package>);
 pub struct Package {
     /// What cargo calls it.
     pub name: String,
+    is_published: bool,
     features: Vec<String>,
     dependencies: Vec<String>,
 }
@@ -25,13 +26,12 @@ impl Workspace {
     /// # Errors
     /// When a manifest cannot be read.
     pub fn read(root: &Path) -> Result<Self> {
-        let arguments = ["metadata", "--no-deps", "--format-version", "1"];
-        let output = Command::new("cargo").args(arguments).current_dir(root).stderr(Stdio::inherit()).output()?;
-        ensure!(output.status.success(), "`cargo metadata` ended with {}", output.status);
-        let metadata: Value = serde_json::from_slice(&output.stdout)?;
+        let metadata: Value =
+            serde_json::from_str(&ask_cargo(root, &["metadata", "--no-deps", "--format-version", "1"])?)?;
         let text = |value: &Value| value.as_str().unwrap_or_default().to_owned();
         let package = |package: &Value| Package {
             name: text(&package["name"]),
+            is_published: package["publish"].is_null(),
             features: package["features"].as_object().into_iter().flat_map(|all| all.keys().cloned()).collect(),
             dependencies: package["dependencies"]
                 .as_array()
@@ -55,6 +55,11 @@ impl Workspace {
         })
     }
 
+    /// The names of the packages that a release has.
+    pub fn published(&self) -> impl Iterator<Item = &str> {
+        self.0.iter().filter(|package| package.is_published).map(|package| package.name.as_str())
+    }
+
     /// The names of the packages whose tests can run in a browser.
     pub fn tested_in_wasm(&self) -> impl Iterator<Item = &str> {
         let has_runner = |package: &&Package| package.dependencies.iter().any(|name| name == "wasm-bindgen-test");
@@ -73,6 +78,16 @@ impl Package {
     fn short_name(&self) -> &str {
         self.name.strip_prefix("switchyard-").unwrap_or(&self.name)
     }
+}
+
+/// What a call of cargo prints.
+///
+/// # Errors
+/// When it fails.
+pub fn ask_cargo(root: &Path, arguments: &[&str]) -> Result<String> {
+    let output = Command::new("cargo").args(arguments).current_dir(root).stderr(Stdio::inherit()).output()?;
+    ensure!(output.status.success(), "`cargo {}` ended with {}", arguments.join(" "), output.status);
+    Ok(String::from_utf8(output.stdout)?)
 }
 
 #[cfg(test)]

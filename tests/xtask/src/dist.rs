@@ -1,0 +1,207 @@
+//! `cargo xtask dist`: the files of a release, with their checksums. It publishes nothing.
+//!
+//! Each format is written by its own tool: cargo, npm, maturin, and for the archives Python, which maturin needs anyway. The
+//! command line is compiled once, by maturin, so the archive and the wheel have the same program.
+
+mod licences;
+
+use std::{
+    fs,
+    path::{Path, PathBuf},
+    process::Command,
+};
+
+use anyhow::{Context, Result, ensure};
+use clap::{Args, ValueEnum};
+
+use crate::{
+    files::files,
+    programs::{self, Profile, Program},
+    site::{self, SHOTS},
+    step::{on_path, output_of, run, step},
+    tools::{self, WASM},
+    workspace::Workspace,
+};
+
+const VERSION: &str = env!("CARGO_PKG_VERSION");
+const OWN_LICENCES: [&str; 2] = ["LICENSE-MIT", "LICENSE-APACHE"];
+/// Prints the SHA-256 of each file as `sha256sum` does, which Windows and macOS lack.
+const CHECKSUMS: &str = "import hashlib, pathlib, sys
+lines = [f'{hashlib.sha256(path.read_bytes()).hexdigest()}  {path.name}\\n' for path in map(pathlib.Path, sys.argv[1:])]
+pathlib.Path('SHA256SUMS').write_bytes(''.join(lines).encode())";
+
+/// What to make, and of what.
+#[derive(Args)]
+pub struct Options {
+    /// A site that is already built [default: build it]
+    #[arg(long, value_name = "FOLDER")]
+    site: Option<PathBuf>,
+    /// The system that the command line is for [default: this one]
+    #[arg(long, value_name = "TRIPLE")]
+    target: Option<String>,
+    /// Only these parts
+    #[arg(long, value_name = "PART", value_delimiter = ',')]
+    only: Vec<Part>,
+    /// Build quickly, and allow changes that are not committed
+    #[arg(long)]
+    debug: bool,
+}
+
+#[derive(Clone, Copy, PartialEq, Eq, ValueEnum)]
+enum Part {
+    /// The crates of the core
+    Crates,
+    /// The site as a zip
+    Site,
+    /// The ES module as an npm package
+    Npm,
+    /// The command line with the site, as a wheel and as an archive
+    Program,
+}
+
+/// A release in the making.
+struct Release<'a> {
+    root: &'a Path,
+    profile: Profile,
+    /// Where the contents of the files are laid out.
+    stage: PathBuf,
+    out: PathBuf,
+}
+
+/// Leaves the files in `target/dist`, in place of what was there.
+///
+/// # Errors
+/// When a tool is missing or fails, or the site is of another version.
+pub fn dist(root: &Path, options: &Options) -> Result<()> {
+    let wanted = |part| options.only.is_empty() || options.only.contains(&part);
+    let profile = if options.debug { Profile::Dev } else { Profile::Release };
+    let release = Release { root, profile, stage: root.join("target/dist-stage"), out: root.join("target/dist") };
+    // Before the long builds.
+    ensure!(on_path("python3").is_some(), "python3 is missing: it writes the archives");
+    ensure!(on_path("npm").is_some() || !wanted(Part::Npm), "npm is missing: install it, or see --only");
+    for folder in [&release.stage, &release.out] {
+        if folder.exists() {
+            fs::remove_dir_all(folder).with_context(|| format!("cannot empty {}", folder.display()))?;
+        }
+        fs::create_dir_all(folder)?;
+    }
+    if wanted(Part::Crates) {
+        step("packaging the crates", || release.crates())?;
+    }
+    if [Part::Site, Part::Npm, Part::Program].into_iter().any(wanted) {
+        let site = release.stage_site(options.site.as_deref())?;
+        if wanted(Part::Site) {
+            step("packing the site", || release.archive(&site, "zip"))?;
+        }
+        if wanted(Part::Npm) {
+            step("packing the npm package", || release.npm_package(&site))?;
+        }
+        if wanted(Part::Program) {
+            let target = options.target.clone().map_or_else(host, Ok)?;
+            step("compiling the command line into a wheel", || release.wheel(&site, &target))?;
+            step("packing the command line", || release.program_archive(&site, &target))?;
+        }
+    }
+    let made = files(&release.out)?;
+    run(Command::new("python3").args(["-c", CHECKSUMS]).args(&made).current_dir(&release.out))?;
+    println!("\n{} files and SHA256SUMS are in {}", made.len(), release.out.display());
+    Ok(())
+}
+
+impl Release<'_> {
+    /// They depend on each other, so one call packages all.
+    fn crates(&self) -> Result<()> {
+        let has_links = self.root.join("core/LICENSE-MIT").is_symlink();
+        ensure!(has_links, "the crates need a checkout with symbolic links: see --only");
+        let workspace = Workspace::read(self.root)?;
+        let mut command = Command::new("cargo");
+        command.current_dir(self.root).args(["package", "--quiet", "--locked", "--no-verify"]);
+        command.args((self.profile == Profile::Dev).then_some("--allow-dirty"));
+        run(command.args(workspace.published().flat_map(|name| ["--package", name])))?;
+        for file in workspace.published().map(|name| format!("{name}-{VERSION}.crate")) {
+            fs::copy(programs::target(self.root).join("package").join(&file), self.out.join(&file))?;
+        }
+        Ok(())
+    }
+
+    /// A copy of the site, with the licences of what is compiled into it.
+    fn stage_site(&self, given: Option<&Path>) -> Result<PathBuf> {
+        let built = given
+            .map_or_else(|| site::build(self.root, self.profile).map(|()| site::dist(self.root)), |it| Ok(it.into()))?;
+        let manifest = fs::read_to_string(built.join("module/package.json"))
+            .with_context(|| format!("{} is not the whole site", built.display()))?;
+        let version = &serde_json::from_str::<serde_json::Value>(&manifest)?["version"];
+        ensure!(version == VERSION, "the site is of version {version}, not {VERSION}: see web/module/package.json");
+        let site = self.stage.join(format!("switchyard-site-{VERSION}"));
+        site::publish(&built, &site)?;
+        if site.join(SHOTS).exists() {
+            fs::remove_dir_all(site.join(SHOTS))?;
+        }
+        let selection =
+            |programs: &[Program]| programs.iter().flat_map(|it| ["--package", it.package()]).collect::<Vec<_>>();
+        self.add_licences(&site, &selection(&Program::ALL), WASM)?;
+        self.add_licences(&site.join("module"), &selection(&[Program::Module, Program::Interpreter]), WASM)?;
+        Ok(site)
+    }
+
+    fn npm_package(&self, site: &Path) -> Result<()> {
+        let mut command = Command::new(on_path("npm").context("npm is missing")?);
+        run(command
+            .args(["pack", "--loglevel=error", "--pack-destination"])
+            .arg(&self.out)
+            .current_dir(site.join("module")))
+    }
+
+    fn wheel(&self, site: &Path, target: &str) -> Result<()> {
+        let maturin = tools::maturin()?.context("maturin is missing, and pip cannot fetch it")?;
+        let project = self.stage.join("wheel");
+        site::publish(site, &project.join("data/data/share/switchyard/site"))?;
+        self.add_program_licences(&project, target)?;
+        fs::write(project.join("pyproject.toml"), include_str!("dist/pyproject.toml"))?;
+        let mut command = Command::new(maturin);
+        command.current_dir(project).args(["build", "--locked", "--target", target, "--out"]).arg(&self.out);
+        command.args((self.profile == Profile::Release).then_some("--release"));
+        // The C library is linked in, so that the program needs none of a certain version. macOS does not allow that.
+        let linking = (!target.contains("apple")).then_some("-Ctarget-feature=+crt-static");
+        command.env("CARGO_ENCODED_RUSTFLAGS", programs::published_flags(self.root, linking)?);
+        run(command.env("CARGO_PROFILE_RELEASE_STRIP", "symbols"))
+    }
+
+    /// Takes the program that [`Self::wheel`] has compiled.
+    fn program_archive(&self, site: &Path, target: &str) -> Result<()> {
+        let (program, ending) =
+            if target.contains("windows") { ("switchyard.exe", "zip") } else { ("switchyard", "tar.gz") };
+        let profile = if self.profile == Profile::Release { "release" } else { "debug" };
+        let compiled = programs::target(self.root).join(target).join(profile).join(program);
+        let folder = self.stage.join(format!("switchyard-{VERSION}-{target}"));
+        site::publish(site, &folder.join("site"))?;
+        fs::copy(&compiled, folder.join(program)).with_context(|| format!("cannot copy {}", compiled.display()))?;
+        self.add_program_licences(&folder, target)?;
+        self.archive(&folder, ending)
+    }
+
+    /// Packs a folder of the stage under its name.
+    fn archive(&self, folder: &Path, ending: &str) -> Result<()> {
+        let name = folder.strip_prefix(&self.stage)?;
+        let module = if ending == "zip" { "zipfile" } else { "tarfile" };
+        let file = self.out.join(name).with_added_extension(ending);
+        run(Command::new("python3").args(["-m", module, "--create"]).arg(file).arg(name).current_dir(&self.stage))
+    }
+
+    fn add_program_licences(&self, folder: &Path, target: &str) -> Result<()> {
+        fs::write(folder.join("README.md"), include_str!("dist/README.md"))?;
+        self.add_licences(folder, &["--package", "switchyard", "--features", "cli"], target)
+    }
+
+    /// Ours, and those of what cargo links into the packages of `selection`.
+    fn add_licences(&self, folder: &Path, selection: &[&str], target: &str) -> Result<()> {
+        for name in OWN_LICENCES {
+            fs::copy(self.root.join(name), folder.join(name))?;
+        }
+        Ok(fs::write(folder.join("LICENSE-THIRD-PARTY.txt"), licences::text(self.root, selection, target)?)?)
+    }
+}
+
+fn host() -> Result<String> {
+    Ok(output_of("rustc", &["--print", "host-tuple"]).context("rustc does not run")?.trim().to_owned())
+}

@@ -1,0 +1,84 @@
+//! The licences of what is linked into a program: each crate with its licence's name and its authors, then each distinct
+//! licence file of those crates once.
+//!
+//! Not `cargo about`, which takes minutes to compile on each system of a release.
+
+use std::{
+    collections::{BTreeMap, BTreeSet},
+    fs,
+    path::{Path, PathBuf},
+};
+
+use anyhow::{Context, Result};
+use serde_json::Value;
+
+use crate::{files::files, workspace::ask_cargo};
+
+/// How the names of licence files, and of folders of them, begin.
+const NAMES: [&str; 6] = ["LICENSE", "LICENCE", "COPYING", "COPYRIGHT", "NOTICE", "UNLICENSE"];
+const INTRODUCTION: &str = "Software of others in Switchyard
+
+The Rust standard library: MIT OR Apache-2.0, by the Rust Project Developers.
+";
+const GLIBC: &str =
+    "The GNU C Library: LGPL-2.1-or-later, by the Free Software Foundation and others. Its source and its licence are
+at https://www.gnu.org/software/libc/. To link with another version of it, build Switchyard from its source.
+";
+
+/// The text for the packages that the arguments in `selection` choose.
+pub fn text(root: &Path, selection: &[&str], target: &str) -> Result<String> {
+    let tree = ["tree", "--locked", "--edges", "normal,no-proc-macro", "--prefix", "none", "--target", target];
+    let tree = ask_cargo(root, &[&tree, selection].concat())?;
+    let linked: BTreeSet<_> = tree.lines().map(|line| line.split(' ').take(2).collect::<Vec<_>>().join(" ")).collect();
+    let metadata = ["metadata", "--locked", "--all-features", "--format-version", "1", "--filter-platform", target];
+    let metadata: Value = serde_json::from_str(&ask_cargo(root, &metadata)?)?;
+    let mut text = [INTRODUCTION, if target.ends_with("linux-gnu") { GLIBC } else { "" }, "\n"].concat();
+    let mut users = BTreeMap::<String, Vec<String>>::new();
+    for package in metadata["packages"].as_array().context("cargo lists packages")? {
+        let field = |key: &str| package[key].as_str();
+        let name = format!("{} v{}", field("name").unwrap_or_default(), field("version").unwrap_or_default());
+        if field("source").is_none() || !linked.contains(&name) {
+            continue;
+        }
+        let licence = field("license").with_context(|| format!("{name} names no licence"))?;
+        let authors = package["authors"].as_array().into_iter().flatten().filter_map(Value::as_str);
+        text += &format!(
+            "{name}: {}\n",
+            [licence].into_iter().chain(authors).chain(field("repository")).collect::<Vec<_>>().join(", ")
+        );
+        let folder = field("manifest_path").map(Path::new).and_then(Path::parent).context("a crate has a folder")?;
+        for file in licence_files(folder)? {
+            users
+                .entry(String::from_utf8_lossy(&fs::read(file)?).trim_end().to_owned())
+                .or_default()
+                .push(name.clone());
+        }
+    }
+    for (licence, names) in users {
+        text += &format!("\n{}\n{}\n\n{licence}\n", "=".repeat(80), names.join("\n"));
+    }
+    Ok(text)
+}
+
+fn licence_files(folder: &Path) -> Result<Vec<PathBuf>> {
+    let is_licence = |file: &PathBuf| {
+        let name = file.strip_prefix(folder).unwrap_or(file).to_string_lossy().to_uppercase();
+        NAMES.iter().any(|start| name.starts_with(start))
+    };
+    Ok(files(folder)?.into_iter().filter(is_licence).collect())
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn what_is_linked_is_listed_with_its_licence_and_nothing_else() -> Result<()> {
+        let text = text(Path::new(env!("CARGO_MANIFEST_DIR")), &["--package", "xtask"], &crate::dist::host()?)?;
+        let lines = |name: &str| text.lines().filter(|line| line.starts_with(&format!("{name} v"))).count();
+        // Once in the list, and above each of its 2 files.
+        assert_eq!(["tiny_http", "clap_derive", "yew", "switchyard-serve"].map(lines), [3, 0, 0, 0]);
+        assert!(text.contains("Permission is hereby granted"));
+        Ok(())
+    }
+}
