@@ -47,6 +47,7 @@
 //! | `playground` | [`jobs`], [`subject`], [`homework`], [`class`], [`markup`] | a table of jobs on one processor; homework sheets made from it, and the completion codes of a class; the subject of a scenario, which selects its picture; the page is built on this crate | `solve` and `lab`, so the page does not wait for them |
 //! | `text` | none | the language, a text in both languages, templates | any other crate |
 //! | `office` | none | workbooks, GBK and archives of submissions as plain text, for `grade`, `class` and the guide | exercises |
+//! | `serve` | none | the web server of `switchyard serve`, on loopback | the simulator |
 //! | `script` | `script::install` | the interpreter of the policies in [`script`]: Rhai, bounded and deterministic; it stands on `base` alone | what a script is for |
 //! | `history`, `diagram`, `explore` | their own | consistency checkers, space-time diagrams, a model checker | the simulator |
 //!
