@@ -90,6 +90,7 @@ trait Grader: Sync {
 struct Attempt<'a> {
     file: &'a File,
     /// All of the student's files.
+    #[cfg_attr(not(unix), expect(dead_code, reason = "only programs have several files"))]
     all_files: &'a [File],
     /// Whether an id is that of another student of the class.
     is_other_student: &'a dyn Fn(&str) -> bool,
