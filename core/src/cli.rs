@@ -25,6 +25,7 @@ mod scripts;
 #[cfg(test)]
 mod reference;
 mod run;
+mod serve;
 mod store;
 mod sweep;
 #[cfg(unix)]
@@ -58,6 +59,8 @@ struct Cli {
 // A summary fits a line of the overview. `help::pages` has each command's group, examples and exit codes.
 #[derive(Subcommand)]
 enum Command {
+    /// Open the site, or a file in it, in your browser
+    Serve(serve::Options),
     /// List scenarios, policies, exercises, formats or metrics
     List(list::Options),
     /// Run a scenario and print its summary, metrics or trace
@@ -143,6 +146,7 @@ pub fn main() -> ExitCode {
         Command::Sweep(options) => sweep::sweep(&options),
         Command::Merge(options) => sweep::merge::merge(&options),
         Command::Show(options) => store::show::show(&options),
+        Command::Serve(options) => serve::serve(&options),
         Command::Cluster(options) => cluster::cluster(&options),
         Command::Check(options) => check::check(&options),
         #[cfg(unix)]

@@ -13,7 +13,7 @@ const HEAD: &str = "{about}\n\n{usage-heading} {usage}\n\n{before-help}";
 /// What the last paragraph of each help begins with.
 pub const DOCUMENTATION: &str = "Documentation:";
 /// The commands that read no input, to which `--max-memory` means nothing.
-const WITHOUT_INPUT: [&str; 5] = ["list", "schema", "dashboard", "completions", "man"];
+const WITHOUT_INPUT: [&str; 6] = ["serve", "list", "schema", "dashboard", "completions", "man"];
 
 /// The program with all of its help.
 pub fn add(mut program: Command) -> Command {

@@ -12,10 +12,10 @@ pub struct Page {
 }
 
 pub const FIRST_STEPS: &[&str] =
-    &["list scenario", "run convoy-fcfs", "race convoy-fcfs --policy queue=fcfs,sjf", "help run"];
+    &["serve", "list scenario", "run convoy-fcfs", "race convoy-fcfs --policy queue=fcfs,sjf", "help run"];
 
 pub const GROUPS: &[(&str, &[Page])] = &[
-    ("Simulate and compare", &[LIST, RUN, RACE, SWEEP, IMPORT]),
+    ("Simulate and compare", &[SERVE, LIST, RUN, RACE, SWEEP, IMPORT]),
     ("Look at stored results", &[SHOW, MERGE]),
     ("Find bugs in protocols", &[HUNT, EXPLORE, FUTURES, DRAW]),
     ("Examine your own system", &[TEST, CHECK, CLUSTER]),
@@ -34,6 +34,9 @@ pub const GROUPS: &[(&str, &[Page])] = &[
 const fn page(name: &'static str, chapter: &'static str, examples: &'static [&'static str]) -> Page {
     Page { name, chapter, examples, exit_codes: &[] }
 }
+
+const SERVE: Page =
+    page("serve", "manual/en/install", &["serve", "serve leader-crash", "serve runs.db", "serve store"]);
 
 const LIST: Page =
     page("list", "manual/en/command-line", &["list scenario", "list scenario raft", "list queue", "list exercise"]);
