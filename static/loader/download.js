@@ -44,8 +44,10 @@ export async function compiled(address, { onMiss, onBytes } = {}) {
       const response = await download(address, tell);
       const copy = response.clone();
       // What compiles is whole, and is no page of a hotel's network. A full disk costs only the next download.
-      resolve(await WebAssembly.compileStreaming(response));
-      await replace(cache, address, copy);
+      const program = await WebAssembly.compileStreaming(response);
+      // A worker that has begun to compute would not finish storing it, and so would keep the others waiting for the lock.
+      if ("document" in globalThis) resolve(program);
+      await replace(cache, address, copy).finally(() => resolve(program));
     };
     navigator.locks.request(address, alone).catch(reject).finally(() => others.close());
   });
