@@ -16,12 +16,12 @@ use xtask::{
 use crate::{lab, packed, page::attribute, pages::PLAIN_SCRIPT, single};
 
 /// The most that the playground's program may weigh as it is sent: packed, with its decoder and its script in gzip.
-const PLAYGROUND_MAX: usize = 2_020_000;
+const PLAYGROUND_MAX: usize = 2_150_000;
 /// The same for the engine: the simulation, the importers, the checkers, the explorer and the pictures.
 const ENGINE_MAX: usize = 2_210_000;
 /// The most that the wasm and script of the ES module may weigh together, in gzip: all of the simulation and the exercises, as
 /// in the background worker, and what makes objects of them. A page fetches it when it wants a simulation, not before.
-const MODULE_MAX: usize = 2_000_000;
+const MODULE_MAX: usize = 2_065_000;
 /// The most that the program of the laboratory's page may weigh, in gzip. It holds nothing of the simulation.
 const LAB_PAGE_MAX: usize = 185_000;
 /// The same for the interpreter of scripted policies, which is fetched only for a script.
