@@ -46,9 +46,8 @@ pub const RETAINED: usize = 1_024;
 /// The replicated state.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
 pub struct Ledger {
-    /// Records of the newest tasks. Invariant: `records[i]` is of the task numbered `forgotten + i`.
+    /// Of the newest tasks.
     records: Records,
-    forgotten_count: u32,
     /// By node.
     nodes: Vec<NodeRecord>,
     /// What nodes were running when they were last declared dead: node, task, attempt. They may be running it still.
@@ -112,9 +111,9 @@ impl Ledger {
     pub fn apply(&mut self, command: &Command) -> Outcome {
         match *command {
             Command::Submit { task, work } => self.submit(task, work),
-            Command::Reject { task } if task.0 < self.forgotten_count => Outcome::Ignored,
+            Command::Reject { task } if self.records.is_forgotten(task) => Outcome::Ignored,
             Command::Reject { task } => {
-                let record = self.entry(task);
+                let record = self.records.entry(task);
                 if record.status.is_some_and(|status| status != TaskStatus::Waiting) {
                     return Outcome::Ignored;
                 }
@@ -192,9 +191,9 @@ impl Ledger {
     #[cfg_attr(any(not(target_arch = "wasm32"), fast_wasm), inline(always))]
     pub fn knows(&self, command: &Command) -> bool {
         match *command {
-            Command::Submit { task, .. } => task.0 < self.forgotten_count || self.get(task).is_some(),
+            Command::Submit { task, .. } => self.records.is_forgotten(task) || self.get(task).is_some(),
             Command::Finish { task, .. } | Command::Return { task, .. } => {
-                task.0 < self.forgotten_count || self.repeats(command)
+                self.records.is_forgotten(task) || self.repeats(command)
             }
             Command::Join { node, boot } => self.node(node).boot >= boot || self.node(node).removed,
             Command::RemoveNode { node } => self.node(node).removed,
@@ -240,7 +239,7 @@ impl Ledger {
 
     /// True for a task that was completed, however long ago.
     pub fn is_done(&self, task: TaskId) -> bool {
-        task.0 < self.forgotten_count
+        self.records.is_forgotten(task)
             || self.get(task).is_some_and(|record| record.status == Some(TaskStatus::Completed))
     }
 
@@ -265,7 +264,7 @@ impl Ledger {
     /// Every task that is known and not done, oldest first.
     pub fn open(&self) -> impl Iterator<Item = (TaskId, &Record)> {
         let open = |record: &Record| matches!(record.status, Some(TaskStatus::Waiting | TaskStatus::Assigned));
-        (self.forgotten_count..).map(TaskId).zip(self.records.iter()).filter(move |(_, record)| open(record))
+        self.records.iter().filter(move |(_, record)| open(record))
     }
 
     fn update_node(&mut self, node: NodeId, change: impl FnOnce(&mut NodeRecord) -> bool) -> Outcome {
@@ -281,27 +280,30 @@ impl Ledger {
     /// What is known of a task; `None` when it was never heard of or ended long ago.
     #[inline]
     pub fn get(&self, task: TaskId) -> Option<&Record> {
-        self.records.get(task.0.checked_sub(self.forgotten_count)? as usize).filter(|record| record.status.is_some())
+        self.records.get(task).filter(|record| record.status.is_some())
     }
 
     /// The tasks that are given to `node` and not done, oldest first.
     pub fn assigned_to(&self, node: NodeId) -> impl Iterator<Item = (TaskId, &Record)> {
         let held = move |record: &Record| record.status == Some(TaskStatus::Assigned) && record.node == Some(node);
-        (self.forgotten_count..).map(TaskId).zip(self.records.iter()).filter(move |(_, record)| held(record))
+        self.records.iter().filter(move |(_, record)| held(record))
     }
 
     #[cfg_attr(any(not(target_arch = "wasm32"), fast_wasm), inline(always))]
     fn submit(&mut self, task: TaskId, work: Duration) -> Outcome {
-        if task.0 < self.forgotten_count {
+        if self.records.is_forgotten(task) {
             return Outcome::Ignored;
         }
         let new = Record { status: Some(TaskStatus::Waiting), work, remaining: work, ..UNKNOWN };
-        if (task.0 - self.forgotten_count) as usize == self.records.len() {
-            self.forget();
-            *self.entry(task) = new;
+        // Tasks can be recorded in another order than they were numbered, because messages overtake each other.
+        if self.records.is_next(task) {
+            let has_ended =
+                |record: &Record| matches!(record.status, Some(TaskStatus::Completed | TaskStatus::Rejected));
+            self.records.forget_while(RETAINED, has_ended);
+            self.records.push(new);
             return Outcome::Applied { attempt: 0 };
         }
-        let record = self.entry(task);
+        let record = self.records.entry(task);
         if record.status.is_some() {
             return Outcome::Ignored; // a task keeps its number, also where its client's session expired
         }
@@ -335,10 +337,10 @@ impl Ledger {
 
     #[inline]
     fn assign(&mut self, task: TaskId, node: NodeId) -> Outcome {
-        if task.0 < self.forgotten_count || !(self.node(node).accepts() || self.serves_requests(node)) {
+        if self.records.is_forgotten(task) || !(self.node(node).accepts() || self.serves_requests(node)) {
             return Outcome::Ignored;
         }
-        let record = self.entry(task);
+        let record = self.records.entry(task);
         if record.status != Some(TaskStatus::Waiting) {
             return Outcome::Ignored;
         }
@@ -357,11 +359,9 @@ impl Ledger {
         attempt: u32,
         change: impl FnOnce(&mut Record),
     ) -> Outcome {
-        let place = task.0.checked_sub(self.forgotten_count).map(|place| place as usize);
-        let Some(place) = place.filter(|place| *place < self.records.len()) else {
+        let Some(record) = self.records.get_mut(task) else {
             return Outcome::Fenced { current: 0 };
         };
-        let record = self.records.entry(place);
         let is_current = record.status == Some(TaskStatus::Assigned)
             && (self.unfenced || record.attempt == attempt)
             && node.is_none_or(|node| record.node == Some(node));
@@ -370,26 +370,6 @@ impl Ledger {
         }
         change(record);
         Outcome::Applied { attempt }
-    }
-
-    /// The record of a task that is not forgotten, made when it is new. Tasks can be recorded in another order than
-    /// they were numbered, because messages overtake each other.
-    #[inline]
-    fn entry(&mut self, task: TaskId) -> &mut Record {
-        self.records.entry((task.0 - self.forgotten_count) as usize)
-    }
-
-    #[cfg_attr(any(not(target_arch = "wasm32"), fast_wasm), inline(always))]
-    fn forget(&mut self) {
-        while self.records.len() > RETAINED
-            && matches!(
-                self.records.get(0).and_then(|first| first.status),
-                Some(TaskStatus::Completed | TaskStatus::Rejected)
-            )
-        {
-            self.records.remove_first();
-            self.forgotten_count += 1;
-        }
     }
 }
 

@@ -1,70 +1,140 @@
-//! The ledger's records of tasks: a queue whose copies share what neither has changed.
+//! The ledger's records of tasks: a queue by task number, whose copies share the older records that neither has changed.
 //!
 //! A replica takes a snapshot after so many entries, however many tasks are open. Whole copies would make a run cost the square of
-//! its load.
+//! its load. The newest records, which are all in most runs, are not shared, so that changing one needs no check of its owners.
 
 use super::command::{Record, UNKNOWN};
 use std::hash::{Hash, Hasher};
 use std::sync::Arc;
+use switchyard_base::ids::TaskId;
 use switchyard_base::order::SliceQueue;
 
 /// A copy pays for each chunk, and its first change to a chunk for each record in it.
 const CHUNK: usize = 64;
+const RECENT_MAX: usize = 2 * super::RETAINED;
 
 #[derive(Clone, Debug, Default)]
 pub(super) struct Records {
+    /// How many tasks have lost their records.
+    forgotten: u32,
+    /// Invariant: they end where `recent` begins, and the first has a task that is not forgotten.
     chunks: SliceQueue<Arc<[Record; CHUNK]>>,
-    /// Where the first record stands in the first chunk.
-    start: usize,
-    /// Invariant: the chunks reach to `start + len`, and hold [`UNKNOWN`] from there on.
-    len: usize,
+    /// The task of `recent[0]`. Invariant: without chunks it is `forgotten`.
+    recent_start: u32,
+    recent: SliceQueue<Record>,
 }
 
 impl Records {
     #[inline]
     pub fn len(&self) -> usize {
-        self.len
+        (self.recent_start - self.forgotten) as usize + self.recent.len()
     }
 
     #[inline]
-    pub fn get(&self, index: usize) -> Option<&Record> {
-        let at = (index < self.len).then(|| self.start + index)?;
-        Some(&self.chunks.get(at / CHUNK)?[at % CHUNK])
+    pub fn is_forgotten(&self, task: TaskId) -> bool {
+        task.0 < self.forgotten
     }
 
-    /// The record at an index; the queue grows to it with unknown ones.
+    /// True for the task whose record [`Self::push`] adds.
     #[inline]
-    pub fn entry(&mut self, index: usize) -> &mut Record {
-        let at = self.start + index;
-        self.len = self.len.max(index + 1);
-        while self.chunks.len() <= at / CHUNK {
-            self.add_chunk();
+    pub fn is_next(&self, task: TaskId) -> bool {
+        task.0.wrapping_sub(self.recent_start) as usize == self.recent.len()
+    }
+
+    #[inline]
+    pub fn get(&self, task: TaskId) -> Option<&Record> {
+        match task.0.checked_sub(self.recent_start) {
+            Some(index) => self.recent.get(index as usize),
+            None => self.get_shared(task),
         }
-        &mut Arc::make_mut(&mut self.chunks[at / CHUNK])[at % CHUNK]
+    }
+
+    #[inline]
+    pub fn get_mut(&mut self, task: TaskId) -> Option<&mut Record> {
+        match task.0.checked_sub(self.recent_start) {
+            Some(index) => self.recent.get_mut(index as usize),
+            None => self.unshare(task),
+        }
+    }
+
+    /// The record of a task that is not forgotten. The queue grows to it with unknown ones.
+    #[inline]
+    pub fn entry(&mut self, task: TaskId) -> &mut Record {
+        while self.recent_start as usize + self.recent.len() <= task.index() {
+            self.recent.push(UNKNOWN);
+        }
+        self.get_mut(task).expect("the task is not forgotten")
+    }
+
+    #[cfg_attr(any(not(target_arch = "wasm32"), fast_wasm), inline(always))]
+    pub fn push(&mut self, record: Record) {
+        if self.recent.len() > RECENT_MAX {
+            self.share();
+        }
+        self.recent.push(record);
+    }
+
+    /// Forgets the oldest records as long as more than `kept` are left and they are so.
+    #[cfg_attr(any(not(target_arch = "wasm32"), fast_wasm), inline(always))]
+    pub fn forget_while(&mut self, kept: usize, is: fn(&Record) -> bool) {
+        if self.forgotten != self.recent_start && !self.forget_shared_while(kept, is) {
+            return;
+        }
+        while self.recent.len() > kept && is(&self.recent[0]) {
+            self.recent.advance();
+            self.forgotten += 1;
+        }
+        self.recent_start = self.forgotten;
+    }
+
+    pub fn iter(&self) -> impl Iterator<Item = (TaskId, &Record)> {
+        let first = self.place(TaskId(self.forgotten)).map_or(0, |(_, index)| index);
+        let shared = self.chunks.iter().flat_map(|chunk| chunk.iter()).skip(first);
+        (self.forgotten..).map(TaskId).zip(shared.chain(self.recent.iter()))
+    }
+
+    /// The chunk of a shared record, and its index there.
+    fn place(&self, task: TaskId) -> Option<(usize, usize)> {
+        let before_end = (self.forgotten..self.recent_start).contains(&task.0).then(|| self.recent_start - task.0)?;
+        let index = self.chunks.len() * CHUNK - before_end as usize;
+        Some((index / CHUNK, index % CHUNK))
     }
 
     #[cold]
-    fn add_chunk(&mut self) {
-        self.chunks.push(Arc::new([UNKNOWN; CHUNK]));
+    fn get_shared(&self, task: TaskId) -> Option<&Record> {
+        self.place(task).map(|(chunk, index)| &self.chunks[chunk][index])
     }
 
-    /// Removes the first record, which must exist.
-    #[inline]
-    pub fn remove_first(&mut self) {
-        (self.start, self.len) = ((self.start + 1) % CHUNK, self.len - 1);
-        if self.start == 0 {
-            self.chunks.advance();
+    #[cold]
+    fn unshare(&mut self, task: TaskId) -> Option<&mut Record> {
+        self.place(task).map(|(chunk, index)| &mut Arc::make_mut(&mut self.chunks[chunk])[index])
+    }
+
+    #[cold]
+    fn share(&mut self) {
+        while self.recent.len() > RECENT_MAX {
+            self.chunks.push(Arc::new(std::array::from_fn(|_| self.recent.advance().map_or(UNKNOWN, |it| *it))));
+            self.recent_start += CHUNK as u32;
         }
     }
 
-    pub fn iter(&self) -> impl Iterator<Item = &Record> {
-        self.chunks.iter().flat_map(|chunk| chunk.iter()).skip(self.start).take(self.len)
+    /// True when no shared record is left.
+    #[cold]
+    fn forget_shared_while(&mut self, kept: usize, is: fn(&Record) -> bool) -> bool {
+        while self.len() > kept && self.get_shared(TaskId(self.forgotten)).is_some_and(is) {
+            self.forgotten += 1;
+            if ((self.recent_start - self.forgotten) as usize).is_multiple_of(CHUNK) {
+                self.chunks.advance();
+            }
+        }
+        self.chunks.is_empty()
     }
 }
 
 impl PartialEq for Records {
+    /// By its records, whichever are shared.
     fn eq(&self, other: &Self) -> bool {
-        self.iter().eq(other.iter())
+        self.forgotten == other.forgotten && self.iter().eq(other.iter())
     }
 }
 
@@ -72,8 +142,9 @@ impl Eq for Records {}
 
 impl Hash for Records {
     fn hash<H: Hasher>(&self, state: &mut H) {
-        self.len.hash(state);
-        self.iter().for_each(|record| record.hash(state));
+        self.len().hash(state);
+        self.iter().for_each(|(_, record)| record.hash(state));
+        self.forgotten.hash(state);
     }
 }
 
@@ -81,17 +152,37 @@ impl Hash for Records {
 mod tests {
     use super::*;
 
+    /// The attempt of each record is its task's number.
+    fn numbered(count: u32) -> Records {
+        let mut records = Records::default();
+        (0..count).for_each(|attempt| records.push(Record { attempt, ..UNKNOWN }));
+        records
+    }
+
+    fn attempts(records: &Records) -> Vec<(u32, u32)> {
+        records.iter().map(|(task, record)| (task.0, record.attempt)).collect()
+    }
+
     #[test]
     fn a_copy_keeps_its_records_and_shares_the_chunks_that_did_not_change() {
-        let attempts = |records: &Records| records.iter().map(|record| record.attempt).collect::<Vec<_>>();
-        let mut records = Records::default();
-        (0..1_000).for_each(|index| records.entry(index).attempt = index as u32);
-        (0..100).for_each(|_| records.remove_first());
+        let mut records = numbered(5_000);
+        records.forget_while(0, |record| record.attempt < 100);
         let copy = records.clone();
-        records.entry(400).attempt = 7;
-        assert_eq!(attempts(&copy), (100..1_000).collect::<Vec<_>>());
-        assert_eq!([400, 899, 900].map(|index| records.get(index).map(|it| it.attempt)), [Some(7), Some(999), None]);
+        records.entry(TaskId(500)).attempt = 7;
+        assert_eq!(attempts(&copy), (100..5_000).zip(100..).collect::<Vec<_>>());
+        let read = [99, 100, 500, 4_999, 5_000].map(|task| records.get(TaskId(task)).map(|it| it.attempt));
+        assert_eq!(read, [None, Some(100), Some(7), Some(4_999), None]);
         let own = records.chunks.iter().zip(copy.chunks.iter()).filter(|(a, b)| !Arc::ptr_eq(a, b));
         assert_eq!(own.count(), 1);
+    }
+
+    #[test]
+    fn forgetting_goes_on_from_the_shared_records_into_the_recent_ones() {
+        let mut records = numbered(5_000);
+        for kept in [4_000, 3_001, 3, 2] {
+            records.forget_while(kept as usize, |_| true);
+            assert_eq!(attempts(&records), (5_000 - kept..5_000).zip(5_000 - kept..).collect::<Vec<_>>());
+            assert!(records.is_next(TaskId(5_000)) && records.is_forgotten(TaskId(4_999 - kept)));
+        }
     }
 }
