@@ -7,7 +7,7 @@ use std::fs;
 use std::path::{Path, PathBuf};
 
 /// Crates of the core that the playground does not use, or that have no messages.
-const SKIPPED_CRATES: [&str; 5] = ["diagram", "explore", "history", "office", "text"];
+const SKIPPED_CRATES: [&str; 6] = ["diagram", "explore", "history", "office", "text", "serve"];
 /// Files and folders of the others whose texts are for the command line, the laboratory, tables, or the library alone, or that
 /// have their own Chinese.
 const SKIPPED_PATHS: [&str; 25] = [
