@@ -111,9 +111,8 @@ impl Ledger {
     pub fn apply(&mut self, command: &Command) -> Outcome {
         match *command {
             Command::Submit { task, work } => self.submit(task, work),
-            Command::Reject { task } if self.records.is_forgotten(task) => Outcome::Ignored,
             Command::Reject { task } => {
-                let record = self.records.entry(task);
+                let Some(record) = self.records.entry(task) else { return Outcome::Ignored };
                 if record.status.is_some_and(|status| status != TaskStatus::Waiting) {
                     return Outcome::Ignored;
                 }
@@ -291,9 +290,6 @@ impl Ledger {
 
     #[cfg_attr(any(not(target_arch = "wasm32"), fast_wasm), inline(always))]
     fn submit(&mut self, task: TaskId, work: Duration) -> Outcome {
-        if self.records.is_forgotten(task) {
-            return Outcome::Ignored;
-        }
         let new = Record { status: Some(TaskStatus::Waiting), work, remaining: work, ..UNKNOWN };
         // Tasks can be recorded in another order than they were numbered, because messages overtake each other.
         if self.records.is_next(task) {
@@ -303,10 +299,9 @@ impl Ledger {
             self.records.push(new);
             return Outcome::Applied { attempt: 0 };
         }
-        let record = self.records.entry(task);
-        if record.status.is_some() {
+        let Some(record) = self.records.entry(task).filter(|record| record.status.is_none()) else {
             return Outcome::Ignored; // a task keeps its number, also where its client's session expired
-        }
+        };
         *record = new;
         Outcome::Applied { attempt: 0 }
     }
@@ -337,13 +332,12 @@ impl Ledger {
 
     #[inline]
     fn assign(&mut self, task: TaskId, node: NodeId) -> Outcome {
-        if self.records.is_forgotten(task) || !(self.node(node).accepts() || self.serves_requests(node)) {
+        if !(self.node(node).accepts() || self.serves_requests(node)) {
             return Outcome::Ignored;
         }
-        let record = self.records.entry(task);
-        if record.status != Some(TaskStatus::Waiting) {
+        let Some(record) = self.records.entry(task).filter(|record| record.status == Some(TaskStatus::Waiting)) else {
             return Outcome::Ignored;
-        }
+        };
         record.status = Some(TaskStatus::Assigned);
         record.node = Some(node);
         record.attempt += 1;

@@ -157,9 +157,7 @@ impl ClassStats {
             self.add(sample);
         }
         for (place, histogram) in self.histograms.iter_mut().enumerate() {
-            for sample in &recent {
-                histogram.add(sample.fields()[place]);
-            }
+            histogram.extend(recent.iter().map(|sample| sample.fields()[place]), self.max[place]);
         }
         self.recent = recent;
         self.recent.clear();
@@ -288,7 +286,7 @@ impl ClassStats {
         if histogram.total == 0 {
             sort(&mut recent);
         } else {
-            recent.drain(..).for_each(|value| histogram.add(value as u64));
+            histogram.extend(recent.drain(..).map(|value| value as u64), max);
         }
         move |rank| {
             let exact = recent.get(rank as usize - 1).map(|value| *value as u64);

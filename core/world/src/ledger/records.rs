@@ -57,13 +57,14 @@ impl Records {
         }
     }
 
-    /// The record of a task that is not forgotten. The queue grows to it with unknown ones.
+    /// The record of a task, unless it is forgotten. The queue grows to it with unknown ones.
     #[inline]
-    pub fn entry(&mut self, task: TaskId) -> &mut Record {
-        while self.recent_start as usize + self.recent.len() <= task.index() {
+    pub fn entry(&mut self, task: TaskId) -> Option<&mut Record> {
+        let Some(index) = task.0.checked_sub(self.recent_start) else { return self.unshare(task) };
+        while self.recent.len() <= index as usize {
             self.recent.push(UNKNOWN);
         }
-        self.get_mut(task).expect("the task is not forgotten")
+        self.recent.get_mut(index as usize)
     }
 
     #[cfg_attr(any(not(target_arch = "wasm32"), fast_wasm), inline(always))]
@@ -168,7 +169,7 @@ mod tests {
         let mut records = numbered(5_000);
         records.forget_while(0, |record| record.attempt < 100);
         let copy = records.clone();
-        records.entry(TaskId(500)).attempt = 7;
+        records.entry(TaskId(500)).unwrap().attempt = 7;
         assert_eq!(attempts(&copy), (100..5_000).zip(100..).collect::<Vec<_>>());
         let read = [99, 100, 500, 4_999, 5_000].map(|task| records.get(TaskId(task)).map(|it| it.attempt));
         assert_eq!(read, [None, Some(100), Some(7), Some(4_999), None]);

@@ -8,14 +8,12 @@ pub(super) struct Histogram {
 }
 
 impl Histogram {
-    #[inline]
-    pub fn add(&mut self, value: u64) {
-        let bucket = Self::bucket(value);
-        if self.counts.len() <= bucket {
-            self.counts.resize(bucket + 1, 0);
-        }
-        self.counts[bucket] += 1;
-        self.total += 1;
+    /// Counts values, none of which is above `max`.
+    pub fn extend(&mut self, values: impl ExactSizeIterator<Item = u64>, max: u64) {
+        self.total += values.len() as u64;
+        self.counts.resize(self.counts.len().max(Self::bucket(max) + 1), 0);
+        let counts = &mut self.counts[..];
+        values.for_each(|value| counts[Self::bucket(value)] += 1);
     }
 
     pub fn merge(&mut self, other: &Self) {

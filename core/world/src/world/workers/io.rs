@@ -89,8 +89,14 @@ impl World {
     /// Tells the discipline in force where the CPU burst of a task ends.
     #[inline]
     pub(in crate::world) fn note_burst(&self, item: &mut Item) {
-        let task = self.active_policies.notes_bursts.then(|| self.tasks.get(item.task)).flatten();
-        if let Some(task) = task {
+        if self.active_policies.notes_bursts {
+            self.note_burst_end(item);
+        }
+    }
+
+    #[inline(never)]
+    fn note_burst_end(&self, item: &mut Item) {
+        if let Some(task) = self.tasks.get(item.task) {
             let rest = task.attributes.io.left_at_io(&self.setup, task.work, item.left.get());
             // The discipline sees predicted lengths, so the burst is the same share of the predicted work.
             let burst = u128::from(item.left.get().saturating_sub(rest).0) * u128::from(item.work.0);
