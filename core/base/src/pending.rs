@@ -47,7 +47,7 @@ pub enum Rank {
 pub enum Lane {
     /// Messages in transit.
     Transit,
-    /// Lost messages that wait for their retransmission.
+    /// Lost messages and unacknowledged reports that wait for their retransmission.
     Retransmission,
 }
 

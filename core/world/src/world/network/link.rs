@@ -62,7 +62,8 @@ pub(in crate::world) struct Link {
     /// What [`Network::is_cut`], [`Network::is_dead`] and [`Network::impairment`] say of it, kept here since every message asks.
     pub is_cut: bool,
     pub is_dead: bool,
-    pub impaired: Option<LinkImpairment>,
+    /// Boxed, since few links have one and there are 2 or more for each worker.
+    pub impaired: Option<Box<LinkImpairment>>,
 }
 
 /// What a way does to messages beyond what the network does to all.
@@ -113,7 +114,7 @@ impl Network {
             impairment_rng: Rng::stream(seed, "impaired"),
             in_flight: Slots::EMPTY,
             links: Vec::new(),
-            indices: LinkTable::new(),
+            indices: LinkTable::default(),
             cuts: Vec::new(),
             impaired: Vec::new(),
             repairs_end: Time::NEVER,
@@ -187,7 +188,8 @@ impl Network {
 
     #[cold]
     fn add_link(&mut self, ends: LinkKey) -> u32 {
-        let (link_index, [from, to]) = (self.indices.add(ends), ends.sites());
+        let (link_index, [from, to]) = (self.links.len() as u32, ends.sites());
+        self.indices.insert(ends, link_index);
         self.links.push(Link { due: Time::ZERO, in_flight_count: 0, is_cut: false, is_dead: false, impaired: None });
         self.refresh(from, to);
         link_index
@@ -201,7 +203,7 @@ impl Network {
     /// The random stream of a message that leaves now, where runs are compared.
     #[inline]
     pub fn common_rng(&self, ends: LinkKey, now: Time) -> Option<Rng> {
-        self.common_seed.map(|seed| Rng::at(seed, [ends.0, now.0 / 1_000]))
+        self.common_seed.map(|seed| Rng::at(seed, [ends.stream(), now.0 / 1_000]))
     }
 
     /// How long a message takes: the first draw for it from the network's random stream.
@@ -241,12 +243,12 @@ impl Network {
 
     /// What a way does beyond what the network does to all.
     pub fn impairment(&self, from: Site, to: Site) -> Option<LinkImpairment> {
-        self.impaired.iter().find(|link_index| (link_index.from, link_index.to) == (from, to)).copied()
+        self.impaired.iter().find(|it| (it.from, it.to) == (from, to)).copied()
     }
 
     /// True when nothing gets through, however often it is tried.
     pub fn is_dead(&self, from: Site, to: Site) -> bool {
-        self.is_cut(from, to) || self.impairment(from, to).is_some_and(|link_index| link_index.loss >= 1.0)
+        self.is_cut(from, to) || self.impairment(from, to).is_some_and(|it| it.loss >= 1.0)
     }
 
     /// The ways that are cut.
@@ -267,7 +269,7 @@ impl Network {
     /// Impairs a way, in place of how it was impaired before.
     pub fn impair(&mut self, impaired: LinkImpairment) {
         let LinkImpairment { from, to, .. } = impaired;
-        self.impaired.retain(|link_index| (link_index.from, link_index.to) != (from, to));
+        self.impaired.retain(|it| (it.from, it.to) != (from, to));
         self.impaired.push(impaired);
         self.refresh(from, to);
     }
@@ -275,7 +277,7 @@ impl Network {
     /// Copies the faults of a way to its link, if it has one.
     fn refresh(&mut self, from: Site, to: Site) {
         let Some(link_index) = self.indices.get(LinkKey::of(from, to)) else { return };
-        let faults = (self.is_cut(from, to), self.is_dead(from, to), self.impairment(from, to));
+        let faults = (self.is_cut(from, to), self.is_dead(from, to), self.impairment(from, to).map(Box::new));
         let link = self.link(link_index);
         (link.is_cut, link.is_dead, link.impaired) = faults;
     }

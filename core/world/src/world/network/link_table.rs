@@ -1,89 +1,83 @@
-//! A hash table from a sender and a receiver to the index of their link.
+//! A table from a sender and a receiver to the index of their link.
 //!
-//! It has open addressing and never removes a key. The library's table is 4 times the code, which a page has to fetch.
+//! One end of a link is a hub: the gateway or a control node. A hub has a row for each direction and kind of site, with 4 bytes for
+//! each site. So the rows of 10,000 workers stay in the processor's cache, where a hash table of their links does not.
 
 use switchyard_base::ids::{ClassId, NodeId, ReplicaId};
 use switchyard_trace::trace::Site;
 
-/// No pair of sites has this key.
-const VACANT: u64 = u64::MAX;
+/// No link has this index.
+const VACANT: u32 = u32::MAX;
+/// The bit of a row whose links lead to the hub.
+const INBOUND: u32 = 1 << 4;
 
-/// Sender and receiver as one number. It is made where their kinds are known, and costs a match on each elsewhere.
+/// Sender and receiver as a place in the table. It is made where their kinds are known, and costs a match on each elsewhere.
 #[derive(Clone, Copy, Debug)]
-pub(in crate::world) struct LinkKey(pub u64);
+pub(in crate::world) struct LinkKey {
+    /// From the highest bits down: the hub's id, [`INBOUND`], the hub's kind, the other end's kind.
+    row: u32,
+    /// The other end's id.
+    column: u32,
+}
 
 impl LinkKey {
     #[cfg_attr(any(not(target_arch = "wasm32"), fast_wasm), inline(always))]
     pub fn of(from: Site, to: Site) -> Self {
-        let number = |site| match site {
-            Site::Client(class) => u32::from(class.0),
-            Site::Gateway => 1 << 16,
-            Site::Control(control) => 2 << 16 | u32::from(control.0),
-            Site::Worker(node) => 3 << 16 | u32::from(node.0),
-        };
-        Self(u64::from(number(from)) << 32 | u64::from(number(to)))
+        let is_outbound = matches!(from, Site::Gateway | Site::Control(_));
+        let (hub, other, direction) = if is_outbound { (from, to, 0) } else { (to, from, INBOUND) };
+        let ((hub_kind, hub_id), (kind, column)) = (kind_and_id(hub), kind_and_id(other));
+        Self { row: hub_id << 5 | direction | hub_kind << 2 | kind, column }
     }
 
     /// Sender and receiver.
     pub fn sites(self) -> [Site; 2] {
-        [(self.0 >> 32) as u32, self.0 as u32].map(|number| match number >> 16 {
-            0 => Site::Client(ClassId(number as u16)),
+        self.ends().map(|(kind, id)| match kind {
+            0 => Site::Client(ClassId(id as u16)),
             1 => Site::Gateway,
-            2 => Site::Control(ReplicaId(number as u8)),
-            _ => Site::Worker(NodeId(number as u16)),
+            2 => Site::Control(ReplicaId(id as u8)),
+            _ => Site::Worker(NodeId(id as u16)),
         })
+    }
+
+    /// Names the link's random streams, so results depend on it.
+    pub fn stream(self) -> u64 {
+        self.ends().into_iter().fold(0, |number, (kind, id)| number << 32 | u64::from(kind << 16 | id))
+    }
+
+    /// The [`kind_and_id`] of sender and receiver.
+    fn ends(self) -> [(u32, u32); 2] {
+        let (hub, other) = ((self.row >> 2 & 3, self.row >> 5), (self.row & 3, self.column));
+        if self.row & INBOUND == 0 { [hub, other] } else { [other, hub] }
     }
 }
 
-#[derive(Clone, Debug)]
+#[cfg_attr(any(not(target_arch = "wasm32"), fast_wasm), inline(always))]
+fn kind_and_id(site: Site) -> (u32, u32) {
+    match site {
+        Site::Client(class) => (0, class.0.into()),
+        Site::Gateway => (1, 0),
+        Site::Control(control) => (2, control.0.into()),
+        Site::Worker(node) => (3, node.0.into()),
+    }
+}
+
+#[derive(Clone, Debug, Default)]
 pub(super) struct LinkTable {
-    /// Invariant: its length is a power of 2, and at most half of its places are taken.
-    table: Vec<(u64, u32)>,
-    len: u32,
-    /// Leaves of a hash as many bits as a place has.
-    shift: u32,
+    rows: Vec<Vec<u32>>,
 }
 
 impl LinkTable {
-    pub fn new() -> Self {
-        Self { table: vec![(VACANT, 0); 2], len: 0, shift: 63 }
-    }
-
     #[inline]
-    pub fn get(&self, LinkKey(ends): LinkKey) -> Option<u32> {
-        self.probe(ends).ok()
+    pub fn get(&self, key: LinkKey) -> Option<u32> {
+        self.rows.get(key.row as usize)?.get(key.column as usize).copied().filter(|index| *index != VACANT)
     }
 
-    /// Gives a new key the next number.
-    pub fn add(&mut self, LinkKey(ends): LinkKey) -> u32 {
-        let (link_index, size) = (self.len, self.table.len());
-        self.len += 1;
-        if 2 * self.len as usize > size {
-            let old = std::mem::replace(&mut self.table, vec![(VACANT, 0); 2 * size]);
-            self.shift -= 1;
-            old.into_iter().filter(|(key, _)| *key != VACANT).for_each(|entry| self.put(entry));
-        }
-        self.put((ends, link_index));
-        link_index
-    }
-
-    fn put(&mut self, entry: (u64, u32)) {
-        if let Err(place) = self.probe(entry.0) {
-            self.table[place] = entry;
-        }
-    }
-
-    /// The way of a key, or the place where the key would stand: Fibonacci hashing, then linear probing.
-    #[inline]
-    fn probe(&self, ends: u64) -> Result<u32, usize> {
-        let mut place = (ends.wrapping_mul(0x9e37_79b9_7f4a_7c15) >> self.shift) as usize;
-        loop {
-            match self.table[place] {
-                (key, link_index) if key == ends => return Ok(link_index),
-                (VACANT, _) => return Err(place),
-                _ => place = (place + 1) & (self.table.len() - 1),
-            }
-        }
+    pub fn insert(&mut self, key: LinkKey, link_index: u32) {
+        let (row, column) = (key.row as usize, key.column as usize);
+        self.rows.resize_with(self.rows.len().max(row + 1), Vec::new);
+        let row = &mut self.rows[row];
+        row.resize(row.len().max(column + 1), VACANT);
+        row[column] = link_index;
     }
 }
 
@@ -92,19 +86,23 @@ mod tests {
     use super::*;
 
     #[test]
-    fn every_way_keeps_its_number_and_its_direction() {
-        let pairs = || (0..3_000).map(|n| (Site::Worker(NodeId(n / 3)), Site::Control(ReplicaId((n % 3) as u8))));
-        let mut indices = LinkTable::new();
-        for (number, (from, to)) in (0..).zip(pairs()) {
-            assert_eq!(LinkKey::of(from, to).sites(), [from, to]);
-            assert_eq!(indices.get(LinkKey::of(from, to)), None);
-            assert_eq!(indices.add(LinkKey::of(from, to)), number);
+    fn every_link_keeps_its_index_and_its_direction() {
+        let of_id = |id| [Site::Client(ClassId(id)), Site::Control(ReplicaId(id as u8)), Site::Worker(NodeId(id))];
+        let sites = || [7, 0, 1_000, 1].into_iter().flat_map(of_id).chain([Site::Gateway]);
+        let pairs = || (0..).zip(sites().flat_map(|from| sites().map(move |to| (from, to))));
+        let mut indices = LinkTable::default();
+        for (index, (from, to)) in pairs() {
+            let key = LinkKey::of(from, to);
+            assert_eq!((key.sites(), indices.get(key)), ([from, to], None));
+            indices.insert(key, index);
         }
-        for (number, (from, to)) in (0..).zip(pairs()) {
-            assert_eq!(
-                [LinkKey::of(from, to), LinkKey::of(to, from)].map(|ends| indices.get(ends)),
-                [Some(number), None]
-            );
-        }
+        assert!(pairs().all(|(index, (from, to))| indices.get(LinkKey::of(from, to)) == Some(index)));
+    }
+
+    #[test]
+    fn streams_keep_their_released_numbers() {
+        let (worker, control) = (Site::Worker(NodeId(9)), Site::Control(ReplicaId(1)));
+        assert_eq!(LinkKey::of(worker, control).stream(), 0x0003_0009_0002_0001);
+        assert_eq!(LinkKey::of(control, worker).stream(), 0x0002_0001_0003_0009);
     }
 }

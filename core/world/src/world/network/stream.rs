@@ -103,15 +103,15 @@ impl World {
         while losses < most && network.draw_loss() {
             losses += 1;
         }
-        if let Some(link_index) = network.link(link_index).impaired {
+        if let Some(&impaired) = network.link(link_index).impaired.as_deref() {
             let rng = &mut network.impairment_rng;
-            transit += Duration(rng.below(link_index.delay.0 + 1));
+            transit += Duration(rng.below(impaired.delay.0 + 1));
             // Where everything is lost, each try is, until the way is healed.
-            while link_index.loss < 1.0 && losses < LOSSES_MAX && rng.unit() < link_index.loss && losses < most {
+            while impaired.loss < 1.0 && losses < LOSSES_MAX && rng.unit() < impaired.loss && losses < most {
                 losses += 1;
             }
-            let later = Duration(rng.below(link_index.delay.0 + 1));
-            duplicate_delay = (rng.unit() < link_index.duplicate).then_some(later);
+            let later = Duration(rng.below(impaired.delay.0 + 1));
+            duplicate_delay = (rng.unit() < impaired.duplicate).then_some(later);
         }
         let tries = if is_reliable { u64::from(losses) } else { 0 };
         Impairment { transit, losses, retries: Duration((transit + RETRY).0 * tries), duplicate_delay }

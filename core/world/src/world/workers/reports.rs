@@ -17,7 +17,7 @@ use crate::world::{Timer, World};
 use std::collections::VecDeque;
 use switchyard_base::clock::{Duration, Time};
 use switchyard_base::ids::{NodeId, ReplicaId, Seq, TaskId};
-use switchyard_base::pending::{Rank, TimerId};
+use switchyard_base::pending::Lane;
 use switchyard_consensus::ReplicaSet;
 use switchyard_policies::queue::Item;
 use switchyard_trace::trace::{AnySink, EventKind, MessageKind, Site};
@@ -52,7 +52,8 @@ pub(in crate::world) struct ReportOutbox {
     pub unacked: Vec<UnackedReport>,
     /// The results among these, in a scenario with `disks.results`.
     pub results: Vec<StoredResult>,
-    timer: Option<TimerId>,
+    /// True while its [`Timer::ResendReports`] is pending.
+    has_timer: bool,
     /// Whom it asked last, and the leader that it had before; `None` once it was answered.
     asked: Option<(ReplicaId, ReplicaId)>,
     /// Control nodes that did not answer, and that it has not heard of since.
@@ -71,8 +72,8 @@ impl ReportOutbox {
     /// Forgets what is not on the disk.
     pub fn clear_volatile(&mut self) {
         let results = std::mem::take(&mut self.results);
-        let Self { leader, term, timer, highest_task, .. } = *self;
-        *self = Self { leader, term, timer, highest_task, results, ..Self::default() };
+        let Self { leader, term, has_timer, highest_task, .. } = *self;
+        *self = Self { leader, term, has_timer, highest_task, results, ..Self::default() };
     }
 
     /// Something came from a control node.
@@ -161,8 +162,8 @@ impl World {
                     post.ended_attempts.pop_front();
                 }
             }
-            if post.timer.is_none() {
-                post.timer = Some(self.event_queue.set(self.now + TIMEOUT, Rank::Timer, Timer::ResendReports(node)));
+            if !std::mem::replace(&mut post.has_timer, true) {
+                self.event_queue.push_in(Lane::Retransmission, self.now + TIMEOUT, Timer::ResendReports(node));
             }
         }
         self.send(Site::Worker(node), self.control_of(node), body, cause, sink);
@@ -178,18 +179,18 @@ impl World {
     #[inline(never)]
     pub(in crate::world) fn on_resend_reports(&mut self, node: NodeId, sink: &mut AnySink<'_>) {
         let nodes = self.control_nodes.len() as u8;
-        let well = self.workers[node.index()].is_healthy();
         let Some(plane) = &mut self.replicated_plane else { return };
         let post = &mut plane.outboxes[node.index()];
-        post.timer = None;
-        if post.unacked.is_empty() || !self.workers[node.index()].is_reachable() {
+        post.has_timer = !post.unacked.is_empty() && self.workers[node.index()].is_reachable();
+        if !post.has_timer {
             return;
         }
+        let well = self.workers[node.index()].is_healthy();
         let notified = if well { post.choose_resend_target(self.now, nodes) } else { None };
         // The next look is due with the oldest report that can still be answered.
         let since = post.unacked.iter().map(|said| said.at).min().filter(|_| well && notified.is_none());
         let next = since.unwrap_or(self.now) + TIMEOUT;
-        post.timer = Some(self.event_queue.set(next, Rank::Timer, Timer::ResendReports(node)));
+        self.event_queue.push_in(Lane::Retransmission, next, Timer::ResendReports(node));
         if let Some(leader) = notified {
             post.redirect_count = 0;
             post.leader = leader;

@@ -128,7 +128,8 @@ impl Server {
             speed: throttled_speed(speed, FULL_SPEED),
             is_held: false,
             queue,
-            running: Vec::new(),
+            // Most run 1 task at a time, and a first push would make room for 4.
+            running: Vec::with_capacity(1),
             switches: Vec::new(),
             blocked: Vec::new(),
             processor_share: None,
