@@ -3,7 +3,7 @@
 use super::node::{self, HOSTNAME, UNSCHEDULABLE, short_key};
 use super::resource::{CPU, MEMORY, PORT_PREFIX, VOLUME, amount, format_with_resource};
 use super::sentence::{Phrase, Sentence, listed};
-use std::collections::BTreeSet;
+use std::collections::{BTreeMap, BTreeSet};
 use std::rc::Rc;
 use switchyard_algorithms::kube::{Cluster, Filter, NodeId, Reason, Rejection, Scheduler, TemplateId};
 use switchyard_base::order::Gather as _;
@@ -82,20 +82,50 @@ impl Verdict {
     }
 }
 
+/// Nodes that share their rejections, so that a sentence reads those once. A node that lacks a resource is alone.
+pub(super) struct Alike<'a> {
+    /// That of the first node.
+    pub verdict: &'a Verdict,
+    nodes: Vec<NodeId>,
+}
+
+impl<'a> Alike<'a> {
+    /// In the order of their first nodes.
+    pub fn group(verdicts: &'a [Verdict]) -> Vec<Self> {
+        let (mut groups, mut indices) = (Vec::new(), BTreeMap::new());
+        for verdict in verdicts {
+            let index = *indices.entry(Rc::as_ptr(&verdict.rejections).addr()).or_insert_with(|| {
+                groups.push(Self { verdict, nodes: Vec::new() });
+                groups.len() - 1
+            });
+            groups[index].nodes.push(verdict.node);
+        }
+        groups
+    }
+
+    pub fn passes(&self, gate: Gate) -> bool {
+        self.verdict.rejections.iter().all(|it| Gate::of(it) != gate)
+    }
+}
+
+pub(super) fn node_count<'a>(groups: impl Iterator<Item = &'a Alike<'a>>) -> usize {
+    groups.map(|group| group.nodes.len()).sum()
+}
+
 /// What is free of the resource that is lacking.
 pub(super) fn free_amount(reason: &Reason) -> i64 {
     if let Reason::Insufficient { free, .. } = reason { (*free).max(0) } else { 0 }
 }
 
 /// Why a pod has no node, in one sentence. The last gate that any node reaches decides what is said.
-pub(super) fn unschedulable_sentence(cluster: &Cluster, verdicts: &[Verdict]) -> Sentence {
-    let stops: Vec<_> = verdicts.iter().filter_map(|verdict| Some((verdict.node, verdict.first_failure()?))).collect();
-    let Some(gate) = stops.iter().map(|(_, (gate, _))| *gate).max().filter(|_| stops.len() == verdicts.len()) else {
-        return Phrase::FitsNow.with(&[&(verdicts.len() - stops.len())]);
+pub(super) fn unschedulable_sentence(cluster: &Cluster, groups: &[Alike]) -> Sentence {
+    let stops: Vec<_> = groups.iter().filter_map(|group| Some((group, group.verdict.first_failure()?))).collect();
+    let Some(gate) = stops.iter().map(|(_, (gate, _))| *gate).max().filter(|_| stops.len() == groups.len()) else {
+        return Phrase::FitsNow.with(&[&node_count(groups.iter().filter(|it| it.verdict.rejections.is_empty()))]);
     };
-    let last: Vec<(NodeId, &Reason)> =
-        stops.iter().filter(|(_, stop)| stop.0 == gate).map(|(node, stop)| (*node, stop.1)).collect();
-    let count = last.len();
+    let last: Vec<(&Alike, &Reason)> =
+        stops.iter().filter(|(_, stop)| stop.0 == gate).map(|(group, stop)| (*group, stop.1)).collect();
+    let count = node_count(last.iter().map(|(group, _)| *group));
     let rank = |reason: &Reason| if matches!(reason, Reason::NoTopology { .. }) { -1 } else { free_amount(reason) };
     let (best, reason) = *last.iter().rev().max_by_key(|(_, reason)| rank(reason)).expect("a node stops at the gate");
     match reason {
@@ -106,10 +136,8 @@ pub(super) fn unschedulable_sentence(cluster: &Cluster, verdicts: &[Verdict]) ->
                 .filter_map(|(_, it)| if let Reason::Untolerated { key, .. } = it { Some(key.as_str()) } else { None });
             Phrase::AllTainted.with(&[&join_distinct(keys)])
         }
-        Reason::OtherLabel { .. } | Reason::NoTermMet | Reason::OtherNode { .. } => {
-            confinement_sentence(verdicts, gate)
-        }
-        _ if gate == Gate::Volume => confinement_sentence(verdicts, gate),
+        Reason::OtherLabel { .. } | Reason::NoTermMet | Reason::OtherNode { .. } => confinement_sentence(groups, gate),
+        _ if gate == Gate::Volume => confinement_sentence(groups, gate),
         Reason::Insufficient { resource, .. } if gate == Gate::Ports => {
             Phrase::PortTaken.with(&[&count, &&resource[PORT_PREFIX.len()..]])
         }
@@ -117,21 +145,21 @@ pub(super) fn unschedulable_sentence(cluster: &Cluster, verdicts: &[Verdict]) ->
         Reason::Insufficient { resource, asked, .. } => {
             let size = |id: NodeId| node::allocatable(node::get(cluster, id), resource);
             let allowed = stops.iter().filter(|(_, stop)| stop.0 > Gate::Volume);
-            let largest = allowed.clone().map(|(id, _)| size(*id)).max().unwrap_or(0);
+            let largest = allowed.clone().map(|(group, _)| size(group.verdict.node)).max().unwrap_or(0);
             if largest < *asked {
                 return Phrase::LargerThanNodes
                     .with(&[&format_with_resource(resource, *asked), &amount(resource, largest)]);
             }
-            let phrase = if allowed.count() == count { Phrase::NoRoom } else { Phrase::NoRoomTogether };
+            let phrase = if allowed.count() == last.len() { Phrase::NoRoom } else { Phrase::NoRoomTogether };
             phrase.with(&[
                 &format_with_resource(resource, *asked),
                 &count,
                 &amount(resource, free_amount(reason)),
-                &node::get(cluster, best).name,
+                &node::get(cluster, best.verdict.node).name,
             ])
         }
         Reason::NoTopology { key } => Phrase::NoTopology.with(&[&count, key]),
-        Reason::Skew { key, max_skew, .. } => skew_sentence(cluster, verdicts, &last, (key, *max_skew)),
+        Reason::Skew { key, max_skew, .. } => skew_sentence(cluster, groups, &last, (key, *max_skew)),
         Reason::NotMet { key, .. } => Phrase::NoCompanion.with(&[&count, &topology_noun(key)]),
         Reason::Refused { key, .. } => Phrase::AvoidsOthers.with(&[&count, &topology_noun(key)]),
         Reason::RefusedByOthers { key, .. } => Phrase::AvoidedByOthers.with(&[&count, &topology_noun(key)]),
@@ -139,42 +167,42 @@ pub(super) fn unschedulable_sentence(cluster: &Cluster, verdicts: &[Verdict]) ->
 }
 
 /// Labels or a volume leave no node: either none matches, or those that match were ruled out before.
-fn confinement_sentence(verdicts: &[Verdict], gate: Gate) -> Sentence {
-    let matching: Vec<_> =
-        verdicts.iter().filter(|verdict| verdict.rejections.iter().all(|it| Gate::of(it) != gate)).collect();
-    let is_cordoned = |verdict: &&Verdict| verdict.first_failure().is_some_and(|(gate, _)| gate == Gate::Cordon);
+fn confinement_sentence(groups: &[Alike], gate: Gate) -> Sentence {
+    let matching = || groups.iter().filter(|group| group.passes(gate));
+    let count = node_count(matching());
+    let is_cordoned = |group: &Alike| group.verdict.first_failure().is_some_and(|(gate, _)| gate == Gate::Cordon);
     match gate {
-        Gate::Volume if matching.is_empty() => Phrase::VolumeUnreachable.with(&[]),
-        Gate::Volume => Phrase::VolumeConfines.with(&[&matching.len()]),
-        _ if matching.is_empty() => Phrase::NoNodeMatches.with(&[]),
-        _ if matching.iter().all(is_cordoned) => Phrase::MatchesCordoned.with(&[&matching.len()]),
+        Gate::Volume if count == 0 => Phrase::VolumeUnreachable.with(&[]),
+        Gate::Volume => Phrase::VolumeConfines.with(&[&count]),
+        _ if count == 0 => Phrase::NoNodeMatches.with(&[]),
+        _ if matching().all(is_cordoned) => Phrase::MatchesCordoned.with(&[&count]),
         _ => {
-            let stops = matching.iter().filter_map(|verdict| verdict.first_failure());
+            let stops = matching().filter_map(|group| group.verdict.first_failure());
             let keys = stops
                 .filter_map(|(_, it)| if let Reason::Untolerated { key, .. } = it { Some(key.as_str()) } else { None });
-            Phrase::MatchesTainted.with(&[&matching.len(), &join_distinct(keys)])
+            Phrase::MatchesTainted.with(&[&count, &join_distinct(keys)])
         }
     }
 }
 
 fn skew_sentence(
     cluster: &Cluster,
-    verdicts: &[Verdict],
-    last: &[(NodeId, &Reason)],
+    groups: &[Alike],
+    last: &[(&Alike, &Reason)],
     (key, max_skew): (&str, u32),
 ) -> Sentence {
     let domain = cluster.domain_lookup(key);
-    let is_even =
-        |verdict: &&Verdict| verdict.rejections.iter().all(|it| !matches!(Gate::of(it), Gate::Spread | Gate::Labels));
-    let wanted = join_distinct(verdicts.iter().filter(is_even).filter_map(|verdict| domain(verdict.node)));
-    let by_this = |(_, reason): &(NodeId, &Reason)| matches!(reason, Reason::Skew { key: own, .. } if own == key);
+    let even = groups.iter().filter(|group| group.passes(Gate::Spread) && group.passes(Gate::Labels));
+    let wanted = join_distinct(even.flat_map(|group| &group.nodes).filter_map(|node| domain(*node)));
+    let count = node_count(last.iter().map(|(group, _)| *group));
+    let by_this = |(_, reason): &(&Alike, &Reason)| matches!(reason, Reason::Skew { key: own, .. } if own == key);
     if key == HOSTNAME || wanted.is_empty() || !last.iter().all(by_this) {
-        return Phrase::Skewed.with(&[&last.len(), &topology_noun(key), &max_skew]);
+        return Phrase::Skewed.with(&[&count, &topology_noun(key), &max_skew]);
     }
     Phrase::WrongDomain.with(&[
-        &last.len(),
+        &count,
         &topology_noun(key),
-        &join_distinct(last.iter().filter_map(|(id, _)| domain(*id))),
+        &join_distinct(last.iter().filter_map(|(group, _)| domain(group.verdict.node))),
         &wanted,
     ])
 }

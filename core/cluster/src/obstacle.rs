@@ -1,7 +1,7 @@
 //! Obstacles to scheduling a pod, by name: the taint, the label, the claim, the holder of a port, the conflicting pod.
 
 use super::detail::Detail;
-use super::gate::{self, Gate, Verdict, join_distinct, topology_noun};
+use super::gate::{self, Alike, Gate, Verdict, join_distinct, topology_noun};
 use super::node::{self, UNSCHEDULABLE, short_key};
 use super::pod::{ClaimBinding, Mount, Pod};
 use super::resource::{PORT_PREFIX, VOLUME, format_with_resource};
@@ -19,19 +19,24 @@ pub(super) struct Obstacles<'a> {
 impl Obstacles<'_> {
     /// Why the pod has no node, with the names that the sentence about all nodes leaves out, from one of them.
     pub fn cause(&self, verdicts: &[Verdict]) -> Sentence {
-        let mut said = gate::unschedulable_sentence(self.cluster, verdicts);
-        let farthest = verdicts.iter().rev().max_by_key(|verdict| verdict.first_failure().map(|(gate, _)| gate));
+        let groups = Alike::group(verdicts);
+        let mut said = gate::unschedulable_sentence(self.cluster, &groups);
+        let farthest = groups
+            .iter()
+            .rev()
+            .map(|group| group.verdict)
+            .max_by_key(|verdict| verdict.first_failure().map(|(gate, _)| gate));
         let Some((last, (gate, reason))) = farthest.and_then(|verdict| Some((verdict, verdict.first_failure()?)))
         else {
             return said;
         };
-        let passing = || verdicts.iter().filter(|verdict| verdict.rejections.iter().all(|it| Gate::of(it) != gate));
+        let passing = || groups.iter().filter(|group| group.passes(gate));
         if let Some(mount) = self.mount(reason).filter(|_| said.phrase == Phrase::VolumeConfines) {
-            said = said.with_detail(Detail::ClaimTies, &[&mount.claim, &passing().count()]);
+            said = said.with_detail(Detail::ClaimTies, &[&mount.claim, &gate::node_count(passing())]);
             said = self.describe(said, last.node, reason);
         }
         let is_confined = matches!(gate, Gate::Labels | Gate::Volume);
-        let example = passing().next().filter(|_| is_confined).unwrap_or(last);
+        let example = passing().next().filter(|_| is_confined).map_or(last, |group| group.verdict);
         match said.phrase {
             Phrase::FitsNow | Phrase::AllCordoned => said,
             _ if is_confined => self.describe_all(said, example, &|own| own <= gate),

@@ -1,7 +1,7 @@
 //! The diagnosis of a pending pod: the funnel of filters over the nodes, in which nodes that fail alike are one bar.
 
 use super::detail::Detail;
-use super::gate::{self, Gate, Verdict, join_distinct, topology_noun};
+use super::gate::{self, Alike, Gate, Verdict, join_distinct, topology_noun};
 use super::node::{self, short_key};
 use super::obstacle::Obstacles;
 use super::pod::{Phase, Pod, not_created};
@@ -124,7 +124,7 @@ impl Snapshot {
             _ => Vec::new(),
         };
         let obstacles = Obstacles { cluster: self.cluster(), pod, pod_name: &|id| &self.pods[id.0 as usize].name };
-        let all = || gate::unschedulable_sentence(self.cluster(), &verdicts);
+        let all = || gate::unschedulable_sentence(self.cluster(), &Alike::group(&verdicts));
         why.node = node.filter(|_| hold.is_none());
         why.schedulable = why.node.is_some();
         why.cause = match (hold, &why.node) {
@@ -166,7 +166,8 @@ impl Snapshot {
     fn awaits_victims(&self, pod: &Pod) -> Option<Sentence> {
         let (node, victims) = self.victims(pod)?;
         let victims = join_distinct(victims.iter().map(|it| short_key(&it.name)));
-        let said = gate::unschedulable_sentence(self.cluster(), &Verdict::all(&self.scheduler, pod.template));
+        let verdicts = Verdict::all(&self.scheduler, pod.template);
+        let said = gate::unschedulable_sentence(self.cluster(), &Alike::group(&verdicts));
         (said.phrase != Phrase::FitsNow)
             .then(|| said.with_detail(Detail::AwaitsVictims, &[&self.node(node).name, &victims]))
     }

@@ -171,8 +171,7 @@ impl Scheduler {
 
     /// Every node with all that keeps a pod away from it.
     pub fn filter(&self, template: TemplateId) -> impl Iterator<Item = (NodeId, Vec<Rejection>)> {
-        let attempt = Attempt::new(&self.cluster, template);
-        self.cluster.nodes().map(move |(node, _)| (node, attempt.rejections(node)))
+        self.filter_shared(template).map(|(node, rejections)| (node, rejections.to_vec()))
     }
 
     /// As [`Self::filter`], but nodes that are rejected alike, such as those of a zone, share a list that is made once.

@@ -107,8 +107,8 @@ proptest! {
                     let naive = Naive { cluster: scheduler.cluster(), pod }.verdict(verdict.node);
                     prop_assert_eq!(verdict.status(), naive, "step {}: {:?}\n{:?}", step, pod, verdict);
                 }
-                let shared = scheduler.filter_shared(template).map(|(node, rejections)| (node, rejections.to_vec()));
-                prop_assert!(shared.eq(scheduler.filter(template)), "step {}", step);
+                let singly = scheduler.cluster().nodes().map(|(node, _)| (node, scheduler.rejections(template, node)));
+                prop_assert!(singly.eq(scheduler.filter(template)), "step {}", step);
             }
             action.apply(&mut scheduler);
         }

@@ -49,6 +49,13 @@ struct TrackedPod {
     is_cut_off: bool,
 }
 
+/// An eviction that is yet to be allowed.
+struct Eviction {
+    place: usize,
+    /// A budget of the pod, and its [`Run::budget_changes`] at the last refusal. The answer is the same until they differ.
+    refused_at: Option<(usize, u64)>,
+}
+
 pub struct Run<'a> {
     snapshot: &'a Snapshot,
     scheduler: Scheduler,
@@ -57,13 +64,15 @@ pub struct Run<'a> {
     /// The place in `pods` of each of the scheduler's pods.
     pod_indices: Vec<usize>,
     budgets: Vec<Budget>,
+    /// By budget: how often one of its pods has changed its phase.
+    budget_changes: Vec<u64>,
     quotas: Vec<Quota>,
     /// No pod has a lower priority: a pod of this one has no victims.
     priority_min: i32,
     now: u64,
     events: BinaryHeap<Reverse<(u64, Event)>>,
     /// Pods that a drain has yet to evict.
-    evicting: Vec<usize>,
+    evicting: Vec<Eviction>,
     /// Pods that wait for admission, for their claims, or for their turn in a StatefulSet.
     uncreated: Vec<usize>,
     /// For each workload that is `OrderedReady`, the ordinals without a ready pod, each with its last pod.
@@ -90,6 +99,7 @@ impl<'a> Run<'a> {
             pods: Vec::new(),
             pod_indices: (0..snapshot.bound().count()).collect(),
             budgets: snapshot.budgets.clone(),
+            budget_changes: vec![0; snapshot.budgets.len()],
             quotas: snapshot.quotas.clone(),
             priority_min: priorities.min().unwrap_or(i32::MAX),
             now: 0,
@@ -183,22 +193,32 @@ impl<'a> Run<'a> {
         let pod = &mut self.pods[place].pod;
         let change = isize::from(phase == Phase::Ready) - isize::from(pod.phase == Phase::Ready);
         pod.phase = phase;
-        pod.budgets.iter().for_each(|budget| self.budgets[*budget].healthy_pods += change as i64);
+        for budget in &pod.budgets {
+            self.budgets[*budget].healthy_pods += change as i64;
+            self.budget_changes[*budget] += 1;
+        }
         self.availability.record_change(self.now, pod, change);
         self.note_readiness(place);
     }
 
     fn evict(&mut self) {
-        for place in std::mem::take(&mut self.evicting) {
-            let TrackedPod { pod, note, .. } = &mut self.pods[place];
+        let mut evicting = std::mem::take(&mut self.evicting);
+        evicting.retain_mut(|Eviction { place, refused_at }| {
+            if refused_at.is_some_and(|(budget, changes)| self.budget_changes[budget] == changes) {
+                return true;
+            }
+            let TrackedPod { pod, note, .. } = &mut self.pods[*place];
             if budget::allows_eviction(&self.budgets, pod) {
                 let note = note.take();
-                self.replace(place, note);
-            } else {
-                note.get_or_insert_with(|| Phrase::WaitedForBudget.with(&[&self.budgets[pod.budgets[0]].name]));
-                self.evicting.push(place);
+                self.replace(*place, note);
+                return false;
             }
-        }
+            let budget = pod.budgets[0];
+            note.get_or_insert_with(|| Phrase::WaitedForBudget.with(&[&self.budgets[budget].name]));
+            *refused_at = Some((budget, self.budget_changes[budget]));
+            true
+        });
+        self.evicting = evicting;
     }
 
     fn delete(&mut self, place: usize) {

@@ -107,7 +107,7 @@ impl Run<'_> {
         let mut all: Vec<_> = self
             .evicting
             .iter()
-            .map(|place| (SetbackKind::Blocked, *place, budget::refusal(&self.budgets, pod(place))))
+            .map(|it| (SetbackKind::Blocked, it.place, budget::refusal(&self.budgets, pod(&it.place))))
             .collect();
         all.extend(
             self.uncreated.iter().filter_map(|it| Some((SetbackKind::Pending, *it, self.hold_reason(pod(it))?))),
