@@ -45,8 +45,10 @@ fn search(text: &str, start: u32, metric: &str) -> Findings {
 fn search_at_once(text: &str, start: u32, metric: &str, at_once: usize) -> Findings {
     let plan = FewestPlan { path: "nodes.0.count".to_owned(), start, metric: metric.to_owned(), seeds: 5 };
     let (config, mut search) = (RunConfig::parse(text).unwrap(), FewestSearch::new(&plan));
-    while search.progress().is_some() {
-        for trial in search.due().into_iter().take(at_once).rev() {
+    while let due = search.due()
+        && !due.is_empty()
+    {
+        for trial in due.into_iter().take(at_once).rev() {
             search.record(trial, plan.run(config.clone(), trial)).unwrap();
         }
     }

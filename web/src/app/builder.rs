@@ -116,10 +116,12 @@ impl App {
             WorkerMessage::Failed(why) => Err(why),
             _ => return,
         };
-        let search = Search { findings: Rc::new(pool.search.findings()), progress: pool.search.progress() };
-        self.search_pool.take_if(|_| search.progress.is_none());
         match taken {
-            Ok(()) => self.with_builder(|builder| builder.search = Some(search)),
+            Ok(progress) => {
+                let search = Search { findings: Rc::new(pool.search.findings()), progress };
+                self.search_pool.take_if(|_| progress.is_none());
+                self.with_builder(|builder| builder.search = Some(search));
+            }
             Err(why) => self.fail_search(&why),
         }
     }

@@ -28,28 +28,31 @@ impl SearchPool {
         for _ in 0..switchyard_browser::cores().min(WORKERS_MAX) {
             pool.workers.push((BackgroundWorker::new(tell)?, None));
         }
-        pool.hand_out().map(|()| pool)
+        pool.hand_out().map(|_| pool)
     }
 
-    /// Takes what a worker has told, and gives it the next trial.
+    /// Takes what a worker has told, and gives it the next trial. Returns about how much is over, 0 to 1; `None` when all is.
     ///
     /// # Errors
     /// Why the search cannot go on.
-    pub fn on_tried(&mut self, trial: FewestTrial, outcome: FewestOutcome) -> Result<(), String> {
+    pub fn on_tried(&mut self, trial: FewestTrial, outcome: FewestOutcome) -> Result<Option<f64>, String> {
         if self.workers.iter_mut().any(|(_, running)| running.take_if(|it| *it == trial).is_some()) {
             self.search.record(trial, outcome)?;
         }
-        self.hand_out()
+        let (done, due) = (f64::from(self.search.done()), self.hand_out()?);
+        Ok((due > 0).then(|| done / (done + due as f64)))
     }
 
-    fn hand_out(&mut self) -> Result<(), String> {
+    /// Returns how many trials are due, with those that run.
+    fn hand_out(&mut self) -> Result<usize, String> {
         let mut due = self.search.due();
+        let count = due.len();
         due.retain(|trial| self.workers.iter().all(|(_, running)| *running != Some(*trial)));
         for ((worker, running), trial) in self.workers.iter_mut().filter(|(_, running)| running.is_none()).zip(due) {
             let config = self.config.clone();
             worker.send_job(&Job::Trial(Box::new(config.scenario), config.additions, self.plan.clone(), trial))?;
             *running = Some(trial);
         }
-        Ok(())
+        Ok(count)
     }
 }

@@ -168,10 +168,9 @@ impl FewestSearch {
         Ok(())
     }
 
-    /// About how much is over, 0 to 1; `None` when all is.
-    pub fn progress(&self) -> Option<f64> {
-        let (done, due) = (self.trials.values().map(ValueTrials::runs).sum::<u32>(), self.due().len() as u32);
-        (due > 0).then(|| f64::from(done) / f64::from(done + due))
+    /// How many trials its findings rest on.
+    pub fn done(&self) -> u32 {
+        self.trials.values().map(ValueTrials::runs).sum()
     }
 
     /// What is known so far.
