@@ -251,15 +251,14 @@ fn mean_weighted_turnaround(jobs: &[Job], schedule: &Schedule) -> f64 {
 impl HomeworkOptions {
     /// The order in which policies are named does not change the sheets.
     fn methods(&self, jobs: &[Job]) -> Result<Vec<Method>, String> {
-        let keys = Method::ALL.map(Method::key);
-        if let Some(unknown) = self.policies.iter().find(|key| !keys.contains(&key.as_str())) {
-            let (unknown, keys) = (short(unknown), keys.join(", "));
+        if let Some(unknown) = self.policies.iter().find(|key| Method::of_key(key).is_none()) {
+            let (unknown, keys) = (short(unknown), Method::ALL.map(Method::key).join(", "));
             return Err(self.lang.pick(
                 format!("there is no policy {unknown:?}: expected {keys}"),
                 format!("没有调度算法 {unknown:?}，应为 {keys}"),
             ));
         }
-        let is_chosen = |method: &Method| self.policies.iter().any(|key| key == method.key());
+        let is_chosen = |method: &Method| self.policies.iter().any(|key| Method::of_key(key) == Some(*method));
         let methods: Vec<_> = Method::ALL.into_iter().filter(is_chosen).collect();
         if let Some(method) = methods.iter().find(|method| !method.discipline().suits(jobs)) {
             let column = if method.has_priorities() { Column::Priority } else { Column::Deadline };

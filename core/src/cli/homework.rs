@@ -101,9 +101,7 @@ pub fn homework(options: &Options) -> Result<ExitCode> {
     let mut asked = HomeworkOptions::default();
     asked.table = options.columns.jobs(&options.file)?;
     asked.students = options.students.as_deref().map(input::decoded_text).transpose()?.unwrap_or_default();
-    // Sheets and their JSON have the textbooks' abbreviation.
-    asked.policies =
-        options.policy.iter().map(|key| if key == "round_robin" { "rr" } else { key }.to_owned()).collect();
+    asked.policies = options.policy.clone();
     asked.title = options.title.clone().unwrap_or_default();
     (asked.quantum, asked.preempted_first) = (options.quantum, options.preempted_first);
     (asked.larger_first, asked.lang) = (options.larger_first, options.lang.into());

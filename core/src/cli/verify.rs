@@ -90,7 +90,7 @@ pub fn read_assignment(source: &str) -> Result<Assignment> {
         true => fs::read_to_string(source).with_context(|| format!("{source} cannot be read"))?,
         false => source.to_owned(),
     };
-    let with_advice = |message: String| match message.starts_with("there is no exercise") {
+    let with_advice = |message: String| match Assignment::is_key(&text) {
         true => anyhow!("{message}{}: see switchyard list exercise", list::exercise_hint(source)),
         false => Error::msg(message),
     };

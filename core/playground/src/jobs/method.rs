@@ -4,8 +4,8 @@ use super::table::{self, micros, number};
 use super::{Discipline, Rules};
 use crate::markup::Lang;
 use switchyard_base::clock::Duration;
-use switchyard_base::policy::{Policy, Value};
-use switchyard_policies::queue::{LevelDiscipline, QueuePolicy};
+use switchyard_base::policy::{Family, Policy, Value};
+use switchyard_policies::queue::{LevelDiscipline, Queue, QueuePolicy};
 
 /// The most levels of a feedback queue that is worked by hand.
 const LEVELS_MAX: usize = 8;
@@ -160,8 +160,9 @@ impl Method {
         }
     }
 
-    /// The method with this [`Self::key`].
+    /// The method with this [`Self::key`], or with the name in a scenario that it abbreviates.
     pub fn of_key(key: &str) -> Option<Self> {
+        let key = Queue::ABBREVIATIONS.iter().find(|(_, name)| *name == key).map_or(key, |(short, _)| short);
         Self::ALL.into_iter().find(|method| method.key() == key)
     }
 

@@ -87,19 +87,29 @@ impl Assignment {
         if text.len() > TEXT_MAX {
             return Err(format!("an exercise has at most {TEXT_MAX} bytes"));
         }
-        let linked =
-            word.rsplit("exercise=").next().and_then(|rest| rest.split(['&', '#']).next()?.strip_prefix(LINK_PREFIX));
-        match linked.filter(|_| !word.contains('\n')) {
+        if Self::is_key(word) {
+            let key = hint::short(word);
+            return Self::builtin(word).ok_or_else(|| format!("there is no exercise {key:?}"));
+        }
+        match Self::packed_in(word) {
             Some(packed) => {
                 let json = link::unpack(packed).ok().filter(|json| json.len() <= TEXT_MAX);
                 Self::new(ExerciseFile::parse(&json.ok_or("the link of the exercise was cut or changed")?)?)
             }
-            None if word.contains(':') => Self::new(ExerciseFile::parse(text)?),
-            None => {
-                let key = hint::short(word);
-                Self::builtin(word).ok_or_else(|| format!("there is no exercise {key:?}"))
-            }
+            None => Self::new(ExerciseFile::parse(text)?),
         }
+    }
+
+    /// True when [`Self::parse`] takes a text for a key, known or not.
+    #[doc(hidden)]
+    pub fn is_key(text: &str) -> bool {
+        !text.contains(':') && Self::packed_in(text.trim()).is_none()
+    }
+
+    /// The packed file of a link, or of an address that holds one.
+    fn packed_in(word: &str) -> Option<&str> {
+        let value = word.rsplit("exercise=").next()?.split(['&', '#']).next()?;
+        value.strip_prefix(LINK_PREFIX).filter(|_| !word.contains('\n'))
     }
 
     /// True when a document is meant as an exercise, even a wrong one: no scenario has a field `scenario`.
