@@ -79,6 +79,12 @@ async fn tiers_and_faults_are_edited_by_mouse_and_keys_and_undone() -> Result<()
         page.press_with_control('z').await?;
         bar_says("0:15").await?;
 
+        page.click_all(&["tier-server", "build-crash"]).await?;
+        page.size(390, 664).await?;
+        let is_short = "/^server1?$/.test(document.querySelector('[data-testid=fault-bar]').textContent)";
+        page.holds("a bar with little room to name only its node", is_short).await?;
+        page.size(1440, 900).await?;
+
         page.click("build-yaml").await?;
         page.holds("the text", "document.querySelector('[data-testid=editor-text]')?.value.includes('calls: store')")
             .await

@@ -144,14 +144,20 @@ pub fn FaultBars(scene: &Scene) -> Html {
         let fault = held.map_or_else(|| own.clone(), |held| dragged(own, held));
         let (left, right, name) = (px(fault.from), px(fault.to.unwrap_or(end)), fault.describe(scene.ui.lang));
         let next = faults.iter().map(|other| px(other.from)).filter(|x| *x > px(own.from)).fold(width, f64::min);
-        let is_inside = FONT.width(&name) + 24.0 < right.min(next) - left;
-        let is_beside = !is_inside && right.max(left + 24.0) + FONT.width(&name) + 12.0 < next;
         let taken = faults
             .iter()
             .filter(|other| other.from < own.from)
             .map(|other| px(other.to.unwrap_or(end)) + FONT.width(&other.describe(scene.ui.lang)) + 36.0);
-        let is_before = !is_inside && !is_beside && taken.fold(0.0, f64::max) + FONT.width(&name) < left;
-        let side = is_beside.then_some("beside").or(is_before.then_some("before"));
+        let rooms = [
+            (None, right.min(next) - left - 24.0),
+            (Some("beside"), next - right.max(left + 24.0) - 12.0),
+            (Some("before"), left - taken.fold(0.0, f64::max)),
+        ];
+        // Where the whole name has no room, that of the node may.
+        let label = [&name, &fault.node].into_iter().find_map(|text| {
+            let (side, _) = rooms.into_iter().find(|(_, room)| FONT.width(text) < *room)?;
+            Some(html! { <span class={side}>{ text }</span> })
+        });
         let (state_of_drag, original, emit) = (drag.clone(), own.clone(), scene.emit.clone());
         let onpointer = Callback::from(move |event: PointerEvent| {
             let (x, Some(target)) = (event.client_x(), event.target_dyn_into::<Element>()) else { return };
@@ -204,7 +210,7 @@ pub fn FaultBars(scene: &Scene) -> Html {
             <button class="builder-fault" data-kind={fault.kind.key()} data-testid="fault-bar" ~style={style} title={name.clone()}
                 aria-label={format!("{name}, {}", format_time(fault.from))} aria-pressed={(state.selected == Part::Fault(index)).to_string()}
                 onpointerdown={&onpointer} onpointermove={&onpointer} onpointerup={&onpointer} onpointercancel={&onpointer} {onkeydown}>
-                if is_inside || side.is_some() { <span class={side}>{ name }</span> }<i></i>
+                { for label }<i></i>
             </button>
         }
     };
