@@ -1,5 +1,5 @@
 //! Pictures of the page in six scenarios, at three widths, light and dark, for people to look at: `dist/shots/`, as
-//! `scenario-width-theme.png`. The one in the README is made here too, when `SWITCHYARD_SCREENSHOT=1`.
+//! `scenario-width-theme.png`.
 //!
 //! A link leads to the moment, and clicks to what is looked at; time stands still, so the same pictures come out again.
 
@@ -142,12 +142,7 @@ async fn picture(page: &Page, scene: &Scene, theme: &str, shots: &Path) -> Resul
         follow(page, steps).await?;
         settle(page).await?;
         fits(page, scene.name).await?;
-        let picture = page.client.screenshot().await?;
-        fs::write(shots.join(format!("{}-{width}-{theme}.png", scene.name)), &picture)?;
-        let wanted = std::env::var_os("SWITCHYARD_SCREENSHOT").is_some_and(|value| value == "1");
-        if wanted && (scene.name, width, theme) == ("playground", SIZES[0].0, "light") {
-            fs::write(root()?.join("static/screenshot.png"), &picture)?;
-        }
+        fs::write(shots.join(format!("{}-{width}-{theme}.png", scene.name)), page.client.screenshot().await?)?;
     }
     Ok(())
 }
