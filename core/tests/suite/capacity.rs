@@ -213,3 +213,17 @@ fn the_write_latency_of_the_control_plane_follows_the_network() {
     let [near, far] = ["5ms", "15ms"].map(|it| measure(&text.replace("LATENCY", it), 1, ["probe.latency.p50"])[0]);
     assert!((far - near - 0.04).abs() < 1e-3, "{near} {far}");
 }
+
+#[test]
+fn a_replacement_serves_its_tier_once_its_joining_is_committed() {
+    for (tier, balance) in [("w3", "round_robin"), ("w2, w3", "round_robin"), ("w2, w3", "least_connections")] {
+        let text = format!(
+            "{{version: 1, until: 20s, control: raft, network: {{latency: {{fixed: 20ms}}}}, nodes: [{{count: 3}}],
+              workload: [{{nodes: [{tier}], arrivals: {{poisson: {{rate: 100}}}}, service: {{fixed: 1ms}}, limit: 600}}],
+              policies: {{balance: {balance}, detect: {{heartbeat: 100ms, timeout: 500ms}}, heal: [{{replace: {{after: 1s}}}}]}},
+              script: [{{at: 1s, crash: w3}}]}}"
+        );
+        let nodes = run(&RunConfig::parse(&text).unwrap()).view().workers;
+        assert!(nodes[0].finished == 0 && nodes[3].finished > 100, "{tier} under {balance}");
+    }
+}

@@ -55,9 +55,11 @@ impl Route {
     }
 }
 
-/// The indexes of a tier in a table of so many candidates; all of them for an empty one.
+/// The indexes of a tier in a table of so many candidates; all of them for an empty one. A new worker is in its tier at once,
+/// and in the table only when its joining is committed.
 fn members(tier: &[NodeId], count: usize) -> impl Iterator<Item = usize> {
-    tier.iter().map(|node| node.index()).chain(0..if tier.is_empty() { count } else { 0 })
+    let known = tier.iter().map(|node| node.index()).filter(move |index| *index < count);
+    known.chain(0..if tier.is_empty() { count } else { 0 })
 }
 
 /// One balancer for each set of candidates.
@@ -223,7 +225,7 @@ impl World {
                 (absent.removed, absent.up, absent.eligible) = (true, false, false);
             }
             tier.clone_into(filled);
-            filled.iter().for_each(|node| candidates[node.index()].clone_from(&nodes[node.index()]));
+            members(filled, nodes.len()).for_each(|index| candidates[index].clone_from(&nodes[index]));
         }
         for ((node, _), (count, work)) in &routed.loads {
             let node = &mut route.candidates[node.index()];
