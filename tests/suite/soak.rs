@@ -39,10 +39,10 @@ fn whatever_features_are_drawn_together_the_numbers_obey_the_laws() {
 }
 
 /// Requests that a container's end refuses across a healed cut; a failure on its way to the client of a dead service; a lottery in
-/// a replica whose first request follows a change of balancer.
+/// a replica whose first request follows a change of balancer; a replica and a plain worker whose tasks end together.
 #[test]
 fn rare_draws_obey_the_laws() {
-    for seed in [974, 3_005, 19_469] {
+    for seed in [974, 3_005, 19_469, 759] {
         assert_eq!(laws::run_all(seed..seed + 1, || {}).bad, [""; 0]);
     }
 }

@@ -50,6 +50,8 @@ pub struct Tiers {
     text: String,
     /// Overrides under which requests may fail or wait for a node; else empty.
     trouble: &'static str,
+    /// True when tasks on different workers can start together and end together.
+    has_ties: bool,
 }
 
 impl Tiers {
@@ -65,7 +67,7 @@ impl Tiers {
                 {{class: web, nodes: [web], arrivals: {{poisson: {{rate: 9}}}}, limit: {REQUESTS}, service: {time}, calls: {calls}, holds_worker: {holds}}},
                 {{class: a, nodes: [a], {inner} service: {time}}}, {{class: b, nodes: [b], service: {time}}}]}}"
         );
-        Self { text, trouble: one_of(rng, TROUBLE) }
+        Self { text, trouble: one_of(rng, TROUBLE), has_ties: network == "0" && time.contains("samples") }
     }
 
     /// Under overrides, each list of them a YAML map.
@@ -127,8 +129,13 @@ fn warm_up(tiers: &Tiers) -> Verdict {
     agree([whole, late], &["tally.arrived"])
 }
 
+/// A worker with replicas shares its processors anew after each request, so it has another turn among the workers that decide at
+/// one instant. Ties then fall differently, and a balancer sees other loads: only the counts are the same.
 fn served(tiers: &Tiers) -> Verdict {
     let service =
         "{services: [{name: b, replicas: 2, requests: {cpu: 1}, placed_on: [b1, b2]}], workload.2.served_by: b}";
-    agree(["", service].map(|variant| tiers.run(&[variant]).1), &["clients.latency.mean"])
+    agree(
+        ["", service].map(|variant| tiers.run(&[variant]).1),
+        if tiers.has_ties { &[] } else { &["clients.latency.mean"] },
+    )
 }
