@@ -11,7 +11,7 @@ use criterion::{BatchSize, BenchmarkGroup, BenchmarkId, Criterion, Throughput, c
 use std::hint::black_box;
 use std::mem::forget;
 use std::time::Duration;
-use switchyard::consensus::{multi_paxos, paxos, primary_backup, raft, vr, zab};
+use switchyard_consensus::{multi_paxos, paxos, primary_backup, raft, vr, zab};
 use switchyard_peers::{Cluster, Omni, Ours, Tikv, commit};
 
 type Group<'a> = BenchmarkGroup<'a, CpuTime>;

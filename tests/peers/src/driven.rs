@@ -1,7 +1,7 @@
 //! How each of our protocols gets a leader without a clock.
 
 use crate::{Command, Ours};
-use switchyard::consensus::{Common, Protocol, Request, multi_paxos, paxos, primary_backup, raft, vr, zab};
+use switchyard_consensus::{Common, Protocol, Request, multi_paxos, paxos, primary_backup, raft, vr, zab};
 
 /// A protocol that [`Ours`] can drive.
 pub trait Driven: Protocol<Command = Command, Snapshot = (), Storage: Default> + Sized {
@@ -64,7 +64,7 @@ impl Driven for primary_backup::PrimaryBackup<Command, ()> {
         let service = cluster.size() - 1;
         let others = || (0..service).filter(|other| *other != replica);
         let mut fire = |node, timer| cluster.settle(node, |node, out| node.on_timer(timer, out));
-        others().for_each(|other| fire(service, Silent(switchyard::ids::ReplicaId(other as u8))));
+        others().for_each(|other| fire(service, Silent(switchyard_base::ids::ReplicaId(other as u8))));
         fire(service, Lease);
         for _ in 0..2 {
             for (node, timer) in [(service, Tick), (replica, Ping), (replica, Ping)] {

@@ -1,10 +1,10 @@
 //! Our protocols.
 
 use crate::{Cluster, Driven, command};
-use switchyard::consensus::{
+use switchyard_base::ids::ReplicaId;
+use switchyard_consensus::{
     Boot, Effect, Membership, Outbox, Proposal, Protocol, ReplicaSet, Request, RequestId, Role, Stamp,
 };
-use switchyard::ids::ReplicaId;
 
 /// A cluster of one of our protocols.
 pub struct Ours<P: Protocol> {

@@ -11,12 +11,12 @@ use raft::eraftpb::{ConfState, Message as TikvMessage};
 use raft::storage::MemStorage;
 use raft::{Config, RawNode, StateRole, Storage as _};
 use std::collections::VecDeque;
-use switchyard::consensus::raft::{Message, Params, Raft, Storage, Timer};
-use switchyard::consensus::{
+use switchyard_base::ids::ReplicaId;
+use switchyard_base::rng::Rng;
+use switchyard_consensus::raft::{Message, Params, Raft, Storage, Timer};
+use switchyard_consensus::{
     Boot, Effect, Membership, Outbox, Payload, Proposal, Protocol, ReplicaSet, Request, RequestId, Role, Stamp,
 };
-use switchyard::ids::ReplicaId;
-use switchyard::rng::Rng;
 
 /// One thing that is done to both clusters.
 #[derive(Clone, Debug)]
@@ -125,7 +125,7 @@ impl Side for Ours {
         let show = |raft: &Option<Replica>| {
             let raft = raft.as_ref()?;
             let (storage, leads) = (raft.storage(), raft.role() == Role::Leader);
-            let entry = |entry: &switchyard::consensus::Entry<u32>| match entry.payload {
+            let entry = |entry: &switchyard_consensus::Entry<u32>| match entry.payload {
                 Payload::Command { command, .. } => (entry.term.0, command),
                 _ => (entry.term.0, 0),
             };
