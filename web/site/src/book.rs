@@ -222,6 +222,8 @@ fn render(book: &Book, out: &Path, chapters: Chapters, runs: &RunCache, lang: La
     config.set("output.html.input-404", "")?;
     config.set("output.html.no-section-label", true)?;
     config.set("output.html.smart-punctuation", false)?;
+    // Else mdBook gives Rust code another tag, for a button that runs it on a foreign host.
+    config.set("output.html.playground.runnable", false)?;
     config.set("output.html.print.enable", book.is_printable)?;
     // Chapters come from wherever the book has them from, not from a folder.
     let mut made = MDBook::load_with_config_and_summary(static_folder(), config, Default::default())?;

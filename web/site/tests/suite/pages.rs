@@ -218,3 +218,12 @@ fn the_search_knows_every_section_in_both_languages() {
         assert!(found, "{folder}: {words}");
     }
 }
+
+#[test]
+fn every_block_of_code_in_the_manual_scrolls_with_keys() {
+    let manual: Vec<_> = pages().into_iter().filter(|(file, _)| file.starts_with(SITE.join("manual"))).collect();
+    assert!(manual.iter().any(|(_, page)| page.contains("language-rust")));
+    for (file, page) in manual {
+        assert_eq!(page.matches("<pre").count(), page.matches("<pre tabindex=\"0\">").count(), "{}", file.display());
+    }
+}
