@@ -6,17 +6,26 @@
 
 use super::SliceQueue;
 use std::hash::{Hash, Hasher};
+use std::sync::atomic::{AtomicUsize, Ordering::Relaxed};
 
-#[derive(Clone, Debug)]
+#[derive(Debug)]
 pub struct AscendingMap<K, V> {
     /// Invariant: keys ascend, and neither end is a gap.
     slots: SliceQueue<(K, Option<V>)>,
     len: usize,
+    /// Where the last search ended, since one event asks for its key many times. Only a hint; atomic so that the map is `Sync`.
+    last_found: AtomicUsize,
+}
+
+impl<K: Clone, V: Clone> Clone for AscendingMap<K, V> {
+    fn clone(&self) -> Self {
+        Self { slots: self.slots.clone(), len: self.len, last_found: AtomicUsize::new(0) }
+    }
 }
 
 impl<K, V> Default for AscendingMap<K, V> {
     fn default() -> Self {
-        Self { slots: SliceQueue::EMPTY, len: 0 }
+        Self { slots: SliceQueue::EMPTY, len: 0, last_found: AtomicUsize::new(0) }
     }
 }
 
@@ -138,7 +147,13 @@ impl<K: Copy + Ord, V> AscendingMap<K, V> {
 
     #[inline(never)]
     fn search(&self, key: K) -> Result<usize, usize> {
-        self.slots.binary_search_by(|(other, _)| other.cmp(&key))
+        let hint = self.last_found.load(Relaxed);
+        if self.slots.get(hint).is_some_and(|(other, _)| *other == key) {
+            return Ok(hint);
+        }
+        self.slots
+            .binary_search_by(|(other, _)| other.cmp(&key))
+            .inspect(|index| self.last_found.store(*index, Relaxed))
     }
 
     #[inline(never)]
