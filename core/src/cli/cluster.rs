@@ -164,7 +164,11 @@ fn file(source: &str) -> Result<File> {
     let most = DUMP_LIMIT as u64 + 1;
     let read = match source {
         "-" => input::stdin().take(most).read_to_end(&mut bytes),
-        _ => fs::File::open(source).and_then(|file| file.take(most).read_to_end(&mut bytes)),
+        _ => fs::File::open(source).and_then(|file| {
+            // `take` hides the file's size, and a buffer that grows copies the dump several times.
+            bytes.reserve_exact(file.metadata()?.len().min(most) as usize);
+            file.take(most).read_to_end(&mut bytes)
+        }),
     };
     read.with_context(|| format!("{name} cannot be read"))?;
     Ok(File { name, bytes })

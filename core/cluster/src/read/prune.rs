@@ -14,7 +14,7 @@ const VALUES_MAX: u32 = 16_000_000;
 /// for a text that begins otherwise.
 pub fn yaml(text: &str) -> Option<String> {
     text.lines().find(|line| !line.trim().is_empty() && !line.starts_with(['#', '-']))?.strip_prefix("apiVersion:")?;
-    let mut kept = String::with_capacity(text.len() / 2);
+    let mut kept = String::with_capacity(text.len());
     // The keys above the line: the column of each, and its shape unless it is dropped.
     let mut open: Vec<(usize, Option<Shape>)> = Vec::new();
     for line in text.split_inclusive('\n') {
@@ -49,6 +49,7 @@ pub fn yaml(text: &str) -> Option<String> {
             None => kept.push('\n'),
         }
     }
+    kept.shrink_to_fit();
     Some(kept)
 }
 
