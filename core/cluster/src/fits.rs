@@ -1,6 +1,6 @@
 //! Remaining capacity: how many more replicas of a pod fit, and which resources are stranded.
 
-use super::gate::{Gate, Verdict};
+use super::gate::{Alike, Gate, Verdict};
 use super::node;
 use super::obstacle::Obstacles;
 use super::overview::Group;
@@ -88,13 +88,13 @@ impl Snapshot {
         if stuck.is_none() && pod.hold_reason.is_none() {
             place_all(&mut scheduler, pod.template);
         }
-        let (cluster, verdicts) = (scheduler.cluster(), Verdict::all(&scheduler, pod.template));
+        let (cluster, groups) = (scheduler.cluster(), Alike::all(&scheduler, pod.template));
         let added = |id: NodeId| cluster.pods_on(id).len() - self.cluster().pods_on(id).len();
         let nodes = cluster.nodes().map(|(id, node)| Group { name: node.name.clone(), count: added(id) });
         let mut nodes: Vec<Group> = nodes.filter(|node| node.count > 0).collect();
         order::sort_by_key(&mut nodes, |node| (!(node.count as u64), 0));
         let room: usize = nodes.iter().map(|node| node.count).sum();
-        let (count, summary, limit) = self.limit(cluster, pod, &verdicts, (room, nodes.len()));
+        let (count, summary, limit) = self.limit(cluster, pod, &groups, (room, nodes.len()));
         let summary = summary.with_unchecked(
             &pod.unchecked(count + self.replicas(pod).count()).filter(|_| count > 0).collect::<Vec<_>>(),
         );
@@ -111,7 +111,7 @@ impl Snapshot {
             summary,
             limit,
             nodes,
-            stranded: stranded(cluster, pod.template, &verdicts),
+            stranded: stranded(cluster, pod.template, &Verdict::all(&groups)),
         }
     }
 
@@ -120,7 +120,7 @@ impl Snapshot {
         &self,
         full: &Cluster,
         pod: &Pod,
-        verdicts: &[Verdict],
+        groups: &[Alike],
         (room, nodes): (usize, usize),
     ) -> (usize, Sentence, Option<Sentence>) {
         if let Some((quota, left)) =
@@ -130,14 +130,12 @@ impl Snapshot {
             quota::charge(&mut spent, &pod.quota_charge, left);
             return (left as usize, Phrase::FitByQuota.with(&[&left, &room]), Some(quota::refusal(&spent[0], pod)));
         }
-        if pod.hold_reason.is_none() && verdicts.iter().any(|it| it.rejections.is_empty()) {
+        if pod.hold_reason.is_none() && groups.iter().any(|it| it.verdict.rejections.is_empty()) {
             return (room, Phrase::FitAtLeast.with(&[&room]), None);
         }
         let name = |id: PodId| &*self.pods.get(id.0 as usize).filter(|it| it.bound_id.is_some()).unwrap_or(pod).name;
-        let limit = pod
-            .hold_reason
-            .clone()
-            .unwrap_or_else(|| Obstacles { cluster: full, pod, pod_name: &name }.cause(verdicts));
+        let limit =
+            pod.hold_reason.clone().unwrap_or_else(|| Obstacles { cluster: full, pod, pod_name: &name }.cause(groups));
         (room, if room == 0 { Phrase::FitNone } else { Phrase::Fit }.with(&[&room, &nodes]), Some(limit))
     }
 }
@@ -154,9 +152,9 @@ fn place_all(scheduler: &mut Scheduler, template: TemplateId) {
     }
     // A pod on one node changes nothing for the others, so every order of placing ends with each node full.
     let cluster = scheduler.cluster();
-    let open = scheduler.filter(template).filter(|(_, rejections)| rejections.is_empty());
-    let places: Vec<NodeId> = open
-        .flat_map(|(id, _)| std::iter::repeat_n(id, node::pod_capacity(cluster, id, template)))
+    let places: Vec<NodeId> = scheduler
+        .feasible_nodes(template)
+        .flat_map(|id| std::iter::repeat_n(id, node::pod_capacity(cluster, id, template)))
         .take(INDEPENDENT_MAX)
         .collect();
     for node in places {

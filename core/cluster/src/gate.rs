@@ -3,10 +3,10 @@
 use super::node::{self, HOSTNAME, UNSCHEDULABLE, short_key};
 use super::resource::{CPU, MEMORY, PORT_PREFIX, VOLUME, amount, format_with_resource};
 use super::sentence::{Phrase, Sentence, listed};
-use std::collections::{BTreeMap, BTreeSet};
+use std::collections::BTreeSet;
 use std::rc::Rc;
 use switchyard_algorithms::kube::{Cluster, Filter, NodeId, Reason, Rejection, Scheduler, TemplateId};
-use switchyard_base::order::Gather as _;
+use switchyard_base::order::{self, Gather as _};
 
 /// In the scheduler's order, but that a volume comes with what else confines a pod to some nodes.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
@@ -67,8 +67,14 @@ pub(super) struct Verdict {
 }
 
 impl Verdict {
-    pub fn all(scheduler: &Scheduler, template: TemplateId) -> Vec<Self> {
-        scheduler.filter_shared(template).map(|(node, rejections)| Self { node, rejections }).collect()
+    /// One for each node of the groups, in the order of the nodes.
+    pub fn all(groups: &[Alike]) -> Vec<Self> {
+        let mut verdicts = Vec::new();
+        for Alike { verdict, nodes } in groups {
+            verdicts.extend(nodes.iter().map(|&node| Self { node, rejections: Rc::clone(&verdict.rejections) }));
+        }
+        order::sort_by_key(&mut verdicts, |verdict| (0, verdict.node.0));
+        verdicts
     }
 
     /// The first gate that the node does not pass.
@@ -83,24 +89,22 @@ impl Verdict {
 }
 
 /// Nodes that share their rejections, so that a sentence reads those once. A node that lacks a resource is alone.
-pub(super) struct Alike<'a> {
+pub(super) struct Alike {
     /// That of the first node.
-    pub verdict: &'a Verdict,
+    pub verdict: Verdict,
     nodes: Vec<NodeId>,
 }
 
-impl<'a> Alike<'a> {
+impl Alike {
     /// In the order of their first nodes.
-    pub fn group(verdicts: &'a [Verdict]) -> Vec<Self> {
-        let (mut groups, mut indices) = (Vec::new(), BTreeMap::new());
-        for verdict in verdicts {
-            let index = *indices.entry(Rc::as_ptr(&verdict.rejections).addr()).or_insert_with(|| {
-                groups.push(Self { verdict, nodes: Vec::new() });
-                groups.len() - 1
-            });
-            groups[index].nodes.push(verdict.node);
-        }
+    pub fn all(scheduler: &Scheduler, template: TemplateId) -> Vec<Self> {
+        let groups = scheduler.filter_grouped(template).into_iter();
         groups
+            .map(|(nodes, rejections)| Self {
+                verdict: Verdict { node: nodes[0], rejections: rejections.into() },
+                nodes,
+            })
+            .collect()
     }
 
     pub fn passes(&self, gate: Gate) -> bool {
@@ -108,7 +112,7 @@ impl<'a> Alike<'a> {
     }
 }
 
-pub(super) fn node_count<'a>(groups: impl Iterator<Item = &'a Alike<'a>>) -> usize {
+pub(super) fn node_count<'a>(groups: impl Iterator<Item = &'a Alike>) -> usize {
     groups.map(|group| group.nodes.len()).sum()
 }
 
@@ -191,9 +195,8 @@ fn skew_sentence(
     last: &[(&Alike, &Reason)],
     (key, max_skew): (&str, u32),
 ) -> Sentence {
-    let domain = cluster.domain_lookup(key);
     let even = groups.iter().filter(|group| group.passes(Gate::Spread) && group.passes(Gate::Labels));
-    let wanted = join_distinct(even.flat_map(|group| &group.nodes).filter_map(|node| domain(*node)));
+    let wanted = join_distinct(cluster.domain_values(key, even.flat_map(|group| &group.nodes).copied()));
     let count = node_count(last.iter().map(|(group, _)| *group));
     let by_this = |(_, reason): &(&Alike, &Reason)| matches!(reason, Reason::Skew { key: own, .. } if own == key);
     if key == HOSTNAME || wanted.is_empty() || !last.iter().all(by_this) {
@@ -202,7 +205,7 @@ fn skew_sentence(
     Phrase::WrongDomain.with(&[
         &count,
         &topology_noun(key),
-        &join_distinct(last.iter().filter_map(|(group, _)| domain(group.verdict.node))),
+        &join_distinct(cluster.domain_values(key, last.iter().map(|(group, _)| group.verdict.node))),
         &wanted,
     ])
 }

@@ -18,13 +18,12 @@ pub(super) struct Obstacles<'a> {
 
 impl Obstacles<'_> {
     /// Why the pod has no node, with the names that the sentence about all nodes leaves out, from one of them.
-    pub fn cause(&self, verdicts: &[Verdict]) -> Sentence {
-        let groups = Alike::group(verdicts);
-        let mut said = gate::unschedulable_sentence(self.cluster, &groups);
+    pub fn cause(&self, groups: &[Alike]) -> Sentence {
+        let mut said = gate::unschedulable_sentence(self.cluster, groups);
         let farthest = groups
             .iter()
             .rev()
-            .map(|group| group.verdict)
+            .map(|group| &group.verdict)
             .max_by_key(|verdict| verdict.first_failure().map(|(gate, _)| gate));
         let Some((last, (gate, reason))) = farthest.and_then(|verdict| Some((verdict, verdict.first_failure()?)))
         else {
@@ -36,7 +35,7 @@ impl Obstacles<'_> {
             said = self.describe(said, last.node, reason);
         }
         let is_confined = matches!(gate, Gate::Labels | Gate::Volume);
-        let example = passing().next().filter(|_| is_confined).map_or(last, |group| group.verdict);
+        let example = passing().next().filter(|_| is_confined).map_or(last, |group| &group.verdict);
         match said.phrase {
             Phrase::FitsNow | Phrase::AllCordoned => said,
             _ if is_confined => self.describe_all(said, example, &|own| own <= gate),

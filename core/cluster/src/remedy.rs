@@ -63,7 +63,7 @@ pub(super) fn await_victims(snapshot: &Snapshot, pod: &Pod) -> Option<Remedy> {
     for victim in &victims {
         scheduler.unbind(victim.bound_id?);
     }
-    scheduler.filter(pod.template).find(|(id, rejections)| *id == node && rejections.is_empty())?;
+    scheduler.feasible_nodes(pod.template).find(|id| *id == node)?;
     let highest = victims.iter().map(|it| snapshot.cluster().pod_template(it.template).priority).max()?;
     let names = join_distinct(victims.iter().map(|it| node::short_key(&it.name)));
     Some(Remedy {

@@ -105,7 +105,8 @@ impl Snapshot {
 
     /// Fills in the answer about a pod without a node.
     fn explain(&self, pod: &Pod, mut why: Explanation) -> Explanation {
-        let verdicts = Verdict::all(&self.scheduler, pod.template);
+        let groups = Alike::all(&self.scheduler, pod.template);
+        let verdicts = Verdict::all(&groups);
         let requested = self.cluster().requests(pod.template).map(|(resource, _)| Gate::of_resource(resource));
         let stops: Vec<Option<Gate>> = verdicts.iter().map(|verdict| Some(verdict.first_failure()?.0)).collect();
         let gates: Vec<Gate> =
@@ -124,7 +125,7 @@ impl Snapshot {
             _ => Vec::new(),
         };
         let obstacles = Obstacles { cluster: self.cluster(), pod, pod_name: &|id| &self.pods[id.0 as usize].name };
-        let all = || gate::unschedulable_sentence(self.cluster(), &Alike::group(&verdicts));
+        let all = || gate::unschedulable_sentence(self.cluster(), &groups);
         why.node = node.filter(|_| hold.is_none());
         why.schedulable = why.node.is_some();
         why.cause = match (hold, &why.node) {
@@ -137,7 +138,7 @@ impl Snapshot {
             (None, None) if why.remedies.is_empty() => {
                 self.with_nominated(obstacles.with_nearest_node(all(), &verdicts))
             }
-            (None, None) => self.with_nominated(obstacles.cause(&verdicts)),
+            (None, None) => self.with_nominated(obstacles.cause(&groups)),
         };
         why
     }
@@ -166,8 +167,7 @@ impl Snapshot {
     fn awaits_victims(&self, pod: &Pod) -> Option<Sentence> {
         let (node, victims) = self.victims(pod)?;
         let victims = join_distinct(victims.iter().map(|it| short_key(&it.name)));
-        let verdicts = Verdict::all(&self.scheduler, pod.template);
-        let said = gate::unschedulable_sentence(self.cluster(), &Alike::group(&verdicts));
+        let said = gate::unschedulable_sentence(self.cluster(), &Alike::all(&self.scheduler, pod.template));
         (said.phrase != Phrase::FitsNow)
             .then(|| said.with_detail(Detail::AwaitsVictims, &[&self.node(node).name, &victims]))
     }

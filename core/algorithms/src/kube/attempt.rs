@@ -99,16 +99,13 @@ impl<'a> Attempt<'a> {
     }
 
     /// What decides the [`Self::rejections`] of a node, if they have nothing of that node alone, such as its free room.
-    pub(super) fn rejection_key(&self, node: NodeId) -> Option<impl Ord + use<'a>> {
-        let (cluster, template, status) = (self.cluster, self.template, self.cluster.status(node));
+    #[inline]
+    pub(super) fn rejection_key(&self, node: NodeId, taint_class: u32) -> Option<impl Ord + use<>> {
+        let (cluster, template) = (self.cluster, self.template);
         let is_common = !template.selects_nodes
             && fit::fits(&template.demand, cluster.capacity_of(node), |resource| cluster.usage(resource, node))
             && self.pods.as_ref().is_none_or(|pods| pods.admits(node));
-        let taint = || taint::untolerated(&template.pod, cluster.existing_node(node));
-        is_common.then(|| {
-            let domain = self.spread.as_ref().and_then(|spread| spread.first_broken(node));
-            (domain, status == NodeStatus::Unschedulable, (status != NodeStatus::Plain).then(taint).flatten())
-        })
+        is_common.then(|| (taint_class, self.spread.as_ref().and_then(|spread| spread.first_broken(node))))
     }
 
     /// Counts a pod in (1) or out (-1) for the filters that depend on other pods.

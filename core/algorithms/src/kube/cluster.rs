@@ -84,6 +84,8 @@ pub struct Cluster {
     by_label: Arc<LabelIndex>,
     /// The domains of each topology that a template names, computed on demand and kept until labels of nodes change.
     topologies: BTreeMap<String, Arc<OnceLock<Domains>>>,
+    /// Computed on demand, and kept until a node changes.
+    taint_classes: Arc<OnceLock<Vec<u32>>>,
     /// The bound pods of each template.
     pods_by_template: Vec<BTreeSet<PodId>>,
     pods: Vec<Option<Bound>>,
@@ -109,6 +111,7 @@ impl Default for Cluster {
             by_template: BTreeMap::new(),
             by_label: Arc::default(),
             topologies: BTreeMap::new(),
+            taint_classes: Arc::default(),
             pods_by_template: Vec::new(),
             pods: Vec::new(),
             free: Vec::new(),
@@ -213,6 +216,7 @@ impl Cluster {
         if self.node(id).map(|old| &old.labels) != node.as_ref().map(|new| &new.labels) {
             self.topologies.values_mut().for_each(|domains| *domains = Arc::default());
         }
+        self.taint_classes = Arc::default();
         if let Some(old) = self.nodes[place].take() {
             self.by_name.remove(&old.name);
             self.soft_tainted_count -= u32::from(has_soft_taint(&old));

@@ -13,7 +13,6 @@ use super::pod::PodTemplate;
 use super::profile::{Plugin, Profile, Sampling, Search, Tie};
 use super::top_nodes::TopNodes;
 use std::collections::BTreeMap;
-use std::rc::Rc;
 use switchyard_base::rng::Rng;
 
 /// Where a pod goes.
@@ -171,20 +170,32 @@ impl Scheduler {
 
     /// Every node with all that keeps a pod away from it.
     pub fn filter(&self, template: TemplateId) -> impl Iterator<Item = (NodeId, Vec<Rejection>)> {
-        self.filter_shared(template).map(|(node, rejections)| (node, rejections.to_vec()))
+        let attempt = Attempt::new(&self.cluster, template);
+        self.cluster.nodes().map(move |(node, _)| (node, attempt.rejections(node)))
     }
 
-    /// As [`Self::filter`], but nodes that are rejected alike, such as those of a zone, share a list that is made once.
+    /// The nodes that take a pod.
     #[doc(hidden)]
-    pub fn filter_shared(&self, template: TemplateId) -> impl Iterator<Item = (NodeId, Rc<[Rejection]>)> {
-        let (attempt, mut known) = (Attempt::new(&self.cluster, template), BTreeMap::new());
-        self.cluster.nodes().map(move |(node, _)| {
-            let rejections = || Rc::from(attempt.rejections(node));
-            match attempt.rejection_key(node) {
-                Some(key) => (node, Rc::clone(known.entry(key).or_insert_with(rejections))),
-                None => (node, rejections()),
+    pub fn feasible_nodes(&self, template: TemplateId) -> impl Iterator<Item = NodeId> {
+        let attempt = Attempt::new(&self.cluster, template);
+        self.cluster.nodes().map(|(node, _)| node).filter(move |node| attempt.admits(*node))
+    }
+
+    /// As [`Self::filter`], but once for nodes that are rejected alike, such as those of a zone. The groups are in the order of
+    /// their first nodes. A node that lacks a resource is alone.
+    #[doc(hidden)]
+    pub fn filter_grouped(&self, template: TemplateId) -> Vec<(Vec<NodeId>, Vec<Rejection>)> {
+        let (attempt, taint_classes) = (Attempt::new(&self.cluster, template), self.cluster.taint_classes());
+        let (mut groups, mut indices) = (Vec::new(), BTreeMap::new());
+        for (node, _) in self.cluster.nodes() {
+            let key = attempt.rejection_key(node, taint_classes[node.index()]);
+            let index = key.map_or(groups.len(), |key| *indices.entry(key).or_insert(groups.len()));
+            if index == groups.len() {
+                groups.push((Vec::new(), attempt.rejections(node)));
             }
-        })
+            groups[index].0.push(node);
+        }
+        groups
     }
 
     /// Everything that keeps a pod away from a node that is there, in the order of the filters.

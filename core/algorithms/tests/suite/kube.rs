@@ -109,6 +109,14 @@ proptest! {
                 }
                 let singly = scheduler.cluster().nodes().map(|(node, _)| (node, scheduler.rejections(template, node)));
                 prop_assert!(singly.eq(scheduler.filter(template)), "step {}", step);
+                let open = scheduler.filter(template).filter(|it| it.1.is_empty()).map(|it| it.0);
+                prop_assert!(open.eq(scheduler.feasible_nodes(template)), "step {}", step);
+                let groups = scheduler.filter_grouped(template);
+                prop_assert!(groups.is_sorted_by_key(|(nodes, _)| nodes[0]));
+                let mut members: Vec<_> =
+                    groups.iter().flat_map(|(nodes, why)| nodes.iter().map(|node| (*node, why.clone()))).collect();
+                members.sort_by_key(|(node, _)| *node);
+                prop_assert!(members.into_iter().eq(scheduler.filter(template)), "step {}", step);
             }
             action.apply(&mut scheduler);
         }

@@ -74,7 +74,7 @@ pub fn count_quotas(snapshot: &mut Snapshot, unsubmitted: &[usize]) {
 
 /// Holds those of the pods with `PodScheduled=False` for which the files show room.
 pub fn hold_unschedulable(snapshot: &mut Snapshot, rejected: &[usize]) {
-    let room = |snapshot: &Snapshot, template| snapshot.scheduler.filter(template).filter(|it| it.1.is_empty()).count();
+    let room = |snapshot: &Snapshot, template| snapshot.scheduler.feasible_nodes(template).count();
     let mut explained: BTreeSet<TemplateId> = BTreeSet::new();
     let mut known: Option<(TemplateId, usize)> = None;
     for place in rejected {

@@ -5,6 +5,7 @@
 //! of ever lower priority.
 
 mod changes;
+mod evictions;
 mod report;
 
 pub use report::Caveats;
@@ -17,6 +18,7 @@ use crate::pod::{Controller, Phase, Pod};
 use crate::quota::{self, Quota};
 use crate::sentence::{Phrase, Sentence};
 use crate::snapshot::Snapshot;
+use evictions::Evictions;
 use report::Availability;
 use std::cmp::Reverse;
 use std::collections::{BTreeMap, BinaryHeap};
@@ -49,13 +51,6 @@ struct TrackedPod {
     is_cut_off: bool,
 }
 
-/// An eviction that is yet to be allowed.
-struct Eviction {
-    place: usize,
-    /// A budget of the pod, and its [`Run::budget_changes`] at the last refusal. The answer is the same until they differ.
-    refused_at: Option<(usize, u64)>,
-}
-
 pub struct Run<'a> {
     snapshot: &'a Snapshot,
     scheduler: Scheduler,
@@ -64,15 +59,12 @@ pub struct Run<'a> {
     /// The place in `pods` of each of the scheduler's pods.
     pod_indices: Vec<usize>,
     budgets: Vec<Budget>,
-    /// By budget: how often one of its pods has changed its phase.
-    budget_changes: Vec<u64>,
     quotas: Vec<Quota>,
     /// No pod has a lower priority: a pod of this one has no victims.
     priority_min: i32,
     now: u64,
     events: BinaryHeap<Reverse<(u64, Event)>>,
-    /// Pods that a drain has yet to evict.
-    evicting: Vec<Eviction>,
+    evictions: Evictions,
     /// Pods that wait for admission, for their claims, or for their turn in a StatefulSet.
     uncreated: Vec<usize>,
     /// For each workload that is `OrderedReady`, the ordinals without a ready pod, each with its last pod.
@@ -99,12 +91,11 @@ impl<'a> Run<'a> {
             pods: Vec::new(),
             pod_indices: (0..snapshot.bound().count()).collect(),
             budgets: snapshot.budgets.clone(),
-            budget_changes: vec![0; snapshot.budgets.len()],
             quotas: snapshot.quotas.clone(),
             priority_min: priorities.min().unwrap_or(i32::MAX),
             now: 0,
             events: BinaryHeap::new(),
-            evicting: Vec::new(),
+            evictions: Evictions::new(snapshot.budgets.len()),
             uncreated: Vec::new(),
             unready: vec![BTreeMap::new(); snapshot.workloads.len()],
             draining: Vec::new(),
@@ -195,30 +186,24 @@ impl<'a> Run<'a> {
         pod.phase = phase;
         for budget in &pod.budgets {
             self.budgets[*budget].healthy_pods += change as i64;
-            self.budget_changes[*budget] += 1;
+            self.evictions.on_budget_change(*budget);
         }
         self.availability.record_change(self.now, pod, change);
         self.note_readiness(place);
     }
 
     fn evict(&mut self) {
-        let mut evicting = std::mem::take(&mut self.evicting);
-        evicting.retain_mut(|Eviction { place, refused_at }| {
-            if refused_at.is_some_and(|(budget, changes)| self.budget_changes[budget] == changes) {
-                return true;
-            }
-            let TrackedPod { pod, note, .. } = &mut self.pods[*place];
+        for eviction in self.evictions.take_due() {
+            let TrackedPod { pod, note, .. } = &mut self.pods[eviction.place];
             if budget::allows_eviction(&self.budgets, pod) {
                 let note = note.take();
-                self.replace(*place, note);
-                return false;
+                self.replace(eviction.place, note);
+            } else {
+                let budget = pod.budgets[0];
+                note.get_or_insert_with(|| Phrase::WaitedForBudget.with(&[&self.budgets[budget].name]));
+                self.evictions.refuse(eviction, budget);
             }
-            let budget = pod.budgets[0];
-            note.get_or_insert_with(|| Phrase::WaitedForBudget.with(&[&self.budgets[budget].name]));
-            *refused_at = Some((budget, self.budget_changes[budget]));
-            true
-        });
-        self.evicting = evicting;
+        }
     }
 
     fn delete(&mut self, place: usize) {

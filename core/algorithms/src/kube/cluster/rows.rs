@@ -7,6 +7,7 @@ use crate::kube::node::Node;
 use crate::kube::pod::PodTemplate;
 use crate::kube::taint::Effect;
 use crate::kube::topology::Domains;
+use std::collections::BTreeMap;
 use std::ops::Range;
 use std::sync::Arc;
 
@@ -151,11 +152,24 @@ impl Cluster {
         self.topologies[key].get_or_init(|| Domains::new(self, key))
     }
 
-    /// Each node's value of such a topology's label.
+    /// The values that these nodes have for such a topology's label, each once.
     #[doc(hidden)]
-    pub fn domain_lookup<'a>(&'a self, key: &str) -> impl Fn(NodeId) -> Option<&'a str> {
+    pub fn domain_values(&self, key: &str, nodes: impl Iterator<Item = NodeId>) -> impl Iterator<Item = &str> {
         let domains = self.domains(key);
-        move |node| Some(domains.value(domains.of(node)?))
+        let mut is_seen = vec![false; domains.len()];
+        let is_new = move |domain: &usize| !std::mem::replace(&mut is_seen[*domain], true);
+        nodes.filter_map(|node| domains.of(node)).filter(is_new).map(|domain| domains.value(domain))
+    }
+
+    /// By node: the id of the first node with the same taints and the same `unschedulable`.
+    pub(in crate::kube) fn taint_classes(&self) -> &[u32] {
+        self.taint_classes.get_or_init(|| {
+            let (mut classes, mut known) = (vec![0; self.node_id_count()], BTreeMap::new());
+            for (id, node) in self.nodes() {
+                classes[id.index()] = *known.entry((node.unschedulable, &node.taints)).or_insert(id.0);
+            }
+            classes
+        })
     }
 
     /// True when pods of a template go to cordoned nodes too.

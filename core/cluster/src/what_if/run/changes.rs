@@ -1,6 +1,6 @@
 //! The changes that start a run: drains, upgrades, outages, changes of replicas.
 
-use super::{Event, Eviction, Run};
+use super::{Event, Run};
 use crate::node::{self, UNREACHABLE};
 use crate::pod::{Controller, Phase, Pod, Workload};
 use crate::sentence::Phrase;
@@ -24,7 +24,7 @@ impl Run<'_> {
         self.draining = nodes.to_vec();
         self.queue.on_taints(self.scheduler.cluster());
         let leaving: Vec<usize> = nodes.iter().flat_map(|id| self.movable_pods(*id)).collect();
-        self.evicting.extend(leaving.iter().map(|&place| Eviction { place, refused_at: None }));
+        leaving.iter().for_each(|place| self.evictions.request(*place));
         self.advance(&|run| leaving.iter().all(|place| run.pods[*place].pod.bound_id.is_none()))
     }
 

@@ -2,7 +2,7 @@
 
 use super::Run;
 use crate::detail::Detail;
-use crate::gate::Verdict;
+use crate::gate::Alike;
 use crate::node::short_key;
 use crate::obstacle::Obstacles;
 use crate::pod::{Controller, Phase, Pod, not_created};
@@ -105,7 +105,8 @@ impl Run<'_> {
     fn setbacks(&self) -> Vec<Setback> {
         let pod = |place: &usize| &self.pods[*place].pod;
         let mut all: Vec<_> = self
-            .evicting
+            .evictions
+            .remaining()
             .iter()
             .map(|it| (SetbackKind::Blocked, it.place, budget::refusal(&self.budgets, pod(&it.place))))
             .collect();
@@ -125,7 +126,7 @@ impl Run<'_> {
             self.queue.pods_by_template().filter(|(_, line)| line.iter().any(|place| is_wanted(&place)))
         {
             let obstacles = Obstacles { cluster: self.scheduler.cluster(), pod: pod(&line[0]), pod_name: &name };
-            let cause = obstacles.cause(&Verdict::all(&self.scheduler, *template));
+            let cause = obstacles.cause(&Alike::all(&self.scheduler, *template));
             all.extend(line.iter().filter(is_wanted).map(|place| (SetbackKind::Pending, *place, cause.clone())));
         }
         let (mut setbacks, mut known) = (Vec::<Setback>::new(), BTreeMap::new());
