@@ -35,6 +35,7 @@ pub use shards::ShardMap;
 use crate::view::TaskStatus;
 use command::UNKNOWN;
 use records::Records;
+use std::sync::Arc;
 use switchyard_base::clock::Duration;
 use switchyard_base::ids::{NodeId, TaskId};
 use switchyard_consensus::{Admission, Index, SessionId, Sessions, Stamp};
@@ -48,8 +49,8 @@ pub const RETAINED: usize = 1_024;
 pub struct Ledger {
     /// Of the newest tasks.
     records: Records,
-    /// By node.
-    nodes: Vec<NodeRecord>,
+    /// By node. Snapshots share it: there are many more of them than changes to nodes.
+    nodes: Arc<Vec<NodeRecord>>,
     /// What nodes were running when they were last declared dead: node, task, attempt. They may be running it still.
     orphans: Vec<(NodeId, TaskId, u32)>,
     /// Of clients, with the place in the log of what they asked for.
@@ -267,10 +268,11 @@ impl Ledger {
     }
 
     fn update_node(&mut self, node: NodeId, change: impl FnOnce(&mut NodeRecord) -> bool) -> Outcome {
-        if self.nodes.len() <= node.index() {
-            self.nodes.resize(node.index() + 1, NodeRecord::default());
+        let nodes = Arc::make_mut(&mut self.nodes);
+        if nodes.len() <= node.index() {
+            nodes.resize(node.index() + 1, NodeRecord::default());
         }
-        match change(&mut self.nodes[node.index()]) {
+        match change(&mut nodes[node.index()]) {
             true => Outcome::Applied { attempt: 0 },
             false => Outcome::Ignored,
         }

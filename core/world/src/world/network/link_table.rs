@@ -1,7 +1,7 @@
 //! A table from a sender and a receiver to the index of their link.
 //!
 //! One end of a link is a hub: the gateway or a control node. A hub has a row for each direction and kind of site, with 4 bytes for
-//! each site. So the rows of 10,000 workers stay in the processor's cache, where a hash table of their links does not.
+//! each site: 40 kB for 10,000 workers, and no key is hashed or stored.
 
 use switchyard_base::ids::{ClassId, NodeId, ReplicaId};
 use switchyard_trace::trace::Site;
