@@ -7,7 +7,8 @@
 #![allow(unsafe_code)] // `GlobalAlloc` is an unsafe trait
 
 use super::output;
-use std::alloc::{GlobalAlloc, Layout, System};
+use mimalloc::MiMalloc;
+use std::alloc::{GlobalAlloc, Layout};
 use std::cell::Cell;
 use std::fmt;
 use std::io::{self, IsTerminal as _};
@@ -116,30 +117,30 @@ struct BoundedAllocator;
 #[global_allocator]
 static ALLOCATOR: BoundedAllocator = BoundedAllocator;
 
-// SAFETY: every call goes to the system's allocator as it came, and nothing here unwinds.
+// SAFETY: every call goes to mimalloc as it came, and nothing here unwinds.
 unsafe impl GlobalAlloc for BoundedAllocator {
     unsafe fn alloc(&self, layout: Layout) -> *mut u8 {
         count(layout.size() as i64);
         // SAFETY: the caller keeps the same contract.
-        check_allocation(unsafe { System.alloc(layout) })
+        check_allocation(unsafe { MiMalloc.alloc(layout) })
     }
 
     unsafe fn alloc_zeroed(&self, layout: Layout) -> *mut u8 {
         count(layout.size() as i64);
         // SAFETY: the caller keeps the same contract.
-        check_allocation(unsafe { System.alloc_zeroed(layout) })
+        check_allocation(unsafe { MiMalloc.alloc_zeroed(layout) })
     }
 
     unsafe fn realloc(&self, block: *mut u8, layout: Layout, size: usize) -> *mut u8 {
         count(size as i64 - layout.size() as i64);
         // SAFETY: the caller keeps the same contract.
-        check_allocation(unsafe { System.realloc(block, layout, size) })
+        check_allocation(unsafe { MiMalloc.realloc(block, layout, size) })
     }
 
     unsafe fn dealloc(&self, block: *mut u8, layout: Layout) {
         count(-(layout.size() as i64));
         // SAFETY: the caller keeps the same contract.
-        unsafe { System.dealloc(block, layout) }
+        unsafe { MiMalloc.dealloc(block, layout) }
     }
 }
 
