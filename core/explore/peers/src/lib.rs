@@ -54,7 +54,7 @@ mod commit {
     }
 }
 
-#[allow(unused)]
+#[allow(unused, clippy::collapsible_if)] // stateright's example is of an edition without let chains
 mod paxos {
     include!(concat!(env!("OUT_DIR"), "/paxos.rs"));
 
