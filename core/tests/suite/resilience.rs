@@ -44,9 +44,3 @@ fn solve(kind: &str, case: &Value) -> Value {
     let answers = switchyard::solve::solve(&json!({"kind": kind, "cases": [case]}).to_string());
     serde_json::from_str::<Value>(&answers.text).unwrap()[0].take()
 }
-
-#[track_caller]
-fn assert_near(what: &str, seen: f64, expected: f64, share: f64) {
-    println!("{what}: {seen:.5}, expected {expected:.5}");
-    assert!((seen / expected - 1.0).abs() <= share, "{what}: {seen}, expected {expected} within {share}");
-}

@@ -2,11 +2,17 @@
 
 #![cfg(not(target_arch = "wasm32"))]
 
-use super::{assert_near, built_in, figures, parse, solve};
+use super::{built_in, figures, parse, solve};
 use serde_json::json;
 use switchyard::race;
 use switchyard::scenario::Scenario;
 use switchyard_support::scope::cases;
+
+#[track_caller]
+fn assert_near(what: &str, seen: f64, expected: f64, share: f64) {
+    println!("{what}: {seen:.5}, expected {expected:.5}");
+    assert!((seen / expected - 1.0).abs() <= share, "{what}: {seen}, expected {expected} within {share}");
+}
 
 /// Bronson et al. 2021. Ten seeds, 110 s after the stop: in how many it has recovered, and the mean seconds of outage.
 #[test]
