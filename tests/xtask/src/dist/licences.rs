@@ -60,10 +60,11 @@ pub fn text(root: &Path, selection: &[&str], target: &str) -> Result<String> {
     Ok(text)
 }
 
+/// At any depth: code that a crate has taken from others, such as a C library, has its licence in its own folder.
 fn licence_files(folder: &Path) -> Result<Vec<PathBuf>> {
     let is_licence = |file: &PathBuf| {
-        let name = file.strip_prefix(folder).unwrap_or(file).to_string_lossy().to_uppercase();
-        NAMES.iter().any(|start| name.starts_with(start))
+        let mut names = file.strip_prefix(folder).unwrap_or(file).iter().map(|it| it.to_string_lossy().to_uppercase());
+        names.any(|name| NAMES.iter().any(|start| name.starts_with(start)))
     };
     Ok(files(folder)?.into_iter().filter(is_licence).collect())
 }
@@ -79,6 +80,14 @@ mod tests {
         // Once in the list, and above each of its 2 files.
         assert_eq!(["tiny_http", "clap_derive", "yew", "switchyard-serve"].map(lines), [3, 0, 0, 0]);
         assert!(text.contains("Permission is hereby granted"));
+        Ok(())
+    }
+
+    #[test]
+    fn a_c_library_within_a_crate_brings_its_own_notice() -> Result<()> {
+        let selection = ["--package", "switchyard", "--features", "cli"];
+        let text = text(Path::new(env!("CARGO_MANIFEST_DIR")), &selection, &crate::dist::host()?)?;
+        assert!(text.contains("Microsoft Corporation, Daan Leijen"), "mimalloc's MIT licence asks for it");
         Ok(())
     }
 }
