@@ -1,9 +1,10 @@
 //! The playground as trunk makes it of `static/index.html`, for those who use it instead of `cargo xtask`.
 
-use std::{net::TcpStream, process::Command, time::Duration};
+use std::{env, fs, net::TcpStream, process::Command, time::Duration};
 
 use anyhow::{Result, ensure};
 use xtask::{
+    programs::tool,
     scope::needed,
     server::Server,
     step::{on_path, run},
@@ -23,9 +24,16 @@ const BUILDING: Duration = Duration::from_secs(1_200);
 async fn the_page_starts_when_trunk_builds_it_and_when_trunk_serves_it() -> Result<()> {
     let Some(program) = needed("trunk", on_path("trunk")) else { return Ok(()) };
     let (root, dist) = (root()?, scratch()?.join("trunk"));
+    let tools = dist.with_file_name("trunk-tools");
+    fs::create_dir_all(&tools)?;
+    fs::copy(
+        tool(&root, "switchyard-bindgen")?,
+        tools.join("wasm-bindgen").with_extension(env::consts::EXE_EXTENSION),
+    )?;
+    let path = env::join_paths([tools].into_iter().chain(env::split_paths(&env::var_os("PATH").unwrap_or_default())))?;
     let trunk = |verb: &str| {
         let mut command = Command::new(&program);
-        command.current_dir(&root).args([verb, "--skip-version-check", "--dist"]).arg(&dist);
+        command.current_dir(&root).env("PATH", &path).args([verb, "--skip-version-check", "--dist"]).arg(&dist);
         command
     };
     run(&mut trunk("build"))?;
