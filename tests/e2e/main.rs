@@ -49,6 +49,7 @@ mod files;
 mod containers;
 mod cluster;
 mod lab;
+mod served;
 mod funnel;
 mod graph;
 mod focus;

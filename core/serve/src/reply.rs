@@ -10,14 +10,14 @@ pub struct Reply(ResponseBox);
 impl Reply {
     /// A text, with the media type of a file of that name.
     pub fn text(name: &str, text: &str) -> Self {
-        Self(Response::from_data(text).boxed()).typed(Path::new(name))
+        Self(Response::from_data(text).boxed()).typed(name)
     }
 
     /// The bytes of a file, with no type that a browser would run or show; nothing when it is no file that can be read.
     pub fn bytes(path: &Path) -> Option<Self> {
         // Opening a pipe would wait for its writer.
         let file = path.is_file().then(|| File::open(path).ok())??;
-        Some(Self(Response::from_file(file).boxed()).typed(Path::new("")))
+        Some(Self(Response::from_file(file).boxed()).typed(""))
     }
 
     /// The answer 404.
@@ -43,6 +43,11 @@ impl Reply {
         }
     }
 
+    /// The same answer with the media type of a file of this name.
+    pub fn typed(self, name: impl AsRef<Path>) -> Self {
+        self.with(&format!("Content-Type: {}", media_type(name.as_ref())))
+    }
+
     /// True for the answer 404.
     pub fn is_missing(&self) -> bool {
         self.0.status_code() == 404
@@ -50,11 +55,6 @@ impl Reply {
 
     pub(crate) fn refusal(status: u16, reason: &str) -> Self {
         Self::text("reason.txt", &format!("{reason}\n")).with_status(status)
-    }
-
-    /// Replaces the media type by that of a file of this name.
-    pub(crate) fn typed(self, name: &Path) -> Self {
-        self.with(&format!("Content-Type: {}", media_type(name)))
     }
 
     pub(crate) fn send(self, request: Request) {

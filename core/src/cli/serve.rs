@@ -2,6 +2,8 @@
 //! [`subject`] leads to a file.
 
 mod subject;
+mod files;
+mod store;
 
 use super::output;
 use anyhow::{Context as _, Result, ensure};

@@ -2,6 +2,7 @@
 
 #![cfg(all(unix, feature = "cli"))]
 
+use serde_json::{Value, json};
 use std::fs;
 use std::io::{BufRead as _, BufReader, Read as _, Write as _};
 use std::net::TcpStream;
@@ -9,6 +10,8 @@ use std::os::unix::fs::symlink;
 use std::path::{Path, PathBuf};
 use std::process::{Child, Command, Stdio};
 use std::time::Duration;
+use switchyard_history::Holds;
+use switchyard_history::workload::{Edn, results_edn};
 
 const PROGRAM: &str = env!("CARGO_BIN_EXE_switchyard");
 
@@ -144,7 +147,7 @@ fn a_name_or_a_link_is_opened_by_its_address() {
 }
 
 #[test]
-fn a_database_comes_with_its_log_and_a_store_with_its_latest_run() {
+fn a_database_comes_with_its_log_and_the_latest_run_follows_its_link() {
     let folder = folder("files", &["a.db", "a.db-wal", "store/echo/1/recording.json", "store/echo/2/recording.json"]);
     let served = Served::of(&folder, &["a.db"]);
     assert!(served.get(&format!("/{}", served.page)).unwrap().contains("open.js"));
@@ -153,11 +156,70 @@ fn a_database_comes_with_its_log_and_a_store_with_its_latest_run() {
 
     let latest = folder.join("store/latest");
     symlink("echo/1", &latest).unwrap();
-    let served = Served::of(&folder, &["store"]);
+    let served = Served::of(&folder, &["store/latest"]);
     assert_eq!(served.get("/open/0").unwrap(), "store/echo/1/recording.json");
     fs::remove_file(&latest).and_then(|()| symlink("echo/2", &latest)).unwrap();
     assert_eq!(served.get("/open/0").unwrap(), "store/echo/2/recording.json");
-    assert_eq!(Served::of(&folder, &["store/echo/1"]).get("/open/0").unwrap(), "store/echo/1/recording.json");
+}
+
+#[test]
+fn a_store_lists_its_finished_runs_with_their_verdicts_from_the_newest() {
+    let runs = ["kafka/1", "echo/2", "echo/2-2", "echo/2-10", "g-set/3"];
+    let recordings = runs.map(|run| format!("store/{run}/recording.json"));
+    let logs = ["store/kafka/1/node-logs/n10.log", "store/kafka/1/node-logs/n2.log", "store/echo/4/node-logs/n0.log"];
+    let folder = folder("store", &[&recordings.each_ref().map(String::as_str)[..], &logs].concat());
+    symlink("g-set/3", folder.join("store/latest")).unwrap();
+    let served = Served::of(&folder, &["store"]);
+    let verdicts = [(Holds::Yes, Holds::Yes), (Holds::Yes, Holds::No), (Holds::Unknown, Holds::Unknown)];
+    for (run, (valid, strict)) in runs.iter().zip(verdicts) {
+        let edn = |holds| if holds == Holds::Unknown { Edn::keyword("unknown") } else { (holds == Holds::Yes).into() };
+        let part = Edn::map([("valid?", false.into()), ("lost", Edn::list(0..50_u32))]);
+        let results = Edn::map([("workload", part), ("strict-valid?", edn(strict)), ("valid?", edn(valid))]);
+        fs::write(folder.join("store").join(run).join("results.edn"), results_edn(&results)).unwrap();
+    }
+    assert!(served.get(&format!("/{}", served.page)).unwrap().contains("store.js"));
+    let table: Value = serde_json::from_str(&served.get("/store.json").unwrap()).unwrap();
+    let row = |run: &Value| json!([run["workload"], run["name"], run["valid"], run["strict"]]);
+    let expected = [
+        json!(["g-set", "3", null, null]),
+        json!(["echo", "2-10", null, null]),
+        json!(["echo", "2-2", "unknown", "unknown"]),
+        json!(["echo", "2", "true", "false"]),
+        json!(["kafka", "1", "true", "true"]),
+    ];
+    assert_eq!(table["runs"].as_array().unwrap().iter().map(row).collect::<Vec<_>>(), expected);
+    assert_eq!(table["runs"][4]["files"], json!(["results.edn"]));
+    assert_eq!(table["runs"][4]["logs"], json!(["n2.log", "n10.log"]));
+    assert!(served.get("/store/echo/2/open.html").unwrap().contains("\"/open.js\""));
+    assert!(served.get("/open.js").unwrap().contains("handover.js"));
+    assert_eq!(served.get("/store/echo/2/open/0").unwrap(), "store/echo/2/recording.json");
+}
+
+#[test]
+fn a_store_sends_only_the_files_of_its_runs_and_none_that_a_browser_runs() {
+    let run = ["recording.json", "messages.svg", "node-logs/n0.html", "notes"].map(|it| format!("store/echo/1/{it}"));
+    let others = ["secret", "store/echo/notes", "store/echo/2/recording.json", "other/1/recording.json"];
+    let folder = folder("untrusted", &[&run.each_ref().map(String::as_str)[..], &others].concat());
+    let links = [
+        ("echo/1/jepsen.log", "secret"),
+        ("echo/1/node-logs/n1.log", "secret"),
+        ("echo/2/node-logs", ""),
+        ("echo/3", "other/1"),
+        ("kafka", "other"),
+    ];
+    for (name, to) in links {
+        symlink(folder.join(to), folder.join("store").join(name)).unwrap();
+    }
+    let served = Served::of(&folder, &["store"]);
+    let paths =
+        ["1/notes", "1/jepsen.log", "1/node-logs/n1.log", "2/node-logs/secret", "3/open/0", "notes", "1/../notes"];
+    assert_eq!(paths.map(|path| served.get(&format!("/store/echo/{path}"))), [const { None }; 7]);
+    assert_eq!(served.get("/store/kafka/1/open/0"), None);
+    for (file, media_type) in [("messages.svg", "image/svg+xml"), ("node-logs/n0.html", "text/plain")] {
+        let (_, head, body) = served.ask(&format!("GET /store/echo/1/{file}"), &served.host);
+        assert_eq!(body, format!("store/echo/1/{file}"));
+        assert!(head.contains(media_type) && head.contains("sandbox") && !head.contains("Access-Control"), "{head}");
+    }
 }
 
 #[test]

@@ -1,4 +1,4 @@
-// Hands the files of `switchyard serve FILE` to the playground, as if they were dropped on it.
+// Hands the files of `switchyard serve` to the playground, as if they were dropped on it.
 import { send } from "./handover.js";
 
 /** @param {string} address */

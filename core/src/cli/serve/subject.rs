@@ -1,32 +1,29 @@
-//! What `serve` opens. A name or a link is part of an address. A file goes the way of one that is dropped on the playground:
-//! `open.js` fetches it and hands it over, and the playground passes on to the laboratory what belongs there.
+//! What `serve` opens. A name or a link is part of an address; a file and a store have a page of their own.
 //!
-//! A file is read anew for each request, and is sent without the header that lets other origins read the site.
+//! Files are read anew for each request, and are sent without the header that lets other origins read the site.
 
+use super::files;
+use super::store::{self, Store};
 use anyhow::{Result, bail};
 use std::path::{Path, PathBuf};
 use switchyard::{builtin, hint, lab, link};
 use switchyard_serve::Reply;
 
-const PAGE: &str = "open.html";
-const HTML: &str =
-    "<!doctype html><html lang=\"en\"><meta charset=\"utf-8\"><meta name=\"color-scheme\" content=\"light dark\">
-<title>Switchyard</title><link rel=\"icon\" href=\"logo.svg\"><script type=\"module\" src=\"open.js\"></script><body>";
-/// The recording within the folder of a run of `switchyard test`, and within a store.
-const RECORDINGS: [&str; 2] = ["recording.json", "latest/recording.json"];
-
 pub enum Subject {
     /// An address within the site.
     Page(String),
     File(PathBuf),
+    Store(Store),
 }
 
 impl Subject {
     pub fn named(source: &str) -> Result<Self> {
         let path = Path::new(source);
-        let mut files = RECORDINGS.iter().map(|name| path.join(name)).chain([path.to_owned()]);
-        if let Some(file) = files.find(|file| file.is_file()) {
+        if let Some(file) = [path.join(store::RECORDING), path.to_owned()].into_iter().find(|file| file.is_file()) {
             return Ok(Self::File(file));
+        }
+        if let Some(store) = Store::open(path) {
+            return Ok(Self::Store(store));
         }
         let scenarios = builtin::SCENARIOS.iter().map(|(key, _)| ("play", *key));
         let builtins: Vec<_> = scenarios.chain(lab::builtins().map(|it| ("lab", it.name))).collect();
@@ -47,27 +44,25 @@ impl Subject {
     pub fn page(&self) -> &str {
         match self {
             Self::Page(page) => page,
-            Self::File(_) => PAGE,
+            Self::File(_) => files::PAGE,
+            Self::Store(_) => store::PAGE,
         }
     }
 
     /// The answer for a path that is not the site's.
     pub fn reply(&self, path: &str) -> Option<Reply> {
-        let Self::File(file) = self else { return None };
-        // SQLite has its latest transactions in a log beside the database.
-        let mut log = file.clone().into_os_string();
-        log.push("-wal");
-        let files: Vec<_> = [file.clone(), log.into()].into_iter().filter(|file| file.is_file()).collect();
-        let reply = match path {
-            PAGE => Reply::text(path, HTML),
-            "open.js" => Reply::text(path, include_str!("open.js")),
-            "open.json" => {
-                let names = files.iter().filter_map(|file| file.file_name()).map(|name| name.to_string_lossy());
-                Reply::text(path, &names.collect::<serde_json::Value>().to_string())
+        let reply = match self {
+            Self::Page(_) => return None,
+            _ if path == files::SCRIPT.0 => Reply::text(path, files::SCRIPT.1),
+            Self::File(file) => {
+                // SQLite has its latest transactions in a log beside the database.
+                let mut log = file.clone().into_os_string();
+                log.push("-wal");
+                files::reply(&[file.clone(), log.into()], path)?
             }
-            _ => Reply::bytes(files.get(path.strip_prefix("open/")?.parse::<usize>().ok()?)?)?,
+            Self::Store(store) => store.reply(path)?,
         };
-        Some(reply.with("Cross-Origin-Resource-Policy: same-origin"))
+        Some(reply.with("Cross-Origin-Resource-Policy: same-origin").with("X-Content-Type-Options: nosniff"))
     }
 }
 

@@ -1,0 +1,51 @@
+//! `switchyard serve` on the store that `switchyard test` has written.
+
+#![cfg(unix)]
+
+use std::{fs, net::TcpStream, process::Command, time::Duration};
+
+use anyhow::{Result, ensure};
+use xtask::{programs::tool, scope::needed, site, step::on_path};
+
+use crate::{
+    access::{axe, look},
+    harness::{Background, free_port, root, scratch, visit_at},
+};
+
+/// The workload and the verdict in each row.
+const ROWS: &str = "return [...document.querySelectorAll('tbody tr')].map((row) => `${row.cells[1].innerText} ${row.cells[2].innerText}`)";
+
+#[tokio::test]
+#[ignore = "with --all"]
+async fn a_store_is_a_table_whose_runs_open_in_the_laboratory() -> Result<()> {
+    let Some(python) = needed("Python", on_path("python3")) else { return Ok(()) };
+    let (root, store) = (root()?, scratch()?.join("served-store"));
+    let program = tool(&root, "switchyard")?;
+    if store.exists() {
+        fs::remove_dir_all(&store)?;
+    }
+    for (node, code) in [("echo.py", 0), ("echo_wrong.py", 1)] {
+        let mut test = Command::new(&program);
+        test.args("test -w echo --node-count 1 --time-limit 2 --hang-timeout 120 --store-dir".split(' ')).arg(&store);
+        test.arg("--bin").arg(&python).args(["--", "-B"]).arg(root.join("static/manual/nodes/python").join(node));
+        let output = test.output()?;
+        ensure!(output.status.code() == Some(code), "{node}: {output:?}");
+    }
+    let (port, mut serve) = (free_port()?, Command::new(&program));
+    serve.args(["serve", "--no-open", &format!("--port={port}"), "--site"]).arg(site::dist(&root)).arg(&store);
+    let mut server = Background::start(&mut serve)?;
+    server.until(Duration::from_secs(60), || TcpStream::connect(("127.0.0.1", port)).is_ok()).await?;
+
+    visit_at("served_store", format!("http://127.0.0.1:{port}/"), async |page| {
+        page.client.goto(&format!("{}store.html", page.address)).await?;
+        page.holds("the table", "document.querySelector('table') !== null").await?;
+        let rows: Vec<String> = page.ask(ROWS, Vec::new()).await?;
+        ensure!(rows == ["echo ✗ invalid", "echo ✓ valid"], "{rows:?}");
+        if let Some(axe) = axe()? {
+            look(page, &axe, "the table of runs").await?;
+        }
+        page.press_on("tbody th a").await?;
+        page.says("headline", &["Please echo"]).await.map(drop)
+    })
+    .await
+}
