@@ -4,7 +4,7 @@
 
 use std::{fs, net::TcpStream, process::Command, time::Duration};
 
-use anyhow::{Result, ensure};
+use anyhow::{Context, Result, ensure};
 use xtask::{programs::tool, scope::needed, site, step::on_path};
 
 use crate::{
@@ -37,14 +37,14 @@ async fn a_store_is_a_table_whose_runs_open_in_the_laboratory() -> Result<()> {
     server.until(Duration::from_secs(60), || TcpStream::connect(("127.0.0.1", port)).is_ok()).await?;
 
     visit_at("served_store", format!("http://127.0.0.1:{port}/"), async |page| {
-        page.client.goto(&format!("{}store.html", page.address)).await?;
+        page.load("store.html").await?;
         page.holds("the table", "document.querySelector('table') !== null").await?;
         let rows: Vec<String> = page.ask(ROWS, Vec::new()).await?;
         ensure!(rows == ["echo ✗ invalid", "echo ✓ valid"], "{rows:?}");
         if let Some(axe) = axe()? {
             look(page, &axe, "the table of runs").await?;
         }
-        page.press_on("tbody th a").await?;
+        page.load(&page.attribute("tbody th a", "href").await?.context("a run has a link")?).await?;
         page.says("headline", &["Please echo"]).await.map(drop)
     })
     .await

@@ -1,5 +1,5 @@
-//! A page that hands files to the playground as if they were dropped on it. The playground passes on to the laboratory what
-//! belongs there. The page may stand in any folder of the site.
+//! A page that hands a recording to the laboratory, and other files to the playground, as if they were dropped there. Each of
+//! those passes on what belongs to the other. The page may stand in any folder of the site.
 
 use std::path::PathBuf;
 use switchyard_serve::Reply;

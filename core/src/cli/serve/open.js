@@ -1,4 +1,4 @@
-// Hands the files of `switchyard serve` to the playground, as if they were dropped on it.
+// Hands the files of `switchyard serve` to the playground or the laboratory, as if they were dropped there.
 import { send } from "./handover.js";
 
 /** @param {string} address */
@@ -13,7 +13,7 @@ try {
   const names = await (await fetched("open.json")).json();
   if (names.length === 0) throw new Error("it is no longer there");
   const read = names.map(async (name, place) => new File([await (await fetched(`open/${place}`)).blob()], name));
-  await send(await Promise.all(read), "play");
+  await send(await Promise.all(read), names[0] === "recording.json" ? "lab" : "play");
 } catch (error) {
   document.body.textContent = `The file cannot be opened. ${error}`;
 }

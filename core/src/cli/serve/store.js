@@ -5,7 +5,7 @@
 
 const ENGLISH = {
   title: "Test runs",
-  help: "Choose a run to watch it in the laboratory. After another test, reload this page.",
+  help: "Choose a run to watch it in a new tab. After another test, reload this page.",
   cut: (/** @type {number} */ shown, /** @type {number} */ count) => `These are the newest ${shown} of ${count} runs.`,
   failed: "The store cannot be read. Is switchyard serve still running?",
   columns: ["Started", "Workload", "Verdict", "Files"],
@@ -16,7 +16,7 @@ const ENGLISH = {
 /** @type {typeof ENGLISH} */
 const CHINESE = {
   title: "测试记录",
-  help: "选择一次运行，即可在实验室中观看。再次测试后请刷新本页。",
+  help: "选择一次运行，即可在新标签页中观看。再次测试后请刷新本页。",
   cut: (shown, count) => `共 ${count} 次运行，这里只列出最近的 ${shown} 次。`,
   failed: "读不到测试记录。switchyard serve 还在运行吗？",
   columns: ["开始时间", "工作负载", "结论", "文件"],
@@ -45,7 +45,10 @@ function element(tag, properties, ...children) {
   return made;
 }
 
-/** @param {Validity} validity A run without results has crashed. */
+/**
+ * @param {Validity} validity A run without results has crashed.
+ * @returns {keyof typeof ENGLISH.verdicts}
+ */
 function verdict(validity) {
   if (validity === null) return "crashed";
   if (validity === "true") return "valid";
@@ -68,13 +71,15 @@ function row(run) {
   const logs = run.logs.map((log) => link(log, "node-logs", log));
   const files = run.files.map((file) => link(file, file));
   if (logs.length > 0) files.push(element("details", {}, element("summary", {}, words.logs), ...logs));
+  // The way to the laboratory leaves several entries in a tab's history, so Back would not lead here.
+  const opener = Object.assign(link(localTime(run.timestamp) ?? run.name, "open.html"), { target: "_blank" });
   const [lenient, strict] = [verdict(run.valid), verdict(run.strict)];
   const verdicts = [element("b", { className: lenient }, words.verdicts[lenient])];
   if (strict !== lenient) verdicts.push(element("small", {}, words.strictly + words.verdicts[strict]));
   return element(
     "tr",
     {},
-    element("th", { scope: "row" }, link(localTime(run.timestamp) ?? run.name, "open.html")),
+    element("th", { scope: "row" }, opener),
     element("td", {}, run.workload),
     element("td", {}, ...verdicts),
     element("td", {}, ...files),
