@@ -247,6 +247,26 @@ async fn task_picture_and_play_share_a_frame_and_a_policy_may_be_tried_again() -
 }
 
 #[tokio::test]
+async fn apply_stays_in_place_and_in_sight_while_the_values_of_the_goals_change() -> Result<()> {
+    visit("exercises_steady", async |page| {
+        page.size(1366, 650).await?;
+        page.load("play/?exercise=starvation").await?;
+        page.find("task-apply").await?;
+        page.play(false).await?;
+        let bottom = format!("{INNER} return one('task-apply').getBoundingClientRect().bottom");
+        let mut bottoms = Vec::new();
+        for share in [0.001, 0.05, 0.15, 0.4] {
+            page.scrub(share).await?;
+            bottoms.push(page.ask::<f64>(&bottom, vec![]).await?);
+        }
+        ensure!(bottoms.iter().all(|it| *it == bottoms[0]), "it moved: {bottoms:?}");
+        let above = "one('[data-testid=task-apply]').getBoundingClientRect().bottom <= one('.task').getBoundingClientRect().bottom";
+        page.holds("Apply in sight", above).await
+    })
+    .await
+}
+
+#[tokio::test]
 async fn a_typed_id_is_part_of_the_code_which_only_its_student_finds_again() -> Result<()> {
     visit("exercises_student", async |page| {
         let open = async |student: &str| {
