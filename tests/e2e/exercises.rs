@@ -260,6 +260,8 @@ async fn apply_stays_in_place_and_in_sight_while_the_values_of_the_goals_change(
             bottoms.push(page.ask::<f64>(&bottom, vec![]).await?);
         }
         ensure!(bottoms.iter().all(|it| *it == bottoms[0]), "it moved: {bottoms:?}");
+        let shown = "!one('.goals li:first-child small') && one('.goals li:last-child small')";
+        page.holds("a wait for urgent tasks, and none for the patient ones, of which none is done", shown).await?;
         let above = "one('[data-testid=task-apply]').getBoundingClientRect().bottom <= one('.task').getBoundingClientRect().bottom";
         page.holds("Apply in sight", above).await
     })

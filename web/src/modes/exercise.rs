@@ -76,7 +76,7 @@ pub fn hints(scene: &Scene, all: &[Words]) -> Html {
 fn present_value(scene: &Scene, goal: &Predicate) -> Option<String> {
     // A bound of 0 or 1 asks whether something happens, which the mark tells.
     let (metric, _) = goal.metric_and_bound().filter(|(_, bound)| ![0.0, 1.0].contains(bound))?;
-    let value = expect::value(&scene.frame.view, scene.frame.session().world(), metric)?;
+    let value = expect::measured(&scene.frame.view, scene.frame.session().world(), metric)?;
     let is_time = expect::unit(metric) == Some(expect::Unit::Seconds);
     value.is_finite().then(|| if is_time { format_seconds(value) } else { format_trimmed(value, 2) })
 }
