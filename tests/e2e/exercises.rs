@@ -249,6 +249,7 @@ async fn task_picture_and_play_share_a_frame_and_a_policy_may_be_tried_again() -
 #[tokio::test]
 async fn apply_stays_in_place_and_in_sight_while_the_values_of_the_goals_change() -> Result<()> {
     visit("exercises_steady", async |page| {
+        page.as_a_newcomer().await?;
         page.size(1366, 650).await?;
         page.load("play/?exercise=starvation").await?;
         page.find("task-apply").await?;
