@@ -17,8 +17,8 @@ use switchyard::clock::Time;
 use switchyard::consensus::raft::Why;
 use switchyard::exercise;
 use switchyard::export::{Report, ndjson::Line};
-use switchyard::link;
-use switchyard::scenario::Scenario;
+use switchyard::link::RunLink;
+use switchyard::scenario::RunConfig;
 use switchyard::trace::{Candidate, Event, EventKind, Fingerprint, Sink, Site};
 use switchyard::world::World;
 use switchyard::{builtin, race};
@@ -56,7 +56,8 @@ fn links_open_where_they_did() {
     switchyard::script::install();
     for link in releases().iter().flat_map(|release| json(&release.join("links.json"))) {
         let name = word(&link, "name");
-        let read = link::decode(&word(&link, "link")).unwrap_or_else(|error| panic!("{name}: {error}"));
+        let run = RunLink::decode(&word(&link, "link")).unwrap_or_else(|error| panic!("{name}: {error}"));
+        let read = &run.link;
         assert_eq!(read.scenario.title, word(&link, "title"), "{name}");
         let lanes = race::of_policies(&read.lanes);
         assert_eq!(lanes.len() as u64, link["lanes"], "{name}");
@@ -69,7 +70,7 @@ fn links_open_where_they_did() {
             assert!(exercise.key == key && solved, "{name}");
         }
         // Where the run differs from the shared one is told, and is no reason not to open it.
-        let (session, _) = read.open().unwrap_or_else(|problem| panic!("{name}: {problem}"));
+        let (session, _) = run.open().unwrap_or_else(|problem| panic!("{name}: {problem}"));
         assert_eq!(session.now().to_string(), word(&link, "at"), "{name}");
         assert_eq!(session.branches().len() as u64, link["branches"], "{name}");
     }
@@ -158,7 +159,7 @@ fn names_of_call(release: &Path, scratch: &Path, call: &Value, names: &mut BTree
             let head = printed.lines().next().expect("a table has a head");
             names.extend(head.split(',').map(|column| format!("{command} {}: {column}", words[words.len() - 1])));
         }
-        "yaml" => drop(Scenario::parse(&printed).unwrap_or_else(|error| panic!("{words:?}: {error}"))),
+        "yaml" => drop(RunConfig::parse(&printed).unwrap_or_else(|error| panic!("{words:?}: {error}"))),
         _ => assert!(!printed.trim().is_empty(), "{words:?}"),
     }
 }
@@ -171,20 +172,21 @@ fn names_of_runs(release: &Path, names: &mut BTreeSet<String>) {
     files.sort();
     let is_list = |path: &PathBuf| path.extension().is_some_and(|extension| extension == "txt");
     for file in files.iter().filter(|path| !is_list(path)) {
-        let scenario = Scenario::parse(&read(file)).unwrap_or_else(|error| panic!("{}: {error}", file.display()));
-        names_of_run(&scenario, names);
+        let config = RunConfig::parse(&read(file)).unwrap_or_else(|error| panic!("{}: {error}", file.display()));
+        names_of_run(&config, names);
     }
     for key in files
         .iter()
         .filter(|path| is_list(path))
         .flat_map(|path| read(path).lines().map(str::to_owned).collect::<Vec<_>>())
     {
-        names_of_run(&builtin::scenario(&key).unwrap_or_else(|| panic!("{key} is gone")), names);
+        names_of_run(&builtin::scenario(&key).unwrap_or_else(|| panic!("{key} is gone")).into(), names);
     }
 }
 
-fn names_of_run(scenario: &Scenario, names: &mut BTreeSet<String>) {
-    let mut world = World::new(scenario).unwrap_or_else(|problem| panic!("{}: {problem}", scenario.title));
+fn names_of_run(config: &RunConfig, names: &mut BTreeSet<String>) {
+    let scenario = &config.scenario;
+    let mut world = World::from_config(config).unwrap_or_else(|problem| panic!("{}: {problem}", scenario.title));
     let mut events = Samples { seen: Vec::new(), names: BTreeSet::new() };
     world.run(Time::NEVER, &mut events);
     names.append(&mut events.names);

@@ -38,6 +38,23 @@ released! {
     1 "autoscaling",
     1 "turns",
     1 "shares",
+    1 "detectors",
+    1 "failover",
+    1 "feedback",
+    1 "generals",
+    1 "graphs",
+    1 "hashing",
+    1 "leases",
+    1 "monitoring",
+    1 "paxos",
+    1 "protocols",
+    1 "replication",
+    1 "retries",
+    1 "shortest",
+    2 "autoscaling",
+    2 "shares",
+    2 "starvation" "starvation",
+    2 "turns",
 }
 
 /// Every version that was released, with its students' seeds.

@@ -111,6 +111,11 @@ impl<'a> Item<'a> {
         list(ids).iter().filter_map(move |id| self.child(id))
     }
 
+    /// Returns the crate, the modules and the name of the item that `id` refers to in this item's crate.
+    pub fn definition_path(self, id: &Value) -> Vec<&'a str> {
+        list(&self.home["paths"][id.to_string()]["path"]).iter().filter_map(Value::as_str).collect()
+    }
+
     pub fn is_hidden(self) -> bool {
         self.has_attribute("doc(hidden)")
     }

@@ -1,4 +1,4 @@
-//! Rustdoc's types as Rust source. What has no promised path is `_`, and lifetimes are left to the compiler.
+//! Writes rustdoc's types and bounds as Rust source. A type or trait that has no promised path is written as `_`.
 
 use std::collections::BTreeMap;
 
@@ -16,54 +16,111 @@ pub struct Types<'a> {
     pub names: &'a BTreeMap<*const Value, &'a str>,
 }
 
+/// Returns true if `source` has a `_` in place of a name, which Rust allows only in the body of a function.
+pub fn has_placeholder(source: &str) -> bool {
+    source.split(|c: char| !c.is_alphanumeric() && !"_'".contains(c)).any(|word| word == "_")
+}
+
+/// Returns `<A, B>`, or nothing for an empty list.
+pub fn angle_brackets(items: &[String]) -> String {
+    if items.is_empty() { String::new() } else { format!("<{}>", items.join(", ")) }
+}
+
 impl Types<'_> {
-    /// A type that stands in the definition of `from`.
+    /// Writes a type that occurs in the definition of `from`.
     pub fn written(&self, from: Item, kind: &Value) -> String {
         let Some((key, inner)) = kind.as_object().and_then(|kind| kind.iter().next()) else {
             return if kind.is_null() { "()" } else { "_" }.to_owned();
         };
         match key.as_str() {
-            "primitive" | "generic" => inner.as_str().unwrap_or_default().to_owned(),
+            "primitive" | "generic" | "lifetime" => inner.as_str().unwrap_or_default().to_owned(),
+            "type" => self.written(from, inner),
+            "const" => constant(&inner["expr"]).to_owned(),
             "borrowed_ref" => {
+                let lifetime = inner["lifetime"].as_str().map(|name| format!("{name} ")).unwrap_or_default();
                 let mutable = if inner["is_mutable"] == true { "mut " } else { "" };
-                format!("&{mutable}{}", self.written(from, &inner["type"]))
+                format!("&{lifetime}{mutable}{}", self.written(from, &inner["type"]))
             }
             "slice" => format!("[{}]", self.written(from, inner)),
-            "array" => format!("[{}; _]", self.written(from, &inner["type"])),
+            "array" => format!("[{}; {}]", self.written(from, &inner["type"]), constant(&inner["len"])),
             "tuple" => format!("({})", list(inner).iter().map(|it| self.written(from, it) + ",").collect::<String>()),
-            "resolved_path" => self.path(from, inner).unwrap_or_else(|| "_".to_owned()),
+            "resolved_path" => self.path(from, inner),
+            "impl_trait" => format!("(impl {})", self.bounds(from, inner)),
+            "dyn_trait" => {
+                let traits = list(&inner["traits"]).iter().map(|bound| self.trait_bound(from, bound));
+                let bounds: Vec<_> = traits.chain(inner["lifetime"].as_str().map(str::to_owned)).collect();
+                complete_or_placeholder(format!("(dyn {})", bounds.join(" + ")))
+            }
+            "qualified_path" => {
+                let owner = self.written(from, &inner["self_type"]);
+                let name = inner["name"].as_str().unwrap_or_default();
+                complete_or_placeholder(format!("<{owner} as {}>::{name}", self.path(from, &inner["trait"])))
+            }
             _ => "_".to_owned(),
         }
     }
 
-    /// The type parameters of an item with their bounds, and as arguments; `None` when a bound has no promised path.
-    pub fn generics(&self, from: Item, generics: &Value) -> Option<(String, String)> {
-        let (mut declared, mut names) = (Vec::new(), Vec::new());
-        for parameter in list(&generics["params"]).iter().filter(|it| it["kind"]["lifetime"].is_null()) {
-            let (name, kind) = (parameter["name"].as_str()?, &parameter["kind"]);
-            let traits = list(&kind["type"]["bounds"]).iter().map(|bound| &bound["trait_bound"]);
-            let traits =
-                traits.filter(|bound| bound["modifier"] == "none").map(|bound| self.path(from, &bound["trait"]));
-            declared.push(match kind.get("const") {
-                Some(constant) => format!("const {name}: {}", self.written(from, &constant["type"])),
-                None => format!("{name}: 'static + {}", traits.collect::<Option<Vec<_>>>()?.join(" + ")),
-            });
-            names.push(name);
-        }
-        list(&generics["where_predicates"]).is_empty().then(|| (declared.join(", "), names.join(", ")))
+    /// Writes a list of bounds, such as `Clone + 'static`.
+    pub fn bounds(&self, from: Item, bounds: &Value) -> String {
+        let write = |bound: &Value| match bound["outlives"].as_str() {
+            Some(lifetime) => lifetime.to_owned(),
+            None => self.trait_bound(from, &bound["trait_bound"]),
+        };
+        list(bounds).iter().map(write).collect::<Vec<_>>().join(" + ")
     }
 
-    fn path(&self, from: Item, path: &Value) -> Option<String> {
-        let arguments = list(&path["args"]["angle_bracketed"]["args"]).iter().filter(|it| it["lifetime"].is_null());
-        let arguments: Vec<_> =
-            arguments.map(|it| it.get("type").map_or("_".into(), |it| self.written(from, it))).collect();
-        let written = path["path"].as_str()?;
-        let name = match self.docs.resolve(from, &path["id"]) {
-            Some(item) => self.names.get(&item.key())?,
-            // The aliases of `fmt` and `io` have fewer arguments.
-            None if written == "Result" && arguments.len() == 2 => written,
-            None => PRELUDE.iter().find(|name| **name == written)?,
-        };
-        Some(if arguments.is_empty() { name.to_string() } else { format!("{name}<{}>", arguments.join(", ")) })
+    fn trait_bound(&self, from: Item, bound: &Value) -> String {
+        let path = self.path(from, &bound["trait"]);
+        let lifetimes: Vec<_> = list(&bound["generic_params"]).iter().filter_map(|it| it["name"].as_str()).collect();
+        if bound["modifier"] == "maybe" {
+            format!("?{path}")
+        } else if lifetimes.is_empty() {
+            path
+        } else {
+            format!("for<{}> {path}", lifetimes.join(", "))
+        }
     }
+
+    fn path(&self, from: Item, path: &Value) -> String {
+        let Some(name) = self.name(from, &path["id"]) else { return "_".to_owned() };
+        let write_all = |types: &Value| list(types).iter().map(|it| self.written(from, it)).collect::<Vec<_>>();
+        if let Some(signature) = path["args"].get("parenthesized") {
+            let inputs = write_all(&signature["inputs"]).join(", ");
+            return format!("{name}({inputs}) -> {}", self.written(from, &signature["output"]));
+        }
+        let bracketed = &path["args"]["angle_bracketed"];
+        let mut arguments = write_all(&bracketed["args"]);
+        for constraint in list(&bracketed["constraints"]) {
+            let associated = constraint["name"].as_str().unwrap_or_default();
+            arguments.push(match constraint["binding"].get("equality") {
+                Some(value) => format!("{associated} = {}", self.written(from, value)),
+                None => format!("{associated}: {}", self.bounds(from, &constraint["binding"]["constraint"])),
+            });
+        }
+        name + &angle_brackets(&arguments)
+    }
+
+    fn name(&self, from: Item, id: &Value) -> Option<String> {
+        if let Some(item) = self.docs.resolve(from, id) {
+            return self.names.get(&item.key()).map(|name| (*name).to_owned());
+        }
+        // These crates define an item in a private module, and export it from the top-level module above that one.
+        match from.definition_path(id)[..] {
+            ["core" | "alloc" | "std", .., name] if PRELUDE.contains(&name) => Some(name.to_owned()),
+            ["core" | "alloc" | "std", module, .., name] => Some(format!("std::{module}::{name}")),
+            ["serde" | "serde_core", module, .., name] => Some(format!("serde::{module}::{name}")),
+            // A program meets this bound by implementing `Clone`.
+            ["dyn_clone", "DynClone"] => Some("Clone".to_owned()),
+            _ => None,
+        }
+    }
+}
+
+fn complete_or_placeholder(source: String) -> String {
+    if has_placeholder(&source) { "_".to_owned() } else { source }
+}
+
+/// Keeps a number or a one-letter parameter. Rustdoc gives no path for a named constant.
+fn constant(expression: &Value) -> &str {
+    expression.as_str().filter(|text| text.len() == 1 || text.parse::<u64>().is_ok()).unwrap_or("_")
 }

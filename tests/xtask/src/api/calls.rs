@@ -1,0 +1,43 @@
+//! Writes a call of each function and method, with the types and bounds of its signature.
+
+use super::Use;
+use super::docs::{Item, list};
+use super::generics::Generics;
+use super::types::{Types, angle_brackets, has_placeholder};
+
+/// Uses the methods and constants of a trait or an `impl` block. `prefix` is their path, and `owner` replaces `Self`.
+pub fn members(types: &Types, block: Item, generics: &Generics, prefix: &str, owner: &str) -> Vec<Use> {
+    let use_member = |member: Item| {
+        let path = format!("{prefix}::{}", member.name());
+        let source = match member.inner().0 {
+            "function" => call(types, &path, member, generics),
+            "assoc_const" => generics.header("fn f", "()").map(|header| format!("{header} {{ let _ = {path}; }}")),
+            _ => return None,
+        };
+        Some(Use { subject: path, source: source.map(|source| source.replace("Self", owner)) })
+    };
+    block.children(&block.inner().1["items"]).filter(|member| member.is_promised()).filter_map(use_member).collect()
+}
+
+/// Writes a caller that is as generic as `function`. Returns `None` if a bound has no promised path.
+pub fn call(types: &Types, path: &str, function: Item, outer: &Generics) -> Option<String> {
+    let signature = &function.inner().1["sig"];
+    let mut parameters = Vec::new();
+    let mut arguments = Vec::new();
+    for (index, input) in list(&signature["inputs"]).iter().enumerate() {
+        let input = types.written(function, &input[1]);
+        if has_placeholder(&input) && !input.contains("(impl ") {
+            arguments.push(format!("any::<{input}>()"));
+        } else {
+            parameters.push(format!("x{index}: {input}"));
+            arguments.push(format!("x{index}"));
+        }
+    }
+    let generics = Generics::new(types, function).within(outer);
+    let header = generics.header("fn f", &format!("({})", parameters.join(", ")))?;
+    let separator = if generics.arguments.is_empty() { "" } else { "::" };
+    let callee = format!("{path}{separator}{}", angle_brackets(&generics.arguments));
+    let output = types.written(function, &signature["output"]);
+    let output = if output.contains("(impl ") { "_" } else { &output };
+    Some(format!("{header} {{ let _: {output} = {callee}({}); }}", arguments.join(", ")))
+}

@@ -1,0 +1,66 @@
+//! Uses a trait from both sides: as a caller of all its methods, and as an implementor of only the required ones.
+
+use serde_json::Value;
+
+use super::docs::{Item, list};
+use super::generics::Generics;
+use super::types::{Types, angle_brackets, has_placeholder};
+use super::{Use, calls};
+
+pub fn uses(types: &Types, path: &str, item: Item) -> Vec<Use> {
+    let inner = item.inner().1;
+    let generics = Generics::new(types, item);
+    let bound = format!("{path}{}", angle_brackets(&generics.arguments));
+    let mut caller = generics.clone();
+    caller.parameters.push(format!("This: {bound}"));
+    let mut uses = calls::members(types, item, &caller, &format!("<This as {bound}>"), "This");
+    // A second implementation would conflict with one for all types.
+    let is_blanket = |block: Item| block.inner().1["for"]["generic"].is_string();
+    if !item.children(&inner["implementations"]).any(is_blanket) {
+        uses.push(Use { subject: format!("impl {bound}"), source: implementation(types, &bound, item, generics) });
+    }
+    uses
+}
+
+/// Writes an implementation that stops compiling when the trait gains a required item, a supertrait or a stricter bound.
+///
+/// The implementing type is generic, so it can assume the released bounds without having to meet them. It holds raw
+/// pointers, so it is neither `Send` nor `Sync` by itself.
+fn implementation(types: &Types, bound: &str, item: Item, mut generics: Generics) -> Option<String> {
+    let inner = item.inner().1;
+    let mut arguments = vec!["This".to_owned()];
+    let mut members = Vec::new();
+    for member in item.children(&inner["items"]) {
+        let name = member.name();
+        match member.inner() {
+            ("function", function) if function["has_body"] == false => members.push(method(types, member)?),
+            ("assoc_const", constant) if constant["value"].is_null() => {
+                members.push(format!("const {name}: {} = unreachable!();", types.written(member, &constant["type"])));
+            }
+            ("assoc_type", associated) => {
+                generics.predicates.push(format!("{name}: {}", types.bounds(member, &associated["bounds"])));
+                arguments.push(name.to_owned());
+                members.push(format!("type {name} = {name};"));
+            }
+            _ => {}
+        }
+    }
+    generics.parameters.extend_from_slice(&arguments);
+    generics.predicates.push(format!("Self: {}", types.bounds(item, &inner["bounds"])));
+    let pointers: String = arguments.iter().map(|name| format!("*const {name},")).collect();
+    let header = generics.header("impl", &format!(" {bound} for Implementor<({pointers})>"))?;
+    let source = format!("struct Implementor<T>(T); {header} {{ {} }}", members.join(" "));
+    (!has_placeholder(&source)).then_some(source)
+}
+
+fn method(types: &Types, function: Item) -> Option<String> {
+    let signature = &function.inner().1["sig"];
+    let parameter = |(index, input): (usize, &Value)| {
+        let name = if input[0] == "self" { "self".to_owned() } else { format!("_x{index}") };
+        format!("{name}: {}", types.written(function, &input[1]))
+    };
+    let parameters: Vec<_> = list(&signature["inputs"]).iter().enumerate().map(parameter).collect();
+    let rest = format!("({}) -> {}", parameters.join(", "), types.written(function, &signature["output"]));
+    let header = Generics::new(types, function).header(&format!("fn {}", function.name()), &rest)?;
+    Some(format!("{header} {{ any() }}"))
+}
