@@ -290,6 +290,11 @@ macro_rules! protocols {
                     $(Self::$Name(params) => params.abilities()),+
                 }
             }
+            fn round_trip_max(&self) -> switchyard_base::clock::Duration {
+                match self {
+                    $(Self::$Name(params) => params.round_trip_max()),+
+                }
+            }
             fn waits_for_all(&self) -> bool {
                 match self {
                     $(Self::$Name(params) => params.waits_for_all()),+
@@ -420,6 +425,21 @@ macro_rules! protocols {
             fn is_recovering(&self) -> bool {
                 match self {
                     $(Self::$Name(hosted) => hosted.replica.is_recovering()),+
+                }
+            }
+
+            fn last_proposed(&self) -> Index {
+                match self {
+                    $(Self::$Name(hosted) => hosted.replica.last_proposed()),+
+                }
+            }
+
+            fn release_early(message: &mut AnyMessage<C, S>, durable: &AnyStorage<C, S>, applied: Index) -> bool {
+                match (message, durable) {
+                    $((AnyMessage::$Name(message), AnyStorage::$Name(durable)) => {
+                        $module::$Name::release_early(message, durable, applied)
+                    }),+
+                    _ => false,
                 }
             }
 

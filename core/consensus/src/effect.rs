@@ -132,6 +132,21 @@ impl<P: Protocol> Outbox<P> {
         self.effects.drain(..)
     }
 
+    /// Removes and returns the messages that need not wait for pending writes. See [`Protocol::release_early`].
+    pub fn take_early_messages(&mut self, durable: &P::Storage, applied: Index) -> Vec<(ReplicaId, P::Message)> {
+        let is_early = |effect: &mut Effect<P>| match effect {
+            Effect::Send { message, .. } => P::release_early(message, durable, applied),
+            _ => false,
+        };
+        let mut messages = Vec::new();
+        for effect in self.effects.extract_if(.., is_early) {
+            if let Effect::Send { to, message } = effect {
+                messages.push((to, message));
+            }
+        }
+        messages
+    }
+
     /// Discards all effects.
     #[inline]
     pub fn clear(&mut self) {

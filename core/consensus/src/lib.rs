@@ -239,12 +239,26 @@ pub trait Protocol: Clone + Debug + 'static {
         false
     }
 
+    /// Returns the index of the last proposal that this replica has taken, which may not be in its log yet.
+    fn last_proposed(&self) -> Index {
+        self.status().last
+    }
+
     /// This moment as plain data.
     fn view(&self) -> ReplicaView;
 
     /// The same in the protocol's own words, where those of [`ReplicaView`] are not its own.
     fn details(&self) -> Option<Details> {
         None
+    }
+
+    /// Returns whether `message` may be sent while writes that precede it are still pending.
+    ///
+    /// A host with a slow disk can use this to let a leader send entries while it writes them. `durable` is what the disk
+    /// has now, and `applied` is the last entry that the host has applied. If the result is true, `message` may have been
+    /// changed so that it claims nothing that depends on the pending writes. All other effects still have to wait.
+    fn release_early(_message: &mut Self::Message, _durable: &Self::Storage, _applied: Index) -> bool {
+        false
     }
 
     /// Makes `write` durable in `storage`; the host calls it when its disk has done so.

@@ -166,6 +166,18 @@ impl<C: Value, S: Value> Protocol for MultiPaxos<C, S> {
         })
     }
 
+    fn release_early(message: &mut Message<C, S>, durable: &Storage<C, S>, applied: Index) -> bool {
+        match message {
+            Message::Accept { ballot, commit, .. } | Message::Commit { ballot, commit }
+                if *ballot == durable.promised =>
+            {
+                *commit = applied.min(*commit);
+                true
+            }
+            _ => false,
+        }
+    }
+
     fn write(storage: &mut Storage<C, S>, write: Write<C, S>) {
         storage.write(write);
     }

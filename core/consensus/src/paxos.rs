@@ -16,6 +16,7 @@ mod profile;
 mod message;
 #[doc(hidden)]
 pub mod decree;
+mod backoff;
 mod lock;
 
 pub use decree::Acceptor;
@@ -30,6 +31,7 @@ use super::{
     Ballot, Boot, Details, Edit, Entries, Entry, Index, Invariant, Journal, Outbox, Protocol, ReplicaSet, ReplicaView,
     Request, Role, Status, Stored, Term, Value,
 };
+use backoff::Backoff;
 use decree::Decree;
 use std::collections::BTreeMap;
 use switchyard_base::ids::ReplicaId;
@@ -75,6 +77,7 @@ pub struct Paxos<C, S> {
     queue: Vec<Entry<C>>,
     /// The last place that a holder has given to an entry.
     last_assigned: Index,
+    backoff: Backoff,
     waiting: CommitWaiters,
 }
 
@@ -109,6 +112,7 @@ impl<C: Value, S: Value> Protocol for Paxos<C, S> {
             role: Role::Follower,
             queue: Vec::new(),
             last_assigned: stored_index,
+            backoff: Backoff::default(),
             waiting,
         }
     }
@@ -168,6 +172,10 @@ impl<C: Value, S: Value> Protocol for Paxos<C, S> {
         (accepted.as_ref()?.0 > *promised && !on_purpose).then_some(Invariant::PeriodOrder)
     }
 
+    fn last_proposed(&self) -> Index {
+        if self.role == Role::Leader { self.last_assigned } else { self.chosen.last() }
+    }
+
     fn view(&self) -> ReplicaView {
         ReplicaView::of(
             self,
@@ -190,6 +198,11 @@ impl<C: Value, S: Value> Protocol for Paxos<C, S> {
             volatile: vec![("decree", self.first_unchosen().into()), ("lock", self.lock_ballot().into())],
             chosen: Vec::new(),
         })
+    }
+
+    /// An Accept follows the answers to a Prepare, which left only after the proposer's ballot was durable.
+    fn release_early(message: &mut Message<C, S>, _: &Storage<C, S>, _: Index) -> bool {
+        matches!(message, Message::Synod(_, Synod::Accept { .. }))
     }
 
     fn write(storage: &mut Storage<C, S>, write: Write<C, S>) {

@@ -4,8 +4,8 @@
 //! A write is committed when every backup has it (`replication`). The primary serves only while it holds a lease, which it
 //! renews by its pings (`lease`), and the service names no other primary before that lease is over.
 //!
-//! The service is a single point of failure: without it the lease runs out. A view stays until its primary has acknowledged
-//! it, so the loss of a member before that stops the system until the member returns.
+//! The service is a single point of failure: without it the lease runs out. A primary is replaced only in a view that it
+//! has acknowledged, so its loss before that stops the system until it returns. A backup that has lost state asks for it (`resync`).
 //!
 //! Sources: C. Gray and D. Cheriton, "Leases" (SOSP 1989); W. Lin and others, "PacificA" (2008); the view service of MIT's
 //! course 6.824 (2013 to 2015).
@@ -18,6 +18,7 @@ mod message;
 mod service;
 mod lease;
 mod replication;
+mod resync;
 
 pub use message::{Message, Timer, View};
 pub use profile::{Mistake, PROFILE, Why};
@@ -31,8 +32,12 @@ use super::{
     Role, Status, Stored, Term, Value, Votes,
 };
 use lease::Lease;
+use resync::Silence;
 use service::Service;
 use switchyard_base::ids::ReplicaId;
+
+/// The low bits of a ping's number count the pings since the server's start, and the high bits count its earlier starts.
+const PING_BITS: u32 = 32;
 
 /// What survives a crash besides the log.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Hash)]
@@ -76,6 +81,8 @@ pub struct PrimaryBackup<C, S> {
     resend_up_to: Index,
     /// The commit index that backups were told last.
     announced_commit: Index,
+    /// In use at a backup only.
+    silence: Silence,
     waiting: CommitWaiters,
 }
 
@@ -101,11 +108,12 @@ impl<C: Value, S: Value> Protocol for PrimaryBackup<C, S> {
             service: Service::default(),
             resend_up_to: log.last(),
             log,
-            lease: Lease::after(durable.start_count << 32),
+            lease: Lease::after(durable.start_count << PING_BITS),
             serving: false,
             synced: ReplicaSet::EMPTY,
             acks: Acks::default(),
             announced_commit: Index::ZERO,
+            silence: Silence::default(),
             waiting: CommitWaiters::default(),
         };
         match node.is_service() {
@@ -130,8 +138,12 @@ impl<C: Value, S: Value> Protocol for PrimaryBackup<C, S> {
             Message::Replicate { view, first, entries, commit } if view == own && self.is_view_acked() => {
                 self.on_replicate(from, first, entries, commit, out);
             }
+            Message::Replicate { view, .. } if view == own => self.ask_for_state(out),
             Message::Replicated { view, index } if view == own && self.is_primary() => {
                 self.on_replicated(from, index, out)
+            }
+            Message::Stale { view } if view == own && self.is_primary() && self.is_view_acked() => {
+                self.send_state(ReplicaSet::EMPTY.with(from), out);
             }
             Message::Stale { view } if view > own => self.on_lapsed(self.lease.granted_ping, out),
             _ => {}
@@ -218,6 +230,17 @@ impl<C: Value, S: Value> Protocol for PrimaryBackup<C, S> {
             () => "backup",
         };
         Some(Details { part, durable, volatile, chosen: Vec::new() })
+    }
+
+    /// Only pings leave early. A primary that restarts stays in its view, so a backup must never have a write that it lacks.
+    fn release_early(message: &mut Message<C, S>, (durable, _): &Storage<C, S>, _: Index) -> bool {
+        match message {
+            Message::Ping { view, ping } if *ping >> PING_BITS < durable.start_count => {
+                *view = durable.synced_view.min(*view);
+                true
+            }
+            _ => false,
+        }
     }
 
     fn write(storage: &mut Storage<C, S>, (durable, edit): Write<C, S>) {

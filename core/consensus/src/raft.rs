@@ -19,9 +19,10 @@
 //! Two repairs made after them are in: a change of the members waits for an entry of the leader's term to commit
 //! (raft-dev, July 2015), and an acknowledgement never lowers `match_index`.
 //!
-//! Left out: writing to the leader's disk in parallel with sending (dissertation section 10.2.1; a host that lets
-//! handlers run on while the disk is busy, holding back their effects, comes to the same), forwarding of proposals by
-//! followers (a follower answers who leads, as the paper's section 8 has it), witnesses, and weighing of voters.
+//! A leader may send entries while it writes them to its own disk (dissertation section 10.2.1): see [`Protocol::release_early`].
+//!
+//! Left out: forwarding of proposals by followers (a follower answers who leads, as the paper's section 8 has it),
+//! witnesses, and weighing of voters.
 
 mod params;
 mod message;
@@ -53,8 +54,8 @@ pub use table::ENTRY;
 pub use why::{AppendRule, FollowReason, LastEntry, ReadRule, TransferStep, VoteRule, Why};
 
 use super::{
-    Boot, Entries, Entry, Index, Membership, Outbox, Protocol, ReplicaSet, ReplicaView, Request, RequestId, Role,
-    Status, Stored, Term, Value,
+    Boot, Entries, Entry, Index, Membership, Outbox, Payload, Protocol, ReplicaSet, ReplicaView, Request, RequestId,
+    Role, Status, Stored, Term, Value,
 };
 use read::ReadQueue;
 use replication::Peer;
@@ -242,6 +243,23 @@ impl<C: Value, S: Value> Protocol for Raft<C, S> {
 
     fn view(&self) -> ReplicaView {
         self.as_view()
+    }
+
+    fn release_early(message: &mut Message<C, S>, durable: &Storage<C, S>, applied: Index) -> bool {
+        let is_term_durable = message.term() == durable.current_term;
+        match message {
+            Message::AppendEntries { prev_log_index, entries, leader_commit, .. } if is_term_durable => {
+                // A change of the members relies on the commit of the previous one, which may have counted a pending write.
+                let mut open = entries.iter().skip(applied.since(*prev_log_index) as usize);
+                if open.any(|entry| matches!(entry.payload, Payload::Membership(_))) {
+                    return false;
+                }
+                *leader_commit = applied.min(*leader_commit);
+                true
+            }
+            Message::InstallSnapshot { last_included_index, .. } => is_term_durable && *last_included_index <= applied,
+            _ => false,
+        }
     }
 
     fn write(storage: &mut Storage<C, S>, write: Write<C, S>) {

@@ -70,6 +70,11 @@ pub trait Settings: Copy + Debug + PartialEq + 'static {
     /// What the protocol can do with these.
     fn abilities(&self) -> Abilities;
 
+    /// Returns the time of a request and its answer from which on a replica can time out although nothing has failed.
+    fn round_trip_max(&self) -> Duration {
+        self.patience()[0]
+    }
+
     /// True when a leader commits only what all its peers have, and a majority is not enough.
     fn waits_for_all(&self) -> bool {
         false

@@ -191,6 +191,21 @@ impl<C: Value, S: Value> Protocol for Vr<C, S> {
         Some(Details { part, durable, volatile, chosen: Vec::new() })
     }
 
+    /// A primary that restarts leaves its view, so it never reuses the number of an operation that its disk has missed.
+    fn release_early(message: &mut Message<C, S>, (durable, _): &Storage<C, S>, applied: Index) -> bool {
+        match message {
+            Message::Prepare { view, commit, .. }
+            | Message::Commit { view, commit }
+            | Message::NewState { view, state: State { commit, .. } }
+                if *view == durable.last_normal_view =>
+            {
+                *commit = applied.min(*commit);
+                true
+            }
+            _ => false,
+        }
+    }
+
     fn write(storage: &mut Storage<C, S>, (numbers, edit): Write<C, S>) {
         storage.0 = numbers;
         if let Some(edit) = edit {

@@ -81,6 +81,10 @@ pub struct Zab<C, S> {
     /// `None` in the election.
     leader: Option<ReplicaId>,
     election: Election,
+    /// The candidates that this replica has elected and that did not answer. Votes for them are ignored.
+    unresponsive: ReplicaSet,
+    /// Whether a new round has interrupted a settling vote in this election without bringing a better one.
+    was_interrupted: bool,
     followers: Followers,
     /// The highest epoch in a FollowerInfo.
     highest_epoch: Term,
@@ -115,6 +119,8 @@ impl<C: Value, S: Value> Protocol for Zab<C, S> {
             phase: Phase::Election,
             leader: None,
             election: Election::new(0, Vote { epoch: current_epoch, zxid: last_zxid, id: group.id }),
+            unresponsive: ReplicaSet::EMPTY,
+            was_interrupted: false,
             followers: Followers::default(),
             highest_epoch: Term(0),
             best_history: None,
@@ -150,7 +156,7 @@ impl<C: Value, S: Value> Protocol for Zab<C, S> {
 
     fn on_timer(&mut self, timer: Timer, out: &mut Outbox<Self>) {
         match (timer, self.status().role) {
-            (Timer::Failure, role) if role != Role::Leader => self.start_election(out),
+            (Timer::Failure, role) if role != Role::Leader => self.on_timeout(out),
             (Timer::Settle, Role::PreCandidate) => self.on_settled(out),
             (Timer::Heartbeat, Role::PreCandidate) => self.broadcast_vote(out),
             (Timer::Heartbeat, Role::Leader) => self.ping(out),
@@ -213,6 +219,27 @@ impl<C: Value, S: Value> Protocol for Zab<C, S> {
             volatile: [("delivered", self.history.commit().into())].into_iter().chain(vote).collect(),
             chosen: Vec::new(),
         })
+    }
+
+    /// All of a leader's messages leave early, so that they stay in order. Only Commit waits, and it may come late.
+    fn release_early(message: &mut Message<C, S>, durable: &Storage<C, S>, applied: Index) -> bool {
+        match message {
+            Message::Leading => true,
+            Message::NewEpoch { epoch }
+            | Message::NewLeader { epoch, .. }
+            | Message::Propose { zxid: Zxid { epoch, .. }, .. } => *epoch == durable.current_epoch,
+            Message::CommitLeader { epoch, commit } | Message::Ping { epoch, commit, .. }
+                if *epoch == durable.current_epoch =>
+            {
+                *commit = applied.min(*commit);
+                true
+            }
+            Message::Pong { epoch, last } if *epoch == durable.current_epoch => {
+                *last = durable.history.log.last_index().min(*last);
+                true
+            }
+            _ => false,
+        }
     }
 
     fn write(storage: &mut Storage<C, S>, write: Write<C, S>) {

@@ -63,6 +63,24 @@ impl<V: Clone> Decree<V> {
         self.attempt.is_some()
     }
 
+    /// Returns whether `message` is a request that the acceptor will grant, and has not granted before.
+    pub(super) fn is_new_request(&self, message: &Synod<V>) -> bool {
+        let Acceptor { promised, accepted } = &self.acceptor;
+        match message {
+            Synod::Prepare { ballot } => ballot > promised,
+            Synod::Accept { ballot, .. } => {
+                ballot >= promised && accepted.as_ref().is_none_or(|(last, _)| last != ballot)
+            }
+            _ => false,
+        }
+    }
+
+    /// Returns whether `message` agrees to an earlier attempt than the present one.
+    pub(super) fn is_late_answer(&self, message: &Synod<V>) -> bool {
+        let (Synod::Promise { ballot, .. } | Synod::Accepted { ballot }) = message else { return false };
+        self.attempt.as_ref().is_some_and(|attempt| *ballot < attempt.ballot)
+    }
+
     pub fn propose(&mut self, own_value: V, steps: &mut Vec<Step<V>>) {
         let owner = if self.mistake == Some(Mistake::SameBallot) { ReplicaId(0) } else { self.group.id };
         let ballot = self.acceptor.promised.max(self.seen).outbid(owner);

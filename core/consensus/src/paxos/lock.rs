@@ -4,9 +4,9 @@
 //! under which it was proposed is the latest.
 
 use super::decree::{Decree, Step};
-use super::{Acceptor, Message, Paxos, Synod, Timer, Why, Write};
+use super::{Acceptor, Backoff, Message, Paxos, Synod, Timer, Why, Write};
 use crate::serve::{CommitWaiters, Serve};
-use crate::{Ballot, Edit, Entries, Entry, Index, Outbox, Payload, Role, Suffix, Value};
+use crate::{Ballot, Edit, Entries, Entry, Index, Outbox, Payload, Protocol as _, Role, Suffix, Value};
 use switchyard_base::ids::ReplicaId;
 
 impl<C: Value, S: Value> Serve for Paxos<C, S> {
@@ -19,7 +19,8 @@ impl<C: Value, S: Value> Serve for Paxos<C, S> {
     fn campaign(&mut self, out: &mut Outbox<Self>) {
         out.note(Why::WantsLock { lock: self.lock_ballot(), decree: self.first_unchosen() });
         self.role = Role::Candidate;
-        self.params.common.set_timeout(Timer::Failure, out);
+        let [min, max] = self.backoff.next_timeout(self.params.common.timeout);
+        out.set_timer(Timer::Failure, min, max);
         self.params.common.set_heartbeat(Timer::Heartbeat, out);
         let value = Entries::one(Entry { term: self.lock_ballot().outbid(self.group.id).0, payload: Payload::Noop });
         self.in_decree(self.first_unchosen(), out, |decree, steps| decree.propose(value, steps));
@@ -96,8 +97,15 @@ impl<C: Value, S: Value> Paxos<C, S> {
     ) {
         let asks = matches!(message, Synod::Prepare { .. } | Synod::Accept { .. });
         if index >= self.first_unchosen() {
+            let decree = self.decrees.get(&index);
             if asks && self.role == Role::Follower {
-                self.params.common.set_timeout(Timer::Failure, out);
+                // A candidate that repeats itself or is refused makes no progress, and must not keep others from trying.
+                let is_holder = self.status().leader == Some(from);
+                if is_holder || decree.is_none_or(|decree| decree.is_new_request(&message)) {
+                    self.params.common.set_timeout(Timer::Failure, out);
+                }
+            } else if self.role == Role::Candidate && decree.is_some_and(|decree| decree.is_late_answer(&message)) {
+                self.backoff.on_late_answer();
             }
             self.in_decree(index, out, |decree, steps| decree.on_message(from, message, steps));
         } else if asks {
@@ -137,7 +145,8 @@ impl<C: Value, S: Value> Paxos<C, S> {
                 out.lead(lock.0);
             }
             _ if lock != before => self.follow(out),
-            Role::Candidate => self.campaign(out),
+            Role::Candidate if self.backoff.retries_after_lost_decree() => self.campaign(out),
+            Role::Candidate => self.follow(out),
             Role::Leader => {
                 self.waiting.advance(last, out);
                 self.propose_queue(out);
@@ -150,6 +159,7 @@ impl<C: Value, S: Value> Paxos<C, S> {
         out.note(Why::Follows { lock: self.lock_ballot(), holder: self.lock_ballot().owner() });
         self.role = Role::Follower;
         self.queue.clear();
+        self.backoff = Backoff::default();
         self.waiting.abandon(out);
         out.cancel_timer(Timer::Heartbeat);
         self.params.common.set_timeout(Timer::Failure, out);

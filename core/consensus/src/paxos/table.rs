@@ -51,6 +51,11 @@ impl Settings for Params {
         self.common.timeout
     }
 
+    /// A candidate needs both phases within one timeout.
+    fn round_trip_max(&self) -> Duration {
+        Duration(self.common.timeout[0].0 / 2)
+    }
+
     fn abilities(&self) -> Abilities {
         Abilities::default()
     }

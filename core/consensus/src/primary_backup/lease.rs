@@ -46,6 +46,8 @@ impl<C: Value, S: Value> PrimaryBackup<C, S> {
         out.send(self.service_id(), Message::Ping { view: self.durable.synced_view, ping: self.lease.sent_ping });
         if self.is_primary() {
             self.resend(out);
+        } else if self.durable.view.backups.contains(self.group.id) {
+            self.count_silent_ping(out);
         }
     }
 

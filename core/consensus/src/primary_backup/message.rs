@@ -38,7 +38,7 @@ pub enum Message<C, S> {
     Replicate { view: Term, first: Index, entries: Entries<C>, commit: Index },
     /// Everything up to `index` is durable.
     Replicated { view: Term, index: Index },
-    /// Refuses a primary of a view before this one.
+    /// Refuses a primary of an earlier view. To the primary of `view`, it says that the sender's state is out of date.
     Stale { view: Term },
 }
 

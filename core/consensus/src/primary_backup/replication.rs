@@ -1,8 +1,8 @@
 //! A primary and its backups: the whole state once a view, then each write.
 
-use super::{Message, Mistake, PrimaryBackup, View, Why};
+use super::{Message, Mistake, PrimaryBackup, Silence, View, Why};
 use crate::serve::{CommitWaiters, Serve};
-use crate::{Edit, Entries, Index, Outbox, Suffix, Value};
+use crate::{Edit, Entries, Index, Outbox, ReplicaSet, Suffix, Value};
 use switchyard_base::ids::ReplicaId;
 
 impl<C: Value, S: Value> Serve for PrimaryBackup<C, S> {
@@ -44,8 +44,7 @@ impl<C: Value, S: Value> PrimaryBackup<C, S> {
     pub(super) fn resend(&mut self, out: &mut Outbox<Self>) {
         let (view, commit, last) = (self.durable.view, self.log.commit(), self.log.last());
         if !self.is_view_acked() {
-            let sync = || Message::Sync { view, log: self.log.suffix_after(Index::ZERO), commit };
-            out.send_all(view.backups.difference(self.synced), sync);
+            self.send_state(view.backups.difference(self.synced), out);
             return self.count_synced(out);
         }
         let is_idle = self.resend_up_to == last;
@@ -61,16 +60,23 @@ impl<C: Value, S: Value> PrimaryBackup<C, S> {
         }
     }
 
-    /// The state is taken once a view: a Sync that comes again must not undo the writes after it.
+    pub(super) fn send_state(&self, receivers: ReplicaSet, out: &mut Outbox<Self>) {
+        let view = self.durable.view;
+        let sync = || Message::Sync { view, log: self.log.suffix_after(Index::ZERO), commit: self.log.commit() };
+        out.send_all(receivers.intersection(view.backups), sync);
+    }
+
+    /// Takes the primary's state. Within a view only a longer log is taken, so a repeated Sync undoes no write.
     pub(super) fn on_sync(&mut self, view: View, log: Box<Suffix<C, S>>, commit: Index, out: &mut Outbox<Self>) {
         self.enter(view, out);
-        if !self.is_view_acked() {
+        self.silence = Silence::JUST_HEARD;
+        if !self.is_view_acked() || log.last() > self.log.last() {
             out.note(Why::TookState { index: log.last() });
             self.durable.synced_view = view.number;
             let edit = self.log.replace(log, out);
             out.persist((self.durable, Some(edit)));
-            self.log.execute(commit, out);
         }
+        self.log.execute(commit, out);
         out.send_all(view.primary.into_iter().collect(), || Message::Synced { view: view.number });
     }
 
@@ -100,8 +106,13 @@ impl<C: Value, S: Value> PrimaryBackup<C, S> {
         out: &mut Outbox<Self>,
     ) {
         if first > self.log.last().next() {
+            // The primary resends what is not acknowledged. A committed entry was acknowledged, so the disk has lost it.
+            if commit > self.log.last() {
+                self.ask_for_state(out);
+            }
             return;
         }
+        self.silence = Silence::JUST_HEARD;
         entries.advance(self.log.last().next().since(first) as usize);
         if !entries.is_empty() {
             self.append(entries, out);

@@ -1,7 +1,7 @@
 //! The view service: it hears pings, gives leases and changes the view.
 
-use super::{Message, Mistake, PrimaryBackup, Timer, View, Why};
-use crate::{Outbox, ReplicaSet, Term, Value};
+use super::{Message, Mistake, PING_BITS, PrimaryBackup, Timer, View, Why};
+use crate::{Outbox, REPLICAS_MAX, ReplicaSet, Term, Value};
 use switchyard_base::clock::Duration;
 use switchyard_base::ids::ReplicaId;
 
@@ -13,6 +13,24 @@ pub struct Service {
     pub leased: bool,
     /// The servers that pinged within the length of a lease.
     pub alive: ReplicaSet,
+    /// The backups that have not yet reported any state. Their pings may be older than the primary's acknowledgement.
+    joining: ReplicaSet,
+    /// The number of each joining backup's last ping, or 0 before its first. A number that does not follow it shows a restart.
+    last_pings: [u64; REPLICAS_MAX],
+}
+
+impl Service {
+    /// Records a ping, and returns whether its sender may still have been waiting for its first state.
+    fn is_joining(&mut self, server: ReplicaId, synced_view: Term, ping: u64) -> bool {
+        let last = std::mem::take(&mut self.last_pings[server.index()]);
+        let has_restarted = last > 0 && (ping <= last || ping >> PING_BITS != last >> PING_BITS);
+        if synced_view > Term(0) || has_restarted || !self.joining.contains(server) {
+            self.joining = self.joining.without(server);
+            return false;
+        }
+        self.last_pings[server.index()] = ping;
+        true
+    }
 }
 
 impl<C: Value, S: Value> PrimaryBackup<C, S> {
@@ -36,8 +54,9 @@ impl<C: Value, S: Value> PrimaryBackup<C, S> {
             self.change_view(from, ReplicaSet::EMPTY, out);
         }
         let view = self.durable.view;
+        let is_joining = self.service.is_joining(from, has, ping);
         // In an acknowledged view every member had the state, so one without has lost it.
-        if has == Term(0) && self.is_view_acked() && view.members().contains(from) {
+        if has == Term(0) && !is_joining && self.is_view_acked() && view.members().contains(from) {
             self.service.alive = self.service.alive.without(from);
         } else {
             self.service.alive = self.service.alive.with(from);
@@ -72,7 +91,9 @@ impl<C: Value, S: Value> PrimaryBackup<C, S> {
         let living = view.backups.intersection(alive);
         // A spare has no state, and never becomes primary.
         let primary = if self.service.leased { view.primary } else { living.iter().next() };
-        let Some(primary) = primary.filter(|_| self.can_change_view()) else { return };
+        // A primary cannot acknowledge a view with a dead backup. It has the state, so it can safely get other backups.
+        let drops_backup = self.service.leased && living != view.backups;
+        let Some(primary) = primary.filter(|_| self.can_change_view() || drops_backup) else { return };
         let kept = living.without(primary);
         let wanted = usize::from(self.params.backups).saturating_sub(kept.len());
         let backups = kept.union(alive.difference(view.members()).iter().take(wanted).collect());
@@ -87,6 +108,7 @@ impl<C: Value, S: Value> PrimaryBackup<C, S> {
             true => Why::NamedBackups { view, backups },
             false => Why::NamedPrimary { view, primary },
         });
+        self.service.joining = self.service.joining.union(backups.difference(self.durable.view.members()));
         self.durable.view = View { number: view, primary: Some(primary), backups };
         out.persist((self.durable, None));
         // The acknowledgement is what gives a new primary time to learn of its view. Without that rule a lease has to.

@@ -101,6 +101,11 @@ impl Settings for Params {
         [self.lease, self.lease + self.lease]
     }
 
+    /// The answer to a ping has to arrive while the lease of the previous ping runs.
+    fn round_trip_max(&self) -> Duration {
+        self.hold().saturating_sub(self.interval())
+    }
+
     fn abilities(&self) -> Abilities {
         Abilities { leases: true, ordered_links: true, ..Abilities::default() }
     }

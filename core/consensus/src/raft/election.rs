@@ -44,6 +44,13 @@ impl<C: Value, S: Value> Raft<C, S> {
         reason: FollowReason,
         out: &mut RaftOutbox<C, S>,
     ) {
+        self.step_down(term, leader, out);
+        self.set_election_timer(out);
+        out.note(Why::BecameFollower { term, leader, reason });
+    }
+
+    /// Takes the role of a follower in `term`, and leaves the election timer as it is.
+    fn step_down(&mut self, term: Term, leader: Option<ReplicaId>, out: &mut RaftOutbox<C, S>) {
         if term > self.storage.current_term {
             self.persist_vote(term, None, out);
         }
@@ -53,8 +60,25 @@ impl<C: Value, S: Value> Raft<C, S> {
         self.role = Role::Follower;
         self.leader = leader;
         (self.votes_granted, self.votes_refused) = (ReplicaSet::EMPTY, ReplicaSet::EMPTY);
-        self.set_election_timer(out);
-        out.note(Why::BecameFollower { term, leader, reason });
+    }
+
+    /// Enters the higher term of a candidate whose log ends at `last`.
+    ///
+    /// A candidate that will be refused must not restart the election timer (figure 2 of the paper). Otherwise a replica
+    /// that cannot win could keep all others from campaigning.
+    fn adopt_candidate_term(&mut self, term: Term, last: LastEntry, out: &mut RaftOutbox<C, S>) {
+        let reason = FollowReason::HigherTerm;
+        if self.is_behind(last) && self.role != Role::Leader {
+            self.step_down(term, None, out);
+            out.note(Why::BecameFollower { term, leader: None, reason });
+        } else {
+            self.become_follower(term, None, reason, out);
+        }
+    }
+
+    /// Returns whether a log that ends at `last` is too old to get this replica's vote.
+    fn is_behind(&self, last: LastEntry) -> bool {
+        self.params.rules.log_up_to_date && last < self.last_entry()
     }
 
     fn stop_leading(&mut self, out: &mut RaftOutbox<C, S>) {
@@ -121,10 +145,14 @@ impl<C: Value, S: Value> Raft<C, S> {
     ) {
         let own_term = self.storage.current_term;
         let pre_vote = campaign == Campaign::PreVote;
-        let sticky = self.leader_alive() && campaign != Campaign::Transfer && term > own_term;
+        // Another message may have raised the term since the leader was heard. That leader's lease still runs, so an
+        // undecided election in this replica's own term is refused like one in a later term.
+        let is_undecided = !pre_vote && self.leader.is_none() && self.storage.voted_for.is_none();
+        let would_depose = term > own_term || term == own_term && is_undecided;
+        let sticky = self.leader_alive() && campaign != Campaign::Transfer && would_depose;
         // The term of a candidate that disturbs a live leader is ignored too.
         if term > own_term && !pre_vote && !sticky {
-            self.become_follower(term, None, FollowReason::HigherTerm, out);
+            self.adopt_candidate_term(term, last, out);
         }
         let (granted, rule) = match sticky {
             true => (false, VoteRule::LeaderAlive),
@@ -165,7 +193,7 @@ impl<C: Value, S: Value> Raft<C, S> {
             (false, VoteRule::StaleTerm)
         } else if !pre_vote && rules.one_vote_per_term && voted_for.is_some_and(|voted_for| voted_for != from) {
             (false, VoteRule::AlreadyVoted)
-        } else if rules.log_up_to_date && last < self.last_entry() {
+        } else if self.is_behind(last) {
             (false, VoteRule::LogBehind)
         } else if pre_vote {
             (true, VoteRule::CouldWin)
@@ -178,8 +206,7 @@ impl<C: Value, S: Value> Raft<C, S> {
 
     /// A voter would vote for it in `term`. An answer to an earlier campaign is for an earlier term.
     pub(super) fn on_pre_vote_granted(&mut self, from: ReplicaId, term: Term, out: &mut RaftOutbox<C, S>) {
-        let current = self.storage.current_term;
-        if self.role != Role::PreCandidate || term < current || term > current.next() {
+        if self.role != Role::PreCandidate || term != self.storage.current_term.next() {
             out.note(Why::Ignored { from: Some(from), term, timer: None });
             return;
         }
@@ -256,7 +283,6 @@ impl<C: Value, S: Value> Raft<C, S> {
         self.leader = Some(self.id);
         (self.votes_granted, self.votes_refused) = (ReplicaSet::EMPTY, ReplicaSet::EMPTY);
         self.incoming_snapshot = None;
-        self.waiting_reads.clear();
         self.leadership.peers.clear();
         self.leadership.confirmed_round = self.leadership.heartbeat_round;
         self.leadership.lapsed_round = self.leadership.heartbeat_round;
@@ -273,8 +299,10 @@ impl<C: Value, S: Value> Raft<C, S> {
     /// An election timeout has passed: does a quorum still answer? A leader that hears no quorum cannot commit, and
     /// its clients are better off elsewhere (dissertation section 6.2).
     pub(super) fn on_check_quorum(&mut self, out: &mut RaftOutbox<C, S>) {
-        let heard =
-            self.leadership.peers.iter_mut().filter_map(|peer| std::mem::take(&mut peer.active).then_some(peer.id));
+        for peer in &mut self.leadership.peers {
+            peer.was_active = std::mem::take(&mut peer.active);
+        }
+        let heard = self.leadership.peers.iter().filter(|peer| peer.was_active).map(|peer| peer.id);
         let heard: ReplicaSet = heard.chain([self.id]).collect();
         let holds = quorum::is_quorum(&self.quorum_membership(), heard);
         let voters = self.membership.voters.union(self.membership.outgoing);

@@ -226,6 +226,7 @@ impl Named for Timer {
         match self {
             Self::Election => Alarm::Election,
             Self::Heartbeat => Alarm::Heartbeat,
+            Self::Lease(_) => Alarm::Expiry,
             _ => Alarm::Other,
         }
     }

@@ -73,6 +73,8 @@ impl<C: Value, S: Value> Raft<C, S> {
             let sent = given(matched, peer.id).map_or(last.next(), |_| peer.match_index.next());
             peer.next_index = given(next, peer.id).unwrap_or(sent).max(peer.match_index.next()).min(last.next());
             peer.progress = Progress::Replicate;
+            // An exercise states what a peer has, so no refusal puts that in doubt.
+            peer.matched_round = u64::MAX;
         }
     }
 }

@@ -12,11 +12,17 @@ pub(super) struct Peer {
     pub(super) id: ReplicaId,
     /// Invariant: above `match_index`.
     pub(super) next_index: Index,
-    /// Invariant: only grows while this leader leads.
+    /// Invariant: only grows while this leader leads, unless the peer's disk loses entries.
     pub(super) match_index: Index,
+    /// The round in which `match_index` last grew. Messages of later rounds were sent after the peer had those entries.
+    pub(super) matched_round: u64,
     pub(super) progress: Progress,
     /// Whether it was heard of since the last check of the quorum.
     pub(super) active: bool,
+    /// Whether the peer was heard between the last two checks of the quorum.
+    pub(super) was_active: bool,
+    /// How many entries the peer may lack without losing them to compaction. It is 0 until a slow snapshot transfer ends.
+    pub(super) retained_entries: u64,
     /// The latest round of heartbeats that it answered.
     pub(super) answered_round: u64,
     /// The round that began when this leader last stepped back in its log. What it answers to earlier rounds tells of
@@ -42,11 +48,19 @@ impl Peer {
             id,
             next_index: last.next(),
             match_index: Index::ZERO,
+            matched_round: 0,
             progress: Progress::Probe { sent: false },
             active: false,
+            was_active: false,
+            retained_entries: 0,
             answered_round: 0,
             backtrack_round: 0,
         }
+    }
+
+    /// Returns whether the peer has answered within the last one or two election timeouts.
+    pub(super) fn is_responsive(&self) -> bool {
+        self.active || self.was_active
     }
 }
 
@@ -224,6 +238,10 @@ impl<C: Value, S: Value> Raft<C, S> {
         out.set_timer(Timer::Heartbeat, self.params.heartbeat, self.params.heartbeat);
         self.begin_round(out);
         self.send_heartbeats(out);
+        // A leader that has become the only member gets no answer that could confirm its pending reads.
+        if self.leadership.peers.is_empty() && self.leadership.reads.len() > 0 {
+            self.confirm_round(out);
+        }
     }
 
     fn peer_index(&self, id: ReplicaId) -> Option<usize> {
@@ -271,7 +289,10 @@ impl<C: Value, S: Value> Raft<C, S> {
         let match_index = match_index.min(self.storage.log.last_index());
         let peer = &mut self.leadership.peers[place];
         let news = match_index > peer.match_index;
-        peer.match_index = peer.match_index.max(match_index);
+        if news {
+            peer.match_index = match_index;
+            peer.matched_round = self.leadership.heartbeat_round;
+        }
         peer.next_index = peer.next_index.max(peer.match_index.next());
         match peer.progress {
             Progress::Probe { .. } if round >= peer.backtrack_round => {
@@ -314,10 +335,14 @@ impl<C: Value, S: Value> Raft<C, S> {
     ) {
         let base = self.storage.log.base_index();
         let needs_snapshot = hint.is_some_and(|(index, _)| index < base);
-        let peer = &self.leadership.peers[place];
+        let peer = &mut self.leadership.peers[place];
+        // The peer refuses an append that was sent after it had acknowledged the previous entry, so its disk has lost that entry.
+        if prev <= peer.match_index && round > peer.matched_round {
+            peer.match_index = Index::ZERO;
+        }
         let moot = match peer.progress {
             Progress::Snapshot { .. } => true,
-            // A peer that refuses what it acknowledged has lost it, and asking again at once changes nothing.
+            // The acknowledgement may have overtaken this refusal.
             _ if prev <= peer.match_index => !needs_snapshot,
             Progress::Probe { .. } => prev != peer.next_index.previous(),
             Progress::Replicate => false,

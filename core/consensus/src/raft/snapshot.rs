@@ -24,7 +24,7 @@ impl<C: Value, S: Value> Raft<C, S> {
         if every == 0 || self.last_applied.since(self.snapshot_index()) < every {
             return;
         }
-        let sending = |peer: &super::Peer| peer.active && matches!(peer.progress, Progress::Snapshot { .. });
+        let sending = |peer: &super::Peer| peer.is_responsive() && matches!(peer.progress, Progress::Snapshot { .. });
         if self.role != Role::Leader || !self.leadership.peers.iter().any(sending) {
             out.take_snapshot(self.last_applied);
         }
@@ -36,9 +36,31 @@ impl<C: Value, S: Value> Raft<C, S> {
         let Some(last_included_term) = term.filter(|_| index > self.snapshot_index()) else { return };
         let membership = self.storage.membership_at(index, self.initial_membership);
         let snapshot = Snapshot { last_included_index: index, last_included_term, membership, state, bytes };
-        let base = Index(index.0.saturating_sub(self.params.trailing_entries)).max(self.storage.log.base_index());
+        let base = self.compaction_base(index);
         self.persist(Write::Snapshot { snapshot, base }, out);
         out.note(Why::LogCompacted { last_included_index: index, base });
+    }
+
+    /// Returns the last entry that a snapshot up to `index` removes from the log.
+    fn compaction_base(&self, index: Index) -> Index {
+        let trailing = Index(index.0.saturating_sub(self.params.trailing_entries));
+        let is_awaited =
+            |peer: &&super::Peer| peer.is_responsive() && index.since(peer.match_index) <= peer.retained_entries;
+        let awaited = self.leadership.peers.iter().filter(is_awaited).map(|peer| peer.match_index);
+        awaited.fold(trailing, Index::min).max(self.storage.log.base_index())
+    }
+
+    /// Keeps the log for a peer that has installed the snapshot up to `index`, if many entries were appended meanwhile.
+    ///
+    /// Without those entries the peer would need one snapshot after another. A peer that falls twice as far behind is
+    /// served sooner by a snapshot, which bounds the log.
+    fn retain_entries_after(&mut self, peer_index: usize, index: Index) {
+        let backlog = self.storage.log.last_index().since(index);
+        let peer = &mut self.leadership.peers[peer_index];
+        let is_large = backlog >= self.params.snapshot_entries.min(self.params.append_entries_max.into());
+        if is_large && index > peer.match_index {
+            peer.retained_entries = 2 * backlog;
+        }
     }
 
     /// Sends the piece of the snapshot that a peer lacks next. Until it has been answered, it is also the heartbeat.
@@ -81,6 +103,7 @@ impl<C: Value, S: Value> Raft<C, S> {
             return;
         }
         if installed {
+            self.retain_entries_after(place, index);
             return self.on_accepted(place, index, round, out);
         }
         match &mut self.leadership.peers[place].progress {

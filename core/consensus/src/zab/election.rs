@@ -1,4 +1,7 @@
 //! Fast leader election. It only picks a prospective leader: safety rests on the phases after it.
+//!
+//! ZooKeeper's connections break in both directions at once. Here a replica may be able to send while it hears nothing, so
+//! two rules are added: a candidate that did not answer is passed over, and new rounds cannot keep a vote from settling.
 
 use super::{Followers, Message, Mistake, Phase, Timer, Vote, Why, Zab};
 use crate::{Outbox, ReplicaSet, Term, Value};
@@ -34,11 +37,22 @@ impl<C: Value, S: Value> Zab<C, S> {
     pub(super) fn switch_leader(&mut self, leader: Option<ReplicaId>, out: &mut Outbox<Self>) {
         self.phase = if leader.is_some() { Phase::Discovery } else { Phase::Election };
         (self.leader, self.followers, self.best_history) = (leader, Followers::default(), None);
+        self.was_interrupted = false;
         self.waiting.abandon(out);
         for timer in [Timer::Settle, Timer::Heartbeat, Timer::Quorum] {
             out.cancel_timer(timer);
         }
         self.params.common.set_timeout(Timer::Failure, out);
+    }
+
+    /// Starts a new election, because the present phase has made no progress.
+    pub(super) fn on_timeout(&mut self, out: &mut Outbox<Self>) {
+        self.unresponsive = match self.leader {
+            Some(leader) if self.phase == Phase::Discovery && !self.is_leading() => self.unresponsive.with(leader),
+            // A majority may need the candidates that were passed over.
+            _ => ReplicaSet::EMPTY,
+        };
+        self.start_election(out);
     }
 
     pub(super) fn start_election(&mut self, out: &mut Outbox<Self>) {
@@ -59,7 +73,7 @@ impl<C: Value, S: Value> Zab<C, S> {
         if self.is_leading() {
             return out.send(from, Message::Leading);
         }
-        if self.phase != Phase::Election {
+        if self.phase != Phase::Election || self.unresponsive.contains(vote.id) {
             return;
         }
         let own = (self.election.round, self.election.vote);
@@ -67,6 +81,11 @@ impl<C: Value, S: Value> Zab<C, S> {
             return out.send(from, Message::Vote { round: own.0, vote: own.1 });
         }
         if (round, vote) > own {
+            let interrupts = self.election.settling && vote <= self.election.vote;
+            if interrupts && self.was_interrupted {
+                return;
+            }
+            self.was_interrupted |= interrupts;
             self.election = Election::new(round, vote.max(self.own_vote()));
             if self.election.vote == vote {
                 out.note(Why::ChangedVote { candidate: vote.id, zxid: vote.zxid });

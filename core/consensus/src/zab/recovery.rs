@@ -59,6 +59,7 @@ impl<C: Value, S: Value> Zab<C, S> {
 
     pub(super) fn on_commit_leader(&mut self, epoch: Term, commit: Index, out: &mut Outbox<Self>) {
         if self.phase >= Phase::Synchronization && epoch == self.current_epoch && epoch == self.accepted_epoch {
+            self.unresponsive = ReplicaSet::EMPTY;
             self.phase = Phase::Broadcast;
             self.params.common.set_timeout(Timer::Failure, out);
             self.history.execute(commit, out);
@@ -205,5 +206,8 @@ impl<C: Value, S: Value> Zab<C, S> {
         out.cancel_timer(Timer::Failure);
         self.params.common.set_heartbeat(Timer::Heartbeat, out);
         self.await_followers(out);
+        // The first ping leaves a heartbeat from now, so its answers may miss the first check. These followers have just answered.
+        self.followers.heard = self.followers.synchronized;
+        self.unresponsive = ReplicaSet::EMPTY;
     }
 }

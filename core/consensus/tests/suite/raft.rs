@@ -7,5 +7,6 @@ mod machine;
 mod checker;
 mod cluster;
 mod claims;
+mod combinations;
 mod chaos;
 mod properties;

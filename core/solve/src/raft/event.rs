@@ -93,11 +93,14 @@ impl RaftHarness {
                     _ => Campaign::Election,
                 },
             },
-            "RequestVoteReply" => Message::RequestVoteReply {
-                term: term()?,
-                granted: event.field("granted", "true or false")?.as_flag()?,
-                pre_vote: flag("preVote")?.unwrap_or(false),
-            },
+            "RequestVoteReply" => {
+                let term = term()?;
+                let granted = event.field("granted", "true or false")?.as_flag()?;
+                let pre_vote = flag("preVote")?.unwrap_or(false);
+                // An exercise may write a granted pre-vote with the voter's own term. The protocol names the next term.
+                let names_own_term = granted && pre_vote && term == self.server.view().current_term;
+                Message::RequestVoteReply { term: if names_own_term { term.next() } else { term }, granted, pre_vote }
+            }
             "AppendEntries" => Message::AppendEntries {
                 term: term()?,
                 prev_log_index: index_of("prevLogIndex")?,

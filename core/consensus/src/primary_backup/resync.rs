@@ -1,0 +1,42 @@
+//! A backup asks its primary for the state again.
+//!
+//! A primary sends nothing that a backup has acknowledged, and announces each commit index once. So only the backup can
+//! notice that a restart, a disk or a lost message has left it behind.
+
+use super::{Message, PrimaryBackup};
+use crate::{Outbox, Value};
+
+/// A backup asks after this many pings without a message of the primary. They take two leases, which is long enough for the
+/// service to replace a primary that has failed.
+const SILENT_PINGS_MAX: u8 = 8;
+
+/// How long a backup has not heard its primary.
+#[derive(Clone, Copy, Debug, Default, Hash)]
+pub(super) struct Silence {
+    pings: u8,
+    /// Whether a primary was heard since the server started.
+    has_heard_primary: bool,
+}
+
+impl Silence {
+    pub const JUST_HEARD: Self = Self { pings: 0, has_heard_primary: true };
+}
+
+impl<C: Value, S: Value> PrimaryBackup<C, S> {
+    /// Counts a ping of a backup, and asks for the state if the backup may be behind a silent primary.
+    pub(super) fn count_silent_ping(&mut self, out: &mut Outbox<Self>) {
+        if self.silence.has_heard_primary && self.log.commit() == self.log.last() {
+            return;
+        }
+        self.silence.pings = (self.silence.pings + 1) % SILENT_PINGS_MAX;
+        if self.silence.pings == 0 {
+            self.ask_for_state(out);
+        }
+    }
+
+    pub(super) fn ask_for_state(&self, out: &mut Outbox<Self>) {
+        if let Some(primary) = self.durable.view.primary {
+            out.send(primary, Message::Stale { view: self.durable.view.number });
+        }
+    }
+}
