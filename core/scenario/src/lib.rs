@@ -543,6 +543,9 @@ pub struct Place {
 }
 
 impl Network {
+    /// The latency in a scenario that has a replicated control plane and gives no latency.
+    pub const REPLICATED_LATENCY: Duration = Duration::from_millis(1);
+
     /// The region of the control node at this index.
     #[doc(hidden)]
     pub fn control_region(&self, index: usize) -> Option<&str> {

@@ -1,4 +1,4 @@
-//! Notes about settings that a scenario accepts and its run ignores.
+//! Notes about settings that a scenario accepts and its run ignores, or that are most likely a mistake.
 //!
 //! A setting gets a note when the rest of the scenario rules its effect out, whatever the seed. Two kinds get none: a setting
 //! that waits for an event, as a disruption budget does for a drain, and an attribute that another policy would read, as a task's
@@ -8,6 +8,7 @@ mod fields;
 mod policies;
 mod quantum;
 mod scripts;
+mod timeouts;
 
 use super::steps::StepPath;
 use super::{Additions, Input, Policies, RunConfig, Scenario, Step};
@@ -19,7 +20,8 @@ use switchyard_base::clock::Time;
 const NOTES_MAX: usize = 50;
 
 /// Each adds the notes of one kind.
-const RULES: &[fn(&Context, &mut Vec<Note>)] = &[policies::notes, quantum::notes, fields::notes, scripts::notes];
+const RULES: &[fn(&Context, &mut Vec<Note>)] =
+    &[policies::notes, quantum::notes, fields::notes, scripts::notes, timeouts::notes];
 
 /// Note about a part of the input that does not affect the run.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]

@@ -38,7 +38,7 @@ use records::Records;
 use std::sync::Arc;
 use switchyard_base::clock::Duration;
 use switchyard_base::ids::{NodeId, TaskId};
-use switchyard_consensus::{Admission, Index, SessionId, Sessions, Stamp};
+use switchyard_consensus::{Admission, Index, SessionId, Sessions, Stamp, Term};
 use switchyard_trace::trace::{PolicyFamily, RequeueReason};
 
 /// How many of the newest tasks stay known after they ended.
@@ -61,12 +61,24 @@ pub struct Ledger {
     policies: [Option<u16>; 4],
     /// Reports count whatever attempt they are of. For the test that shows what the numbers are good for.
     unfenced: bool,
+    /// The highest term in which an applied entry was proposed.
+    term: Term,
 }
 
 impl Ledger {
     /// Takes the fence of attempt numbers down.
     pub(crate) fn unfence(&mut self) {
         self.unfenced = true;
+    }
+
+    /// Records the term of the next entry, and returns whether an entry of a later term was applied before it.
+    ///
+    /// Multi-Paxos can adopt an old leader's entry behind those of its successor. A decision in that entry was made for a
+    /// state that no longer exists, so it must not be applied.
+    #[inline]
+    pub(crate) fn observe_term(&mut self, term: Term) -> bool {
+        self.term = self.term.max(term);
+        term < self.term
     }
 
     /// Keeps so many sessions from here on, with these open.

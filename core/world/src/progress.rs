@@ -87,7 +87,7 @@ causes! {
     FalseAlarm: "workers are up, and the failure detector has declared them down",
     Idle: "workers have room, and do not run the work",
     NoQuorum: "no majority of the control nodes is up",
-    LogLost: "a majority of the control nodes has lost its log, which was in memory only",
+    LogLost: "the log was in memory only, and too few control nodes still have it",
     NoPrimary: "the view service is down, or a server without which it cannot change the view",
     DiskFull: "a control node's disk is full",
     Partition: "the network is cut or impaired",
@@ -106,6 +106,7 @@ causes! {
     Abandoned: "the workers are busy with attempts that their clients have given up",
     Overload: "work has arrived faster than its workers finish it",
     InProgress: "the run ended while work was in progress",
+    DeafLeader: "the leader can send but hears no majority, and without a quorum check it is never replaced",
 }
 
 impl Unfinished {

@@ -105,6 +105,22 @@ pub enum Command {
     },
 }
 
+impl Command {
+    /// Returns whether a leader decided on this command by looking at its ledger. Other commands are requests and reports.
+    pub(crate) fn is_decision(&self) -> bool {
+        match self {
+            Self::Reject { .. }
+            | Self::Assign { .. }
+            | Self::Requeue { .. }
+            | Self::NodeDown { .. }
+            | Self::NodeUp { .. } => true,
+            Self::Container(ContainerCommand::Displace { .. } | ContainerCommand::MoveShard { .. }) => true,
+            Self::Container(command) => command.is_decided(),
+            _ => false,
+        }
+    }
+}
+
 /// What a command led to.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Outcome {

@@ -15,6 +15,7 @@
 //! | `leadership` | who serves, and what a new leader recovers |
 //! | `not_serving` | what a primary remembers until its lease is renewed |
 //! | `membership` | control nodes that join and leave |
+//! | `leader_search` | how a client finds the leader in spite of outdated redirects |
 
 pub(super) mod node;
 pub(super) mod disk;
@@ -29,3 +30,4 @@ mod congestion;
 pub(super) mod leadership;
 pub(super) mod not_serving;
 pub(super) mod membership;
+pub(super) mod leader_search;

@@ -12,6 +12,7 @@ mod lying;
 mod predicting;
 mod probes;
 mod random_services;
+mod recovery;
 mod sessions;
 
 #[cfg(target_arch = "wasm32")]

@@ -27,7 +27,7 @@ fn chinese(cause: Cause) -> Option<&'static str> {
         Cause::FalseAlarm => "工作节点仍在运行，却被故障检测器判定为宕机",
         Cause::Idle => "工作节点有空余资源，却没有运行它们",
         Cause::NoQuorum => "在运行的控制节点不过半数",
-        Cause::LogLost => "日志只存在内存里，而多数控制节点已经把它丢了",
+        Cause::LogLost => "日志只存在内存里，而仍保有日志的控制节点太少",
         Cause::NoPrimary => "视图服务宕机了，或者换视图所必需的服务器宕机了",
         Cause::DiskFull => "控制节点的磁盘已满",
         Cause::Partition => "网络仍然不通或不稳定",
@@ -46,6 +46,7 @@ fn chinese(cause: Cause) -> Option<&'static str> {
         Cause::Abandoned => "工作节点忙于客户端早已放弃的请求",
         Cause::Overload => "到达的工作超出了工作节点的处理能力",
         Cause::InProgress => "运行结束时它们还在处理中",
+        Cause::DeafLeader => "领导者发得出消息，却收不到多数派的回应；没有法定人数检查，它就永远不会被替换",
         _ => return None,
     })
 }

@@ -7,13 +7,15 @@
 //!
 //! For each class of tasks it has a session with the ledger, open from the start, and what it asks for has a number in it
 //! that stays the same through all of this: what is asked for twice is recorded once (dissertation section 6.3). A ledger
-//! that keeps too many sessions closes one; the gateway then opens another and asks anew.
+//! that keeps too many sessions closes one; the gateway then opens another and asks anew. Renewals take turns, or each new
+//! session could close the previous one before its first command.
 //!
 //! Tasks pass a sliding window, as segments do in TCP: beyond [`WINDOW`] they wait in a backlog, in order, and are not sent.
 //! So a session never needs more replies than the ledger keeps, and an outage costs the same in each of its seconds.
 
 use crate::ledger::{Command, ContainerCommand};
 use crate::world::control::host::ReplicatedPlane;
+use crate::world::control::leader_search::LeaderSearch;
 use crate::world::network::message::MessageBody;
 use crate::world::{Timer, World};
 use std::collections::VecDeque;
@@ -53,6 +55,11 @@ pub(in crate::world) struct Gateway {
     sessions: Vec<ClientSession>,
     /// The highest number of a session so far.
     last_session: u32,
+    /// How many sessions the ledger keeps open.
+    sessions_max: usize,
+    /// The new sessions whose registration waits for its turn, oldest first.
+    renewals: VecDeque<SessionId>,
+    search: LeaderSearch,
 }
 
 /// A session as its client knows it.
@@ -65,6 +72,8 @@ struct ClientSession {
     unanswered: AscendingMap<u32, ()>,
     /// True until the ledger has opened it: meanwhile its commands wait.
     opening: bool,
+    /// True from the registration of a renewed session until one of its commands is recorded.
+    has_turn: bool,
 }
 
 /// What names something that is asked for: of which kind it is, and which.
@@ -101,7 +110,7 @@ fn key_of(command: &Command) -> Option<RequestKey> {
 
 impl ClientSession {
     fn new(id: u32) -> Self {
-        Self { id: SessionId(id), serial: 0, unanswered: AscendingMap::default(), opening: false }
+        Self { id: SessionId(id), serial: 0, unanswered: AscendingMap::default(), opening: false, has_turn: false }
     }
 
     /// The next command of this session.
@@ -114,7 +123,7 @@ impl ClientSession {
 
 impl Gateway {
     /// A gateway with a session for each class of tasks.
-    pub fn new(classes: usize) -> Self {
+    pub fn new(classes: usize, sessions_max: usize) -> Self {
         let sessions: Vec<_> = (1..=classes as u32).map(ClientSession::new).collect();
         let last_session = classes as u32;
         Self {
@@ -127,6 +136,9 @@ impl Gateway {
             answered_at: Time::ZERO,
             sessions,
             last_session,
+            sessions_max,
+            renewals: VecDeque::new(),
+            search: LeaderSearch::default(),
         }
     }
 
@@ -152,7 +164,8 @@ impl Gateway {
             self.unresponsive = self.unresponsive.with(asked);
         }
         let next = |step| ReplicaId((asked.0 + step) % nodes);
-        (1..nodes).map(next).find(|node| !self.unresponsive.contains(*node)).unwrap_or_else(|| next(1))
+        let next = (1..nodes).map(next).find(|node| !self.unresponsive.contains(*node)).unwrap_or_else(|| next(1));
+        self.search.on_timeout(next, nodes)
     }
 
     /// The sessions that are open before anything is asked for.
@@ -169,6 +182,7 @@ impl Gateway {
         let ask = self.requests.remove(number)?;
         if let Some(session) = self.session(ask.stamp.session) {
             session.unanswered.remove(ask.stamp.serial);
+            session.has_turn = false;
         }
         Some(ask)
     }
@@ -195,6 +209,14 @@ impl Gateway {
             }
         }
         Some(SessionId(id))
+    }
+
+    /// Returns the next session to register, if the ledger has room for it beside the renewed sessions that are still unused.
+    fn next_renewal(&mut self) -> Option<SessionId> {
+        let unused = self.sessions.iter().filter(|session| session.has_turn && !session.unanswered.is_empty());
+        let id = self.renewals.pop_front_if(|_| unused.count() < self.sessions_max.max(1))?;
+        self.session(id)?.has_turn = true;
+        Some(id)
     }
 }
 
@@ -298,16 +320,21 @@ impl World {
                 let number = key_of(&command);
                 if let Some(ask) = number.and_then(|number| gateway.complete(number)) {
                     self.event_queue.cancel(ask.timer);
-                    gateway.answered_at = self.now;
+                    gateway.search = LeaderSearch::default();
+                    if !matches!(command, Command::Register { .. }) {
+                        gateway.answered_at = self.now;
+                    }
                 }
                 if let Command::Register { session } = command {
                     self.on_session_opened(session, cause, sink);
                 }
+                self.register_sessions(cause, sink);
                 self.slide_window(sink);
             }
             MessageBody::SessionExpired { session } => {
                 if let Some(session) = gateway.renew(session) {
-                    self.send_request(Command::Register { session }, cause, sink);
+                    gateway.renewals.push_back(session);
+                    self.register_sessions(cause, sink);
                 }
             }
             MessageBody::Reply { task } => {
@@ -318,6 +345,7 @@ impl World {
             }
             MessageBody::Announce { term, .. } if term >= gateway.term => {
                 (gateway.term, gateway.leader) = (term, from);
+                gateway.search = LeaderSearch::default();
                 let all: Vec<_> = gateway.requests.iter().map(|(number, _)| number).collect();
                 for number in all {
                     self.resend_request(number, cause, sink);
@@ -331,10 +359,18 @@ impl World {
                 let Some(ask) = gateway.requests.get_mut(number) else { return };
                 let Some(leader) = leader.filter(|_| ask.hops < HOPS && ask.target == from) else { return };
                 ask.hops += 1;
+                gateway.search.on_redirect();
                 gateway.leader = leader;
                 self.resend_request(number, cause, sink);
             }
             _ => {}
+        }
+    }
+
+    /// Registers the renewed sessions whose turn has come.
+    fn register_sessions(&mut self, cause: Option<Seq>, sink: &mut AnySink<'_>) {
+        while let Some(session) = self.replicated_plane.as_mut().and_then(|plane| plane.gateway.next_renewal()) {
+            self.send_request(Command::Register { session }, cause, sink);
         }
     }
 

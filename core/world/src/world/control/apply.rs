@@ -50,7 +50,11 @@ impl World {
             if let Some(replica) = &mut node.replica {
                 replica.applied = index;
             }
+            let is_superseded = node.ledger.observe_term(entry.term);
             match entry.payload {
+                Payload::Command { ref command, .. } if is_superseded && command.is_decision() => {
+                    self.skip_entry(index)
+                }
                 Payload::Command { ref command, stamp } => {
                     let is_report = matches!(command, Command::Finish { .. } | Command::Return { .. });
                     let outcome = match is_report && node.ledger.knows(command) {
@@ -76,7 +80,7 @@ impl World {
         self.replicated_plane.as_ref().is_some_and(|plane| index > plane.last_applied)
     }
 
-    /// An entry that holds no command is applied.
+    /// Passes over an entry that changes nothing in the ledger.
     fn skip_entry(&mut self, index: Index) {
         if let Some(plane) = &mut self.replicated_plane {
             plane.last_applied = plane.last_applied.max(index);

@@ -8,7 +8,7 @@ use crate::ledger::Command;
 use crate::world::World;
 use switchyard_base::clock::{Duration, Time};
 use switchyard_base::ids::ReplicaId;
-use switchyard_consensus::Settings as _;
+use switchyard_consensus::{Protocol as _, Settings as _};
 
 /// A leader is congested from so many entries on that it has not applied.
 const UNCOMMITTED: u64 = 1_024;
@@ -34,8 +34,8 @@ impl World {
 
     /// True when a leader has many entries that are not committed.
     pub(in crate::world) fn is_congested(&self, control: ReplicaId) -> bool {
-        let replica = self.control_nodes[control.index()].replica.as_ref();
-        replica.is_some_and(|replica| replica.last_index().0.saturating_sub(replica.applied.0) >= UNCOMMITTED)
+        let Some(replica) = &self.control_nodes[control.index()].replica else { return false };
+        replica.process.as_ref().is_some_and(|process| process.last_proposed().since(replica.applied) >= UNCOMMITTED)
     }
 
     /// Notes that a leader is asked for a command; true when it is congested and has proposed that in this term already.

@@ -20,6 +20,7 @@ use switchyard_base::pending::{Rank, TimerId};
 use switchyard_base::rng::Rng;
 use switchyard_consensus::{
     Alarm, AnyTimer, Effect, Host, Hosted, IntoAny, Member, Named as _, Outbox, Protocol, Reason as _, Request,
+    Settings as _,
 };
 use switchyard_trace::trace::{AnySink, Site};
 
@@ -156,12 +157,30 @@ impl World {
         if !replica.held_effects.is_empty() || writes && (!replica.disk.sync_time.is_zero() || replica.disk.full) {
             let mut held = HeldEffects { due: self.now, effects: Outbox::without_notes(), cause };
             P::forward_effects(out, &mut held.effects);
+            self.send_early_messages(control, &mut held, sink);
             return self.hold_for_disk(control, held);
         }
         if responds {
             self.respond(control, out, cause, sink);
         }
         self.execute_effects(control, out, cause, sink);
+    }
+
+    /// Sends the messages that need not wait for the disk, such as a leader's new entries.
+    #[inline(never)]
+    fn send_early_messages(&mut self, control: ReplicaId, held: &mut HeldEffects, sink: &mut AnySink<'_>) {
+        let Some((plane, replica)) =
+            self.replicated_plane.as_ref().zip(self.control_nodes[control.index()].replica.as_ref())
+        else {
+            return;
+        };
+        // A node whose disk has stalled falls silent, so that the others replace it.
+        if replica.disk.full || replica.disk.sync_time >= plane.params.patience()[0] {
+            return;
+        }
+        for (to, message) in held.effects.take_early_messages(&replica.disk.storage, replica.applied) {
+            self.send_packet(control, to, PacketContent::Protocol(message), held.cause, sink);
+        }
     }
 
     /// One write comes after the other, and what comes after a write waits for it.
@@ -173,7 +192,11 @@ impl World {
             held.due = self.durable_at(held.due, replica.held_effects.len(), replica.disk.sync_time);
         }
         let due = held.due.max(self.now);
+        let is_first_blocked = replica.disk.full && replica.held_effects.is_empty();
         self.update_replica(control, |replica| replica.held_effects.push_back(held));
+        if is_first_blocked {
+            self.update_availability();
+        }
         self.event_queue.push(due, Rank::Timer, Timer::Synced(control));
     }
 
@@ -236,7 +259,7 @@ impl World {
                 Effect::Lead { term } => self.start_serving(control, term, cause, sink),
                 Effect::Restore { index, state } => self.control_nodes[control.index()].restore(index, &state),
                 Effect::TakeSnapshot { index } => {
-                    snapshot = Some(self.control_nodes[control.index()].snapshot_request(index))
+                    snapshot = self.control_nodes[control.index()].snapshot_request(index).or(snapshot);
                 }
                 Effect::Respond(_) | Effect::Note(_) | Effect::SetTimer { .. } | Effect::CancelTimer(_) => {}
             }
@@ -259,11 +282,15 @@ impl World {
     ) {
         let timer = P::any_timer(timer);
         let Some(replica) = self.control_nodes[control.index()].replica.as_deref_mut() else { return };
-        // Protocols set their timers anew at different rates, so only a timeout that ran out moves a common draw on.
         let span = max.0.saturating_sub(min.0) + 1;
         let drawn = match self.network.common_seed {
             Some(seed) if timer.alarm() == Alarm::Election => {
-                Rng::at(seed, [u64::MAX - u64::from(control.0), replica.election_timeouts]).below(span)
+                // Protocols restart their timers at different rates, so a common draw changes only when the timer has run
+                // out or a leader was elected. The losers of an election would otherwise keep their longer timeouts.
+                let is_nominated = self.replicated_plane.as_ref().is_some_and(|plane| plane.is_first_leader_nominated);
+                let elections = self.counts.leaderships.saturating_sub(is_nominated.into());
+                Rng::at(seed, [u64::MAX - u64::from(control.0), elections << 32 | replica.election_timeouts])
+                    .below(span)
             }
             _ => replica.rng.below(span),
         };

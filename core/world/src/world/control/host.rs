@@ -17,7 +17,7 @@ use switchyard_consensus::{
     AnyMessage, AnyParams, AnyReplica, AnyStorage, AnyWrite, Boot, ControlPolicy, Entry, Index, Membership, Outbox,
     Payload, Plan, Protocol, ReplicaSet, Role, Settings as _, Term,
 };
-use switchyard_scenario::{ChangeWay, Disks, Scenario};
+use switchyard_scenario::{ChangeWay, Disks, Input, Scenario, Step};
 use switchyard_trace::check::LogChecker;
 use switchyard_trace::trace::{AnySink, Candidate, EventKind, Site, Violation};
 
@@ -41,6 +41,8 @@ pub(in crate::world) struct ReplicatedPlane {
     /// Without `down` and `broken`, which are not counted here.
     pub disk_counts: DiskFigures,
     pub seed: u64,
+    /// Whether the script starts the first campaign, so that the drawn timeouts do not choose the first leader.
+    pub is_first_leader_nominated: bool,
     /// The members at the start.
     pub initial_membership: Membership,
     /// The ledger before the first entry.
@@ -73,10 +75,11 @@ impl World {
         let Plan::Replicas { nodes, sync: sync_time, sessions, params } = *control.build() else { return };
         let (seed, regions) = (scenario.seed, &scenario.network.control);
         let voters = ReplicaSet::first(nodes as usize);
-        let gateway = crate::world::clients::gateway::Gateway::new(self.setup.classes.len());
+        let gateway = crate::world::clients::gateway::Gateway::new(self.setup.classes.len(), sessions as usize);
         let mut initial_ledger = self.control_nodes[0].ledger.clone();
         initial_ledger.keep_sessions(sessions as usize, gateway.first_sessions());
         let initial_ledger = Arc::new(initial_ledger);
+        let nominates = |step: &Step| matches!(step.input, Input::Timeout(_)) && step.at.0 < params.patience()[0].0;
         let plane = ReplicatedPlane {
             params,
             protocol: ProtocolView { key: control.key(), numbering: control.numbering(), mistake: control.mistake() },
@@ -85,6 +88,7 @@ impl World {
             disks: scenario.disks,
             disk_counts: DiskFigures::default(),
             seed,
+            is_first_leader_nominated: scenario.script.iter().any(nominates),
             initial_membership: Membership { voters, ..Membership::default() },
             ledger: (*initial_ledger).clone(),
             initial_ledger,
@@ -165,6 +169,7 @@ impl World {
         };
         node.ledger = (*initial).clone();
         replica.applied = Index::ZERO;
+        replica.commit_at_snapshot = Index::ZERO;
         let boot = Boot { id: control, params, membership, storage: replica.disk.storage.clone() };
         let process = replica.process.insert(Process::start(boot, out));
         if let Some(mistake) = plane.protocol.mistake {

@@ -100,7 +100,9 @@ impl World {
         let Some(replica) = &mut node.replica else { return };
         let is_lapse = has_leases && replica.is_primary(control);
         let (choices, term) = (NotServing::choices(&node.ledger), replica.serving_term);
-        replica.not_serving = is_lapse.then(|| Box::new(NotServing { dispatcher, choices, term, since: self.now }));
+        let last_index = replica.last_index();
+        replica.not_serving =
+            is_lapse.then(|| Box::new(NotServing { dispatcher, choices, term, since: self.now, last_index }));
         replica.drafts.remove_while(|_| true);
         replica.next_unproposed = replica.next_draft;
         self.emit(sink, Site::Control(control), cause, EventKind::LeftOffice { term: term.0 });
@@ -117,8 +119,9 @@ impl World {
     ) {
         let node = &mut self.control_nodes[control.index()];
         let Some(replica) = node.replica.as_mut().filter(|_| !node.serving) else { return };
-        // It may have been deposed while its disk was at work.
-        if !replica.leads_in(term) {
+        // While this effect waited for the disk, the node may have been deposed, or have served and lost its lease again.
+        let is_outdated = replica.not_serving.as_ref().is_some_and(|lapse| replica.applied < lapse.last_index);
+        if !replica.leads_in(term) || is_outdated {
             return;
         }
         replica.serving_term = term;

@@ -78,7 +78,7 @@ impl World {
     }
 
     /// The members as the leader has them.
-    fn members(&self) -> Option<Membership> {
+    pub(in crate::world) fn members(&self) -> Option<Membership> {
         let replica = self.control_nodes[self.leader()?.index()].replica.as_ref()?;
         replica.process.as_ref().map(|process| process.view().membership)
     }

@@ -1,8 +1,8 @@
 //! A control node: a copy of the ledger, a dispatcher that works while the node leads, and, with a replicated control
 //! plane, the replica of the protocol with its disk, its timers and its health.
 //!
-//! A disk makes writes durable after a while. Until then everything that the protocol wanted done after a write is
-//! held back, in order, and a crash forgets it together with the write: what was never durable, no other node has seen.
+//! A disk makes writes durable after a while. Until then the effects that follow a write are held back, in order, and a crash
+//! forgets them together with the write. Only the messages that the protocol releases early do not wait.
 
 use crate::ledger::{Command, Ledger};
 use crate::world::control::disk::Disk;
@@ -71,6 +71,8 @@ pub(in crate::world) struct Replica {
     pub next_unproposed: u64,
     /// The last entry that its ledger contains.
     pub applied: Index,
+    /// The commit index at the last snapshot. That snapshot has answered all requests for one up to this index.
+    pub commit_at_snapshot: Index,
 }
 
 /// Effects of one handler that wait for a write.
@@ -145,14 +147,21 @@ impl ControlNode {
             next_draft: 1,
             next_unproposed: 1,
             applied: Index::ZERO,
+            commit_at_snapshot: Index::ZERO,
         };
         Self { ledger: Ledger::default(), dispatcher, serving: false, replica: Some(Box::new(replica)) }
     }
 
-    /// The request that gives its protocol a snapshot of the ledger, which has everything up to `index`.
+    /// Returns the request that gives the protocol a snapshot of the ledger, which has everything up to `index`.
+    ///
+    /// A protocol asks with every commit until it has a snapshot, so several requests can wait behind a slow disk. All but
+    /// the first get `None`, since each snapshot is one more write.
     #[cold]
-    pub fn snapshot_request(&self, index: Index) -> Request<Command, Arc<Ledger>> {
-        Request::Snapshot { index, state: Arc::new(self.ledger.clone()), bytes: self.ledger.bytes() }
+    pub fn snapshot_request(&mut self, index: Index) -> Option<Request<Command, Arc<Ledger>>> {
+        let replica = self.replica.as_mut().filter(|replica| index > replica.commit_at_snapshot)?;
+        replica.commit_at_snapshot =
+            if replica.held_effects.is_empty() { index } else { replica.process.as_ref()?.status().commit };
+        Some(Request::Snapshot { index, state: Arc::new(self.ledger.clone()), bytes: self.ledger.bytes() })
     }
 
     /// Replaces the ledger by such a snapshot.

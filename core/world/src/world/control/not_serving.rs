@@ -9,7 +9,7 @@ use crate::world::control::node::{ControlNode, Replica};
 use crate::world::scheduler::dispatch::Dispatcher;
 use switchyard_base::clock::{Duration, Time};
 use switchyard_base::ids::{NodeId, ReplicaId};
-use switchyard_consensus::{Protocol as _, Term};
+use switchyard_consensus::{Index, Protocol as _, Term};
 use switchyard_trace::trace::PolicyFamily;
 
 /// In a longer lapse the primary may have been cut off itself, so the silence of workers during it is no evidence.
@@ -24,6 +24,8 @@ pub(in crate::world) struct NotServing {
     /// The view in which it served.
     pub term: Term,
     pub since: Time,
+    /// The end of the log when the lapse began. The primary serves again only once it has applied this entry.
+    pub last_index: Index,
 }
 
 impl NotServing {
@@ -69,7 +71,7 @@ impl ControlNode {
     pub fn resume_serving(&mut self, now: Time) {
         let Some(replica) = &mut self.replica else { return };
         let Some(not_serving) = replica.not_serving.take() else { return };
-        let NotServing { dispatcher: before, choices, term, since } = *not_serving;
+        let NotServing { dispatcher: before, choices, term, since, .. } = *not_serving;
         let dispatcher = &mut self.dispatcher;
         let deaf = Some(now.since(since)).filter(|length| *length > LONG_LAPSE).unwrap_or_default();
         for (member, before) in dispatcher.liveness.iter_mut().zip(&before.liveness) {

@@ -24,6 +24,9 @@ use switchyard_trace::trace::{AnySink, DropReason, EventKind, MessageKind, Site}
 /// How much later a lost message arrives on an ordered link.
 const RESEND: Duration = Duration::from_millis(40);
 
+/// The most messages in flight on an ordered link. A connection with more breaks, and loses the new ones.
+const CONNECTION_MESSAGES_MAX: u32 = 65_536;
+
 /// What one control node says to another.
 #[derive(Clone)]
 pub(in crate::world) enum PacketContent {
@@ -115,7 +118,9 @@ impl World {
         let Some(Route { link_index, due, drop_reason, duplicate_due }) = self.route(from, to) else { return };
         let kind = EventKind::MessageSent { to: Site::Control(to), due, what, task: None };
         let sent_seq = self.emit_routine(sink, Site::Control(from), cause, kind);
-        if self.network.link(link_index).in_flight_count >= LINK_MESSAGES_MAX {
+        let in_flight = self.network.link(link_index).in_flight_count;
+        let is_ordered = || self.replicated_plane.as_ref().is_some_and(|plane| plane.packets.is_ordered);
+        if in_flight >= LINK_MESSAGES_MAX && (in_flight >= CONNECTION_MESSAGES_MAX || !is_ordered()) {
             let (message, reason) = (sent_seq.unwrap_or_default(), DropReason::Full);
             self.emit(sink, Site::Control(from), sent_seq, EventKind::MessageDropped { message, what, reason });
             return;

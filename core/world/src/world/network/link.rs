@@ -14,7 +14,7 @@ use switchyard_scenario as scenario;
 use switchyard_trace::trace::{DropReason, Site};
 
 /// How long a message takes between several control nodes and all other sites, when the scenario does not say.
-pub const LATENCY: Duration = Duration::from_millis(1);
+pub const LATENCY: Duration = switchyard_scenario::Network::REPLICATED_LATENCY;
 
 /// The most messages on one way, from one site to another. What comes beyond that and is said again anyway (heartbeats, what
 /// waits for an answer, datagrams of control nodes) is lost at once; of everything else there is no more than there

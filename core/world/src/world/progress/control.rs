@@ -17,6 +17,21 @@ impl World {
         nodes.filter_map(|(node, id)| is(id, node.replica.as_deref()?).then_some(id)).collect()
     }
 
+    /// Returns whether a full disk stops a replica. With a log in memory, that happens only once the replica writes.
+    fn is_blocked_by_disk(&self, replica: &Replica) -> bool {
+        let is_volatile = self.replicated_plane.as_ref().is_some_and(|plane| plane.params.abilities().volatile_log);
+        replica.disk.full && !(is_volatile && replica.held_effects.is_empty())
+    }
+
+    /// Returns whether the leader's heartbeats reach a majority whose answers do not come back.
+    fn has_deaf_leader(&self) -> bool {
+        let Some((leader, members)) = self.leader().zip(self.members()) else { return false };
+        let is_open = |from, to| !self.network.is_dead(Site::Control(from), Site::Control(to));
+        let reached = self.replicas_that(&|id, replica| replica.is_healthy() && is_open(leader, id));
+        let heard = self.replicas_that(&|id, _| reached.contains(id) && is_open(id, leader));
+        quorum::is_quorum(&members, reached) && !quorum::is_quorum(&members, heard)
+    }
+
     /// Called after whatever can change which node leads, or which nodes it reaches.
     pub(in crate::world) fn update_availability(&mut self) {
         let Some(plane) = &self.replicated_plane else { return };
@@ -28,7 +43,10 @@ impl World {
             let Some(view) = process.map(|process| process.view()) else { return false };
             let is_dead = |from, to| self.network.is_dead(Site::Control(from), Site::Control(to));
             let writers = self.replicas_that(&|id, replica| {
-                replica.is_healthy() && !replica.disk.full && !is_dead(leader, id) && !is_dead(id, leader)
+                replica.is_healthy()
+                    && !self.is_blocked_by_disk(replica)
+                    && !is_dead(leader, id)
+                    && !is_dead(id, leader)
             });
             let writers = writers.difference(recovering);
             writers.contains(leader)
@@ -77,7 +95,8 @@ impl World {
         };
         match () {
             () if plane.params.waits_for_all() && !can_commit && any(&|it| !it.is_healthy()) => Some(Cause::NoPrimary),
-            () if any(&|replica| replica.disk.full) => Some(Cause::DiskFull),
+            () if any(&|replica| self.is_blocked_by_disk(replica)) => Some(Cause::DiskFull),
+            () if !can_commit && !plane.params.waits_for_all() && self.has_deaf_leader() => Some(Cause::DeafLeader),
             () if is_cut => Some(Cause::Partition),
             () if self.violation.is_some() || plane.protocol.mistake.is_some() => Some(Cause::Unsafe),
             () => (any(&is_slow) || self.setup.loss >= LOSSY).then_some(Cause::TooSlow),

@@ -198,16 +198,14 @@ impl World {
         sink: &mut AnySink<'_>,
     ) {
         let members = &self.control_nodes[control.index()].dispatcher.liveness;
-        match boot > 1 && members.len() > node.index() {
-            true => {
-                self.cancel_evictions(node);
-                self.requeue_all(control, node, RequeueReason::NodeRestarted, cause, sink);
-                self.displace_all(control, node, Displaced::NodeRestarted, cause, sink);
-            }
-            false => {
-                self.add_node(control, node);
-                self.request_orchestration(control, cause);
-            }
+        // A worker that has never joined may have a placeholder in the table, which is marked as removed.
+        if boot > 1 && members.get(node.index()).is_some_and(|member| !member.removed) {
+            self.cancel_evictions(node);
+            self.requeue_all(control, node, RequeueReason::NodeRestarted, cause, sink);
+            self.displace_all(control, node, Displaced::NodeRestarted, cause, sink);
+        } else {
+            self.add_node(control, node);
+            self.request_orchestration(control, cause);
         }
     }
 

@@ -10,6 +10,7 @@
 //! back to the leader that it had, asks that node no more, and from then on leaves a leader only when a report has waited
 //! [`TIMEOUT`] since it was said, not since the worker last looked.
 
+use crate::world::control::leader_search::LeaderSearch;
 use crate::world::network::link::Envelope;
 use crate::world::network::message::MessageBody;
 use crate::world::workers::results::StoredResult;
@@ -58,7 +59,10 @@ pub(in crate::world) struct ReportOutbox {
     asked: Option<(ReplicaId, ReplicaId)>,
     /// Control nodes that did not answer, and that it has not heard of since.
     unresponsive: ReplicaSet,
-    /// Heartbeats since it last heard from a control node.
+    /// The control node that has acknowledged a report since the worker last tried another one.
+    acknowledged_by: Option<ReplicaId>,
+    search: LeaderSearch,
+    /// The number of heartbeats since a leader last answered, or a redirect was followed.
     silent_beats: u8,
     /// How often it followed redirects since it last waited.
     redirect_count: u8,
@@ -78,9 +82,15 @@ impl ReportOutbox {
 
     /// Something came from a control node.
     fn on_message_from(&mut self, from: ReplicaId) {
-        self.silent_beats = 0;
         self.unresponsive = self.unresponsive.without(from);
         self.asked = self.asked.filter(|(asked, _)| *asked != from);
+    }
+
+    /// Records that the control node `from` has committed a report.
+    fn on_acknowledged(&mut self, from: ReplicaId) {
+        self.silent_beats = 0;
+        self.acknowledged_by = Some(from);
+        self.search = LeaderSearch::default();
     }
 
     /// Chooses who is told everything again, now that it is time to look; `None` when all reports can still be answered.
@@ -100,6 +110,8 @@ impl ReportOutbox {
         }
         let mut others = (1..=nodes).map(|step| ReplicaId((self.leader.0 + step) % nodes));
         let next = others.clone().find(|node| !self.unresponsive.contains(*node)).or_else(|| others.next())?;
+        let next = self.search.on_timeout(next, nodes);
+        self.acknowledged_by = None;
         self.asked = Some((next, self.leader));
         Some(next)
     }
@@ -241,7 +253,8 @@ impl World {
         post.silent_beats += 1;
         if post.silent_beats > SILENT_BEATS_MAX {
             (post.silent_beats, post.redirect_count) = (0, 0);
-            post.leader = ReplicaId((post.leader.0 + 1) % nodes);
+            post.acknowledged_by = None;
+            post.leader = post.search.on_timeout(ReplicaId((post.leader.0 + 1) % nodes), nodes);
         }
     }
 
@@ -258,7 +271,6 @@ impl World {
         let Site::Control(from) = envelope.from else { return false };
         let Some(plane) = &mut self.replicated_plane else { return true };
         let post = &mut plane.outboxes[node.index()];
-        let silent = post.silent_beats;
         post.on_message_from(from);
         let refusal = |task, attempt, term, what| {
             move |current| EventKind::OrderRefused { task, node, attempt, term, current, what }
@@ -284,21 +296,28 @@ impl World {
                     _ => false,
                 };
                 post.remove_settled(noted);
+                post.on_acknowledged(from);
                 self.on_state_acked(node, container, serial);
                 false
             }
             MessageBody::Ack { task, attempt } => {
+                post.on_acknowledged(from);
                 post.remove_settled(|body| attempt_of(body) == Some((task, attempt)));
                 post.results.retain(|kept| (kept.task, kept.attempt) != (task, attempt));
                 false
             }
             MessageBody::Welcome { boot } => {
+                post.on_acknowledged(from);
                 post.remove_settled(|body| matches!(body, MessageBody::Hello { boot: said } if *said <= boot));
                 false
             }
-            MessageBody::Announce { term, is_renewal } => {
-                let news = term > post.term || (term == post.term && (post.leader != from || is_renewal));
-                if news {
+            MessageBody::Announce { term, is_renewal } if term >= post.term => {
+                post.silent_beats = 0;
+                if term > post.term {
+                    post.acknowledged_by = None;
+                    post.search = LeaderSearch::default();
+                }
+                if term > post.term || post.leader != from || is_renewal {
                     (post.term, post.leader, post.redirect_count) = (term, from, 0);
                     self.repeat_reports(node, cause, sink);
                     self.repeat_states(node, cause, sink);
@@ -308,11 +327,18 @@ impl World {
             MessageBody::Redirect { leader: Some(leader), .. } if post.leader == from => {
                 if post.redirect_count < REDIRECTS_MAX {
                     post.redirect_count += 1;
+                    post.silent_beats = 0;
+                    post.search.on_redirect();
                     post.leader = leader;
                     self.repeat_reports(node, cause, sink);
-                } else {
-                    // A redirect that is not followed is no answer, or heartbeats would go to a follower for ever.
-                    post.silent_beats = silent;
+                }
+                false
+            }
+            // The sender knows no leader, or is a deposed one. That is no answer to a heartbeat, and the real leader will soon
+            // miss this worker.
+            MessageBody::Redirect { .. } | MessageBody::Announce { .. } if post.leader == from => {
+                if let Some(leader) = post.acknowledged_by.take().filter(|leader| *leader != from) {
+                    self.adopt_leader(node, leader, cause, sink);
                 }
                 false
             }
@@ -340,6 +366,7 @@ impl World {
             return false;
         }
         post.term = term;
+        post.silent_beats = 0;
         if post.leader != from {
             self.adopt_leader(node, from, cause, sink);
         }

@@ -1,0 +1,31 @@
+//! Keeps the gateway and the workers from following outdated redirects in a circle.
+//!
+//! A client that gets no answer asks the next control node. If that node is cut off with a former leader, it sends the client
+//! back there each time, and the client never reaches the nodes after it.
+
+use switchyard_base::ids::ReplicaId;
+
+/// How many redirects may lead nowhere before the client asks each node in turn. A few do so in an ordinary failover.
+const DEAD_ENDS_MAX: u32 = 4;
+
+/// The redirects that a client has followed since a leader last served it.
+#[derive(Clone, Copy, Debug, Default)]
+pub(in crate::world) struct LeaderSearch {
+    was_redirected: bool,
+    dead_ends: u32,
+}
+
+impl LeaderSearch {
+    pub fn on_redirect(&mut self) {
+        self.was_redirected = true;
+    }
+
+    /// Returns which of the `nodes` control nodes to ask after a timeout. `next` is the usual choice.
+    pub fn on_timeout(&mut self, next: ReplicaId, nodes: u8) -> ReplicaId {
+        if !std::mem::take(&mut self.was_redirected) {
+            return next;
+        }
+        self.dead_ends += 1;
+        if self.dead_ends > DEAD_ENDS_MAX { ReplicaId((self.dead_ends % u32::from(nodes)) as u8) } else { next }
+    }
+}
