@@ -1,9 +1,11 @@
 //! Soak tests: many runs under random faults, with invariants for each and coverage goals for all.
 //!
-//! A seed gives two runs. In `load` the scheduler works through faults and has to finish every task after them. In `storm`
-//! faults come every few milliseconds, and only safety counts.
+//! A seed gives three runs. In `load` the scheduler works through faults and has to finish every task after them. In `storm`
+//! faults come every few milliseconds, and only safety counts. In `liveness` the parameters, delays and load are drawn over wide
+//! ranges, and every replica and worker has to recover.
 
 pub mod laws;
+pub mod liveness;
 mod load;
 pub mod progress;
 pub mod resilience;
@@ -112,15 +114,21 @@ impl Trial {
 
     /// Runs many seeds, on every processor there is; `done` is told after each. A panic counts as nothing done.
     pub fn run_all(self, seeds: Range<u64>, done: impl Fn() + Sync) -> Report {
-        let outcomes = each_seed(seeds, |seed| self.run(seed, |_| {}), done);
+        let run = |seed| (self.run(seed, |_| {}), liveness::Case::draw(self.protocol, seed).run(|_| {}));
+        let outcomes = each_seed(seeds, run, done);
         let mut report =
             Report { bad: Vec::new(), happened: witness::sometimes(self.protocol).map(|it| (it, 0)).collect() };
         for (seed, outcome) in outcomes {
-            let outcome = outcome.unwrap_or_default();
+            let (outcome, liveness) = outcome.unwrap_or((Outcome::default(), Ok(())));
             outcome.happened.iter().for_each(|what| *report.happened.entry(what).or_default() += 1);
             if !outcome.is_good() {
                 let broken = outcome.broken.map_or_else(String::new, |broken| format!(", broken: {broken:?}"));
                 report.bad.push(format!("seed {seed}: {} of {TASKS} tasks done{broken}", outcome.completed));
+            } else if let Err(failure) = liveness {
+                report.bad.push(format!(
+                    "seed {seed}: {failure}; `soak liveness {seed} {}` prints the scenario",
+                    self.protocol
+                ));
             }
         }
         report

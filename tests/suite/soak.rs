@@ -1,9 +1,11 @@
 //! The whole system under random faults: 500 seeds a protocol here, 2,000 under `--all`, any number by `cargo xtask soak --seeds N`.
 
+use switchyard::clock::Duration;
+use switchyard::scenario::{Input, Step};
 use switchyard::trace::Invariant;
 use switchyard::world::World;
 use switchyard_support::scope::cases;
-use switchyard_tests::soak::{Trial, laws, progress, resilience};
+use switchyard_tests::soak::{Trial, laws, liveness, progress, resilience};
 
 const RAFT: Trial = Trial { protocol: "raft", mistake: None };
 
@@ -14,6 +16,34 @@ fn every_seed_keeps_its_promises_and_finishes_its_tasks() {
         let shown = &report.bad[..report.bad.len().min(20)];
         assert!(shown.is_empty(), "{}: {} seeds: {shown:#?}", trial.protocol, report.bad.len());
         assert!(report.never().is_empty(), "{}: the runs were too easy for {:?}", trial.protocol, report.never());
+    }
+}
+
+#[test]
+fn the_liveness_checks_notice_a_fault_that_they_were_not_told_of() {
+    let name = |name: &str| name.to_owned();
+    let faults = [
+        (0, Input::Isolate(name("n2")), "a connected replica does not catch up"),
+        (0, Input::Crash(name("w1")), "a healthy worker gets no work"),
+        (0, Input::Isolate(name("gateway")), "a healthy majority commits nothing"),
+        (2_000, Input::Transfer(name("follower")), "the leader changes without a fault"),
+        (0, Input::SlowDisk { node: name("n1"), sync: Duration::from_millis(20) }, "a write takes longer"),
+    ];
+    for (millis, input, expected) in faults {
+        let fails = |seed| {
+            let case = liveness::Case::draw("raft", seed);
+            let step = Step { at: case.faults_end() + Duration::from_millis(millis), input: input.clone() };
+            case.run(|world| world.schedule(step)).is_err_and(|failure| failure.starts_with(expected))
+        };
+        assert!((0..300).any(fails), "no seed failed with {expected:?}");
+    }
+}
+
+/// A Paxos candidate loses every decree to a busy holder, and a Zab follower is asked for many snapshots behind a slow disk.
+#[test]
+fn rare_draws_keep_a_stable_leader() {
+    for (protocol, seed) in [("paxos", 103), ("paxos", 3_367), ("zab", 1_001), ("zab", 2_758)] {
+        assert_eq!(liveness::Case::draw(protocol, seed).run(|_| {}), Ok(()), "{protocol}, seed {seed}");
     }
 }
 

@@ -4,7 +4,7 @@ use indicatif::{ProgressBar, ProgressStyle};
 use std::ops::Range;
 use std::process::ExitCode;
 use switchyard::scenario::Scenario;
-use switchyard_tests::soak::{Report, Trial, laws, progress, resilience};
+use switchyard_tests::soak::{Report, Trial, laws, liveness, progress, resilience};
 
 const USAGE: &str =
     "soak FIRST COUNT [PROTOCOL]        runs these seeds; `resilience` for clients, detectors and healing,
@@ -12,6 +12,7 @@ const USAGE: &str =
 soak mistakes FIRST COUNT [NAME]   the first seed that shows each mistake
 soak show SEED [PROTOCOL]          its scenario under load, for `switchyard run -`
 soak storm SEED [PROTOCOL]         its storm
+soak liveness SEED [PROTOCOL]      its scenario with drawn parameters, without the faults that a failure does not need
 soak shrink SEED MISTAKE           its storm, cut down to what shows the mistake";
 
 /// A soak that draws its protocol: its name, its runs, and the scenario of a seed.
@@ -47,6 +48,9 @@ fn main() -> ExitCode {
         }
         ("show", &[seed], Some(trial), _) => print!("{}", trial.scenarios(seed)[0].to_yaml()),
         ("storm", &[seed], Some(trial), _) => print!("{}", trial.scenarios(seed)[1].to_yaml()),
+        ("liveness", &[seed], Some(trial), _) => {
+            print!("{}", liveness::Case::draw(trial.protocol, seed).shrink().to_yaml())
+        }
         ("shrink", &[seed], Some(trial), _) => print!("{}", trial.shrink(seed).to_yaml()),
         _ => {
             eprintln!("{USAGE}");
