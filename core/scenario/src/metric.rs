@@ -152,6 +152,7 @@ impl Scenario {
             ["probe", figure] if self.compare.is_some() => check_one_of("metric", figure, PROBE.to_vec()),
             ["probe", "latency", which] if self.compare.is_some() => check_one_of("statistic", which, STAT.to_vec()),
             ["clients" | "requests", "latency", which] => check_one_of("statistic", which, STAT.to_vec()),
+            ["control", "failover", which] => check_one_of("statistic", which, STAT.to_vec()),
             ["failures", reason] => check_one_of("metric", reason, Failure::ALL.map(|known| known.1).to_vec()),
             ["layers", class, figure] => {
                 check_one_of("class", class, self.classes()).and(check_one_of("metric", figure, LAYER.to_vec()))
@@ -194,8 +195,9 @@ impl Scenario {
             _ => {
                 let others =
                     ["all.turnaround.mean", "classes.NAME.wait.p90", "workers.NAME.utilisation", "services.NAME.ready"];
-                // `FIGURES` has what a view can tell, and this takes the world.
-                check_metric("", name, &[FIGURES, &["tally.interrupted"], &others].concat())
+                // `FIGURES` has what a view can tell, and these take the world.
+                let from_world = ["tally.interrupted", "control.failovers", "control.failover.max", "control.reads"];
+                check_metric("", name, &[FIGURES, &from_world, &others].concat())
             }
         }
     }

@@ -18,6 +18,7 @@
 //! Left out: a task that starves while others keep the workers busy is no violation, and neither does one that is started again
 //! and again; the latter has a cause of its own.
 
+use crate::view::Stat;
 use serde::Serialize;
 use switchyard_base::clock::{Duration, Time};
 
@@ -34,6 +35,16 @@ pub struct Progress {
     pub unavailable_us: u64,
     /// Times a primary served again in the same view, after its lease had lapsed or it had restarted.
     pub renewals: u64,
+    /// The number of times that a successor took over from a failed leader. The first election is not one of them.
+    pub failovers: u64,
+    /// The seconds from a leader's failure until its successor serves. An unfinished failover counts with its time so far.
+    pub failover: Option<Stat>,
+    /// The time at which the last leader failed, while it has no successor.
+    pub leader_failed_at: Option<Time>,
+    /// The seconds from sending a write to its acknowledgement, in a scenario with `compare`.
+    pub write_latency: Option<Stat>,
+    /// The number of reads that were requested from control nodes, including those that got no answer.
+    pub reads: u64,
 }
 
 /// The tasks that have arrived and not ended.

@@ -245,6 +245,12 @@ impl ClassStats {
         self.statistic("turnaround", name, infinite)
     }
 
+    /// Returns the statistics of the recorded latencies, or `None` if there are none.
+    pub(crate) fn latency_stat(&self) -> Option<Stat> {
+        const TURNAROUND: usize = 2;
+        (self.tasks > 0).then(|| self.stat(&self.with_recent_sums(), TURNAROUND))
+    }
+
     /// A statistic such as `p999` of a field such as `wait`, with so many more samples that are infinite. `None` without samples.
     pub(crate) fn statistic(&self, field: &str, name: &str, infinite: u64) -> Option<f64> {
         let place = ["response", "wait", "turnaround", "slowdown"].iter().position(|known| *known == field)?;

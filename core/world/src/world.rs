@@ -47,6 +47,7 @@ mod resilience;
 mod elastic;
 mod batch;
 mod progress;
+mod failover;
 mod view;
 
 pub use elastic::Sharding;

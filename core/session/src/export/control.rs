@@ -6,7 +6,7 @@ use switchyard_consensus::{ControlPolicy, Invariant, Term, term_noun};
 use switchyard_scenario::{Input, Scenario};
 use switchyard_text::count;
 use switchyard_world::progress::Progress;
-use switchyard_world::view::{ControlTally, ProbeFigures, View};
+use switchyard_world::view::{ControlTally, ProbeFigures, Stat, View};
 
 pub(super) fn write_mistake(out: &mut String, scenario: &Scenario) -> Result {
     let broken = scenario.control.as_ref().and_then(|control| Some((control.entry().name, control.mistake()?)));
@@ -27,6 +27,11 @@ pub(super) fn write_control(out: &mut String, scenario: &Scenario, view: &View, 
         }
         if progress.renewals > 0 {
             writeln!(out, "a primary lost its lease and regained it {}", count(progress.renewals, "time"))?;
+        }
+        write_failovers(out, progress)?;
+        if progress.reads > 0 {
+            let stale = count(view.control_tally.stale_reads, "stale read");
+            writeln!(out, "{stale} of {} requested", progress.reads)?;
         }
     }
     write_mistake(out, scenario)?;
@@ -52,6 +57,9 @@ pub(super) fn write_control(out: &mut String, scenario: &Scenario, view: &View, 
         if let Some(compare) = scenario.compare.as_ref().filter(|_| probe.total_outage > 0.0) {
             writeln!(out, "a write that takes over {} (compare.timeout) counts as an outage", compare.timeout)?;
         }
+        if let Some(latency) = &progress.write_latency {
+            writeln!(out, "write latency: {}", describe_times(latency))?;
+        }
         writeln!(
             out,
             "per command: {messages:.1} messages, {disk_writes:.1} disk writes, {round_trips:.1} round trips"
@@ -61,6 +69,28 @@ pub(super) fn write_control(out: &mut String, scenario: &Scenario, view: &View, 
         out.push('\n');
     }
     Ok(())
+}
+
+fn write_failovers(out: &mut String, progress: &Progress) -> Result {
+    if let Some(times) = progress.failover.as_ref().filter(|_| progress.failovers > 0) {
+        let failovers = count(progress.failovers, "failover");
+        if progress.leader_failed_at.is_some() {
+            writeln!(out, "{failovers} and 1 unfinished: {}", describe_times(times))?;
+        } else if progress.failovers == 1 {
+            writeln!(out, "{failovers}: {} from the leader's failure to its successor", format_seconds(times.max))?;
+        } else {
+            writeln!(out, "{failovers}: {}", describe_times(times))?;
+        }
+    }
+    if let Some(time) = progress.leader_failed_at {
+        writeln!(out, "the last leader has been unable to commit since {time}, and has no successor")?;
+    }
+    Ok(())
+}
+
+fn describe_times(times: &Stat) -> String {
+    let [mean, p50, p99, max] = [times.mean, times.p50, times.p99, times.max].map(format_seconds);
+    format!("mean {mean}, p50 {p50}, p99 {p99}, max {max}")
 }
 
 /// `term 3`, or the ballot, epoch or view of another protocol.

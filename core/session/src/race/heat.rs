@@ -143,7 +143,11 @@ impl Heat {
             let Work { offered, undone, in_flight, stuck, .. } =
                 Work::at_end(&metrics, &tally, lane.config.scenario.until);
             let work = [offered, undone, in_flight, stuck].map(Some);
-            FIGURES[..WORK_START].iter().map(|figure| figure.of(&metrics, &tally)).chain(work).collect()
+            FIGURES[..WORK_START]
+                .iter()
+                .map(|figure| figure.measure(&runner.world, &metrics, &tally))
+                .chain(work)
+                .collect()
         };
         HeatOutcome {
             figures: self.runners.iter().zip(lanes).map(figures).collect(),

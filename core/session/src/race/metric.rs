@@ -3,6 +3,7 @@
 use super::estimate::Estimate;
 use super::work::Work;
 use serde::Serialize;
+use switchyard_trace::predicate::{Facts, released_name};
 use switchyard_world::view::{Metrics, Tally};
 
 /// A metric of a whole run.
@@ -15,7 +16,14 @@ pub struct Figure {
     pub unit: Unit,
     /// Which lane does better.
     pub better: Better,
-    read: fn(&Metrics, &Tally) -> Option<f64>,
+    source: Source,
+}
+
+/// The source of a figure's value.
+enum Source {
+    View(fn(&Metrics, &Tally) -> Option<f64>),
+    /// The figure's key is an alias of a metric of `expect`, which [`Metrics`] does not hold.
+    Facts,
 }
 
 /// What a figure is measured in.
@@ -61,9 +69,9 @@ impl Figure {
     }
 
     /// True for those that only some scenarios have: of a probe, of clients, of a detector, of redundancy, of
-    /// autoscalers and data, of batch jobs, of disks.
+    /// autoscalers and data, of batch jobs, of disks, of a replicated control plane.
     pub fn is_optional(&self) -> bool {
-        ["probe_", "clients_", "detector_", "availability_", "elastic_", "batch_", "disks_"]
+        ["probe_", "failover", "stale_reads", "clients_", "detector_", "availability_", "elastic_", "batch_", "disks_"]
             .iter()
             .any(|prefix| self.key.starts_with(prefix))
     }
@@ -92,8 +100,22 @@ impl Figure {
     }
 
     /// Its value in a run with these figures; `None` when the run has none, as when no task was done.
+    /// Write latencies, failovers and stale reads are not among these figures, and need [`Figure::measure`].
     pub fn of(&self, metrics: &Metrics, tally: &Tally) -> Option<f64> {
-        (self.read)(metrics, tally)
+        match self.source {
+            Source::View(read) => read(metrics, tally),
+            Source::Facts => None,
+        }
+    }
+
+    /// Returns the figure's value in a world that has these metrics and this tally, or `None` if the run has none.
+    pub fn measure(&self, world: &dyn Facts, metrics: &Metrics, tally: &Tally) -> Option<f64> {
+        match self.source {
+            Source::View(read) => read(metrics, tally),
+            // A run without reads says nothing about their freshness.
+            Source::Facts if self.key == "stale_reads" && world.metric("control.reads")? == 0.0 => None,
+            Source::Facts => world.metric(&released_name(self.key)),
+        }
     }
 }
 
@@ -148,7 +170,11 @@ const fn metric(
     better: Better,
     read: fn(&Metrics, &Tally) -> Option<f64>,
 ) -> Figure {
-    Figure { key, name, unit, better, read }
+    Figure { key, name, unit, better, source: Source::View(read) }
+}
+
+const fn fact(key: &'static str, name: &'static str, unit: Unit, better: Better) -> Figure {
+    Figure { key, name, unit, better, source: Source::Facts }
 }
 
 /// Every figure, in the order of the table.
@@ -237,6 +263,12 @@ pub const FIGURES: &[Figure] = &[
     metric("disks_wrong_results", "wrong results", Unit::Count, Better::Less, |m, _| {
         Some(m.disks?.wrong_results as f64)
     }),
+    fact("probe_latency_p50", "write latency p50", Unit::Seconds, Better::Less),
+    fact("probe_latency_p99", "write latency p99", Unit::Seconds, Better::Less),
+    fact("failovers", "failovers", Unit::Count, Better::Neither),
+    fact("failover_mean", "mean failover", Unit::Seconds, Better::Less),
+    fact("failover_max", "longest failover", Unit::Seconds, Better::Less),
+    fact("stale_reads", "stale reads", Unit::Count, Better::Less),
     metric("work_offered", "work offered", Unit::Count, Better::Neither, |m, t| Some(Work::so_far(m, t).offered)),
     metric("work_undone", "work undone", Unit::Count, Better::Less, |m, t| Some(Work::so_far(m, t).undone)),
     metric("work_in_flight", "work in flight", Unit::Count, Better::Neither, |m, t| Some(Work::so_far(m, t).in_flight)),

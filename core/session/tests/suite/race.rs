@@ -97,7 +97,7 @@ fn every_lane_is_as_if_it_ran_alone() {
                 assert_eq!(lane.fingerprint, fingerprint.value(), "{key}: {}", setting.name);
                 let (metrics, tally) = (world.metrics(), world.tally());
                 for (known, estimate) in FIGURES.iter().zip(&lane.figures) {
-                    let figure = known.of(&metrics, &tally);
+                    let figure = known.measure(&world, &metrics, &tally);
                     assert_eq!(estimate.map(|it| it.mean), figure, "{key}: {} {}", setting.name, known.key);
                 }
             }

@@ -2,6 +2,7 @@
 
 use anyhow::{Result, anyhow};
 use switchyard::expect;
+use switchyard::predicate::released_name;
 use switchyard::race::{Better, FIGURES, Figure, Unit, Work};
 use switchyard::scenario::Scenario;
 use switchyard::view::View;
@@ -23,7 +24,7 @@ impl Metric {
     /// The same for a plan, whose scenario must have it.
     pub fn parse(name: &str, scenario: &Scenario) -> Result<Self> {
         let metric = Self::of(name);
-        match (&metric, scenario.has_metric(&switchyard::predicate::released_name(name))) {
+        match (&metric, scenario.has_metric(&released_name(name))) {
             (Self::Figure(_), _) | (_, Ok(())) => Ok(metric),
             (_, Err(message)) if name.contains('.') => Err(anyhow!(message)),
             _ => {
@@ -46,13 +47,16 @@ impl Metric {
         if let Self::Figure(figure) = self { figure.plain_key() } else { self.key() }
     }
 
-    /// Of an expectation's metrics, only latencies and waits are known to be better when less.
+    /// Of an expectation's metrics, only latencies, waits and failover times are known to be better when less.
     pub fn scale(&self) -> (Unit, Better) {
-        let is_statistic =
-            |name: &str| [".latency.", ".turnaround.", ".wait.", ".response."].iter().any(|it| name.contains(it));
+        let is_statistic = |name: &str| {
+            [".latency.", ".turnaround.", ".wait.", ".response.", "control.failover."]
+                .iter()
+                .any(|it| name.contains(it))
+        };
         match self {
             Self::Figure(figure) => (figure.unit, figure.better),
-            Self::Expectation(name) if is_statistic(name) => (Unit::Seconds, Better::Less),
+            Self::Expectation(name) if is_statistic(&released_name(name)) => (Unit::Seconds, Better::Less),
             Self::Expectation(name) if expect::unit(name) == Some(expect::Unit::Seconds) => {
                 (Unit::Seconds, Better::Neither)
             }
@@ -70,7 +74,7 @@ impl Metric {
 
     pub fn value(&self, view: &View, world: &World) -> Option<f64> {
         match self {
-            Self::Figure(figure) => figure.of(&view.metrics, &view.tally),
+            Self::Figure(figure) => figure.measure(world, &view.metrics, &view.tally),
             Self::Expectation(name) => expect::measured(view, world, name),
         }
     }

@@ -25,11 +25,15 @@ const ENDINGS: [(&str, [&str; 2]); 13] = [
 ];
 
 /// The starts of the columns of races and sweeps, such as `wait_mean`, each with the start of its key.
-const COLUMNS: [(&str, &str); 8] = [
+const COLUMNS: [(&str, &str); 12] = [
     ("turnaround_", "all.turnaround."),
     ("wait_", "all.wait."),
     ("response_", "all.response."),
     ("slowdown_", "all.slowdown."),
+    ("failovers", "control.failovers"),
+    ("failover_", "control.failover."),
+    ("stale_reads", "control.stale_reads"),
+    ("probe_latency_", "probe.latency."),
     ("probe_", "probe."),
     ("clients_", "clients."),
     ("detector_", "detector."),

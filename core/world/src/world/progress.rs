@@ -48,11 +48,17 @@ impl World {
     /// What is left undone at this moment, and why.
     #[inline(never)]
     pub fn progress(&self) -> Progress {
+        let plane = self.replicated_plane.as_ref();
         Progress {
             unfinished: self.unfinished(),
             cancelled: self.cancelled(),
             unavailable_us: self.unavailable().0,
             renewals: self.counts.leadership_renewals,
+            failovers: plane.map_or(0, |plane| plane.failovers.count()),
+            failover: plane.and_then(|plane| plane.failovers.durations(self.now).latency_stat()),
+            leader_failed_at: plane.and_then(|plane| plane.failovers.failed_at),
+            write_latency: plane.and_then(|plane| plane.probe.as_ref()?.latencies.latency_stat()),
+            reads: plane.map_or(0, |plane| plane.read_indices.len() as u64),
         }
     }
 

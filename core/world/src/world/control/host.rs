@@ -65,6 +65,7 @@ pub(in crate::world) struct ReplicatedPlane {
     pub target_voters: Option<(ReplicaSet, ChangeWay)>,
     /// What was recorded when each read was asked, by its number.
     pub read_indices: Vec<Index>,
+    pub failovers: Box<crate::world::failover::Failovers>,
     /// By worker.
     pub outboxes: Vec<crate::world::workers::reports::ReportOutbox>,
 }
@@ -101,6 +102,7 @@ impl World {
             recovering: ReplicaSet::EMPTY,
             target_voters: None,
             read_indices: Vec::new(),
+            failovers: Box::default(),
             outboxes: vec![crate::world::workers::reports::ReportOutbox::default(); self.workers.len()],
         };
         self.replicated_plane = Some(Box::new(plane));

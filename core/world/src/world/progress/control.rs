@@ -55,9 +55,10 @@ impl World {
                     false => quorum::is_quorum(&view.membership, writers),
                 }
         };
-        let can_commit = leaders.iter().any(commits);
+        let working: ReplicaSet = leaders.iter().filter(|leader| commits(*leader)).collect();
+        self.track_failover(working);
         self.counts.has_leader.set(self.now, !leaders.is_empty());
-        self.counts.can_commit.set(self.now, can_commit);
+        self.counts.can_commit.set(self.now, !working.is_empty());
         self.replicated_plane.iter_mut().for_each(|plane| plane.recovering = recovering);
     }
 

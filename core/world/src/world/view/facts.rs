@@ -93,6 +93,8 @@ impl Facts for World {
             "tally.rejected" => Some(self.counts.rejected as f64),
             // The released views have no field for these.
             "tally.interrupted" => Some((self.counts.preempted + self.counts.slices_ended) as f64),
+            "control.failovers" => self.failovers().map(|failovers| failovers.count() as f64),
+            "control.reads" => self.replicated_plane.as_ref().map(|plane| plane.read_indices.len() as f64),
             _ if let Some(service) =
                 name.strip_prefix("autoscalers.").and_then(|it| it.strip_suffix(".mean_replicas")) =>
             {
@@ -112,6 +114,9 @@ impl World {
             ("requests", "latency") => self.request_latency(statistic),
             ("probe", "latency") => {
                 self.replicated_plane.as_ref().and_then(|plane| plane.probe.as_ref()?.latencies.latency(statistic, 0))
+            }
+            ("control", "failover") => {
+                self.failovers().and_then(|failovers| failovers.durations(self.now).latency(statistic, 0))
             }
             _ if statistic != "p999" => return None,
             ("clients", "latency") => self.answered_latency(statistic),

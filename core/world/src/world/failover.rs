@@ -1,0 +1,74 @@
+//! Measures failovers: the time from a leader's failure until its successor serves.
+//!
+//! A leader has failed once it cannot commit, because it has crashed, is paused, reaches no quorum that can write, or
+//! has stepped down. The first election follows no failure, and a leader that recovers within its term has no
+//! successor, so neither is a failover. The measurement emits no event and draws no random number.
+
+use super::World;
+use crate::stats::ClassStats;
+use switchyard_base::clock::Time;
+use switchyard_base::ids::ReplicaId;
+use switchyard_consensus::{ReplicaSet, Term};
+
+/// The failovers of a replicated control plane.
+#[derive(Clone, Debug, Default)]
+pub(super) struct Failovers {
+    /// The leader of the highest term in which a node has served.
+    leader: Option<(ReplicaId, Term)>,
+    /// The time of that leader's failure, or `None` while it works.
+    pub failed_at: Option<Time>,
+    completed: ClassStats,
+}
+
+impl Failovers {
+    /// Returns the number of failovers that have ended with a successor.
+    pub fn count(&self) -> u64 {
+        self.completed.tasks()
+    }
+
+    /// Returns the durations of all failovers. An unfinished one counts until `now`, because the statistics would
+    /// otherwise hide the worst case.
+    pub fn durations(&self, now: Time) -> ClassStats {
+        let mut durations = self.completed.clone();
+        if let Some(failed_at) = self.failed_at {
+            durations.record_latency(now.since(failed_at));
+        }
+        durations
+    }
+
+    /// Takes note of the node that last began to serve, and returns the leader of the highest term.
+    fn observe_leader(&mut self, latest: (ReplicaId, Term), now: Time) -> (ReplicaId, Term) {
+        if let Some(current) = self.leader.filter(|current| *current == latest || current.1 > latest.1) {
+            return current;
+        }
+        if let Some(failed_at) = self.failed_at.take() {
+            self.completed.record_latency(now.since(failed_at));
+        }
+        *self.leader.insert(latest)
+    }
+}
+
+impl World {
+    pub(super) fn failovers(&self) -> Option<&Failovers> {
+        self.replicated_plane.as_ref().map(|plane| &*plane.failovers)
+    }
+
+    /// Begins or ends a failover. `working` holds the serving leaders that reach a quorum.
+    pub(super) fn track_failover(&mut self, working: ReplicaSet) {
+        let Some((plane, latest)) = self.replicated_plane.as_mut().zip(self.counts.last_leadership) else { return };
+        let (leader, term) = plane.failovers.observe_leader(latest, self.now);
+        if !working.contains(leader) {
+            plane.failovers.failed_at.get_or_insert(self.now);
+        } else if !self.is_superseded(term)
+            && let Some(plane) = &mut self.replicated_plane
+        {
+            plane.failovers.failed_at = None;
+        }
+    }
+
+    /// Returns true if most nodes have left this term. A leader that returns so late has not recovered.
+    fn is_superseded(&self, term: Term) -> bool {
+        let count = self.control_nodes.len();
+        (0..count as u8).filter(|index| self.term_of(ReplicaId(*index)) > term).count() > count / 2
+    }
+}
