@@ -25,6 +25,7 @@
 //! | `elastic` | autoscalers, node pools, the bill, shards and their migration |
 //! | `batch` | jobs in stages, gangs, queues with guaranteed shares, checkpoints, speculative copies |
 //! | `progress` | liveness: what each unfinished task waits for |
+//! | `failover` | the time from a leader's failure to its successor |
 //! | `view` | read models for the page and for reports |
 //!
 //! With the control plane `none`, a proposed command is applied at once (`control::propose`). With a replicated one it goes

@@ -8,7 +8,7 @@ use super::World;
 use crate::stats::ClassStats;
 use switchyard_base::clock::Time;
 use switchyard_base::ids::ReplicaId;
-use switchyard_consensus::{ReplicaSet, Term};
+use switchyard_consensus::{ReplicaSet, Settings as _, Term};
 
 /// The failovers of a replicated control plane.
 #[derive(Clone, Debug, Default)]
@@ -56,6 +56,10 @@ impl World {
     /// Begins or ends a failover. `working` holds the serving leaders that reach a quorum.
     pub(super) fn track_failover(&mut self, working: ReplicaSet) {
         let Some((plane, latest)) = self.replicated_plane.as_mut().zip(self.counts.last_leadership) else { return };
+        // A primary enters a new view whenever its backup changes, which does not make it its own successor.
+        if plane.params.waits_for_all() && plane.failovers.leader.is_some_and(|(leader, _)| leader == latest.0) {
+            plane.failovers.leader = Some(latest);
+        }
         let (leader, term) = plane.failovers.observe_leader(latest, self.now);
         if !working.contains(leader) {
             plane.failovers.failed_at.get_or_insert(self.now);
