@@ -13,6 +13,7 @@
 mod setting;
 mod metric;
 mod estimate;
+mod percentiles;
 mod work;
 mod divergence;
 mod pairs;
@@ -33,6 +34,8 @@ pub use frontier::{frontier, frontier_without};
 pub use load::{at_load, load};
 pub(crate) use metric::WORK_START;
 pub use metric::{Better, FIGURES, Figure, Unit, best};
+#[doc(hidden)]
+pub use percentiles::{LanePercentiles, Percentiles};
 #[doc(hidden)]
 pub use setting::expand_range;
 pub use setting::{
@@ -128,6 +131,16 @@ impl Race {
     /// As for [`Race::advance`].
     #[cfg(not(target_arch = "wasm32"))]
     pub fn finish(self, tell: &(dyn Fn(f64) + Sync)) -> Result<Table, Refused> {
+        self.finish_with_percentiles(tell).map(|(table, _)| table)
+    }
+
+    /// Runs the race like [`Race::finish`], and also returns each lane's percentiles over the seeds.
+    #[doc(hidden)]
+    #[cfg(not(target_arch = "wasm32"))]
+    pub fn finish_with_percentiles(
+        self,
+        tell: &(dyn Fn(f64) + Sync),
+    ) -> Result<(Table, Vec<LanePercentiles>), Refused> {
         let (lanes, first) = (&self.lanes, self.lanes[0].config.scenario.seed);
         let heat = |place: usize, tell: &dyn Fn(f64)| {
             let mut heat = Heat::new(lanes, first.wrapping_add(place as u64))?;
@@ -136,7 +149,10 @@ impl Race {
             }
             Ok(heat.outcome(lanes))
         };
-        Ok(Table::new(lanes, &parallel::run_all(self.seeds as usize, heat, tell)?))
+        let outcomes = parallel::run_all(self.seeds as usize, heat, tell)?;
+        let percentiles =
+            |lane| (0..FIGURES.len()).map(|figure| Percentiles::new(table::values(&outcomes, lane, figure))).collect();
+        Ok((Table::new(lanes, &outcomes), (0..lanes.len()).map(percentiles).collect()))
     }
 
     /// How much of the race is over, 0 to 1.

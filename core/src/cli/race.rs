@@ -30,6 +30,9 @@ pub struct Options {
     /// The number of seeds, 1 to 1000, starting at the scenario's. Metrics are means over them [default: 1; 5 with --load]
     #[arg(long, value_parser = clap::value_parser!(u32).range(1..=1_000))]
     seeds: Option<u32>,
+    /// Also show the median, p99 and maximum of each metric over the seeds
+    #[arg(long, requires = "seeds", conflicts_with = "sweep")]
+    percentiles: bool,
     #[command(flatten)]
     overrides: Overrides,
     #[command(flatten)]
@@ -108,12 +111,20 @@ pub fn race(options: &Options) -> Result<ExitCode> {
             scripts::show_output_of_lanes(&lanes).with_context(name)?;
             drop(lanes); // each has a copy of the tasks
             let race = Race::from_config(config, &settings, options.seeds.unwrap_or(1)).with_context(name)?;
-            let table = with_progress(|tell| race.finish(tell)).with_context(name)?;
+            let (table, percentiles) = with_progress(|tell| race.finish_with_percentiles(tell)).with_context(name)?;
+            let percentiles = if options.percentiles { percentiles.as_slice() } else { &[] };
             out = output::open(options.output.as_deref())?;
             match options.format {
-                Format::Text => writeln!(out, "{}\n{made_by}", export::race::text(scenario, &table))?,
-                Format::Csv => export::race::csv(&table, made_by.in_csv(&mut out)?)?,
-                Format::Json => print(&mut out, export::race::json(scenario, &table), &notes, &made_by)?,
+                Format::Text => {
+                    writeln!(out, "{}\n{made_by}", export::race::text_with_percentiles(scenario, &table, percentiles))?
+                }
+                Format::Csv => export::race::csv_with_percentiles(&table, percentiles, made_by.in_csv(&mut out)?)?,
+                Format::Json => print(
+                    &mut out,
+                    export::race::json_with_percentiles(scenario, &table, percentiles),
+                    &notes,
+                    &made_by,
+                )?,
             }
         }
         Some(Loads(rhos)) => {

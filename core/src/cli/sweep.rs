@@ -51,6 +51,9 @@ pub struct Options {
     /// Exit with 0 even if the scenario's expectations (`expect`) are unmet
     #[arg(long, visible_alias = "no-claims")]
     no_expect: bool,
+    /// Also show the median, p99 and maximum of each metric over the seeds
+    #[arg(long, conflicts_with = "part")]
+    percentiles: bool,
     /// Run only part K of N of the seeds, such as 3/40, and print no result. 0/40 is the same as 40/40
     #[arg(long, value_name = "K/N", value_parser = parse_part, conflicts_with_all = ["on", "output", "chart", "format"])]
     part: Option<Part>,
@@ -150,7 +153,10 @@ pub fn sweep(options: &Options) -> Result<ExitCode> {
         return Ok(ExitCode::SUCCESS);
     }
     let expectations = if options.no_expect { Expectations::Optional } else { Expectations::Required };
-    let conclusion = conclusion::judged(&sweep.design, &trials, expectations).context("trials are missing")?;
+    let mut conclusion = conclusion::judged(&sweep.design, &trials, expectations).context("trials are missing")?;
+    if options.percentiles {
+        conclusion.add_percentiles(&trials);
+    }
     conclusion.save(&mut db, trials.sweep_number).with_context(named)?;
     let plan = options.plan.to_string_lossy();
     let made_by = MadeBy::of_plan(&plan).with_columns(&options.columns);

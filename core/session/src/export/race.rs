@@ -2,7 +2,10 @@
 
 use super::summary::format_seconds;
 use super::{io_error, text_cell};
-use crate::race::{Estimate, FIGURES, Figure, FirstDifference, Paired, Row, Table, Unit, WORK_START, Work};
+use crate::race::{
+    Estimate, FIGURES, Figure, FirstDifference, LanePercentiles, Paired, Percentiles, Row, Table, Unit, WORK_START,
+    Work,
+};
 use serde_json::{Map, Value, json};
 use std::fmt::Write as _;
 use std::io::{self, Write};
@@ -19,9 +22,15 @@ const RESERVED: [&str; 2] = ["CPU requested", "the utilisation includes the CPU 
 
 /// The table for a terminal: a column for each lane, `*` beside the best, `!` beside what a lane that falls short cannot win.
 pub fn text(scenario: &Scenario, table: &Table) -> String {
+    text_with_percentiles(scenario, table, &[])
+}
+
+/// Returns [`text`] with rows of percentiles below each mean, unless `percentiles` is empty.
+#[doc(hidden)]
+pub fn text_with_percentiles(scenario: &Scenario, table: &Table, percentiles: &[LanePercentiles]) -> String {
     let mut out = String::new();
     // Writing to a text cannot fail.
-    let _ = page(&mut out, scenario, table);
+    let _ = page(&mut out, scenario, table, percentiles);
     trim_lines(&out)
 }
 
@@ -30,7 +39,7 @@ pub(super) fn trim_lines(page: &str) -> String {
     page.lines().map(|line| line.trim_end().to_owned() + "\n").collect()
 }
 
-fn page(out: &mut String, scenario: &Scenario, table: &Table) -> std::fmt::Result {
+fn page(out: &mut String, scenario: &Scenario, table: &Table, percentiles: &[LanePercentiles]) -> std::fmt::Result {
     if !scenario.title.is_empty() {
         writeln!(out, "{}", scenario.title)?;
     }
@@ -58,6 +67,8 @@ fn page(out: &mut String, scenario: &Scenario, table: &Table) -> std::fmt::Resul
                 let mark = mark(lane.best[place], figure.bars(*shortfall) && lane.figures[place].is_some());
                 write!(out, "{:>width$}{mark} ", format_cell(figure.unit, lane.figures[place]))?;
             }
+            let cells: Vec<_> = percentiles.iter().map(|lane| lane[place]).collect();
+            write_percentiles(out, &cells, figure.unit, table.seeds, width)?;
         }
     }
     writeln!(
@@ -97,6 +108,32 @@ fn page(out: &mut String, scenario: &Scenario, table: &Table) -> std::fmt::Resul
         let text =
             lane.parted.as_ref().map_or_else(|| "none".to_owned(), |parted| describe_difference(parted, &heads[0]));
         writeln!(out, "  {head}: {text}")?;
+    }
+    Ok(())
+}
+
+/// Writes the percentiles of one metric, and the numbers of seeds behind them if some seeds have no value.
+fn write_percentiles(
+    out: &mut String,
+    lanes: &[Option<Percentiles>],
+    unit: Unit,
+    seeds: u32,
+    width: usize,
+) -> std::fmt::Result {
+    if lanes.iter().all(Option::is_none) {
+        return Ok(());
+    }
+    for (index, name) in Percentiles::NAMES.iter().enumerate() {
+        write!(out, "\n{:<NAME_WIDTH$}", format!("  {name} of seeds"))?;
+        for lane in lanes {
+            let value = Percentiles::values(*lane)[index];
+            write!(out, "{:>width$}  ", format_cell(unit, Estimate::of(value.as_slice())))?;
+        }
+    }
+    let counts = || lanes.iter().map(|lane| lane.map_or(0, |lane| lane.seeds));
+    if counts().any(|count| count < seeds as usize) {
+        write!(out, "\n{:<NAME_WIDTH$}", "  seeds counted")?;
+        counts().try_for_each(|count| write!(out, "{count:>width$}  "))?;
     }
     Ok(())
 }
@@ -178,7 +215,7 @@ fn metrics(lanes: &[Row]) -> impl Iterator<Item = (usize, &'static Figure)> {
 /// False for what never happened in any lane, where its absence is no surprise.
 fn is_row_shown(table: &Table, place: usize) -> bool {
     let happened = |lane: &Row| lane.figures[place].is_some_and(|estimate| estimate.mean != 0.0);
-    !["missed", "rejected"].contains(&FIGURES[place].key) || table.lanes.iter().any(happened)
+    !["missed", "rejected", "failovers"].contains(&FIGURES[place].key) || table.lanes.iter().any(happened)
 }
 
 /// A figure with its unit, and half of its interval.
@@ -252,11 +289,24 @@ fn columns(table: &Table) -> Vec<String> {
 /// # Errors
 /// What `out` says.
 pub fn csv(table: &Table, out: impl Write) -> io::Result<()> {
+    csv_with_percentiles(table, &[], out)
+}
+
+/// Writes [`csv()`] with further columns that end in `_median`, `_p99` and `_max`, unless `percentiles` is empty.
+#[doc(hidden)]
+pub fn csv_with_percentiles(table: &Table, percentiles: &[LanePercentiles], out: impl Write) -> io::Result<()> {
     let mut csv = csv::Writer::from_writer(out);
     let shortfalls = table.shortfalls();
     let has_undone = shortfalls.iter().any(Option::is_some);
-    csv.write_record(columns(table).into_iter().chain(has_undone.then(|| "undone".to_owned()))).map_err(io_error)?;
-    for (lane, shortfall) in table.lanes.iter().zip(shortfalls) {
+    let mut header = columns(table);
+    if !percentiles.is_empty() {
+        for (_, figure) in metrics(&table.lanes) {
+            header.extend(Percentiles::NAMES.map(|name| format!("{}_{name}", figure.key)));
+        }
+    }
+    header.extend(has_undone.then(|| "undone".to_owned()));
+    csv.write_record(header).map_err(io_error)?;
+    for (lane_index, (lane, shortfall)) in table.lanes.iter().zip(shortfalls).enumerate() {
         let estimates = metrics(&table.lanes)
             .map(|(place, _)| lane.figures[place])
             .chain([lane.paired.map(|paired| paired.difference)]);
@@ -268,6 +318,10 @@ pub fn csv(table: &Table, out: impl Write) -> io::Result<()> {
         );
         row.push(lane.parted.as_ref().map_or_else(String::new, |it| it.difference.at.as_secs_f64().to_string()));
         row.push(format!("{:016x}", lane.fingerprint));
+        if let Some(percentiles) = percentiles.get(lane_index) {
+            let values = metrics(&table.lanes).flat_map(|(index, _)| Percentiles::values(percentiles[index]));
+            row.extend(values.map(|value| value.map_or_else(String::new, |value| value.to_string())));
+        }
         row.extend(has_undone.then(|| share_undone(shortfall)));
         csv.write_record(row).map_err(io_error)?;
     }
@@ -303,6 +357,18 @@ pub fn json(scenario: &Scenario, table: &Table) -> Value {
         all["frontier"] = marked.filter(|it| it.1).map(|(lane, _)| lane.setting.name.as_str()).collect();
     }
     all
+}
+
+/// Returns [`json()`] with `percentiles` in each figure that has them.
+#[doc(hidden)]
+pub fn json_with_percentiles(scenario: &Scenario, table: &Table, percentiles: &[LanePercentiles]) -> Value {
+    let mut document = json(scenario, table);
+    for (lane_index, lane) in percentiles.iter().enumerate() {
+        for (index, figure) in metrics(&table.lanes).filter(|(index, _)| lane[*index].is_some()) {
+            document["lanes"][lane_index]["figures"][figure.key]["percentiles"] = json!(lane[index]);
+        }
+    }
+    document
 }
 
 fn lane((lane, shortfall): (&Row, Option<Work>)) -> Value {

@@ -68,7 +68,7 @@ impl Table {
     pub(super) fn new(lanes: &[LaneConfig], outcomes: &[HeatOutcome]) -> Self {
         let row = |(index, lane): (usize, &LaneConfig)| Row {
             setting: lane.setting.clone(),
-            figures: (0..FIGURES.len()).map(|figure| estimate(outcomes, index, figure)).collect(),
+            figures: (0..FIGURES.len()).map(|figure| Estimate::of(&values(outcomes, index, figure))).collect(),
             best: Vec::new(),
             fingerprint: outcomes.first().map_or(0, |first| first.fingerprints[index].value()),
             paired: (index > 0).then(|| paired(outcomes, index)).flatten(),
@@ -93,10 +93,9 @@ impl Table {
     }
 }
 
-/// A figure of a lane over the seeds in which it has one.
-fn estimate(outcomes: &[HeatOutcome], lane: usize, index: usize) -> Option<Estimate> {
-    let values: Vec<_> = outcomes.iter().filter_map(|outcome| outcome.figures[lane][index]).collect();
-    Estimate::of(&values)
+/// Returns a lane's values of a figure, from the seeds in which it has one.
+pub(super) fn values(outcomes: &[HeatOutcome], lane: usize, index: usize) -> Vec<f64> {
+    outcomes.iter().filter_map(|outcome| outcome.figures[lane][index]).collect()
 }
 
 fn paired(outcomes: &[HeatOutcome], lane: usize) -> Option<Paired> {

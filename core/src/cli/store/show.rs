@@ -20,6 +20,9 @@ pub struct Options {
     /// Show the result of the sweep with this number
     #[arg(long)]
     sweep: Option<u32>,
+    /// With --sweep: also show the median, p99 and maximum of each metric over the seeds
+    #[arg(long, requires = "sweep", conflicts_with_all = ["run", "delete"])]
+    percentiles: bool,
     /// Delete that run or sweep with all its rows. On a terminal, this asks first
     #[arg(long, requires = "one", conflicts_with_all = ["format", "output"])]
     delete: bool,
@@ -88,7 +91,7 @@ impl Options {
 
     fn text(&self, db: &Connection) -> Result<String> {
         if let Some(number) = self.sweep.filter(|_| self.format != Format::Scenario) {
-            return sweep::stored::result(db, number, self.format == Format::Json);
+            return sweep::stored::result(db, number, self.format == Format::Json, self.percentiles);
         }
         let runs = runs(db, self.run)?;
         let Some(number) = self.run else {

@@ -11,7 +11,7 @@ use rusqlite::{Connection, TransactionBehavior, params};
 use serde::Serialize;
 use switchyard::export::database::interval::numbers;
 use switchyard::export::database::{Design, WORK_TABLES};
-use switchyard::race::{Better, Estimate, Unit, Work, shortfalls};
+use switchyard::race::{Better, Estimate, Percentiles, Unit, Work, shortfalls};
 
 /// Fewer seeds say too little about their spread to stop on.
 const SEEDS_MIN: usize = 20;
@@ -30,6 +30,8 @@ pub struct Conclusion<'a> {
     pub met: Vec<usize>,
     /// By setting, its work if it falls short.
     pub shortfalls: Vec<Option<Work>>,
+    #[serde(skip)]
+    pub has_percentiles: bool,
 }
 
 /// What follows when no setting meets the expectations under every seed. If one does, the others never win.
@@ -63,6 +65,8 @@ pub struct Row<'a> {
     /// The seeds under which it has the figure.
     pub seeds: usize,
     pub estimate: Option<Estimate>,
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub percentiles: Option<Percentiles>,
     /// This setting less the one that all are held against.
     pub difference: Option<Estimate>,
     /// True when it cannot win the figure, since it falls short.
@@ -138,6 +142,7 @@ pub fn judged<'a>(design: &'a Design, trials: &Trials, expectations: Expectation
             format!("{} with seed {}: {claims}", design.settings[setting].name, design.seed(replication))
         }),
         shortfalls,
+        has_percentiles: false,
     })
 }
 
@@ -161,6 +166,7 @@ fn compare<'a>(
         setting: &design.settings[setting].name,
         seeds: values(setting).flatten().count(),
         estimate: own,
+        percentiles: None,
         difference: estimate(values(setting).zip(values(best)).map(|(own, other)| Some(own? - other?)))
             .filter(|_| setting != best),
         is_barred: is_barred(setting),
@@ -187,6 +193,16 @@ impl Row<'_> {
 }
 
 impl Conclusion<'_> {
+    /// Gives each row its percentiles over the seeds that count.
+    pub fn add_percentiles(&mut self, trials: &Trials) {
+        self.has_percentiles = true;
+        for (figure, comparison) in self.comparisons.iter_mut().enumerate() {
+            for (setting, row) in comparison.rows.iter_mut().enumerate() {
+                row.percentiles = Percentiles::new(trials.values(setting, figure, self.seeds).flatten().collect());
+            }
+        }
+    }
+
     /// The settings that fall short, by name, with the share of their work that they leave undone.
     pub fn shortfalls(&self) -> impl Iterator<Item = (&str, f64)> {
         let settings = self.design.settings.iter().zip(&self.shortfalls);

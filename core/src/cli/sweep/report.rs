@@ -7,7 +7,7 @@ use crate::cli::output;
 use anyhow::Result;
 use switchyard::export::database::interval::{numbers, spread};
 use switchyard::export::text_cell;
-use switchyard::race::{Better, Unit, Work};
+use switchyard::race::{Better, Estimate, Percentiles, Unit, Work};
 
 pub fn text(conclusion: &Conclusion) -> String {
     let mut text = format!("{}\n{}\n", conclusion.design.title, provenance_line(conclusion));
@@ -23,6 +23,9 @@ pub fn text(conclusion: &Conclusion) -> String {
         };
         let head = ["setting", "seeds", "mean", &format!("against {}", comparison.against), ""];
         text += &format!("\n{}\n{}", headline(comparison), output::table(head, comparison.rows.iter().map(line)));
+        if conclusion.has_percentiles {
+            text += &format!("\n{}", percentile_table(comparison));
+        }
     }
     let undone = shortfall_notes(conclusion);
     if !undone.is_empty() {
@@ -32,6 +35,16 @@ pub fn text(conclusion: &Conclusion) -> String {
         text += &format!("\nThe scenario's expectations are unmet in {} trials.\n", conclusion.unmet);
     }
     text + &expectation_lines(conclusion)
+}
+
+fn percentile_table(comparison: &Comparison) -> String {
+    let line = |row: &Row| {
+        let [median, p99, max] =
+            Percentiles::values(row.percentiles).map(|value| spread(Estimate::of(value.as_slice())));
+        [row.setting.to_owned(), median, p99, max]
+    };
+    let [median, p99, max] = Percentiles::NAMES;
+    output::table(["setting", median, p99, max], comparison.rows.iter().map(line))
 }
 
 /// The settings that meet the expectations, and those that do so under some seeds only.
@@ -89,13 +102,20 @@ pub fn csv(conclusion: &Conclusion) -> Result<String> {
     let mut csv = csv::Writer::from_writer(Vec::new());
     let head = "figure,setting,seeds,mean,low,high,against,difference,difference_low,difference_high,winner";
     let has_undone = conclusion.shortfalls().next().is_some();
-    csv.write_record(head.split(',').chain(has_undone.then_some("undone")))?;
+    let percentile_names = Percentiles::NAMES.into_iter().filter(|_| conclusion.has_percentiles);
+    csv.write_record(head.split(',').chain(percentile_names).chain(has_undone.then_some("undone")))?;
     for Comparison { figure, against, winner, rows, .. } in &conclusion.comparisons {
-        for (Row { setting, seeds, estimate, difference, .. }, shortfall) in rows.iter().zip(&conclusion.shortfalls) {
+        for (Row { setting, seeds, estimate, percentiles, difference, .. }, shortfall) in
+            rows.iter().zip(&conclusion.shortfalls)
+        {
             let wins = *winner == Some(setting);
             let [figure, setting, against] = [figure, setting, against].map(|text| text_cell(text));
-            let undone: Vec<_> = has_undone.then(|| shortfall.map(Work::share_undone)).into_iter().collect();
-            csv.serialize((figure, setting, seeds, numbers(*estimate), against, numbers(*difference), wins, undone))?;
+            let mut extra = Vec::new();
+            if conclusion.has_percentiles {
+                extra.extend(Percentiles::values(*percentiles));
+            }
+            extra.extend(has_undone.then(|| shortfall.map(Work::share_undone)));
+            csv.serialize((figure, setting, seeds, numbers(*estimate), against, numbers(*difference), wins, extra))?;
         }
     }
     Ok(String::from_utf8(csv.into_inner()?)?)

@@ -56,11 +56,14 @@ pub(super) fn note_other_versions(db: &Connection, design: &Design, scenario: &s
     Ok(())
 }
 
-pub fn result(db: &Connection, number: u32, as_json: bool) -> Result<String> {
+pub fn result(db: &Connection, number: u32, as_json: bool, with_percentiles: bool) -> Result<String> {
     let found = trials::sweeps(db)?.into_iter().find(|(sweep, ..)| *sweep == i64::from(number));
     let (sweep, design, _) = found.context("there is no such sweep")?;
     let trials = Trials::read(db, sweep, &design)?;
     let lacking = || format!("it has {} of {} trials", trials.completed_count(), design.trials());
-    let conclusion = conclusion::of(&design, &trials).with_context(lacking)?;
+    let mut conclusion = conclusion::of(&design, &trials).with_context(lacking)?;
+    if with_percentiles {
+        conclusion.add_percentiles(&trials);
+    }
     Ok(if as_json { output::json(&conclusion)? + "\n" } else { report::text(&conclusion) })
 }

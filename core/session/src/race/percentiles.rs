@@ -1,0 +1,34 @@
+//! The median, the 99th percentile and the maximum of a metric over seeds.
+
+use serde::Serialize;
+use switchyard_base::order::nearest_rank;
+
+/// The distribution of a metric over the seeds that have a value. Percentiles are by nearest rank.
+#[derive(Clone, Copy, Debug, PartialEq, Serialize)]
+pub struct Percentiles {
+    pub(crate) seeds: usize,
+    median: f64,
+    p99: f64,
+    max: f64,
+}
+
+/// The percentiles of a lane, in the order of [`super::FIGURES`].
+pub type LanePercentiles = Vec<Option<Percentiles>>;
+
+impl Percentiles {
+    /// The names of [`Self::values`] in tables.
+    pub const NAMES: [&str; 3] = ["median", "p99", "max"];
+
+    /// Takes one value from each seed. Returns `None` if there are no values.
+    pub fn new(mut values: Vec<f64>) -> Option<Self> {
+        values.sort_unstable_by(f64::total_cmp);
+        let max = *values.last()?;
+        let percentile = |percent| values[nearest_rank(values.len() as u64, percent) as usize - 1];
+        Some(Self { seeds: values.len(), median: percentile(50), p99: percentile(99), max })
+    }
+
+    /// Returns the cells of a table, which are empty for a metric without values.
+    pub fn values(percentiles: Option<Self>) -> [Option<f64>; 3] {
+        percentiles.map_or([None; 3], |Self { median, p99, max, .. }| [median, p99, max].map(Some))
+    }
+}
