@@ -13,6 +13,10 @@ pub(super) enum Guarantee {
     Linearizability,
     /// That of [`switchyard_world::progress`].
     Progress,
+    /// A Raft replica that refuses a vote leaves its election timer running (figure 2 of the paper).
+    ElectionTimer,
+    /// A Raft replica starts an election only on a pre-vote for that election's term.
+    PreVoteTerm,
 }
 
 impl Guarantee {
@@ -21,6 +25,8 @@ impl Guarantee {
             Self::CommitConsistency,
             Self::Linearizability,
             Self::Progress,
+            Self::ElectionTimer,
+            Self::PreVoteTerm,
         ])
     }
 
@@ -43,6 +49,9 @@ impl Guarantee {
         let (Text { en: name, zh: zh_name }, Text { en, zh }) = (self.name(), self.violation_text());
         match (self, node) {
             (Self::Progress, _) => text!("Liveness violated: {en}.", "活性被违反：{zh}。"),
+            (Self::ElectionTimer | Self::PreVoteTerm, _) => {
+                text!("Election rule violated: {en}.", "选举规则被违反：{zh}。")
+            }
             (_, None) => text!("Safety violated: {name} ({en}).", "安全性被违反：{zh_name}（{zh}）。"),
             (_, Some(node)) => {
                 text!("Safety violated at {node}: {name} ({en}).", "安全性在 {node} 被违反：{zh_name}（{zh}）。")
@@ -63,6 +72,12 @@ impl Guarantee {
             }
             Self::Linearizability => return ["linearizability", "线性一致性", "a read was stale", "读到了过期的值"],
             Self::Progress => return ["progress", "活性", "no progress", "任务停滞不前"],
+            Self::ElectionTimer => {
+                return ["election_timer", "选举定时器", "a refused vote restarts the timer", "拒绝投票时重置了定时器"];
+            }
+            Self::PreVoteTerm => {
+                return ["pre_vote_term", "预投票任期", "an old pre-vote is counted", "过时的预投票被计入"];
+            }
         };
         match invariant {
             Invariant::ElectionSafety => {

@@ -4,6 +4,8 @@
 //! parameters, where the hunt is for a safety violation. A protocol with a mistake is then also tried away from the file's
 //! own system: some mistakes need a clock or other members, which only a storm has, and others an order of messages that
 //! only a walk comes upon.
+//!
+//! Without a mistake, every other later seed draws the parameters from wide ranges and holds messages back.
 
 use super::builtin::builtins;
 use super::condition::Condition;
@@ -11,6 +13,7 @@ use super::experiment::{Experiment, to_link};
 use super::guarantee::Guarantee;
 use super::report::Counterexample;
 use super::schedule::Schedule;
+use super::wide_params::{self, LEASE_KEYS};
 use super::{protocol_params, script};
 use std::ops::Range;
 use switchyard_base::rng::Rng;
@@ -20,6 +23,8 @@ use switchyard_scenario::{Scenario, VERSION};
 /// So many seeds leave the parameters alone: about half a second of either kind.
 const UNVARIED_WALKS: u64 = 3_000;
 const UNVARIED_WORLDS: u64 = 128;
+/// The number of walks that take the place of one run of a scenario.
+const WALKS_PER_WORLD: usize = 8;
 /// The mistake whose harm is a lack of progress, and the built-in that has the script and the condition for that.
 const STALLING: (&str, &str) = ("stale_ignored", "live-stuck-candidate");
 
@@ -67,6 +72,7 @@ impl<'a> Hunt<'a> {
             (Target::World(it), None) => {
                 script::counterexample(it, None, script::random_faults(it, seed), &self.condition, seed)
             }
+            (_, Some(given)) if given.mistake().is_none() && seed % 2 == 1 => self.wide_attempt(given, seed, &mut rng),
             (_, Some(given)) if given.mistake().is_some() && seed % 4 == 3 => {
                 self.run_control_plane(given, seed, &mut rng)
             }
@@ -87,7 +93,40 @@ impl<'a> Hunt<'a> {
         }
     }
 
+    fn wide_attempt(&self, given: &ControlPolicy, seed: u64, rng: &mut Rng) -> Result<Option<Counterexample>, String> {
+        match self.target {
+            Target::Schedule(_, schedule) => Ok(self.wide_walk(schedule, seed, rng)),
+            Target::World(_) if seed % 4 == 1 => {
+                let schedule = Schedule::of(given.clone());
+                let found = (0..WALKS_PER_WORLD).find_map(|_| self.wide_walk(&schedule, rng.bits(), rng));
+                Ok(found.map(|found| Counterexample { seed, ..found }))
+            }
+            Target::World(scenario) => {
+                // The scenario's own faults name its nodes, and may upset the clocks that a lease would rely on.
+                let has_faults = !scenario.script.is_empty() || scenario.faults.is_some();
+                let is_fixed = |key: &str| key == "nodes" || has_faults && LEASE_KEYS.contains(&key);
+                let control = wide_params::draw(given, |key| !is_fixed(key) && self.can_vary(key), rng);
+                let varied = Scenario { control: Some(control), ..scenario.clone() };
+                let faults = script::faults_with_late_messages(&varied, seed);
+                // A value or a delay may conflict with the rest of the scenario, which is no error of its author.
+                if (Scenario { script: [&varied.script[..], &faults].concat(), ..varied.clone() }).check().is_err() {
+                    return Ok(None);
+                }
+                script::counterexample(&varied, Some(given), faults, &self.safety_condition(), seed)
+            }
+        }
+    }
+
+    fn wide_walk(&self, given: &Schedule, seed: u64, rng: &mut Rng) -> Option<Counterexample> {
+        let control = wide_params::draw(&given.control, |key| self.can_vary(key), rng);
+        self.walk(given, self.vary_learners(given, control, rng).timed(), seed)
+    }
+
     fn can_vary(&self, key: &str) -> bool {
+        // Other values might allow less drift than the schedule has.
+        if matches!(self.target, Target::Schedule(_, schedule) if schedule.is_timed()) && LEASE_KEYS.contains(&key) {
+            return false;
+        }
         let is_key = |named: &str, at: usize| named[at + key.len()..].trim_start_matches(['"', ' ']).starts_with(':');
         // A scenario has `nodes` for its workers, too.
         let others = usize::from(key == "nodes" && matches!(self.target, Target::World(_)));
@@ -105,11 +144,16 @@ impl<'a> Hunt<'a> {
 
     fn varied_walk(&self, given: &Schedule, seed: u64, rng: &mut Rng) -> Option<Counterexample> {
         let control = protocol_params::vary(&given.control, |key| self.can_vary(key), rng);
+        self.walk(given, self.vary_learners(given, control, rng), seed)
+    }
+
+    /// Returns `given` with `control` and sometimes a learner, or unchanged if that would make too many replicas.
+    fn vary_learners(&self, given: &Schedule, control: ControlPolicy, rng: &mut Rng) -> Schedule {
         let learns =
             rng.below(8) == 0 && self.can_vary("learners") && control.abilities().is_some_and(|it| it.membership);
         let varied = Schedule { control, learners: given.learners.max(learns.into()), ..given.clone() };
         let fits = varied.control.build().nodes() + usize::from(varied.learners) <= CONTROL_NODES as usize;
-        self.walk(given, if fits { varied } else { given.clone() }, seed)
+        if fits { varied } else { given.clone() }
     }
 
     fn walk(&self, given: &Schedule, varied: Schedule, seed: u64) -> Option<Counterexample> {

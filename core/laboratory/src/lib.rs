@@ -17,9 +17,9 @@
 //! | `guarantee`, `condition` | safety and liveness properties; what a search looks for |
 //! | `report` | the results of searches |
 //! | `shrink` | delta debugging |
-//! | `protocol_params` | other parameters for a protocol, and what a verdict says about them |
+//! | `protocol_params`, `wide_params` | other parameters for a protocol, and what a verdict says about them |
 //! | [`storm`], `script` | random faults for the scheduler's world, and the searches through them |
-//! | `replicas`, `walk`, `schedule` | a protocol's replicas under chosen steps; random steps; the searches through them |
+//! | `replicas`, `walk`, `timed_walk`, `schedule` | a protocol's replicas under chosen steps; random steps; the searches through them |
 //! | `model` | two-phase commit and Paxos as the textbooks have them |
 //! | `event_queue` | the event queue and the timers of the next three |
 //! | [`store`] | a replicated store with clients, locks and recipes, in time |
@@ -37,10 +37,12 @@ mod condition;
 mod report;
 mod shrink;
 mod protocol_params;
+mod wide_params;
 pub mod storm;
 mod script;
 mod replicas;
 mod walk;
+mod timed_walk;
 mod schedule;
 mod model;
 mod event_queue;

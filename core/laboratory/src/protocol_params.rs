@@ -68,6 +68,13 @@ pub(super) fn local_reads_text() -> Text {
     )
 }
 
+pub(super) fn excess_drift_text() -> Text {
+    text!(
+        "The run leaves the protocol's assumptions: a clock drifts further than the lease allows for.",
+        "这次运行超出了协议的假设：时钟的漂移大于租约所容许的范围。"
+    )
+}
+
 /// Why a protocol does not keep `broken`, as far as its parameters say.
 pub(super) fn violation_causes(control: &ControlPolicy, broken: Option<Guarantee>) -> Vec<Text> {
     let rules = profile(control.key()).map_or(&[][..], |profile| profile.mistakes);
@@ -80,9 +87,16 @@ pub(super) fn violation_causes(control: &ControlPolicy, broken: Option<Guarantee
 }
 
 /// A sentence with the parameters in which `found` differs from `given`, and with `more`.
-pub(super) fn describe_changes(given: &ControlPolicy, found: &ControlPolicy, more: Option<String>) -> Option<Text> {
+pub(super) fn describe_changes(
+    given: &ControlPolicy,
+    found: &ControlPolicy,
+    more: impl IntoIterator<Item = String>,
+) -> Option<Text> {
     let values = given.entry().params.iter().zip(given.values().0.iter().zip(&found.values().0));
     let changed = values.filter(|(_, (given, found))| given != found).map(|(param, (_, value))| {
+        if let (ParamKind::Choice { options, .. }, Value::Choice(index)) = (param.kind, value) {
+            return format!("{}: {}", param.key, options[*index]);
+        }
         format!("{}: {}", param.key, serde_json::to_string(value).unwrap_or_default().trim_matches('"'))
     });
     let all = changed.chain(more).collect::<Vec<_>>().join(", ");

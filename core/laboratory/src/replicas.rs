@@ -1,10 +1,14 @@
 //! The replicas of a protocol with one register on their log, and no clock: what happens next is chosen.
 //!
 //! Disks are durable at once. Any timer may be due at any moment, with one exception: a lease is safe only because it ends
-//! before others stop waiting, so all leases end before a step that stands for waiting.
+//! before others stop waiting, so all leases end before a step that stands for waiting. With a bound on clock drift,
+//! `lease_clock` ends only the leases that must be over.
 
 mod step;
+mod lease_clock;
+mod election_rules;
 mod node;
+mod probe;
 mod facts;
 mod record;
 mod etcd;
@@ -14,6 +18,7 @@ pub(super) use record::{record, storyboard};
 pub use step::Step;
 
 use super::guarantee::Guarantee;
+use lease_clock::{LeaseClock, ends_a_lease};
 use node::{Node, Register};
 use record::Event;
 use std::hash::{Hash, Hasher};
@@ -22,7 +27,7 @@ use step::MessageRef;
 use switchyard_base::ids::ReplicaId;
 use switchyard_consensus::{
     Alarm, AnyMessage, AnyParams, AnyTimer, ControlPolicy, Index, Membership, Named as _, Proposal, Protocol as _,
-    ReplicaSet, Request, RequestId, Role, Settings as _, Stamp, raft,
+    ReplicaSet, Request, RequestId, Role, Settings as _, Stamp,
 };
 use switchyard_trace::check::LogChecker;
 use switchyard_trace::predicate::{EventCategories, EventCategory};
@@ -57,6 +62,8 @@ pub(super) struct Replicas {
     /// By sender and receiver, and then in the order of sending.
     network: Vec<Envelope>,
     sent_count: usize,
+    /// The model of time, if the schedule bounds the drift of clocks.
+    lease_clock: Option<LeaseClock>,
     checker: LogChecker,
     /// The last entry that any replica but a follower has committed.
     decided_index: Index,
@@ -74,11 +81,12 @@ pub(super) struct Replicas {
 impl Hash for Replicas {
     fn hash<H: Hasher>(&self, state: &mut H) {
         (&self.nodes, &self.network, &self.checker, self.decided_index, self.read_floor, self.violation).hash(state);
+        self.lease_clock.hash(state);
     }
 }
 
 impl Replicas {
-    pub fn new(control: &ControlPolicy, learners: usize, recorded: bool) -> Self {
+    pub fn new(control: &ControlPolicy, learners: usize, drift_ppm: Option<u32>, recorded: bool) -> Self {
         let plan = control.build();
         let (params, voters) = (plan.params().expect("a checked schedule has a protocol"), plan.nodes());
         let (voters, all) = (ReplicaSet::first(voters), ReplicaSet::first(voters + learners));
@@ -89,6 +97,7 @@ impl Replicas {
             nodes: Vec::new(),
             network: Vec::new(),
             sent_count: 0,
+            lease_clock: drift_ppm.map(LeaseClock::new),
             checker: LogChecker::default(),
             decided_index: Index::ZERO,
             read_floor: Index::ZERO,
@@ -114,6 +123,15 @@ impl Replicas {
         if self.violation.is_some() {
             return;
         }
+        self.node_steps(steps);
+        for (_, pick) in self.deliverable() {
+            steps.extend((!self.is_ordered()).then(|| Step::Duplicate(pick.clone())));
+            steps.push(Step::Deliver(pick));
+        }
+    }
+
+    /// Adds the possible steps that move no message.
+    pub fn node_steps(&self, steps: &mut Vec<Step>) {
         for (id, node) in self.replica_set().iter().zip(&self.nodes) {
             let leads = node.replica.status().role == Role::Leader;
             steps.push(if leads { Step::Write(id) } else { Step::Campaign(id) });
@@ -121,10 +139,6 @@ impl Replicas {
             steps.extend(node.timers(Alarm::Election).next().map(|_| Step::Timeout(id)));
             steps.extend(node.timers(Alarm::Heartbeat).next().map(|_| Step::Heartbeat(id)));
             steps.extend((0..).zip(node.timers(Alarm::Other)).map(|(place, _)| Step::Timer(id, place)));
-        }
-        for (_, pick) in self.deliverable() {
-            steps.extend((!self.is_ordered()).then(|| Step::Duplicate(pick.clone())));
-            steps.push(Step::Deliver(pick));
         }
     }
 
@@ -153,8 +167,13 @@ impl Replicas {
         let number = self.step_counts[step.verb_index()].checked_add(1);
         match step {
             Step::Campaign(id) => {
-                node(id).filter(|node| node.replica.status().role != Role::Leader)?;
-                self.end_leases();
+                let node = node(id).filter(|node| node.replica.status().role != Role::Leader)?;
+                let timer = node.timers(Alarm::Election).next();
+                if self.lease_clock.is_none() {
+                    self.end_leases();
+                } else if let Some(timer) = timer {
+                    self.wait_for(*id, timer);
+                }
                 self.call_handler(*id, |replica, out| replica.on_request(Request::Campaign, out));
             }
             Step::Timeout(id) => self.fire_nth(*id, Alarm::Election, 0)?,
@@ -209,7 +228,7 @@ impl Replicas {
         Some(())
     }
 
-    fn is_ordered(&self) -> bool {
+    pub fn is_ordered(&self) -> bool {
         self.params.abilities().ordered_links
     }
 
@@ -231,7 +250,12 @@ impl Replicas {
     fn deliver(&mut self, place: usize) {
         let Envelope { from, to, message, serial } = self.network.remove(place);
         self.record_event(Event::Arrived(serial));
-        self.call_handler(to, |replica, out| replica.on_message(from, Arc::unwrap_or_clone(message), out));
+        let checked = self.lease_clock.is_some().then(|| Arc::clone(&message));
+        let reaction =
+            self.call_handler(to, |replica, out| replica.on_message(from, Arc::unwrap_or_clone(message), out));
+        if let Some(rule) = checked.and_then(|message| reaction.violation(&message)) {
+            self.record_violation(rule, to);
+        }
     }
 
     fn deliver_all(&mut self, is_due: impl Fn(&Envelope) -> bool) {
@@ -246,15 +270,24 @@ impl Replicas {
 
     fn fire_nth(&mut self, id: ReplicaId, alarm: Alarm, place: u8) -> Option<()> {
         let timer = self.nodes.get(id.index())?.timers(alarm).nth(place.into())?;
+        self.wait_for(id, timer);
         self.fire(id, timer);
         Some(())
     }
 
-    fn fire(&mut self, id: ReplicaId, timer: AnyTimer) {
-        if timer.alarm() != Alarm::Heartbeat && !ends_a_lease(timer) {
+    /// Ends the leases that are over when `timer` is due.
+    fn wait_for(&mut self, id: ReplicaId, timer: AnyTimer) {
+        if let Some(clock) = &mut self.lease_clock {
+            for (holder, lease) in clock.wait_for((id, timer)) {
+                self.fire(holder, lease);
+            }
+        } else if timer.alarm() != Alarm::Heartbeat && !ends_a_lease(timer) {
             self.end_leases();
         }
-        Arc::make_mut(&mut self.nodes[id.index()]).timers.retain(|set| *set != timer);
+    }
+
+    fn fire(&mut self, id: ReplicaId, timer: AnyTimer) {
+        self.cancel_timer(id, timer);
         self.call_handler(id, |replica, out| replica.on_timer(timer, out));
     }
 
@@ -270,9 +303,4 @@ impl Replicas {
             events.push(event);
         }
     }
-}
-
-/// Raft's is no [`Alarm::Expiry`]: in the scheduler's world it waits its turn with the replica's other timers.
-fn ends_a_lease(timer: AnyTimer) -> bool {
-    timer.alarm() == Alarm::Expiry || matches!(timer, AnyTimer::Raft(raft::Timer::Lease(_)))
 }

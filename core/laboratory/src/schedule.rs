@@ -4,17 +4,20 @@ use super::condition::{Condition, any_violation};
 use super::guarantee::Guarantee;
 use super::protocol_params;
 use super::replicas::{Replicas, Step, etcd_trace, record, storyboard};
+use super::timed_walk::timed_walk;
 use super::walk::{replay, shorten, walk};
 use serde::{Deserialize, Serialize};
 use switchyard_base::hint::{hint, short};
 use switchyard_base::rng::Rng;
 use switchyard_consensus::{CONTROL_NODES, ControlPolicy, Invariant, messages, profile};
 use switchyard_diagram::{Chance, Recording, Text, text};
-use switchyard_explore::{Expect, Model, Property, fingerprint};
+use switchyard_explore::{Expect, Limits, Model, Progress, Property, Report, explore, fingerprint};
 use switchyard_scenario::Problem;
 use switchyard_scenario::is_default;
 
 const STEPS_MAX: usize = 200;
+/// The largest bound on the drift of clocks.
+const DRIFT_MAX: f64 = 0.5;
 const PROPERTIES_MAX: usize = 16;
 /// The steps of one walk of a hunt.
 const WALK_STEPS: usize = 40;
@@ -25,7 +28,7 @@ const EXTRA_STEPS: usize = 5;
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub struct Schedule {
-    /// The protocol, as in a scenario of the scheduler. Its times mean nothing here.
+    /// The protocol, as in a scenario of the scheduler. Its times matter only with `at_most.drift`.
     pub control: ControlPolicy,
     /// Further replicas, which get the log without a vote.
     #[serde(default, skip_serializing_if = "is_default")]
@@ -47,8 +50,8 @@ pub struct Schedule {
     pub eventually: Vec<String>,
 }
 
-/// How many steps of each kind one path of an exploration may have.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
+/// How many steps of each kind one path of an exploration may have, and how far clocks may drift.
+#[derive(Clone, Copy, Debug, PartialEq, Serialize, Deserialize)]
 #[serde(deny_unknown_fields, default)]
 pub struct Budget {
     campaigns: u8,
@@ -59,18 +62,34 @@ pub struct Budget {
     reads: u8,
     restarts: u8,
     duplicates: u8,
+    /// The maximum drift of a clock, as a fraction. It switches the model of time on.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    drift: Option<f64>,
 }
+
+// A checked schedule's drift is never NaN.
+impl Eq for Budget {}
 
 impl Default for Budget {
     fn default() -> Self {
-        Self { campaigns: 2, timeouts: 0, heartbeats: 0, timers: 0, writes: 0, reads: 0, restarts: 0, duplicates: 0 }
+        Self {
+            campaigns: 2,
+            timeouts: 0,
+            heartbeats: 0,
+            timers: 0,
+            writes: 0,
+            reads: 0,
+            restarts: 0,
+            duplicates: 0,
+            drift: None,
+        }
     }
 }
 
 impl Budget {
     /// In the order of [`Step::verb_index`]; none for the kinds that move messages.
     fn by_verb(self) -> [Option<u8>; Step::VERB_COUNT] {
-        let Self { campaigns, timeouts, heartbeats, timers, writes, reads, restarts, duplicates } = self;
+        let Self { campaigns, timeouts, heartbeats, timers, writes, reads, restarts, duplicates, .. } = self;
         let mut all = [None; Step::VERB_COUNT];
         all[..7].copy_from_slice(&[campaigns, timeouts, heartbeats, timers, writes, reads, restarts].map(Some));
         all[9] = Some(duplicates);
@@ -108,6 +127,9 @@ impl Schedule {
         }
         if self.steps.len() > STEPS_MAX {
             return wrong("steps", format!("expected at most {STEPS_MAX}"));
+        }
+        if self.at_most.drift.is_some_and(|drift| !(0.0..=DRIFT_MAX).contains(&drift)) {
+            return wrong("at_most.drift", format!("expected 0 to {DRIFT_MAX}"));
         }
         self.check_messages()?;
         let names = self.start(false).names();
@@ -148,17 +170,41 @@ impl Schedule {
     }
 
     fn start(&self, recorded: bool) -> Replicas {
-        Replicas::new(&self.control, self.learners.into(), recorded)
+        Replicas::new(&self.control, self.learners.into(), self.drift_ppm(), recorded)
+    }
+
+    pub(super) fn is_timed(&self) -> bool {
+        self.at_most.drift.is_some()
+    }
+
+    /// Returns this schedule with a model of time. Its drift defaults to the whole percents that the protocol allows.
+    pub(super) fn timed(&self) -> Self {
+        let percent = self.control.build().drift_allowed_ppm().unwrap_or(0) / 10_000;
+        self.with_drift(self.at_most.drift.or(Some(DRIFT_MAX.min(f64::from(percent) / 100.0))))
+    }
+
+    fn with_drift(&self, drift: Option<f64>) -> Self {
+        Self { at_most: Budget { drift, ..self.at_most }, ..self.clone() }
+    }
+
+    fn drift_ppm(&self) -> Option<u32> {
+        self.at_most.drift.map(|drift| (drift * 1e6 + 0.5) as u32)
+    }
+
+    fn drifts_too_far(&self) -> bool {
+        self.drift_ppm().zip(self.control.build().drift_allowed_ppm()).is_some_and(|(drift, allowed)| drift > allowed)
     }
 
     fn guarantees(&self) -> impl Iterator<Item = Guarantee> {
         let own = profile(self.control.key()).map_or(&[][..], |profile| profile.promises);
         let of_tasks = [Invariant::ExactlyOnce, Invariant::Fencing];
         let common = Invariant::COMMON.into_iter().filter(move |it| !of_tasks.contains(it));
+        let has_election_rules = self.is_timed() && self.control.key() == "raft";
         common
             .chain(own.iter().copied())
             .map(Guarantee::Log)
             .chain([Guarantee::CommitConsistency, Guarantee::Linearizability])
+            .chain([Guarantee::ElectionTimer, Guarantee::PreVoteTerm].into_iter().filter(move |_| has_election_rules))
     }
 
     pub(super) fn conditions(&self) -> Vec<Text> {
@@ -167,7 +213,9 @@ impl Schedule {
     }
 
     pub(super) fn recording(&self) -> Recording {
-        record(self.start(true), &self.control, &self.steps)
+        let mut recording = record(self.start(true), &self.control, &self.steps);
+        recording.facts.extend(self.drifts_too_far().then(protocol_params::excess_drift_text));
+        recording
     }
 
     pub(super) fn etcd_trace(&self) -> Option<String> {
@@ -183,25 +231,46 @@ impl Schedule {
         let promised = Condition::AnyExcept(Guarantee::Linearizability);
         let is_lax = matches!(condition, Condition::AnyViolation) && protocol_params::reads_locally(&self.control);
         let condition = if is_lax { &promised } else { condition };
-        let steps = walk(self.start(false), condition, WALK_STEPS, &mut Rng::stream(seed, "walk"))?;
-        let (steps_before, steps) = (steps.len(), shorten(&self.start(false), steps, condition));
-        let end = |schedule: &Self| replay(&schedule.start(false), &steps, condition);
-        if end(&Self { learners: given.learners, ..self.clone() }).is_some() {
-            self.learners = given.learners;
-        }
-        let mut holds = |control: &ControlPolicy| end(&Self { control: control.clone(), ..self.clone() }).is_some();
-        self.control = protocol_params::revert_unneeded(&given.control, self.control.clone(), &mut holds);
+        let mut rng = Rng::stream(seed, "walk");
+        let steps = if self.is_timed() {
+            timed_walk(self.start(false), condition, &mut rng)?
+        } else {
+            walk(self.start(false), condition, WALK_STEPS, &mut rng)?
+        };
+        let steps_before = steps.len();
+        let steps = shorten(&self.start(false), steps, condition);
+        self.revert_unneeded(given, |schedule| replay(&schedule.start(false), &steps, condition).is_some());
         self.steps = shorten(&self.start(false), steps, condition);
         let broken = replay(&self.start(false), &self.steps, condition)?.0.violation.map(|(promise, _)| promise);
         let learners = (self.learners != given.learners).then(|| format!("learners: {}", self.learners));
-        let changes = protocol_params::describe_changes(&given.control, &self.control, learners);
+        let drift = self.at_most.drift.filter(|_| !given.is_timed()).map(|drift| format!("at_most.drift: {drift}"));
+        let changes =
+            protocol_params::describe_changes(&given.control, &self.control, learners.into_iter().chain(drift));
         let verdict = [condition.met_text(broken)]
             .into_iter()
             .chain(protocol_params::violation_causes(&self.control, broken))
-            .chain(changes);
+            .chain(changes)
+            .chain(self.drifts_too_far().then(protocol_params::excess_drift_text));
         let mut storyboard = storyboard(self.start(false), &self.control, &self.steps);
         storyboard.push(protocol_params::join_sentences(verdict));
         Some(ShrunkWalk { schedule: self, steps_before, storyboard })
+    }
+
+    /// Goes back to each setting of `given` under which `holds` stays true.
+    fn revert_unneeded(&mut self, given: &Self, holds: impl Fn(&Self) -> bool) {
+        if holds(&Self { learners: given.learners, ..self.clone() }) {
+            self.learners = given.learners;
+        }
+        if let Some(simpler) =
+            [given.at_most.drift, Some(0.0)].map(|drift| self.with_drift(drift)).into_iter().find(&holds)
+        {
+            *self = simpler;
+        }
+        let mut holds_with = |control: &ControlPolicy| {
+            let reverted = Self { control: control.clone(), ..self.clone() };
+            (!reverted.drifts_too_far() || self.drifts_too_far()) && holds(&reverted)
+        };
+        self.control = protocol_params::revert_unneeded(&given.control, self.control.clone(), &mut holds_with);
     }
 
     /// After each step, random walks that are a little longer than what is left of the run.
@@ -221,8 +290,12 @@ impl Schedule {
         Ok((0..=length).map(chance).collect())
     }
 
-    pub(super) fn state_space(&self) -> Result<StateSpace, String> {
-        let start = self.start(false);
+    /// Returns the states that can follow `prefix`, whose steps do not count against the budget.
+    pub(super) fn state_space(&self, prefix: &[Step]) -> Result<StateSpace, String> {
+        let mut start = self.start(false);
+        let prefix = prefix.iter().filter(|step| start.take_step(step)).cloned().collect();
+        let limits = self.at_most.by_verb();
+        let budget = std::array::from_fn(|verb| limits[verb].map(|max| max.saturating_add(start.step_counts[verb])));
         let mut properties: Vec<_> = self.guarantees().map(|it| (it.name(), Expect::Always, Test::Kept(it))).collect();
         let mut own = vec![(text!("a leader is elected", "选出了领导者"), Expect::Sometimes, "1 leader")];
         for (_, expect, sentences) in self.sentences() {
@@ -234,7 +307,7 @@ impl Schedule {
         if self.at_most.writes > 0 {
             properties.push((text!("a write is answered", "写入得到答复"), Expect::Sometimes, Test::Written));
         }
-        Ok(StateSpace { start, budget: self.at_most.by_verb(), properties })
+        Ok(StateSpace { prefix, start, budget, properties })
     }
 }
 
@@ -246,12 +319,28 @@ enum Test {
 
 /// All orders of a schedule's replicas within its budget.
 pub(super) struct StateSpace {
+    /// The steps that lead to `start`.
+    prefix: Vec<Step>,
     start: Replicas,
     budget: [Option<u8>; Step::VERB_COUNT],
     properties: Vec<(Text, Expect, Test)>,
 }
 
 impl StateSpace {
+    /// Searches the states. Each reported path is a whole schedule, with the prefix and the steps of a probe.
+    pub fn explore(&self, limits: &Limits, progress: &mut dyn FnMut(Progress) -> bool) -> Report<Step> {
+        let mut report = explore(self, limits, progress);
+        for (finding, (.., test)) in report.findings.iter_mut().zip(&self.properties) {
+            let Some(path) = &mut finding.path else { continue };
+            if matches!(test, Test::Kept(Guarantee::Linearizability)) {
+                let end = path.iter().try_fold(self.start(), |state, step| self.next(&state, step));
+                path.extend(end.and_then(|end| end.probe_stale_read()).unwrap_or_default());
+            }
+            *path = [&self.prefix[..], path].concat();
+        }
+        report
+    }
+
     pub fn names(&self) -> Vec<Text> {
         self.properties.iter().map(|(name, ..)| name.clone()).collect()
     }
@@ -295,6 +384,7 @@ impl Model for StateSpace {
 
     fn holds(&self, property: usize, state: &Replicas) -> bool {
         match &self.properties[property].2 {
+            Test::Kept(Guarantee::Linearizability) if state.probe_stale_read().is_some() => false,
             Test::Kept(promise) => state.violation.is_none_or(|(broken, _)| broken != *promise),
             Test::Meets(condition) => state.meets(condition),
             Test::Written => state.has_answered_a_write(),

@@ -1,6 +1,9 @@
 //! Searches through a scenario of the scheduler: other seeds, and storms on top of its own script.
 
+mod late_messages;
 mod storyboard;
+
+pub(super) use late_messages::faults_with_late_messages;
 
 use super::condition::{Condition, any_violation};
 use super::guarantee::Guarantee;
@@ -75,12 +78,7 @@ pub(super) fn counterexample(
     let changes = given
         .zip(found.control.as_ref())
         .and_then(|(given, found)| protocol_params::describe_changes(given, found, None));
-    let drift = (last.violation.is_some() && drifts_too_far(&found)).then(|| {
-        text!(
-            "The run leaves the protocol's assumptions: a clock drifts further than the lease allows for.",
-            "这次运行超出了协议的假设：时钟的漂移大于租约所容许的范围。"
-        )
-    });
+    let drift = (last.violation.is_some() && drifts_too_far(&found)).then(protocol_params::excess_drift_text);
     let verdict =
         [with_time(last.at, &condition.met_text(last.violation))].into_iter().chain(causes).chain(changes).chain(drift);
     let storyboard =

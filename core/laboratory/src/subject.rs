@@ -10,7 +10,7 @@ use std::ops::Range;
 use switchyard_base::clock::Time;
 use switchyard_base::yaml::top_keys;
 use switchyard_diagram::{Chance, Recording, Scale, Selection, Text, text};
-use switchyard_explore::{Limits, Progress, explore};
+use switchyard_explore::{Limits, Progress};
 use switchyard_history::staleness::Bound;
 use switchyard_history::{Consistency, Question, Work};
 use switchyard_scenario::Scenario;
@@ -29,6 +29,8 @@ pub struct LabInput {
     builtin: Option<&'static Builtin>,
     /// The text and the values that replace some of it. A hunt varies only parameters that this does not name.
     fixed_yaml: Option<String>,
+    /// Whether an exploration begins where the steps of the schedule end.
+    after_steps: bool,
 }
 
 #[derive(Clone, Debug)]
@@ -81,7 +83,13 @@ impl LabInput {
         };
         let replaced = sets.iter().flat_map(|&(path, value)| ["\n", path, ": ", value]);
         let fixed_yaml = (!matches!(kind, Kind::Recorded(_))).then(|| [&*text].into_iter().chain(replaced).collect());
-        Ok(Self { builtin: builtins().find(|builtin| builtin.text == text), text, kind, fixed_yaml })
+        Ok(Self {
+            builtin: builtins().find(|builtin| builtin.text == text),
+            text,
+            kind,
+            fixed_yaml,
+            after_steps: false,
+        })
     }
 
     /// True for the name of a built-in of the laboratory, one of its links, and the text of an experiment.
@@ -183,6 +191,12 @@ impl LabInput {
         Self { fixed_yaml: None, ..self }
     }
 
+    /// Makes an exploration begin where the steps of the schedule end.
+    #[must_use]
+    pub fn after_steps(self) -> Self {
+        Self { after_steps: true, ..self }
+    }
+
     /// What a hunt that finds nothing has not looked at.
     pub fn blind_spots(&self) -> Vec<Text> {
         match (&self.kind, self.system()) {
@@ -206,13 +220,17 @@ impl LabInput {
     /// That it has no steps to choose from.
     pub fn explore(&self, limits: &Limits, progress: &mut dyn FnMut(Progress) -> bool) -> Result<Exploration, String> {
         match self.system() {
+            Some((_, System::Model(_))) if self.after_steps => {
+                Err("only a schedule can be explored after its steps: a model begins at its start".to_owned())
+            }
             Some((it, System::Model(model))) => {
                 Ok(model
                     .explore(limits, progress, |model| Experiment { model: Some(model), ..it.empty_copy() }.to_yaml()))
             }
             Some((it, System::Schedule(schedule))) => {
-                let (space, states) = (schedule.state_space()?, limits.states.min(REPLICA_STATES_MAX));
-                let report = explore(&space, &Limits { states, ..*limits }, progress);
+                let space = schedule.state_space(if self.after_steps { &schedule.steps } else { &[] })?;
+                let report =
+                    space.explore(&Limits { states: limits.states.min(REPLICA_STATES_MAX), ..*limits }, progress);
                 Ok(exploration(report, space.names(), |steps| it.with_steps(steps).to_yaml()))
             }
             _ => Err("only a schedule or a model has steps to choose from".to_owned()),

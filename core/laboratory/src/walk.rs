@@ -54,7 +54,7 @@ pub(super) fn walk(mut replicas: Replicas, condition: &Condition, length: usize,
 }
 
 /// First a kind by its weight, then one of its steps.
-fn choose<'a>(open: &'a [Step], weights: &[u64; Step::VERB_COUNT], rng: &mut Rng) -> Option<&'a Step> {
+pub(super) fn choose<'a>(open: &'a [Step], weights: &[u64; Step::VERB_COUNT], rng: &mut Rng) -> Option<&'a Step> {
     let mut counts = [0; Step::VERB_COUNT];
     open.iter().for_each(|step| counts[step.verb_index()] += 1);
     let weight = |verb: usize| if counts[verb] > 0 { weights[verb] } else { 0 };

@@ -1,13 +1,15 @@
 //! The host of one replica: its disk, timers, register and clients. It checks the invariants after each handler.
 
 use super::Replicas;
+use super::election_rules::{Reaction, is_refused_vote};
 use super::record::Event;
 use crate::guarantee::Guarantee;
 use std::sync::Arc;
+use switchyard_base::clock::Duration;
 use switchyard_base::ids::ReplicaId;
 use switchyard_consensus::{
     Alarm, AnyReplica, AnyStorage, AnyTimer, Boot, Effect, Index, Named as _, Outbox, Protocol as _, Request,
-    RequestId, Response, Role, Status,
+    RequestId, Response, Role, Status, raft,
 };
 use switchyard_trace::predicate::EventCategory;
 
@@ -34,13 +36,21 @@ pub(super) struct Node {
 
 impl Node {
     pub fn timers(&self, alarm: Alarm) -> impl Iterator<Item = AnyTimer> {
-        self.timers.iter().copied().filter(move |timer| timer.alarm() == alarm)
+        // Released schedules count Raft's leases among the numbered timers of the step `timer`.
+        let kind = |timer: &AnyTimer| match timer {
+            AnyTimer::Raft(raft::Timer::Lease(_)) => Alarm::Other,
+            _ => timer.alarm(),
+        };
+        self.timers.iter().copied().filter(move |timer| kind(timer) == alarm)
     }
 }
 
 impl Replicas {
     /// Starts the next replica, or starts one again from its disk.
     pub(super) fn start(&mut self, id: ReplicaId) {
+        if let Some(clock) = &mut self.lease_clock {
+            clock.cancel(|(owner, _)| owner == id);
+        }
         let storage = self.nodes.get(id.index()).map(|node| node.storage.clone()).unwrap_or_default();
         let mut out = Outbox::without_notes();
         let boot = Boot { id, params: self.params, membership: self.membership, storage: storage.clone() };
@@ -64,27 +74,35 @@ impl Replicas {
         self.apply_outbox(id, status, out);
     }
 
-    pub(super) fn call_handler(&mut self, id: ReplicaId, handler: impl FnOnce(&mut Replica, &mut Outbox<Replica>)) {
+    pub(super) fn call_handler(
+        &mut self,
+        id: ReplicaId,
+        handler: impl FnOnce(&mut Replica, &mut Outbox<Replica>),
+    ) -> Reaction {
         let replica = &mut Arc::make_mut(&mut self.nodes[id.index()]).replica;
         let (before, mut out) = (replica.status(), Outbox::without_notes());
         handler(replica, &mut out);
-        self.apply_outbox(id, before, out);
+        self.apply_outbox(id, before, out)
     }
 
-    fn apply_outbox(&mut self, id: ReplicaId, before: Status, out: Outbox<Replica>) {
+    fn apply_outbox(&mut self, id: ReplicaId, before: Status, out: Outbox<Replica>) -> Reaction {
         self.observe(id, before);
+        let after = self.nodes[id.index()].replica.status();
+        let mut reaction = Reaction { before, after, refused_vote: false, restarted_election_timer: false };
         let mut snapshot = None;
         for effect in out.into_effects() {
             let node = Arc::make_mut(&mut self.nodes[id.index()]);
             match effect {
                 Effect::Persist(write) => Replica::write(&mut node.storage, write),
-                Effect::Send { to, message } => self.send(id, to, Arc::new(message)),
-                Effect::SetTimer { timer, .. } => {
-                    if let Err(place) = node.timers.binary_search(&timer) {
-                        node.timers.insert(place, timer);
-                    }
+                Effect::Send { to, message } => {
+                    reaction.refused_vote |= is_refused_vote(&message);
+                    self.send(id, to, Arc::new(message));
                 }
-                Effect::CancelTimer(timer) => node.timers.retain(|set| *set != timer),
+                Effect::SetTimer { timer, min, max } => {
+                    reaction.restarted_election_timer |= timer.alarm() == Alarm::Election;
+                    self.set_timer(id, timer, min, max);
+                }
+                Effect::CancelTimer(timer) => self.cancel_timer(id, timer),
                 Effect::Apply { first, entries } => {
                     for (place, entry) in entries.iter().enumerate() {
                         if let Some(&command) = entry.command() {
@@ -105,6 +123,24 @@ impl Replicas {
         }
         if let Some(snapshot) = snapshot {
             self.call_handler(id, |replica, out| replica.on_request(snapshot, out));
+        }
+        reaction
+    }
+
+    fn set_timer(&mut self, id: ReplicaId, timer: AnyTimer, min: Duration, max: Duration) {
+        let timers = &mut Arc::make_mut(&mut self.nodes[id.index()]).timers;
+        if let Err(index) = timers.binary_search(&timer) {
+            timers.insert(index, timer);
+        }
+        if let Some(clock) = &mut self.lease_clock {
+            clock.set((id, timer), min, max);
+        }
+    }
+
+    pub(super) fn cancel_timer(&mut self, id: ReplicaId, timer: AnyTimer) {
+        Arc::make_mut(&mut self.nodes[id.index()]).timers.retain(|pending| *pending != timer);
+        if let Some(clock) = &mut self.lease_clock {
+            clock.cancel(|pending| pending == (id, timer));
         }
     }
 
@@ -157,7 +193,7 @@ impl Replicas {
         }
     }
 
-    fn record_violation(&mut self, promise: Guarantee, id: ReplicaId) {
+    pub(super) fn record_violation(&mut self, promise: Guarantee, id: ReplicaId) {
         self.violation.get_or_insert((promise, id));
         self.last_events = self.last_events.and(EventCategory::Violation.into());
     }

@@ -3,6 +3,7 @@
 #![allow(clippy::unwrap_used)]
 
 mod lab;
+mod leases;
 mod progress;
 
 #[cfg(target_arch = "wasm32")]

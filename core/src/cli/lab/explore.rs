@@ -18,6 +18,9 @@ const SUBJECT: &str = "An experiment with a `model` or a `schedule`: a file, `-`
 pub struct Explore {
     #[command(flatten)]
     source: Source,
+    /// Begin where the schedule's steps end, for example after a first election
+    #[arg(long)]
+    after_steps: bool,
     /// The maximum depth, in steps from the initial state [default: no limit]
     #[arg(long)]
     depth: Option<u32>,
@@ -38,6 +41,7 @@ pub struct Explore {
 impl Explore {
     pub fn run(&self) -> Result<ExitCode> {
         let subject = self.source.open()?;
+        let subject = if self.after_steps { subject.after_steps() } else { subject };
         ensure!(
             subject.about().explorable,
             "only an experiment with a model or a schedule can be explored, such as two-phase-commit or \
