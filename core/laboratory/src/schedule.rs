@@ -218,8 +218,8 @@ impl Schedule {
         recording
     }
 
-    pub(super) fn etcd_trace(&self) -> Option<String> {
-        (self.control.key() == "raft").then(|| etcd_trace(self.start(true), &self.steps))
+    pub(super) fn etcd_trace(&self) -> Result<String, String> {
+        etcd_trace(self.start(true), &self.steps)
     }
 
     pub(super) fn parse_condition(&self, text: &str) -> Result<Condition, String> {

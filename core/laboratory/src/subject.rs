@@ -253,9 +253,21 @@ impl LabInput {
         }
     }
 
-    /// A schedule of Raft as lines of JSON for etcd's TLA+ trace specification; `None` for anything else.
+    /// Returns the result of [`LabInput::try_etcd_trace`], or `None` in place of an error.
     pub fn etcd_trace(&self) -> Option<String> {
-        self.system()?.0.schedule.as_ref()?.etcd_trace()
+        self.try_etcd_trace().ok()
+    }
+
+    /// Returns a schedule of Raft as lines of JSON for etcd's TLA+ trace specification.
+    ///
+    /// # Errors
+    /// The input is not a schedule of Raft, or the specification cannot express one of its steps.
+    pub fn try_etcd_trace(&self) -> Result<String, String> {
+        match (&self.kind, self.system()) {
+            (_, Some((_, System::Schedule(schedule)))) if schedule.control.key() == "raft" => schedule.etcd_trace(),
+            (Kind::Scenario(_), _) => Err(SCENARIO_HAS_NO_ETCD_TRACE.to_owned()),
+            _ => Err("only a schedule of Raft has such a trace".to_owned()),
+        }
     }
 
     fn system(&self) -> Option<(&Experiment, System<'_>)> {
@@ -293,4 +305,6 @@ fn as_checked(mut recording: Recording) -> Recording {
     recording
 }
 
+const SCENARIO_HAS_NO_ETCD_TRACE: &str = "a scenario does not record the contents of its messages, which etcd's \
+    specification checks: write the run as a schedule of Raft, such as raft-two-campaigns";
 const NOT_SEARCHABLE: &str = "it cannot be searched: expected a store, a schedule or a scenario of the scheduler";

@@ -83,7 +83,7 @@ enum Format {
     Openmetrics,
     /// Traces of tasks and requests, as OpenTelemetry's JSON
     Otlp,
-    /// Experimental: a schedule of Raft in the form of etcd's TLA+ trace specification, never checked with TLC
+    /// Experimental: a schedule of Raft in the form of etcd's TLA+ trace specification
     EtcdTrace,
 }
 
@@ -98,10 +98,7 @@ fn experiment(options: &Options, source: &str) -> Result<ExitCode> {
             lab::report_experiment(&subject, &made_by, options.format == Format::Json, file)
         }
         Format::EtcdTrace => {
-            let trace = subject.etcd_trace().context("only a schedule of Raft has such a trace")?;
-            output::note(
-                "etcd-trace is experimental: no such trace has been checked with TLC, which may refuse a correct run",
-            );
+            let trace = subject.try_etcd_trace().map_err(anyhow::Error::msg)?;
             output::write(file, &trace).map(|()| ExitCode::SUCCESS)
         }
         _ => bail!("an experiment is printed as text or JSON: for a diagram, use switchyard draw"),

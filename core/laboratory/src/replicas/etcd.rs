@@ -1,183 +1,236 @@
-//! A schedule of Raft as the lines that etcd's trace specification reads (`tla/Traceetcdraft.tla` of etcd-io/raft).
+//! Writes a schedule of Raft as the lines that etcd's trace specification reads (`tla/Traceetcdraft.tla` of etcd-io/raft).
 //!
 //! etcd sends its own vote and its own acknowledgements to itself, and releases messages with `Ready`. Replicas here do neither,
-//! so those lines are written in their places. Pre-votes, reads and snapshots have no lines.
+//! so those lines are added. etcd also keeps its commit index across a restart, so the tracer follows the commit and match
+//! indexes that the specification has. Pre-votes, reads and learners have no lines.
 
-use super::node::Register;
+mod line;
+mod translate;
+
 use super::record::Event;
+use super::step::replica_name;
 use super::{Replicas, Step};
-use serde::Serialize;
-use serde_json::json;
+use line::{Action, Kind, Line, Message, State};
 use switchyard_base::ids::ReplicaId;
-use switchyard_consensus::raft::{Appended, Campaign, Message};
-use switchyard_consensus::{AnyMessage, Index, ReplicaSet, Role, Status, Term};
+use switchyard_consensus::{Index, REPLICAS_MAX, ReplicaSet, Role, Status, Term};
+use translate::{skip_entries, translate};
 
-/// A message as etcd traces it.
-#[derive(Clone, Default, Serialize)]
-#[serde(rename_all = "camelCase")]
-struct TraceMessage {
-    r#type: &'static str,
-    /// The end of the names of its lines.
-    #[serde(skip)]
-    call: &'static str,
-    term: Term,
-    from: String,
-    to: String,
-    entries: usize,
-    log_term: Term,
-    index: Index,
-    commit: Index,
-    reject: bool,
+/// The specification divides by a hundredth of the number of lines to report its progress.
+const LINES_MIN: usize = 100;
+
+/// Returns a line of JSON for each event of `steps`, or the reason why the specification cannot follow them.
+/// `replicas` must keep their events.
+pub(crate) fn etcd_trace(mut replicas: Replicas, steps: &[Step]) -> Result<String, String> {
+    let voters = replicas.membership.voters;
+    let mut tracer = Tracer { voters, nodes: vec![Node::default(); voters.len()], ..Tracer::default() };
+    voters.iter().for_each(|id| tracer.emit(id, Action::Local("InitState")));
+    for (number, step) in (1..).zip(steps) {
+        let duplicated = if let Step::Duplicate(message) = step { replicas.index_of(message) } else { None };
+        let original = duplicated.map(|index| replicas.network[index].serial);
+        replicas.take_step(step);
+        let events = replicas.events.replace(Vec::new()).unwrap_or_default();
+        if let Some(original) = original {
+            tracer.by_serial.resize(replicas.sent_count, tracer.by_serial[original]);
+            continue;
+        }
+        for delivery in events.chunk_by(|_, next| !matches!(next, Event::Arrived(_))) {
+            tracer.on_events(delivery).map_err(|reason| format!("step {number}, {step}: {reason}"))?;
+        }
+    }
+    while tracer.lines.len() < LINES_MIN {
+        tracer.emit(ReplicaId(0), Action::Local("Ready"));
+    }
+    Ok(tracer.lines.iter().flatten().enumerate().map(|(position, line)| line.to_json(position, voters)).collect())
 }
 
+#[derive(Default)]
 struct Tracer {
     voters: ReplicaSet,
-    /// Each replica's status and vote.
-    known: Vec<(Status, Option<ReplicaId>)>,
-    /// By serial number.
-    sent: Vec<(ReplicaId, Option<TraceMessage>)>,
-    lines: Vec<String>,
+    nodes: Vec<Node>,
+    sent: Vec<Sent>,
+    /// The index in `sent` of each message that has a line. A duplicate shares the index of its original.
+    by_serial: Vec<Option<usize>>,
+    /// Each group is one line, except that a request is sent once for each of its arrivals.
+    lines: Vec<Vec<Line>>,
 }
 
-/// One line of JSON for each event of `steps`, from a start that keeps its events.
-pub(crate) fn etcd_trace(mut replicas: Replicas, steps: &[Step]) -> String {
-    let known = vec![(Status::default(), None); replicas.replica_set().len()];
-    let mut tracer = Tracer { voters: replicas.membership.voters, known, sent: Vec::new(), lines: Vec::new() };
-    replicas.replica_set().iter().for_each(|id| tracer.emit_line("InitState", id, None));
-    for step in steps {
-        replicas.take_step(step);
-    }
-    for event in replicas.events.into_iter().flatten() {
-        tracer.on_event(event);
-    }
-    tracer.lines.concat()
+#[derive(Clone, Default)]
+struct Node {
+    state: State,
+    /// The terms of all entries, including the compacted ones.
+    log: Vec<Term>,
+    match_index: [Index; REPLICAS_MAX],
 }
 
-fn number(id: ReplicaId) -> String {
-    (id.index() + 1).to_string()
-}
-
-fn trace_message(from: ReplicaId, to: ReplicaId, message: &AnyMessage<u8, Register>) -> Option<TraceMessage> {
-    let AnyMessage::Raft(message) = message else { return None };
-    let of = |r#type, call| TraceMessage {
-        r#type,
-        call,
-        term: message.term(),
-        from: number(from),
-        to: number(to),
-        ..TraceMessage::default()
-    };
-    Some(match *message {
-        Message::RequestVote { last_log_index, last_log_term, campaign, .. } if campaign != Campaign::PreVote => {
-            TraceMessage { index: last_log_index, log_term: last_log_term, ..of("MsgVote", "RequestVoteRequest") }
-        }
-        Message::RequestVoteReply { granted, pre_vote: false, .. } => {
-            TraceMessage { reject: !granted, ..of("MsgVoteResp", "RequestVoteResponse") }
-        }
-        Message::AppendEntries {
-            prev_log_index: index, prev_log_term: log_term, ref entries, leader_commit, ..
-        } => {
-            // The specification has the commit index that the receiver can take.
-            let (entries, commit) = (entries.len(), leader_commit.min(index.plus(entries.len())));
-            TraceMessage { index, log_term, entries, commit, ..of("MsgApp", "AppendEntriesRequest") }
-        }
-        Message::AppendEntriesReply { outcome: Appended::Accepted { match_index }, .. } => {
-            TraceMessage { index: match_index, ..of("MsgAppResp", "AppendEntriesResponse") }
-        }
-        Message::AppendEntriesReply { .. } => {
-            TraceMessage { reject: true, ..of("MsgAppResp", "AppendEntriesResponse") }
-        }
-        _ => return None,
-    })
+struct Sent {
+    message: Message,
+    sender_log: Vec<Term>,
+    /// The index in [`Tracer::lines`] of the lines that send the message.
+    group: usize,
+    has_arrived: bool,
 }
 
 impl Tracer {
-    fn on_event(&mut self, event: Event) {
-        match event {
-            Event::Sent(from, to, message) => {
-                let traced = trace_message(from, to, &message);
-                traced.iter().for_each(|traced| self.send(from, traced));
-                self.sent.push((to, traced));
-            }
-            Event::Arrived(serial) => {
-                if let (to, Some(traced)) = self.sent[serial].clone() {
-                    self.emit_line(&format!("Receive{}", traced.call), to, Some(&traced));
+    /// Traces events of which only the first can be the arrival of a message.
+    fn on_events(&mut self, events: &[Event]) -> Result<(), String> {
+        let response = events.iter().find_map(|event| match event {
+            Event::Sent(from, to, message) => translate(*from, *to, message),
+            _ => None,
+        });
+        let mut is_received = false;
+        for event in events {
+            match *event {
+                Event::Arrived(serial) => {
+                    is_received = self.by_serial[serial].is_some_and(|index| self.receive(index, response));
                 }
+                Event::Sent(from, to, ref message) => {
+                    let message = translate(from, to, message)
+                        .filter(|_| self.voters.contains(from) && self.voters.contains(to))
+                        .filter(|message| is_received || matches!(message.kind, Kind::Vote | Kind::Append));
+                    let index = message.map(|message| self.send(message));
+                    self.by_serial.push(index);
+                }
+                Event::Restarted(id) if self.voters.contains(id) => {
+                    // The specification restarts from the state at the last `Ready`.
+                    self.emit(id, Action::Local("Ready"));
+                    self.nodes[id.index()].state.role = Role::Follower;
+                    self.emit(id, Action::Local("InitState"));
+                }
+                Event::Changed(id, before, now, vote) if self.voters.contains(id) => {
+                    if now.term > before.term && now.role == Role::Follower && !is_received {
+                        return Err(format!(
+                            "{} learns of term {} from a pre-vote, a read or a learner, which etcd's specification cannot \
+                             express: drop that message, or deliver a request_vote or an append of that term first",
+                            replica_name(id),
+                            now.term
+                        ));
+                    }
+                    self.on_status_change(id, now, vote);
+                }
+                _ => {}
             }
-            Event::Restarted(id) => {
-                let (status, _) = &mut self.known[id.index()];
-                (status.role, status.commit) = (Role::Follower, Index::ZERO);
-                self.emit_line("InitState", id, None);
+        }
+        Ok(())
+    }
+
+    /// Writes the lines that send `message`, and returns its index in `sent`.
+    fn send(&mut self, mut message: Message) -> usize {
+        let node = &self.nodes[message.from.index()];
+        if message.kind == Kind::Append {
+            let matched = node.match_index[message.to.index()];
+            skip_entries(&mut message, matched, &node.log);
+            message.commit = message.commit.max(node.state.commit).min(message.end());
+        } else if message.kind == Kind::AppendResponse && !message.reject {
+            // etcd answers a late append with its commit index.
+            message.index = message.index.max(node.state.commit);
+        }
+        self.sent.push(Sent { message, sender_log: node.log.clone(), group: self.lines.len(), has_arrived: false });
+        self.emit(message.from, Action::Send(message));
+        self.emit(message.from, Action::Local("Ready"));
+        self.sent.len() - 1
+    }
+
+    /// Writes the arrival of a message. Returns false if the trace treats the message as lost.
+    fn receive(&mut self, index: usize, response: Option<Message>) -> bool {
+        let sent = &mut self.sent[index];
+        let mut message = sent.message;
+        let node = &mut self.nodes[message.to.index()];
+        let state = node.state;
+        match message.kind {
+            // The specification cannot send a response twice, and the second copy would change nothing.
+            Kind::VoteResponse | Kind::AppendResponse if sent.has_arrived => return false,
+            Kind::Vote if response.is_some_and(|response| node.is_sticky(&message, &response)) => return false,
+            Kind::Append if response.is_some_and(|response| !response.reject) => {
+                node.accept(&mut message, &sent.sender_log)
             }
-            Event::Changed(id, before, now, vote) => self.on_status_change(id, before, now, vote),
+            Kind::AppendResponse if message.term == state.term => {
+                let matched = &mut node.match_index[message.from.index()];
+                *matched = message.index.max(*matched);
+            }
             _ => {}
         }
+        // A duplicate is sent together with its original, because the sender's state may have changed since.
+        let group = &mut self.lines[sent.group];
+        let send = Line { action: Action::Send(message), ..group[0] };
+        if !sent.has_arrived {
+            group.clear();
+        }
+        group.push(send);
+        sent.has_arrived = true;
+        self.lines.push(vec![Line { id: message.to, state, action: Action::Receive(message) }]);
+        true
     }
 
-    /// One handler here is several actions there, and each line has the state that its action leaves.
-    fn on_status_change(&mut self, id: ReplicaId, before: Status, now: Status, vote: Option<ReplicaId>) {
-        let is_new = (before.role, before.term) != (now.role, now.term);
-        let own = |r#type, call| TraceMessage {
-            r#type,
-            call,
-            term: now.term,
-            from: number(id),
-            to: number(id),
-            ..TraceMessage::default()
-        };
-        let (mut status, place) = (Status { role: now.role, term: now.term, ..before }, id.index());
-        if now.role == Role::Follower && is_new && (before.role != Role::PreCandidate || before.term != now.term) {
-            self.known[place] = (status, vote.filter(|_| before.term == now.term));
-            self.emit_line("BecomeFollower", id, None);
+    /// One handler is several actions of the specification, and each line has the state that its action leaves.
+    fn on_status_change(&mut self, id: ReplicaId, now: Status, vote: Option<ReplicaId>) {
+        let before = self.nodes[id.index()].state;
+        let role = if now.role == Role::PreCandidate { Role::Follower } else { now.role };
+        let state = State { role, term: now.term, vote, ..before };
+        let is_new_term = now.term != before.term;
+        if role == Role::Follower && (is_new_term || before.role != role) {
+            self.change(id, "BecomeFollower", State { vote: vote.filter(|_| !is_new_term), ..state });
+        } else if is_new_term {
+            self.change(id, "BecomeCandidate", State { role: Role::Candidate, ..state });
+            self.send_to_itself(Message::new(Kind::VoteResponse, id, id, now.term));
         }
-        if matches!(now.role, Role::Candidate | Role::Leader) && now.term != before.term {
-            self.known[place] = (Status { role: Role::Candidate, ..status }, vote);
-            self.emit_line("BecomeCandidate", id, None);
-            self.send_to_itself(id, &own("MsgVoteResp", "RequestVoteResponse"));
+        if role == Role::Leader && before.role != role {
+            self.nodes[id.index()].match_index.fill(Index::ZERO);
+            self.change(id, "BecomeLeader", state);
         }
-        if now.role == Role::Leader {
-            self.known[place] = (status, vote);
-            is_new.then(|| self.emit_line("BecomeLeader", id, None));
-            while status.last < now.last {
-                self.emit_line("Replicate", id, None);
-                status.last = status.last.next();
-                self.known[place].0 = status;
-                self.send_to_itself(
-                    id,
-                    &TraceMessage { index: status.last, ..own("MsgAppResp", "AppendEntriesResponse") },
-                );
-            }
+        while role == Role::Leader && self.nodes[id.index()].state.last < now.last {
+            self.replicate(id);
         }
-        self.known[place] = (now, vote);
-        if now.role == Role::Leader && now.commit > before.commit {
-            self.emit_line("Commit", id, None);
+        self.nodes[id.index()].state = State { last: now.last, commit: now.commit.max(before.commit), ..state };
+        if role == Role::Leader && now.commit > before.commit {
+            self.emit(id, Action::Local("Commit"));
         }
     }
 
-    fn send(&mut self, id: ReplicaId, message: &TraceMessage) {
-        self.emit_line(&format!("Send{}", message.call), id, Some(message));
-        self.emit_line("Ready", id, None);
+    fn replicate(&mut self, id: ReplicaId) {
+        self.emit(id, Action::Local("Replicate"));
+        let Node { state, log, .. } = &mut self.nodes[id.index()];
+        log.push(state.term);
+        state.last = state.last.next();
+        let response = Message { index: state.last, ..Message::new(Kind::AppendResponse, id, id, state.term) };
+        self.send_to_itself(response);
     }
 
-    fn send_to_itself(&mut self, id: ReplicaId, message: &TraceMessage) {
-        self.send(id, message);
-        self.emit_line(&format!("Receive{}", message.call), id, Some(message));
+    fn send_to_itself(&mut self, message: Message) {
+        let index = self.send(message);
+        self.receive(index, None);
     }
 
-    fn emit_line(&mut self, name: &str, id: ReplicaId, message: Option<&TraceMessage>) {
-        let (Status { role, term, commit, last, .. }, vote) = self.known[id.index()];
-        let role = match role {
-            Role::Follower | Role::PreCandidate => "StateFollower",
-            Role::Candidate => "StateCandidate",
-            Role::Leader => "StateLeader",
-        };
-        let state = json!({"term": term, "vote": vote.map_or("0".to_owned(), number), "commit": commit});
-        let conf = [self.voters.iter().map(number).collect(), Vec::new()];
-        let mut event =
-            json!({"name": name, "nid": number(id), "state": state, "role": role, "log": last, "conf": conf});
-        if let Some(message) = message {
-            event["msg"] = json!(message);
+    fn change(&mut self, id: ReplicaId, name: &'static str, state: State) {
+        self.nodes[id.index()].state = state;
+        self.emit(id, Action::Local(name));
+    }
+
+    fn emit(&mut self, id: ReplicaId, action: Action) {
+        self.lines.push(vec![Line { id, state: self.nodes[id.index()].state, action }]);
+    }
+}
+
+impl Node {
+    /// Returns true if only leader stickiness, which the specification lacks, explains this response to a vote request.
+    fn is_sticky(&self, request: &Message, response: &Message) -> bool {
+        let last_entry = (self.log.last().copied().unwrap_or_default(), self.state.last);
+        let could_vote = request.term == self.state.term
+            && self.state.vote.is_none_or(|vote| vote == request.from)
+            && (request.log_term, request.index) >= last_entry;
+        response.reject && (could_vote || response.term < request.term)
+    }
+
+    /// Stores the entries of an append, and shortens the append to one that the specification would store too.
+    fn accept(&mut self, append: &mut Message, sender_log: &[Term]) {
+        if append.end() <= self.state.commit {
+            return;
         }
-        self.lines.push(format!("{}\n", json!({"tag": "trace", "ts": self.lines.len(), "event": event})));
+        // etcd ignores the whole of an append that begins below its commit index.
+        skip_entries(append, self.state.commit, sender_log);
+        let prefix = &sender_log[..sender_log.len().min(append.end().0 as usize)];
+        if !self.log.starts_with(prefix) {
+            self.log = prefix.to_vec();
+        }
+        self.state.commit = self.state.commit.max(append.commit);
     }
 }

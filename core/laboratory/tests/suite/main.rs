@@ -2,6 +2,7 @@
 
 #![allow(clippy::unwrap_used)]
 
+mod etcd_trace;
 mod lab;
 mod leases;
 mod progress;
