@@ -79,6 +79,7 @@ macro_rules! protocols {
 
         /// A message of any protocol.
         #[derive(Debug, PartialEq, Eq, Hash)]
+        #[cfg_attr(feature = "serde", derive(Serialize, serde::Deserialize))]
         #[allow(missing_docs)]
         #[repr(u64)] // without padding after its tag, it is moved as whole words
         pub enum AnyMessage<C: Value, S: Value> {
@@ -94,6 +95,7 @@ macro_rules! protocols {
 
         /// What survives a crash, in any protocol.
         #[derive(Debug, Default, PartialEq, Eq, Hash)]
+        #[cfg_attr(feature = "serde", derive(Serialize, serde::Deserialize))]
         #[allow(missing_docs)]
         pub enum AnyStorage<C: Value, S: Value> {
             /// Nothing was written yet.
@@ -104,6 +106,7 @@ macro_rules! protocols {
 
         /// A change of it.
         #[derive(Clone, Debug, PartialEq, Eq, Hash)]
+        #[cfg_attr(feature = "serde", derive(Serialize, serde::Deserialize))]
         #[allow(missing_docs)]
         pub enum AnyWrite<C: Value, S: Value> {
             $($Name(<$module::$Name<C, S> as Protocol>::Write)),+

@@ -9,6 +9,7 @@ use std::sync::Arc;
 
 /// Who proposed a command, and as which of its own: what tells a retry from a new command.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize)]
+#[cfg_attr(feature = "serde", derive(serde::Deserialize))]
 pub struct Stamp {
     /// The client's session.
     pub session: SessionId,
@@ -20,6 +21,7 @@ pub struct Stamp {
 
 /// What an entry says.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
+#[cfg_attr(feature = "serde", derive(Serialize, serde::Deserialize))]
 #[repr(u32)] // the fields of all variants begin at one offset, and are copied as aligned words
 pub enum Payload<C> {
     /// Nothing: a new leader's first entry, which lets it commit what came before.
@@ -37,6 +39,7 @@ pub enum Payload<C> {
 
 /// One entry of the log. Its index is its place.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
+#[cfg_attr(feature = "serde", derive(Serialize, serde::Deserialize))]
 pub struct Entry<C> {
     /// The term of the leader that made it.
     pub term: Term,

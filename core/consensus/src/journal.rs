@@ -5,6 +5,7 @@ use switchyard_base::ids::ReplicaId;
 
 /// The state machine after an entry. It stands for the log up to there.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
+#[cfg_attr(feature = "serde", derive(serde::Serialize, serde::Deserialize))]
 pub struct Checkpoint<S> {
     /// The last entry in it.
     pub index: Index,
@@ -16,6 +17,7 @@ pub struct Checkpoint<S> {
 
 /// The end of a log.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
+#[cfg_attr(feature = "serde", derive(serde::Serialize, serde::Deserialize))]
 pub struct Suffix<C, S> {
     /// The state at `previous`, if entries that were asked for are compacted.
     pub checkpoint: Option<Checkpoint<S>>,
@@ -34,6 +36,7 @@ impl<C, S> Suffix<C, S> {
 
 /// A change of a [`Journal`].
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
+#[cfg_attr(feature = "serde", derive(serde::Serialize, serde::Deserialize))]
 pub enum Edit<C, S> {
     /// Entries follow the last.
     Append(Entries<C>),
@@ -45,6 +48,11 @@ pub enum Edit<C, S> {
 
 /// A log and its checkpoint. Invariant: the log begins right after the checkpoint.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
+#[cfg_attr(feature = "serde", derive(serde::Serialize, serde::Deserialize))]
+#[cfg_attr(
+    feature = "serde",
+    serde(bound(deserialize = "C: Clone + serde::Deserialize<'de>, S: serde::Deserialize<'de>"))
+)]
 pub struct Journal<C, S> {
     #[doc(hidden)]
     pub log: Log<C>,

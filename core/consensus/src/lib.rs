@@ -5,14 +5,58 @@
 //! clock here, no network, no randomness and no disk: a timer is a range from which the host draws, a message is a value,
 //! and what must survive a crash leaves as [`Effect::Persist`].
 //!
-//! The host's side of the contract, for each handler that it calls:
+//! # The host's contract
 //!
-//! 1. All [`Effect::Persist`] of the handler are durable before any other effect of it is seen by anyone. A host with
+//! The command `switchyard node` is a complete host with a real clock and a real disk.
+//!
+//! **Storage**
+//!
+//! 1. All [`Effect::Persist`] of a handler are durable before any other effect of it is seen by anyone. A host with
 //!    a slow disk may call further handlers meanwhile, if it holds back their effects too and releases them in order.
-//! 2. [`Effect::SetTimer`] replaces a pending timer of the same name; the host draws the delay evenly from the range.
-//! 3. Messages may be lost, doubled, delayed and reordered. They are not forged.
-//! 4. A crash forgets the protocol value and every effect that was held back; [`Protocol::start`] with what was durable
-//!    is both the first start and the restart. A first start only writes and sets timers.
+//! 2. Each write is atomic, and writes become durable in order. [`Protocol::write`] folds them into the storage.
+//! 3. A crash forgets the protocol value and every effect that was held back; [`Protocol::start`] with what was durable
+//!    is both the first start and the restart. A first start only writes and sets timers. Every start gets the same id and
+//!    the same initial membership.
+//! 4. A replica whose storage is lost or damaged must not start again under its old id, because it has forgotten its
+//!    promises. A protocol with [`Abilities::volatile_log`] loses its log when a majority is down at once, so Viewstamped
+//!    Replication needs the parameter `disk` to be durable.
+//!
+//! **Timers**
+//!
+//! 1. [`Effect::SetTimer`] replaces a pending timer of the same name; the host draws the delay evenly from the range.
+//!    The delay counts from a moment after the handler's input arrived and before its messages leave.
+//! 2. A timer never fires early. Most timers may fire late, which only delays progress.
+//! 3. **Due lease timers fire before a read.** A replica has no other way to learn that its lease has ended. After a
+//!    request or a message arrives, the host reads its clock and fires every due timer of the kind [`Alarm::Expiry`]
+//!    before it calls the handler. Messages count because they can carry a follower's read.
+//! 4. Leases need a monotonic clock that keeps running while the process is paused, and whose rate is within
+//!    [`Plan::drift_allowed_ppm`].
+//!
+//! **Messages**
+//!
+//! 1. Messages may be lost, doubled, delayed and reordered. They are not forged or altered, and they come from replicas
+//!    of the same cluster.
+//! 2. Zab and primary-backup have [`Abilities::ordered_links`]. For them, the host delivers the messages from one
+//!    replica to another in order and at most once, and retransmits lost ones. A partition or a crash may still lose
+//!    messages, as a broken connection does.
+//!
+//! **Requests and the state machine**
+//!
+//! 1. The host performs effects in order. The state machine is empty at each start, is deterministic, and changes only
+//!    by [`Effect::Restore`] and [`Effect::Apply`]. The log grows until the host answers [`Effect::TakeSnapshot`].
+//! 2. [`Response::Proposed`] does not acknowledge a write. The host answers its client when the command is applied.
+//!    A command that is proposed twice is applied twice, unless the state machine filters it with [`Sessions`].
+//! 3. The host answers a read from its state machine when it gets [`Response::ReadAt`].
+//! 4. **Read ids differ across restarts.** The leader's answer to a follower's read can arrive after the follower has
+//!    restarted. If a new read had the same [`RequestId`], it would take the old index and return a stale value. A durable
+//!    count of starts in the high bits of each id prevents this.
+//! 5. A read may get no response or several, and a proposal may never be applied. The host times requests out, and
+//!    ignores responses to requests that it does not know.
+//!
+//! With the feature `serde`, every protocol's messages, writes and storage implement `Serialize` and `Deserialize`. The
+//! crate `switchyard` calls this feature `consensus-serde`.
+//!
+//! # Guarantees
 //!
 //! What the host may rely on, whatever the protocol:
 //!
@@ -59,6 +103,8 @@ mod common;
 pub mod group;
 mod journal;
 mod serve;
+#[cfg(feature = "serde")]
+mod serialize;
 
 pub use any::MessageName;
 pub use ballot::Ballot;

@@ -14,6 +14,8 @@ mod table;
 mod profile;
 mod message;
 mod instances;
+#[cfg(feature = "serde")]
+mod serialize;
 mod acceptor;
 mod proposer;
 mod learner;

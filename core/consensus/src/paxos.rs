@@ -38,6 +38,11 @@ use switchyard_base::ids::ReplicaId;
 
 /// What survives a crash.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
+#[cfg_attr(feature = "serde", derive(serde::Serialize, serde::Deserialize))]
+#[cfg_attr(
+    feature = "serde",
+    serde(bound(deserialize = "C: Clone + serde::Deserialize<'de>, S: serde::Deserialize<'de>"))
+)]
 pub struct Storage<C, S> {
     chosen: Journal<C, S>,
     /// Of the decrees after `chosen`.
@@ -52,6 +57,7 @@ impl<C, S> Default for Storage<C, S> {
 
 /// A change of the storage.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
+#[cfg_attr(feature = "serde", derive(serde::Serialize, serde::Deserialize))]
 pub enum Write<C, S> {
     /// The acceptor of a decree.
     Acceptor(Index, Acceptor<Entries<C>>),

@@ -41,6 +41,7 @@ const PING_BITS: u32 = 32;
 
 /// What survives a crash besides the log.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Hash)]
+#[cfg_attr(feature = "serde", derive(serde::Serialize, serde::Deserialize))]
 pub struct Durable {
     #[doc(hidden)]
     pub view: View,

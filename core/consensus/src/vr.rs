@@ -34,6 +34,7 @@ use view_change::Responses;
 
 /// The numbers that survive a crash.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Hash)]
+#[cfg_attr(feature = "serde", derive(serde::Serialize, serde::Deserialize))]
 pub struct Numbers {
     /// How often the replica was started: the nonce of its recovery.
     #[doc(hidden)]

@@ -66,6 +66,7 @@ impl<C, S> Default for Storage<C, S> {
 
 /// A change of the storage.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
+#[cfg_attr(feature = "serde", derive(serde::Serialize, serde::Deserialize))]
 pub enum Write<C, S> {
     /// A promise for all instances.
     Promise(Ballot),

@@ -8,6 +8,7 @@ pub type Accepted<C> = (Index, Ballot, Entry<C>);
 
 /// What an acceptor has from some instance on.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
+#[cfg_attr(feature = "serde", derive(serde::Serialize, serde::Deserialize))]
 pub struct Report<C, S> {
     /// Stands for the instances that are compacted.
     pub checkpoint: Option<Checkpoint<S>>,
@@ -17,6 +18,7 @@ pub struct Report<C, S> {
 
 /// A message.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
+#[cfg_attr(feature = "serde", derive(serde::Serialize, serde::Deserialize))]
 #[allow(missing_docs)]
 pub enum Message<C, S> {
     /// Phase 1a, for every instance from `first` on.

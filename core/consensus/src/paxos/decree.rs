@@ -7,6 +7,7 @@ use switchyard_base::ids::ReplicaId;
 
 /// What an acceptor must not forget.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
+#[cfg_attr(feature = "serde", derive(serde::Serialize, serde::Deserialize))]
 pub struct Acceptor<V> {
     /// No lower ballot is accepted.
     pub promised: Ballot,

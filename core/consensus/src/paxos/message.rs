@@ -5,6 +5,7 @@ use crate::{Alarm, Ballot, Entries, Index, Named, Suffix};
 
 /// A message about one decree over values `V`.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
+#[cfg_attr(feature = "serde", derive(serde::Serialize, serde::Deserialize))]
 #[allow(missing_docs)]
 pub enum Synod<V> {
     /// Phase 1a.
@@ -23,6 +24,7 @@ pub enum Synod<V> {
 
 /// A message.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
+#[cfg_attr(feature = "serde", derive(serde::Serialize, serde::Deserialize))]
 #[allow(missing_docs)]
 pub enum Message<C, S> {
     /// About the decree at this place.

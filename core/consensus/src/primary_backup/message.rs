@@ -6,6 +6,7 @@ use switchyard_base::ids::ReplicaId;
 
 /// Which servers hold the state.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Hash)]
+#[cfg_attr(feature = "serde", derive(serde::Serialize, serde::Deserialize))]
 pub struct View {
     /// Counted from 1.
     pub number: Term,
@@ -24,6 +25,7 @@ impl View {
 
 /// A message.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
+#[cfg_attr(feature = "serde", derive(serde::Serialize, serde::Deserialize))]
 #[allow(missing_docs)]
 pub enum Message<C, S> {
     /// A server is alive and has the state of `view`.

@@ -6,6 +6,7 @@ use serde::Serialize;
 
 /// Why a candidate asks for votes.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash, Serialize)]
+#[cfg_attr(feature = "serde", derive(serde::Deserialize))]
 #[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
 #[serde(rename_all = "snake_case")]
 pub enum Campaign {
@@ -19,6 +20,7 @@ pub enum Campaign {
 
 /// What became of the entries of an append.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash, Serialize)]
+#[cfg_attr(feature = "serde", derive(serde::Deserialize))]
 #[serde(rename_all = "snake_case")]
 pub enum Appended {
     /// The follower's log is the leader's up to here.
@@ -41,6 +43,7 @@ pub enum Appended {
 /// A message between replicas. Each carries its sender's term, but a request for a pre-vote carries the term it is
 /// about, and so does the answer that grants it.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
+#[cfg_attr(feature = "serde", derive(Serialize, serde::Deserialize))]
 pub enum Message<C, S> {
     /// A candidate asks for a vote.
     RequestVote {

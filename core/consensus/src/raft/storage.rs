@@ -6,6 +6,7 @@ use switchyard_base::ids::ReplicaId;
 
 /// The state machine after an entry, with what the log needs to go on from there (paper section 7).
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
+#[cfg_attr(feature = "serde", derive(serde::Serialize, serde::Deserialize))]
 pub struct Snapshot<S> {
     /// The last entry in it.
     pub last_included_index: Index,
@@ -21,6 +22,11 @@ pub struct Snapshot<S> {
 
 /// Persistent state (paper figure 2). Nothing else is left after a crash.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
+#[cfg_attr(feature = "serde", derive(serde::Serialize, serde::Deserialize))]
+#[cfg_attr(
+    feature = "serde",
+    serde(bound(deserialize = "C: Clone + serde::Deserialize<'de>, S: serde::Deserialize<'de>"))
+)]
 pub struct Storage<C, S> {
     /// The latest term this replica has seen; only grows.
     pub current_term: Term,
@@ -40,6 +46,7 @@ impl<C, S> Default for Storage<C, S> {
 
 /// A change of the storage, atomic.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
+#[cfg_attr(feature = "serde", derive(serde::Serialize, serde::Deserialize))]
 pub enum Write<C, S> {
     /// Term and vote.
     Vote {

@@ -5,6 +5,7 @@ use crate::{Alarm, Entries, Index, Named, Suffix};
 
 /// A log, or its end, and how much of it is committed.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
+#[cfg_attr(feature = "serde", derive(serde::Serialize, serde::Deserialize))]
 pub struct State<C, S> {
     /// The operations.
     pub log: Box<Suffix<C, S>>,
@@ -14,6 +15,7 @@ pub struct State<C, S> {
 
 /// A message.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
+#[cfg_attr(feature = "serde", derive(serde::Serialize, serde::Deserialize))]
 #[allow(missing_docs)]
 pub enum Message<C, S> {
     /// Operations from number `first` on.

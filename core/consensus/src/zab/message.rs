@@ -7,6 +7,7 @@ use switchyard_base::ids::ReplicaId;
 
 /// The name of a transaction.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize)]
+#[cfg_attr(feature = "serde", derive(serde::Deserialize))]
 #[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
 pub struct Zxid {
     /// The epoch in which it was proposed.
@@ -31,6 +32,7 @@ impl From<Zxid> for Datum {
 
 /// A candidate. Of two votes the greater is the better.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
+#[cfg_attr(feature = "serde", derive(Serialize, serde::Deserialize))]
 pub struct Vote {
     /// Its current epoch.
     pub epoch: Term,
@@ -42,6 +44,7 @@ pub struct Vote {
 
 /// A whole history.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
+#[cfg_attr(feature = "serde", derive(Serialize, serde::Deserialize))]
 pub struct History<C, S> {
     /// Its transactions.
     pub log: Box<Suffix<C, S>>,
@@ -51,6 +54,7 @@ pub struct History<C, S> {
 
 /// A message. Names in capitals are those of the DSN paper.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
+#[cfg_attr(feature = "serde", derive(Serialize, serde::Deserialize))]
 #[allow(missing_docs)]
 pub enum Message<C, S> {
     /// Fast leader election.

@@ -5,6 +5,11 @@ use crate::{Edit, Journal, Term, Value};
 
 /// What survives a crash.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
+#[cfg_attr(feature = "serde", derive(serde::Serialize, serde::Deserialize))]
+#[cfg_attr(
+    feature = "serde",
+    serde(bound(deserialize = "C: Clone + serde::Deserialize<'de>, S: serde::Deserialize<'de>"))
+)]
 pub struct Storage<C, S> {
     #[doc(hidden)]
     pub accepted_epoch: Term,
@@ -29,6 +34,7 @@ impl<C, S> Default for Storage<C, S> {
 
 /// A change of the storage.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
+#[cfg_attr(feature = "serde", derive(serde::Serialize, serde::Deserialize))]
 pub enum Write<C, S> {
     /// The promise of an epoch.
     Promise(Term),
