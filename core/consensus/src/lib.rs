@@ -13,6 +13,7 @@
 //!
 //! 1. All [`Effect::Persist`] of a handler are durable before any other effect of it is seen by anyone. A host with
 //!    a slow disk may call further handlers meanwhile, if it holds back their effects too and releases them in order.
+//!    The only exception is a message that [`Protocol::release_early`] accepts.
 //! 2. Each write is atomic, and writes become durable in order. [`Protocol::write`] folds them into the storage.
 //! 3. A crash forgets the protocol value and every effect that was held back; [`Protocol::start`] with what was durable
 //!    is both the first start and the restart. A first start only writes and sets timers. Every start gets the same id and

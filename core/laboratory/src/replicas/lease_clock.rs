@@ -8,7 +8,7 @@
 
 use switchyard_base::clock::Duration;
 use switchyard_base::ids::ReplicaId;
-use switchyard_consensus::{Alarm, AnyTimer, Named as _, raft};
+use switchyard_consensus::{Alarm, AnyTimer, Named as _};
 
 const MILLION: u128 = 1_000_000;
 
@@ -74,5 +74,5 @@ impl LeaseClock {
 }
 
 pub(super) fn ends_a_lease(timer: AnyTimer) -> bool {
-    timer.alarm() == Alarm::Expiry || matches!(timer, AnyTimer::Raft(raft::Timer::Lease(_)))
+    timer.alarm() == Alarm::Expiry
 }

@@ -50,8 +50,8 @@ pub(super) fn explain_campaign(trace: &Trace, event: &Event) -> Option<Reason> {
     if !is_candidacy(&event.kind) {
         return None;
     }
-    let set =
-        events_before(trace, event.seq).find(|earlier| earlier.site == event.site && sets_timer(&earlier.kind))?;
+    let set = events_before(trace, event.seq)
+        .find(|earlier| earlier.site == event.site && sets_timer(&earlier.kind) && !keeps_timer(trace, earlier))?;
     let by_message = |event: &&Event| is_from_leader(&event.kind);
     let heard =
         Some(set).filter(by_message).or_else(|| set.cause.and_then(|cause| trace.get(cause)).filter(by_message));
@@ -105,6 +105,17 @@ fn is_node_stop(kind: &EventKind) -> bool {
 
 fn is_from_leader(kind: &EventKind) -> bool {
     matches!(kind, EventKind::MessageDelivered { what, .. } if what.purpose().is_some_and(Purpose::is_from_leader))
+}
+
+/// Returns whether a Raft replica has only taken the term of a candidate that it refuses. A leader starts its timer even then.
+fn keeps_timer(trace: &Trace, event: &Event) -> bool {
+    let later = |count| trace.get(Seq(event.seq.0 + count));
+    let is_refusal = |next: &Event| {
+        next.cause == Some(event.seq) && next.kind.milestone() == Some(Milestone::Voted { binds: false })
+    };
+    matches!(event.kind, EventKind::Consensus { .. })
+        && later(1).is_some_and(is_refusal)
+        && !later(2).is_some_and(|next| matches!(next.kind, EventKind::LeftOffice { .. }))
 }
 
 /// Events at which a replica sets its election timer anew.

@@ -271,8 +271,10 @@ fn timeouts_that_are_too_short_get_a_note() {
         ("{raft: {nodes: 1}}", "{fixed: 1s}", None),
     ];
     for (control, latency, expected) in cases {
-        let notes =
-            parse(&format!("{{version: 1, nodes: [], control: {control}, network: {{latency: {latency}}}}}")).notes();
+        let notes = parse(&format!(
+            "{{version: 1, until: 1s, nodes: [], control: {control}, network: {{latency: {latency}}}}}"
+        ))
+        .notes();
         match expected {
             Some(words) => assert!(notes[0].reason.contains(words), "{control}: {notes:?}"),
             None => assert_eq!(notes, [], "{control}"),

@@ -26,7 +26,8 @@ fn led(params: Params) -> Cluster {
 
 /// Commits `count` commands without replica 2.
 fn commit_without_last(cluster: &mut Cluster, count: u32) {
-    for command in 0..count {
+    let first = cluster.commit(id(0)) as u32;
+    for command in first..first + count {
         cluster.propose(id(0), command);
         cluster.settle_among(&[0, 1]);
     }
