@@ -681,7 +681,7 @@ const LINES: &[Line] = &[
         "protocols-slow-disk",
         Text::GroupProtocols,
         "三种协议，慢磁盘",
-        "落盘一次和网络往返一次同样久。Viewstamped Replication 的日志在内存里，不受影响。Raft 要先后等领导者和跟随者落盘，单决议 Paxos 的两个阶段各要这样等一遍。",
+        "落盘一次和网络往返一次同样久。Viewstamped Replication 的日志在内存里，不受影响。Raft 的领导者和跟随者同时写盘，所以只等一次；单决议 Paxos 的两个阶段都要等。",
     ),
     (
         "protocols-order",
