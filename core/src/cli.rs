@@ -17,6 +17,7 @@ mod list;
 mod made_by;
 mod manual;
 mod memory;
+mod node;
 mod notes;
 mod output;
 mod progress;
@@ -88,6 +89,9 @@ enum Command {
     #[cfg(unix)]
     #[command(after_help = manual::TEST)]
     Test(Box<test::Options>),
+    /// Run a consensus protocol as a durable key-value node for Maelstrom
+    #[command(after_help = manual::NODE)]
+    Node(node::Options),
     /// Check a recorded history: is it linearizable, causal, serializable?
     #[command(after_help = manual::CHECK)]
     Check(check::Options),
@@ -151,6 +155,7 @@ pub fn main() -> ExitCode {
         Command::Check(options) => check::check(&options),
         #[cfg(unix)]
         Command::Test(options) => Ok(test::test(&options)),
+        Command::Node(options) => node::node(&options),
         Command::Hunt(hunt) => hunt.run(),
         Command::Explore(explore) => explore.run(),
         Command::Futures(futures) => futures.run(),

@@ -20,6 +20,10 @@ pub const SWEEP: &str = "A plan:
 #[cfg(unix)]
 pub const TEST: &str = "The program runs with your rights: this is no sandbox.";
 
+pub const NODE: &str = "\
+The node serves the workload lin-kv on standard input and output, and opens no
+network port. It syncs its log before it answers, and recovers it at a restart.";
+
 pub const CHECK: &str = "A table has a row for each operation. `answered` is empty if it never returned:
   client,operation,key,value,called,answered
   A,write,x,1,0,10

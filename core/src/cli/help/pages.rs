@@ -17,7 +17,7 @@ pub const FIRST_STEPS: &[&str] =
 pub const GROUPS: &[(&str, &[Page])] = &[
     ("Simulate and compare", &[SERVE, LIST, RUN, RACE, SWEEP, IMPORT]),
     ("Look at stored results", &[SHOW, MERGE]),
-    ("Find bugs in protocols", &[HUNT, EXPLORE, FUTURES, DRAW]),
+    ("Find bugs in protocols", &[HUNT, EXPLORE, FUTURES, DRAW, NODE]),
     ("Examine your own system", &[TEST, CHECK, CLUSTER]),
     ("Teach a course", &[SOLVE, HOMEWORK, GRADE, CLASS, VERIFY_CODE]),
     (
@@ -127,6 +127,20 @@ const DRAW: Page = page(
     "manual/en/searches",
     &["draw dynamo -o dynamo.svg", "draw history.edn --consistency sequential -o history.svg"],
 );
+
+const NODE: Page = Page {
+    name: "node",
+    chapter: "manual/en/reference-node",
+    examples: &[
+        "node --protocol zab --data-dir cluster-1",
+        "test --nemesis partition,kill,pause --bin switchyard node",
+        "test --rate 50 --bin switchyard -- node --set reads=local",
+    ],
+    exit_codes: &[
+        (0, "the input has ended"),
+        (1, "the log is corrupt, locked, of another cluster, or cannot be written"),
+    ],
+};
 
 const TEST: Page = Page {
     name: "test",

@@ -1,0 +1,69 @@
+//! The requests that wait for an answer, under ids that never repeat.
+
+use super::store::Operation;
+use super::wire::ReturnAddress;
+use anyhow::{Context as _, Result};
+use std::collections::BTreeMap;
+use std::ops::Range;
+use switchyard::clock::{Duration, Time};
+use switchyard::consensus::RequestId;
+use switchyard::ids::ReplicaId;
+
+/// The maximum number of waiting requests. Further ones are refused.
+const PENDING_MAX: usize = 1_024;
+/// Each start has its own range of ids, so an answer from before a restart matches no later request.
+const IDS_PER_START: u64 = 1 << 40;
+
+pub enum Requester {
+    Client(ReturnAddress),
+    /// A peer forwarded the request, and knows it by this id.
+    Peer(ReplicaId, RequestId),
+}
+
+pub struct Pending {
+    pub requester: Requester,
+    pub operation: Operation,
+    deadline: Time,
+}
+
+pub struct Requests {
+    /// Invariant: the deadlines ascend with the ids.
+    pending: BTreeMap<RequestId, Pending>,
+    unused_ids: Range<u64>,
+    timeout: Duration,
+}
+
+impl Requests {
+    pub fn new(start_count: u32, timeout: Duration) -> Result<Self> {
+        let end = (u64::from(start_count) + 1).checked_mul(IDS_PER_START);
+        let end = end.context("this node has restarted so often that it has no request ids left")?;
+        Ok(Self { pending: BTreeMap::new(), unused_ids: end - IDS_PER_START..end, timeout })
+    }
+
+    /// Registers a request. At the limit, the requester comes back as the error.
+    pub fn insert(&mut self, now: Time, requester: Requester, operation: Operation) -> Result<RequestId, Requester> {
+        if self.pending.len() >= PENDING_MAX {
+            return Err(requester);
+        }
+        let Some(id) = self.unused_ids.next().map(RequestId) else { return Err(requester) };
+        self.pending.insert(id, Pending { requester, operation, deadline: now + self.timeout });
+        Ok(id)
+    }
+
+    pub fn get(&self, id: RequestId) -> Option<&Pending> {
+        self.pending.get(&id)
+    }
+
+    pub fn remove(&mut self, id: RequestId) -> Option<Requester> {
+        self.pending.remove(&id).map(|pending| pending.requester)
+    }
+
+    pub fn pop_expired(&mut self, now: Time) -> Option<Requester> {
+        let oldest = self.pending.first_entry().filter(|entry| entry.get().deadline <= now)?;
+        Some(oldest.remove().requester)
+    }
+
+    pub fn next_deadline(&self) -> Option<Time> {
+        self.pending.values().next().map(|pending| pending.deadline)
+    }
+}
