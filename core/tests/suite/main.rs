@@ -24,6 +24,7 @@ mod input_cli;
 mod lab_cli;
 mod manual;
 mod metrics_cli;
+mod node_cli;
 mod notes_cli;
 mod package;
 mod percentiles_cli;

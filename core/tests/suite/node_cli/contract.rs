@@ -1,0 +1,125 @@
+//! The rules of the host's contract that random faults rarely exercise. Each test schedules a Raft cluster in virtual time.
+
+use super::process::{HANG_TIMEOUT, Process, command, destination, empty_folder, init, read, request, write};
+use serde_json::{Value, json};
+use std::collections::VecDeque;
+use std::process::Command;
+use std::sync::mpsc::{self, Receiver, Sender};
+
+const SECOND: u64 = 1_000_000;
+const LEADER: usize = 0;
+const FOLLOWER: usize = 1;
+
+#[test]
+fn a_lease_that_expired_during_a_pause_serves_no_read() {
+    let mut cluster = Cluster::with_leader("--set reads=lease");
+    assert_eq!(replies(cluster.deliver(request(LEADER, 2, read(1))))[0]["value"], 1);
+    cluster.now += SECOND;
+    let replies = replies(cluster.deliver(request(LEADER, 3, read(1))));
+    assert!(replies.iter().all(|reply| reply["type"] == "error"), "{replies:?}");
+}
+
+#[test]
+fn a_read_has_another_id_after_a_restart() {
+    let mut cluster = Cluster::with_leader("");
+    let first_read_id = |cluster: &mut Cluster| {
+        let messages = cluster.deliver(request(FOLLOWER, 2, read(1)));
+        messages[0]["body"]["content"]["Raft"]["ReadIndex"]["id"].as_u64().unwrap()
+    };
+    let before = first_read_id(&mut cluster);
+    cluster.start(FOLLOWER);
+    cluster.settle(vec![request(LEADER, 3, write(1, 2))]);
+    assert_ne!(first_read_id(&mut cluster), before);
+}
+
+#[test]
+fn a_duplicate_of_a_forwarded_write_is_not_applied() {
+    let mut cluster = Cluster::with_leader("");
+    // The first forwarded request connects the link.
+    cluster.settle(vec![request(FOLLOWER, 2, write(1, 2))]);
+    let forwarded = cluster.deliver(request(FOLLOWER, 3, write(1, 3)));
+    assert_eq!(cluster.settle(forwarded.clone())[0]["type"], "write_ok");
+    cluster.settle(vec![request(LEADER, 4, write(1, 4))]);
+    cluster.settle(forwarded);
+    assert_eq!(cluster.settle(vec![request(LEADER, 5, read(1))])[0]["value"], 4);
+}
+
+#[test]
+fn waiting_requests_are_bounded_and_time_out() {
+    let mut cluster = Cluster::with_leader("");
+    for id in 0..1_024 {
+        cluster.deliver(request(FOLLOWER, id, read(1)));
+    }
+    assert_eq!(replies(cluster.deliver(request(FOLLOWER, 1_024, read(1))))[0]["code"], 11);
+    cluster.now += 3 * SECOND;
+    let timeouts = replies(cluster.step(FOLLOWER, json!({})));
+    assert_eq!(timeouts.iter().filter(|reply| reply["code"] == 0).count(), 1_024);
+}
+
+fn replies(messages: Vec<Value>) -> Vec<Value> {
+    messages
+        .into_iter()
+        .filter(|message| destination(message).is_none())
+        .map(|mut reply| reply["body"].take())
+        .collect()
+}
+
+struct Cluster {
+    command: Command,
+    nodes: [Option<Process>; 2],
+    sender: Sender<Value>,
+    output: Receiver<Value>,
+    now: u64,
+}
+
+impl Cluster {
+    /// Returns a cluster in which [`LEADER`] has committed the value 1 for the key 1.
+    fn with_leader(flags: &str) -> Self {
+        let (sender, output) = mpsc::channel();
+        let mut cluster =
+            Self { command: command(&empty_folder(), flags), nodes: [None, None], sender, output, now: 0 };
+        cluster.command.env("SWITCHYARD_SEED", "1").env("SWITCHYARD_NOW", "0");
+        cluster.start(LEADER);
+        cluster.start(FOLLOWER);
+        // Both nodes campaign, and the follower's messages are lost.
+        cluster.now = SECOND;
+        cluster.step(FOLLOWER, json!({}));
+        let campaign = cluster.step(LEADER, json!({}));
+        cluster.settle(campaign);
+        assert_eq!(cluster.settle(vec![request(LEADER, 1, write(1, 1))])[0]["type"], "write_ok");
+        // A read confirms a round of heartbeats, which starts a lease.
+        cluster.settle(vec![request(LEADER, 1, read(1))]);
+        cluster
+    }
+
+    fn start(&mut self, node: usize) {
+        self.nodes[node] = None;
+        self.nodes[node] = Some(Process::start(&mut self.command, self.sender.clone()));
+        self.deliver(init(node, self.nodes.len()));
+    }
+
+    /// Gives a node one line, and returns what it prints before it is idle.
+    fn step(&mut self, node: usize, mut line: Value) -> Vec<Value> {
+        line["now"] = self.now.into();
+        self.nodes[node].as_mut().unwrap().send(&line);
+        let lines = std::iter::repeat_with(|| self.output.recv_timeout(HANG_TIMEOUT).unwrap());
+        lines.take_while(|line| line.get("idle").is_none()).collect()
+    }
+
+    fn deliver(&mut self, message: Value) -> Vec<Value> {
+        self.step(destination(&message).unwrap(), message)
+    }
+
+    /// Delivers the messages and all that follow from them, and returns the replies to the client.
+    fn settle(&mut self, messages: Vec<Value>) -> Vec<Value> {
+        let mut queue = VecDeque::from(messages);
+        let mut replies = Vec::new();
+        while let Some(mut message) = queue.pop_front() {
+            match destination(&message) {
+                Some(node) => queue.extend(self.step(node, message)),
+                None => replies.push(message["body"].take()),
+            }
+        }
+        replies
+    }
+}
