@@ -59,7 +59,7 @@ mod subject;
 pub use builtin::{Builtin, Group, builtins};
 pub use experiment::Experiment;
 pub use model::Textbook;
-pub use replicas::Step;
+pub use replicas::{EtcdTrace, Step};
 pub use report::{About, Counterexample, Counterexample as Catch};
 pub use schedule::Schedule;
 pub use subject::LabInput;

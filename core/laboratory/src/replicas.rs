@@ -13,6 +13,7 @@ mod facts;
 mod record;
 mod etcd;
 
+pub use etcd::EtcdTrace;
 pub(super) use etcd::etcd_trace;
 pub(super) use record::{record, storyboard};
 pub use step::Step;

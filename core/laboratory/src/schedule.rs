@@ -218,7 +218,7 @@ impl Schedule {
         recording
     }
 
-    pub(super) fn etcd_trace(&self) -> Result<String, String> {
+    pub(super) fn etcd_trace(&self) -> crate::EtcdTrace {
         etcd_trace(self.start(true), &self.steps)
     }
 

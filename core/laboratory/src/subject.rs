@@ -253,18 +253,18 @@ impl LabInput {
         }
     }
 
-    /// Returns the result of [`LabInput::try_etcd_trace`], or `None` in place of an error.
+    /// Returns the text of [`LabInput::try_etcd_trace`], or `None` in place of an error.
     pub fn etcd_trace(&self) -> Option<String> {
-        self.try_etcd_trace().ok()
+        self.try_etcd_trace().ok().map(|trace| trace.text)
     }
 
     /// Returns a schedule of Raft as lines of JSON for etcd's TLA+ trace specification.
     ///
     /// # Errors
-    /// The input is not a schedule of Raft, or the specification cannot express one of its steps.
-    pub fn try_etcd_trace(&self) -> Result<String, String> {
+    /// The input is not a schedule of Raft.
+    pub fn try_etcd_trace(&self) -> Result<crate::EtcdTrace, String> {
         match (&self.kind, self.system()) {
-            (_, Some((_, System::Schedule(schedule)))) if schedule.control.key() == "raft" => schedule.etcd_trace(),
+            (_, Some((_, System::Schedule(schedule)))) if schedule.control.key() == "raft" => Ok(schedule.etcd_trace()),
             (Kind::Scenario(_), _) => Err(SCENARIO_HAS_NO_ETCD_TRACE.to_owned()),
             _ => Err("only a schedule of Raft has such a trace".to_owned()),
         }

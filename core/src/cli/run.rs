@@ -98,7 +98,9 @@ fn experiment(options: &Options, source: &str) -> Result<ExitCode> {
             lab::report_experiment(&subject, &made_by, options.format == Format::Json, file)
         }
         Format::EtcdTrace => {
-            let trace = subject.try_etcd_trace().map_err(anyhow::Error::msg)?;
+            let switchyard::lab::EtcdTrace { text: trace, warning, .. } =
+                subject.try_etcd_trace().map_err(anyhow::Error::msg)?;
+            warning.iter().for_each(output::note);
             output::write(file, &trace).map(|()| ExitCode::SUCCESS)
         }
         _ => bail!("an experiment is printed as text or JSON: for a diagram, use switchyard draw"),

@@ -18,9 +18,19 @@ use translate::{skip_entries, translate};
 /// The specification divides by a hundredth of the number of lines to report its progress.
 const LINES_MIN: usize = 100;
 
-/// Returns a line of JSON for each event of `steps`, or the reason why the specification cannot follow them.
-/// `replicas` must keep their events.
-pub(crate) fn etcd_trace(mut replicas: Replicas, steps: &[Step]) -> Result<String, String> {
+/// A schedule of Raft in the form of etcd's TLA+ trace specification.
+#[derive(Clone, Debug)]
+#[non_exhaustive]
+pub struct EtcdTrace {
+    /// A line of JSON for each event.
+    pub text: String,
+    /// A description of the first step that the specification cannot express. TLC will refuse the trace there.
+    pub warning: Option<String>,
+}
+
+/// Returns the trace of `steps`. `replicas` must keep their events.
+pub(crate) fn etcd_trace(mut replicas: Replicas, steps: &[Step]) -> EtcdTrace {
+    let mut warning = None;
     let voters = replicas.membership.voters;
     let mut tracer = Tracer { voters, nodes: vec![Node::default(); voters.len()], ..Tracer::default() };
     voters.iter().for_each(|id| tracer.emit(id, Action::Local("InitState")));
@@ -34,13 +44,17 @@ pub(crate) fn etcd_trace(mut replicas: Replicas, steps: &[Step]) -> Result<Strin
             continue;
         }
         for delivery in events.chunk_by(|_, next| !matches!(next, Event::Arrived(_))) {
-            tracer.on_events(delivery).map_err(|reason| format!("step {number}, {step}: {reason}"))?;
+            if let Some(reason) = tracer.on_events(delivery) {
+                warning.get_or_insert_with(|| format!("step {number}, {step}: {reason}"));
+            }
         }
     }
     while tracer.lines.len() < LINES_MIN {
         tracer.emit(ReplicaId(0), Action::Local("Ready"));
     }
-    Ok(tracer.lines.iter().flatten().enumerate().map(|(position, line)| line.to_json(position, voters)).collect())
+    let text =
+        tracer.lines.iter().flatten().enumerate().map(|(position, line)| line.to_json(position, voters)).collect();
+    EtcdTrace { text, warning }
 }
 
 #[derive(Default)]
@@ -71,8 +85,9 @@ struct Sent {
 }
 
 impl Tracer {
-    /// Traces events of which only the first can be the arrival of a message.
-    fn on_events(&mut self, events: &[Event]) -> Result<(), String> {
+    /// Traces events of which only the first can be the arrival of a message. Returns a warning if one cannot be expressed.
+    fn on_events(&mut self, events: &[Event]) -> Option<String> {
+        let mut warning = None;
         let response = events.iter().find_map(|event| match event {
             Event::Sent(from, to, message) => translate(*from, *to, message),
             _ => None,
@@ -98,7 +113,7 @@ impl Tracer {
                 }
                 Event::Changed(id, before, now, vote) if self.voters.contains(id) => {
                     if now.term > before.term && now.role == Role::Follower && !is_received {
-                        return Err(format!(
+                        warning = Some(format!(
                             "{} learns of term {} from a pre-vote, a read or a learner, which etcd's specification cannot \
                              express: drop that message, or deliver a request_vote or an append of that term first",
                             replica_name(id),
@@ -110,7 +125,7 @@ impl Tracer {
                 _ => {}
             }
         }
-        Ok(())
+        warning
     }
 
     /// Writes the lines that send `message`, and returns its index in `sent`.

@@ -7,12 +7,13 @@ use serde_json::Value;
 use switchyard_base::rng::Rng;
 use switchyard_laboratory::LabInput;
 
-/// Exports `steps` after the election of n1.
+/// Exports `steps` after the election of n1. A warning is returned as the error.
 fn export(params: &str, learners: u64, steps: &str) -> Result<String, String> {
     let steps = format!("[campaign n1, talk n1 n2 n3, {steps}]");
     let text =
         format!("{{version: 1, schedule: {{control: {{raft: {{{params}}}}}, learners: {learners}, steps: {steps}}}}}");
-    LabInput::open(&text).unwrap().try_etcd_trace()
+    let trace = LabInput::open(&text).unwrap().try_etcd_trace().unwrap();
+    trace.warning.map_or(Ok(trace.text), Err)
 }
 
 fn events(trace: &str) -> Vec<Value> {
@@ -62,13 +63,13 @@ fn the_export_does_not_hide_mistakes() {
         ("raft-learner-counted", "Commit"),
         ("raft-no-consistency-check", "SendAppendEntriesResponse"),
     ] {
-        let events = events(&LabInput::open(name).unwrap().try_etcd_trace().unwrap());
+        let events = events(&LabInput::open(name).unwrap().etcd_trace().unwrap());
         assert_eq!(first_refused(&events).unwrap()["name"], action, "{name}");
     }
 }
 
 #[test]
-fn a_term_that_only_a_pre_vote_reveals_is_refused_with_its_step() {
+fn a_term_that_only_a_pre_vote_reveals_gets_a_warning_with_its_step() {
     let error = export("", 0, "timeout n2, timeout n3, exchange pre_vote n3 n2, exchange pre_vote n2 n3").unwrap_err();
     assert!(error.starts_with("step 6, exchange pre_vote n2 n3: n2 learns of term 2"), "{error}");
 }
