@@ -17,8 +17,8 @@ use serde::{Deserialize, Serialize};
 use serde_json::{Value, json};
 use switchyard::clock::{Duration, Time};
 use switchyard::consensus::{
-    Alarm, Boot, Effect, Entry, Index, Membership, Outbox, Proposal, Protocol as _, ReplicaSet, Request, RequestId,
-    Response, Role, Settings as _, Stamp, Term,
+    Alarm, Boot, Effect, Entry, Membership, Outbox, Proposal, Protocol as _, ReplicaSet, Request, RequestId, Response,
+    Role, Settings as _, Stamp,
 };
 use switchyard::ids::ReplicaId;
 use switchyard::rng::Rng;
@@ -51,8 +51,6 @@ pub struct Host {
     requests: Requests,
     /// The links are indexed by replica id.
     links: Vec<Link<Payload>>,
-    /// Paxos queues proposals outside its log, so its status does not show the latest one.
-    last_proposal: (Term, Index),
     unsynced: Vec<Write>,
     unsent: Vec<Envelope>,
 }
@@ -81,7 +79,6 @@ impl Host {
             timers: Timers::new(Rng::stream(seed, &members.node_id)),
             requests: Requests::new(disk.start_count(), Duration(election_timeout.0 * REQUEST_TIMEOUT_FACTOR))?,
             links: (0..count).map(|_| Link::new(disk.start_count(), election_timeout)).collect(),
-            last_proposal: Default::default(),
             unsynced: Vec::new(),
             unsent: Vec::new(),
             members,
@@ -165,9 +162,7 @@ impl Host {
 
     fn has_full_backlog(&self) -> bool {
         let status = self.replica.status();
-        let (term, index) = self.last_proposal;
-        let last = if term == status.term { index.max(status.last) } else { status.last };
-        status.role == Role::Leader && last.since(status.commit) >= UNCOMMITTED_MAX
+        status.role == Role::Leader && self.replica.last_proposed().since(status.commit) >= UNCOMMITTED_MAX
     }
 
     fn fire_timers(&mut self, filter: fn(Alarm) -> bool) {
@@ -222,7 +217,6 @@ impl Host {
 
     fn on_response(&mut self, response: Response) {
         match response {
-            Response::Proposed { term, index, .. } => self.last_proposal = (term, index),
             Response::ReadAt { id, .. } => {
                 if let Some(Pending { operation: Operation::Read { key }, .. }) = self.requests.get(id) {
                     self.complete(id, self.store.read(key));
@@ -242,7 +236,7 @@ impl Host {
                     ErrorCode::Unavailable.because(format!("the leader refused the request: {reason:?}")),
                 );
             }
-            Response::Transferring { .. } => {}
+            Response::Proposed { .. } | Response::Transferring { .. } => {}
         }
     }
 
