@@ -14,6 +14,9 @@ const BOUND_FIXED: Duration = Duration::from_millis(20_000);
 /// The part of every bound that is counted in shortest election timeouts.
 const BOUND_TIMEOUTS: u64 = 150;
 
+/// A replica has to come within this many shortest election timeouts of its leader.
+const LAG_TIMEOUTS: u64 = 5;
+
 /// A run fails after this many steps, so that a flood of messages cannot stall the search.
 const STEPS_MAX: u64 = 1_000_000;
 
@@ -52,7 +55,11 @@ impl Run<'_> {
         }
         if self.case.system.rate > 0.0 {
             self.check_work()?;
-            self.check_catch_up()?;
+            self.check_lag()?;
+            if self.case.faults.lasting.is_some() && self.case.system.is_lightly_loaded() {
+                // A worker that seldom hears the leader may drift to a faulty node much later.
+                self.advance(100);
+            }
         }
         self.eventually("a healthy worker stays suspected", |run| {
             run.view.workers.iter().all(|worker| !worker.suspected)
@@ -65,9 +72,27 @@ impl Run<'_> {
     /// Every connected replica has to reach what is committed now, however much is committed meanwhile.
     fn check_catch_up(&mut self) -> Result<(), String> {
         let committed = self.view.control_tally.entries;
-        self.eventually("a connected replica does not catch up", |run| {
-            run.connected().filter(|node| run.holds_log(node)).all(|node| node.replica.commit_index.0 >= committed)
-        })
+        self.eventually("a connected replica does not catch up", |run| run.all_have_committed(committed))
+    }
+
+    /// A replica that lives from one snapshot to the next does catch up with the past, but never comes near the present.
+    fn check_lag(&mut self) -> Result<(), String> {
+        for _ in 0..self.bound_in_timeouts() / LAG_TIMEOUTS {
+            let committed = self.view.control_tally.entries;
+            self.advance(LAG_TIMEOUTS);
+            if self.all_have_committed(committed) {
+                return Ok(());
+            }
+        }
+        self.require(false, "a connected replica stays behind under load")
+    }
+
+    fn all_have_committed(&self, index: u64) -> bool {
+        self.connected().filter(|node| self.holds_log(node)).all(|node| node.replica.commit_index.0 >= index)
+    }
+
+    fn bound_in_timeouts(&self) -> u64 {
+        BOUND_TIMEOUTS + BOUND_FIXED.0 / self.case.system.timeout
     }
 
     fn check_work(&mut self) -> Result<(), String> {
@@ -143,7 +168,13 @@ impl Run<'_> {
     fn needs_faulty_node(&self) -> bool {
         let is_faulty = |id: ReplicaId| self.connected().all(|node| node.id != id);
         if self.case.system.is_primary_backup() {
-            return self.view.control.last().and_then(|service| service.replica.leader).is_some_and(is_faulty);
+            let service = self.view.control.last().expect("the last control node is the view service");
+            let is_acknowledged =
+                service.details.iter().any(|details| details.durable.contains(&("acked", true.into())));
+            let is_backup =
+                |node: &ControlView| self.holds_log(node) && node.replica.current_term == service.replica.current_term;
+            let can_fail_over = is_acknowledged && self.connected().any(is_backup);
+            return service.replica.leader.is_some_and(is_faulty) && !can_fail_over;
         }
         let memberships = self.connected().map(|node| node.replica.membership);
         let mut voter_sets = memberships.flat_map(|members| [members.voters, members.outgoing]);
@@ -159,8 +190,7 @@ impl Run<'_> {
 
     /// Runs until `condition` holds, and fails with `message` if that takes longer than the bound.
     fn eventually(&mut self, message: &str, condition: impl Fn(&Self) -> bool) -> Result<(), String> {
-        let timeouts = BOUND_TIMEOUTS + BOUND_FIXED.0 / self.case.system.timeout;
-        for _ in 0..timeouts / 2 {
+        for _ in 0..self.bound_in_timeouts() / 2 {
             if condition(self) || self.world.broken().is_some() || self.world.steps() >= STEPS_MAX {
                 break;
             }

@@ -117,6 +117,15 @@ impl Draw<'_> {
         self.nodes[self.random.between(0, count - 1) as usize].clone()
     }
 
+    /// Returns the index of the node that the next fault strikes. A distant node is preferred, since it recovers most slowly.
+    fn victim(&mut self) -> u64 {
+        let delays = self.system.delays;
+        match self.nodes.iter().position(|node| *node == format!("n{}", delays.distant_node)) {
+            Some(index) if delays.distance > 0 && self.random.one_in(2) => index as u64,
+            _ => self.random.between(0, self.system.nodes - 1),
+        }
+    }
+
     fn minority(&self) -> u64 {
         (self.system.nodes - 1) / 2
     }
@@ -153,7 +162,7 @@ impl Draw<'_> {
 
     fn fault(&mut self, kind: Kind, start: u64, end: u64) -> Steps {
         let System { nodes, timeout, .. } = *self.system;
-        let index = self.random.between(0, nodes - 1);
+        let index = self.victim();
         let node = self.nodes[index as usize].clone();
         let peer = self.nodes[((index + self.random.between(1, nodes - 1)) % nodes) as usize].clone();
         let span = |begin: String, finish: String| vec![(start, begin), (end, finish)];

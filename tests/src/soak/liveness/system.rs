@@ -40,7 +40,7 @@ pub(super) struct Delays {
     pub distance: u64,
     /// The extra latency between the distant node and all other sites.
     other_distance: u64,
-    distant_node: u64,
+    pub distant_node: u64,
 }
 
 impl Delays {
@@ -122,6 +122,11 @@ impl System {
         self.params.get(key).is_some_and(|drawn| drawn == value)
     }
 
+    /// Returns whether less than one task arrives per timeout.
+    pub fn is_lightly_loaded(&self) -> bool {
+        self.rate * (self.timeout as f64) < SECOND as f64
+    }
+
     pub fn is_primary_backup(&self) -> bool {
         self.protocol == "primary_backup"
     }
@@ -177,7 +182,7 @@ impl System {
         self.set("catch_up_entries", random.pick(&[64, 2]).max(window_min));
         // The ledger keeps 32 bytes of each recent task, so this is about the size of a snapshot when the faults end.
         let snapshot_bytes = 200 + (32.0 * self.rate * 25.0 * self.timeout as f64 / SECOND as f64) as u64;
-        self.set("snapshot_chunk_bytes", random.pick(&[65_536, snapshot_bytes / 3, snapshot_bytes / 12]));
+        self.set("snapshot_chunk_bytes", random.pick(&[65_536, snapshot_bytes / 8, snapshot_bytes / 40]));
     }
 
     pub fn to_yaml(&self) -> String {
@@ -190,7 +195,7 @@ impl System {
         } else {
             ""
         };
-        let heartbeat = 2 * timeout;
+        let heartbeat = timeout * (1 + seed % 2);
         let silence = 4 * heartbeat;
         format!(
             "version: 1
