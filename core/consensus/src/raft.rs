@@ -250,8 +250,10 @@ impl<C: Value, S: Value> Protocol for Raft<C, S> {
         match message {
             Message::AppendEntries { prev_log_index, entries, leader_commit, .. } if is_term_durable => {
                 // A change of the members relies on the commit of the previous one, which may have counted a pending write.
-                let mut open = entries.iter().skip(applied.since(*prev_log_index) as usize);
-                if open.any(|entry| matches!(entry.payload, Payload::Membership(_))) {
+                let last_durable = durable.log.last_index();
+                let mut pending = entries.iter().skip(last_durable.since(*prev_log_index) as usize);
+                if *leader_commit > last_durable && pending.any(|entry| matches!(entry.payload, Payload::Membership(_)))
+                {
                     return false;
                 }
                 *leader_commit = applied.min(*leader_commit);

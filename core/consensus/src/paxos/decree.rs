@@ -5,6 +5,9 @@ use crate::group::Group;
 use crate::{Ballot, ReplicaSet};
 use switchyard_base::ids::ReplicaId;
 
+/// A proposer needs a second round if it was outbid once, which is ordinary.
+const PATIENT_ROUNDS: u64 = 2;
+
 /// What an acceptor must not forget.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
 #[cfg_attr(feature = "serde", derive(serde::Serialize, serde::Deserialize))]
@@ -64,10 +67,13 @@ impl<V: Clone> Decree<V> {
         self.attempt.is_some()
     }
 
-    /// Returns whether `message` is a request that the acceptor will grant, and has not granted before.
-    pub(super) fn is_new_request(&self, message: &Synod<V>) -> bool {
+    /// Returns whether a request shows that its proposer is making progress.
+    ///
+    /// After the first rounds, a repeated or refused request does not. Its sender must not keep others from trying.
+    pub(super) fn deserves_patience(&self, message: &Synod<V>) -> bool {
         let Acceptor { promised, accepted } = &self.acceptor;
         match message {
+            Synod::Prepare { ballot } | Synod::Accept { ballot, .. } if ballot.round() <= PATIENT_ROUNDS => true,
             Synod::Prepare { ballot } => ballot > promised,
             Synod::Accept { ballot, .. } => {
                 ballot >= promised && accepted.as_ref().is_none_or(|(last, _)| last != ballot)

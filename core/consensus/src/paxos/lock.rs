@@ -6,7 +6,7 @@
 use super::decree::{Decree, Step};
 use super::{Acceptor, Backoff, Message, Paxos, Synod, Timer, Why, Write};
 use crate::serve::{CommitWaiters, Serve};
-use crate::{Ballot, Edit, Entries, Entry, Index, Outbox, Payload, Protocol as _, Role, Suffix, Value};
+use crate::{Ballot, Edit, Entries, Entry, Index, Outbox, Payload, Role, Suffix, Value};
 use switchyard_base::ids::ReplicaId;
 
 impl<C: Value, S: Value> Serve for Paxos<C, S> {
@@ -99,9 +99,7 @@ impl<C: Value, S: Value> Paxos<C, S> {
         if index >= self.first_unchosen() {
             let decree = self.decrees.get(&index);
             if asks && self.role == Role::Follower {
-                // A candidate that repeats itself or is refused makes no progress, and must not keep others from trying.
-                let is_holder = self.status().leader == Some(from);
-                if is_holder || decree.is_none_or(|decree| decree.is_new_request(&message)) {
+                if decree.is_none_or(|decree| decree.deserves_patience(&message)) {
                     self.params.common.set_timeout(Timer::Failure, out);
                 }
             } else if self.role == Role::Candidate && decree.is_some_and(|decree| decree.is_late_answer(&message)) {

@@ -13,8 +13,8 @@ script:
   - {at: 285ms, restart: n1}
   - {at: 327ms, timeout: n3}
   - {at: 402ms, write: G}
-  - {at: 425ms, write: H}
-  - {at: 446ms, partition: [[n1, n2], [n3]]}
-  - {at: 500ms, crash: n1}
-  - {at: 500ms, restart: n1}
-  - {at: 784ms, heal: all}
+  - {at: 424ms, write: H}
+  - {at: 445ms, partition: [[n1, n2], [n3]]}
+  - {at: 499ms, crash: n1}
+  - {at: 499ms, restart: n1}
+  - {at: 783ms, heal: all}

@@ -1,6 +1,6 @@
 version: 1
 title: Raft, commit_old_term
-seed: 14948
+seed: 5
 until: 600ms
 control: {raft: {nodes: 5, mistake: commit_old_term, pre_vote: false, append_entries_max: 1}}
 nodes: []

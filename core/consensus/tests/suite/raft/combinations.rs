@@ -4,11 +4,11 @@ use crate::raft::cluster::{Cluster, Envelope, Message, Replica, disk, entries, i
 use switchyard_consensus::raft::{Appended, Campaign, Params, Timer};
 use switchyard_consensus::{Change, Entries, Entry, Index, Membership, Payload, Protocol, Reads, Response, Role, Term};
 
-fn deliver(cluster: &mut Cluster, from: u8, to: u8, message: Message) {
+pub fn deliver(cluster: &mut Cluster, from: u8, to: u8, message: Message) {
     cluster.deliver(Envelope { from: id(from), to: id(to), message });
 }
 
-fn request_vote(term: u64, last_index: u64) -> Message {
+pub fn request_vote(term: u64, last_index: u64) -> Message {
     Message::RequestVote {
         term: Term(term),
         last_log_index: Index(last_index),
@@ -18,14 +18,14 @@ fn request_vote(term: u64, last_index: u64) -> Message {
 }
 
 /// Returns a cluster of three in which replica 0 leads.
-fn led(params: Params) -> Cluster {
+pub fn led(params: Params) -> Cluster {
     let mut cluster = Cluster::new(3, params);
     cluster.elect(id(0));
     cluster
 }
 
 /// Commits `count` commands without replica 2.
-fn commit_without_last(cluster: &mut Cluster, count: u32) {
+pub fn commit_without_last(cluster: &mut Cluster, count: u32) {
     let first = cluster.commit(id(0)) as u32;
     for command in first..first + count {
         cluster.propose(id(0), command);
@@ -172,8 +172,8 @@ fn an_append_waits_until_its_term_is_durable() {
 }
 
 #[test]
-fn an_open_change_of_the_members_waits_for_the_disk() {
+fn a_change_of_the_members_waits_while_a_commit_counts_a_pending_write() {
     let change = Entries::one(Entry { term: Term(2), payload: Payload::Membership(Membership::of(set(&[0, 1]))) });
-    assert!(!Replica::release_early(&mut append(change.clone(), 3), &disk(2, &[2; 3]), Index(3)));
-    assert!(Replica::release_early(&mut append(change, 4), &disk(2, &[2; 4]), Index(4)));
+    assert!(!Replica::release_early(&mut append(change.clone(), 3), &disk(2, &[2; 2]), Index(2)));
+    assert!(Replica::release_early(&mut append(change, 3), &disk(2, &[2; 3]), Index(2)));
 }
