@@ -83,12 +83,13 @@ impl LogChecker {
             return Err(broken(Invariant::LeaderAppendOnly, last));
         }
         if leads && !led {
+            let has_led = self.leaders.last() == Some(&(status.term, id));
             self.elect(id, status.term).map_err(|()| broken(Invariant::ElectionSafety, Index::ZERO))?;
             let leaders = self.replicas.iter().filter(|seen| seen.status.role == Role::Leader);
             if replica.lease().is_some() && leaders.count() > 1 {
                 return Err(broken(Invariant::OneLease, Index::ZERO));
             }
-            if !self.is_complete(replica, &status) {
+            if !self.is_complete(replica, &status, has_led) {
                 let last = self.committed_first.plus(self.committed.len()).previous();
                 return Err(broken(Invariant::LeaderCompleteness, last));
             }
@@ -130,10 +131,12 @@ impl LogChecker {
     }
 
     /// True when the log of the leader of `term` has the last entry that was committed in an earlier term.
-    fn is_complete(&self, replica: &impl Protocol, status: &Status) -> bool {
+    /// A leader that `has_led` in this term before a restart must also have what it committed then.
+    fn is_complete(&self, replica: &impl Protocol, status: &Status, has_led: bool) -> bool {
         let Some(last) = self.committed.last() else { return true };
         let index = self.committed_first.plus(self.committed.len() - 1);
-        self.committed_in >= status.term || index <= status.base || replica.term_at(index) == Some(last.term)
+        let is_later = self.committed_in > status.term || self.committed_in == status.term && !has_led;
+        is_later || index <= status.base || replica.term_at(index) == Some(last.term)
     }
 
     /// Takes in the entries after `from`, and compares those that are known.
