@@ -39,10 +39,10 @@ fn the_liveness_checks_notice_a_fault_that_they_were_not_told_of() {
     }
 }
 
-/// A Paxos candidate loses every decree to a busy holder, and a Zab follower is asked for many snapshots behind a slow disk.
+/// In these seeds a commit takes longer than the gateway's timeout, sessions are scarce, and a deposed leader still answers.
 #[test]
-fn rare_draws_keep_a_stable_leader() {
-    for (protocol, seed) in [("paxos", 103), ("paxos", 3_367), ("zab", 1_001), ("zab", 2_758)] {
+fn the_gateway_returns_to_a_slow_leader() {
+    for (protocol, seed) in [("paxos", 1_417), ("paxos", 5_195), ("paxos", 13_274), ("vr", 13_673)] {
         assert_eq!(liveness::Case::draw(protocol, seed).run(|_| {}), Ok(()), "{protocol}, seed {seed}");
     }
 }

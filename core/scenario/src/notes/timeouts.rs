@@ -49,7 +49,7 @@ fn longest_distance(network: &Network, nodes: usize) -> Duration {
 /// Returns the difference between a long and a short latency, in whole milliseconds.
 fn latency_range(network: &Network) -> Duration {
     let Some(Ok(sampler)) = network.latency.as_ref().map(Sampler::new) else { return Duration::ZERO };
-    let mut rng = Rng::stream(0, "latency range");
+    let mut rng = Rng::stream(0, "latency");
     let samples = (0..SAMPLES).map(|_| sampler.sample(&mut rng).0);
     let (min, max) = samples.fold((u64::MAX, 0), |(min, max), sample| (min.min(sample), max.max(sample)));
     Duration::from_millis((max - min) / 1_000)

@@ -3,8 +3,9 @@
 //! Where a scenario makes sense for several protocols, it runs under each of them.
 
 use switchyard_base::clock::Time;
+use switchyard_consensus::Reason as _;
 use switchyard_scenario::Scenario;
-use switchyard_trace::trace::{Candidate, Event, EventKind, Sink};
+use switchyard_trace::trace::{Candidate, Event, EventKind, Invariant, Sink};
 use switchyard_world::progress::Cause;
 use switchyard_world::view::View;
 use switchyard_world::world::World;
@@ -79,6 +80,17 @@ fn entries_that_a_backup_has_lost_are_sent_again() {
 }
 
 #[test]
+fn a_primary_that_serves_without_a_committed_write_violates_safety() {
+    let scenario = parse(
+        "{version: 1, until: 2s, control: primary_backup, nodes: [], script: [{at: 400ms, lying_disk: {node: n1, writes: 1}},
+          {at: 500ms, write: A}, {at: 1s, crash: n1}, {at: 1010ms, restart: n1}]}",
+    );
+    let mut world = World::new(&scenario).unwrap();
+    world.run(Time::NEVER, &mut ());
+    assert_eq!(world.broken().unwrap().invariant, Invariant::LeaderCompleteness);
+}
+
+#[test]
 fn a_restarted_backup_learns_the_commit_index_without_a_write() {
     let view = view(
         "{version: 1, until: 2s, control: primary_backup, nodes: [],
@@ -128,6 +140,58 @@ fn a_busy_disk_deposes_no_leader() {
         let expected = if protocol == "primary_backup" { 2 } else { 1 };
         assert_eq!(view(&text).control_tally.offices, expected, "{protocol}");
     }
+}
+
+#[test]
+fn a_busy_disk_causes_no_extra_snapshots() {
+    let text = under("zab", include_str!("recovery/pings-behind-the-disk.yaml"))
+        .replace("sync:", "snapshot_entries: 500, sync:");
+    let snapshots =
+        count_events(&text, |kind| matches!(kind, EventKind::Protocol { note } if note.key() == "Compacted"));
+    let expected = 3 * (view(&text).control_tally.entries / 500);
+    assert!((expected / 2..=expected).contains(&snapshots), "{snapshots} snapshots instead of {expected}");
+}
+
+#[test]
+fn a_primary_whose_lease_keeps_lapsing_behind_a_busy_disk_completes_its_tasks() {
+    let view = view(
+        "{version: 1, until: 60s, control: {primary_backup: {sync: 20ms, backups: 0, snapshot_entries: 2}},
+          nodes: [{count: 16}], network: {latency: {uniform: {low: 30ms, high: 54ms}}},
+          workload: [{arrivals: {poisson: {rate: 20}}, service: {fixed: 5ms}, limit: 400}]}",
+    );
+    assert_eq!(view.tally.completed, 400);
+}
+
+#[test]
+fn a_paxos_candidate_gives_up_against_a_busy_holder() {
+    for seed in 1..=20 {
+        let view = view(&format!(
+            "{{version: 1, seed: {seed}, until: 10s, control: {{paxos: {{nodes: 5}}}}, nodes: [{{cpu: 64}}],
+              network: {{latency: {{fixed: 5ms}}, region: eu, control: [eu, eu, eu, eu, us], regions: {{eu: {{us: 78ms}}}}}},
+              workload: [{{arrivals: {{poisson: {{rate: 80}}}}, service: {{fixed: 20ms}}}}],
+              script: [{{at: 0s, crash: n1}}, {{at: 0s, crash: n2}}]}}"
+        ));
+        assert!(view.control[2..].iter().all(|node| node.replica.leader.is_some()), "seed {seed}");
+    }
+}
+
+#[test]
+fn an_assignment_that_a_failed_transfer_delays_behind_the_disk_is_retried() {
+    let view = view(
+        "{version: 1, until: 3s, control: {raft: {sync: 50ms}}, nodes: [{}], workload: [{tasks: [{arrival: 1s, work: 10ms}]}],
+          script: [{at: 0s, timeout: n1}, {at: 500ms, crash: n3}, {at: 990ms, slow_disk: {node: n2, sync: 1ms}},
+          {at: 1010ms, write: A}, {at: 1020ms, transfer: n3}]}",
+    );
+    assert_eq!(view.tally.completed, 1);
+}
+
+#[test]
+fn a_change_of_the_members_on_a_busy_disk_deposes_no_leader() {
+    let text = under("raft", include_str!("recovery/pings-behind-the-disk.yaml"))
+        + "script: [{at: 0s, timeout: n1}, {at: 5s, set_replicas: {voters: [n1, n2, n3, n4], way: joint}}]";
+    let view = view(&text);
+    assert_eq!(view.control[0].replica.membership.voters.len(), 4);
+    assert_eq!(view.control_tally.offices, 1);
 }
 
 #[test]

@@ -158,6 +158,22 @@ impl Gateway {
         self.unresponsive = self.unresponsive.without(from);
     }
 
+    /// Records that the control node `from` has committed a pending command.
+    fn on_recorded(&mut self, from: ReplicaId, command: &Command, now: Time) {
+        if self.search.distrusts_redirects() {
+            // The gateway has moved on if the commit took longer than its timeout, and no redirect would bring it back.
+            self.leader = from;
+        } else {
+            self.search = LeaderSearch::default();
+        }
+        // A new session alone brings no task any further, and its commands have to reach the leader within its turn.
+        if matches!(command, Command::Register { .. }) {
+            self.leader = from;
+        } else {
+            self.answered_at = now;
+        }
+    }
+
     /// Whom to ask after a control node that had [`TIMEOUT`] to answer.
     fn next_target(&mut self, asked: ReplicaId, now: Time, nodes: u8) -> ReplicaId {
         if self.heard[asked.index()] + TIMEOUT < now {
@@ -320,10 +336,7 @@ impl World {
                 let number = key_of(&command);
                 if let Some(ask) = number.and_then(|number| gateway.complete(number)) {
                     self.event_queue.cancel(ask.timer);
-                    gateway.search = LeaderSearch::default();
-                    if !matches!(command, Command::Register { .. }) {
-                        gateway.answered_at = self.now;
-                    }
+                    gateway.on_recorded(from, &command, self.now);
                 }
                 if let Command::Register { session } = command {
                     self.on_session_opened(session, cause, sink);
@@ -331,7 +344,8 @@ impl World {
                 self.register_sessions(cause, sink);
                 self.slide_window(sink);
             }
-            MessageBody::SessionExpired { session } => {
+            // A deposed leader does not know the sessions that its successor has opened.
+            MessageBody::SessionExpired { session, term } if term >= gateway.term => {
                 if let Some(session) = gateway.renew(session) {
                     gateway.renewals.push_back(session);
                     self.register_sessions(cause, sink);

@@ -19,8 +19,8 @@ use switchyard_base::ids::{ReplicaId, Seq};
 use switchyard_base::pending::{Rank, TimerId};
 use switchyard_base::rng::Rng;
 use switchyard_consensus::{
-    Alarm, AnyTimer, Effect, Host, Hosted, IntoAny, Member, Named as _, Outbox, Protocol, Reason as _, Request,
-    Settings as _,
+    Alarm, AnyTimer, Effect, Host, Hosted, IntoAny, Member, Named as _, Outbox, Protocol, Reason as _, Refusal,
+    Request, Response, Settings as _,
 };
 use switchyard_trace::trace::{AnySink, Site};
 
@@ -154,7 +154,8 @@ impl World {
         if writes && let Some(probe) = self.replicated_plane.as_mut().and_then(|plane| plane.probe.as_mut()) {
             probe.costs.disk_writes += 1;
         }
-        if !replica.held_effects.is_empty() || writes && (!replica.disk.sync_time.is_zero() || replica.disk.full) {
+        let is_queued = !replica.held_effects.is_empty() && !out.effects().iter().all(is_transfer_refusal);
+        if is_queued || writes && (!replica.disk.sync_time.is_zero() || replica.disk.full) {
             let mut held = HeldEffects { due: self.now, effects: Outbox::without_notes(), cause };
             P::forward_effects(out, &mut held.effects);
             self.send_early_messages(control, &mut held, sink);
@@ -318,6 +319,13 @@ impl World {
             self.event_queue.cancel(take_timer(&mut replica.timers, timer));
         }
     }
+}
+
+/// Returns whether an effect belongs to the refusal of drafts during a transfer of leadership.
+///
+/// Such a refusal depends on no write. It must not wait for the disk, because the drafts are retried only if it comes at once.
+fn is_transfer_refusal<P: Protocol>(effect: &Effect<P>) -> bool {
+    matches!(effect, Effect::Note(_) | Effect::Respond(Response::Refused { reason: Refusal::Transferring, .. }))
 }
 
 /// Forgets the timer of this name, and returns its entry in the event queue.

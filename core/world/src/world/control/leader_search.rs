@@ -20,12 +20,17 @@ impl LeaderSearch {
         self.was_redirected = true;
     }
 
+    /// Returns whether so many redirects have led nowhere that the client no longer relies on them.
+    pub fn distrusts_redirects(&self) -> bool {
+        self.dead_ends > DEAD_ENDS_MAX
+    }
+
     /// Returns which of the `nodes` control nodes to ask after a timeout. `next` is the usual choice.
     pub fn on_timeout(&mut self, next: ReplicaId, nodes: u8) -> ReplicaId {
         if !std::mem::take(&mut self.was_redirected) {
             return next;
         }
         self.dead_ends += 1;
-        if self.dead_ends > DEAD_ENDS_MAX { ReplicaId((self.dead_ends % u32::from(nodes)) as u8) } else { next }
+        if self.distrusts_redirects() { ReplicaId((self.dead_ends % u32::from(nodes)) as u8) } else { next }
     }
 }

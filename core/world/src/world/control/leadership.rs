@@ -356,7 +356,8 @@ impl World {
         cause: Option<Seq>,
         sink: &mut AnySink<'_>,
     ) {
-        self.send(Site::Control(control), Site::Gateway, MessageBody::SessionExpired { session }, cause, sink);
+        let term = self.serving_term(control);
+        self.send(Site::Control(control), Site::Gateway, MessageBody::SessionExpired { session, term }, cause, sink);
     }
 
     /// What changes nothing any more is answered without an entry in the log.

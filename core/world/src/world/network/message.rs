@@ -57,6 +57,7 @@ pub(in crate::world) enum MessageBody {
     /// The session is closed: it is unknown whether its requests were recorded.
     SessionExpired {
         session: SessionId,
+        term: u32,
     },
     /// A report is recorded, or refused for good.
     Ack {
