@@ -8,5 +8,6 @@ mod checker;
 mod cluster;
 mod claims;
 mod combinations;
+mod details;
 mod chaos;
 mod properties;

@@ -1,0 +1,105 @@
+//! Behaviour of Raft that neither safety nor progress depends on: the reasons that it gives and the messages that it saves.
+
+use crate::raft::cluster::{Cluster, Message, entries, id};
+use crate::raft::combinations::{commit_without_last, deliver, led, request_vote};
+use switchyard_consensus::raft::{Appended, Params, Rules, SettingRole, Timer, VoteRule, Why};
+use switchyard_consensus::{Alarm, Index, Named as _, Role, Term};
+
+/// Takes the next append to `replica`, and returns its previous index and its number of entries.
+fn take_append(cluster: &mut Cluster, replica: u8) -> (u64, usize) {
+    match cluster.take(id(replica)).unwrap().message {
+        Message::AppendEntries { prev_log_index, entries, .. } => (prev_log_index.0, entries.len()),
+        other => panic!("{other:?} is no append"),
+    }
+}
+
+#[test]
+fn a_leader_of_the_paper_stays_without_a_quorum() {
+    let mut cluster = led(Params::paper());
+    cluster.fire(id(0), Timer::CheckQuorum);
+    cluster.fire(id(0), Timer::CheckQuorum);
+    assert_eq!(cluster.role(id(0)), Role::Leader);
+}
+
+#[test]
+fn a_leader_of_the_paper_takes_no_snapshot() {
+    let mut cluster = led(Params::paper());
+    commit_without_last(&mut cluster, Params::default().snapshot_entries as u32);
+    assert_eq!(cluster.view(id(0)).snapshot, None);
+}
+
+#[test]
+fn timers_tell_the_host_their_purpose() {
+    assert_eq!(Timer::Election.alarm(), Alarm::Election);
+    assert_eq!(Timer::Heartbeat.alarm(), Alarm::Heartbeat);
+    assert_eq!(Timer::Lease(1).alarm(), Alarm::Expiry);
+}
+
+#[test]
+fn a_voter_that_has_voted_gives_that_as_its_reason() {
+    let mut cluster = led(Params::default());
+    cluster.transfer(id(0), id(2));
+    cluster.settle_if(|envelope| !matches!(envelope.message, Message::RequestVoteReply { .. }));
+    deliver(&mut cluster, 0, 1, request_vote(2, 1));
+    assert!(matches!(cluster.notes.last(), Some((_, Why::Voted { rule: VoteRule::AlreadyVoted, .. }))));
+}
+
+#[test]
+fn a_counted_vote_says_whether_it_is_a_pre_vote() {
+    let cluster = led(Params::default());
+    let counted = cluster.notes.iter().filter_map(|(_, why)| match why {
+        Why::VoteCounted { pre_vote, .. } => Some(*pre_vote),
+        _ => None,
+    });
+    assert_eq!(counted.collect::<Vec<_>>(), [true, false]);
+}
+
+#[test]
+fn a_heartbeat_of_the_known_leader_is_no_change_of_role() {
+    let mut cluster = led(Params::default());
+    cluster.notes.clear();
+    cluster.fire(id(0), Timer::Heartbeat);
+    cluster.settle();
+    assert!(!cluster.notes.iter().any(|(_, why)| matches!(why, Why::BecameFollower { .. })));
+}
+
+#[test]
+fn a_new_entry_does_not_skip_those_that_a_follower_was_never_sent() {
+    let mut cluster = led(Params::paper());
+    commit_without_last(&mut cluster, 2);
+    let matched = vec![(id(1), Index(1)), (id(2), Index(1))];
+    cluster.set(id(0), SettingRole::Leader { matched, next: Vec::new() }, 3);
+    cluster.propose(id(0), 9);
+    assert_eq!(take_append(&mut cluster, 2), (1, 3));
+}
+
+#[test]
+fn a_heartbeat_repeats_a_lost_probe_unless_a_mistake_needs_it_empty() {
+    for (rules, count) in [(Rules::ALL, 1), (Rules { only_matched_commit: false, ..Rules::ALL }, 0)] {
+        let mut cluster = Cluster::new(3, Params { rules, ..Params::paper() });
+        cluster.time_out(id(0));
+        cluster.settle_among(&[0, 1]);
+        cluster.fire(id(0), Timer::Heartbeat);
+        assert_eq!(take_append(&mut cluster, 2), (0, count));
+    }
+}
+
+#[test]
+fn an_append_that_begins_within_the_snapshot_is_accepted() {
+    let mut cluster = led(Params { snapshot_entries: 3, ..Params::paper() });
+    commit_without_last(&mut cluster, 3);
+    assert_eq!(cluster.view(id(1)).first_index, Index(4));
+    let term = Term(1);
+    let entries = entries(&[1]);
+    let late = Message::AppendEntries {
+        term,
+        prev_log_index: Index(1),
+        prev_log_term: term,
+        entries,
+        leader_commit: Index(1),
+        round: 1,
+    };
+    deliver(&mut cluster, 0, 1, late);
+    let outcome = Appended::Accepted { match_index: Index(3) };
+    assert_eq!(cluster.sent_to(id(0)), [&Message::AppendEntriesReply { term, round: 1, outcome }]);
+}
