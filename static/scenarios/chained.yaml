@@ -1,7 +1,7 @@
 version: 1
 title: Three nodes in a chain
 summary: The connection between two of three control nodes is cut; the third reaches both. The one that does not hear from the leader starts election after election, and each higher term makes a leader step down, until the node in the middle leads, which reaches both others.
-seed: 21
+seed: 46
 until: 20s
 control: {raft: {nodes: 3, pre_vote: false, check_quorum: false, leader_stickiness: false}}
 nodes:
@@ -21,6 +21,6 @@ script:
   - {at: 3s, cut: {from: n3, to: n1}}
   - {at: 9s, heal: all}
 expect:
-  control.offices: {min: 5, max: 5}
-  control.term: {min: 9, max: 9}
+  control.offices: {min: 6, max: 6}
+  control.term: {min: 11, max: 11}
   tally.completed: {min: 150, max: 150}

@@ -1,5 +1,5 @@
 version: 1
-title: Messages wait for the disk
+title: Acknowledgements wait for the disk
 seed: 1
 until: 400ms
 control: {zab: {sync: 8ms}}

@@ -906,7 +906,7 @@ export interface Candidate {
 }
 
 /** Why tasks are unfinished. Of several, the first is told. */
-export type Cause = "no_commit" | "unnoticed" | "false_alarm" | "idle" | "no_quorum" | "log_lost" | "no_primary" | "disk_full" | "partition" | "unsafe" | "too_slow" | "undetected" | "no_worker" | "no_container" | "no_shard" | "no_room" | "held_workers" | "gang_deadlock" | "gang_too_large" | "restarted" | "congested" | "abandoned" | "overload" | "in_progress";
+export type Cause = "no_commit" | "unnoticed" | "false_alarm" | "idle" | "no_quorum" | "log_lost" | "no_primary" | "disk_full" | "partition" | "unsafe" | "too_slow" | "undetected" | "no_worker" | "no_container" | "no_shard" | "no_room" | "held_workers" | "gang_deadlock" | "gang_too_large" | "restarted" | "congested" | "abandoned" | "overload" | "in_progress" | "deaf_leader";
 
 /** Why something happened. */
 export interface Chain {
@@ -4466,6 +4466,20 @@ export interface Progress {
    * that were given up.
    */
   cancelled: number;
+  /**
+   * The seconds from a leader's failure until its successor serves. An unfinished failover counts with
+   * its time so far.
+   */
+  failover: Stat | null;
+  /**
+   * The number of times that a successor took over from a failed leader. The first election is not one
+   * of them.
+   */
+  failovers: number;
+  /** The time at which the last leader failed, while it has no successor. */
+  leader_failed_at: Seconds | null;
+  /** The number of reads that were requested from control nodes, including those that got no answer. */
+  reads: number;
   /** Times a primary served again in the same view, after its lease had lapsed or it had restarted. */
   renewals: number;
   /**
@@ -4475,6 +4489,8 @@ export interface Progress {
   unavailable_us: number;
   /** `null` when every task that arrived has ended. */
   unfinished: Unfinished | null;
+  /** The seconds from sending a write to its acknowledgement, in a scenario with `compare`. */
+  write_latency: Stat | null;
 }
 
 /** A container that keeps a node from being drained. */

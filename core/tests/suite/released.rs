@@ -26,6 +26,9 @@ use switchyard::{builtin, race};
 /// Events of one kind that are looked at in a run: what they carry depends on more than their kind.
 const SAMPLES: u32 = 60;
 
+/// The number of further seeds with which a scenario with a consensus protocol runs.
+const EXTRA_SEEDS: u64 = 3;
+
 /// The folders of all releases, the latest last.
 fn releases() -> Vec<PathBuf> {
     switchyard::script::install();
@@ -172,8 +175,15 @@ fn names_of_runs(release: &Path, names: &mut BTreeSet<String>) {
     files.sort();
     let is_list = |path: &PathBuf| path.extension().is_some_and(|extension| extension == "txt");
     for file in files.iter().filter(|path| !is_list(path)) {
-        let config = RunConfig::parse(&read(file)).unwrap_or_else(|error| panic!("{}: {error}", file.display()));
+        let mut config = RunConfig::parse(&read(file)).unwrap_or_else(|error| panic!("{}: {error}", file.display()));
         names_of_run(&config, names);
+        // Which reasons a protocol gives depends on the order of its messages, and a correction may change that order.
+        if config.scenario.is_replicated() {
+            for seed in 1..=EXTRA_SEEDS {
+                config.scenario.seed = seed;
+                names_of_run(&config, names);
+            }
+        }
     }
     for key in files
         .iter()

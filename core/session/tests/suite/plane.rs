@@ -122,6 +122,7 @@ fn faults(seed: u64, nodes: u8) -> Vec<Step> {
     let controls = (1..=5).map(|place| format!("n{place}"));
     for name in controls.clone() {
         steps.push(Step { at: mended, input: Input::Drift { node: name.clone(), rate: 1.0 } });
+        steps.push(Step { at: mended, input: Input::SlowDisk { node: name.clone(), sync: Duration::ZERO } });
         steps.push(Step { at: mended, input: Input::FreeDisk(name) });
     }
     for name in controls.chain((1..=4).map(|place| format!("w{place}"))) {

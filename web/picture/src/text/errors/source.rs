@@ -10,7 +10,7 @@ use std::path::{Path, PathBuf};
 const SKIPPED_CRATES: [&str; 6] = ["diagram", "explore", "history", "office", "text", "serve"];
 /// Files and folders of the others whose texts are for the command line, the laboratory, tables, or the library alone, or that
 /// have their own Chinese.
-const SKIPPED_PATHS: [&str; 25] = [
+const SKIPPED_PATHS: [&str; 27] = [
     "algorithms/kube/funnel.rs",
     "algorithms/kube/hpa",
     "algorithms/kube/scheduler.rs",
@@ -19,6 +19,8 @@ const SKIPPED_PATHS: [&str; 25] = [
     "cluster/detail.rs",
     "cluster/sentence.rs",
     "consensus/effect.rs",
+    "consensus/multi_paxos/serialize.rs",
+    "consensus/serialize.rs",
     "laboratory",
     "playground/class",
     "playground/homework",
