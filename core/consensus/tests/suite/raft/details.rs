@@ -1,9 +1,12 @@
-//! Behaviour of Raft that neither safety nor progress depends on: the reasons that it gives and the messages that it saves.
+//! Details of Raft: its parameters, the reasons that it gives and the messages that it saves.
 
-use crate::raft::cluster::{Cluster, Message, entries, id};
+use crate::raft::cluster::{Cluster, Message, entries, id, set};
 use crate::raft::combinations::{commit_without_last, deliver, led, request_vote};
+use switchyard_base::clock::Duration;
 use switchyard_consensus::raft::{Appended, Params, Rules, SettingRole, Timer, VoteRule, Why};
-use switchyard_consensus::{Alarm, Index, Named as _, Role, Term};
+use switchyard_consensus::{
+    Abilities, Alarm, Change, Index, Milestone, Named as _, Reads, Reason as _, Role, Settings as _, Term,
+};
 
 /// Takes the next append to `replica`, and returns its previous index and its number of entries.
 fn take_append(cluster: &mut Cluster, replica: u8) -> (u64, usize) {
@@ -102,4 +105,80 @@ fn an_append_that_begins_within_the_snapshot_is_accepted() {
     deliver(&mut cluster, 0, 1, late);
     let outcome = Appended::Accepted { match_index: Index(3) };
     assert_eq!(cluster.sent_to(id(0)), [&Message::AppendEntriesReply { term, round: 1, outcome }]);
+}
+
+#[test]
+fn a_joint_configuration_is_reported_as_committed_once() {
+    let mut cluster = led(Params::paper());
+    cluster.change(id(0), Change::Joint { voters: set(&[0, 1]), learners: set(&[]) });
+    cluster.propose(id(0), 1);
+    // Replica 2 is left with the joint configuration and the command after it.
+    cluster.settle();
+    for commit in [2, 3] {
+        let term = Term(1);
+        let leader_commit = Index(commit);
+        let entries = entries(&[]);
+        deliver(
+            &mut cluster,
+            0,
+            2,
+            Message::AppendEntries {
+                term,
+                prev_log_index: Index(3),
+                prev_log_term: term,
+                entries,
+                leader_commit,
+                round: 1,
+            },
+        );
+    }
+    let reports = cluster
+        .notes
+        .iter()
+        .filter(|(replica, why)| *replica == id(2) && matches!(why, Why::MembershipCommitted { .. }));
+    assert_eq!(reports.count(), 1);
+}
+
+#[test]
+fn an_election_passes_its_milestones() {
+    let cluster = led(Params::default());
+    let milestones: Vec<_> = cluster.notes.iter().map(|(_, why)| why.milestone()).collect();
+    for expected in [
+        Milestone::Became(Role::PreCandidate, Term(0)),
+        Milestone::Voted { binds: false },
+        Milestone::Voted { binds: true },
+    ] {
+        assert!(milestones.contains(&expected), "{expected:?}");
+    }
+}
+
+#[test]
+fn only_some_reasons_explain_what_follows_them() {
+    assert!(Why::BecamePreCandidate { term: Term(1) }.leads_on());
+    assert!(!Why::LeaseEnded { round: 1 }.leads_on());
+}
+
+#[test]
+fn the_candidate_of_an_exercise_has_its_own_vote() {
+    let mut cluster = Cluster::new(3, Params::paper());
+    cluster.set(id(1), SettingRole::Candidate, 0);
+    assert_eq!(cluster.view(id(1)).votes.granted, set(&[1]));
+}
+
+#[test]
+fn parameters_that_do_not_fit_are_refused_by_their_key() {
+    let refused_key = |params: Params| params.check().err().map(|(key, _)| key);
+    let long = Duration::SECOND;
+    let default = Params::default();
+    assert_eq!(refused_key(Params { election_timeout_min: long, ..default }), Some("election_timeout_max"));
+    assert_eq!(refused_key(Params { heartbeat: long, ..default }), Some("heartbeat"));
+    assert_eq!(refused_key(Params { lease: long, reads: Reads::Lease, ..default }), Some("lease"));
+    assert_eq!(refused_key(Params { lease: long, ..default }), None);
+}
+
+#[test]
+fn raft_tells_the_host_its_abilities() {
+    let expected = Abilities { membership: true, transfer: true, logs: true, corruption: true, ..Abilities::default() };
+    assert_eq!(Params::default().abilities(), expected);
+    assert!(Params { reads: Reads::Lease, ..Params::default() }.abilities().leases);
 }
