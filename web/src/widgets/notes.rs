@@ -1,4 +1,4 @@
-//! Notes about settings that have no effect: as a list, and as a bar above the page that unfolds to that list.
+//! Notes about settings that have no effect or do not fit together: as a list, and as a bar above the page that unfolds to that list.
 
 use crate::state::{Mode, Scene};
 use switchyard::scenario::Note;
@@ -22,14 +22,25 @@ pub fn bar(scene: &Scene) -> Html {
 
 fn folded(scene: &Scene) -> Html {
     let paths: Vec<_> = scene.frame.notes.iter().map(|note| note.path.as_str()).collect();
+    // A note without a path warns about the scenario as a whole. The part before its colon says what is wrong.
+    let (title, paths) = match scene.frame.notes.iter().find(|note| note.path.is_empty()) {
+        Some(warning) => (headline(&scene.ui.lang.translate_error(&warning.reason)), String::new()),
+        None => (scene.translate(Text::NoEffect).to_owned(), paths.join(", ")),
+    };
     html! {
-        <aside class="notes-bar" aria-label={scene.translate(Text::NoEffect)}>
+        <aside class="notes-bar" aria-label={title.clone()}>
             <details>
-                <summary data-testid="notes-bar"><b>{ scene.translate(Text::NoEffect) }</b><code>{ paths.join(", ") }</code></summary>
+                <summary data-testid="notes-bar"><b>{ title }</b><code>{ paths }</code></summary>
                 { list(scene.ui.lang, &scene.frame.notes, "notes") }
             </details>
         </aside>
     }
+}
+
+/// Returns the first clause of `reason`, with a capital letter.
+fn headline(reason: &str) -> String {
+    let mut letters = reason.chars().take_while(|letter| ![':', '：'].contains(letter));
+    letters.next().map(|first| first.to_ascii_uppercase()).into_iter().chain(letters).collect()
 }
 
 /// Each setting with the reason; nothing without notes.
