@@ -140,7 +140,10 @@ impl Page {
     /// Loads a page of the site anew, also when only its fragment differs from the present one.
     pub async fn load(&self, path: &str) -> Result<()> {
         self.client.goto("about:blank").await?;
-        self.client.goto(&format!("{}{path}", self.address)).await.with_context(|| path.to_owned())
+        self.client.goto(&format!("{}{path}", self.address)).await.with_context(|| path.to_owned())?;
+        // On a busy machine the driver can return before the new page is parsed. A page that redirects answers nothing.
+        let script = "return location.href !== 'about:blank' && document.readyState !== 'loading'";
+        self.until(path, async || Ok(self.ask(script, Vec::new()).await.unwrap_or(false).then_some(()))).await
     }
 
     /// Opens the playground with this fragment, or without one, from nothing.
