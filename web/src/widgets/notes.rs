@@ -3,6 +3,7 @@
 use crate::state::{Mode, Scene};
 use switchyard::scenario::Note;
 use switchyard_picture::text::{Lang, Text, TranslateError as _};
+use switchyard_text::capitalised;
 use yew::{Html, html};
 
 /// The bar. A race has the notes in its lanes, and the reader of a figure cannot act on them.
@@ -39,8 +40,7 @@ fn folded(scene: &Scene) -> Html {
 
 /// Returns the first clause of `reason`, with a capital letter.
 fn headline(reason: &str) -> String {
-    let mut letters = reason.chars().take_while(|letter| ![':', '：'].contains(letter));
-    letters.next().map(|first| first.to_ascii_uppercase()).into_iter().chain(letters).collect()
+    capitalised(reason.split([':', '：']).next().unwrap_or(reason))
 }
 
 /// Each setting with the reason; nothing without notes.

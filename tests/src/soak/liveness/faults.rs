@@ -199,8 +199,9 @@ impl Draw<'_> {
             }
             Kind::Transfer => vec![(start, format!("transfer: {node}"))],
             Kind::Members => {
-                let way = self.random.pick(&["joint", "single"]);
-                let voters = |nodes: &[String]| format!("set_replicas: {{voters: [{}], way: {way}}}", nodes.join(", "));
+                let method = self.random.pick(&["joint", "single"]);
+                let voters =
+                    |nodes: &[String]| format!("set_replicas: {{voters: [{}], way: {method}}}", nodes.join(", "));
                 span(voters(&self.nodes[index as usize..]), voters(&self.nodes))
             }
         }
