@@ -138,13 +138,21 @@ fn command() -> clap::Command {
 pub fn main() -> ExitCode {
     // Reading `--script` compiles its file.
     switchyard::script::install();
-    let parsed = command().try_get_matches().and_then(|matches| Cli::from_arg_matches(&matches));
-    let Cli { command, max_memory } = parsed.unwrap_or_else(|error| end_early(&error));
+    let matches = command().try_get_matches().unwrap_or_else(|error| end_early(&error));
+    let Cli { command, max_memory } = Cli::from_arg_matches(&matches).unwrap_or_else(|error| end_early(&error));
     memory::set_limit(max_memory);
     if command.has_own_bounds() && max_memory == memory::DEFAULT {
         memory::allow_extra_bytes(u64::MAX);
     }
-    let done = match command {
+    output::guard::declare_outputs(&matches);
+    execute(command).unwrap_or_else(|error| {
+        output::eprint_line(format_args!("error: {error:#}"));
+        ExitCode::FAILURE
+    })
+}
+
+fn execute(command: Command) -> Result<ExitCode> {
+    match command {
         Command::Run(options) => run::run(&options),
         Command::Race(options) => race::race(&options),
         Command::Sweep(options) => sweep::sweep(&options),
@@ -171,13 +179,6 @@ pub fn main() -> ExitCode {
         Command::Completions { shell } => manual::completions(shell),
         Command::Man { folder } => manual::pages(folder.as_deref()),
         Command::List(options) => list::list(&options),
-    };
-    match done {
-        Ok(code) => code,
-        Err(error) => {
-            output::eprint_line(format_args!("error: {error:#}"));
-            ExitCode::FAILURE
-        }
     }
 }
 

@@ -2,6 +2,7 @@
 
 mod tables;
 
+use super::output::guard::{self, Role};
 use super::{EXIT_NO, input, memory, output};
 use anyhow::{Context as _, Result, ensure};
 use clap::{Args, Subcommand, ValueEnum};
@@ -161,6 +162,9 @@ fn add(source: &str, files: &mut Vec<File>) -> Result<()> {
 
 fn file(source: &str) -> Result<File> {
     let (name, mut bytes) = (input::display_name(source), Vec::new());
+    if source != "-" {
+        guard::protect(Path::new(source), Role::Input);
+    }
     let most = DUMP_LIMIT as u64 + 1;
     let read = match source {
         "-" => input::stdin().take(most).read_to_end(&mut bytes),

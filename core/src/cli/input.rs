@@ -14,6 +14,7 @@ pub use patterns::{expand_patterns, matching_files};
 pub use stdin::{confirm, is_stdin_within, stdin};
 
 use super::memory;
+use super::output::guard::{self, Role};
 use super::scripts::ScriptFile;
 use anyhow::{Context as _, Result, bail};
 use clap::Args;
@@ -40,6 +41,7 @@ pub fn open(file: &str) -> Result<Incoming<'static>> {
     if Path::new(file).is_dir() {
         bail!("{file} is a directory: expected a file");
     }
+    guard::protect(Path::new(file), Role::Input);
     let opened = File::open(file).with_context(|| format!("{file} cannot be opened"))?;
     Incoming::new(BufReader::new(opened)).with_context(|| format!("{file} cannot be read"))
 }

@@ -77,16 +77,26 @@ pub fn completions(shell: Shell) -> Result<ExitCode> {
 pub fn pages(folder: Option<&Path>) -> Result<ExitCode> {
     let program = with_examples_last(command());
     match folder {
-        Some(folder) => std::fs::create_dir_all(folder)
-            .and_then(|()| clap_mangen::generate_to(program, folder))
-            .with_context(|| format!("{} cannot be written", folder.display()))?,
-        None => {
-            let mut out = output::open(None)?;
-            clap_mangen::Man::new(program).render(&mut out)?;
-            out.flush()?;
+        Some(folder) => {
+            std::fs::create_dir_all(folder).with_context(|| format!("{} cannot be written", folder.display()))?;
+            let mut program = program.disable_help_subcommand(true);
+            program.build();
+            let mut pending = vec![&program];
+            while let Some(command) = pending.pop() {
+                pending.extend(command.get_subcommands().filter(|command| !command.is_hide_set()));
+                let page = clap_mangen::Man::new(command.clone());
+                write_page(&page, Some(&folder.join(page.get_filename())))?;
+            }
         }
+        None => write_page(&clap_mangen::Man::new(program), None)?,
     }
     Ok(ExitCode::SUCCESS)
+}
+
+fn write_page(page: &clap_mangen::Man, file: Option<&Path>) -> Result<()> {
+    let mut out = output::open(file)?;
+    page.render(&mut out)?;
+    Ok(out.flush()?)
 }
 
 /// A man page has no place for what help shows before the arguments.

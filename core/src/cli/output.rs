@@ -2,29 +2,30 @@
 //!
 //! A closed pipe (`| head`) is no error of a write: the rest is dropped, so that a command still comes to its exit code.
 
+pub mod guard;
+mod replacement;
 #[cfg(unix)]
 pub mod signal;
 
 use anyhow::{Context as _, Result};
 use clap::ValueEnum;
+use replacement::Replacement;
 use serde::Serialize;
 use std::fmt::Display;
-use std::fs::{self, File};
+use std::fs::File;
 use std::io::{self, BufWriter, Write};
-use std::path::{Path, PathBuf};
-use std::sync::Mutex;
+use std::path::Path;
 use std::sync::atomic::{AtomicBool, Ordering::Relaxed};
 
 static IS_PIPE_CLOSED: AtomicBool = AtomicBool::new(false);
-/// Where the latest [`Replacement`] was begun.
-static UNFINISHED: Mutex<Option<PathBuf>> = Mutex::new(None);
 
 /// Opens a file to be written anew, or standard output. A regular file keeps its old content until `flush` is called, which
 /// therefore comes after the last write.
 pub fn open(file: Option<&Path>) -> Result<Box<dyn Write>> {
     let Some(file) = file else { return Ok(Box::new(BufWriter::new(Pipe(io::stdout().lock())))) };
+    guard::protect(file, guard::Role::Output);
     let failure = format!("{} cannot be written", file.display());
-    let out: Box<dyn Write> = match Replacement::of(file) {
+    let out: Box<dyn Write> = match Replacement::new(file).context(failure.clone())? {
         Some(replacement) => Box::new(replacement),
         None => Box::new(Pipe(File::create(file).context(failure.clone())?)),
     };
@@ -117,75 +118,11 @@ fn unless_closed<T>(result: io::Result<T>, dropped: T) -> io::Result<T> {
     }
 }
 
-/// A file that is written beside its place and renamed by `flush`.
-struct Replacement {
-    file: File,
-    /// Where it is, until it is renamed.
-    temp_path: Option<PathBuf>,
-    target: PathBuf,
-    /// True after a write that failed: such a file replaces nothing.
-    is_damaged: bool,
-}
-
-impl Replacement {
-    /// `None` for what has to be written in place, or refused there: a device, a pipe, a symbolic link, a file that may not
-    /// be written, a folder that takes no new file.
-    fn of(place: &Path) -> Option<Self> {
-        let old = fs::symlink_metadata(place).ok();
-        if old.as_ref().is_some_and(|old| !old.is_file() || File::options().write(true).open(place).is_err()) {
-            return None;
-        }
-        let mut beside = place.as_os_str().to_owned();
-        beside.push(format!(".{}.tmp", std::process::id()));
-        #[cfg(unix)]
-        signal::remove_on_signal(&beside);
-        let file = File::create_new(&beside).ok()?;
-        if let Ok(mut unfinished) = UNFINISHED.lock() {
-            *unfinished = Some(beside.clone().into());
-        }
-        let replacement = Self { file, temp_path: Some(beside.into()), target: place.to_owned(), is_damaged: false };
-        old.map_or(Ok(()), |old| replacement.file.set_permissions(old.permissions())).ok()?;
-        Some(replacement)
-    }
-}
-
-impl Write for Replacement {
-    fn write(&mut self, bytes: &[u8]) -> io::Result<usize> {
-        self.file.write_all(bytes).inspect_err(|_| self.is_damaged = true).map(|()| bytes.len())
-    }
-
-    fn flush(&mut self) -> io::Result<()> {
-        if self.is_damaged {
-            return Err(io::Error::other("an earlier write failed"));
-        }
-        if let Some(beside) = &self.temp_path {
-            // A file that is a mount point, as in a container, cannot be renamed over.
-            if fs::rename(beside, &self.target).is_err() {
-                fs::copy(beside, &self.target)?;
-                return Ok(());
-            }
-            self.temp_path = None;
-        }
-        Ok(())
-    }
-}
-
-impl Drop for Replacement {
-    fn drop(&mut self) {
-        if let Some(beside) = &self.temp_path {
-            // The error that led here is the one to tell.
-            let _ = fs::remove_file(beside);
-        }
-    }
-}
-
 /// Removes the temporary file of an output and kills child processes, for an end of the program at which no destructor runs.
 pub fn remove_unfinished() {
     #[cfg(unix)]
     signal::kill_groups();
-    if let Ok(Some(file)) = UNFINISHED.try_lock().as_deref() {
-        let _ = fs::remove_file(file);
-    }
+    replacement::remove_temporary();
 }
 
 /// Prints a text that comes from a file.
@@ -203,12 +140,6 @@ pub fn escape_controls(text: &str) -> String {
         }
     }
     shown
-}
-
-/// Whether two paths name one file, which need not exist.
-pub fn is_same_file(a: &Path, b: &Path) -> bool {
-    let whole = |path: &Path| fs::canonicalize(path).or_else(|_| std::path::absolute(path)).ok();
-    whole(a) == whole(b)
 }
 
 /// Columns, each as wide as its widest cell.

@@ -264,8 +264,6 @@ impl Options {
     fn store_writer(&self, source: &str, config: &RunConfig) -> Result<Option<StoreWriter>> {
         let Some(file) = &self.store else { return Ok(None) };
         ensure!(self.format != Format::AlertRules, "--format alert-rules runs nothing that --store could save");
-        let is_same = |other: &PathBuf| output::is_same_file(other, file);
-        ensure!(!self.output.as_ref().is_some_and(is_same), "--output would replace the database of --store");
         let overrides = &self.overrides.pairs();
         let origin = Origin { source, overrides, scenario: &config.scenario, all_events: self.all_events };
         StoreWriter::begin(file, &origin, &config.additions).map(Some)

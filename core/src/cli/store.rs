@@ -9,6 +9,7 @@ pub mod show;
 
 pub use writer::StoreWriter;
 
+use super::output::guard::{self, Role};
 use anyhow::{Context as _, Result, bail, ensure};
 use rusqlite::{Connection, ErrorCode, OpenFlags, TransactionBehavior};
 use std::fs;
@@ -21,6 +22,7 @@ const BUSY_TIMEOUT: Duration = Duration::from_secs(60);
 
 /// Opens a database to be written, and makes it if there is none.
 pub fn create(file: &Path) -> Result<Connection> {
+    guard::protect(file, Role::Database);
     let opened = || -> Result<Connection> {
         let mut db = connect(file, OpenFlags::SQLITE_OPEN_CREATE)?;
         // First, so that a file of another program stays as it is.
@@ -38,6 +40,7 @@ pub fn create(file: &Path) -> Result<Connection> {
 
 /// Opens a database that exists. One in a folder that cannot be written is opened for reading only.
 pub fn open(file: &Path) -> Result<Connection> {
+    guard::protect(file, Role::Database);
     let opened = || -> Result<Connection> {
         ensure!(file.is_file(), "there is no such file");
         let mut db = match connect(file, OpenFlags::empty()) {

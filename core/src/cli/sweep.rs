@@ -19,7 +19,7 @@ use super::made_by::MadeBy;
 use super::notes::WithNotes;
 use super::scripts::ScriptFile;
 use super::{memory, output, store};
-use anyhow::{Context as _, Result, ensure};
+use anyhow::{Context as _, Result};
 use clap::{Args, ValueEnum};
 use conclusion::Expectations;
 use plan::LoadedSweep;
@@ -136,9 +136,6 @@ pub fn sweep(options: &Options) -> Result<ExitCode> {
     }
     output::note_extension(options.output.as_deref(), &options.format);
     let file = options.database();
-    for other in options.output.iter().chain(&options.chart) {
-        ensure!(!output::is_same_file(other, &file), "{} is the database: expected another file", other.display());
-    }
     let named = || file.display().to_string();
     let mut db = store::create(&file)?;
     stored::note_other_versions(&db, &sweep.design, &sweep.scenario).with_context(named)?;

@@ -4,7 +4,6 @@ use super::{list, output};
 use anyhow::{Context as _, Error, Result, anyhow, bail};
 use clap::Args;
 use serde::Serialize;
-use std::fs;
 use std::path::Path;
 use std::process::ExitCode;
 use switchyard::exercise::{self, Assignment, Exercise, Grade, Refused, Replayed, Solved};
@@ -86,10 +85,7 @@ fn replay(code: &str, own: Option<Assignment>) -> Result<Report> {
 
 /// Reads an exercise from a file, or else from its link or key.
 pub fn read_assignment(source: &str) -> Result<Assignment> {
-    let text = match Path::new(source).is_file() {
-        true => fs::read_to_string(source).with_context(|| format!("{source} cannot be read"))?,
-        false => source.to_owned(),
-    };
+    let text = if Path::new(source).is_file() { super::input::text(source)? } else { source.to_owned() };
     let with_advice = |message: String| match Assignment::is_key(&text) {
         true => anyhow!("{message}{}: see switchyard list exercise", list::exercise_hint(source)),
         false => Error::msg(message),

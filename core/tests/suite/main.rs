@@ -26,6 +26,7 @@ mod manual;
 mod metrics_cli;
 mod node_cli;
 mod notes_cli;
+mod output_cli;
 mod package;
 mod percentiles_cli;
 mod pipes_cli;

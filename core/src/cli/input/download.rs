@@ -1,5 +1,6 @@
 //! What a teacher has downloaded, in memory: a file, a folder or a zip archive.
 
+use crate::cli::output::guard::{self, Role};
 use anyhow::{Context as _, Result, ensure};
 use std::io::Read;
 use std::path::{MAIN_SEPARATOR, Path};
@@ -38,6 +39,7 @@ fn files(path: &str) -> Result<Vec<File>> {
 }
 
 fn read(path: &Path) -> Result<Vec<u8>> {
+    guard::protect(path, Role::Input);
     read_bounded(std::fs::File::open(path).context("the file cannot be opened")?)
 }
 

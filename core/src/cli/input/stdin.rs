@@ -1,6 +1,7 @@
 //! Standard input. Every command reads it here, so that none waits silently on a terminal.
 
 use crate::cli::output;
+use crate::cli::output::guard::{self, Role};
 use std::io::{self, BufRead, IsTerminal as _, Read as _};
 use std::sync::OnceLock;
 use switchyard::scenario::TEXT_LIMIT;
@@ -12,6 +13,8 @@ static PEEK: OnceLock<(Vec<u8>, bool)> = OnceLock::new();
 
 /// Standard input from its start.
 pub fn stdin() -> impl BufRead {
+    // The shell may have redirected a file here.
+    guard::protect("/dev/stdin".as_ref(), Role::Input);
     if io::stdin().is_terminal() {
         // A terminal reports the end only once, and a reader that asks again would wait.
         is_stdin_within(TEXT_LIMIT as u64);

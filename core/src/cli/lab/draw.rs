@@ -70,6 +70,9 @@ impl Draw {
         let own = [("execution", &self.execution), ("pattern", &self.pattern)];
         sets.extend(own.into_iter().filter_map(|(key, value)| Some((key, value.as_deref()?))));
         let judged = judge_recording(&open(&self.source.subject, &sets)?, self.consistency)?;
+        if !self.source.overrides.scripts.is_empty() {
+            output::note("--script has no effect, because a recorded history or trace has no policies");
+        }
         let view = self.view.or_else(|| judged.views().first().copied()).context("there are no events to draw")?;
         let (width, language, theme, key) = (self.width, self.lang, self.theme, self.key.clone());
         let options = Options { view, width, language, theme, key, window: None };

@@ -65,8 +65,6 @@ struct StoredRun {
 }
 
 pub fn show(options: &Options) -> Result<ExitCode> {
-    let is_database = |file: &PathBuf| output::is_same_file(file, &options.database);
-    ensure!(!options.output.as_ref().is_some_and(is_database), "--output would replace the database");
     output::note_extension(options.output.as_deref(), &options.format);
     let mut db = super::open(&options.database)?;
     let text = if options.delete { options.delete(&mut db) } else { options.text(&db) };

@@ -48,10 +48,10 @@ pub(super) fn advance_job(sweep: &LoadedSweep, db: &mut Connection, options: &Op
         );
         output::note(failed);
     }
-    fs::write(folder.join("scenario.yaml"), &sweep.scenario)?;
-    fs::write(folder.join("plan.yaml"), sweep.portable_plan()?)?;
+    output::write(Some(&folder.join("scenario.yaml")), &sweep.scenario)?;
+    output::write(Some(&folder.join("plan.yaml")), &sweep.portable_plan()?)?;
     let file = folder.join("array.sh");
-    fs::write(&file, script(&name, &array, options.parts, &folder)?)?;
+    output::write(Some(&file), &script(&name, &array, options.parts, &folder)?)?;
     if options.dry_run {
         output::eprint_line(format_args!("wrote {}", file.display()));
     } else {

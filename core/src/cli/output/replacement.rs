@@ -1,0 +1,90 @@
+//! Writes a file under a temporary name and then renames it, so that a failure leaves the old file intact.
+
+use std::fs::{self, File};
+use std::io::{self, ErrorKind, Write};
+use std::path::{Path, PathBuf};
+use std::sync::Mutex;
+use tempfile::{NamedTempFile, TempPath};
+
+/// The temporary path of the latest [`Replacement`].
+static UNFINISHED: Mutex<Option<PathBuf>> = Mutex::new(None);
+
+/// A file that replaces its target when it is flushed, and is deleted if it is dropped before that.
+pub struct Replacement {
+    file: File,
+    /// The temporary path, until the file is renamed.
+    temp_path: Option<TempPath>,
+    target: PathBuf,
+    /// Whether a write has failed. Such a file replaces nothing.
+    is_damaged: bool,
+}
+
+impl Replacement {
+    /// Begins to replace `path`, or the file that it links to. Returns `None` if `path` has to be written in place, because
+    /// it is a device, a pipe, an open descriptor or a link to nothing.
+    pub fn new(path: &Path) -> io::Result<Option<Self>> {
+        let is_descriptor =
+            ["/dev/stdout", "/dev/stderr", "/dev/fd", "/proc"].iter().any(|start| path.starts_with(start));
+        let exists = fs::symlink_metadata(path).is_ok();
+        if is_descriptor || exists && !path.is_file() {
+            return Ok(None);
+        }
+        let target = if exists { fs::canonicalize(path)? } else { std::path::absolute(path)? };
+        // Renaming would get around the write protection of the old file, so this tests it first.
+        let old = exists.then(|| File::options().write(true).open(&target)?.metadata()).transpose()?;
+        let (file, temp_path) = match create_temporary(target.parent().unwrap_or(&target)) {
+            Err(error)
+                if exists && matches!(error.kind(), ErrorKind::PermissionDenied | ErrorKind::ReadOnlyFilesystem) =>
+            {
+                // The folder takes no new file, so the finished result will be copied over the old one.
+                create_temporary(&std::env::temp_dir())?
+            }
+            created => created?,
+        };
+        if let Some(old) = old {
+            // Some file systems have no permissions.
+            let _ = file.set_permissions(old.permissions());
+        }
+        Ok(Some(Self { file, temp_path: Some(temp_path), target, is_damaged: false }))
+    }
+}
+
+impl Write for Replacement {
+    fn write(&mut self, bytes: &[u8]) -> io::Result<usize> {
+        self.file.write_all(bytes).inspect_err(|_| self.is_damaged = true).map(|()| bytes.len())
+    }
+
+    fn flush(&mut self) -> io::Result<()> {
+        if self.is_damaged {
+            return Err(io::Error::other("an earlier write failed"));
+        }
+        if let Some(Err(failure)) = self.temp_path.take().map(|path| path.persist(&self.target)) {
+            if matches!(failure.error.kind(), ErrorKind::StorageFull | ErrorKind::QuotaExceeded) {
+                return Err(failure.error);
+            }
+            // A mount point, as in a container, cannot be renamed over. Neither can a file in a read-only folder.
+            let mut finished = File::open(self.temp_path.insert(failure.path))?;
+            io::copy(&mut finished, &mut File::create(&self.target)?)?;
+        }
+        Ok(())
+    }
+}
+
+/// Deletes the latest temporary file, for an exit at which no destructor runs.
+pub fn remove_temporary() {
+    if let Ok(Some(path)) = UNFINISHED.try_lock().as_deref() {
+        let _ = fs::remove_file(path);
+    }
+}
+
+fn create_temporary(folder: &Path) -> io::Result<(File, TempPath)> {
+    let create = |path: &Path| {
+        #[cfg(unix)]
+        super::signal::remove_on_signal(path.as_os_str());
+        if let Ok(mut unfinished) = UNFINISHED.lock() {
+            *unfinished = Some(path.to_owned());
+        }
+        File::create_new(path)
+    };
+    tempfile::Builder::new().prefix("switchyard-").suffix(".tmp").make_in(folder, create).map(NamedTempFile::into_parts)
+}

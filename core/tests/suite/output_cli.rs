@@ -1,0 +1,154 @@
+//! No command replaces one of its inputs or a database, and a failed command leaves the old output intact.
+
+#![cfg(not(target_arch = "wasm32"))]
+#![cfg(feature = "cli")]
+
+use super::store_cli::Folder;
+use std::collections::BTreeSet;
+use std::fs;
+
+/// Calls that end in a flag for an output file, each with the files that it reads.
+const CALLS: &[(&str, &str)] = &[
+    ("run shop.yaml --script queue=queue.rhai -o", "shop.yaml queue.rhai"),
+    ("run shop.yaml --set queue=queue.rhai --store", "shop.yaml queue.rhai"),
+    ("run jobs.csv -o", "jobs.csv"),
+    ("run store.yaml -o", "store.yaml"),
+    ("run compose -o", "compose/compose.yaml compose/.env"),
+    ("race shop.yaml --policy queue=fcfs,queue.rhai -o", "shop.yaml queue.rhai"),
+    ("sweep plan.yaml -o", "plan.yaml shop.yaml queue.rhai"),
+    ("sweep plan.yaml --chart", "plan.yaml shop.yaml queue.rhai"),
+    ("sweep plan.yaml --store", "plan.yaml shop.yaml queue.rhai"),
+    ("sweep plan.yaml --on kubernetes --image image --volume claim -o", "plan.yaml shop.yaml queue.rhai"),
+    ("import jobs.csv -o", "jobs.csv"),
+    ("import compose -o", "compose/compose.yaml compose/.env"),
+    ("show runs.db -o", "runs.db"),
+    ("hunt store.yaml -o", "store.yaml"),
+    ("hunt shop.yaml --script queue=queue.rhai -o", "shop.yaml queue.rhai"),
+    ("explore model.yaml -o", "model.yaml"),
+    ("futures store.yaml -o", "store.yaml"),
+    ("draw history.csv -o", "history.csv"),
+    ("check history.csv -o", "history.csv"),
+    ("cluster dump.yaml -o", "dump.yaml"),
+    ("cluster dump.yaml anonymize -o", "dump.yaml"),
+    ("cluster dump.yaml fits pod.yaml -o", "dump.yaml pod.yaml"),
+    ("homework jobs.csv --students students.txt -o", "jobs.csv students.txt"),
+    ("grade write-shortest queue.rhai -o", "queue.rhai"),
+    ("grade exercise.yaml class -o", "exercise.yaml class/mails.txt"),
+    ("class responses.xlsx --exercise exercise.yaml -o", "responses.xlsx exercise.yaml"),
+    ("class class -o", "class/mails.txt"),
+    ("class class/*.txt -o", "class/mails.txt"),
+];
+
+fn folder_with_inputs(name: &str) -> Folder {
+    let folder = Folder::new(name);
+    for subfolder in ["class", "compose"] {
+        fs::create_dir_all(folder.0.join(subfolder)).unwrap();
+    }
+    for (released, copy) in [
+        ("2/sweeps/shop.yaml", "shop.yaml"),
+        ("2/databases/sweep.db", "runs.db"),
+        ("2/experiments/store-quorum.yaml", "store.yaml"),
+        ("2/experiments/model-commit.yaml", "model.yaml"),
+        ("2/histories/fine.csv", "history.csv"),
+        ("2/cluster/dump.yaml", "dump.yaml"),
+        ("2/cluster/pod.yaml", "pod.yaml"),
+        ("3/scripts/queue.rhai", "queue.rhai"),
+        ("3/teaching/election.yaml", "exercise.yaml"),
+        ("3/teaching/mails.txt", "class/mails.txt"),
+        ("4/teaching/responses.xlsx", "responses.xlsx"),
+    ] {
+        fs::copy(format!("{}/../tests/released/{released}", env!("CARGO_MANIFEST_DIR")), folder.0.join(copy)).unwrap();
+    }
+    folder.write("plan.yaml", "{version: 1, scenario: shop.yaml, seeds: 1, vary: {queue: [fcfs, queue.rhai]}}");
+    folder.write("jobs.csv", "name,arrival,burst\nP1,0,3\nP2,1,2\n");
+    folder.write("students.txt", "Student A\n");
+    folder.write("compose/compose.yaml", "services: {web: {image: '${IMAGE:-web}'}}");
+    folder.write("compose/.env", "IMAGE=shop\n");
+    folder
+}
+
+#[track_caller]
+fn assert_refused(folder: &Folder, call: &str, file: &str) {
+    let before = fs::read(folder.0.join(file)).unwrap();
+    folder.fails(call, "choose another output file");
+    assert!(fs::read(folder.0.join(file)).unwrap() == before, "{call} changed {file}");
+}
+
+#[test]
+fn no_command_replaces_an_input() {
+    let folder = folder_with_inputs("onto-input");
+    for (call, inputs) in CALLS {
+        for input in inputs.split(' ') {
+            assert_refused(&folder, &format!("{call} class/../{input}"), input);
+        }
+    }
+}
+
+#[test]
+fn no_command_replaces_a_database() {
+    let folder = folder_with_inputs("onto-database");
+    for (call, _) in CALLS.iter().filter(|(call, _)| !call.ends_with("--store")) {
+        assert_refused(&folder, &format!("{call} runs.db"), "runs.db");
+    }
+    folder.write("runs.db-wal", "the latest rows");
+    assert_refused(&folder, "run shop.yaml -o runs.db-wal", "runs.db-wal");
+}
+
+#[test]
+fn the_calls_cover_every_command_with_an_output_file() {
+    let reference = concat!(env!("CARGO_MANIFEST_DIR"), "/../static/manual/commands.md");
+    let reference = fs::read_to_string(reference).unwrap();
+    let sections = reference.split("\n## switchyard ").filter(|section| section.contains("`--output <"));
+    let documented: BTreeSet<_> = sections.map(|section| section.lines().next()).collect();
+    assert_eq!(documented, CALLS.iter().map(|(call, _)| call.split(' ').next()).collect());
+}
+
+#[test]
+fn merging_a_database_into_itself_keeps_its_trials() {
+    let folder = folder_with_inputs("merge-itself");
+    let before = folder.rows("runs.db", "SELECT * FROM trials");
+    folder.ok("merge runs.db --into runs.db");
+    assert_eq!(folder.rows("runs.db", "SELECT * FROM trials"), before);
+}
+
+#[test]
+fn two_outputs_need_two_files() {
+    folder_with_inputs("two-outputs").fails("sweep plan.yaml -o out --chart ./out", "named for two outputs");
+}
+
+#[cfg(unix)]
+#[test]
+fn an_input_is_recognised_behind_a_link() {
+    let folder = folder_with_inputs("linked-input");
+    std::os::unix::fs::symlink("jobs.csv", folder.0.join("symbolic")).unwrap();
+    fs::hard_link(folder.0.join("jobs.csv"), folder.0.join("hard")).unwrap();
+    for call in ["run jobs.csv -o symbolic", "run symbolic -o jobs.csv", "run jobs.csv -o hard"] {
+        assert_refused(&folder, call, "jobs.csv");
+    }
+}
+
+#[cfg(target_os = "linux")]
+#[test]
+fn an_input_is_recognised_on_standard_input() {
+    let folder = folder_with_inputs("redirected-input");
+    let before = folder.read("jobs.csv");
+    let stdin = fs::File::open(folder.0.join("jobs.csv")).unwrap();
+    let output = folder.command("run - -o jobs.csv").stdin(stdin).output().unwrap();
+    assert!(String::from_utf8_lossy(&output.stderr).contains("is an input"), "{output:?}");
+    assert_eq!(folder.read("jobs.csv"), before);
+}
+
+#[cfg(unix)]
+#[test]
+fn a_failure_leaves_the_old_output() {
+    let folder = Folder::new("failed-output");
+    let longest_name = "x".repeat(255);
+    folder.write(&longest_name, "old");
+    std::os::unix::fs::symlink(&longest_name, folder.0.join("link")).unwrap();
+    for output in ["link", &longest_name] {
+        // The output is opened before the database.
+        folder.fails(&format!("run convoy-fcfs -o {output} --store missing/runs.db"), "missing/runs.db");
+        assert_eq!(folder.read(output), "old");
+    }
+    assert_eq!(fs::read_dir(&folder.0).unwrap().count(), 2);
+}
