@@ -1074,7 +1074,7 @@ export interface ClientFigures {
   failed: number;
   /** The failed requests by their reason. */
   failures: FailureCount[];
-  /** Answers in time, per second. */
+  /** Answers in time, per second after the warm-up. */
   goodput: number;
   /** From the start of a request to its answer. */
   latency: Stat;
@@ -1087,7 +1087,10 @@ export interface ClientFigures {
   outage: number;
   /** Requests that were begun. */
   requests: number;
-  /** The share of answered requests among those that have ended or are stalled. */
+  /**
+   * The share of answered requests among those that began after the warm-up and have ended, are
+   * stalled or are in a backlog.
+   */
   success: number;
   /** Counts of requests, attempts, attempts served to their end, and answers in time. */
   trend: Trend;
@@ -1868,7 +1871,10 @@ export type Displaced =
   /** The node came back empty. */
   | "node_restarted";
 
-/** Probability distribution of a duration. */
+/**
+ * Probability distribution of a duration. A plain duration, such as `20s`, is short for `{fixed:
+ * 20s}`.
+ */
 export type Distribution =
   /** Constant duration. */
   | { fixed: Duration }
@@ -1919,7 +1925,8 @@ export type Distribution =
       /** Probability of the first branch, from 0 to 1. */
       p: number;
     };
-  };
+  }
+  | Duration;
 
 /** Why a message was lost. */
 export type DropReason =
@@ -1989,7 +1996,11 @@ export interface EntryView {
 export interface Errors {
   /** Fail fast: whether an attempt fails before doing its work instead of after it. */
   fast?: boolean;
-  /** Error rates of individual workers by name, each from 0 to 1. Default: `rate` on every worker. */
+  /**
+   * Error rates from 0 to 1 by worker, group, label or region. They apply to the workers that exist
+   * when they are set. A rate under the name of a worker comes first, and otherwise the highest
+   * applies. Default: `rate` on every worker.
+   */
   nodes?: Record<string, number>;
   /**
    * Overload threshold: an attempt fails if at least this many tasks are waiting behind it when it
@@ -3861,7 +3872,7 @@ export interface Pace {
 export interface PacePolicy {
   /**
    * Maximum change: a number of replicas, or a percentage of the replicas at the start of the period
-   * (at most 255% up and 100% down).
+   * (at most 1000000% up and 100% down).
    */
   by: Portion | string;
   /** Length of the period. */
@@ -5470,9 +5481,10 @@ export interface Scenario {
   /** Format version, always 1. */
   version: number;
   /**
-   * Warm-up time: tasks and requests that begin earlier are left out of the statistics of times, and
-   * this period out of the throughput and the mean numbers of tasks. Counts, utilisation and cost
-   * cover the whole run. Default 0.
+   * Warm-up time: tasks and requests that begin earlier are left out of the statistics of times and
+   * the success rate. This period is left out of the throughput, the goodput, the outage and the mean
+   * numbers of tasks. Counts, amplification, wasted work, utilisation and cost cover the whole run.
+   * Default 0.
    */
   warm_up?: Duration;
   /** Workload: the sources of tasks. */

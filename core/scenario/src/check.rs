@@ -121,10 +121,7 @@ impl Scenario {
         if let Some(spec) = &self.batch {
             batch::check(self, spec, &largest, &regions)?;
         }
-        let classes = self.classes().len();
-        if classes > SOURCES {
-            return Err(Problem::new("workload", format!("{classes} classes: expected at most {SOURCES}")));
-        }
+        self.check_class_count()?;
         services::check(self)?;
         self.check_graph()?;
         self.check_faults()?;
@@ -176,6 +173,20 @@ impl Scenario {
             () if faults.length.is_zero() || faults.length.0 > LONGEST => fault("length", "expected more than 0 s"),
             () => Ok(()),
         }
+    }
+
+    fn check_class_count(&self) -> Result<(), Problem> {
+        // A batch job whose stages have no names is a class, so the jobs come on top of the sources.
+        let (path, max) = if self.batch.is_some() {
+            ("batch.jobs", SOURCES + batch::JOBS_MAX as usize)
+        } else {
+            ("workload", SOURCES)
+        };
+        let classes = self.classes().len();
+        if classes > max {
+            return Err(Problem::new(path, format!("{classes} classes: expected at most {max}")));
+        }
+        Ok(())
     }
 
     fn check_sizes(&self) -> CheckResult {

@@ -4,9 +4,10 @@
 //! mirror the scenario's, and a line of `config/tree.rs`. In a file it stands among the others. There is no `Deref`: a coercion
 //! to `&Scenario` would drop the additions silently.
 //!
-//! Two released keys have gained forms, `calls` and `service`. Their old fields then hold what their types can say, the first call
-//! and the mean, so that the [`Scenario`] alone is still a sound one.
+//! Three released keys have gained forms: `calls`, `service` and the `by` of a scale-up. Their old fields then hold what their
+//! types can say (the first call, the mean and 255 %), so that the [`Scenario`] alone is still a sound one.
 
+pub(crate) mod scale_up;
 pub(crate) mod tree;
 
 use crate::repair::escape_json;
@@ -42,14 +43,19 @@ pub struct Additions {
     /// Time lost on each context switch, under a queue discipline that does not set its own. Default 0.
     #[serde(default, skip_serializing_if = "is_default")]
     pub context_switch: Duration,
-    /// Warm-up time: tasks and requests that begin earlier are left out of the statistics of times, and this period out of
-    /// the throughput and the mean numbers of tasks. Counts, utilisation and cost cover the whole run. Default 0.
+    /// Warm-up time: tasks and requests that begin earlier are left out of the statistics of times and the success rate. This
+    /// period is left out of the throughput, the goodput, the outage and the mean numbers of tasks. Counts, amplification,
+    /// wasted work, utilisation and cost cover the whole run. Default 0.
     #[serde(default, skip_serializing_if = "is_default")]
     pub warm_up: Duration,
     /// By source, up to the last that has additions.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     #[cfg_attr(feature = "schema", schemars(skip))]
     pub workload: Vec<SourceAdditions>,
+    /// The scale-up percentages above 255.
+    #[serde(default, skip_serializing_if = "is_default")]
+    #[cfg_attr(feature = "schema", schemars(skip))]
+    pub(crate) autoscale: scale_up::AutoscaleAdditions,
 }
 
 /// The keys that [`crate::Source`] has no field for.

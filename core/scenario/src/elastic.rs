@@ -118,7 +118,7 @@ pub enum PaceSelect {
 #[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
 #[serde(deny_unknown_fields)]
 pub struct PacePolicy {
-    /// Maximum change: a number of replicas, or a percentage of the replicas at the start of the period (at most 255% up
+    /// Maximum change: a number of replicas, or a percentage of the replicas at the start of the period (at most 1000000% up
     /// and 100% down).
     #[serde(deserialize_with = "Portion::deserialize_change")]
     #[cfg_attr(feature = "schema", schemars(schema_with = "super::schema::change"))]

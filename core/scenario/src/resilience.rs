@@ -30,7 +30,8 @@ pub struct Client {
 pub struct Errors {
     /// Error rate: the share of attempts that fail, from 0 to 1. In a call chain it applies to the last layer.
     pub rate: f64,
-    /// Error rates of individual workers by name, each from 0 to 1. Default: `rate` on every worker.
+    /// Error rates from 0 to 1 by worker, group, label or region. They apply to the workers that exist when they are set. A
+    /// rate under the name of a worker comes first, and otherwise the highest applies. Default: `rate` on every worker.
     #[serde(skip_serializing_if = "BTreeMap::is_empty")]
     pub nodes: BTreeMap<String, f64>,
     /// Overload threshold: an attempt fails if at least this many tasks are waiting behind it when it starts.

@@ -70,10 +70,10 @@ impl JsonSchema for Portion {
     }
 }
 
-/// The schema of a change of the replicas: a portion, or 101% to 255%.
+/// The schema of a change of the replicas: a portion, or a percentage up to 1000000%.
 pub(super) fn change(generator: &mut SchemaGenerator) -> Schema {
     let portion = generator.subschema_for::<Portion>().to_value();
-    json_schema!({"anyOf": [portion, {"type": "string", "pattern": "^(1[0-9]{2}|2[0-4][0-9]|25[0-5])%$"}]})
+    json_schema!({"anyOf": [portion, {"type": "string", "pattern": "^([1-9][0-9]{2,5}|1000000)%$"}]})
 }
 
 impl JsonSchema for EvictionDelay {

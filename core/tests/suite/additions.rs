@@ -155,3 +155,24 @@ fn the_next_burst_is_a_share_of_the_estimate() {
     let waiting = session.view().workers[0].queue.tasks[0].id;
     assert_eq!(session.world().queue_keys(switchyard::ids::NodeId(0), &[waiting]), [Some(1_000)]);
 }
+
+#[test]
+fn a_scale_up_of_900_percent_takes_2_replicas_to_20() {
+    let text = "{version: 1, until: 20s, nodes: [{cpu: 100}], services: [{name: web, replicas: 2, requests: {cpu: 1}}],
+        workload: [{class: requests, arrivals: {deterministic: {every: 100ms}}, service: 10s}],
+        autoscale: {services: [{service: web, class: requests, max: 100, metric: backlog, target: 1,
+            up: {policies: [{by: 1, per: 60s}, {by: 900%, per: 60s}]}}]},
+        expect: {autoscalers.web.replicas: 20}}";
+    let folder = Folder::new("large-scale-up");
+    let mut config = RunConfig::parse(text).unwrap();
+    folder.write("scale.yaml", &config.to_yaml());
+    folder.ok("run scale.yaml");
+    let link = RunLink::of(&Session::from_config(config.clone()).unwrap()).encode();
+    assert_eq!(RunLink::decode(&link).unwrap().to_config(), config);
+    let (_, summary, _) = folder.call(&format!("run {link} --set autoscale.services.0.up.policies.1.by=300%"));
+    assert!(summary.contains("8, expected 20"), "{summary}");
+
+    config.scenario.autoscale = None;
+    config.scenario.expect.clear();
+    assert_eq!(config.check().unwrap_err().path, "autoscale.services.0.up.policies.1");
+}

@@ -29,10 +29,12 @@ pub struct Claim {
 }
 
 impl Claim {
-    /// Whether the value lies within its bounds.
+    /// Returns whether the value lies within its bounds. A missing or infinite value never does.
     pub fn is_met(&self) -> bool {
         let Bounds { min, max } = self.bounds;
-        self.value.is_some_and(|value| min.is_none_or(|min| min <= value) && max.is_none_or(|max| value <= max))
+        self.value.is_some_and(|value| {
+            value.is_finite() && min.is_none_or(|min| min <= value) && max.is_none_or(|max| value <= max)
+        })
     }
 }
 
@@ -78,17 +80,31 @@ pub fn measured(view: &View, facts: &dyn Facts, name: &str) -> Option<f64> {
     value(view, facts, name).filter(|_| !has_no_samples(view, &released_name(name)))
 }
 
+/// Returns the [`figure`] with the released name `key`, or `None` for a statistic without samples.
+pub(crate) fn sampled_figure(view: &View, key: &str) -> Option<f64> {
+    figure(view, key).filter(|_| !has_no_samples(view, key))
+}
+
 /// True for a statistic whose population is empty. Views have 0 there, which would meet any upper bound.
 fn has_no_samples(view: &View, key: &str) -> bool {
     let beside = |count: &str| Some(format!("{}.{count}", key.rsplit_once('.')?.0));
     let is_statistic = ["mean", "p50", "p90", "p95", "p99", "max"].iter().any(|it| key.ends_with(&format!(".{it}")));
+    let has_value = |value: f64| figure(view, key) == Some(value);
     let population = match key {
         "makespan" | "fairness" | "prediction_error" => Some("all.tasks".to_owned()),
         "detector.time_to_detect" => beside("detected"),
-        "clients.success" => beside("requests"),
-        // Every answered request may have begun in the warm-up.
-        _ if key.starts_with("clients.latency.") && view.metrics.all.tasks == 0 => return true,
-        _ if key.starts_with("clients.latency.") => Some("clients.answered".to_owned()),
+        "detector.time_to_suspect" if has_value(0.0) => beside("detected"),
+        "probe.messages" | "probe.disk_writes" | "probe.round_trips" if has_value(0.0) => beside("answered"),
+        "clients.amplification" => beside("requests"),
+        // Unlike the count of answers, the goodput leaves out the warm-up.
+        "clients.success" if has_value(1.0) => beside("goodput"),
+        _ if key.starts_with("clients.latency.") => Some("clients.goodput".to_owned()),
+        // A system that has been asked and has never answered has not shown that it is up.
+        "clients.outage" | "clients.calm" => {
+            let clients = view.metrics.clients();
+            return clients
+                .is_some_and(|clients| clients.requests > 0 && clients.answered == 0 && clients.outage == 0.0);
+        }
         _ if key.ends_with(".weighted_turnaround") || key.ends_with(".fairness") => beside("tasks"),
         _ if is_statistic => key.rsplitn(3, '.').last().map(|group| format!("{group}.tasks")),
         _ => None,

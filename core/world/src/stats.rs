@@ -118,6 +118,14 @@ impl Mean {
     }
 }
 
+/// Returns about how long a queue can become after so many `arrivals` without being overloaded.
+///
+/// At a load of exactly 1, arrivals less departures are a random walk whose standard deviation is √(2n).
+#[doc(hidden)]
+pub fn max_stable_queue(arrivals: f64) -> f64 {
+    (2.0 * arrivals).sqrt()
+}
+
 /// Figures of the completed tasks of one class.
 #[derive(Clone, Debug, Default)]
 pub struct ClassStats {

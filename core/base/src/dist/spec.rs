@@ -65,9 +65,9 @@ pub struct Keys {
     pub skew: f64,
 }
 
-/// Probability distribution of a duration.
+/// Probability distribution of a duration. A plain duration, such as `20s`, is short for `{fixed: 20s}`.
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
-#[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
+#[cfg_attr(feature = "schema", derive(schemars::JsonSchema), schemars(transform = allow_plain_duration))]
 #[serde(rename_all = "snake_case", deny_unknown_fields)]
 pub enum Distribution {
     /// Constant duration.
@@ -107,6 +107,13 @@ pub enum Distribution {
         /// Mean duration of the second branch.
         mean2: Duration,
     },
+}
+
+/// Adds the short form of `fixed` to the schema of [`Distribution`].
+#[cfg(feature = "schema")]
+fn allow_plain_duration(schema: &mut schemars::Schema) {
+    let duration = schema.pointer("/oneOf/0/properties/fixed").cloned().expect("fixed is the first variant");
+    schema.get_mut("oneOf").and_then(|forms| forms.as_array_mut()).expect("an enum lists its forms").push(duration);
 }
 
 impl Arrivals {

@@ -179,11 +179,16 @@ impl<'de> Deserializer<'de> for Reader<'_, '_> {
 
     fn deserialize_enum<V: Visitor<'de>>(
         self,
-        _name: &'static str,
+        name: &'static str,
         variants: &'static [&'static str],
         visitor: V,
     ) -> Result<V::Value, ReadError> {
-        let mut choice = self.choice()?;
+        // Wherever a distribution is expected, `20s` is short for `{fixed: 20s}`.
+        let mut choice = if name == "Distribution" && self.is_quantity() {
+            Choice { key: "fixed", mark: self.0.mark, node: Some(self.0) }
+        } else {
+            self.choice()?
+        };
         if let Some(variant) = variants.iter().find(|variant| variant.eq_ignore_ascii_case(choice.key)) {
             choice.key = variant;
         }
@@ -196,6 +201,14 @@ impl<'de> Deserializer<'de> for Reader<'_, '_> {
 }
 
 impl<'n, 'a> Reader<'n, 'a> {
+    /// Returns whether the node is a number, with or without a unit.
+    fn is_quantity(&self) -> bool {
+        match &self.0.value {
+            Value::Text(text) => text.starts_with(|ch: char| ch.is_ascii_digit() || ch == '.'),
+            value => matches!(value, Value::Unsigned(_) | Value::Real(_)),
+        }
+    }
+
     /// The variant of an enum: a word, or a map with one entry.
     fn choice(&self) -> Result<Choice<'n, 'a>, ReadError> {
         let mark = self.0.mark;

@@ -11,6 +11,7 @@ pub(crate) fn check(additions: &Additions, scenario: &Scenario) -> CheckResult {
     if scenario.until.is_some_and(|until| additions.warm_up.0 >= until.0) {
         return Err(Problem::new("warm_up", "the warm-up must end before the run does"));
     }
+    additions.autoscale.check(scenario)?;
     if additions.workload.len() > scenario.workload.len() {
         return Err(Problem::new("workload", "there is no such source"));
     }

@@ -6,7 +6,7 @@ use crate::{Batch, BatchJob, BatchStage, Binding, Scenario};
 use switchyard_base::clock::LONGEST;
 use switchyard_base::hint::hint;
 
-const JOBS_MAX: f64 = 2_000.0;
+pub(super) const JOBS_MAX: f64 = 2_000.0;
 const STAGES_MAX: f64 = 32.0;
 const QUEUES_MAX: f64 = 200.0;
 /// The most tasks of all jobs together.

@@ -78,6 +78,15 @@ impl Source {
                 // A class that is only called ends with its callers.
                 self.check_generated(if self.think.is_some() { scenario.until } else { Some(Time::NEVER) })
             }
+            (None, true) if self.service.is_some() => {
+                let class = &self.class;
+                Err(Problem::new(
+                    "",
+                    format!(
+                        "nothing sends work to {class:?}: give it arrivals, or name it in the calls of another source"
+                    ),
+                ))
+            }
             (None, true) => Err(Problem::new("", "a source has tasks, or arrivals and service: this one has neither")),
             (Some(_), false) => {
                 Err(Problem::new("arrivals", "a source has tasks or arrivals, not both: write two sources"))

@@ -79,7 +79,9 @@ impl Scenario {
 }
 
 pub(super) fn check(scenario: &Scenario, workers: &[String]) -> CheckResult {
-    let is_worker = |name: &str| workers.iter().any(|worker| worker == name);
+    let is_worker = |name: &str| {
+        workers.iter().any(|worker| worker == name) || scenario.select_workers(workers, &[name.to_owned()]).is_ok()
+    };
     let (setting, policies) = (scenario.resilience_context(workers.len(), &is_worker), &scenario.policies);
     if scenario.is_supervised() && !setting.has_end {
         return Err(Problem::new("until", ENDLESS));

@@ -153,6 +153,13 @@ pub(super) fn check(
                 .check("node", &spell.node, step.at)
                 .and_then(|()| scenario.resilience_context(workers.len(), &|_| true).check_input(input))
                 .map_err(|problem| problem.within(input.resilience_key().unwrap_or_default())),
+            input @ Input::SetErrors(_) => {
+                let selects_worker = |text: &str| {
+                    is_worker(text) || roster.selector(text).is_some() && roster.check("", text, step.at).is_ok()
+                };
+                let context = scenario.resilience_context(workers.len(), &selects_worker);
+                context.check_input(input).map_err(|problem| problem.within("set_errors"))
+            }
             input => {
                 setting.check_input(input).map_err(|problem| problem.within(input.resilience_key().unwrap_or_default()))
             }

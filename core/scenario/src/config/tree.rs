@@ -1,5 +1,6 @@
 //! Where the additions stand in a file's tree: they are taken out of it for reading, and merged into it for writing.
 
+use super::scale_up::parse_large_percent;
 use crate::ServiceTime;
 use switchyard_base::yaml::{Mark, Node, Pair, Value};
 
@@ -16,16 +17,25 @@ enum AddedForm {
     List,
     /// A map with one of these keys.
     Kinds(&'static [&'static str]),
+    /// A percentage above 255. The released key is required, so it keeps the largest value that it can hold.
+    LargePercent,
 }
 
-pub(crate) const ROOT: AddedKeys =
-    AddedKeys { keys: &["context_switch", "warm_up"], forms: &[], parts: &[("workload", SOURCE)] };
+pub(crate) const ROOT: AddedKeys = AddedKeys {
+    keys: &["context_switch", "warm_up"],
+    forms: &[],
+    parts: &[("workload", SOURCE), ("autoscale", AUTOSCALE)],
+};
 const SOURCE: AddedKeys = AddedKeys {
     keys: &["holds_worker", "served_by", "patience"],
     forms: &[("calls", AddedForm::List), ("service", AddedForm::Kinds(ServiceTime::KINDS))],
     parts: &[("tasks", TASK)],
 };
 const TASK: AddedKeys = AddedKeys { keys: &["io_bursts"], forms: &[], parts: &[] };
+const AUTOSCALE: AddedKeys = AddedKeys { keys: &[], forms: &[], parts: &[("services", SCALER)] };
+const SCALER: AddedKeys = AddedKeys { keys: &[], forms: &[], parts: &[("up", PACE)] };
+const PACE: AddedKeys = AddedKeys { keys: &[], forms: &[], parts: &[("policies", PACE_POLICY)] };
+const PACE_POLICY: AddedKeys = AddedKeys { keys: &[], forms: &[("by", AddedForm::LargePercent)], parts: &[] };
 
 impl AddedKeys {
     /// Takes the additions out of `node`, as a tree with the same paths; `None` when it has none.
@@ -43,6 +53,10 @@ impl AddedKeys {
             }
             Value::Map(pairs) => {
                 let mut taken: Vec<_> = pairs.extract_if(.., |pair| self.is_added(pair)).collect();
+                for pair in taken.iter().filter(|pair| matches!(self.form(&pair.key), Some(AddedForm::LargePercent))) {
+                    let node = Node { mark: pair.node.mark, value: Value::Text("255%".into()) };
+                    pairs.push(Pair { node, ..pair.clone() });
+                }
                 for Pair { key, key_mark, node } in pairs {
                     let below = self.part(key).and_then(|level| level.split(node));
                     taken.extend(below.map(|node| Pair { key: key.clone(), key_mark: *key_mark, node }));
@@ -102,6 +116,9 @@ impl AddedKeys {
         match self.form(&pair.key) {
             Some(AddedForm::List) => matches!(pair.node.value, Value::List(_)),
             Some(AddedForm::Kinds(kinds)) => kinds.iter().any(|kind| pair.node.get(kind).is_some()),
+            Some(AddedForm::LargePercent) => {
+                matches!(&pair.node.value, Value::Text(text) if parse_large_percent(text).is_some())
+            }
             None => self.keys.contains(&&*pair.key),
         }
     }

@@ -1,5 +1,6 @@
 //! Rolling update strategies and disruption budgets.
 
+use crate::config::scale_up::PERCENT_MAX;
 use serde::de::{self, Deserialize, Deserializer, Visitor};
 use serde::ser::{Serialize, Serializer};
 use std::fmt;
@@ -140,7 +141,14 @@ impl Visitor<'_> for PortionVisitor {
 
     fn visit_str<E: de::Error>(self, text: &str) -> Result<Portion, E> {
         let (percent, max) = (text.strip_suffix('%').and_then(|number| number.parse().ok()), self.max);
-        let wrong = || E::custom(format!("{text:?} is not a percentage: expected 0% to {max}%, or a number"));
+        let wrong = || {
+            // The larger percentages of a scale-up never come here, because they are read as additions.
+            E::custom(if max == u8::MAX {
+                format!("{text:?} is not a valid change: expected a number, or at most {PERCENT_MAX}% up and 100% down")
+            } else {
+                format!("{text:?} is not a percentage: expected 0% to {max}%, or a number")
+            })
+        };
         percent.filter(|percent| *percent <= max).map(Portion::Percent).ok_or_else(wrong)
     }
 }

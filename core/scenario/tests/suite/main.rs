@@ -4,6 +4,7 @@
 
 mod reading;
 mod services;
+mod sources;
 
 #[cfg(target_arch = "wasm32")]
 #[macro_use]

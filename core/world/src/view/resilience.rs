@@ -73,9 +73,10 @@ pub struct ClientFigures {
     pub failed: u64,
     /// Attempts at them.
     pub attempts: u64,
-    /// Answers in time, per second.
+    /// Answers in time, per second after the warm-up.
     pub goodput: f64,
-    /// The share of answered requests among those that have ended or are stalled.
+    /// The share of answered requests among those that began after the warm-up and have ended, are stalled or are in a
+    /// backlog.
     pub success: f64,
     /// Attempts for each request.
     pub amplification: f64,

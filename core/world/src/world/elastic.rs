@@ -71,7 +71,12 @@ impl World {
                 .into_iter()
                 .filter_map(|(service, class)| self.new_endpoints(service, class))
                 .collect(),
-            scalers: spec.services.iter().filter_map(|scaler| self.scaler(scaler)).collect(),
+            scalers: spec
+                .services
+                .iter()
+                .enumerate()
+                .filter_map(|(index, scaler)| self.scaler(scaler, additions.scale_up_percents(index)))
+                .collect(),
             pools: pools::Pools::new(scenario.seed),
             store: scenario.data.clone().map(|data| self.init_store(data, scenario)),
             trend: metrics::trend(self.setup.until),

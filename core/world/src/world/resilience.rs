@@ -8,7 +8,8 @@
 //! | `requests` | the life of a request: attempts, timeouts, retries, the answer |
 //! | `calls` | the requests that an attempt makes to other tiers |
 //! | `tally` | what the clients saw, in figures |
-//! | `outage` | the seconds of outage, and requests that are stalled |
+//! | `outage` | the seconds of outage |
+//! | `stalls`, `backlog` | open requests that cannot make progress, and those that pile up under overload |
 //! | `serving` | the server's side: admission, deadlines, errors |
 //! | `detection`, `peers` | the failure detector and its figures; the host of a membership protocol |
 //! | `healing` | signals to the healing rules, and their remedies |
@@ -22,6 +23,8 @@ mod requests;
 mod calls;
 mod tally;
 mod outage;
+mod stalls;
+mod backlog;
 mod serving;
 mod detection;
 mod peers;
@@ -91,8 +94,10 @@ impl World {
         additions: &Additions,
         seed: u64,
     ) -> Result<(), String> {
-        let state = self.resilience.get_or_insert_default();
-        (state.errors, state.is_unused) = (scenario.errors.clone().unwrap_or_default(), false);
+        self.resilience.get_or_insert_default().is_unused = false;
+        if let Some(errors) = &scenario.errors {
+            self.set_errors(errors);
+        }
         if scenario.has_clients() {
             self.init_clients(scenario, additions, seed)?;
         }
@@ -177,8 +182,7 @@ impl World {
         }
         let healing = &state.healing;
         Some(Box::new(ResilienceView {
-            clients: (!state.client_groups.is_empty())
-                .then(|| state.client_metrics(self.now, self.outages_until(state, self.now).0)),
+            clients: (!state.client_groups.is_empty()).then(|| self.client_metrics(state)),
             detector: state.detection.as_ref().map(|detection| detection.figures(self.now)),
             healing: healing.figures,
             alarms: state.alarms.iter().map(|alarm| alarm.view.clone()).collect(),

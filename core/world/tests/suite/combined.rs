@@ -252,3 +252,12 @@ fn a_statistic_of_no_task_meets_no_bound() {
     let met = claims(&scenario, &world.view(), &world).into_iter().filter(|claim| claim.is_met());
     assert_eq!(met.map(|claim| claim.name).collect::<Vec<_>>(), ["tasks.completed"]);
 }
+
+/// `b` waits from 1 to 2 s. Its worker is then declared dead, but goes on with it while the other worker runs it too.
+#[test]
+fn a_task_that_runs_on_two_workers_at_once_keeps_its_wait() {
+    let text = "until: 60s, nodes: [{count: 2}], policies: {detect: {heartbeat: 100ms, timeout: 1s}},
+        workload: [{class: a, tasks: [{work: 2s}, {work: 2s}]}, {class: b, tasks: [{arrival: 1s, work: 10s}]}],
+        script: [{at: 3s, isolate: w1}]";
+    check(&[text], &[("tasks.requeued", 1.0), ("classes.b.wait.max", 1.0)]);
+}

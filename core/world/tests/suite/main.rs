@@ -2,6 +2,7 @@
 
 #![allow(clippy::unwrap_used)]
 
+mod client_metrics;
 mod cluster;
 mod combined;
 mod disciplines;

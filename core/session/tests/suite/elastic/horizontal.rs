@@ -97,7 +97,8 @@ fn only_a_policy_for_the_way_up_may_exceed_all_replicas() {
     };
     assert_eq!((error("up", "255%"), error("down", "100%")), (None, None));
     assert_eq!(error("down", "101%").unwrap(), "101 is out of range: expected 0 to 100");
-    assert!(error("up", "256%").unwrap().contains("expected 0% to 255%"));
+    assert!(error("up", "1000001%").unwrap().contains("at most 1000000% up"));
+    assert!(error("down", "900%").unwrap().contains("100% down"));
 }
 
 #[test]

@@ -52,12 +52,17 @@ pub(super) struct Scaler {
 }
 
 impl World {
-    pub(super) fn scaler(&self, spec: &Horizontal) -> Option<Scaler> {
+    /// Creates the autoscaler of `spec`. `up_percents` has, for each scale-up policy, the percentage that `spec` cannot hold.
+    pub(super) fn scaler(&self, spec: &Horizontal, up_percents: impl Iterator<Item = Option<u32>>) -> Option<Scaler> {
         let endpoints = self.new_endpoints(&spec.service, &spec.class)?;
         let setup = &self.setup.services[endpoints.service.index()];
         let (task, request) = (self.setup.class_attributes(endpoints.class).demand.cpu, setup.demand.cpu);
         let most = setup.spec.limits.cpu.map_or(request, milli);
-        let behaviors = [behavior(&spec.up, Behavior::up()), behavior(&spec.down, Behavior::down())];
+        let mut up = behavior(&spec.up, Behavior::up());
+        for (policy, percent) in up.policies.iter_mut().zip(up_percents) {
+            policy.value = percent.unwrap_or(policy.value);
+        }
+        let behaviors = [up, behavior(&spec.down, Behavior::down())];
         let looks = |length: Duration| length.0.div_ceil(spec.every.0) as usize;
         Some(Scaler {
             endpoints,

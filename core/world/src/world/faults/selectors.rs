@@ -59,6 +59,18 @@ impl World {
         is_known.then_some(selector)
     }
 
+    /// Returns the names of the workers in service that `text` selects. The name of a worker is not a selector.
+    pub(in crate::world) fn selected_workers(&self, text: &str) -> impl Iterator<Item = String> {
+        self.selector(text).into_iter().flat_map(move |selector| {
+            self.workers
+                .iter()
+                .filter(move |worker| {
+                    !worker.removed && selector.matches(&worker.attributes.group, &worker.attributes.labels)
+                })
+                .map(|worker| worker.name.to_string())
+        })
+    }
+
     fn selected_controls(&self, selector: Selector) -> impl Iterator<Item = String> {
         let replicas = self.control_nodes.iter().filter_map(|node| node.replica.as_deref());
         let region = |replica: &Replica| {
@@ -72,12 +84,8 @@ impl World {
     /// The names that a text means in an input; a name means itself.
     fn names(&self, text: &str, input: &Input) -> Result<Vec<String>, String> {
         let Some(selector) = self.selector(text) else { return Ok(vec![text.to_owned()]) };
-        let workers = self
-            .workers
-            .iter()
-            .filter(|it| !it.removed && selector.matches(&it.attributes.group, &it.attributes.labels));
         let controls = self.selected_controls(selector).filter(|_| input.strikes_any_node());
-        let names: Vec<_> = workers.map(|worker| worker.name.to_string()).chain(controls).collect();
+        let names: Vec<_> = self.selected_workers(text).chain(controls).collect();
         match (names.is_empty(), selector) {
             (false, _) => Ok(names),
             (true, Selector::Label(..)) => Err(format!("no node has the label {text:?}")),

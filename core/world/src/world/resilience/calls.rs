@@ -5,7 +5,7 @@
 //! its processors with no work left and no timer, and each stage begins from there: so a worker that is down makes no more calls.
 
 use super::callers::DrawPurpose;
-use super::requests::{Attempt, AttemptStage, RequestSpec};
+use super::requests::{Attempt, AttemptStage, Request, RequestSpec};
 use super::{Resilience, Timer, state};
 use crate::world::World;
 use crate::world::network::message::MessageBody;
@@ -48,6 +48,11 @@ impl CallProgress {
 }
 
 impl Resilience {
+    /// Returns the calls of `attempt` that have not ended.
+    pub(super) fn open_calls(&self, attempt: &Attempt) -> impl Iterator<Item = &Request> {
+        attempt.calls.requests().filter_map(|call| self.requests.get(call))
+    }
+
     fn has_next_stage(&self, attempt: &Attempt) -> bool {
         let stages = &self.client_groups[usize::from(attempt.client.source)].spec.calls;
         attempt.failure.is_none() && usize::from(attempt.calls.stages) < stages.len()

@@ -6,7 +6,7 @@ use switchyard_base::clock::Duration;
 use switchyard_base::failure::Failure;
 use switchyard_base::ids::{NodeId, Seq};
 use switchyard_policies::heal::{Remedy, Signal};
-use switchyard_scenario::{Input, ResilienceContext, TimedCondition};
+use switchyard_scenario::{Errors, Input, ResilienceContext, TimedCondition};
 use switchyard_trace::trace::{AnySink, Incident, Part, Site};
 
 /// What happens later without being part of the script.
@@ -32,6 +32,19 @@ impl World {
         }
     }
 
+    /// Injects `errors` from now on, with each group, label or region replaced by the workers that it selects now.
+    pub(super) fn set_errors(&mut self, errors: &Errors) {
+        let mut nodes = errors.nodes.clone();
+        nodes.retain(|name, _| self.node_by_name(name).is_ok());
+        for (selector, &rate) in &errors.nodes {
+            for name in self.selected_workers(selector).filter(|name| !errors.nodes.contains_key(name)) {
+                let highest = nodes.entry(name).or_insert(rate);
+                *highest = highest.max(rate);
+            }
+        }
+        state!(self).errors = Errors { nodes, ..*errors };
+    }
+
     /// For inputs that have a [`Input::resilience_key`].
     #[inline(never)]
     pub(in crate::world) fn check_resilience(&self, input: &Input) -> Result<(), String> {
@@ -40,7 +53,7 @@ impl World {
             has_graph: self.setup.graph.is_some(),
             is_redundant: self.resilience.as_ref().is_some_and(|state| state.units.is_some()),
             workers: self.workers.len(),
-            is_worker: &|name| self.node_by_name(name).is_ok(),
+            is_worker: &|name| self.node_by_name(name).is_ok() || self.selected_workers(name).next().is_some(),
         };
         setting.check_input(input).map_err(|problem| problem.to_string())?;
         match input {
@@ -114,7 +127,7 @@ impl World {
         install(self);
         let cause = self.emit_incident(sink, Site::Gateway, cause, Incident::Reconfigured { part });
         match input {
-            Input::SetErrors(errors) => state!(self).errors = errors.clone(),
+            Input::SetErrors(errors) => self.set_errors(errors),
             Input::SetStandby(policy) => {
                 state!(self).units.iter_mut().for_each(|units| units.spare = *policy.build());
                 self.assign_units(cause, sink);

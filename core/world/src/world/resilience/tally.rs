@@ -3,7 +3,7 @@
 use super::Resilience;
 use super::callers::{Caller, ClientGroup, ClientId};
 use super::outage::Outages;
-use super::requests::RequestSpec;
+use super::requests::{Request, RequestSpec};
 use crate::stats::{ClassStats, TrendBuilder};
 use crate::view::{ClientFigures, ClientView, FailureCount, LayerFigures, SHOWN};
 use crate::world::World;
@@ -101,9 +101,51 @@ impl World {
     pub(in crate::world) fn request_latency(&self, statistic: &str) -> Option<f64> {
         let state = self.resilience.as_ref()?;
         let mut latencies = state.tally.latencies.clone();
-        let open = state.requests.values().filter(|it| it.spec.parent.is_none() && it.began >= self.setup.warm_up_end);
+        let open = state.requests.values().filter(|request| self.is_measured(request));
         open.for_each(|request| latencies.record_latency(self.now.since(request.began)));
         latencies.latency(statistic, state.tally.unanswered)
+    }
+
+    /// Returns whether `request` counts in the clients' statistics: it is not a call, and began after the warm-up.
+    pub(super) fn is_measured(&self, request: &Request) -> bool {
+        request.spec.parent.is_none() && request.began >= self.setup.warm_up_end
+    }
+
+    pub(super) fn client_metrics(&self, state: &Resilience) -> ClientFigures {
+        let tally = &state.tally;
+        let Counters { requests, attempts, answered, failed, .. } = tally.counters;
+        let (outages, newly_stalled) = self.outages_until(state, self.now);
+        let successes = tally.latencies.tasks();
+        let ended = successes + tally.unanswered;
+        let judged = ended + self.count_unserved(state, ended, &newly_stalled);
+        // Clients that have hung since the warm-up have begun no request that could be judged.
+        let success = if judged == 0 && outages.stalled > 0 { 0.0 } else { 1.0 - ratio(judged - successes, judged) };
+        let layer = |&ClientGroup { figures, .. }: &ClientGroup| LayerFigures {
+            amplification: ratio(figures.attempts, figures.requests),
+            ..figures
+        };
+        let client = |caller: &Caller| ClientView {
+            limit: caller.guards.iter().filter_map(|guard| guard.1.limit()).min(),
+            ..caller.view
+        };
+        ClientFigures {
+            requests,
+            answered,
+            failed,
+            attempts,
+            goodput: ratio(successes * SECOND, self.now.since(self.setup.warm_up_end).0),
+            success,
+            amplification: ratio(attempts, requests),
+            wasted: ratio(tally.wasted.0, (tally.wasted + tally.useful).0),
+            latency: tally.latencies.summary().turnaround,
+            outage: outages.seconds as f64,
+            calm: self.now.since(outages.healthy_since).as_secs_f64(),
+            failures: tally.failures.into_iter().filter(|count| count.requests > 0).collect(),
+            layers: state.client_groups.iter().map(layer).collect(),
+            each: state.client_groups.iter().flat_map(|group| group.clients.iter().take(SHOWN)).map(client).collect(),
+            trend: tally.trend.until(self.now),
+            abandoned: state.attempts.iter().filter(|(_, attempt)| !attempt.awaited).map(|(task, _)| task).collect(),
+        }
     }
 }
 
@@ -132,37 +174,6 @@ impl Resilience {
         figures.retrying -= u64::from(retrying);
         let view = &mut self.caller(who).view;
         (view.open, view.retrying, view.gave_up) = (view.open - 1, view.retrying - u32::from(retrying), !answered);
-    }
-
-    pub(super) fn client_metrics(&self, now: Time, outages: Outages) -> ClientFigures {
-        let tally = &self.tally;
-        let Counters { requests, attempts, answered, failed, .. } = tally.counters;
-        let layer = |&ClientGroup { figures, .. }: &ClientGroup| LayerFigures {
-            amplification: ratio(figures.attempts, figures.requests),
-            ..figures
-        };
-        let client = |caller: &Caller| ClientView {
-            limit: caller.guards.iter().filter_map(|guard| guard.1.limit()).min(),
-            ..caller.view
-        };
-        ClientFigures {
-            requests,
-            answered,
-            failed,
-            attempts,
-            goodput: ratio(answered * SECOND, now.0),
-            success: 1.0 - ratio(failed + outages.stalled, answered + failed + outages.stalled),
-            amplification: ratio(attempts, requests),
-            wasted: ratio(tally.wasted.0, (tally.wasted + tally.useful).0),
-            latency: tally.latencies.summary().turnaround,
-            outage: outages.seconds as f64,
-            calm: now.since(outages.healthy_since).as_secs_f64(),
-            failures: tally.failures.into_iter().filter(|count| count.requests > 0).collect(),
-            layers: self.client_groups.iter().map(layer).collect(),
-            each: self.client_groups.iter().flat_map(|group| group.clients.iter().take(SHOWN)).map(client).collect(),
-            trend: tally.trend.until(now),
-            abandoned: self.attempts.iter().filter(|(_, attempt)| !attempt.awaited).map(|(task, _)| task).collect(),
-        }
     }
 }
 

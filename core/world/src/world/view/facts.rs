@@ -1,6 +1,6 @@
 //! The world's answers to predicates. They are queried after every event, so a view is built only when needed.
 
-use crate::expect::figure;
+use crate::expect::sampled_figure;
 use crate::view::TaskStatus;
 use crate::world::World;
 use crate::world::control::node::{ControlNode, Replica};
@@ -101,7 +101,7 @@ impl Facts for World {
                 self.mean_replicas(service)
             }
             _ if let Some(value) = self.statistic(name) => value,
-            name => figure(&self.view(), name),
+            name => sampled_figure(&self.view(), name),
         }
     }
 }

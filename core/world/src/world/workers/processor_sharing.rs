@@ -79,6 +79,11 @@ impl Server {
         self.processor_share.as_ref().map_or(0, |share| share.load)
     }
 
+    /// Returns whether the tasks that share this server's processors ask for more than it has.
+    pub fn is_oversubscribed(&self) -> bool {
+        self.load() > u64::from(self.capacity.cpu)
+    }
+
     /// Processors in use, in thousandths.
     pub fn cpu_in_use(&self) -> u32 {
         let held = self.capacity.cpu - self.free.cpu;

@@ -16,7 +16,7 @@ use switchyard_policies::queue::{Cluster, Held, Item, Machine, QueueDiscipline, 
 /// A speed of 1, in the unit of [`Server::speed`].
 pub(in crate::world) const FULL_SPEED: u64 = 1_000_000;
 
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub(in crate::world) struct ServerId {
     pub node: NodeId,
     /// 0 for the worker's own server; its replicas follow.

@@ -205,6 +205,9 @@ lines! {
     "a name has 1 to {NAME} characters, none of them a control character", "名称应有 1 到 {0} 个字符，不能含有控制字符";
     "0 nodes: expected at least 1, or leave the entry out", "0 个节点：至少 1 个，否则请删去这一项";
     "a source has tasks, or arrivals and service: this one has neither", "来源应有 tasks，或者 arrivals 和 service：这里都没有";
+    "nothing sends work to {class:?}: give it arrivals, or name it in the calls of another source", "“{0}”收不到任何任务：请给它加上 arrivals，或把它写进另一个来源的 calls";
+    "the scenario and its additions disagree about this policy", "场景与其附加设置中的这条策略不一致";
+    "{text:?} is not a valid change: expected a number, or at most {PERCENT_MAX}% up and 100% down", "“{0}”不是有效的变化量：应为个数或百分比，扩容最多 {1}%，缩容最多 100%";
     "a source has tasks or arrivals, not both: write two sources", "来源只能有 tasks 或 arrivals 之一：请写成两个来源";
     "{key} belongs to arrivals, and this source has its tasks written out", "{0} 用于 arrivals，而这个来源的任务是逐个列出的";
     "more than {TASKS} tasks in all", "任务总数超过 {0}";
@@ -381,7 +384,7 @@ lines! {
     "this is no extended resource: it has a field of its own", "这不是扩展资源：它有自己的字段";
     "{amount} is out of range: expected 0 to {COUNT}", "{0} 超出范围：应为 0 到 {1}";
     "{bad}, or never", "{0}，或者 never";
-    "{classes} classes: expected at most {SOURCES}", "{0} 个类别：最多 {1} 个";
+    "{classes} classes: expected at most {max}", "{0} 个类别：最多 {1} 个";
     "{} has one container on each node that takes it", "{0} 在每个可用节点上各有一个容器";
     "{} places for {} containers", "{1} 个容器却有 {0} 个位置";
     "{} resources: expected at most {ENTRIES}", "{0} 种资源：最多 {1} 种";
