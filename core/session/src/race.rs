@@ -17,6 +17,7 @@ mod percentiles;
 mod work;
 mod divergence;
 mod pairs;
+mod gaps;
 mod heat;
 mod table;
 mod frontier;
@@ -31,6 +32,8 @@ pub use estimate::Estimate;
 #[doc(hidden)]
 pub use fewest::{FewestOutcome, FewestPlan, FewestSearch, FewestTrial, Findings, ValueTrials};
 pub use frontier::{frontier, frontier_without};
+#[doc(hidden)]
+pub use gaps::Gaps;
 pub use load::{at_load, load};
 pub(crate) use metric::WORK_START;
 pub use metric::{Better, FIGURES, Figure, Unit, best};

@@ -251,3 +251,27 @@ fn the_examples_of_the_help_run_and_every_command_is_completed_and_has_a_page() 
         assert!(page.contains(".SH OPTIONS") && page.contains("Examples:"), "{command}");
     }
 }
+
+/// Under some seeds the short queue refuses one request, which makes the maximum infinite. Under the others it is as fast.
+#[test]
+fn a_setting_with_an_infinite_value_loses() {
+    let folder = planned("infinite", "vary: {queue_limit: [9, 1000]}, seeds: 12, metrics: [requests.latency.max]");
+    folder.write(
+        "queue.yaml",
+        "{version: 1, nodes: [{}], workload: [{arrivals: {poisson: {rate: 60}}, limit: 300,
+          service: {exponential: {mean: 10ms}}, timeout: 60s}]}",
+    );
+    let report = folder.ok("sweep plan.yaml --chart chart.svg");
+    let infinite: u32 = folder.rows("plan.db", "SELECT count(*) FROM trials WHERE value > 1e308").parse().unwrap();
+    assert!((1..12).contains(&infinite), "{report}");
+    assert!(report.contains("queue_limit=1000 is best"), "{report}");
+    assert!(report.contains(&format!("infinite with {infinite} of 12 seeds")), "{report}");
+    assert_eq!(folder.rows("plan.db", "SELECT setting FROM estimates ORDER BY mean LIMIT 1"), "queue_limit=1000");
+    assert!(!folder.read("chart.svg").contains("NaN"));
+
+    // Earlier versions stored an infinite value as missing.
+    folder.db("plan.db").execute_batch("UPDATE trial_values SET value = NULL WHERE value > 1e308").unwrap();
+    let report = folder.ok("show plan.db --sweep 1");
+    assert!(report.contains("queue_limit=1000 is best"), "{report}");
+    assert!(report.contains(&format!("no value with {infinite} of 12 seeds")), "{report}");
+}

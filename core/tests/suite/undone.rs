@@ -155,3 +155,23 @@ fn a_setting_that_rejects_its_tasks_does_not_win_a_sweep_and_the_database_knows(
     folder.db("plan.db").execute_batch("DROP TABLE trial_work; DROP TABLE shortfalls").unwrap();
     folder.ok("merge plan.db --into all.db");
 }
+
+/// The slow lane completes the only task just under the seeds in which it is short, so it has the lower mean.
+#[test]
+fn a_lane_without_a_value_under_some_seeds_is_not_best() {
+    let text = "{version: 1, until: 1000s, nodes: [{}], workload: [{arrivals: {deterministic: {every: 1ms}},
+        limit: 1, service: {hyperexponential: {p: 0.5, mean1: 1ms, mean2: 100s}}}]}";
+    let race =
+        Race::new(&Scenario::parse(text).unwrap(), &settings(&["nodes.0.speed=1", "nodes.0.speed=0.001"]), 40).unwrap();
+    assert_eq!(best(&race.finish(&|_| ()).unwrap(), "turnaround_mean"), [true, false]);
+}
+
+#[test]
+fn a_control_plane_that_commits_nothing_is_not_the_cheapest() {
+    let text = "{version: 1, until: 2s, control: raft, compare: {}, nodes: [],
+        script: [{at: 0s, crash: n1}, {at: 0s, crash: n2}]}";
+    let table = race(&Scenario::parse(text).unwrap(), &["control={raft: {nodes: 3}}", "control={raft: {nodes: 5}}"]);
+    for metric in ["probe_messages", "probe_disk_writes", "probe_round_trips"] {
+        assert!(!best(&table, metric)[0], "{metric}");
+    }
+}

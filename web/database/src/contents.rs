@@ -281,6 +281,9 @@ fn number(row: &[Value], column: usize) -> Result<Option<f64>, Damaged> {
 
 /// A mean and the ends of its interval, from this column on.
 fn estimate(row: &[Value], column: usize) -> Result<Option<Estimate>, Damaged> {
+    if let Some(&Real(mean @ f64::INFINITY)) = row.get(column) {
+        return Ok(Some(Estimate { mean, interval: None }));
+    }
     let number = |place: usize| number(row, column + place);
     let interval = number(1)?.zip(number(2)?).map(Into::into);
     Ok(number(0)?.map(|mean| Estimate { mean, interval }))

@@ -12,13 +12,14 @@ pub struct Estimate {
 }
 
 impl Estimate {
-    /// Over one value of each run; `None` without values.
+    /// Over one value of each run; `None` without values. An infinite value makes the mean infinite, without an interval.
     pub fn of(values: &[f64]) -> Option<Self> {
         let count = values.len() as f64;
         let mean = values.iter().sum::<f64>() / count;
         match values.len() {
             0 => None,
             1 => Some(Self { mean, interval: None }),
+            _ if mean.is_infinite() => Some(Self { mean, interval: None }),
             runs => {
                 let squares: f64 = values.iter().map(|value| (value - mean) * (value - mean)).sum();
                 let half = quantile(runs - 1) * (squares / (count - 1.0) / count).sqrt();

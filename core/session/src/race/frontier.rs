@@ -22,10 +22,12 @@ impl Table {
     }
 
     /// The mean cost and p99 of each lane: that of the clients' answers where clients wait, else of the turnaround. `None`
-    /// for a lane that has completed nothing.
+    /// for a lane that has answered or completed nothing.
     pub fn cost_and_p99(&self) -> Vec<Option<[f64; 2]>> {
-        let point =
-            |lane: &super::Row| Some([lane.mean("cost")?, lane.mean("clients_p99").or(lane.mean("turnaround_p99"))?]);
+        let point = |lane: &super::Row| {
+            let has_clients = lane.mean("clients_goodput").is_some();
+            Some([lane.mean("cost")?, lane.mean(if has_clients { "clients_p99" } else { "turnaround_p99" })?])
+        };
         self.lanes.iter().map(point).collect()
     }
 }

@@ -94,8 +94,13 @@ impl Figure {
     /// Marks the best of the lanes: none when all are equally good. Where two intervals overlap, neither mean beats the other.
     /// A lane that the figure [bars](Figure::bars) is never best, and beats no other.
     pub fn best(&self, estimates: &[Option<Estimate>], shortfalls: &[Option<Work>]) -> Vec<bool> {
-        let lanes = estimates.iter().zip(shortfalls);
-        let rivals: Vec<_> = lanes.map(|(estimate, short)| estimate.filter(|_| !self.bars(*short))).collect();
+        self.best_among(estimates, shortfalls.iter().map(|shortfall| !self.bars(*shortfall)))
+    }
+
+    /// Marks the best of the lanes for which `may_win` yields `true`.
+    pub(super) fn best_among(&self, estimates: &[Option<Estimate>], may_win: impl Iterator<Item = bool>) -> Vec<bool> {
+        let lanes = estimates.iter().zip(may_win);
+        let rivals: Vec<_> = lanes.map(|(estimate, may_win)| estimate.filter(|_| may_win)).collect();
         clear_winners(self.better, estimates, &rivals)
     }
 
@@ -156,6 +161,11 @@ fn if_completed(metrics: &Metrics, value: f64) -> Option<f64> {
     (metrics.all.tasks > 0).then_some(value)
 }
 
+/// Returns a `cost` per command, unless it is zero only because the control plane has acknowledged nothing.
+fn if_committed(metrics: &Metrics, cost: f64) -> Option<f64> {
+    (cost > 0.0 || metrics.probe?.answered > 0).then_some(cost)
+}
+
 /// The rejected tasks without the losers of speculation, which were cancelled: 1 for each copy that runs no more.
 fn rejected_count(metrics: &Metrics, tally: &Tally) -> u64 {
     let Some(batch) = &metrics.batch else { return tally.rejected };
@@ -206,9 +216,11 @@ pub const FIGURES: &[Figure] = &[
     metric("cost_used", "cost of busy CPUs", Unit::Money, Better::Neither, |m, _| Some(m.cost_used)),
     metric("probe_longest_outage", "longest outage", Unit::Seconds, Better::Less, |m, _| Some(m.probe?.longest_outage)),
     metric("probe_total_outage", "total outage", Unit::Seconds, Better::Less, |m, _| Some(m.probe?.total_outage)),
-    metric("probe_messages", "messages/command", Unit::Ratio, Better::Less, |m, _| Some(m.probe?.messages)),
-    metric("probe_disk_writes", "writes/command", Unit::Ratio, Better::Less, |m, _| Some(m.probe?.disk_writes)),
-    metric("probe_round_trips", "round trips", Unit::Ratio, Better::Less, |m, _| Some(m.probe?.round_trips)),
+    metric("probe_messages", "messages/command", Unit::Ratio, Better::Less, |m, _| if_committed(m, m.probe?.messages)),
+    metric("probe_disk_writes", "writes/command", Unit::Ratio, Better::Less, |m, _| {
+        if_committed(m, m.probe?.disk_writes)
+    }),
+    metric("probe_round_trips", "round trips", Unit::Ratio, Better::Less, |m, _| if_committed(m, m.probe?.round_trips)),
     metric("probe_lost", "acked writes lost", Unit::Count, Better::Less, |m, _| Some(m.probe?.lost as f64)),
     metric("probe_broken", "safety violations", Unit::Count, Better::Less, |m, _| Some(m.probe?.broken.into())),
     metric("clients_recovered", "recovered", Unit::Share, Better::More, |m, _| {
@@ -222,7 +234,7 @@ pub const FIGURES: &[Figure] = &[
     }),
     metric("clients_wasted", "work wasted", Unit::Share, Better::Less, |m, _| Some(m.clients()?.wasted)),
     metric("clients_p99", "latency p99", Unit::Seconds, Better::Less, |m, _| {
-        m.clients().filter(|it| it.answered > 0).map(|it| it.latency.p99)
+        m.clients().filter(|clients| clients.goodput > 0.0).map(|it| it.latency.p99)
     }),
     metric("detector_time", "time to detect", Unit::Seconds, Better::Less, |m, _| {
         m.detector().filter(|it| it.detected > 0).map(|it| it.time_to_detect)

@@ -5,6 +5,7 @@
 //! the load is; one that ends with its tasks waits for all of them.
 
 use super::estimate::Estimate;
+use super::gaps::Gaps;
 use super::heat::progress_of;
 use super::load::{load, scale_arrivals};
 use super::setting::{self, LaneConfig, Refused, Setting};
@@ -276,9 +277,11 @@ impl Point {
         shortfalls(&self.lanes.iter().map(|cell| Work::mean(&cell.work)).collect::<Vec<_>>())
     }
 
-    /// The lanes that may win; `None` for those that fall short.
+    /// The lanes that may win; `None` for those that fall short or have [`Gaps`].
     fn rivals(&self) -> Vec<Option<&Cell>> {
-        self.lanes.iter().zip(self.shortfalls()).map(|(cell, short)| short.is_none().then_some(cell)).collect()
+        let means: Vec<_> = self.lanes.iter().map(|cell| cell.runs[Measure::Mean as usize].clone()).collect();
+        let lanes = self.lanes.iter().zip(self.shortfalls()).zip(Gaps::by_setting("turnaround_mean", &means));
+        lanes.map(|((cell, shortfall), gaps)| (shortfall.is_none() && gaps.is_empty()).then_some(cell)).collect()
     }
 }
 
@@ -417,6 +420,14 @@ mod tests {
         assert_eq!(curves.winners(Measure::Mean), [Some(0), Some(0)]);
         assert_eq!(curves.clear_winners(Measure::Mean), [Some(0), None]);
         assert!(!curves.are_clear(Measure::Mean));
+    }
+
+    #[test]
+    fn a_lane_that_completes_nothing_under_one_seed_does_not_win() {
+        let cell = |means: [Option<f64>; 2]| Cell { runs: [means.to_vec(), Vec::new()], ..Cell::default() };
+        let points = vec![Point { rho: 0.5, lanes: vec![cell([Some(1.0), None]), cell([Some(2.0), Some(9.0)])] }];
+        let curves = Curves { lanes: vec![String::new(); 2], seeds: 2, points };
+        assert_eq!(curves.winners(Measure::Mean), [Some(1)]);
     }
 
     #[test]

@@ -2,6 +2,7 @@
 
 use super::divergence::{Difference, WorkerAction};
 use super::estimate::Estimate;
+use super::gaps::Gaps;
 use super::heat::{HeatOutcome, NamedDifference};
 use super::metric::FIGURES;
 use super::setting::{LaneConfig, Setting};
@@ -76,9 +77,13 @@ impl Table {
         };
         let mut table = Self { seeds: outcomes.len() as u32, lanes: lanes.iter().enumerate().map(row).collect() };
         let shortfalls = table.shortfalls();
-        for (index, known) in FIGURES.iter().enumerate() {
+        for (index, figure) in FIGURES.iter().enumerate() {
             let estimates: Vec<_> = table.lanes.iter().map(|row| row.figures[index]).collect();
-            for (row, mark) in table.lanes.iter_mut().zip(known.best(&estimates, &shortfalls)) {
+            let by_seed = |lane: usize| outcomes.iter().map(|outcome| outcome.figures[lane][index]).collect();
+            let gaps = Gaps::by_setting(figure.key, &(0..lanes.len()).map(by_seed).collect::<Vec<_>>());
+            let may_win =
+                gaps.iter().zip(&shortfalls).map(|(gaps, shortfall)| gaps.is_empty() && !figure.bars(*shortfall));
+            for (row, mark) in table.lanes.iter_mut().zip(figure.best_among(&estimates, may_win)) {
                 row.best.push(mark);
             }
         }

@@ -10,6 +10,7 @@
 
 use serde::{Deserialize, Serialize};
 use switchyard_base::clock::Time;
+use switchyard_world::stats::max_stable_queue;
 use switchyard_world::view::{BatchJobView, BatchStatus, Metrics, Tally, View};
 
 /// The share of its work that a run may lose beyond another. More would hide its whole 99th percentile.
@@ -111,8 +112,7 @@ impl Work {
 
     fn leaves_far_more_than(self, other: Self) -> bool {
         let share = other.share_undone();
-        // Of n arrivals, a queue that is not overloaded holds about √(2n) at most: the spread of arrivals less departures.
-        let stable = (2.0 * self.offered).sqrt();
+        let stable = max_stable_queue(self.offered);
         // Runs that were equally busy did the same amount of work. Shortest job first leaves it in a few long tasks, and
         // first come, first served in many.
         let is_as_busy = (self.utilisation - other.utilisation).abs() <= TOLERANCE * other.utilisation;

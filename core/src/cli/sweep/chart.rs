@@ -50,11 +50,11 @@ fn panel(pen: &mut SvgBuilder, comparison: &Comparison, left: f64) {
         let y = ROW_HEIGHT * (place + 1) as f64;
         let ink = match comparison.winner {
             Some(winner) if winner == row.setting => Colour::Good,
-            _ if row.is_barred => Colour::Bad,
+            _ if row.is_barred || !row.gaps.is_empty() => Colour::Bad,
             _ => Colour::Class7,
         };
         pen.text(MARGIN, y + 4.0, plain, row.setting);
-        let [mean, low, high] = numbers(row.estimate).map(|value| value.map(x));
+        let [mean, low, high] = numbers(row.estimate).map(|value| value.filter(|value| value.is_finite()).map(x));
         if let Some((low, high)) = low.zip(high) {
             pen.line([low, y, high, y], Style::line(ink, 2.0));
         }

@@ -11,7 +11,7 @@ use rusqlite::{Connection, TransactionBehavior, params};
 use serde::Serialize;
 use switchyard::export::database::interval::numbers;
 use switchyard::export::database::{Design, WORK_TABLES};
-use switchyard::race::{Better, Estimate, Percentiles, Unit, Work, shortfalls};
+use switchyard::race::{Better, Estimate, Gaps, Percentiles, Unit, Work, shortfalls};
 
 /// Fewer seeds say too little about their spread to stop on.
 const SEEDS_MIN: usize = 20;
@@ -75,6 +75,9 @@ pub struct Row<'a> {
     /// True when it cannot win any figure, since it fails the expectations under some seed.
     #[serde(skip_serializing_if = "std::ops::Not::not")]
     pub fails_expectations: bool,
+    /// The seeds with an infinite or missing value. A setting that has any cannot win the figure.
+    #[serde(skip_serializing_if = "Gaps::is_empty")]
+    pub gaps: Gaps,
 }
 
 /// The rule to stop. It looks at fixed numbers of seeds, each a tenth more than the last, so that the number at which it stops
@@ -108,6 +111,8 @@ impl<'a> StoppingRule<'a> {
     fn is_narrow(&self, trials: &Trials, setting: usize) -> bool {
         match (estimate(trials.values(setting, 0, self.seeds)), self.design.stop) {
             (Some(Estimate { mean, interval: Some([_, high]) }), Some(stop)) => high - mean <= stop.within * mean.abs(),
+            // More seeds cannot change an infinite mean.
+            (Some(Estimate { mean, .. }), _) => mean.is_infinite(),
             _ => false,
         }
     }
@@ -159,8 +164,10 @@ fn compare<'a>(
     let is_barred = |setting: usize| metric.bars(shortfalls[setting]);
     let values = |setting| trials.values(setting, figure, seeds);
     let estimates: Vec<_> = (0..design.settings.len()).map(|setting| estimate(values(setting))).collect();
+    let by_setting: Vec<Vec<_>> = (0..design.settings.len()).map(|setting| values(setting).collect()).collect();
+    let gaps = Gaps::by_setting(key, &by_setting);
     let means = estimates.iter().enumerate().filter_map(|(setting, it)| Some((setting, it.as_ref()?.mean)));
-    let means = means.filter(|(setting, _)| !is_barred(*setting) && !failing[*setting]);
+    let means = means.filter(|(setting, _)| !is_barred(*setting) && !failing[*setting] && gaps[*setting].is_empty());
     let best = means.reduce(|best, next| if better.than(next.1, best.1) { next } else { best }).map_or(0, |it| it.0);
     let row = |(setting, own): (usize, _)| Row {
         setting: &design.settings[setting].name,
@@ -168,9 +175,10 @@ fn compare<'a>(
         estimate: own,
         percentiles: None,
         difference: estimate(values(setting).zip(values(best)).map(|(own, other)| Some(own? - other?)))
-            .filter(|_| setting != best),
+            .filter(|difference| setting != best && difference.mean.is_finite()),
         is_barred: is_barred(setting),
         fails_expectations: failing[setting],
+        gaps: gaps[setting],
     };
     let rows: Vec<_> = estimates.into_iter().enumerate().map(row).collect();
     let is_beaten =
@@ -188,7 +196,7 @@ fn estimate(values: impl Iterator<Item = Option<f64>>) -> Option<Estimate> {
 
 impl Row<'_> {
     fn may_win(&self) -> bool {
-        !(self.is_barred || self.fails_expectations)
+        !(self.is_barred || self.fails_expectations) && self.gaps.is_empty()
     }
 }
 

@@ -13,13 +13,8 @@ pub fn text(conclusion: &Conclusion) -> String {
     let mut text = format!("{}\n{}\n", conclusion.design.title, provenance_line(conclusion));
     for comparison in &conclusion.comparisons {
         let line = |row: &Row| {
-            let note = match row.difference {
-                _ if row.is_barred => "leaves work undone",
-                _ if row.fails_expectations => "fails expectations",
-                Some(difference) if !difference.is_clear() => "not significant",
-                _ => "",
-            };
-            [row.setting.to_owned(), row.seeds.to_string(), spread(row.estimate), spread(row.difference), note.into()]
+            let note = row_note(row, conclusion.seeds);
+            [row.setting.to_owned(), row.seeds.to_string(), spread(row.estimate), spread(row.difference), note]
         };
         let head = ["setting", "seeds", "mean", &format!("against {}", comparison.against), ""];
         text += &format!("\n{}\n{}", headline(comparison), output::table(head, comparison.rows.iter().map(line)));
@@ -35,6 +30,18 @@ pub fn text(conclusion: &Conclusion) -> String {
         text += &format!("\nThe scenario's expectations are unmet in {} trials.\n", conclusion.unmet);
     }
     text + &expectation_lines(conclusion)
+}
+
+/// Returns why `row` cannot win, or that its difference is not significant. `seeds` is the number of seeds that count.
+fn row_note(row: &Row, seeds: usize) -> String {
+    match row.difference {
+        _ if row.gaps.infinite > 0 => format!("infinite with {} of {seeds} seeds", row.gaps.infinite),
+        _ if row.is_barred => "leaves work undone".to_owned(),
+        _ if row.fails_expectations => "fails expectations".to_owned(),
+        _ if row.gaps.missing > 0 => format!("no value with {} of {seeds} seeds", row.gaps.missing),
+        Some(difference) if !difference.is_clear() => "not significant".to_owned(),
+        _ => String::new(),
+    }
 }
 
 fn percentile_table(comparison: &Comparison) -> String {

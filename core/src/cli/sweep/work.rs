@@ -99,7 +99,7 @@ fn trial(sweep: &LoadedSweep, setting: usize, seed: u64, is_over: &AtomicBool) -
     let claims = expect::claims(&config.scenario, &view, &world);
     let unmet: Vec<_> = claims.iter().filter(|claim| !claim.is_met()).map(ToString::to_string).collect();
     // SQLite keeps neither NaN nor the sign of zero, and a trial has to read back as it was.
-    let storable = |value: f64| value.is_finite().then_some(value + 0.0);
+    let storable = |value: f64| (!value.is_nan()).then_some(value + 0.0);
     Ok(Some(Trial {
         fingerprint: fingerprint.value(),
         unmet_claims: (!unmet.is_empty()).then(|| unmet.join("; ")),

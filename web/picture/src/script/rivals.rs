@@ -226,9 +226,7 @@ fn outcome(session: &Session, role: Role) -> Outcome {
         return Outcome::Halted(halt.fault.clone());
     }
     let view = session.view();
-    // A mean over no tasks is 0, which would win.
-    let is_known = |measure: &Measure| !measure.is_time || view.metrics.all.tasks > 0;
-    let value = |it: &Measure| expect::figure(&view, &it.metric_in(session.scenario())).filter(|_| is_known(it));
+    let value = |measure: &Measure| expect::measured(&view, session.world(), &measure.metric_in(session.scenario()));
     let values = measures(role).iter().map(value).collect();
     let is_small = role == Role::Queue && view.tally.arrived <= JOBS_MAX as u64;
     Outcome::Done { values, bars: is_small.then(|| bars(session)).flatten().unwrap_or_default(), work: Work::of(&view) }

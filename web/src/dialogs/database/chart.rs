@@ -20,7 +20,9 @@ pub fn chart(scene: &Scene, sweep: &Sweep, Comparison { figure, rows }: &Compari
     let axis = Axis::of(rows.iter().map(|row| row.estimate));
     let verdict = match rows.iter().find(|row| row.wins) {
         Some(winner) => Some(scene.fill(Text::DatabaseWinner, &[&truncate(&winner.setting)])),
-        None if axis.is_none() => Some(scene.translate(Text::DatabaseNoFigure).to_owned()),
+        None if rows.iter().all(|row| row.estimate.is_none()) => {
+            Some(scene.translate(Text::DatabaseNoFigure).to_owned())
+        }
         None if better == Better::Neither || rows.len() == 1 => None,
         None => Some(scene.translate(Text::DatabaseNoWinner).to_owned()),
     };
@@ -70,7 +72,8 @@ fn table(scene: &Scene, rows: &[Row], axis: &Axis, undone: &dyn Fn(&Row) -> Opti
 }
 
 fn line(scene: &Scene, row: &Row, axis: &Axis, undone: Option<f64>) -> Html {
-    let [mean, low, high] = numbers(row.estimate).map(|value| value.map(|value| percent(axis, value)));
+    let [mean, low, high] =
+        numbers(row.estimate).map(|value| value.filter(|value| value.is_finite()).map(|value| percent(axis, value)));
     let grid = |(tick, _): &(f64, String)| {
         let x = percent(axis, *tick);
         html! { <line x1={x.clone()} x2={x} y2="100%" /> }

@@ -11,6 +11,7 @@ pub fn numbers(estimate: Option<Estimate>) -> [Option<f64>; 3] {
 /// A mean with half its interval, to the second digit of that.
 pub fn spread(estimate: Option<Estimate>) -> String {
     match numbers(estimate) {
+        [Some(f64::INFINITY), ..] => "∞".to_owned(),
         [Some(mean), _, Some(high)] => {
             let half = high - mean;
             let digits = if half > 0.0 { (1.0 - libm::floor(libm::log10(half))).clamp(0.0, 6.0) as usize } else { 4 };
@@ -28,9 +29,9 @@ pub struct Axis {
 }
 
 impl Axis {
-    /// `None` without an estimate.
+    /// `None` without a finite estimate.
     pub fn of(estimates: impl Iterator<Item = Option<Estimate>>) -> Option<Self> {
-        let ends = estimates.flat_map(numbers).flatten().map(|end| (end, end));
+        let ends = estimates.flat_map(numbers).flatten().filter(|end| end.is_finite()).map(|end| (end, end));
         let (low, high) = ends.reduce(|(low, high), (end, _)| (low.min(end), high.max(end)))?;
         let least = if high - low > 1e-9 * high.abs().max(1e-9) { high - low } else { high.abs().max(1.0) } / 5.0;
         let power = libm::floor(libm::log10(least));
