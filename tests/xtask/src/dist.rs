@@ -3,8 +3,6 @@
 //! Each format is written by its own tool: cargo, npm, maturin, and for the archives Python, which maturin needs anyway. The
 //! command line is compiled once, by maturin, so the archive and the wheel have the same program.
 
-mod licences;
-
 use std::{
     fs,
     path::{Path, PathBuf},
@@ -16,15 +14,15 @@ use clap::{Args, ValueEnum};
 
 use crate::{
     files::files,
-    programs::{self, Profile, Program},
+    licences,
+    programs::{self, Profile},
     site::{self, SHOTS},
     step::{on_path, output_of, run, step},
-    tools::{self, WASM},
+    tools,
     workspace::Workspace,
 };
 
 const VERSION: &str = env!("CARGO_PKG_VERSION");
-const OWN_LICENCES: [&str; 2] = ["LICENSE-MIT", "LICENSE-APACHE"];
 /// Prints the SHA-256 of each file as `sha256sum` does, which Windows and macOS lack.
 const CHECKSUMS: &str = "import hashlib, pathlib, sys
 lines = [f'{hashlib.sha256(path.read_bytes()).hexdigest()}  {path.name}\\n' for path in map(pathlib.Path, sys.argv[1:])]
@@ -124,7 +122,7 @@ impl Release<'_> {
         Ok(())
     }
 
-    /// A copy of the site, with the licences of what is compiled into it.
+    /// Copies the site to the stage, without the tests' pictures.
     fn stage_site(&self, given: Option<&Path>) -> Result<PathBuf> {
         let built = given
             .map_or_else(|| site::build(self.root, self.profile).map(|()| site::dist(self.root)), |it| Ok(it.into()))?;
@@ -137,10 +135,6 @@ impl Release<'_> {
         if site.join(SHOTS).exists() {
             fs::remove_dir_all(site.join(SHOTS))?;
         }
-        let selection =
-            |programs: &[Program]| programs.iter().flat_map(|it| ["--package", it.package()]).collect::<Vec<_>>();
-        self.add_licences(&site, &selection(&Program::ALL), WASM)?;
-        self.add_licences(&site.join("module"), &selection(&[Program::Module, Program::Interpreter]), WASM)?;
         Ok(site)
     }
 
@@ -190,18 +184,10 @@ impl Release<'_> {
 
     fn add_program_licences(&self, folder: &Path, target: &str) -> Result<()> {
         fs::write(folder.join("README.md"), include_str!("dist/README.md"))?;
-        self.add_licences(folder, &["--package", "switchyard", "--features", "cli"], target)
-    }
-
-    /// Ours, and those of what cargo links into the packages of `selection`.
-    fn add_licences(&self, folder: &Path, selection: &[&str], target: &str) -> Result<()> {
-        for name in OWN_LICENCES {
-            fs::copy(self.root.join(name), folder.join(name))?;
-        }
-        Ok(fs::write(folder.join("LICENSE-THIRD-PARTY.txt"), licences::text(self.root, selection, target)?)?)
+        licences::write(self.root, folder, &["--package", "switchyard", "--features", "cli"], target)
     }
 }
 
-fn host() -> Result<String> {
+pub(crate) fn host() -> Result<String> {
     Ok(output_of("rustc", &["--print", "host-tuple"]).context("rustc does not run")?.trim().to_owned())
 }

@@ -9,6 +9,7 @@ pub mod serve;
 pub mod sources;
 pub mod site;
 pub mod programs;
+pub mod licences;
 pub mod server;
 pub mod browser;
 pub mod checks;

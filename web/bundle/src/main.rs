@@ -10,6 +10,7 @@ use clap::{Parser, ValueEnum};
 use switchyard_bundle::{bind::bind, lab, module, offline, playground, single, sizes::Sizes};
 use xtask::{
     files::files,
+    licences,
     programs::{Profile, Program, renamed},
 };
 
@@ -43,6 +44,7 @@ fn main() -> Result<()> {
         Part::Programs => write_programs(root, &site, profile),
         Part::Site => {
             write_programs(root, &site, profile)?;
+            licences::write_for_wasm(root, &site, &Program::ALL)?;
             single::write(root, &site, profile)?;
             offline::write(root, &site)?;
             if profile == Profile::Release { check_no_local_paths(root, &site) } else { Ok(()) }

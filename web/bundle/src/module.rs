@@ -8,6 +8,7 @@ use anyhow::{Context, Result, ensure};
 
 use xtask::{
     files::files,
+    licences,
     programs::{Profile, Program},
 };
 
@@ -35,9 +36,7 @@ pub fn write(root: &Path, site: &Path, profile: Profile) -> Result<()> {
     for file in ["package.json", "node.js", "README.md"] {
         fs::copy(source.join(file), folder.join(file)).with_context(|| format!("cannot copy {file}"))?;
     }
-    for file in ["LICENSE-MIT", "LICENSE-APACHE"] {
-        fs::copy(root.join(file), folder.join(file)).with_context(|| format!("cannot copy {file}"))?;
-    }
+    licences::write_for_wasm(root, &folder, &[Program::Module, Program::Interpreter])?;
     for file in files(&source.join("examples"))? {
         fs::copy(&file, folder.join("examples").join(file.file_name().context("a file has a name")?))?;
     }

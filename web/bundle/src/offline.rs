@@ -45,8 +45,8 @@ const LANGUAGES: [&str; 2] = ["en", "zh"];
 /// The folders that few visits need. They are kept when the line is idle.
 const IDLE_CACHED: [&str; 4] = ["embed/stills/", "manual/nodes/", "clip/", "scorm/"];
 /// Files that no page loads, and encoders that few readers ever need.
-const UNCACHED: [&str; 8] =
-    ["module/", "codecs/", "learn/scenarios/", SHOTS, WORKER, LISTS, PLAIN_SCRIPT, HEADERS_FILE];
+const UNCACHED: [&str; 9] =
+    ["LICENSE-", "module/", "codecs/", "learn/scenarios/", SHOTS, WORKER, LISTS, PLAIN_SCRIPT, HEADERS_FILE];
 
 fn is_uncached(name: &str) -> bool {
     // Stills of subjects are for snippets in other people's pages, and the gallery can be read without its thumbnails.

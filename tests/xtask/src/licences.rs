@@ -12,8 +12,11 @@ use std::{
 use anyhow::{Context, Result};
 use serde_json::Value;
 
-use crate::{files::files, workspace::ask_cargo};
+use crate::{files::files, programs::Program, tools::WASM, workspace::ask_cargo};
 
+const PROJECT_LICENCES: [&str; 2] = ["LICENSE-MIT", "LICENSE-APACHE"];
+/// The name of the file with the licences of the dependencies.
+pub const THIRD_PARTY: &str = "LICENSE-THIRD-PARTY.txt";
 /// How the names of licence files, and of folders of them, begin.
 const NAMES: [&str; 6] = ["LICENSE", "LICENCE", "COPYING", "COPYRIGHT", "NOTICE", "UNLICENSE"];
 const INTRODUCTION: &str = "Software of others in Switchyard
@@ -25,8 +28,28 @@ const GLIBC: &str =
 at https://www.gnu.org/software/libc/. To link with another version of it, build Switchyard from its source.
 ";
 
+/// Writes the project's licences into `folder`, and those of the crates that are linked into the packages of `selection`.
+///
+/// # Errors
+/// Fails if cargo cannot list the crates, a crate names no licence, or a file cannot be written.
+pub fn write(root: &Path, folder: &Path, selection: &[&str], target: &str) -> Result<()> {
+    for name in PROJECT_LICENCES {
+        fs::copy(root.join(name), folder.join(name)).with_context(|| format!("cannot copy {name}"))?;
+    }
+    Ok(fs::write(folder.join(THIRD_PARTY), text(root, selection, target)?)?)
+}
+
+/// Writes the licences of wasm programs into `folder`.
+///
+/// # Errors
+/// Fails as [`write()`] does.
+pub fn write_for_wasm(root: &Path, folder: &Path, programs: &[Program]) -> Result<()> {
+    let selection: Vec<_> = programs.iter().flat_map(|program| ["--package", program.package()]).collect();
+    write(root, folder, &selection, WASM)
+}
+
 /// The text for the packages that the arguments in `selection` choose.
-pub fn text(root: &Path, selection: &[&str], target: &str) -> Result<String> {
+fn text(root: &Path, selection: &[&str], target: &str) -> Result<String> {
     let tree = ["tree", "--locked", "--edges", "normal,no-proc-macro", "--prefix", "none", "--target", target];
     let tree = ask_cargo(root, &[&tree, selection].concat())?;
     let linked: BTreeSet<_> = tree.lines().map(|line| line.split(' ').take(2).collect::<Vec<_>>().join(" ")).collect();
