@@ -33,6 +33,7 @@ mod export;
 mod builder;
 mod clip;
 mod scorm;
+mod shipped;
 mod database;
 mod elastic;
 mod embed;

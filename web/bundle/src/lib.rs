@@ -2,6 +2,7 @@
 //! calls it.
 
 pub mod bind;
+pub mod nesting;
 pub mod minify;
 pub mod packed;
 pub mod page;

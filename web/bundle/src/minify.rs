@@ -1,5 +1,7 @@
 //! Scripts and style sheets without their comments and their indentation.
 
+use crate::nesting::flatten;
+
 /// A script without indentation, empty lines and lines of comment. In none of the site's does a string have any that count.
 pub fn minify_script(script: &str) -> String {
     let lines = script.lines().map(str::trim).filter(|line| !line.is_empty() && !line.starts_with("//"));
@@ -12,11 +14,12 @@ pub fn strip_comments(text: &str, opening: &str, closing: &str) -> String {
 }
 
 /// A style sheet without comments, indentation and the spaces around punctuation. No string in the page's sheets has any of these.
+/// Nested rules are flattened.
 pub fn minify_css(sheet: &str) -> String {
     let code = strip_comments(sheet, "/*", "*/");
     let lines = code.lines().map(str::trim).filter(|line| !line.is_empty()).flat_map(|line| [line, "\n"]).collect();
     let tight = [("; }", "}"), (" { ", "{"), ("; ", ";"), (": ", ":"), (", ", ","), (" {\n", "{"), ("}\n", "}")];
-    tight.into_iter().fold(lines, |sheet: String, (wide, narrow)| sheet.replace(wide, narrow))
+    flatten(&tight.into_iter().fold(lines, |sheet: String, (wide, narrow)| sheet.replace(wide, narrow)))
 }
 
 #[cfg(test)]
