@@ -10,6 +10,8 @@ use web_sys::{Location, Url, UrlSearchParams};
 
 /// Where the browser keeps a typed student id.
 const STUDENT: &str = "student";
+/// The longest solution that is read from an address, which is the longest script that the interpreter accepts.
+const MAX_SOLUTION_BYTES: usize = 20_000;
 
 /// The fragment without its `#`; empty when there is none.
 pub fn fragment() -> String {
@@ -40,6 +42,11 @@ pub fn student() -> String {
 /// Keeps the id that the student has typed.
 pub fn set_student(id: &str) {
     browser::store(STUDENT, id);
+}
+
+/// Returns the student's earlier solution of a code exercise, if the page around this figure has supplied one.
+pub fn solution() -> Option<String> {
+    parameter("solution").filter(|source| is_embedded() && (1..=MAX_SOLUTION_BYTES).contains(&source.len()))
 }
 
 /// The key of the role that the address asks to write a policy for; empty for a bare `write`.

@@ -55,6 +55,11 @@ fn start_player(ui: &mut Ui) -> (Player, Embedding) {
             (plain.open().expect("a test begins every built-in scenario"), plain)
         }
     };
+    if let Some(source) = address::solution()
+        && let Some(Ok(task)) = wanted.exercise.as_deref().map(ActiveExercise::parse)
+    {
+        task.adopt_solution(&source);
+    }
     apply_view(ui, shown, &player, &wanted);
     (player, Embedding { options: Some(wanted), ..Embedding::default() })
 }

@@ -179,6 +179,7 @@ impl App {
     fn post_solved(&self) {
         let (Some(task), Some((_, script))) = (&self.ui.exercise, self.active_script()) else { return };
         if self.ui.embed.is_some() {
+            task.remember_solution(script.source());
             host_messages::post(&[("event", "solved".into()), ("code", "".into()), ("script", script.source().into())]);
         } else {
             task.store_for_lessons("");

@@ -1,5 +1,6 @@
 //! The exercise that a run is for, and its grade so far.
 
+use super::draft::Draft;
 use crate::{address, browser};
 use std::collections::BTreeMap;
 use std::rc::Rc;
@@ -10,6 +11,8 @@ use switchyard_picture::text::Lang;
 
 /// Where the browser keeps codes and guesses, for the lessons' pages.
 const STORAGE_KEY: &str = "learn";
+/// The kind of storage key for the solution of a code exercise that this browser has seen last.
+const SOLUTION_KIND: &str = "solution.v1";
 
 /// The exercise that the run is for, and how far what was done comes.
 #[derive(Clone, Debug)]
@@ -87,6 +90,19 @@ impl ActiveExercise {
     /// Where the browser keeps the student's source.
     pub fn draft_key(&self) -> String {
         self.storage_key("script")
+    }
+
+    /// Records that this browser has seen `source` as the student's solution.
+    pub fn remember_solution(&self, source: &str) {
+        browser::store(&self.storage_key(SOLUTION_KIND), source);
+    }
+
+    /// Makes a solution from another computer the latest draft. A solution that this browser has seen leaves later edits alone.
+    pub fn adopt_solution(&self, source: &str) {
+        let is_new = browser::load(&self.storage_key(SOLUTION_KIND)).as_deref() != Some(source);
+        if is_new && Draft::save(&self.draft_key(), source, source) {
+            self.remember_solution(source);
+        }
     }
 
     /// Students share computers, so each id has keys of its own.

@@ -5,7 +5,7 @@
 
 use super::draft::Draft;
 use super::exercise::ActiveExercise;
-use crate::browser;
+use crate::{address, browser};
 use std::rc::Rc;
 use switchyard::scenario::Scenario;
 use switchyard::script::{Fault, Role};
@@ -68,7 +68,8 @@ impl EditorState {
         // Released versions kept the bare text under the key itself.
         let kept = Draft::find(&task.draft_key(), |_| true)
             .map(|draft| draft.text)
-            .or_else(|| browser::load(&task.draft_key()));
+            .or_else(|| browser::load(&task.draft_key()))
+            .or_else(address::solution);
         let source = kept.unwrap_or_else(|| coding.start().source().to_owned());
         Some(Self::untried(coding.role(), &source))
     }
