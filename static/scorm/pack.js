@@ -13,8 +13,11 @@ import { launchPage, withIndexPages, withoutSite } from "./page.js";
  */
 
 const site = new URL("../", import.meta.url);
+const LICENCES = ["LICENSE-MIT", "LICENSE-APACHE", "LICENSE-THIRD-PARTY.txt"];
+/** The modules that sco.js imports. */
+const MODULES = ["backup", "lesson", "record", "runtime", "sender", "status"].map((name) => `scorm/${name}.js`);
 /** What every package holds besides the program. */
-const ALWAYS = ["embed/index.html", "figure.js", "logo.svg", "module/LICENSE-MIT", "module/LICENSE-APACHE", "scorm/record.js"];
+const ALWAYS = ["embed/index.html", "figure.js", "logo.svg", ...LICENCES, ...MODULES];
 
 /**
  * @param {Wish} wish

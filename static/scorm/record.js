@@ -6,6 +6,7 @@ const SUSPEND_MAX = 4096;
 /**
  * @typedef {object} Work
  * @property {1} version
+ * @property {string} [attempt] a random id of the attempt, which older packages did not write
  * @property {Record<string, number>} guesses the first answer to each prediction, by its place
  * @property {boolean} solved
  * @property {string} [code] the completion code, unless it is too long
@@ -22,21 +23,44 @@ const asText = (value) => (typeof value === "string" ? value : undefined);
  */
 export function read(text) {
   try {
-    const { version, guesses, solved, code, script } = JSON.parse(text);
+    const { version, attempt, guesses, solved, code, script } = JSON.parse(text);
     const numbers = Object.entries(guesses).filter(([, guess]) => Number.isInteger(guess));
     if (version === 1) {
-      return { version, guesses: Object.fromEntries(numbers), solved: solved === true, code: asText(code), script: asText(script) };
+      return { version, attempt: asText(attempt), guesses: Object.fromEntries(numbers), solved: solved === true, code: asText(code), script: asText(script) };
     }
   } catch {
-    // A first launch has an empty text.
+    // The text is damaged, or another package wrote it.
   }
   return { version: 1, guesses: {}, solved: false };
 }
 
 /** A code or a script can be longer than the field: then the score stays without it. @param {Work} work */
 export function written(work) {
-  const text = JSON.stringify(work);
-  return text.length <= SUSPEND_MAX ? text : JSON.stringify({ ...work, code: undefined, script: undefined });
+  return JSON.stringify(fitsInRecord(work) ? work : { ...work, code: undefined, script: undefined });
+}
+
+/** Returns whether `cmi.suspend_data` can hold the work with its code or script. @param {Work} work */
+export function fitsInRecord(work) {
+  return JSON.stringify(work).length <= SUSPEND_MAX;
+}
+
+/**
+ * Returns the empty work of a new attempt.
+ * @returns {Work}
+ */
+export function newAttempt() {
+  // `crypto.randomUUID` is missing where a course system runs without HTTPS.
+  return { version: 1, attempt: crypto.getRandomValues(new Uint32Array(2)).join("-"), guesses: {}, solved: false };
+}
+
+/**
+ * Adds to `work` the answers and the solution that only `other` has.
+ * @param {Work} work
+ * @param {Work} other
+ */
+export function addMissingWork(work, other) {
+  work.guesses = { ...other.guesses, ...work.guesses };
+  if (!work.solved) Object.assign(work, { solved: other.solved, code: other.code, script: other.script });
 }
 
 /**

@@ -1,5 +1,8 @@
 //! SCORM packages: made on the guide's page, checked against the schemas of 1.2, and run in `scorm-again`.
 
+mod delivery;
+mod moodle;
+
 use std::{fs, path::Path, process::Command};
 
 use anyhow::{Error, Result, ensure};
@@ -21,6 +24,10 @@ const OWN: &str = "{title: Pile up, task: Let 5 tasks wait., scenario: single-qu
 /// The lesson in the course system's frame, and the figure of its exercise.
 const WITHIN: &str = "const lesson = document.querySelector('iframe').contentDocument;
     const figure = lesson.querySelector('.exercise switchyard-figure');";
+
+/// Defines `one`, which finds an element of the figure by its test id. It follows [`WITHIN`].
+const EDITOR: &str = "figure.scrollIntoView(); const one = (id) =>
+    figure.shadowRoot.querySelector('iframe').contentDocument.querySelector(`[data-testid=${id}]`);";
 
 /// Saves the package that the form describes, validates and unpacks it, and serves it with a course system beside it.
 async fn packed(page: &Page, tools: &Path, name: &str) -> Result<Server> {
@@ -55,6 +62,36 @@ async fn reported(page: &Page, status: &str, score: u32) -> Result<Value> {
     Ok(record)
 }
 
+/// Answers every prediction of the lesson correctly.
+async fn predict(page: &Page) -> Result<()> {
+    let script = format!(
+        "{WITHIN} for (const question of lesson.querySelectorAll('.question')) {{
+            const answer = question.querySelector('details[data-right]');
+            question.querySelector(`input[value='${{answer.dataset.right}}']`).click();
+            // Without its link a question tells the answer at once, and plays no figure first.
+            question.querySelector(':scope > .open')?.remove();
+            answer.open = true;
+        }}"
+    );
+    page.ask(&script, vec![]).await
+}
+
+/// Starts the figure of a code exercise, and returns the text in its editor.
+async fn editor_source(page: &Page) -> Result<String> {
+    page.ask::<()>(&format!("{WITHIN} {EDITOR} return figure.start().then(() => null)"), vec![]).await?;
+    let read = format!("{WITHIN} {EDITOR} return one('script')?.value");
+    page.until("the editor", async || page.ask::<Option<String>>(&read, vec![]).await).await
+}
+
+/// Replaces the text in the editor of a code exercise.
+async fn type_source(page: &Page, source: &str) -> Result<()> {
+    let script = format!(
+        "{WITHIN} {EDITOR} one('script').focus(); one('script').value = arguments[0];
+        one('script').dispatchEvent(new Event('input', {{ bubbles: true }}))"
+    );
+    page.ask(&script, vec![json!(source)]).await
+}
+
 /// Solves the exercise of `queues` in the package's own program.
 async fn solve(page: &Page) -> Result<()> {
     let script = format!(
@@ -78,16 +115,7 @@ async fn a_packed_lesson_validates_and_reports_its_score() -> Result<()> {
         }
         launch(page, &course, &json!({})).await?;
         reported(page, "incomplete", 0).await?;
-        let predict = format!(
-            "{WITHIN} for (const question of lesson.querySelectorAll('.question')) {{
-                const answer = question.querySelector('details[data-right]');
-                question.querySelector(`input[value='${{answer.dataset.right}}']`).click();
-                // Without its link a question tells the answer at once, and plays no figure first.
-                question.querySelector(':scope > .open')?.remove();
-                answer.open = true;
-            }}"
-        );
-        page.ask::<()>(&predict, vec![]).await?;
+        predict(page).await?;
         let halfway = reported(page, "incomplete", 50).await?;
 
         // The record is the course system's: another student at this browser begins anew, and this one goes on.
@@ -180,22 +208,13 @@ async fn a_code_exercise_keeps_its_script_as_evidence_and_from_the_next_student(
         page.choose("scorm-kind", "coding").await?;
         page.choose("scorm-coding", "write-shortest").await?;
         let course = packed(page, &tools, "scorm-coding").await?;
-        let inner = format!(
-            "{WITHIN} figure.scrollIntoView(); const one = (id) =>
-                figure.shadowRoot.querySelector('iframe').contentDocument.querySelector(`[data-testid=${{id}}]`);"
-        );
         let source = async |student: &str| {
             launch(page, &course, &json!({ "core": { "student_id": student } })).await?;
-            page.ask::<()>(&format!("{inner} return figure.start().then(() => null)"), vec![]).await?;
-            let read = format!("{inner} return one('script')?.value");
-            page.until("the editor", async || page.ask::<Option<String>>(&read, vec![]).await).await
+            editor_source(page).await
         };
         let start = source("s1").await?;
-        let solve = format!(
-            "{inner} one('script').focus(); one('script').value = arguments[0];
-            one('script').dispatchEvent(new Event('input', {{ bubbles: true }})); one('run-tests').click()"
-        );
-        page.ask::<()>(&solve, vec![json!(solution)]).await?;
+        type_source(page, solution).await?;
+        page.ask::<()>(&format!("{WITHIN} {EDITOR} one('run-tests').click()"), vec![]).await?;
         let record = reported(page, "completed", 100).await?;
         let kept: Value = serde_json::from_str(record["suspend_data"].as_str().unwrap_or_default())?;
         ensure!(kept["script"] == solution, "{kept}");

@@ -1,4 +1,4 @@
-// node unpack.mjs NODE_MODULES ZIP FOLDER: checks a SCORM package, and unpacks it with a small course system beside it.
+// node unpack.mjs NODE_MODULES ZIP FOLDER: checks a SCORM package, and unpacks it with two small course systems beside it.
 import assert from "node:assert/strict";
 import { copyFileSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { createRequire } from "node:module";
@@ -25,10 +25,13 @@ for (const [right, wrong] of [['scormtype="sco"', 'scormtype="other"'], [' type=
 
 const listed = [...manifest.matchAll(/<file href="(.*?)"/g)].map(([, path]) => path);
 assert.deepEqual(zip.getEntries().map((entry) => entry.entryName), ["imsmanifest.xml", ...listed]);
+assert.match(zip.readAsText("LICENSE-THIRD-PARTY.txt"), /^yew v/m);
 rmSync(folder, { recursive: true, force: true });
 zip.extractAllTo(folder);
 
 copyFileSync(join(modules, "scorm-again/dist/scorm12.js"), join(folder, "scorm-again.js"));
 const launch = /<resource .*href="(.*?)"/.exec(manifest)[1];
-const course = readFileSync(new URL("course.html", import.meta.url), "utf8");
-writeFileSync(join(folder, "index.html"), course.replace("LAUNCH", launch));
+for (const [source, target] of [["course.html", "index.html"], ["moodle.html", "moodle.html"]]) {
+  const course = readFileSync(new URL(source, import.meta.url), "utf8");
+  writeFileSync(join(folder, target), course.replace("LAUNCH", launch));
+}

@@ -1,0 +1,112 @@
+//! Drives `moodle.html`, the stand-in for Moodle, and the network between it and the browser.
+
+use anyhow::{Context, Result, ensure};
+use serde_json::{Value, json};
+use xtask::{scope::needed, tools};
+
+use super::{GUIDE, packed};
+use crate::harness::{Page, visit};
+
+/// The state of the browser's connection.
+#[derive(Clone, Copy, PartialEq)]
+pub enum Network {
+    Up,
+    /// The browser knows that it is offline.
+    Offline,
+    /// Requests fail while `navigator.onLine` stays true.
+    Failing,
+}
+
+/// The stand-in, with one package.
+pub struct Moodle<'a> {
+    pub page: &'a Page,
+}
+
+/// Packs what `choices` select in the guide's form and runs `test`. Fails if the page ever claims a score that has not arrived.
+pub async fn with_moodle(
+    name: &str,
+    choices: &[(&str, &str)],
+    test: impl AsyncFnOnce(&Moodle) -> Result<()>,
+) -> Result<()> {
+    let Some(tools) = needed("scorm-again", tools::node_modules()?) else { return Ok(()) };
+    visit(name, async |page| {
+        page.load(GUIDE).await?;
+        for (field, value) in choices {
+            page.choose(field, value).await?;
+        }
+        let server = packed(page, &tools, name).await?;
+        // With reduced motion, no figure starts by itself at each launch.
+        let media = json!({ "features": [{ "name": "prefers-reduced-motion", "value": "reduce" }] });
+        page.chromium("Emulation.setEmulatedMedia", media).await?;
+        page.chromium("Network.enable", json!({})).await?;
+        page.client.goto(&format!("{}moodle.html", server.address())).await?;
+        let moodle = Moodle { page };
+        // An earlier test's server may have had the same port.
+        moodle.run("localStorage.clear()").await?;
+        test(&moodle).await?;
+        let false_claims = moodle.run("moodle.leave(); return moodle.falseClaims").await?;
+        ensure!(false_claims == json!([]), "the page claimed {false_claims}");
+        let mut complaints = page.complaints().await?;
+        complaints.retain(|complaint| !complaint.contains("net::ERR_"));
+        ensure!(complaints.is_empty(), "the browser complained: {complaints:?}");
+        Ok(())
+    })
+    .await
+}
+
+impl Moodle<'_> {
+    /// Runs a script in the stand-in's page.
+    pub async fn run(&self, script: &str) -> Result<Value> {
+        self.page.ask(script, vec![]).await
+    }
+
+    /// Opens the student's latest attempt.
+    pub async fn launch(&self, student: &str) -> Result<()> {
+        self.launch_with(student, json!({})).await
+    }
+
+    /// Opens the package with the options of `launch` in `moodle.html`.
+    pub async fn launch_with(&self, student: &str, options: Value) -> Result<()> {
+        self.page.ask("return moodle.launch(...arguments)", vec![json!(student), options]).await
+    }
+
+    /// Changes the connection for the package's requests and for the stand-in's commits.
+    pub async fn set_network(&self, network: Network) -> Result<()> {
+        let is_failing = network == Network::Failing;
+        let is_offline = network == Network::Offline;
+        self.run(&format!("moodle.losesCommits = {is_failing}")).await?;
+        let blocked = if is_failing { json!(["*"]) } else { json!([]) };
+        self.page.chromium("Network.setBlockedURLs", json!({ "urls": blocked })).await?;
+        let conditions =
+            json!({ "offline": is_offline, "latency": 0, "downloadThroughput": -1, "uploadThroughput": -1 });
+        self.page.chromium("Network.emulateNetworkConditions", conditions).await?;
+        self.page.holds("the new connection", &format!("navigator.onLine !== {is_offline}")).await
+    }
+
+    /// Sends the event with which a figure announces its completion code.
+    pub async fn announce_code(&self, code: &str) -> Result<()> {
+        let script = "moodle.lesson.querySelector('.exercise switchyard-figure')
+            .dispatchEvent(new CustomEvent('solved', { detail: { code: arguments[0] } }))";
+        self.page.ask(script, vec![json!(code)]).await
+    }
+
+    /// Returns the server's value of a field below `cmi`, or an empty text.
+    pub async fn field(&self, name: &str) -> Result<String> {
+        self.page.ask("return moodle.fields[`cmi.${arguments[0]}`] ?? ''", vec![json!(name)]).await
+    }
+
+    /// Waits until the package's status line contains `text`.
+    pub async fn expect_status(&self, text: &str) -> Result<()> {
+        let outcome = self.page.holds(text, &format!("moodle.status.includes({})", json!(text))).await;
+        outcome.context(format!("the status is {}", self.run("return moodle.status").await?))
+    }
+
+    /// Waits until the package has sent `score`, and checks that the server has it.
+    pub async fn expect_sent(&self, score: u32) -> Result<()> {
+        self.expect_status(&format!("Score: {score} of 100")).await?;
+        self.expect_status("sent to the course system").await?;
+        let recorded = self.field("core.score.raw").await?;
+        ensure!(recorded == score.to_string(), "the server has {recorded:?} instead of {score}");
+        Ok(())
+    }
+}
