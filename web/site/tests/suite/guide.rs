@@ -61,7 +61,7 @@ fn element() -> [BTreeSet<String>; 3] {
 #[test]
 fn every_attribute_method_and_event_of_the_element_is_in_the_tables_and_nothing_else() {
     let [attributes, methods, events] = element();
-    assert!(attributes.len() == 11 && methods.len() == 8 && events.len() == 4, "{attributes:?} {methods:?} {events:?}");
+    assert!(attributes.len() == 12 && methods.len() == 8 && events.len() == 4, "{attributes:?} {methods:?} {events:?}");
     for (_, folder) in LANGUAGES {
         let text = chapter(folder, "figure");
         let tables: BTreeSet<_> =
@@ -179,6 +179,20 @@ fn a_digit_in_prose_comes_from_a_run_or_is_code() {
         }
     }
     assert!(loose.is_empty(), "{}", loose.join("\n"));
+}
+
+#[test]
+fn snippets_to_paste_have_the_form_that_editors_keep() {
+    for (_, folder) in LANGUAGES {
+        // The chapter on figures documents the element itself, and says where it can be used.
+        for (file, text) in
+            markdown(guide::BOOK.source_folder, folder).iter().filter(|(file, _)| !file.ends_with("figure.md"))
+        {
+            for snippet in text.split("```html\n").skip(1).filter_map(|rest| rest.split("```").next()) {
+                assert!(!snippet.contains("<switchyard-figure"), "{file}: Moodle's editor deletes {snippet}");
+            }
+        }
+    }
 }
 
 #[test]
