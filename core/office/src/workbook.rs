@@ -1,36 +1,84 @@
-//! Workbooks of Excel as CSV: the visible sheets one below the other, each row in the line of its number.
+//! Workbooks of Excel as CSV: a text for each visible sheet, with each row in the line of its number.
 
 use super::{TEXT_MAX, UnpackBudget, archive};
 use anyhow::{Context as _, Result, anyhow, ensure};
-use calamine::{Data, Reader as _, SheetVisible, Xlsx};
+use calamine::{Data, ExcelDateTime, Reader as _, SheetVisible, Xlsx};
 use std::io::Cursor;
 
+const MILLIS_PER_DAY: f64 = 86_400_000.0;
+
+/// A visible sheet of a workbook.
+pub struct Sheet {
+    /// The name on the sheet's tab.
+    pub name: String,
+    /// The cells as CSV with commas. Every cell that has a value is quoted.
+    pub csv: String,
+}
+
+/// Returns the visible sheets one below the other.
 pub(crate) fn to_csv(bytes: &[u8]) -> Result<String> {
+    Ok(read_sheets(bytes)?.into_iter().map(|sheet| sheet.csv).collect())
+}
+
+/// Returns the visible sheets in the order of their tabs. Together they have at most [`TEXT_MAX`] bytes of text.
+pub(crate) fn read_sheets(bytes: &[u8]) -> Result<Vec<Sheet>> {
     // The reader of workbooks has no bound of its own.
     for part in archive::entries("", bytes, &mut UnpackBudget::default())? {
         part.bytes.map_err(|error| anyhow!("the workbook is damaged: {error}"))?;
     }
     let mut workbook = Xlsx::new(Cursor::new(bytes)).context("the workbook is damaged")?;
     let visible = workbook.sheets_metadata().iter().filter(|sheet| sheet.visible == SheetVisible::Visible);
-    let mut text = String::new();
+    let mut sheets = Vec::new();
+    let mut earlier_length = 0;
     for name in visible.map(|sheet| sheet.name.clone()).collect::<Vec<_>>() {
         // A chart has no cells.
         let Ok(mut cells) = workbook.worksheet_cells_reader(&name) else { continue };
+        let mut text = String::new();
         let (mut row, mut column) = (0, 0);
         while let Some(cell) = cells.next_cell().context("the workbook is damaged")? {
-            let value = Data::from(cell.get_value().clone()).to_string();
+            let value = format_cell(&Data::from(cell.get_value().clone()));
             if value.is_empty() {
                 continue;
             }
             let (next_row, next_column) = cell.get_position();
             let rows = next_row.saturating_sub(row) as usize;
             let columns = if rows > 0 { next_column } else { next_column.saturating_sub(column) } as usize;
-            let length = [text.len(), rows, columns, value.len()].into_iter().fold(0, usize::saturating_add);
+            let length =
+                [earlier_length, text.len(), rows, columns, value.len()].into_iter().fold(0, usize::saturating_add);
             ensure!(length <= TEXT_MAX, "the workbook has more than {} MB of text", TEXT_MAX / 1_000_000);
             text += &format!("{}{}\"{}\"", "\n".repeat(rows), ",".repeat(columns), value.replace('"', "\"\""));
             (row, column) = (next_row, next_column);
         }
         text.push('\n');
+        earlier_length += text.len();
+        sheets.push(Sheet { name, csv: text });
     }
-    Ok(text)
+    Ok(sheets)
+}
+
+fn format_cell(cell: &Data) -> String {
+    match cell {
+        // Excel counts in days, so a value below 1 is a time of day without a date.
+        Data::DateTime(time) if time.is_duration() || time.as_f64() < 1.0 => format_duration(time.as_f64()),
+        Data::DateTime(time) => format_date(time),
+        _ => cell.to_string(),
+    }
+}
+
+/// Formats a number of days as `h:mm:ss`.
+fn format_duration(days: f64) -> String {
+    let sign = if days < 0.0 { "-" } else { "" };
+    let millis = (days.abs() * MILLIS_PER_DAY).round() as u64;
+    let seconds = millis / 1000;
+    format!("{sign}{}:{:02}:{:02}{}", seconds / 3600, seconds / 60 % 60, seconds % 60, format_fraction(millis % 1000))
+}
+
+/// Formats a date as `2027-01-31 09:05:00`. Midnight keeps its time, so that all cells of a column have one form.
+fn format_date(time: &ExcelDateTime) -> String {
+    let (year, month, day, hour, minute, second, millis) = time.to_ymd_hms_milli();
+    format!("{year:04}-{month:02}-{day:02} {hour:02}:{minute:02}:{second:02}{}", format_fraction(millis.into()))
+}
+
+fn format_fraction(millis: u64) -> String {
+    if millis == 0 { String::new() } else { format!(".{millis:03}") }
 }
