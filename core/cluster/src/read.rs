@@ -24,7 +24,7 @@ use std::collections::BTreeMap;
 use switchyard_base::yaml::{self, Node, ReadError};
 use switchyard_import::kubernetes::object::{self, Object};
 use switchyard_import::kubernetes::source;
-use switchyard_import::{self as import, Incoming};
+use switchyard_import::{self as import, ForeignFile, Incoming};
 use switchyard_scenario::{ScenarioError, repair_yaml};
 
 /// The most bytes of all files together, unpacked.
@@ -103,12 +103,22 @@ impl Snapshot {
     /// # Errors
     /// What is wrong with a file, at its place; or that the files have no nodes.
     pub fn read(files: &[File]) -> Result<Self, Refusal> {
-        with_items(files, &mut assemble::snapshot)
+        if let [file] = files {
+            refuse_foreign(file)?;
+        }
+        // A folder may hold other programs' files beside a dump, so among several files a kind only explains a failure.
+        with_items(files, &mut assemble::snapshot).or_else(|error| {
+            if let Refusal::File { name, .. } = &error {
+                files.iter().filter(|file| file.name == *name).try_for_each(refuse_foreign)?;
+            }
+            Err(error)
+        })
     }
 
     /// The first pod that a manifest describes, as this cluster would admit it, and a snapshot that knows it. The manifest
     /// may bring the claims and classes that the pod names.
     pub(super) fn admit(&self, manifest: &File) -> Result<(Self, Pod), Refusal> {
+        refuse_foreign(manifest)?;
         let mut snapshot = self.clone();
         let pod = with_items(std::slice::from_ref(manifest), &mut |items| {
             items.iter().try_for_each(|item| item.read(|object| snapshot.admission.add_object(object)))?;
@@ -141,6 +151,11 @@ pub(super) fn with_items<T>(files: &[File], then: &mut dyn FnMut(&[Item]) -> Res
         trees.push(parse(text, pruned.as_deref()).map_err(|error| refusal(&file.name, &error))?);
     }
     then(&items(files, &trees)?)
+}
+
+fn refuse_foreign(file: &File) -> Result<(), Refusal> {
+    ForeignFile::refuse(&file.bytes)
+        .map_err(|kind| Refusal::File { name: file.name.clone(), problem: kind.to_string() })
 }
 
 fn decode_files(files: &[File]) -> Result<Vec<Cow<'_, str>>, Refusal> {

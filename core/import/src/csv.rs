@@ -23,7 +23,7 @@ use switchyard_scenario::{
 const CLASSES_MAX: usize = 100;
 
 pub(super) fn read(name: &str, text: &str, map: &ColumnMap) -> Result<Contents, TableError> {
-    let ParsedTable { table: Table { tasks, mut notes }, mut additions, kind, last_note } =
+    let ParsedTable { table: Table { tasks, mut notes }, mut additions, kind, last_note, .. } =
         table::parse_table(text, map)?;
     let count = tasks.len();
     let nodes = nodes(&tasks);

@@ -33,6 +33,12 @@ impl<'a> Incoming<'a> {
         Ok(Self { head, rest })
     }
 
+    /// Returns the bytes that were read so far, unpacked: at least the first 64 KiB of a file that has as many.
+    #[doc(hidden)]
+    pub fn head(&self) -> &[u8] {
+        &self.head
+    }
+
     /// Its format, given or found out, when that is a log: one that may be of any length.
     pub fn log(&self, format: Option<Format>, name: &str) -> Option<Format> {
         let format = format.or_else(|| format_of(name, &encoding::decode(&self.head)?));

@@ -12,6 +12,7 @@ mod compose;
 mod csv;
 mod dot;
 mod encoding;
+mod foreign;
 mod gzip;
 mod incoming;
 #[doc(hidden)]
@@ -31,6 +32,8 @@ use switchyard_base::yaml;
 use switchyard_scenario::{RunConfig, Scenario, ScenarioError, TEXT_LIMIT, repair_yaml, strip_fence};
 use table::{ColumnMap, TableError};
 
+#[doc(hidden)]
+pub use foreign::ForeignFile;
 pub use incoming::{Incoming, open_long_config, open_long_scenario};
 pub use multi_file::open_several;
 
@@ -96,7 +99,7 @@ pub enum Format {
 pub const FORMATS: &[(&str, Format, &[&str])] = &[
     ("scenario", Format::Scenario, &["yaml", "yml", "json"]),
     ("swf", Format::Swf, &["swf"]),
-    ("csv", Format::Csv, &["csv", "tsv"]),
+    ("csv", Format::Csv, &["csv", "tsv", "xlsx"]),
     ("compose", Format::Compose, &["compose.yaml", "compose.yml"]),
     ("kubernetes", Format::Kubernetes, &["k8s.yaml", "k8s.yml"]),
     ("wfcommons", Format::Wfcommons, &["wf.json"]),
@@ -124,6 +127,7 @@ pub fn open_beside(
     bytes: &[u8],
     beside: FileLoader,
 ) -> Result<Imported, ScenarioError> {
+    ForeignFile::refuse(bytes).map_err(|kind| ScenarioError::without_position(kind.to_string()))?;
     let incoming = Incoming::new(bytes).map_err(incoming::scenario_error)?;
     if let Some(format) = incoming.log(format, name) {
         incoming::check_unpacked(bytes)?;

@@ -11,10 +11,12 @@
 //!
 //! In errors, the column is the place in the row, counted from 1, and the path is the column's name.
 
+mod blanks;
 mod bursts;
 mod calendar;
 mod chooser;
 mod columns;
+mod devices;
 mod error;
 mod map;
 mod names;
@@ -25,6 +27,8 @@ mod row;
 mod sheet;
 mod slurm;
 mod survey;
+mod unit_notes;
+mod units;
 
 use columns::Heading;
 use csv::StringRecord;
@@ -39,7 +43,14 @@ use switchyard_scenario::{Additions, ScenarioError, TASKS, TaskSpec};
 pub(super) use sheet::{is_table, resembles_table};
 pub(super) use survey::UNIX_TIME_RANGE;
 #[doc(hidden)]
-pub use {chooser::ColumnChooser, error::TableError, map::ColumnMap, sheet::records};
+pub use {
+    chooser::ColumnChooser,
+    devices::parse_burst_list,
+    error::TableError,
+    map::ColumnMap,
+    sheet::{known_column_count, records},
+    units::{attach_units, split_unit, unit_symbol},
+};
 
 /// The longest text that is taken as the export of a course system, in bytes.
 #[doc(hidden)]
@@ -65,20 +76,41 @@ pub struct Table {
 /// # Errors
 /// What is wrong, at its place; or that the header row is missing, and what it would be.
 pub fn read(text: &str) -> Result<Table, ScenarioError> {
-    let (mut table, additions) = read_mapped(text, &ColumnMap::default())?;
+    let MappedTable { mut table, additions, .. } = read_mapped(text, &ColumnMap::default())?;
     table.notes.extend((!additions.is_empty()).then(|| NO_BURSTS.to_owned()));
     Ok(table)
+}
+
+/// Returns the note that names the sheet that was chosen from a workbook with several.
+#[doc(hidden)]
+pub fn sheet_note(name: &str) -> String {
+    format!(
+        "only the sheet {:?} of the workbook is read: to read another, hide the rest",
+        switchyard_base::hint::short(name)
+    )
 }
 
 /// The note where a result has no room for additions.
 pub(super) const NO_BURSTS: &str = "the I/O bursts are left out: each task's CPU bursts are one";
 
-/// The same where the user says which heading is which column, with the I/O bursts of the tasks as those of source 0.
+/// A table with the details that the released [`Table`] has no field for.
 #[doc(hidden)]
-pub fn read_mapped(text: &str, map: &ColumnMap) -> Result<(Table, Additions), TableError> {
-    let ParsedTable { mut table, last_note, additions, .. } = parse_table(text, map)?;
+#[derive(Debug)]
+#[non_exhaustive]
+pub struct MappedTable {
+    pub table: Table,
+    /// The I/O bursts of the tasks, as those of source 0.
+    pub additions: Additions,
+    /// The units that the times were written in, each once and in seconds.
+    pub time_units: Vec<f64>,
+}
+
+/// Reads a table for which the user says which heading is which column.
+#[doc(hidden)]
+pub fn read_mapped(text: &str, map: &ColumnMap) -> Result<MappedTable, TableError> {
+    let ParsedTable { mut table, last_note, additions, time_units, .. } = parse_table(text, map)?;
     table.notes.extend(last_note);
-    Ok((table, additions))
+    Ok(MappedTable { table, additions, time_units })
 }
 
 /// A table, and what making a scenario of it takes besides.
@@ -86,6 +118,7 @@ pub(super) struct ParsedTable {
     pub table: Table,
     pub additions: Additions,
     pub kind: TableKind,
+    pub time_units: Vec<f64>,
     /// The note that matters least, to go after those about the scenario.
     pub last_note: Option<String>,
 }
@@ -138,8 +171,9 @@ pub(super) fn parse_table(text: &str, map: &ColumnMap) -> Result<ParsedTable, Ta
         notes.add("each row runs once, and its period only ranks it: call the column of arrivals \"phase\" for tasks that recur");
     }
     let last_note = notes.trailing_note.take();
+    let time_units = notes.units.units();
     let notes = notes.sentences(&tasks, &sheet, survey.epoch);
-    Ok(ParsedTable { table: Table { tasks, notes }, additions, kind, last_note })
+    Ok(ParsedTable { table: Table { tasks, notes }, additions, kind, time_units, last_note })
 }
 
 /// The tasks of the rows below the header.
@@ -163,9 +197,9 @@ fn tasks(sheet: &Sheet, survey: &Survey, notes: &mut Notes) -> Result<(Vec<TaskS
             continue;
         }
         let bursts = row.bursts()?;
-        let task = row.task(bursts.as_ref().map(|bursts| bursts.work))?;
-        additions.set_io_bursts(0, tasks.len(), bursts.unwrap_or_default().io);
-        notes.note_row(&row, &sheet.header);
+        let task = row.task(bursts.as_ref().map(|parsed| parsed.bursts.work))?;
+        notes.note_row(&row, bursts.as_ref(), &sheet.header);
+        additions.set_io_bursts(0, tasks.len(), bursts.map(|parsed| parsed.bursts.io).unwrap_or_default());
         if tasks.len() == TASKS {
             return Err(ScenarioError::without_position(format!("more than {TASKS} tasks")));
         }

@@ -19,7 +19,7 @@ mod difficulty;
 mod paper;
 mod walk;
 
-use crate::jobs::table::{self, Column, Fault};
+use crate::jobs::table::{self, Column, Fault, PastedTable, Row, TimeUnit};
 use crate::jobs::{Job, JobSet, Level, Method, Rules, Schedule, Settings, Solution, Times};
 use crate::markup::{Lang, Markup};
 use serde::Deserialize;
@@ -107,6 +107,7 @@ pub struct Homework {
     /// Invariant: not empty, and in the order of [`Method::ALL`].
     methods: Vec<Method>,
     sheets: Vec<Sheet>,
+    notes: Vec<String>,
 }
 
 /// One student's numbers.
@@ -122,6 +123,12 @@ struct Sheet {
 }
 
 impl Homework {
+    /// Returns what was guessed or left out in reading the table, in English. The answers follow that reading.
+    #[doc(hidden)]
+    pub fn notes(&self) -> &[String] {
+        &self.notes
+    }
+
     /// The later options that change no sheet, as [`HomeworkOptions`] names them: no chosen policy reads them.
     #[doc(hidden)]
     pub fn unused_options(&self) -> Vec<&'static str> {
@@ -147,7 +154,9 @@ impl Homework {
     /// What is wrong with the options, in their language; or that the table has too few variants.
     pub fn new(options: &HomeworkOptions) -> Result<Self, String> {
         let HomeworkOptions { lang, seed, .. } = *options;
-        let (jobs, io) = read_jobs(&options.table, lang)?;
+        let text = if options.table.len() <= TABLE_MAX { options.table.as_str() } else { "" };
+        let PastedTable { rows, notes } = PastedTable::read(text, TimeUnit::Seconds);
+        let (jobs, io) = read_jobs(&rows, lang)?;
         let (methods, settings) = (options.methods(&jobs)?, options.settings()?);
         let mut walk =
             VariantSearch::new(JobSet { jobs, io, settings: settings.clone() }, &methods, seed).ok_or_else(|| {
@@ -174,7 +183,7 @@ impl Homework {
             "" => lang.pick("CPU scheduling", "处理机调度").to_owned(),
             title => title.chars().take(NAME_MAX).collect(),
         };
-        Ok(Self { title, lang, seed, settings, methods, sheets })
+        Ok(Self { title, lang, seed, settings, methods, sheets, notes })
     }
 
     /// A page for each student, to be filled in.
@@ -305,9 +314,8 @@ impl HomeworkOptions {
 }
 
 /// Reads the table. A row that the playground would leave out is an error here, since nothing shows it before it is printed.
-fn read_jobs(text: &str, lang: Lang) -> Result<(Vec<Job>, Vec<Vec<IoBurst>>), String> {
-    let rows = if text.len() <= TABLE_MAX { table::pasted(text) } else { Vec::new() };
-    let (reading, io) = table::read_with_io(&rows);
+fn read_jobs(rows: &[Row], lang: Lang) -> Result<(Vec<Job>, Vec<Vec<IoBurst>>), String> {
+    let (reading, io) = table::read_with_io(rows);
     let unread = (0..rows.len()).find(|row| reading.jobs.iter().all(|(place, _)| place != row));
     if let Some((row, column, fault)) =
         reading.faults.first().copied().or(unread.map(|row| (row, Column::Burst, Fault::NoBurst)))

@@ -3,8 +3,9 @@
 //! It takes 3 adjacent columns that alternate: alone, a heading such as `I/O` may mean anything.
 
 use super::columns::{Heading, column_by_name};
+use super::devices::is_device;
 use super::names::KNOWN_COLUMNS;
-use super::number::time_unit;
+use super::number::{NumberFormat, time_unit};
 use csv::StringRecord;
 
 /// Names of I/O on no particular device.
@@ -20,36 +21,94 @@ const DEVICES: [(&str, &[&str]); 5] = [
 /// What is a CPU burst here, beside the names of a length.
 const CPU: [&str; 4] = ["cpu", "compute", "计算", "计算时间"];
 
-/// One such column.
+/// A column that holds one burst of each job.
 #[derive(Clone, Debug)]
 pub(super) struct BurstColumn {
-    /// Its index in a row, and what one of its numbers is in seconds.
-    pub position: (usize, f64),
+    /// The column's index in a row.
+    pub index: usize,
+    /// The seconds in the unit that the heading or a row of units names.
+    pub unit: Option<f64>,
     /// `None` for the CPU; empty for I/O that overlaps.
     pub device: Option<String>,
+    /// The heading without its digits and brackets.
+    word: String,
 }
 
-/// The columns of bursts in a header, from left to right; none unless they alternate.
+impl BurstColumn {
+    pub fn is_cpu(&self) -> bool {
+        self.device.is_none()
+    }
+}
+
+/// Returns the columns of bursts in a header, from left to right. There are none unless they alternate.
 pub(super) fn columns(header: &StringRecord) -> Vec<BurstColumn> {
-    let column = |(index, cell): (usize, &str)| {
-        let head = Heading::of(cell);
-        let word = head.word.replace(|letter: char| letter.is_ascii_digit(), "");
-        let (word, seconds) = (word.as_str(), time_unit(&head.unit));
-        let device = match DEVICES.iter().find(|(_, names)| names.contains(&word)) {
+    let (mut columns, mut cpu_labels) = (Vec::new(), Vec::new());
+    for (index, cell) in header.iter().enumerate() {
+        let heading = Heading::of(cell);
+        let word = heading.word.replace(|c: char| c.is_ascii_digit(), "");
+        let (label, unit) = split_brackets(&heading.unit);
+        let is_length = || column_by_name(&word).is_some_and(|(column, _)| KNOWN_COLUMNS[column].0 == "length");
+        let device = match DEVICES.iter().find(|(_, names)| names.contains(&word.as_str())) {
             Some((device, _)) => Some((*device).to_owned()),
-            // `I/O (disk)`
-            None if IO.contains(&word) => Some(if seconds.is_some() { String::new() } else { head.unit }),
-            None if CPU.contains(&word) || KNOWN_COLUMNS[column_by_name(word)?.0].0 == "length" => None,
-            None => return None,
+            None if IO.contains(&word.as_str()) => Some(label),
+            None if CPU.contains(&word.as_str()) || is_length() => {
+                cpu_labels.push(label);
+                None
+            }
+            None => continue,
         };
-        let is_bare_cpu = device.is_none().then_some(word == "cpu");
-        Some((BurstColumn { position: (index, seconds.unwrap_or(1.0)), device }, is_bare_cpu))
-    };
-    let (all, bare): (Vec<_>, Vec<_>) = header.iter().enumerate().filter_map(column).unzip();
-    let follows = |pair: &[BurstColumn]| {
-        pair[0].position.0 + 1 == pair[1].position.0 && pair[0].device.is_some() != pair[1].device.is_some()
-    };
+        columns.push(BurstColumn { index, unit, device, word });
+    }
+    let alternates = |pair: &[BurstColumn]| pair[0].index + 1 == pair[1].index && pair[0].is_cpu() != pair[1].is_cpu();
     // Beside a column for the length, `cpu` is the number of processors.
-    let has_processors = bare.contains(&Some(true)) && bare.contains(&Some(false));
-    if all.len() >= 3 && all.windows(2).all(follows) && !has_processors { all } else { Vec::new() }
+    let has_processors = columns.iter().any(|column| column.word == "cpu") && !has_alike_cpu_headings(&columns);
+    if columns.len() < 3 || !columns.windows(2).all(alternates) || has_processors {
+        return Vec::new();
+    }
+    // A label that a CPU column has too, such as `(estimated)`, describes the numbers.
+    for device in columns.iter_mut().filter_map(|column| column.device.as_mut()) {
+        if !is_device(device) || cpu_labels.contains(device) {
+            device.clear();
+        }
+    }
+    columns
+}
+
+/// Returns whether the headings of the CPU columns differ only in their numbers and brackets.
+pub(super) fn has_alike_cpu_headings(columns: &[BurstColumn]) -> bool {
+    let mut words = columns.iter().filter(|column| column.is_cpu()).map(|column| &column.word);
+    words.next().is_none_or(|first| words.all(|word| word == first))
+}
+
+/// Returns the index in `columns` of the first or last one, if it is the sum of the others in all `rows` of numbers.
+pub(super) fn find_total(columns: &[BurstColumn], rows: &[StringRecord], format: NumberFormat) -> Option<usize> {
+    const TOLERANCE: f64 = 1e-9;
+    let default_unit = columns.iter().find_map(|column| column.unit).unwrap_or(1.0);
+    let seconds = |row: &StringRecord, column: &BurstColumn| {
+        format.parse_amount(row.get(column.index)?, column.unit.unwrap_or(default_unit), time_unit).ok()
+    };
+    let rows: Vec<Vec<f64>> =
+        rows.iter().filter_map(|row| columns.iter().map(|column| seconds(row, column)).collect()).collect();
+    [0, columns.len().checked_sub(1)?].into_iter().find(|&index| {
+        let is_sum = |row: &Vec<f64>| (row.iter().sum::<f64>() - 2.0 * row[index]).abs() <= TOLERANCE * row[index];
+        columns[index].is_cpu() && !rows.is_empty() && rows.iter().all(is_sum)
+    })
+}
+
+/// Splits the text in a heading's brackets, such as `disk; ms` or `disk in ms`, into a label and a unit in seconds.
+fn split_brackets(text: &str) -> (String, Option<f64>) {
+    let (mut labels, mut unit) = (Vec::new(), None);
+    for part in text.split(|c| ";,；，()[]（）".contains(c)).map(str::trim).filter(|part| !part.is_empty()) {
+        // The letter in `disk d` is part of a name.
+        let last_word = part.rsplit_once([' ', '/']).filter(|(label, word)| word.len() > 1 || label.ends_with(" in"));
+        if let Some(seconds) = time_unit(part.trim_start_matches("in ")) {
+            unit = Some(seconds);
+        } else if let Some((label, seconds)) = last_word.and_then(|(label, word)| Some((label, time_unit(word)?))) {
+            labels.push(label.trim_end_matches(" in").trim_end_matches([' ', '/', ':', '-']));
+            unit = Some(seconds);
+        } else {
+            labels.push(part);
+        }
+    }
+    (labels.join(" "), unit)
 }

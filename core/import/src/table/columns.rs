@@ -4,8 +4,9 @@
 use super::bursts::{self, BurstColumn};
 use super::map::ColumnMap;
 use super::names::{AFFIXES, FOREIGN_NAMES, KNOWN_COLUMNS, RESULTS, SYMBOLS, fold_letter};
-use super::number::{size_unit, time_unit};
+use super::number::{NumberFormat, size_unit, time_unit};
 use csv::StringRecord;
+use switchyard_base::hint::short;
 
 /// What the head of a column says: its names without what stands between their words, and the unit of its numbers.
 pub(super) struct Heading {
@@ -118,6 +119,8 @@ pub(super) struct Columns {
     is_mapped: [bool; KNOWN_COLUMNS.len()],
     /// The places in a row of the columns whose unit is written out.
     with_unit: Vec<usize>,
+    /// Notes on the headings whose reading is a guess.
+    pub notes: Vec<String>,
 }
 
 impl Columns {
@@ -129,9 +132,8 @@ impl Columns {
         if !columns.is_mapped("length") {
             columns.bursts = bursts::columns(row);
         }
-        if let Some(first) = columns.bursts.iter().find(|burst| burst.device.is_none()).map(|burst| burst.position) {
-            columns.set_position("length", Some(first));
-            columns.with_unit.extend((first.1 != 1.0).then_some(first.0));
+        if !columns.bursts.is_empty() {
+            columns.use_first_burst_as_length();
             ranks[index_of("length").unwrap_or_default()] = 0;
         }
         let is_digit = |letter: char| letter.is_ascii_digit();
@@ -176,13 +178,58 @@ impl Columns {
         let mut columns = Self { width: row.len(), ..Self::default() };
         for (column, heading) in map.entries() {
             let place = heading.and_then(|heading| find(heading, row));
-            let unit = place.and_then(|place| unit_in(&row[place], column));
+            let unit =
+                heading.zip(place).and_then(|(heading, index)| columns.mapped_unit(column, heading, &row[index]));
             columns.is_incomplete |= heading.is_some() && place.is_none();
             columns.is_mapped[column] = true;
             columns.positions[column] = place.map(|place| (place, unit.unwrap_or(1.0)));
             columns.with_unit.extend(unit.and(place));
         }
         columns
+    }
+
+    /// Returns the unit of a column that the user calls `requested` and the file calls `heading`. The user's unit wins.
+    fn mapped_unit(&mut self, column: usize, requested: &str, heading: &str) -> Option<f64> {
+        let file_unit = unit_in(heading, column);
+        let word = Heading::of(requested).unit;
+        if word.is_empty() || word == Heading::of(heading).unit {
+            return file_unit;
+        }
+        let unit = unit_of(column, &word);
+        let (word, heading) = (short(&word), short(heading));
+        if unit.is_none() {
+            self.notes.push(format!("{word:?} is no unit for the column {heading:?}, and is ignored"));
+        } else if file_unit.is_some() && file_unit != unit {
+            self.notes
+                .push(format!("the column {heading:?} is read in {word}, although its heading names another unit"));
+        }
+        unit.or(file_unit)
+    }
+
+    fn use_first_burst_as_length(&mut self) {
+        if let Some(&BurstColumn { index, unit, .. }) = self.bursts.iter().find(|burst| burst.is_cpu()) {
+            self.set_position("length", Some((index, unit.unwrap_or(1.0))));
+            self.with_unit.extend(unit.map(|_| index));
+        }
+    }
+
+    /// Decides from `rows` whether CPU columns with unlike headings are all bursts or include a total, and notes the result.
+    pub fn resolve_total(&mut self, header: &StringRecord, rows: &[StringRecord], format: NumberFormat) {
+        if bursts::has_alike_cpu_headings(&self.bursts) {
+            return;
+        }
+        let total = bursts::find_total(&self.bursts, rows, format).map(|index| self.bursts.remove(index));
+        self.use_first_burst_as_length();
+        let [first, .., last] = &self.bursts[..] else { return };
+        let (first, last) = (short(&header[first.index]), short(&header[last.index]));
+        self.notes.push(match total.map(|total| short(&header[total.index])) {
+            Some(total) => format!(
+                "the columns from {first:?} to {last:?} are read as bursts in turn, and {total:?} as their total"
+            ),
+            None => format!(
+                "the columns from {first:?} to {last:?} are read as bursts in turn: if one is a total, remove it"
+            ),
+        });
     }
 
     /// Lets columns stand in for those that are missing, and forgets those that others make needless.
@@ -211,9 +258,11 @@ impl Columns {
     pub fn take_units(&mut self, row: &StringRecord) -> bool {
         let mut places = self.positions;
         let mut with_unit = Vec::new();
+        let word_at =
+            |index: usize| row.get(index).unwrap_or_default().trim_matches(['(', ')', '[', ']']).to_lowercase();
         for (column, known) in places.iter_mut().enumerate() {
             let Some((place, each)) = known else { continue };
-            let word = row.get(*place).unwrap_or_default().trim_matches(['(', ')', '[', ']']).to_lowercase();
+            let word = word_at(*place);
             match unit_of(column, &word) {
                 Some(unit) => {
                     *each = unit;
@@ -221,6 +270,12 @@ impl Columns {
                 }
                 None if word.contains(|letter: char| letter.is_ascii_digit()) => return false,
                 None => {}
+            }
+        }
+        for burst in &mut self.bursts {
+            if let Some(unit) = time_unit(&word_at(burst.index)) {
+                burst.unit = Some(unit);
+                with_unit.push(burst.index);
             }
         }
         self.positions = places;
@@ -273,25 +328,29 @@ impl Columns {
 
     /// True when the column at `place` is read.
     pub fn reads_column(&self, place: usize) -> bool {
-        self.positions
-            .iter()
-            .flatten()
-            .chain(self.bursts.iter().map(|burst| &burst.position))
-            .any(|(known, _)| *known == place)
+        self.positions.iter().flatten().any(|(index, _)| *index == place)
+            || self.bursts.iter().any(|burst| burst.index == place)
     }
 }
 
 /// The place of a heading that the user names: as it is written, or else in any spelling and without its unit.
 pub(super) fn find(heading: &str, header: &StringRecord) -> Option<usize> {
-    let word = Heading::of(heading).word;
-    let loosely = || header.iter().position(|cell| !cell.is_empty() && Heading::of(cell).word == word);
-    header.iter().position(|cell| cell == heading).or_else(loosely)
+    let wanted = Heading::of(heading);
+    let loosely = |needs_same_unit: bool| {
+        let matches = |found: Heading| found.word == wanted.word && (!needs_same_unit || found.unit == wanted.unit);
+        header.iter().position(|cell| !cell.is_empty() && matches(Heading::of(cell)))
+    };
+    header
+        .iter()
+        .position(|cell| cell == heading)
+        .or_else(|| loosely(!wanted.unit.is_empty()))
+        .or_else(|| loosely(false))
 }
 
 /// What a note says of a column that is not read.
 pub(super) fn unused_note(cell: &str) -> String {
     let result = if Heading::of(cell).is_result() { ": the run computes it" } else { "" };
-    format!("the column {:?} is not used{result}", switchyard_base::hint::short(cell))
+    format!("the column {:?} is not used{result}", short(cell))
 }
 
 /// `(did you mean ...?)` when one of these heads is a slip away from a name of `column`.

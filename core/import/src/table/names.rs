@@ -71,6 +71,7 @@ pub(super) const KNOWN_COLUMNS: [(&str, &[&str]); 27] = [
             "worstcaseexecutiontime",
             "computation",
             "jobruntime",
+            "timeunitsrequired",
         ],
     ),
     (
@@ -210,7 +211,7 @@ pub(super) const FOREIGN_NAMES: [(&str, &[&str]); 11] = [
         "rafaga", "rafagadecpu", "rafagacpu", "trafaga", "duracion", "ejecucion", "tejecucion", "servicio", "tservicio",
         "tiempodecpu", "tiempocpu", "tcpu", "duracao", "execucao", "servico", "processamento", "surto", "surtodecpu", "rajada",
         "tempodecpu", "duree", "tempscpu", "dauer", "laufzeit", "rechenzeit", "bedienzeit", "ausfuhrungszeit",
-        "bearbeitungszeit", "realtime",
+        "bearbeitungszeit", "realtime", "timerequired", "timeneeded", "timeunitsneeded", "requiredtimeunits",
     ]),
     ("name", &[
         "进程名称", "作业名", "作业名称", "任务名", "任务名称", "名称", "行程", "proceso", "procesos", "tarea", "trabajo", "nombre",
@@ -237,7 +238,7 @@ pub(super) fn fold_letter(letter: char) -> char {
 /// What may stand before or behind a name, and the columns whose names it goes with: `Time of Arrival`, `submitted_at`.
 #[rustfmt::skip]
 pub(super) const AFFIXES: [[&[&str]; 3]; 6] = [
-    [&["timeof", "lengthof"], &["time"], &["length"]],
+    [&["timeof", "lengthof"], &["time", "required", "needed"], &["length"]],
     [
         &["timeof", "dateof"],
         &["time", "timestamp", "date", "datetime", "at", "ts", "epoch", "unix"],

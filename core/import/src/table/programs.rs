@@ -5,10 +5,17 @@
 //! | Nextflow, `-with-trace` | `realtime` is the work, as `duration` includes the wait; `time` is the limit; with `trace.raw`, numbers are milliseconds and bytes |
 //! | GNU parallel, `--joblog` | it has only the start of a job |
 //! | Batsim, `_jobs.csv` | -1 is unknown |
+//! | JMeter, `.jtl` | times are milliseconds |
 
 use super::columns::{Columns, Heading};
 use super::number::MB_PER_BYTE;
 use csv::StringRecord;
+use switchyard_base::hint::short;
+
+/// The columns that JMeter writes in milliseconds.
+const JMETER_TIMES: [&str; 4] = ["elapsed", "latency", "connect", "idletime"];
+/// Columns that are typical of JMeter. Its settings can turn off any of them.
+const JMETER_MARKS: [&str; 5] = ["responsecode", "responsemessage", "threadname", "grpthreads", "allthreads"];
 
 /// True for one of these logs. Picks the columns and units that it means.
 pub(super) fn recognise(header: &StringRecord, columns: &mut Columns) -> bool {
@@ -29,6 +36,21 @@ pub(super) fn recognise(header: &StringRecord, columns: &mut Columns) -> bool {
         for (column, unit) in [("length", 1e-3), ("estimate", 1e-3), ("memory", MB_PER_BYTE), ("disk", MB_PER_BYTE)] {
             let bare = columns.position_of(column).filter(|(place, _)| !columns.has_unit(*place));
             columns.set_position(column, bare.map(|(place, _)| (place, unit)).or(columns.position_of(column)));
+        }
+        return true;
+    }
+    let is_jmeter = has_all(&["timestamp", "elapsed"]) && JMETER_MARKS.into_iter().any(|mark| find(mark).is_some())
+        || header.iter().take(3).eq(["timeStamp", "elapsed", "label"]);
+    if is_jmeter {
+        if let Some((index, _)) = columns.position_of("length")
+            && JMETER_TIMES.contains(&words[index].as_str())
+            && !columns.has_unit(index)
+        {
+            columns.set_position("length", Some((index, 1e-3)));
+            columns.notes.push(format!(
+                "the table is read as JMeter's results, whose {:?} is in milliseconds",
+                short(&header[index])
+            ));
         }
         return true;
     }

@@ -2,10 +2,10 @@
 
 use super::calendar;
 use super::columns::unused_note;
-use super::number::time_unit;
-use super::row::Row;
+use super::row::{Row, RowBursts};
 use super::sheet::{Sheet, is_rule};
 use super::survey::{Epoch, Survey};
+use super::unit_notes::UnitNotes;
 use csv::StringRecord;
 use switchyard_base::hint::short;
 use switchyard_scenario::TaskSpec;
@@ -31,21 +31,10 @@ const REMARKS: [&str; 6] = [
     "had a truncated id, and may be a step: call sacct with -X or -P",
 ];
 
-/// The columns of times whose units are compared.
-const TIMES: [&str; 8] = ["arrival", "length", "deadline", "due", "period", "estimate", "io_every", "io_length"];
 /// How many rows tell the units.
 const UNIT_SAMPLE: usize = 1_000;
 /// The most unused columns that get a note each, and that a note about more of them names.
 const UNUSED_MAX: usize = 5;
-
-/// How a column of times is written.
-#[derive(Clone, Copy, Default)]
-struct Units {
-    /// Some number above 0 has no unit, in its cell or in the header.
-    has_none: bool,
-    has_seconds: bool,
-    has_other: bool,
-}
 
 /// The notes of a table, with each row that is passed over up to a number.
 #[derive(Default)]
@@ -60,8 +49,9 @@ pub(super) struct Notes {
     has_unnamed: bool,
     has_bare_lengths: bool,
     rows: usize,
-    /// For each of [`TIMES`].
-    units: [Units; TIMES.len()],
+    pub units: UnitNotes,
+    /// The devices that have a note.
+    devices: Vec<String>,
     /// The note about many unused columns, which goes after all others.
     pub trailing_note: Option<String>,
 }
@@ -96,6 +86,7 @@ impl Notes {
     /// Tells which columns are not read, and which stand for others.
     pub fn note_header(&mut self, sheet: &Sheet, survey: &Survey) {
         let Sheet { header, columns, .. } = sheet;
+        self.all.extend_from_slice(&columns.notes);
         let headings: Vec<_> = survey.unused_columns(sheet).map(|place| &header[place]).collect();
         if headings.len() <= UNUSED_MAX {
             headings.into_iter().for_each(|heading| self.add(unused_note(heading)));
@@ -131,7 +122,7 @@ impl Notes {
     }
 
     /// Takes in a row that is a task.
-    pub fn note_row(&mut self, row: &Row, header: &StringRecord) {
+    pub fn note_row(&mut self, row: &Row, bursts: Option<&RowBursts>, header: &StringRecord) {
         let is_unnamed = |(place, head): (usize, &str)| {
             head.is_empty() && !row.columns.reads_column(place) && !row.record.get(place).unwrap_or("").is_empty()
         };
@@ -148,39 +139,19 @@ impl Notes {
         }
         self.rows += 1;
         if self.rows <= UNIT_SAMPLE && row.survey.epoch == Epoch::Run && !row.survey.is_log {
-            self.note_units(row);
+            self.units.record_times(row, bursts.is_some());
+        }
+        if let Some(bursts) = bursts {
+            self.units.record_bursts(bursts);
+            bursts.bursts.io.iter().for_each(|burst| self.note_device(&burst.device));
         }
     }
 
-    fn note_units(&mut self, row: &Row) {
-        for (units, column) in self.units.iter_mut().zip(TIMES) {
-            let (Some(cell), Some((place, each))) = (row.text(column), row.columns.position_of(column)) else {
-                continue;
-            };
-            let number = row.survey.number_format.parse_number(cell).ok();
-            let word = cell[cell.trim_end_matches(char::is_alphabetic).len()..].to_lowercase();
-            match number.and(row.columns.has_unit(place).then_some(each)).or(time_unit(&word)) {
-                Some(1.0) => units.has_seconds = true,
-                Some(_) => units.has_other = true,
-                None => units.has_none |= number > Some(0.0),
-            }
-        }
-    }
-
-    /// A table seldom has two units on purpose, but bare numbers are documented as seconds and stay so. A column that has both
-    /// bare numbers and units gets no note.
-    fn note_mixed_units(&mut self, sheet: &Sheet) {
-        let head = |column: &str| sheet.columns.position_of(column).map(|(place, _)| short(&sheet.header[place]));
-        let all = self.units.into_iter().zip(TIMES);
-        let other =
-            all.clone().find(|(units, _)| units.has_other && !units.has_none).and_then(|(_, column)| head(column));
-        for (_, column) in all.filter(|(units, _)| units.has_none && !units.has_seconds && !units.has_other) {
-            if let (Some(bare), Some(other)) = (head(column), &other) {
-                self.add(format!(
-                    "the {column} column {bare:?} has no unit and is read as seconds, unlike {other:?}: write its unit behind its \
-                     name, such as (ms)"
-                ));
-            }
+    fn note_device(&mut self, device: &str) {
+        if !device.is_empty() && self.devices.len() < Self::SHOWN_MAX && !self.devices.iter().any(|name| name == device)
+        {
+            self.devices.push(device.to_owned());
+            self.add(format!("{:?} is read as a device, which serves one I/O burst at a time", short(device)));
         }
     }
 
@@ -194,7 +165,7 @@ impl Notes {
             self.add(format!("{count} of {all} jobs {what}"));
         }
         self.note_times(sheet, epoch);
-        self.note_mixed_units(sheet);
+        self.all.extend(self.units.sentences(sheet));
         // Books mean either; deadlines that no task could meet as instants are lengths of time.
         let is_after_end = |task: &TaskSpec| task.deadline.is_some_and(|it| it.0 >= task.arrival.0 + task.work.0);
         let is_plain = |(place, _): (usize, f64)| !sheet.header[place].to_lowercase().contains("rel");

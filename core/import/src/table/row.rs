@@ -1,6 +1,7 @@
 //! One row of a table: its cells as a task, or an error with its position.
 
-use super::bursts::BurstColumn;
+mod bursts;
+
 use super::calendar::{self, DAY, HOUR};
 use super::columns::Columns;
 use super::number::{self, NumberError, NumberFormat, SeparatorRole};
@@ -10,7 +11,9 @@ use super::survey::{Epoch, Survey};
 use csv::StringRecord;
 use switchyard_base::clock::{Duration, LONGEST, SECOND, Time};
 use switchyard_base::hint::short;
-use switchyard_scenario::{Bursts, Io, ScenarioError, TaskSpec};
+use switchyard_scenario::{Io, ScenarioError, TaskSpec};
+
+pub(super) use bursts::RowBursts;
 
 /// The most processors, memory or disk of a task.
 pub(super) const AMOUNT_MAX: f64 = 4_000_000.0;
@@ -346,37 +349,6 @@ impl<'r> Row<'r> {
     fn io(&self) -> Result<Option<Io>, ScenarioError> {
         let length = self.time("io_length")?.unwrap_or_default();
         Ok(self.positive_duration("io_every")?.map(|every| Io { every, length }))
-    }
-
-    /// The bursts of their own columns, or of a length such as `3 (2) 2`; `None` for a plain length.
-    pub fn bursts(&self) -> Result<Option<Bursts>, ScenarioError> {
-        const EXPECTED: &str = "a list of bursts such as 3 (2) 2";
-        let time = |cell: &str, unit: f64| self.survey.number_format.parse_time(cell, unit, 60.0);
-        if self.columns.bursts.is_empty() {
-            let listed =
-                self.text("length").filter(|cell| cell.contains(['(', '（'])).zip(self.columns.position_of("length"));
-            let Some((cell, (_, unit))) = listed else { return Ok(None) };
-            let bursts = Bursts::parse(cell, |cell| time(cell, unit).ok());
-            return bursts.map(Some).ok_or_else(|| self.number_error("length", cell, NumberError::NoNumber, EXPECTED));
-        }
-        let mut bursts = Bursts::default();
-        for BurstColumn { position: (index, unit), device } in &self.columns.bursts {
-            let Some(cell) = self.record.get(*index).filter(|cell| !is_placeholder(cell)) else { continue };
-            let placed = |why| ScenarioError {
-                column: *index as u32 + 1,
-                ..self.number_error("length", cell, why, EXPECTED_TIME)
-            };
-            let length = time(cell, *unit).map_err(placed)?;
-            match device {
-                Some(device) => bursts.push_io(length, device),
-                None => bursts.push_cpu(length),
-            }
-            if !bursts.is_alternating() {
-                let message = "expected a CPU burst between two of I/O".to_owned();
-                return Err(ScenarioError { column: *index as u32 + 1, ..self.error("length", message) });
-            }
-        }
-        Ok(Some(bursts).filter(|bursts| *bursts != Bursts::default()))
     }
 
     /// `work` is the sum of its CPU bursts, if it lists them.

@@ -3,6 +3,7 @@
 //! The header is the first row that names an arrival and a length with some separator; titles and comments may stand above
 //! it. A table may come from a file, a spreadsheet's clipboard (tabs), Markdown (pipes), a page (gaps) or `sacct`.
 
+use super::blanks;
 use super::columns::{Columns, did_you_mean, find};
 use super::error::TableError;
 use super::map::ColumnMap;
@@ -63,22 +64,7 @@ impl Separator {
                 let cells = line.trim().split("  ").map(str::trim).filter(|cell| !cell.is_empty());
                 cells.collect::<Vec<_>>().join("\t")
             }),
-            Self::Blank => each(|line| {
-                let mut joined = String::with_capacity(line.len());
-                let mut words = line.split_whitespace().peekable();
-                while let Some(word) = words.next() {
-                    let goes_on = ["time", "id", "of", "de"].contains(&word.to_lowercase().as_str())
-                        && words.peek() != Some(&"of")
-                        || word.starts_with('(')
-                        || ["AM", "PM"].contains(&word) && joined.contains(':')
-                        || [" of", " de", "Absolute", "Relative"].iter().any(|start| joined.ends_with(start));
-                    if !joined.is_empty() {
-                        joined.push(if goes_on { ' ' } else { '\t' });
-                    }
-                    joined.push_str(word);
-                }
-                joined
-            }),
+            Self::Blank => each(blanks::to_tabs),
         }
     }
 
@@ -122,6 +108,10 @@ impl<'t> Sheet<'t> {
         {
             return Err(missing_column("arrival", &header, &hint));
         }
+        let text = match separator {
+            Separator::Gap | Separator::Blank => Cow::Owned(blanks::attach_spare_units(&text, columns.width)),
+            _ => text,
+        };
         Ok(Self { text, separator, header_index, header, columns })
     }
 
@@ -154,6 +144,12 @@ pub fn records(text: &str, rank: impl Fn(&[(usize, Vec<String>)]) -> usize) -> O
         .map(|separator| (rank(&rows(separator, head(&text))), separator));
     let (best, separator) = ranked.into_iter().max_by_key(|(rank, _)| *rank)?;
     (best > 0).then(|| rows(separator, &text))
+}
+
+/// Returns how many columns of `text` are read as those of tasks, or 0 if it has no such header.
+pub fn known_column_count(text: &str, map: &ColumnMap) -> usize {
+    let count = |sheet: Sheet| (0..sheet.header.len()).filter(|index| sheet.columns.reads_column(*index)).count();
+    Sheet::find(head(text), map).map_or(0, count)
 }
 
 /// True for a text with a header that names an arrival and a length. Cells that only blanks separate could be prose.
@@ -247,7 +243,10 @@ pub(super) fn is_comment(row: &StringRecord) -> bool {
 /// A small table whose rows are columns, as books print them (`Arrival Time | 0 | 1 | 2`), the usual way round.
 fn transpose(text: &str, map: &ColumnMap) -> Option<String> {
     Separator::ALL.into_iter().filter(|_| text.len() < HEAD_LINES_MAX * 1_000).find_map(|separator| {
-        let prepared = separator.normalise(text);
+        let mut prepared = separator.normalise(text);
+        if separator == Separator::Blank {
+            prepared = Cow::Owned(blanks::attach_spare_units(&prepared, 0));
+        }
         let rows: Vec<_> = separator.reader(&prepared).into_records().filter_map(Result::ok).collect();
         let rows: Vec<_> = rows.iter().filter(|row| row.len() > 1 && !is_rule(row)).collect();
         let columns = Columns::of(&rows.iter().filter_map(|row| row.get(0)).collect(), map);
@@ -260,8 +259,9 @@ fn transpose(text: &str, map: &ColumnMap) -> Option<String> {
 /// The rows of several cells, by the first separator that gives some.
 fn cells(head: &str) -> Option<(Separator, Vec<StringRecord>)> {
     use Separator::{Blank, Comma, FixedWidth, Gap, Pipe, Semicolon, Tab};
+    let attached = blanks::attach_spare_units(head, 0);
     let rows = |separator: Separator| {
-        let prepared = separator.normalise(head);
+        let prepared = separator.normalise(if separator == Blank { &attached } else { head });
         let rows = separator.reader(&prepared).into_records().filter_map(Result::ok);
         let is_filled = |row: &StringRecord| row.iter().filter(|cell| !cell.is_empty()).count() > 1;
         let mut rows: Vec<_> = rows.filter(|row| !is_comment(row) && !is_rule(row) && is_filled(row)).collect();

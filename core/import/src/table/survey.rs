@@ -82,6 +82,7 @@ impl Survey {
             }
         }
         let number_format = NumberFormat { date_order: seen.order(), ..seen.number_format(sheet.separator) };
+        sheet.columns.resolve_total(&sheet.header, &first, number_format);
         let arrival = sheet.columns.position_of("arrival").map(|(place, _)| place);
         let heading = arrival.map(|place| sheet.header[place].to_lowercase()).unwrap_or_default();
         let says_date = ["date", "日期", "fecha", "datum"].iter().any(|word| heading.contains(word));
@@ -139,6 +140,7 @@ impl Seen {
         let cell = |column: &str| cell(row, columns, column);
         let numerals = self.number_format.get_or_insert(NumberFormat::UNCLEAR);
         INSTANTS.into_iter().chain(AMOUNTS).filter_map(cell).for_each(|cell| numerals.learn(cell));
+        columns.bursts.iter().filter_map(|burst| row.get(burst.index)).for_each(|cell| numerals.learn(cell));
         for text in INSTANTS.into_iter().filter_map(cell) {
             if let Some(clock) = calendar::parse_clock(text, HOUR) {
                 self.first_clock.get_or_insert(clock);

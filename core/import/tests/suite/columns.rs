@@ -16,7 +16,7 @@ fn map(pairs: &str) -> ColumnMap {
 
 /// Each task as `name arrival length`, or the error.
 fn tasks(text: &str, map: &ColumnMap) -> String {
-    let tasks = match read_mapped(text, map).map(|(table, _)| table) {
+    let tasks = match read_mapped(text, map).map(|mapped| mapped.table) {
         Ok(table) => table.tasks,
         Err(table) => return table.error.to_string(),
     };

@@ -2,8 +2,10 @@
 
 #![allow(clippy::unwrap_used)]
 
+mod bursts;
 mod columns;
 mod compose;
+mod foreign;
 mod graphs;
 mod importing;
 mod kubernetes;
@@ -12,6 +14,7 @@ mod manifests;
 mod spellings;
 mod tables;
 mod tables_of_logs;
+mod units;
 
 #[cfg(target_arch = "wasm32")]
 #[macro_use]

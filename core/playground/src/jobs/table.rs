@@ -3,10 +3,15 @@
 //! Text that makes no sense yet stays where it was typed, with the reason beside it; rows without a burst wait until they
 //! have one.
 
+mod paste;
+
 use super::{Job, JobSet, NAME_MAX, Plan, Rules};
 use switchyard_base::clock::{Duration, Time};
-use switchyard_import::table::{ColumnMap, TableError};
+use switchyard_import::table::parse_burst_list;
 use switchyard_scenario::{Bursts, IoBurst};
+
+#[doc(hidden)]
+pub use paste::{PastedTable, TimeUnit};
 
 /// A column of the table.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -66,7 +71,7 @@ pub fn read(rows: &[Row]) -> Reading {
 /// The same where a burst may be a list such as `3 (2) 2`, with the I/O bursts of each job that can run.
 #[doc(hidden)]
 pub fn read_with_io(rows: &[Row]) -> (Reading, Vec<Vec<IoBurst>>) {
-    read_rows(rows, |text| Bursts::parse(text, |time| micros(time).map(Duration)).filter(|_| !text.is_empty()))
+    read_rows(rows, |text| parse_burst_list(text, |time| micros(time).map(Duration)).filter(|_| !text.is_empty()))
 }
 
 fn read_rows(rows: &[Row], listed: fn(&str) -> Option<Bursts>) -> (Reading, Vec<Vec<IoBurst>>) {
@@ -165,69 +170,7 @@ fn parse_priority(text: &str) -> Option<i32> {
 /// rows, and so are `P1 0 8, P2 1 4` and `P1 0 8; P2 1 4` in a single line; the columns have the order of the table, and
 /// jobs that are only numbers have no names.
 pub fn pasted(text: &str) -> Vec<Row> {
-    if let Ok(rows) = import_rows(text, &ColumnMap::default()) {
-        return rows;
-    }
-    let lines: Vec<Vec<&str>> = split_lines(text).into_iter().map(cells).filter(|cells| !cells.is_empty()).collect();
-    let Some(first) = lines.first() else { return Vec::new() };
-    // Without names the first number is an arrival.
-    let nameless = first.len() < 3 && first.iter().all(|cell| micros(cell).is_some());
-    let row = |cells: &Vec<&str>| {
-        let mut row = Row::default();
-        row.iter_mut().skip(usize::from(nameless)).zip(cells).for_each(|(place, cell)| *place = (*cell).to_owned());
-        row
-    };
-    lines.iter().map(row).collect()
-}
-
-/// A table whose headings the user has mapped, as lines that [`pasted`] reads without a header.
-#[doc(hidden)]
-pub fn apply_column_map(text: &str, map: &ColumnMap) -> Result<String, TableError> {
-    Ok(import_rows(text, map)?.iter().map(|row| row.join("\t") + "\n").collect())
-}
-
-fn import_rows(text: &str, map: &ColumnMap) -> Result<Vec<Row>, TableError> {
-    let (table, additions) = switchyard_import::table::read_mapped(text, map)?;
-    Ok(table.tasks.iter().enumerate().map(|(index, task)| row(&Job::of(task), additions.io_bursts(0, index))).collect())
-}
-
-fn split_lines(text: &str) -> Vec<&str> {
-    let lines: Vec<_> = text.lines().filter(|line| !line.trim().is_empty()).collect();
-    let [line] = lines[..] else { return lines };
-    for mark in [';', ','] {
-        let parts: Vec<_> = line.split(mark).map(str::trim).filter(|part| !part.is_empty()).collect();
-        if parts.len() > 1 && parts.iter().all(|part| part.split_whitespace().count() > 1) {
-            return parts;
-        }
-    }
-    lines
-}
-
-/// The cells of a line: between tabs, else bars, semicolons, commas, or blanks. A line that only draws a table has none.
-fn cells(line: &str) -> Vec<&str> {
-    let line = line.trim_matches([' ', '\r', '|']);
-    if line.chars().all(|letter| "|-+:= \t".contains(letter)) {
-        return Vec::new();
-    }
-    let mark = ['\t', '|', ';', ','].into_iter().find(|mark| line.contains(*mark));
-    match mark {
-        Some(mark) => line.split(mark).map(|cell| cell.trim().trim_matches('"')).collect(),
-        None => with_bursts(line).unwrap_or_else(|| line.split_whitespace().collect()),
-    }
-}
-
-/// The cells of `P1 0 3 (2) 2 1`: its list of bursts ends with the number after the last parenthesis.
-fn with_bursts(line: &str) -> Option<Vec<&str>> {
-    let (name, rest) = line.split_once(' ')?;
-    let (arrival, rest) = rest.trim_start().split_once(' ')?;
-    let behind = rest.rsplit_once([')', '）'])?.1.trim_start();
-    let others = behind.split_once(' ').map_or("", |(_, others)| others);
-    Some(
-        [name, arrival, rest[..rest.len() - others.len()].trim()]
-            .into_iter()
-            .chain(others.split_whitespace())
-            .collect(),
-    )
+    PastedTable::read(text, TimeUnit::Seconds).rows
 }
 
 /// Rules as a link's view carries them, in words of a few characters: `3;after;larger`.

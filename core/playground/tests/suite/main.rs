@@ -5,6 +5,7 @@
 mod class;
 mod homework;
 mod jobs;
+mod pasted;
 mod exam;
 mod ticks;
 

@@ -1,0 +1,107 @@
+//! Collects the units that a table's times are written in, and reports the numbers whose unit is a guess.
+
+use super::row::{Row, RowBursts};
+use super::sheet::Sheet;
+use super::units::{split_unit, unit_symbol};
+use switchyard_base::hint::short;
+
+/// The columns of times whose units are compared.
+const TIMES: [&str; 8] = ["arrival", "length", "deadline", "due", "period", "estimate", "io_every", "io_length"];
+/// The index of `length` in [`TIMES`].
+const LENGTH: usize = 1;
+
+/// The units of all times that were recorded.
+#[derive(Default)]
+pub(super) struct UnitNotes {
+    /// One entry for each of [`TIMES`].
+    columns: [ColumnUnits; TIMES.len()],
+    has_bursts: bool,
+    /// The units that bare bursts took from their neighbours, each once.
+    inherited: Vec<f64>,
+}
+
+#[derive(Default)]
+struct ColumnUnits {
+    /// Whether a number above 0 is read as seconds because it has no unit.
+    has_bare_number: bool,
+    /// The units that cells or the heading name, each once and in seconds.
+    written: Vec<f64>,
+}
+
+impl ColumnUnits {
+    fn has_other_than_seconds(&self) -> bool {
+        self.written.iter().any(|unit| *unit != 1.0)
+    }
+}
+
+impl UnitNotes {
+    /// Records the plain times of a row. If it `has_bursts`, its length is left to [`Self::record_bursts`].
+    pub fn record_times(&mut self, row: &Row, has_bursts: bool) {
+        for (units, column) in self.columns.iter_mut().zip(TIMES) {
+            let cell = row.text(column).filter(|_| column != "length" || !has_bursts);
+            let Some((cell, (index, column_unit))) = cell.zip(row.columns.position_of(column)) else { continue };
+            let number = row.survey.number_format.parse_number(cell).ok();
+            let heading_unit = number.and(row.columns.has_unit(index).then_some(column_unit));
+            match heading_unit.or_else(|| split_unit(cell).map(|(_, unit)| unit)) {
+                Some(unit) => insert(&mut units.written, unit),
+                None => units.has_bare_number |= number > Some(0.0),
+            }
+        }
+    }
+
+    pub fn record_bursts(&mut self, RowBursts { units, .. }: &RowBursts) {
+        self.has_bursts = true;
+        let length = &mut self.columns[LENGTH];
+        units.written.iter().for_each(|unit| insert(&mut length.written, *unit));
+        if units.has_bare_number {
+            match units.shared {
+                Some(unit) => insert(&mut self.inherited, unit),
+                None => length.has_bare_number = true,
+            }
+        }
+    }
+
+    /// Returns each unit in which a time was read, once and in seconds.
+    pub fn units(&self) -> Vec<f64> {
+        let mut units = Vec::new();
+        for column in &self.columns {
+            for unit in column.written.iter().copied().chain(column.has_bare_number.then_some(1.0)) {
+                insert(&mut units, unit);
+            }
+        }
+        units
+    }
+
+    /// Returns the notes. A table seldom has two units on purpose, but bare numbers are documented as seconds and stay so.
+    /// A column of plain times that has both bare numbers and units gets no note.
+    pub fn sentences(&self, sheet: &Sheet) -> Vec<String> {
+        let mut notes = Vec::new();
+        for unit in self.inherited.iter().copied().filter(|unit| *unit != 1.0).map(unit_symbol) {
+            notes.push(format!("bursts without a unit are read in {unit}, like the first CPU burst of their job"));
+        }
+        let length = &self.columns[LENGTH];
+        if self.has_bursts && length.has_bare_number && length.has_other_than_seconds() {
+            let note = "bursts without a unit are read as seconds, unlike other bursts: write the unit behind each number or heading";
+            notes.push(note.to_owned());
+        }
+        let heading = |column: &str| sheet.columns.position_of(column).map(|(index, _)| short(&sheet.header[index]));
+        let columns = self.columns.iter().zip(TIMES);
+        let other = columns.clone().find(|(units, _)| units.has_other_than_seconds() && !units.has_bare_number);
+        let other = other.and_then(|(_, column)| heading(column));
+        for (_, column) in columns.filter(|(units, _)| units.has_bare_number && units.written.is_empty()) {
+            if let (Some(bare), Some(other)) = (heading(column), &other) {
+                notes.push(format!(
+                    "the {column} column {bare:?} has no unit and is read as seconds, unlike {other:?}: write its unit behind its \
+                     name, such as (ms)"
+                ));
+            }
+        }
+        notes
+    }
+}
+
+fn insert(units: &mut Vec<f64>, unit: f64) {
+    if !units.contains(&unit) {
+        units.push(unit);
+    }
+}

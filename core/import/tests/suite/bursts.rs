@@ -1,0 +1,96 @@
+//! The units, devices and totals of CPU and I/O bursts.
+
+use switchyard_import::table::{ColumnMap, read_mapped};
+use switchyard_scenario::Bursts;
+
+/// Returns the bursts of the first job.
+fn bursts(text: &str) -> String {
+    let mapped = read_mapped(text, &ColumnMap::default()).unwrap();
+    Bursts { work: mapped.table.tasks[0].work, io: mapped.additions.io_bursts(0, 0).to_vec() }
+        .text(|time| time.to_string())
+}
+
+fn notes(text: &str) -> String {
+    read_mapped(text, &ColumnMap::default()).unwrap().table.notes.join("\n")
+}
+
+#[test]
+fn a_bare_burst_takes_the_unit_of_the_first_cpu_burst() {
+    for text in [
+        "CPU Burst (ms),I/O (disk),CPU Burst (ms)\n3,4,2",
+        "CPU,I/O (disk),CPU\n3 ms,4,2",
+        "Process,Burst\nP1,3ms (disk 4) 2ms",
+        "Process,Burst\nP1,3 ms (disk 4 ms) 2",
+    ] {
+        assert_eq!(bursts(text), "3ms (disk 4ms) 2ms", "{text}");
+        assert!(notes(text).contains("without a unit are read in ms"), "{text}");
+    }
+}
+
+#[test]
+fn other_bare_bursts_stay_seconds_with_a_note() {
+    for (text, expected) in [
+        ("Process,Burst\nP1,3 (500ms) 2", "3s (500ms) 2s"),
+        ("Process,Burst\nP1,3ms (4) 2s", "3ms (4s) 2s"),
+        ("Process,Burst\nP1,5\nP2,3ms (4ms) 2ms", "5s"),
+        ("Arrival (ms),Burst\n1,3 (4) 2", "3s (4s) 2s"),
+        ("Arrival (ms),CPU,I/O,CPU\n1,3,4,2", "3s (4s) 2s"),
+    ] {
+        assert_eq!(bursts(text), expected, "{text}");
+        assert!(notes(text).contains("read as seconds"), "{text}");
+    }
+}
+
+#[test]
+fn a_heading_names_a_device_and_a_unit() {
+    for brackets in ["(disk; ms)", "(ms, disk)", "(disk) [ms]", "(disk in ms)", "(disk/ms)"] {
+        let text = format!("CPU (s),\"I/O {brackets}\",CPU (s)\n3,4,2");
+        assert_eq!(bursts(&text), "3s (disk 4ms) 2s", "{text}");
+        assert!(notes(&text).contains("\"disk\" is read as a device"), "{text}");
+    }
+}
+
+#[test]
+fn a_row_of_units_applies_to_every_burst() {
+    assert_eq!(bursts("Process,CPU,I/O,CPU\n,ms,s,ms\nP1,3,4,2"), "3ms (4s) 2ms");
+}
+
+#[test]
+fn numbers_and_general_words_are_no_devices() {
+    for text in [
+        "CPU Burst (1),I/O Burst (1),CPU Burst (2)\n1,10,1",
+        "CPU,I/O (2nd),CPU\n1,10,1",
+        "CPU,I/O Burst (cycles),CPU\n1,10,1",
+        "CPU (planned),I/O (planned),CPU (planned)\n1,10,1",
+        "Process,Burst\nP1,1 (I/O 10) 1",
+        "Process,Burst\nP1,1 (io: 10) 1",
+    ] {
+        assert_eq!(bursts(text), "1s (10s) 1s", "{text}");
+    }
+}
+
+#[test]
+fn numbered_devices_stay_apart() {
+    assert_eq!(bursts("CPU (1),I/O (disk 1),CPU (2),I/O (disk d)\n1,2,3,4"), "1s (disk 1 2s) 3s (disk d 4s)");
+    assert_eq!(bursts("Process,Burst\nP1,1 (IO1 2) 3 (IO2 4)"), "1s (IO1 2s) 3s (IO2 4s)");
+}
+
+#[test]
+fn a_total_is_no_burst() {
+    for (text, expected) in [
+        ("Execution Time,I/O Time,CPU Time\n10,4,6", "(4s) 6s"),
+        ("Duration,IO Wait,Run Time\n10,4,6\n0.3,0.1,0.2", "(4s) 6s"),
+        ("CPU Time,I/O Time,Duration\n6,4,10", "6s (4s)"),
+    ] {
+        assert_eq!(bursts(text), expected, "{text}");
+        assert!(notes(text).contains("as their total"), "{text}");
+    }
+}
+
+#[test]
+fn a_sum_by_chance_is_a_burst() {
+    assert_eq!(bursts("CPU 1,I/O,CPU 2\n10,4,6"), "10s (4s) 6s");
+    let unlike = "Burst,I/O,CPU Time\n10,4,6\n1,2,5";
+    assert_eq!(bursts(unlike), "10s (4s) 6s");
+    assert!(notes(unlike).contains("if one is a total"));
+}
