@@ -5,6 +5,7 @@
 
 mod archive;
 mod download;
+mod table;
 mod workbook;
 
 use anyhow::{Result, ensure};
@@ -13,6 +14,7 @@ use switchyard_import::decode_text;
 pub use archive::{ARCHIVE_MAX, UnpackBudget, is_archive, unpack};
 pub use download::{StudentFiles, by_student, submissions_csv};
 pub use switchyard_import::table::EXPORT_MAX as TEXT_MAX;
+pub use table::{TableContent, WorkbookTable, read_table};
 
 /// A file in memory.
 #[derive(Clone)]

@@ -8,7 +8,7 @@ use std::collections::BTreeSet;
 use std::path::PathBuf;
 use std::process::ExitCode;
 use switchyard::hint::hint;
-use switchyard::import;
+use switchyard::import::{self, ForeignFile};
 use switchyard_history::staleness::Bound;
 use switchyard_history::transactions;
 use switchyard_history::verdict::Finding;
@@ -20,7 +20,7 @@ const STRICT: &str = "strict-serializable";
 
 #[derive(Args)]
 pub struct Options {
-    /// The history: a Jepsen log, events of Jepsen, Elle or Porcupine in EDN or JSON, or a CSV table; `-` for standard input
+    /// The history: a Jepsen log, events of Jepsen, Elle or Porcupine in EDN or JSON, or a CSV or xlsx table; `-` for standard input
     file: String,
     /// The data type of each key: register, key-value, queue, stack, set, counter, lock or transactions
     /// [default: inferred from the operations]
@@ -78,8 +78,11 @@ struct Report<'a> {
 
 pub fn check(options: &Options) -> Result<ExitCode> {
     let name = || input::display_name(&options.file);
-    let mut reading =
-        read_all(&import::decode_text(&lab::read_recording(&options.file)?).with_context(name)?).with_context(name)?;
+    let mut reading = {
+        let bytes = lab::read_recording(&options.file)?;
+        ForeignFile::refuse(&bytes).with_context(name)?;
+        read_all(&import::decode_text(&bytes).with_context(name)?).with_context(name)?
+    };
     reading.history.model = options.model.unwrap_or(reading.history.model);
     reading.history.initial = options.initial.clone().unwrap_or(reading.history.initial);
     let (history, question) = (&reading.history, options.question(&reading.history));

@@ -171,5 +171,9 @@ fn file(source: &str) -> Result<File> {
         }),
     };
     read.with_context(|| format!("{name} cannot be read"))?;
+    if bytes.len() > DUMP_LIMIT {
+        // The kind of a file says more than its size.
+        switchyard::import::ForeignFile::refuse(&bytes).with_context(|| name.clone())?;
+    }
     Ok(File { name, bytes })
 }

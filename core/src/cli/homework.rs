@@ -10,7 +10,7 @@ use switchyard::markup::Lang;
 
 #[derive(Args)]
 pub struct Options {
-    /// The table of jobs, `-` for standard input
+    /// The table of jobs as text, CSV or xlsx; `-` for standard input
     file: String,
     #[command(flatten)]
     columns: input::Columns,
@@ -41,7 +41,7 @@ pub struct Options {
     /// The number of sheets
     #[arg(long, default_value_t = 30, conflicts_with = "students")]
     sheets: usize,
-    /// A file with a name in each line; each gets a sheet
+    /// A text or xlsx file with a name in each line; each gets a sheet
     #[arg(long, value_name = "FILE")]
     students: Option<String>,
     /// The random seed; the same seed gives the same sheets
@@ -100,7 +100,7 @@ impl From<LanguageFlag> for Lang {
 pub fn homework(options: &Options) -> Result<ExitCode> {
     let mut asked = HomeworkOptions::default();
     asked.table = options.columns.jobs(&options.file)?;
-    asked.students = options.students.as_deref().map(input::decoded_text).transpose()?.unwrap_or_default();
+    asked.students = options.students.as_deref().map(input::students).transpose()?.unwrap_or_default();
     asked.policies = options.policy.clone();
     asked.title = options.title.clone().unwrap_or_default();
     (asked.quantum, asked.preempted_first) = (options.quantum, options.preempted_first);
@@ -109,6 +109,7 @@ pub fn homework(options: &Options) -> Result<ExitCode> {
     (asked.next_burst, asked.preempted_to_back) = (options.next_burst, options.preempted_to_back);
     (asked.sheets, asked.seed) = (options.sheets, options.seed);
     let homework = Homework::new(&asked).map_err(Error::msg)?;
+    homework.notes().iter().for_each(output::note);
     for option in homework.unused_options() {
         output::note(format_args!(
             "--{} has no effect on this table under the policies of --policy",

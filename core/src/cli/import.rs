@@ -14,7 +14,7 @@ use switchyard::scenario::TEXT_LIMIT;
 #[command(override_usage = "switchyard import [OPTIONS] [FORMAT] <FILE>...")]
 pub struct Options {
     /// A file, `-` for standard input, or a folder or several files as for `run`. The format is detected unless it stands first:
-    /// swf, csv, compose, kubernetes, wfcommons, dot (arrows mean "runs before") or dependencies (DOT whose arrows mean
+    /// swf, csv (also for xlsx), compose, kubernetes, wfcommons, dot (arrows mean "runs before") or dependencies (DOT whose arrows mean
     /// "depends on")
     #[arg(required = true, value_name = "FILE")]
     words: Vec<String>,

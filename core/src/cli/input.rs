@@ -6,6 +6,7 @@ mod download;
 mod multi_file;
 mod patterns;
 mod stdin;
+mod table;
 
 pub use columns::Columns;
 pub use download::read_download;
@@ -22,18 +23,26 @@ use std::io::BufReader;
 use std::path::Path;
 use switchyard::builtin;
 use switchyard::clock::Time;
-use switchyard::import::{self, Contents, Format, Incoming};
+use switchyard::import::table::ColumnMap;
+use switchyard::import::{self, Contents, ForeignFile, Format, Incoming};
 use switchyard::link::{self, RunLink};
 use switchyard::race;
 use switchyard::scenario::{RunConfig, TEXT_LIMIT};
+use switchyard_office::TableContent;
+use table::TableFile;
 
 /// What errors call a file.
 pub fn display_name(file: &str) -> String {
     if file == "-" { "standard input".to_owned() } else { file.to_owned() }
 }
 
-/// A file or standard input, as it comes.
+/// Opens a history, a trace or another file of the laboratory. A workbook is replaced by its sheet with a history.
 pub fn open(file: &str) -> Result<Incoming<'static>> {
+    Ok(TableFile::open(file, TableContent::History)?.into_incoming())
+}
+
+/// Opens a file or standard input, whatever it holds.
+fn open_any(file: &str) -> Result<Incoming<'static>> {
     if file == "-" {
         return Incoming::new(stdin()).context("standard input");
     }
@@ -60,25 +69,24 @@ fn read_all(file: &str, incoming: Incoming) -> Result<Vec<u8>> {
 
 /// All bytes of a file or of standard input, as far as anything here would take them.
 pub fn bytes(file: &str) -> Result<Vec<u8>> {
-    read_all(file, open(file)?)
+    let incoming = open_any(file)?;
+    ForeignFile::refuse(incoming.head()).with_context(|| display_name(file))?;
+    read_all(file, incoming)
+}
+
+/// Returns a list of students, from a text or a workbook.
+pub fn students(file: &str) -> Result<String> {
+    TableFile::open(file, TableContent::Students)?.into_text()
 }
 
 /// What a file of another format becomes.
 fn import(format: Format, file: &str) -> Result<Contents> {
-    let incoming = open(file)?;
-    let imported = match incoming.log(Some(format), file) {
-        Some(format) => return log(format, file, incoming),
-        None => import::open_beside(Some(format), file, &read_all(file, incoming)?, &|path| read_relative(file, path)),
-    };
+    if matches!(format, Format::Csv | Format::Swf) {
+        let map = ColumnMap::default();
+        return TableFile::open(file, TableContent::Tasks(&map))?.import_rows(format, &map);
+    }
+    let imported = import::open_beside(Some(format), file, &bytes(file)?, &|path| read_relative(file, path));
     imported.map(Contents::from).with_context(|| display_name(file))
-}
-
-fn log(format: Format, file: &str, incoming: Incoming) -> Result<Contents> {
-    let incoming = bounds::load_log(incoming).with_context(|| display_name(file))?;
-    let imported = import::open_rows(format, file, incoming, &Default::default()).map_err(columns::with_advice);
-    let imported = imported.with_context(|| display_name(file))?;
-    memory::allow_tasks(&imported.config.scenario);
-    Ok(imported)
 }
 
 /// A file that `file` names, by its path from there; nothing for standard input.
@@ -211,14 +219,16 @@ fn scenario(source: &str, sets: &[(&str, &str)]) -> Result<LoadedScenario> {
 }
 
 fn file(source: &str, sets: &[(&str, &str)]) -> Result<LoadedScenario> {
-    let incoming = open(source)?;
+    let map = ColumnMap::default();
+    let opened = TableFile::open(source, TableContent::Tasks(&map))?;
     // The notes of a stored scenario may quote the header of a table, so its content must not decide on its format.
-    let is_written = incoming.is_written_scenario();
+    let is_written = opened.incoming.is_written_scenario();
     let called = if is_written && source == "-" { ".yaml" } else { source };
-    let bytes = match incoming.log(None, called) {
-        Some(format) => return LoadedScenario::imported(log(format, source, incoming)?, sets),
-        None if is_written => bounds::load_scenario(incoming).with_context(|| display_name(source))?,
-        None => read_all(source, incoming)?,
+    let format = opened.is_workbook.then_some(Format::Csv);
+    let bytes = match opened.incoming.log(format, called) {
+        Some(format) => return LoadedScenario::imported(opened.import_rows(format, &map)?, sets),
+        None if is_written => bounds::load_scenario(opened.incoming).with_context(|| display_name(source))?,
+        None => read_all(source, opened.incoming)?,
     };
     if bytes.len() > TEXT_LIMIT {
         return Ok(LoadedScenario::parsed(

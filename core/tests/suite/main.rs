@@ -17,6 +17,7 @@ mod control_metrics_cli;
 mod conventions_cli;
 mod solutions;
 mod edited_cli;
+mod file_kinds_cli;
 mod formulas;
 mod downloads_cli;
 mod grade_cli;

@@ -1,13 +1,14 @@
 //! `--column`: the headings of a table that are not known by their names.
 
-use super::{LoadedScenario, bounds, display_name, multi_file, open};
-use crate::cli::memory;
+use super::{LoadedScenario, TableFile, display_name, multi_file};
+use crate::cli::output;
 use anyhow::{Context as _, Error, Result, anyhow, ensure};
 use clap::Args;
 use std::path::Path;
 use switchyard::import::table::{ColumnMap, TableError};
 use switchyard::import::{self, Contents, Format};
-use switchyard::jobs;
+use switchyard::jobs::table::{PastedTable, TimeUnit};
+use switchyard_office::TableContent;
 
 #[derive(Args)]
 pub struct Columns {
@@ -59,23 +60,24 @@ impl Columns {
         let no_table =
             || format!("--column applies to a table, and {} is none", switchyard::hint::short(&display_name(file)));
         ensure!(file == "-" || Path::new(file).exists(), "{}: there is no such file", no_table());
+        let map = self.map()?;
+        let opened = TableFile::open(file, TableContent::Tasks(&map))?;
         ensure!(format.or_else(|| import::format_of(file, "")).is_none_or(|format| format == Format::Csv), no_table());
-        let incoming = bounds::load_log(open(file)?).with_context(|| display_name(file))?;
-        let imported = import::open_rows(Format::Csv, file, incoming, &self.map()?)
-            .map_err(with_advice)
-            .with_context(|| display_name(file))?;
-        memory::allow_tasks(&imported.config.scenario);
-        Ok(imported)
+        opened.import_rows(Format::Csv, &map)
     }
 
     /// The text of a table of jobs, in a form that needs no columns.
     pub fn jobs(&self, file: &str) -> Result<String> {
-        let text = super::decoded_text(file)?;
+        let map = self.map()?;
+        let text = TableFile::open(file, TableContent::Tasks(&map))?.into_text()?;
         let is_refused = || import::table::ColumnChooser::of(&text).is_some_and(|chooser| chooser.needs_choice());
         if self.is_empty() && !is_refused() {
             return Ok(text);
         }
-        jobs::table::apply_column_map(&text, &self.map()?).map_err(with_advice).with_context(|| display_name(file))
+        let table = PastedTable::with_header(&text, &map, TimeUnit::Seconds);
+        let table = table.map_err(with_advice).with_context(|| display_name(file))?;
+        table.notes.iter().for_each(output::note);
+        Ok(table.to_text())
     }
 }
 

@@ -3,6 +3,7 @@
 use anyhow::{Context as _, Result, ensure};
 use std::io::Read;
 use std::path::{MAIN_SEPARATOR, Path};
+use switchyard::import::ForeignFile;
 use switchyard_office::{ARCHIVE_MAX, File, TEXT_MAX, UnpackBudget, is_archive, unpack};
 use walkdir::WalkDir;
 
@@ -16,6 +17,7 @@ fn files(path: &str) -> Result<Vec<File>> {
     if !Path::new(path).is_dir() {
         let bytes = if path == "-" { read_bounded(super::stdin())? } else { read(Path::new(path))? };
         if !is_archive(&bytes) {
+            ForeignFile::refuse(&bytes)?;
             return Ok(vec![File { path: path.to_owned(), bytes: Ok(bytes) }]);
         }
         files = unpack(path, &bytes, &mut budget)?;

@@ -1,6 +1,6 @@
 //! Folders, and several files that are one application: Kubernetes manifests, or Compose files above each other.
 
-use super::{bytes, display_name, read_relative};
+use super::{bytes, display_name, open_any, read_all, read_relative};
 use anyhow::{Context as _, Result, bail, ensure};
 use std::collections::BTreeSet;
 use std::path::Path;
@@ -102,7 +102,9 @@ fn read(sources: &[String]) -> Result<Vec<File>> {
             if !known.insert(fs::canonicalize(&path).unwrap_or_else(|_| path.clone().into())) {
                 continue;
             }
-            let text = import::text(&bytes(&path)?).with_context(|| display_name(&path))?.into_owned();
+            // Another program's file is refused if it was named, and skipped later if it only lies in a folder.
+            let content = if path == *source { bytes(&path)? } else { read_all(&path, open_any(&path)?)? };
+            let text = import::text(&content).with_context(|| display_name(&path))?.into_owned();
             size += text.len();
             ensure!(size <= TEXT_LIMIT, "the files have more than {} MB in all", TEXT_LIMIT / 1_000_000);
             let is_known = |format: &Format| *format != Format::Scenario || RunConfig::is_readable(&text);

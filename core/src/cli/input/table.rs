@@ -1,0 +1,78 @@
+//! Opens a file that may be a table. A workbook is replaced by the text of one sheet.
+
+use super::{bounds, columns, display_name, open_any, read_all};
+use crate::cli::{memory, output};
+use anyhow::{Context as _, Result};
+use std::io::Cursor;
+use switchyard::import::table::{ColumnMap, sheet_note};
+use switchyard::import::{self, Contents, ForeignFile, Format, Incoming};
+use switchyard_office::{TableContent, read_table};
+
+const ZIP_MAGIC: &[u8] = b"PK\x03\x04";
+
+/// An open file, or the chosen sheet of a workbook.
+pub(super) struct TableFile<'a> {
+    file: &'a str,
+    pub incoming: Incoming<'static>,
+    pub is_workbook: bool,
+    /// The note that names the sheet, if there was a choice.
+    note: Option<String>,
+}
+
+impl<'a> TableFile<'a> {
+    /// Opens `file`, and refuses another program's file that cannot hold `content`.
+    pub fn open(file: &'a str, content: TableContent) -> Result<Self> {
+        let mut opened = Self { file, incoming: open_any(file)?, is_workbook: false, note: None };
+        if opened.incoming.head().starts_with(ZIP_MAGIC) {
+            let mut bytes = read_all(file, opened.incoming)?;
+            if let Some(table) = read_table(&bytes, content).with_context(|| display_name(file))? {
+                opened.is_workbook = true;
+                opened.note = table.chosen_sheet.as_deref().map(sheet_note);
+                bytes = table.text.into_bytes();
+            }
+            opened.incoming = Incoming::new(Cursor::new(bytes))?;
+        }
+        let head = opened.incoming.head();
+        let checked = match content {
+            // `--column` makes tasks of any program's table.
+            TableContent::Tasks(map) if !map.is_empty() && has_mapped_header(head, map) => Ok(()),
+            TableContent::History => ForeignFile::refuse_undrawable(head),
+            _ => ForeignFile::refuse(head),
+        };
+        checked.with_context(|| display_name(file))?;
+        Ok(opened)
+    }
+
+    /// Prints the note about the sheet, and returns the content.
+    pub fn into_incoming(self) -> Incoming<'static> {
+        self.note.iter().for_each(output::note);
+        self.incoming
+    }
+
+    /// Prints the note about the sheet, and returns the text.
+    pub fn into_text(self) -> Result<String> {
+        let file = self.file;
+        let bytes = read_all(file, self.into_incoming())?;
+        Ok(import::text(&bytes).with_context(|| display_name(file))?.into_owned())
+    }
+
+    /// Imports the rows of a table or a log. The note about the sheet becomes the first of the result's notes.
+    pub fn import_rows(self, format: Format, map: &ColumnMap) -> Result<Contents> {
+        let Self { file, incoming, note, .. } = self;
+        let incoming = bounds::load_log(incoming).with_context(|| display_name(file))?;
+        let mut contents = import::open_rows(format, file, incoming, map)
+            .inspect_err(|_| note.iter().for_each(output::note))
+            .map_err(columns::with_advice)
+            .with_context(|| display_name(file))?;
+        memory::allow_tasks(&contents.config.scenario);
+        if let Some(note) = note {
+            contents.config.scenario.notes.insert(0, note.clone());
+            contents.ignored.insert(0, note);
+        }
+        Ok(contents)
+    }
+}
+
+fn has_mapped_header(head: &[u8], map: &ColumnMap) -> bool {
+    import::text(head).is_ok_and(|text| import::table::known_column_count(&text, map) > 0)
+}

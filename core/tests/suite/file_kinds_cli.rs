@@ -1,0 +1,150 @@
+//! Every command reads a workbook as it reads CSV, and names the files of other programs.
+
+#![cfg(not(target_arch = "wasm32"))]
+#![cfg(feature = "cli")]
+
+use std::fs::{self, File};
+use std::path::{Path, PathBuf};
+use std::process::Command;
+
+/// The sheets are Notes, Draft (hidden jobs), Jobs (from cell B3), Orders, Students and History.
+const WORKBOOK: &[u8] = include_bytes!("../tables.xlsx");
+const JOBS: &str = "Process,Arrival,Burst\nP1,0,8\nP2,1,4\nP3,2,9\nP4,3,5.5\n";
+const ORDERS: &str = "Order,Received,Picking\nA,0,8\nB,2,4\n";
+const HISTORY: &str = "client,operation,key,value,called,answered\na,write,x,1,0,1\nb,read,x,1,2,3\nc,write,x,2,4,\n";
+
+struct Output {
+    is_success: bool,
+    stdout: String,
+    stderr: String,
+}
+
+/// Runs a command in a folder that has `content` as the file `input`, which is also standard input.
+fn call(test: &str, command: &str, content: &[u8]) -> Output {
+    let folder = Path::new(env!("CARGO_TARGET_TMPDIR")).join("file-kinds").join(test);
+    let _ = fs::remove_dir_all(&folder);
+    fs::create_dir_all(&folder).unwrap();
+    fs::write(folder.join("input"), content).unwrap();
+    fs::write(folder.join("jobs.csv"), JOBS).unwrap();
+    fs::write(folder.join("plan.yaml"), "{version: 1, scenario: input, seeds: 1, vary: {queue: [fcfs, sjf]}}").unwrap();
+    let output = Command::new(env!("CARGO_BIN_EXE_switchyard"))
+        .args(command.split(' '))
+        .stdin(File::open(folder.join("input")).unwrap())
+        .current_dir(folder)
+        .output()
+        .unwrap();
+    let [stdout, stderr] = [output.stdout, output.stderr].map(|bytes| String::from_utf8(bytes).unwrap());
+    Output { is_success: output.status.success(), stdout, stderr }
+}
+
+/// Returns the folder of examples. The first word of a file's name is its program.
+fn examples() -> PathBuf {
+    Path::new(env!("CARGO_MANIFEST_DIR")).join("import/tests/foreign")
+}
+
+#[test]
+fn a_workbook_gives_the_result_of_its_sheet() {
+    for (command, sheet, text) in [
+        ("run input --format csv", "Jobs", JOBS),
+        ("run - --format csv", "Jobs", JOBS),
+        ("run input --format csv --column work=Picking --column arrival=Received", "Orders", ORDERS),
+        ("race input --policy queue=fcfs,sjf --format csv", "Jobs", JOBS),
+        ("sweep plan.yaml --format csv", "Jobs", JOBS),
+        ("homework input --sheets 2 --format json", "Jobs", JOBS),
+        ("homework jobs.csv --students input --format json", "Students", "Student A\nB, Student\n"),
+        ("check input", "History", HISTORY),
+        ("draw input", "History", HISTORY),
+    ] {
+        let output = call("workbook", command, WORKBOOK);
+        assert!(output.is_success, "{command}: {}", output.stderr);
+        assert_eq!(output.stdout, call("workbook", command, text.as_bytes()).stdout, "{command}");
+        assert_eq!(output.stderr.matches(&format!("the sheet {sheet:?}")).count(), 1, "{command}: {}", output.stderr);
+    }
+}
+
+#[test]
+fn an_imported_scenario_keeps_the_note_about_the_sheet() {
+    assert!(call("import", "import csv input", WORKBOOK).stdout.contains("only the sheet"));
+}
+
+#[test]
+fn an_error_in_a_workbook_names_its_sheet_and_row() {
+    let stderr = call("error", "run input --column work=Process", WORKBOOK).stderr;
+    assert!(stderr.contains("the sheet \"Jobs\""), "{stderr}");
+    assert!(stderr.contains("line 4,"), "{stderr}");
+}
+
+#[test]
+fn a_truncated_workbook_is_called_damaged() {
+    assert!(call("truncated", "run input", &WORKBOOK[..WORKBOOK.len() / 2]).stderr.contains("is damaged"));
+}
+
+#[test]
+fn homework_reports_how_it_read_the_table() {
+    let table = b"Job,Arrival,CPU,I/O (tape),CPU\nP1,0,8,2,9\nP2,1,6,4,3\nP3,4,12,1,7\n";
+    for command in
+        ["homework input --policy fcfs --sheets 1", "homework input --policy fcfs --sheets 1 --column name=Job"]
+    {
+        assert!(call("homework", command, table).stderr.contains("\"tape\" is read as a device"), "{command}");
+    }
+}
+
+#[test]
+fn every_example_is_named_by_its_program() {
+    for entry in fs::read_dir(examples()).unwrap().map(Result::unwrap) {
+        let name = entry.file_name().into_string().unwrap();
+        for command in ["run -", "check input"] {
+            let stderr = call("examples", command, &fs::read(entry.path()).unwrap()).stderr;
+            let (kind, _) = stderr.split_once("cannot be used here").expect(&name);
+            assert!(kind.to_lowercase().contains(name.split(['-', '.']).next().unwrap()), "{name}: {stderr}");
+        }
+    }
+}
+
+#[test]
+fn every_command_names_a_foreign_file() {
+    let log = fs::read(examples().join("nginx-access.txt")).unwrap();
+    for command in [
+        "run input jobs.csv",
+        "run input --column work=time",
+        "race input --policy queue=fcfs,sjf",
+        "sweep input",
+        "sweep plan.yaml",
+        "import input",
+        "import csv input",
+        "import dot input",
+        "draw input",
+        "hunt input",
+        "explore input",
+        "futures input",
+        "cluster input",
+        "solve input",
+        "homework input",
+        "homework jobs.csv --students input",
+        "class input",
+        "grade shortest input",
+    ] {
+        let Output { is_success, stdout, stderr } = call("commands", command, &log);
+        assert!(!is_success, "{command}");
+        assert!(format!("{stdout}{stderr}").contains("nginx or Apache access log"), "{command}: {stdout}{stderr}");
+    }
+}
+
+#[test]
+fn the_advised_scenario_runs() {
+    let stderr = call("scenario", "run input", &fs::read(examples().join("prometheus.txt")).unwrap()).stderr;
+    let scenario = &stderr[stderr.find('{').unwrap()..];
+    assert!(call("scenario", "run input", scenario.as_bytes()).is_success);
+}
+
+#[test]
+fn traces_are_drawn_and_named_columns_are_read() {
+    for (name, command) in [
+        ("jaeger.json", "draw input -o trace.svg"),
+        ("otlp.json", "draw input -o trace.svg"),
+        ("k6-points.csv", "run input --column work=metric_value(ms)"),
+    ] {
+        let output = call("accepted", command, &fs::read(examples().join(name)).unwrap());
+        assert!(output.is_success, "{name}: {}", output.stderr);
+    }
+}
