@@ -9,6 +9,9 @@ Object.assign(window, {
     find: async (/** @type {string} */ words) => (await search()).find(words),
     handOver: async (/** @type {File[]} */ files, /** @type {string} */ folder) => (await handover()).send(files, folder),
     clip: async (/** @type {string[]} */ frames, /** @type {string} */ format) => (await import("./clip/clip.js")).start(frames, format),
+    // Without a network there is no reader, and the program advises to save the workbook as CSV.
+    readSheet: (/** @type {File} */ file, /** @type {boolean} */ prefersHistory) =>
+      import("./codecs/tables.js").then((module) => module.readSheet(file, prefersHistory), () => undefined),
     missing: async (/** @type {string} */ address) => (await import("./version.js")).missing(address),
   },
 });

@@ -5,7 +5,7 @@ const tool = part(document, "#homework-tool", HTMLElement);
 const form = part(tool, "form", HTMLFormElement);
 const chooser = part(tool, ".result select", HTMLSelectElement);
 /** @type {import("switchyard").HomeworkPages} */
-let pages = { sheets: [], answers: [] };
+let pages = { sheets: [], answers: [], notes: [] };
 
 /** Takes the table and its rules from a link of "Type your jobs". */
 function fillFromAddress() {
@@ -21,6 +21,18 @@ function fillFromAddress() {
 function show() {
   const shown = [pages.sheets, pages.answers].map((all) => built(all[chooser.selectedIndex]));
   part(tool, ".preview", HTMLElement).replaceChildren(...shown);
+}
+
+/**
+ * Lists how the table was read, since the answers follow that reading.
+ * @param {string[]} notes
+ */
+async function showNotes(notes) {
+  // The translations are not kept for times without a network.
+  const translated = notes.length > 0 ? await import("../codecs/tables.js").then((module) => module.translate(notes), () => notes) : [];
+  const list = part(tool, "[data-testid=homework-notes]", HTMLElement);
+  list.replaceChildren(...translated.map((textContent) => Object.assign(document.createElement("li"), { textContent })));
+  list.hidden = notes.length === 0;
 }
 
 /** @param {"sheets" | "answers"} which */
@@ -41,6 +53,7 @@ serve(tool, async (fields) => {
   pages = await ask("homework", { table, students, title, quantum, sheets, seed, contextSwitch, levels, ...flags, policies, lang });
   chooser.replaceChildren(...pages.sheets.map((_, place) => new Option(String(place + 1))));
   show();
+  await showNotes(pages.notes);
   return `${tool.dataset.made}${pages.sheets.length}`;
 });
 chooser.addEventListener("change", show);

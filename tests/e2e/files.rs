@@ -114,6 +114,27 @@ async fn a_bad_file_is_refused_at_its_place_while_the_run_stays() -> Result<()> 
 
 #[tokio::test]
 #[ignore = "with --all"]
+async fn both_pages_read_a_workbook_and_name_a_foreign_file() -> Result<()> {
+    const WORKBOOK: &[u8] = include_bytes!("../../core/tests/tables.xlsx");
+    const TRACE: &[u8] = include_bytes!("../../core/import/tests/foreign/zipkin.json");
+    visit("both_pages_read_a_workbook", async |page| {
+        page.open_and_pause().await?;
+        open_file(page, "tables.xlsx", WORKBOOK).await?;
+        page.says("banner", &["tables.xlsx was opened", "the sheet \"Jobs\""]).await?;
+        open_file(page, "spans.json", TRACE).await?;
+        page.says("banner", &["a Zipkin trace"]).await?;
+        page.load("lab/").await?;
+        open_file(page, "tables.xlsx", WORKBOOK).await?;
+        page.says("sheet-note", &["the sheet \"History\""]).await?;
+        open_file(page, "spans.json", TRACE).await?;
+        page.says("error", &["a Zipkin trace"]).await?;
+        Ok(())
+    })
+    .await
+}
+
+#[tokio::test]
+#[ignore = "with --all"]
 async fn a_workload_from_a_file_runs_as_it_does_natively() -> Result<()> {
     visit("a_workload_from_a_file_runs_as_it_does_natively", async |page| {
         let log = workload();

@@ -2909,6 +2909,8 @@ export interface HomeworkOptions {
 export interface HomeworkPages {
   /** The answers and their working, in the same order. */
   answers: Markup[];
+  /** The guesses and omissions in reading the table, in English. */
+  notes: string[];
   /** One for each student. */
   sheets: Markup[];
 }

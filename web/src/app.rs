@@ -193,6 +193,8 @@ pub struct App {
     search_pool: Option<SearchPool>,
     /// The name of the file that is being read. Whatever begins meanwhile goes before it.
     loading_file: Option<String>,
+    /// The note that names the chosen sheet, if the last file was a workbook with several.
+    sheet_note: Option<String>,
     announcer: Announcer,
     embedding: Embedding,
     /// True when something was done to the run from the inspector: what had the focus there may be gone.
@@ -250,6 +252,7 @@ impl Component for App {
             sweep_worker: None,
             search_pool: None,
             loading_file: None,
+            sheet_note: None,
             announcer: Announcer::default(),
             embedding,
             refocus: false,

@@ -9,6 +9,7 @@ mod theme;
 pub mod read;
 mod save;
 mod site;
+pub mod workbook;
 mod worker;
 
 pub use document::{ResizeWatcher, document, element, error_message, focus_first, root, window};

@@ -5,7 +5,7 @@ use wasm_bindgen_futures::JsFuture;
 use web_sys::File;
 
 /// The largest file that is read, in bytes: a log of three million jobs. The core's own limits for other texts are lower.
-const FILE_BYTES_MAX: f64 = 256e6;
+pub const FILE_BYTES_MAX: f64 = 256e6;
 
 /// The bytes of `file`.
 ///

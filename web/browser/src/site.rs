@@ -24,7 +24,7 @@ pub(crate) fn report_missing(address: &str) {
     let _ = call("missing", &address.into(), &JsValue::UNDEFINED);
 }
 
-fn call(name: &str, first: &JsValue, second: &JsValue) -> Option<Promise> {
+pub(crate) fn call(name: &str, first: &JsValue, second: &JsValue) -> Option<Promise> {
     let site = Reflect::get(&window()?.into(), &"switchyardSite".into()).ok()?;
     let function: Function = Reflect::get(&site, &name.into()).ok()?.dyn_into().ok()?;
     Some(function.call2(&site, first, second).ok()?.unchecked_into())

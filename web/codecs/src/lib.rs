@@ -4,10 +4,13 @@
 
 mod gif;
 mod palette;
+mod table;
 mod zip;
 
 pub use self::gif::Gif;
+pub use self::table::{Sheet, read_sheet, to_chinese};
 pub use self::zip::Zip;
+use switchyard_import::ForeignFile;
 use wasm_bindgen::prelude::{JsError, wasm_bindgen};
 
 /// The most bytes that [`class_text`] takes.
@@ -19,5 +22,6 @@ pub fn archive_max() -> usize {
 /// The text of what a course system has exported: a table in any encoding, a workbook, or an archive of submissions.
 #[wasm_bindgen(js_name = classText)]
 pub fn class_text(bytes: &[u8]) -> Result<String, JsError> {
+    ForeignFile::refuse(bytes)?;
     switchyard_office::class_text(bytes).map_err(|error| JsError::new(&format!("{error:#}")))
 }

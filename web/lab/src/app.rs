@@ -30,8 +30,8 @@ pub enum Origin {
     Address,
     /// The list of built-ins.
     Chooser,
-    /// A file of this name.
-    File(String),
+    /// A file. For a workbook with several sheets, `note` names the chosen one.
+    File { name: String, note: Option<String> },
     /// The editor, which shows its own errors.
     Editor,
     /// A search. The searches stay with the subject that they were started on.
@@ -298,7 +298,11 @@ impl Lab {
     }
 
     fn show_error(&mut self, origin: Origin, error: String) {
-        let error = if let Origin::File(name) = &origin { format!("{name}: {error}") } else { error };
+        let error = match &origin {
+            Origin::File { name, note: Some(note) } => format!("{name}: {error} ({note})"),
+            Origin::File { name, note: None } => format!("{name}: {error}"),
+            _ => error,
+        };
         match &self.displayed {
             Some(seen) => self.requested = seen.view_settings.clone(),
             None if self.embedded => host::report_failure(&error),
@@ -309,7 +313,7 @@ impl Lab {
 
     fn title(&self) -> &str {
         match &self.displayed {
-            Some(Displayed { view_settings: ViewSettings { origin: Origin::File(name), .. }, .. }) => name,
+            Some(Displayed { view_settings: ViewSettings { origin: Origin::File { name, .. }, .. }, .. }) => name,
             Some(seen) if !seen.shown.about.title.en.is_empty() => seen.shown.about.title.of(self.language),
             Some(_) if self.language == Language::Zh => "未命名",
             Some(_) => "Untitled",

@@ -18,6 +18,8 @@ struct HomeworkPages {
     sheets: Vec<Markup>,
     /// The answers and their working, in the same order.
     answers: Vec<Markup>,
+    /// The guesses and omissions in reading the table, in English.
+    notes: Vec<String>,
 }
 
 /// What a class handed in.
@@ -71,7 +73,7 @@ pub fn homework(
 ) -> Result<JsValue, Thrown> {
     record_call("homework".to_owned())?;
     let homework = Homework::new(&options::<HomeworkOptions>(&given)?).map_err(|error| Thrown::argument(&error))?;
-    to_js(&HomeworkPages { sheets: homework.sheets(), answers: homework.answers() })
+    to_js(&HomeworkPages { sheets: homework.sheets(), answers: homework.answers(), notes: homework.notes().to_vec() })
 }
 
 /// Checks all completion codes in a text by replaying them.

@@ -37,9 +37,9 @@ pub const BOOK: Book = Book {
     ],
 };
 
-/// The folders of the teacher's tools: SCORM packages, clips, homework and the class table. Their scripts import each other, so
+/// The folders of the teacher's tools: SCORM packages, clips, workbooks, homework and the class table. Their scripts import each other, so
 /// their names are plain.
-const TOOLS: [&str; 3] = ["scorm", "clip", "teach"];
+const TOOLS: [&str; 4] = ["scorm", "clip", "codecs", "teach"];
 
 /// Copies the scripts and style sheets of [`TOOLS`] to the top of the site at `out`.
 ///

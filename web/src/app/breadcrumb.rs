@@ -34,6 +34,7 @@ pub fn describe(command: &Command) -> String {
         Command::OpenBuiltin(place) => return format!("built-in scenario {place}"),
         Command::OpenScaled(workers) => return format!("{workers} workers"),
         Command::OpenText(text) => return format!("apply {} bytes", text.len()),
+        Command::OpenSheet(name, sheet) => return format!("open {name}, {} bytes of cells", sheet.text.len()),
         Command::OpenFile(name, bytes) => return format!("open {name}, {} bytes", bytes.len()),
         Command::SetKnob(place) => return format!("knob {place}"),
         Command::ShowPicture(_) => "picture",

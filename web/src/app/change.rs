@@ -159,6 +159,7 @@ impl App {
             Command::OpenText(text) => self.apply_scenario_text(&text),
             Command::BrowseFiles => browser::click("open-file"),
             Command::OpenFile(name, bytes) => self.open_file(cx, name, bytes),
+            Command::OpenSheet(name, sheet) => self.open_content(cx, name, sheet.text.into_bytes(), sheet.note),
             Command::Columns(request) => self.change_columns(cx, request),
             Command::ReadFailed(name, detail) => self.refuse_file(&name, &detail),
             Command::TryPolicy(input) => self.try_policy(cx, input),

@@ -41,6 +41,7 @@ impl App {
                 | Command::BrowseFiles
                 | Command::DragFile(_)
                 | Command::OpenFile(..)
+                | Command::OpenSheet(..)
                 | Command::Columns(_)
                 | Command::ReadFailed(..)
                 | Command::Saved(_)

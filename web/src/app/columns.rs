@@ -1,12 +1,13 @@
 //! Handling of tables whose headings are not all understood.
 
 use super::App;
+use super::files::summarise;
 use crate::state::columns::{ColumnDialog, Origin, Request};
 use crate::state::jobs::JobsRequest;
 use crate::state::{Banner, Dialog};
 use std::rc::Rc;
 use switchyard::import::table::ColumnChooser;
-use switchyard::jobs;
+use switchyard::jobs::table::{PastedTable, TimeUnit};
 use switchyard_picture::library::{OpenError, describe_error};
 use switchyard_picture::text::Text;
 use yew::Context;
@@ -31,13 +32,21 @@ impl App {
         let mapping = ColumnChooser::of(&text)
             .map(|chooser| ColumnDialog::new(Origin::Paste(row, text.as_str().into()), chooser));
         if mapping.as_ref().is_none_or(|mapping| !mapping.chooser.needs_choice()) {
-            self.edit_jobs(JobsRequest::Paste(row, text));
-        }
-        if mapping.is_some() {
-            let title = self.ui.lang.translate(Text::ColumnsUnused).to_owned();
-            self.ui_mut().banner = Some(Banner::notice(title, String::new()));
+            let title = if mapping.is_some() { Text::ColumnsUnused } else { Text::TableNotes };
+            let notes = PastedTable::read(&text, TimeUnit::AsWritten).notes;
+            self.fill_jobs(row, text, &notes, title);
         }
         self.offer_columns(mapping);
+    }
+
+    /// Fills the table of jobs with `text` from `row` on, and shows `notes` under `title`.
+    fn fill_jobs(&mut self, row: usize, text: String, notes: &[String], title: Text) {
+        self.edit_jobs(JobsRequest::Paste(row, text));
+        // The notice about unused columns has the button that chooses them.
+        if !notes.is_empty() || matches!(title, Text::ColumnsUnused) {
+            let lang = self.ui.lang;
+            self.ui_mut().banner = Some(Banner::notice(lang.translate(title).to_owned(), summarise(lang, notes)));
+        }
     }
 
     pub(super) fn change_columns(&mut self, cx: &Context<Self>, request: Request) {
@@ -63,8 +72,8 @@ impl App {
                 let answered = ColumnDialog { is_answered: true, ..ColumnDialog::clone(&mapping) };
                 self.import(cx, name.clone(), Rc::clone(bytes), Some(map.clone()), Some(answered));
             }
-            Origin::Paste(row, text) => match jobs::table::apply_column_map(text, map) {
-                Ok(rows) => self.edit_jobs(JobsRequest::Paste(*row, rows)),
+            Origin::Paste(row, text) => match PastedTable::with_header(text, map, TimeUnit::AsWritten) {
+                Ok(table) => self.fill_jobs(*row, table.to_text(), &table.notes, Text::TableNotes),
                 Err(error) => {
                     let detail = describe_error(lang, &OpenError::from(error.error));
                     self.ui_mut().banner = Some(Banner::error(lang.translate(Text::ColumnsFailed).to_owned(), detail));

@@ -9,6 +9,7 @@ use crate::state::offer::SaveCommand;
 use crate::state::saved::file;
 use std::rc::Rc;
 use switchyard::exercise::Assignment;
+use switchyard::import::ForeignFile;
 use switchyard::import::table::{ColumnChooser, ColumnMap};
 use switchyard_picture::library::{self, OpenResult};
 use switchyard_picture::text::{Lang, Text, TranslateError as _};
@@ -33,9 +34,25 @@ impl App {
         if file::is_list(&bytes) {
             return self.on_save_command(cx, SaveCommand::Import(name, bytes));
         }
+        self.open_content(cx, name, bytes, None);
+    }
+
+    /// Opens a scenario or a file that has an importer. `sheet_note` names the sheet that the bytes come from.
+    pub(super) fn open_content(
+        &mut self,
+        cx: &Context<Self>,
+        name: String,
+        bytes: Vec<u8>,
+        sheet_note: Option<String>,
+    ) {
+        self.sheet_note = sheet_note;
         let bytes = Rc::new(bytes);
         let mapping = ColumnChooser::of_file(&name, &bytes)
             .map(|chooser| ColumnDialog::new(Origin::File(name.clone(), Rc::clone(&bytes)), chooser));
+        if let Err(kind) = ForeignFile::refuse(&bytes) {
+            self.refuse_file(&name, &kind.to_string());
+            return self.offer_columns(mapping.map(|mapping| ColumnDialog { is_answered: true, ..mapping }));
+        }
         self.import(cx, name, bytes, None, mapping);
     }
 
@@ -76,7 +93,7 @@ impl App {
         }
         self.stop_reading();
         let (opened, ignored) = match opened {
-            Ok(contents) => (Ok(contents.config), contents.ignored),
+            Ok(contents) => (Ok(contents.config), self.sheet_note.iter().cloned().chain(contents.ignored).collect()),
             Err(refusal) => (Err(refusal), Vec::new()),
         };
         match self.begin_scenario(opened, name) {
@@ -85,7 +102,11 @@ impl App {
                 let title = self.ui.lang.fill(Text::OpenedWithout, &[name]);
                 self.ui_mut().banner = Some(Banner::notice(title, summarise(self.ui.lang, &ignored)));
             }
-            false => {}
+            false => {
+                if let (Some(note), Some(banner)) = (self.sheet_note.clone(), &mut self.ui_mut().banner) {
+                    banner.detail = format!("{} ({note})", banner.detail);
+                }
+            }
         }
         self.offer_columns(mapping);
     }
@@ -97,7 +118,7 @@ impl App {
 }
 
 /// The first few of some sentences.
-fn summarise(lang: Lang, sentences: &[String]) -> String {
+pub(super) fn summarise(lang: Lang, sentences: &[String]) -> String {
     const SENTENCES_MAX: usize = 6;
     let more = sentences.len().saturating_sub(SENTENCES_MAX);
     let shown = sentences

@@ -12,7 +12,9 @@ use crate::state::database::{OpenedDatabase, Refusal, Request, WAL_SUFFIX};
 use js_sys::{Array, Function, Reflect};
 use std::rc::Rc;
 use switchyard::cluster::{is_dump, is_manifest_name};
+use switchyard::import::ForeignFile;
 use switchyard::order::Sort as _;
+use switchyard_browser::workbook;
 use switchyard_database::Contents;
 use switchyard_database::sqlite::{is_database, is_log};
 use switchyard_picture::library;
@@ -63,18 +65,36 @@ pub fn open(files: Vec<File>, emit: Callback<Command>) {
                 first_head = Some(head);
             }
         }
-        if let Some(file) = files.into_iter().next()
-            && redirect_to_lab(&file, first_head).await.is_none()
-        {
-            read(file, emit);
+        if let Some(file) = files.into_iter().next() {
+            open_single(file, &first_head.unwrap_or_default(), emit).await;
         }
     });
 }
 
-/// Leaves for the laboratory if the file is one of its own.
-async fn redirect_to_lab(file: &File, head: Option<Vec<u8>>) -> Option<JsValue> {
-    let place = Place::for_file(&file.name(), &head?).filter(|place| *place == Place::Laboratory)?;
-    JsFuture::from(switchyard_browser::hand_over(&Array::of1(file), place.folder())?).await.ok()
+/// Opens a file that begins with `head` as a run, unless it is one for the laboratory.
+async fn open_single(file: File, head: &[u8], emit: Callback<Command>) {
+    let name = file.name();
+    let sheet = if workbook::is_zip(head) { workbook::read_sheet(&file, false).await } else { Ok(None) };
+    let is_for_lab = match &sheet {
+        Ok(Some(sheet)) => sheet.is_history,
+        _ => Place::for_file(&name, head) == Some(Place::Laboratory),
+    };
+    if is_for_lab && redirect_to_lab(&file).await.is_some() {
+        return;
+    }
+    // A table is refused later, where its columns can still be chosen by hand.
+    let foreign =
+        ForeignFile::refuse(head).err().filter(|kind| !kind.may_be_table() || file.size() > read::FILE_BYTES_MAX);
+    match foreign.map_or(sheet, |kind| Err(kind.to_string())) {
+        Ok(Some(sheet)) => emit.emit(Command::OpenSheet(name, sheet)),
+        Ok(None) => read(file, emit),
+        Err(message) => emit.emit(Command::ReadFailed(name, message)),
+    }
+}
+
+/// Leaves for the laboratory, which opens `file`. Returns `None` where that is not possible.
+async fn redirect_to_lab(file: &File) -> Option<JsValue> {
+    JsFuture::from(switchyard_browser::hand_over(&Array::of1(file), Place::Laboratory.folder())?).await.ok()
 }
 
 /// Opens the files of a picked folder as a cluster. Hidden ones are left out.

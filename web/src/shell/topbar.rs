@@ -83,7 +83,7 @@ fn file_input(scene: &Scene) -> Html {
     let onchange = move |event: Event| files::open(files::take_picked_files(&event), emit.clone());
     // The menu clicks it: a browser asks for files at a click alone.
     html! {
-        <input type="file" id="open-file" hidden=true multiple=true accept=".yaml,.yml,.rhai,.json,.gz,.swf,.csv,.dot,.gv,.txt,.edn,.log,.switchyard,.db,.db-wal" data-testid="open"
+        <input type="file" id="open-file" hidden=true multiple=true accept=".yaml,.yml,.rhai,.json,.gz,.swf,.csv,.tsv,.xlsx,.jtl,.dot,.gv,.txt,.edn,.log,.switchyard,.db,.db-wal" data-testid="open"
             aria-label={scene.translate(Text::OpenHint)} {onchange} />
     }
 }

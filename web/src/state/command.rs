@@ -102,6 +102,8 @@ pub enum Command {
     OpenText(String),
     /// Begins what the bytes of a file describe.
     OpenFile(String, Vec<u8>),
+    /// Begins the table on a sheet of the workbook that has this name.
+    OpenSheet(String, switchyard_browser::workbook::Sheet),
     /// Says which heading of a table is which column.
     Columns(columns::Request),
     /// A file could not be read.

@@ -2,7 +2,7 @@
 
 use super::practice::{Practice, PracticeRequest};
 use switchyard::clock::Duration;
-use switchyard::jobs::table::{self, Column, Row};
+use switchyard::jobs::table::{self, Column, PastedTable, Row, TimeUnit};
 use switchyard::jobs::{Discipline, JobSet, Level, Method, Rules, Settings, practice};
 use switchyard::scenario::RunConfig;
 
@@ -152,7 +152,7 @@ impl JobTable {
                 }
             }
             JobsRequest::Paste(place, text) => {
-                let pasted = table::pasted(&text);
+                let pasted = PastedTable::read(&text, TimeUnit::AsWritten).rows;
                 self.rows.truncate(place);
                 self.rows.extend(pasted);
             }

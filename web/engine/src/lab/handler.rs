@@ -1,6 +1,7 @@
 //! The request handler for one subject, which caches its last verdict and curve. Nothing here needs a browser.
 
 use super::search;
+use switchyard::import::ForeignFile;
 use switchyard::lab::{Group, LabInput, builtins};
 use switchyard_diagram::{Caption, Chance, Judged, Options, Scale, View, chances, definition_of, text};
 use switchyard_history::{Criterion, Question};
@@ -56,6 +57,7 @@ impl Handler {
     pub fn open(source: &str) -> Result<Self, String> {
         let first = builtins().find(|builtin| builtin.name == DEFAULT_BUILTIN).or_else(|| builtins().next());
         let source = first.filter(|_| source.is_empty()).map_or(source, |builtin| builtin.name);
+        ForeignFile::refuse_undrawable(source.as_bytes()).map_err(|kind| kind.to_string())?;
         let input = LabInput::open(source)?;
         let known = input.about();
         let name = builtins().find(|builtin| builtin.name == source).map(|builtin| builtin.name.to_owned());

@@ -5,6 +5,7 @@ use crate::browser;
 use crate::connection::Source;
 use crate::protocol::{DrawOptions, Request};
 use js_sys::{Array, Uint8Array};
+use switchyard_browser::workbook;
 use switchyard_diagram::{Language, Theme};
 use switchyard_places::Place;
 use switchyard_text::translate;
@@ -56,22 +57,42 @@ pub(super) fn dropped_file(event: &Event) -> Option<File> {
 
 /// Reads a file; one of the playground's is handed to it, unless this page is `embedded` in another.
 pub(super) async fn open(file: File, language: Language, embedded: bool) -> Option<Message> {
-    if !embedded && hand_over(&file).await.is_some() {
+    let name = file.name();
+    let head = head(&file).await.unwrap_or_default();
+    let is_for_playground = Place::for_file(&name, &head) == Some(Place::Playground);
+    // The reader of workbooks also names the kind of a file that is too large for the engine.
+    let needs_reader = workbook::is_zip(&head) || is_too_large(&file) && !is_for_playground;
+    let sheet = if needs_reader { workbook::read_sheet(&file, true).await } else { Ok(None) };
+    let sheet = match sheet {
+        Ok(sheet) => sheet,
+        Err(error) => return Some(Message::Unreadable(format!("{name}: {error}"))),
+    };
+    let is_for_playground = sheet.as_ref().map_or(is_for_playground, |sheet| !sheet.is_history);
+    if is_for_playground && !embedded && hand_over(&file).await.is_some() {
         return None;
     }
-    Some(read(file, language).await)
+    Some(match sheet {
+        Some(sheet) => Message::Open(sheet.text.into(), Origin::File { name, note: sheet.note }),
+        None => read(file, language).await,
+    })
+}
+
+async fn head(file: &File) -> Option<Vec<u8>> {
+    let buffer = JsFuture::from(file.slice_with_i32_and_i32(0, SNIFF_BYTES).ok()?.array_buffer()).await.ok()?;
+    Some(Uint8Array::new(&buffer).to_vec())
 }
 
 async fn hand_over(file: &File) -> Option<JsValue> {
-    let head = JsFuture::from(file.slice_with_i32_and_i32(0, SNIFF_BYTES).ok()?.array_buffer()).await.ok()?;
-    let place = Place::for_file(&file.name(), &Uint8Array::new(&head).to_vec());
-    let folder = place.filter(|place| *place == Place::Playground)?.folder();
-    JsFuture::from(switchyard_browser::hand_over(&Array::of1(file), folder)?).await.ok()
+    JsFuture::from(switchyard_browser::hand_over(&Array::of1(file), Place::Playground.folder())?).await.ok()
+}
+
+fn is_too_large(file: &File) -> bool {
+    file.size() > f64::from(FILE_MB_MAX) * 1e6
 }
 
 async fn read(file: File, language: Language) -> Message {
     let name = file.name();
-    if file.size() > f64::from(FILE_MB_MAX) * 1e6 {
+    if is_too_large(&file) {
         return Message::Unreadable(translate!(
             language,
             "{name}: the file has more than {FILE_MB_MAX} MB. The command line reads longer histories.",
@@ -82,7 +103,7 @@ async fn read(file: File, language: Language) -> Message {
         Ok(_) if file.size() == 0.0 => {
             Message::Unreadable(translate!(language, "{name}: the file is empty.", "{name}：文件是空的。"))
         }
-        Ok(text) => Message::Open(text.unchecked_into(), Origin::File(name)),
+        Ok(text) => Message::Open(text.unchecked_into(), Origin::File { name, note: None }),
         Err(error) => Message::Unreadable(format!("{name}: {}", browser::error_message(&error))),
     }
 }

@@ -32,6 +32,9 @@ impl Lab {
                     <div class="bench">
                         { self.source_picker(cx) }
                         if let Some(error) = elsewhere { { error_alert("error", error) } }
+                        if let Some(Origin::File { note: Some(note), .. }) = self.displayed.as_ref().map(|displayed| &displayed.view_settings.origin) {
+                            <p class="soft" role="status" data-testid="sheet-note">{ note }</p>
+                        }
                         if self.editing { <Editor {text} error={in_editor} {language} {run} /> }
                         <section class="card" aria-labelledby="headline" aria-busy={self.pending.is_some().to_string()}>
                             <div ref={&self.picture_ref}>{ self.figure(cx) }</div>
@@ -194,8 +197,8 @@ impl Lab {
                 <h2 id="files-title">{ translate!(self.language, "Your own files", "你自己的文件") }</h2>
                 <p class="soft">{ translate!(
                     self.language,
-                    "Drop one anywhere on this page: a history of Jepsen, Elle or porcupine, a CSV table, a ShiViz log, an OpenTelemetry or Jaeger trace, or a scenario. A cluster or a workload goes on to the playground. It is read in this browser and sent nowhere.",
-                    "把文件拖到本页任意位置：Jepsen、Elle 或 porcupine 的历史，CSV 表格，ShiViz 日志，OpenTelemetry 或 Jaeger 追踪数据，或者场景文件。集群和工作负载文件会转到演练场打开。文件只在本浏览器中读取，不会发往别处。"
+                    "Drop one anywhere on this page: a history of Jepsen, Elle or porcupine, a CSV or xlsx table, a ShiViz log, an OpenTelemetry or Jaeger trace, or a scenario. A cluster or a workload goes on to the playground. It is read in this browser and sent nowhere.",
+                    "把文件拖到本页任意位置：Jepsen、Elle 或 porcupine 的历史，CSV 或 xlsx 表格，ShiViz 日志，OpenTelemetry 或 Jaeger 追踪数据，或者场景文件。集群和工作负载文件会转到演练场打开。文件只在本浏览器中读取，不会发往别处。"
                 ) }</p>
             </section>
         }

@@ -148,7 +148,7 @@ sections! { $ containers:
     KindContainers: "containers", "容器";
     Opening: "Opening {0}…", "正在打开 {0}…";
     Opened: "{0} was opened.", "已打开 {0}。";
-    OpenedWithout: "{0} was opened. These parts of it are not used:", "已打开 {0}。其中以下内容未被使用：";
+    OpenedWithout: "{0} was opened. This was assumed or not used:", "已打开 {0}。读取时的假设和未使用的内容如下：";
     CsPending: "pending", "待调度";
     CsPlaced: "placed", "已放置";
     CsPulling: "pulling its image", "拉取镜像";

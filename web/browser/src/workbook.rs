@@ -1,0 +1,34 @@
+//! Reads workbooks through `static/codecs/tables.js`, whose program is fetched for the first one.
+
+use crate::{error_message, site};
+use js_sys::Reflect;
+use wasm_bindgen_futures::JsFuture;
+use web_sys::File;
+
+/// The chosen sheet of a workbook.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct Sheet {
+    /// The cells as CSV.
+    pub text: String,
+    /// The note that names the sheet, in the page's language, if there was a choice.
+    pub note: Option<String>,
+    /// Whether the sheet looks like a history.
+    pub is_history: bool,
+}
+
+/// Returns whether a file that begins with `head` is a zip archive, as every workbook is.
+pub fn is_zip(head: &[u8]) -> bool {
+    head.starts_with(b"PK\x03\x04")
+}
+
+/// Reads the sheet with tasks, or with a history. Returns `None` if `file` is no workbook or the page has no reader.
+///
+/// # Errors
+/// Fails for a damaged workbook, and for a known file of another program.
+pub async fn read_sheet(file: &File, prefers_history: bool) -> Result<Option<Sheet>, String> {
+    let Some(promise) = site::call("readSheet", file, &prefers_history.into()) else { return Ok(None) };
+    let sheet = JsFuture::from(promise).await.map_err(|error| error_message(&error))?;
+    let field = |name: &str| Reflect::get(&sheet, &name.into()).unwrap_or_default();
+    let (note, is_history) = (field("note").as_string(), field("isHistory").is_truthy());
+    Ok(field("text").as_string().map(|text| Sheet { text, note, is_history }))
+}

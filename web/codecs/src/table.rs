@@ -1,0 +1,40 @@
+//! Tables in workbooks, for the pages that read tasks and histories.
+
+use switchyard_import::ForeignFile;
+use switchyard_import::table::{ColumnMap, sheet_note};
+use switchyard_office::{TableContent, read_table};
+use switchyard_picture::text::{Lang, TranslateError as _};
+use wasm_bindgen::prelude::{JsError, wasm_bindgen};
+
+/// The chosen sheet of a workbook.
+#[wasm_bindgen(getter_with_clone)]
+pub struct Sheet {
+    /// The cells as CSV.
+    pub text: String,
+    /// The note that names the sheet, if there was a choice.
+    pub note: Option<String>,
+    /// Whether the sheet looks like a history.
+    #[wasm_bindgen(js_name = isHistory)]
+    pub is_history: bool,
+}
+
+/// Reads the sheet with tasks, or with a history. Returns `None` for a file that is no workbook, and fails for a known
+/// file of another program.
+#[wasm_bindgen(js_name = readSheet)]
+pub fn read_sheet(bytes: &[u8], prefers_history: bool) -> Result<Option<Sheet>, JsError> {
+    let map = ColumnMap::default();
+    let content = if prefers_history { TableContent::History } else { TableContent::Tasks(&map) };
+    let table = read_table(bytes, content).map_err(|error| JsError::new(&format!("{error:#}")))?;
+    ForeignFile::refuse(table.as_ref().map_or(bytes, |table| table.text.as_bytes()))?;
+    Ok(table.map(|table| Sheet {
+        note: table.chosen_sheet.as_deref().map(sheet_note),
+        is_history: table.is_history,
+        text: table.text,
+    }))
+}
+
+/// Translates a note or an error of a reader, for the pages whose programs do not carry those translations.
+#[wasm_bindgen(js_name = toChinese)]
+pub fn to_chinese(message: &str) -> String {
+    Lang::Zh.translate_error(message)
+}
