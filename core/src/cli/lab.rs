@@ -33,6 +33,9 @@ struct Source {
 impl Source {
     fn open(&self) -> Result<LabInput> {
         let subject = open(&self.subject, &self.overrides.pairs())?;
+        // A trace can be drawn, but not searched.
+        import::ForeignFile::refuse(subject.about().text.as_bytes())
+            .with_context(|| input::display_name(&self.subject))?;
         subject.notes().iter().for_each(output::note);
         Ok(subject)
     }

@@ -93,7 +93,7 @@ fn homework_reports_how_it_read_the_table() {
 fn every_example_is_named_by_its_program() {
     for entry in fs::read_dir(examples()).unwrap().map(Result::unwrap) {
         let name = entry.file_name().into_string().unwrap();
-        for command in ["run -", "check input"] {
+        for command in ["run -", "check input", "hunt input"] {
             let stderr = call("examples", command, &fs::read(entry.path()).unwrap()).stderr;
             let (kind, _) = stderr.split_once("cannot be used here").expect(&name);
             assert!(kind.to_lowercase().contains(name.split(['-', '.']).next().unwrap()), "{name}: {stderr}");
