@@ -75,6 +75,10 @@ async fn pasted_codes_become_a_table_and_a_gradebook() -> Result<()> {
         let saved: String = page.ask("return window.saved.text()", Vec::new()).await?;
         ensure!(saved == "Student,log,Mine,Solved\n'=A,1,1,2\n<b>B</b>,1,0,1\nC,,0,\n", "{saved}");
 
+        page.fill("class-text", &format!("Name,ID,Code\nStudent A,2.02701E+11,{log}\nStudent B,2.02701E+11,")).await?;
+        page.click("class-check").await?;
+        page.says("class-table", &["has rounded these ids", "Student A", "Student B"]).await?;
+
         // "姓名,完成码" and "甲," in GBK.
         let bytes = [b"\xd0\xd5\xc3\xfb,\xcd\xea\xb3\xc9\xc2\xeb\n\xbc\xd7,", log.as_bytes()].concat();
         let file = scratch()?.join("class.csv");

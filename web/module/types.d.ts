@@ -988,7 +988,7 @@ export interface ClassEntry {
   exercise: string;
   /** The student id in the code; empty when it has none. */
   given_to: string;
-  /** The student's id, where a column has it; else empty. */
+  /** The student's id. It is empty if it is missing, rounded, or shared with a classmate. */
   id: string;
   /** The number that all entries with this code share, when several students handed it in. */
   identical: number | null;
@@ -996,6 +996,8 @@ export interface ClassEntry {
   line: number;
   /** The student's mail address, likewise. */
   mail: string;
+  /** The student's number in one Moodle assignment, or empty. Grades cannot be imported by it. */
+  moodle_participant: string;
   /** The student; "line 7" where the text names none. */
   name: string;
   /** The student's number in the class, from 0: namesakes have different ones. */
@@ -1027,9 +1029,11 @@ export interface ClassReport {
   entries: ClassEntry[];
   /** CSV with a row for each student and a column for each exercise. */
   gradebook: string;
+  /** The guesses about sheets, rows and ids that the teacher should check. */
+  notes: string[];
   /** The counts in one sentence. */
   summary: string;
-  /** The entries for a page. */
+  /** The notes and the entries for a page. */
   table: Markup;
 }
 
@@ -1129,7 +1133,7 @@ export type CodeVerdict =
   | "no_code"
   /** The code was given to another student of the class. */
   | "other_student"
-  /** A file of the student could not be read. */
+  /** A file of the student could not be read, or it is unclear whose the code is. */
   | "not_read";
 
 /**

@@ -12,24 +12,41 @@ use std::path::Path;
 pub struct StudentFiles<'a> {
     /// The folder or file that is the student's.
     pub path: String,
-    /// The student, as far as the path tells.
-    pub name: String,
-    /// The number that the course system has for the student; may be empty.
-    pub id: String,
+    /// The student whom the path names.
+    pub author: Author,
     /// Not empty.
     pub files: Vec<&'a File>,
+}
+
+/// A student as a path names one.
+#[derive(Clone, Default, PartialEq, Eq, PartialOrd, Ord)]
+pub struct Author {
+    /// The student's name, or else that of the file or folder.
+    pub name: String,
+    /// The user id in Canvas, or empty.
+    pub id: String,
+    /// The participant number in Moodle, or empty. Moodle draws it anew for each assignment, so it is not a user id.
+    pub moodle_participant: String,
+}
+
+impl Author {
+    fn named(name: &str) -> Self {
+        Self { name: name.to_owned(), ..Self::default() }
+    }
 }
 
 impl<'a> StudentFiles<'a> {
     /// A file, folder or archive that is one student's as a whole.
     pub fn single_student(path: &str, files: Vec<&'a File>) -> Self {
-        let name = Path::new(path).file_stem().unwrap_or_default().to_string_lossy().into_owned();
-        Self { path: path.to_owned(), name, id: String::new(), files }
+        let name = Path::new(path).file_stem().unwrap_or_default().to_string_lossy();
+        Self { path: path.to_owned(), author: Author::named(&name), files }
     }
 
     /// True for a file that lies by itself, under a name that is no course system's.
     pub fn is_loose(&self) -> bool {
-        self.id.is_empty() && self.files.iter().all(|file| file.path == self.path)
+        self.author.id.is_empty()
+            && self.author.moodle_participant.is_empty()
+            && self.files.iter().all(|file| file.path == self.path)
     }
 }
 
@@ -49,24 +66,23 @@ pub fn by_student<'a>(files: &[&'a File]) -> Vec<StudentFiles<'a>> {
             let part = path[shared];
             let is_file = shared + 1 == path.len() || part.ends_with(".zip");
             let stem = part.rsplit_once('.').filter(|_| is_file).map_or(part, |(stem, _)| stem);
-            (shared, (stem.to_owned(), String::new()))
+            (shared, Author::named(stem))
         };
-        let (depth, (name, id)) = path.iter().enumerate().find_map(named).unwrap_or_else(plain);
-        let new =
-            || StudentFiles { path: path[..=depth].join("/"), name: name.clone(), id: id.clone(), files: Vec::new() };
-        students.entry((name.clone(), id.clone())).or_insert_with(new).files.push(*file);
+        let (depth, author) = path.iter().enumerate().find_map(named).unwrap_or_else(plain);
+        let new = || StudentFiles { path: path[..=depth].join("/"), author: author.clone(), files: Vec::new() };
+        students.entry(author.clone()).or_insert_with(new).files.push(*file);
     }
     students.into_values().collect()
 }
 
 /// `NAME_NUMBER_assignsubmission_…`.
-fn parse_moodle(part: &str) -> Option<(String, String)> {
+fn parse_moodle(part: &str) -> Option<Author> {
     let (name, number) = part.split_once("_assignsubmission_")?.0.rsplit_once('_')?;
-    Some((name.to_owned(), number.to_owned()))
+    Some(Author { moodle_participant: number.to_owned(), ..Author::named(name) })
 }
 
 /// `NAME_[LATE_]USER_FILE_…`, or for a text or a link `NAME_[LATE_]USER_text.html`.
-fn parse_canvas(part: &str) -> Option<(String, String)> {
+fn parse_canvas(part: &str) -> Option<Author> {
     let is_number = |word: &str| !word.is_empty() && word.bytes().all(|byte| byte.is_ascii_digit());
     let words: Vec<_> = part.split('_').filter(|word| !word.eq_ignore_ascii_case("late")).collect();
     let is_canvas = match words[..] {
@@ -74,7 +90,7 @@ fn parse_canvas(part: &str) -> Option<(String, String)> {
         [_, user, file, _, ..] => is_number(user) && is_number(file) && file.len() > 2,
         _ => false,
     };
-    is_canvas.then(|| (words[0].to_owned(), words[1].to_owned()))
+    is_canvas.then(|| Author { id: words[1].to_owned(), ..Author::named(words[0]) })
 }
 
 /// CSV with a row for each file: its student, and its text or why it has none. It is text because the class page shows it to
@@ -84,12 +100,12 @@ fn parse_canvas(part: &str) -> Option<(String, String)> {
 /// The texts are too long.
 pub fn submissions_csv(files: &[File]) -> Result<String> {
     let mut writer = csv::Writer::from_writer(Vec::new());
-    writer.write_record(["Name", "ID", "Answer", "Not read"])?;
-    for StudentFiles { name, id, files, .. } in by_student(&files.iter().collect::<Vec<_>>()) {
+    writer.write_record(["Name", "ID", "Moodle participant", "Answer", "Not read"])?;
+    for StudentFiles { author, files, .. } in by_student(&files.iter().collect::<Vec<_>>()) {
         for file in files {
             let (text, error) =
                 file.decode_text().map_or_else(|it| (String::new(), format!("{it:#}")), |it| (it, String::new()));
-            writer.write_record([&name, &id, &text, &error])?;
+            writer.write_record([&author.name, &author.id, &author.moodle_participant, &text, &error])?;
             ensure!(writer.get_ref().len() <= TEXT_MAX, "the files have more than {} MB of text", TEXT_MAX / 1_000_000);
         }
     }

@@ -11,7 +11,7 @@ use anyhow::{Result, ensure};
 use switchyard_import::decode_text;
 
 pub use archive::{ARCHIVE_MAX, UnpackBudget, is_archive, unpack};
-pub use download::{StudentFiles, by_student, submissions_csv};
+pub use download::{Author, StudentFiles, by_student, submissions_csv};
 pub use switchyard_import::table::EXPORT_MAX as TEXT_MAX;
 
 /// A file in memory.

@@ -6,6 +6,8 @@ use calamine::{Data, ExcelDateTime, Reader as _, SheetVisible, Xlsx};
 use std::io::Cursor;
 
 const MILLIS_PER_DAY: f64 = 86_400_000.0;
+/// The start of the line above a sheet. The reader of classes, in the crate `playground`, splits the text at these lines.
+const SHEET_MARKER: &str = "# Sheet: ";
 
 /// A visible sheet of a workbook.
 pub struct Sheet {
@@ -15,9 +17,15 @@ pub struct Sheet {
     pub csv: String,
 }
 
-/// Returns the visible sheets one below the other.
+/// Returns the visible sheets one below the other. If several have cells, each is below a line with its name.
 pub(crate) fn to_csv(bytes: &[u8]) -> Result<String> {
-    Ok(read_sheets(bytes)?.into_iter().map(|sheet| sheet.csv).collect())
+    let mut sheets = read_sheets(bytes)?;
+    sheets.retain(|sheet| !sheet.csv.trim().is_empty());
+    if sheets.len() == 1 {
+        return Ok(sheets.remove(0).csv);
+    }
+    let with_name = |Sheet { name, csv }| format!("{SHEET_MARKER}{}\n{csv}", name.replace(char::is_control, " "));
+    Ok(sheets.into_iter().map(with_name).collect())
 }
 
 /// Returns the visible sheets in the order of their tabs. Together they have at most [`TEXT_MAX`] bytes of text.

@@ -1,14 +1,25 @@
 //! The class table: all completion codes in a pasted text, each with its student and its verdict.
 //!
-//! `export.rs` reads a table by its `headings.rs`, and `pasted.rs` any other text. `student.rs` tells who is who, this file replays
-//! the codes, and `report.rs` writes tables and CSV. Identical codes are pointed out and still count: a small exercise has few
-//! solutions.
+//! | Module | Job |
+//! | --- | --- |
+//! | `sheets`, `totals` | choose the sheets and rows that are students |
+//! | `export`, `headings`, `pasted` | read a table by its headings, or any other text |
+//! | `student`, `id`, `matching`, `roster` | decide who is who, and whose a code is |
+//! | `notes`, `report` | report the guesses, and write tables and CSV |
+//!
+//! This file replays the codes. Identical codes without an id are pointed out and still count: a small exercise has few solutions.
 
 mod export;
 mod headings;
+mod id;
+mod matching;
+mod notes;
 mod pasted;
 mod report;
+mod roster;
+mod sheets;
 mod student;
+mod totals;
 
 use crate::markup::Lang;
 use serde::Serialize;
@@ -18,11 +29,15 @@ use switchyard_base::order::Gather as _;
 use switchyard_import::table::EXPORT_MAX;
 use switchyard_session::exercise::{self, Assignment, Refused, Replayed, name_in, puzzle};
 
-pub(crate) use export::is_header;
+pub(crate) use export::starts_with_header;
 #[doc(hidden)]
 pub use {
-    export::Attempt, export::attempts, pasted::INVISIBLE_CHARS, pasted::extract_codes, student::Roster,
-    student::Student,
+    export::Attempt,
+    notes::{Note, Notes},
+    pasted::{INVISIBLE_CHARS, extract_codes},
+    roster::{Ownership, Roster},
+    sheets::{is_class_table, is_table, read_attempts},
+    student::{Origin, RosterRow, Student},
 };
 
 /// The most entries of a text.
@@ -33,6 +48,9 @@ const ENTRIES_MAX: usize = 10_000;
 pub struct Class {
     lang: Lang,
     entries: Vec<ClassEntry>,
+    /// For each student, the number of the first student who may be the same person.
+    duplicate_groups: Vec<usize>,
+    notes: Vec<String>,
 }
 
 /// One code of one student, or a student without a code.
@@ -54,7 +72,7 @@ pub struct ClassEntry {
     pub identical: Option<usize>,
     /// The code.
     pub code: String,
-    /// The student's id, where a column has it; else empty.
+    /// The student's id. It is empty if it is missing, rounded, or shared with a classmate.
     pub id: String,
     /// The student's mail address, likewise.
     pub mail: String,
@@ -62,6 +80,8 @@ pub struct ClassEntry {
     pub given_to: String,
     /// The student's number in the class, from 0: namesakes have different ones.
     pub student: usize,
+    /// The student's number in one Moodle assignment, or empty. Grades cannot be imported by it.
+    pub moodle_participant: String,
 }
 
 /// What a code proves.
@@ -84,7 +104,7 @@ pub enum CodeVerdict {
     NoCode,
     /// The code was given to another student of the class.
     OtherStudent,
-    /// A file of the student could not be read.
+    /// A file of the student could not be read, or it is unclear whose the code is.
     NotRead,
 }
 
@@ -111,8 +131,12 @@ impl Class {
         if text.len() > EXPORT_MAX {
             return Err(too_long());
         }
-        let mut roll = Roster::default();
-        let found = find_codes(text, &mut roll, lang);
+        let mut notes = Notes::default();
+        let attempts = read_attempts(text, &pasted::has_code, &mut notes);
+        if attempts.len() > ENTRIES_MAX {
+            return Err(too_long());
+        }
+        let (found, roster) = find_codes(attempts, &mut notes);
         if found.len() > ENTRIES_MAX {
             return Err(too_long());
         }
@@ -135,24 +159,32 @@ impl Class {
             let own = own.iter().find(|own| own.is_own() && own.name() == exercise);
             let title = own.map_or("", |own| own.file().title.say(lang.code())).to_owned();
             let given_to = exercise::student_in(&code).unwrap_or_default();
-            let verdict = match () {
-                () if is_unreadable => CodeVerdict::NotRead,
-                () if roll.belongs_to_other(student, &given_to) => CodeVerdict::OtherStudent,
-                () => *verdicts.entry(code.clone()).or_insert_with(|| verdict(&code, own)),
+            let who = &roster.students()[student];
+            let name = match who.label() {
+                "" => lang.pick(format!("line {line}"), format!("第 {line} 行")),
+                label => label.to_owned(),
             };
-            let who = &roll.students()[student];
-            let (name, id, mail, exercise) =
-                (who.label().to_owned(), who.id.clone(), who.mail.clone(), short(exercise));
+            let mut replay = || *verdicts.entry(code.clone()).or_insert_with(|| verdict(&code, own));
+            let verdict = match roster.ownership(student, &given_to) {
+                _ if is_unreadable => CodeVerdict::NotRead,
+                Ownership::Classmate => CodeVerdict::OtherStudent,
+                Ownership::Unclear if replay().is_solved() => {
+                    notes.add(Note::UnclearOwner, &name);
+                    CodeVerdict::NotRead
+                }
+                Ownership::Unclear | Ownership::Accepted => replay(),
+            };
             entries.push(ClassEntry {
                 line,
                 name,
-                exercise,
+                exercise: short(exercise),
                 title,
                 verdict,
                 identical: None,
                 code,
-                id,
-                mail,
+                id: who.id.clone(),
+                mail: who.mail.clone(),
+                moodle_participant: who.moodle_participant.clone(),
                 given_to,
                 student,
             });
@@ -162,7 +194,12 @@ impl Class {
         for (group, entry) in identical_groups(&codes).into_iter().zip(&mut entries) {
             entry.identical = group;
         }
-        Ok(Self { lang, entries })
+        Ok(Self { lang, entries, duplicate_groups: roster.duplicate_groups().to_vec(), notes: notes.messages(lang) })
+    }
+
+    /// Returns the guesses about sheets, rows and ids that the teacher should check.
+    pub fn notes(&self) -> &[String] {
+        &self.notes
     }
 
     /// In the order of the text. A code that a student handed in twice is there once.
@@ -179,26 +216,30 @@ struct FoundCode {
     is_unreadable: bool,
 }
 
-fn find_codes(text: &str, roll: &mut Roster, lang: Lang) -> Vec<FoundCode> {
-    let of_line =
-        |pasted::PastedCode { line, name, code }| (line, Student { name, ..Student::default() }, vec![code], false);
-    let of_row = |Attempt { line, student, answers, read_error }| {
-        let found: Vec<_> = answers.iter().flat_map(|answer| extract_codes(answer)).collect();
-        (line, student, if found.is_empty() { vec![String::new()] } else { found }, read_error.is_some())
-    };
-    let rows: Vec<_> = match attempts(text) {
-        Some(rows) => rows.into_iter().map(of_row).collect(),
-        None => pasted::read(text).into_iter().map(of_line).collect(),
-    };
+fn find_codes(attempts: Vec<Attempt>, notes: &mut Notes) -> (Vec<FoundCode>, Roster) {
     let mut found = Vec::new();
-    for (line, mut student, codes, is_unreadable) in rows.into_iter().take(ENTRIES_MAX + 1) {
-        if student.label().is_empty() {
-            student.name = lang.pick(format!("line {line}"), format!("第 {line} 行"));
+    let mut rows = Vec::new();
+    for Attempt { line, student, origin, answers, read_error } in attempts {
+        let mut codes: Vec<_> = answers.iter().flat_map(|answer| pasted::codes_in_answer(answer)).collect();
+        let holds_class = origin == Origin::File && answers.iter().any(|file| is_class_table(file, &pasted::has_code));
+        if holds_class {
+            notes.add(Note::ClassTableAsSubmission, student.label());
         }
-        let student = roll.add(student);
-        found.extend(codes.into_iter().map(|code| FoundCode { line, student, code, is_unreadable }));
+        let is_unreadable = holds_class || read_error.is_some();
+        let code_ids = codes.iter().filter(|_| !is_unreadable).filter_map(|code| exercise::student_in(code)).collect();
+        let row = rows.len();
+        rows.push(RosterRow { student, origin, code_ids, answer_count: usize::from(!codes.is_empty()) });
+        if codes.is_empty() {
+            codes.push(String::new());
+        }
+        // The row stands in for the student until the roster has seen all rows.
+        found.extend(codes.into_iter().map(|code| FoundCode { line, student: row, code, is_unreadable }));
     }
-    found
+    let roster = Roster::new(rows, notes);
+    for code in &mut found {
+        code.student = roster.student_of_row(code.student);
+    }
+    (found, roster)
 }
 
 fn verdict(code: &str, own: Option<&Assignment>) -> CodeVerdict {

@@ -158,8 +158,7 @@ impl Homework {
             })?;
         let mut sheets = Vec::new();
         let names = options.names()?;
-        let has_header = names.len() > 1
-            && crate::class::is_header(options.students.trim_start().lines().next().unwrap_or_default());
+        let has_header = names.len() > 1 && crate::class::starts_with_header(&options.students);
         for (found, student) in names.into_iter().enumerate() {
             let (set, solutions) = walk.next_variant().ok_or_else(|| {
                 lang.pick(

@@ -60,6 +60,7 @@ pub fn class(options: &Options) -> Result<ExitCode> {
     };
     output::note_extension(options.output.as_deref(), &options.format);
     output::write(options.output.as_deref(), &output::escape_controls(&text))?;
+    class.notes().iter().for_each(output::note);
     if class.unchecked_count() > 0 {
         output::note(format_args!(
             "not read: {} of {} entries; they count neither as solved nor as 0",

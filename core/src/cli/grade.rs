@@ -26,8 +26,9 @@ use std::path::PathBuf;
 use std::process::ExitCode;
 use std::thread;
 use submissions::Submission;
-use switchyard::class::Roster;
+use switchyard::class::{Notes, Ownership, Roster};
 use switchyard::exercise::puzzle;
+use switchyard::markup::Lang;
 use switchyard_office::File;
 
 /// How many of a student's files are graded, from the last.
@@ -84,6 +85,11 @@ trait Grader: Sync {
     /// True for a cell of a table that is an answer to such an exercise.
     fn is_answer(&self, text: &str) -> bool;
 
+    /// Returns whether a cell may be the remains of an answer that an export has cut short.
+    fn is_cut_answer(&self, _cell: &str) -> bool {
+        false
+    }
+
     /// A mark for each test. An error says why there is none.
     fn grade(&self, attempt: &Attempt) -> Result<GradedWork>;
 }
@@ -94,8 +100,8 @@ struct Attempt<'a> {
     /// All of the student's files.
     #[cfg_attr(not(unix), expect(dead_code, reason = "only programs have several files"))]
     all_files: &'a [File],
-    /// Whether an id is that of another student of the class.
-    is_other_student: &'a dyn Fn(&str) -> bool,
+    /// Decides whether a code with this id can count for the student.
+    ownership: &'a dyn Fn(&str) -> Ownership,
 }
 
 pub fn grade(options: &Options) -> Result<ExitCode> {
@@ -112,6 +118,7 @@ pub fn grade(options: &Options) -> Result<ExitCode> {
     };
     output::note_extension(options.output.as_deref(), &options.format);
     output::write(options.output.as_deref(), &output::escape_controls(&text))?;
+    report.notes.iter().for_each(output::note);
     if report.unread_count() > 0 {
         output::note(format_args!(
             "not read: {} of {} submissions; they have no score",
@@ -130,12 +137,17 @@ fn report(options: &Options, sources: &[String]) -> Result<Report> {
     let page = options.site.as_ref().map(|site| format!("{}/play/", site.trim_end_matches('/'))).unwrap_or_default();
     let seed = options.seed.unwrap_or_else(unseen_seed);
     let report = |exercise: &str, seed, grader: &dyn Grader| {
-        let (submissions, roll) = submissions::read(sources, grader, options.format == Format::Gradescope);
+        let mut notes = Notes::default();
+        let (submissions, roster) =
+            submissions::read(sources, grader, options.format == Format::Gradescope, &mut notes);
+        let mut graded = grade_all(grader, &submissions, &roster);
+        withhold_uncertain_scores(&mut graded, roster.duplicate_groups());
         Report {
             exercise: exercise.to_owned(),
             seed,
             test_names: grader.test_names(),
-            submissions: grade_all(grader, &submissions, &roll),
+            submissions: graded,
+            notes: notes.messages(Lang::En),
         }
     };
     if let Some(key) = puzzle::keys().find(|key| *key == options.exercise) {
@@ -174,7 +186,23 @@ fn grade_all(grader: &dyn Grader, submissions: &[Submission], roll: &Roster) -> 
     })
 }
 
-/// The best of a student's attempts. One that could not be read might have been better than none at all.
+/// Removes each score that could be higher if rows that may be the same student were merged.
+fn withhold_uncertain_scores(graded: &mut [GradedSubmission], duplicate_groups: &[usize]) {
+    let mut possible_scores = vec![0; graded.len()];
+    for (submission, &group) in graded.iter().zip(duplicate_groups) {
+        let score = submission.work.as_ref().map_or(usize::MAX, GradedWork::score);
+        possible_scores[group] = possible_scores[group].max(score);
+    }
+    for (submission, &group) in graded.iter_mut().zip(duplicate_groups) {
+        if submission.work.as_ref().is_ok_and(|work| !work.has_passed() && work.score() < possible_scores[group]) {
+            submission.work =
+                Err("another row may be a better attempt of the same student: correct the ids".to_owned());
+        }
+    }
+}
+
+/// Returns the best of a student's attempts. A file that could not be read outweighs a score of 0. A cell that could not be read
+/// outweighs any score but the full one, because the export may have damaged it.
 fn best(
     grader: &dyn Grader,
     Submission { student_index, files, .. }: &Submission,
@@ -184,18 +212,18 @@ fn best(
         files.iter().partition(|file| files.len() == 1 || grader.is_submission(file));
     let attempts = if submitted.is_empty() { others } else { submitted };
     let (mut best, mut unread) = (None::<GradedWork>, None);
+    let mut has_unread_cell = false;
     for file in attempts.into_iter().rev().take(ATTEMPTS_MAX) {
-        match grader.grade(&Attempt {
-            file,
-            all_files: files,
-            is_other_student: &|id| roll.belongs_to_other(*student_index, id),
-        }) {
+        match grader.grade(&Attempt { file, all_files: files, ownership: &|id| roll.ownership(*student_index, id) }) {
             Ok(work) if work.has_passed() => return Ok(work),
             Ok(work) => best = best.filter(|best| best.score() >= work.score()).or(Some(work)),
-            Err(error) => unread = unread.or(Some(error)),
+            Err(error) => {
+                has_unread_cell |= submissions::is_cell(file);
+                unread = unread.or(Some(error));
+            }
         }
     }
-    match unread.filter(|_| best.as_ref().is_none_or(|best| best.score() == 0)) {
+    match unread.filter(|_| has_unread_cell || best.as_ref().is_none_or(|best| best.score() == 0)) {
         Some(error) => Err(error),
         None => Ok(best.unwrap_or_else(|| GradedWork::failed(grader, "nothing was handed in"))),
     }

@@ -14,7 +14,7 @@ use zip::write::{SimpleFileOptions, ZipWriter};
 const RIGHT: &[u8] = b"fn key(task, now) { task.remaining }\nfn preemptive() { true }";
 const WRONG: &[u8] = b"fn key(task, now) { task.arrival }";
 
-fn zipped(files: &[(&str, &[u8])]) -> Vec<u8> {
+pub fn zipped(files: &[(&str, &[u8])]) -> Vec<u8> {
     let mut zip = ZipWriter::new(Cursor::new(Vec::new()));
     for (name, bytes) in files {
         zip.start_file(*name, SimpleFileOptions::default()).unwrap();
@@ -23,7 +23,43 @@ fn zipped(files: &[(&str, &[u8])]) -> Vec<u8> {
     zip.finish().unwrap().into_inner()
 }
 
-fn folder(name: &str, files: &[(&str, &[u8])]) -> PathBuf {
+/// Returns an xlsx file with these sheets, each a name and its rows. Cells that are numbers are stored as numbers. A cell
+/// may also be XML, in which the styles 1 to 3 are a date, a time of day and a duration.
+pub fn workbook(sheets: &[(&str, Vec<Vec<&str>>)]) -> Vec<u8> {
+    let cell = |text: &&str| match text.parse::<f64>() {
+        Ok(number) => format!("<c><v>{number}</v></c>"),
+        Err(_) if text.starts_with("<c ") => (*text).to_owned(),
+        Err(_) => format!("<c t=\"inlineStr\"><is><t>{}</t></is></c>", text.replace('&', "&amp;").replace('<', "&lt;")),
+    };
+    let relation = |id: usize, kind: &str, target: &str| {
+        let kind = format!("http://schemas.openxmlformats.org/officeDocument/2006/relationships/{kind}");
+        format!("<Relationship Id=\"r{id}\" Type=\"{kind}\" Target=\"{target}\"/>")
+    };
+    let styles = [0, 22, 21, 46].map(|format| format!("<xf numFmtId=\"{format}\"/>")).concat();
+    let mut parts = vec![("xl/styles.xml".to_owned(), format!("<styleSheet><cellXfs>{styles}</cellXfs></styleSheet>"))];
+    let mut tabs = String::new();
+    let mut relations = String::new();
+    for (id, (name, rows)) in sheets.iter().enumerate() {
+        let rows: Vec<String> = rows.iter().map(|row| row.iter().map(cell).collect()).collect();
+        let xml = format!("<worksheet><sheetData><row>{}</row></sheetData></worksheet>", rows.join("</row><row>"));
+        parts.push((format!("xl/worksheets/{id}.xml"), xml));
+        tabs += &format!("<sheet name=\"{name}\" r:id=\"r{id}\"/>");
+        relations += &relation(id, "worksheet", &format!("worksheets/{id}.xml"));
+    }
+    let root = relation(0, "officeDocument", "xl/workbook.xml");
+    parts.push(("_rels/.rels".to_owned(), format!("<Relationships>{root}</Relationships>")));
+    parts.push(("xl/workbook.xml".to_owned(), format!("<workbook><sheets>{tabs}</sheets></workbook>")));
+    parts.push(("xl/_rels/workbook.xml.rels".to_owned(), format!("<Relationships>{relations}</Relationships>")));
+    zipped(&parts.iter().map(|(path, xml)| (path.as_str(), xml.as_bytes())).collect::<Vec<_>>())
+}
+
+pub fn csv_file(rows: &[Vec<&str>], delimiter: u8) -> Vec<u8> {
+    let mut writer = csv::WriterBuilder::new().delimiter(delimiter).flexible(true).from_writer(Vec::new());
+    rows.iter().for_each(|row| writer.write_record(row).unwrap());
+    writer.into_inner().unwrap()
+}
+
+pub fn folder(name: &str, files: &[(&str, &[u8])]) -> PathBuf {
     let folder = Path::new(env!("CARGO_TARGET_TMPDIR")).join("downloads").join(name);
     let _ = fs::remove_dir_all(&folder);
     for (name, bytes) in files {
@@ -34,14 +70,14 @@ fn folder(name: &str, files: &[(&str, &[u8])]) -> PathBuf {
 }
 
 /// Standard output and standard error.
-fn call(folder: &Path, words: &str) -> [String; 2] {
+pub fn call(folder: &Path, words: &str) -> [String; 2] {
     let output =
         Command::new(env!("CARGO_BIN_EXE_switchyard")).args(words.split(' ')).current_dir(folder).output().unwrap();
     [output.stdout, output.stderr].map(|bytes| String::from_utf8(bytes).unwrap())
 }
 
 /// These columns of each row that `grade` writes, and standard error.
-fn grades(folder: &Path, words: &str, columns: &[&str]) -> (Vec<String>, String) {
+pub fn grades(folder: &Path, words: &str, columns: &[&str]) -> (Vec<String>, String) {
     let [csv, notes] = call(folder, &format!("grade {words} --seed 1000 --format csv"));
     let mut reader = csv::Reader::from_reader(csv.as_bytes());
     let head = reader.headers().unwrap().clone();
@@ -51,7 +87,7 @@ fn grades(folder: &Path, words: &str, columns: &[&str]) -> (Vec<String>, String)
     (rows.map(|row| indices.iter().map(|index| &row[*index]).collect::<Vec<_>>().join("|")).collect(), notes)
 }
 
-fn code_for(student: &str) -> String {
+pub fn code_for(student: &str) -> String {
     let inputs: Vec<Step> = from_text(include_str!("../../../tests/solutions/queues.yaml")).unwrap();
     Assignment::builtin("queues").unwrap().for_student(student).code(&inputs).unwrap()
 }
@@ -87,8 +123,11 @@ fn a_download_of_moodle_has_the_same_grades_as_a_folder_and_as_a_zip() {
     ];
     let (unpacked, packed) = (folder("moodle", &files), folder("moodle-zip", &[("all.zip", &zipped(&files))]));
     for (folder, argument) in [(unpacked, "."), (packed, "all.zip")] {
-        let (rows, notes) =
-            grades(&folder, &format!("write-shortest {argument}"), &["student", "id", "score", "state", "identical"]);
+        let (rows, notes) = grades(
+            &folder,
+            &format!("write-shortest {argument}"),
+            &["student", "moodle_participant", "score", "state", "identical"],
+        );
         assert_eq!(rows, due, "{argument}");
         assert!(notes.contains("not read: 1 of 7"), "{notes}");
     }
@@ -125,30 +164,17 @@ fn each_student_is_one_row_whatever_the_layout() {
 
 #[test]
 fn a_workbook_is_read_by_both_commands_and_a_code_counts_for_its_owner() {
-    let text = |place: &str, text: &str| format!("<c r=\"{place}\" t=\"inlineStr\"><is><t>{text}</t></is></c>");
     let code = code_for("2027001");
-    let rows = [
-        text("A1", "Week 3"),
-        text("A3", "学号") + &text("B3", "姓名") + &text("D3", "完成码"),
-        format!(
-            "<c r=\"A4\"><v>2027001</v></c>{}{}",
-            text("B4", "甲"),
-            text("D4", &format!("Mine:\n{}\n{}", &code[..30], &code[30..]))
-        ),
-        format!("<c r=\"A5\"><v>2027002</v></c>{}{}", text("B5", "乙"), text("D5", &code)),
-        format!("<c r=\"A6\"><v>2027003</v></c>{}{}", text("B6", "丙"), text("D6", &code[..40])),
+    let wrapped = format!("Mine:\n{}\n{}", &code[..30], &code[30..]);
+    let rows = vec![
+        vec!["Week 3"],
+        vec![],
+        vec!["学号", "姓名", "", "完成码"],
+        vec!["2027001", "甲", "", &wrapped],
+        vec!["2027002", "乙", "", &code],
+        vec!["2027003", "丙", "", &code[..40]],
     ];
-    let sheet = format!("<worksheet><sheetData><row>{}</row></sheetData></worksheet>", rows.join("</row><row>"));
-    let relation = |kind: &str, target: &str| {
-        let kind = format!("http://schemas.openxmlformats.org/officeDocument/2006/relationships/{kind}");
-        format!("<Relationships><Relationship Id=\"r1\" Type=\"{kind}\" Target=\"{target}\"/></Relationships>")
-    };
-    let workbook = zipped(&[
-        ("_rels/.rels", relation("officeDocument", "xl/workbook.xml").as_bytes()),
-        ("xl/workbook.xml", b"<workbook><sheets><sheet name=\"A\" r:id=\"r1\"/></sheets></workbook>"),
-        ("xl/_rels/workbook.xml.rels", relation("worksheet", "worksheets/sheet1.xml").as_bytes()),
-        ("xl/worksheets/sheet1.xml", sheet.as_bytes()),
-    ]);
+    let workbook = workbook(&[("A", rows)]);
     let folder = folder("workbook", &[("class.xlsx", &workbook)]);
     let [book, notes] = call(&folder, "class class.xlsx --format gradebook --bom");
     assert_eq!(book, "\u{feff}Student,queues,Solved,ID\n甲,1,1,2027001\n乙,0,0,2027002\n丙,,,2027003\n", "{notes}");
@@ -194,4 +220,113 @@ fn a_guard_earns_nothing_by_itself() {
     let start = Assignment::builtin("write-turns").unwrap().coding().unwrap().start();
     let folder = folder("guard", &[("start.rhai", start.source().as_bytes())]);
     assert_eq!(grades(&folder, "write-turns start.rhai", &["score"]).0, ["0"]);
+}
+
+#[test]
+fn a_script_that_a_table_may_have_damaged_has_no_score() {
+    let rows = vec![
+        vec!["Name", "Response 1"],
+        vec!["intact", "fn key(task, now) { task.remaining }   fn preemptive() { true }"],
+        vec!["wrong", "fn key(task, now) { task.arrival }"],
+        vec!["lines", "// Mine\nfn key(task, now) {"],
+        vec!["empty", "-"],
+        vec!["comment", "fn key(task, now) { task.remaining }   // Preempt   fn preemptive() { true }"],
+        vec!["cut", "fn key(task, now) { if task.remaining"],
+        vec!["cut early", "// Runs a first if a"],
+        vec!["gap", "fn key(task, now) { if task.remaining0 { 1 } else { 2 } }"],
+        vec!["retry", "fn key(task, now) { task.remaining }"],
+        vec!["retry", "// Better   fn key(task, now) { task.remaining }   fn preemptive() { true }"],
+    ];
+    let files: [(&str, &[u8]); 4] = [
+        ("quiz.csv", &csv_file(&rows, b',')),
+        ("no-header.csv", &csv_file(&rows[1..], b',')),
+        ("quiz.xlsx", &workbook(&[("Quiz", rows.clone())])),
+        ("cut.rhai", rows[6][1].as_bytes()),
+    ];
+    let folder = folder("damaged-scripts", &files);
+    for file in ["quiz.csv", "no-header.csv", "quiz.xlsx"] {
+        let (scores, _) = grades(&folder, &format!("write-shortest {file}"), &["score"]);
+        assert_eq!(scores, ["2", "0", "0", "0", "", "", "", "", ""], "{file}");
+    }
+    for (format, marker, count) in [
+        ("text", "not read: the script", 5),
+        ("json", "\"score\":null", 5),
+        ("junit", "<error ", 10),
+        ("gradescope", "Not read", 1),
+    ] {
+        let [output, _] = call(&folder, &format!("grade write-shortest quiz.csv --seed 1000 --format {format}"));
+        assert_eq!(output.matches(marker).count(), count, "{output}");
+    }
+    assert_eq!(grades(&folder, "write-shortest cut.rhai", &["score"]).0, ["0"], "a file is not damaged by an export");
+}
+
+#[test]
+fn a_participant_number_of_moodle_is_not_an_id() {
+    let code = code_for("2");
+    let zip =
+        zipped(&[("A_1_assignsubmission_file/a.txt", code.as_bytes()), ("B_2_assignsubmission_file/b.txt", b"-")]);
+    let worksheet = format!("Identifier,Full name,Online text\nParticipant 1,A,{code}\nParticipant 2,B,");
+    let folder = folder("participants", &[("all.zip", &zip), ("worksheet.csv", worksheet.as_bytes())]);
+    for file in ["all.zip", "worksheet.csv"] {
+        let [gradebook, notes] = call(&folder, &format!("class {file} --format gradebook"));
+        assert_eq!(gradebook, "Student,queues,Solved,Moodle participant\nA,1,1,1\nB,0,0,2\n");
+        assert!(notes.contains("not a user id"), "{notes}");
+        let (rows, notes) = grades(&folder, &format!("queues {file}"), &["id", "moodle_participant", "score"]);
+        assert_eq!(rows, ["|1|1", "|2|0"]);
+        assert!(notes.contains("not a user id"), "{notes}");
+    }
+}
+
+#[test]
+fn only_sheets_with_answers_or_a_header_for_students_are_read() {
+    let code = code_for("");
+    let sheets = [
+        ("Scale", vec![vec!["Grade", "From"], vec!["F", "0"]]),
+        ("Monday", vec![vec!["Name", "ID", "Code"], vec!["A", "1", &code], vec!["B", "2", "\n# Sheet: Mine\nX"]]),
+        ("Late", vec![vec!["C", "3", &code]]),
+        ("Weights", vec![vec!["Name", "Weight"], vec!["Exam", "60"]]),
+        ("Friday", vec![vec!["Week 3"], vec!["ID", "Name"], vec!["4", "D"]]),
+    ];
+    let folder = folder("sheets", &[("class.xlsx", &workbook(&sheets))]);
+    let [gradebook, notes] = call(&folder, "class class.xlsx --format gradebook");
+    assert_eq!(gradebook, "Student,queues,Solved,ID\nA,1,1,1\nB,0,0,2\nC,1,1,3\nD,0,0,4\n");
+    assert!(notes.contains("skipped: Scale, Weights\n"), "{notes}");
+    assert!(notes.contains("students: Monday, Late, Friday\n"), "{notes}");
+    let (rows, notes_of_grade) = grades(&folder, "queues class.xlsx", &["student", "score"]);
+    assert_eq!(rows, ["A|1", "B|0", "C|1", "D|0"]);
+    assert_eq!(notes_of_grade, notes);
+}
+
+#[test]
+fn a_table_of_a_class_is_not_one_students_submission() {
+    let code = code_for("");
+    let table = format!("Name,Code\nA,{code}\nB,");
+    let form = format!("Name, C\nID, 3\nCode, {code}");
+    let folder = folder("nested-table", &[("c.txt", form.as_bytes()), ("monday.csv", table.as_bytes())]);
+    let [gradebook, notes] = call(&folder, "class . --format gradebook");
+    assert_eq!(gradebook, "Student,queues,Solved\nc,1,1\nmonday,,\n");
+    assert!(notes.contains("tables of several students"), "{notes}");
+    assert_eq!(grades(&folder, "queues .", &["student", "score"]).0, ["c|1", "monday|"]);
+}
+
+#[test]
+fn a_folder_with_one_answer_is_a_class_if_other_files_are_of_its_type() {
+    let code = code_for("");
+    let files: [(&str, &[u8]); 5] = [
+        ("all/a.txt", code.as_bytes()),
+        ("all/b.txt", b"Sorry"),
+        ("c/code.txt", code.as_bytes()),
+        ("c/notes.txt", b"Thanks"),
+        ("c/essay.pdf", b"%PDF-1.7"),
+    ];
+    let (rows, notes) = grades(&folder("one-answer", &files), "queues all c", &["student", "score"]);
+    assert_eq!(rows, ["a|1", "b|0", "c|1"]);
+    assert!(notes.contains("read as one student: c\n"), "{notes}");
+}
+
+#[test]
+fn dates_and_times_in_a_workbook_are_not_serial_numbers() {
+    let cells = vec!["<c s='1'><v>46388.375</v></c>", "<c s='2'><v>0.0625</v></c>", "<c s='3'><v>1.50001</v></c>"];
+    let text = switchyard_office::class_text(&workbook(&[("Times", vec![cells])])).unwrap();
+    assert_eq!(text, "\"2027-01-01 09:00:00\",\"1:30:00\",\"36:00:00.864\"\n");
 }

@@ -19,6 +19,7 @@ mod solutions;
 mod edited_cli;
 mod formulas;
 mod downloads_cli;
+mod random_classes_cli;
 mod grade_cli;
 mod input_cli;
 mod lab_cli;

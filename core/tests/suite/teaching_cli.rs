@@ -97,6 +97,7 @@ fn the_header_of_a_roster_gets_no_sheet_and_moves_none() {
             .collect::<Vec<_>>()
     };
     assert_eq!(sheets("ID,Name\nStudent 2"), sheets("Student 1\nStudent 2")[1..]);
+    assert_eq!(sheets("A,student\nB,student").len(), 2, "a role is not a heading");
 }
 
 #[test]

@@ -41,7 +41,9 @@ struct ClassReport<'a> {
     entries: &'a [ClassEntry],
     /// The counts in one sentence.
     summary: String,
-    /// The entries for a page.
+    /// The guesses about sheets, rows and ids that the teacher should check.
+    notes: &'a [String],
+    /// The notes and the entries for a page.
     table: Markup,
     /// CSV with a row for each entry.
     csv: String,
@@ -94,5 +96,12 @@ pub fn grade_class(
     let own = exercises.iter().zip(1..).map(read).collect::<Result<Vec<_>, _>>()?;
     let class = Class::new(&text, &own, lang).map_err(|error| Thrown::argument(&error))?;
     let (summary, table) = (class.summary(), class.table());
-    to_js(&ClassReport { entries: class.entries(), summary, table, csv: class.csv(), gradebook: class.gradebook() })
+    to_js(&ClassReport {
+        entries: class.entries(),
+        summary,
+        notes: class.notes(),
+        table,
+        csv: class.csv(),
+        gradebook: class.gradebook(),
+    })
 }

@@ -1,11 +1,11 @@
 //! The table that a course system or a form exports: in each row a student and that student's answers.
 //!
 //! The header is the row above the first code that has the most known headings; what is above it is a title. A later row with
-//! known headings begins another table, as the next sheet of a workbook does.
+//! known headings begins another table.
 
-use super::Student;
 use super::headings::{Field, exact_field, field};
 use super::pasted;
+use super::student::{Origin, Student};
 use std::cmp::Reverse;
 use switchyard_base::order::Sort as _;
 use switchyard_import::table::records;
@@ -13,6 +13,15 @@ use switchyard_import::table::records;
 /// A line, and the cells that begin in it.
 type Record = (usize, Vec<String>);
 
+/// A test for the cells that hold an answer to the exercise.
+pub type IsAnswer<'a> = &'a dyn Fn(&str) -> bool;
+
+/// The number of columns of a list of students that are searched for a heading.
+const LIST_COLUMNS_MAX: usize = 100;
+/// Headings that also occur in a student's row, as a role or a state.
+const VALUE_LIKE_HEADINGS: [&str; 4] = ["student", "学生", "submitted", "completed"];
+/// The words before the number in the first column of Moodle's grading worksheet.
+const PARTICIPANT_PREFIXES: [&str; 2] = ["Participant", "参与者"];
 /// What stands for a student in rows that are none, and in forms without a login.
 const NON_STUDENTS: [&str; 5] = ["anonymous", "匿名", "overall average", "总平均分", "points possible"];
 
@@ -22,27 +31,97 @@ pub struct Attempt {
     pub line: usize,
     /// As this row has the student.
     pub student: Student,
+    /// The kind of text that names the student.
+    pub origin: Origin,
     /// The cells that may hold what was handed in.
     pub answers: Vec<String>,
     /// Why a file of the student could not be read.
     pub read_error: Option<String>,
 }
 
-/// The rows of a table; `None` for any other text.
-pub fn attempts(text: &str) -> Option<Vec<Attempt>> {
-    let rank = |rows: &[Record]| match header(rows) {
-        Some(index) => 1_000 * known_heading_count(&rows[index].1) + rows[index].1.len().min(999),
-        None => usize::from(has_lines_in_a_cell(rows)),
-    };
-    let rows = records(Some(text).filter(|text| !pasted::is_mail(text))?, rank)?;
-    let Some(first) = header(&rows) else { return Some(read(&[], &rows)) };
-    let tables = rows[first..].chunk_by(|_, (_, next)| known_heading_count(next) < 2 || has_code(next));
-    Some(tables.flat_map(|table| read(&table[0].1, &table[1..])).collect())
+impl Attempt {
+    pub(super) fn has_answer(&self, is_answer: IsAnswer) -> bool {
+        self.answers.iter().any(|cell| is_answer(cell))
+    }
 }
 
-/// True for a line of a list of students that is its header.
-pub fn is_header(line: &str) -> bool {
-    line.split(['\t', ',', ';', '|', '，']).any(|cell| exact_field(cell).is_some())
+/// The cells of a table, without the titles above it.
+pub struct Table {
+    /// The header, which is empty if the table has none.
+    head: Vec<String>,
+    rows: Vec<Record>,
+}
+
+impl Table {
+    /// Returns `None` for a text that is not a table, or that is better read line by line.
+    pub fn parse(text: &str, is_answer: IsAnswer) -> Option<Self> {
+        let rank = |rows: &[Record]| match header(rows) {
+            Some(index) => 1_000 * known_heading_count(&rows[index].1) + rows[index].1.len().min(999),
+            None => usize::from(needs_cells(rows, is_answer)),
+        };
+        let mut rows = records(Some(text).filter(|text| !pasted::is_mail(text))?, rank)?;
+        let head = header(&rows).and_then(|index| rows.drain(..=index).next_back());
+        Some(Self { head: head.map(|(_, cells)| cells).unwrap_or_default(), rows })
+    }
+
+    /// Reads a sheet without a header under this table's header, if both have their answers in the same column.
+    pub fn continue_with(&self, text: &str, is_answer: IsAnswer) -> Option<Self> {
+        let column = first_answer_column(&self.rows, is_answer).filter(|_| !self.head.is_empty())?;
+        let rows = records(text, |rows| rows.iter().map(|(_, cells)| cells.len()).sum())?;
+        let is_continuation = header(&rows).is_none() && first_answer_column(&rows, is_answer) == Some(column);
+        is_continuation.then(|| Self { head: self.head.clone(), rows })
+    }
+
+    /// Returns whether a heading stands for a name, an id or a mail address.
+    pub fn names_students(&self) -> bool {
+        self.head.iter().any(|heading| !matches!(field(heading).0, Field::Answer | Field::Skipped | Field::ReadFailure))
+    }
+
+    /// Returns whether the header alone shows that the rows are students. A single "Name" could head a list of anything.
+    pub fn is_roster(&self, previous: Option<&Self>) -> bool {
+        let repeats_header = previous.is_some_and(|previous| previous.head == self.head);
+        self.names_students() && (known_heading_count(&self.head) > 1 || repeats_header)
+    }
+
+    pub fn attempts(&self, is_answer: IsAnswer) -> Vec<Attempt> {
+        let starts_table =
+            |(_, cells): &Record| !self.head.is_empty() && (*cells == self.head || is_later_header(cells));
+        let later_heads = self.rows.iter().filter(|row| starts_table(row)).map(|(_, cells)| cells);
+        let tables = [&self.head].into_iter().chain(later_heads).zip(self.rows.split(starts_table));
+        tables.flat_map(|(head, rows)| read(head, rows, is_answer)).collect()
+    }
+}
+
+/// Returns whether the first line of a list of students is a header. A word that recurs in its column is a role or a name.
+pub fn starts_with_header(list: &str) -> bool {
+    let mut rows = list.trim_start().lines().map(|line| line.split(['\t', ',', ';', '|', '，']).map(str::trim));
+    let Some(first) = rows.next() else { return false };
+    let recurs = |column: usize, cell: &str| rows.clone().any(|mut cells| cells.nth(column) == Some(cell));
+    let has_address = first.clone().any(|cell| cell.contains('@'));
+    let is_heading = |(column, cell)| exact_field(cell).is_some() && !(is_value_like(cell) && recurs(column, cell));
+    !has_address && first.take(LIST_COLUMNS_MAX).enumerate().any(is_heading)
+}
+
+fn is_later_header(cells: &[String]) -> bool {
+    let is_certain = |cell: &String| exact_field(cell).is_some() && !is_value_like(cell);
+    known_heading_count(cells) > 1
+        && cells.iter().any(is_certain)
+        && !cells.iter().any(|cell| cell.contains('@') && !cell.contains(' '))
+        && !has_code(cells)
+}
+
+fn is_value_like(cell: &str) -> bool {
+    VALUE_LIKE_HEADINGS.iter().any(|word| cell.trim_matches('"').eq_ignore_ascii_case(word))
+}
+
+fn first_answer_column(rows: &[Record], is_answer: IsAnswer) -> Option<usize> {
+    rows.iter().filter_map(|(_, cells)| cells.iter().position(|cell| is_answer(cell))).min()
+}
+
+/// Returns the number in "Participant 123".
+fn participant_number(cell: &str) -> Option<&str> {
+    let number = PARTICIPANT_PREFIXES.iter().find_map(|prefix| cell.strip_prefix(prefix))?.trim();
+    number.parse::<u64>().is_ok().then_some(number)
 }
 
 fn known_heading_count(cells: &[String]) -> usize {
@@ -50,7 +129,7 @@ fn known_heading_count(cells: &[String]) -> usize {
 }
 
 fn has_code(cells: &[String]) -> bool {
-    cells.iter().any(|cell| !pasted::extract_codes(cell).is_empty())
+    cells.iter().any(|cell| pasted::has_code(cell))
 }
 
 fn header(rows: &[Record]) -> Option<usize> {
@@ -65,18 +144,34 @@ fn header(rows: &[Record]) -> Option<usize> {
     (head.len() > 1 && head.iter().enumerate().any(is_heading) && 2 * wider <= below().count()).then_some(index)
 }
 
-/// Only this makes a table of rows without a header. Any others are read line by line.
-fn has_lines_in_a_cell(rows: &[Record]) -> bool {
+/// Returns whether rows without a header must be read as cells: one has several lines, or an answer that is not a code.
+fn needs_cells(rows: &[Record], is_answer: IsAnswer) -> bool {
     let is_even = rows.iter().all(|(_, cells)| cells.len() == rows[0].1.len() && cells.len() > 1);
-    is_even && rows.iter().flat_map(|(_, cells)| cells).any(|cell| cell.contains('\n'))
+    let cells = || rows.iter().flat_map(|(_, cells)| cells);
+    let has_names = || first_answer_column(rows, is_answer).is_some_and(|column| column > 0);
+    is_even && cells().any(|cell| cell.contains('\n'))
+        || has_names() && cells().any(|cell| is_answer(cell) && !pasted::has_code(cell))
 }
 
-fn read(head: &[String], rows: &[Record]) -> Vec<Attempt> {
+/// Returns the field of each column, with its rank among the columns of that field.
+fn column_fields(head: &[String], rows: &[Record]) -> Vec<(Field, usize)> {
     let mut fields: Vec<_> = head.iter().map(|heading| field(heading)).collect();
     // The "ID" of Microsoft Forms counts the responses.
     if head.len() > 2 && head[0].eq_ignore_ascii_case("id") && fields[1].0 == Field::Skipped {
         fields[0].0 = Field::Skipped;
     }
+    for (column, (field, _)) in fields.iter_mut().enumerate() {
+        let first_cell = rows.first().and_then(|(_, cells)| cells.get(column));
+        let may_be_identifier = *field == Field::Id || *field == Field::Answer && column == 0;
+        if may_be_identifier && first_cell.is_some_and(|cell| participant_number(cell).is_some()) {
+            *field = Field::MoodleParticipant;
+        }
+    }
+    fields
+}
+
+fn read(head: &[String], rows: &[Record], is_answer: IsAnswer) -> Vec<Attempt> {
+    let fields = column_fields(head, rows);
     let cell = |cells: &[String], column: usize| {
         let text = pasted::clean_name(&pasted::without_codes(cells.get(column).map_or("", String::as_str)));
         if NON_STUDENTS.contains(&&*text.to_lowercase()) { String::new() } else { text }
@@ -90,9 +185,18 @@ fn read(head: &[String], rows: &[Record]) -> Vec<Attempt> {
     };
     let [ids, accounts, mut names, firsts, lasts, mails] =
         [Field::Id, Field::Account, Field::Name, Field::FirstName, Field::LastName, Field::Mail].map(columns);
-    let is_unnamed = [&ids, &accounts, &names, &firsts, &lasts, &mails].iter().all(|columns| columns.is_empty());
+    let participants = columns(Field::MoodleParticipant);
+    let has_ids = [&ids, &accounts, &mails, &participants].iter().any(|columns| !columns.is_empty());
+    let origin = if fields.iter().any(|(field, _)| *field == Field::ReadFailure) {
+        Origin::File
+    } else if has_ids {
+        Origin::TableWithIds
+    } else {
+        Origin::NameList
+    };
+    let is_unnamed = !has_ids && [&names, &firsts, &lasts].iter().all(|columns| columns.is_empty());
     if is_unnamed {
-        let first_code = rows.iter().filter_map(|(_, cells)| cells.chunks(1).position(has_code)).min();
+        let first_code = first_answer_column(rows, is_answer);
         let is_kept = |column: &usize| fields.get(*column).is_none_or(|(field, _)| *field != Field::Skipped);
         names = (0..first_code.unwrap_or(1)).filter(is_kept).collect();
     }
@@ -109,10 +213,16 @@ fn read(head: &[String], rows: &[Record]) -> Vec<Attempt> {
             }
             (given, family) => format!("{given} {family}").trim().to_owned(),
         };
-        let (addresses, logins): (Vec<_>, Vec<_>) = all(&accounts).into_iter().partition(|it| it.contains('@'));
+        // Cleaning would take the commas out of a formatted number.
+        let written_id =
+            |column: &usize| (!cell(cells, *column).is_empty()).then(|| pasted::without_codes(&cells[*column]));
+        let login = || accounts.iter().filter_map(written_id).find(|account| !account.contains('@'));
         // Two columns of ids may count from 1 each, so a gap in the first is not filled from the second.
-        let id = if ids.is_empty() { logins.first().cloned().unwrap_or_default() } else { cell(cells, ids[0]) };
+        let id = ids.first().map_or_else(login, written_id).unwrap_or_default().trim().to_owned();
+        let addresses = all(&accounts).into_iter().filter(|account| account.contains('@'));
         let mail = all(&mails).into_iter().chain(addresses).next().unwrap_or_default();
+        let participant = first(&participants);
+        let moodle_participant = participant_number(&participant).unwrap_or(&participant).to_owned();
         let of = |wanted: fn(Field) -> bool| {
             let field = |column: usize| fields.get(column).map_or(Field::Answer, |(field, _)| *field);
             cells.iter().enumerate().filter(move |(column, text)| wanted(field(*column)) && !text.is_empty())
@@ -120,10 +230,11 @@ fn read(head: &[String], rows: &[Record]) -> Vec<Attempt> {
         let answers: Vec<_> =
             of(|it| !matches!(it, Field::Skipped | Field::ReadFailure)).map(|it| it.1.clone()).collect();
         let read_error = of(|it| it == Field::ReadFailure).next().map(|it| it.1.clone());
-        let student = Student { name, id, mail, aliases: [all(&ids), all(&accounts), all(&mails)].concat() };
-        let is_summary =
-            student.label().is_empty() && !answers.iter().any(|it| it.contains("SY1.") || it.contains('{'));
-        (!is_summary).then_some(Attempt { line: *line, student, answers, read_error })
+        let aliases = ids.iter().chain(&accounts).filter_map(written_id).chain(all(&mails)).collect();
+        let student = Student { name, id, mail, moodle_participant, aliases };
+        let is_summary = student.label().is_empty()
+            && !answers.iter().any(|cell| cell.contains("SY1.") || cell.contains('{') || is_answer(cell));
+        (!is_summary).then_some(Attempt { line: *line, student, origin, answers, read_error })
     };
     rows.iter().filter_map(attempt).collect()
 }

@@ -10,6 +10,7 @@ pub enum Field {
     FirstName,
     LastName,
     Mail,
+    MoodleParticipant,
     /// Why a file could not be read.
     ReadFailure,
     /// Neither the student nor an answer.
@@ -18,7 +19,7 @@ pub enum Field {
 }
 
 /// Of two columns for one field, that with the earlier heading is taken.
-const HEADINGS: [(Field, &str); 9] = [
+const HEADINGS: [(Field, &str); 10] = [
     (
         Field::Id,
         "id number|student id|student number|student no|学号|matriculation number|sis id|sis user id|user id|id|identifier",
@@ -28,6 +29,7 @@ const HEADINGS: [(Field, &str); 9] = [
     (Field::FirstName, "first name|firstname|given name|名|名字"),
     (Field::LastName, "last name|lastname|surname|family name|姓|姓氏"),
     (Field::Mail, "email address|email|e mail|mail|email1|email2|电子邮件地址|电子邮件|电子邮箱|邮箱|email地址"),
+    (Field::MoodleParticipant, "moodle participant|moodle 参与者编号"),
     (Field::ReadFailure, "not read"),
     (
         Field::Skipped,

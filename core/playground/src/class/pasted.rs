@@ -55,11 +55,12 @@ pub fn read(text: &str) -> Vec<PastedCode> {
         let is_label = |own: &String| name_in(&codes[0]).is_some_and(|exercise| exercise.eq_ignore_ascii_case(own));
         let own = Some(clean_name(&rest)).filter(|own| !in_mail && !is_label(own)).unwrap_or_default();
         // A row with an empty cell for the name does not belong to the row above.
-        let name = if own.is_empty() && !is_row { above.clone() } else { own };
+        let is_named_above = own.is_empty() && !is_row;
+        let name = if is_named_above { above.clone() } else { own };
         if name != above {
             above.clear();
         }
-        found.pop_if(|last| last.code.is_empty() && last.name == name);
+        found.pop_if(|last| is_named_above && last.code.is_empty() && last.name == name);
         found.extend(codes.into_iter().map(|code| PastedCode { line: number, name: name.clone(), code }));
     }
     found
@@ -83,6 +84,17 @@ pub fn extract_codes(text: &str) -> Vec<String> {
     // A question may say how a code begins.
     let has_content = |code: &String| code.splitn(3, '.').nth(2).is_some_and(|content| !content.is_empty());
     words.iter().enumerate().flat_map(of_word).filter(has_content).take(super::ENTRIES_MAX + 1).collect()
+}
+
+/// Returns whether a cell or a file holds a code.
+pub fn has_code(text: &str) -> bool {
+    !extract_codes(text).is_empty()
+}
+
+/// Returns the codes in an answer. An answer that consists of the start of a code is a code that was cut.
+pub fn codes_in_answer(answer: &str) -> Vec<String> {
+    let codes = extract_codes(answer);
+    if codes.is_empty() && split(answer).0 == [answer] { vec![answer.to_owned()] } else { codes }
 }
 
 /// The text of a cell beside its codes.

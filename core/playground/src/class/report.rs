@@ -12,12 +12,11 @@ const EXERCISES_MAX: usize = 200;
 /// A heading in both languages, and the cell of an entry.
 type Column = (&'static str, &'static str, fn(&ClassEntry) -> &str);
 
-const EXTRA_COLUMNS: [Column; 4] = [
-    ("Code", "完成码", |entry| &entry.code),
-    ("ID", "学号", |entry| &entry.id),
-    ("Email", "邮箱", |entry| &entry.mail),
-    ("Code given to", "完成码所属", |entry| &entry.given_to),
-];
+const CODE: Column = ("Code", "完成码", |entry| &entry.code);
+const ID: Column = ("ID", "学号", |entry| &entry.id);
+const PARTICIPANT: Column = ("Moodle participant", "Moodle 参与者编号", |entry| &entry.moodle_participant);
+const MAIL: Column = ("Email", "邮箱", |entry| &entry.mail);
+const CODE_OWNER: Column = ("Code given to", "完成码所属", |entry| &entry.given_to);
 
 impl Class {
     /// The counts in one sentence.
@@ -42,16 +41,21 @@ impl Class {
     }
 
     /// Those of `columns` in which an entry has something. They come last, so that the others keep their places.
-    fn extra_columns(&self, columns: &[Column]) -> (Vec<String>, impl Fn(&ClassEntry) -> Vec<String>) {
+    fn extra_columns(&self, columns: &[Column]) -> (Vec<String>, impl Fn(&ClassEntry) -> Vec<String> + use<>) {
         let is_used = |(.., cell): &Column| self.entries.iter().any(|entry| !cell(entry).is_empty());
         let used: Vec<_> = columns.iter().copied().filter(is_used).collect();
         let head = used.iter().map(|(english, chinese, _)| self.lang.pick(*english, *chinese).to_owned()).collect();
         (head, move |entry: &ClassEntry| used.iter().map(|(.., cell)| cell(entry).to_owned()).collect())
     }
 
+    /// Returns the column of ids, or that of participant numbers if the class has no ids.
+    fn id_column(&self) -> Column {
+        if self.entries.iter().all(|entry| entry.id.is_empty()) { PARTICIPANT } else { ID }
+    }
+
     /// The header, and a row for each entry.
     pub fn rows(&self) -> Vec<Vec<String>> {
-        self.rows_with(&EXTRA_COLUMNS[1..])
+        self.rows_with(&[self.id_column(), MAIL, CODE_OWNER])
     }
 
     fn rows_with(&self, columns: &[Column]) -> Vec<Vec<String>> {
@@ -70,7 +74,8 @@ impl Class {
                 }
                 CodeVerdict::NoCode => lang.pick("no code", "没有完成码"),
                 CodeVerdict::OtherStudent => lang.pick("another student's code", "他人的完成码"),
-                CodeVerdict::NotRead => lang.pick("file not read", "文件无法读取"),
+                CodeVerdict::NotRead if entry.code.is_empty() => lang.pick("file not read", "文件无法读取"),
+                CodeVerdict::NotRead => lang.pick("not read: owner unclear", "归属不明，暂不记分"),
             };
             let group = entry.identical.map(|group| lang.pick(format!("group {group}"), format!("第 {group} 组")));
             let cells = vec![
@@ -88,7 +93,7 @@ impl Class {
             .collect()
     }
 
-    /// The same rows as a table for a page.
+    /// The same rows as a table for a page, below the notes.
     pub fn table(&self) -> Markup {
         let rows = self.rows();
         let marked = |(entry, cells): (&ClassEntry, &Vec<String>)| match entry.verdict.is_solved() {
@@ -97,7 +102,9 @@ impl Class {
         };
         let head: Vec<_> = rows[0].iter().map(String::as_str).collect();
         let codes = table("table.codes", &head, self.entries.iter().zip(&rows[1..]).map(marked).collect());
-        element("div", self.identical().into_iter().chain([codes]).collect())
+        let notes: Vec<_> = self.notes.iter().map(|note| text("li", note)).collect();
+        let notes = (!notes.is_empty()).then(|| element("ul.guesses", notes));
+        element("div", notes.into_iter().chain(self.identical()).chain([codes]).collect())
     }
 
     /// The students of each group of identical codes.
@@ -120,15 +127,22 @@ impl Class {
 
     /// The rows as CSV, each with its code.
     pub fn csv(&self) -> String {
-        csv(&self.rows_with(&EXTRA_COLUMNS))
+        csv(&self.rows_with(&[CODE, self.id_column(), MAIL, CODE_OWNER]))
     }
 
     /// CSV with a row for each student and a column for each exercise: 1 for solved, nothing where what was handed in could not
     /// be read, else 0; and the sum. An exercise that is not known has no column, since its codes were not checked.
+    /// A cell is also empty, and not 0, if a row that may be the same student has solved the exercise.
     pub fn gradebook(&self) -> String {
         let (mut exercises, mut students) = (Vec::<&ClassEntry>::new(), BTreeMap::<_, Vec<_>>::new());
+        let mut solved_by_group = vec![BTreeSet::new(); self.duplicate_groups.len()];
         for entry in &self.entries {
-            let is_checked = entry.verdict.is_solved() || entry.verdict == CodeVerdict::Unsolved;
+            let has_unclear_owner = entry.verdict == CodeVerdict::NotRead && !entry.code.is_empty();
+            let may_be_solved = entry.verdict.is_solved() || has_unclear_owner;
+            if may_be_solved {
+                solved_by_group[self.duplicate_groups[entry.student]].insert(&*entry.exercise);
+            }
+            let is_checked = may_be_solved || entry.verdict == CodeVerdict::Unsolved;
             if is_checked
                 && exercises.len() < EXERCISES_MAX
                 && exercises.iter().all(|known| known.exercise != entry.exercise)
@@ -137,20 +151,22 @@ impl Class {
             }
             students.entry(entry.student).or_default().push(entry);
         }
-        let (further_head, further) = self.extra_columns(&EXTRA_COLUMNS[1..3]);
+        let (further_head, further) = self.extra_columns(&[self.id_column(), MAIL]);
         let labels = exercises.iter().map(|entry| entry.label());
         let head =
             [self.lang.pick("Student", "学生")].into_iter().chain(labels).chain([self.lang.pick("Solved", "通过数")]);
         let row = |entries: &Vec<&ClassEntry>| {
             let mark = |column: &&ClassEntry| {
                 let mut own = entries.iter().filter(|it| it.exercise == column.exercise || it.exercise.is_empty());
-                let otherwise = if own.clone().any(|entry| entry.is_unreadable()) { "" } else { "0" };
+                let is_open = own.clone().any(|entry| entry.is_unreadable())
+                    || solved_by_group[self.duplicate_groups[entries[0].student]].contains(&*column.exercise);
+                let otherwise = if is_open { "" } else { "0" };
                 if own.any(|entry| entry.verdict.is_solved()) { "1" } else { otherwise }.to_owned()
             };
             let marks: Vec<_> = exercises.iter().map(mark).collect();
             let solved = marks.iter().filter(|mark| *mark == "1").count();
-            let sum =
-                if solved == 0 && marks.iter().any(String::is_empty) { String::new() } else { solved.to_string() };
+            let is_open = marks.iter().any(String::is_empty) || entries.iter().any(|entry| entry.is_unreadable());
+            let sum = if solved == 0 && is_open { String::new() } else { solved.to_string() };
             [vec![entries[0].name.clone()], marks, vec![sum], further(entries[0])].concat()
         };
         let head = head.map(str::to_owned).chain(further_head).collect();

@@ -1,85 +1,131 @@
-//! Who is who in a class: several attempts are one student, and a code may carry the id of its owner.
+//! A student as one row, mail or folder describes them.
 
-use std::collections::{BTreeMap, BTreeSet};
+use super::id::{self, Id};
+use super::notes::{Note, Notes};
+use super::pasted::clean_name;
 
 /// A student as a course system names one. Any part may be empty.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Student {
     /// The whole name.
     pub name: String,
-    /// What a gradebook is matched by.
+    /// The id by which a gradebook is matched.
     pub id: String,
     /// The mail address.
     pub mail: String,
+    /// The number that Moodle draws for the student in one assignment. It distinguishes namesakes, but is not an id.
+    pub moodle_participant: String,
     /// Further ids: a course system has several.
     pub aliases: Vec<String>,
 }
 
+/// The source of a student's description, which decides what an equal name means.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Origin {
+    /// A table with ids or mail addresses. A name alone does not identify a student in it.
+    TableWithIds,
+    /// A table or list that has only names. Equal names are one student.
+    NameList,
+    /// The sender of a mail. Equal senders are one student.
+    Mail,
+    /// The path of one file of a download. Equal names are one student.
+    File,
+    /// The path of a whole submission. Equal names, such as that of `policy.rhai`, mean nothing.
+    Submission,
+}
+
+/// One appearance of a student in the input.
+#[derive(Clone)]
+pub struct RosterRow {
+    /// The student, with the id as it was written.
+    pub student: Student,
+    /// The source of the row.
+    pub origin: Origin,
+    /// The student ids in the codes that were handed in.
+    pub code_ids: Vec<String>,
+    /// The number of files with an answer, where the origin is a path.
+    pub answer_count: usize,
+}
+
 impl Student {
-    /// What tables call the student.
+    /// Returns the name, or else the first other part that is present.
     pub fn label(&self) -> &str {
-        [&self.name, &self.mail].into_iter().find(|part| !part.is_empty()).unwrap_or(&self.id)
+        [&self.name, &self.mail, &self.id].into_iter().find(|part| !part.is_empty()).unwrap_or(&self.moodle_participant)
     }
 
-    /// All that the student may have given an exercise as an id.
-    fn keys(&self) -> impl Iterator<Item = String> {
-        let words = self.name.split([' ', '<', '>', '(', ')']);
-        let parts = [&self.name, &self.id, &self.mail].into_iter().chain(&self.aliases).map(String::as_str);
-        let with_account = parts.chain(words).flat_map(|part| [part, part.split('@').next().unwrap_or(part)]);
-        with_account.map(normalise_id).filter(|key| !key.is_empty())
+    /// Returns everything that the student may have entered in an exercise as an id.
+    pub(super) fn keys(&self) -> Vec<String> {
+        let name_parts = self.name_parts();
+        let parts = [&self.name, &self.id, &self.mail].into_iter().chain(&self.aliases).chain(&name_parts);
+        let with_accounts = parts.flat_map(|part| [part, part.split('@').next().unwrap_or(part)]);
+        with_accounts.map(id::comparison_key).filter(|key| !key.is_empty()).collect()
     }
-}
 
-/// Course systems change the case of an id, and Excel drops its leading zeros.
-fn normalise_id(key: &str) -> String {
-    let key = key.trim();
-    Some(key.trim_start_matches('0')).filter(|rest| !rest.is_empty()).unwrap_or(key).to_lowercase()
-}
-
-/// The students of a class, numbered from 0 in the order in which they appear.
-#[derive(Clone, Debug, Default)]
-pub struct Roster {
-    students: Vec<Student>,
-    /// By id, by mail, and by name for those who have neither.
-    numbers: [BTreeMap<String, usize>; 3],
-    owners: BTreeMap<String, BTreeSet<usize>>,
-}
-
-impl Roster {
-    /// The number of a student, who is added unless known. Namesakes with different ids or mails are different students.
-    pub fn add(&mut self, student: Student) -> usize {
-        let is_only_named = student.id.is_empty() && student.mail.is_empty();
-        let keys = [&*student.id, &student.mail, if is_only_named { &student.name } else { "" }].map(normalise_id);
-        let has_no_other_id = |number: &usize| {
-            let known = &self.students[*number].id;
-            known.is_empty() || keys[0].is_empty() || normalise_id(known) == keys[0]
-        };
-        let mut known = keys.iter().zip(&self.numbers).filter_map(|(key, numbers)| numbers.get(key).copied());
-        let number = known.find(has_no_other_id).unwrap_or(self.students.len());
-        for (key, numbers) in keys.into_iter().zip(&mut self.numbers).filter(|(key, _)| !key.is_empty()) {
-            numbers.entry(key).or_insert(number);
-        }
-        for key in student.keys() {
-            self.owners.entry(key).or_default().insert(number);
-        }
-        match self.students.get_mut(number) {
-            None => self.students.push(student),
-            Some(known) => {
-                let parts =
-                    [(&mut known.name, student.name), (&mut known.id, student.id), (&mut known.mail, student.mail)];
-                parts.into_iter().filter(|(known, _)| known.is_empty()).for_each(|(known, part)| *known = part);
+    /// Fills the empty parts from another row of the same student.
+    pub(super) fn complete_from(&mut self, other: &Self) {
+        for (part, value) in [
+            (&mut self.name, &other.name),
+            (&mut self.id, &other.id),
+            (&mut self.mail, &other.mail),
+            (&mut self.moodle_participant, &other.moodle_participant),
+        ] {
+            if part.is_empty() {
+                part.clone_from(value);
             }
         }
-        number
     }
 
-    /// By their numbers.
-    pub fn students(&self) -> &[Student] {
-        &self.students
+    /// Returns the numbers and words in the name. In a row without a header the id is among them, and its commas have
+    /// become blanks.
+    fn name_parts(&self) -> Vec<String> {
+        let words: Vec<_> = self.name.split([' ', '<', '>', '(', ')']).collect();
+        let is_numeric = |word: &str| word.starts_with(|c: char| c.is_ascii_digit());
+        let numbers = words.chunk_by(|left, right| is_numeric(left) && is_numeric(right)).filter(|run| run.len() > 1);
+        numbers.map(|run| run.join(",")).chain(words.iter().map(|word| (*word).to_owned())).collect()
+    }
+}
+
+impl RosterRow {
+    /// Replaces the written id by `id`, and empties the parts that identify nobody. Returns the text of the row's
+    /// [`Id::Rounded`], if it has one.
+    pub(super) fn clean(&mut self, id: Id, notes: &mut Notes) -> Option<String> {
+        let is_typed = matches!(self.origin, Origin::TableWithIds | Origin::NameList);
+        let mut discard = |part: &mut String| {
+            if !part.is_empty() {
+                notes.add(Note::Placeholder, &std::mem::take(part));
+            }
+        };
+        if id::is_placeholder(&self.student.mail) {
+            discard(&mut self.student.mail);
+        }
+        if is_typed && id::is_placeholder_name(&self.student.name) {
+            discard(&mut self.student.name);
+        }
+        match id {
+            Id::Missing => {
+                discard(&mut self.student.id);
+                if is_typed { self.find_rounded_id_in_name(notes) } else { None }
+            }
+            Id::Rounded(key) => {
+                notes.add(Note::RoundedId, &std::mem::take(&mut self.student.id));
+                Some(key)
+            }
+            Id::Exact(exact) => {
+                if exact != self.student.id {
+                    notes.add(Note::FormattedId, &format!("{} → {exact}", self.student.id));
+                }
+                self.student.id = clean_name(&exact);
+                None
+            }
+        }
     }
 
-    /// True when `id` is that of another student of the class. An id that is nobody's may be mistyped, and wrongs nobody.
-    pub fn belongs_to_other(&self, number: usize, id: &str) -> bool {
-        self.owners.get(&normalise_id(id)).is_some_and(|owners| !owners.contains(&number))
+    fn find_rounded_id_in_name(&mut self, notes: &mut Notes) -> Option<String> {
+        self.student.name_parts().iter().find_map(|part| {
+            let Id::Rounded(key) = Id::parse(part) else { return None };
+            notes.add(Note::RoundedId, part);
+            self.origin = Origin::TableWithIds;
+            Some(key)
+        })
     }
 }

@@ -148,3 +148,91 @@ fn a_text_without_a_code_or_with_too_many_is_refused() {
     assert!(error("A\nB").starts_with("the text holds no completion code"));
     assert!(error(&"A SY1.x.y\n".repeat(10_001)).starts_with("expected at most 10000 entries"));
 }
+
+/// Returns the rows of the gradebook below its header, with a blank between them.
+fn gradebook_rows(class: &Class) -> String {
+    class.gradebook().lines().skip(1).collect::<Vec<_>>().join(" ")
+}
+
+fn code_for(id: &str) -> String {
+    let inputs = from_text::<Vec<Step>>("[{at: 5s, pause: server}, {at: 16s, resume: server}]").unwrap();
+    Assignment::builtin("queues").unwrap().for_student(id).code(&inputs).unwrap()
+}
+
+#[test]
+fn an_id_that_identifies_nobody_merges_nobody() {
+    let rounded =
+        ["2.02701E+11", "2,02701E+11", "2E+11", "202701000000", "202701123456789000"].map(|id| (id, "rounded"));
+    let placeholders = ["n/a", "None", "#N/A", "?", "0", "无"].map(|id| (id, "placeholders"));
+    for (id, note) in rounded.into_iter().chain(placeholders) {
+        let named = class(&format!("Name;ID;Code\nA;{id};@L\nB;{id};@E\nC;{id};"), &[]);
+        assert_eq!(gradebook_rows(&named), "A,1,0,1 B,0,1,1 C,0,0,0", "{id}");
+        assert!(named.table().to_string().contains(note), "{id}");
+        let unnamed = class(&format!("ID;Code\n{id};@L\n{id};"), &[]);
+        assert_eq!(gradebook_rows(&unnamed), "line 2,1,1 line 3,0,0", "{id}");
+    }
+}
+
+#[test]
+fn each_guess_about_a_row_has_a_note() {
+    for (rows, expected, note) in [
+        ("A,7,,@L\nB,7,,@E\nA,7,,@E", "A,1,1,2 B,0,1,1", "A (7), B (7)"),
+        ("A,,x@example.org,@L\nB,,x@example.org,", "A,1,1 B,0,0", "share an id or a mail"),
+        ("A,7,a@example.org,@L\nA,7,b@example.org,", "A,1,1,a@example.org A,,,b@example.org", "one student or several"),
+        (",7,,@L\nA,7,,\nB,7,,", "7,1,1 A,, B,,", "one student or several"),
+        ("A,n/a,,@L\nA,n/a,,@E", "A,1,,1 A,,1,1", "one student or several"),
+        ("A,7,,\nA,,,@L", "A,,,7 A,1,1,", "one student or several"),
+        ("A,,,@L\nA,,,@E", "A,1,1,2", "the same name"),
+        ("A B,7.0,,@L\nb a,007,,@E", "A B,1,1,2,7", "7.0 → 7"),
+        ("A,7,,@L\nMax,,,\nTotal,2,,1\nMin,,,0\n2,合计,,", "A,1,1,7 Max,0,0,", "skipped: Total, Min, 合计"),
+    ] {
+        let class = class(&format!("Name,ID,Email,Code\n{rows}"), &[]);
+        assert_eq!(gradebook_rows(&class), expected, "{rows}");
+        assert!(class.notes().concat().contains(note), "{rows}: {:?}", class.notes());
+    }
+}
+
+#[test]
+fn a_sound_table_keeps_its_students_and_ids_and_has_no_note() {
+    let rows = "Na,21E004,Student,Submitted,@L\nSum,007,Student,Submitted,\nTotal,2027.001,Student,Submitted,@L";
+    let class = class(&format!("Name,ID,Role,Status,Code\n{rows}"), &[]);
+    assert_eq!(gradebook_rows(&class), "Na,1,1,21E004 Sum,0,0,007 Total,1,1,2027.001");
+    assert_eq!(class.notes().concat(), "");
+}
+
+#[test]
+fn a_copied_code_does_not_count_however_the_ids_are_formatted() {
+    let code = code_for("2027001");
+    for id in [
+        "202700#.0",
+        "2,027,00#",
+        "2.027.00#,00",
+        "2 027 00#",
+        "2'027'00#",
+        "2.02700#E+06",
+        "'202700#",
+        "２０２７００#",
+    ] {
+        for header in ["Name\tID\tCode\n", ""] {
+            let text = format!("{header}A\t{}\t{code}\nB\t{}\t{code}", id.replace('#', "1"), id.replace('#', "2"));
+            let verdicts: Vec<_> = class(&text, &[]).entries().iter().map(|entry| entry.verdict).collect();
+            assert_eq!(verdicts, [CodeVerdict::Solved, CodeVerdict::OtherStudent], "{text}");
+        }
+    }
+}
+
+#[test]
+fn a_code_has_no_score_if_its_id_may_be_a_classmates() {
+    let code = code_for("202700600123");
+    for (rows, expected) in [
+        ("A,2.02701E+11,$\nB,2.02701E+11,", "A,, B,0,0"),
+        ("A,2.02701E+11,$\nB,2.02702E+11,", "A,1,1 B,0,0"),
+        ("A,202700600123,\nB,202700600123,$", "A,0,0 B,,"),
+        ("A,,\nB,202700600124,$", "A,0,0, B,,,202700600124"),
+        ("A,,$\nB,,$", "A,, B,,"),
+        ("A,,$\nB,,", "A,1,1 B,0,0"),
+    ] {
+        let class = class(&format!("Name,ID,Code\n{}", rows.replace('$', &code)), &[]);
+        assert_eq!(gradebook_rows(&class), expected, "{rows}");
+    }
+}

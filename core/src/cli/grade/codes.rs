@@ -3,8 +3,8 @@
 use super::submissions::{link_in, text};
 use super::{Attempt, GradedWork, Grader, TestResult};
 use crate::cli::verify::explain;
-use anyhow::{Result, anyhow, ensure};
-use switchyard::class::extract_codes;
+use anyhow::{Result, anyhow, bail, ensure};
+use switchyard::class::{Ownership, extract_codes};
 use switchyard::exercise::{self, Assignment, Refused, puzzle};
 use switchyard::hint;
 use switchyard::link::RunLink;
@@ -103,19 +103,25 @@ fn best_code(text: &str, attempt: &Attempt, verify: impl Fn(&str) -> Result<()>)
     let mut work = GradedWork::of(vec![TestResult::failed("the text holds no completion code".to_owned())]);
     let (intact, damaged): (Vec<_>, Vec<_>) =
         extract_codes(text).into_iter().partition(|code| exercise::is_intact(code));
+    let mut unclear_id = None;
     for code in intact.into_iter().take(CODES_MAX) {
         let code_student_id = exercise::student_in(&code).unwrap_or_default();
-        let mark = match verify(&code) {
-            Ok(()) if (attempt.is_other_student)(&code_student_id) => {
-                TestResult::failed(format!("the code was given to {code_student_id}"))
+        let mark = match verify(&code).map(|()| (attempt.ownership)(&code_student_id)) {
+            Ok(Ownership::Accepted) => solved(),
+            Ok(Ownership::Classmate) => TestResult::failed(format!("the code was given to {code_student_id}")),
+            Ok(Ownership::Unclear) => {
+                unclear_id = Some(code_student_id);
+                continue;
             }
-            Ok(()) => solved(),
             Err(wrong) => TestResult::failed(wrong.to_string()),
         };
         work = GradedWork { results: vec![mark], duplicate_key: code, code_student_id };
         if work.has_passed() {
             return Ok(work);
         }
+    }
+    if let Some(id) = unclear_id {
+        bail!("the code was given to {id}, who may be a classmate: give every student the right id");
     }
     ensure!(damaged.is_empty(), Refused::Changed);
     Ok(work)

@@ -82,6 +82,8 @@ pub struct Report {
     /// The names of the tests.
     pub test_names: Vec<String>,
     pub submissions: Vec<GradedSubmission>,
+    /// The guesses about sheets, rows and ids.
+    pub notes: Vec<String>,
 }
 
 impl Report {
@@ -140,6 +142,8 @@ impl Report {
         let tests = self.test_names.iter().map(String::as_str);
         let ends = ["seed", "failure", "link", "state", "student", "id", "email", "code_given_to", "identical"];
         let head = ["submission", "score", "max_score"].into_iter().chain(tests).chain(ends);
+        let has_participants = self.submissions.iter().any(|graded| !graded.student.moodle_participant.is_empty());
+        let head = head.chain(has_participants.then_some("moodle_participant"));
         writer.write_record(head.map(|cell| text_cell(cell).into_owned()))?;
         for (graded, group) in self.submissions.iter().zip(self.duplicate_groups()) {
             let (work, failed) = (graded.work.as_ref(), graded.results().iter().find(|mark| !mark.passed));
@@ -147,7 +151,7 @@ impl Report {
             let mut row = vec![graded.name.clone(), score, self.test_names.len().to_string()];
             row.extend(graded.results().iter().map(|mark| u8::from(mark.passed).to_string()));
             row.resize(3 + self.test_names.len(), String::new());
-            let Student { name, id, mail, .. } = graded.student.clone();
+            let Student { name, id, mail, moodle_participant, .. } = graded.student.clone();
             let ends = [
                 self.seed.map(|seed| seed.to_string()),
                 work.err().cloned().or_else(|| failed.map(|mark| mark.message.clone())),
@@ -160,6 +164,7 @@ impl Report {
                 group.map(|group| group.to_string()),
             ];
             row.extend(ends.map(Option::unwrap_or_default));
+            row.extend(has_participants.then_some(moodle_participant));
             writer.write_record(row.iter().map(|cell| text_cell(cell).into_owned()))?;
         }
         Ok(String::from_utf8(writer.into_inner()?)?)
@@ -181,10 +186,13 @@ impl Report {
                 "email": mail,
                 "code_given_to": work.map_or("", |work| &work.code_student_id),
                 "identical": group,
+                "moodle_participant": graded.student.moodle_participant,
             })
         };
         let submissions: Vec<_> = self.submissions.iter().zip(self.duplicate_groups()).map(submission).collect();
-        Ok(output::json(&json!({"exercise": self.exercise, "seed": self.seed, "submissions": submissions}))? + "\n")
+        let document =
+            json!({"exercise": self.exercise, "seed": self.seed, "submissions": submissions, "notes": self.notes});
+        Ok(output::json(&document)? + "\n")
     }
 
     /// The marks of the only submission. Every text is declared as plain, so that Gradescope renders no markup of a student.

@@ -1,6 +1,6 @@
 //! The grader of a code exercise. A submission is a script, or the link of a run, of which only the script counts.
 
-use super::submissions::{link_in, text};
+use super::submissions::{is_cell, link_in, text};
 use super::{Attempt, GradedWork, Grader, TestResult};
 use anyhow::{Context as _, Result, bail, ensure};
 use switchyard::class::INVISIBLE_CHARS;
@@ -8,6 +8,12 @@ use switchyard::exercise::{self, Coding, Judge, Judged, Test};
 use switchyard::link::RunLink;
 use switchyard::script::{self, Script};
 use switchyard_office::File;
+
+/// The advice for a script that an export may have changed. Moodle also removes whatever resembles a tag, such as `<b.active`.
+const DAMAGED_CELL_ADVICE: &str = "Moodle's tables lose line ends and the text after a \"<\", so collect links, or files in an \
+                                   assignment's zip";
+/// The texts with which a script can begin.
+const SCRIPT_STARTS: [&str; 6] = ["//", "/*", "fn ", "private fn ", "let ", "const "];
 
 pub struct ScriptGrader<'a> {
     coding: &'a Coding,
@@ -64,15 +70,33 @@ impl Grader for ScriptGrader<'_> {
         has_function(text) || link_in(text).is_some()
     }
 
+    fn is_cut_answer(&self, cell: &str) -> bool {
+        let text = normalise_typography(cell);
+        SCRIPT_STARTS.iter().any(|start| text.trim_start().starts_with(start))
+    }
+
     fn grade(&self, attempt: &Attempt) -> Result<GradedWork> {
         let text = text(attempt.file)?;
         let link = if has_function(&text) { None } else { link_in(&text).map(|(_, link)| link).transpose()? };
+        let may_be_damaged = is_cell(attempt.file) && link.is_none() && !text.trim().contains('\n');
+        if may_be_damaged && normalise_typography(&text).contains("//") {
+            bail!("the script is on one line, so the end of its // comment is unknown. {DAMAGED_CELL_ADVICE}");
+        }
         // A script that does not compile has no run to link to.
         let script = match self.script(&text, link) {
             Ok(script) => script,
+            Err(error) if may_be_damaged => {
+                bail!("the script is on one line and does not compile ({error:#}). {DAMAGED_CELL_ADVICE}")
+            }
             Err(wrong) => return Ok(GradedWork::failed(self, &format!("{wrong:#}"))),
         };
         let judged = self.judge.judge(&script);
+        // Without the text between "<" and ">", a script may still compile and then fail on a name that does not exist.
+        // A fault without a line is about the whole run, such as too few completed tasks.
+        let mut faults = judged.iter().filter_map(|test| test.fault.as_ref());
+        if may_be_damaged && let Some(fault) = faults.find(|fault| fault.line > 0) {
+            bail!("the script is on one line and fails when it runs ({fault}). {DAMAGED_CELL_ADVICE}");
+        }
         let mut marks: Vec<_> = self.tests.iter().zip(&judged).map(|(test, it)| self.mark(&script, test, it)).collect();
         if self.tests.iter().zip(&marks).all(|(test, mark)| test.guard || !mark.passed) {
             for mark in marks.iter_mut().filter(|mark| mark.passed) {

@@ -3,15 +3,16 @@
 use super::{Grader, html};
 use crate::cli::input;
 use anyhow::Result;
-use std::collections::BTreeMap;
 use std::path::Path;
-use switchyard::class::{self, Roster, Student};
+use switchyard::class::{self, Note, Notes, Origin, Roster, RosterRow, Student};
 use switchyard::link::{self, RunLink};
 use switchyard::{exercise, hint};
-use switchyard_office::{File, StudentFiles, by_student};
+use switchyard_office::{Author, File, StudentFiles, by_student};
 
 /// What may be the export of a quiz or a form.
 const TABLES: [&str; 3] = ["csv", "tsv", "xlsx"];
+/// The names of files that accompany a submission, without their extensions.
+const COMPANION_NAMES: [&str; 7] = ["readme", "note", "notes", "report", "comments", "说明", "报告"];
 
 /// All that one student handed in.
 pub struct Submission {
@@ -23,64 +24,138 @@ pub struct Submission {
     pub files: Vec<File>,
 }
 
-/// The students in the order of the arguments. With `is_one`, a folder or an archive is one student's.
-pub fn read(arguments: &[String], grader: &dyn Grader, is_one: bool) -> (Vec<Submission>, Roster) {
-    let (mut submissions, mut roll, mut indices) = (Vec::<Submission>::new(), Roster::default(), BTreeMap::new());
-    for argument in arguments {
-        for (name, student_index, files) in read_submissions(argument, grader, is_one) {
-            // Two arguments are one student only by what a course system says.
-            let is_known = !student_index.id.is_empty() || !student_index.mail.is_empty() || name == student_index.name;
-            let student_index = roll.add(student_index);
-            let index =
-                if is_known { *indices.entry(student_index).or_insert(submissions.len()) } else { submissions.len() };
-            match submissions.get_mut(index) {
-                Some(earlier) => earlier.files.extend(files),
-                None => submissions.push(Submission { name, student_index, files }),
-            }
-        }
-    }
-    (submissions, roll)
+/// A row of a table, or a file or folder, before it is matched with the others of its student.
+struct Entry {
+    /// The path, which a row of a table does not have.
+    path: Option<String>,
+    /// The line of a row of a table.
+    line: usize,
+    row: RosterRow,
+    files: Vec<File>,
 }
 
-fn read_submissions(argument: &str, grader: &dyn Grader, is_one: bool) -> Vec<(String, Student, Vec<File>)> {
-    let of_text = |text: String| File { path: String::new(), bytes: Ok(text.into_bytes()) };
-    if !Path::new(argument).exists() && (link::is_link(argument) || exercise::name_in(argument).is_some()) {
-        return vec![(hint::cut(argument, 60), Student::default(), vec![of_text(argument.to_owned())])];
+impl Entry {
+    fn from_attempt(attempt: class::Attempt, grader: &dyn Grader) -> Self {
+        let class::Attempt { line, student, origin, answers, read_error } = attempt;
+        let cells = answers.into_iter().filter(|cell| is_answer_cell(grader, cell)).map(|cell| Ok(cell.into_bytes()));
+        let files: Vec<_> = cells.chain(read_error.map(Err)).map(|bytes| File { path: String::new(), bytes }).collect();
+        let row = RosterRow { student, origin, code_ids: code_ids(&files), answer_count: files.len() };
+        Self { path: None, line, row, files }
     }
-    let files = input::read_download(argument);
+
+    fn from_files(path: String, author: Author, files: Vec<File>, grader: &dyn Grader) -> Self {
+        let Author { name, id, moodle_participant } = author;
+        let student = Student { name, id, moodle_participant, ..Student::default() };
+        let answer_count = files.iter().filter(|file| text(file).is_ok_and(|text| grader.is_answer(&text))).count();
+        // A code that is itself an argument is nobody's claim to an id.
+        let code_ids = if student.label().is_empty() { Vec::new() } else { code_ids(&files) };
+        let row = RosterRow { student, origin: Origin::Submission, code_ids, answer_count };
+        Self { path: Some(path), line: 0, row, files }
+    }
+}
+
+/// Returns a submission for each student of the roster, in the roster's order. With `is_one`, a folder or an archive is one
+/// student's.
+pub fn read(arguments: &[String], grader: &dyn Grader, is_one: bool, notes: &mut Notes) -> (Vec<Submission>, Roster) {
+    let entries: Vec<_> = arguments.iter().flat_map(|argument| read_entries(argument, grader, is_one, notes)).collect();
+    let roster = Roster::new(entries.iter().map(|entry| entry.row.clone()).collect(), notes);
+    let mut submissions = Vec::<Submission>::new();
+    for (index, Entry { path, line, files, .. }) in entries.into_iter().enumerate() {
+        let student_index = roster.student_of_row(index);
+        let name = path.unwrap_or_else(|| match roster.students()[student_index].label() {
+            "" => format!("line {line}"),
+            label => label.to_owned(),
+        });
+        match submissions.get_mut(student_index) {
+            Some(earlier) => earlier.files.extend(files),
+            None => submissions.push(Submission { name, student_index, files }),
+        }
+    }
+    (submissions, roster)
+}
+
+/// Returns whether `file` stands for a cell of a table. Only cells have no path.
+pub fn is_cell(file: &File) -> bool {
+    file.path.is_empty()
+}
+
+fn read_entries(argument: &str, grader: &dyn Grader, is_one: bool, notes: &mut Notes) -> Vec<Entry> {
+    if !Path::new(argument).exists() && (link::is_link(argument) || exercise::name_in(argument).is_some()) {
+        let name = hint::cut(argument, 60);
+        let file = File { path: name.clone(), bytes: Ok(argument.into()) };
+        return vec![Entry::from_files(name, Author::default(), vec![file], grader)];
+    }
+    let mut files = input::read_download(argument);
     let is_plain = files[0].path == argument;
-    if let Some(rows) = Some(&files[0]).filter(|_| is_plain && !is_one).and_then(table) {
-        let of_row = |class::Attempt { line, student, answers, .. }| {
-            let name = Some(student.label()).filter(|it| !it.is_empty()).map_or(format!("line {line}"), str::to_owned);
-            (name, student, answers.into_iter().filter(|answer| grader.is_answer(answer)).map(of_text).collect())
-        };
-        return rows.into_iter().map(of_row).collect();
+    if is_plain && let Some(rows) = table(&files[0], grader, notes).filter(|rows| !is_one || rows.len() == 1) {
+        return rows.into_iter().map(|attempt| Entry::from_attempt(attempt, grader)).collect();
+    }
+    let mut has_class_table = false;
+    for file in files.iter_mut().filter(|file| holds_class(file, grader)) {
+        has_class_table = true;
+        notes.add(Note::ClassTableAsSubmission, &file.path);
+        file.bytes = Err("the file is a table of several students, not one submission".to_owned());
     }
     let all: Vec<_> = files.iter().collect();
     let handins = by_student(&all);
-    let is_whole = is_one || !is_plain && is_own_folder(&handins, grader);
+    let is_whole = is_one || !is_plain && !has_class_table && is_own_folder(&handins, grader);
+    if is_whole && !is_one && handins.iter().filter(|handin| !is_companion(handin)).count() > 1 {
+        notes.add(Note::FolderAsStudent, argument);
+    }
     let handins = if is_whole { vec![StudentFiles::single_student(argument, all)] } else { handins };
-    let of_handin = |StudentFiles { path, name, id, files }| {
-        (
-            if is_plain { argument.to_owned() } else { path },
-            Student { name, id, ..Student::default() },
-            files.into_iter().cloned().collect(),
-        )
+    let to_entry = |StudentFiles { path, author, files }| {
+        let path = if is_plain { argument.to_owned() } else { path };
+        Entry::from_files(path, author, files.into_iter().cloned().collect(), grader)
     };
-    handins.into_iter().map(of_handin).collect()
+    handins.into_iter().map(to_entry).collect()
 }
 
 /// True for one submission with notes beside it, and false for a folder with a file of each student.
 fn is_own_folder(handins: &[StudentFiles], grader: &dyn Grader) -> bool {
-    let submissions = handins.iter().filter(|it| it.files.iter().any(|file| grader.is_submission(file)));
-    handins.iter().all(StudentFiles::is_loose) && (handins.len() == 1 || submissions.take(2).count() == 1)
+    let (submissions, others): (Vec<_>, Vec<_>) =
+        handins.iter().partition(|handin| handin.files.iter().any(|file| grader.is_submission(file)));
+    // A file of the same type as the only submission is that of a student who has no answer.
+    let is_classmate = |other: &&StudentFiles| {
+        let extension = Path::new(&other.path).extension();
+        !is_companion(other) && extension.is_some() && extension == Path::new(&submissions[0].path).extension()
+    };
+    handins.iter().all(StudentFiles::is_loose)
+        && (handins.len() == 1 || submissions.len() == 1 && !others.iter().any(is_classmate))
+}
+
+fn is_companion(handin: &StudentFiles) -> bool {
+    COMPANION_NAMES.iter().any(|name| handin.author.name.eq_ignore_ascii_case(name))
+}
+
+fn is_answer_cell(grader: &dyn Grader, cell: &str) -> bool {
+    grader.is_answer(cell) || grader.is_cut_answer(cell)
+}
+
+fn code_ids(files: &[File]) -> Vec<String> {
+    let codes = files.iter().filter_map(|file| text(file).ok()).flat_map(|text| class::extract_codes(&text));
+    codes.filter_map(|code| exercise::student_in(&code)).collect()
+}
+
+fn holds_class(file: &File, grader: &dyn Grader) -> bool {
+    !file.has_extension(&["rhai"])
+        && file.decode_text().is_ok_and(|text| class::is_class_table(&text, &|cell| grader.is_answer(cell)))
 }
 
 /// The rows of a file that is a table. Excel saves one with tabs as `.txt`, which a script has only to indent.
-fn table(file: &File) -> Option<Vec<class::Attempt>> {
+fn table(file: &File, grader: &dyn Grader, notes: &mut Notes) -> Option<Vec<class::Attempt>> {
     let text = file.decode_text().ok()?;
     let has_tabs = !file.has_extension(&["rhai"]) && text.lines().take(5).any(|line| line.trim().contains('\t'));
-    class::attempts(Some(&text).filter(|_| has_tabs || file.has_extension(&TABLES))?)
+    // A script with a tab before a comment must not pass for rows of names and answers.
+    let is_table = has_tabs && class::is_table(&text, &|_| false);
+    if !is_table && !file.has_extension(&TABLES) && !holds_class(file, grader) {
+        return None;
+    }
+    let is_answer = |cell: &str| is_answer_cell(grader, cell);
+    let rows = class::read_attempts(&text, &is_answer, notes);
+    let is_named_answer =
+        |row: &class::Attempt| !row.student.label().is_empty() && row.answers.iter().any(|cell| is_answer(cell));
+    let is_list = rows.len() > 1 && rows.iter().any(is_named_answer);
+    (is_list || class::is_table(&text, &is_answer)).then_some(rows)
 }
 
 /// The text of a file, without its markup if it is a page.

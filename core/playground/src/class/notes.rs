@@ -1,0 +1,116 @@
+//! The guesses that were made while a class was read, as sentences for the teacher.
+
+use crate::markup::Lang;
+use switchyard_base::hint::cut;
+
+/// The largest number of subjects that one note lists.
+const SUBJECTS_MAX: usize = 20;
+/// The length at which a subject is cut, in characters.
+const SUBJECT_LENGTH_MAX: usize = 120;
+
+/// A kind of guess.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+#[doc(hidden)]
+pub enum Note {
+    ReadSheet,
+    SkippedSheet,
+    SummaryRow,
+    ClassTableAsSubmission,
+    FolderAsStudent,
+    MoodleParticipant,
+    RoundedId,
+    Placeholder,
+    FormattedId,
+    SharedIdentifier,
+    MergedByName,
+    MergedByPath,
+    PossibleDuplicate,
+    UnclearOwner,
+}
+
+/// One note for each kind of guess, with the rows, sheets or values that it concerns.
+#[derive(Clone, Debug, Default)]
+pub struct Notes {
+    subjects: Vec<(Note, Vec<String>)>,
+}
+
+impl Notes {
+    /// Records a guess about `subject`.
+    pub fn add(&mut self, note: Note, subject: &str) {
+        let subject = cut(&subject.replace(char::is_control, " "), SUBJECT_LENGTH_MAX);
+        match self.subjects.iter_mut().find(|(existing, _)| *existing == note) {
+            None => self.subjects.push((note, vec![subject])),
+            Some((_, subjects)) if subjects.len() > SUBJECTS_MAX || subjects.contains(&subject) => {}
+            Some((_, subjects)) if subjects.len() == SUBJECTS_MAX => subjects.push("…".to_owned()),
+            Some((_, subjects)) => subjects.push(subject),
+        }
+    }
+
+    /// Returns the text of each note.
+    pub fn messages(&self, lang: Lang) -> Vec<String> {
+        let separator = lang.pick(", ", "、");
+        self.subjects.iter().map(|(note, list)| note.template(lang).replace("{}", &list.join(separator))).collect()
+    }
+}
+
+impl Note {
+    fn template(self, lang: Lang) -> &'static str {
+        match self {
+            Self::ReadSheet => lang.pick("these sheets were read as students: {}", "已从这些工作表读取学生：{}"),
+            Self::SkippedSheet => lang.pick(
+                "these sheets have neither answers nor a header for students, and were skipped: {}",
+                "这些工作表既没有作答，也没有学生名单的表头，已略过：{}",
+            ),
+            Self::SummaryRow => {
+                lang.pick("these rows look like totals, and were skipped: {}", "这些行像是汇总行，已略过：{}")
+            }
+            Self::ClassTableAsSubmission => lang.pick(
+                "these files are tables of several students, and were not read: {}. Give each one by itself, unpacked",
+                "这些文件是多名学生的表格，未予读取：{}。请解压后逐个提供",
+            ),
+            Self::FolderAsStudent => lang.pick(
+                "these folders have only one file with an answer, so each was read as one student: {}",
+                "这些文件夹里只有一个文件含有作答，因此各算一名学生：{}",
+            ),
+            Self::MoodleParticipant => lang.pick(
+                "a Moodle participant number is not a user id, so do not import grades by it. Match by mail address, \
+                 which the grading worksheet and a quiz's responses have",
+                "Moodle 参与者编号不是用户 ID，不能据此导入成绩。请按邮箱匹配，评分工作表和测验的作答里都有邮箱",
+            ),
+            Self::RoundedId => lang.pick(
+                "a spreadsheet has rounded these ids, so they count as missing: {}. Use the original export",
+                "这些学号已被电子表格舍入，按未填写处理：{}。请改用原始的导出文件",
+            ),
+            Self::Placeholder => lang.pick(
+                "these ids, names or mail addresses are placeholders, and count as missing: {}",
+                "这些学号、姓名或邮箱只是占位文字，按未填写处理：{}",
+            ),
+            Self::FormattedId => {
+                lang.pick("these ids were read without their formatting: {}", "这些学号已去掉格式后读取：{}")
+            }
+            Self::SharedIdentifier => lang.pick(
+                "these students share an id or a mail address: {}. They are kept apart, and the shared value is left \
+                 out so that no import credits the wrong one",
+                "这些学生的学号或邮箱重复：{}。他们各占一行，重复的值已留空，以免导入时记错人",
+            ),
+            Self::MergedByName => lang.pick(
+                "rows with the same name were read as one student: {}. If they are namesakes, add a column of ids",
+                "姓名相同的行已算作同一名学生：{}。如果是同名的不同学生，请加一列学号",
+            ),
+            Self::MergedByPath => lang.pick(
+                "several files with answers were read as one student's, because of their paths: {}",
+                "根据文件路径，多个含有作答的文件已算作同一名学生的提交：{}",
+            ),
+            Self::PossibleDuplicate => lang.pick(
+                "these rows may be one student or several: {}. They are kept apart, and a score that depends on this \
+                 is left empty. Correct their ids, names or mail addresses",
+                "无法确定这些行是不是同一名学生：{}。它们分开列出，受此影响的成绩留空。请更正学号、姓名或邮箱",
+            ),
+            Self::UnclearOwner => lang.pick(
+                "the codes of these students carry an id that may be a classmate's, and were not read: {}. Give \
+                 every student the right id",
+                "这些学生的完成码所带的学号可能属于其他同学，暂不记分：{}。请为每名学生填上正确的学号",
+            ),
+        }
+    }
+}

@@ -1,0 +1,101 @@
+//! Reads the attempts in a text: chooses among the sheets of a workbook, and reads each as a table or as a list.
+
+use super::export::{Attempt, IsAnswer, Table};
+use super::headings::exact_field;
+use super::notes::{Note, Notes};
+use super::student::{Origin, Student};
+use super::{pasted, totals};
+
+/// The start of the line that the crate `office` writes above each sheet of a workbook that has several.
+const SHEET_MARKER: &str = "# Sheet: ";
+
+/// Returns the attempts in any text.
+pub fn read_attempts(text: &str, is_answer: IsAnswer, notes: &mut Notes) -> Vec<Attempt> {
+    let mut attempts = if text.starts_with(SHEET_MARKER) {
+        read_workbook(text, is_answer, notes)
+    } else {
+        Table::parse(text, is_answer).map_or_else(|| read_list(text), |table| table.attempts(is_answer))
+    };
+    let mut follows_summary = false;
+    attempts.retain(|attempt| {
+        let label = totals::summary_label(attempt, follows_summary).filter(|_| !attempt.has_answer(is_answer));
+        if let Some(label) = label {
+            notes.add(Note::SummaryRow, label);
+        }
+        follows_summary = label.is_some();
+        label.is_none()
+    });
+    attempts
+}
+
+/// Returns whether a text is a workbook or a table, and not a list or a single answer.
+pub fn is_table(text: &str, is_answer: IsAnswer) -> bool {
+    text.starts_with(SHEET_MARKER) || Table::parse(text, is_answer).is_some()
+}
+
+/// Returns whether a text has a header for students, answers, and several students. It cannot be one student's submission.
+pub fn is_class_table(text: &str, is_answer: IsAnswer) -> bool {
+    let tables = split_sheets(text).into_iter().filter_map(|sheet| Table::parse(&sheet.csv, is_answer));
+    let attempts: Vec<_> = tables.filter(Table::names_students).flat_map(|table| table.attempts(is_answer)).collect();
+    // One student may write "Name, …" and "Code, …" on lines of their own.
+    let is_form = attempts.iter().any(|attempt| exact_field(attempt.student.label()).is_some());
+    !is_form
+        && attempts.iter().any(|attempt| attempt.has_answer(is_answer))
+        && attempts.iter().any(|attempt| attempt.student != attempts[0].student)
+}
+
+struct Sheet<'a> {
+    name: &'a str,
+    csv: String,
+}
+
+fn split_sheets(text: &str) -> Vec<Sheet<'_>> {
+    let mut sheets = Vec::new();
+    let mut current = Sheet { name: "", csv: String::new() };
+    // A student's answer is always quoted, so it cannot start a sheet.
+    let mut is_in_quotes = false;
+    for line in text.split_inclusive('\n') {
+        if let Some(name) = line.strip_prefix(SHEET_MARKER).filter(|_| !is_in_quotes) {
+            sheets.push(std::mem::replace(&mut current, Sheet { name: name.trim(), csv: String::new() }));
+        } else {
+            is_in_quotes ^= line.matches('"').count() % 2 == 1;
+            current.csv += line;
+        }
+    }
+    sheets.push(current);
+    sheets.retain(|sheet| !sheet.csv.is_empty());
+    sheets
+}
+
+fn read_workbook(text: &str, is_answer: IsAnswer, notes: &mut Notes) -> Vec<Attempt> {
+    let mut all = Vec::new();
+    let mut lines_above = 0;
+    let mut previous: Option<Table> = None;
+    for Sheet { name, csv } in split_sheets(text) {
+        let continued = previous.as_ref().and_then(|table| table.continue_with(&csv, is_answer));
+        let table = continued.or_else(|| Table::parse(&csv, is_answer));
+        let attempts = table.as_ref().map_or_else(|| read_list(&csv), |table| table.attempts(is_answer));
+        let has_answers = attempts.iter().any(|attempt| attempt.has_answer(is_answer));
+        if has_answers || table.as_ref().is_some_and(|table| table.is_roster(previous.as_ref())) {
+            notes.add(Note::ReadSheet, name);
+            all.extend(attempts.into_iter().map(|attempt| Attempt { line: lines_above + attempt.line, ..attempt }));
+            previous = table;
+        } else {
+            notes.add(Note::SkippedSheet, name);
+        }
+        lines_above += csv.lines().count();
+    }
+    all
+}
+
+fn read_list(text: &str) -> Vec<Attempt> {
+    let origin = if pasted::is_mail(text) { Origin::Mail } else { Origin::NameList };
+    let to_attempt = |codes: &[pasted::PastedCode]| Attempt {
+        line: codes[0].line,
+        student: Student { name: codes[0].name.clone(), ..Student::default() },
+        origin,
+        answers: codes.iter().map(|found| found.code.clone()).collect(),
+        read_error: None,
+    };
+    pasted::read(text).chunk_by(|left, right| left.line == right.line).map(to_attempt).collect()
+}
