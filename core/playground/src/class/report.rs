@@ -165,8 +165,8 @@ impl Class {
             };
             let marks: Vec<_> = exercises.iter().map(mark).collect();
             let solved = marks.iter().filter(|mark| *mark == "1").count();
-            let is_open = marks.iter().any(String::is_empty) || entries.iter().any(|entry| entry.is_unreadable());
-            let sum = if solved == 0 && is_open { String::new() } else { solved.to_string() };
+            let sum =
+                if solved == 0 && marks.iter().any(String::is_empty) { String::new() } else { solved.to_string() };
             [vec![entries[0].name.clone()], marks, vec![sum], further(entries[0])].concat()
         };
         let head = head.map(str::to_owned).chain(further_head).collect();
