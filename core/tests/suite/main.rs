@@ -20,6 +20,7 @@ mod edited_cli;
 mod file_kinds_cli;
 mod formulas;
 mod downloads_cli;
+mod random_classes_cli;
 mod grade_cli;
 mod input_cli;
 mod lab_cli;
