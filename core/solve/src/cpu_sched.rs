@@ -10,7 +10,7 @@ mod weights;
 use super::Problem;
 use super::answer::Answer;
 use super::json_input::{JsonInput, quote_truncated};
-use super::scenarios;
+use super::{natural_order, scenarios};
 use bounds::check_bounds;
 use chart::{Chart, ChartKind};
 use metrics::{AnswerFormat, answer};
@@ -127,6 +127,7 @@ pub(super) fn solve(case: &JsonInput) -> Result<Answer, Problem> {
         additions.set_io_bursts(0, task, jobs[job].bursts.clone());
     }
     run(case, RunConfig::new(scenario, additions), context_switch, &mut chart)?;
+    periodic::note_missing_releases(case, Time(chart.end().0 / scale))?;
     let format = AnswerFormat { weighted: policy.key() == "wspt", levels, time_scale: scale as f64 };
     Ok(match policy.key() {
         "lottery" => timeshare::lottery_answer(&jobs, &order, &chart),
@@ -330,13 +331,13 @@ fn read_positive_ticks(given: &JsonInput) -> Result<Duration, Problem> {
     }
 }
 
-/// Numbers by size, then texts by letters.
+/// Compares two ids. Numbers come before texts, and the digits in a text count as numbers.
 fn compare_ids(a: &serde_json::Value, b: &serde_json::Value) -> Ordering {
     match (a.as_f64(), b.as_f64()) {
         (Some(a), Some(b)) => a.total_cmp(&b),
         (Some(_), None) => Ordering::Less,
         (None, Some(_)) => Ordering::Greater,
-        (None, None) => a.as_str().cmp(&b.as_str()),
+        (None, None) => natural_order::compare(a.as_str().unwrap_or_default(), b.as_str().unwrap_or_default()),
     }
 }
 

@@ -1,9 +1,10 @@
 //! The input of a case: a JSON value with its path, so that every error has one.
 
-use super::Problem;
 use super::unread::FieldReads;
+use super::{Problem, natural_order};
 use serde_json::{Map, Value};
 use std::sync::LazyLock;
+use switchyard_base::order::Sort as _;
 
 #[derive(Clone, Debug)]
 pub(super) struct JsonInput<'a> {
@@ -81,6 +82,13 @@ impl<'a> JsonInput<'a> {
             (key.clone(), Self { value, path: self.path_of(key), ..*self })
         };
         Ok(self.object()?.iter().map(field).collect())
+    }
+
+    /// Returns the fields of an object whose keys are ids, in the order in which they win ties.
+    pub(super) fn fields_by_id(&self) -> Result<Vec<(String, Self)>, Problem> {
+        let mut fields = self.fields()?;
+        fields.order_by(|(left, _), (right, _)| natural_order::compare(left, right));
+        Ok(fields)
     }
 
     pub(super) fn as_text(&self) -> Result<&'a str, Problem> {

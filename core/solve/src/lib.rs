@@ -20,6 +20,7 @@ mod json_input;
 mod history;
 mod kube;
 mod makespan;
+mod natural_order;
 mod placement;
 mod prediction;
 mod protocols;

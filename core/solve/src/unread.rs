@@ -1,4 +1,4 @@
-//! Notes about the fields of a case that its solver never reads.
+//! Notes about the fields of a case that its solver never reads, or reads otherwise than its author may expect.
 //!
 //! Every lookup is recorded, so no kind needs a list of its fields. An object in which nothing is looked up, such as an id, is
 //! taken as a whole and not examined.
@@ -7,7 +7,7 @@ use super::answer::Answer;
 use super::json_input::JsonInput;
 use serde_json::Value;
 use std::cell::RefCell;
-use std::collections::BTreeSet;
+use std::collections::{BTreeMap, BTreeSet};
 use switchyard_base::hint::short;
 use switchyard_scenario::Note;
 
@@ -23,12 +23,18 @@ const ANNOTATIONS: [&str; 11] =
 pub(super) struct FieldReads {
     objects: RefCell<BTreeSet<*const Value>>,
     fields: RefCell<BTreeSet<*const Value>>,
+    warnings: RefCell<BTreeMap<*const Value, &'static str>>,
 }
 
 impl FieldReads {
     pub fn record(&self, object: &Value, key: &str) {
         self.objects.borrow_mut().insert(object);
         self.fields.borrow_mut().extend(object.get(key).map(std::ptr::from_ref));
+    }
+
+    /// Attaches a note to a nested field that was read, but has less effect than its name suggests.
+    pub fn warn(&self, field: &Value, reason: &'static str) {
+        self.warnings.borrow_mut().insert(field, reason);
     }
 
     /// Counts a field as unused after all: it was read, and had no effect.
@@ -71,7 +77,10 @@ impl UnusedFields {
         }
         for (key, value, is_read) in fields(reads, value) {
             let path = || format!("{path}.{}", short(key));
-            if is_read && is_nested(value) {
+            if let Some(reason) = reads.warnings.borrow().get(&std::ptr::from_ref(value)) {
+                self.nested.insert(0, Note::new(path(), *reason));
+                self.nested.truncate(NOTES_MAX);
+            } else if is_read && is_nested(value) {
                 self.search(reads, value, &path());
             } else if !is_read && self.nested.len() < NOTES_MAX && self.keys.insert(key.to_owned()) {
                 self.nested.push(note(path()));

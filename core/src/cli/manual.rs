@@ -61,6 +61,10 @@ queue. Time in I/O is no wait. "params" takes "next_burst" for sjf and srtf,
 "larger_first" for priority, "preempted_to_back" for priority and mlfq, and
 "fcfs_levels" and "sjf_levels" for mlfq.
 
+An entry of "jobs" is released once, even with a "period". Under rm, dm, edf
+and llf, periodic work goes under "tasks": [{"period": 3, "wcet": 1}], with an
+optional "deadline" and "offset". It repeats until the "horizon" in "params".
+
 A field that has no effect is named on standard error. Inside "params" or
 another part of a case, it is also listed under "notes" in the answer."#;
 

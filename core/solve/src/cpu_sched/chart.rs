@@ -93,6 +93,11 @@ impl Chart {
         }
     }
 
+    /// Returns the time at which the last bar ends.
+    pub fn end(&self) -> Time {
+        self.bars.iter().map(|bar| bar.end).max().unwrap_or(Time::ZERO)
+    }
+
     /// The bars in the order of their starts; those of one task on one level that follow each other without a gap are one.
     pub fn merged_bars(&self) -> Vec<Bar> {
         let mut bars = self.bars.clone();

@@ -18,6 +18,9 @@ use switchyard_base::order::Sort as _;
 use switchyard_policies::queue::QueuePolicy;
 use switchyard_scenario::{Source, TaskSpec};
 
+const RELEASED_ONCE: &str = "each entry of `jobs` is released only once; to repeat it under rm, dm, edf or llf, list it \
+                             under `tasks` with `period` and `wcet`, and set `params.horizon`";
+
 struct Task {
     period: Duration,
     wcet: Duration,
@@ -66,6 +69,19 @@ pub(super) fn solve(case: &JsonInput, policy: &QueuePolicy, context_switch: Dura
     let mut chart = Chart::new(jobs.len());
     run(case, scenario.into(), context_switch, &mut chart)?;
     Ok(answer(&tasks, &jobs, &chart.merged_bars(), horizon))
+}
+
+/// Adds a note if an entry of `jobs` has a period by which it would be released again before `end`.
+pub(super) fn note_missing_releases(case: &JsonInput, end: Time) -> Result<(), Problem> {
+    for job in case.list("jobs")? {
+        let Some(period) = job.optional("period")? else { continue };
+        let arrival = Time::ZERO + read_ticks(&job.field("arrival", "a number of ticks")?)?;
+        if read_positive_ticks(&period).is_ok_and(|period| period < end.since(arrival)) {
+            case.field_reads().warn(period.value(), RELEASED_ONCE);
+            break;
+        }
+    }
+    Ok(())
 }
 
 fn read_task(task: &JsonInput) -> Result<Task, Problem> {

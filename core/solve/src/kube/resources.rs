@@ -59,7 +59,7 @@ pub(crate) fn preemption(case: &JsonInput) -> Result<Answer, Problem> {
     let capacity = case.field("node_capacity_cpu", "a whole number")?.as_integer(0, 1 << 53)?;
     let mut bench = SchedulerHarness::new(case, Profile::default())?;
     let mut names = Vec::new();
-    for (name, pods) in case.field("nodes", "an object of nodes with their pods")?.fields()? {
+    for (name, pods) in case.field("nodes", "an object of nodes with their pods")?.fields_by_id()? {
         let allocatable = [("cpu".to_owned(), capacity)].into();
         let node = bench.add_node(&pods, Node { name, allocatable, ..Node::default() })?;
         for given in pods.items()? {

@@ -91,7 +91,7 @@ pub(crate) fn late(case: &JsonInput) -> SolveResult {
         copies_max: case.read("copiesMax", JsonInput::as_quantity)?,
     };
     let copied = case.read_or("copied", |it| it.items()?.iter().map(JsonInput::as_text).collect(), Vec::new())?;
-    let (fields, mut tasks) = (case.field("running", "an object")?.fields()?, Vec::new());
+    let (fields, mut tasks) = (case.field("running", "an object")?.fields_by_id()?, Vec::new());
     for (name, given) in &fields {
         let row = given.as_row(2)?;
         let (age, progress) = (now - row[0].as_within(0.0, now)?, row[1].as_share()?);

@@ -3,6 +3,7 @@
 #![allow(clippy::unwrap_used)]
 
 mod balancing;
+mod ids;
 mod parameters;
 mod solve;
 mod solve_edges;

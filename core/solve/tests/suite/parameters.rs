@@ -94,3 +94,14 @@ fn questions_of_the_408_exam_with_bursts_devices_and_levels() {
     let jobs = json!([{"id": 1, "arrival": 0, "bursts": [3, 2, 2]}, {"id": 2, "arrival": 1, "bursts": [2, 4, 1]}]);
     assert_eq!(solved(json!({"policy": "fcfs", "jobs": jobs}))["avg"]["wait"], 1, "I/O is no wait");
 }
+
+#[test]
+fn a_period_that_would_release_a_job_again_gets_a_note() {
+    // The periods are 98 and 97, so the second job would return at 97.
+    for policy in ["rm", "dm", "edf", "llf", "fcfs", "ps"] {
+        let longer = answer(policy, &json!({}), &[(0, 90), (0, 8)]);
+        assert_eq!(noted(&longer), ["cases[0].jobs[1].period"], "{policy}");
+        assert!(longer["notes"][0]["reason"].as_str().unwrap().contains("`params.horizon`"));
+        assert!(noted(&answer(policy, &json!({}), &[(0, 90), (0, 7)])).is_empty(), "{policy}");
+    }
+}
