@@ -30,7 +30,15 @@ write-turns:
   right:
     - fn key(task, now) { task.turn } fn quantum(task) { 0.8 }
     - fn key(task, now) { task.done } fn quantum(task) { 1.1 }
+    - fn key(task, now) { task.done } fn quantum(task) { 1 } fn preemptive() { true }
+    - fn key(task, now) { task.turn } fn quantum(task) { min(task.remaining, 1.0) }
   wrong:
+    # These start every task soon, and then let it wait.
+    - fn key(task, now) { -task.arrival } fn preemptive() { true }
+    - fn key(task, now) { task.turn } fn quantum(task) { if task.done == 0 { 0.01 } }
+    - fn key(task, now) { task.turn } fn quantum(task) { 1 + task.done }
+    - fn key(task, now) { if task.done == 0 { 0 } else { task.remaining } } fn quantum(task) { 1 }
+    # These start some task late, or switch too often.
     - fn key(task, now) { 0 }
     - fn key(task, now) { now } fn quantum(task) { 1 }
     - fn key(task, now) { task.arrival } fn quantum(task) { 1 }
@@ -77,7 +85,13 @@ write-autoscaling:
   right:
     - let mean = 5.0; fn replicas(metrics) { mean += (metrics.busy - mean) / 2; 1.5 * mean + 1 }
     - fn replicas(metrics) { 1.4 * metrics.busy + 2 }
+    - fn replicas(metrics) { metrics.busy / 0.6 }
+    - fn replicas(metrics) { metrics.busy / 0.7 }
+    - fn replicas(metrics) { metrics.ready * metrics.value / metrics.target }
+    - fn replicas(metrics) { metrics.replicas * metrics.value / metrics.target }
   wrong:
+    - fn replicas(metrics) { metrics.busy + 1 }
+    - fn replicas(metrics) { 3 * metrics.busy }
     - fn replicas(metrics) { 8 }
     - fn replicas(metrics) { 11 }
     - fn replicas(metrics) { 16 }

@@ -36,6 +36,7 @@ mod assignment;
 mod code;
 mod coding;
 mod judge;
+mod turn_waits;
 mod released;
 pub mod puzzle;
 

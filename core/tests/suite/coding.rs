@@ -97,3 +97,24 @@ fn a_wrong_file_is_refused() {
         assert!(error.contains(expected), "{wrong}: {error}");
     }
 }
+
+#[test]
+fn a_statistic_without_samples_meets_no_bound() {
+    let file = OWN.replace("1.0, reference: as-is", "100").replace("fixed: 1s", "fixed: 2m");
+    for metric in ["all.wait.mean", "turns.longest_wait"] {
+        assert!(!judged(&file.replace("all.wait.mean", metric), "fn score(task, node) { 0 }", &[1]).passed, "{metric}");
+    }
+}
+
+#[test]
+fn the_longest_wait_for_a_turn_covers_the_first_turn_and_later_ones() {
+    let file = "task: Take turns.
+scenario: {version: 1, until: 1m, nodes: [{}], workload: [{tasks: [{work: 4s}, {work: 4s}, {work: 4s}]}]}
+write: queue
+start: 'fn key(task, now) { 0 }'
+tests: [{metric: turns.longest_wait, max: 2}]";
+    for (quantum, seconds) in [("()", 8.0), ("1", 2.0), ("if task.done == 0 { 1 }", 6.0)] {
+        let source = format!("fn key(task, now) {{ task.turn }} fn quantum(task) {{ {quantum} }}");
+        assert_eq!(judged(file, &source, &[1]).value, Some(seconds), "{quantum}");
+    }
+}

@@ -2,11 +2,13 @@ title:
   en: "Write an autoscaler"
   zh: "编写自动扩缩容器"
 task:
-  en: "The load rises and falls, by how much and when differs from seed to seed, and a replica takes 30 s to start. This script follows the backlog, so it orders far too many and drops them again. Keep the waits short with fewer replicas."
-  zh: "负载有升有降，幅度和时机随种子而变，而副本启动需要 30 秒。这个脚本紧跟积压量，所以一会儿申请过多，一会儿又全部撤掉。请用较少的副本保持较短的等待。"
+  en: "The load rises and falls, by how much and when differs from seed to seed, and a replica takes 30 s to start. This script follows the backlog, so it orders replicas only when requests already wait, and then drops them again. Keep the waits short by aiming at a utilisation of 60 %."
+  zh: "负载有升有降，幅度和时机随种子而变，而副本启动需要 30 秒。这个脚本紧跟积压量，等请求排起队才申请副本，随后又把它们撤掉。请以 60% 为目标利用率，保持较短的等待。"
 hints:
-  - en: "The backlog keeps growing while replicas start. metrics.busy, the number of requests being served, does not. Add headroom to it."
-    zh: "副本启动期间，积压量还会继续增长；而正在处理的请求数 metrics.busy 不会。在它的基础上留出余量。"
+  - en: "The backlog keeps growing while replicas start. metrics.busy, the number of requests being served, does not. Divide it by the target of 0.6."
+    zh: "副本启动期间，积压量还会继续增长；而正在处理的请求数 metrics.busy 不会。用它除以目标利用率 0.6。"
+  - en: "In the lesson's formula, metrics.value is the utilisation and metrics.target its target. Multiply their ratio by metrics.ready: metrics.replicas also counts the replicas that are still starting, so it orders too many."
+    zh: "套用课文中的公式时，metrics.value 是利用率，metrics.target 是目标值。二者之比应乘以 metrics.ready：metrics.replicas 把仍在启动的副本也算在内，用它会申请过多。"
   - en: "A variable outside the function, such as let load = 5.0; keeps its value between calls. Use it for a moving average."
     zh: "函数之外的变量（如 let load = 5.0;）在两次调用之间保持不变，可以用它计算移动平均。"
 scenario:
@@ -17,8 +19,8 @@ scenario:
   nodes: [{count: 5, cpu: 8}]
   workload:
     - class: requests
-      arrivals: {diurnal: {rate: 1.2, swing: 0.8, period: 8m}}
-      service: {uniform: {low: 2s, high: 4s}}
+      arrivals: {diurnal: {rate: 6, swing: 0.6, period: 16m}}
+      service: {uniform: {low: 800ms, high: 1200ms}}
   services:
     - {name: web, replicas: 8, placed_on: [w1, w2, w3, w1, w2, w3, w1, w2], requests: {cpu: 1}, start: 30s}
   policies: {balance: least_connections}
@@ -26,8 +28,8 @@ scenario:
     services:
       - {service: web, class: requests, max: 40, target: 60, down: {window: 0}}
 variants:
-  - [workload.0.arrivals.diurnal.period=12m, workload.0.arrivals.diurnal.rate=2, workload.0.arrivals.diurnal.swing=0.9]
-  - [workload.0.arrivals.diurnal.period=5m, workload.0.arrivals.diurnal.swing=0.4]
+  - [workload.0.arrivals.diurnal.period=20m, workload.0.arrivals.diurnal.rate=6.3, workload.0.arrivals.diurnal.swing=0.7]
+  - ["workload.0.arrivals={diurnal: {rate: 9, swing: 0.2, period: 6m}}", "workload.0.service={fixed: 400ms}"]
 at: 3m
 write: autoscaler
 start: |
@@ -35,11 +37,11 @@ start: |
       metrics.backlog
   }
 tests:
-  - metric: all.wait.p50
-    max: 0.1
-    say: {en: "Most requests are served at once: the median wait is at most 0.1 s", zh: "多数请求一到就得到处理：等待时间的中位数不超过 0.1 秒"}
+  - metric: all.wait.mean
+    max: 0.6
+    say: {en: "The mean wait is at most 0.6 s", zh: "平均等待时间不超过 0.6 秒"}
   - metric: autoscalers.web.mean_replicas
-    max: 1.4
+    max: 1.5
     reference: as-is
     guard: true
-    say: {en: "On average there are at most 1.4 times as many replicas as under a utilisation target of 60 %", zh: "平均副本数至多是目标利用率为 60% 时的 1.4 倍"}
+    say: {en: "On average there are at most 1.5 times as many replicas as under a utilisation target of 60 %", zh: "平均副本数至多是目标利用率为 60% 时的 1.5 倍"}

@@ -2,8 +2,8 @@ title:
   en: "Write round robin"
   zh: "编写时间片轮转"
 task:
-  en: "8 tasks arrive at almost the same time, and each runs to its end. Let them take turns, so that each starts soon, without switching more often than needed."
-  zh: "8 个任务几乎同时到达，每个都一直运行到结束。请让它们轮流运行：每个任务都能很快开始，切换又不过于频繁。"
+  en: "8 tasks arrive at almost the same time, and each runs to its end. Let them take turns, so that none waits long for its next turn, without switching more often than needed."
+  zh: "8 个任务几乎同时到达，每个都一直运行到结束。请让它们轮流运行：每个任务都能很快轮到，切换又不过于频繁。"
 hints:
   - en: "fn quantum(task) returns the length of a time slice in seconds. The last task waits for 7 slices."
     zh: "fn quantum(task) 返回时间片的长度，单位是秒。最后一个任务要等 7 个时间片。"
@@ -25,9 +25,9 @@ start: |
       task.arrival
   }
 tests:
-  - metric: all.response.max
+  - metric: turns.longest_wait
     max: 8
-    say: {en: "Every task starts within 8 s of its arrival", zh: "每个任务的响应时间都不超过 8 秒"}
+    say: {en: "No task waits more than 8 s for its first turn, or between two turns", zh: "每个任务首次运行之前、两次运行之间的等待都不超过 8 秒"}
   - metric: tasks.interrupted
     max: 1.5
     reference: {round_robin: {quantum: 1s}}

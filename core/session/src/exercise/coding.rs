@@ -4,6 +4,7 @@
 
 use super::file::{ExerciseFile, Test};
 use super::judge::{Judge, Judged};
+use super::turn_waits;
 use serde_json::Value;
 use switchyard_policies::script::{Role, Script};
 use switchyard_scenario::{Bounds, RunConfig, Scenario};
@@ -153,8 +154,10 @@ fn check(test: &Test, role: Role, config: &RunConfig) -> Result<Option<RunConfig
         let metric = switchyard_base::hint::short(metric);
         return Err(format!("the test of {metric:?} needs min or max, and min may not exceed max"));
     }
-    let expect = [(metric.clone(), Bounds::exactly(1.0))].into();
-    Scenario { expect, ..config.scenario.clone() }.check().map_err(|problem| problem.message)?;
+    if metric != turn_waits::METRIC {
+        let expect = [(metric.clone(), Bounds::exactly(1.0))].into();
+        Scenario { expect, ..config.scenario.clone() }.check().map_err(|problem| problem.message)?;
+    }
     let under = |policy: &Value| match policy.as_str() {
         Some(AS_IS) => Ok(config.clone()),
         _ => config.clone().changed(&[(&format!("policies.{}", role.key()), &policy.to_string())]),

@@ -94,7 +94,7 @@ pub struct ExerciseFile {
 #[serde(default, deny_unknown_fields)]
 #[non_exhaustive]
 pub struct Test {
-    /// A metric, as `expect` names it.
+    /// A metric, as `expect` names it, or `turns.longest_wait`.
     pub metric: String,
     /// Its lower bound.
     #[serde(skip_serializing_if = "is_default")]

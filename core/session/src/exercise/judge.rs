@@ -4,6 +4,7 @@
 //! times are measured over completed tasks: a script that ran only the first task would have no waiting time at all.
 
 use super::Coding;
+use super::turn_waits::{self, TurnWaits};
 use switchyard_base::clock::Time;
 use switchyard_policies::script::{self, Fault, Script};
 use switchyard_scenario::{Bounds, RunConfig, Scenario};
@@ -63,6 +64,18 @@ struct Trial {
     bounds: Vec<Option<Bounds>>,
 }
 
+/// A simulation with the measurements that are taken from its events.
+struct Run {
+    world: World,
+    turn_waits: TurnWaits,
+}
+
+impl Run {
+    fn new(world: World) -> Self {
+        Self { world, turn_waits: TurnWaits::default() }
+    }
+}
+
 /// What a run ended with.
 struct Measurement {
     done: f64,
@@ -120,14 +133,14 @@ pub struct Judging {
     script: Script,
     /// The place of the seed that runs, and its run once that has begun.
     trial: usize,
-    world: Option<World>,
+    run: Option<Run>,
     worst: Vec<Judged>,
 }
 
 impl Judging {
     /// Before the first seed.
     pub fn new(script: Script) -> Self {
-        Self { script, trial: 0, world: None, worst: Vec::new() }
+        Self { script, trial: 0, run: None, worst: Vec::new() }
     }
 }
 
@@ -138,7 +151,7 @@ impl Trial {
             if runs.iter().all(|(known, _)| *known != config) {
                 let world =
                     World::from_config(&config.with_scenario(Scenario { seed, ..config.scenario.clone() })).ok();
-                runs.push((config, world.and_then(|mut world| measure(coding, &mut world, STEPS_MAX).ok()?)));
+                runs.push((config, world.and_then(|world| measure(coding, &mut Run::new(world), STEPS_MAX).ok()?)));
             }
         }
         let measured = |config: &RunConfig| runs.iter().find(|(known, _)| *known == config)?.1.as_ref();
@@ -154,11 +167,12 @@ impl Trial {
         let begun = || {
             script::sliders(coding.role(), &judging.script)?;
             World::from_config(&coding.config(&judging.script, self.seed))
+                .map(Run::new)
                 .map_err(|problem| Fault::new(0, problem.to_string()))
         };
-        let mut world = judging.world.take().map_or_else(begun, Ok)?;
-        let Some(Measurement { done, values }) = measure(coding, &mut world, steps)? else {
-            judging.world = Some(world);
+        let mut run = judging.run.take().map_or_else(begun, Ok)?;
+        let Some(Measurement { done, values }) = measure(coding, &mut run, steps)? else {
+            judging.run = Some(run);
             return Ok(None);
         };
         let needed = libm::ceil(self.done * DONE_MIN / 100.0);
@@ -177,8 +191,15 @@ impl Trial {
 }
 
 /// `None` while the run goes on.
-fn measure(coding: &Coding, world: &mut World, steps: u64) -> Result<Option<Measurement>, Fault> {
-    let has_ended = world.run_some(Time::NEVER, steps.min(STEPS_MAX - world.steps()), &mut ());
+fn measure(coding: &Coding, run: &mut Run, steps: u64) -> Result<Option<Measurement>, Fault> {
+    let Run { world, turn_waits } = run;
+    let steps = steps.min(STEPS_MAX - world.steps());
+    // A run without a sink creates no events, which is faster.
+    let has_ended = if coding.tests.iter().any(|test| test.metric == turn_waits::METRIC) {
+        world.run_some(Time::NEVER, steps, turn_waits)
+    } else {
+        world.run_some(Time::NEVER, steps, &mut ())
+    };
     if let Some(halt) = world.script_fault() {
         return Err(halt.fault.clone());
     }
@@ -191,6 +212,10 @@ fn measure(coding: &Coding, world: &mut World, steps: u64) -> Result<Option<Meas
     let view = world.view();
     // With clients a task is an attempt, and a request is done when it is answered.
     let done = expect::figure(&view, "clients.answered").unwrap_or(view.tally.completed as f64);
-    let values = coding.tests.iter().map(|test| expect::value(&view, world, &test.metric)).collect();
+    let value = |metric: &str| match metric {
+        turn_waits::METRIC => Some(turn_waits.longest(expect::measured(&view, world, "all.response.max")?)),
+        _ => expect::measured(&view, world, metric),
+    };
+    let values = coding.tests.iter().map(|test| value(&test.metric)).collect();
     Ok(Some(Measurement { done, values }))
 }
