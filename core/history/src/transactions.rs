@@ -8,7 +8,10 @@
 mod versions;
 mod dependencies;
 mod real_time;
+mod evidence;
 
+#[doc(hidden)]
+pub use evidence::WriteEvidence;
 pub use real_time::strictly_serializable;
 pub(crate) use real_time::strictly_serializable_by_reads;
 

@@ -2,6 +2,7 @@
 
 use crate::Language;
 use crate::labels::{Labels, key_name};
+use switchyard_history::transactions::WriteEvidence;
 use switchyard_history::verdict::{Anomaly, Dependency, Edge, Finding};
 use switchyard_text::{count, translate};
 
@@ -170,14 +171,7 @@ fn edge(words: &Labels, edge: &Edge, cycle: &[Edge]) -> (String, String) {
         Dependency::Rr => {
             (place, translate!(language, "In {from} and {to}, on {key}.", "在 {from}和 {to}中，键为 {key}。"))
         }
-        Dependency::Ww => (
-            order,
-            translate!(
-                language,
-                "ww: {from} writes {key}, and {to} overwrites it.",
-                "ww：{from}写入的 {key} 被 {to}覆盖。"
-            ),
-        ),
+        Dependency::Ww => (order, write_evidence(words, edge, &from, &to)),
         Dependency::Wr => (
             order,
             translate!(
@@ -190,10 +184,46 @@ fn edge(words: &Labels, edge: &Edge, cycle: &[Edge]) -> (String, String) {
             order,
             translate!(
                 language,
-                "rw: {from} reads {key} before {to} changes it.",
+                "rw: {from} reads {key} and misses a write of {to}.",
                 "rw：{from}读 {key} 时没有看到 {to}的写。"
             ),
         ),
+    }
+}
+
+/// Describes the observation behind a ww dependency between the transactions named `from` and `to`.
+fn write_evidence(labels: &Labels, edge: &Edge, from: &str, to: &str) -> String {
+    let language = labels.language;
+    let key = key_name(&edge.key);
+    match WriteEvidence::find(labels.history, edge) {
+        WriteEvidence::ListOrder { .. } => translate!(
+            language,
+            "ww: a read of {key} has an item of {from} before one of {to}.",
+            "ww：在读到的 {key} 中，{from}追加的元素排在 {to}追加的元素之前。"
+        ),
+        WriteEvidence::MissingItem { item, .. } => translate!(
+            language,
+            "ww: a read of {key} has an item of {from}, but lacks the {item} of {to}.",
+            "ww：读到的 {key} 含有 {from}追加的元素，却没有 {to}追加的 {item}。"
+        ),
+        WriteEvidence::Overwritten => translate!(
+            language,
+            "ww: {from} writes {key}, and {to} overwrites it.",
+            "ww：{from}写入的 {key} 被 {to}覆盖。"
+        ),
+        WriteEvidence::SameRead => translate!(
+            language,
+            "ww: {from} and {to} read the same value of {key}, and both write it.",
+            "ww：{from}和 {to}读到的 {key} 相同，随后都写了它。"
+        ),
+        WriteEvidence::RealTime => translate!(
+            language,
+            "ww: both write {key}, and {from} is answered before {to} is called.",
+            "ww：两者都写了 {key}，且 {from}得到应答之后，{to}才被调用。"
+        ),
+        WriteEvidence::Unobserved => {
+            translate!(language, "ww: {from} and {to} both write {key}.", "ww：{from}和 {to}都写了 {key}。")
+        }
     }
 }
 
@@ -222,8 +252,8 @@ fn real_time_meaning(finding: &Finding, language: Language) -> Option<(String, S
 fn meaning(anomaly: Anomaly, language: Language) -> (String, String) {
     let [en, zh] = match anomaly {
         Anomaly::G0 => [
-            ("a dirty write (G0)", "Transactions overwrite one another in a cycle."),
-            ("脏写（G0）", "事务相互覆盖对方的写，构成环。"),
+            ("a dirty write (G0)", "No order of the transactions explains what became of their writes."),
+            ("脏写（G0）", "无论这些事务按什么顺序执行，都无法解释写入的结果。"),
         ],
         Anomaly::G1a => [
             ("an aborted read (G1a)", "A transaction reads a write of one that failed."),
@@ -234,8 +264,8 @@ fn meaning(anomaly: Anomaly, language: Language) -> (String, String) {
             ("读到中间值（G1b）", "一个事务读到的值，在写入它的事务提交之前已被替换。"),
         ],
         Anomaly::G1c => [
-            ("circular information flow (G1c)", "Transactions read or overwrite one another's writes in a cycle."),
-            ("循环信息流（G1c）", "事务相互读取或覆盖对方的写，构成环。"),
+            ("circular information flow (G1c)", "Transactions depend on one another's writes in a cycle."),
+            ("循环信息流（G1c）", "事务相互依赖对方的写，构成环。"),
         ],
         Anomaly::IncompatibleOrder => [
             ("an incompatible order", "Of two reads of one list, neither is a prefix of the other."),
@@ -250,8 +280,8 @@ fn meaning(anomaly: Anomaly, language: Language) -> (String, String) {
             ("事务内部不一致", "事务读到的值与它自己的写相矛盾。"),
         ],
         Anomaly::LostUpdate => [
-            ("a lost update", "A transaction reads a key, and then overwrites a change to it that it has not seen."),
-            ("丢失更新", "事务读取一个键之后，覆盖了它未曾看到的修改。"),
+            ("a lost update", "A transaction reads and writes a key without seeing another's change to it."),
+            ("丢失更新", "事务读写了一个键，却没有看到另一事务对它的修改。"),
         ],
         Anomaly::GSingle => [
             ("read skew (G-single)", "A transaction depends on another, and yet misses one of its writes."),

@@ -119,3 +119,17 @@ fn every_sentence_of_a_story_has_its_chinese() {
         }
     }
 }
+
+#[test]
+fn a_lost_append_is_described_as_missing() {
+    let history = "{:process 0 :type :ok :value [[:append :x 1] [:append :y 1]]}
+{:process 1 :type :ok :value [[:append :x 2] [:append :y 2]]}
+{:process 2 :type :ok :value [[:r :x [2]] [:r :y [1 2]]]}";
+    let reasons = judged(history, "serializable").story(En).reasons;
+    for expected in [
+        "ww: a read of x has an item of client 1's transaction, but lacks the 1 of client 0's transaction.",
+        "ww: a read of y has an item of client 0's transaction before one of client 1's transaction.",
+    ] {
+        assert!(reasons.iter().any(|(_, answer)| answer == expected), "{reasons:?}");
+    }
+}

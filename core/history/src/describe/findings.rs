@@ -1,6 +1,7 @@
 //! Findings in English.
 
 use super::{Describer, duration, key_name, pluralise};
+use crate::transactions::WriteEvidence;
 use crate::verdict::{Anomaly, Dependency, Edge, Finding};
 
 /// The most steps of a cycle that are shown.
@@ -41,11 +42,15 @@ impl Describer<'_> {
 
     fn anomaly(&self, finding: &Finding, anomaly: Anomaly, edges: &[Edge]) -> Vec<String> {
         let real_time = finding.real_time();
-        let head = finding.elle_name().filter(|_| !real_time.is_empty()).map(|name| real_time_meaning(&name, anomaly));
+        let head = finding
+            .elle_name()
+            .filter(|_| !real_time.is_empty())
+            .map(|name| format!("{name}: {}.", self.real_time_meaning(edges)));
         let mut gaps = real_time.iter().peekable();
         let mut lines = Vec::new();
         for edge in edges {
-            lines.push(self.edge(edge));
+            // Describing an edge can take a pass over the history, so steps that are only counted stay empty.
+            lines.push(if lines.len() < STEPS_MAX { self.edge(edge) } else { String::new() });
             lines.extend(gaps.next_if(|(earlier, _)| *earlier == edge.to).map(|(earlier, later)| {
                 format!("{} was answered before {} was called (real time)", self.name(*earlier), self.location(*later))
             }));
@@ -57,10 +62,52 @@ impl Describer<'_> {
         let (from, to, key) = (self.name(edge.from), self.name(edge.to), key_name(&edge.key));
         match edge.dependency {
             _ if edge.from == edge.to => format!("{from}, on {key}"),
-            Dependency::Ww => format!("{from} wrote {key}, and {} wrote it later (ww)", self.location(edge.to)),
+            Dependency::Ww => format!("{from} {} (ww)", self.write_evidence(edge)),
             Dependency::Wr => format!("{from} wrote {key}, and {} read that (wr)", self.location(edge.to)),
-            Dependency::Rw => format!("{from} read {key} before {} wrote it (rw)", self.location(edge.to)),
+            Dependency::Rw => format!("{from} read {key} and did not see a write of {} (rw)", self.location(edge.to)),
             Dependency::Rr => format!("{from} and {to}, on {key}"),
+        }
+    }
+
+    /// Describes a ww dependency, as the rest of a sentence whose subject is the first writer.
+    fn write_evidence(&self, edge: &Edge) -> String {
+        let key = key_name(&edge.key);
+        let to = self.location(edge.to);
+        match WriteEvidence::find(self.history, edge) {
+            WriteEvidence::ListOrder { reader } => {
+                format!(
+                    "appended to {key}, and {} read a list with that item before one of {to}",
+                    self.location(reader)
+                )
+            }
+            WriteEvidence::MissingItem { reader, item } => {
+                let reader = self.location(reader);
+                format!("appended to {key}, and {reader} read a list that has that item but lacks the {item} of {to}")
+            }
+            WriteEvidence::Overwritten => format!("wrote {key}, and {to} read that and overwrote it"),
+            WriteEvidence::SameRead => format!("and {to} both read the same value of {key} and then wrote it"),
+            WriteEvidence::RealTime => {
+                format!("wrote {key}, and was answered before {to}, which also wrote it, was called")
+            }
+            WriteEvidence::Unobserved => format!("and {to} both wrote {key}"),
+        }
+    }
+
+    /// Summarises a cycle with real time. Only a cycle with a single dependency shows which transactions are at fault.
+    fn real_time_meaning(&self, edges: &[Edge]) -> &'static str {
+        const CYCLE: &str = "no order of these transactions agrees with both the reads and real time";
+        let [edge] = edges else { return CYCLE };
+        match edge.dependency {
+            Dependency::Ww => match WriteEvidence::find(self.history, edge) {
+                WriteEvidence::MissingItem { .. } => {
+                    "an acknowledged append is missing from a list that has a later one"
+                }
+                WriteEvidence::ListOrder { .. } => "a list has two appends in the opposite order to real time",
+                _ => CYCLE,
+            },
+            Dependency::Wr => "a transaction sees the effect of one that was called after its end",
+            Dependency::Rw => "a stale read misses a write that real time puts before it",
+            Dependency::Rr => CYCLE,
         }
     }
 }
@@ -71,27 +118,19 @@ fn format_steps(head: &str, steps: impl ExactSizeIterator<Item = String>) -> Vec
     [head.to_owned()].into_iter().chain(steps).collect()
 }
 
-fn real_time_meaning(name: &str, anomaly: Anomaly) -> String {
-    let what = match anomaly {
-        Anomaly::G0 => "a write comes before that of a transaction which had ended",
-        Anomaly::G1c => "a transaction sees the effect of one that was called after its end",
-        Anomaly::GSingle => "a stale read misses a write that real time puts before it",
-        _ => "each transaction has to come before the next, in a cycle",
-    };
-    format!("{name}: {what}.")
-}
-
 fn meaning(anomaly: Anomaly) -> &'static str {
     match anomaly {
-        Anomaly::G0 => "G0, dirty write: the writes of transactions interleave.",
+        Anomaly::G0 => "G0, dirty write: no order of these transactions explains what became of their writes.",
         Anomaly::G1a => "G1a, aborted read: a write was read whose transaction failed.",
         Anomaly::G1b => "G1b, intermediate read: a write was read that its own transaction went on to change.",
         Anomaly::G1c => "G1c, circular information flow: each transaction depends on the one before, in a cycle.",
         Anomaly::IncompatibleOrder => "Incompatible order: two reads of a list disagree on how it began.",
         Anomaly::Duplicate => "Duplicate: a list has an item twice that was appended once.",
         Anomaly::Internal => "Internal: a read contradicts the writes of its own transaction.",
-        Anomaly::LostUpdate => "Lost update: a transaction wrote over a change that it had not seen.",
-        Anomaly::GSingle => "G-single, read skew: a transaction comes after another, and misses one of its writes.",
+        Anomaly::LostUpdate => "Lost update: a transaction read and wrote a key without seeing another's change to it.",
+        Anomaly::GSingle => {
+            "G-single, read skew: a transaction has to follow another, and yet misses one of its writes."
+        }
         Anomaly::GNonadjacent => "G-nonadjacent, long fork: transactions see writes in orders that no snapshots give.",
         Anomaly::WriteSkew => "Write skew: each of two transactions overwrites what the other read.",
         Anomaly::G2 => "G2, anti-dependency cycle: each transaction has to come before the next, in a cycle.",

@@ -1,6 +1,7 @@
 //! Verdicts as a reader gets them.
 
-use switchyard_history::{Consistency, Question, describe, judge, read};
+use switchyard_history::transactions::strictly_serializable;
+use switchyard_history::{Consistency, Question, Work, describe, judge, read};
 
 fn described(consistency: &str, text: &str) -> String {
     let (history, consistency) = (read(text).expect("a history"), Consistency::named(consistency).expect("a name"));
@@ -51,12 +52,45 @@ fn each_model_names_its_violation() {
         (
             "serializable",
             skew,
-            "client 0's txn [read x → nil, write y = 1] (line 1) read x before line 2 wrote it (rw)",
+            "client 0's txn [read x → nil, write y = 1] (line 1) read x and did not see a write of line 2 (rw)",
         ),
         ("snapshot-isolation", skew, "Snapshot isolated."),
         ("snapshot-isolation", &open, "Unknown whether the history is snapshot isolated."),
     ] {
         let described = described(consistency, text);
         assert!(described.contains(sentence), "{consistency}: {described}");
+    }
+}
+
+/// Describes transactions that run one after another. Each takes one line, with its call and its answer.
+fn describe_serial(transactions: &[&str]) -> String {
+    let line =
+        |steps| format!("{{:process 0 :type :invoke :value [{steps}]}} {{:process 0 :type :ok :value [{steps}]}}");
+    let history = read(&transactions.iter().map(line).collect::<Vec<_>>().join("\n")).expect("a history");
+    describe(&history, Consistency::Linearizable, &strictly_serializable(&history, Work(1_000_000)).expect("a verdict"))
+        .join("\n")
+}
+
+#[test]
+fn a_dependency_is_explained_by_what_was_observed() {
+    let lost = &["[:append :x 1]", "[:append :x 2]", "[:r :x [2]]"][..];
+    let swapped = &["[:append :x 1]", "[:append :x 2]", "[:r :x [2 1]]"];
+    let partly_lost = &["[:append :x 1] [:append :x 2]", "[:append :x 3]", "[:r :x [1 3]]"];
+    let stale = &["[:append :x 1]", "[:r :x []]"];
+    let lost_update = &["[:r :x nil] [:w :x 1]", "[:r :x nil] [:w :x 2]"];
+    let future_read = &["[:r :x 2] [:w :x 1]", "[:w :x 2]"];
+    for (transactions, sentence) in [
+        (lost, "G0-realtime: an acknowledged append is missing from a list that has a later one."),
+        (lost, "(line 2) appended to x, and line 3 read a list that has that item but lacks the 1 of line 1 (ww)"),
+        (swapped, "G0-realtime: a list has two appends in the opposite order to real time."),
+        (swapped, "(line 2) appended to x, and line 3 read a list with that item before one of line 1 (ww)"),
+        (partly_lost, "lacks the 2 of line 1 (ww)"),
+        (stale, "(line 2) read x and did not see a write of line 1 (rw)"),
+        (lost_update, "(line 1) and line 2 both read the same value of x and then wrote it (ww)"),
+        (future_read, "(line 2) wrote x, and line 1 read that and overwrote it (ww)"),
+        (future_read, "(line 1) wrote x, and was answered before line 2, which also wrote it, was called (ww)"),
+    ] {
+        let description = describe_serial(transactions);
+        assert!(description.contains(sentence), "{sentence}\n{description}");
     }
 }
