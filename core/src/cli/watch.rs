@@ -22,6 +22,8 @@ const START_MAX: u64 = 7_258_118_400;
 /// How long ago backfilled samples end. Prometheus drops the samples of its head block, up to 3 hours, that are older than the
 /// end of its newest block on disk. The fourth hour is for a server that was stopped meanwhile.
 const BACKFILL_AGE_SECONDS: u64 = 4 * 3_600;
+/// The scrape interval that the dashboard assumes. Many runs are shorter than Prometheus's default of a minute.
+const SCRAPE_INTERVAL: &str = "1s";
 
 #[derive(Args)]
 #[group(id = "watching")]

@@ -11,6 +11,8 @@ use std::io::{BufRead as _, BufReader, Read as _, Write as _};
 use std::net::{TcpListener, TcpStream};
 use std::process::{Command, Stdio};
 
+const MANUAL: &str = include_str!("../../../static/manual/en/prometheus.md");
+
 /// It has all that the dashboard shows, and an alarm of each kind.
 const WATCHED: &str = r#"
 version: 1
@@ -64,6 +66,16 @@ fn promtool(folder: &Folder, words: &str, input: &str) {
     assert!(output.status.success(), "{words}: {output:?}");
 }
 
+fn dashboard_panels(folder: &Folder) -> Vec<Value> {
+    let dashboard: Value = serde_json::from_str(&folder.ok("dashboard")).unwrap();
+    dashboard["panels"].as_array().unwrap().clone()
+}
+
+/// Returns the arguments of the manual's call of `switchyard` that contains `option`.
+fn manual_call(option: &str) -> &'static str {
+    MANUAL.lines().filter_map(|line| line.strip_prefix("switchyard ")).find(|call| call.contains(option)).unwrap()
+}
+
 struct Prometheus {
     address: String,
     /// The moment that queries are about, in seconds since 1970; empty for the present.
@@ -95,10 +107,29 @@ impl Prometheus {
             .collect()
     }
 
+    /// Returns the highest value of each series of a dashboard's query, with the step and the window that Grafana uses.
+    fn peaks(&self, target: &Value) -> Vec<f64> {
+        const SAMPLES_PER_RATE: u32 = 4;
+        let step: u32 = target["interval"].as_str().unwrap().trim_end_matches('s').parse().unwrap();
+        let window = format!("{}s", SAMPLES_PER_RATE * step);
+        let query = target["expr"].as_str().unwrap().replace("$__rate_interval", &window);
+        self.ask(&format!("max_over_time(({query})[5m:{step}s])"))
+    }
+
+    /// Asserts that a run of `alarms` fills every panel except those that ask for a control plane.
+    fn assert_shows_alarms(&self, panels: &[Value]) {
+        for panel in panels {
+            let applies = !panel["fieldConfig"]["defaults"]["noValue"].as_str().unwrap().contains("control plane");
+            for target in panel["targets"].as_array().unwrap() {
+                assert_eq!(!self.peaks(target).is_empty(), applies, "{target}");
+            }
+        }
+    }
+
     /// Every query of the dashboard and of the alert rules has data, and the last values are those of the report.
     fn agrees_with(&self, folder: &Folder) {
-        let dashboard: Value = serde_json::from_str(&folder.ok("dashboard")).unwrap();
-        let targets = dashboard["panels"].as_array().unwrap().iter().flat_map(|it| it["targets"].as_array().unwrap());
+        let panels = dashboard_panels(folder);
+        let targets = panels.iter().flat_map(|it| it["targets"].as_array().unwrap());
         let mut queries: Vec<_> =
             targets.map(|it| it["expr"].as_str().unwrap().replace("$__rate_interval", "2m")).collect();
         let rules = folder.ok("run watched.yaml --format alert-rules");
@@ -181,6 +212,53 @@ fn prometheus_scrapes_a_live_run() {
     prometheus.agrees_with(&folder);
     folder.write("scraped", &get(&address, "/metrics").unwrap().1);
     promtool(&folder, "check metrics", "scraped");
+}
+
+#[test]
+fn the_live_example_of_the_manual_fills_the_dashboard() {
+    const MANUAL_ADDRESS: &str = "127.0.0.1:9464";
+    if !has_prometheus() {
+        return;
+    }
+    let folder = Folder::new("manual-live");
+    let address = TcpListener::bind("127.0.0.1:0").unwrap().local_addr().unwrap().to_string();
+    let config = MANUAL.split("```").find_map(|block| block.strip_prefix("yaml,file=prometheus.yml")).unwrap();
+    let prometheus = Prometheus::start(&folder, &config.replace(MANUAL_ADDRESS, &address));
+    eventually("the first scrape", || !prometheus.ask("up").is_empty());
+    // At the manual's speed, the run takes 50 s.
+    let speed = switchyard_support::scope::cases("--speed 12 ", "--speed 1 ");
+    let call = manual_call("--speed 1 ").replace(MANUAL_ADDRESS, &address).replace("--speed 1 ", speed);
+    let _running = folder.start(&call);
+    eventually("the end of the run", || prometheus.ask("switchyard_simulated_seconds") == [50.0]);
+    prometheus.assert_shows_alarms(&dashboard_panels(&folder));
+}
+
+#[test]
+fn the_backfill_of_the_manual_shows_the_outage_on_the_dashboard() {
+    if !has_prometheus() {
+        return;
+    }
+    let folder = Folder::new("manual-backfill");
+    folder.ok(manual_call("openmetrics"));
+    promtool(&folder, "tsdb create-blocks-from openmetrics run.om data", "run.om");
+    let time = last_timestamp(&folder.read("run.om")).to_string();
+    let prometheus = Prometheus { time, ..Prometheus::start(&folder, "{}") };
+    let panels = dashboard_panels(&folder);
+    prometheus.assert_shows_alarms(&panels);
+    let mut targets = panels.iter().flat_map(|panel| panel["targets"].as_array().unwrap());
+    let rejections = prometheus.peaks(targets.find(|target| target["legendFormat"] == "rejected").unwrap());
+    assert!(rejections[0] > 8.0, "{rejections:?}");
+}
+
+#[test]
+fn a_live_run_prints_its_scrape_configuration() {
+    let (_, _, stderr) = Folder::new("scrape-config").call("run alarms --metrics 127.0.0.1:0 --speed 1e6");
+    let config = stderr.lines().find_map(|line| line.strip_prefix("for prometheus.yml: ")).unwrap();
+    let config: Value = switchyard::scenario::from_text(config).unwrap();
+    let job = &config["scrape_configs"][0];
+    assert_eq!(job["scrape_interval"], "1s");
+    let target = job["static_configs"][0]["targets"][0].as_str().unwrap();
+    assert!(stderr.contains(&format!("serving http://{target}/metrics")), "{stderr}");
 }
 
 #[test]

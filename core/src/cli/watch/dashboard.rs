@@ -1,5 +1,6 @@
 //! `switchyard dashboard`: the metrics of a run as a dashboard that Grafana imports.
 
+use super::SCRAPE_INTERVAL;
 use crate::cli::output;
 use anyhow::Result;
 use serde_json::{Value, json};
@@ -55,7 +56,7 @@ pub fn print() -> Result<ExitCode> {
         "uid": "switchyard",
         "title": "Switchyard",
         "schemaVersion": 39,
-        "time": {"from": "now-15m", "to": "now"},
+        "time": {"from": "now-5m", "to": "now"},
         "refresh": "5s",
         "templating": {"list": [{"name": "datasource", "label": "Prometheus", "type": "datasource", "query": "prometheus"}]},
         "panels": PANELS.iter().enumerate().map(panel).collect::<Value>(),
@@ -65,14 +66,33 @@ pub fn print() -> Result<ExitCode> {
 }
 
 fn panel((place, (title, unit, queries)): (usize, &Panel)) -> Value {
-    let target = |(name, (query, legend)): (char, &(&str, &str))| json!({"refId": name, "expr": query.replace("[]", "[$__rate_interval]"), "legendFormat": legend});
+    let target = |(name, (query, legend)): (char, &(&str, &str))| {
+        json!({
+            "refId": name,
+            "expr": query.replace("[]", "[$__rate_interval]"),
+            "legendFormat": legend,
+            // Otherwise Grafana assumes a scrape every 15 s, and averages each rate over a minute.
+            "interval": SCRAPE_INTERVAL,
+        })
+    };
     json!({
         "id": place + 1,
         "type": "timeseries",
         "title": title,
         "datasource": {"type": "prometheus", "uid": "${datasource}"},
         "gridPos": {"x": place % 3 * 8, "y": place / 3 * 8, "w": 8, "h": 8},
-        "fieldConfig": {"defaults": {"unit": unit, "min": 0}, "overrides": []},
+        "fieldConfig": {"defaults": {"unit": unit, "min": 0, "noValue": empty_text(queries[0].0)}, "overrides": []},
         "targets": ('A'..).zip(*queries).map(target).collect::<Value>(),
     })
+}
+
+/// Returns the text that a panel shows when its `query` has no data.
+fn empty_text(query: &str) -> &'static str {
+    if query.contains("switchyard_control_") {
+        "No data: needs a replicated control plane"
+    } else if query.contains("switchyard_request") {
+        "No data: needs clients that wait for answers"
+    } else {
+        "No data"
+    }
 }

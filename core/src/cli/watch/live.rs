@@ -2,7 +2,7 @@
 //!
 //! It answers one request on each connection, with one text, to anyone who can reach the address.
 
-use super::Options;
+use super::{Options, SCRAPE_INTERVAL};
 use crate::cli::output;
 use crate::cli::wall_clock::Stopwatch;
 use anyhow::{Context as _, Result};
@@ -41,7 +41,12 @@ impl MetricsServer {
                 }
             })?;
         }
-        output::eprint_line(format_args!("serving http://{}/metrics", listener.local_addr()?));
+        let address = listener.local_addr()?;
+        output::eprint_line(format_args!("serving http://{address}/metrics"));
+        output::eprint_line(format_args!(
+            "for prometheus.yml: scrape_configs: [{{job_name: switchyard, scrape_interval: {SCRAPE_INTERVAL}, \
+             static_configs: [{{targets: ['{address}']}}]}}]"
+        ));
         let linger = Duration::from_micros(options.linger.0);
         Ok(Self { latest, clock: Stopwatch::start(), speed: options.speed, linger, sample_count: 0 })
     }
