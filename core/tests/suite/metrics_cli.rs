@@ -248,6 +248,9 @@ fn the_backfill_of_the_manual_shows_the_outage_on_the_dashboard() {
     let mut targets = panels.iter().flat_map(|panel| panel["targets"].as_array().unwrap());
     let rejections = prometheus.peaks(targets.find(|target| target["legendFormat"] == "rejected").unwrap());
     assert!(rejections[0] > 8.0, "{rejections:?}");
+    let processors = panels.iter().find(|panel| panel["title"] == "Processors in use").unwrap();
+    let shares = prometheus.ask(&processors["targets"][0]["expr"].as_str().unwrap().replace("$__rate_interval", "1m"));
+    assert_eq!(shares.iter().map(|share| (100.0 * share).round()).collect::<Vec<_>>(), [86.0, 43.0]);
 }
 
 #[test]
@@ -295,6 +298,23 @@ fn samples_have_the_time_of_the_run_from_its_start_to_its_end() {
     let done: Vec<_> = text.lines().filter_map(|line| line.strip_prefix("switchyard_tasks_completed_total ")).collect();
     assert_eq!(done, ["0 100.000", "1 101.000", "1 102.000", "2 102.501"]);
     assert!(text.ends_with("\n# EOF\n"));
+}
+
+#[test]
+fn busy_seconds_count_the_work_between_samples() {
+    let folder = Folder::new("busy");
+    let scenario = "{version: 1, until: 2s, nodes: [{cpu: 2}], workload: [{tasks: [{work: 250ms}, {work: 1500ms}]}],
+        script: [{at: 1500ms, add_node: {name: late}}]}";
+    folder.write("busy.yaml", scenario);
+    let text = folder.ok("run busy.yaml --format openmetrics --start 100");
+    for sample in [
+        r#"busy_seconds_total{worker="w1"} 1.25 101.000"#,
+        r#"busy_seconds_total{worker="w1"} 1.75 102.000"#,
+        r#"capacity_seconds_total{worker="w1"} 4 102.000"#,
+        r#"capacity_seconds_total{worker="late"} 0.5 102.000"#,
+    ] {
+        assert!(text.contains(sample), "{sample}\n{text}");
+    }
 }
 
 #[test]

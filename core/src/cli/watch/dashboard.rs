@@ -33,7 +33,14 @@ const PANELS: &[Panel] = &[
         ],
     ),
     ("Turnaround since the start", "s", &[("switchyard_task_turnaround_seconds", "quantile {{quantile}}")]),
-    ("Processors in use", "percentunit", &[("switchyard_worker_cpu_usage_ratio", "{{worker}}")]),
+    (
+        "Processors in use",
+        "percentunit",
+        &[(
+            "rate(switchyard_worker_cpu_busy_seconds_total[]) / rate(switchyard_worker_cpu_capacity_seconds_total[])",
+            "{{worker}}",
+        )],
+    ),
     ("Queues of workers", "short", &[("switchyard_worker_tasks_waiting", "{{worker}}")]),
     ("Workers down", "short", &[("sum(1 - switchyard_worker_up)", "actual"), ("switchyard_workers_down", "suspected")]),
     ("Leader", "short", &[("switchyard_control_leading", "{{node}}")]),

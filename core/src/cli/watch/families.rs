@@ -12,21 +12,32 @@ pub struct MetricFamily {
     pub name: &'static str,
     pub kind: &'static str,
     pub help: &'static str,
-    pub samples: fn(&View) -> Samples,
+    source: Source,
+}
+
+/// The function that computes the samples of a family.
+enum Source {
+    View(fn(&View) -> Samples),
+    /// Computes one worker's value from the world, which knows more than its view.
+    Worker(fn(&World, &WorkerView) -> f64),
 }
 
 type Samples = Vec<(String, f64)>;
 
 const fn gauge(name: &'static str, help: &'static str, samples: fn(&View) -> Samples) -> MetricFamily {
-    MetricFamily { name, kind: "gauge", help, samples }
+    MetricFamily { name, kind: "gauge", help, source: Source::View(samples) }
 }
 
 const fn counter(name: &'static str, help: &'static str, samples: fn(&View) -> Samples) -> MetricFamily {
-    MetricFamily { name, kind: "counter", help, samples }
+    MetricFamily { name, kind: "counter", help, source: Source::View(samples) }
+}
+
+const fn worker_counter(name: &'static str, help: &'static str, value: fn(&World, &WorkerView) -> f64) -> MetricFamily {
+    MetricFamily { name, kind: "counter", help, source: Source::Worker(value) }
 }
 
 const fn summary(name: &'static str, help: &'static str, samples: fn(&View) -> Samples) -> MetricFamily {
-    MetricFamily { name, kind: "summary", help, samples }
+    MetricFamily { name, kind: "summary", help, source: Source::View(samples) }
 }
 
 pub const INFO: MetricFamily = gauge("run_info", "What made the run.", |_| Vec::new());
@@ -57,6 +68,14 @@ pub const FAMILIES: &[MetricFamily] = &[
     gauge("worker_cpu_usage_ratio", "The share of the worker's processors that is in use.", |view| {
         by_worker(view, |worker| (worker.used[0] / worker.capacity[0]).min(1.0))
     }),
+    worker_counter("worker_cpu_busy_seconds", "Processor time that the worker has used.", |world, worker| {
+        let [busy, _] = world.cpu_seconds(worker.id);
+        busy
+    }),
+    worker_counter("worker_cpu_capacity_seconds", "Processor time of the worker, used or not.", |world, worker| {
+        let [_, capacity] = world.cpu_seconds(worker.id);
+        capacity
+    }),
     gauge("control_leading", "1 while the control node is the serving leader.", |view| {
         view.control.iter().map(|node| (labels(&[("node", &node.name)]), node.serving.into())).collect()
     }),
@@ -81,6 +100,14 @@ pub const FAMILIES: &[MetricFamily] = &[
 ];
 
 impl MetricFamily {
+    /// Returns the current samples of `world`, whose view is `view`.
+    pub fn samples(&self, world: &World, view: &View) -> Samples {
+        match self.source {
+            Source::View(samples) => samples(view),
+            Source::Worker(value) => by_worker(view, |worker| value(world, worker)),
+        }
+    }
+
     /// The name in the lines of its samples.
     pub fn sample_name(&self) -> String {
         format!("switchyard_{}{}", self.name, if self.kind == "counter" { "_total" } else { "" })
@@ -94,7 +121,7 @@ impl MetricFamily {
 /// The answer to a scrape, in Prometheus' text format 0.0.4.
 pub fn scrape_text(origin: &str, world: &World) -> String {
     let view = world.view();
-    let all = FAMILIES.iter().map(|family| (family, (family.samples)(&view)));
+    let all = FAMILIES.iter().map(|family| (family, family.samples(world, &view)));
     let mut text = String::new();
     for (family, samples) in all.chain([(&INFO, vec![(origin.to_owned(), 1.0)])]).filter(|it| !it.1.is_empty()) {
         let name = family.sample_name();
@@ -134,7 +161,7 @@ fn in_service(view: &View) -> impl Iterator<Item = &WorkerView> {
     view.workers.iter().filter(|worker| worker.health != Health::Removed)
 }
 
-fn by_worker(view: &View, value: fn(&WorkerView) -> f64) -> Samples {
+fn by_worker(view: &View, value: impl Fn(&WorkerView) -> f64) -> Samples {
     in_service(view).map(|worker| (labels(&[("worker", &worker.name)]), value(worker))).collect()
 }
 

@@ -45,7 +45,7 @@ impl MetricsHistory {
             self.sample_times.push(at);
         }
         for (family, series) in FAMILIES.iter().zip(&mut self.series) {
-            for (rest, value) in (family.samples)(&view) {
+            for (rest, value) in family.samples(world, &view) {
                 let points = series.entry(rest).or_default();
                 points.pop_if(|last| last.0 == at);
                 points.push((at, value));

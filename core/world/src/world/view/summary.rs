@@ -72,6 +72,14 @@ impl World {
         }
     }
 
+    /// Returns the processor seconds that a worker has used, and those that it has had, since it joined.
+    #[doc(hidden)]
+    pub fn cpu_seconds(&self, worker: NodeId) -> [f64; 2] {
+        /// The meters count thousandths of a processor times microseconds.
+        const UNITS_PER_CPU_SECOND: f64 = 1e9;
+        self.workers[worker.index()].cpu_meters(self.now).map(|units| units as f64 / UNITS_PER_CPU_SECOND)
+    }
+
     /// Figures so far.
     pub fn metrics(&self) -> Metrics {
         let all = self.all_stats();
