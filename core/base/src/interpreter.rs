@@ -94,6 +94,8 @@ pub struct ScriptOutline {
     pub printed: Vec<String>,
     /// Its functions and top-level names that it never uses itself, in the order of their lines.
     pub unused: Vec<UnusedName>,
+    /// The first line with the operator `^`, which is often mistaken for a power.
+    pub xor_line: Option<u32>,
 }
 
 /// A function or a top-level name that no expression of its script mentions.

@@ -55,6 +55,12 @@ pub fn number(score: i64) -> f64 {
     score as f64 / SCALE
 }
 
+/// Returns the first line of `script` with the operator `^`, if the script compiles.
+#[doc(hidden)]
+pub fn xor_line(role: Role, script: &Script) -> Option<u32> {
+    runner::compile(role, script).ok()?.xor_line
+}
+
 fn score(number: f64) -> i64 {
     libm::round(number * SCALE) as i64
 }

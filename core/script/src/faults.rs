@@ -21,6 +21,7 @@ const PYTHON: [(&str, &str); 7] = [
 const NAMES: &str = "abs,min,max,sqrt,exp,ln,log2,log10,sin,cos,pow,floor,ceil,round,to_int,to_float,\
     random,param,len,is_empty,push,pop,shift,remove,contains,get,keys,values,filter,map,sort,starts_with,to_string";
 
+const POWER_ADVICE: &str = "a power is written pow(x, y)";
 pub const NESTED_TOO_DEEPLY: &str = "lists and maps are nested too deeply";
 pub const STATE_IS_READ_ONLY: &str = "the state cannot be changed here; a queue changes it in fn enqueued(task, now)";
 
@@ -79,7 +80,7 @@ impl Source<'_> {
             _ if line.ends_with(':') || is_at_colon => {
                 said("this is Rhai, not Python: a block stands in { } and not after a colon")
             }
-            _ if line.contains("**") => said("a power is written pow(x, y)"),
+            _ if line.contains("**") => said(POWER_ADVICE),
             (ParseErrorType::VariableUndefined(name), _) => self.unknown_variable(&name, line),
             (ParseErrorType::MissingToken(token, _), _) if token == ";" => return self.missing_semicolon(position),
             (ParseErrorType::MissingToken(token, _), _) => said(&format!("{token:?} is missing here")),
@@ -172,6 +173,9 @@ impl Source<'_> {
     /// `signature` is `name (type, type)`.
     fn no_function(&self, signature: &str) -> Fault {
         let (name, types) = signature.split_once(' ').unwrap_or((signature, "()"));
+        if name == "^" {
+            return Fault::new(0, POWER_ADVICE);
+        }
         let types = types.replace("&str | ImmutableString | String", "string");
         let defined = words(self.text).zip(words(self.text).skip(1)).filter(|(word, _)| *word == "fn");
         let known: Vec<_> = defined.map(|(_, name)| name).chain(NAMES.split(',')).collect();

@@ -91,7 +91,8 @@ impl Program {
             .compile_with_scope(&scope, code)
             .map_err(|error| source.syntax_fault(error))?;
         let (initial_state, unused) = (State::new(state.clone()), unused(&ast, &functions));
-        let outline = ScriptOutline { functions, sliders, state, printed: context.printed, unused };
+        let outline =
+            ScriptOutline { functions, sliders, state, printed: context.printed, unused, xor_line: xor_line(&ast) };
         let tables = Rc::new(ProgramTables { constants, accesses: access::find(&ast, &names) });
         let (source, params) = (text.to_owned(), params.to_vec());
         Ok(Self { source, params, ast, tables, state_names: names, arguments, outline, initial_state })
@@ -138,6 +139,29 @@ impl Program {
             }),
         }
     }
+}
+
+/// Returns the first line with the operator `^` or `^=`.
+fn xor_line(ast: &AST) -> Option<u32> {
+    let mut lines = Vec::new();
+    ast.walk(&mut |path: &[ASTNode]| {
+        match path.last() {
+            Some(ASTNode::Expr(Expr::FnCall(call, position)) | ASTNode::Stmt(Stmt::FnCall(call, position)))
+                if call.name == "^" =>
+            {
+                lines.extend(position.line())
+            }
+            Some(ASTNode::Stmt(Stmt::Assignment(assignment))) => {
+                let (operator, _) = &**assignment;
+                if matches!(operator.get_op_assignment_info(), Some((.., "^"))) {
+                    lines.extend(operator.position().line());
+                }
+            }
+            _ => {}
+        }
+        true
+    });
+    lines.into_iter().min().map(|line| line as u32)
 }
 
 fn unused(ast: &AST, functions: &[Function]) -> Vec<UnusedName> {

@@ -140,6 +140,38 @@ fn what_is_never_called_gets_a_note_with_the_likely_function() {
 }
 
 #[test]
+fn only_the_operator_for_exclusive_or_gets_a_note() {
+    for (body, note_count) in [
+        ("2 ^ 3", 1),
+        ("return min(9, 1 + (2 ^ 3) + (2 ^ 4));", 1),
+        ("let x = 2; x ^= 3; x", 1),
+        (r#"print("2 ^ 3"); /* 2 ^ 3 */ pow(2, 3)"#, 0),
+    ] {
+        let notes = scripted(THREE, Role::Queue, &format!("{SJF}\nfn quantum(task) {{ {body} }}")).notes();
+        assert_eq!(
+            notes.iter().filter(|note| note.reason.contains("not a power: line 2")).count(),
+            note_count,
+            "{body}"
+        );
+    }
+}
+
+#[test]
+fn a_grade_names_pow_when_a_power_is_written_with_a_caret() {
+    for (body, expected) in [
+        (
+            "2 ^ attempt",
+            "note: the operator ^ is not a power: line 1 of the script computes an exclusive or; use pow(x, y)",
+        ),
+        ("random() * 2 ^ attempt", "line 1 of the script: a power is written pow(x, y)"),
+    ] {
+        let folder = folder("caret", &[("caret.rhai", &format!("fn delay(attempt) {{ {body} }}"))]);
+        let (report, _) = switchyard(&folder, "grade write-retries caret.rhai --seed 1000");
+        assert!(report.contains(expected), "{report}");
+    }
+}
+
+#[test]
 fn printed_lines_go_to_standard_error_bounded_and_harmless() {
     let folder = folder(
         "print",

@@ -1,10 +1,10 @@
-//! Scripts that are never called, and functions of scripts that are not, which are usually misspelt.
+//! Likely mistakes in scripts: a script or a function that is never called, and `^` in place of a power.
 
 use super::{Context, NOTES_MAX, Note};
 use crate::Input;
 use switchyard_base::clock::Time;
 use switchyard_base::hint::short;
-use switchyard_policies::script::{Role, Script, unused};
+use switchyard_policies::script::{Role, Script, unused, xor_line};
 
 pub(super) fn notes(cx: &Context, notes: &mut Vec<Note>) {
     for role in Role::ALL.into_iter().filter(|role| cx.policies.script(*role).is_some()) {
@@ -16,7 +16,14 @@ pub(super) fn notes(cx: &Context, notes: &mut Vec<Note>) {
         }
     }
     let all = scripts(cx);
-    for (path, _, script) in &all {
+    for (path, role, script) in &all {
+        if let Some(line) = xor_line(*role, script) {
+            let reason = format!(
+                "the operator ^ is not a power: line {line} of the script computes an exclusive or; use pow(x, y)"
+            );
+            // A path would mark the script as a setting without effect.
+            notes.push(Note::new("", reason));
+        }
         // One file may serve several roles.
         let others = all.iter().filter(|(.., other)| other.source() == script.source()).map(|(_, role, _)| *role);
         let roles: Vec<_> = Role::ALL.into_iter().filter(|it| others.clone().any(|other| other == *it)).collect();

@@ -7,7 +7,7 @@ use super::judge::{Judge, Judged};
 use super::turn_waits;
 use serde_json::Value;
 use switchyard_policies::script::{Role, Script};
-use switchyard_scenario::{Bounds, RunConfig, Scenario};
+use switchyard_scenario::{Bounds, Note, RunConfig, Scenario};
 
 /// The seeds of an exercise that does not say how many, and the most.
 const DEFAULT_SEEDS: u32 = 5;
@@ -124,6 +124,17 @@ impl Coding {
     /// The same with all keys.
     pub fn config(&self, script: &Script, seed: u64) -> RunConfig {
         self.variant(seed).baseline.with_scenario(self.scenario(script, seed))
+    }
+
+    /// Returns the notes about likely mistakes in `script`, such as a misspelt function.
+    #[doc(hidden)]
+    pub fn notes(&self, script: &Script) -> Vec<Note> {
+        let path = format!("policies.{}", self.role.key());
+        let baseline = &self.variants[0].baseline;
+        let baseline_notes = baseline.notes();
+        let mut notes = self.config(script, baseline.scenario.seed).notes();
+        notes.retain(|note| (note.path == path || note.path.is_empty()) && !baseline_notes.contains(note));
+        notes
     }
 
     /// Scripts that have no idea in them: the start, and rules that look at nothing or only at the clock. A test of an exercise

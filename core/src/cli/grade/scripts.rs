@@ -103,6 +103,9 @@ impl Grader for ScriptGrader<'_> {
                 *mark = TestResult::failed(format!("{}: this earns its point only with another test", mark.message));
             }
         }
+        if let Some(failed) = marks.iter_mut().find(|mark| !mark.passed) {
+            failed.message.extend(self.coding.notes(&script).iter().map(|note| format!("; note: {}", note.reason)));
+        }
         Ok(GradedWork { duplicate_key: script.source().split_whitespace().collect(), ..GradedWork::of(marks) })
     }
 }

@@ -23,6 +23,7 @@ pub const LINES: &[(&str, &str)] = &[
     ("a readiness probe never restarts a container", "就绪探针不会重启容器"),
     ("the script of policies.autoscaler recommends the replicas", "副本数由 policies.autoscaler 的脚本给出"),
     ("a step of script replaces it at time 0", "script 中的一步在 0 时刻就把它换掉了"),
+    ("the operator ^ is not a power: line {} of the script computes an exclusive or; use pow(x, y)", "运算符 ^ 不是乘方：脚本第 {0} 行计算的是异或，乘方请用 pow(x, y)"),
     ("the function {:?} in line {} is never called", "第 {1} 行的函数“{0}”从未被调用"),
     ("the function {:?} in line {} is never called; the simulation calls {}", "第 {1} 行的函数“{0}”从未被调用；模拟器调用的是 {2}"),
     ("the value {:?} in line {} is never read; the simulation calls {}", "第 {1} 行的“{0}”从未被读取；模拟器调用的是 {2}"),
