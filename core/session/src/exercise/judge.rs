@@ -184,7 +184,7 @@ impl Trial {
 
     fn judge_value(&self, place: usize, value: Option<f64>) -> Judged {
         let Bounds { min, max } = self.bounds[place].unwrap_or(Bounds { min: None, max: None });
-        let value = value.filter(|value| !value.is_nan() && self.bounds[place].is_some());
+        let value = value.filter(|value| value.is_finite() && self.bounds[place].is_some());
         let judged = Judged { passed: false, seed: self.seed, value, min, max, fault: None };
         Judged { passed: judged.slack() >= 0.0, ..judged }
     }
